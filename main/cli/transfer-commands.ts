@@ -3,6 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { ErrorCode, ImportReport, SheetReport } from '../api/contract.ts';
+import { ROWS_TOLD_MAX } from '../sheets/sheet.ts';
 import { inAscii } from './ascii-json.ts';
 import { warnOfAbsent } from './absent.ts';
 import { backupOf } from './backup-of.ts';
@@ -22,8 +23,6 @@ const BACKUP_NAME = /\.(?:jsonl|ndjson|json)$/i;
 const EMPTY_TABLE_BYTES_MAX = 4_096;
 /** What the lines of a backup call their keys. */
 const KEY_NAME = 'key';
-/** A report names no more rows than these. */
-const ROWS_TOLD_MAX = 100;
 
 export async function exportAll(call: Invocation): Promise<ExitCode> {
   if (call.option('from') !== undefined) return (await import('./stored-export.ts')).exportStored(call, call.option('from') ?? '');

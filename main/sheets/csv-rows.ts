@@ -20,7 +20,7 @@ interface CsvCell {
   readonly isStray: boolean;
 }
 
-const LINE_END = /[\r\n]/;
+export const LINE_END = /\r?\n|\r/;
 
 /** @param isSpaced Blanks before a cell are no part of it. */
 export function* csvRows(text: string, separator: string, isSpaced = false): Generator<CsvRow, void> {

@@ -6,21 +6,32 @@
  *     | Lamp  |     3 |        +-------+-------+         Lamp  |     3
  *                              | Lamp  |     3 |
  */
+import { LINE_END } from './csv-rows.ts';
 
 /** Rows among which the names of the columns are looked for. */
 const HEAD_ROWS_MAX = 20;
-const LINE_END = /\r?\n|\r/;
-const DRAWN_LINE = /^\s*[|+]?(?:[\s:]*-{2,}[\s:]*[|+])+[\s:]*(?:-{2,}[\s:]*)?$/;
+const DRAWN_LINE = /^[|+]?(?:[\s:]*-{2,}[\s:]*[|+])+[\s:]*(?:-{2,}[\s:]*)?$/;
+/** Between borders one dash is enough. Without them it may stand for a missing value. */
+const SHORT_LINE = /^\|(?: *:?-+:? *\|)+$/;
 const BETWEEN_CELLS = /(?<!\\)\|/;
+/** What psql prints below a table. */
+const ROW_COUNT = /^\(\d+ \p{L}+\)$/u;
 
 /** @returns `undefined` if it is none. Drawn lines are empty rows, so that the others keep their numbers. */
 export function drawnRows(text: string): readonly (readonly string[])[] | undefined {
   const first = text.split(LINE_END, HEAD_ROWS_MAX);
   const headAt = first.findIndex((line) => line.includes('|'));
-  const [head = '', below = ''] = first.slice(headAt);
-  if (headAt === -1 || !DRAWN_LINE.test(below)) return undefined;
+  const [head = '', below = ''] = first.slice(headAt).map((line) => line.trim());
+  if (headAt === -1 || !(DRAWN_LINE.test(below) || SHORT_LINE.test(below)) || isInQuotes(text, text.indexOf('|'))) return undefined;
+  const lines = text.trimEnd().split(LINE_END);
+  if (ROW_COUNT.test(lines.at(-1) ?? '')) lines.pop();
   const isDrawn = (line: string, at: number): boolean => at === headAt + 1 || (line.startsWith('+') && DRAWN_LINE.test(line));
-  return text.split(LINE_END).map((line, at) => (isDrawn(line, at) ? [] : cellsOf(line, head.trim())));
+  return lines.map((line, at) => (isDrawn(line, at) ? [] : cellsOf(line, head)));
+}
+
+/** A cell of a CSV file may have a drawn table in it. */
+function isInQuotes(text: string, at: number): boolean {
+  return text.slice(0, at).split('"').length % 2 === 0;
 }
 
 /** @param head Has a border where the other rows have one. */

@@ -14,12 +14,12 @@ import { isOfDeleted, ownChanges } from './later-changes.ts';
 import { readNamed } from './padded-names.ts';
 import { calledAsIn, changedRecord, datedAsIn, newRecord } from './record-row.ts';
 import type { KeyedRow, KeyedTable } from './row-keys.ts';
+import { ROWS_TOLD_MAX } from './sheet.ts';
 import type { Column } from './table.ts';
 
 const ROWS_AT_ONCE = 16;
 /** Rows whose records tell how fields are called, and which number of a date is the day. */
 const ROWS_LOOKED_AT = 20;
-const FAILURES_TOLD_MAX = 100;
 const JSON_TYPE = 'application/json';
 
 type Failure = SheetReport['failures'][number];
@@ -72,7 +72,7 @@ export async function importTable(engine: Engine, keyed: KeyedTable, { bucket, d
   };
   await Promise.all(Array.from({ length: ROWS_AT_ONCE }, work));
   const columns = table.columns.map(({ name, kind, isEitherDate }) => ({ name, kind, ...(isEitherDate === true && { isEitherDate }) }));
-  const told = failures.sort((a, b) => a.row - b.row).slice(0, FAILURES_TOLD_MAX);
+  const told = failures.sort((a, b) => a.row - b.row).slice(0, ROWS_TOLD_MAX);
   const { later, ...done } = counts;
   return { dryRun, rows: table.rows.length, ...done, ...(later > 0 && { later }), columns, failures: told, failed: failures.length, ...away.field };
 }

@@ -7,7 +7,7 @@ import { withPlainKeys } from './padded-names.ts';
 import { readCsv } from './read-csv.ts';
 import { KEY_COLUMN, keyRows, type KeyedTable } from './row-keys.ts';
 import { respelledByTheWay, respelledNames, withNamesThere, type Respelled } from './respelled-names.ts';
-import type { Sheet } from './sheet.ts';
+import { ROWS_TOLD_MAX, type Sheet } from './sheet.ts';
 import { readTable, type Column, type ColumnChoice, type Table } from './table.ts';
 import { totalRow } from './total-row.ts';
 import { readWorkbookApart } from './workbook-thread.ts';
@@ -47,9 +47,6 @@ export interface SheetImport {
   /** Called after each write, with what takes it back. */
   readonly onWritten?: (written: RestoredKey) => void;
 }
-
-/** Numbers of rows in a report. */
-const ROWS_TOLD_MAX = 100;
 
 /** @throws ApiError where the file is no table; what is wrong with a row stands in the report. */
 export async function importSheet(engine: Engine, bytes: Uint8Array, { contentType, keyColumn, choices, hasHeadings, findsRespelled, onTable, ...options }: SheetImport): Promise<SheetReport> {

@@ -2,7 +2,7 @@
 import { ApiError } from '../api/api-error.ts';
 import { essenceOf, readText } from '../api/charset.ts';
 import { givingWay } from '../api/patience.ts';
-import { csvRows } from './csv-rows.ts';
+import { csvRows, LINE_END } from './csv-rows.ts';
 import { unguarded } from './guard.ts';
 import { drawnRows } from './drawn-table.ts';
 import type { Sheet } from './sheet.ts';
@@ -18,13 +18,12 @@ const SAMPLE_CHARS = 64 * 1024;
 const SEPARATOR_LINE = /^sep=(.)\r?\n/i;
 /** What programs save under the name of a table, though it is none: web pages as XLS, and reports. */
 const OTHERS: readonly (readonly [begin: RegExp, what: string])[] = [
-  // Names of columns may stand in angle brackets, too.
-  [/^\s*<(?:!doctype html|html[\s>]|\?xml\s|[^]*<\/t(?:able|r|d)>)/i, 'a web page, whatever its name says'],
+  // Names of columns may stand in angle brackets, too, and cells may have parts of pages in them.
+  [/^\s*<(?:!doctype html|html[\s>]|\?xml\s|(?:!--|(?:table|tr|meta|head|body|style|link|div|span|font|center|p|br|b|h\d)[\s/>])[^]*<\/t(?:able|r|d)>)/i, 'a web page, whatever its name says'],
   [/^%PDF-/, 'a PDF'],
   [/^\{\\rtf/, 'a text document'],
 ];
 const NUMBER = /^ *[-+]?[\d.,]+ *$/;
-const LINE_END = /\r?\n|\r/;
 
 /** @throws ApiError `BAD_REQUEST` where the bytes are no text, or one that has no rows. */
 export async function readCsv(bytes: Uint8Array, contentType: string): Promise<Sheet> {
@@ -37,9 +36,10 @@ export async function readCsv(bytes: Uint8Array, contentType: string): Promise<S
   const text = reading.value.slice(told?.[0].length ?? 0);
   const { charset, isGuess } = reading;
   const letters = charset === 'utf-8' ? { hasWrongBytes: isGuess } : { letters: { charset, isGuess } };
-  const drawn = drawnRows(text);
+  const named = told?.[1] ?? (essenceOf(contentType) === TAB_TYPE ? TAB : undefined);
+  const drawn = named === undefined ? drawnRows(text) : undefined;
   if (drawn !== undefined) return { rows: drawn, isTyped: false, ...letters };
-  const separator = told?.[1] ?? (essenceOf(contentType) === TAB_TYPE ? TAB : separatorOf(text));
+  const separator = named ?? separatorOf(text);
   const rows: string[][] = [];
   const strayQuotes: number[] = [];
   const giveWay = givingWay();

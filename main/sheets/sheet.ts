@@ -1,6 +1,9 @@
 /** A table as a file has it, whatever the format: rows of cells, before anything is made of them. */
 import type { TextReading } from '../api/charset.ts';
 
+/** A report names no more rows than these, of each kind. */
+export const ROWS_TOLD_MAX = 100;
+
 /** A point on the calendar without a zone, as ISO 8601: `2026-03-02`, or `2026-03-02T14:30`. */
 export class CalendarDate {
   readonly iso: string;

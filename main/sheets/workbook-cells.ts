@@ -22,7 +22,7 @@ const CELL = /<((?:\w+:)?)c(\s[^<>]*[^<>/])>([^<]*(?:<(?!\/?\1c[\s>])[^<]*)*)<\/
 const ROW_OR_CELL = /<((?:\w+:)?(?:row|c))(?=[\s/>])([^<>]*)>/g;
 /** Signs of cells that may be read wrongly, and of such as do not say where they stand. */
 const DOUBTFUL = [' t="e"', 'f><v/>', 'f><v />', 'f><v></v>', 'f></c>'];
-const UNPLACED = ['<c>', '<c t=', '<c s='];
+const UNPLACED = ['<c>', '<c t=', '<c s=', ':c t=', ':c s='];
 const DAY_S = 86_400;
 /** Spreadsheets take 255, of which each may be written as several. */
 const FORMAT_CHARS_MAX = 2_048;
@@ -138,5 +138,11 @@ function digitsIn(format: string): Look | undefined {
   }
   // What stands behind a semicolon is for other numbers.
   const isWhole = end === format.length || format[end] === ';';
-  return isWhole && parts.filter((part) => part === null).length > 1 ? parts : undefined;
+  return isWhole && parts.filter((part) => part === null).length > 1 && !isQuantity(parts) ? parts : undefined;
+}
+
+/** Words that stand behind all digits are a unit, as in `05 kg`: people calculate with such a number. */
+function isQuantity(parts: readonly (string | null)[]): boolean {
+  const end = parts.lastIndexOf(null) + 1;
+  return parts.slice(0, end).join('') === '' && parts.slice(end).join('').trim() !== '';
 }

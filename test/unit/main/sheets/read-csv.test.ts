@@ -78,8 +78,26 @@ test('SH-1 a table that is drawn with lines has no records of dashes', async () 
     '| Name | Count | Size |\n|:-----|------:|------|\n| Lamp |     3 |      |\n|      |     4 | 2\\|3 |\n',
     'Name | Count | Size\n--- | --- | ---\nLamp | 3 |\n | 4 | 2\\|3',
     '+------+-------+------+\r\n| Name | Count | Size |\r\n+------+-------+------+\r\n| Lamp |     3 |      |\r\n|      |     4 | 2\\|3 |\r\n+------+-------+------+\r\n',
-    ' Name | Count | Size \n------+-------+------\n Lamp |     3 | \n      |     4 | 2\\|3\n',
+    ' Name | Count | Size \n------+-------+------\n Lamp |     3 | \n      |     4 | 2\\|3\n(2 rows)\n\n',
+    '|Name|Count|Size|\n|:-:|-|-:|\n|Lamp|3||\n||4|2\\|3|',
   ];
   for (const text of drawn) assert.deepEqual((await readCsv(Buffer.from(text), 'text/csv')).rows.filter((row) => row.join('') !== ''), rows, text);
-  for (const rows of [[['Name', 'Phone'], ['Ada', '--'], ['--', '--']], [['Name', 'Span'], ['a', '1--2']]]) await cut(rows, '|');
+  for (const rows of [[['Name', 'Phone'], ['Ada', '--'], ['--', '--']], [['Name', 'Span'], ['a', '1--2']], [['Name', 'Room'], ['-', '-']]]) await cut(rows, '|');
+});
+
+test('SH-1 a table that is drawn within a cell stays in it', async () => {
+  const sizes = 'Sizes:\n| a | b |\n|---|---|\n| 1 | 2 |';
+  const rows = [['Name', 'Notes', 'Count'], ['Lamp', sizes, '3'], ['Desk', 'plain', '4']];
+  for (const [above, mark] of [['', ','], ['', '\t'], ['sep=;\n', ';']] as const) {
+    const file = above + rows.map((row) => row.map((cell) => (cell === sizes ? `"${cell}"` : cell)).join(mark)).join('\r\n');
+    assert.deepEqual((await readCsv(Buffer.from(file), 'text/csv')).rows, rows, file);
+  }
+});
+
+test('SH-1 a file that names its separator is cut by it', async () => {
+  assert.deepEqual((await readCsv(Buffer.from('sep=|\nName|Room\n--|--\n'), 'text/csv')).rows, [['Name', 'Room'], ['--', '--']]);
+});
+
+test('SH-1 a table with parts of web pages in its cells is no web page', async () => {
+  await cut([['<id>', 'html'], ['1', '<table><tr><td>x</td></tr></table>']], ',');
 });

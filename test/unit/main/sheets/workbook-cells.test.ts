@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { mendedWorkbook, PADDED } from '../../../../main/sheets/workbook-cells.ts';
 
 const SHEET = 'xl/worksheets/sheet1.xml';
-const FORMATS = ['General', '[h]:mm', 'h:mm AM/PM', 'dd.mm.yyyy hh:mm', '0.00 &quot;hours&quot;', '[$-407]d. mmmm', '[Red]0', '\\h0', '00000', '&quot;D-&quot;00000', '000\\-00\\-0000;-0', '[$-407]00/00', '0&quot; kg&quot;', '#,##00'];
+const FORMATS = ['General', '[h]:mm', 'h:mm AM/PM', 'dd.mm.yyyy hh:mm', '0.00 &quot;hours&quot;', '[$-407]d. mmmm', '[Red]0', '\\h0', '00000', '&quot;D-&quot;00000', '000\\-00\\-0000;-0', '[$-407]00/00', '0&quot; kg&quot;', '#,##00', '00&quot; kg&quot;', '000\\ \\g'];
 const STYLES = `<styleSheet><numFmts>${FORMATS.map((code, at) => `<numFmt numFmtId="${170 + at}" formatCode="${code}"/>`).join('')}</numFmts><cellStyleXfs><xf numFmtId="46"/></cellStyleXfs><cellXfs>${FORMATS.map((_, at) => `<xf numFmtId="${170 + at}" applyNumberFormat="1"/>`).join('')}<xf numFmtId="46"/><xf numFmtId="14"/></cellXfs></styleSheet>`;
 
 function mended(cells: string, styles = STYLES): string {
@@ -29,7 +29,7 @@ test('SH-14 a postcode keeps its zeros', () => {
 });
 
 test('SH-14 a number keeps the words that its format puts between its zeros', () => {
-  for (const [style, number, text] of [[9, 1234, 'D-01234'], [10, 12345678, '012-34-5678'], [10, 12345678901, '12345-67-8901'], [11, 930, '09/30'], [12, 7, undefined], [13, 7, undefined]] as const) {
+  for (const [style, number, text] of [[9, 1234, 'D-01234'], [10, 12345678, '012-34-5678'], [10, 12345678901, '12345-67-8901'], [11, 930, '09/30'], [12, 7, undefined], [13, 7, undefined], [14, 7, undefined], [15, 7, undefined]] as const) {
     const shown = text === undefined ? number : `${PADDED}${number}${PADDED}${text}`;
     assert.equal(mended(`<c r="A1" s="${style}"><v>${number}</v></c>`), `<c r="A1" s="${style}"><v>${shown}</v></c>`);
   }
@@ -48,6 +48,7 @@ test('SH-14 a formula without a result is no empty cell', () => {
 
 test('SH-1 a cell that does not say where it stands is the one behind the last', () => {
   assert.equal(mended('<row><c t="s"><v>0</v></c><c><v>1</v></c></row><row r="4"><c r="Z4"/><c/></row>', ''), '<row r="1"><c r="A1" t="s"><v>0</v></c><c r="B1"><v>1</v></c></row><row r="4"><c r="Z4"/><c r="AA4"/></row>');
+  assert.equal(mended('<x:row><x:c t="s"><x:v>0</x:v></x:c></x:row>', ''), '<x:row r="1"><x:c r="A1" t="s"><x:v>0</x:v></x:c></x:row>');
 });
 
 test('SH-14 a damaged workbook holds nobody up', () => {
