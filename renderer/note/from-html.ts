@@ -219,11 +219,20 @@ function block(node: Node): string {
 
 /** Emphasis and links around whole paragraphs: each has its own. */
 function within(outer: Node, children: readonly (Node | string)[]): Node[] {
-  return children.map((child) => {
-    if (typeof child === 'string' || !(isBlock(child) || IN_TABLES.has(child.name))) return { ...outer, children: [child] };
+  const found: Node[] = [];
+  /** Words that follow each other are within one: marks between them would part them. */
+  let run: Node | undefined;
+  for (const child of children) {
+    if (typeof child === 'string' || !(isBlock(child) || IN_TABLES.has(child.name))) {
+      if (run === undefined) found.push((run = { ...outer, children: [] }));
+      run.children.push(child);
+      continue;
+    }
+    run = undefined;
     // The same around fewer of them says it again, and nothing has a format in code.
-    return child.name === outer.name || child.name === 'pre' ? child : { ...child, children: within(outer, child.children) };
-  });
+    found.push(child.name === outer.name || child.name === 'pre' ? child : { ...child, children: within(outer, child.children) });
+  }
+  return found;
 }
 
 function list({ name, attributes, children }: Node): string {

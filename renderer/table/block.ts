@@ -16,9 +16,10 @@ export function blockIn(data: Pick<DataTransfer, 'types' | 'getData'> | null): B
 /** For a field that takes numbers as records have them: other programs get those of the reader's language. */
 export function pasteOwnCells(event: Pick<ClipboardEvent, 'clipboardData' | 'preventDefault'> & { readonly currentTarget: HTMLInputElement }): void {
   const cells = event.clipboardData?.getData(OWN_CELLS) ?? '';
-  if (cells === '') return;
-  event.preventDefault();
   const { currentTarget: field } = event;
+  // The field would drop the line ends between several cells, and make one number of their digits.
+  if (cells === '' || /[\t\r\n]/.test(cells) || field.readOnly) return;
+  event.preventDefault();
   field.setRangeText(cells, field.selectionStart ?? 0, field.selectionEnd ?? 0, 'end');
   field.dispatchEvent(new Event('input', { bubbles: true }));
 }

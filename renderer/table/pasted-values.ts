@@ -21,30 +21,37 @@ interface Writing {
   readonly isMonthFirst: boolean;
 }
 
+interface ColumnWriting extends Writing {
+  /** Its cells leave no doubt about the decimal mark. */
+  readonly isMarkShown: boolean;
+}
+
 /** Digits and what stands between them. With a zero before others it is a code. */
 const SHOWN = /^[-+\u2212]?(?!0\d)\d(?:[\d.,'’\s]*\d)?$/;
 const JSON_NUMBER = /^-?\d+(?:\.\d+)?$/;
 const DATE = /^(\d{1,2})([./-])(\d{1,2})\2(\d{4})$/;
 const YEAR_FIRST = /^(\d{4})[./](\d{1,2})[./](\d{1,2})$/;
+/** In the HTML that a spreadsheet puts beside its text. Google Sheets makes no table of one cell. */
+const OF_SPREADSHEET = /<table|data-sheets-/i;
 /** In English, German and French. */
 const FLAGS: Readonly<Record<string, string>> = { wahr: 'yes', falsch: 'no', vrai: 'yes', faux: 'no' };
 
-export function valuesFrom(data: Pick<DataTransfer, 'types'> | null, block: Block, writing = readersWriting()): Meant {
+export function valuesFrom(data: Pick<DataTransfer, 'types' | 'getData'> | null, block: Block, writing = readersWriting()): Meant {
   if (data === null || data.types.includes(OWN_CELLS)) return (cell) => cell;
+  // Other text may come from a program, which writes numbers as records have them.
+  const isFormatted = OF_SPREADSHEET.test(data.getData('text/html'));
   // Of one column alone: a version or a day such as 24.12 beside it says nothing of its numbers.
-  const writings = new Map<number, Writing>();
-  const writingAt = (at: number): Writing => {
+  const writings = new Map<number, ColumnWriting>();
+  const writingAt = (at: number): ColumnWriting => {
     const known = writings.get(at) ?? writingOf(block.map((cells) => cells[at] ?? ''), writing);
     writings.set(at, known);
     return known;
   };
-  // Text without a format may come from a program, which writes numbers as records have them.
-  const isFormatted = data.types.includes('text/html');
   return (cell, kind, at) => {
     const text = cell.trim();
     switch (kind) {
       case 'number': {
-        const amount = SHOWN.test(text) && (isFormatted || !JSON_NUMBER.test(text)) ? readAmount(text, writingAt(at).decimalMark) : undefined;
+        const amount = SHOWN.test(text) && (isFormatted || writingAt(at).isMarkShown || !JSON_NUMBER.test(text)) ? readAmount(text, writingAt(at).decimalMark) : undefined;
         return amount?.isExact === true ? amount.value.toFixed(amount.decimals) : cell;
       }
       case 'date':
@@ -69,10 +76,11 @@ export function numberShown(written: string, { decimalMark } = readersWriting())
 }
 
 /** What the cells of a column show of it; else as `reader` writes. */
-function writingOf(cells: readonly string[], reader: Writing): Writing {
+function writingOf(cells: readonly string[], reader: Writing): ColumnWriting {
   const dates = cells.map((cell) => DATE.exec(cell.trim()) ?? []);
   const isDay = (place: 1 | 3): boolean => dates.some((date) => Number(date[place]) > 12);
-  return { decimalMark: decimalMarkIn(cells) ?? reader.decimalMark, isMonthFirst: !isDay(1) && (isDay(3) || reader.isMonthFirst) };
+  const shown = decimalMarkIn(cells);
+  return { decimalMark: shown ?? reader.decimalMark, isMarkShown: shown !== undefined, isMonthFirst: !isDay(1) && (isDay(3) || reader.isMonthFirst) };
 }
 
 function dateIn(text: string, isMonthBefore: boolean): string | undefined {

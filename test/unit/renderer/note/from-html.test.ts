@@ -75,7 +75,10 @@ test('NT-9 the boxes of a list stay boxes', () => {
 test('NT-9 links and emphasis around paragraphs reach each of them', () => {
   const cases = [
     ['<a href="https://example.org/"><h3>Lamp</h3><div>12 €</div></a>', '### [Lamp](https://example.org/)\n\n[12 €](https://example.org/)'],
-    ['<b><p>one</p>\n<p>two <i>more</i></p></b>', '**one**\n\n**two** ***more***'],
+    ['<b><p>one</p>\n<p>two <i>more</i></p></b>', '**one**\n\n**two *more***'],
+    ['<a href="https://example.org/"><div>Read the <b>whole</b> story</div></a>', '[Read the **whole** story](https://example.org/)'],
+    ['<b><p>Total: <span>12</span><span>50</span> EUR</p></b>', '**Total: 1250 EUR**'],
+    ['<del>a<span>b</span><p>c</p>d</del>', '~~ab~~\n\n~~c~~\n\n~~d~~'],
     ['<b><ul><li>one</li><li>two</li></ul></b>', '- **one**\n- **two**'],
     ['<b><table><tr><td>one</td><td>two</td></tr></table></b>', '| **one** | **two** |\n| --- | --- |'],
     ['<h2><div>one</div><div>two</div></h2>', '## one two'],

@@ -81,13 +81,16 @@ test('TB-11 a pasted block fills what is chosen', async () => {
   table.close();
 });
 
-const SHEET = { types: ['text/plain', 'text/html'] };
+type Copied = Pick<DataTransfer, 'types' | 'getData'>;
+const copied = (html: string): Copied => ({ types: ['text/plain', 'text/html'], getData: (type) => (type === 'text/html' ? html : '') });
+const SHEET = copied('<table><tr><td>1</td></tr></table>');
+const PLAIN: Copied = { types: ['text/plain'], getData: () => '' };
 const GERMAN = { decimalMark: ',', isMonthFirst: false } as const;
 const AMERICAN = { decimalMark: '.', isMonthFirst: true } as const;
 
 test('TB-11 numbers of a spreadsheet are pasted as it means them', async () => {
   const { table, mark, editing } = await choose({ a: { place: '1', n: 1 }, b: { place: '2', n: 2 }, c: { place: '3', n: 'many' } });
-  const written = (writing: typeof GERMAN | typeof AMERICAN, data: Pick<DataTransfer, 'types'>, ...cells: readonly string[]): unknown[] => {
+  const written = (writing: typeof GERMAN | typeof AMERICAN, data: Copied, ...cells: readonly string[]): unknown[] => {
     const block = cells.map((cell) => [cell]);
     const { changes, fault } = changesOf(editing.pasted(block, valuesFrom(data, block, writing)).aims);
     return fault === null ? changes.map((change) => change.written) : [fault];
@@ -98,7 +101,9 @@ test('TB-11 numbers of a spreadsheet are pasted as it means them', async () => {
   assert.deepEqual(written(GERMAN, SHEET, '1.250', '2.000.000', '1.250'), ['1250', '2000000', '"1.250"']);
   assert.deepEqual(written(AMERICAN, SHEET, '1.250', '1,250', 'x'), ['1.250', '1250', '"x"']);
   assert.deepEqual(written(AMERICAN, SHEET, '1.250', '12,50', 'x'), ['1250', '12.50', '"x"'], 'the cells tell it');
-  assert.deepEqual(written(GERMAN, { types: ['text/plain'] }, '1.250', '12,50', 'x'), ['1.250', '12.50', '"x"'], 'no spreadsheet has written it');
+  for (const data of [PLAIN, copied('<p>3.141</p>')]) assert.deepEqual(written(GERMAN, data, '3.141', '12', 'x'), ['3.141', '12', '"x"'], 'no spreadsheet has written it');
+  assert.deepEqual(written(GERMAN, copied('<span data-sheets-root="1">3.141</span>'), '3.141', '12', 'x'), ['3141', '12', '"x"'], 'one cell of Google Sheets');
+  assert.deepEqual(written(AMERICAN, PLAIN, '1.250', '2.500,50', 'x'), ['1250', '2500.50', '"x"'], 'the cells tell it of any text');
   assert.match(String(written(GERMAN, SHEET, '007', '3', 'x')), /^007/);
   const beside = [['24.12', '1.250'], ['1.9', '980']];
   assert.deepEqual(beside.map(([, cell = '']) => valuesFrom(SHEET, beside, GERMAN)(cell, 'number', 1)), ['1250', '980'], 'a day beside them says nothing');
@@ -125,10 +130,16 @@ test('TB-11 copied numbers are those of the reader’s spreadsheet, and come bac
   const block = blockIn(clipboard) ?? [];
   assert.deepEqual(block.flat().map((cell) => valuesFrom(clipboard, block, GERMAN)(cell, 'number', 0)), ['3.125']);
   let [typed, isTaken] = ['1', false];
-  const field = { selectionStart: 0, selectionEnd: 1, setRangeText: (text: string) => (typed = text), dispatchEvent: ({ type }: Event) => (isTaken = type === 'input') };
+  const field = { readOnly: false, selectionStart: 0, selectionEnd: 1, setRangeText: (text: string) => (typed = text), dispatchEvent: ({ type }: Event) => (isTaken = type === 'input') };
   const pasted = (clipboardData: typeof clipboard): unknown => pasteOwnCells({ clipboardData, currentTarget: field, preventDefault: () => undefined } as unknown as Parameters<typeof pasteOwnCells>[0]);
   pasted({ types: ['text/plain'], getData: (type) => (type === 'text/plain' ? '3,5' : '') });
   assert.deepEqual([typed, isTaken], ['1', false], 'the field takes it by itself');
+  pasted({ types: [OWN_CELLS], getData: () => '12\n34' });
+  assert.deepEqual([typed, isTaken], ['1', false], 'two cells are not one number');
+  field.readOnly = true;
+  pasted(clipboard);
+  assert.deepEqual([typed, isTaken], ['1', false], 'nothing goes into a field that is only read');
+  field.readOnly = false;
   pasted(clipboard);
   assert.deepEqual([typed, isTaken], ['3.125', true]);
 });
