@@ -307,6 +307,8 @@ export class Entry {
   /** Its person has deleted it. What could not be saved before stays a draft. */
   abandon(): void {
     this.#saving.end();
+    // Else a save that turns out to have come through would have all that was typed since saved behind it.
+    this.#saving.sent = null;
     this.#app.closedEntries.remove(this);
   }
 

@@ -1,7 +1,7 @@
 /** What others save in an open key, beside what is saved here. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { open, settle, TEXT } from './open-entry.ts';
+import { NAME, open, settle, TEXT } from './open-entry.ts';
 
 /** Somebody keeps their text beside another one, and writes on while it is saved. */
 async function decide({ entry, theirs, holdWrites }: Awaited<ReturnType<typeof open>>): Promise<void> {
@@ -45,4 +45,21 @@ test('LV-6 an old copy with the text that was just saved is no base for the next
   entry.edit('last\n', 'source', true);
   await after(1_000);
   assert.deepEqual(api.values(), ['last\n']);
+});
+
+test('TS-128 a save whose answer was lost does not undo a deletion', async (context) => {
+  const { app, entry, api, after, moves, tell } = await open(context, { earlier: [] });
+  api.lost = 1;
+  entry.edit('A\n', 'source', true);
+  await after(1_000);
+  entry.edit('A B\n', 'source', true);
+  Object.assign(app.client, { history: () => Promise.resolve({ versions: [{ value: 'A\n' }, { value: TEXT }] }) });
+  entry.heldBack = 'no number';
+  await moves.settle(NAME);
+  await api.delete({ ...NAME, context: api.read.context });
+  moves.abandon(NAME);
+  await tell();
+  entry.close();
+  await after(10_000);
+  assert.deepEqual(api.values(), [null]);
 });
