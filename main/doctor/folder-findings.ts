@@ -1,4 +1,5 @@
 /** Why no member answers on a data folder, as far as that can be seen from outside. Pure. */
+import { shellWord } from '../cli/shell-word.ts';
 import type { FolderFacts } from './facts.ts';
 import { byGravity, type Finding } from './report.ts';
 import { megabytes } from './words.ts';
@@ -33,7 +34,7 @@ function folder({ dataDir, folder: state }: Pick<FolderFacts, 'dataDir' | 'folde
     case 'denied':
       return problem('folder-denied', 'This user may not use the data folder', 'Run Ringleaf as the user whose folder it is, or give that user the right to read and write it.');
     case 'read-only':
-      return problem('folder-read-only', 'The data folder cannot be written to', 'Its disk is read-only: have it checked, or mount it for writing.', `Its records can be saved on another disk: "ringleaf export --from ${dataDir} --file FILE".`);
+      return problem('folder-read-only', 'The data folder cannot be written to', 'Its disk is read-only: have it checked, or mount it for writing.', `Its records can be saved on another disk: "ringleaf export --from ${shellWord(dataDir)} --file FILE".`);
   }
 }
 

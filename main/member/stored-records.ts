@@ -47,8 +47,8 @@ export interface StoredRecords {
 export async function openStoredRecords(folder: string, writes?: readonly WritesOfActor[], disk: Disk = { isReadOnly, readAt }): Promise<StoredRecords | undefined> {
   const dir = [join(folder, STORE_DIR), folder].find(isStore);
   if (dir === undefined) return undefined;
-  const { store, close } = (await disk.isReadOnly(dir)) ? await openCopy(dir, disk) : await openInPlace(dir);
-  let isWhole = store.identity.hasGaps !== true;
+  const { store, hasGaps, close } = (await disk.isReadOnly(dir)) ? await openCopy(dir, disk) : await openInPlace(dir);
+  let isWhole = !hasGaps;
   const all = { ...(await teamOf(store, dir)), writes, onMissing: () => (isWhole = false) };
   return { lines: linesOf(store, all), warnings: store.identity.warnings, lacksSome: () => !isWhole || store.counts().corrupt > 0, close };
 }
@@ -65,12 +65,14 @@ interface Disk {
 
 interface Opened {
   readonly store: Store;
+  /** Parts of its files could not be read. */
+  readonly hasGaps: boolean;
   readonly close: () => Promise<void>;
 }
 
 async function openInPlace(dir: string): Promise<Opened> {
   const store = await openStore({ dir });
-  return { store, close: () => store.close() };
+  return { store, hasGaps: store.identity.hasGaps === true, close: () => store.close() };
 }
 
 /** A store is written to when it is opened. A disk that fails may take no writes any more, and give nearly all that it has. */
@@ -80,13 +82,16 @@ async function openCopy(dir: string, disk: Disk): Promise<Opened> {
   try {
     const copy = join(folder, STORE_DIR);
     await mkdir(copy);
+    let lacksLog = false;
     for (const name of await readdir(dir)) {
       const file = await readTable(join(dir, name), disk.readAt);
       if (file === undefined) throw new Error(`${name} cannot be read`);
+      // Tables have checksums that tell of a gap. Zeros in a log pass for room that was never written.
+      lacksLog ||= file.hasGaps && name.endsWith('.log');
       await writeFile(join(copy, name), file.bytes, { mode: 0o600 });
     }
-    const { store, close } = await openInPlace(copy);
-    return { store, close: () => close().finally(remove) };
+    const { store, hasGaps, close } = await openInPlace(copy);
+    return { store, hasGaps: hasGaps || lacksLog, close: () => close().finally(remove) };
   } catch (error) {
     await remove();
     throw error;
