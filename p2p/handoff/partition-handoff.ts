@@ -141,10 +141,11 @@ export class PartitionHandoff {
     }
     this.#isRunning = true;
     const ownersOf = ({ bucket, partition }: KeyRef): readonly MemberId[] => this.#ownersOf({ n: classOf(this.#team.buckets.settings(bucket).n) }, partition);
-    this.#parts.versions.offerAll(ownersOf, (lacking) => {
+    const { versions, departures } = this.#parts;
+    versions.offerAll(ownersOf, departures.lacking, (lacking) => {
       this.#isRunning = false;
-      this.#parts.departures.lacking = lacking;
-      if (lacking.length > 0 || !this.#parts.departures.isLeaving) return;
+      departures.lacking = lacking;
+      if (lacking.length > 0 || !departures.isLeaving) return;
       this.#offeredTo = view;
       done();
     });

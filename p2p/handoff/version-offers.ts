@@ -16,6 +16,9 @@ import type { KeyRef, MemberId } from '../types.ts';
 import { KEYS_IN_FETCH, VERSIONS_IN_REPLY } from '../wire/limits.ts';
 import type { MessageOf } from '../wire/message.ts';
 
+/** Whether an owner knows offers is asked four times before its silence counts. */
+const ASK_AGAIN_MS = 3_000;
+
 type OwnersOf = (ref: KeyRef) => readonly MemberId[];
 
 /** @param lacking Owners that have not said that they have all, or this member if its disk does not say what there is. */
@@ -32,7 +35,7 @@ export class VersionOffers {
     this.#team = team;
     this.#versions = versions;
     // There is time: versions would be lost with a leaver that took a busy owner for one of an earlier release.
-    this.#peers = new KnownQuestion(kernel, { kind: 'versions-offer', keys: [] });
+    this.#peers = new KnownQuestion(kernel, { kind: 'versions-offer', keys: [] }, { repeatMs: ASK_AGAIN_MS });
   }
 
   /** It has connected, perhaps with another release. */
@@ -53,8 +56,14 @@ export class VersionOffers {
     forEachLimit(batchesOf(refs, KEYS_IN_FETCH), 1, run, () => done(lacking));
   }
 
-  /** Of all keys that have any here. */
-  offerAll(ownersOf: OwnersOf, done: Offered, afterId?: string): void {
+  /** Of all keys that have any here. @param first Those who did not take them last time: while they do not, others are spared. */
+  offerAll(ownersOf: OwnersOf, first: readonly MemberId[], done: Offered): void {
+    const toOthers = (): void => this.#offerFrom(undefined, (ref) => ownersOf(ref).filter((owner) => !first.includes(owner)), done);
+    if (first.length === 0) return toOthers();
+    this.#offerFrom(undefined, (ref) => ownersOf(ref).filter((owner) => first.includes(owner)), (lacking) => (lacking.length > 0 ? done(lacking) : toOthers()));
+  }
+
+  #offerFrom(afterId: string | undefined, ownersOf: OwnersOf, done: Offered): void {
     this.#kernel.query({ kind: 'histories', afterId, limit: KEYS_IN_FETCH }, (answer) => {
       if (answer?.kind !== 'histories') {
         done([this.#team.self]);
@@ -62,7 +71,7 @@ export class VersionOffers {
       }
       const refs = answer.rows.map(({ bucket, key }) => this.#team.keyRef(bucket, key));
       this.#offerPage(refs, ownersOf, (lacking) => {
-        if (lacking.length === 0 && refs.length === KEYS_IN_FETCH) this.offerAll(ownersOf, done, refs.at(-1)?.id);
+        if (lacking.length === 0 && refs.length === KEYS_IN_FETCH) this.#offerFrom(refs.at(-1)?.id, ownersOf, done);
         else done(lacking);
       });
     });
@@ -98,6 +107,8 @@ export class VersionOffers {
 
   /** Our part of another member's offer. Without an answer it keeps what it has, and offers it again. */
   answer(from: MemberId, { id, keys }: MessageOf<'versions-offer'>, say: Answer): void {
+    // It asks whether this release knows offers: a disk that hangs must not say no.
+    if (keys.length === 0) return this.#versions.offered([], from, () => say({ kind: 'versions-offer-reply', id }));
     const refs = keys.map(({ bucket, key }) => this.#team.keyRef(bucket, key));
     this.#kernel.query({ kind: 'version-dots', refs }, (answer) => {
       const dots = answer?.kind === 'version-dots' ? answer.dots : [];

@@ -25,6 +25,8 @@ interface Acquaintance {
 export interface KnownQuestionOptions {
   /** Who has not answered by then is taken for one of an earlier release, until it does. By itself: once the request has timed out. */
   readonly withinMs?: number;
+  /** The first question is repeated so often until it has timed out: silence then means more than one lost frame. By itself: never. */
+  readonly repeatMs?: number;
   /** Called whenever a peer has answered, or stayed silent. */
   readonly heard?: (peer: MemberId, isKnown: boolean) => void;
 }
@@ -95,14 +97,28 @@ export class KnownQuestion {
       if (known.knows === undefined) this.#hear(peer, known, false);
     });
     this.#request(peer, known);
+    this.#repeat(peer, known);
     return known;
+  }
+
+  #repeat(peer: MemberId, known: Acquaintance): void {
+    const { repeatMs } = this.#options;
+    if (repeatMs === undefined) return;
+    this.#kernel.after(repeatMs, () => {
+      if (known.knows !== undefined || this.#peers.get(peer) !== known) return;
+      requestWithRetry(this.#kernel, peer, this.#forNothing, (reply) => {
+        if (reply !== undefined) this.#hear(peer, known, true);
+      });
+      this.#repeat(peer, known);
+    });
   }
 
   #request(peer: MemberId, known: Acquaintance): void {
     known.askedMs = this.#kernel.now.nowMs;
     requestWithRetry(this.#kernel, peer, this.#forNothing, (reply) => {
       known.isAsked = false;
-      this.#hear(peer, known, reply !== undefined);
+      // It may have shown in another way meanwhile that it knows the question.
+      if (reply !== undefined || known.knows !== true) this.#hear(peer, known, reply !== undefined);
     });
   }
 

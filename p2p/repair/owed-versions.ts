@@ -34,9 +34,10 @@ export class OwedVersions {
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): readonly Owed[] {
     const rows = remembered.filter(({ name }) => name.startsWith(OWED_VERSIONS_ROW)).map(({ bytes }) => bytes);
     const all = decodeEach(this.#kernel, this.#team.self, rows, (bytes) => this.#decode(bytes));
-    for (const owed of all) this.#rows.add(rowOf(owed));
-    const left = all.filter(({ from }) => this.#team.roster.isMember(from));
-    for (const owed of all) if (!left.includes(owed)) this.over(owed);
+    const mayCome = ({ from }: Owed): boolean => this.#team.roster.isMember(from);
+    const [left, gone] = [all.filter(mayCome), all.filter((owed) => !mayCome(owed))];
+    for (const owed of left) this.#rows.add(rowOf(owed));
+    if (gone.length > 0) this.#kernel.commit(gone.map((owed) => ({ kind: 'meta', name: rowOf(owed), bytes: undefined })), () => undefined);
     return left;
   }
 

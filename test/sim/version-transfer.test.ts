@@ -291,6 +291,59 @@ test('CV-21 a device that is busy for some seconds gets the versions of one that
   assert.deepEqual(earlierAt(lab, 'ben', 'k'), ['second', 'first']);
 });
 
+test('CV-21 a device that misses one question is not taken for an earlier release', () => {
+  const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
+  const { node } = joinWithoutPast(lab, 'ben');
+  assert.ok(node !== undefined);
+  const step = node.step.bind(node);
+  let offers = 0;
+  node.step = (event, now) => (event.kind === 'message' && event.message.kind === 'versions-offer' && (offers += 1) === 1 ? [] : step(event, now));
+  leave(lab, 'ada', 'ben');
+  lab.member('ada').crash();
+  assert.deepEqual(earlierAt(lab, 'ben', 'k'), ['second', 'first']);
+});
+
+test('CV-21 a device whose disk hangs is not taken for an earlier release', () => {
+  const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
+  const ben = joinWithoutPast(lab, 'ben');
+  const { node } = ben;
+  assert.ok(node !== undefined);
+  const step = node.step.bind(node);
+  let wellAtMs: number | undefined;
+  node.step = (event, now) => {
+    if (event.kind !== 'answered' || event.answer.kind !== 'version-dots') return step(event, now);
+    wellAtMs ??= lab.queue.nowMs + 15_000;
+    if (lab.queue.nowMs >= wellAtMs) return step(event, now);
+    lab.queue.at(wellAtMs, () => ben.feed(event));
+    return [];
+  };
+  leave(lab, 'ada', 'ben');
+  lab.member('ada').crash();
+  assert.deepEqual(earlierAt(lab, 'ben', 'k'), ['second', 'first']);
+});
+
+test('CV-21 while one full disk holds up a leaver, the others are offered nothing again', () => {
+  const lab = new Lab({ up: ['ada', 'ben', 'cleo'], buckets: { notes: 'all' } });
+  const cleo = lab.member('cleo');
+  writeOver(lab, 'k', ['first', 'second']);
+  lab.until('all have it', () => lab.difference() === undefined);
+  const { node } = cleo;
+  assert.ok(node !== undefined);
+  const step = node.step.bind(node);
+  // She lacks the versions, and has no room for them.
+  node.step = (event, now) => step(event.kind === 'answered' && event.answer.kind === 'version-dots' ? { ...event, answer: { ...event.answer, dots: [] } } : event, now);
+  cleo.disk.isFull = true;
+  const offered: string[] = [];
+  lab.onMessage = (_from, to, message) => {
+    if (message.kind === 'versions-offer' && message.keys.length > 0) offered.push(to);
+  };
+  assert.equal(lab.ask('ada', { kind: 'leave', force: false })?.kind, 'departing');
+  lab.until('cleo was asked thrice', () => offered.filter((to) => to === 'cleo').length >= 3);
+  assert.equal(offered.filter((to) => to === 'ben').length, 1);
+  cleo.disk.isFull = false;
+  lab.until('ada has left', () => lab.core('ben').team.roster.get('ada')?.status === 'left');
+});
+
 test('CV-21 a leaver whose disk cannot be read for a moment does not say that it has no versions', () => {
   const lab = new Lab({ up: ['ada'], buckets: { notes: 'all' } });
   joinWithoutPast(lab, 'ben');

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { CommitResult, Kernel } from '../../../../p2p/kernel/kernel.ts';
+import type { Mutation } from '../../../../p2p/ports.ts';
 import { OwedVersions } from '../../../../p2p/repair/owed-versions.ts';
 import type { KeyRef } from '../../../../p2p/types.ts';
 import { testNode } from '../node/test-node.ts';
@@ -51,4 +52,13 @@ test('CV-21 a device that never answers keeps no other one out of what is noted'
   answer();
   assert.equal([...rows].filter((name) => name.includes('cleo')).length, 1);
   assert.equal(rows.size, 10_000);
+});
+
+test('CV-21 what a device owes that is gone is forgotten in one commit', () => {
+  const { team, kernel } = testNode({ others: ['ben'] }).core;
+  const batches = (): readonly (readonly Mutation[])[] => kernel.takeEffects().flatMap((effect) => (effect.kind === 'commit' ? [effect.batch] : []));
+  new OwedVersions(kernel, team).add('dan', ['a', 'b', 'c'].map((key) => team.keyRef('notes', key)));
+  const remembered = batches().flat().flatMap((row) => (row.kind === 'meta' && row.bytes !== undefined ? [{ name: row.name, bytes: row.bytes }] : []));
+  assert.deepEqual(new OwedVersions(kernel, team).start(remembered), []);
+  assert.deepEqual(batches(), [remembered.map(({ name }) => ({ kind: 'meta', name, bytes: undefined }))]);
 });
