@@ -38,6 +38,8 @@ export interface BackupParts {
   readonly router: PutRouter;
   readonly members: LocalMember;
   readonly dotAllocator: DotAllocator;
+  /** Is its record here known to be damaged, with nobody who could have another? */
+  readonly isLost: (ref: KeyRef) => boolean;
 }
 
 type CommandOf<K extends Command['kind']> = Extract<Command, { readonly kind: K }>;
@@ -93,8 +95,8 @@ export class KeyBackups {
       if (command.dryRun) respond(outcome);
       else this.#writeAll(ref, plan.writes, { w: this.#copiesFor(ref, acceptsStale), outcome, respond });
     };
-    // The only device of a team waits for nobody: its record is damaged, and a backup may have it. The write looks again.
-    const unread = (refusal: Refusal): void => (refusal.kind === 'unreachable' && this.#team.peers().length === 0 ? found({ object: EMPTY_OBJECT, away: [] }) : respond(refusal));
+    // A backup may have what is lost for good. The write looks again.
+    const unread = (refusal: Refusal): void => (refusal.kind === 'unreachable' && this.#parts.isLost(ref) ? found({ object: EMPTY_OBJECT, away: [] }) : respond(refusal));
     if (command.isNew === true) found({ object: EMPTY_OBJECT, away: [] });
     else if (acceptsStale && this.#aliveOwners(ref).length < this.#ownersToHear(ref)) this.#readHere(ref, respond, found);
     else this.#read(ref, unread, found);

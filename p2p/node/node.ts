@@ -46,7 +46,7 @@ import type { Scope } from '../ring/scope.ts';
 import { classOf } from '../ring/scope.ts';
 import { CollectionVotes } from '../tombstones/collection-votes.ts';
 import { TombstoneCollector } from '../tombstones/tombstone-collector.ts';
-import type { PartitionId } from '../types.ts';
+import type { KeyRef, PartitionId } from '../types.ts';
 import type { CountedRequest, Message, MessageOf } from '../wire/message.ts';
 import { isCounted, isGossip } from '../wire/message.ts';
 import { Confirmations } from '../writes/confirmations.ts';
@@ -204,8 +204,9 @@ export class Node {
       replicaServer: this.#replicaServer,
       isSettled: (member) => this.#gossip.liveness.isSettled(member),
     });
-    this.#histories = new HistoryReader(kernel, team, gets);
-    const puts = new PutCoordinator(kernel, team, fencing, replica, { dotAllocator: this.#dotAllocator, confirmations: this.confirmations, departures: this.members.departures, isLost: (ref) => this.corruptionRepair.isLost(ref) });
+    const isLost = (ref: KeyRef): boolean => this.corruptionRepair.isLost(ref);
+    this.#histories = new HistoryReader(kernel, team, gets, isLost);
+    const puts = new PutCoordinator(kernel, team, fencing, replica, { dotAllocator: this.#dotAllocator, confirmations: this.confirmations, departures: this.members.departures, isLost });
     const router = new PutRouter(kernel, team, puts);
     this.#clients = new ClientRequests(kernel, team, fencing, {
       gets,
@@ -213,7 +214,7 @@ export class Node {
       router,
       replicaServer: this.#replicaServer,
       coverage: new Coverage(kernel, team, fencing, { copies: new CopiesReader(kernel, team, this.#replicaServer), listingServer: this.#listingServer, owes }),
-      backups: new KeyBackups(kernel, team, { gets, router, members: this.members, dotAllocator: this.#dotAllocator }),
+      backups: new KeyBackups(kernel, team, { gets, router, members: this.members, dotAllocator: this.#dotAllocator, isLost }),
       histories: this.#histories,
       members: this.members,
       antiEntropy: this.antiEntropy,

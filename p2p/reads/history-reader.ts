@@ -64,11 +64,14 @@ export class HistoryReader {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   readonly #gets: GetCoordinator;
+  readonly #isLost: (ref: KeyRef) => boolean;
 
-  constructor(kernel: Kernel, team: TeamState, gets: GetCoordinator) {
+  /** @param isLost Is its record here known to be damaged, with nobody who could have another? */
+  constructor(kernel: Kernel, team: TeamState, gets: GetCoordinator, isLost: (ref: KeyRef) => boolean) {
     this.#kernel = kernel;
     this.#team = team;
     this.#gets = gets;
+    this.#isLost = isLost;
   }
 
   history(command: Extract<Command, { readonly kind: 'history' }>, respond: (outcome: HistoryOutcome | Refusal) => void): void {
@@ -105,9 +108,9 @@ export class HistoryReader {
     });
   }
 
-  /** On the only device of a team, nobody is waited for: its record is damaged, and its earlier versions are not. */
+  /** A record that is lost for good may have earlier versions that are not. */
   #withoutCurrent(ref: KeyRef, refusal: Refusal, { withOlder = false }: Pick<Extract<Command, { readonly kind: 'history' }>, 'withOlder'>, respond: (outcome: HistoryOutcome | Refusal) => void): void {
-    if (refusal.kind !== 'unreachable' || this.#team.peers().length > 0) return respond(refusal);
+    if (refusal.kind !== 'unreachable' || !this.#isLost(ref)) return respond(refusal);
     const reading: Reading = { kind: 'reading', object: EMPTY_OBJECT, hidden: [], replies: [], needed: refusal.needed, evidence: 0, away: [] };
     this.#own(ref, [], (own) => {
       if (own === undefined || own.versions.length === 0) respond(refusal);

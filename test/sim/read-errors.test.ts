@@ -56,3 +56,18 @@ test('RP-4 an unreadable deletion does not count as gone', () => {
   lab.run(100);
   assert.deepEqual(answer, [false, false]);
 });
+
+test('AE-32 the only device takes no record for damaged that it cannot read for a moment', () => {
+  const lab = new Lab({ up: ['ada'] });
+  const name = { bucket: NOTES, key: KEY };
+  const first = lab.put(NOTES, KEY, 'v1');
+  const backup = lab.ask('ada', { kind: 'export', ...name });
+  assert.ok(first?.kind === 'written' && backup?.kind === 'exported');
+  assert.equal(lab.put(NOTES, KEY, 'v2', 'ada', { context: first.context })?.kind, 'written');
+  const { node } = lab.member('ada');
+  assert.ok(node !== undefined);
+  const step = node.step.bind(node);
+  node.step = (event, now) => step(event.kind === 'read' ? { kind: 'store-failed', token: event.token, failure: 'transient', message: 'too many open files' } : event, now);
+  assert.equal(lab.ask('ada', { kind: 'import', ...name, context: backup.context, siblings: backup.siblings, dryRun: true })?.kind, 'unreachable');
+  assert.equal(lab.ask('ada', { kind: 'history', ...name })?.kind, 'unreachable');
+});
