@@ -58,10 +58,10 @@ export class Disk {
   onObject: (ref: KeyRef, bytes: Uint8Array, isHint: boolean) => void = () => undefined;
   /** Told when the disk lost a record, or `undefined`: all that it was. */
   onLoss: (keyId: string | undefined) => void = () => undefined;
-  /** How often it did. */
-  losses = 0;
   /** Told of each key that is given up, with what was there of it. */
   onDrop: (keyId: string, bytes: Uint8Array) => void = () => undefined;
+  /** How often it lost each key, and under `undefined` all. */
+  readonly #losses = new Map<string | undefined, number>();
   readonly #name: string;
   readonly #queue: EventQueue;
   readonly #random: SeededRandom;
@@ -186,8 +186,13 @@ export class Disk {
     return this.#thinned.get(keyId) ?? 0;
   }
 
+  /** How often it has lost this record. */
+  lossesOf(keyId: string): number {
+    return (this.#losses.get(keyId) ?? 0) + (this.#losses.get(undefined) ?? 0);
+  }
+
   #lose(keyId: string | undefined): void {
-    this.losses += 1;
+    this.#losses.set(keyId, (this.#losses.get(keyId) ?? 0) + 1);
     this.onLoss(keyId);
   }
 

@@ -54,6 +54,8 @@ const NOTICED_MS = 2_000;
 const WELL_MS = 20;
 /** Two frames that take longer than this, there and back, may come too late for whoever waits. */
 const LATE_MS = 500;
+/** One alone that takes longer than this may come when a read has given up its sender. */
+const OVERDUE_MS = 1_000;
 /** Frames of as much go in pieces: no other waits for them. */
 const LARGE_BYTES = 1024 * 1024;
 /** While one is on its way, both sides are told so often that it gets on. */
@@ -78,6 +80,7 @@ export class Network {
   /** How many were that late, though nothing was the matter, and when the last one comes. */
   lateFrames = 0;
   lastLateMs = Number.NEGATIVE_INFINITY;
+  overdueFrames = 0;
   #loss: number;
   #duplication: number;
   #reordering: number;
@@ -232,6 +235,7 @@ export class Network {
     const atMs = isOvertaken ? arrivalMs + this.#random.exponential(this.#latencyMs * 4) : inOrderMs;
     if (atMs - this.#queue.nowMs > LATE_MS) {
       this.lateFrames += 1;
+      this.overdueFrames += Number(atMs - this.#queue.nowMs > OVERDUE_MS);
       this.lastLateMs = Math.max(this.lastLateMs, atMs);
     }
     this.#queue.at(atMs, () => {

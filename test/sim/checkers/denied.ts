@@ -16,10 +16,10 @@ import { demand } from '../violation.ts';
 export function watchDenied(sim: Simulator, history: History, member: SimMember, refs: readonly KeyRef[], r?: QuorumSpec): (ref: KeyRef, shown: ReadonlySet<string>) => void {
   const { boots } = member;
   // A disk that lost a block meanwhile may have had the write before and after, and not when it was asked.
-  const losses = lossesOf(sim);
+  const losses = new Map(refs.map((ref) => [ref.id, lossesOf(sim, ref)]));
   const before = new Map(refs.map((ref) => [ref.id, lastingWrites(sim, history, member, ref)]));
   return (ref, shown) => {
-    if (member.boots !== boots || lossesOf(sim) !== losses || isForOne(member, ref, r)) return;
+    if (member.boots !== boots || lossesOf(sim, ref) !== losses.get(ref.id) || isForOne(member, ref, r)) return;
     const seen = history.seenByWrites(ref);
     const lasting = lastingWrites(sim, history, member, ref);
     const denied = before.get(ref.id)?.find((write) => lasting.includes(write) && !shown.has(write.id) && !seen.has(write.id) && !history.isReplaceable(write));
@@ -27,8 +27,8 @@ export function watchDenied(sim: Simulator, history: History, member: SimMember,
   };
 }
 
-function lossesOf({ members }: Simulator): number {
-  return [...members.values()].reduce((sum, { disk }) => sum + disk.losses, 0);
+function lossesOf({ members }: Simulator, { id }: KeyRef): number {
+  return [...members.values()].reduce((sum, { disk }) => sum + disk.lossesOf(id), 0);
 }
 
 /** Acknowledged by enough owners, of whom one at least is still there. None has lost it: a removed device took it along. */

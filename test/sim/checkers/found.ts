@@ -23,14 +23,14 @@ interface Held {
 export function watchFound(sim: Simulator, history: History, member: SimMember, refs: readonly KeyRef[]): (missing: KeyRef) => void {
   const { network } = sim;
   // A question that was asked before the network healed may have been lost.
-  const { isLossless, lateFrames } = network;
+  const { isLossless, overdueFrames } = network;
   const { boots } = member;
   const known = new Map(refs.map((ref) => [ref.id, heldNow(sim, member, ref)]));
   return (missing) => {
     if (!history.knowsAll || sim.hadClones) return;
     // Out of the team it exports what it has.
     if (member.node?.core.team.departed !== undefined) return;
-    if (!isLossless || network.lateFrames !== lateFrames || member.boots !== boots) return;
+    if (!isLossless || network.overdueFrames !== overdueFrames || member.boots !== boots) return;
     for (const { holder, boots: before, bytes } of known.get(missing.id) ?? []) {
       if (holder.boots !== before || !canTell(sim, member, holder, missing)) continue;
       const write = firstStanding(history, missing, decoded(bytes), decoded(holder.disk.objects.get(missing.id)?.bytes ?? bytes));

@@ -76,7 +76,7 @@ function keptWrites(sim: Simulator, history: History, member: SimMember, ref: Ke
     const { disk } = sim.member(owner);
     const bytes = disk.damaged.has(ref.id) ? undefined : disk.objects.get(ref.id)?.bytes;
     // A disk that lost a block has forgotten some, and may have got them back since.
-    return bytes === undefined ? [] : [{ owner: `${owner} ${disk.losses}`, context: decoded(bytes).context }];
+    return bytes === undefined ? [] : [{ owner: `${owner} ${disk.lossesOf(ref.id)}`, context: decoded(bytes).context }];
   });
   const writes = contexts.length < needed ? [] : history.writesOf(ref).filter(({ value }) => value !== undefined);
   const ownersOf = ({ dots }: WriteRecord): readonly string[] => contexts.filter(({ context }) => [...dots.values()].some(({ dot }) => covers(context, dot))).map(({ owner }) => owner);
