@@ -6,6 +6,7 @@
  * ends. So partition i is (i·2^128/Q, (i+1)·2^128/Q], and position 0 ends the last one.
  */
 import { PARTITIONS_MAX } from '../bounds.ts';
+import { toHex } from '../bytes/bytes.ts';
 import { shortHash } from '../bytes/short-hash.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
 import { LEAVES_PER_PARTITION } from '../ports.ts';
@@ -65,9 +66,7 @@ export function ringSteps(distance: bigint): number {
 }
 
 export function positionToBigint(position: Position): bigint {
-  let value = 0n;
-  for (const byte of position) value = (value << 8n) | BigInt(byte);
-  return value;
+  return BigInt(`0x${toHex(position)}`);
 }
 
 /** The first `count` bits as a number; `count` at most 32. */

@@ -12,21 +12,21 @@ import type { MemberId } from '../types.ts';
 import { fairShares } from './fair-share.ts';
 import type { VirtualNode } from './hash-ring.ts';
 import { createRing, ownerIndex, walk } from './hash-ring.ts';
-import { partitionEnd, RING_SIZE } from './position.ts';
+import { partitionEnd } from './position.ts';
 import type { RingMember } from './ring-member.ts';
 import { tokenCount, virtualNodes } from './virtual-nodes.ts';
 
 /** Evenness is for what most buckets keep. */
 const COPIES = 3;
 const SEEDS_TRIED = 512;
-/** Virtual nodes hashed in all: some 20 ms. */
+/** Virtual nodes hashed in all: the engine does nothing else meanwhile. */
 const TOKENS_MAX = 16_384;
 
 /** The last of those whom a partition's walk meets in time. */
 interface Last {
   readonly end: bigint;
   readonly member: MemberId;
-  readonly distance: bigint;
+  readonly token: bigint;
 }
 
 /** @param members Those the joiner will share the ring with; a record of its own does not count. */
@@ -61,19 +61,17 @@ function walkAll(others: readonly RingMember[], partitions: number): { readonly 
     const met = walk(ring, end, seats, COPIES);
     for (const { member } of met) loads.set(member, (loads.get(member) ?? 0) + 1);
     const last = met.at(-1);
-    if (last !== undefined) lasts.push({ end, member: last.member, distance: distanceTo(end, last) });
+    if (last !== undefined) lasts.push({ end, member: last.member, token: last.token });
   }
   return { loads, lasts };
 }
 
 /** Members that give up a partition because the joiner is met before. */
 function losers(lasts: readonly Last[], own: readonly VirtualNode[]): readonly MemberId[] {
-  return lasts.flatMap(({ end, member, distance }) => {
-    const node = own[ownerIndex(own, end)];
-    return node !== undefined && distanceTo(end, node) < distance ? [member] : [];
-  });
-}
-
-function distanceTo(end: bigint, { token }: VirtualNode): bigint {
-  return (token - end + RING_SIZE) % RING_SIZE;
+  const isMetBefore = ({ end, token }: Last): boolean => {
+    const first = own[ownerIndex(own, end)]?.token ?? token;
+    // The way from the partition's end to that member may lead past zero.
+    return end <= token ? end <= first && first < token : end <= first || first < token;
+  };
+  return lasts.filter(isMetBefore).map(({ member }) => member);
 }
