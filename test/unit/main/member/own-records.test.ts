@@ -160,6 +160,74 @@ test('BK-110 an export says that it lacks what a lost sector of the log had', as
   assert.equal(lacksSome, true);
 });
 
+test('ST-135 a lost key leaves the records one call away', async () => {
+  const dataDir = join(root, 'keyless');
+  const before = await started(dataDir, '--create-team', 'Alone', '--partitions', '8');
+  await put(before, 'a week of work');
+  await before.stop();
+  rmSync(join(dataDir, 'identity.key'));
+  const offered = async (member: Member) => (await member.dispatch.call('status', {})).setAside;
+  const [first, foreign] = [await started(dataDir), [{ folder: 'store.foreign-1', team: 'Alone' }]];
+  assert.deepEqual(await offered(first), foreign);
+  await first.stop();
+  const member = await started(dataDir, '--create-team', 'Anew', '--partitions', '16');
+  assert.deepEqual(await offered(member), foreign, 'also at later starts');
+  const take = (dryRun: boolean): Promise<ImportReport> => broughtBack(member, { dryRun, from: 'store.foreign-1' });
+  assert.deepEqual([(await take(true)).written, (await offered(member))?.length], [1, 1]);
+  const { written, failures } = await take(false);
+  assert.deepEqual([written, failures, await valuesIn(member), await offered(member)], [1, 0, ['a week of work'], undefined]);
+  assert.equal((await take(false)).present, 1, 'a second time there is nothing to do');
+  await member.stop();
+});
+
+test('BK-110 an export of a folder says what it leaves out', async () => {
+  const [dataDir, backup] = [join(root, 'spoilt'), join(root, 'spoilt.jsonl')];
+  const member = await started(dataDir, '--create-team', 'Alone', '--partitions', '8');
+  await put(member, 'lost');
+  await member.dispatch.call('put', { bucket: 'notes', key: 'other', value: 'there', encoding: 'utf8', contentType: 'text/plain' });
+  await member.stop();
+  await spoilRow(join(dataDir, 'store'), objectKey(keyRef(RECORD.bucket, RECORD.key, 8)));
+  assert.match(await exported('--from', dataDir, '--file', backup), /some records are damaged on this disk, and not in the backup/);
+  assert.match(readFileSync(backup, 'utf8'), /^[^\n]*"key":"other"[^\n]*\n$/);
+});
+
+test('BK-110 what a lost part of a file had is missing each time', async () => {
+  const [dataDir, from, backup] = [join(root, 'gaps'), 'store.removed-1', join(root, 'gaps.jsonl')];
+  const before = await started(dataDir, '--create-team', 'Alone', '--partitions', '8');
+  for (let index = 0; index < 30; index += 1) await before.dispatch.call('put', { bucket: 'notes', key: `note ${index}`, value: `${index} `.repeat(1_500), encoding: 'utf8', contentType: 'text/plain' });
+  await before.stop();
+  const aside = join(dataDir, from);
+  cpSync(join(dataDir, 'store'), aside, { recursive: true });
+  // What the log has is in tables from the next opening on.
+  await (await openStore({ dir: aside })).close();
+  const [table = assert.fail()] = tablesOf(aside);
+  const { data } = layoutOf(readFileSync(join(aside, table)));
+  const { offset } = data.find(({ from }) => from[0] === objectKey(keyRef('notes', 'any', 8))[0]) ?? assert.fail();
+  spoil(aside, table, [[offset + 7, 0x35], [offset + 99, 0x53]]);
+  for (const _ of ['first', 'second']) assert.match(await exported('--from', aside, '--file', backup), /some records are damaged on this disk, and not in the backup/);
+  assert.ok(readFileSync(backup, 'utf8').split('\n').length <= 30);
+  cpSync(aside, join(root, 'gaps-now', from), { recursive: true });
+  const member = await started(join(root, 'gaps-now'), '--create-team', 'Anew', '--partitions', '8');
+  for (const dryRun of [true, false, false]) assert.equal((await broughtBack(member, { from, dryRun })).failures, 1);
+  assert.equal((await member.dispatch.call('status', {})).setAside?.length, 1, 'not all of it is back');
+  await member.stop();
+});
+
+test('ST-135 what was replaced since is brought back if asked for', async () => {
+  const [dataDir, from] = [join(root, 'changed'), 'store.removed-1'];
+  const before = await started(dataDir, '--create-team', 'Alone', '--partitions', '8');
+  await put(before, 'older');
+  await before.stop();
+  cpSync(join(dataDir, 'store'), join(dataDir, from), { recursive: true });
+  const member = await started(dataDir);
+  await put(member, 'newer', (await member.dispatch.call('get', RECORD)).context ?? undefined);
+  const { written, superseded } = await broughtBack(member, { from, dryRun: true });
+  assert.deepEqual([written, superseded], [0, 1]);
+  assert.equal((await broughtBack(member, { from, dryRun: true, bringBack: true })).broughtBack, 1);
+  await assert.rejects(broughtBack(member, { from: '../changed/store', dryRun: true }), { code: 'NOT_FOUND' });
+  await member.stop();
+});
+
 test('AE-32 the only computer gets a damaged record back from its history or a backup', async () => {
   const [dataDir, backup] = [join(root, 'damaged'), join(root, 'before.jsonl')];
   let member = await started(dataDir, '--create-team', 'Alone', '--partitions', '8');
