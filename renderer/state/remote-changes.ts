@@ -42,7 +42,9 @@ export class RemoteChanges {
     const read = await readKey(client, name()).then((found) => merged(client, name(), found)).catch(() => null);
     const { sent } = saving;
     const madeOf = { context: before?.context ?? '', saved: this.#text.savedText };
-    const hasSent = read !== null && sent !== null && (await hasArrived(client, name(), { ...madeOf, text: sent.text }, read).catch(() => false));
+    const hasCome = read !== null && sent !== null && (await hasArrived(client, name(), { ...madeOf, text: sent.text }, read).catch(() => false));
+    // The text may have been given up meanwhile.
+    const hasSent = hasCome && saving.sent === sent;
     if (read === null || (isClosed() && !hasSent)) return;
     if (saving.isRunning || this.#text.read !== before) return this.look();
     if (hasSent) {

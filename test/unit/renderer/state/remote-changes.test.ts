@@ -47,19 +47,26 @@ test('LV-6 an old copy with the text that was just saved is no base for the next
   assert.deepEqual(api.values(), ['last\n']);
 });
 
-test('TS-128 a save whose answer was lost does not undo a deletion', async (context) => {
-  const { app, entry, api, after, moves, tell } = await open(context, { earlier: [] });
-  api.lost = 1;
-  entry.edit('A\n', 'source', true);
-  await after(1_000);
-  entry.edit('A B\n', 'source', true);
-  Object.assign(app.client, { history: () => Promise.resolve({ versions: [{ value: 'A\n' }, { value: TEXT }] }) });
-  entry.heldBack = 'no number';
-  await moves.settle(NAME);
-  await api.delete({ ...NAME, context: api.read.context });
-  moves.abandon(NAME);
-  await tell();
-  entry.close();
-  await after(10_000);
-  assert.deepEqual(api.values(), [null]);
-});
+for (const isHeardFirst of [false, true]) {
+  test(`TS-128 a save whose answer was lost does not undo a deletion${isHeardFirst ? ' that is heard of first' : ''}`, async (context) => {
+    const { app, entry, api, after, moves, tell } = await open(context, { earlier: [] });
+    api.lost = 1;
+    entry.edit('A\n', 'source', true);
+    await after(1_000);
+    entry.edit('A B\n', 'source', true);
+    let answer = (): void => undefined;
+    const answered = new Promise<void>((resolve) => (answer = resolve));
+    Object.assign(app.client, { history: () => answered.then(() => ({ versions: [{ value: 'A\n' }, { value: TEXT }] })) });
+    entry.heldBack = 'no number';
+    await moves.settle(NAME);
+    await api.delete({ ...NAME, context: api.read.context });
+    if (!isHeardFirst) moves.abandon(NAME);
+    await tell();
+    if (isHeardFirst) moves.abandon(NAME);
+    answer();
+    await settle();
+    entry.close();
+    await after(10_000);
+    assert.deepEqual(api.values(), [null]);
+  });
+}
