@@ -22,13 +22,14 @@ interface Writing {
 }
 
 interface ColumnWriting extends Writing {
-  /** Its cells leave no doubt about the decimal mark. */
-  readonly isMarkShown: boolean;
+  /** A cell such as `2.500,50` shows that points part thousands here. */
+  readonly hasThousands: boolean;
 }
 
 /** Digits and what stands between them. With a zero before others it is a code. */
 const SHOWN = /^[-+\u2212]?(?!0\d)\d(?:[\d.,'’\s]*\d)?$/;
 const JSON_NUMBER = /^-?\d+(?:\.\d+)?$/;
+const THOUSANDS_AND_COMMA = /\d\.\d{3},\d/;
 const DATE = /^(\d{1,2})([./-])(\d{1,2})\2(\d{4})$/;
 const YEAR_FIRST = /^(\d{4})[./](\d{1,2})[./](\d{1,2})$/;
 /** In the HTML that a spreadsheet puts beside its text. Google Sheets makes no table of one cell. */
@@ -51,7 +52,7 @@ export function valuesFrom(data: Pick<DataTransfer, 'types' | 'getData'> | null,
     const text = cell.trim();
     switch (kind) {
       case 'number': {
-        const amount = SHOWN.test(text) && (isFormatted || writingAt(at).isMarkShown || !JSON_NUMBER.test(text)) ? readAmount(text, writingAt(at).decimalMark) : undefined;
+        const amount = SHOWN.test(text) && (isFormatted || writingAt(at).hasThousands || !JSON_NUMBER.test(text)) ? readAmount(text, writingAt(at).decimalMark) : undefined;
         return amount?.isExact === true ? amount.value.toFixed(amount.decimals) : cell;
       }
       case 'date':
@@ -80,7 +81,8 @@ function writingOf(cells: readonly string[], reader: Writing): ColumnWriting {
   const dates = cells.map((cell) => DATE.exec(cell.trim()) ?? []);
   const isDay = (place: 1 | 3): boolean => dates.some((date) => Number(date[place]) > 12);
   const shown = decimalMarkIn(cells);
-  return { decimalMark: shown ?? reader.decimalMark, isMarkShown: shown !== undefined, isMonthFirst: !isDay(1) && (isDay(3) || reader.isMonthFirst) };
+  const hasThousands = shown === ',' && cells.some((cell) => THOUSANDS_AND_COMMA.test(cell));
+  return { decimalMark: shown ?? reader.decimalMark, hasThousands, isMonthFirst: !isDay(1) && (isDay(3) || reader.isMonthFirst) };
 }
 
 function dateIn(text: string, isMonthBefore: boolean): string | undefined {

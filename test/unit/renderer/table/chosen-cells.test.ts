@@ -101,6 +101,7 @@ test('TB-11 numbers of a spreadsheet are pasted as it means them', async () => {
   assert.deepEqual(written(GERMAN, SHEET, '1.250', '2.000.000', '1.250'), ['1250', '2000000', '"1.250"']);
   assert.deepEqual(written(AMERICAN, SHEET, '1.250', '1,250', 'x'), ['1.250', '1250', '"x"']);
   assert.deepEqual(written(AMERICAN, SHEET, '1.250', '12,50', 'x'), ['1250', '12.50', '"x"'], 'the cells tell it');
+  assert.deepEqual(written(GERMAN, PLAIN, '1.250', '12,50', 'x'), ['1.250', '12.50', '"x"'], 'one comma says nothing of the points in a text');
   for (const data of [PLAIN, copied('<p>3.141</p>')]) assert.deepEqual(written(GERMAN, data, '3.141', '12', 'x'), ['3.141', '12', '"x"'], 'no spreadsheet has written it');
   assert.deepEqual(written(GERMAN, copied('<span data-sheets-root="1">3.141</span>'), '3.141', '12', 'x'), ['3141', '12', '"x"'], 'one cell of Google Sheets');
   assert.deepEqual(written(AMERICAN, PLAIN, '1.250', '2.500,50', 'x'), ['1250', '2500.50', '"x"'], 'the cells tell it of any text');
