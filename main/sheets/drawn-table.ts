@@ -14,6 +14,7 @@ const DRAWN_LINE = /^[|+]?(?:[\s:]*-{2,}[\s:]*[|+])+[\s:]*(?:-{2,}[\s:]*)?$/;
 /** Between borders one dash is enough. Without them it may stand for a missing value. */
 const SHORT_LINE = /^\|(?: *:?-+:? *\|)+$/;
 const BETWEEN_CELLS = /(?<!\\)\|/;
+const CELL_BEGINS = /(?:^|[,;\t\r\n] ?)$/;
 /** What psql prints below a table. */
 const ROW_COUNT = /^\(\d+ \p{L}+\)$/u;
 
@@ -29,9 +30,11 @@ export function drawnRows(text: string): readonly (readonly string[])[] | undefi
   return lines.map((line, at) => (isDrawn(line, at) ? [] : cellsOf(line, head)));
 }
 
-/** A cell of a CSV file may have a drawn table in it. */
+/** A cell of a CSV file may have a drawn table in it. A quote within a cell, as in `27"`, opens none. */
 function isInQuotes(text: string, at: number): boolean {
-  return text.slice(0, at).split('"').length % 2 === 0;
+  const before = text.slice(0, at).replaceAll('""', '');
+  const last = before.lastIndexOf('"');
+  return last !== -1 && CELL_BEGINS.test(before.slice(Math.max(0, last - 2), last));
 }
 
 /** @param head Has a border where the other rows have one. */

@@ -18,8 +18,8 @@ const SAMPLE_CHARS = 64 * 1024;
 const SEPARATOR_LINE = /^sep=(.)\r?\n/i;
 /** What programs save under the name of a table, though it is none: web pages as XLS, and reports. */
 const OTHERS: readonly (readonly [begin: RegExp, what: string])[] = [
-  // Names of columns may stand in angle brackets, too, and cells may have parts of pages in them.
-  [/^\s*<(?:!doctype html|html[\s>]|\?xml\s|(?:!--|(?:table|tr|meta|head|body|style|link|div|span|font|center|p|br|b|h\d)[\s/>])[^]*<\/t(?:able|r|d)>)/i, 'a web page, whatever its name says'],
+  // Names of columns may stand in angle brackets, too: a separator follows the first one then, and cells may have parts of pages in them.
+  [/^\s*<(?:!doctype html|html[\s>]|\?xml\s|(?![^<>]*>(?:[,;|]|\t(?!\s*<t[rdh][\s>])))[^]*<\/t(?:able|r|d)>)/i, 'a web page, whatever its name says'],
   [/^%PDF-/, 'a PDF'],
   [/^\{\\rtf/, 'a text document'],
 ];

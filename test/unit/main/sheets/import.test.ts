@@ -90,6 +90,8 @@ test('SH-5 a file that is no table is refused', async () => {
     ['\uFEFF<html xmlns:x="urn:schemas-microsoft-com:office:excel"><table><tr><td>a</td></tr></table>', /web page/],
     ['<?xml version="1.0"?>\n<Workbook/>', /web page/],
     ['<table border=1>\n<tr><td>a,b</td></tr>\n', /web page/],
+    ['<title>Report</title>\n<table>\n<tr><td>a,b</td></tr>\n', /web page/],
+    ['<script src="sort.js"></script><table><tr><td>a,b</td></tr>', /web page/],
     ['%PDF-1.7\n1 0 obj\n', /PDF/],
     ['{\\rtf1\\ansi a;b\\par\n}', /text document/],
   ];

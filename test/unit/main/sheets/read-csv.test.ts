@@ -87,11 +87,15 @@ test('SH-1 a table that is drawn with lines has no records of dashes', async () 
 
 test('SH-1 a table that is drawn within a cell stays in it', async () => {
   const sizes = 'Sizes:\n| a | b |\n|---|---|\n| 1 | 2 |';
-  const rows = [['Name', 'Notes', 'Count'], ['Lamp', sizes, '3'], ['Desk', 'plain', '4']];
+  const rows = [['Name', 'Notes', 'Count'], ['Monitor 27"', 'plain', '1'], ['Lamp', sizes, '3'], ['Desk', 'plain', '4']];
   for (const [above, mark] of [['', ','], ['', '\t'], ['sep=;\n', ';']] as const) {
     const file = above + rows.map((row) => row.map((cell) => (cell === sizes ? `"${cell}"` : cell)).join(mark)).join('\r\n');
     assert.deepEqual((await readCsv(Buffer.from(file), 'text/csv')).rows, rows, file);
   }
+});
+
+test('SH-1 an inch mark above a drawn table opens no cell', async () => {
+  assert.deepEqual((await readCsv(Buffer.from('Monitors 27"\n| Name | Count |\n|---|---|\n| Lamp | 3 |'), 'text/csv')).rows, [['Monitors 27"'], ['Name', 'Count'], [], ['Lamp', '3']]);
 });
 
 test('SH-1 a file that names its separator is cut by it', async () => {
