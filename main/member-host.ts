@@ -43,8 +43,8 @@ export interface MemberHostParts<Port> {
   readonly onDown: () => void;
   /** Answer with `unlock`, in this run of the member. */
   readonly onLocked: (wasWrong: boolean) => void;
-  /** Answers at once: the keychain of this computer is asked and waited for. */
-  readonly onKeychain: (ask: KeychainAsk) => KeychainAnswer;
+  /** Never rejects. May wait for the user to unlock the keychain. */
+  readonly onKeychain: (ask: KeychainAsk) => Promise<KeychainAnswer>;
   readonly onSafeMode: (reason: string) => void;
 }
 
@@ -143,8 +143,15 @@ export class MemberHost<Port> {
     if (message === null) return;
     if (message.type === 'ready') this.#apply({ type: 'ready' });
     else if (message.type === 'locked') this.#parts.onLocked(message.wasWrong);
-    else if (message.type === 'keychain') this.#process?.answer(this.#parts.onKeychain(message));
+    else if (message.type === 'keychain') void this.#askKeychain(message);
     else this.#apply({ type: 'failed', failure: message });
+  }
+
+  /** A restarted member reuses request ids, so only the process that asked gets the answer. */
+  async #askKeychain(ask: KeychainAsk): Promise<void> {
+    const asking = this.#process;
+    const answer = await this.#parts.onKeychain(ask);
+    if (this.#process === asking) asking?.answer(answer);
   }
 }
 

@@ -2,15 +2,24 @@ import { KEYCHAIN_SEALED_BYTES_MAX, KEYCHAIN_SECRET_BYTES } from '../../p2p/boun
 import { KEYCHAIN_FORGOT, type KeychainAnswer, type KeychainAsk } from '../member/keychain-messages.ts';
 import type { KeychainStanding } from './contract.ts';
 
-/** The parts of Electron's `safeStorage` that are used here. */
-export interface SafeStorage {
-  /** May ask the person whose keychain it is. */
+/** The asynchronous calls of Electron's `safeStorage`. They also decrypt what the synchronous calls encrypted. */
+export interface AsyncEncryption {
+  isAsyncEncryptionAvailable(): Promise<boolean>;
+  encryptStringAsync(text: string): Promise<Buffer>;
+  decryptStringAsync(sealed: Buffer): Promise<{ readonly result: string }>;
+}
+
+/** Deprecated in Electron 45; the only calls of Electron 33. */
+interface SyncEncryption {
   isEncryptionAvailable(): boolean;
-  /** On Linux only. Asks nobody. */
-  getSelectedStorageBackend(): string;
   encryptString(text: string): Buffer;
   decryptString(sealed: Buffer): string;
 }
+
+export type SafeStorage = (AsyncEncryption | SyncEncryption) & {
+  /** Linux only. Unlike the other calls, it never prompts the user. */
+  getSelectedStorageBackend(): string;
+};
 
 /** Names of the keychains of Linux, by the backends that Electron finds. Any other is none. */
 const ON_LINUX: ReadonlyMap<string, string> = new Map([
@@ -25,6 +34,8 @@ const ELSEWHERE: ReadonlyMap<string, string> = new Map([
 ]);
 /** Chromium's mark of what it encrypted on Linux under a password that stands in its source. */
 const NO_PROTECTION = 'v10';
+/** In Electron's error message when the keychain is locked or access was denied. */
+const LOCKED = 'temporarily unavailable';
 
 type Done = { readonly bytes: Uint8Array } | { readonly refusal: string };
 
@@ -49,33 +60,44 @@ export class SystemKeychain {
     return { isUsable: false, words: 'No keychain was found in this desktop session.' };
   }
 
-  answer({ id, verb, bytes }: KeychainAsk): KeychainAnswer {
+  async answer({ id, verb, bytes }: KeychainAsk): Promise<KeychainAnswer> {
+    const { standing } = this;
+    if (!standing.isUsable) return { type: 'keychain', id, refusal: standing.words };
+    const denied = { type: 'keychain', id, refusal: `No access was given to ${standing.words}: it does not run, is locked, or somebody said no.` } as const;
     try {
-      const { standing } = this;
-      if (!standing.isUsable) return { type: 'keychain', id, refusal: standing.words };
-      if (!this.#storage.isEncryptionAvailable()) {
-        return { type: 'keychain', id, refusal: `No access was given to ${standing.words}: it does not run, is locked, or somebody said no.` };
-      }
-      const done = verb === 'seal' ? this.#seal(bytes) : this.#open(bytes);
+      const encryption = asyncEncryptionOf(this.#storage);
+      if (!(await encryption.isAsyncEncryptionAvailable())) return denied;
+      const done = await (verb === 'seal' ? this.#seal(encryption, bytes) : this.#open(encryption, bytes));
       return { type: 'keychain', id, ...done };
-    } catch {
+    } catch (error) {
+      if (error instanceof Error && error.message.includes(LOCKED)) return denied;
       // The text of the error may contain the secret.
       return { type: 'keychain', id, refusal: verb === 'open' ? KEYCHAIN_FORGOT : 'It took nothing. Try again, or choose a passphrase.' };
     }
   }
 
-  /** Only what comes back is kept: a keychain that forgets at once shall cost nothing. */
-  #seal(secret: Uint8Array): Done {
-    const sealed = new Uint8Array(this.#storage.encryptString(textOf(secret)));
-    const isFeigned = this.#platform === 'linux' && Buffer.from(sealed).subarray(0, NO_PROTECTION.length).toString('latin1') === NO_PROTECTION;
-    const isWhole = sealed.byteLength > 0 && sealed.byteLength <= KEYCHAIN_SEALED_BYTES_MAX && this.#storage.decryptString(Buffer.from(sealed)) === textOf(secret);
-    return isFeigned || !isWhole ? { refusal: 'It did not keep what it was given. Choose a passphrase.' } : { bytes: sealed };
+  /** Decrypts the result once, so that a keychain that loses secrets is refused before it locks the device out. */
+  async #seal(encryption: AsyncEncryption, secret: Uint8Array): Promise<Done> {
+    const sealed = await encryption.encryptStringAsync(textOf(secret));
+    const isFeigned = this.#platform === 'linux' && sealed.subarray(0, NO_PROTECTION.length).toString('latin1') === NO_PROTECTION;
+    const isWhole = sealed.byteLength > 0 && sealed.byteLength <= KEYCHAIN_SEALED_BYTES_MAX && (await encryption.decryptStringAsync(sealed)).result === textOf(secret);
+    return isFeigned || !isWhole ? { refusal: 'It did not keep what it was given. Choose a passphrase.' } : { bytes: new Uint8Array(sealed) };
   }
 
-  #open(sealed: Uint8Array): Done {
-    const secret = new Uint8Array(Buffer.from(this.#storage.decryptString(Buffer.from(sealed)), 'base64url'));
+  async #open(encryption: AsyncEncryption, sealed: Uint8Array): Promise<Done> {
+    const { result } = await encryption.decryptStringAsync(Buffer.from(sealed));
+    const secret = new Uint8Array(Buffer.from(result, 'base64url'));
     return secret.byteLength === KEYCHAIN_SECRET_BYTES ? { bytes: secret } : { refusal: KEYCHAIN_FORGOT };
   }
+}
+
+function asyncEncryptionOf(storage: SafeStorage): AsyncEncryption {
+  if ('encryptStringAsync' in storage) return storage;
+  return {
+    isAsyncEncryptionAvailable: async () => storage.isEncryptionAvailable(),
+    encryptStringAsync: async (text) => storage.encryptString(text),
+    decryptStringAsync: async (sealed) => ({ result: storage.decryptString(sealed) }),
+  };
 }
 
 function textOf(secret: Uint8Array): string {

@@ -1,7 +1,5 @@
-import type { SafeStorage } from '../../../../main/desktop/keychain.ts';
-
 /** Electron's `safeStorage` as it behaves: a secret for each account, which a reset replaces. */
-export class FakeSafeStorage implements SafeStorage {
+export class FakeSafeStorage {
   backend = 'gnome_libsecret';
   isAvailable = true;
   /** Stands for the secret of the account's keyring. */

@@ -1,7 +1,7 @@
 /** SC-17, SC-18: what the desktop asks of this computer's keychain, and what it says where there is none. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { SystemKeychain } from '../../../../main/desktop/keychain.ts';
+import { type SafeStorage, SystemKeychain } from '../../../../main/desktop/keychain.ts';
 import { KeychainAtParent } from '../../../../main/member/keychain-at-parent.ts';
 import { keychainAnswerOf, keychainAskOf } from '../../../../main/member/keychain-messages.ts';
 import { FakeSafeStorage } from './fake-safe-storage.ts';
@@ -9,11 +9,11 @@ import { FakeSafeStorage } from './fake-safe-storage.ts';
 const SECRET = Uint8Array.from({ length: 32 }, (_, at) => 255 - at);
 
 /** The member's keychain over the shell's, as the two processes have it. */
-function started(storage: FakeSafeStorage, platform = 'linux'): KeychainAtParent {
+function started(storage: SafeStorage, platform = 'linux'): KeychainAtParent {
   const system = new SystemKeychain(platform, storage);
   const member: KeychainAtParent = new KeychainAtParent((message) => {
     const ask = keychainAskOf(structuredClone(message)) ?? assert.fail('what the member asks is not understood');
-    member.receive(structuredClone(system.answer(ask)));
+    void system.answer(ask).then((answer) => member.receive(structuredClone(answer)));
   });
   return member;
 }
@@ -25,6 +25,24 @@ test('SC-17 the keychain opens what it sealed, also after a restart', async () =
     assert.equal(Buffer.from(sealed).includes(Buffer.from(SECRET)), false);
     assert.deepEqual(await started(storage, platform).open(sealed), SECRET, platform);
   }
+});
+
+test('SC-17 the asynchronous calls open a synchronously sealed secret', async () => {
+  const keyring = new FakeSafeStorage();
+  const current: SafeStorage = {
+    getSelectedStorageBackend: () => keyring.backend,
+    isAsyncEncryptionAvailable: async () => true,
+    encryptStringAsync: async (text) => keyring.encryptString(text),
+    decryptStringAsync: async (sealed) => {
+      if (!keyring.isAvailable) throw new Error('safeStorage.decryptStringAsync is temporarily unavailable. Please try again.');
+      return { result: keyring.decryptString(sealed) };
+    },
+  };
+  const sealed = keyring.encryptString(Buffer.from(SECRET).toString('base64url'));
+  assert.deepEqual(await started(current).open(sealed), SECRET);
+  assert.deepEqual(await started(keyring).open(await started(current).seal(SECRET)), SECRET);
+  keyring.isAvailable = false;
+  await assert.rejects(started(current).open(sealed), /No access .*is locked/);
 });
 
 test('SC-18 Electron’s own fallback does not count as a keychain', async () => {
