@@ -71,6 +71,12 @@ export default tseslint.config(
     },
   },
   {
+    files: ['renderer/**/*.{ts,svelte}'],
+    rules: {
+      'no-restricted-properties': ['error', { object: 'URL', property: 'createObjectURL', message: 'A blob: URL has the origin of the window. Use renderer/files/blob-url.ts.' }],
+    },
+  },
+  {
     files: ['test/**/*.ts'],
     rules: {
       '@typescript-eslint/no-non-null-assertion': 'off',

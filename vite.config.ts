@@ -61,6 +61,22 @@ const pdfParts: Plugin = {
   },
 };
 
+/**
+ * pdf.js drops an image over its `maxImageSize` without telling the page, and counts neither masks nor totals. This makes it ask
+ * our own budget, and report a refused image as it reports one that it cannot decode: as `null` among the page's objects.
+ */
+const pdfImageBudget: Plugin = {
+  name: 'ringleaf-pdf-image-budget',
+  transform(code, id) {
+    if (!id.includes('/pdf.worker.mjs')) return null;
+    const sizeCheck = 'if (maxImageSize !== -1 && w * h > maxImageSize) {';
+    if (!code.includes(sizeCheck)) throw new Error('pdf.js has changed its check of image sizes.');
+    const budget = JSON.stringify(fileURLToPath(new URL('renderer/files/pdf-image-budget.ts', import.meta.url)));
+    const refusal = 'if (!admitsImage(this, dict)) return this._sendImgData(`img_${this.idFactory.createObjId()}`, null);';
+    return { code: `import { admitsImage } from ${budget};\n${code.replace(sizeCheck, () => refusal + sizeCheck)}`, map: null };
+  },
+};
+
 /** The script that dials runs as soon as it is here. As a mere import of the other one it would wait for all of that. */
 const dialFirst: Plugin = {
   name: 'ringleaf-dial-first',
@@ -80,7 +96,7 @@ export default defineConfig({
   base: './',
   plugins: [singleIcons, ownIcon, svelte(), pdfParts, dialFirst],
   // The reader of PDFs, which loads its decoders as modules.
-  worker: { format: 'es' },
+  worker: { format: 'es', plugins: () => [pdfImageBudget] },
   build: {
     outDir: '../dist/renderer',
     emptyOutDir: true,

@@ -1,5 +1,6 @@
 /** Gives a file to be saved: to the desktop shell, which asks where to and tells what becomes of it, or to the browser. */
 import type { DesktopRequest, FileSaved, FileSaving } from '../../main/desktop/contract.ts';
+import { blobUrl } from '../files/blob-url.ts';
 
 /** `given`: to a browser, which tells nobody what it does with it. */
 export type SaveOutcome = { readonly outcome: 'given' } | Omit<FileSaved, 'url'>;
@@ -28,7 +29,7 @@ export async function openFile(name: string, file: Blob | string, saving: WhileS
 }
 
 function urlOf(file: Blob | string): string {
-  return typeof file === 'string' ? file : URL.createObjectURL(file);
+  return typeof file === 'string' ? file : blobUrl(file);
 }
 
 async function give(url: string, name: string, saving: WhileSaving): Promise<SaveOutcome> {

@@ -12,11 +12,18 @@ export interface PdfPages {
   /** Height of the first page, as a part of its width: others are mostly like it. */
   readonly shape: number;
   /** @param width Of the picture, in CSS pixels. @param number From 1. */
-  draw(number: number, canvas: HTMLCanvasElement, width: number, gone: AbortSignal): Promise<void>;
+  draw(number: number, canvas: HTMLCanvasElement, width: number, gone: AbortSignal): Promise<DrawnPage>;
+}
+
+export interface DrawnPage {
+  /** A picture is damaged, or over the limits of `pdf-image-budget.ts`. */
+  readonly lacksPicture: boolean;
 }
 
 /** A page that claims to be a kilometre long is drawn coarsely. */
 const PIXELS_MAX = 8_000_000;
+/** A decoded image of more than 40 megapixels is scaled down before it is kept. */
+const BITMAP_BYTES_MAX = 160_000_000;
 /** Before the first page, pdf.js looks at the beginning of each page, and these may lie far apart: less is read if pieces are small. */
 const CHUNK_BYTES = 64 * 1024;
 /** At once: a damaged PDF is searched from end to end, in memory. */
@@ -43,7 +50,7 @@ export async function openPdf(parts: FileParts, gone: AbortSignal): Promise<PdfP
     const base = new URL(PARTS, document.baseURI).href;
     const urls = { wasmUrl: base, cMapUrl: `${base}cmaps/`, standardFontDataUrl: `${base}fonts/` };
     const reading = { range, rangeChunkSize: CHUNK_BYTES, disableAutoFetch: true, disableStream: true } as const;
-    const task = getDocument({ ...reading, worker, ...urls, useWasm: false, useWorkerFetch: false, maxImageSize: 4 * PIXELS_MAX, verbosity: 0 });
+    const task = getDocument({ ...reading, worker, ...urls, useWasm: false, useWorkerFetch: false, canvasMaxAreaInBytes: BITMAP_BYTES_MAX, verbosity: 0 });
     const pdf = await Promise.race([task.promise, failed]);
     const { width, height } = (await Promise.race([pdf.getPage(1), failed])).getViewport({ scale: 1 });
     return { count: pdf.numPages, shape: height / width, draw: (number, canvas, wanted, left) => Promise.race([draw(pdf, { number, width: wanted }, canvas, left), failed]) };
@@ -72,7 +79,7 @@ class Ranges extends PDFDataRangeTransport {
   }
 }
 
-async function draw(pdf: PDFDocumentProxy, { number, width }: { readonly number: number; readonly width: number }, canvas: HTMLCanvasElement, gone: AbortSignal): Promise<void> {
+async function draw(pdf: PDFDocumentProxy, { number, width }: { readonly number: number; readonly width: number }, canvas: HTMLCanvasElement, gone: AbortSignal): Promise<DrawnPage> {
   const page = await pdf.getPage(number);
   gone.throwIfAborted();
   const whole = page.getViewport({ scale: 1 });
@@ -83,7 +90,9 @@ async function draw(pdf: PDFDocumentProxy, { number, width }: { readonly number:
   const rendering = page.render({ canvas, viewport });
   gone.addEventListener('abort', () => rendering.cancel(), { once: true });
   await rendering.promise;
+  const lacksPicture = [...page.objs].some(([, data]) => data === null);
   page.cleanup();
+  return { lacksPicture };
 }
 
 /** The page's policy takes no address of a script that was not made here. */

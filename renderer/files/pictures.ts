@@ -16,7 +16,7 @@ export function typeOf({ file, contentType }: Pick<Sibling, 'file' | 'contentTyp
 
 /**
  * The pictures under a key, the newest first. There are several where devices that were apart gave them one name: nobody
- * knows which of them a note means. Show one with `URL.createObjectURL`, and revoke that when it goes.
+ * knows which of them a note means. Show one with `previewUrl`, and revoke that when it goes.
  * @returns an error in the place of one that cannot be shown now.
  * @throws CallError when the key cannot be read now.
  */

@@ -2,6 +2,7 @@
 import type { KeyName, Sibling } from '../../main/api/contract.ts';
 import type { SaveOutcome, WhileSaving } from '../components/save-file.ts';
 import { fromBase64 } from '../files/base64.ts';
+import { previewUrl } from '../files/blob-url.ts';
 import { fetchFile } from '../files/fetch-file.ts';
 import { previewOf, type Preview } from '../files/kinds.ts';
 import { typeOf } from '../files/pictures.ts';
@@ -133,7 +134,7 @@ export class FileView {
     } else {
       const address = await this.#address();
       if (address === null && !isAsked && this.size > SHOWN_BYTES_MAX) this.waitsForWord = true;
-      else this.#showAt(address ?? URL.createObjectURL(await this.#whole()));
+      else this.#showAt(address ?? (await previewUrl(await this.#whole())));
     }
   }
 

@@ -1,4 +1,5 @@
 /** Pictures that a note shows: what the store has under their names, and never anything of another host. */
+import { previewUrl } from '../files/blob-url.ts';
 import { fetchPictures } from '../files/pictures.ts';
 import { visible } from '../names/visible.ts';
 import type { KeyName } from '../../main/api/contract.ts';
@@ -70,10 +71,10 @@ export class Pictures {
     const known = this.#loaded.get(target);
     if (known !== undefined) return known;
     const unread = (error: unknown): string => `The picture “${visible(target)}” cannot be shown now. ${messageOf(error)}`;
-    const trouble = this.#fetch(names).then((found) => {
+    const trouble = this.#fetch(names).then(async (found) => {
       if (found.length === 0) return `There is no picture “${visible(target)}”.`;
       if (found.every((one) => one instanceof Error)) return unread(found[0]);
-      loaded.pictures = found.map((one) => (one instanceof Error ? unread(one) : Object.assign(new Image(), { src: URL.createObjectURL(one) })));
+      loaded.pictures = await Promise.all(found.map(async (one) => (one instanceof Error ? unread(one) : previewUrl(one).then((src) => Object.assign(new Image(), { src }), unread))));
       return null;
     }, unread);
     const loaded: Loaded = { pictures: [], trouble };

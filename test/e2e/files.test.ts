@@ -2,12 +2,13 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
+import type { Locator } from 'playwright-core';
 import { soon } from '../cluster/member-harness.ts';
 import { TIMEOUT } from '../patience.ts';
 import { writeApart } from './apart.ts';
-import { assertAccessible, close } from './browser.ts';
+import { assertAccessible, close, goTo } from './browser.ts';
 import { HOSTILE_PDF } from './hostile-pdf.ts';
-import { scannedPdf } from './scanned-pdf.ts';
+import { bilevelPdf, scannedPdf } from './scanned-pdf.ts';
 import { ALONE, setStage } from './stage.ts';
 import { screenshotThemes } from './story.ts';
 
@@ -48,6 +49,49 @@ test('FI-27 a note shows both pictures that have its name', TIMEOUT, async () =>
   await close(opened);
 });
 
+test('FI-16 a picture opened in a new tab never runs at the window’s origin', TIMEOUT, async () => {
+  const svg = '<svg xmlns="http://www.w3.org/2000/svg" width="7" height="7"><script>localStorage.setItem("ran", "yes")</script><rect width="7" height="7"/></svg>';
+  const padded = (bytes: number): string => svg + `<!--${' '.repeat(100_000)}-->`.repeat(bytes / 100_000);
+  const put = (key: string, type: string, body: string) => stage.member().ask('PUT', `/v1/buckets/art/keys/${key}`, { headers: { 'content-type': type }, body });
+  await put('Logo.svg', 'image/svg+xml', padded(1_100_000));
+  await put('Large.svg', 'image/svg+xml', padded(8_500_000));
+  await put('Note.md', 'text/markdown', '![Logo](Logo.svg)\n\nEnd.');
+  const opened = await stage.open('#/keys/art');
+  const { page, context } = opened;
+  for (const [key, area] of [['Note.md', 'editor-text'], ['Logo.svg', 'file-preview'], ['Large.svg', 'file-preview']] as const) {
+    await goTo(page, `#/keys/art/${key}`);
+    const picture = page.getByTestId(area).getByRole('img', { name: key === 'Note.md' ? 'Logo' : key, exact: true });
+    await soon(async () => assert.equal(await picture.evaluate((image: HTMLImageElement) => image.naturalWidth), 7, key));
+    const tab = await context.newPage();
+    // A browser downloads an attachment in place of showing it.
+    await tab.goto(await picture.evaluate((image: HTMLImageElement) => image.src)).catch((error: Error) => assert.match(error.message, /Download is starting/));
+    assert.equal(await tab.evaluate(() => window.origin), 'null', key);
+    await tab.close();
+  }
+  assert.equal(await page.evaluate(() => localStorage.getItem('ran')), null);
+  await close(opened);
+});
+
+test('FI-28 a 600 dpi scan is drawn; omitted pictures are reported', TIMEOUT, async () => {
+  const a4 = { width: 4961, height: 7016 };
+  const huge = { width: 30_000, height: 30_000 };
+  const scan = bilevelPdf([a4, huge, { width: 8, height: 8, mask: huge }, { width: 800, height: 800, filter: 'DCTDecode' }]);
+  await stage.member().ask('PUT', '/v1/buckets/art/keys/Scan.pdf', { headers: { 'content-type': 'application/pdf' }, body: scan });
+  const opened = await stage.open('#/keys/art');
+  const { page } = opened;
+  await page.evaluate(() => Object.defineProperty(navigator, 'pdfViewerEnabled', { value: false }));
+  await goTo(page, '#/keys/art/Scan.pdf');
+  assert.deepEqual(await shadesOf(page.locator('[data-page="1"] canvas[data-state=drawn]')), [0, 255]);
+  assert.equal(await page.locator('[data-page="1"] figcaption').count(), 0);
+  for (const number of [2, 3, 4]) {
+    await page.locator(`[data-page="${number}"]`).scrollIntoViewIfNeeded();
+    await page.getByText(`A picture on page ${number} is left out`).waitFor();
+  }
+  await screenshotThemes(page, 'file-picture-left-out');
+  await assertAccessible(page, 'a PDF with a picture left out');
+  await close(opened);
+});
+
 test('FI-20 a PDF is drawn where no viewer is', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/garden');
   const { page } = opened;
@@ -59,13 +103,7 @@ test('FI-20 a PDF is drawn where no viewer is', TIMEOUT, async () => {
   await page.getByTestId('add-files').setInputFiles([{ name: 'Plan.pdf', mimeType: 'application/pdf', buffer: Buffer.from(HOSTILE_PDF) }]);
   await page.getByTestId('uploads').getByRole('link', { name: 'Plan.pdf' }).click();
   const canvas = page.getByTestId('pdf-pages').locator('canvas[data-state=drawn]');
-  await canvas.waitFor();
-  const shades = await canvas.evaluate((drawn) => {
-    const { width, height } = drawn as HTMLCanvasElement;
-    const context = (drawn as HTMLCanvasElement).getContext('2d');
-    return [0.25, 0.75].map((part) => context?.getImageData(Math.floor(width * part), Math.floor(height / 2), 1, 1).data[0]);
-  });
-  assert.deepEqual(shades, [0, 255]);
+  assert.deepEqual(await shadesOf(canvas), [0, 255]);
   assert.equal((await letters).status(), 200, 'without it, Japanese words are left out');
   assert.deepEqual(asked.filter((url) => !url.startsWith(stage.member().url) && !url.startsWith('blob:')), []);
   await close(opened);
@@ -105,3 +143,11 @@ test('FI-23 a large PDF shows pages from a few parts', TIMEOUT, async () => {
   assert.ok((await readFile(await download.path())).equals(manual));
   await close(opened);
 });
+
+/** Brightness in the middle of the left and the right half of a page. */
+function shadesOf(canvas: Locator): Promise<readonly (number | undefined)[]> {
+  return canvas.evaluate((drawn: HTMLCanvasElement) => {
+    const context = drawn.getContext('2d');
+    return [0.25, 0.75].map((part) => context?.getImageData(Math.floor(drawn.width * part), Math.floor(drawn.height / 2), 1, 1).data[0]);
+  });
+}

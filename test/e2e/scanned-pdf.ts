@@ -1,33 +1,62 @@
-/** A manual as a scanner makes it: each page is one picture of half a megabyte. */
+/** PDFs as a scanner makes them: each page is one picture. */
+import { deflateSync } from 'node:zlib';
+
 const [WIDTH, HEIGHT] = [800, 640];
 
-/** The left half of page `n` is black; the right half is noise that is the same each time. */
+interface PdfObject {
+  readonly dictionary: string;
+  readonly stream?: Buffer;
+}
+
+/** Adds an object to the file. @returns its reference. */
+type AddObject = (object: PdfObject) => string;
+
+interface BilevelPicture {
+  readonly width: number;
+  readonly height: number;
+  /** The bytes are always deflated, so any other filter makes a damaged picture. */
+  readonly filter?: string;
+  readonly mask?: BilevelPicture;
+}
+
+/** Half a megabyte a page. The left half of each is black; the right half is reproducible noise. */
 export function scannedPdf(pages: number): Buffer {
-  const kids = Array.from({ length: pages }, (_, page) => `${3 + 3 * page} 0 R`).join(' ');
-  const pieces: Buffer[] = [Buffer.from('%PDF-1.4\n')];
-  const places: number[] = [];
-  let bytes = pieces[0]?.length ?? 0;
-  const add = (piece: Buffer): void => {
-    pieces.push(piece);
-    bytes += piece.length;
+  return pdfOf(pages, (page) => ({ dictionary: grayImage(WIDTH, HEIGHT, 8), stream: pictureOf(page) }));
+}
+
+/** One picture a page, black on the left and white on the right. */
+export function bilevelPdf(pictures: readonly BilevelPicture[]): Buffer {
+  const objectOf = ({ width, height, filter = 'FlateDecode', mask }: BilevelPicture, add: AddObject): PdfObject => {
+    const row = Buffer.alloc(Math.ceil(width / 8)).fill(0xff, Math.floor(width / 16));
+    const masked = mask === undefined ? '' : ` /SMask ${add(objectOf(mask, add))}`;
+    return { dictionary: `${grayImage(width, height, 1)} /Filter /${filter}${masked}`, stream: deflateSync(Buffer.alloc(row.length * height, row)) };
   };
-  const object = (dictionary: string, stream?: Buffer): void => {
-    places.push(bytes);
-    add(Buffer.from(`${places.length} 0 obj <<${dictionary}${stream === undefined ? '' : ` /Length ${stream.length}`}>>`));
-    if (stream !== undefined) add(Buffer.concat([Buffer.from(' stream\n'), stream, Buffer.from('\nendstream')]));
-    add(Buffer.from(' endobj\n'));
-  };
-  object('/Type /Catalog /Pages 2 0 R');
-  object(`/Type /Pages /Kids [${kids}] /Count ${pages}`);
-  for (let page = 0; page < pages; page += 1) {
-    const first = 3 + 3 * page;
-    object(`/Type /Page /Parent 2 0 R /MediaBox [0 0 ${WIDTH} ${HEIGHT}] /Contents ${first + 1} 0 R /Resources <</XObject <</P ${first + 2} 0 R>> >>`);
-    object('', Buffer.from(`${WIDTH} 0 0 ${HEIGHT} 0 0 cm /P Do`));
-    object(`/Type /XObject /Subtype /Image /Width ${WIDTH} /Height ${HEIGHT} /ColorSpace /DeviceGray /BitsPerComponent 8`, pictureOf(page));
+  return pdfOf(pictures.length, (page, add) => objectOf(pictures[page]!, add));
+}
+
+function grayImage(width: number, height: number, bits: number): string {
+  return `/Type /XObject /Subtype /Image /Width ${width} /Height ${height} /ColorSpace /DeviceGray /BitsPerComponent ${bits}`;
+}
+
+function pdfOf(pages: number, imageOf: (page: number, add: AddObject) => PdfObject): Buffer {
+  const objects: PdfObject[] = [{ dictionary: '/Type /Catalog /Pages 2 0 R' }, { dictionary: '' }];
+  const add: AddObject = (object) => `${objects.push(object)} 0 R`;
+  const kids = Array.from({ length: pages }, (_, page) => {
+    const image = add(imageOf(page, add));
+    const contents = add({ dictionary: '', stream: Buffer.from(`${WIDTH} 0 0 ${HEIGHT} 0 0 cm /P Do`) });
+    return add({ dictionary: `/Type /Page /Parent 2 0 R /MediaBox [0 0 ${WIDTH} ${HEIGHT}] /Contents ${contents} /Resources <</XObject <</P ${image}>> >>` });
+  });
+  objects[1] = { dictionary: `/Type /Pages /Kids [${kids.join(' ')}] /Count ${pages}` };
+
+  let text = '%PDF-1.4\n';
+  let table = '';
+  for (const [index, { dictionary, stream }] of objects.entries()) {
+    table += `${String(text.length).padStart(10, '0')} 00000 n \n`;
+    const body = stream === undefined ? `<<${dictionary}>>` : `<<${dictionary} /Length ${stream.length}>> stream\n${stream.toString('latin1')}\nendstream`;
+    text += `${index + 1} 0 obj ${body} endobj\n`;
   }
-  const table = places.map((place) => `${String(place).padStart(10, '0')} 00000 n \n`).join('');
-  const end = `xref\n0 ${places.length + 1}\n0000000000 65535 f \n${table}trailer <</Size ${places.length + 1} /Root 1 0 R>>\nstartxref\n${bytes}\n%%EOF\n`;
-  return Buffer.concat([...pieces, Buffer.from(end)]);
+  const end = `xref\n0 ${objects.length + 1}\n0000000000 65535 f \n${table}trailer <</Size ${objects.length + 1} /Root 1 0 R>>\nstartxref\n${text.length}\n%%EOF\n`;
+  return Buffer.from(text + end, 'latin1');
 }
 
 function pictureOf(page: number): Buffer {

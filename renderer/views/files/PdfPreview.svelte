@@ -4,6 +4,7 @@
   import type { Attachment } from 'svelte/attachments';
   import { SvelteSet } from 'svelte/reactivity';
   import Button from '../../components/Button.svelte';
+  import { IMAGE_MEGAPIXELS_MAX, PAGE_MEGAPIXELS_MAX } from '../../files/pdf-image-budget.ts';
   import type { PdfPages } from '../../files/pdf-pages.ts';
   import { FileParts } from '../../files/file-parts.ts';
   import type { ByteSource } from '../../files/read-range.ts';
@@ -32,6 +33,8 @@
   const near = new SvelteSet<number>();
   /** Pages that could not be drawn. */
   const failed = new SvelteSet<number>();
+  /** Pages that were drawn without one of their pictures. */
+  const incomplete = new SvelteSet<number>();
   let gone = new AbortController();
   onDestroy(() => gone.abort());
 
@@ -41,6 +44,7 @@
     const { signal } = gone;
     [pdf, missing, isDamaged, read] = [null, '', false, 0];
     failed.clear();
+    incomplete.clear();
     const counted = async (start: number, end: number): Promise<Uint8Array<ArrayBuffer>> => {
       const bytes = await source.read(start, end);
       read += bytes.length;
@@ -73,7 +77,10 @@
       // Once: a page that is being drawn cannot be begun anew when the window gets another width.
       const timer = setTimeout(() => {
         pdf?.draw(number, canvas, Math.min(width, WIDTH_MAX), left.signal).then(
-          () => (canvas.dataset['state'] = 'drawn'),
+          ({ lacksPicture }) => {
+            if (lacksPicture) incomplete.add(number);
+            canvas.dataset['state'] = 'drawn';
+          },
           () => {
             if (!left.signal.aborted && !gone.signal.aborted) failed.add(number);
           },
@@ -143,6 +150,9 @@
     <div class="list" {@attach watched}>
       {#each { length: pdf.count }, index (index)}
         <figure data-page={index + 1} aria-label={`${title}, page ${index + 1} of ${pdf.count}`} style:aspect-ratio={near.has(index + 1) ? 'auto' : `1 / ${pdf.shape}`}>
+          {#if incomplete.has(index + 1)}
+            <figcaption>A picture on page {index + 1} is left out: it is damaged, or too large (over {IMAGE_MEGAPIXELS_MAX} megapixels, or {PAGE_MEGAPIXELS_MAX} on one page). Save the file, or open it with its program.</figcaption>
+          {/if}
           {#if failed.has(index + 1)}<p>Page {index + 1} cannot be shown here.</p>{:else if near.has(index + 1)}<canvas width={BLANK_WIDTH} height={Math.ceil(BLANK_WIDTH * pdf.shape)} {@attach page(index + 1)}></canvas>{/if}
         </figure>
       {/each}
@@ -194,11 +204,20 @@
     gap: var(--space-4);
   }
   figure {
+    position: relative;
     display: grid;
     width: 100%;
     max-width: 900px;
     margin: 0;
     background: white;
+  }
+  figcaption {
+    position: absolute;
+    inset: 0 0 auto;
+    padding: var(--space-2) var(--space-3);
+    background: var(--warn-soft);
+    color: var(--warn);
+    font-size: var(--size-s);
   }
   canvas {
     width: 100%;

@@ -2,10 +2,12 @@
   /** A version that is a file, small beside others: the picture, or what kind of file it is. */
   import type { FileInfo, KeyName } from '../../../main/api/contract.ts';
   import { sizeWords } from '../../components/size.ts';
+  import { previewUrl } from '../../files/blob-url.ts';
   import { fetchFile } from '../../files/fetch-file.ts';
   import { isPicture, kindWords } from '../../files/kinds.ts';
   import { visible } from '../../names/visible.ts';
   import { getApp } from '../../state/app.svelte.ts';
+  import { essenceOf } from '../../state/content-type.ts';
 
   interface Props {
     of: KeyName;
@@ -25,9 +27,10 @@
   $effect(() => {
     if (!isPicture(file.contentType) || file.size > BYTES_MAX) return undefined;
     const left = new AbortController();
-    fetchFile(client, of, { dot, file }, file.contentType, { signal: left.signal }).then(
-      (blob) => {
-        if (!left.signal.aborted) url = URL.createObjectURL(blob);
+    fetchFile(client, of, { dot, file }, essenceOf(file.contentType), { signal: left.signal }).then(previewUrl).then(
+      (shown) => {
+        if (left.signal.aborted) URL.revokeObjectURL(shown);
+        else url = shown;
       },
       // Its kind and size are there all the same.
       () => undefined,
