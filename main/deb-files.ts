@@ -1,5 +1,5 @@
 /** The texts of the Debian package, as Debian's policy and the freedesktop.org specifications ask for them. */
-import { CLI_SWITCH } from './desktop/cli-mode.ts';
+import { CLI_SWITCH, HEADLESS_SWITCHES } from './desktop/cli-mode.ts';
 
 export const APP_FOLDER = '/opt/Ringleaf';
 
@@ -59,10 +59,7 @@ StartupNotify=true
 `;
 }
 
-/**
- * A command goes to the command line; nothing, a link or a switch to the desktop. The command line
- * shows no page and so has no use for a sandbox or a display.
- */
+/** A command starts the command line. No argument, a link or a switch starts the desktop. */
 export function launcherText(): string {
   return `#!/bin/sh
 # ringleaf: the desktop app; with a command ("ringleaf status"), the command line.
@@ -71,7 +68,7 @@ case "\${1-}" in
   --help | -h) set -- --help ;;
   '' | -* | ringleaf:*) exec "$app" "$@" ;;
 esac
-exec "$app" --ozone-platform=headless --no-sandbox --no-zygote --disable-gpu --disable-logging ${CLI_SWITCH} -- "$@"
+exec "$app" ${HEADLESS_SWITCHES.join(' ')} ${CLI_SWITCH} -- "$@"
 `;
 }
 

@@ -11,6 +11,8 @@ import { Companion } from './desktop/companion.ts';
 import { offerContextMenu } from './desktop/context-menu-host.ts';
 import { SystemKeychain } from './desktop/keychain.ts';
 import { MemberLink } from './desktop/member-link.ts';
+import { exitLikeNode } from './desktop/node-exit.ts';
+import { keepForGood, sweepCopies } from './desktop/opening.ts';
 import { pageRequestOf } from './desktop/page-request.ts';
 import { quitPage } from './desktop/quit-page.ts';
 import { Quitting } from './desktop/quitting.ts';
@@ -29,10 +31,13 @@ import { unlockPage } from './unlock-page.ts';
 import { bringToFront, forgetUnlock, openWindow, showHome, showSafeMode, showUnlock } from './window.ts';
 
 const built = import.meta.dirname;
+const CHANGED_COPIES_LISTED = 10;
 
 /** The one window, the one member, and the way between them. */
 class Desktop {
   readonly #launch: Launch;
+  /** Folder of the copies that are opened with other programs. */
+  readonly #copies: string;
   readonly #log: ShellLog;
   readonly #host: MemberHost<MessagePortMain>;
   readonly #companion: Companion;
@@ -49,6 +54,7 @@ class Desktop {
 
   constructor(launch: Launch) {
     this.#launch = launch;
+    this.#copies = join(launch.dataDir, 'opened');
     const keychain = new SystemKeychain(process.platform, safeStorage);
     this.#log = new ShellLog(join(launch.dataDir, 'logs', 'ringleaf.log'));
     this.#route = launch.link === null ? '' : welcomeRoute(launch.link);
@@ -82,14 +88,15 @@ class Desktop {
   }
 
   async start(): Promise<void> {
-    closeSession(session.defaultSession);
+    closeSession(session.defaultSession, { spelling: this.#companion.checksSpelling });
+    const changedCopies = sweepCopies(this.#copies);
     const teamFiles = new TeamFiles((params) => this.#companion.watch.readFile(params));
     const saving = watchSaving(session.defaultSession, {
       folder: () => app.getPath('downloads'),
       troubleAt: (url) => teamFiles.troubleAt(url),
       onProgress: (progress) => this.#toPage('ringleaf-desktop-saving', progress),
       onEnd: (saved) => this.#toPage('ringleaf-desktop-saved', saved),
-      opening: { folder: app.getPath('temp'), open: (path) => shell.openPath(path), showInFolder: (path) => shell.showItemInFolder(path) },
+      opening: { folder: this.#copies, open: (path) => shell.openPath(path), showInFolder: (path) => shell.showItemInFolder(path) },
     });
     this.#saving = saving;
     serveApp(session.defaultSession, {
@@ -126,6 +133,7 @@ class Desktop {
     if (this.#launch.hidden) await this.#companion.start();
     this.#open(this.#launch.hidden && this.#companion.hasTray);
     if (!this.#launch.hidden) await this.#companion.start();
+    await this.#reportChangedCopies(await changedCopies);
   }
 
   /** Somebody started the app once more, clicked its icon, or followed a link: they want it to stay. */
@@ -167,13 +175,27 @@ class Desktop {
     return this.#host.ended;
   }
 
-  async stopMember(): Promise<void> {
-    await this.#host.stop();
+  async stop(): Promise<void> {
+    await Promise.all([this.#host.stop(), sweepCopies(this.#copies)]);
+  }
+
+  async #reportChangedCopies(paths: readonly string[]): Promise<void> {
+    if (paths.length === 0) return;
+    const { response } = await dialog.showMessageBox({
+      type: 'info',
+      message: 'Files that you opened from Ringleaf were changed',
+      detail: `Your team does not have these changes. To share them, add the files to Ringleaf again. They stay here until you delete them:\n\n${paths.slice(0, CHANGED_COPIES_LISTED).join('\n')}${paths.length > CHANGED_COPIES_LISTED ? '\n…' : ''}`,
+      buttons: ['Show the files', 'Remind me at the next start'],
+      cancelId: 1,
+      noLink: true,
+    });
+    if (response !== 0) return;
+    await keepForGood(paths);
+    await shell.openPath(this.#copies);
   }
 
   #open(hidden: boolean): void {
-    const spelling = this.#companion.checksSpelling;
-    if (spelling) session.defaultSession.setSpellCheckerEnabled(true);
+    const spelling = session.defaultSession.isSpellCheckerEnabled();
     const window = openWindow({ preload: join(built, 'preload.cjs'), icon: join(built, 'tray/window.png'), dataDir: this.#launch.dataDir, hidden, spelling });
     offerContextMenu(window.webContents);
     this.#window = window;
@@ -297,7 +319,7 @@ function run(launch: Launch): void {
     if (desktop.memberEnded) return;
     event.preventDefault();
     // In a later turn: Electron ignores a quit while it is still being told that this one is off.
-    void desktop.stopMember().then(() => setImmediate(() => app.quit()));
+    void desktop.stop().then(() => setImmediate(() => app.quit()));
   });
   void app.whenReady().then(async () => {
     for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.on(signal, () => desktop.mayQuit(false));
@@ -315,9 +337,11 @@ function useScratch(): void {
 /** @param args Of the command line, its command first. */
 async function runCommandLine(args: readonly string[]): Promise<void> {
   useScratch();
+  await app.whenReady();
+  exitLikeNode();
   process.argv = [process.execPath, 'ringleaf', ...args];
   await import(pathToFileURL(join(built, 'cli.js')).href);
-  app.exit(Number(process.exitCode ?? 0));
+  process.exit();
 }
 
 /** @returns why the folder cannot be used; `undefined` if it can. */

@@ -78,20 +78,21 @@ function plain(status: number, text: string): Response {
   return new Response(text, { status, headers: { 'Content-Type': 'text/plain; charset=utf-8' } });
 }
 
-/** Text to the clipboard, when a button for it was clicked: an invite is passed on like this. */
-const OWN_PAGE_MAY = 'clipboard-sanitized-write';
+/** Copy buttons write to the clipboard, and a film has a full-screen button. */
+const PAGE_PERMISSIONS: readonly string[] = ['clipboard-sanitized-write', 'fullscreen'];
 
 /** The page needs no camera, location, notification or device, and no host but its own. */
-export function closeSession(session: Session): void {
+export function closeSession(session: Session, { spelling }: { readonly spelling: boolean }): void {
   session.setPermissionRequestHandler((_contents, permission, decide, { requestingUrl, isMainFrame }) => {
-    decide(permission === OWN_PAGE_MAY && isMainFrame && isAppUrl(requestingUrl));
+    decide(PAGE_PERMISSIONS.includes(permission) && isMainFrame && isAppUrl(requestingUrl));
   });
   session.setPermissionCheckHandler((_contents, permission, _origin, { requestingUrl, isMainFrame }) => {
-    return permission === OWN_PAGE_MAY && isMainFrame && isAppUrl(requestingUrl ?? '');
+    return PAGE_PERMISSIONS.includes(permission) && isMainFrame && isAppUrl(requestingUrl ?? '');
   });
   session.setDevicePermissionHandler(() => false);
-  // On, it fetches dictionaries: only a window of somebody who asked for that turns it on.
-  session.setSpellCheckerEnabled(false);
+  // Chromium downloads a dictionary for each language, even for a disabled checker. Electron refills an empty list at each start.
+  if (!spelling) session.setSpellCheckerLanguages([]);
+  session.setSpellCheckerEnabled(spelling);
   session.webRequest.onBeforeRequest((details, decide) => decide({ cancel: !isLocal(details.url) }));
   session.on('will-download', (event, item) => {
     if (!isLocal(item.getURL())) event.preventDefault();

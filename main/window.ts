@@ -49,9 +49,21 @@ export function openWindow({ preload, icon, dataDir, hidden, spelling }: WindowP
   });
   // To maximize is to show.
   if (maximized) window.once('show', () => window.maximize());
-  if (!hidden) window.once('ready-to-show', () => window.show());
+  if (!hidden) showWhenReady(window);
   rememberPlace(window, stateFile);
   return window;
+}
+
+/** On Wayland a hidden window may never paint, so `ready-to-show` may never fire (electron/electron#48859). */
+function showWhenReady(window: BrowserWindow): void {
+  const { webContents } = window;
+  const show = (): void => {
+    window.off('ready-to-show', show);
+    webContents.off('did-stop-loading', show);
+    if (!window.isDestroyed()) window.show();
+  };
+  window.on('ready-to-show', show);
+  webContents.on('did-stop-loading', show);
 }
 
 /** A changed fragment alone does not load the page anew, so a draft stays. */

@@ -49,6 +49,7 @@ const HEADERS: Readonly<Record<string, string>> = { 'Idempotency-Key': 'write-id
 const line = commandFirst(process.argv.slice(2));
 process.stdout.on('error', unwritten);
 process.exitCode = await main(line);
+await Promise.all([process.stdout, process.stderr].map(flushed));
 if (line[0] === 'start') process.exit();
 
 async function main([name = '', ...rest]: readonly string[]): Promise<number> {
@@ -80,6 +81,13 @@ function unwritten(error: NodeJS.ErrnoException): void {
   if (error.code === 'EPIPE') process.exit(0);
   process.stderr.write(`ringleaf: the output is not complete: ${error.message}\n`);
   process.exit(1);
+}
+
+/** Writes to a pipe are asynchronous, and an explicit exit drops those that are still queued. */
+async function flushed(stream: NodeJS.WriteStream): Promise<void> {
+  if (stream.writableLength > 0) await new Promise((resolve) => stream.write('', resolve));
+  // A failed write emits its error in a later tick.
+  await new Promise((resolve) => setImmediate(resolve));
 }
 
 function isCommand(name: string): name is CommandName {

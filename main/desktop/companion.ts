@@ -173,6 +173,8 @@ export class Companion {
     const { title, body, route } = notificationWords(keys, keyNames);
     const notification = new Notification({ title, body });
     notification.on('click', () => this.#parts.onOpen(route));
+    // On macOS, every notification of an unsigned app fails.
+    notification.on('failed', (_event, reason) => this.#failed('The system did not show a notification.', reason));
     // A notification that nobody holds is collected, and its click with it.
     this.#shownNotifications.push(notification);
     this.#shownNotifications.splice(0, this.#shownNotifications.length - NOTIFICATIONS_KEPT);

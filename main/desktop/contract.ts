@@ -12,7 +12,7 @@ export interface DesktopState {
   readonly startAtLogin: boolean;
   readonly notifications: boolean;
   readonly keyNames: boolean;
-  /** From the next window on. */
+  /** Takes effect at the next start. */
   readonly spelling: boolean;
   readonly keychain: KeychainStanding;
   /** Why the last change or action failed, or what it did; empty = nothing to say. */

@@ -1,28 +1,83 @@
-/** A file of the team that somebody opens with the system's program. */
-import { chmodSync, mkdtempSync } from 'node:fs';
-import { extname, join } from 'node:path';
+/**
+ * Copies of the team's files that are opened with the system's programs.
+ *
+ * Each copy has its own folder, so that it keeps its name. Beside the folder is a record: `WRITING` until the copy is
+ * complete, then its SHA-256. A sweep deletes only what a record proves to be incomplete or unchanged.
+ */
+import { createHash } from 'node:crypto';
+import { createReadStream, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { chmod, readdir, rm, rmdir, writeFile } from 'node:fs/promises';
+import { dirname, extname, join } from 'node:path';
+import { pipeline } from 'node:stream/promises';
+import { textOf } from '../whole-file.ts';
 
-/** Documents, pictures, sound and films. Whatever else could be a program, which a click must not start. */
+/** Documents, pictures, sound and films. Any other file could be a program, which a click must not start. */
 const OPENED = new Set(
   '.avif .bmp .csv .doc .docx .flac .gif .heic .jpeg .jpg .json .log .m4a .markdown .md .mkv .mov .mp3 .mp4 .odp .ods .odt .ogg .opus .pdf .png .ppt .pptx .rtf .svg .tif .tiff .tsv .txt .wav .webm .webp .xls .xlsx .xml .yaml .yml'.split(' '),
 );
 const READ_ONLY = 0o444;
+const WRITING = 'writing';
+/** Lock files of editors and metadata of file managers. */
+const HIDDEN = /^(?:\.|~\$)/;
 
 export interface OpeningParts {
-  /** The system's folder for what need not stay. */
+  /** Holds the copies of one desktop, and nothing else. */
   readonly folder: string;
-  /** Starts the program; answers why not, or nothing. */
+  /** Starts the program. @returns the error message, or an empty string. */
   readonly open: (path: string) => Promise<string>;
   readonly showInFolder: (path: string) => void;
 }
 
-/** Where a file goes that is to be opened: in a folder of its own, so that it keeps its name. */
+/** Reserves the path for a copy. @throws as `fs`. */
 export function placeToOpen(name: string, { folder }: Pick<OpeningParts, 'folder'>): string {
-  return join(mkdtempSync(join(folder, 'ringleaf-')), name);
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  const own = mkdtempSync(join(folder, 'copy-'));
+  writeFileSync(recordOf(own), WRITING);
+  return join(own, name);
 }
 
-/** What is changed there would stay there: programs are to say so. */
+/** The copy is read-only, because changes to it do not reach the team. @throws as `fs`. */
 export async function openAt(path: string, { open, showInFolder }: OpeningParts): Promise<void> {
-  chmodSync(path, READ_ONLY);
+  await chmod(path, READ_ONLY);
+  await writeFile(recordOf(dirname(path)), await hashOf(path), { flush: true });
   if (!OPENED.has(extname(path).toLowerCase()) || (await open(path)) !== '') showInFolder(path);
+}
+
+/** Deletes unchanged copies. @returns the files that somebody changed or saved beside a copy, until `keepForGood` is called for them. */
+export async function sweepCopies(folder: string): Promise<readonly string[]> {
+  const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
+  const changed: string[] = [];
+  for (const entry of entries) {
+    // Windows refuses to delete a file that is open; the next sweep tries again.
+    if (entry.isDirectory()) changed.push(...(await sweepCopy(join(folder, entry.name)).catch(() => [])));
+  }
+  return changed;
+}
+
+/** Excludes the folders of these files from later sweeps. */
+export async function keepForGood(paths: readonly string[]): Promise<void> {
+  for (const path of paths) await rm(recordOf(dirname(path)), { force: true });
+}
+
+async function sweepCopy(own: string): Promise<readonly string[]> {
+  const record = textOf(recordOf(own));
+  const kept: string[] = [];
+  for (const entry of await readdir(own, { withFileTypes: true })) {
+    const path = join(own, entry.name);
+    const isDisposable = record !== '' && entry.isFile() && (record === WRITING || record === (await hashOf(path)));
+    if (isDisposable) await rm(path, { force: true });
+    else kept.push(entry.name);
+  }
+  if (kept.length === 0) await rmdir(own).then(() => rm(recordOf(own), { force: true }));
+  return record === '' ? [] : kept.filter((name) => !HIDDEN.test(name)).map((name) => join(own, name));
+}
+
+function recordOf(own: string): string {
+  return `${own}.sha256`;
+}
+
+async function hashOf(path: string): Promise<string> {
+  const hash = createHash('sha256');
+  await pipeline(createReadStream(path), hash);
+  return hash.digest('hex');
 }

@@ -54,10 +54,15 @@ export function watchSaving(session: SavingSession, { folder, onProgress, onEnd,
     const name = item.getFilename();
     const url = item.getURL();
     const isOpened = toOpen.delete(url);
+    try {
+      if (isOpened) item.setSavePath(placeToOpen(name, opening));
+      // Without a title the dialog has the address of the blob for one.
+      else item.setSaveDialogOptions({ title: `Save ${name}`, defaultPath: join(folder(), name), filters: filtersOf(name) });
+    } catch {
+      event.preventDefault();
+      return onEnd({ url, outcome: 'failed', path: '' });
+    }
     underWay.set(url, item);
-    if (isOpened) item.setSavePath(placeToOpen(name, opening));
-    // Without a title the dialog has the address of the blob for one.
-    else item.setSaveDialogOptions({ title: `Save ${name}`, defaultPath: join(folder(), name), filters: filtersOf(name) });
     let isBroken = false;
     item.on('updated', (_event, state) => {
       if (state !== 'interrupted') return onProgress({ url, bytes: item.getReceivedBytes() });
@@ -69,8 +74,9 @@ export function watchSaving(session: SavingSession, { folder, onProgress, onEnd,
       underWay.delete(url);
       const trouble = troubleAt(url);
       const outcome = state === 'completed' ? 'saved' : isBroken || state === 'interrupted' ? 'failed' : 'cancelled';
-      if (isOpened && outcome === 'saved') void openAt(item.getSavePath(), opening);
-      onEnd({ url, outcome, path: item.getSavePath(), ...(outcome === 'failed' && trouble !== '' && { trouble }) });
+      const path = item.getSavePath();
+      if (isOpened && outcome === 'saved') openAt(path, opening).catch((error: unknown) => console.error(`cannot open a copy: ${String(error)}`));
+      onEnd({ url, outcome, path, ...(outcome === 'failed' && trouble !== '' && { trouble }) });
     });
   });
   return {

@@ -35,6 +35,7 @@ interface Shown {
   readonly title: string;
   readonly body: string;
   readonly click: () => void;
+  readonly fail: (reason: string) => void;
 }
 declare global {
   var shownNotifications: Shown[];
@@ -89,7 +90,7 @@ describe('the desktop beside its window', { concurrency: false }, () => {
     await desktop.ended();
   });
 
-  test('DM-3 DM-4 DM-5 others’ conflicts give one notification, own none', async () => {
+  test('DM-3 DM-4 DM-5 DM-30 others’ conflicts give one notification, own none', async () => {
     const own = { siblings: [{ writtenBy: 'me', writtenAt: new Date(Date.now() + 3_600_000).toISOString() }, { writtenBy: 'me', writtenAt: '2026-01-01T00:00:00Z' }] };
     const others = { siblings: [{ writtenBy: 'ben', writtenAt: '2026-01-01T00:00:00Z' }, { writtenBy: 'cleo', writtenAt: '2026-01-01T00:00:00Z' }] };
     const desktop = await launch('no-tray', { status: STATUS, conflicts: { conflicts: [{}] }, get: own });
@@ -105,6 +106,8 @@ describe('the desktop beside its window', { concurrency: false }, () => {
     assert.deepEqual(shown, ['A record was changed by two people: notes / a/b']);
     await app.evaluate(() => globalThis.shownNotifications[0]?.click());
     await untilShown(() => page.url() === 'app://ringleaf/#/conflicts/notes/a%2Fb');
+    await app.evaluate(() => globalThis.shownNotifications[0]?.fail('The app is not signed.'));
+    await untilState(page, { said: 'The system did not show a notification. The app is not signed.' });
     await desktop.stop();
   });
 
@@ -245,7 +248,7 @@ async function catchNotifications(app: ElectronApplication): Promise<void> {
     globalThis.shownNotifications = [];
     Notification.isSupported = () => true;
     Notification.prototype.show = function show(this: Electron.Notification): void {
-      globalThis.shownNotifications.push({ title: this.title, body: this.body, click: () => void this.emit('click') });
+      globalThis.shownNotifications.push({ title: this.title, body: this.body, click: () => void this.emit('click'), fail: (reason) => void this.emit('failed', {}, reason) });
     };
   });
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -9,7 +9,8 @@ import type { ElectronApplication, Page } from 'playwright-core';
 import { PATIENCE_MS } from '../patience.ts';
 import { type DesktopUnderTest, launchDesktop, untilShown, withDesktop } from './electron-harness.ts';
 import { type FixtureApp, makeFixtureApp } from './fixture/app.ts';
-import { soon } from '../cluster/member-harness.ts';
+import { removeDir, soon, temporaryDir } from '../cluster/member-harness.ts';
+import { provideElectron, provideNamespaces, provideXvfb } from '../provide/index.ts';
 
 declare global {
   interface Window {
@@ -99,6 +100,59 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
       });
       assert.equal(inline, 'refused by Trusted Types');
     });
+  });
+
+  test('DM-27 the page may enter full screen', async () => {
+    await withFixture({}, [], async ({ page }) => {
+      await callMember(page, 'status');
+      await page.evaluate(() => void document.body.requestFullscreen());
+      await page.waitForFunction(() => document.fullscreenElement === document.body);
+    });
+  });
+
+  test('FI-29 an opened copy is deleted after a crash and at quitting', async () => {
+    const dataDir = await temporaryDir();
+    try {
+      const crashing = await launchDesktop({ appDir: fixture.appDir, dataDir });
+      const leftOver = await openCopy(crashing);
+      crashing.app.process().kill('SIGKILL');
+      await crashing.ended();
+      let copy = '';
+      await withDesktop({ appDir: fixture.appDir, dataDir }, async (desktop) => {
+        await untilShown(() => !existsSync(leftOver));
+        copy = await openCopy(desktop);
+        assert.equal(textOf(copy), 'Plan');
+      });
+      assert.equal(existsSync(copy), false);
+    } finally {
+      await removeDir(dataDir);
+    }
+  });
+
+  test('DM-28 the window appears even if ready-to-show never fires', async () => {
+    await withFixture({}, [], async ({ page, app }) => {
+      await callMember(page, 'status');
+      await app.evaluate(({ app: electron, BrowserWindow }) => {
+        electron.removeAllListeners('window-all-closed').on('window-all-closed', () => undefined);
+        electron.once('browser-window-created', (_event, window) => setImmediate(() => window.removeAllListeners('ready-to-show')));
+        BrowserWindow.getAllWindows()[0]?.once('closed', () => setImmediate(() => electron.emit('activate'))).destroy();
+      });
+      await soon(async () => assert.deepEqual(await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows().map((window) => window.isVisible())), [true]));
+    });
+  });
+
+  test('DM-26 only spelling that is switched on requests a dictionary', async () => {
+    await provideNamespaces();
+    const dataDir = await temporaryDir();
+    try {
+      assert.deepEqual(await requestsOfOneRun(fixture, dataDir), []);
+      writeFileSync(join(dataDir, 'desktop.json'), '{"spelling":true}');
+      await soon(async () => assert.match((await requestsOfOneRun(fixture, dataDir)).join(' '), /^https:\S+\.bdic$/));
+      writeFileSync(join(dataDir, 'desktop.json'), '{"spelling":false}');
+      assert.deepEqual(await requestsOfOneRun(fixture, dataDir), []);
+    } finally {
+      await removeDir(dataDir);
+    }
   });
 
   test('a crashed member returns and gives the page another port', async () => {
@@ -212,6 +266,45 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     await desktop.ended();
   });
 });
+
+/** Opens a file as the window does. @returns the path that the system's program would get. */
+async function openCopy({ app, page }: DesktopUnderTest): Promise<string> {
+  await callMember(page, 'status');
+  const opened = await app.evaluateHandle(({ shell }) => {
+    const paths: string[] = [];
+    shell.openPath = async (path) => {
+      paths.push(path);
+      return '';
+    };
+    return paths;
+  });
+  await page.evaluate(() => {
+    const link = Object.assign(document.createElement('a'), { href: URL.createObjectURL(new Blob(['Plan'])), download: 'Plan.txt' });
+    window.addEventListener('message', ({ data }: MessageEvent<{ type?: string }>) => data.type === 'ringleaf-desktop-state' && link.click());
+    window.postMessage({ type: 'ringleaf-desktop-ask', request: { type: 'open-file', url: link.href } }, '/');
+  });
+  await soon(async () => assert.equal((await opened.jsonValue()).length, 1));
+  return (await opened.jsonValue())[0]!;
+}
+
+/** Runs the desktop until its page has loaded, with no network and no name resolution. @returns the web addresses in Chromium's net log. */
+async function requestsOfOneRun({ appDir }: FixtureApp, dataDir: string): Promise<readonly string[]> {
+  const [{ executablePath }, xvfb] = await Promise.all([provideElectron(), provideXvfb()]);
+  const [journal, netLog] = [join(dataDir, 'journal.txt'), join(dataDir, 'net-log.json')];
+  writeFileSync(journal, '');
+  const args = ['--net', executablePath, '--no-sandbox', '--host-resolver-rules=MAP * ~NOTFOUND', `--log-net-log=${netLog}`, appDir, '--data-dir', dataDir];
+  const desktop = spawn('unshare', args, { env: { ...process.env, ELECTRON_RUN_AS_NODE: undefined, DISPLAY: xvfb.display }, stdio: 'ignore' });
+  const exited = once(desktop, 'exit');
+  try {
+    // The shell and the page are the member's two clients.
+    await untilShown(() => textOf(journal).match(/^client$/gm)?.length === 2);
+  } finally {
+    desktop.kill('SIGTERM');
+    await exited;
+    await xvfb.stop();
+  }
+  return [...new Set(readFileSync(netLog, 'utf8').match(/(?<="url":")https?:[^"]+/g))];
+}
 
 /** The same Electron once more, on the same display. */
 async function startAgain(app: ElectronApplication, args: readonly string[], stdio: 'inherit' | 'pipe'): Promise<ChildProcess> {

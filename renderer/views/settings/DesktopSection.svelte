@@ -20,7 +20,7 @@
       { name: 'closeToTray', label: 'Keep running in the tray when the window is closed', hint: tray, disabled: !state.tray },
       { name: 'notifications', label: 'Notify me when something is to merge', hint: 'At most one a minute, and never of what you did yourself.', disabled: false },
       { name: 'keyNames', label: 'Show titles in notifications', hint: 'Others may see your screen. Off, they are only counted.', disabled: !state.notifications },
-      { name: 'spelling', label: 'Check spelling', hint: 'From the next start on. On Windows and Linux, Chromium then fetches the dictionary of your language from Google once; no word that you write is sent.', disabled: false },
+      { name: 'spelling', label: 'Check spelling', hint: 'From the next start on. On Windows and Linux, Chromium then fetches the dictionary of your language from Google, which sees your address and language; no word that you write is sent.', disabled: false },
     ];
   });
 </script>

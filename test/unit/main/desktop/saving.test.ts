@@ -1,14 +1,18 @@
 /** WN-35: what the shell tells of a file that the page gave to be saved. */
 import assert from 'node:assert/strict';
 import { EventEmitter } from 'node:events';
-import { rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, dirname } from 'node:path';
-import { test } from 'node:test';
+import { basename, dirname, join } from 'node:path';
+import { after, test } from 'node:test';
 import type { FileSaved } from '../../../../main/desktop/contract.ts';
+import { keepForGood, openAt, placeToOpen, sweepCopies } from '../../../../main/desktop/opening.ts';
 import { type Saving, watchSaving } from '../../../../main/desktop/saving.ts';
+import { soon } from '../../../cluster/member-harness.ts';
 
 const URL = 'blob:app://ringleaf/1';
+const COPIES = mkdtempSync(join(tmpdir(), 'ringleaf-copies-'));
+after(() => rmSync(COPIES, { recursive: true }));
 
 class FakeItem extends EventEmitter {
   options: { readonly title?: string; readonly defaultPath?: string; readonly filters?: readonly object[] } = {};
@@ -45,7 +49,7 @@ function given(name = 'x.jsonl', event = { defaultPrevented: false }, opened: st
   const told: FileSaved[] = [];
   const progress: number[] = [];
   const opening = {
-    folder: tmpdir(),
+    folder: COPIES,
     open: (path: string) => {
       opened?.push(`open ${basename(path)}`);
       return Promise.resolve('');
@@ -100,14 +104,30 @@ test('WN-35 the system asks where to save, unless refused before', () => {
   assert.deepEqual([item.options, told], [{}, []]);
 });
 
-test('FI-14 a document opens, a program is only shown', () => {
+test('FI-14 a document opens, a program is only shown', async () => {
   const opened: string[] = [];
   for (const name of ['lift.PDF', 'setup.exe', 'run.desktop']) {
     const { item } = given(name, undefined, opened);
     assert.deepEqual([basename(item.path), item.options], [name, {}]);
     writeFileSync(item.path, 'x');
     item.emit('done', {}, 'completed');
-    rmSync(dirname(item.path), { recursive: true });
   }
-  assert.deepEqual(opened, ['open lift.PDF', 'show setup.exe', 'show run.desktop']);
+  await soon(async () => assert.deepEqual(opened.toSorted(), ['open lift.PDF', 'show run.desktop', 'show setup.exe']));
+});
+
+test('FI-29 a sweep deletes unchanged and incomplete copies, and keeps changes', async () => {
+  const opening = { folder: join(COPIES, 'swept'), open: () => Promise.resolve(''), showInFolder: () => undefined };
+  const [unchanged, changed, savedAs, incomplete] = ['a.txt', 'b.txt', 'c.txt', 'd.txt'].map((name) => placeToOpen(name, opening)) as [string, string, string, string];
+  for (const path of [unchanged, changed, savedAs, incomplete]) writeFileSync(path, 'ten');
+  for (const path of [unchanged, changed, savedAs]) await openAt(path, opening);
+  chmodSync(changed, 0o644);
+  const edits = [changed, join(dirname(savedAs), 'c edited.txt')].toSorted();
+  for (const path of edits) writeFileSync(path, 'two');
+
+  assert.deepEqual((await sweepCopies(opening.folder)).toSorted(), edits);
+  await keepForGood(edits);
+  assert.deepEqual(await sweepCopies(opening.folder), []);
+  const left = readdirSync(opening.folder, { recursive: true, encoding: 'utf8' }).map((name) => join(opening.folder, name));
+  assert.deepEqual(left.toSorted(), edits.flatMap((path) => [dirname(path), path]));
+  assert.deepEqual(edits.map((path) => readFileSync(path, 'utf8')), ['two', 'two']);
 });
