@@ -23,18 +23,24 @@ export interface ListenPlan {
 /** @param recorded The addresses that this member told last; none at its first start. */
 export async function planListening(listen: readonly string[], recorded: readonly string[]): Promise<ListenPlan> {
   const planned: string[] = [];
-  const lost: number[] = [];
+  const lost = new Set<number>();
+  let lastPort: number | undefined;
   for (const address of listen) {
     const [, family = '', host = '', port] = LISTEN.exec(address) ?? [];
-    const known = port === '0' ? portsIn(recorded, family, host).find((one) => !planned.includes(at(family, host, one))) : undefined;
-    if (port !== '0') planned.push(address);
-    else {
-      const chosen = await keptPort(host, known);
-      if (known !== undefined && chosen !== known) lost.push(known);
-      planned.push(at(family, host, chosen));
+    if (port !== '0') {
+      planned.push(address);
+      continue;
     }
+    const isUnplanned = (one: number): boolean => !planned.includes(at(family, host, one));
+    const known = portsIn(recorded, family, host).find(isUnplanned);
+    // IPv6 shares the port of IPv4, so that one firewall rule covers both.
+    const shared = host === '::' && lastPort !== undefined && isUnplanned(lastPort) ? lastPort : undefined;
+    lastPort = await keptPort(host, known ?? shared);
+    // If no port works, the host is unavailable, as `::` is on a system without IPv6.
+    if (known !== undefined && lastPort !== known && lastPort !== 0) lost.add(known);
+    planned.push(at(family, host, lastPort));
   }
-  return { listen: planned, lost };
+  return { listen: planned, lost: [...lost] };
 }
 
 /** An address with a port of its own is where others look for this device: no other will do. @throws ApiError `CANNOT_LISTEN`. */

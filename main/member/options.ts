@@ -40,7 +40,7 @@ const TEXT_OPTIONS = ['data-dir', 'name', 'person', 'create-team', 'join', 'http
 const LIST_OPTIONS = ['listen', 'peer'] as const;
 const FLAG_OPTIONS = ['no-mdns', 'no-dht', 'open', 'new-identity'] as const;
 
-const LISTEN_DEFAULT = '/ip4/0.0.0.0/tcp/0';
+const LISTEN_DEFAULT = ['/ip4/0.0.0.0/tcp/0', '/ip6/::/tcp/0'];
 const PARTITIONS_DEFAULT = 1_024;
 const PORT_MAX = 65_535;
 
@@ -60,7 +60,7 @@ export function parseStartOptions(argv: readonly string[], env: Env): StartOptio
     person: toPerson(text('person')),
     createTeam: optionalTitle('create-team', text('create-team'), TEAM_NAME_BYTES_MAX),
     join: text('join'),
-    listen: (listen.length > 0 ? listen : [LISTEN_DEFAULT]).map(toListenAddress),
+    listen: (listen.length > 0 ? listen : LISTEN_DEFAULT).map(toListenAddress),
     peers: list('peer').map((address) => toMultiaddr('peer', address)),
     mdns: !flag('no-mdns'),
     dht: !flag('no-dht'),

@@ -15,6 +15,7 @@ import { joinedNoise } from './joined-noise.ts';
 import { lazyYamux } from './lazy-yamux.ts';
 import * as limits from './limits.ts';
 import { silentLogger } from './log.ts';
+import { listeningAddresses } from './own-addresses.ts';
 import type { TeamTags } from './team-tag.ts';
 
 export interface NodeInit {
@@ -31,10 +32,15 @@ export type RingleafNode = Awaited<ReturnType<typeof createNode>>;
 
 /** Makes the node, not yet started. */
 export async function createNode(init: NodeInit) {
-  return createLibp2p({
+  const node = await createLibp2p({
     start: false,
     privateKey: init.identity.privateKey,
-    addresses: { listen: [...init.listen] },
+    addresses: {
+      listen: [...init.listen],
+      // By default libp2p withholds a public address until AutoNAT confirms it, which needs peers outside the team.
+      announceFilter: (): Multiaddr[] =>
+        listeningAddresses(init.listen, node.services.addresses.bound()).map((address) => address.encapsulate(`/p2p/${init.identity.peerId}`)),
+    },
     transports: [tcp({ maxConnections: limits.CONNECTIONS_MAX + limits.INBOUND_PENDING_MAX })],
     connectionEncrypters: [joinedNoise()],
     streamMuxers: [
@@ -60,7 +66,7 @@ export async function createNode(init: NodeInit) {
     connectionMonitor: { enabled: false },
     ...(process.env['DEBUG'] === undefined ? { logger: silentLogger() } : {}),
     services: {
-      addresses: addressDialler,
+      addresses: addressService,
       // Run by hand after admission: identify tells addresses and protocols.
       identify: guarded(identify({ runOnConnectionOpen: false, maxInboundStreams: 2 }), init.doorkeeper),
       ping: guarded(ping(), init.doorkeeper),
@@ -68,17 +74,28 @@ export async function createNode(init: NodeInit) {
       dht: init.dht ? guarded(lanDht(init.tags.kadProtocol), init.doorkeeper) : () => undefined,
     },
   });
+  return node;
 }
 
 interface AddressTransport {
   readonly transportManager: {
     dial(address: Multiaddr, options: { readonly signal: AbortSignal }): Promise<Connection>;
+    getAddrs(): Multiaddr[];
   };
 }
 
-/** One address, past libp2p's queue (see `dial-first.ts`). The connection is announced and counted as any other. */
-export function addressDialler({ transportManager }: AddressTransport): { readonly dial: DialAddress } {
-  return { dial: async (address, signal) => transportManager.dial(address, { signal }) };
+interface AddressService {
+  /** Dials one address past libp2p's queue (see `dial-first.ts`). The connection is announced and counted as any other. */
+  readonly dial: DialAddress;
+  /** The addresses that the listeners report, confirmed or not. */
+  readonly bound: () => Multiaddr[];
+}
+
+export function addressService({ transportManager }: AddressTransport): AddressService {
+  return {
+    dial: async (address, signal) => transportManager.dial(address, { signal }),
+    bound: () => transportManager.getAddrs(),
+  };
 }
 
 function gossip(topic: string): ReturnType<typeof gossipsub> {

@@ -1,5 +1,5 @@
 /**
- * Finds members in the local network by multicast DNS (RFC 6762), on each of its interfaces. A socket
+ * Finds members in the local network by multicast DNS (RFC 6762), on each interface, over IPv4 and IPv6. A socket
  * hears an interface only once it has joined the group there, and the system ends that in silence when
  * an adapter goes, or the machine sleeps. So it listens to itself: each question comes back by every
  * interface on which it can hear, and where one does not, or the interfaces have changed, the socket
@@ -11,11 +11,13 @@
 import { randomBytes } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import type { RemoteInfo, Socket } from 'node:dgram';
-import { networkInterfaces } from 'node:os';
+import { isDeepStrictEqual } from 'node:util';
 import { addressesToTell } from '../membership/listen-addresses.ts';
 import type { MemberId } from '../types.ts';
 import { reasonOf } from './log.ts';
 import type { NetLog } from './log.ts';
+import { currentEndpoints } from './mdns-endpoints.ts';
+import type { Endpoint } from './mdns-endpoints.ts';
 import { decodeSpoken, encodeAnswer, encodeQuestion } from './mdns-message.ts';
 
 export interface MdnsInit {
@@ -30,7 +32,7 @@ export interface MdnsInit {
   readonly log: NetLog;
 }
 
-const GROUP = '224.0.0.251';
+const GROUPS = { udp4: '224.0.0.251', udp6: 'ff02::fb' } as const;
 const PORT = 5_353;
 const ASK_EVERY_MS = 10_000;
 /** How soon a cable that was put in is noticed. */
@@ -42,21 +44,20 @@ const TELL_EVERY_MS = 1_000;
 /** A tunnel carries no multicast, and a firewall may keep it out: then a new socket is as deaf. */
 const REOPEN_EVERY_MS = 30_000;
 const TTL = 255;
-const INTERFACES_MAX = 16;
 
 export class Mdns {
   readonly #init: MdnsInit;
   readonly #name = randomBytes(8).toString('hex');
   readonly #timer: NodeJS.Timeout;
-  #socket: Socket | undefined;
-  #interfaces: readonly string[] = [];
+  readonly #sockets = new Map<Endpoint['type'], Socket>();
+  #endpoints: readonly Endpoint[] = [];
   #asked: Question = { atMs: Number.NEGATIVE_INFINITY, isChecked: true, heard: new Set() };
-  #deaf: readonly string[] = [];
+  #deaf: readonly Endpoint[] = [];
   #openedMs = 0;
   #toldMs = Number.NEGATIVE_INFINITY;
   #telling: NodeJS.Timeout | undefined;
   /** The last message of the socket: by which interface one leaves is set for all, so they go one by one. */
-  #sending: Promise<void> = Promise.resolve();
+  #sending: Promise<unknown> = Promise.resolve();
 
   constructor(init: MdnsInit) {
     this.#init = init;
@@ -65,9 +66,10 @@ export class Mdns {
     this.#look();
   }
 
-  /** Addresses of this machine's interfaces on which nothing can be heard. */
+  /** Addresses of this machine's interfaces on which nothing can be heard by either IP version. */
   get deaf(): readonly string[] {
-    return this.#deaf;
+    const hearing = new Set(this.#endpoints.filter((endpoint) => !this.#isDeaf(endpoint)).map(({ adapter }) => adapter));
+    return this.#deaf.filter(({ adapter }) => !hearing.has(adapter)).map(({ address }) => address);
   }
 
   stop(): void {
@@ -77,28 +79,34 @@ export class Mdns {
   }
 
   #look(): void {
-    const present = interfacesNow();
+    const present = currentEndpoints();
     const agoMs = performance.now() - this.#asked.atMs;
-    if (present.join() !== this.#interfaces.join()) {
+    if (!isDeepStrictEqual(present, this.#endpoints)) {
       this.#open(present);
       this.#ask();
     } else if (!this.#asked.isChecked && agoMs >= HEARD_WITHIN_MS) {
       this.#check();
     } else if (agoMs >= (this.#init.askEveryMs ?? ASK_EVERY_MS)) {
       const isOld = performance.now() - this.#openedMs >= REOPEN_EVERY_MS;
-      if (this.#socket === undefined || (this.#deaf.length > 0 && isOld)) this.#open(present);
+      const hasFailed = present.some(({ type }) => !this.#sockets.has(type));
+      if (hasFailed || (this.#deaf.length > 0 && isOld)) this.#open(present);
       this.#ask();
     }
   }
 
   #check(): void {
-    const before = this.#deaf;
+    const deaf = this.#endpoints.filter(({ address }) => !this.#asked.heard.has(address));
+    const isKnown = deaf.every((endpoint) => this.#isDeaf(endpoint));
     this.#asked.isChecked = true;
-    this.#deaf = this.#interfaces.filter((address) => !this.#asked.heard.has(address));
-    if (this.#deaf.every((address) => before.includes(address))) return;
-    this.#init.log.info({ deaf: this.#deaf }, 'mDNS hears nothing on an interface: its socket is made anew.');
-    this.#open(this.#interfaces);
+    this.#deaf = deaf;
+    if (isKnown) return;
+    this.#init.log.info({ deaf: deaf.map(({ address }) => address) }, 'mDNS hears nothing on an interface: its socket is made anew.');
+    this.#open(this.#endpoints);
     this.#ask();
+  }
+
+  #isDeaf({ address }: Endpoint): boolean {
+    return this.#deaf.some((endpoint) => endpoint.address === address);
   }
 
   #ask(): void {
@@ -109,7 +117,7 @@ export class Mdns {
   #receive(message: Uint8Array, from: RemoteInfo): void {
     const spoken = decodeSpoken(this.#init.service, message);
     if (spoken === undefined) return;
-    if (spoken.by === this.#name) this.#asked.heard.add(from.address);
+    if (spoken.by === this.#name) this.#asked.heard.add(from.address.replace(/%.*/, ''));
     else if (spoken.kind === 'question') this.#tellSoon();
     else if (spoken.member !== undefined) this.#init.onFound(spoken.member, spoken.addresses, spoken.texts);
   }
@@ -125,48 +133,54 @@ export class Mdns {
     }, waitMs).unref();
   }
 
-  #open(interfaces: readonly string[]): void {
+  #open(endpoints: readonly Endpoint[]): void {
     this.#close();
-    const socket = createSocket({ type: 'udp4', reuseAddr: true });
-    this.#interfaces = interfaces;
-    this.#socket = socket;
+    this.#endpoints = endpoints;
     this.#openedMs = performance.now();
+    const types = new Set(endpoints.map(({ type }) => type));
+    this.#sending = Promise.all([...types].map((type) => this.#bind(type, endpoints.filter((endpoint) => endpoint.type === type))));
+  }
+
+  /** Resolves when the socket has joined its group on these endpoints, or has failed. */
+  #bind(type: Endpoint['type'], endpoints: readonly Endpoint[]): Promise<void> {
+    const socket = createSocket({ type, reuseAddr: true, ipv6Only: type === 'udp6' });
+    this.#sockets.set(type, socket);
     socket.on('message', (message, from) => this.#receive(message, from));
-    this.#sending = new Promise((resolve) => {
+    return new Promise((resolve) => {
       socket.on('error', (error) => {
         this.#init.log.info({ reason: reasonOf(error) }, 'mDNS failed; it is tried again.');
-        if (this.#socket === socket) this.#close();
+        if (this.#sockets.get(type) === socket && this.#sockets.delete(type)) socket.close();
         resolve();
       });
       socket.bind(PORT, () => {
-        for (const address of interfaces) this.#join(socket, address);
+        for (const endpoint of endpoints) this.#join(socket, endpoint);
         resolve();
       });
     });
   }
 
-  #join(socket: Socket, address: string): void {
+  #join(socket: Socket, { type, address, selector }: Endpoint): void {
     try {
       socket.setMulticastTTL(TTL);
-      socket.addMembership(GROUP, address);
+      socket.addMembership(GROUPS[type], selector);
     } catch (error) {
       this.#init.log.info({ address, reason: reasonOf(error) }, 'mDNS cannot be heard on an interface.');
     }
   }
 
   #send(message: Uint8Array): void {
-    const [socket, interfaces] = [this.#socket, this.#interfaces];
+    const [sockets, endpoints] = [new Map(this.#sockets), this.#endpoints];
     this.#sending = this.#sending.then(async () => {
-      for (const address of interfaces) {
-        if (socket !== undefined && socket === this.#socket) await sendBy(socket, address, message);
+      for (const endpoint of endpoints) {
+        const socket = sockets.get(endpoint.type);
+        if (socket !== undefined && socket === this.#sockets.get(endpoint.type)) await sendBy(socket, endpoint, message);
       }
     });
   }
 
   #close(): void {
-    const socket = this.#socket;
-    this.#socket = undefined;
-    socket?.close();
+    for (const socket of this.#sockets.values()) socket.close();
+    this.#sockets.clear();
   }
 }
 
@@ -178,18 +192,11 @@ interface Question {
 }
 
 /** An interface that cannot send now is passed over: that it hears nothing is noticed. */
-async function sendBy(socket: Socket, address: string, message: Uint8Array): Promise<void> {
+async function sendBy(socket: Socket, { type, selector }: Endpoint, message: Uint8Array): Promise<void> {
   try {
-    socket.setMulticastInterface(address);
-    await new Promise((resolve) => socket.send(message, PORT, GROUP, resolve));
+    socket.setMulticastInterface(selector);
+    await new Promise((resolve) => socket.send(message, PORT, GROUPS[type], resolve));
   } catch {
     // The adapter went a moment ago.
   }
-}
-
-/** One IPv4 address each; loopback only where there is nothing else. */
-function interfacesNow(): readonly string[] {
-  const all = Object.values(networkInterfaces()).flatMap((addresses = []) => addresses.find(({ family }) => family === 'IPv4') ?? []);
-  const outward = all.filter(({ internal }) => !internal);
-  return (outward.length > 0 ? outward : all).slice(0, INTERFACES_MAX).map(({ address }) => address);
 }

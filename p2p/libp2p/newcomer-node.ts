@@ -4,7 +4,7 @@ import { tcp } from '@libp2p/tcp';
 import { yamux } from '@libp2p/yamux';
 import { createLibp2p } from 'libp2p';
 import type { Identity } from './identity.ts';
-import { addressDialler } from './libp2p-node.ts';
+import { addressService } from './libp2p-node.ts';
 import { silentLogger } from './log.ts';
 
 export async function newcomerNode({ privateKey }: Identity) {
@@ -16,6 +16,6 @@ export async function newcomerNode({ privateKey }: Identity) {
     streamMuxers: [yamux()],
     connectionMonitor: { enabled: false },
     logger: silentLogger(),
-    services: { addresses: addressDialler },
+    services: { addresses: addressService },
   });
 }

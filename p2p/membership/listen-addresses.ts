@@ -5,18 +5,22 @@
 import { ADDRESS_BYTES_MAX, ADDRESSES_TOLD_MAX } from '../bounds.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
 
-/** By how far they reach, in their own order otherwise; never more or longer than a record may hold. */
+/**
+ * Alternates between IPv4, IPv6 and link-local addresses (RFC 8305, section 4), so that a shortened list still has each
+ * kind. Loopback comes last. The result fits into a member record.
+ */
 export function addressesToTell(listened: readonly string[]): readonly string[] {
-  return [...new Set(listened)]
-    .filter((address) => utf8Encode(address).length <= ADDRESS_BYTES_MAX)
-    .map((address) => ({ address, reach: reachOf(address) }))
-    .sort((a, b) => a.reach - b.reach)
-    .slice(0, ADDRESSES_TOLD_MAX)
-    .map(({ address }) => address);
+  const addresses = [...new Set(listened)].filter((address) => utf8Encode(address).length <= ADDRESS_BYTES_MAX);
+  const ofKind = (kind: AddressKind): readonly string[] => addresses.filter((address) => kindOf(address) === kind);
+  const external = [ofKind('ipv4'), ofKind('ipv6'), ofKind('link-local')];
+  const alternating = addresses.flatMap((_, turn) => external.flatMap((group) => group[turn] ?? []));
+  return [...alternating, ...ofKind('loopback')].slice(0, ADDRESSES_TOLD_MAX);
 }
 
-/** Rank of an address: in a network, on one cable (its zone is the listener's own), on this machine alone. */
-function reachOf(address: string): number {
-  if (/^\/ip4\/127\.|^\/ip6\/::1\//.test(address)) return 2;
-  return /^\/ip4\/169\.254\.|^\/ip6(?:zone)?\/fe[89ab]/i.test(address) ? 1 : 0;
+type AddressKind = 'ipv4' | 'ipv6' | 'link-local' | 'loopback';
+
+function kindOf(address: string): AddressKind {
+  if (/^\/ip4\/127\.|^\/ip6\/::1\//.test(address)) return 'loopback';
+  if (/^\/ip4\/169\.254\.|^\/ip6(?:zone)?\/fe[89ab]/i.test(address)) return 'link-local';
+  return address.startsWith('/ip6') ? 'ipv6' : 'ipv4';
 }

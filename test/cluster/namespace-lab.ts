@@ -7,6 +7,7 @@
  *      m2 ─┴─ bridge 0 ─┴─ hub routes ─ bridge 1 ─ m4
  */
 import { execFileSync } from 'node:child_process';
+import { isIPv6 } from 'node:net';
 
 export interface LabSeat {
   readonly name: string;
@@ -14,14 +15,35 @@ export interface LabSeat {
   readonly subnet: number;
 }
 
+/** The kind of address that the members get. */
+export interface AddressPlan {
+  readonly address: (subnet: number, host: number) => string;
+  readonly prefixBits: number;
+  /** False on a direct cable, where members have no routes. */
+  readonly hasRouter: boolean;
+}
+
+export const ADDRESS_PLANS = {
+  'private IPv4': { address: (subnet, host) => `10.87.${subnet}.${host}`, prefixBits: 24, hasRouter: true },
+  // libp2p treats the documentation and benchmark ranges of IPv4 as private. No packet leaves the lab.
+  'public IPv4': { address: (subnet, host) => `198.20.${subnet}.${host}`, prefixBits: 24, hasRouter: true },
+  'link-local IPv4': { address: (subnet, host) => `169.254.${87 + subnet}.${host}`, prefixBits: 16, hasRouter: false },
+  // The documentation range of RFC 9637.
+  'global IPv6': { address: (subnet, host) => `3fff:87:${subnet + 1}::${host}`, prefixBits: 64, hasRouter: true },
+} as const satisfies Record<string, AddressPlan>;
+
+let labs = 0;
+
 export class NamespaceLab {
-  readonly #id = `rl${process.pid}`;
+  readonly #id = `rl${process.pid}-${(labs += 1)}`;
   readonly #seats: readonly LabSeat[];
+  readonly #plan: AddressPlan;
   #leases = 0;
 
   /** @throws one line when namespaces cannot be made here. */
-  constructor(seats: readonly LabSeat[]) {
+  constructor(seats: readonly LabSeat[], plan: AddressPlan = ADDRESS_PLANS['private IPv4']) {
     this.#seats = seats;
+    this.#plan = plan;
     try {
       ip('netns', 'add', this.#hub);
     } catch (error) {
@@ -39,7 +61,7 @@ export class NamespaceLab {
 
   address(name: string): string {
     const index = this.#seats.findIndex((seat) => seat.name === name);
-    return `10.87.${this.#seats[index]?.subnet ?? 0}.${index + 10}`;
+    return this.#plan.address(this.#seats[index]?.subnet ?? 0, index + 10);
   }
 
   /** Gives a member an address that it has not had before, as a new lease would. */
@@ -47,9 +69,9 @@ export class NamespaceLab {
     const index = this.#seats.findIndex((seat) => seat.name === name);
     const subnet = this.#seats[index]?.subnet ?? 0;
     this.#leases += 1;
-    const fresh = `10.87.${subnet}.${100 + this.#leases}`;
+    const fresh = this.#plan.address(subnet, 100 + this.#leases);
     ip('-n', this.#space(name), 'addr', 'flush', 'dev', 'eth0');
-    ip('-n', this.#space(name), 'addr', 'add', `${fresh}/24`, 'dev', 'eth0');
+    this.#addAddress(this.#space(name), 'eth0', fresh);
     this.#addRoutes(name, subnet);
     return fresh;
   }
@@ -64,6 +86,17 @@ export class NamespaceLab {
     ip('-n', this.#space(name), 'addr', 'add', `${silent}/32`, 'dev', 'lo');
     ip('-n', this.#hub, 'route', 'replace', 'blackhole', '10.99.0.0/16');
     return silent;
+  }
+
+  /** Gives every member the same additional address, as Docker's bridge does. */
+  addContainerBridges(): void {
+    for (const { name } of this.#seats) ip('-n', this.#space(name), 'addr', 'add', '172.17.0.1/32', 'dev', 'lo');
+  }
+
+  /** Turns on a firewall that drops incoming TCP connections and lets mDNS pass. */
+  dropConnections(name: string): void {
+    const rules = 'table inet firewall { chain input { type filter hook input priority 0; iifname "eth0" tcp flags & (syn | ack) == syn drop; }; }';
+    ip('netns', 'exec', this.#space(name), 'nft', rules);
   }
 
   cut(name: string): void {
@@ -99,7 +132,7 @@ export class NamespaceLab {
   #addBridge(subnet: number): void {
     const bridge = `br${subnet}`;
     ip('-n', this.#hub, 'link', 'add', bridge, 'type', 'bridge');
-    ip('-n', this.#hub, 'addr', 'add', `10.87.${subnet}.1/24`, 'dev', bridge);
+    if (this.#plan.hasRouter) this.#addAddress(this.#hub, bridge, this.#plan.address(subnet, 1));
     ip('-n', this.#hub, 'link', 'set', bridge, 'up');
   }
 
@@ -110,15 +143,21 @@ export class NamespaceLab {
     ip('-n', this.#hub, 'link', 'set', this.#port(name), 'master', `br${subnet}`);
     ip('-n', this.#hub, 'link', 'set', this.#port(name), 'up');
     ip('-n', space, 'link', 'set', 'lo', 'up');
-    ip('-n', space, 'addr', 'add', `10.87.${subnet}.${index + 10}/24`, 'dev', 'eth0');
+    this.#addAddress(space, 'eth0', this.#plan.address(subnet, index + 10));
     ip('-n', space, 'link', 'set', 'eth0', 'up');
     this.#addRoutes(name, subnet);
   }
 
+  /** With `nodad`, an IPv6 address is usable at once. */
+  #addAddress(space: string, device: string, address: string): void {
+    ip('-n', space, 'addr', 'add', `${address}/${this.#plan.prefixBits}`, 'dev', device, ...(isIPv6(address) ? ['nodad'] : []));
+  }
+
   #addRoutes(name: string, subnet: number): void {
-    const space = this.#space(name);
-    ip('-n', space, 'route', 'replace', 'default', 'via', `10.87.${subnet}.1`);
-    ip('-n', space, 'route', 'replace', '224.0.0.0/4', 'dev', 'eth0');
+    if (!this.#plan.hasRouter) return;
+    const [space, router] = [this.#space(name), this.#plan.address(subnet, 1)];
+    ip('-n', space, 'route', 'replace', 'default', 'via', router);
+    if (!isIPv6(router)) ip('-n', space, 'route', 'replace', '224.0.0.0/4', 'dev', 'eth0');
   }
 }
 

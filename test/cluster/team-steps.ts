@@ -44,6 +44,15 @@ export async function allSeeAll(members: readonly Asked[]): Promise<void> {
   });
 }
 
+/** Starts pairing at `host`, and waits until `guest` has found it by mDNS. */
+export async function untilNearby(guest: Asked, host: SeatedMember): Promise<void> {
+  assert.equal((await host.ask('PUT', '/v1/door', { body: '{}' })).status, 200);
+  await until('the guest finds the host', async () => {
+    const { neighbours }: { neighbours: { id: string }[] } = (await guest.ask('GET', '/v1/neighbours')).json();
+    return neighbours.some(({ id }) => id === host.memberId);
+  });
+}
+
 /**
  * Asks until the team can tell. 503 says nothing of records: an answer gets lost with one of two connections
  * that both sides made at once, or comes too late on a machine that is busy with something else.

@@ -7,7 +7,7 @@ const run = promisify(execFile);
 const INSTALL_TIMEOUT_MS = 300_000;
 
 /** Debian packages that the browser, window and network tests need, installed in one go. */
-const PACKAGES: readonly string[] = ['chromium', 'xvfb', 'fonts-dejavu-core', 'iproute2', 'curl'];
+const PACKAGES: readonly string[] = ['chromium', 'xvfb', 'fonts-dejavu-core', 'iproute2', 'nftables', 'curl'];
 
 /**
  * Path of the first of these programs that is there; otherwise installs the packages, when root.

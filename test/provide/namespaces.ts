@@ -7,6 +7,7 @@ const run = promisify(execFile);
 /** Network namespaces for the tests that cut cables. @throws one line when this machine has none. */
 export async function provideNamespaces(): Promise<void> {
   const ip = await provideProgram(['ip']);
+  await provideProgram(['nft']);
   const probe = `rl-probe-${process.pid}`;
   try {
     await run(ip, ['netns', 'add', probe]);

@@ -6,7 +6,7 @@ test('defaults', () => {
   const options = parseStartOptions([], {});
   assert.deepEqual(
     [options.listen, options.peers, options.mdns, options.dht, options.http, options.weight, options.partitions, options.open],
-    [['/ip4/0.0.0.0/tcp/0'], [], true, true, undefined, 1, 1024, false],
+    [['/ip4/0.0.0.0/tcp/0', '/ip6/::/tcp/0'], [], true, true, undefined, 1, 1024, false],
   );
   assert.match(options.dataDir, /Ringleaf$/);
 });
