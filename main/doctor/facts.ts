@@ -61,6 +61,8 @@ export interface MemberFact {
 
 export interface DoctorFacts {
   readonly release: string;
+  /** As `process.platform` names it. */
+  readonly platform: string;
   readonly team: { readonly standing: MemberStatus; readonly removedBy: string | null } | null;
   readonly quarantine: string | null;
   readonly interfaces: readonly InterfaceFact[];

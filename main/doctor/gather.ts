@@ -21,6 +21,7 @@ async function memberFacts(backend: Backend): Promise<DoctorFacts> {
   const freeBytes = await freeBytesOf(backend.dataDir);
   return {
     release: backend.version,
+    platform: process.platform,
     team: membership === undefined ? null : { standing: membership.status, removedBy: membership.removed?.byName ?? null },
     quarantine: engine?.condition().quarantine ?? null,
     interfaces: interfacesNow(),

@@ -7,7 +7,7 @@ import type { DialFact, DialOutcome, DoctorFacts, MemberFact, NetworkFacts } fro
 import { hasPlace, othersIn } from './place.ts';
 import type { Finding, Layer, Severity } from './report.ts';
 import { ipOf, isElsewhere, isLoopback, tunnels } from './subnets.ts';
-import { count, listed, outcomeWords, span } from './words.ts';
+import { count, listed, outcomeWords, permissionAdvice, span } from './words.ts';
 
 /** Before this nobody can be expected to have been found. */
 export const SETTLING_MS = 10_000;
@@ -116,9 +116,9 @@ const CAUSES: Partial<Readonly<Record<DialOutcome, Cause>>> = {
   refused: { layer: 'address', title: (names, isOne) => `Nothing listens where ${names} ${isOne ? 'was' : 'were'} last`, todo: ['Start Ringleaf there. If it runs, its port has changed: enter the address that it shows under Settings, Advanced.'] },
   'timed-out': {
     layer: 'firewall', title: (names, isOne) => `No answer from where ${names} ${isOne ? 'was' : 'were'} last`,
-    todo: ['If the device is on: let Ringleaf through the firewall, here and there.', 'On a guest Wi-Fi, devices are often kept apart (client or AP isolation): use another network, or a cable.'],
+    todo: ['If the device is on, a firewall drops the connection: let Ringleaf through the firewall, here and there.', 'On a guest Wi-Fi, devices are often kept apart (client or AP isolation): use another network, or a cable.'],
   },
-  unreachable: { layer: 'network', title: (names) => `No way leads to ${names}`, todo: ['Bring both devices into the same network, or join the two networks by a router.'] },
+  unreachable: { layer: 'network', title: (names) => `No way leads to ${names}`, todo: ['Switch the device on, and bring both into the same network or join the two networks by a router.', 'If it is on and in this network, let Ringleaf through its firewall.'] },
   'no-such-name': { layer: 'address', title: (names) => `The address of ${names} is a name that nobody here knows`, todo: ['Enter its number address instead.'] },
   'other-peer': { layer: 'address', title: (names, isOne) => `Somebody else is where ${names} ${isOne ? 'was' : 'were'} last`, todo: ['Its address has changed: enter the one that it shows under Settings, Advanced.'] },
   'not-ringleaf': { layer: 'address', title: (names, isOne) => `Where ${names} ${isOne ? 'was' : 'were'} last, something else answers`, todo: ['Its address has changed: enter the one that it shows under Settings, Advanced.'] },
@@ -129,7 +129,7 @@ const CAUSES: Partial<Readonly<Record<DialOutcome, Cause>>> = {
 };
 
 /** While nobody is reached: one finding for each way in which dials end. */
-function causesByDial({ network, missing, isNobodyReached }: Scene): readonly Finding[] {
+function causesByDial({ facts, network, missing, isNobodyReached }: Scene): readonly Finding[] {
   if (!isNobodyReached) return [];
   const outcomes = new Set(missing.map((member) => lastDial(network, member)?.outcome));
   return [...outcomes].flatMap((outcome): readonly Finding[] => {
@@ -137,7 +137,7 @@ function causesByDial({ network, missing, isNobodyReached }: Scene): readonly Fi
     const cause = outcome === undefined ? undefined : CAUSES[settled(outcome)];
     if (outcome === undefined || cause === undefined) return [];
     const seen = members.slice(0, SHOWN_MAX).map((member) => `${member.name}${dialWords(network, member, '')}${atAddresses(lastDial(network, member))}.`);
-    return [{ id: `dial-${settled(outcome)}`, severity: 'warning', layer: cause.layer, title: cause.title(listed(members.map(({ name }) => name)), members.length === 1), seen, todo: cause.todo }];
+    return [{ id: `dial-${settled(outcome)}`, severity: 'warning', layer: cause.layer, title: cause.title(listed(members.map(({ name }) => name)), members.length === 1), seen, todo: [...cause.todo, ...permissionAdvice(outcome, facts.platform)] }];
   });
 }
 

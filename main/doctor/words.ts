@@ -1,4 +1,4 @@
-/** Words that findings share. Pure. */
+/** Words that findings and join errors share. */
 import type { DialOutcome } from './facts.ts';
 
 const NAMES_MAX = 4;
@@ -66,6 +66,27 @@ const ANSWERS: Readonly<Record<DialOutcome, string>> = {
   failed: 'It could not be reached.',
 };
 
-export function answerWords(outcome: DialOutcome): string {
-  return ANSWERS[outcome];
+export function answerWords(outcome: DialOutcome, platform: string = process.platform): string {
+  return [ANSWERS[outcome], ...permissionAdvice(outcome, platform)].join(' ');
+}
+
+/** Outcomes that a missing Local Network permission can cause: macOS reports no route, or the connection hangs. */
+const BLOCKED: readonly DialOutcome[] = ['timed-out', 'unreachable'];
+
+/** What to check on this operating system after a failed dial. */
+export function permissionAdvice(outcome: DialOutcome, platform: string): readonly string[] {
+  if (platform !== 'darwin' || !BLOCKED.includes(outcome)) return [];
+  return ['On this Mac, allow Ringleaf under System Settings, Privacy & Security, Local Network.'];
+}
+
+const JOIN_ADVICE: Partial<Readonly<Record<DialOutcome, string>>> = {
+  'timed-out': 'If it is on and in this network, a firewall drops the connection: allow Ringleaf in the firewall of both devices. Guest Wi-Fi often blocks it too.',
+  unreachable: 'It is off or in another network, or its firewall rejects the connection.',
+  refused: 'It refuses the connection: start Ringleaf there, or allow Ringleaf in its firewall.',
+};
+
+/** The likely cause of a failed join, and its remedy. */
+export function joinAdvice(outcome: DialOutcome, platform: string): string {
+  const advice = JOIN_ADVICE[outcome] ?? 'It has to be on, with Ringleaf running, and in a network that leads here.';
+  return [advice, ...permissionAdvice(outcome, platform)].join(' ');
 }

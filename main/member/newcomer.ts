@@ -3,6 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { ApiError } from '../api/api-error.ts';
 import type { AskedNeighbour, NeighboursInfo, TeamInfo } from '../api/contract.ts';
 import { wordsOf } from '../api/member-words.ts';
+import { joinAdvice } from '../doctor/words.ts';
 import type { Asker, Identity, Log, Neighbour, PairingEnd, Parts } from './engine.ts';
 
 export interface NewcomerInit {
@@ -158,7 +159,8 @@ function toInfo({ member, team, person }: Neighbour): NeighboursInfo['neighbours
 }
 
 function failureOf(end: Exclude<PairingEnd, { readonly kind: 'invited' }>): ApiError {
-  if (end.kind === 'closed') return new ApiError('INVITER_UNREACHABLE', 'The other device cannot be reached, or lets nobody in any more.');
+  if (end.kind === 'unreachable') return new ApiError('INVITER_UNREACHABLE', `The other device cannot be reached. ${joinAdvice(end.outcome, process.platform)}`);
+  if (end.kind === 'closed') return new ApiError('INVITER_UNREACHABLE', 'The other device does not answer, or lets nobody in any more.');
   if (end.kind === 'unanswered') return new ApiError('INVITER_UNREACHABLE', 'Nobody has answered on the other device. Ask again when somebody is there.');
   if (end.why === 'busy') return new ApiError('OVERLOADED', 'Another device is asking just now. Try again in a moment.');
   return new ApiError('INVITE_REFUSED', 'The other device does not let you in. It hears you again after two minutes; a link works at once.');

@@ -12,6 +12,7 @@ import type { NetLog } from '../../p2p/libp2p/log.ts';
 import { NeighbourSearch } from '../../p2p/libp2p/neighbours.ts';
 import { randomBytes } from 'node:crypto';
 import { openStore } from '../../storage/index.ts';
+import { joinAdvice } from '../doctor/words.ts';
 import { admitJoiner, asReturning, decodeCharter, encodeCharter } from './charter.ts';
 import type { CharterFacts } from './charter.ts';
 import type { Charter, Engine, Identity, Log, Membership, MembershipInit, Parts } from './engine.ts';
@@ -107,6 +108,9 @@ const fixedParts: Omit<Parts, 'openMembership'> = {
       const answer = await joinTeam({ identity: netIdentityOf(identity), invite, payload: request, timeoutMs, mdns, log: netLog(log) });
       return { ok: true, answer };
     } catch (error) {
+      if (error instanceof JoinError && error.code === 'INVITER_UNREACHABLE') {
+        return { ok: false, code: error.code, message: `${error.message} ${joinAdvice(error.outcome, process.platform)}` };
+      }
       if (error instanceof InviteInvalidError || error instanceof JoinError) return { ok: false, code: error.code, message: error.message };
       throw error;
     }

@@ -2,6 +2,8 @@
  * What became of a dial, in the few kinds that a person can do something about. The errors come from
  * the socket, the encryption or the dial queue, alone or several in one.
  */
+import { AddressError } from './dial-first.ts';
+import { isOwnAddress } from './own-addresses.ts';
 
 /**
  * `knocking`: connected, not admitted yet. `reached`: admitted by both sides. `turned-away`: it is
@@ -13,7 +15,7 @@ export type DialOutcome =
   | 'refused' | 'unreachable' | 'no-such-name' | 'timed-out' | 'no-address' | 'failed';
 
 /** Errors within errors, and their causes, looked at at most. */
-const ERRORS_MAX = 32;
+const ERRORS_MAX = 128;
 
 const BY_CODE: Readonly<Record<string, DialOutcome>> = {
   ECONNREFUSED: 'refused',
@@ -59,18 +61,29 @@ export class SelfError extends Error {
   override readonly name = 'SelfError';
 }
 
+/**
+ * A peer's addresses include some that every computer has, such as 127.0.0.1 or Docker's 172.17.0.1. Dialling those
+ * reaches this machine and says nothing about the peer, so they count only if the peer has no other address.
+ */
 export function outcomeOf(error: unknown): DialOutcome {
-  const found = new Set<DialOutcome>();
-  const waiting: unknown[] = [error];
-  for (let looked = 0; looked < ERRORS_MAX && waiting.length > 0; looked += 1) {
+  const all = flatten([error]);
+  const remote = all.filter((one) => one instanceof AddressError && !isOwnAddress(one.address));
+  const found = new Set((remote.length > 0 ? flatten(remote) : all).map(kindOf));
+  return TELLING.find((outcome) => found.has(outcome)) ?? 'failed';
+}
+
+/** The errors with their causes and aggregated errors, breadth first. */
+function flatten(errors: readonly unknown[]): readonly Error[] {
+  const found: Error[] = [];
+  const waiting = [...errors];
+  while (found.length < ERRORS_MAX && waiting.length > 0) {
     const next = waiting.shift();
     if (!(next instanceof Error)) continue;
-    const kind = kindOf(next);
-    if (kind !== undefined) found.add(kind);
+    found.push(next);
     if (next instanceof AggregateError) waiting.push(...(next.errors as unknown[]));
     waiting.push(next.cause);
   }
-  return TELLING.find((outcome) => found.has(outcome)) ?? 'failed';
+  return found;
 }
 
 function kindOf(error: Error): DialOutcome | undefined {

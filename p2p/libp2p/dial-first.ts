@@ -18,11 +18,11 @@ export type DialAddress = (address: Multiaddr, signal: AbortSignal) => Promise<C
 /** Why one of several addresses led nowhere. */
 export class AddressError extends Error {
   override readonly name = 'AddressError';
-  readonly address: string;
+  readonly address: Multiaddr;
 
   constructor(address: Multiaddr, cause: unknown) {
     super(`${address.toString()} failed`, { cause });
-    this.address = address.toString();
+    this.address = address;
   }
 }
 

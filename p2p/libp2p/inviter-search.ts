@@ -38,12 +38,17 @@ const MAY_BE_BUSY: readonly DialOutcome[] = ['not-ringleaf', 'timed-out', 'faile
 /** Members answer to mDNS within a second. */
 const MDNS_WAIT_MS = 5_000;
 
-/** @throws AggregateError when every way failed. */
+/** @throws AggregateError of the dials of the inviter, when every way failed. */
 export async function findInviter(init: SearchInit, signal: AbortSignal): Promise<Connection> {
   const { invite, dial } = init;
   const over = new AbortController();
   const until = AbortSignal.any([signal, over.signal]);
-  const dialAt = (addresses: readonly string[]): Promise<Connection> => dialFirst(memberMultiaddrs(invite.inviter, addresses), dial, until);
+  const failures: unknown[] = [];
+  const dialAt = (addresses: readonly string[]): Promise<Connection> =>
+    dialFirst(memberMultiaddrs(invite.inviter, addresses), dial, until).catch((error: unknown) => {
+      failures.unshift(error);
+      throw error;
+    });
   const direct = untilAnswered(() => dialAt(invite.addresses), until);
   const failed = new Promise<void>((resolve) => void direct.catch(() => resolve()));
   const isSlow = Promise.race([failed, delay(HEAD_START_MS, undefined, { signal: until, ref: false })]);
@@ -54,6 +59,8 @@ export async function findInviter(init: SearchInit, signal: AbortSignal): Promis
   };
   try {
     return await Promise.any([direct, elsewhere(heardByMdns), elsewhere(toldByOthers)]);
+  } catch {
+    throw new AggregateError(failures, 'No address of the inviter answered.');
   } finally {
     over.abort();
   }

@@ -13,6 +13,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Connection, Stream } from '@libp2p/interface';
 import type { MemberId } from '../types.ts';
 import { memberMultiaddrs } from './addresses.ts';
+import { outcomeOf } from './dial-failure.ts';
+import type { DialOutcome } from './dial-failure.ts';
 import { FrameStream } from './frame-stream.ts';
 import type { Identity } from './identity.ts';
 import { decodeInvite, INVITE_ID_BYTES, InviteInvalidError } from './invite.ts';
@@ -47,10 +49,13 @@ export interface InviteRedeemer {
 
 export class JoinError extends Error {
   readonly code: 'INVITE_REFUSED' | 'INVITER_UNREACHABLE';
+  /** How dialling the inviter ended; `reached` if the failure came later. */
+  readonly outcome: DialOutcome;
 
-  constructor(code: JoinError['code'], message: string) {
+  constructor(code: JoinError['code'], message: string, outcome: DialOutcome = 'reached') {
     super(message);
     this.code = code;
+    this.outcome = outcome;
   }
 }
 
@@ -76,14 +81,15 @@ export async function joinTeam(request: JoinRequest): Promise<Uint8Array> {
   if (memberMultiaddrs(invite.inviter, invite.addresses).length === 0) throw new InviteInvalidError('The invite names no address of its maker.');
   const signal = AbortSignal.timeout(request.timeoutMs);
   const node = await newcomerNode(request.identity);
+  let connection: Connection | undefined;
   try {
     const { identity, mdns, log } = request;
-    const connection = await findInviter({ invite, self: identity.peerId, dial: node.services.addresses.dial, mdns, log }, signal);
+    connection = await findInviter({ invite, self: identity.peerId, dial: node.services.addresses.dial, mdns, log }, signal);
     return await askToJoin(connection, invite, request, signal);
   } catch (error) {
     if (error instanceof JoinError) throw error;
     request.log.info({ inviter: invite.inviter, reason: reasonOf(error) }, 'The inviter did not answer.');
-    throw new JoinError('INVITER_UNREACHABLE', 'The device that made the invite cannot be reached. It has to be on, with Ringleaf running, and in a network that leads here.');
+    throw new JoinError('INVITER_UNREACHABLE', 'The device that made the invite cannot be reached.', connection === undefined ? outcomeOf(error) : 'reached');
   } finally {
     await node.stop();
   }

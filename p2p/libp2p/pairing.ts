@@ -7,6 +7,8 @@ import { PairingJoiner, PairingMember } from '../pairing/pairing.ts';
 import type { JoinerStep } from '../pairing/pairing.ts';
 import type { MemberId } from '../types.ts';
 import { memberMultiaddrs } from './addresses.ts';
+import { outcomeOf } from './dial-failure.ts';
+import type { DialOutcome } from './dial-failure.ts';
 import { dialFirst } from './dial-first.ts';
 import { FrameStream } from './frame-stream.ts';
 import type { Identity } from './identity.ts';
@@ -79,7 +81,9 @@ function whileWaiting(frames: FrameStream): AbortSignal {
 
 export type PairingEnd =
   | Extract<JoinerStep, { readonly kind: 'invited' | 'refused' }>
-  /** The member cannot be reached, or has shut its door. */
+  /** No connection to the member was made. */
+  | { readonly kind: 'unreachable'; readonly outcome: DialOutcome }
+  /** The member has stopped pairing. */
   | { readonly kind: 'closed' }
   /** It went away, or its person did not decide in time. */
   | { readonly kind: 'unanswered' };
@@ -99,14 +103,15 @@ export interface PairingRequest {
 export async function askToBeLetIn(request: PairingRequest): Promise<PairingEnd> {
   const { identity, neighbour, signal, log } = request;
   const node = await newcomerNode(identity);
+  let connection: Connection | undefined;
   try {
     const soon = AbortSignal.any([signal, AbortSignal.timeout(EXCHANGE_MS)]);
-    const connection = await dialFirst(memberMultiaddrs(neighbour.member, neighbour.addresses), node.services.addresses.dial, soon);
+    connection = await dialFirst(memberMultiaddrs(neighbour.member, neighbour.addresses), node.services.addresses.dial, soon);
     const stream = await connection.newStream(PAIRING_PROTOCOL, { signal: soon });
     return await converse(new FrameStream(stream, PAIRING_FRAME_BYTES_MAX), request);
   } catch (error) {
     log.info({ member: neighbour.member, reason: reasonOf(error) }, 'A neighbour could not be asked.');
-    return { kind: 'closed' };
+    return connection === undefined ? { kind: 'unreachable', outcome: outcomeOf(error) } : { kind: 'closed' };
   } finally {
     await node.stop();
   }

@@ -30,6 +30,7 @@ const network: fc.Arbitrary<NetworkFacts> = fc.record({
 const iface: fc.Arbitrary<InterfaceFact> = fc.record({ name: fc.oneof(fc.constantFrom('wlan0', 'tun0'), fc.string()), address: fc.oneof(fc.ipV4(), fc.ipV6(), fc.string()), prefix: fc.oneof(fc.integer({ min: -1, max: 200 }), fc.double()), internal: fc.boolean() }, plain);
 const facts: fc.Arbitrary<DoctorFacts> = fc.record({
   release: name,
+  platform: fc.constantFrom('linux', 'darwin', 'win32'),
   team: orNull(fc.record({ standing: status, removedBy: orNull(name) }, plain)),
   quarantine: orNull(name),
   interfaces: fc.array(iface, { maxLength: 4 }),

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { diagnose } from '../../../../main/doctor/diagnose.ts';
 import type { DialOutcome, DoctorFacts } from '../../../../main/doctor/facts.ts';
 import { reportOf, type Finding, type Severity } from '../../../../main/doctor/report.ts';
-import { answerWords, listed, span } from '../../../../main/doctor/words.ts';
+import { answerWords, joinAdvice, listed, span } from '../../../../main/doctor/words.ts';
 import { apart, changed, dialFact, memberFact, WELL } from './support.ts';
 
 const ALL = ['ben', 'cleo'];
@@ -134,7 +134,7 @@ test('DR-1 words cover lists, spans and every dial outcome', () => {
   assert.deepEqual([listed([]), listed(['a']), listed(['a', 'b']), listed(['a', 'b', 'c', 'd', 'e', 'f'])], ['', 'a', 'a and b', 'a, b, c, d and 2 more']);
   assert.deepEqual([0, 59_000, -120_000, 7_200_000, 3 * 86_400_000].map(span), ['0 s', '59 s', '2 min', '2 h', '3 days']);
   const outcomes: readonly DialOutcome[] = ['reached', 'turned-away', 'refused', 'timed-out', 'other-peer'];
-  assert.equal(new Set(outcomes.map(answerWords)).size, outcomes.length);
+  assert.equal(new Set(outcomes.map((outcome) => answerWords(outcome))).size, outcomes.length);
 });
 
 test('DR-12 one machine id on unrelated networks is reported', () => {
@@ -148,4 +148,14 @@ test('DR-12 one machine id on unrelated networks is reported', () => {
   assert.equal(isTold(twins([here], [loopback])), false, 'nobody knows');
   const left = twins([here], [there]);
   assert.equal(isTold({ ...left, members: left.members.map((member) => (member.memberId === 'ben' ? { ...member, status: 'left' } : member)) }), false);
+});
+
+test('DR-15 a blocked connection names the Local Network permission on macOS only', () => {
+  const adviceOn = (platform: string, outcome: DialOutcome): readonly boolean[] =>
+    [text(found({ ...apart(ALL, outcome), platform }, `dial-${outcome}`)), joinAdvice(outcome, platform), answerWords(outcome, platform)].map((advice) => advice.includes('Local Network'));
+  for (const outcome of ['timed-out', 'unreachable'] as const) {
+    assert.deepEqual(adviceOn('darwin', outcome), [true, true, true]);
+    assert.deepEqual(adviceOn('linux', outcome), [false, false, false]);
+  }
+  assert.deepEqual(adviceOn('darwin', 'refused'), [false, false, false]);
 });

@@ -12,6 +12,7 @@ export const dialFact = (member: string | null, outcome: DialFact['outcome'], ov
 
 export const WELL: DoctorFacts = {
   release: '0.1.0',
+  platform: 'linux',
   team: { standing: 'up', removedBy: null },
   quarantine: null,
   interfaces: [{ name: 'lo', address: '127.0.0.1', prefix: 8, internal: true }, { name: 'wlan0', address: '192.168.1.5', prefix: 24, internal: false }],
