@@ -1,16 +1,8 @@
-/** Bodies that a client, a form or `curl --data` has packed, wrapped up or changed on the way. */
-import type { IncomingHttpHeaders } from 'node:http';
+/** Files that a form or `curl --data` has wrapped or changed on the way. */
 import { ApiError } from './api-error.ts';
 import { essenceOf } from './charset.ts';
 
 const HOW = 'Send the file itself, as "curl --data-binary @FILE" does.';
-
-const PACKED = /\b(?:x-)?(?:gzip|deflate|br|zstd|compress)\b/i;
-
-/** It would be stored packed, under the type of what is in it. @throws ApiError `BAD_REQUEST`. */
-export function refusePacked({ 'content-encoding': encoding = '' }: IncomingHttpHeaders): void {
-  if (PACKED.test(encoding)) throw new ApiError('BAD_REQUEST', `Content-Encoding: a body is not unpacked here. Send it without ${encoding}, or a packed file without this header.`);
-}
 
 /** Of `multipart/form-data`, the lines around the file would be read as its own. @throws ApiError `BAD_REQUEST`. */
 export function refuseForm(contentType = ''): void {

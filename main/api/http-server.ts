@@ -4,7 +4,6 @@ import { ApiError } from './api-error.ts';
 import type { Backend } from './backend.ts';
 import type { Dispatch } from './dispatch.ts';
 import { parseTarget, sendJson, type Exchange } from './exchange.ts';
-import { refusePacked } from './form-body.ts';
 import type { Guard } from './guard.ts';
 import { bracketed, openListener, type ListenerInit } from './listener.ts';
 import { LINKS_DIR } from './file-links.ts';
@@ -101,7 +100,6 @@ async function serve(request: IncomingMessage, response: ServerResponse, { route
     return serveFile(exchange.segments, response);
   }
   guard.checkToken(request);
-  refusePacked(request.headers);
   return route(routes, exchange);
 }
 

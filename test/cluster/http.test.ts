@@ -1,6 +1,7 @@
 /** The HTTP table of INTERFACE.md, against one real member. */
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
+import { gzipSync } from 'node:zlib';
 import WebSocket from 'ws';
 import { ask, removeDir, startMember, temporaryDir, until, type RunningMember } from './member-harness.ts';
 import { raw } from './raw-http.ts';
@@ -22,6 +23,14 @@ const JSON_ACCEPT = { accept: 'application/json' };
 const put = (path: string, body: string | Uint8Array, headers: Record<string, string> = {}) => member.ask('PUT', path, { body, headers });
 
 describe('values', () => {
+  test('CL-194 a compressed body is stored as it was sent', async () => {
+    const [body, headers] = [gzipSync('Milk'), { 'content-type': 'text/plain', 'content-encoding': 'gzip' }];
+    const path = '/v1/buckets/compressed/keys/k';
+    assert.equal((await put(path, body, headers)).status, 200);
+    const read = await member.ask('GET', path, { headers });
+    assert.deepEqual([read.status, read.bytes, read.headers['content-type'], read.headers['content-encoding']], [200, body, 'text/plain', undefined]);
+  });
+
   test('bytes come back with type, context, ETag and author', async () => {
     const body = Buffer.from([0, 255, 1, 254, 0xc3]);
     const written = await put(`${K}/bin`, body, { 'content-type': 'image/x-test' });

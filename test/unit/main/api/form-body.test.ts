@@ -1,16 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { refuseForm, refuseOneLine, refusePacked } from '../../../../main/api/form-body.ts';
+import { refuseForm, refuseOneLine } from '../../../../main/api/form-body.ts';
 
 test('CL-178 a file in a form is refused with what to do', () => {
   assert.throws(() => refuseForm('multipart/form-data; boundary=x'), { code: 'BAD_REQUEST', message: /curl --data-binary/ });
   for (const type of [undefined, 'text/csv', 'application/x-www-form-urlencoded']) refuseForm(type);
-});
-
-test('CL-194 a body that the client has packed is refused', () => {
-  for (const encoding of ['gzip', 'identity, BR']) assert.throws(() => refusePacked({ 'content-encoding': encoding }), { code: 'BAD_REQUEST', message: /^Content-Encoding: / });
-  for (const encoding of ['identity', 'utf-8', '']) refusePacked({ 'content-encoding': encoding });
-  refusePacked({});
 });
 
 test('CL-178 a table without line ends is refused with what to do', () => {
