@@ -58,11 +58,14 @@ export class EntryCopies {
     if (placement === null) return false;
     this.placement = placement;
     this.#lookNowAndThen(placement);
-    const dot = text.current?.dot;
-    if (dot === undefined) return true;
+    const { current } = text;
+    if (!current) return true;
     if (context !== text.read?.context) return false;
-    this.all = placement.holders.filter((holder) => holder.dots.includes(dot));
-    return this.all.length >= placement.primaries.length;
+    const confirmed = placement.holders.filter((holder) => holder.dots.includes(current.dot));
+    // A primary stores its own writes, so it has a copy even while it cannot be asked.
+    const isAtSilentWriter = placement.silent.includes(current.writtenBy) && placement.primaries.includes(current.writtenBy);
+    this.all = isAtSilentWriter ? [...confirmed, { member: current.writtenBy, durable: true }] : confirmed;
+    return confirmed.length >= placement.primaries.length;
   }
 
   #lookNowAndThen({ primaries }: Pick<Placement, 'primaries'>): void {
