@@ -7,12 +7,17 @@
  *                       ▲
  *                       the latest that all siblings come from: kept whatever count and age say
  *
- * Nobody can know, while two devices are apart, which version their conflict will have for a base.
- * Landmarks, one from each span of ages, every span four times the one before, make it likely that
- * both sides still hold a common version however often each saved meanwhile:
+ * Landmarks are the older versions that stood longest for their age. They serve a restore to a time, and as a common
+ * version of two devices that saved often while they were apart.
  *
- *     age        … 21 min ──────────── 5 min ── 1 min ── now
- *     kept          L │ L              │ L      │ n n n n n     L landmark, n one of the newest
+ *     replaced at   ││││                      ││ │││    │ │││││││ now
+ *     kept          L   └──── stood long ─────L         L   nnnnn          L landmark, n one of the newest
+ *
+ * A store records only when each version was replaced. The time since the previous kept version was replaced, its gap, is
+ * therefore an upper bound of how long a version stood. Of too many landmarks, the one with the lowest ratio
+ * r = gap / (age + 1 minute) is dropped. Gaps do not overlap, so ages grow by a factor of at least 1 + r from one landmark to
+ * the next, and (1 + r)^13 ≤ 1 + the oldest age in minutes. For 30 days that gives r < 1.28: a replaced version stays for at
+ * least three quarters of the time that it stood, less a minute.
  *
  * Versions stand in the order in which this device saw them replaced. That order agrees with
  * causality, because a version is replaced before its successor is, and it needs nobody's clock.
@@ -40,10 +45,10 @@ export interface Retention {
   readonly parted: readonly number[];
 }
 
-const FIRST_SPAN_MS = 60_000;
-const SPAN_GROWTH = 4;
+/** A version with a shorter gap is no landmark. */
+const GAP_MIN_MS = 60_000;
 
-/** Ten years have so many spans: no key can have more landmarks. */
+/** The oldest version is one of them. */
 export const LANDMARKS_MAX = 13;
 /** Of many partings the latest count; those without a write between them share their versions. */
 const PARTED_MAX = 16;
@@ -88,11 +93,29 @@ function placeOf({ seen, keptAt }: News, marks: readonly VersionMark[]): number 
 export function retained<Mark extends VersionMark>(marks: readonly Mark[], retention: Retention, nowMs: number): readonly Mark[] {
   const { versions, keptSince, siblings, parted } = retention;
   const base = siblings.length === 0 ? undefined : marks.findLast(({ dot }) => siblings.every((seen) => covers(seen, dot)));
-  const first = Math.max(0, marks.length - versions);
-  const spans = new Set<number>();
-  const common = versions > 0 ? partedAt(marks, parted) : new Set<Mark>();
-  const isLandmark = ({ keptAt }: Mark): boolean => versions > 0 && spans.size < spans.add(spanOf(nowMs - keptAt)).size;
-  return marks.filter((mark, index) => mark === base || (mark.keptAt >= keptSince && (index >= first || isLandmark(mark) || common.has(mark))));
+  if (versions === 0) return base === undefined ? [] : [base];
+  const required = new Set([...marks.slice(-versions), ...partedAt(marks, parted)]);
+  const unexpired = marks.filter(({ keptAt }) => keptAt >= keptSince);
+  const kept = thinned(unexpired, (mark) => mark === base || required.has(mark), nowMs);
+  return marks.filter((mark) => mark === base || kept.has(mark));
+}
+
+/** The required marks and the landmarks among the others. The first mark always stays: a restore needs it to tell when the key was created. */
+function thinned<Mark extends VersionMark>(marks: readonly Mark[], isRequired: (mark: Mark) => boolean, nowMs: number): ReadonlySet<Mark> {
+  const [first] = marks;
+  const isOptional = (mark: Mark): boolean => mark !== first && !isRequired(mark);
+  const kept: Mark[] = [];
+  // A version that arrived late, or a clock that was set back, puts the times out of order.
+  for (const mark of marks.toSorted((a, b) => a.keptAt - b.keptAt)) if (!isOptional(mark) || gapMs(kept.at(-1), mark) >= GAP_MIN_MS) kept.push(mark);
+  for (let landmarks = 1 + kept.filter(isOptional).length; landmarks > LANDMARKS_MAX; landmarks -= 1) {
+    const ratios = kept.map((mark, index) => (isOptional(mark) ? gapMs(kept[index - 1], mark) / (Math.max(0, nowMs - mark.keptAt) + GAP_MIN_MS) : Infinity));
+    kept.splice(ratios.indexOf(Math.min(...ratios)), 1);
+  }
+  return new Set(kept);
+}
+
+function gapMs(previous: VersionMark | undefined, { keptAt }: VersionMark): number {
+  return previous === undefined ? Infinity : keptAt - previous.keptAt;
 }
 
 /** What stood at each parting, and the next one: it may have arrived though its answer did not. */
@@ -106,10 +129,4 @@ function partedAt<Mark extends VersionMark>(marks: readonly Mark[], parted: read
     for (const mark of at < before ? marks.slice(at, at + 2) : []) if (common.size < PARTED_MAX) common.add(mark);
   }
   return common;
-}
-
-/** Spans start at 0, 1, 5, 21, … minutes. A clock that was set back makes what is newer no older than now. */
-function spanOf(ageMs: number): number {
-  const spans = (Math.max(0, ageMs) / FIRST_SPAN_MS) * (SPAN_GROWTH - 1) + 1;
-  return Math.min(LANDMARKS_MAX - 1, Math.floor(Math.log(spans) / Math.log(SPAN_GROWTH)));
 }

@@ -67,6 +67,26 @@ test('TS-120 what stood before many saves comes back', async () => {
   assert.deepEqual([found.is, life.text], ['changed', 'yesterday']);
 });
 
+test('CV-13 the text of the evening before comes back after a day of overwrites', async () => {
+  const life = new Life({}, new Lab({ up: ['ada'] }));
+  const ada = life.lab.member('ada');
+  const sleep = (minutes: number): void => {
+    ada.stop();
+    life.lab.run(minutes * MINUTE_MS);
+    ada.start();
+  };
+  for (const draft of ['first draft', 'second draft', 'third draft', 'final']) life.save(draft);
+  sleep(4 * 60);
+  const evening = ada.now().wallMs;
+  sleep(10 * 60);
+  for (let save = 0; save < 16; save += 1) {
+    life.save(`today ${save}`);
+    sleep(30);
+  }
+  const found = await life.restorer.restore(NAME, evening, false);
+  assert.deepEqual([found.is, life.text], ['changed', 'final']);
+});
+
 test('TS-120 a time at which a record was deleted brings nothing back', async () => {
   const life = new Life();
   life.save('old draft');

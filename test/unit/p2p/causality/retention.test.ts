@@ -49,12 +49,39 @@ test('CV-21 where the latest write wins, what another device saw replaced is put
   assert.deepEqual(withAdded([1, 3, 4].map((counter) => mark(counter)), theirs, 50).map(({ dot }) => dot.counter), [1, 2, 3, 4, 5]);
 });
 
-test('CV-13 one older version stays for each fourfold span of age', () => {
-  const ages = [40, 22, 20, 6, 4, 2, 0.5, 0.25].map((minutes) => minutes * MINUTE_MS);
+test('CV-13 of a burst of saves, the version that stood before it stays', () => {
+  const ages = [600, 599.9, 599.8, 40, 39.9, 39.8, 0.25].map((minutes) => minutes * MINUTE_MS);
   const marks = ages.map((age, index) => mark(index + 1, DAY_MS - age));
-  assert.deepEqual(kept(marks, { versions: 1 }, DAY_MS), [1, 3, 5, 7, 8]);
-  assert.deepEqual(kept(marks, { versions: 1, keptSince: DAY_MS - 5 * MINUTE_MS }, DAY_MS), [5, 7, 8]);
+  assert.deepEqual(kept(marks, { versions: 1 }, DAY_MS), [1, 4, 7]);
+  assert.deepEqual(kept(marks, { versions: 1, keptSince: DAY_MS - 60 * MINUTE_MS }, DAY_MS), [4, 7]);
   assert.deepEqual(kept(marks, { versions: 0 }, DAY_MS), []);
+});
+
+test('CV-13 a version that arrives late does not displace one that stood long', () => {
+  const marks = [mark(1, 0), mark(2, DAY_MS), mark(3, DAY_MS / 2), mark(4, DAY_MS)];
+  assert.ok(kept(marks, { versions: 1 }, DAY_MS).includes(3));
+});
+
+test('CV-13 a replaced version stays for three quarters of the time that it stood', () => {
+  // From a second to twelve days, each order of magnitude equally often.
+  const pause = fc.integer({ min: 0, max: 60 }).map((tenths) => Math.round(1_000 * 10 ** (tenths / 10)));
+  const sessions = fc.array(fc.tuple(pause, pause, fc.integer({ min: 1, max: 20 })), { minLength: 5, maxLength: 30, size: 'max' });
+  fc.assert(
+    fc.property(sessions, fc.integer({ min: 1, max: 10 }), (all, versions) => {
+      const stood = all.flatMap(([beforeMs, betweenMs, saves]) => [beforeMs, ...Array<number>(saves - 1).fill(Math.min(betweenMs, 60 * MINUTE_MS))]);
+      let marks: readonly VersionMark[] = [];
+      let nowMs = 0;
+      for (const [counter, stoodMs] of stood.entries()) {
+        nowMs += stoodMs;
+        const before = [...marks, mark(counter, nowMs)];
+        marks = retained(before, { versions, keptSince: nowMs - 30 * DAY_MS, siblings: [], parted: [] }, nowMs);
+        assert.ok(marks.length <= versions + LANDMARKS_MAX);
+        for (const { dot, keptAt } of before.filter((one) => !marks.includes(one))) {
+          assert.ok(nowMs - keptAt >= 0.75 * stood[dot.counter]! - MINUTE_MS, `stood ${stood[dot.counter]} ms, dropped after ${nowMs - keptAt} ms`);
+        }
+      }
+    }),
+  );
 });
 
 test('CV-13 thirty days of saves leave few versions of every age', () => {
@@ -85,15 +112,16 @@ test('CV-13 the base stays while siblings conflict', () => {
   assert.deepEqual(kept(MARKS, { versions: 0, siblings: [upTo(3), EMPTY_CONTEXT] }), [], 'who saw nothing comes from nothing');
 });
 
-test('CV-13 one landmark a minute, one base, and young newest versions', () => {
+test('CV-13 within a minute only the oldest, the base and the newest stay', () => {
   const marks = fc.array(fc.nat(50), { maxLength: 12 }).map((times) => times.map((keptAt, index) => mark(index + 1, keptAt)));
   fc.assert(
     fc.property(marks, fc.nat(12), fc.nat(50), fc.array(fc.nat(12), { maxLength: 3 }), (all, versions, keptSince, seen) => {
       const numbers = kept(all, { versions, keptSince, siblings: seen.map(upTo) });
       const young = all.slice(Math.max(0, all.length - versions)).filter(({ keptAt }) => keptAt >= keptSince).map(({ dot }) => dot.counter);
       const base = seen.length === 0 ? 0 : Math.min(...seen, all.length);
-      const older = all.slice(0, Math.max(0, all.length - versions)).find((one) => one.dot.counter !== base && one.keptAt >= keptSince);
-      const landmark = versions === 0 || older === undefined ? [] : [older.dot.counter];
+      const unexpired = all.filter(({ keptAt }) => keptAt >= keptSince);
+      const earliest = unexpired.find(({ keptAt }) => unexpired.every((other) => other.keptAt >= keptAt));
+      const landmark = versions === 0 ? [] : [unexpired[0], earliest].flatMap((one) => one?.dot.counter ?? []);
       assert.deepEqual(numbers, [...new Set([...(base > 0 ? [base] : []), ...landmark, ...young])].sort((a, b) => a - b));
     }),
   );
