@@ -369,6 +369,8 @@ export interface Store {
   purge(): Promise<void>;
   meta(prefix: string): Promise<readonly { readonly name: string; readonly bytes: Uint8Array }[]>;
   counts(): StoreCounts;
+  /** Free space on the disk, measured after the last commit and at most a second ago. `Infinity` if it is unknown. */
+  freeBytes(): number;
   /**
    * Called when something was taken out of the store, before anything that it answers from then on: rows may be
    * gone, or as they were earlier. What was so at the opening is in `identity` alone.

@@ -1,26 +1,28 @@
 /** The Store port over classic-level: the parts of this room, put together. */
+import { statfsSync } from 'node:fs';
 import { statfs } from 'node:fs/promises';
 import { performance } from 'node:perf_hooks';
 import { setTimeout } from 'node:timers/promises';
 import type { BucketLeaves, HintsQuery, LeafPlace, Mutation, ScanPage, Store, StoreCounts, StoreIdentity, StoredHint } from '../p2p/ports.ts';
 import type { KeyRef, MemberId, PartitionId } from '../p2p/types.ts';
 import { Database, type Operation } from './database.ts';
-import { StoreUnavailableError } from './errors.ts';
+import { StoreLockedError, StoreSchemaError, StoreUnavailableError } from './errors.ts';
 import type { FlushDrive } from './flush-drive.ts';
 import { Former } from './former.ts';
 import { GroupCommit } from './group-commit.ts';
-import { closeIdentity, type SavedIdentity, identityOperation, openIdentity } from './identity.ts';
+import { closeIdentity, type SavedIdentity, identityOperation, newOpening, noteBoot, saveOpening } from './identity.ts';
 import { hintKey } from './keyspace.ts';
 import { type LevelFactory, createLevel } from './level.ts';
 import { refuseOlderStates } from './older-states.ts';
 import { openOrSetAside } from './open-level.ts';
 import { type PreparedCommit, prepare } from './prepared.ts';
 import { NO_ROW, PURGE_ROOM_BYTES, slicesOf, touch } from './purge.ts';
-import { ReadOnlyGate } from './read-only.ts';
+import { lackOfSpace, ReadOnlyGate } from './read-only.ts';
 import { Readings } from './readings.ts';
 import { scan } from './scan.ts';
 import { checkSchema } from './schema.ts';
 import { noteTold } from './set-aside.ts';
+import { FileReader } from './tables/file-reader.ts';
 import { liveTables } from './tables/manifest.ts';
 import type { ReadAt } from './tables/read-table.ts';
 import { TableChecks } from './tables/table-checks.ts';
@@ -56,25 +58,50 @@ const REOPEN_INTERVAL_MS = 3000;
 const COUNT_REST_MS = 20;
 /** After one that failed. */
 const COUNT_RETRY_MS = 1_000;
+const FREE_SPACE_VALID_MS = 1_000;
 const NOTHING = new Uint8Array();
 
 /**
+ * On a full disk the store opens read-only, and becomes writable by itself once there is space.
  * @throws StoreLockedError when another process has it, StoreSchemaError when it is too new, and
- * LevelDB's own error when the machine is to blame (full disk, permissions).
+ * LevelDB's own error when the machine is to blame (permissions, no space for a new store or a repair).
  */
 export async function openStore(options: StoreOptions): Promise<Store> {
   const create = options.createLevel ?? createLevel;
   const checks = new TableChecks(options.dir, options.checkedBytes, options.readAt);
+  try {
+    return await openWritable(options, create, checks);
+  } catch (error) {
+    const refusal = error instanceof StoreLockedError || error instanceof StoreSchemaError ? undefined : lackOfSpace(options.dir);
+    if (refusal === undefined) throw error;
+    return openReadOnly(options, create, checks, refusal).catch(() => {
+      throw error;
+    });
+  }
+}
+
+async function openReadOnly(options: StoreOptions, create: LevelFactory, checks: TableChecks, refusal: unknown): Promise<Store> {
+  const database = new Database(options.dir, create, new FileReader(options.dir), options.flushDrive);
+  await checkSchema(database);
+  const opening = await newOpening(options.dir, database, checks);
+  const former = new Former(database);
+  await reload(database, former, checks);
+  noteBoot(options.dir, opening);
+  return new ClassicLevelStore({ options, database, former, checks, ...opening, asides: [], refusal });
+}
+
+async function openWritable(options: StoreOptions, create: LevelFactory, checks: TableChecks): Promise<Store> {
   const { level, asides, warnings } = await openOrSetAside(options.dir, create, checks);
   const database = new Database(options.dir, create, level, options.flushDrive);
   try {
     await checkSchema(database);
     // Later checks go on to add to the same list.
     checks.warnings.unshift(...warnings);
-    const { identity, saved } = await openIdentity(options.dir, database, checks);
+    const opening = await newOpening(options.dir, database, checks);
+    const saved = await saveOpening(options.dir, database, opening);
     const former = new Former(database);
     await reload(database, former, checks);
-    return new ClassicLevelStore({ options, database, former, checks, identity, saved, asides });
+    return new ClassicLevelStore({ options, database, former, checks, identity: opening.identity, saved, asides });
   } catch (error) {
     await database.close();
     throw error;
@@ -89,6 +116,8 @@ interface Parts {
   readonly identity: StoreIdentity;
   readonly saved: SavedIdentity;
   readonly asides: readonly string[];
+  /** The error of a full disk, if the store was opened read-only and `saved` is not written yet. */
+  readonly refusal?: unknown;
 }
 
 class ClassicLevelStore extends Readings implements Store {
@@ -108,9 +137,11 @@ class ClassicLevelStore extends Readings implements Store {
   /** The highest lease asked for, on disk or on its way there. */
   #leasing = 0;
   #isCountingAnew = false;
+  #isOpeningSaved: boolean;
+  #free: { readonly bytes: number; readonly measuredMs: number } | undefined;
   #closing: Promise<void> | undefined;
 
-  constructor({ options, database, former, checks, identity, saved, asides }: Parts) {
+  constructor({ options, database, former, checks, identity, saved, asides, refusal }: Parts) {
     super(database);
     this.identity = identity;
     this.#dir = options.dir;
@@ -129,7 +160,9 @@ class ClassicLevelStore extends Readings implements Store {
       checkTables: (isDamage) => (isDamage ? checks.beforeReopening() : checks.hollowFenced()),
       reload: () => this.#reload(),
     });
-    this.#groups = new GroupCommit((group) => this.#write(group));
+    this.#groups = new GroupCommit((group) => this.#write(group).finally(() => (this.#free = undefined)));
+    this.#isOpeningSaved = refusal === undefined;
+    if (refusal !== undefined) this.#gate.shut(refusal);
     void this.#countAnew();
     // A state that came back under an earlier release gives way to the newer one below it. If that
     // cannot be done now, the next opening tries again.
@@ -152,6 +185,8 @@ class ClassicLevelStore extends Readings implements Store {
     if (through <= this.#saved.leasedThrough) return;
     // Leases of the same time are written one after another: none may take the bound back.
     this.#leasing = Math.max(this.#leasing, through + this.#leaseBlock);
+    // The lease must contain the marker, which a store that was opened read-only writes with its first commit.
+    if (!this.#isOpeningSaved) await this.#submitRows([NO_ROW]);
     const saved = { ...this.#saved, leasedThrough: this.#leasing };
     await this.#submitIdentity(saved);
     if (saved.leasedThrough > this.#saved.leasedThrough) this.#saved = saved;
@@ -210,6 +245,12 @@ class ClassicLevelStore extends Readings implements Store {
     return { keys, conflicts, hints, hintBytes, knowsHints: this.#former.knowsHints, isCounted: !this.#former.isCounting, corrupt: this.#database.corrupt, readOnly: this.#gate.reason };
   }
 
+  freeBytes(): number {
+    const nowMs = performance.now();
+    if (this.#free === undefined || nowMs - this.#free.measuredMs >= FREE_SPACE_VALID_MS) this.#free = { bytes: freeBytesOf(this.#dir), measuredMs: nowMs };
+    return this.#free.bytes;
+  }
+
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
@@ -230,6 +271,8 @@ class ClassicLevelStore extends Readings implements Store {
   }
 
   async #reload(): Promise<void> {
+    if (!this.#isOpeningSaved) this.#saved = await saveOpening(this.#dir, this.#database, { identity: this.identity, saved: this.#saved });
+    this.#isOpeningSaved = true;
     await reload(this.#database, this.#former, this.#checks);
     void this.#countAnew();
   }
@@ -291,6 +334,16 @@ async function reload(database: Database, former: Former, checks: TableChecks): 
   await refuseOlderStates(database, checks.lostRows);
   checks.olderStatesRefused();
   await former.reload(checks.hasLost);
+}
+
+function freeBytesOf(dir: string): number {
+  try {
+    const { bavail, blocks, bsize } = statfsSync(dir);
+    // Some network and FUSE file systems report no size.
+    return blocks === 0 ? Infinity : bavail * bsize;
+  } catch {
+    return Infinity;
+  }
 }
 
 /** Good for a damaged row alone: no hint is empty. */

@@ -2,7 +2,6 @@
  * LevelDB with the envelopes on: what leaves here has a checksum that holds. Bad records are
  * counted, once each, and told of as damaged or left out; an error of the machine is thrown. Reads wait while the database is being opened again.
  */
-import type { Iterator } from 'classic-level';
 import { StoreUnavailableError, describeError } from './errors.ts';
 import { seal, unseal } from './envelope.ts';
 import { type FlushDrive, defaultFlush } from './flush-drive.ts';
@@ -10,6 +9,7 @@ import type { KeyRange } from './keyspace.ts';
 import { justAfter } from './keyspace.ts';
 import type { Level, LevelFactory } from './level.ts';
 import { Snapshots } from './snapshots.ts';
+import { FileReader } from './tables/file-reader.ts';
 
 /** One change of the database; `value` is sealed, `undefined` deletes. */
 export interface Operation {
@@ -49,11 +49,11 @@ export class Database {
   readonly #snapshots = new Snapshots();
   #corrupt = 0;
   #openings = 1;
-  #level: Level;
+  #level: Level | FileReader;
   #reopening: Promise<void> | undefined;
   #lastLarge: Promise<void> = Promise.resolve();
 
-  constructor(dir: string, create: LevelFactory, level: Level, flushDrive = defaultFlush) {
+  constructor(dir: string, create: LevelFactory, level: Level | FileReader, flushDrive = defaultFlush) {
     this.#dir = dir;
     this.#create = create;
     this.#level = level;
@@ -154,7 +154,7 @@ export class Database {
     let last: Buffer | undefined;
     const left = (rows: number): Part => ({ range: { gte: last === undefined ? range.gte : justAfter(last), lt: range.lt }, chunkRows: rows });
     let level = this.#level;
-    let iterator: Iterator<Level, Buffer, Buffer> | undefined;
+    let iterator: ReturnType<FileReader['iterator']> | undefined;
     try {
       await this.ready();
       level = this.#level;
@@ -198,7 +198,7 @@ export class Database {
   async write(operations: readonly Operation[]): Promise<void> {
     await this.#snapshots.write(async () => {
       await this.ready();
-      const batch = this.#level.batch();
+      const batch = this.#writable().batch();
       for (const { key, value } of operations) {
         if (value === undefined) batch.del(key);
         else batch.put(key, value);
@@ -240,13 +240,18 @@ export class Database {
   async compactRange(from: Buffer, end: Buffer): Promise<void> {
     await this.#snapshots.compact(async () => {
       await this.ready();
-      await this.#level.compactRange(from, end);
+      await this.#writable().compactRange(from, end);
     });
   }
 
   async close(): Promise<void> {
     await this.#reopening?.catch(() => undefined);
     await this.#level.close();
+  }
+
+  #writable(): Level {
+    if (this.#level instanceof FileReader) throw new StoreUnavailableError('the disk is full');
+    return this.#level;
   }
 
   async #openAgain(whileClosed: () => Promise<void>): Promise<void> {

@@ -14,6 +14,8 @@
  * the team: not for the dots, but because such a store may lack what it once had.
  */
 import { createHash, randomBytes } from 'node:crypto';
+import { readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { StoreIdentity } from '../p2p/ports.ts';
 import { type Database, type Operation, putOperation } from './database.ts';
 import { familyRange, systemKey } from './keyspace.ts';
@@ -22,6 +24,8 @@ import type { TableChecks } from './tables/table-checks.ts';
 
 const IDENTITY_KEY = systemKey('identity');
 const ID_BYTES = 8;
+/** Followed by the number of an opening that could not write its identity. */
+const BOOT_FILE = 'ringleaf-boot-';
 
 /** The identity row. */
 export interface SavedIdentity {
@@ -43,11 +47,11 @@ export interface Opening {
   readonly saved: SavedIdentity;
 }
 
-/** Takes a new actor, and makes it and "open, not closed cleanly" durable before anything is minted. */
-export async function openIdentity(dir: string, database: Database, { hasLost, hasGaps, warnings }: Pick<TableChecks, 'hasLost' | 'hasGaps' | 'warnings'>): Promise<Opening> {
+/** Takes a new actor. `saveOpening` must follow before anything is minted. */
+export async function newOpening(dir: string, database: Database, { hasLost, hasGaps, warnings }: Pick<TableChecks, 'hasLost' | 'hasGaps' | 'warnings'>): Promise<Opening> {
   const before = readIdentity(database);
   const isRestored = before === undefined ? await isDamaged(database) : isCopied(before, readMarker(dir));
-  const boots = (before?.boots ?? 0) + 1;
+  const boots = Math.max(before?.boots ?? 0, ...bootFiles(dir).map((name) => Number(name.slice(BOOT_FILE.length)) || 0)) + 1;
   // The marker is right again from here on: what it told must not be forgotten with this opening.
   const restoredAt = isRestored ? boots : (before?.restoredAt ?? 0);
   const bootNonce = randomBytes(ID_BYTES).toString('base64url');
@@ -59,9 +63,28 @@ export async function openIdentity(dir: string, database: Database, { hasLost, h
     marker: undefined,
     restoredAt,
   };
-  const marked = await remember(dir, database, saved, bootNonce);
   const { actor } = saved;
-  return { identity: { actor, nextCounter: 1, boots, bootNonce, restoredAt, hasLost, hasGaps, warnings }, saved: marked };
+  return { identity: { actor, nextCounter: 1, boots, bootNonce, restoredAt, hasLost, hasGaps, warnings }, saved };
+}
+
+/** Makes the actor and "open, not closed cleanly" durable. */
+export async function saveOpening(dir: string, database: Database, { identity, saved }: Opening): Promise<SavedIdentity> {
+  const marked = await remember(dir, database, saved, identity.bootNonce);
+  for (const name of bootFiles(dir)) rmSync(join(dir, name), { force: true });
+  return marked;
+}
+
+/** Records the number of an opening on a full disk, in the name of an empty file. Peers take a repeated number for a restored backup. */
+export function noteBoot(dir: string, { identity }: Opening): void {
+  try {
+    writeFileSync(join(dir, `${BOOT_FILE}${identity.boots}`), '', { mode: 0o600 });
+  } catch {
+    // The next opening then compares everything with its peers, which is safe.
+  }
+}
+
+function bootFiles(dir: string): readonly string[] {
+  return readdirSync(dir).filter((name) => name.startsWith(BOOT_FILE));
 }
 
 /** The last word of an opening: it was closed, and this is the folder that it was closed in. */

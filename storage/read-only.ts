@@ -74,6 +74,16 @@ export class ReadOnlyGate {
   }
 }
 
+/** @returns The error of a disk that has too little space for LevelDB to open; `undefined` for any other disk. */
+export function lackOfSpace(dir: string): unknown {
+  try {
+    probe(dir);
+    return undefined;
+  } catch (error) {
+    return ['ENOSPC', 'EDQUOT'].includes(describeError(error).code) ? error : undefined;
+  }
+}
+
 function probe(dir: string): void {
   const path = join(dir, PROBE_FILE);
   const file = openSync(path, 'w', 0o600);

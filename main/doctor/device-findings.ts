@@ -1,11 +1,11 @@
 /** Finds faults of this device itself: its disk, its clock, its release. Pure. */
+import { RESERVE_BYTES } from '../../p2p/index.ts';
 import type { DoctorFacts, MemberFact } from './facts.ts';
 import type { Finding } from './report.ts';
 import { count, listed, megabytes, span } from './words.ts';
 
 /** A clock that is further off than this misleads people. */
 export const CLOCK_OFF_MS = 60_000;
-const DISK_LOW_BYTES = 200_000_000;
 
 export function deviceFindings(facts: DoctorFacts): readonly Finding[] {
   return [...diskFindings(facts), ...clockFindings(facts), ...machineFindings(facts), ...releaseFindings(facts)];
@@ -14,13 +14,13 @@ export function deviceFindings(facts: DoctorFacts): readonly Finding[] {
 function diskFindings({ disk }: DoctorFacts): readonly Finding[] {
   const { readOnly, corruptRecords, refusedRecords, freeBytes } = disk;
   const found: Finding[] = [];
-  const isLow = freeBytes !== null && freeBytes < DISK_LOW_BYTES;
+  const isLow = freeBytes !== null && freeBytes < RESERVE_BYTES;
   const left = isLow ? [`${megabytes(freeBytes)} are left on its disk.`] : [];
   if (readOnly !== null) {
     const title = isLow ? 'The disk is full: this device takes no writes' : 'The disk refuses: this device takes no writes';
     found.push({ id: isLow ? 'disk-full' : 'read-only', severity: 'problem', layer: 'disk', title, seen: [readOnly, ...left], todo: ['Make room on the disk that holds the data folder, or see why it refuses. It goes on by itself.'] });
   } else if (isLow) {
-    found.push({ id: 'disk-low', severity: 'warning', layer: 'disk', title: 'The disk is almost full', seen: left, todo: ['Make room on the disk that holds the data folder, before it refuses.'] });
+    found.push({ id: 'disk-low', severity: 'warning', layer: 'disk', title: 'The disk is almost full', seen: [...left, 'This device stores no files or large values for its teammates.'], todo: ['Make room on the disk that holds the data folder, before it refuses.'] });
   }
   if (refusedRecords > 0) {
     found.push({

@@ -2,6 +2,7 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import { chmod, lstat, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { connect } from 'node:net';
 import { join, win32 } from 'node:path';
 import { writeDurably } from '../../p2p/libp2p/durable-file.ts';
 import { StartError } from './start-error.ts';
@@ -74,6 +75,18 @@ export function socketPath(dataDir: string): string | undefined {
 export function pipePath(dataDir: string): string {
   const folder = win32.resolve(dataDir).toLowerCase();
   return `\\\\.\\pipe\\ringleaf-${createHash('sha256').update(folder).digest('hex').slice(0, 32)}`;
+}
+
+/** Whether a member listens on the socket of this data folder. One that started on a full disk holds no lock on its store. */
+export function isServed(dataDir: string): Promise<boolean> {
+  const path = socketPath(dataDir);
+  if (path === undefined) return Promise.resolve(false);
+  return new Promise((resolve) => {
+    const socket = connect(path, () => {
+      socket.destroy();
+      resolve(true);
+    }).on('error', () => resolve(false));
+  });
 }
 
 /** Removes what a killed member left. Call with the store's lock held: nobody listens there. */

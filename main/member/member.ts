@@ -14,7 +14,7 @@ import { startHttp, type HttpServer } from '../api/http-server.ts';
 import { serveFiles, type ServeFile } from '../api/static-files.ts';
 import { folderRefusal } from '../doctor/folder.ts';
 import { OwnPhones } from '../phone/own-phones.ts';
-import { httpPort, httpToken, keepHttpPort, keepPhones, makeDataDir, phonesKept, removeStaleSocket, socketPath, STORE_DIR } from './data-dir.ts';
+import { httpPort, httpToken, isServed, keepHttpPort, keepPhones, makeDataDir, phonesKept, removeStaleSocket, socketPath, STORE_DIR } from './data-dir.ts';
 import type { Log, Parts } from './engine.ts';
 import { type KeyAsking, openersOf } from './key-asking.ts';
 import { keptPort } from './listen-ports.ts';
@@ -116,12 +116,12 @@ export async function startMember(options: StartOptions, log: Log, asking: KeyAs
 }
 
 async function openOwnStore(dataDir: string, parts: Parts): Promise<Store> {
+  const inUse = `Another Ringleaf runs on ${dataDir} already. Stop it first, or use another --data-dir.`;
+  if (await isServed(dataDir)) throw new StartError(5, inUse);
   try {
     return await parts.openStore(join(dataDir, STORE_DIR));
   } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'STORE_LOCKED') {
-      throw new StartError(5, `Another Ringleaf runs on ${dataDir} already. Stop it first, or use another --data-dir.`);
-    }
+    if (error instanceof Error && 'code' in error && error.code === 'STORE_LOCKED') throw new StartError(5, inUse);
     throw new StartError(5, `The store in ${dataDir} cannot be opened: ${await folderRefusal(dataDir, error)}`);
   }
 }

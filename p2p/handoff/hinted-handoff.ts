@@ -123,11 +123,12 @@ export class HintedHandoff {
     const { n } = this.#team.buckets.settings(ref.bucket);
     const { primaries } = this.#team.placement.preferenceList(ref.partition, n);
     const others = primaries.filter((member) => member !== this.#team.self);
-    this.#replica.readdress(ref, object, { readEpoch, targets: ownersToHint(others) }, ({ ok }) => settle(ok));
+    this.#replica.readdress(ref, object, { readEpoch, targets: ownersToHint(others), keepsReserve: true }, ({ ok }) => settle(ok));
   }
 
   #deliver(hint: ReadHint, settle: (isDelivered: boolean) => void): void {
     const { target, ref, object, readEpoch } = hint;
+    if (!this.#replica.reserve.fitsAt(target, object)) return settle(false);
     const message = { kind: 'replicate', bucket: ref.bucket, key: ref.key, object, standsFor: undefined, asPrimary: false, readEpoch } as const;
     requestWithRetry(this.#kernel, target, message, (reply) => {
       if (reply?.kind !== 'replicate-reply' || !reply.durable) {

@@ -12,6 +12,7 @@ import type { Fencing } from '../fencing/fencing.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { AntiEntropy, PartitionOutcome } from '../repair/anti-entropy.ts';
+import type { DiskReserve } from '../replica/disk-reserve.ts';
 import type { Scope } from '../ring/scope.ts';
 import { classOf } from '../ring/scope.ts';
 import type { KeyRef, MemberId, PartitionId } from '../types.ts';
@@ -31,6 +32,8 @@ const PARTITIONS_AT_ONCE = 64;
 const ASK_AGAIN_MS = 5_000;
 /** One that has not given it, after this: at the next look it is another's turn. */
 const ASK_OTHERS_MS = 2 * WORK_EVERY_MS;
+/** Replaces `ASK_OTHERS_MS` for a partition with keys that this disk has no space for. */
+const ASK_WHILE_LOW_MS = 60_000;
 /** Nothing has come for so long: fetching is at a standstill, and others may as well send what they have. */
 const STANDSTILL_MS = 15_000;
 
@@ -53,6 +56,8 @@ interface SourceProgress {
   readonly partial: Map<MemberId, number>;
   /** Members that were asked and gave nothing, and when: others are asked first. */
   readonly silent: Map<MemberId, number>;
+  /** The last comparison found keys that did not arrive. */
+  isIncomplete?: boolean;
 }
 
 export class PartitionFetcher {
@@ -60,6 +65,7 @@ export class PartitionFetcher {
   readonly #team: TeamState;
   readonly #fencing: Fencing;
   readonly #antiEntropy: AntiEntropy;
+  readonly #reserve: DiskReserve;
   readonly #settled: () => void;
   readonly #hearings = new Map<string, SourceProgress>();
   /** By source: what is being fetched from it. */
@@ -74,11 +80,12 @@ export class PartitionFetcher {
   #isSaving = false;
 
   /** @param settled Called whenever nothing is owed, and the disk knows. */
-  constructor(kernel: Kernel, team: TeamState, fencing: Fencing, antiEntropy: AntiEntropy, settled: () => void) {
+  constructor(kernel: Kernel, team: TeamState, fencing: Fencing, { antiEntropy, reserve }: { readonly antiEntropy: AntiEntropy; readonly reserve: DiskReserve }, settled: () => void) {
     this.#kernel = kernel;
     this.#team = team;
     this.#fencing = fencing;
     this.#antiEntropy = antiEntropy;
+    this.#reserve = reserve;
     this.#settled = settled;
   }
 
@@ -251,7 +258,8 @@ export class PartitionFetcher {
     if (!this.#sources(debt, partition).includes(peer)) return false;
     const hearing = this.#hearings.get(nameOf(debt.scope, partition));
     if (hearing?.whole.has(peer) === true) return false;
-    return this.#isOver(hearing?.partial.get(peer), ASK_AGAIN_MS) && this.#isOver(hearing?.silent.get(peer), ASK_OTHERS_MS);
+    const isRefused = hearing?.isIncomplete === true && this.#reserve.level !== 'ample';
+    return this.#isOver(hearing?.partial.get(peer), ASK_AGAIN_MS) && this.#isOver(hearing?.silent.get(peer), isRefused ? ASK_WHILE_LOW_MS : ASK_OTHERS_MS);
   }
 
   #isOver(sinceMs: number | undefined, forMs: number): boolean {
@@ -263,9 +271,10 @@ export class PartitionFetcher {
   }
 
   #heard(scope: Scope, peer: MemberId, { partition, isTaken, isOwing }: PartitionOutcome): void {
+    const hearing = this.#hearing(scope, partition);
+    hearing.isIncomplete = !isTaken;
     if (!isTaken) return;
     this.#progressMs = this.#kernel.now.nowMs;
-    const hearing = this.#hearing(scope, partition);
     if (isOwing) hearing.partial.set(peer, this.#kernel.now.nowMs);
     else hearing.whole.add(peer);
   }

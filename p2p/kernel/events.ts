@@ -68,6 +68,8 @@ export type Event =
   | { readonly kind: 'lease-failed' }
   /** Rows of the store may be gone, or as they were earlier. */
   | { readonly kind: 'rows-lost' }
+  /** Free space on the store's disk has changed. */
+  | { readonly kind: 'free-space'; readonly bytes: number }
   /** Where peers can reach us, as the host now knows it. */
   | { readonly kind: 'addresses'; readonly addresses: readonly string[] }
   /** The credentials that a peer showed when it connected. */

@@ -18,7 +18,7 @@ import { Calendar } from './calendar.ts';
 import { Reservations } from './reservations.ts';
 import { TimerQueue } from './timer-queue.ts';
 
-export type CommitResult = { readonly ok: true } | { readonly ok: false; readonly readOnly: boolean; readonly message: string };
+export type CommitResult = { readonly ok: true } | { readonly ok: false; readonly readOnly: boolean; readonly message: string; readonly isReserve?: true };
 export type ReplyMessage = Extract<Message, { readonly kind: `${string}-reply` }>;
 export type RequestMessage = Exclude<Extract<Message, { readonly id: number }>, ReplyMessage>;
 type WithoutId<M> = M extends unknown ? Omit<M, 'id'> : never;

@@ -188,7 +188,7 @@ export class ClientRequests {
       return;
     }
     this.#parts.puts.coordinate({
-      ref, ...seen, value: value?.slice(), contentType, w, sloppy, timeoutMs, writeId, writtenBy, imported, isLocal: false, respond,
+      ref, ...seen, value: value?.slice(), contentType, w, sloppy, timeoutMs, writeId, writtenBy, imported, isLocal: false, isForwarded: true, respond,
     });
   }
 

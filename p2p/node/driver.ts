@@ -68,6 +68,7 @@ export class Driver {
   /** Members to introduce once there is a transport. */
   #introduced: Parameters<Transport['introduce']>[0] = [];
   #token = 0;
+  #freeBytes = Infinity;
   #isStopped = false;
   #isPerforming = false;
   readonly #waiting: Event[] = [];
@@ -106,6 +107,7 @@ export class Driver {
     const driver = new Driver(init, node);
     init.store.onLoss(() => driver.#feed({ kind: 'rows-lost' }));
     driver.#perform(node.start(driver.#now()));
+    driver.#reportFreeSpace();
     return driver;
   }
 
@@ -220,7 +222,7 @@ export class Driver {
     // An empty store that has met nobody yet is in no trouble: it waits, as a first sync does.
     const { fencing } = core;
     const isNew = !fencing.clones.isCloned && fencing.epoch.state === 'blank';
-    return { quarantine: fencing.isQuarantined && !isNew ? fencing.reason : undefined, warnings: fencing.warnings };
+    return { quarantine: fencing.isQuarantined && !isNew ? fencing.reason : undefined, warnings: [...fencing.warnings, ...this.#node.diskReserve.warnings()] };
   }
 
   reaping(): CollectionSnapshot {
@@ -301,7 +303,7 @@ export class Driver {
       case 'query':
         return this.#await(effect.token, ask(store, effect.query), (answer) => ({ kind: 'answered', token: effect.token, answer }));
       case 'commit':
-        return this.#await(effect.token, store.commit(effect.batch), () => ({ kind: 'committed', token: effect.token }));
+        return this.#await(effect.token, store.commit(effect.batch).finally(() => this.#reportFreeSpace()), () => ({ kind: 'committed', token: effect.token }));
       case 'lease':
         store.leaseDots(effect.through).then(
           () => this.#feed({ kind: 'leased', through: effect.through }),
@@ -318,10 +320,20 @@ export class Driver {
       case 'set-aside':
         return this.#init.setAside(effect.writes);
       case 'wake-at':
-        return clock.wakeAt(effect.atMs, () => this.#feed({ kind: 'wake' }));
+        return clock.wakeAt(effect.atMs, () => {
+          this.#feed({ kind: 'wake' });
+          this.#reportFreeSpace();
+        });
       case 'trace':
         return trace?.(effect.event);
     }
+  }
+
+  #reportFreeSpace(): void {
+    const bytes = this.#init.store.freeBytes();
+    if (bytes === this.#freeBytes) return;
+    this.#freeBytes = bytes;
+    this.#feed({ kind: 'free-space', bytes });
   }
 
   /** Nobody is reached before there is a transport. */

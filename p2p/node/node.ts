@@ -38,6 +38,7 @@ import { ReadRepair } from '../repair/read-repair.ts';
 import { Scrub } from '../repair/scrub.ts';
 import { VersionServer } from '../repair/version-server.ts';
 import { VersionTransfer } from '../repair/version-transfer.ts';
+import { DiskReserve } from '../replica/disk-reserve.ts';
 import { HintQuota } from '../replica/hint-quota.ts';
 import { HistorySweep } from '../replica/history-sweep.ts';
 import { ReplicaServer } from '../replica/replica-server.ts';
@@ -97,6 +98,7 @@ export class Node {
   readonly scrub: Scrub;
   readonly mergePresence: MergePresence;
   readonly hintQuota: HintQuota;
+  readonly diskReserve: DiskReserve;
   readonly votes: CollectionVotes;
   readonly tombstoneCollector: TombstoneCollector;
   readonly #liveTyping: LiveTyping;
@@ -128,7 +130,13 @@ export class Node {
     this.peerLimiter = new PeerLimiter(kernel, new PartPace(kernel, 1));
     const trees = new MerkleTrees(kernel, team);
     this.#merkleTrees = trees;
-    const replica: Replica = new Replica(kernel, team, fencing, {
+    const reserve = new DiskReserve(kernel, team);
+    this.diskReserve = reserve;
+    reserve.onSpace = () => {
+      for (const peer of team.alivePeers()) this.#versions.met(peer);
+      this.#takePart();
+    };
+    const replica: Replica = new Replica(kernel, team, fencing, reserve, {
       changed: (partition) => trees.changed(partition),
       damaged: (ref) => this.corruptionRepair.found(ref),
       replaced: (ref) => this.corruptionRepair.replaced(ref),
@@ -165,7 +173,7 @@ export class Node {
       recordSeen: (incarnation) => fencing.clones.recordSeen(incarnation),
       lost: () => this.partitionFetcher.lost(),
     });
-    this.partitionFetcher = new PartitionFetcher(kernel, team, fencing, this.antiEntropy, () => {
+    this.partitionFetcher = new PartitionFetcher(kernel, team, fencing, { antiEntropy: this.antiEntropy, reserve }, () => {
       fencing.clones.caughtUp();
       this.members.complete();
     });
@@ -178,7 +186,7 @@ export class Node {
     });
     this.votes = new CollectionVotes(kernel, team, fencing, replica, (ref) => this.partitionFetcher.owesKey(ref));
     this.tombstoneCollector = new TombstoneCollector(kernel, team, fencing, this.votes);
-    this.#merkleServer = new MerkleServer(kernel, team, fencing, trees, { contact: greet, owes, isFetching: () => this.partitionFetcher.isFetching, turns: this.#turns, isHanding, check: (partitions, done) => this.scrub.check(partitions, done) });
+    this.#merkleServer = new MerkleServer(team, fencing, trees, { reserve, contact: greet, owes, isFetching: () => this.partitionFetcher.isFetching, turns: this.#turns, isHanding, check: (partitions, done) => this.scrub.check(partitions, done) });
     this.#listingServer = new ListingServer(kernel, team, {
       owes,
       isSettled: () => this.partitionFetcher.isSettled,
@@ -297,6 +305,8 @@ export class Node {
         return this.#dotAllocator.leaseFailed();
       case 'rows-lost':
         return this.#lostRows();
+      case 'free-space':
+        return this.diskReserve.measured(event.bytes);
       case 'addresses':
         return this.members.moved(event.addresses);
       case 'credentials':
@@ -326,6 +336,7 @@ export class Node {
     if (message.kind === 'merging') return this.mergePresence.heard(from, message);
     if (message.kind === 'typing') return this.#liveTyping.heard(from, message);
     if (message.kind === 'about') return this.core.peerStats.answer(from, message);
+    if (message.kind === 'disk-space') return this.diskReserve.receive(from, message);
     if (!isCounted(message)) return this.core.kernel.finishRequest(from, message);
     this.peerLimiter.take(from, message, (answer) => this.#serve(from, message, answer));
   }
@@ -374,7 +385,7 @@ export class Node {
       case 'tree-entries':
         return this.#merkleServer.entries(request, answer);
       case 'fetch-keys':
-        return this.#merkleServer.fetch(request, answer);
+        return this.#merkleServer.fetch(from, request, answer);
       case 'reap':
         return this.votes.answer(from, request, (agreed) => {
           answer({ kind: 'reap-reply', id: request.id, highest: this.core.fencing.epoch.highest, agreed });
@@ -404,7 +415,7 @@ export class Node {
     else if (message.kind.endsWith('-reply')) this.core.kernel.abandon(from, message.id);
   }
 
-  /** Starts the work that had to wait until it was known how old this store is. */
+  /** Starts the work that had to wait for disk space, or until it was known how old this store is. */
   #takePart(): void {
     for (const peer of this.core.team.alivePeers()) {
       this.#hintedHandoff.drain(peer);
@@ -426,6 +437,7 @@ export class Node {
         this.core.fencing.clones.met(member);
         this.#gossip.contact(member);
         this.core.peerStats.ask(member);
+        this.diskReserve.connected(member);
         this.#versions.met(member);
         this.#versionOffers.met(member);
         this.#hintedHandoff.drain(member);
@@ -442,6 +454,7 @@ export class Node {
       case 'disconnected':
         detector.disconnected(member);
         this.core.peerStats.disconnected(member);
+        this.diskReserve.disconnected(member);
         this.#gossip.lost(member);
         this.core.kernel.failRequestsTo(member);
         break;

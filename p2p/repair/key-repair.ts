@@ -77,7 +77,10 @@ export class KeyRepair {
 
   repair(request: RepairRequest, done: () => void): void {
     const { keysInFetch, fetches, gifts } = this.#kernel.servesPeople ? BESIDE_PEOPLE : ALONE;
-    forEachLimit(batchesOf(request.takes, keysInFetch), fetches, (batch, next) => this.#takeAll(request, batch, this.#paced(next)), () => {
+    const wasRefused = (difference: Difference): boolean => this.#replica.reserve.wasRefused(stateOf(difference));
+    for (const difference of request.takes.filter(wasRefused)) request.onKey(difference, false);
+    const takes = request.takes.filter((difference) => !wasRefused(difference));
+    forEachLimit(batchesOf(takes, keysInFetch), fetches, (batch, next) => this.#takeAll(request, batch, this.#paced(next)), () => {
       forEachLimit(request.gives, gifts, (difference, next) => this.#give(request, difference, this.#paced(next)), done);
     });
   }
@@ -119,6 +122,7 @@ export class KeyRepair {
     };
     try {
       this.#replica.merge(ref, incoming, { readEpoch, earlier }, (result, changed) => {
+        if (!result.ok && result.isReserve) this.#replica.reserve.noteRefused(stateOf(difference));
         if (!result.ok || bytesEqual(changed.bytes, incoming) || !request.isTheirs(difference)) settle(result.ok);
         else this.#push(request.peer, { ref, object: changed.bytes, readEpoch: this.#fencing.epoch.readEpoch }, settle);
       });
@@ -147,13 +151,14 @@ export class KeyRepair {
       return;
     }
     const { readEpoch } = this.#fencing.epoch;
-    this.#kernel.read(ours, (object) => {
+    this.#replica.reserve.readFor(request.peer, ours, (object) => {
       if (object === undefined) settle(false);
       else this.#push(request.peer, { ref: ours, object, readEpoch }, settle);
     });
   }
 
   #push(peer: MemberId, { ref, object, readEpoch }: Given, done: (isDurable: boolean) => void): void {
+    if (!this.#replica.reserve.fitsAt(peer, object)) return done(false);
     const { bucket, key } = ref;
     requestWithRetry(this.#kernel, peer, { kind: 'replicate', bucket, key, object, standsFor: undefined, asPrimary: false, readEpoch }, (reply) => {
       done(reply?.kind === 'replicate-reply' && reply.durable);
@@ -169,6 +174,11 @@ export class KeyRepair {
       else this.#kernel.after(Math.min(REST_MAX_MS, REST_TIMES * tookMs), next);
     };
   }
+}
+
+/** Names the peer's state of a key. */
+function stateOf(difference: Difference): string {
+  return `${nameOf(difference)}/${toHex(difference.theirHash ?? new Uint8Array())}`;
 }
 
 function nameOf({ partition, leaf, brief }: Pick<Difference, 'partition' | 'leaf' | 'brief'>): string {

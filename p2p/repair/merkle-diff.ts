@@ -26,6 +26,8 @@ export interface Difference {
   /** `undefined` = we keep nothing of it. */
   readonly ours: KeyRef | undefined;
   readonly isTheirs: boolean;
+  /** The peer's clock hash, if it has the key. */
+  readonly theirHash?: Uint8Array;
 }
 
 export interface DifferingRoots {
@@ -158,7 +160,7 @@ function compareEntries({ partition, leaf }: LeafRange, entries: readonly Entry[
   for (const { brief, hash } of decodeEntries(listed)) {
     const name = toHex(brief);
     theirs.add(name);
-    if (!same.has(name + toHex(hash))) found.push({ partition, leaf, brief, ours: ours.get(name)?.ref, isTheirs: true });
+    if (!same.has(name + toHex(hash))) found.push({ partition, leaf, brief, ours: ours.get(name)?.ref, isTheirs: true, theirHash: hash });
   }
   for (const [name, { ref }] of ours) {
     if (!theirs.has(name)) found.push({ partition, leaf, brief: briefOf(ref.position), ours: ref, isTheirs: false });

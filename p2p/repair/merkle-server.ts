@@ -3,8 +3,9 @@ import { MalformedError } from '../bytes/byte-reader.ts';
 import { bytesEqual, toHex } from '../bytes/bytes.ts';
 import type { Fencing } from '../fencing/fencing.ts';
 import { forEachLimit } from '../kernel/for-each-limit.ts';
-import type { Answer, Kernel } from '../kernel/kernel.ts';
+import type { Answer } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
+import type { DiskReserve } from '../replica/disk-reserve.ts';
 import type { Scope } from '../ring/scope.ts';
 import { copiesOf } from '../ring/scope.ts';
 import type { KeyRef, MemberId, PartitionId } from '../types.ts';
@@ -21,6 +22,7 @@ const ANSWER_BYTES = 256 * 1024;
 const READS_AT_ONCE = 16;
 
 export interface MerkleServerParts {
+  readonly reserve: DiskReserve;
   /** The peer sees another team than we do. */
   readonly contact: (peer: MemberId) => void;
   /** Do we own this partition without having all of it yet? */
@@ -35,14 +37,12 @@ export interface MerkleServerParts {
 }
 
 export class MerkleServer {
-  readonly #kernel: Kernel;
   readonly #team: TeamState;
   readonly #fencing: Fencing;
   readonly #trees: MerkleTrees;
   readonly #on: MerkleServerParts;
 
-  constructor(kernel: Kernel, team: TeamState, fencing: Fencing, trees: MerkleTrees, on: MerkleServerParts) {
-    this.#kernel = kernel;
+  constructor(team: TeamState, fencing: Fencing, trees: MerkleTrees, on: MerkleServerParts) {
     this.#team = team;
     this.#fencing = fencing;
     this.#trees = trees;
@@ -69,7 +69,7 @@ export class MerkleServer {
       const hashes = groupsOf(shared).map((group) => hashOfAll(group.map((partition) => roots.get(partition) ?? EMPTY_ROOT)));
       if (bytesEqual(hashOfAll(hashes), top)) answer({ ...reply, verdict: 'same' });
       // To earlier releases as well this says: not now.
-      else if (this.#on.isHanding(from)) answer({ ...reply, verdict: 'other-view' });
+      else if (this.#on.isHanding(from) || this.#on.reserve.isUninformed(from)) answer({ ...reply, verdict: 'other-view' });
       else if (this.#team.isKeptByAll(scope) && !this.#on.turns.serve(from)) answer({ ...reply, verdict: 'other-view' });
       else answer({ ...reply, verdict: 'differs', groups: joined(hashes) });
     });
@@ -140,7 +140,7 @@ export class MerkleServer {
     );
   }
 
-  fetch({ id, scope, keys }: MessageOf<'fetch-keys'>, answer: Answer): void {
+  fetch(from: MemberId, { id, scope, keys }: MessageOf<'fetch-keys'>, answer: Answer): void {
     this.#mustBeThere(keys.map(({ partition }) => partition));
     const { readEpoch } = this.#fencing.epoch;
     this.#find(scope, keys, (refs) => {
@@ -154,7 +154,7 @@ export class MerkleServer {
             next();
             return;
           }
-          this.#kernel.read(ref, (object) => {
+          this.#on.reserve.readFor(from, ref, (object) => {
             // The first goes whatever its size, or it would never go.
             if (object !== undefined && (bytes === 0 || bytes + object.length <= ANSWER_BYTES)) {
               objects.push({ bucket: ref.bucket, key: ref.key, object });

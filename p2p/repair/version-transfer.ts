@@ -87,7 +87,7 @@ export class VersionTransfer {
   /** What it was asked for in vain. */
   #remember(peer: MemberId): void {
     for (const [name, one] of this.#missed) {
-      if (one.from !== peer) continue;
+      if (one.from !== peer || this.#replica.reserve.wasRefused(name)) continue;
       this.#missed.delete(name);
       if (!this.#waiting.has(name)) this.#wait(one);
     }
@@ -176,6 +176,7 @@ export class VersionTransfer {
 
   #wait(one: Waiting): void {
     const name = nameOf(one.ref, one.from);
+    if (this.#replica.reserve.wasRefused(name)) return one.done(false);
     const before = this.#waiting.get(name);
     const done: Taken = (isWhole) => {
       before?.done(isWhole);
@@ -206,7 +207,9 @@ export class VersionTransfer {
     const { readEpoch } = this.#fencing.epoch;
     this.gathering.gather(batch.filter(({ ref }) => this.#isOurs(ref)), giver, (found, left) => {
       for (const one of batch) if (left.has(one.ref.id)) this.#wait(one);
-      const keep = ({ ref, done }: Waiting, next: () => void): void => this.#replica.keepVersions(ref, found.get(ref.id) ?? [], readEpoch, (isKept) => {
+      const keep = ({ ref, done }: Waiting, next: () => void): void => this.#replica.keepVersions(ref, found.get(ref.id) ?? [], readEpoch, (result) => {
+        const isKept = result.ok;
+        if (!result.ok && result.isReserve) this.#replica.reserve.noteRefused(nameOf(ref, giver));
         if (!isKept && giver !== undefined) this.#miss(giver, [ref]);
         const isWhole = isKept && !this.#missed.has(nameOf(ref, giver));
         if (isWhole && giver !== undefined) this.#owed.over({ ref, from: giver });

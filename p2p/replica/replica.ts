@@ -19,6 +19,7 @@ import type { TeamState } from '../membership/team-state.ts';
 import { originOf } from '../merging/by-itself.ts';
 import type { AddedVersion, KeySummary, Mutation } from '../ports.ts';
 import type { KeyRef, MemberId, PartitionId } from '../types.ts';
+import type { DiskReserve } from './disk-reserve.ts';
 import { decodeStored, summarize, tokenOf, visibleSiblings } from './object-summary.ts';
 
 export interface Change {
@@ -49,6 +50,8 @@ export interface Mutate {
    * cannot be read for now fails whatever this says: nobody knows what would be overwritten.
    */
   readonly onDamage: 'fail' | 'start-empty';
+  /** The data comes from a teammate, and is refused if the disk reserve has no space for it. */
+  readonly keepsReserve?: boolean;
   /** The next state, or `undefined` to leave it. Runs with the key's lock held. @param isDamaged It starts empty because of that. */
   readonly change: (before: KeyObject, isDamaged: boolean) => Change | 'drop' | undefined;
   /** Called when the commit is under way (or done, if the disk is in doubt): the moment to send. */
@@ -80,6 +83,7 @@ export interface Origin {
 }
 
 const FENCED: CommitResult = { ok: false, readOnly: false, message: 'it was read before a reaping that is over here' };
+const NO_SPACE: CommitResult = { ok: false, readOnly: true, isReserve: true, message: 'a device that keeps this key is low on disk space' };
 
 export interface ReplicaEvents {
   readonly changed: (partition: PartitionId) => void;
@@ -94,6 +98,7 @@ export interface ReplicaEvents {
 }
 
 export class Replica {
+  readonly reserve: DiskReserve;
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   readonly #fencing: Fencing;
@@ -101,7 +106,8 @@ export class Replica {
   /** By key id: its key, and what waits for the mutation in flight. */
   readonly #queues = new Map<string, { readonly ref: KeyRef; readonly waiting: (() => void)[] }>();
 
-  constructor(kernel: Kernel, team: TeamState, fencing: Fencing, on: ReplicaEvents) {
+  constructor(kernel: Kernel, team: TeamState, fencing: Fencing, reserve: DiskReserve, on: ReplicaEvents) {
+    this.reserve = reserve;
     this.#kernel = kernel;
     this.#team = team;
     this.#fencing = fencing;
@@ -133,6 +139,7 @@ export class Replica {
     this.mutate({
       ref,
       onDamage: 'start-empty',
+      keepsReserve: true,
       change: (before) => {
         isFenced = this.#fencing.epoch.isBefore(readEpoch);
         if (isFenced) return undefined;
@@ -145,10 +152,10 @@ export class Replica {
   }
 
   /** Adds what others saw replaced of a key that is here, unless it was read there before a collection that is over here. */
-  keepVersions(ref: KeyRef, earlier: readonly AddedVersion[], readEpoch: number, done: (isKept: boolean) => void): void {
+  keepVersions(ref: KeyRef, earlier: readonly AddedVersion[], readEpoch: number, done: (result: CommitResult) => void): void {
     const isOver = (): boolean => this.#fencing.epoch.isBefore(readEpoch);
-    if (earlier.length === 0) done(true);
-    else this.mutate({ ref, onDamage: 'fail', change: (object) => (object === EMPTY_OBJECT || isOver() ? undefined : { object, earlier, hintTargets: [] }), done: ({ ok }) => done(ok) });
+    if (earlier.length === 0) done({ ok: true });
+    else this.mutate({ ref, onDamage: 'fail', keepsReserve: true, change: (object) => (object === EMPTY_OBJECT || isOver() ? undefined : { object, earlier, hintTargets: [] }), done });
   }
 
   isWriting(ref: KeyRef): boolean {
@@ -186,12 +193,13 @@ export class Replica {
   }
 
   /** Merges an object here, and keeps what then is on disk as a hint for each of `targets`. */
-  readdress(ref: KeyRef, bytes: Uint8Array, { readEpoch, targets }: { readonly readEpoch: number; readonly targets: readonly MemberId[] }, done: (result: CommitResult) => void): void {
+  readdress(ref: KeyRef, bytes: Uint8Array, { readEpoch, targets, keepsReserve = false }: { readonly readEpoch: number; readonly targets: readonly MemberId[]; readonly keepsReserve?: boolean }, done: (result: CommitResult) => void): void {
     const incoming = decodeObject(bytes);
     let isFenced = false;
     this.mutate({
       ref,
       onDamage: 'start-empty',
+      keepsReserve,
       change: (before) => {
         isFenced = this.#fencing.epoch.isBefore(readEpoch);
         return isFenced ? undefined : { ...joined(before, incoming), hintTargets: targets };
@@ -221,9 +229,14 @@ export class Replica {
       }
       const changed = { object: change.object, bytes: change.bytes ?? encodeObject(change.object) };
       const hints = change.hintTargets.map((target) => hintOf(target, ref, changed.bytes));
-      const recount = isDamaged ? withoutDamaged(ref) : [];
+      const recount = withoutDamaged(ref, isDamaged);
       const news = this.#objectBatch(ref, before, bytes, changed);
       const batch = [...recount, ...news, ...this.#pastOf(change, ref, changed), ...this.#also(change, ref, bytes, changed), ...hints];
+      const sizes = sizesOf(batch, change);
+      if (!this.#hasSpace(mutation, change, sizes, { isStored: stored !== undefined, isDamaged })) {
+        this.#finish(mutation, NO_SPACE, changed);
+        return;
+      }
       // A disk that refuses is asked first: a write that it cannot keep is not spread either.
       const isTrusted = this.#kernel.readOnly === undefined || batch.length === 0;
       if (isTrusted) mutation.prepared?.(changed);
@@ -231,7 +244,9 @@ export class Replica {
         this.#finish(mutation, { ok: true }, changed);
         return;
       }
+      const release = this.reserve.hold(sizes.reduce((sum, size) => sum + size, 0));
       this.#kernel.commit(batch, (result) => {
+        release();
         this.#on.changed(ref.partition);
         if (result.ok && isDamaged) this.#on.replaced(ref);
         if (result.ok && news.length > 0) this.#announce(ref, before, changed.object);
@@ -240,6 +255,12 @@ export class Replica {
         this.#finish(mutation, result, changed);
       });
     });
+  }
+
+  /** A damaged record is only replaced, and the deletion of a stored key frees space. */
+  #hasSpace({ keepsReserve = false }: Mutate, { object, earlier = [] }: Change, sizes: readonly number[], record: { readonly isStored: boolean; readonly isDamaged: boolean }): boolean {
+    if (!keepsReserve || record.isDamaged || sizes.every((size) => this.reserve.admits(size))) return true;
+    return record.isStored && liveSiblings(object).length === 0 && earlier.length === 0;
   }
 
   #noteArrival(ref: KeyRef, stored: Uint8Array | undefined, { object, earlier, isAfterMissed = false }: Change): void {
@@ -257,7 +278,7 @@ export class Replica {
     this.#on.dropped(isDamaged ? undefined : before.context);
     const hash = clockHash(ref, before);
     const { live, siblings } = summarize(before, hash);
-    const recount = isDamaged ? withoutDamaged(ref) : [];
+    const recount = withoutDamaged(ref, isDamaged);
     const leafDelta = isDamaged ? NO_HASH : hash;
     const drop: Mutation = { kind: 'drop', ref, leafDelta, keysDelta: -Number(live > 0), conflictsDelta: -Number(siblings > 1) };
     this.#kernel.commit([...recount, drop], (result) => {
@@ -361,9 +382,15 @@ function joined(before: KeyObject, incoming: KeyObject): Pick<Change, 'object' |
   return { object, late: superseded(incoming, object).filter(({ value }) => value !== undefined), isAfterMissed };
 }
 
+/** Sizes of the objects, hints and earlier versions that a batch adds to the disk. */
+function sizesOf(batch: readonly Mutation[], { earlier = [], late = [] }: Change): readonly number[] {
+  const objects = batch.flatMap((mutation) => (mutation.kind === 'object' || mutation.kind === 'hint' ? mutation.object.length : []));
+  return [...objects, ...earlier.map(({ sibling }) => sibling.length), ...late.map(({ value }) => value?.length ?? 0)];
+}
+
 /** Nobody knows what the leaf and the counts have of a record that cannot be read. */
-function withoutDamaged(ref: KeyRef): readonly Mutation[] {
-  return [{ kind: 'recount', partition: ref.partition, leaf: ref.leaf, replaced: ref }];
+function withoutDamaged(ref: KeyRef, isDamaged: boolean): readonly Mutation[] {
+  return isDamaged ? [{ kind: 'recount', partition: ref.partition, leaf: ref.leaf, replaced: ref }] : [];
 }
 
 function hintOf(target: MemberId, ref: KeyRef, object: Uint8Array): Mutation {

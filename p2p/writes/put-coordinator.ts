@@ -136,6 +136,7 @@ export class PutCoordinator {
       ref: request.ref,
       // What is lost for good must not keep its name for ever.
       onDamage: this.#isLost(request.ref) ? 'start-empty' : 'fail',
+      keepsReserve: request.isForwarded === true && put.tried === undefined,
       change: (before) => {
         // It waited for its turn until this member no longer takes any.
         if (this.#departures.isClosed) this.#unreachable(put);
@@ -323,7 +324,9 @@ export class PutCoordinator {
   }
 
   #expire(put: Put): void {
+    const { readOnly } = this.#kernel;
     if (put.tally.verdict() === 'met') this.#answer(put);
+    else if (readOnly !== undefined && put.dot === undefined && put.tried === undefined) this.#refuse(put, { kind: 'read-only', message: readOnly });
     else this.#unreachable(put);
     this.#settle(put);
   }

@@ -32,6 +32,8 @@ export interface PutRequest {
   readonly imported: Imported | undefined;
   /** Tell the window about copies that come late. */
   readonly isLocal: boolean;
+  /** Another member handed the write to this one. */
+  readonly isForwarded?: true;
   readonly respond: (outcome: WriteOutcome | Refusal) => void;
 }
 

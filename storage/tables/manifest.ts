@@ -19,6 +19,7 @@ const LAST = 4;
 
 /** How a change is written, by tag: `n` a number, `b` bytes behind their length. */
 const FIELDS: ReadonlyMap<number, string> = new Map([[1, 'b'], [2, 'n'], [3, 'n'], [4, 'n'], [5, 'nb'], [6, 'nn'], [7, 'nnnbb'], [9, 'n']]);
+const LOG_NUMBER = 2;
 const DELETED = 6;
 const ADDED = 7;
 
@@ -33,6 +34,11 @@ export interface LiveTable {
 
 /** By number. @returns `undefined` where LevelDB itself has to say what is wrong with the folder. */
 export function liveTables(dir: string): readonly LiveTable[] | undefined {
+  return readManifest(dir)?.tables;
+}
+
+/** `logNumber`: logs with a lower number are in the tables already. */
+export function readManifest(dir: string): { readonly tables: readonly LiveTable[]; readonly logNumber: number } | undefined {
   let log: Buffer;
   try {
     const current = readFileSync(join(dir, 'CURRENT'), 'utf8').trimEnd();
@@ -41,14 +47,14 @@ export function liveTables(dir: string): readonly LiveTable[] | undefined {
   } catch {
     return undefined;
   }
-  const tables = new Map<number, LiveTable>();
-  for (const record of logRecords(log)) if (record === undefined || !apply(tables, record)) return undefined;
-  return [...tables.values()].sort((a, b) => a.number - b.number);
+  const state = { tables: new Map<number, LiveTable>(), logNumber: 0 };
+  for (const record of logRecords(log)) if (record === undefined || !apply(state, record)) return undefined;
+  return { ...state, tables: [...state.tables.values()].sort((a, b) => a.number - b.number) };
 }
 
-/** Up to where the log ends, or is still being written; `undefined` for what is damaged. */
-function* logRecords(log: Buffer): Generator<Buffer | undefined> {
-  let parts: Buffer[] = [];
+/** Up to where the log ends, or is still being written; `undefined` for a damaged block, the rest of which is skipped. */
+export function* logRecords(log: Buffer): Generator<Buffer | undefined> {
+  let parts: Buffer[] | undefined;
   let offset = 0;
   while (offset + HEADER_BYTES <= log.length) {
     const left = LOG_BLOCK_BYTES - (offset % LOG_BLOCK_BYTES);
@@ -61,17 +67,20 @@ function* logRecords(log: Buffer): Generator<Buffer | undefined> {
     if (end > log.length) return;
     if (crc32c(log, offset + 6, end) !== unmasked(log.readUInt32LE(offset))) {
       yield undefined;
-      return;
+      parts = undefined;
+      offset += left;
+      continue;
     }
     if (type === WHOLE || type === FIRST) parts = [];
-    parts.push(log.subarray(offset + HEADER_BYTES, end));
-    if (type === WHOLE || type === LAST) yield Buffer.concat(parts);
+    parts?.push(log.subarray(offset + HEADER_BYTES, end));
+    if (parts !== undefined && (type === WHOLE || type === LAST)) yield Buffer.concat(parts);
     offset = end;
   }
 }
 
 /** @returns false for a change that this does not understand. */
-function apply(tables: Map<number, LiveTable>, record: Buffer): boolean {
+function apply(state: { readonly tables: Map<number, LiveTable>; logNumber: number }, record: Buffer): boolean {
+  const { tables } = state;
   let offset = 0;
   while (offset < record.length) {
     const tag = readVarint(record, offset);
@@ -89,6 +98,7 @@ function apply(tables: Map<number, LiveTable>, record: Buffer): boolean {
     }
     const [level = 0, number = 0, size = 0] = numbers;
     const [firstKey, lastKey] = keys;
+    if (tag.value === LOG_NUMBER) state.logNumber = numbers[0] ?? 0;
     if (tag.value === DELETED) tables.delete(number);
     if (tag.value === ADDED && firstKey && lastKey) tables.set(number, { number, size, level, firstKey, lastKey });
   }

@@ -174,6 +174,8 @@ const fields: { readonly [K in MessageKind]: fc.Arbitrary<Omit<MessageOf<K>, 'ki
   probe: fc.record({ id }, plain),
   'probe-reply': fc.record({ id }, plain),
   about: fc.record({ id }, plain),
+  'disk-space': fc.record({ id, level: fc.constantFrom('ample', 'low', 'critical') }, plain),
+  'disk-space-reply': fc.record({ id }, plain),
   'about-reply': fc.record({ id, wallMs: time, release: text(8) }, plain),
   'gossip-beat': fc.record({ id, ...beat }, plain),
   'gossip-beat-reply': fc.record({ id, ...beat }, plain),

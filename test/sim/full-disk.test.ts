@@ -1,4 +1,4 @@
-/** QP-10: writes that a full disk does not take, and that are over, leave room for reads. */
+/** A member whose disk is full, or low on space. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { DEFAULT_CONFIG } from '../../p2p/config.ts';
@@ -17,6 +17,58 @@ test('QP-10 a device that was started with a full disk can be read however often
     lab.run(1);
   }
   lab.until('all attempts are over', () => answers.length === DEFAULT_CONFIG.requestsMax);
-  assert.deepEqual([...new Set(answers)], ['unreachable']);
+  assert.deepEqual([...new Set(answers)], ['read-only']);
   assert.equal(lab.ask('ada', { kind: 'get', bucket: 'notes', key: 'k0' })?.kind, 'read');
+});
+
+const MIB = 1024 * 1024;
+const LARGE = 'x'.repeat(100_000);
+
+function setFree(lab: Lab, name: string, mebibytes: number): void {
+  lab.member(name).feed({ kind: 'free-space', bytes: mebibytes * MIB });
+  lab.run(100);
+}
+
+const keysAt = (lab: Lab, name: string): string[] => [...lab.member(name).disk.objects.values()].map(({ ref }) => ref.key).sort();
+
+test('ST-140 a low disk refuses large values, stores notes, and catches up', () => {
+  const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
+  setFree(lab, 'cleo', 200);
+  assert.equal(lab.put('notes', 'large', LARGE, 'ada', { w: 'all' })?.kind, 'unreachable', 'a refusal is no copy');
+  assert.equal(lab.put('notes', 'note', 'text', 'ada', { w: 'all' })?.kind, 'written');
+  let resent = 0;
+  lab.onMessage = (_from, to, _message, bytes) => void (resent += Number(to === 'cleo' && bytes > LARGE.length));
+  lab.ask('ada', { kind: 'get', bucket: 'notes', key: 'large', r: 'all' });
+  lab.run(60_000);
+  assert.deepEqual([keysAt(lab, 'cleo'), resent], [['note'], 0]);
+  assert.match(lab.member('ada').node!.diskReserve.warnings().join(), /^cleo is low on disk space/);
+  setFree(lab, 'cleo', 1_000);
+  lab.until('all copies are equal', () => lab.difference() === undefined);
+  assert.deepEqual(lab.member('ada').node!.diskReserve.warnings(), []);
+});
+
+test('ST-140 a critical disk stores deletions and its own writes only', () => {
+  const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'] });
+  for (const name of ['ben', 'cleo', 'dan']) setFree(lab, name, 50);
+  lab.fill('notes', 20);
+  lab.run(30_000);
+  assert.deepEqual(['ben', 'cleo', 'dan'].flatMap((name) => keysAt(lab, name)), [], 'not replicated, forwarded or hinted');
+  const { key } = [...lab.keys.values()].find((ref) => ['ben', 'cleo'].every((name) => lab.primaries(ref).includes(name)))!;
+  assert.equal(lab.put('notes', key, 'mine', 'ben', { w: 'any' })?.kind, 'written');
+  const read = lab.ask('cleo', { kind: 'get', bucket: 'notes', key, r: 'all' });
+  assert.ok(read?.kind === 'read');
+  lab.ask('cleo', { kind: 'put', bucket: 'notes', key, value: undefined, contentType: '', context: read.context, w: 'any' });
+  lab.until('ben has the deletion', () => lab.member('ben').disk.objects.get(`notes\0${key}`)?.summary.live === 0);
+});
+
+test('ST-141 a device does not leave while its successor refuses the last copy', () => {
+  const lab = new Lab({ up: ['ada', 'ben'] });
+  setFree(lab, 'ada', 200);
+  lab.put('notes', 'large', LARGE, 'ben', { w: 'any' });
+  lab.leave('ben');
+  lab.run(60_000);
+  assert.deepEqual([lab.status('ben'), keysAt(lab, 'ada')], ['leaving', []]);
+  setFree(lab, 'ada', 1_000);
+  lab.until('ben has left', () => lab.status('ben') === 'left');
+  assert.deepEqual(keysAt(lab, 'ada'), ['large']);
 });
