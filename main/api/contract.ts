@@ -39,7 +39,7 @@ export type { SearchHit, SearchPage } from './searching.ts';
 export type { Summary } from './summary.ts';
 export type { LeaveResult, MembershipInfo, MemberStatus, RemovedBy } from './standing.ts';
 export type { ExportPart, ImportPart, ImportReport } from './transferring.ts';
-export type { SheetColumn, SheetColumnChoice, SheetColumnSeen, SheetPart, SheetReport } from './sheet-report.ts';
+export type { SheetColumn, SheetColumnChoice, SheetColumnSeen, SheetPart, SheetReport, SheetSource } from './sheet-report.ts';
 export type { TypedSplice, TypingWindow, Unsaved } from './typing.ts';
 export type { Reaping, RepairReport } from './upkeep.ts';
 
@@ -511,8 +511,8 @@ export interface Calls {
   feedImport: (params: { readonly transferId: string; readonly bytes?: string; readonly isLast?: boolean }) => ImportPart;
   /** Takes no more lines. What is written stays, and is counted. */
   stopImport: (params: { readonly transferId: string }) => ImportReport;
-  /** Begins the import of a spreadsheet into a bucket. @param params `key`: the column that names the records. `overwrites`: also what was changed after the file was saved. `respelled`: a row called `7` is about the record `007`. `headings`: whether the names of the columns stand above the rows. */
-  startSheet: (params: { readonly bucket: string; readonly dryRun: boolean; readonly contentType?: string; readonly key?: string; readonly columns?: readonly SheetColumnChoice[]; readonly overwrites?: boolean; readonly respelled?: boolean; readonly headings?: boolean }) => { readonly transferId: string };
+  /** Begins the import of a spreadsheet into a bucket. @param params `key`: the column that names the records. `overwrites`: also what was changed after the file was saved. `respelled`: a row called `7` is about the record `007`. `headings`: whether the table has headings. `sheet`: a sheet of the workbook. `headerRow`: the number of the heading row, or 0 for none. */
+  startSheet: (params: { readonly bucket: string; readonly dryRun: boolean; readonly contentType?: string; readonly key?: string; readonly columns?: readonly SheetColumnChoice[]; readonly overwrites?: boolean; readonly respelled?: boolean; readonly headings?: boolean; readonly sheet?: string; readonly headerRow?: number }) => { readonly transferId: string };
   /** Hands on the next bytes of the file, in base64; after the last, answers within a second how far it is. */
   feedSheet: (params: { readonly transferId: string; readonly bytes?: string; readonly isLast?: boolean }) => SheetPart;
   /** Begins no more rows. What is written stays. */

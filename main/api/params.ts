@@ -217,6 +217,8 @@ export const PARAMS = {
     overwrites: optional(v.boolean()),
     respelled: optional(v.boolean()),
     headings: optional(v.boolean()),
+    sheet: optional(columnName),
+    headerRow: optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
     columns: optional(
       v.pipe(
         v.array(v.strictObject({ name: columnName, kind: optional(v.picklist(['text', 'number', 'date', 'boolean'])), dayOrder: optional(v.picklist(['day-first', 'month-first'])) })),

@@ -2,7 +2,23 @@
 import type { ErrorCode } from './error-code.ts';
 import type { RestoredKey } from './restore-report.ts';
 
-export interface SheetReport {
+/** The part of the file that was read. */
+export interface SheetSource {
+  /** The name of the sheet. Absent for a text file. */
+  readonly sheet?: string;
+  /** All sheets of the workbook that have a value. Absent for a text file. */
+  readonly sheets?: readonly string[];
+  /** The number of the heading row, or 0 if there is none. */
+  readonly headerRow: number;
+}
+
+export interface SheetWarning {
+  readonly row: number;
+  readonly code: 'TOO_MANY_CELLS' | 'STRAY_QUOTE';
+  readonly message: string;
+}
+
+export interface SheetReport extends SheetSource {
   readonly dryRun: boolean;
   /** Without the names of the columns and what stands above them. */
   readonly rows: number;
@@ -16,6 +32,10 @@ export interface SheetReport {
   readonly failures: readonly { readonly row: number; readonly code: ErrorCode; readonly message: string }[];
   /** All of them. */
   readonly failed: number;
+  /** The first 100 warnings about rows that look wrong. A warning does not keep its row out. */
+  readonly warnings: readonly SheetWarning[];
+  /** The number of all warnings. */
+  readonly warned: number;
   /** Devices that are away, and so many that they may have acknowledged later writes among themselves. */
   readonly away?: readonly string[];
   /** In which the letters of a text file were read, as `windows-1252`; absent for UTF-8. */
@@ -34,6 +54,10 @@ export interface SheetReport {
     readonly totalRow?: number;
     /** The other sheets of the workbook that hold anything. */
     readonly sheets?: readonly string[];
+    /** The first 100 cells, such as `B2`, with a link address that their text does not show. */
+    readonly links?: readonly string[];
+    /** The first 100 cells with a comment. */
+    readonly comments?: readonly string[];
   };
 }
 
@@ -45,11 +69,9 @@ export interface SheetColumn {
 }
 
 /** How far a spreadsheet is that a window imports. */
-export interface SheetPart {
+export interface SheetPart extends SheetSource {
   /** Known as soon as the file is read. */
   readonly columns: readonly SheetColumnSeen[];
-  /** Their names stand above the rows. */
-  readonly hasHeadings: boolean;
   readonly rows: number;
   /** Rows that are dealt with. */
   readonly done: number;

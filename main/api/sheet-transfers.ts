@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Engine } from '../member/engine.ts';
 import { spell, type TableRow } from '../sheets/sheet.ts';
-import type { ExportPart, RestoredKey, SheetPart, SheetReport } from './contract.ts';
+import type { ExportPart, RestoredKey, SheetPart, SheetReport, SheetSource } from './contract.ts';
 import { beginBucket } from './everywhere.ts';
 import type { Transfer } from './open-transfers.ts';
 import type { Checked } from './params.ts';
@@ -25,7 +25,7 @@ export class SheetImportTransfer implements Transfer {
   #bytes = 0;
   #running: Promise<void> | undefined;
   #isStopped = false;
-  #seen: Pick<SheetPart, 'columns' | 'hasHeadings' | 'rows'> = { columns: [], hasHeadings: true, rows: 0 };
+  #seen: Pick<SheetPart, 'columns' | 'rows' | keyof SheetSource> = { columns: [], headerRow: 0, rows: 0 };
   #done = 0;
   #report: SheetReport | undefined;
   /** Not told yet. */
@@ -61,7 +61,7 @@ export class SheetImportTransfer implements Transfer {
 
   async #run(): Promise<void> {
     const { importSheet } = await sheets();
-    const { bucket, contentType = '', key, columns = [], dryRun, overwrites = false, respelled = false, headings } = this.#options;
+    const { bucket, contentType = '', key, columns = [], dryRun, overwrites = false, respelled = false, headings, sheet, headerRow } = this.#options;
     if (!dryRun) await beginBucket(this.#engine, bucket);
     this.#report = await importSheet(this.#engine, Buffer.concat(this.#pieces), {
       bucket,
@@ -71,11 +71,13 @@ export class SheetImportTransfer implements Transfer {
       keepsLater: !overwrites,
       findsRespelled: respelled,
       choices: new Map(columns.map(({ name, ...choice }) => [name, choice])),
-      ...(key !== undefined && { keyColumn: key }),
-      ...(headings !== undefined && { hasHeadings: headings }),
-      onTable: ({ columns: found, hasHeadings, rows }) => {
+      keyColumn: key,
+      hasHeadings: headings,
+      sheet,
+      headerRow,
+      onTable: ({ columns: found, rows }, source) => {
         this.#pieces.length = 0;
-        this.#seen = { columns: found.map(({ name, kind, isEitherDate, index }) => ({ name, kind, ...(isEitherDate && { isEitherDate }), examples: examplesIn(rows, index) })), hasHeadings, rows: rows.length };
+        this.#seen = { columns: found.map(({ name, kind, isEitherDate, index }) => ({ name, kind, ...(isEitherDate && { isEitherDate }), examples: examplesIn(rows, index) })), ...source, rows: rows.length };
       },
       onRow: () => {
         this.#done += 1;

@@ -61,7 +61,7 @@ With --from, no member and no key is needed, as where a passphrase is forgotten 
   ringleaf export --from DATA-FOLDER/store.removed-1 --file found.jsonl`,
   },
   import: {
-    words: 'FILE|-', does: 'write a backup, new records or a spreadsheet', options: ['file', 'dry-run', 'bring-back', 'type', 'bucket', 'key', 'respelled'],
+    words: 'FILE|-', does: 'write a backup, new records or a spreadsheet', options: ['file', 'dry-run', 'bring-back', 'type', 'bucket', 'key', 'sheet', 'header-row', 'respelled'],
     more: `A CSV, TSV or XLSX file needs a bucket; --key names the column with the keys:
   ringleaf import tools.xlsx --bucket tools --key Number
 A backup names its buckets itself. Each of its lines is one of "ringleaf export", or a new record:
@@ -79,6 +79,8 @@ const OPTION_WORDS: Readonly<Record<keyof typeof OPTIONS, readonly [value: strin
   file: ['F', 'read from this file, or write to it'],
   type: ['T', 'content type, such as text/markdown'],
   key: ['COLUMN', 'the column that names the records'],
+  sheet: ['NAME', 'the sheet of the workbook; --dry-run lists them'],
+  'header-row': ['N', 'the row with the headings, or 0 for none'],
   at: ['TIME', 'as it was then'],
   format: ['csv|xlsx', 'a table instead of a backup'],
   from: ['FOLDER', 'a backup of a data folder, or of a store in one, on which no member runs'],

@@ -16,6 +16,8 @@ export const OPTIONS = {
   limit: { type: 'string' },
   bucket: { type: 'string' },
   key: { type: 'string' },
+  sheet: { type: 'string' },
+  'header-row': { type: 'string' },
   format: { type: 'string' },
   from: { type: 'string' },
   at: { type: 'string' },

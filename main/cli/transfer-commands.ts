@@ -104,6 +104,7 @@ async function beginsAsJson(body: Readable): Promise<boolean> {
 
 async function importBackup(call: Invocation, body: Readable): Promise<ExitCode> {
   if (call.findsRespelled) call.warn('--respelled is for spreadsheets: a backup has the names as they are');
+  if ((call.option('sheet') ?? call.option('header-row')) !== undefined) call.warn('--sheet and --header-row are for spreadsheets, and this is a backup');
   const query = { ...(call.dryRun && { dryRun: 'true' }), ...(call.bringsBack && { bringBack: 'true' }) };
   const ask: Ask = { method: 'POST', path: at('import'), query, headers: { 'content-type': call.option('type') }, body };
   const report = (await finished(call, ask)) as ImportReport;
@@ -120,7 +121,7 @@ async function importBackup(call: Invocation, body: Readable): Promise<ExitCode>
 
 async function importSheet(call: Invocation, body: Readable, bucket: string): Promise<ExitCode> {
   if (call.bringsBack) call.warn('--bring-back is for backups: a spreadsheet always writes what it says');
-  const query = { key: call.option('key'), dryRun: call.dryRun ? 'true' : undefined, respelled: call.findsRespelled ? 'true' : undefined };
+  const query = { key: call.option('key'), sheet: call.option('sheet'), headerRow: call.option('header-row'), dryRun: call.dryRun ? 'true' : undefined, respelled: call.findsRespelled ? 'true' : undefined };
   const ask: Ask = { method: 'POST', path: at('buckets', bucket, 'import'), query, headers: { 'content-type': call.option('type') ?? 'text/csv' }, body };
   const before = new Date().toISOString();
   const report = (await finished(call, ask)) as SheetReport;
@@ -138,12 +139,18 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
 }
 
 /** How the file was understood, where that may be otherwise than it was meant. */
-function remarksOn({ leftOut: { above = [], totalRow, sheets = [] } = {}, respelled = [], strayQuotes = [] }: SheetReport): readonly string[] {
+function remarksOn({ sheet, headerRow, leftOut = {}, respelled = [], warnings = [], warned }: SheetReport): readonly string[] {
+  const { above = [], totalRow, sheets = [], links, comments } = leftOut;
   return [
+    ...(sheet === undefined ? [] : [`sheet ${printable(sheet)} was read (--sheet chooses another)`]),
+    `${headerRow === 0 ? 'no row' : `row ${headerRow}`} has the headings (--header-row chooses another)`,
     ...above.map((row) => `row ${row} stands above the names of the columns and is left out`),
     ...(totalRow === undefined ? [] : [`row ${totalRow} adds up those above it and is left out`]),
     ...sheets.map((name) => `sheet ${printable(name)} is left out`),
-    ...strayQuotes.map((row) => `row ${row} has a quote that is never closed, which counts as a letter`),
+    ...(links === undefined ? [] : [`link addresses are left out: ${printable(links.join(', '))}`]),
+    ...(comments === undefined ? [] : [`comments are left out: ${printable(comments.join(', '))}`]),
+    ...warnings.map(({ row, code, message }) => `row ${row}: ${code} ${message}`),
+    ...(warned > warnings.length ? [`${warned - warnings.length} more warnings`] : []),
     ...respelled.map(({ row, name, keys }) => `row ${row}: a spreadsheet may write ${keys.map(printable).join(' or ')} as ${printable(name)}`),
   ];
 }

@@ -1,10 +1,10 @@
 /**
- * Which row names the columns. It is the first that fills most of them, unless what stands beside the table has made
- * a later row the first: then it is the row that leaves the fewest cells without a name, or out.
+ * The default heading row, for when nobody has chosen one. It is the first row that fills most columns. Remarks beside
+ * the table can make that a data row, so an earlier row of the usual width competes with it.
  *
  *     Inventory 2026                                   a title
- *     Name     Count   Place                           the names
- *     Lamp     3       A1             Sign   Means     a legend, behind an empty column
+ *     Name     Count   Place                           the headings
+ *     Lamp     3       A1             Sign   Means     the first row that fills most columns
  *     Chair    4       B2             x      sold
  */
 import { numberOf } from '../../p2p/merging/amounts.ts';
@@ -17,20 +17,22 @@ const HEAD_ROWS_MAX = 20;
 const SAMPLE_ROWS = 200;
 /** The names stand where at least this share of all columns, or of a usual row, has something. */
 const HEAD_SHARE = 0.6;
-/** What stands beside it is no name of a column. */
-const LABEL = /:\s*$/;
 
-/** @param used Columns that have something. @param isThere What a person says. @param wanted A column that has to be there. @returns `undefined` where the first full row is data already. */
-export function headOf(rows: readonly TableRow[], used: readonly number[], isThere?: boolean, wanted?: string): TableRow | undefined {
-  if (isThere === false) return undefined;
+/**
+ * @param used The columns that have a value.
+ * @param isThere The caller knows that the table has headings.
+ * @param wanted The name of a column that must exist.
+ * @returns `undefined` if the first full row is data.
+ */
+export function headOf(rows: readonly TableRow[], used: readonly number[], isThere: boolean, wanted?: string): TableRow | undefined {
   const widths = rows.slice(0, SAMPLE_ROWS).map((row) => filledIn(row, used).length);
   const usual = widths.toSorted((a, b) => a - b)[Math.floor(widths.length / 2)] ?? 0;
   const fullAt = widths.slice(0, HEAD_ROWS_MAX).findIndex((width) => width >= HEAD_SHARE * used.length);
   const full = rows[fullAt];
   const above = rows.slice(0, full === undefined ? HEAD_ROWS_MAX : fullAt);
-  const first = above.find((row, at) => (widths[at] ?? 0) > 1 && ((widths[at] ?? 0) >= HEAD_SHARE * usual || isBlock(row, used)));
+  const first = above.find((_, at) => (widths[at] ?? 0) > 1 && (widths[at] ?? 0) >= HEAD_SHARE * usual);
   const head = first !== undefined && (full === undefined || isHeadOf(first, full, rows, used)) ? first : full;
-  const isHead = head !== undefined && (isThere === true || head.cells.some((cell) => columnName(cell) === wanted) || (head.cells.some(isName) && !isData(head, rows, used)));
+  const isHead = head !== undefined && (isThere || head.cells.some((cell) => columnName(cell) === wanted) || (head.cells.some(isName) && !isData(head, rows, used)));
   return isHead ? lowestOf(head, rows) : undefined;
 }
 
@@ -53,12 +55,10 @@ function lowestOf(head: TableRow, rows: readonly TableRow[]): TableRow {
   return next !== undefined && isPart ? lowestOf(next, rows) : head;
 }
 
-/** Rather than the later row `full`. */
+/** Whether `first` beats the later row `full`. A row of names beats one with values; between equals, the row wins that leaves fewer cells unnamed or out. */
 function isHeadOf(first: TableRow, full: TableRow, rows: readonly TableRow[], used: readonly number[]): boolean {
-  const isAllNames = ({ cells }: TableRow): boolean => cells.every((cell) => isEmpty(cell) || (isName(cell) && !LABEL.test(spell(cell))));
-  // Such as "Date: 2 March" above the names.
-  if (isAllNames(full) && !isAllNames(first)) return false;
-  if (isBlock(first, used) && isAllNames(first) && !isAllNames(full)) return true;
+  const isAllNames = ({ cells }: TableRow): boolean => cells.every((cell) => isEmpty(cell) || isName(cell));
+  if (isAllNames(first) !== isAllNames(full)) return isAllNames(first);
   return unnamedBelow(first, rows, used) <= unnamedBelow(full, rows, used) + rowsAbove(full, rows).reduce((sum, row) => sum + filledIn(row, used).length, 0);
 }
 
@@ -70,13 +70,6 @@ export function rowsAbove(head: TableRow | undefined, rows: readonly TableRow[])
 function unnamedBelow(head: TableRow, rows: readonly TableRow[], used: readonly number[]): number {
   const unnamed = used.filter((index) => isEmpty(head.cells[index]));
   return rows.slice(rows.indexOf(head) + 1, SAMPLE_ROWS).reduce((sum, row) => sum + filledIn(row, unnamed).length, 0);
-}
-
-/** Does the row fill all columns between two empty ones, and no others? */
-function isBlock(row: TableRow, used: readonly number[]): boolean {
-  const filled = filledIn(row, used);
-  const [from = 0, to = 0] = [filled[0], filled.at(-1)];
-  return filled.length === to - from + 1 && !used.includes(from - 1) && !used.includes(to + 1);
 }
 
 function filledIn({ cells }: TableRow, columns: readonly number[]): readonly number[] {

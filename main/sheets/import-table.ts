@@ -46,7 +46,7 @@ interface ImportOptions {
   readonly onWritten?: (written: RestoredKey) => void;
 }
 
-export async function importTable(engine: Engine, keyed: KeyedTable, { bucket, dryRun, isHereEnough = false, keepsLater = false, onColumns, onRow, onWritten }: ImportOptions): Promise<SheetReport> {
+export async function importTable(engine: Engine, keyed: KeyedTable, { bucket, dryRun, isHereEnough = false, keepsLater = false, onColumns, onRow, onWritten }: ImportOptions): Promise<Omit<SheetReport, 'headerRow' | 'warnings' | 'warned'>> {
   const counts: Counts = { written: 0, unchanged: 0, later: 0 };
   const failures: Failure[] = [];
   const rows = keyed.rows.values();

@@ -1,6 +1,6 @@
 /** Spreadsheets: files as people save them into the records of a bucket, and back. */
 import { ApiError } from '../api/api-error.ts';
-import type { RestoredKey, SheetReport } from '../api/contract.ts';
+import type { RestoredKey, SheetReport, SheetSource } from '../api/contract.ts';
 import type { Engine } from '../member/engine.ts';
 import { importTable } from './import-table.ts';
 import { withPlainKeys } from './padded-names.ts';
@@ -8,13 +8,14 @@ import { readCsv } from './read-csv.ts';
 import { KEY_COLUMN, keyRows, type KeyedTable } from './row-keys.ts';
 import { respelledByTheWay, respelledNames, withNamesThere, type Respelled } from './respelled-names.ts';
 import { ROWS_TOLD_MAX, type Sheet } from './sheet.ts';
-import { readTable, type Column, type ColumnChoice, type Table } from './table.ts';
+import { readTable, type Column, type Table, type TableOptions } from './table.ts';
 import { totalRow } from './total-row.ts';
-import { readWorkbookApart } from './workbook-thread.ts';
+import { warningsOf } from './warnings.ts';
+import { readWorkbookInWorker } from './workbook-thread.ts';
 
 export { exportTable, withoutKeys } from './export-table.ts';
 export { writeCsv } from './write-csv.ts';
-export { writeWorkbookApart as writeWorkbook } from './workbook-thread.ts';
+export { writeWorkbook } from './write-workbook.ts';
 
 export const CSV_TYPE = 'text/csv; charset=utf-8';
 export const WORKBOOK_TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
@@ -25,14 +26,11 @@ const ZIP = [0x50, 0x4b, 0x03, 0x04];
 /** The first bytes of XLS and of a workbook with a password. */
 const COMPOUND = [0xd0, 0xcf, 0x11, 0xe0];
 
-export interface SheetImport {
+export interface SheetImport extends TableOptions {
   readonly bucket: string;
   readonly contentType: string;
-  /** The column that names the records; without one the names are made. */
-  readonly keyColumn?: string;
-  readonly choices?: ReadonlyMap<string, ColumnChoice>;
-  /** Whether the names of the columns stand above the rows; else the file itself tells it. */
-  readonly hasHeadings?: boolean;
+  /** The name of a sheet of the workbook. */
+  readonly sheet?: string | undefined;
   readonly dryRun: boolean;
   /** While others are away, this device is enough. */
   readonly isHereEnough?: boolean;
@@ -41,7 +39,7 @@ export interface SheetImport {
   /** A row called `7` is about the record `007`, if there is no other. Where nobody has said so, such rows are only named; after a `false`, only by a dry run. */
   readonly findsRespelled?: boolean;
   /** Called when the file is read, before the first row. */
-  readonly onTable?: (table: Table) => void;
+  readonly onTable?: (table: Table, source: SheetSource) => void;
   /** Called after each row; `false` begins no more. */
   readonly onRow?: () => boolean;
   /** Called after each write, with what takes it back. */
@@ -49,39 +47,50 @@ export interface SheetImport {
 }
 
 /** @throws ApiError where the file is no table; what is wrong with a row stands in the report. */
-export async function importSheet(engine: Engine, bytes: Uint8Array, { contentType, keyColumn, choices, hasHeadings, findsRespelled, onTable, ...options }: SheetImport): Promise<SheetReport> {
-  const sheet = await readSheet(bytes, contentType);
-  const whole = await readTable(sheet, choices, hasHeadings, keyColumn);
+export async function importSheet(engine: Engine, bytes: Uint8Array, request: SheetImport): Promise<SheetReport> {
+  const { keyColumn, findsRespelled, onTable } = request;
+  const sheet = await readSheet(bytes, request);
+  const whole = await readTable(sheet, request);
   // Who names the records has one in each row, also one that is called "Total".
   const isNamed = keyColumn !== undefined || whole.columns.some(({ name }) => name === KEY_COLUMN);
   const total = isNamed ? undefined : totalRow(whole)?.number;
-  const table = total === undefined ? whole : await readTable({ ...sheet, rows: sheet.rows.slice(0, total - 1) }, choices, hasHeadings);
+  const table = total === undefined ? whole : await readTable({ ...sheet, rows: sheet.rows.filter(({ number }) => number < total) }, request);
   if (table.columns.length === 0) throw new ApiError('BAD_REQUEST', 'This table is empty.');
-  const named = withPlainKeys(keyRows(table, keyColumn), sheet.padded);
+  const source = { ...sheet.workbook, headerRow: table.head?.number ?? 0 };
+  const named = withPlainKeys(keyRows(table, keyColumn));
   const keyed = sheet.hasWrongBytes === true ? withoutDamaged(named) : named;
-  onTable?.(table);
-  const respelled = await respelledIn(keyed, engine, { ...options, findsRespelled });
+  onTable?.(table, source);
+  const respelled = await respelledIn(keyed, engine, request);
   const onColumns = (known: readonly Column[]): void =>
-    onTable?.({ ...table, columns: table.columns.map((column) => ({ ...(known.find(({ index }) => index === column.index) ?? column), name: column.name })) });
-  const report = await importTable(engine, findsRespelled === true ? withNamesThere(keyed, respelled) : keyed, { ...options, onColumns });
-  return { ...report, ...remarksOn(sheet, table.above, total), ...(respelled.length > 0 && { respelled: respelled.slice(0, ROWS_TOLD_MAX) }) };
+    onTable?.({ ...table, columns: table.columns.map((column) => ({ ...(known.find(({ index }) => index === column.index) ?? column), name: column.name })) }, source);
+  const report = await importTable(engine, findsRespelled === true ? withNamesThere(keyed, respelled) : keyed, { ...request, onColumns });
+  return { ...report, ...source, ...warningsOf(sheet, table), ...remarksOn(sheet, table.above, total), ...(respelled.length > 0 && { respelled: respelled.slice(0, ROWS_TOLD_MAX) }) };
 }
 
-function respelledIn(table: KeyedTable, engine: Engine, { bucket, dryRun, isHereEnough = false, findsRespelled }: Pick<SheetImport, 'bucket' | 'dryRun' | 'isHereEnough'> & { readonly findsRespelled: boolean | undefined }): Promise<readonly Respelled[]> {
+function respelledIn(table: KeyedTable, engine: Engine, { bucket, dryRun, isHereEnough = false, findsRespelled }: SheetImport): Promise<readonly Respelled[]> {
   if (dryRun || findsRespelled === true) return respelledNames(engine, table, { bucket, acceptsStale: isHereEnough || findsRespelled !== true });
   return findsRespelled === false ? Promise.resolve([]) : respelledByTheWay(engine, table, bucket);
 }
 
-function readSheet(bytes: Uint8Array, contentType: string): Promise<Sheet> {
+function readSheet(bytes: Uint8Array, { contentType, sheet }: SheetImport): Promise<Sheet> {
   const begins = (mark: readonly number[]): boolean => mark.every((byte, at) => bytes[at] === byte);
   if (begins(COMPOUND)) throw new ApiError('BAD_REQUEST', 'This workbook is protected by a password, or of Excel 2003 or older: save it as XLSX or CSV.');
   // By the file itself: what a program says of it is often wrong.
-  return begins(ZIP) ? readWorkbookApart(bytes) : readCsv(bytes, contentType);
+  if (begins(ZIP)) return readWorkbookInWorker({ bytes, sheet });
+  if (sheet !== undefined) throw new ApiError('BAD_REQUEST', `There is no sheet "${sheet}": only an XLSX workbook has sheets.`);
+  return readCsv(bytes, contentType);
 }
 
 /** How the file was read, and what of it is no part of the table. */
-function remarksOn({ letters, strayQuotes, others }: Sheet, above: readonly number[], total: number | undefined): Pick<SheetReport, 'charset' | 'isGuess' | 'strayQuotes' | 'leftOut'> {
-  const leftOut = { ...(above.length > 0 && { above }), ...(total !== undefined && { totalRow: total }), ...(others !== undefined && { sheets: others }) };
+function remarksOn({ letters, strayQuotes, workbook, links, comments }: Sheet, above: readonly number[], total: number | undefined): Pick<SheetReport, 'charset' | 'isGuess' | 'strayQuotes' | 'leftOut'> {
+  const sheets = workbook?.sheets.filter((name) => name !== workbook.sheet) ?? [];
+  const leftOut = {
+    ...(above.length > 0 && { above: above.slice(0, ROWS_TOLD_MAX) }),
+    ...(total !== undefined && { totalRow: total }),
+    ...(sheets.length > 0 && { sheets }),
+    ...(links !== undefined && { links }),
+    ...(comments !== undefined && { comments }),
+  };
   return { ...letters, ...(strayQuotes !== undefined && { strayQuotes: strayQuotes.slice(0, ROWS_TOLD_MAX) }), ...(Object.keys(leftOut).length > 0 && { leftOut }) };
 }
 

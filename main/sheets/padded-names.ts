@@ -8,15 +8,15 @@
  */
 import type { ReadOutcome } from '../../p2p/index.ts';
 import { madeName, type KeyedRow, type KeyedTable } from './row-keys.ts';
-import { spell, type Sheet } from './sheet.ts';
+import { spell } from './sheet.ts';
 
 /** The rows with the other names that their records may have. A name that another row has is none of them. */
-export function withPlainKeys(table: KeyedTable, padded: Sheet['padded']): KeyedTable {
-  if (padded === undefined) return table;
+export function withPlainKeys(table: KeyedTable): KeyedTable {
+  if (table.rows.every(({ unpadded }) => unpadded === undefined)) return table;
   const taken = new Set(table.rows.map(({ key }) => key));
   const rows = table.rows.map((row): KeyedRow => {
-    const { cells, key, namedBy, number } = row;
-    const plain = namedBy && padded.get(number - 1)?.get(namedBy.index);
+    const { cells, key, namedBy, unpadded } = row;
+    const plain = namedBy && unpadded?.get(namedBy.index);
     if (typeof key !== 'string' || plain === undefined) return row;
     // Of several alike, the others are numbered.
     const plainKey = plain + key.slice(madeName(spell(cells[namedBy?.index ?? 0])).length);

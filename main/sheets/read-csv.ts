@@ -5,7 +5,7 @@ import { givingWay } from '../api/patience.ts';
 import { csvRows, LINE_END } from './csv-rows.ts';
 import { unguarded } from './guard.ts';
 import { drawnRows } from './drawn-table.ts';
-import type { Sheet } from './sheet.ts';
+import type { Sheet, TableRow } from './sheet.ts';
 
 const TAB = '\t';
 /** The comma comes last: it also stands in numbers and addresses. */
@@ -38,14 +38,14 @@ export async function readCsv(bytes: Uint8Array, contentType: string): Promise<S
   const letters = charset === 'utf-8' ? { hasWrongBytes: isGuess } : { letters: { charset, isGuess } };
   const named = told?.[1] ?? (essenceOf(contentType) === TAB_TYPE ? TAB : undefined);
   const drawn = named === undefined ? drawnRows(text) : undefined;
-  if (drawn !== undefined) return { rows: drawn, isTyped: false, ...letters };
+  if (drawn !== undefined) return { rows: drawn.map((cells, at) => ({ number: at + 1, cells })), isTyped: false, ...letters };
   const separator = named ?? separatorOf(text);
-  const rows: string[][] = [];
+  const rows: TableRow[] = [];
   const strayQuotes: number[] = [];
   const giveWay = givingWay();
   for (const { cells, hasStrayQuote } of csvRows(text, separator, isSpaced(text, separator))) {
     await giveWay();
-    rows.push(cells.map(unguarded));
+    rows.push({ number: rows.length + 1, cells: cells.map(unguarded) });
     if (hasStrayQuote) strayQuotes.push(rows.length);
   }
   return { rows, isTyped: false, ...(strayQuotes.length > 0 && { strayQuotes }), ...letters };

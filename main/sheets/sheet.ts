@@ -17,24 +17,27 @@ export class CalendarDate {
 export type Cell = string | number | boolean | CalendarDate | null;
 
 export interface Sheet {
-  readonly rows: readonly (readonly Cell[])[];
+  /** In ascending order. Empty rows may be omitted. */
+  readonly rows: readonly TableRow[];
+  /** The column of the file, from 0, for each index of `cells`. Absent if no column is omitted. */
+  readonly columns?: readonly number[];
   /**
    * A workbook says which cells are numbers, so its texts are texts. A text file says it of none:
    * what its cells are is read from their spelling.
    */
   readonly isTyped: boolean;
-  /** Columns of rows, from 0, whose cell is that of a row above: they are one cell there. */
-  readonly repeated?: ReadonlyMap<number, readonly number[]>;
-  /** Numbers whose cells are texts, with the zeros that their format shows, by row and column from 0: 7 where `0007` stands. */
-  readonly padded?: ReadonlyMap<number, ReadonlyMap<number, string>>;
   /** Some bytes were no letters: U+FFFD stands for them. */
   readonly hasWrongBytes?: boolean;
   /** Numbers of rows with a quote that is never closed: it counts as a letter. */
   readonly strayQuotes?: readonly number[];
   /** In which the letters of a text file were read, unless it is UTF-8. */
   readonly letters?: Pick<TextReading, 'charset' | 'isGuess'>;
-  /** Names of the other sheets of the workbook that hold anything. */
-  readonly others?: readonly string[];
+  /** The name of this sheet, and those of all sheets of its workbook that have a value. */
+  readonly workbook?: { readonly sheet: string; readonly sheets: readonly string[] };
+  /** References of the first cells with a link address that their text does not show. */
+  readonly links?: readonly string[];
+  /** References of the first cells with a comment. */
+  readonly comments?: readonly string[];
 }
 
 export interface TableRow {
@@ -43,6 +46,8 @@ export interface TableRow {
   readonly cells: readonly Cell[];
   /** Columns whose cell is that of a row above. */
   readonly repeated?: readonly number[];
+  /** By column, the stored number of a cell that is shown with leading zeros: `7` for `0007`. */
+  readonly unpadded?: ReadonlyMap<number, string>;
 }
 
 export const isEmpty = (cell: Cell | undefined): boolean => cell === undefined || cell === null || (typeof cell === 'string' && cell.trim() === '');
@@ -67,9 +72,4 @@ export function columnLetters(index: number): string {
 /** From 0. */
 export function columnAt(letters: string): number {
   return Array.from(letters).reduce((so, letter) => so * 26 + letter.charCodeAt(0) - 64, 0) - 1;
-}
-
-/** Between threads an object loses its class. */
-export function revived(cell: Cell): Cell {
-  return typeof cell === 'object' && cell !== null && !(cell instanceof CalendarDate) ? new CalendarDate((cell as { readonly iso: string }).iso) : cell;
 }

@@ -3,6 +3,7 @@
  * holds. People put titles above, leave rows and columns empty, and name two columns alike.
  */
 import { decimalMarkIn, haveFormat, numberOf, type DecimalMark } from '../../p2p/merging/amounts.ts';
+import { ApiError } from '../api/api-error.ts';
 import { givingWay } from '../api/patience.ts';
 import { columnName, headOf, rowsAbove } from './heading.ts';
 import { booleanOf, dateOf, orderOf, withoutTime, type DayOrder } from './spellings.ts';
@@ -35,8 +36,8 @@ export interface Column {
 export interface Table {
   readonly columns: readonly Column[];
   readonly rows: readonly TableRow[];
-  /** The names of the columns stand above the rows. */
-  readonly hasHeadings: boolean;
+  /** `undefined` if the table has no headings. */
+  readonly head: TableRow | undefined;
   /** Numbers of rows above the names that are more than a title. */
   readonly above: readonly number[];
 }
@@ -47,16 +48,24 @@ export interface ColumnChoice {
   readonly dayOrder?: DayOrder;
 }
 
-/** @param keyColumn The name of a column that has to be there. */
-export async function readTable(sheet: Sheet, choices: ReadonlyMap<string, ColumnChoice> = new Map(), hasHeadings?: boolean, keyColumn?: string): Promise<Table> {
-  const filled = sheet.rows.flatMap((cells, at) => {
-    const repeated = sheet.repeated?.get(at);
-    return cells.every(isEmpty) ? [] : [{ number: at + 1, cells, ...(repeated !== undefined && { repeated }) }];
-  });
-  const used = usedColumns(filled);
-  const head = headOf(filled, used, hasHeadings, keyColumn);
-  const rows = head === undefined ? filled : filled.slice(filled.indexOf(head) + 1);
-  const names = namesOf(used, head);
+export interface TableOptions {
+  readonly choices?: ReadonlyMap<string, ColumnChoice> | undefined;
+  /** The number of the heading row, or 0 if there is none. By default it is detected. */
+  readonly headerRow?: number | undefined;
+  /** Whether the table has headings, if `headerRow` is absent. */
+  readonly hasHeadings?: boolean | undefined;
+  /** The name of a column that must exist. */
+  readonly keyColumn?: string | undefined;
+}
+
+/** @throws ApiError `BAD_REQUEST` if the chosen heading row is empty. */
+export async function readTable(sheet: Sheet, options: TableOptions = {}): Promise<Table> {
+  const filled = sheet.rows.filter(({ cells }) => !cells.every(isEmpty));
+  const head = await headingRow(filled, options);
+  const headAt = head === undefined ? -1 : filled.indexOf(head);
+  const rows = filled.slice(headAt + 1);
+  const used = await usedColumns(filled.slice(Math.max(0, headAt)));
+  const names = uniqueNames(used.map((index) => columnName(head?.cells[index])), used.map((index) => columnLetters(sheet.columns?.[index] ?? index)));
   const headings = used.map((index) => spell(head?.cells[index]));
   const [once, repeated] = [new Set<string>(), new Set<string>()];
   for (const heading of headings) (once.has(heading) ? repeated : once).add(heading);
@@ -64,25 +73,38 @@ export async function readTable(sheet: Sheet, choices: ReadonlyMap<string, Colum
   const columns: Column[] = [];
   for (const [at, index] of used.entries()) {
     await giveWay();
-    const name = names[at] ?? columnLetters(index);
+    const name = names[at] ?? '';
     const heading = headings[at] ?? '';
-    columns.push({ name, ...(heading !== name && head !== undefined && !repeated.has(heading) && { heading }), index, ...natureOf(rows, index, sheet.isTyped, choices.get(name)) });
+    columns.push({ name, ...(heading !== name && head !== undefined && !repeated.has(heading) && { heading }), index, ...natureOf(rows, index, sheet.isTyped, options.choices?.get(name)) });
   }
-  return { columns, rows, hasHeadings: head !== undefined, above: rowsAbove(head, filled).map(({ number }) => number) };
+  return { columns, rows, head, above: rowsAbove(head, filled).map(({ number }) => number) };
 }
 
-function usedColumns(rows: readonly TableRow[]): readonly number[] {
+async function headingRow(rows: readonly TableRow[], { headerRow, hasHeadings, keyColumn }: TableOptions): Promise<TableRow | undefined> {
+  if (headerRow === undefined) return hasHeadings === false ? undefined : headOf(rows, await usedColumns(rows), hasHeadings === true, keyColumn);
+  if (headerRow === 0) return undefined;
+  const head = rows.find(({ number }) => number === headerRow);
+  if (head !== undefined) return head;
+  const nearest = rows.find(({ number }) => number > headerRow) ?? rows.at(-1);
+  const hint = nearest === undefined ? '' : ` Row ${nearest.number} is the ${nearest.number > headerRow ? 'next' : 'last'} one with values.`;
+  throw new ApiError('BAD_REQUEST', `Row ${headerRow} is empty, so it cannot have the headings.${hint}`);
+}
+
+async function usedColumns(rows: readonly TableRow[]): Promise<readonly number[]> {
   const used = new Set<number>();
-  for (const { cells } of rows) for (const [index, cell] of cells.entries()) if (!isEmpty(cell)) used.add(index);
+  const giveWay = givingWay();
+  for (const { cells } of rows) {
+    await giveWay();
+    for (const [index, cell] of cells.entries()) if (!isEmpty(cell)) used.add(index);
+  }
   return [...used].sort((a, b) => a - b);
 }
 
-/** A column without a name gets its letters; a name that is there already gets a number. */
-function namesOf(used: readonly number[], head: TableRow | undefined): readonly string[] {
+/** A column without a name gets its letters; a repeated name gets a number. */
+function uniqueNames(given: readonly string[], letters: readonly string[]): readonly string[] {
   const taken = new Set<string>();
-  const given = used.map((index) => columnName(head?.cells[index]));
   return given.map((name, at) => {
-    const plain = name === '' ? columnLetters(used[at] ?? 0) : name;
+    const plain = name === '' ? (letters[at] ?? '') : name;
     let unique = plain;
     for (let count = 2; taken.has(unique) || (unique !== plain && given.includes(unique)); count += 1) unique = `${plain} (${count})`;
     taken.add(unique);

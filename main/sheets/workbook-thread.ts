@@ -1,44 +1,55 @@
-/** Workbooks from the member's side: while one is read or written, requests go on. */
+/** Parses each workbook in a worker thread with a heap limit, so that no file can stall or end the member. */
+import { deserialize } from 'node:v8';
 import { Worker } from 'node:worker_threads';
 import { ApiError } from '../api/api-error.ts';
 import type { ApiErrorBody } from '../api/error-code.ts';
-import { readWorkbook } from './read-workbook.ts';
-import { revived, type Cell, type Sheet } from './sheet.ts';
-import { writeWorkbook } from './write-workbook.ts';
+import { givingWay } from '../api/patience.ts';
+import { CalendarDate, type Cell, type Sheet, type TableRow } from './sheet.ts';
 
-type Rows = readonly (readonly Cell[])[];
+export interface WorkbookJob {
+  readonly bytes: Uint8Array;
+  readonly sheet: string | undefined;
+}
 
-export type WorkbookJob = { readonly do: 'read'; readonly bytes: Uint8Array } | { readonly do: 'write'; readonly rows: Rows };
-export type WorkbookReply = { readonly result: Sheet | Uint8Array } | { readonly error: ApiErrorBody };
+/** Each batch is a serialized array of rows. */
+export type WorkbookReply = { readonly sheet: Omit<Sheet, 'rows'>; readonly batches: ArrayBuffer[] } | { readonly error: ApiErrorBody };
 
-/** From the sources, or from the bundle, where all stands in one folder. */
+/** In the bundle, all scripts are in one folder. */
 const SCRIPT = new URL(import.meta.url.endsWith('.ts') ? './workbook-worker.ts' : './workbook-worker.js', import.meta.url);
+/** Does not cover buffers. The reader bounds those itself: it streams the parts, and limits cells and characters. */
+const HEAP_MIB_MAX = 1_024;
 
-/** A smaller one costs less than a thread. */
-const BYTES_HERE_MAX = 256 * 1024;
-const CELLS_HERE_MAX = 20_000;
+/** Workbooks are parsed one at a time, so their memory does not add up. */
+let previous: Promise<unknown> = Promise.resolve();
 
-/** @throws ApiError */
-export async function readWorkbookApart(bytes: Uint8Array): Promise<Sheet> {
-  if (bytes.length <= BYTES_HERE_MAX) return readWorkbook(bytes);
-  const sheet = (await run({ do: 'read', bytes })) as Sheet;
-  return { ...sheet, rows: sheet.rows.map((row) => row.map(revived)) };
+/** @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
+export async function readWorkbookInWorker(job: WorkbookJob, heapMibMax = HEAP_MIB_MAX): Promise<Sheet> {
+  const running = previous.then(() => runWorker(job, heapMibMax));
+  previous = running.then(() => undefined, () => undefined);
+  const reply = await running;
+  if ('error' in reply) throw new ApiError(reply.error.code, reply.error.message);
+  const rows: TableRow[] = [];
+  const giveWay = givingWay();
+  for (let batch = reply.batches.shift(); batch !== undefined; batch = reply.batches.shift()) {
+    await giveWay();
+    for (const row of deserialize(new Uint8Array(batch)) as readonly TableRow[]) rows.push({ ...row, cells: row.cells.map(revived) });
+  }
+  return { ...reply.sheet, rows };
 }
 
-/** @throws ApiError */
-export async function writeWorkbookApart(rows: Rows): Promise<Uint8Array> {
-  if (rows.length * (rows[0]?.length ?? 0) <= CELLS_HERE_MAX) return writeWorkbook(rows);
-  return (await run({ do: 'write', rows })) as Uint8Array;
-}
-
-function run(job: WorkbookJob): Promise<Sheet | Uint8Array> {
+function runWorker(job: WorkbookJob, heapMibMax: number): Promise<WorkbookReply> {
   return new Promise((resolve, reject) => {
-    const worker = new Worker(SCRIPT, { workerData: job });
-    worker.once('message', (reply: WorkbookReply) => {
-      if ('result' in reply) resolve(reply.result);
-      else reject(new ApiError(reply.error.code, reply.error.message));
+    const worker = new Worker(SCRIPT, { workerData: job, resourceLimits: { maxOldGenerationSizeMb: heapMibMax } });
+    worker.once('message', resolve);
+    worker.once('error', (error: NodeJS.ErrnoException) => {
+      const isOutOfMemory = error.code === 'ERR_WORKER_OUT_OF_MEMORY';
+      reject(isOutOfMemory ? new ApiError('VALUE_TOO_LARGE', `Reading this workbook takes more than ${heapMibMax} MiB of memory: split it into smaller files.`) : error);
     });
-    worker.once('error', reject);
-    worker.once('exit', () => reject(new Error('The workbook was not finished.')));
+    worker.once('exit', () => reject(new Error('The workbook worker exited without a result.')));
   });
+}
+
+/** Serialization drops the class of a date. */
+function revived(cell: Cell): Cell {
+  return typeof cell === 'object' && cell !== null ? new CalendarDate(cell.iso) : cell;
 }

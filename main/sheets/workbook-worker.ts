@@ -1,19 +1,24 @@
-/** A thread of its own for one workbook: packing and unpacking large ones takes seconds. */
+/** The worker thread that parses one workbook. */
+import { serialize } from 'node:v8';
 import { parentPort, workerData } from 'node:worker_threads';
 import { errorBody } from '../api/api-error.ts';
-import { readWorkbook } from './read-workbook.ts';
-import { revived } from './sheet.ts';
 import type { WorkbookJob, WorkbookReply } from './workbook-thread.ts';
-import { writeWorkbook } from './write-workbook.ts';
+import { readWorkbook } from './xlsx/read-workbook.ts';
 
-const job = workerData as WorkbookJob;
+/** The member deserializes a batch in a few milliseconds, and serves requests in between. */
+const BATCH_CELLS = 20_000;
 
-async function reply(): Promise<WorkbookReply> {
+async function read({ bytes, sheet: wanted }: WorkbookJob): Promise<WorkbookReply> {
   try {
-    return { result: job.do === 'read' ? await readWorkbook(job.bytes) : await writeWorkbook(job.rows.map((row) => row.map(revived))) };
+    const { rows, ...sheet } = await readWorkbook(bytes, wanted);
+    const batchRows = Math.ceil(BATCH_CELLS / (sheet.columns?.length ?? 1));
+    const batches: ArrayBuffer[] = [];
+    for (let from = 0; from < rows.length; from += batchRows) batches.push(new Uint8Array(serialize(rows.slice(from, from + batchRows))).buffer);
+    return { sheet, batches };
   } catch (error) {
     return { error: errorBody(error) };
   }
 }
 
-parentPort?.postMessage(await reply());
+const reply = await read(workerData as WorkbookJob);
+parentPort?.postMessage(reply, 'batches' in reply ? reply.batches : []);

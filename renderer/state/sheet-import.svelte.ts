@@ -3,7 +3,7 @@
  * taken for, then imported. The file goes to the engine anew each time: it is small, and people think long.
  */
 import { toBase64 } from '../files/base64.ts';
-import type { Api, RestoredKey, SheetColumnChoice, SheetColumnSeen, SheetPart, SheetReport } from '../../main/api/contract.ts';
+import type { Api, Params, RestoredKey, SheetColumnChoice, SheetColumnSeen, SheetPart, SheetReport } from '../../main/api/contract.ts';
 import { charsetChoices, type CharsetChoice } from '../text/charsets.ts';
 import { codeTrouble, type Trouble } from '../transfer/words.ts';
 import { CallError, messageOf } from './client.ts';
@@ -14,6 +14,7 @@ export type SheetStage = 'choose' | 'preview' | 'importing' | 'done' | 'stopped'
 export type ColumnWord = SheetColumnSeen['kind'] | 'day-first' | 'month-first';
 
 type SheetApi = Pick<Api, 'startSheet' | 'feedSheet' | 'stopSheet'>;
+type Source = Pick<Params<'startSheet'>, 'sheet' | 'headerRow' | 'headings'>;
 
 const PIECE_BYTES = 512 * 1024;
 /** What a member takes. */
@@ -43,9 +44,15 @@ export class SheetImport {
   key = $state('');
   /** The file's values are written also where somebody changed them after it was saved. */
   overwrites = $state(false);
-  /** The names of the columns stand above the rows: as a person says, or as the file looks. */
-  hasHeadings = $state(true);
-  #headings: boolean | undefined;
+  /** The sheets of the workbook that have a value; empty for a text file. */
+  sheets = $state.raw<readonly string[]>([]);
+  /** The sheet that was read. */
+  sheet = $state('');
+  /** The heading row that was used, or 0 for none. */
+  headerRow = $state(0);
+  readonly hasHeadings = $derived(this.headerRow > 0);
+  /** The user's choices; the member detects the rest. */
+  #source: Source = {};
   /** A row called `7` is about the record `007`. */
   respelled = $state(true);
   choices = $state.raw<ReadonlyMap<string, ColumnWord>>(new Map());
@@ -80,7 +87,8 @@ export class SheetImport {
     // Rows of another file would go into the records of the first one.
     if (this.folder === '' || this.folder === this.#folderOfFile) this.folder = this.#folderOfFile = folderOf(file.name);
     [this.key, this.choices, this.columns, this.rows, this.charset, this.charsets, this.overwrites, this.respelled] = ['', new Map(), [], 0, '', [], false, true];
-    this.#headings = undefined;
+    this.#source = {};
+    this.sheets = [];
     const choices = charsetChoices(new Uint8Array(await file.slice(0, TEXT_BYTES_MAX).arrayBuffer()));
     if (this.#file !== file) return;
     this.charsets = choices;
@@ -107,8 +115,26 @@ export class SheetImport {
     await this.checkAgain();
   }
 
-  async setHeadings(areThere: boolean): Promise<void> {
-    [this.#headings, this.hasHeadings, this.key, this.choices] = [areThere, areThere, '', new Map()];
+  async chooseSheet(sheet: string): Promise<void> {
+    this.sheet = sheet;
+    await this.#chooseSource({ sheet });
+  }
+
+  async chooseHeaderRow(headerRow: number): Promise<void> {
+    this.headerRow = headerRow;
+    await this.#chooseSource({ ...(this.sheet !== '' && { sheet: this.sheet }), headerRow });
+  }
+
+  async setHeadings(headings: boolean): Promise<void> {
+    this.headerRow = Number(headings);
+    await this.#chooseSource({ ...(this.sheet !== '' && { sheet: this.sheet }), headings });
+  }
+
+  /** The columns change with the source, so choices about them are reset. */
+  async #chooseSource(source: Source): Promise<void> {
+    this.#source = source;
+    this.key = '';
+    this.choices = new Map();
     await this.checkAgain();
   }
 
@@ -157,9 +183,9 @@ export class SheetImport {
   async #feed(file: File, run: number, dryRun: boolean, written: RestoredKey[]): Promise<SheetPart | null> {
     const columns = [...this.choices].map(([name, word]) => choiceOf(name, word));
     // Whoever has chosen a column has seen whether headings name it.
-    const key = this.key === '' ? {} : { key: this.key, headings: this.hasHeadings };
+    const key = this.key === '' ? {} : { key: this.key, headerRow: this.headerRow };
     const contentType = this.charset === '' ? file.type : `text/csv; charset=${this.charset}`;
-    const { transferId } = await this.#api.startSheet({ bucket: this.folder, dryRun, columns, overwrites: this.overwrites, respelled: this.respelled, ...(this.#headings !== undefined && { headings: this.#headings }), ...key, ...(contentType !== '' && { contentType }) });
+    const { transferId } = await this.#api.startSheet({ bucket: this.folder, dryRun, columns, overwrites: this.overwrites, respelled: this.respelled, ...this.#source, ...key, ...(contentType !== '' && { contentType }) });
     for (let sent = 0, isLast = false; ; ) {
       if (run !== this.#run) {
         const rest = await this.#api.stopSheet({ transferId }).catch(() => undefined);
@@ -175,9 +201,18 @@ export class SheetImport {
       }
       const part = await this.#api.feedSheet({ transferId, ...piece });
       written.push(...(part.written ?? []));
-      if (run === this.#run && part.columns.length > 0) [this.columns, this.hasHeadings, this.rows, this.done] = [part.columns, part.hasHeadings, part.rows, part.done];
+      if (run === this.#run && part.columns.length > 0) this.#show(part);
       if (part.isDone) return part;
     }
+  }
+
+  #show({ columns, sheet = '', sheets = [], headerRow, rows, done }: SheetPart): void {
+    this.columns = columns;
+    this.sheet = sheet;
+    this.sheets = sheets;
+    this.headerRow = headerRow;
+    this.rows = rows;
+    this.done = done;
   }
 }
 

@@ -237,6 +237,9 @@ test('TB-9 a second pasted table spares the records of the first', TIMEOUT, asyn
     }, text);
   await paste('Lamp\tHall\nSaw\tCellar\n');
   await page.getByTestId('sheet-outcome').getByText('1 record to write').waitFor();
+  await page.getByTestId('sheet-header-row').fill('2');
+  await page.keyboard.press('Enter');
+  await page.getByTestId('sheet-outcome').getByText('0 records to write').waitFor();
   await page.getByTestId('sheet-headings').uncheck();
   await page.getByTestId('sheet-outcome').getByText('2 records to write').waitFor();
   await paste('Number\tTool\n1\tLamp\n2\tSaw\n3\tNail\n');
@@ -262,7 +265,8 @@ test('SH-15 the preview says which names a spreadsheet has changed', TIMEOUT, as
   });
   await page.getByTestId('sheet-outcome').getByText('2 records to write').waitFor();
   await page.getByTestId('sheet-respelled').getByText('such as 7 for 007').waitFor();
-  await page.getByTestId('sheet-quotes').getByText('Row 4 has a quote').waitFor();
+  await page.getByTestId('sheet-warnings').getByText('Row 4: A quote is never closed').waitFor();
+  await screenshotThemes(page, 'spreadsheet-warnings');
   await assertAccessible(page, 'spreadsheet with other names');
   await page.getByTestId('sheet-respelled').getByRole('checkbox').uncheck();
   await page.getByTestId('sheet-outcome').getByText('3 records to write').waitFor();

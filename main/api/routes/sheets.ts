@@ -18,8 +18,16 @@ export function sheetRoutes(dispatch: Dispatch): readonly Route[] {
       path: '/v1/buckets/:bucket/import',
       async handle({ request, query, response }, { bucket = '' }) {
         const { importSheet, SHEET_BYTES_MAX } = await sheets();
-        const { key, dryRun, respelled } = pick(query, { key: 'text', dryRun: 'boolean', respelled: 'boolean' });
-        const options = { bucket: toBucket(bucket), contentType: request.headers['content-type'] ?? '', dryRun: dryRun === true, ...(typeof respelled === 'boolean' && { findsRespelled: respelled }), ...(typeof key === 'string' && { keyColumn: key }) };
+        const { key, sheet, headerRow, dryRun, respelled } = pick(query, { key: 'text', sheet: 'text', headerRow: 'number', dryRun: 'boolean', respelled: 'boolean' });
+        const options = {
+          bucket: toBucket(bucket),
+          contentType: request.headers['content-type'] ?? '',
+          dryRun: dryRun === true,
+          ...(typeof respelled === 'boolean' && { findsRespelled: respelled }),
+          ...(typeof key === 'string' && { keyColumn: key }),
+          ...(typeof sheet === 'string' && { sheet }),
+          ...(typeof headerRow === 'number' && { headerRow }),
+        };
         const engine = dispatch.engine();
         const body = await readBody(request, SHEET_BYTES_MAX, 'spreadsheet');
         refuseForm(options.contentType);

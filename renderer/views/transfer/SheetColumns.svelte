@@ -18,15 +18,31 @@
   ];
 </script>
 
+<div class="key">
+  {#if sheet.sheets.length > 1}
+    <label class="key">
+      Sheet
+      <select bind:value={() => sheet.sheet, (name) => void sheet.chooseSheet(name)} data-testid="sheet-name">
+        {#each sheet.sheets as name, at (at)}<option value={name}>{visible(name)}</option>{/each}
+      </select>
+    </label>
+  {/if}
+  <label class="key">
+    <input type="checkbox" checked={sheet.hasHeadings} onchange={({ currentTarget }) => void sheet.setHeadings(currentTarget.checked)} data-testid="sheet-headings" /> Headings
+  </label>
+  {#if sheet.hasHeadings}
+    <label class="key">
+      in row
+      <input type="number" min="1" required value={sheet.headerRow} onchange={({ currentTarget }) => currentTarget.reportValidity() && void sheet.chooseHeaderRow(currentTarget.valueAsNumber)} data-testid="sheet-header-row" />
+    </label>
+  {/if}
+</div>
 <label class="key">
   Each record is named by
   <select bind:value={() => sheet.key, (key) => { sheet.key = key; void sheet.checkAgain(); }} data-testid="sheet-key">
     <option value="">what stands first in its row</option>
     {#each sheet.columns as { name } (name)}<option value={name}>{visible(name)}</option>{/each}
   </select>
-</label>
-<label class="key">
-  <input type="checkbox" checked={sheet.hasHeadings} onchange={({ currentTarget }) => void sheet.setHeadings(currentTarget.checked)} data-testid="sheet-headings" /> The names of the columns stand above the rows
 </label>
 <ul class={{ lower: sheet.charsets.length > 0 }} aria-label="Columns" data-testid="sheet-columns">
   {#each sheet.columns as { name, kind, isEitherDate, examples } (name)}
@@ -99,7 +115,8 @@
     color: var(--warn);
     font-size: var(--size-xs);
   }
-  select {
+  select,
+  [type='number'] {
     flex: none;
     max-width: 13rem;
     height: var(--control-height);
@@ -107,6 +124,9 @@
     border: 1px solid var(--line-strong);
     border-radius: var(--radius-m);
     background: var(--surface);
+  }
+  [type='number'] {
+    width: 4.5rem;
   }
   .key select {
     max-width: 100%;

@@ -38,6 +38,7 @@
     preview: 'Nothing is written yet. Each row becomes a record with a field for each column.',
   };
   const count = (number: number, what: string): string => `${number.toLocaleString()} ${what}${number === 1 ? '' : 's'}`;
+  const cellList = (cells: readonly string[]): string => `${cells.slice(0, 5).map(visible).join(', ')}${cells.length > 5 ? ' and more' : ''}`;
   const isBusy = $derived(sheet.stage === 'importing');
   const changes = $derived(sheet.report?.written ?? 0);
   const later = $derived(sheet.report?.later ?? 0);
@@ -79,7 +80,7 @@
     app.overlays.sheetsTaken += 1;
     app.router.go({ screen: 'keys', bucket: imported.folder });
     app.overlays.arrivedIn = imported.folder;
-    if (sheet.report === null || sheet.report.failed > 0 || sheet.report.leftOut !== undefined) return;
+    if (sheet.report === null || sheet.report.failed > 0 || sheet.report.warned > 0 || sheet.report.leftOut !== undefined) return;
     app.overlays.close();
     notify('success', written, taken === null ? undefined : { label: 'Undo import', onClick: () => app.overlays.undoImport(taken) });
   }
@@ -88,16 +89,22 @@
 <!-- What does not come in: in sight before the many columns. -->
 {#snippet told()}
   {#if sheet.report?.leftOut !== undefined}
-    {@const { above = [], totalRow, sheets = [] } = sheet.report.leftOut}
+    {@const { above = [], totalRow, sheets = [], links, comments } = sheet.report.leftOut}
     <div class="left" data-testid="sheet-left">
       {#if above.length > 0}<p>{above.length === 1 ? 'Row' : 'Rows'} {above.join(', ')}: above the names of the columns, so left out.</p>{/if}
       {#if totalRow !== undefined}<p>Row {totalRow.toLocaleString()} adds up those above it, so it is no record.</p>{/if}
-      {#if sheets.length > 0}<p>Only one sheet of this workbook is taken. Left out: {sheets.map(visible).join(', ')}</p>{/if}
+      {#if sheets.length > 0}<p>One sheet is imported at a time. Left out: {sheets.map(visible).join(', ')}</p>{/if}
+      {#if links !== undefined}<p>Link addresses are left out: {cellList(links)}</p>{/if}
+      {#if comments !== undefined}<p>Comments are left out: {cellList(comments)}</p>{/if}
     </div>
   {/if}
-  {#if sheet.report?.strayQuotes !== undefined}
-    {@const [first = 0, ...others] = sheet.report.strayQuotes}
-    <p class="left" data-testid="sheet-quotes">Row {first.toLocaleString()}{others.length > 0 ? ' and others have' : ' has'} a quote that is never closed. It counts as a letter.</p>
+  {#if sheet.report !== null && sheet.report.warned > 0}
+    <div class="failed" data-testid="sheet-warnings">
+      <ul>
+        {#each sheet.report.warnings.slice(0, 3) as { row, code, message } (`${row} ${code}`)}<li>Row {row}: {message}</li>{/each}
+      </ul>
+      {#if sheet.report.warned > 3}<p>and {count(sheet.report.warned - 3, 'more warning')}</p>{/if}
+    </div>
   {/if}
   {#if sheet.report !== null && sheet.report.failed > 0}
     <div class="failed" data-testid="sheet-failures">

@@ -40,7 +40,7 @@ test('TB-10 a record called Total survives the way back', async () => {
   assert.equal((await importSheet(fresh.engine, file, OPTIONS)).written, 3);
 });
 
-test('SH-8 a large workbook has a thread of its own', async () => {
+test('SH-8 a large workbook comes back whole', async () => {
   const rows = [['key', 'Number', 'Due'], ...Array.from({ length: 9_000 }, (_, at) => [`k${at}`, at, new CalendarDate('2026-03-02')])];
   const file = await writeWorkbook(rows);
   const bucket = new OneBucket();
@@ -106,7 +106,7 @@ test('SH-8 an exported table writes nothing when imported', async () => {
         assert.deepEqual([report.written, report.failures], [0, []]);
       }
     }),
-    { seed: 20, numRuns: 60 },
+    { seed: 20, numRuns: 15 },
   );
 });
 

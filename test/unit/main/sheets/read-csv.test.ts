@@ -1,10 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { importSheet, writeCsv } from '../../../../main/sheets/index.ts';
-import { readCsv } from '../../../../main/sheets/read-csv.ts';
+import { readCsv as readSheet } from '../../../../main/sheets/read-csv.ts';
 import { OneBucket } from './one-bucket.ts';
 
 const PEOPLE = ['Ada', 'Bob', 'Cy', 'Dee', 'Eve', 'Flo', 'Gus', 'Hal', 'Ida', 'Jo', 'Kim', 'Lea'];
+
+async function readCsv(bytes: Uint8Array, contentType: string) {
+  const { rows, strayQuotes } = await readSheet(bytes, contentType);
+  return { rows: rows.map(({ cells }) => cells), strayQuotes };
+}
 
 async function cut(rows: readonly (readonly string[])[], mark: string): Promise<void> {
   const file = rows.map((row) => `${row.join(mark)}\n`).join('');
@@ -104,4 +109,23 @@ test('SH-1 a file that names its separator is cut by it', async () => {
 
 test('SH-1 a table with parts of web pages in its cells is no web page', async () => {
   await cut([['<id>', 'html'], ['1', '<table><tr><td>x</td></tr></table>']], ',');
+});
+
+test('SH-18 a row with too many cells is named in a warning', async () => {
+  const warned = async (file: string): Promise<readonly unknown[]> => {
+    const { warnings } = await importSheet(new OneBucket().engine, Buffer.from(file), { bucket: 'b', contentType: 'text/csv', dryRun: true });
+    return warnings.map(({ row, code }) => [row, code]);
+  };
+  assert.deepEqual(await warned('item,count,price\nsaw,3,7.5\nglue, strong,14,8.1\ntape,48,6.4\n'), [[3, 'TOO_MANY_CELLS']]);
+  assert.deepEqual(await warned('item,count,note\nsaw,3,\nglue, strong,14,\ntape,48,\n'), [[3, 'TOO_MANY_CELLS']]);
+  assert.deepEqual(await warned('item,count\nsaw,3,\ntape,48,\n'), []);
+});
+
+test('SH-16 the caller chooses the heading row', async () => {
+  const bucket = new OneBucket();
+  const file = Buffer.from('Stock list,,,\nmade by,office,on,Monday\n,,,\nitem,room,count,price\nsaw,shed,2,10.5\n');
+  const take = (headerRow: number) => importSheet(bucket.engine, file, { bucket: 'b', contentType: 'text/csv', dryRun: false, headerRow });
+  const { headerRow, leftOut } = await take(4);
+  assert.deepEqual([headerRow, leftOut, bucket.json('saw')], [4, { above: [2] }, { item: 'saw', room: 'shed', count: 2, price: 10.5 }]);
+  await assert.rejects(take(3), { code: 'BAD_REQUEST', message: /Row 3 is empty.*Row 4 is the next/ });
 });

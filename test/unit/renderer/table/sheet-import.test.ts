@@ -2,6 +2,7 @@
 import '../merge/svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import writeWorkbookFile from 'write-excel-file/node';
 import type { Api, CallName, Params, Result } from '../../../../main/api/contract.ts';
 import { checkParams, PARAMS } from '../../../../main/api/params.ts';
 import { transferCalls } from '../../../../main/api/transfer-calls.ts';
@@ -122,4 +123,15 @@ test('TB-10 a folder survives the way through a spreadsheet', async () => {
     await sheet.check(new File([saved[0]?.file ?? assert.fail()], `a.${format}`));
     assert.deepEqual([sheet.report?.written, sheet.report?.unchanged], [0, 2]);
   }
+});
+
+test('SH-16 the window chooses the sheet and the heading row', async () => {
+  const sheetOf = (sheet: string, ...rows: string[][]) => ({ sheet, data: rows.map((row) => row.map((value) => ({ value }))) });
+  const file = await writeWorkbookFile([sheetOf('Tools', ['Item', 'Room'], ['Saw', 'Shed']), sheetOf('People', ['made by', 'office'], ['Name', 'Room'], ['Ada', 'B12'])]).toBuffer();
+  const sheet = new SheetImport(apiOf(new OneBucket()), 'b');
+  await sheet.check(new File([new Uint8Array(file)], 'a.xlsx'));
+  assert.deepEqual([sheet.sheets, sheet.sheet, sheet.headerRow], [['Tools', 'People'], 'Tools', 1]);
+  await sheet.chooseSheet('People');
+  await sheet.chooseHeaderRow(2);
+  assert.deepEqual([sheet.columns.map(({ name }) => name), sheet.rows], [['Name', 'Room'], 1]);
 });

@@ -1,0 +1,77 @@
+/** A workbook stores dates, times and codes as numbers. Only the number format of a cell tells them apart (ECMA-376, part 1, 18.8.30). */
+import * as numfmt from 'numfmt';
+import type { Package } from './package.ts';
+
+export interface TimeFormat {
+  readonly kind: 'date' | 'time' | 'duration';
+  readonly showsFractions?: boolean;
+}
+
+/** A code with leading zeros, such as `"D-"00000`. */
+export interface CodeFormat {
+  readonly kind: 'code';
+  /** Its literal text, with `null` for each digit. */
+  readonly pattern: readonly (string | null)[];
+}
+
+/** `undefined` for a plain number. */
+export type NumberFormat = TimeFormat | CodeFormat | undefined;
+
+/** Built-in formats of East Asian and Thai locales, whose codes depend on the locale. */
+const LOCALE_DATES: readonly number[] = [27, 28, 29, 30, 31, 34, 35, 36, 50, 51, 52, 53, 54, 55, 56, 57, 58, 71, 72, 73, 74, 77, 81];
+const LOCALE_TIMES: readonly number[] = [32, 33, 75, 76, 78, 80];
+/** LibreOffice's codes for the week, the quarter and the weekday. */
+const LIBREOFFICE_DATE_CODES = /WW|QQ?|N{2,4}/g;
+/** Excel allows 255. */
+const CODE_CHARS_MAX = 2_048;
+const LITERALS: readonly string[] = [numfmt.TOKEN_STRING, numfmt.TOKEN_ESCAPED, numfmt.TOKEN_SPACE, numfmt.TOKEN_MINUS, numfmt.TOKEN_PLUS, numfmt.TOKEN_SLASH, numfmt.TOKEN_PAREN, numfmt.TOKEN_CHAR];
+
+/** The format of each cell style, by the index that cells name in `s`. */
+export async function readNumberFormats(archive: Package, part: string): Promise<readonly NumberFormat[]> {
+  const codes = new Map<number, string>();
+  const ids: number[] = [];
+  await archive.parse(part, {
+    open(name, { numFmtId, formatCode = '' }, parent) {
+      if (name === 'numFmt' && parent === 'numFmts') codes.set(Number(numFmtId), formatCode);
+      if (name === 'xf' && parent === 'cellXfs') ids.push(Number(numFmtId));
+    },
+  });
+  const formats = new Map([...new Set(ids)].map((id) => [id, formatOf(id, codes.get(id))]));
+  return ids.map((id) => formats.get(id));
+}
+
+/** Digits fill the pattern from its end; surplus digits go to its first place. */
+export function formatCode(digits: string, { pattern }: CodeFormat): string {
+  const places = pattern.filter((part) => part === null).length;
+  const padded = digits.padStart(places, '0');
+  const surplus = padded.length - places + 1;
+  const filling = [padded.slice(0, surplus), ...padded.slice(surplus)].values();
+  return pattern.map((part) => part ?? filling.next().value).join('');
+}
+
+function formatOf(id: number, customCode: string | undefined): NumberFormat {
+  if (customCode === undefined && LOCALE_DATES.includes(id)) return { kind: 'date' };
+  if (customCode === undefined && LOCALE_TIMES.includes(id)) return { kind: 'time' };
+  const code = customCode ?? numfmt.getFormatFromId(id) ?? 'General';
+  if (code.length > CODE_CHARS_MAX) return undefined;
+  const { type } = numfmt.getFormatInfo(code.replace(LIBREOFFICE_DATE_CODES, 'd'));
+  if (type === 'error') return undefined;
+  const tokens = numfmt.tokenize(code);
+  const has = (wanted: string): boolean => tokens.some((token) => token.type === wanted);
+  if (type !== 'date' && type !== 'datetime' && type !== 'time') return codeFormat(tokens);
+  return { kind: has(numfmt.TOKEN_DURATION) ? 'duration' : type === 'time' ? 'time' : 'date', showsFractions: has(numfmt.TOKEN_ZERO) };
+}
+
+/** A format is a code if its first section has only literals and at least two zeros, unless it is a quantity such as `00" kg"`. */
+function codeFormat(tokens: ReturnType<typeof numfmt.tokenize>): CodeFormat | undefined {
+  const pattern: (string | null)[] = [];
+  for (const { type, value } of tokens) {
+    if (type === numfmt.TOKEN_BREAK) break;
+    if (type === numfmt.TOKEN_ZERO) pattern.push(null);
+    else if (LITERALS.includes(type)) pattern.push(String(value));
+    else if (type !== numfmt.TOKEN_LOCALE || !String(value).startsWith('-')) return undefined;
+  }
+  const end = pattern.lastIndexOf(null) + 1;
+  const isQuantity = pattern.slice(0, end).join('') === '' && pattern.slice(end).join('').trim() !== '';
+  return pattern.filter((part) => part === null).length > 1 && !isQuantity ? { kind: 'code', pattern } : undefined;
+}

@@ -1,0 +1,194 @@
+/**
+ * The container of an XLSX file: a zip archive of XML parts that relationships connect (ECMA-376, part 2).
+ * Parts are inflated and parsed as streams, so none is ever whole in memory.
+ */
+import { posix } from 'node:path';
+import { unescape as percentDecoded } from 'node:querystring';
+import { crc32 } from 'node:zlib';
+import { Parser } from 'htmlparser2';
+import { fromBufferPromise, type Entry, type ZipFile } from 'yauzl';
+import { ApiError } from '../../api/api-error.ts';
+
+const MIB = 1024 ** 2;
+const INFLATED_BYTES_MAX = 512 * MIB;
+/** Worksheets compress up to about 50 times. A large part far beyond that is a decompression bomb. */
+const BOMB = { bytes: 64 * MIB, ratio: 200 } as const;
+/** The parser buffers a tag or a text until it ends. */
+const TOKEN_BYTES_MAX = 16 * MIB;
+const DEPTH_MAX = 256;
+const END_RECORD = { signature: 'PK\x05\x06', bytes: 22, commentLengthAt: 20 } as const;
+
+export type Attributes = Readonly<Record<string, string | undefined>>;
+
+/** Receives the elements of a part by their names without a namespace prefix. */
+export interface XmlVisitor {
+  open?(name: string, attributes: Attributes, parent: string): void;
+  /** `text` is the content of an element without children. */
+  close?(name: string, text: string, parent: string): void;
+  /** Parsing stops soon after this returns `true`. */
+  isDone?(): boolean;
+}
+
+export interface Relationship {
+  /** The last segment of its type, which the strict and the transitional schema share: `worksheet`, `styles`. */
+  readonly type: string;
+  /** The name of a part, or the address of an external resource. */
+  readonly target: string;
+}
+
+export function damaged(cause: string): ApiError {
+  return new ApiError('BAD_REQUEST', `This XLSX file cannot be read, because it is damaged: ${cause}.`);
+}
+
+export class Package {
+  readonly #zip: ZipFile;
+  readonly #entries: ReadonlyMap<string, Entry>;
+  #inflatedBytes = 0;
+
+  private constructor(zip: ZipFile, entries: ReadonlyMap<string, Entry>) {
+    this.#zip = zip;
+    this.#entries = entries;
+  }
+
+  /** @throws ApiError `BAD_REQUEST` if the archive is damaged. */
+  static async open(bytes: Uint8Array): Promise<Package> {
+    try {
+      const archive = withoutTrailingBytes(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
+      // Decoding would refuse names with a leading slash, which some programs write.
+      const zip = await fromBufferPromise(archive, { decodeStrings: false });
+      const entries = new Map<string, Entry>();
+      for await (const entry of zip.eachEntry()) entries.set(normalized(entry.fileNameRaw.toString()), entry);
+      return new Package(zip, entries);
+    } catch {
+      throw damaged('its zip directory is missing or invalid, as after an incomplete download');
+    }
+  }
+
+  has(part: string): boolean {
+    return this.#entries.has(normalized(part));
+  }
+
+  /** The relationships of a part by their ids. The part `''` is the package itself. */
+  async relationships(part: string): Promise<ReadonlyMap<string, Relationship>> {
+    const { dir, base } = posix.parse(part);
+    const source = posix.join(dir, '_rels', `${base}.rels`);
+    const found = new Map<string, Relationship>();
+    if (!this.has(source)) return found;
+    await this.parse(source, {
+      open(name, { Id = '', Type = '', Target = '', TargetMode }) {
+        if (name !== 'Relationship') return;
+        const target = TargetMode === 'External' ? Target : posix.resolve('/', dir, Target.replaceAll('\\', '/')).slice(1);
+        found.set(Id, { type: posix.basename(Type), target });
+      },
+    });
+    return found;
+  }
+
+  /** @throws ApiError `BAD_REQUEST` if the part is missing or damaged, `VALUE_TOO_LARGE` if it inflates beyond the limits. */
+  async parse(part: string, visitor: XmlVisitor): Promise<void> {
+    const xml = new XmlStream(part, visitor);
+    for await (const chunk of this.#inflate(part)) {
+      xml.write(chunk);
+      if (visitor.isDone?.() === true) return;
+    }
+    xml.end();
+  }
+
+  async *#inflate(part: string): AsyncGenerator<Buffer, void> {
+    const entry = this.#entries.get(normalized(part));
+    if (entry === undefined) throw damaged(`${part} is missing`);
+    if (entry.isEncrypted()) throw new ApiError('BAD_REQUEST', 'This workbook is protected by a password: save it without one.');
+    const { compressedSize, uncompressedSize } = entry;
+    if (uncompressedSize > BOMB.bytes && uncompressedSize > BOMB.ratio * compressedSize) {
+      throw new ApiError('VALUE_TOO_LARGE', `${part} of this workbook unpacks to ${Math.round(uncompressedSize / MIB)} MiB, more than ${BOMB.ratio} times its size in the file.`);
+    }
+    if (this.#inflatedBytes + uncompressedSize > INFLATED_BYTES_MAX) throw new ApiError('VALUE_TOO_LARGE', `Unpacked, this workbook is larger than ${INFLATED_BYTES_MAX / MIB} MiB.`);
+    let checksum = 0;
+    try {
+      // The stream fails as soon as it exceeds the declared size.
+      for await (const chunk of (await this.#zip.openReadStreamPromise(entry)) as AsyncIterable<Buffer>) {
+        this.#inflatedBytes += chunk.length;
+        checksum = crc32(chunk, checksum);
+        yield chunk;
+      }
+    } catch (error) {
+      throw damaged(`${part} cannot be unpacked (${error instanceof Error ? error.message : String(error)})`);
+    }
+    if (checksum !== entry.crc32) throw damaged(`the checksum of ${part} is wrong`);
+  }
+}
+
+/** Feeds the bytes of one part to a visitor. */
+class XmlStream {
+  readonly #part: string;
+  readonly #parser: Parser;
+  readonly #path: string[] = [];
+  #decoder: TextDecoder | undefined;
+  #text = '';
+  #tokenBytes = 0;
+  #hasRoot = false;
+
+  constructor(part: string, visitor: XmlVisitor) {
+    this.#part = part;
+    const path = this.#path;
+    this.#parser = new Parser(
+      {
+        onopentag: (tag, attributes) => {
+          const name = tag.slice(tag.indexOf(':') + 1);
+          visitor.open?.(name, attributes, path.at(-1) ?? '');
+          if (path.push(name) > DEPTH_MAX) throw damaged(`${part} nests more than ${DEPTH_MAX} elements`);
+          this.#hasRoot = true;
+          this.#endToken();
+        },
+        ontext: (text) => {
+          this.#text += text;
+        },
+        onclosetag: () => {
+          const name = path.pop() ?? '';
+          visitor.close?.(name, this.#text, path.at(-1) ?? '');
+          this.#endToken();
+        },
+      },
+      { xmlMode: true },
+    );
+  }
+
+  write(chunk: Buffer): void {
+    this.#tokenBytes += chunk.length;
+    if (this.#tokenBytes > TOKEN_BYTES_MAX) throw damaged(`${this.#part} has a tag or a text of more than ${TOKEN_BYTES_MAX / MIB} MiB`);
+    this.#decoder ??= new TextDecoder(encodingOf(chunk));
+    this.#parser.write(this.#decoder.decode(chunk, { stream: true }));
+  }
+
+  end(): void {
+    if (!this.#hasRoot) throw damaged(`${this.#part} is not XML`);
+    if (this.#path.length > 0) throw damaged(`${this.#part} ends inside <${this.#path.at(-1)}>`);
+  }
+
+  #endToken(): void {
+    this.#text = '';
+    this.#tokenBytes = 0;
+  }
+}
+
+/** Parts are UTF-8 or UTF-16. The first character is a byte order mark or `<`. */
+function encodingOf([first, second]: Buffer): string {
+  if (first === 0xff || second === 0) return 'utf-16le';
+  return first === 0xfe || first === 0 ? 'utf-16be' : 'utf-8';
+}
+
+/** Part names are case-insensitive, and may be percent-encoded. */
+function normalized(part: string): string {
+  return percentDecoded(part).replaceAll('\\', '/').replace(/^\//, '').toLowerCase();
+}
+
+/** Web applications often append a line break or a page to a download. */
+function withoutTrailingBytes(archive: Buffer): Buffer {
+  const at = archive.lastIndexOf(END_RECORD.signature);
+  return at === -1 ? archive : archive.subarray(0, at + END_RECORD.bytes + archive.readUInt16LE(at + END_RECORD.commentLengthAt));
+}
+
+/** The `r:id` of an element, whatever prefix the part gives to that namespace. */
+export function relationshipId(attributes: Attributes): string {
+  return Object.entries(attributes).find(([name]) => name.endsWith(':id'))?.[1] ?? '';
+}

@@ -1,0 +1,89 @@
+/** Chooses one sheet of an XLSX file and reads it (ECMA-376, part 1, 18.2). */
+import { ApiError } from '../../api/api-error.ts';
+import { isEmpty, type Sheet } from '../sheet.ts';
+import { CellReader, isTrue, type CellContext } from './cells.ts';
+import { readNumberFormats } from './number-formats.ts';
+import { damaged, Package, relationshipId, type Relationship } from './package.ts';
+import { decodeText, readSharedStrings } from './strings.ts';
+import { readWorksheet } from './worksheet.ts';
+
+interface SheetEntry {
+  readonly name: string;
+  readonly part: string;
+  readonly isHidden: boolean;
+}
+
+/** A list has two rows of two cells, or three rows of any width. A title page has less. */
+type Content = 'nothing' | 'remark' | 'list';
+
+/**
+ * @param wanted The name of the sheet. The default is the first visible list.
+ * @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`.
+ */
+export async function readWorkbook(bytes: Uint8Array, wanted?: string): Promise<Sheet> {
+  const archive = await Package.open(bytes);
+  const { entries, context } = await readWorkbookPart(archive);
+  const filled: (SheetEntry & { readonly content: Content })[] = [];
+  for (const entry of entries) {
+    const content = await contentOf(archive, entry.part, context);
+    if (content !== 'nothing') filled.push({ ...entry, content });
+  }
+  const lists = filled.filter(({ content }) => content === 'list');
+  const chosen = wanted === undefined ? (lists.find(({ isHidden }) => !isHidden) ?? lists[0] ?? filled[0]) : sheetNamed(wanted, entries);
+  if (chosen === undefined) return { rows: [], isTyped: true };
+  return { ...(await readWorksheet(archive, chosen.part, context)), isTyped: true, workbook: { sheet: chosen.name, sheets: filled.map(({ name }) => name) } };
+}
+
+async function readWorkbookPart(archive: Package): Promise<{ readonly entries: readonly SheetEntry[]; readonly context: CellContext }> {
+  const partOf = (relationships: ReadonlyMap<string, Relationship>, type: string, usualName: string): string | undefined =>
+    [[...relationships.values()].find((relationship) => relationship.type === type)?.target, usualName].find((part) => part !== undefined && archive.has(part));
+  const part = partOf(await archive.relationships(''), 'officeDocument', 'xl/workbook.xml');
+  if (part === undefined && archive.has('xl/_rels/workbook.xml.rels')) throw damaged('xl/workbook.xml is missing');
+  if (part === undefined) throw notXlsx('one of LibreOffice (ODS) or Numbers');
+  if (part.endsWith('.bin')) throw notXlsx('a binary workbook (XLSB)');
+  const relationships = await archive.relationships(part);
+  const entries: SheetEntry[] = [];
+  let is1904 = false;
+  await archive.parse(part, {
+    open(element, attributes, parent) {
+      if (parent === '' && element !== 'workbook') throw notXlsx('a text document or a presentation');
+      if (element === 'workbookPr' && parent === 'workbook') is1904 = isTrue(attributes.date1904);
+      if (element !== 'sheet' || parent !== 'sheets') return;
+      const name = decodeText(attributes.name ?? '');
+      const id = relationshipId(attributes);
+      const relationship = relationships.get(id);
+      // Macro modules are listed as sheets without an id.
+      if (relationship === undefined && id !== '') throw damaged(`the sheet "${name}" is missing`);
+      if (relationship?.type === 'worksheet') entries.push({ name, part: relationship.target, isHidden: /hidden/i.test(attributes.state ?? '') });
+    },
+  });
+  const stringsPart = partOf(relationships, 'sharedStrings', 'xl/sharedStrings.xml');
+  const stylesPart = partOf(relationships, 'styles', 'xl/styles.xml');
+  const strings = stringsPart === undefined ? [] : await readSharedStrings(archive, stringsPart);
+  const formats = stylesPart === undefined ? [] : await readNumberFormats(archive, stylesPart);
+  return { entries, context: { strings, formats, is1904 } };
+}
+
+function notXlsx(example: string): ApiError {
+  return new ApiError('BAD_REQUEST', `This file is no XLSX workbook, such as ${example}: save it as XLSX or CSV.`);
+}
+
+/** Reads only as far as the answer needs. */
+async function contentOf(archive: Package, part: string, context: CellContext): Promise<Content> {
+  const widths = new Map<number, number>();
+  const cells = new CellReader(context, ({ row, value }) => {
+    if (!isEmpty(value)) widths.set(row, (widths.get(row) ?? 0) + 1);
+  });
+  const isList = (): boolean => widths.size >= 3 || [...widths.values()].filter((width) => width > 1).length === 2;
+  await archive.parse(part, { open: cells.open.bind(cells), close: cells.close.bind(cells), isDone: isList });
+  if (isList()) return 'list';
+  return widths.size > 0 ? 'remark' : 'nothing';
+}
+
+/** Sheet names are case-insensitive. */
+function sheetNamed(wanted: string, entries: readonly SheetEntry[]): SheetEntry {
+  const folded = (name: string): string => name.normalize('NFC').toLowerCase();
+  const entry = entries.find(({ name }) => name === wanted) ?? entries.find(({ name }) => folded(name) === folded(wanted));
+  if (entry !== undefined) return entry;
+  throw new ApiError('BAD_REQUEST', `There is no sheet "${wanted}"; there are ${entries.map(({ name }) => `"${name}"`).join(', ') || 'none'}.`);
+}
