@@ -1,6 +1,6 @@
 /**
  * The default heading row, for when nobody has chosen one. It is the first row that fills most columns. Remarks beside
- * the table can make that a data row, so an earlier row of the usual width competes with it.
+ * the table can make that a data row, so an earlier row of at least half the usual width competes with it.
  *
  *     Inventory 2026                                   a title
  *     Name     Count   Place                           the headings
@@ -15,7 +15,7 @@ import { dateOf } from './spellings.ts';
 const HEAD_ROWS_MAX = 20;
 /** Rows that tell how wide a row is here. */
 const SAMPLE_ROWS = 200;
-/** The names stand where at least this share of all columns, or of a usual row, has something. */
+/** The names stand where at least this share of all columns has something. */
 const HEAD_SHARE = 0.6;
 
 /**
@@ -30,7 +30,7 @@ export function headOf(rows: readonly TableRow[], used: readonly number[], isThe
   const fullAt = widths.slice(0, HEAD_ROWS_MAX).findIndex((width) => width >= HEAD_SHARE * used.length);
   const full = rows[fullAt];
   const above = rows.slice(0, full === undefined ? HEAD_ROWS_MAX : fullAt);
-  const first = above.find((_, at) => (widths[at] ?? 0) > 1 && (widths[at] ?? 0) >= HEAD_SHARE * usual);
+  const first = above.find((_, at) => (widths[at] ?? 0) > 1 && (widths[at] ?? 0) >= usual / 2);
   const head = first !== undefined && (full === undefined || isHeadOf(first, full, rows, used)) ? first : full;
   const isHead = head !== undefined && (isThere || head.cells.some((cell) => columnName(cell) === wanted) || (head.cells.some(isName) && !isData(head, rows, used)));
   return isHead ? lowestOf(head, rows) : undefined;
