@@ -15,7 +15,7 @@ import { readWorkbookInWorker } from './workbook-thread.ts';
 
 export { exportTable, withoutKeys } from './export-table.ts';
 export { writeCsv } from './write-csv.ts';
-export { writeWorkbook } from './write-workbook.ts';
+export { writeWorkbookInWorker as writeWorkbook } from './workbook-thread.ts';
 
 export const CSV_TYPE = 'text/csv; charset=utf-8';
 export const WORKBOOK_TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';

@@ -69,6 +69,11 @@ export function columnLetters(index: number): string {
   return index < 26 ? last : columnLetters(Math.floor(index / 26) - 1) + last;
 }
 
+/** Serialization between threads drops the class of a date. */
+export function revived(cell: Cell): Cell {
+  return typeof cell === 'object' && cell !== null ? new CalendarDate(cell.iso) : cell;
+}
+
 /** From 0. */
 export function columnAt(letters: string): number {
   return Array.from(letters).reduce((so, letter) => so * 26 + letter.charCodeAt(0) - 64, 0) - 1;

@@ -1,30 +1,39 @@
-/** Parses each workbook in a worker thread with a heap limit, so that no file can stall or end the member. */
+/** Parses each workbook in a worker thread with a heap limit, so that no file can stall or end the member. Large exports are written in one too. */
 import { deserialize } from 'node:v8';
 import { Worker } from 'node:worker_threads';
 import { ApiError } from '../api/api-error.ts';
 import type { ApiErrorBody } from '../api/error-code.ts';
 import { givingWay } from '../api/patience.ts';
-import { CalendarDate, type Cell, type Sheet, type TableRow } from './sheet.ts';
+import { revived, type Cell, type Sheet, type TableRow } from './sheet.ts';
+import { writeWorkbook } from './write-workbook.ts';
 
-export interface WorkbookJob {
+export interface WriteJob {
+  readonly rows: readonly (readonly Cell[])[];
+}
+
+export type WriteReply = { readonly file: Uint8Array } | { readonly error: ApiErrorBody };
+
+export interface ReadJob {
   readonly bytes: Uint8Array;
   readonly sheet: string | undefined;
 }
 
 /** Each batch is a serialized array of rows. */
-export type WorkbookReply = { readonly sheet: Omit<Sheet, 'rows'>; readonly batches: ArrayBuffer[] } | { readonly error: ApiErrorBody };
+export type ReadReply = { readonly sheet: Omit<Sheet, 'rows'>; readonly batches: ArrayBuffer[] } | { readonly error: ApiErrorBody };
 
 /** In the bundle, all scripts are in one folder. */
 const SCRIPT = new URL(import.meta.url.endsWith('.ts') ? './workbook-worker.ts' : './workbook-worker.js', import.meta.url);
 /** Does not cover buffers. The reader bounds those itself: it streams the parts, and limits cells and characters. */
 const HEAP_MIB_MAX = 1_024;
+/** Writing a smaller table costs less than starting a thread. */
+const INLINE_CELLS_MAX = 20_000;
 
 /** Workbooks are parsed one at a time, so their memory does not add up. */
 let previous: Promise<unknown> = Promise.resolve();
 
 /** @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
-export async function readWorkbookInWorker(job: WorkbookJob, heapMibMax = HEAP_MIB_MAX): Promise<Sheet> {
-  const running = previous.then(() => runWorker(job, heapMibMax));
+export async function readWorkbookInWorker(job: ReadJob, heapMibMax = HEAP_MIB_MAX): Promise<Sheet> {
+  const running = previous.then(() => runWorker<ReadReply>(job, heapMibMax));
   previous = running.then(() => undefined, () => undefined);
   const reply = await running;
   if ('error' in reply) throw new ApiError(reply.error.code, reply.error.message);
@@ -37,19 +46,22 @@ export async function readWorkbookInWorker(job: WorkbookJob, heapMibMax = HEAP_M
   return { ...reply.sheet, rows };
 }
 
-function runWorker(job: WorkbookJob, heapMibMax: number): Promise<WorkbookReply> {
+/** @throws ApiError `VALUE_TOO_LARGE`. */
+export async function writeWorkbookInWorker(rows: WriteJob['rows']): Promise<Uint8Array> {
+  if (rows.length * (rows[0]?.length ?? 0) <= INLINE_CELLS_MAX) return writeWorkbook(rows);
+  const reply = await runWorker<WriteReply>({ rows });
+  if ('error' in reply) throw new ApiError(reply.error.code, reply.error.message);
+  return reply.file;
+}
+
+function runWorker<Reply>(job: ReadJob | WriteJob, heapMibMax?: number): Promise<Reply> {
   return new Promise((resolve, reject) => {
-    const worker = new Worker(SCRIPT, { workerData: job, resourceLimits: { maxOldGenerationSizeMb: heapMibMax } });
+    const worker = new Worker(SCRIPT, { workerData: job, ...(heapMibMax !== undefined && { resourceLimits: { maxOldGenerationSizeMb: heapMibMax } }) });
     worker.once('message', resolve);
     worker.once('error', (error: NodeJS.ErrnoException) => {
-      const isOutOfMemory = error.code === 'ERR_WORKER_OUT_OF_MEMORY';
+      const isOutOfMemory = heapMibMax !== undefined && error.code === 'ERR_WORKER_OUT_OF_MEMORY';
       reject(isOutOfMemory ? new ApiError('VALUE_TOO_LARGE', `Reading this workbook takes more than ${heapMibMax} MiB of memory: split it into smaller files.`) : error);
     });
     worker.once('exit', () => reject(new Error('The workbook worker exited without a result.')));
   });
-}
-
-/** Serialization drops the class of a date. */
-function revived(cell: Cell): Cell {
-  return typeof cell === 'object' && cell !== null ? new CalendarDate(cell.iso) : cell;
 }

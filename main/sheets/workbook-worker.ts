@@ -1,14 +1,16 @@
-/** The worker thread that parses one workbook. */
+/** The worker thread that parses or writes one workbook. */
 import { serialize } from 'node:v8';
 import { parentPort, workerData } from 'node:worker_threads';
 import { errorBody } from '../api/api-error.ts';
-import type { WorkbookJob, WorkbookReply } from './workbook-thread.ts';
+import { revived } from './sheet.ts';
+import type { ReadJob, ReadReply, WriteJob, WriteReply } from './workbook-thread.ts';
+import { writeWorkbook } from './write-workbook.ts';
 import { readWorkbook } from './xlsx/read-workbook.ts';
 
 /** The member deserializes a batch in a few milliseconds, and serves requests in between. */
 const BATCH_CELLS = 20_000;
 
-async function read({ bytes, sheet: wanted }: WorkbookJob): Promise<WorkbookReply> {
+async function read({ bytes, sheet: wanted }: ReadJob): Promise<ReadReply> {
   try {
     const { rows, ...sheet } = await readWorkbook(bytes, wanted);
     const batchRows = Math.ceil(BATCH_CELLS / (sheet.columns?.length ?? 1));
@@ -20,5 +22,14 @@ async function read({ bytes, sheet: wanted }: WorkbookJob): Promise<WorkbookRepl
   }
 }
 
-const reply = await read(workerData as WorkbookJob);
+async function write({ rows }: WriteJob): Promise<WriteReply> {
+  try {
+    return { file: await writeWorkbook(rows.map((row) => row.map(revived))) };
+  } catch (error) {
+    return { error: errorBody(error) };
+  }
+}
+
+const job = workerData as ReadJob | WriteJob;
+const reply = 'rows' in job ? await write(job) : await read(job);
 parentPort?.postMessage(reply, 'batches' in reply ? reply.batches : []);

@@ -12,7 +12,7 @@ const relationship = (id: string, type: string, target: string): string => `<Rel
 const textRow = (...texts: readonly string[]): string => `<row>${texts.map((text) => `<c t="inlineStr"><is><t>${text}</t></is></c>`).join('')}</row>`;
 
 /** @param sheets The rows of each sheet by its name. */
-function workbook(sheets: Readonly<Record<string, string>>, { properties = '', formats = [] as readonly string[], parts = {} as Readonly<Record<string, string>> } = {}): Buffer {
+function workbook(sheets: Readonly<Record<string, string>>, { properties = '', formats = [] as readonly string[], parts = {} } = {}): Buffer {
   const names = Object.keys(sheets);
   const files = {
     'xl/workbook.xml': `<workbook><workbookPr ${properties}/><sheets>${names.map((name, at) => `<sheet name="${name}" r:id="s${at}"/>`).join('')}</sheets></workbook>`,
