@@ -21,6 +21,28 @@ export function rowsById(value: Json): Map<string, JsonObject> | undefined {
   return rows;
 }
 
+/** The text of a row that is a checklist item; `undefined` for any other row. */
+export function itemText(row: JsonObject): string | undefined {
+  const text = member(row, 'text');
+  return typeof text === 'string' ? text : undefined;
+}
+
+/** Ids of new checklist items whose text an earlier version added under another id. */
+export function addedTwice(base: ReadonlyMap<string, JsonObject>, versions: readonly ReadonlyMap<string, JsonObject>[]): ReadonlySet<string> {
+  const doubled = new Set<string>();
+  const firstIds = new Map<string, string>();
+  for (const rows of versions) {
+    for (const [id, row] of rows) {
+      const text = itemText(row)?.trim() ?? '';
+      if (base.has(id) || text === '') continue;
+      const first = firstIds.get(text) ?? id;
+      firstIds.set(text, first);
+      if (!rows.has(first)) doubled.add(id);
+    }
+  }
+  return doubled;
+}
+
 /**
  * Who reordered: `same` when one order holds every list; the columns whose (like) order can be
  * taken because nobody else moved anything; else `choose`.

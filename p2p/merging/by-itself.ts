@@ -1,13 +1,13 @@
 /**
  * What is merged without asking anybody: versions that come from one common version and do not
- * touch each other's edits. Never an edit against a deletion, two edits of one line or field, or
- * what is no text.
+ * overlap. Never an edit against a deletion, two edits of one line or field, a value that is not
+ * text, or a result that breaks the law of merge-law.ts.
  *
  * The result depends on the versions alone, not on who merges or in which order they came: members
  * that merge at the same time make the same bytes.
  */
-import { mergesByItself, modelOf, textOf, type MergeModel } from './merge-model.ts';
-import { sideBySide } from './side-by-side.ts';
+import { ABSENT, type Cell, type Decision } from './decision.ts';
+import { modelOf, textOf, type MergeModel } from './merge-model.ts';
 import { alike, columnOf, kindOf, speltIn, type Version } from './versions.ts';
 
 /** Begins the write id of a merge that nobody was asked about. */
@@ -40,13 +40,18 @@ export function mergedByItself(versions: readonly Version[], base: Version | und
   const model = modelOf({ kind, columns, base: columnOf(base, kind) });
   const contentType = typeIn(model);
   const isNote = kind === 'text' && [base, ...versions].every((version) => isProse(version.contentType));
-  const text = mergesByItself(model) ? textIn(model) : isNote ? sideBySide(base.value ?? '', columns.map(({ value }) => value)) : undefined;
+  const text = textIn(model, isNote);
   return text === undefined || contentType === undefined ? undefined : { value: text, contentType };
 }
 
-function textIn(model: MergeModel): string | undefined {
-  const { body } = model;
-  return body.kind === 'binary' ? undefined : textOf({ ...model, body }, ({ verdict }) => (verdict.state === 'auto' ? verdict.take : { is: 'absent' }));
+function textIn(model: MergeModel, isNote: boolean): string | undefined {
+  const { body, decisions } = model;
+  const taken = ({ verdict }: Decision): Cell | undefined => {
+    if (verdict.state === 'auto') return verdict.take;
+    return isNote && verdict.why === 'changed-differently' ? verdict.joined : undefined;
+  };
+  if (body.kind === 'binary' || decisions.some((decision) => taken(decision) === undefined)) return undefined;
+  return textOf({ ...model, body }, (decision) => taken(decision) ?? ABSENT);
 }
 
 /** `undefined`: several chose another one each. */

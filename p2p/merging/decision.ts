@@ -5,6 +5,7 @@
  *   changed by one only, or alike by several → auto, with the rule shown
  *   changed by several in different parts    → auto, with all of their changes
  *   changed differently, edited against removed, no base → choose
+ *   a number changed alike, or a change that depends on another version's → choose
  *
  * Source: the three-way rule of diff3 (Khanna, Kunal, Pierce 2007), taken to n sides.
  */
@@ -19,12 +20,13 @@ export type Cell =
   | { readonly is: 'deleted' };
 
 export type Rule = 'one-changed' | 'changed-alike' | 'parts-changed';
-export type Why = 'changed-differently' | 'edited-removed' | 'edited-deleted' | 'no-base';
+export type Why = 'changed-differently' | 'edited-removed' | 'edited-deleted' | 'no-base' | 'same-number' | 'interdependent';
 
 export type Verdict =
   /** `by`: indices of the columns that changed it. */
   | { readonly state: 'auto'; readonly rule: Rule; readonly by: readonly number[]; readonly take: Cell }
-  | { readonly state: 'choose'; readonly why: Why };
+  /** `joined`: the value with every version's change, if the changes do not overlap. */
+  | { readonly state: 'choose'; readonly why: Why; readonly joined?: Cell };
 
 export type DecisionKind = 'field' | 'order' | 'existence' | 'text' | 'whole' | 'type';
 
@@ -75,6 +77,17 @@ export function decide(base: Cell | undefined, cells: readonly Cell[]): Verdict 
   return { state: 'choose', why: removed ? 'edited-removed' : 'changed-differently' };
 }
 
+/** The value with every version's change, whether or not a person has to confirm it. */
+export function joinedOf(verdict: Verdict): Cell | undefined {
+  return verdict.state === 'auto' ? verdict.take : verdict.joined;
+}
+
+/** Turns a verdict into a question, because the change depends on what another version changed elsewhere. */
+export function interdependent(verdict: Verdict): Verdict {
+  const joined = joinedOf(verdict);
+  return joined === undefined ? verdict : { state: 'choose', why: 'interdependent', joined };
+}
+
 /**
  * base + Σ (sibling − base), when at least two siblings changed a number. Where no version is negative, no sum
  * is: two people who each corrected 15 lamps to 5 and 7 did not take away 18.
@@ -100,12 +113,14 @@ export function bothOf(decision: Decision): Cell | undefined {
   const distinct = new Map(changed.flatMap((cell) => (cell.is === 'value' ? [[cellKey(cell), cell.value]] : [])));
   const values = [...distinct.values()];
   if (values.length < 2) return undefined;
-  if (values.every((value) => typeof value === 'string')) return cellOf(joined(values, decision.kind));
+  const joined = joinedOf(decision.verdict);
+  if (joined !== undefined) return joined;
+  if (values.every((value) => typeof value === 'string')) return cellOf(concatenated(values, decision.kind));
   if (!values.every(isArray)) return undefined;
   return cellOf([...new Map(values.flat().map((item) => [canonical(item), item])).values()]);
 }
 
-function joined(values: readonly string[], kind: DecisionKind): string {
+function concatenated(values: readonly string[], kind: DecisionKind): string {
   if (kind === 'field') return values.join(values.some((value) => value.includes('\n')) ? '\n' : ' ');
   return values.reduce((text, next) => (text === '' || text.endsWith('\n') ? text + next : `${text}\n${next}`), '');
 }

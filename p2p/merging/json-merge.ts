@@ -9,16 +9,21 @@
  *      │       │        └ rows by id ─ leaf a field of a row, and one for the order
  *      leaf    descend while every living sibling holds an object
  */
-import { decideOrder, mergeOrder, rowsById } from './array-rows.ts';
-import { ABSENT, cellOf, decide, DELETED, sameCell, sumOf, type Cell, type Decision, type DecisionKind } from './decision.ts';
-import { joinedOrder, joinedParts } from './joined-parts.ts';
-import { canonical, isObject, member, objectOf, type Json, type JsonObject } from './json-value.ts';
+import { addedTwice, decideOrder, itemText, mergeOrder, rowsById } from './array-rows.ts';
+import { ABSENT, cellOf, decide, DELETED, interdependent, sameCell, sumOf, type Cell, type Decision, type DecisionKind } from './decision.ts';
+import { canonical, isArray, isObject, member, objectOf, type Json, type JsonObject } from './json-value.ts';
+import { joinedList, joinedOrder } from './list-merge.ts';
+import { withOtherNumbers } from './merge-law.ts';
+import { linesOf } from './text-diff.ts';
+import { joinedTexts } from './text-merge.ts';
 import type { MergeInput } from './versions.ts';
 
 interface Path {
   readonly names: readonly string[];
   /** How one of them is called where people see it. */
   readonly shown: (name: string) => string;
+  /** Every change below this path is a question. */
+  readonly isAsked?: boolean;
 }
 
 export type Tree =
@@ -93,18 +98,39 @@ export function buildJson(tree: Tree, cellFor: (decision: Decision) => Cell): Ce
 function walk(path: Path, versions: Versions): Tree {
   const verdict = decide(versions.base, versions.cells);
   if (verdict === 'same') return { is: 'settled', cell: living(versions)[0] ?? versions.base ?? ABSENT };
-  return (
-    walkObject(path, versions) ??
-    walkRows(path, versions) ?? { is: 'decision', decision: decisionAt(path, 'field', versions, inParts(versions, verdict)) }
-  );
+  const tree = walkObject(path, versions) ?? walkRows(path, versions);
+  if (tree !== undefined) return tree;
+  const own = fieldVerdict(versions, verdict);
+  return { is: 'decision', decision: decisionAt(path, 'field', versions, path.isAsked === true ? interdependent(own) : own) };
 }
 
-function inParts({ base, cells }: Versions, verdict: Decision['verdict']): Decision['verdict'] {
-  if (verdict.state === 'auto' || base?.is !== 'value') return verdict;
+function fieldVerdict({ base, cells }: Versions, verdict: Decision['verdict']): Decision['verdict'] {
+  if (verdict.state === 'auto') {
+    return verdict.by.length > 1 && changesNumber(base, verdict.take) ? { state: 'choose', why: 'same-number' } : verdict;
+  }
   const values = cells.flatMap((cell) => (cell.is === 'value' ? [cell.value] : []));
-  const joined = values.length === cells.filter(({ is }) => is !== 'deleted').length ? joinedParts(base.value, values) : undefined;
+  if (base?.is !== 'value' || cells.some(({ is }) => is === 'absent')) return verdict;
+  if (typeof base.value === 'string' && values.every((value) => typeof value === 'string')) {
+    // The lines of a field may be one value, such as an address, so their merge is only offered.
+    const text = base.value.includes('\n') ? joinedTexts(base.value, values) : undefined;
+    return text === undefined ? verdict : { ...verdict, joined: cellOf(text) };
+  }
+  const list = joinedList(base.value, values);
   const by = [...cells.keys()].filter((index) => cells[index]?.is === 'value' && !sameCell(cells[index], base));
-  return joined === undefined ? verdict : { state: 'auto', rule: 'parts-changed', by, take: cellOf(joined) };
+  return list === undefined ? verdict : { state: 'auto', rule: 'parts-changed', by, take: cellOf(list) };
+}
+
+/** True if the new value is a number, or differs from the old one in a number of its text or of an entry. */
+function changesNumber(before: Cell | undefined, after: Cell): boolean {
+  if (after.is === 'value' && typeof after.value === 'number') return true;
+  const [old, next] = [new Set(partsOf(before)), new Set(partsOf(after))];
+  return withOtherNumbers([...old].filter((part) => !next.has(part)), [...next].filter((part) => !old.has(part))).length > 0;
+}
+
+function partsOf(cell: Cell | undefined): readonly string[] {
+  if (cell?.is !== 'value') return [];
+  if (typeof cell.value === 'string') return linesOf(cell.value);
+  return isArray(cell.value) ? cell.value.map(canonical) : [];
 }
 
 function walkObject(path: Path, versions: Versions): Tree | undefined {
@@ -124,14 +150,27 @@ function walkRows(path: Path, versions: Versions): Tree | undefined {
   if (views === undefined) return undefined;
   const all = [...views.cells, views.base].filter(isView);
   const ids = new Set(all.flatMap((rows) => [...rows.keys()]));
+  const doubled = isView(views.base) ? addedTwice(views.base, views.cells.filter(isView)) : new Set();
   const rows = new Map(
-    [...ids].map((id) => [id, walk(into(path, `#${id}`), descend(versions, views, (view) => view.get(id)))]),
+    [...ids].map((id) => [id, walkRow(into(path, `#${id}`), descend(versions, views, (view) => view.get(id)), doubled.has(id))]),
   );
   const lists = all.map((view) => [...view.keys()]);
   const order = orderOf(path, versions, views);
   const first = isView(views.base) ? [...views.base.keys()] : (lists[0] ?? []);
   const tree = { is: 'rows', rows, lists, seed: first, held: isHeld(versions) } as const;
   return order === undefined ? tree : { ...tree, order };
+}
+
+/**
+ * The fields of a row merge separately, like those of a record. A checklist item is one statement, however: a tick
+ * applies to the text that its author saw. So an item merges only if one version has all of its changes.
+ */
+function walkRow(path: Path, versions: Versions, isDoubled: boolean): Tree {
+  const tree = walk(path, versions);
+  const verdicts = decisionsIn(tree).map(({ verdict }) => verdict);
+  const isItem = versions.cells.some((cell) => cell.is === 'value' && isObject(cell.value) && itemText(cell.value) !== undefined);
+  const hasOneAuthor = [...versions.cells.keys()].some((column) => verdicts.every((verdict) => verdict.state === 'auto' && verdict.by.includes(column)));
+  return isDoubled || (isItem && !hasOneAuthor) ? walk({ ...path, isAsked: true }, versions) : tree;
 }
 
 function orderOf(path: Path, versions: Versions, views: Views<ReadonlyMap<string, Json>>): Decision | undefined {
@@ -212,8 +251,8 @@ function decisionAt(path: Path, kind: DecisionKind, { base, cells }: Versions, v
   };
 }
 
-function into({ names, shown }: Path, name: string): Path {
-  return { names: [...names, name], shown };
+function into(path: Path, name: string): Path {
+  return { ...path, names: [...path.names, name] };
 }
 
 function labelOf({ names, shown }: Path, kind: DecisionKind): string {

@@ -1,84 +1,99 @@
 /**
- * What belongs to what in a text: lines to the heading above them, and indented ones to the line that they are
- * indented under. So what several people put in at one place may not stand in any order.
- *
- *     base         a              b           together
- *     - Mon        - Mon          - Mon       - Mon
- *                  - Tue            - milk      - milk
- *                                             - Tue
+ * The structure of a text as Markdown defines it. Each line has a parent: the heading of its section, the line that it
+ * is indented under, the header row of its table, or the opening fence of its code block.
  */
-/** Lines `at` to `end` of the base, without the last, become these. */
-export interface Written {
-  readonly at: number;
-  readonly end: number;
-  readonly lines: readonly string[];
+
+export interface OutlineLine {
+  /** Index of the parent line; -1 for blank lines and at the top level. */
+  readonly parent: number;
+  /** Greater than the depth of the parent. Only the order of depths has a meaning. */
+  readonly depth: number;
 }
 
-const HEADING = /^(#{1,6})\s/;
-const FENCE = /^\s*(?:```|~~~)/;
+const HEADING = /^ {0,3}(#{1,6})(?:\s|$)/;
+const UNDERLINE = /^(?:=+|--+)\s*$/;
+const FENCE = /^\s*(`{3,}(?!.*`)|~{3,})/;
+const ITEM = /^\s*(?:(?:[-*+]|\d{1,9}[.)])(?:\s|$)|\|)/;
+const FRONT_MATTER = '---';
+/** Headings have the depths 1 to 6. */
+const TEXT_DEPTH = 7;
 const TAB = '    ';
-/** Below any heading. */
-const TEXT = 6;
 
-/** The fewer, the more belongs to the line. */
-export function depthOf(line: string): number {
-  const signs = HEADING.exec(line)?.[1];
-  return signs === undefined ? TEXT + (/^\s*/.exec(line)?.[0] ?? '').replaceAll('\t', TAB).length : signs.length - 1;
+export function outlineOf(lines: readonly string[]): readonly OutlineLine[] {
+  const ancestors: { readonly index: number; readonly depth: number }[] = [];
+  /** The code block or table that the current line may continue. */
+  let block: { readonly start: number; readonly end: number } | undefined;
+  return lines.map((line, index) => {
+    if (isBlank(line)) return { parent: -1, depth: Infinity };
+    if (block !== undefined && index < block.end) return { parent: block.start, depth: Infinity };
+    const end = blockEnd(lines, index);
+    block = end === undefined ? undefined : { start: index, end };
+    const depth = depthOf(line, block === undefined ? lines[index + 1] : undefined);
+    while ((ancestors.at(-1)?.depth ?? 0) >= depth) ancestors.pop();
+    const parent = ancestors.at(-1)?.index ?? -1;
+    ancestors.push({ index, depth });
+    return { parent, depth };
+  });
+}
+
+/** Numbers lines so that two get the same number only if their texts and those of all their ancestors are equal. */
+export class Places {
+  readonly #numbers = new Map<string, number>();
+
+  of(lines: readonly string[], outline = outlineOf(lines)): readonly number[] {
+    const places: number[] = [];
+    for (const [index, line] of lines.entries()) {
+      const key = `${places[outline[index]?.parent ?? -1] ?? ''} ${contentOf(line)}`;
+      const place = this.#numbers.get(key) ?? this.#numbers.size;
+      this.#numbers.set(key, place);
+      places.push(place);
+    }
+    return places;
+  }
+}
+
+/** A line without trailing whitespace and without the padding of table cells. */
+export function contentOf(line: string): string {
+  return line.includes('|') ? line.split('|').map((cell) => cell.trim()).join('|') : line.trimEnd();
 }
 
 export function isBlank(line: string): boolean {
   return line.trim() === '';
 }
 
-/** The nearest line above `at` that is less deep; -1: none. */
-function lineAbove(lines: readonly string[], at: number, depth = Infinity): number {
-  let line = at - 1;
-  while (line >= 0 && (isBlank(lines[line] ?? '') || depthOf(lines[line] ?? '') >= depth)) line -= 1;
-  return line;
+/** List items and table rows do not continue the line above them, unlike the lines of a paragraph. */
+export function isItem(line: string): boolean {
+  return ITEM.test(line);
 }
 
-/** Lines that were put in at one place, so that each still belongs to what it was written under. Those alike stand in the given order, under one heading if they have the same. */
-export function inOutline(all: readonly (readonly string[])[]): readonly string[] {
-  const parts = all.flatMap(partsOf).map((lines) => ({ lines, depth: depthOf(lines.find((line) => !isBlank(line)) ?? ''), isLong: lines.some(isBlank) }));
-  // A line behind another one's blank line would go on there.
-  const sorted = parts.toSorted((a, b) => b.depth - a.depth || Number(a.isLong) - Number(b.isLong)).map(({ lines }) => lines);
-  const together: { readonly head: readonly string[]; readonly below: (readonly string[])[] }[] = [];
-  for (const lines of sorted) {
-    const first = lines.findIndex((line) => !isBlank(line));
-    const heading = HEADING.test(lines[first] ?? '') ? (lines[first] ?? '').trim() : undefined;
-    const same = heading === undefined ? undefined : together.find(({ head }) => head.at(-1)?.trim() === heading);
-    if (same !== undefined) same.below.push(lines.slice(first + 1));
-    else together.push(heading === undefined ? { head: [], below: [lines] } : { head: lines.slice(0, first + 1), below: [lines.slice(first + 1)] });
+export function isHeading(line: string): boolean {
+  return HEADING.test(line);
+}
+
+function depthOf(line: string, next = ''): number {
+  const level = HEADING.exec(line)?.[1]?.length;
+  if (level !== undefined) return level;
+  if (UNDERLINE.test(next) && !isItem(line)) return next.startsWith('=') ? 1 : 2;
+  return TEXT_DEPTH + line.slice(0, line.search(/\S/)).replaceAll('\t', TAB).length;
+}
+
+/** The index after the last line of the code block, front matter or table that begins at `start`, if one does. */
+function blockEnd(lines: readonly string[], start: number): number | undefined {
+  const line = lines[start] ?? '';
+  const find = (isFound: (text: string) => boolean): number => {
+    let index = start + 1;
+    while (index < lines.length && !isFound(lines[index] ?? '')) index += 1;
+    return index;
+  };
+  if (start === 0 && line.trim() === FRONT_MATTER) {
+    const last = find((text) => text.trim() === FRONT_MATTER);
+    return last < lines.length ? last + 1 : undefined;
   }
-  return together.flatMap(({ head, below }) => [...head, ...(below.length > 1 ? inOutline(below) : below.flat())]);
+  const fence = FENCE.exec(line)?.[1];
+  if (fence !== undefined) return find((text) => text.trim().startsWith(fence)) + 1;
+  return isDelimiterRow(lines[start + 1] ?? '') ? find((text) => !text.includes('|')) : undefined;
 }
 
-/** Each part but the first begins with a line to which nothing before belongs, and the blank lines above it. */
-export function partsOf(lines: readonly string[]): readonly (readonly string[])[] {
-  const starts = [0];
-  let [least, isCode] = [Infinity, false];
-  for (const [index, line] of lines.entries()) {
-    const isFence = FENCE.test(line);
-    if (!isBlank(line) && !isCode && depthOf(line) < least) {
-      least = depthOf(line);
-      starts.push(lines.slice(0, index).findLastIndex((before) => !isBlank(before)) + 1);
-    }
-    isCode = isCode !== isFence;
-  }
-  return starts.map((start, index) => lines.slice(start, starts[index + 1])).filter((part) => part.length > 0);
-}
-
-/** Would these lines belong to something else than what they were written under? */
-export function isElsewhere(base: readonly string[], { at, end, lines }: Written, all: readonly Written[]): boolean {
-  const first = lines.find((line) => !isBlank(line));
-  const depth = depthOf(first ?? '');
-  const before = at < end ? depthOf(base[at] ?? '') : 0;
-  if (first === undefined || depth <= before) return false;
-  const isGone = (line: number): boolean => all.some((other) => other.at <= line && line < other.end && !isLike(other.lines[line - other.at], base[line]));
-  if (isGone(lineAbove(base, at)) && isGone(lineAbove(base, at, depth))) return true;
-  return at < end && all.some((other) => other.at === at && other.end === at && other.lines.some((line) => !isBlank(line) && depthOf(line) >= before && depthOf(line) < depth));
-}
-
-function isLike(now = '', before = ''): boolean {
-  return !isBlank(now) && depthOf(now) === depthOf(before);
+function isDelimiterRow(line: string): boolean {
+  return line.includes('|') && line.includes('-') && /^[\s|:-]+$/.test(line);
 }

@@ -10,15 +10,20 @@
  * Grouping by base position is the fold over siblings without its dependence on their order.
  * Without a base the first sibling lends its lines for alignment and nothing is taken.
  *
+ * A clash whose edits only touch also carries their line-by-line merge (line-merge.ts). The whole
+ * result is then checked against the law (merge-law.ts), and regions that break it become questions.
+ *
  * How lines end is no difference: an editor that writes CRLF would clash with every other on every
  * line. The result ends its lines as the base does.
  *
  * Source: Khanna, Kunal, Pierce, "A Formal Investigation of Diff3", 2007.
  */
-import { cellOf, decide, DELETED, type Cell, type Decision } from './decision.ts';
-import { linesLike } from './line-ends.ts';
-import { movedApart, type Moving } from './moves.ts';
-import { withWholeTables } from './note-tables.ts';
+import { cellOf, decide, DELETED, interdependent, joinedOf, type Cell, type Decision } from './decision.ts';
+import { BYTE_ORDER_MARK } from './json-source.ts';
+import { linesLike, withLineEnds } from './line-ends.ts';
+import { mergeLines } from './line-merge.ts';
+import { unlawfulLines } from './merge-law.ts';
+import { contentOf, isBlank } from './outline.ts';
 import { lineHunks, linesOf, type Hunk } from './text-diff.ts';
 import type { MergeInput } from './versions.ts';
 
@@ -26,31 +31,38 @@ export type Passage =
   | { readonly is: 'settled'; readonly text: string }
   | { readonly is: 'decision'; readonly decision: Decision };
 
-type Side = Moving;
+interface Side {
+  readonly lines: readonly string[];
+  readonly hunks: readonly Hunk[];
+}
 
 interface Region {
   readonly start: number;
   readonly end: number;
 }
 
-export function mergeText(input: MergeInput): Passage[] {
+export function mergeText(input: MergeInput): readonly Passage[] {
   const known = input.base !== undefined;
   const pivot = input.base ?? input.columns.find((column) => !column.deleted);
   const lines = linesOf(pivot?.value ?? '');
   const sides = input.columns.map((column) => (column.deleted ? undefined : sideOf(lines, column.value)));
+  const living = sides.filter((side) => side !== undefined);
+  // A person who emptied the text has not seen what others still write in it.
+  const isEmptied = !lines.every(isBlank) && living.some((side) => side.lines.every(isBlank));
   const passages: Passage[] = [];
   let done = 0;
-  for (const region of regionsOf(hunksOf(lines, sides))) {
+  for (const region of regionsOf(living.flatMap(({ hunks }) => hunks))) {
     settle(passages, lines.slice(done, region.start));
     done = region.end;
     const cells = sides.map((side) => (side === undefined ? DELETED : cellOf(sliceOf(side, region))));
     const before = cellOf(lines.slice(region.start, region.end).join(''));
     const decision = decisionAt(region, lines, cells, known ? before : undefined);
     if (decision === undefined) settle(passages, lines.slice(region.start, region.end));
-    else passages.push({ is: 'decision', decision });
+    else passages.push({ is: 'decision', decision: isEmptied ? decision : withJoined(decision, lines[region.start - 1]) });
   }
   settle(passages, lines.slice(done));
-  return passages;
+  const changed = living.filter(({ hunks }) => hunks.length > 0).map((side) => side.lines);
+  return known && changed.length > 1 ? checked(passages, lines, changed) : passages;
 }
 
 export function buildText(passages: readonly Passage[], cellFor: (decision: Decision) => Cell): string {
@@ -61,21 +73,50 @@ export function textIn(cell: Cell): string {
   return cell.is === 'value' && typeof cell.value === 'string' ? cell.value : '';
 }
 
-function sideOf(base: readonly string[], text: string): Side {
-  const lines = linesLike(base, linesOf(text));
-  return { lines, hunks: withWholeTables(base, lines, lineHunks(base, lines)) };
+/** Merges versions of a text line by line; `undefined` if edits overlap or the result would break the law. */
+export function joinedTexts(base: string, texts: readonly string[]): string | undefined {
+  const before = linesOf(base);
+  const sides = texts.map((text) => linesLike(before, linesOf(text)));
+  const merged = mergeLines(before, sides);
+  return merged === undefined || unlawfulLines(before, sides, merged).size > 0 ? undefined : withLineEnds(merged, before, sides);
 }
 
-/** With all between the places where a line was and where several want it: it is one question. */
-function hunksOf(base: readonly string[], all: readonly (Side | undefined)[]): readonly Region[] {
-  const sides = all.filter((side) => side !== undefined);
-  return [...sides.flatMap(({ hunks }) => hunks.map(({ at, removed }) => ({ start: at, end: at + removed }))), ...movedApart(base, sides)];
+function sideOf(base: readonly string[], text: string): Side {
+  const lines = linesLike(base, linesOf(text));
+  return { lines, hunks: lineHunks(base, lines) };
+}
+
+/** Adds the line-by-line merge to a clash whose edits only touch. */
+function withJoined(decision: Decision, above: string | undefined): Decision {
+  const { base, cells, verdict } = decision;
+  if (base === undefined || verdict.state === 'auto') return decision;
+  const before = linesOf(textIn(base));
+  const sides = cells.filter(({ is }) => is !== 'deleted').map((cell) => linesOf(textIn(cell)));
+  const merged = mergeLines(before, sides, above);
+  return merged === undefined ? decision : { ...decision, verdict: { ...verdict, joined: cellOf(withLineEnds(merged, before, sides)) } };
+}
+
+/** Turns each passage that holds a line for which the result would break the law into a question. */
+function checked(passages: readonly Passage[], base: readonly string[], sides: readonly (readonly string[])[]): readonly Passage[] {
+  const result = buildText(passages, (decision) => joinedOf(decision.verdict) ?? decision.base ?? DELETED);
+  const unlawful = unlawfulLines(base, sides, linesOf(result));
+  if (unlawful.size === 0) return passages;
+  const hasUnlawful = (cell: Cell): boolean => linesOf(textIn(cell).replace(BYTE_ORDER_MARK, '')).some((line) => unlawful.has(contentOf(line)));
+  const decisions = passages.flatMap((passage) => (passage.is === 'decision' ? [passage.decision] : []));
+  const suspects = decisions.filter(({ cells }) => cells.some(hasUnlawful));
+  // A line that nobody edited breaks the law only if several versions changed its ancestors.
+  const asked = new Set(suspects.length > 0 ? suspects : decisions);
+  return passages.map((passage) => {
+    if (passage.is === 'settled' || !asked.has(passage.decision)) return passage;
+    return { is: 'decision', decision: { ...passage.decision, verdict: interdependent(passage.decision.verdict) } };
+  });
 }
 
 /** Hunks that overlap or touch, joined: two insertions at one place clash. */
-function regionsOf(all: readonly Region[]): Region[] {
+function regionsOf(all: readonly Hunk[]): Region[] {
   const regions: Region[] = [];
-  for (const { start, end } of all.toSorted((a, b) => a.start - b.start)) {
+  for (const { at: start, removed } of all.toSorted((a, b) => a.at - b.at)) {
+    const end = start + removed;
     const last = regions.at(-1);
     if (last === undefined || start > last.end) regions.push({ start, end });
     else regions[regions.length - 1] = { start: last.start, end: Math.max(last.end, end) };

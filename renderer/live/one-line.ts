@@ -8,7 +8,7 @@
  */
 import type { TypedSplice } from '../../main/api/contract.ts';
 import { isProse } from '../../p2p/merging/by-itself.ts';
-import { ABSENT, cellOf, type Cell, type Decision } from '../../p2p/merging/decision.ts';
+import { ABSENT, cellOf, joinedOf, type Cell, type Decision } from '../../p2p/merging/decision.ts';
 import { modelOf, textOf } from '../../p2p/merging/merge-model.ts';
 import { columnOf } from '../../p2p/merging/versions.ts';
 import { joinedText, type Sides } from '../merge/joining.ts';
@@ -37,7 +37,7 @@ function wovenJson(common: string, mine: string, theirs: string): string | undef
   const [base, ...columns] = [common, mine, theirs].map((value) => columnOf({ value, contentType: 'application/json', encoding: 'utf8', deleted: false, dot: '' }, 'json'));
   if (base === undefined || [base, ...columns].some(({ json }) => json === undefined)) return undefined;
   const model = modelOf({ kind: 'json', columns, base });
-  const cells = new Map(model.decisions.map((decision) => [decision, decision.verdict.state === 'auto' ? decision.verdict.take : wovenCell(decision)]));
+  const cells = new Map(model.decisions.map((decision) => [decision, joinedOf(decision.verdict) ?? wovenCell(decision)]));
   if (model.body.kind !== 'json' || [...cells.values()].includes(undefined)) return undefined;
   return textOf({ ...model, body: model.body }, (decision) => cells.get(decision) ?? ABSENT);
 }

@@ -246,6 +246,7 @@ test('FM-4 edits and additions of different items merge by themselves', () => {
   const lossless = checklist.filter((source) => !source.includes('12345678901234567890'));
   fc.assert(
     fc.property(lossless, words, words, fc.nat(), (base, one, other, pick) => {
+      fc.pre(one.trim() !== other.trim());
       const items = itemsOf(base);
       const mine = items[pick % items.length]!;
       const theirs = items[(pick + 1) % items.length]!;

@@ -88,6 +88,7 @@ test('LV-28 a row and other columns of one table wait for a person', () => {
   const lamp = note([names, dashes, ...rows, ['Lamp', 'Attic']]);
   const columns = {
     'one more': note([names, dashes, ...rows].map(([first = '', last = '']) => [first, first === '---' ? '---' : '2', last])),
+    'one more at the end': note([names, dashes, ...rows].map((row) => [...row, row[0] === '---' ? '---' : ''])),
     'one fewer': note([names, dashes, ...rows].map(([first = '']) => [first])),
     'in another order': note([names, dashes, ...rows].map((row) => row.toReversed())),
     'no table': '# Stock\n\nCall Ben.\n',
@@ -97,7 +98,9 @@ test('LV-28 a row and other columns of one table wait for a person', () => {
     assert.equal(together(base, lamp, changed), undefined, what);
     assert.equal(together(base, changed, base.replace('Call Ben', 'Call Ann')), changed.replace('Call Ben', 'Call Ann'), what);
   }
-  assert.equal(together(base, base.replace('Room', 'Place'), lamp), lamp.replace('Room', 'Place'), 'another name');
+  assert.equal(together(base, base.replace('Room', 'Place'), lamp), undefined, 'another name');
+  const padded = (text: string): string => text.replace('| Item |', '| Item   |');
+  assert.equal(together(base, padded(base), lamp), padded(lamp), 'a wider column');
   assert.equal(together(base, note([names, dashes, ...rows, ['Bed', 'Loft']]), lamp), note([names, dashes, ...rows, ['Bed', 'Loft'], ['Lamp', 'Attic']]), 'two rows');
 });
 

@@ -26,16 +26,23 @@ function check(examples: Readonly<Record<string, Example>>): void {
   }
 }
 
-test('LV-49 what is done with a line follows it to where somebody moved it', () => {
+test('LV-49 a line that one person moved and another changed is a question', () => {
   const base = '- [ ] milk\n- [ ] eggs\n- [ ] bread\n- [ ] salt\n';
   const moved = '- [ ] eggs\n- [ ] bread\n- [ ] salt\n- [ ] milk\n';
   const [milk, ticked] = ['- [ ] milk\n', '- [x] milk, 2 l\n'];
   check({
-    'changed': { base, one: moved, other: base.replace(milk, ticked), merged: moved.replace(milk, ticked) },
-    'taken out': { base, one: moved, other: base.replace(milk, ''), merged: moved.replace(milk, '') },
+    'changed': { base, one: moved, other: base.replace(milk, ticked), merged: undefined },
+    'taken out': { base, one: moved, other: base.replace(milk, ''), merged: undefined },
     'moved to the same place': { base, one: moved, other: moved, merged: moved },
     'moved elsewhere': { base, one: moved, other: '- [ ] eggs\n- [ ] milk\n- [ ] bread\n- [ ] salt\n', merged: undefined },
-    'sorted': { base, one: '- [ ] bread\n- [ ] eggs\n- [ ] milk\n- [ ] salt\n', other: base.replace('eggs', '6 eggs'), merged: '- [ ] bread\n- [ ] 6 eggs\n- [ ] milk\n- [ ] salt\n' },
+    'sorted': { base, one: '- [ ] bread\n- [ ] eggs\n- [ ] milk\n- [ ] salt\n', other: base.replace('eggs', '6 eggs'), merged: undefined },
+    'another line changed': { base, one: moved, other: base.replace('[ ] bread', '[x] bread'), merged: moved.replace('[ ] bread', '[x] bread') },
+    'done, and replaced by another task': {
+      base: '## Open\nOrder toner\nCall Ann\n## Done\nPay rent\n',
+      one: '## Open\nCall Ann\n## Done\nPay rent\nOrder toner\n',
+      other: '## Open\nBook the room\nCall Ann\n## Done\nPay rent\n',
+      merged: undefined,
+    },
     'two lines moved elsewhere, one by both': { base: 'w0\n- w1\n  - w2\nw3\n', one: '- w1\nw3\n  - w2\nw0\n', other: '- w1\nw0\nw3\n', merged: undefined },
   });
 });
@@ -48,51 +55,91 @@ test('LV-50 lines stay under the heading or item that they were written under', 
     'a changed last line and a section, and an item': { base, one: `${base.replace('salt', 'no salt')}# Thu\n- tea\n`, other: `${base}- jam\n`, merged: `${base.replace('salt', 'no salt')}- jam\n# Thu\n- tea\n` },
     'the section is taken out': { base, one: base.replace('# Mon\n- milk\n', ''), other: base.replace('# Wed', '- jam\n# Wed'), merged: undefined },
     'the item is taken out': { base, one: base.replace('- eggs\n  - six\n', ''), other: base.replace('- salt', '  - brown\n- salt'), merged: undefined },
-    'the heading gets another name': { base, one: base.replace('# Mon\n', '# Monday\n'), other: base.replace('- milk', '- jam\n- milk'), merged: base.replace('# Mon\n- milk', '# Monday\n- jam\n- milk') },
+    'the heading gets another name': { base, one: base.replace('# Mon\n', '# Monday\n'), other: base.replace('- milk', '- jam\n- milk'), merged: undefined },
+    'another heading gets another name': { base, one: base.replace('# Wed', '# Thu'), other: base.replace('- milk', '- jam\n- milk'), merged: base.replace('- milk\n# Wed', '- jam\n- milk\n# Thu') },
+    'a heading is put in further up': { base, one: base.replace('- eggs', '# Thu\n- eggs'), other: `${base}- jam\n`, merged: undefined },
+    'an underlined heading gets another name': { base: 'Mon\n===\na\nb\n', one: 'Tue\n===\na\nb\n', other: 'Mon\n===\na\nb\nc\n', merged: undefined },
+    'a comment in code is no heading': { base: '```\n# a\n```\n\nx\n', one: '```\n# b\n```\n\nx\n', other: '```\n# a\n```\n\ny\n', merged: '```\n# b\n```\n\ny\n' },
+    'front matter is no heading': { base: '---\nk: a\n---\nx\n', one: '---\nk: b\n---\nx\n', other: '---\nk: a\n---\ny\n', merged: '---\nk: b\n---\ny\n' },
+    'the block is taken out': { base: 'Mon:\n- a\n\nTue:\n- b\n', one: 'Mon:\n- a\n', other: 'Mon:\n- a\n\nTue:\n- b\n- c\n', merged: undefined },
     'an item before one that is put under the last': { base, one: base.replace('- salt', '  - salt'), other: base.replace('- salt', '- jam\n- salt'), merged: undefined },
   });
 });
 
-test('LV-51 steps that several people put in are counted on', () => {
+test('LV-51 a merge changes no number', () => {
+  const days = '14. Mai: A\n15. Mai: B\n';
+  assert.equal(together(days, [`${days}16. Mai: dentist\n`, `${days}16. Mai: delivery\n`]), `${days}16. Mai: dentist\n16. Mai: delivery\n`);
   const base = '1. mix\n2. wait\n3. bake\n';
   check({
-    'two places': { base, one: '1. mix\n2. heat\n3. wait\n4. bake\n', other: `${base}4. eat\n`, merged: '1. mix\n2. heat\n3. wait\n4. bake\n5. eat\n' },
-    'another word below': { base, one: '1. heat\n2. mix\n3. wait\n4. bake\n', other: base.replace('bake', 'bake it'), merged: '1. heat\n2. mix\n3. wait\n4. bake it\n' },
+    'a step, and another word below it': { base, one: '1. heat\n2. mix\n3. wait\n4. bake\n', other: base.replace('bake', 'bake it'), merged: undefined },
     'the first step taken out': { base, one: '2. wait\n3. bake\n', other: base.replace('wait', 'wait 1 h'), merged: '2. wait 1 h\n3. bake\n' },
   });
-  assert.equal(together(base, [`${base}4. cool\n`, `${base}4. eat\n`]), `${base}4. cool\n5. eat\n`);
 });
 
-test('LV-53 different parts of one line are no contradiction', () => {
-  const row = (...cells: readonly string[]): string => `| ${cells.join(' | ')} |\n`;
-  const table = row('Item', 'Count', 'Room') + row('---', '---', '---');
-  const lamp = (count: string, room: string, name = 'Lamp'): string => table + row(name, count, room);
+const row = (...cells: readonly string[]): string => `| ${cells.join(' | ')} |\n`;
+const TABLE = row('Item', 'Count', 'Room') + row('---', '---', '---');
+
+test('LV-53 two different edits of one line are a question', () => {
+  const lamp = (count: string, room: string): string => TABLE + row('Lamp', count, room);
+  const gloves = TABLE + row('Gloves S', '10', '') + row('Gloves M', '4', '');
   check({
-    'tick and words': { base: '- [ ] milk\n', one: '- [x] milk\n', other: '- [ ] milk, 2 l\n', merged: '- [x] milk, 2 l\n' },
-    'tick and another thing': { base: '- [ ] milk\n', one: '- [x] milk\n', other: '- [ ] bread\n', merged: undefined },
+    'tick and more words': { base: '- [ ] Pay invoice 12\n', one: '- [x] Pay invoice 12\n', other: '- [ ] Pay invoice 12 and 13\n', merged: undefined },
     'tick and another number': { base: '- [ ] Pay invoice 12\n', one: '- [x] Pay invoice 12\n', other: '- [ ] Pay invoice 13\n', merged: undefined },
-    'tick and another amount': { base: '- [ ] Pay 12\n', one: '- [x] Pay 12\n', other: '- [ ] Pay 12.50\n', merged: undefined },
-    'tick and the contrary': { base: '- [ ] Send the offer\n', one: '- [x] Send the offer\n', other: '- [ ] Do not send the offer\n', merged: undefined },
     'tick and the first words': { base: '- [ ] \n', one: '- [x] \n', other: '- [ ] milk\n', merged: undefined },
-    'tick and more behind a full stop': { base: '- [ ] Call Ann.\n', one: '- [x] Call Ann.\n', other: '- [ ] Call Ann, then Ben.\n', merged: '- [x] Call Ann, then Ben.\n' },
-    'depth and other words': { base: 'Shop\n- 2 eggs\n', one: 'Shop\n  - 2 eggs\n', other: 'Shop\n- 6 eggs\n', merged: 'Shop\n  - 6 eggs\n' },
-    'blanks that an editor takes away, and other words': { base: 'Ask Ben  \nEnd  \n', one: 'Ask Ben\nEnd\n', other: 'Ask Ann  \nEnd  \n', merged: 'Ask Ann\nEnd\n' },
-    'blanks that an editor takes away': { base: 'Ask Ben  \nEnd  \n', one: 'Ask Ben\nEnd\n', other: 'Ask Ben today  \nEnd  \n', merged: 'Ask Ben today\nEnd\n' },
-    'two cells': { base: lamp('4', 'Hall'), one: lamp('3', 'Hall'), other: lamp('4', 'Lab'), merged: lamp('3', 'Lab') },
+    'two cells': { base: lamp('4', 'Hall'), one: lamp('3', 'Hall'), other: lamp('4', 'Lab'), merged: undefined },
     'one cell': { base: lamp('4', 'Hall'), one: lamp('3', 'Hall'), other: lamp('5', 'Hall'), merged: undefined },
-    'a cell in the row of another thing': { base: lamp('4', 'Hall'), one: lamp('4', 'Hall', 'Desk'), other: lamp('5', 'Hall'), merged: undefined },
-    'a cell in the row of a similar thing': { base: lamp('4', 'Hall', 'Lamp A'), one: lamp('3', 'Hall', 'Lamp A'), other: lamp('4', 'Hall', 'Lamp B'), merged: undefined },
-    'a cell in the numbered row of a similar thing': { base: '| 1 | Lamp A | 4 |\n', one: '| 1 | Lamp A | 3 |\n', other: '| 1 | Lamp B | 4 |\n', merged: undefined },
-    'another name and a wider column': { base: lamp('4', 'Hall', 'Lamp A'), one: lamp('4 ', 'Hall', 'Lamp A'), other: lamp('3', 'Hall', 'Lamp B'), merged: lamp('3', 'Hall', 'Lamp B') },
-    'a cell and a wider column': { base: lamp('4', 'Hall'), one: lamp('4 ', 'Hall'), other: lamp('5', 'Hall'), merged: lamp('5', 'Hall') },
+    'a cell of a row that another row took the place of': {
+      base: gloves,
+      one: TABLE + row('Gloves M', '3', '') + row('Gloves L', '10', ''),
+      other: TABLE + row('Gloves S', '10', 'expired') + row('Gloves M', '4', ''),
+      merged: undefined,
+    },
     'other line breaks': { base: 'a b\rc\n', one: 'a x b\rc\n', other: 'a b\rc d\n', merged: undefined },
   });
 });
 
-test('LV-53 what both did with a line is no contradiction', () => {
-  const base = '- [ ] Pay invoice 12\n- [ ] Call Ann\n';
-  const changed = base.replace('12', '13');
-  check({ 'and one with the next': { base, one: changed, other: changed.replace('Ann', 'Ben'), merged: changed.replace('Ann', 'Ben') } });
+test('LV-53 each tick is an edit of its own', () => {
+  const base = '- [ ] milk\n- [ ] eggs\n- [ ] salt\n';
+  check({
+    'overlapping runs': { base, one: '- [x] milk\n- [x] eggs\n- [ ] salt\n', other: '- [ ] milk\n- [x] eggs\n- [x] salt\n', merged: base.replaceAll('[ ]', '[x]') },
+    'an item between two ticks': { base, one: base.replaceAll('[ ]', '[x]'), other: base.replace('eggs', 'eggs\n- [ ] jam'), merged: '- [x] milk\n- [x] eggs\n- [ ] jam\n- [x] salt\n' },
+  });
+});
+
+test('LV-55 a number that two people changed alike is a question', () => {
+  const base = `${TABLE}${row('Gloves', '10', 'Lab')}\nLog\n`;
+  const taken = base.replace('10', '9');
+  const moved = base.replace('Lab', 'Hall');
+  check({
+    'beside other edits': { base, one: `${taken}- Ann\n`, other: `${taken}- Ben\n`, merged: undefined },
+    'in equal versions': { base, one: taken, other: taken, merged: taken },
+    'a word changed alike': { base, one: `${moved}- Ann\n`, other: moved, merged: `${moved}- Ann\n` },
+  });
+});
+
+test('LV-56 a line that several people add is there once', () => {
+  const list = (...items: readonly string[]): string => items.map((item) => `- ${item}\n`).join('');
+  const table = (...items: readonly string[]): string => TABLE + items.map((item) => row(item, '1', 'Lab')).join('');
+  for (const noteOf of [list, table]) {
+    check({
+      'before another': { base: noteOf('milk'), one: noteOf('milk', 'eggs', 'butter'), other: noteOf('milk', 'eggs'), merged: noteOf('milk', 'eggs', 'butter') },
+      'after another': { base: noteOf('milk'), one: noteOf('milk', 'butter', 'eggs'), other: noteOf('milk', 'eggs'), merged: noteOf('milk', 'butter', 'eggs') },
+      'after a changed line': { base: noteOf('milk'), one: noteOf('oat milk', 'eggs'), other: noteOf('milk', 'eggs'), merged: noteOf('oat milk', 'eggs') },
+      'at two places': { base: noteOf('milk', 'salt'), one: noteOf('eggs', 'milk', 'salt'), other: noteOf('milk', 'salt', 'eggs'), merged: undefined },
+    });
+    assert.equal(together(noteOf('milk'), [noteOf('milk', 'jam', 'eggs'), noteOf('milk', 'tea', 'eggs')]), noteOf('milk', 'jam', 'tea', 'eggs'));
+  }
+  check({
+    'paragraphs': { base: 'A\n', one: 'A\n\nB\n\nC\n', other: 'A\n\nB\n', merged: 'A\n\nB\n\nC\n' },
+    'under two headings': { base: '# A\nx\n# B\ny\n', one: '# A\nx\neggs\n# B\ny\n', other: '# A\nx\n# B\ny\neggs\n', merged: '# A\nx\neggs\n# B\ny\neggs\n' },
+    'in two statements': { base: 'Votes\n', one: 'Votes\nAnn\nagreed\n', other: 'Votes\nBen\nagreed\n', merged: undefined },
+  });
+});
+
+test('LV-28 paragraphs that several people add stay separate paragraphs', () => {
+  assert.equal(together('A\n\nZ\n', ['A\n\nB\n\nZ\n', 'A\n\nC\n\nZ\n']), 'A\n\nB\n\nC\n\nZ\n');
+  assert.equal(together('A\n', ['A\n\nB\n', 'A\n\nC\n']), 'A\n\nB\n\nC\n');
+  check({ 'and an item stays in its list': { base: '- a\n', one: '- a\n\nText\n', other: '- a\n- b\n', merged: '- a\n- b\n\nText\n' } });
 });
 
 test('LV-50 what two people write under the same new heading stands under one', () => {
@@ -152,6 +199,8 @@ test('LV-50 lines that several people put in at one place have the headings abov
   };
   const added = fc.array(fc.constantFrom('#', '-'), { minLength: 1, maxLength: 5 });
   fc.assert(fc.property(note, fc.nat(9), fc.tuple(added, added), (base, at, people) => {
+    // Otherwise the line that follows would be under the new headings of both.
+    fc.pre(base[at]?.startsWith('-') !== true || people.every((marks) => !marks.includes('#')));
     const sides = people.map((lines, index) => textOf(base.toSpliced(at, 0, ...lines.map((mark, line) => `${mark} ${index === 0 ? 'ann' : 'ben'}${line}`))));
     const merged = headings(together(textOf(base), sides) ?? '');
     for (const [name, heading] of sides.flatMap((side) => [...headings(side)])) if (/^(?:ann|ben)/.test(name)) assert.equal(merged.get(name), heading);

@@ -15,18 +15,18 @@ const merged = (base: unknown, ...values: readonly unknown[]): unknown => {
   return text === undefined ? undefined : (JSON.parse(text) as { readonly it: unknown }).it;
 };
 
-test('LV-52 parts of a text or list in a record merge by themselves', () => {
+test('LV-52 the entries of a list merge, and two edits of a text are a question', () => {
   const text = 'The lamp flickers in the evening.\nBulb?\nAsk Ben.';
   const place = 'Please deliver it to this address:\nMain St 1\nBerlin';
   const [lamp, desk, sofa] = ['Lamp', 'Desk', 'Sofa'].map((name) => ({ name, room: 'Hall' }));
   const cases: readonly (readonly [what: string, ...values: readonly unknown[]])[] = [
-    ['lines of a text', text, text.replace('lamp', 'old lamp'), `${text}\nDone.`, `${text.replace('lamp', 'old lamp')}\nDone.`],
+    ['lines of a text', text, text.replace('lamp', 'old lamp'), `${text}\nDone.`, undefined],
     ['a short line of a text', text, text.replace('Bulb', 'New bulb'), `${text}\nDone.`, undefined],
     ['one line', text, text.replace('Ben', 'Ann'), text.replace('Ben', 'Cy'), undefined],
     ['an address', 'Main St 1\nBerlin', 'Oak St 5\nBerlin', 'Main St 1\nHamburg', undefined],
     ['an address below a sentence', place, place.replace('Main', 'High'), place.replace('Berlin', 'Paris'), undefined],
     ['a number that is there twice', '5\nof\n5', '6\nof\n5', '5\nof\n5\nleft', undefined],
-    ['lines below short ones', 'milk\neggs', 'milk\neggs\nsalt', 'milk\neggs\ntea', 'milk\neggs\nsalt\ntea'],
+    ['lines below short ones', 'milk\neggs', 'milk\neggs\nsalt', 'milk\neggs\ntea', undefined],
     ['a short text', '', 'Hall', 'Lab', undefined],
     ['tags', ['a', 'b'], ['a', 'b', 'c'], ['b'], ['b', 'c']],
     ['first and last name', ['Ann', 'Smith'], ['Bob', 'Smith'], ['Ann', 'Jones'], undefined],
@@ -38,10 +38,26 @@ test('LV-52 parts of a text or list in a record merge by themselves', () => {
     ['places', [1, 2], [1, 3], [2, 2], undefined],
     ['rows without ids', [lamp, desk], [{ ...lamp, room: 'Lab' }, desk], [lamp, desk, sofa], [{ ...lamp, room: 'Lab' }, desk, sofa]],
     ['a row that both add', [lamp], [lamp, desk], [lamp, sofa, desk], [lamp, sofa, desk]],
-    ['a row that both add, which one has twice', [lamp], [lamp, desk, desk], [lamp, sofa, desk], undefined],
+    ['a row that both add, which one has twice', [lamp], [lamp, desk, desk], [lamp, sofa, desk], [lamp, sofa, desk, desk]],
     ['two edits of such a row', [lamp], [{ ...lamp, room: 'Lab' }], [{ ...lamp, name: 'Light' }], undefined],
   ];
   for (const [what, ...values] of cases) assert.deepEqual(merged(...(values.slice(0, 3) as [unknown, unknown, unknown])), values[3], what);
+});
+
+test('LV-53 a checklist item merges only if one person made all of its changes', () => {
+  const item = (text: string, done: boolean, id = 'a') => ({ id, text, done });
+  assert.equal(merged([item('Pay invoice 12', false)], [item('Pay invoice 12', true)], [item('Pay invoice 13', false)]), undefined);
+  assert.deepEqual(merged([item('Pay', false)], [item('Pay', true)], [item('Pay rent', true)]), [item('Pay rent', true)]);
+  assert.deepEqual(merged([{ id: 1, qty: 1, room: 'A' }], [{ id: 1, qty: 2, room: 'A' }], [{ id: 1, qty: 1, room: 'B' }]), [{ id: 1, qty: 2, room: 'B' }], 'other rows');
+  assert.equal(merged([], [item('eggs', false, 'b')], [item('eggs', false, 'c')]), undefined, 'the same text under two ids');
+});
+
+test('LV-55 a number that two people changed alike is a question', () => {
+  const cases: readonly (readonly [unknown, unknown])[] = [[10, 9], [null, 1], ['10 boxes', '9 boxes'], [{ qty: 10 }, { qty: 9 }], [[{ name: 'Gloves', qty: 10 }], [{ name: 'Gloves', qty: 9 }]]];
+  for (const [before, qty] of cases) {
+    assert.equal(merged({ qty: before, log: [] }, { qty, log: ['Ann'] }, { qty, log: ['Ben'] }), undefined, JSON.stringify(qty));
+    assert.deepEqual(merged({ qty: before, log: [] }, { qty, log: [] }, { qty, log: [] }), { qty, log: [] }, 'equal versions');
+  }
 });
 
 test('LV-52 no tag stands in a merge more often than somebody wrote it', () => {

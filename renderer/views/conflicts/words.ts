@@ -27,6 +27,10 @@ export function verdictWords(verdict: Verdict, columns: readonly Column[], names
       return 'edited and removed';
     case 'edited-deleted':
       return 'edited and deleted';
+    case 'same-number':
+      return 'changed to the same number: once, or by each?';
+    case 'interdependent':
+      return 'may not fit with what the other version changed';
     case 'no-base':
       return 'we cannot tell what it was before';
   }

@@ -17,7 +17,9 @@ interface Example {
 
 const EXAMPLES: readonly Example[] = [
   { what: 'one changed', base: { a: 1 }, siblings: [{ a: 2 }, { a: 1 }], rows: ['a: one-changed'], result: '{"a":2}' },
-  { what: 'alike by several', base: { a: 1, b: 1 }, siblings: [{ a: 2, b: 1 }, { a: 2, b: 3 }], rows: ['a: changed-alike', 'b: one-changed'], result: '{"a":2,"b":3}' },
+  { what: 'alike by several', base: { a: 'x', b: 1 }, siblings: [{ a: 'y', b: 1 }, { a: 'y', b: 3 }], rows: ['a: changed-alike', 'b: one-changed'], result: '{"a":"y","b":3}' },
+  { what: 'a number changed alike', base: { a: 1, b: 1 }, siblings: [{ a: 2, b: 1 }, { a: 2, b: 3 }], rows: ['a: same-number', 'b: one-changed'] },
+  { what: 'text and tick of one item', base: [{ id: 1, text: 'a', done: false }], siblings: [[{ id: 1, text: 'b', done: false }], [{ id: 1, text: 'a', done: true }]], rows: ['#1 › text: interdependent', '#1 › done: interdependent'] },
   { what: 'changed differently', base: { a: 1 }, siblings: [{ a: 2 }, { a: 3 }], rows: ['a: changed-differently'] },
   { what: 'edited against removed', base: { a: 1 }, siblings: [{ a: 2 }, {}], rows: ['a: edited-removed'] },
   { what: 'removed by one', base: { a: 1, b: 1 }, siblings: [{ b: 1 }, { a: 1, b: 2 }], rows: ['a: one-changed', 'b: one-changed'], result: '{"b":2}' },
@@ -52,6 +54,12 @@ test('keys that name prototypes are data', () => {
   assert.ok(outcome.ready && outcome.plan.do === 'put');
   assert.equal(outcome.plan.value, '{"__proto__":{"a":2},"constructor":3}');
   assert.equal(({} as { a?: number }).a, undefined);
+});
+
+test('LV-52 "keep both" merges the lines of a text field', () => {
+  const model = mergeModel(jsonReading({ log: 'a\nb' }, [{ log: 'a\nb\nc' }, { log: 'A\nb' }]));
+  assert.equal(outcomeOf(model, {}).ready, false);
+  assert.equal(outcomeOf(model, { [model.decisions[0]!.id]: { take: 'both' } }).preview, '{"log":"A\\nb\\nc"}');
 });
 
 test('a sum is offered, never taken: base plus each change', () => {

@@ -36,6 +36,12 @@ test('WN-130 siblings that end their lines differently merge by themselves', () 
   assert.equal(merged('a\nb\nc\n', 'X\r\nb\r\nc\r\n', 'Y\nb\nc\n'), null, 'two edits of one line are still a question');
 });
 
+test('LV-54 only the passages that break the law are asked about', () => {
+  const base = '# Mon\na\nb\n# Wed\nc\nd\n';
+  const { decisions } = mergeModel(textReading(base, [base.replace('Mon', 'Tue'), base.replace('b\n', 'b\nnew\n').concat('last\n')]));
+  assert.deepEqual(decisions.map(({ verdict }) => (verdict.state === 'auto' ? verdict.rule : verdict.why)), ['one-changed', 'interdependent', 'one-changed']);
+});
+
 test('a clash keeps every variant and the base', () => {
   const [card] = mergeModel(textReading('b\n', ['X\n', 'Y\n', 'b\n'])).decisions;
   assert.deepEqual(card?.cells.map((cell) => cell.is === 'value' && cell.value), ['X\n', 'Y\n', 'b\n']);

@@ -1,0 +1,114 @@
+/**
+ * Merges edits that touch without overlapping: edits of adjacent lines, and lines that several people inserted at the
+ * same position. diff3 reports these as conflicts, but they are the usual way to work on a shared list.
+ *
+ *     base    a             b              result
+ *     Mon     Mon, early    Mon            Mon, early
+ *     Tue     Tue           Tue, late      Tue, late
+ *                           Wed            Wed
+ *
+ * Lines are taken whole. The result is a proposal, which callers check with merge-law.ts.
+ */
+import { unitedInsertions } from './insertions.ts';
+import { bareLine } from './line-ends.ts';
+import { isBlank, isItem } from './outline.ts';
+import { lineHunks } from './text-diff.ts';
+
+type Lines = readonly string[];
+
+/** Replaces the lines `[at, end)` of the base. */
+interface Edit {
+  readonly at: number;
+  readonly end: number;
+  readonly lines: Lines;
+}
+
+interface SharedEdit extends Edit {
+  /** Indexes of the sides that made this edit. */
+  readonly sides: number[];
+}
+
+const TICK = /^(\s*(?:[-*+]|\d+[.)])\s+)\[[xX]\]/;
+
+/**
+ * @param above The line that precedes `base`, if it is a part of a longer text.
+ * @returns `undefined` if edits overlap.
+ */
+export function mergeLines(base: Lines, sides: readonly Lines[], above = ''): Lines | undefined {
+  const distinct = new Map<string, SharedEdit>();
+  for (const [index, side] of sides.entries()) {
+    for (const edit of editsOf(base, side)) {
+      const id = JSON.stringify([edit.at, edit.end, edit.lines.map(bareLine)]);
+      const shared = distinct.get(id) ?? { ...edit, sides: [] };
+      shared.sides.push(index);
+      distinct.set(id, shared);
+    }
+  }
+  const edits = [...distinct.values()].sort((a, b) => a.at - b.at);
+  let touching: readonly SharedEdit[] = [];
+  for (const edit of edits) {
+    touching = touching.filter(({ end }) => end >= edit.at);
+    if (touching.some((other) => !other.sides.some((side) => edit.sides.includes(side)) && clashes(base, edit, other))) return undefined;
+    touching = [...touching, edit];
+  }
+  return applied(base, edits, above);
+}
+
+/** A line that differs only in its tick is certainly the same item, so ticking it is an edit of its own. */
+function editsOf(base: Lines, side: Lines): readonly Edit[] {
+  const unticked = (line: string): string => bareLine(line).replace(TICK, '$1[ ]');
+  const edits: Edit[] = [];
+  let done = 0;
+  for (const { at, removed, to, added } of [...lineHunks(base.map(unticked), side.map(unticked)), { at: base.length, removed: 0, to: side.length, added: 0 }]) {
+    for (; done < at; done += 1) {
+      const line = side[to - at + done] ?? '';
+      if (bareLine(line) !== bareLine(base[done] ?? '')) edits.push({ at: done, end: done + 1, lines: [line] });
+    }
+    done = at + removed;
+    const lines = side.slice(to, to + added);
+    // Typing on a blank line replaces no text, so several people may do it at once.
+    if (base.slice(at, done).every(isBlank)) edits.push({ at, end: done, lines: [] }, { at: done, end: done, lines });
+    else edits.push({ at, end: done, lines });
+  }
+  return edits.filter(({ at, end, lines }) => at < end || lines.length > 0);
+}
+
+function clashes(base: Lines, a: Edit, b: Edit): boolean {
+  if (a.at === a.end) return isCutOff(base, a, b);
+  if (b.at === b.end) return isCutOff(base, b, a);
+  return a.at < b.end && b.at < a.end && a.lines.length + b.lines.length > 0;
+}
+
+/** True if `other` rewrites the lines around the insertion, or deletes the block that the insertion continues. */
+function isCutOff(base: Lines, { at, lines }: Edit, other: Edit): boolean {
+  const isInside = other.at < at && at < other.end;
+  if (other.lines.length > 0) return isInside;
+  const deleted = base.slice(other.at, other.end);
+  if (deleted.every((line) => isItem(line) || isBlank(line))) return false;
+  const neighbours = at === other.end ? [deleted.at(-1), lines[0]] : [lines.at(-1), deleted[0]];
+  return isInside || (deleted.some(isBlank) && neighbours.every((line = '') => !isBlank(line)));
+}
+
+function applied(base: Lines, edits: readonly Edit[], above: string): Lines | undefined {
+  const slots: Lines[] = base.map((line) => [line]);
+  const gaps = Array.from({ length: base.length + 1 }, (): Lines[] => []);
+  for (const { at, end, lines } of edits) {
+    slots.fill([], at, end);
+    if (at === end) gaps[at]?.push(lines);
+    else {
+      // The lines by which a replacement is longer share the position after it with what others inserted there.
+      slots[at] = lines.slice(0, end - at);
+      if (lines.length > end - at) gaps[end]?.unshift(lines.slice(end - at));
+    }
+  }
+  const parts: Lines[] = [];
+  let previous = above;
+  for (const [index, blocks] of gaps.entries()) {
+    const inserted = blocks.length < 2 ? blocks.flat() : unitedInsertions(blocks, previous);
+    if (inserted === undefined) return undefined;
+    const slot = slots[index] ?? [];
+    parts.push(inserted, slot);
+    previous = slot.at(-1) ?? inserted.at(-1) ?? previous;
+  }
+  return parts.flat();
+}

@@ -1,0 +1,35 @@
+/** Merges JSON arrays entry by entry, as the items of a list in a note are merged. */
+import { canonical, isArray, isObject, type Json } from './json-value.ts';
+import { mergeLines } from './line-merge.ts';
+import { unlawfulLines } from './merge-law.ts';
+import { hunks } from './text-diff.ts';
+
+const BULLET = '- ';
+
+/** `undefined` if the values are not lists of texts or objects, or if a person has to decide. */
+export function joinedList(base: Json, values: readonly Json[]): Json | undefined {
+  if (!isList(base) || !values.every(isList)) return undefined;
+  const [before, ...lists] = [base, ...values].map((value) => value.map(canonical)) as [string[], ...string[][]];
+  // Texts may be positional, such as a first and a last name, so a replaced text has no certain identity.
+  if (!base.some(isObject) && lists.some((list) => isReplaced(before, list))) return undefined;
+  const entries = new Map([...values, base].flat().map((entry) => [canonical(entry), entry]));
+  return joinedOrder(before, lists)?.flatMap((entry) => entries.get(entry) ?? []);
+}
+
+/** Merges lists of canonical JSON texts. */
+export function joinedOrder(base: readonly string[], lists: readonly (readonly string[])[]): readonly string[] | undefined {
+  const [before, ...sides] = [base, ...lists].map((list) => list.map((entry) => BULLET + entry)) as [string[], ...string[][]];
+  const merged = mergeLines(before, sides);
+  if (merged === undefined || unlawfulLines(before, sides, merged).size > 0) return undefined;
+  return merged.map((line) => line.slice(BULLET.length));
+}
+
+function isReplaced(base: readonly string[], list: readonly string[]): boolean {
+  const edits = hunks(base, list);
+  return edits.some(({ removed }) => removed > 0) && edits.some(({ added }) => added > 0);
+}
+
+/** Arrays of numbers are excluded: their entries often have a meaning only together, as coordinates do. */
+function isList(value: Json): value is readonly Json[] {
+  return isArray(value) && value.every((entry) => typeof entry === 'string' || isObject(entry));
+}

@@ -1,0 +1,27 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { mergeOf, violationIn } from './merge-oracle.ts';
+import { KINDS, sampleOf, textOf } from './random-edits.ts';
+
+const SEEDS = Array.from({ length: 200 }, (_, index) => index + 1);
+
+for (const kind of KINDS) {
+  test(`LV-54 automatic merges invent nothing and lose nothing: ${kind}`, () => {
+    for (const people of [2, 3]) {
+      for (const seed of SEEDS) {
+        const sample = sampleOf(kind, people, seed);
+        const merged = mergeOf(sample);
+        const violation = merged === undefined ? undefined : violationIn(sample, merged);
+        if (violation === undefined) continue;
+        const texts = [sample.base, ...sample.versions].map((doc) => textOf(kind, doc));
+        assert.fail([`seed ${seed}: ${violation}`, ...texts, merged].join('\n────────\n'));
+      }
+    }
+  });
+}
+
+test('LV-54 more than three quarters of random edits merge without a question', () => {
+  const samples = KINDS.flatMap((kind) => [2, 3].flatMap((people) => SEEDS.map((seed) => sampleOf(kind, people, seed))));
+  const share = samples.filter((sample) => mergeOf(sample) !== undefined).length / samples.length;
+  assert.ok(share > 0.75, `${share}`);
+});
