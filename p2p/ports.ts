@@ -166,8 +166,8 @@ export interface HistoryRow {
 export type Mutation =
   /**
    * Writes an encoded object, its index row, its conflict row (kept while `summary.siblings > 1`)
-   * and folds `leafDelta` (8 bytes, XOR) into the Merkle leaf of the key's bucket. The deltas (-1, 0 or 1) keep
-   * the counts of live keys and of conflicts without a scan.
+   * and folds `leafDelta` (8 bytes, XOR) into the Merkle leaf of the key's bucket. `keysDelta` (-1, 0 or 1) keeps
+   * the count of live keys without a scan; the store counts conflict rows itself.
    */
   | {
       readonly kind: 'object';
@@ -176,24 +176,22 @@ export type Mutation =
       readonly summary: KeySummary;
       readonly leafDelta: Uint8Array;
       readonly keysDelta: number;
-      readonly conflictsDelta: number;
     }
   /**
    * Removes an object with its index row, conflict row, note and earlier versions, and folds `leafDelta`
-   * (the hash that it had) out of the leaf. The deltas are those of the counts (-1 or 0).
+   * (the hash that it had) out of the leaf. `keysDelta` is -1 or 0.
    */
   | {
       readonly kind: 'drop';
       readonly ref: KeyRef;
       readonly leafDelta: Uint8Array;
       readonly keysDelta: number;
-      readonly conflictsDelta: number;
     }
   /**
    * Makes a Merkle leaf anew, in each bucket, from the good records under it: a damaged record is
    * then lacking in it. Other mutations of the batch fold into the result. Cost: the leaf's keys.
-   * With `replaced`, whose damaged record the batch writes anew or drops, the counts lose what its
-   * index row says that it was: whoever cannot read a record cannot say by how much they change.
+   * With `replaced`, whose damaged record the batch writes anew or drops, the count of keys loses what
+   * its index row describes: a writer that cannot read the record cannot compute that change.
    */
   | { readonly kind: 'recount'; readonly partition: PartitionId; readonly leaf: number; readonly replaced?: KeyRef }
   /** Keeps a whole object for a member that is away. One a (target, key): a later one replaces it. */

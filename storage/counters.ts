@@ -61,14 +61,10 @@ export class CountersDraft {
   }
 }
 
-/** Names saved with the counters, which are written with every new key: more are counted anew at the next opening. */
-const BUCKETS_SAVED_MAX = 100;
-
 interface Saved {
   readonly keys: number;
-  /** In all buckets together: what releases know that tell no buckets apart. */
+  /** The total of all buckets. Only earlier releases read it. */
   readonly conflicts: number;
-  readonly conflictsIn?: readonly (readonly [BucketName, number])[];
   readonly hints: readonly (readonly [MemberId, number])[];
   /** Absent: saved by a release that did not bound hints. */
   readonly hintBytes?: readonly (readonly [MemberId, number])[];
@@ -81,11 +77,10 @@ function totalConflicts({ conflicts }: Pick<Counters, 'conflicts'>): number {
 }
 
 export function encodeCounters(counters: Counters): Buffer {
-  const { keys, conflicts, hints, hintBytes } = counters;
+  const { keys, hints, hintBytes } = counters;
   const saved: Saved = {
     keys,
     conflicts: totalConflicts(counters),
-    ...(conflicts.size <= BUCKETS_SAVED_MAX && { conflictsIn: [...conflicts] }),
     hints: [...hints],
     hintBytes: [...hintBytes],
     withoutParts: true,
@@ -94,20 +89,18 @@ export function encodeCounters(counters: Counters): Buffer {
 }
 
 export interface SavedCounters {
+  /** Without conflicts, which are recounted at each opening. */
   readonly counters: Counters;
-  /** False where it was not saved which buckets they are in. */
-  readonly knowsConflicts: boolean;
   /** True where parts of files, if there are any, count as keys. */
   readonly countsParts: boolean;
 }
 
 /** `undefined`: they are not known. */
 export function decodeCounters(payload: Buffer): SavedCounters | undefined {
-  const { keys, conflicts, conflictsIn, hints, hintBytes, withoutParts = false } = JSON.parse(payload.toString()) as Saved;
+  const { keys, hints, hintBytes, withoutParts = false } = JSON.parse(payload.toString()) as Saved;
   if (hintBytes === undefined) return undefined;
   return {
-    counters: { keys, conflicts: new Map(conflictsIn), hints: new Map(hints), hintBytes: new Map(hintBytes) },
-    knowsConflicts: conflictsIn !== undefined || conflicts === 0,
+    counters: { keys, conflicts: new Map(), hints: new Map(hints), hintBytes: new Map(hintBytes) },
     countsParts: !withoutParts,
   };
 }

@@ -10,7 +10,7 @@ import { type Counters, CountersDraft, decodeCounters, encodeCounters, NO_COUNTE
 import { type Database, type Operation, deleteOperation, putOperation } from './database.ts';
 import { unseal } from './envelope.ts';
 import { dropHint, hintLength, hintRows, type KeptHint } from './hint-rows.ts';
-import { conflictKey, familyRange, hintKey, hintPartsRange, indexKey, leavesRange, marksKey, parseObjectKey, partsRange, rowsRange, systemKey, versionKey } from './keyspace.ts';
+import { familyRange, hintKey, hintPartsRange, indexKey, leavesRange, marksKey, parseObjectKey, partsRange, rowsRange, systemKey, versionKey } from './keyspace.ts';
 import { type LeafDelta, type LeavesDraft, MerkleLeaves } from './merkle-leaves.ts';
 import { dropObject, lostParts, objectIn, objectRows } from './object-rows.ts';
 import type { PreparedCommit, PreparedMutation } from './prepared.ts';
@@ -72,12 +72,13 @@ export class Former {
     if (lost.length > 0) await this.#database.write(lost);
     const known = hasLost ? undefined : saved && decodeCounters(saved);
     const hasKeysWrong = known?.countsParts === true && (await this.#database.nextKey(rowsRange('i', PARTS_BUCKET, ''))) !== undefined;
-    this.#uncounted = known === undefined ? ALL_UNCOUNTED : hasKeysWrong ? KEYS_UNCOUNTED : known.knowsConflicts ? undefined : CONFLICTS_UNCOUNTED;
-    this.#counters = { ...(known?.counters ?? NO_COUNTERS), ...(hasKeysWrong && { keys: 0, conflicts: new Map() }) };
-    this.#isUnsaved = this.isCounting;
+    // Conflicts are always recounted: LevelDB skips damaged batches of its log without an error.
+    this.#uncounted = known === undefined ? ALL_UNCOUNTED : hasKeysWrong ? KEYS_UNCOUNTED : CONFLICTS_UNCOUNTED;
+    this.#counters = { ...(known?.counters ?? NO_COUNTERS), ...(hasKeysWrong && { keys: 0 }) };
+    this.#isUnsaved = true;
     // A small or new store is counted at once.
-    if (this.isCounting) await this.write(await this.form([{ mutations: [{ kind: 'count' }], bytes: 0, rank: 'other' }]));
-    this.#conflictRows = (await this.#database.first(familyRange('c'), () => true)) ?? false;
+    await this.write(await this.form([{ mutations: [{ kind: 'count' }], bytes: 0, rank: 'other' }]));
+    this.#conflictRows = (await this.#database.nextKey(familyRange('c'))) !== undefined;
   }
 
   /** Only reads: when it throws, everything is as it was. */
@@ -174,8 +175,8 @@ export class Former {
     const { from, object, row, conflict } = prepared;
     draft.operations.push(row);
     draft.leaves.fold(from.ref.partition, from.ref.bucket, from.ref.leaf, from.leafDelta);
-    count(draft, prepared);
     const wasInConflict = this.#isInConflict(draft, conflict.key);
+    count(draft, prepared, wasInConflict);
     if (conflict.value !== undefined) this.#conflictRows = true;
     if (conflict.value !== undefined || wasInConflict) push(draft, conflict);
     // Only a key in conflict has parts, so no other write looks for them.
@@ -191,8 +192,9 @@ export class Former {
     draft.operations.push(row, note);
     this.#dropHistory(draft, from.ref.id);
     draft.leaves.fold(from.ref.partition, from.ref.bucket, from.ref.leaf, from.leafDelta);
-    count(draft, prepared);
-    if (!this.#isInConflict(draft, conflict.key)) {
+    const wasInConflict = this.#isInConflict(draft, conflict.key);
+    count(draft, prepared, wasInConflict);
+    if (!wasInConflict) {
       draft.operations.push(object);
       return;
     }
@@ -202,12 +204,10 @@ export class Former {
 
   /** A row of the index that is damaged as well stood for a key; without one there was none. */
   #uncount(draft: Draft, { id, bucket }: KeyRef): void {
-    const [key, conflict] = [indexKey(id), conflictKey(id)];
+    const key = indexKey(id);
     const row = this.#database.find(key);
     const isKey = row !== undefined && (row === 'damaged' || decodeSummary(row).live > 0);
-    const isConflict = this.#database.find(conflict) !== undefined;
     if (isKey && isCounted(draft.uncounted, key)) draft.counters.addKeys(bucket, -1);
-    if (isConflict && isCounted(draft.uncounted, conflict)) draft.counters.addConflicts(bucket, -1);
   }
 
   #isInConflict(draft: Draft, key: Buffer): boolean {
@@ -280,9 +280,10 @@ export class Former {
   }
 }
 
-function count(draft: Draft, { from, row, conflict }: Prepared<'object'> | Prepared<'drop'>): void {
+/** The count of conflicts follows the stored conflict rows, which can differ from what the writer read. */
+function count(draft: Draft, { from, row, conflict }: Prepared<'object'> | Prepared<'drop'>, wasInConflict: boolean): void {
   if (isCounted(draft.uncounted, row.key)) draft.counters.addKeys(from.ref.bucket, from.keysDelta);
-  if (isCounted(draft.uncounted, conflict.key)) draft.counters.addConflicts(from.ref.bucket, from.conflictsDelta);
+  if (isCounted(draft.uncounted, conflict.key)) draft.counters.addConflicts(from.ref.bucket, Number(conflict.value !== undefined) - Number(wasInConflict));
 }
 
 function push(draft: Draft, operation: Operation): void {

@@ -81,11 +81,15 @@ async function sumUp(database: Database, page: Page, sums: Sums, { partition, le
   return isOver ? current + 1 : LEAVES_PER_PARTITION;
 }
 
-/** State of a good record's index row. Only some keys have a row among the conflicts. */
+/** State of a good record's index row. It counts as absent if the key's conflict row is damaged, missing or left over. */
 function rowOf(database: Database, id: KeyRef['id'], hash: Uint8Array): 'good' | 'absent' | 'outdated' {
   const row = database.get(keyspace.indexKey(id));
-  if (row === undefined || database.find(keyspace.conflictKey(id)) === 'damaged') return 'absent';
-  return Buffer.compare(decodeSummary(row).hash, hash) === 0 ? 'good' : 'outdated';
+  const conflict = database.find(keyspace.conflictKey(id));
+  if (row === undefined || conflict === 'damaged') return 'absent';
+  const summary = decodeSummary(row);
+  if (Buffer.compare(summary.hash, hash) !== 0) return 'outdated';
+  const isConflict = summary.siblings > 1;
+  return isConflict === (conflict !== undefined) ? 'good' : 'absent';
 }
 
 function compare(page: Page, { partition, leaf: from }: LeafPlace, end: number, kept: readonly BucketLeaves[], sums: Sums): void {

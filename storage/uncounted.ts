@@ -9,7 +9,7 @@
  * A slice at a time, between two groups of commits: each begins where the last one ended, and a
  * change counts by itself only where its row was counted already. So the sum is right at the end,
  * whatever is written meanwhile, and no commit waits for more than a slice. Hints come first, for they decide;
- * conflicts last, for they may be all that is not known.
+ * conflicts last, because every opening recounts them, usually alone.
  */
 import type { MemberId } from '../p2p/types.ts';
 import type { CountersDraft } from './counters.ts';

@@ -277,10 +277,10 @@ export class Replica {
     const { ref } = mutation;
     this.#on.dropped(isDamaged ? undefined : before.context);
     const hash = clockHash(ref, before);
-    const { live, siblings } = summarize(before, hash);
+    const { live } = summarize(before, hash);
     const recount = withoutDamaged(ref, isDamaged);
     const leafDelta = isDamaged ? NO_HASH : hash;
-    const drop: Mutation = { kind: 'drop', ref, leafDelta, keysDelta: -Number(live > 0), conflictsDelta: -Number(siblings > 1) };
+    const drop: Mutation = { kind: 'drop', ref, leafDelta, keysDelta: -Number(live > 0) };
     this.#kernel.commit([...recount, drop], (result) => {
       this.#on.changed(ref.partition);
       if (result.ok && isDamaged) this.#on.replaced(ref);
@@ -311,7 +311,6 @@ export class Replica {
       summary: this.#rowOf(ref, after.object, summary),
       leafDelta: xorBytes(hashBefore, hash),
       keysDelta: Number(summary.live > 0) - Number(wasSummary.live > 0),
-      conflictsDelta: Number(summary.siblings > 1) - Number(wasSummary.siblings > 1),
     };
     const replaced = superseded(before, after.object).filter(({ value }) => value !== undefined);
     const history = replaced.length === 0 ? [] : [this.#historyOf(ref, after.object, replaced.map((sibling) => ({ dot: sibling.dot, sibling: encodeSibling(sibling) })))];
@@ -336,7 +335,7 @@ export class Replica {
     if (also === undefined || bytesBefore === undefined || !bytesEqual(bytesBefore, after.bytes)) return [];
     if (also === 'history') return [this.#historyOf(ref, after.object, [])];
     const summary = this.#rowOf(ref, after.object, summarize(after.object, clockHash(ref, after.object)));
-    return [{ kind: 'object', ref, object: after.bytes, summary, leafDelta: NO_HASH, keysDelta: 0, conflictsDelta: 0 }];
+    return [{ kind: 'object', ref, object: after.bytes, summary, leafDelta: NO_HASH, keysDelta: 0 }];
   }
 
   #pastOf({ earlier = [], late = [] }: Change, ref: KeyRef, { object }: Changed): readonly Mutation[] {

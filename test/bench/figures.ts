@@ -112,7 +112,7 @@ async function fill(dir: string, writtenBy: string): Promise<void> {
     const sibling = { dot, value, contentType: 'text/plain', writtenBy, writtenAt: WRITTEN_AT, writeId: `w${index}` };
     const { object } = write(EMPTY_OBJECT, EMPTY_CONTEXT, sibling);
     const hash = clockHash(ref, object);
-    return { kind: 'object', ref, object: encodeObject(object), summary: summarize(object, hash), leafDelta: hash, keysDelta: 1, conflictsDelta: 0 };
+    return { kind: 'object', ref, object: encodeObject(object), summary: summarize(object, hash), leafDelta: hash, keysDelta: 1 };
   };
   for (let from = 0; from < KEYS; from += KEYS_A_BATCH) {
     await store.commit(Array.from({ length: KEYS_A_BATCH }, (_, index) => mutation(from + index)));

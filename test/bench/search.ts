@@ -144,7 +144,7 @@ function mutation(record: number, text: string): Mutation {
   const sibling = { dot: { actor: 'AAAAAAAAAAA', counter: record + 1 }, value: Buffer.from(text), contentType: 'application/json', writtenBy: 'ada', writtenAt: record, writeId: `w${record}` };
   const { object } = write(EMPTY_OBJECT, EMPTY_CONTEXT, sibling);
   const hash = clockHash(ref, object);
-  return { kind: 'object', ref, object: encodeObject(object), summary: summarize(object, hash), leafDelta: hash, keysDelta: 1, conflictsDelta: 0 };
+  return { kind: 'object', ref, object: encodeObject(object), summary: summarize(object, hash), leafDelta: hash, keysDelta: 1 };
 }
 
 /** Without garbage, which is the store's and the questions' as well. */

@@ -66,7 +66,7 @@ export function scanContract(name: string, factory: () => Promise<ScannedStore>)
 
     it('ST-10 reports a leaf with a wrong sum, also empty ones', async () => {
       await store.commit([put(2, new Uint8Array(8).fill(200))]);
-      await store.commit([{ kind: 'drop', ref: REFS[7]!, leafDelta: new Uint8Array(8), keysDelta: -1, conflictsDelta: 0 }]);
+      await store.commit([{ kind: 'drop', ref: REFS[7]!, leafDelta: new Uint8Array(8), keysDelta: -1 }]);
       const miscounted = [placeOf(REFS[2]!), placeOf(REFS[7]!)];
       for (const recordsMax of [1, 3, 1_000]) assert.deepEqual(found(await pages(recordsMax)), { ...SOUND, records: 7, miscounted });
       await store.commit(miscounted.map((place): Mutation => ({ kind: 'recount', ...place })));

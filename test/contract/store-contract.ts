@@ -99,11 +99,11 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
     it('keeps a conflict row while a key has several siblings', async () => {
       const ref = keyRef('conflict', 'k');
       const before = store.counts().conflicts;
-      await store.commit([objectMutation(ref, 'v', { siblings: 2 }, { conflictsDelta: 1 })]);
+      await store.commit([objectMutation(ref, 'v', { siblings: 2 })]);
       assert.deepEqual(store.counts().conflicts, new Map([...before, ['conflict', 1]]));
       assert.deepEqual((await store.list({ ...ALL, bucket: 'conflict', conflictsOnly: true })).map((row) => row.key), ['k']);
       assert.ok((await store.conflicts({ bucket: undefined, after: undefined, limit: 100 })).some(({ bucket, entry }) => bucket === 'conflict' && entry.key === 'k'));
-      await store.commit([objectMutation(ref, 'w', { siblings: 1 }, { conflictsDelta: -1, keysDelta: 0 })]);
+      await store.commit([objectMutation(ref, 'w', { siblings: 1 }, { keysDelta: 0 })]);
       assert.deepEqual(await store.list({ ...ALL, bucket: 'conflict', conflictsOnly: true }), []);
       assert.deepEqual(store.counts().conflicts, before);
     });
@@ -111,7 +111,7 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
     it('ST-9 answers conflicts of one or all buckets in pages', async () => {
       const names = [['conflict', 'x'], ['conflict', 'y'], ['conflicts', 'a'], ['e', 'z']] as const;
       for (const [bucket, key] of names) {
-        await store.commit([objectMutation(keyRef(bucket, key), 'v', { siblings: 2 }, { conflictsDelta: 1 })]);
+        await store.commit([objectMutation(keyRef(bucket, key), 'v', { siblings: 2 })]);
       }
       const page = async (bucket?: string, after?: readonly [string, string], limit = 2): Promise<string[]> => {
         const from = after && { bucket: after[0], key: after[1] };
@@ -153,8 +153,8 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       const leafDelta = new Uint8Array(8).fill(5);
       const { keys, conflicts } = store.counts();
       await store.commit([objectMutation(other, 'stays', {}, { leafDelta: new Uint8Array(8).fill(1) }), version(other, 1)]);
-      await store.commit([objectMutation(ref, 'v', { siblings: 2 }, { leafDelta, conflictsDelta: 1 }), version(ref, 1), version(ref, 2)]);
-      const drop: Mutation = { kind: 'drop', ref, leafDelta, keysDelta: -1, conflictsDelta: -1 };
+      await store.commit([objectMutation(ref, 'v', { siblings: 2 }, { leafDelta }), version(ref, 1), version(ref, 2)]);
+      const drop: Mutation = { kind: 'drop', ref, leafDelta, keysDelta: -1 };
       await Promise.all([store.commit([version(ref, 3)]), store.commit([drop])]);
       for (const look of [() => store, () => subject.reopen()]) {
         store = await look();
@@ -177,7 +177,7 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       assert.deepEqual(await store.deletions(undefined, 2), [{ bucket: 'deleted', key: 'a', notedAt: 0.5 }, { bucket: 'deleted', key: 'b', notedAt: 1.5 }]);
       await store.commit([note(a, undefined), note(b, 7)]);
       assert.deepEqual(await store.deletions(a.id, 9), [{ bucket: 'deleted', key: 'b', notedAt: 7 }, { bucket: 'deleted', key: 'c', notedAt: 2.5 }]);
-      await store.commit([{ kind: 'drop', ref: b, leafDelta: new Uint8Array(8), keysDelta: 0, conflictsDelta: 0 }]);
+      await store.commit([{ kind: 'drop', ref: b, leafDelta: new Uint8Array(8), keysDelta: 0 }]);
       store = await subject.reopen();
       assert.deepEqual((await store.deletions(undefined, 9)).map(({ key }) => key), ['c']);
     });

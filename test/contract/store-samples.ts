@@ -19,7 +19,7 @@ export function objectMutation(
   ref: KeyRef,
   value: string | Uint8Array,
   summary: Partial<KeySummary> = {},
-  { leafDelta = new Uint8Array(8), keysDelta = 1, conflictsDelta = 0 } = {},
+  { leafDelta = new Uint8Array(8), keysDelta = 1 } = {},
 ): Mutation {
   const object = typeof value === 'string' ? bytesOf(value) : value;
   const full = {
@@ -32,7 +32,7 @@ export function objectMutation(
     hash: new Uint8Array(8).fill(9),
     ...summary,
   };
-  return { kind: 'object', ref, object, summary: full, leafDelta, keysDelta, conflictsDelta };
+  return { kind: 'object', ref, object, summary: full, leafDelta, keysDelta };
 }
 
 export const hint = (target: string, ref: KeyRef, object: string): Mutation => ({

@@ -268,7 +268,7 @@ export function dropsWhatever(node: Node): void {
     core.kernel.read(ref, (bytes) => {
       const object = bytes === undefined ? EMPTY_OBJECT : decodeObject(bytes);
       if (bytes === undefined) done(false, true);
-      else core.kernel.commit([{ kind: 'drop', ref, leafDelta: clockHash(ref, object), keysDelta: 0, conflictsDelta: 0 }], ({ ok }) => done(ok, ok));
+      else core.kernel.commit([{ kind: 'drop', ref, leafDelta: clockHash(ref, object), keysDelta: 0 }], ({ ok }) => done(ok, ok));
     });
   };
 }

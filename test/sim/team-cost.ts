@@ -97,7 +97,7 @@ function changeOf(index: number): Mutation {
   };
   const { object } = write(EMPTY_OBJECT, EMPTY_CONTEXT, sibling);
   const hash = clockHash(ref, object);
-  return { kind: 'object', ref, object: encodeObject(object), summary: summarize(object, hash), leafDelta: hash, keysDelta: 1, conflictsDelta: 0 };
+  return { kind: 'object', ref, object: encodeObject(object), summary: summarize(object, hash), leafDelta: hash, keysDelta: 1 };
 }
 
 /** @param withGossip What members say at rest as well. */

@@ -17,7 +17,7 @@ after(() => Promise.all(roots.map((root) => rm(root, { recursive: true, force: t
 
 const REF = keyRef('counted', 'k');
 const KEY = objectMutation(REF, 'v');
-const CONFLICT = objectMutation(REF, 'v|w', { live: 2, siblings: 2 }, { conflictsDelta: 1 });
+const CONFLICT = objectMutation(REF, 'v|w', { live: 2, siblings: 2 });
 const DELETION = objectMutation(REF, '', { live: 0 }, { keysDelta: 0 });
 
 /** A store with `batch`, of which these rows were damaged since. */
@@ -72,7 +72,7 @@ describe('a damaged record', () => {
 
   it('ST-30 that is dropped is counted no more', async () => {
     const store = await spoilt([CONFLICT], [objectKey(REF)]);
-    await store.commit(replacing(REF, { kind: 'drop', ref: REF, leafDelta: new Uint8Array(8), keysDelta: 0, conflictsDelta: 0 }));
+    await store.commit(replacing(REF, { kind: 'drop', ref: REF, leafDelta: new Uint8Array(8), keysDelta: 0 }));
     assert.deepEqual(await counts(store), [0, 0]);
   });
 });

@@ -118,6 +118,25 @@ describe('damage', () => {
     });
   }
 
+  it('ST-110 conflicts are counted as they are listed after writes were lost from the log', async () => {
+    const dir = await freshDir();
+    const write = (store: Store, ref: KeyRef) => store.commit([objectMutation(ref, new Uint8Array(8_192), { live: 2, siblings: 2 })]);
+    const listed = async (store: Store) => (await store.conflicts({ bucket: undefined, after: undefined, limit: KEYS })).length;
+    const written = refs.slice(0, 20);
+    const before = await openStore({ dir });
+    for (const ref of written) await write(before, ref);
+    await before.close();
+    // LevelDB skips the damaged block of the log and replays the batches after it, with their counters.
+    await flip(dir, '.log', 0.3);
+    const store = await openStore({ dir });
+    const damaged = { counted: store.counts().conflicts.get('faults'), listed: await listed(store) };
+    for (const ref of written) if ((await store.read(ref)) === undefined) await write(store, ref);
+    const repaired = { counted: store.counts().conflicts.get('faults'), listed: await listed(store) };
+    await store.close();
+    assert.ok(damaged.listed < written.length, 'some writes were lost');
+    assert.deepEqual([damaged.counted, repaired], [damaged.listed, { counted: written.length, listed: written.length }]);
+  });
+
   it('ST-3 a store without its tables is set aside and reported', async () => {
     const dir = await freshDir();
     await fill(dir);

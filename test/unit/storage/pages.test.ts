@@ -47,7 +47,7 @@ async function storeOf(count: number): Promise<Counted> {
   for (let from = 0; from < count; from += BATCH) {
     const batch = Array.from({ length: BATCH }, (_, at) => from + at).map((index) => {
       const siblings = index % CONFLICT_EVERY === 0 ? 2 : 1;
-      return objectMutation(keyRef('notes', name(index)), 'v', { siblings }, { conflictsDelta: siblings - 1 });
+      return objectMutation(keyRef('notes', name(index)), 'v', { siblings });
     });
     await store.commit(batch);
   }

@@ -91,8 +91,8 @@ test('ST-130 objects read as they were committed, in parts or whole', async () =
           store = await openStore({ dir });
         } else if (kind === 'drop') {
           if (was === EMPTY_OBJECT) continue;
-          const { leafDelta, summary } = siblingsMutation(ref, EMPTY_OBJECT, was);
-          commit([{ kind: 'drop', ref, leafDelta, keysDelta: -1, conflictsDelta: -Number(summary.siblings > 1) }]);
+          const { leafDelta } = siblingsMutation(ref, EMPTY_OBJECT, was);
+          commit([{ kind: 'drop', ref, leafDelta, keysDelta: -1 }]);
           model.delete(ref);
         } else {
           counter += 1;

@@ -19,7 +19,7 @@ import { hashOf, layoutOf, makeSample, put, REFS, spoil, tablesOf } from './tabl
 
 const NUMBER = 5;
 const REF = REFS[NUMBER] ?? assert.fail();
-const DROP: Mutation = { kind: 'drop', ref: REF, leafDelta: hashOf(NUMBER), keysDelta: -1, conflictsDelta: 0 };
+const DROP: Mutation = { kind: 'drop', ref: REF, leafDelta: hashOf(NUMBER), keysDelta: -1 };
 const HINT = { target: 'away', ref: REF, object: new Uint8Array([1, 2, 3]) };
 
 interface Opened {

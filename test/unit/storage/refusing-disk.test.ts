@@ -58,6 +58,20 @@ describe('a disk that refuses', () => {
   });
 });
 
+test('ST-111 a conflict counts once if its refused write reached the log and is repeated', async () => {
+  let isFailing = false;
+  const flushDrive = () => (isFailing ? Promise.reject(new Error('Input/output error')) : Promise.resolve());
+  const store = await openStore({ dir: await freshDir(), reopenIntervalMs: 0, flushDrive });
+  const batch = [objectMutation(keyRef('full', 'one'), 'a|b', { live: 2, siblings: 2 })];
+  isFailing = true;
+  await assert.rejects(store.commit(batch), { code: 'STORE_READ_ONLY' });
+  isFailing = false;
+  await store.commit(batch);
+  const { conflicts } = store.counts();
+  await store.close();
+  assert.deepEqual(conflicts, new Map([['full', 1]]));
+});
+
 test('ST-5 a store closes though the disk is full', async () => {
   const dir = await freshDir();
   let isFull = false;

@@ -9,7 +9,7 @@ import type { LeafPlace, ScanPage, Store } from '../../../p2p/ports.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
 import { openStore } from '../../../storage/index.ts';
 import { conflictKey, indexKey, leafRowKey } from '../../../storage/keyspace.ts';
-import { spoilRow } from '../../contract/spoil-row.ts';
+import { loseRow, spoilRow } from '../../contract/spoil-row.ts';
 import { keyRef, objectMutation } from '../../contract/store-samples.ts';
 
 const roots: string[] = [];
@@ -26,7 +26,7 @@ async function fill(): Promise<string> {
   roots.push(root);
   const dir = join(root, 'store');
   const store = await openStore({ dir });
-  const put = (ref: KeyRef, index: number) => objectMutation(ref, `${index} `.repeat(100), { hash: hashOf(index), siblings: 2 }, { leafDelta: hashOf(index), conflictsDelta: 1 });
+  const put = (ref: KeyRef, index: number) => objectMutation(ref, `${index} `.repeat(100), { hash: hashOf(index), siblings: 2 }, { leafDelta: hashOf(index) });
   await store.commit(refs.map(put));
   await store.close();
   return dir;
@@ -69,6 +69,25 @@ describe('scan of real files', () => {
       assert.deepEqual(miscounted, [{ partition: three.partition, leaf: three.leaf }]);
       await store.commit([{ kind: 'recount', ...miscounted[0]! }, ...[one, two].map((ref) => objectMutation(ref, 'anew', { hash: hashOf(refs.indexOf(ref)), siblings: 2 }, { keysDelta: 0 }))]);
       assert.deepEqual(await scanAll(store), { records: KEYS, damaged: [], unlisted: [], miscounted: [] });
+    });
+  });
+
+  it('ST-112 reports a conflict row that is missing or has outlived its conflict', async () => {
+    const dir = await fill();
+    const [missing, resolved] = refs as [KeyRef, KeyRef];
+    const rewritten = (ref: KeyRef, siblings: number) => objectMutation(ref, 'anew', { hash: hashOf(refs.indexOf(ref)), siblings }, { keysDelta: 0 });
+    const level = new ClassicLevel<Buffer, Buffer>(dir, { keyEncoding: 'buffer', valueEncoding: 'buffer' });
+    const stale = await level.get(conflictKey(resolved.id));
+    await level.close();
+    await withStore(dir, (store) => store.commit([rewritten(resolved, 1)]));
+    await level.open();
+    await level.put(conflictKey(resolved.id), stale!);
+    await level.close();
+    await loseRow(dir, conflictKey(missing.id));
+    await withStore(dir, async (store) => {
+      assert.deepEqual((await scanAll(store)).unlisted.map(({ key }) => key), [missing.key, resolved.key]);
+      await store.commit([rewritten(missing, 2), rewritten(resolved, 1)]);
+      assert.deepEqual([(await scanAll(store)).unlisted, store.counts().conflicts.get('scanned')], [[], KEYS - 1]);
     });
   });
 

@@ -30,6 +30,5 @@ export function siblingsMutation(ref: KeyRef, was: KeyObject, object: KeyObject)
     summary,
     leafDelta: hash.map((byte, at) => byte ^ (before[at] ?? 0)),
     keysDelta: Number(summary.live > 0) - Number(wasSummary.live > 0),
-    conflictsDelta: Number(summary.siblings > 1) - Number(wasSummary.siblings > 1),
   };
 }

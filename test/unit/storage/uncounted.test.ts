@@ -48,7 +48,7 @@ async function filled(count: number): Promise<string> {
   for (let index = 0; index < count; index += 1) {
     const isConflict = index % 3 === 0;
     const mutations = [
-      objectMutation(refOf(index), 'x', isConflict ? { siblings: 2 } : {}, { conflictsDelta: Number(isConflict) }),
+      objectMutation(refOf(index), 'x', isConflict ? { siblings: 2 } : {}),
       hint('ben', refOf(index), 'for ben'),
       ...(index % 5 === 0 ? [hint('cleo', refOf(index), 'for cleo!')] : []),
     ];
@@ -128,10 +128,10 @@ test('HH-21 counters that may be old are recounted, also across restarts', async
 
 test('HH-21 a hint outlives a restart during a count of keys or conflicts', async () => {
   const [count, counters] = [4 * SLICE_ROWS, { keys: 4 * SLICE_ROWS, conflicts: 1, hints: [], hintBytes: [] }];
-  for (const saved of [counters, { ...counters, conflictsIn: [['b', 1]] }]) {
+  for (const saved of [counters, { ...counters, withoutParts: true }]) {
     const dir = await freshDir();
     const before = await openStore({ dir });
-    const conflicts = Array.from({ length: count }, (_, index) => objectMutation(refOf(index), 'x', { siblings: 2 }, { conflictsDelta: 1 }));
+    const conflicts = Array.from({ length: count }, (_, index) => objectMutation(refOf(index), 'x', { siblings: 2 }));
     await before.commit([...conflicts, objectMutation(keyRef(PARTS_BUCKET, 'part/a/00000'), 'x')]);
     await before.close();
     await setCounters(dir, saved);
@@ -154,14 +154,14 @@ test('HH-22 a new store knows that it has no hints', async () => {
   await store.close();
 });
 
-test('ST-110 conflicts that were saved without their buckets are counted anew', async () => {
+test('ST-110 an opening recounts conflicts, whatever was saved, and nothing else', async () => {
   const count = 12;
-  for (const [saved, expected] of [[{ conflicts: 4 }, 4], [{ conflicts: 4, conflictsIn: [['b', 3]] }, 3], [{ conflicts: 0 }, 0]] as const) {
+  for (const saved of [{ conflicts: 4 }, { conflicts: 9, conflictsIn: [['b', 9]] }, { conflicts: 0 }]) {
     const dir = await filled(count);
     await setCounters(dir, { keys: 7, hints: [['ben', 5]], hintBytes: [['ben', 35]], ...saved });
     const store = await openStore({ dir });
     const { keys, conflicts, knowsHints, hints } = store.counts();
-    assert.deepEqual([keys, conflicts.get('b') ?? 0, knowsHints, hints.get('ben')], [7, expected, true, 5]);
+    assert.deepEqual([keys, conflicts.get('b') ?? 0, knowsHints, hints.get('ben')], [7, 4, true, 5]);
     await store.close();
   }
 });
@@ -170,7 +170,7 @@ test('ST-110 conflicts in many buckets survive a restart', async () => {
   const dir = await freshDir();
   const buckets = Array.from({ length: 150 }, (_, index) => `b${index}`);
   const before = await openStore({ dir });
-  await before.commit(buckets.map((bucket) => objectMutation(keyRef(bucket, 'k'), 'x', { siblings: 2 }, { conflictsDelta: 1 })));
+  await before.commit(buckets.map((bucket) => objectMutation(keyRef(bucket, 'k'), 'x', { siblings: 2 })));
   await before.close();
   const store = await openStore({ dir });
   assert.deepEqual(store.counts().conflicts, new Map(buckets.sort().map((bucket) => [bucket, 1])));

@@ -20,12 +20,12 @@ export async function commitText(store: Store, { text, ...name }: Name & { reado
   const { object } = write(before, before.context, sibling);
   const now = clockHash(ref, object);
   const summary = { live: 1, siblings: object.siblings.length, contentType: 'text/plain', size: text.length, writtenBy: 'ada', writtenAt: counter, hash: now };
-  await store.commit([{ kind: 'object', ref, object: encodeObject(object), summary, leafDelta: xor(hash, now), keysDelta: 0, conflictsDelta: 0 }]);
+  await store.commit([{ kind: 'object', ref, object: encodeObject(object), summary, leafDelta: xor(hash, now), keysDelta: 0 }]);
 }
 
 export async function dropKey(store: Store, name: Name): Promise<void> {
   const { ref, hash } = await read(store, name);
-  const drop: Mutation = { kind: 'drop', ref, leafDelta: hash, keysDelta: 0, conflictsDelta: 0 };
+  const drop: Mutation = { kind: 'drop', ref, leafDelta: hash, keysDelta: 0 };
   await store.commit([drop]);
 }
 
