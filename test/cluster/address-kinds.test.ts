@@ -12,7 +12,7 @@ import { allSeeAll, untilNearby } from './team-steps.ts';
 
 before(provideNamespaces, TIMEOUT);
 
-describe('kinds of address', { concurrency: true }, () => {
+describe('kinds of address', () => {
   for (const kind of ['public IPv4', 'link-local IPv4', 'global IPv6'] as const) {
     test(`MB-162 members with ${kind} addresses join and reconnect`, TIMEOUT, (t) => joinAndReconnect(t, ADDRESS_PLANS[kind]));
   }
