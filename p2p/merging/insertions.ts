@@ -8,7 +8,7 @@
  *               # Tue       - milk      - milk
  *                                       # Tue
  */
-import { isBlank, isHeading, isItem, outlineOf, Places } from './outline.ts';
+import { isBlank, isHeading, isItem, isTicked, outlineOf, Places } from './outline.ts';
 
 type Lines = readonly string[];
 
@@ -37,7 +37,7 @@ function entriesOf(lines: Lines, block: number, places: Places): readonly Entry[
   const entries = places.of(lines, outline).map((place, index) => {
     const line = lines[index] ?? '';
     seen.set(place, (seen.get(place) ?? 0) + 1);
-    return { line, id: isBlank(line) ? undefined : `${place} ${seen.get(place) ?? 0}`, depth: outline[index]?.depth ?? 0, block };
+    return { line, id: isBlank(line) ? undefined : `${place} ${seen.get(place) ?? 0} ${isTicked(line)}`, depth: outline[index]?.depth ?? 0, block };
   });
   // A blank line goes with the text after it; at the end of the block, with the text before it.
   let depth = entries.findLast(({ id }) => id !== undefined)?.depth ?? 0;
@@ -67,10 +67,10 @@ function unite(earlier: readonly Entry[], entries: readonly Entry[], above: stri
     } else {
       if (shared < next) return undefined;
       takeWhile(() => next <= shared);
-      // The same line of a paragraph after different lines makes different statements: "Ann / agreed", "Ben / agreed".
-      const before = united.slice(sinceShared, -1).filter(({ id }) => id !== undefined);
-      const hasRivals = before.some(({ block }) => block === entry.block) && before.some(({ block }) => block !== entry.block);
-      if (hasRivals && !isItem(entry.line) && !isHeading(entry.line)) return undefined;
+      // Outside a list, the same line after different lines makes different statements: "Ann / agreed", "Ben / agreed".
+      const run = united.slice(sinceShared).filter(({ id }) => id !== undefined);
+      const hasRivals = new Set(run.slice(0, -1).map(({ block }) => block === entry.block)).size > 1;
+      if (hasRivals && !isHeading(entry.line) && !run.every(({ line }) => isItem(line))) return undefined;
       sinceShared = united.length;
     }
     previous = entry.line;

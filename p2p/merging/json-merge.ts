@@ -10,10 +10,10 @@
  *      leaf    descend while every living sibling holds an object
  */
 import { addedTwice, decideOrder, itemText, mergeOrder, rowsById } from './array-rows.ts';
-import { ABSENT, cellOf, decide, DELETED, interdependent, sameCell, sumOf, type Cell, type Decision, type DecisionKind } from './decision.ts';
+import { ABSENT, cellOf, decide, DELETED, interdependent, joinedOf, sameCell, sumOf, type Cell, type Decision, type DecisionKind } from './decision.ts';
 import { canonical, isArray, isObject, member, objectOf, type Json, type JsonObject } from './json-value.ts';
-import { joinedList, joinedOrder } from './list-merge.ts';
-import { withOtherNumbers } from './merge-law.ts';
+import { entriesIn, joinedList, joinedOrder } from './list-merge.ts';
+import { movedApart, withOtherNumbers } from './merge-law.ts';
 import { linesOf } from './text-diff.ts';
 import { joinedTexts } from './text-merge.ts';
 import type { MergeInput } from './versions.ts';
@@ -24,6 +24,8 @@ interface Path {
   readonly shown: (name: string) => string;
   /** Every change below this path is a question. */
   readonly isAsked?: boolean;
+  /** Entries that one version moved to another list while another version removed them or moved them elsewhere. */
+  readonly moved?: ReadonlySet<string>;
 }
 
 export type Tree =
@@ -49,7 +51,12 @@ interface Versions {
 export function mergeJson(input: MergeInput, shown: (name: string) => string): Tree {
   const cells = input.columns.map((column) => (column.deleted ? DELETED : cellOf(column.json)));
   const base = input.base === undefined ? undefined : input.base.deleted ? ABSENT : cellOf(input.base.json);
-  return walk({ names: [], shown }, { base, cells });
+  const tree = walk({ names: [], shown }, { base, cells });
+  if (base?.is !== 'value') return tree;
+  const result = buildJson(tree, (decision) => joinedOf(decision.verdict) ?? decision.base ?? ABSENT);
+  const versions = living({ base, cells }).map(entriesOf);
+  const moved = new Set(movedApart({ base: entriesOf(base), versions, result: entriesOf(result) }));
+  return moved.size === 0 ? tree : walk({ names: [], shown, moved }, { base, cells });
 }
 
 /** The decisions of a tree, in the order of the record. */
@@ -101,7 +108,13 @@ function walk(path: Path, versions: Versions): Tree {
   const tree = walkObject(path, versions) ?? walkRows(path, versions);
   if (tree !== undefined) return tree;
   const own = fieldVerdict(versions, verdict);
-  return { is: 'decision', decision: decisionAt(path, 'field', versions, path.isAsked === true ? interdependent(own) : own) };
+  const { moved } = path;
+  const isAsked = path.isAsked === true || (moved !== undefined && versions.cells.flatMap(entriesOf).some((entry) => moved.has(entry)));
+  return { is: 'decision', decision: decisionAt(path, 'field', versions, isAsked ? interdependent(own) : own) };
+}
+
+function entriesOf(cell: Cell): readonly string[] {
+  return cell.is === 'value' ? entriesIn(cell.value) : [];
 }
 
 function fieldVerdict({ base, cells }: Versions, verdict: Decision['verdict']): Decision['verdict'] {

@@ -11,7 +11,7 @@
  */
 import { unitedInsertions } from './insertions.ts';
 import { bareLine } from './line-ends.ts';
-import { isBlank, isItem } from './outline.ts';
+import { isBlank, isItem, unticked } from './outline.ts';
 import { lineHunks } from './text-diff.ts';
 
 type Lines = readonly string[];
@@ -27,8 +27,6 @@ interface SharedEdit extends Edit {
   /** Indexes of the sides that made this edit. */
   readonly sides: number[];
 }
-
-const TICK = /^(\s*(?:[-*+]|\d+[.)])\s+)\[[xX]\]/;
 
 /**
  * @param above The line that precedes `base`, if it is a part of a longer text.
@@ -56,10 +54,10 @@ export function mergeLines(base: Lines, sides: readonly Lines[], above = ''): Li
 
 /** A line that differs only in its tick is certainly the same item, so ticking it is an edit of its own. */
 function editsOf(base: Lines, side: Lines): readonly Edit[] {
-  const unticked = (line: string): string => bareLine(line).replace(TICK, '$1[ ]');
+  const compared = (line: string): string => unticked(bareLine(line));
   const edits: Edit[] = [];
   let done = 0;
-  for (const { at, removed, to, added } of [...lineHunks(base.map(unticked), side.map(unticked)), { at: base.length, removed: 0, to: side.length, added: 0 }]) {
+  for (const { at, removed, to, added } of [...lineHunks(base.map(compared), side.map(compared)), { at: base.length, removed: 0, to: side.length, added: 0 }]) {
     for (; done < at; done += 1) {
       const line = side[to - at + done] ?? '';
       if (bareLine(line) !== bareLine(base[done] ?? '')) edits.push({ at: done, end: done + 1, lines: [line] });

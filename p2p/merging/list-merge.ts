@@ -1,10 +1,8 @@
 /** Merges JSON arrays entry by entry, as the items of a list in a note are merged. */
-import { canonical, isArray, isObject, type Json } from './json-value.ts';
+import { canonical, isArray, isObject, member, type Json } from './json-value.ts';
 import { mergeLines } from './line-merge.ts';
 import { unlawfulLines } from './merge-law.ts';
 import { hunks } from './text-diff.ts';
-
-const BULLET = '- ';
 
 /** `undefined` if the values are not lists of texts or objects, or if a person has to decide. */
 export function joinedList(base: Json, values: readonly Json[]): Json | undefined {
@@ -18,10 +16,27 @@ export function joinedList(base: Json, values: readonly Json[]): Json | undefine
 
 /** Merges lists of canonical JSON texts. */
 export function joinedOrder(base: readonly string[], lists: readonly (readonly string[])[]): readonly string[] | undefined {
-  const [before, ...sides] = [base, ...lists].map((list) => list.map((entry) => BULLET + entry)) as [string[], ...string[][]];
+  const entries = new Map([base, ...lists].flat().map((entry) => [itemOf(entry), entry]));
+  const [before, sides] = [base.map(itemOf), lists.map((list) => list.map(itemOf))];
   const merged = mergeLines(before, sides);
   if (merged === undefined || unlawfulLines(before, sides, merged).size > 0) return undefined;
-  return merged.map((line) => line.slice(BULLET.length));
+  return merged.flatMap((line) => entries.get(line) ?? []);
+}
+
+/** The entries of all arrays in a value. A row with an id is represented by its id. */
+export function entriesIn(value: Json): readonly string[] {
+  if (isArray(value)) {
+    const isOwnName = (entry: Json): boolean => typeof entry === 'string' || (isObject(entry) && member(entry, 'id') === undefined);
+    return value.flatMap((entry) => (isOwnName(entry) ? [canonical(entry), ...entriesIn(entry)] : entriesIn(entry)));
+  }
+  if (!isObject(value)) return [];
+  const id = member(value, 'id');
+  return [...(id === undefined ? [] : [`#${canonical(id)}`]), ...Object.values(value).flatMap(entriesIn)];
+}
+
+/** The word makes the law count every entry, and the escape keeps an entry from being read as a table row. */
+function itemOf(entry: string): string {
+  return `- entry ${entry.replaceAll('|', '\\bar')}`;
 }
 
 function isReplaced(base: readonly string[], list: readonly string[]): boolean {

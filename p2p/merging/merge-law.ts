@@ -7,67 +7,95 @@
  * 2. A line that one version moved is neither removed nor moved elsewhere by another.
  * 3. No two versions changed a number in the same way: two people who each take one of ten both write 9.
  *
+ * Lines that say nothing, such as `---` or an empty list item, are exempt like blank lines.
+ *
  * The check does not depend on how the result was made, so a poor diff costs a question and never a wrong text.
  */
 import { BYTE_ORDER_MARK } from './json-source.ts';
-import { contentOf, Places } from './outline.ts';
+import { contentOf, isTicked, Places } from './outline.ts';
 
 type Lines = readonly string[];
 
+/** The same kind of value for the base, each version and the result of a merge. */
+export interface Merge<T> {
+  readonly base: T;
+  readonly versions: readonly T[];
+  readonly result: T;
+}
+
 const NUMBER = /-?\d+(?:[.,]\d+)*/g;
+const MEANINGFUL = /[\p{L}\p{N}\p{So}]/u;
 
 /** The lines, as `contentOf` gives them, for which `result` breaks the law. */
 export function unlawfulLines(base: Lines, versions: readonly Lines[], result: Lines): ReadonlySet<string> {
+  const distinct = new Map(versions.map((lines) => [lines.map((line) => line.trimEnd()).join('\n').trim(), lines]));
+  const texts = mapped({ base, versions: [...distinct.values()], result }, withoutMark);
+  const contents = mapped(texts, (lines) => lines.map(contentOf));
+  const unlawful = [...misplaced(texts), ...movedApart(contents), ...numbersChangedAlike(contents)];
+  return new Set(unlawful.filter((content) => MEANINGFUL.test(content)));
+}
+
+/** Each line is counted twice: as an item, and as a ticked or an open item. */
+function misplaced(texts: Merge<Lines>): Lines {
   const places = new Places();
-  const contents = new Map<number, string>();
-  const tally = (text: Lines): Tally => {
-    const lines = withoutMark(text);
-    const content = lines.map(contentOf);
-    const numbers = places.of(lines);
-    for (const [index, place] of numbers.entries()) contents.set(place, content[index] ?? '');
-    return { byPlace: countsOf(numbers), byContent: countsOf(content) };
-  };
-  const [before, after] = [tally(base), tally(result)];
-  const distinct = new Map(versions.map((lines) => [lines.map(contentOf).join('\n').trim(), lines]));
-  const sides = [...distinct.values()].map(tally);
-
-  const unlawful = new Set<string>();
-  const [addedAlike, removedAlike] = [new Set<string>(), new Set<string>()];
-  for (const [place, content] of contents) {
-    if (content === '') continue;
-    const here = ({ byPlace }: Tally): number => (byPlace.get(place) ?? 0) - (before.byPlace.get(place) ?? 0);
-    if (here(after) !== Math.max(0, ...sides.map(here)) + Math.min(0, ...sides.map(here))) unlawful.add(content);
-
-    const anywhere = ({ byContent }: Tally): number => (byContent.get(content) ?? 0) - (before.byContent.get(content) ?? 0);
-    const changes = sides.map(anywhere);
-    const added = changes.filter((change) => change > 0);
-    if (anywhere(after) > added.reduce((sum, change) => sum + change, Math.min(0, ...changes))) unlawful.add(content);
-
-    if (added.length > 1) addedAlike.add(content);
-    if (changes.filter((change) => change < 0).length > 1) removedAlike.add(content);
-  }
-  return new Set([...unlawful, ...withOtherNumbers([...removedAlike], [...addedAlike])]);
+  const contents = new Map<string, string>();
+  const keysOf = (lines: Lines): Lines => places.of(lines).flatMap((place, index) => {
+    const line = lines[index] ?? '';
+    const keys = [`${place}`, `${place} ${isTicked(line)}`];
+    for (const key of keys) contents.set(key, line);
+    return keys;
+  });
+  return changesOf(mapped(texts, keysOf))
+    .filter(({ versions, result }) => result !== Math.max(0, ...versions) + Math.min(0, ...versions))
+    .map(({ key }) => contentOf(contents.get(key) ?? ''));
 }
 
-/** The lines of `added` that differ from a line of `removed` in numbers only. */
+/** The entries that one version moved while another removed them or moved them elsewhere. */
+export function movedApart(entries: Merge<Lines>): Lines {
+  return changesOf(entries)
+    .filter(({ versions, result }) => result > versions.reduce((sum, change) => sum + Math.max(0, change), Math.min(0, ...versions)))
+    .map(({ key }) => key);
+}
+
+function numbersChangedAlike(contents: Merge<Lines>): Lines {
+  const changes = changesOf(contents);
+  const bySeveral = (sign: number): Lines => changes.filter(({ versions }) => versions.filter((change) => change * sign > 0).length > 1).map(({ key }) => key);
+  return withOtherNumbers(bySeveral(-1), bySeveral(1));
+}
+
+/** The lines of `added` that have other numbers than some line of `removed`. Lines without numbers do not count. */
 export function withOtherNumbers(removed: Lines, added: Lines): Lines {
-  const masked = new Set(removed.map(withoutNumbers));
-  return added.filter((line) => masked.has(withoutNumbers(line)));
+  const numbersIn = (line: string): string | undefined => line.match(NUMBER)?.join(' ');
+  const before = new Set(removed.flatMap((line) => numbersIn(line) ?? []));
+  return added.filter((line) => {
+    const numbers = numbersIn(line);
+    return numbers !== undefined && before.size > (before.has(numbers) ? 1 : 0);
+  });
 }
 
-interface Tally {
-  readonly byPlace: ReadonlyMap<number, number>;
-  readonly byContent: ReadonlyMap<string, number>;
+/** How many more copies of a key than the base each version and the result have. */
+interface Change {
+  readonly key: string;
+  readonly versions: readonly number[];
+  readonly result: number;
 }
 
-function countsOf<T>(values: readonly T[]): ReadonlyMap<T, number> {
-  const counts = new Map<T, number>();
-  for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
+function changesOf(keys: Merge<Lines>): readonly Change[] {
+  const { base, versions, result } = mapped(keys, countsOf);
+  return [...new Set([base, ...versions, result].flatMap((counts) => [...counts.keys()]))].map((key) => {
+    const change = (counts: ReadonlyMap<string, number>): number => (counts.get(key) ?? 0) - (base.get(key) ?? 0);
+    return { key, versions: versions.map(change), result: change(result) };
+  });
+}
+
+function countsOf(keys: Lines): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const key of keys) counts.set(key, (counts.get(key) ?? 0) + 1);
   return counts;
 }
 
-function withoutNumbers(line: string): string {
-  return line.replace(NUMBER, '0');
+function mapped<T, U>({ base, versions, result }: Merge<T>, map: (value: T) => U): Merge<U> {
+  return { base: map(base), versions: versions.map(map), result: map(result) };
 }
 
 function withoutMark(lines: Lines): Lines {

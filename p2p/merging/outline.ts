@@ -14,6 +14,7 @@ const HEADING = /^ {0,3}(#{1,6})(?:\s|$)/;
 const UNDERLINE = /^(?:=+|--+)\s*$/;
 const FENCE = /^\s*(`{3,}(?!.*`)|~{3,})/;
 const ITEM = /^\s*(?:(?:[-*+]|\d{1,9}[.)])(?:\s|$)|\|)/;
+const TICK = /^(\s*(?:[-*+]|\d+[.)])\s+)\[[xX]\]/;
 const FRONT_MATTER = '---';
 /** Headings have the depths 1 to 6. */
 const TEXT_DEPTH = 7;
@@ -36,7 +37,7 @@ export function outlineOf(lines: readonly string[]): readonly OutlineLine[] {
   });
 }
 
-/** Numbers lines so that two get the same number only if their texts and those of all their ancestors are equal. */
+/** Numbers lines so that two get the same number only if their contents and those of all their ancestors are equal. */
 export class Places {
   readonly #numbers = new Map<string, number>();
 
@@ -52,9 +53,17 @@ export class Places {
   }
 }
 
-/** A line without trailing whitespace and without the padding of table cells. */
+/** A line without its tick, its trailing whitespace and the padding of its table cells. */
 export function contentOf(line: string): string {
-  return line.includes('|') ? line.split('|').map((cell) => cell.trim()).join('|') : line.trimEnd();
+  return line.includes('|') ? unticked(line).split('|').map((cell) => cell.trim()).join('|') : unticked(line).trimEnd();
+}
+
+export function unticked(line: string): string {
+  return line.replace(TICK, '$1[ ]');
+}
+
+export function isTicked(line: string): boolean {
+  return TICK.test(line);
 }
 
 export function isBlank(line: string): boolean {

@@ -30,7 +30,9 @@ export function woven({ common, mine, theirs, contentType }: Sides, isJson: bool
 
 function wovenText(common: string, mine: string, theirs: string, isFirst: boolean): string {
   const own = typedSplices(common, mine);
-  return applied(mine, laidOver(typedSplices(common, theirs).map((splice) => ({ ...splice, cursor: null })), own, isFirst));
+  // An edit that both made is one edit: 10 changed to 9 by each is not 99.
+  const others = typedSplices(common, theirs).filter((one) => !own.some(({ from, to, insert }) => from === one.from && to === one.to && insert === one.insert));
+  return applied(mine, laidOver(others.map((splice) => ({ ...splice, cursor: null })), own, isFirst));
 }
 
 function wovenJson(common: string, mine: string, theirs: string): string | undefined {

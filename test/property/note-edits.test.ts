@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { mergedByItself } from '../../p2p/merging/by-itself.ts';
 import type { Version } from '../../p2p/merging/versions.ts';
+import { woven } from '../../renderer/live/one-line.ts';
 
 const RUNS = { seed: 20_261_222, numRuns: 3_000 };
 
@@ -102,6 +103,8 @@ test('LV-53 each tick is an edit of its own', () => {
   const base = '- [ ] milk\n- [ ] eggs\n- [ ] salt\n';
   check({
     'overlapping runs': { base, one: '- [x] milk\n- [x] eggs\n- [ ] salt\n', other: '- [ ] milk\n- [x] eggs\n- [x] salt\n', merged: base.replaceAll('[ ]', '[x]') },
+    'an item and its child': { base: '- [ ] a\n  - [ ] b\n', one: '- [x] a\n  - [ ] b\n', other: '- [ ] a\n  - [x] b\n', merged: '- [x] a\n  - [x] b\n' },
+    'ticked and moved, and removed': { base, one: '- [ ] eggs\n- [ ] salt\n- [x] milk\n', other: '- [ ] eggs\n- [ ] salt\n', merged: undefined },
     'an item between two ticks': { base, one: base.replaceAll('[ ]', '[x]'), other: base.replace('eggs', 'eggs\n- [ ] jam'), merged: '- [x] milk\n- [x] eggs\n- [ ] jam\n- [x] salt\n' },
   });
 });
@@ -112,9 +115,15 @@ test('LV-55 a number that two people changed alike is a question', () => {
   const moved = base.replace('Lab', 'Hall');
   check({
     'beside other edits': { base, one: `${taken}- Ann\n`, other: `${taken}- Ben\n`, merged: undefined },
+    'with other words': { base: '2 lamps\n\nLog\n', one: '1 lamp\n\nLog\n- Ann\n', other: '1 lamp\n\nLog\n- Ben\n', merged: undefined },
     'in equal versions': { base, one: taken, other: taken, merged: taken },
     'a word changed alike': { base, one: `${moved}- Ann\n`, other: moved, merged: `${moved}- Ann\n` },
   });
+});
+
+test('LV-43 an edit that two people type at once is made once', () => {
+  const sides = { common: 'Stock 10\n\nLog\n', mine: 'Stock 9\n\nLog\nAnn\n', theirs: 'Stock 9\n\nLog\nBen\n', contentType: 'text/markdown' };
+  assert.equal(woven(sides, false, false), 'Stock 9\n\nLog\nAnn\nBen\n');
 });
 
 test('LV-56 a line that several people add is there once', () => {
@@ -132,6 +141,9 @@ test('LV-56 a line that several people add is there once', () => {
   check({
     'paragraphs': { base: 'A\n', one: 'A\n\nB\n\nC\n', other: 'A\n\nB\n', merged: 'A\n\nB\n\nC\n' },
     'under two headings': { base: '# A\nx\n# B\ny\n', one: '# A\nx\neggs\n# B\ny\n', other: '# A\nx\n# B\ny\neggs\n', merged: '# A\nx\neggs\n# B\ny\neggs\n' },
+    'under two labels': { base: 'Log\n', one: 'Log\nAnn:\n- fed cat\n- x\n', other: 'Log\nBen:\n- fed cat\n- y\n', merged: undefined },
+    'ticked by one': { base: '- [ ] a\n', one: '- [ ] a\n- [ ] e\n', other: '- [ ] a\n- [x] e\n', merged: undefined },
+    'empty items say nothing': { base: '- a\n- b\n', one: '- a\n- \n- b\n', other: '- a\n- b\n- \n', merged: '- a\n- \n- b\n- \n' },
     'in two statements': { base: 'Votes\n', one: 'Votes\nAnn\nagreed\n', other: 'Votes\nBen\nagreed\n', merged: undefined },
   });
 });

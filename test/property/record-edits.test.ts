@@ -35,6 +35,7 @@ test('LV-52 the entries of a list merge, and two edits of a text are a question'
     ['a tag that both add', ['a'], ['a', 'urgent'], ['a', 'home', 'urgent'], ['a', 'home', 'urgent']],
     ['a tag that both add between others', ['a'], ['a', 'urgent', 'b'], ['a', 'urgent', 'c'], ['a', 'urgent', 'b', 'c']],
     ['tags that both add in another order', ['a'], ['a', 'b', 'c'], ['a', 'c', 'b'], undefined],
+    ['entries that differ in blanks', ['a'], ['a', 'x|y'], ['a', 'x | y'], ['a', 'x|y', 'x | y']],
     ['places', [1, 2], [1, 3], [2, 2], undefined],
     ['rows without ids', [lamp, desk], [{ ...lamp, room: 'Lab' }, desk], [lamp, desk, sofa], [{ ...lamp, room: 'Lab' }, desk, sofa]],
     ['a row that both add', [lamp], [lamp, desk], [lamp, sofa, desk], [lamp, sofa, desk]],
@@ -57,6 +58,15 @@ test('LV-55 a number that two people changed alike is a question', () => {
   for (const [before, qty] of cases) {
     assert.equal(merged({ qty: before, log: [] }, { qty, log: ['Ann'] }, { qty, log: ['Ben'] }), undefined, JSON.stringify(qty));
     assert.deepEqual(merged({ qty: before, log: [] }, { qty, log: [] }, { qty, log: [] }), { qty, log: [] }, 'equal versions');
+  }
+});
+
+test('LV-49 an entry that one person moved to another list and another moved or removed is a question', () => {
+  for (const card of ['toner', { id: 1, title: 'toner' }]) {
+    const board = (list?: string): unknown => ({ open: [], done: [], later: [], ...(list !== undefined && { [list]: [card] }) });
+    assert.equal(merged(board('open'), board('done'), board('later')), undefined);
+    assert.equal(merged(board('open'), board('done'), board()), undefined);
+    assert.deepEqual(merged(board('open'), board('done'), board('open')), board('done'));
   }
 });
 
