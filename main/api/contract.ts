@@ -257,6 +257,8 @@ export interface Placement {
   readonly dots: readonly string[];
   /** Asked, and did not answer: they may have it or not. */
   readonly silent: readonly string[];
+  /** A write of the key that this device made since its start has reached no other machine. */
+  readonly hereOnly?: true;
 }
 
 /** How many devices keep all of what a record is now. */

@@ -245,8 +245,8 @@ function dataCalls(backend: Backend): Omit<Handlers, keyof ReturnType<typeof tea
     restorePart: (params) => restorePart(engineOf(backend), params),
     undoRestore: ({ bucket, restored }) => undoRestore(engineOf(backend), bucket, restored),
     async placement(params) {
-      const { partition, position, primaries, fallbacks, holders, dots, silent } = await execute({ kind: 'placement', ...params }, 'placed');
-      return { partition, position, primaries, fallbacks, holders, dots, silent };
+      const { partition, position, primaries, fallbacks, holders, dots, silent, hereOnly } = await execute({ kind: 'placement', ...params }, 'placed');
+      return { partition, position, primaries, fallbacks, holders, dots, silent, ...(hereOnly && { hereOnly }) };
     },
   };
 }

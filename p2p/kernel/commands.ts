@@ -286,6 +286,8 @@ export interface PlacementOutcome {
   readonly dots: readonly string[];
   /** Asked, and did not answer: they may have it or not. */
   readonly silent: readonly MemberId[];
+  /** A write of the key that this device made since its start has reached no other machine. */
+  readonly hereOnly?: true;
 }
 
 export interface RepairOutcome {

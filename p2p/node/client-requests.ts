@@ -31,6 +31,7 @@ import type { ReplicaServer } from '../replica/replica-server.ts';
 import type { KeyRef, MemberId, WriteQuorumSpec } from '../types.ts';
 import type { MessageOf } from '../wire/message.ts';
 import { parseContext, isRefused } from '../writes/client-context.ts';
+import type { Confirmations } from '../writes/confirmations.ts';
 import type { DotAllocator } from '../writes/dot-allocator.ts';
 import type { PutCoordinator } from '../writes/put-coordinator.ts';
 import type { PutRouter } from '../writes/put-forward.ts';
@@ -51,6 +52,7 @@ export interface ClientParts {
   readonly members: LocalMember;
   readonly antiEntropy: AntiEntropy;
   readonly dotAllocator: DotAllocator;
+  readonly confirmations: Confirmations;
   readonly mergePresence: MergePresence;
   readonly liveTyping: LiveTyping;
   readonly pace: { readonly reads: PartPace; readonly writes: PartPace };
@@ -279,7 +281,8 @@ export class ClientRequests {
     const ref = this.#team.keyRef(command.bucket, command.key);
     const list = this.#team.placement.preferenceList(ref.partition, this.#team.buckets.settings(command.bucket).n);
     new PlacementLookup(this.#kernel, this.#team, this.#parts.replicaServer, ref, (found) => {
-      respond({ kind: 'placed', partition: ref.partition, position: toHex(ref.position), ...list, ...found });
+      const isHereOnly = this.#parts.confirmations.isHereOnly(ref);
+      respond({ kind: 'placed', partition: ref.partition, position: toHex(ref.position), ...list, ...found, ...(isHereOnly && { hereOnly: true }) });
     }).start();
   }
 }

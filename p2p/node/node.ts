@@ -227,6 +227,7 @@ export class Node {
       members: this.members,
       antiEntropy: this.antiEntropy,
       dotAllocator: this.#dotAllocator,
+      confirmations: this.confirmations,
       mergePresence: this.mergePresence,
       liveTyping: this.#liveTyping,
       pace,

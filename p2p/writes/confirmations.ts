@@ -102,6 +102,11 @@ export class Confirmations {
     return this.#open.has(id) || this.#byKey.has(id);
   }
 
+  /** Whether a write of this key, made since the start, has reached no other machine. */
+  isHereOnly({ id }: KeyRef): boolean {
+    return [this.#byKey.get(id), ...(this.#open.get(id) ?? [])].some((write) => write?.machines.size === 0);
+  }
+
   /** A member has on its disk all that the context covers. */
   held({ id }: KeyRef, member: MemberId, context: CausalContext): void {
     const waiting = this.#byKey.get(id);

@@ -23,7 +23,7 @@ export class EntryCopies {
   #lookTimer: ReturnType<typeof setTimeout> | undefined;
   #isClosed = false;
   placement = $state.raw<Placement | null>(null);
-  /** Of the version that is shown; `null`: nobody was asked yet. */
+  /** Of the version that is shown; `null` while they are unknown. */
   all = $state.raw<Copies | null>(null);
 
   constructor(ports: CopiesPorts) {
@@ -51,7 +51,7 @@ export class EntryCopies {
 
   /** @returns whether they are as many as they should be. */
   async #load(): Promise<boolean> {
-    const { client, name, text } = this.#ports;
+    const { client, name, text, selfId } = this.#ports;
     const context = text.read?.context;
     const placement = await client.placement(name()).catch(() => null);
     if (this.#isClosed) return true;
@@ -64,8 +64,12 @@ export class EntryCopies {
     const confirmed = placement.holders.filter((holder) => holder.dots.includes(current.dot));
     // A primary stores its own writes, so it has a copy even while it cannot be asked.
     const isAtSilentWriter = placement.silent.includes(current.writtenBy) && placement.primaries.includes(current.writtenBy);
-    this.all = isAtSilentWriter ? [...confirmed, { member: current.writtenBy, durable: true }] : confirmed;
-    return confirmed.length >= placement.primaries.length;
+    const copies = isAtSilentWriter ? [...confirmed, { member: current.writtenBy, durable: true }] : confirmed;
+    const isComplete = confirmed.length >= placement.primaries.length;
+    const seemsHereOnly = !isComplete && copies.length === 1 && copies[0]?.member === selfId();
+    // A silent device may have a copy, unless the member knows that the write never left this device.
+    this.all = seemsHereOnly && placement.silent.length > 0 && placement.hereOnly !== true ? null : copies;
+    return isComplete;
   }
 
   #lookNowAndThen({ primaries }: Pick<Placement, 'primaries'>): void {

@@ -41,6 +41,8 @@ test('TS-3 TS-4 a write on this device alone is reported until copied', TIMEOUT,
   });
   const { closing } = (await member(0).ask('GET', '/v1/status')).json();
   assert.deepEqual([closing.isSafe, closing.hereOnly, closing.unconfirmed], [false, 1, 1]);
+  const isHereOnly = async (key: string): Promise<unknown> => (await member(0).ask('GET', `/v1/buckets/b/keys/${key}/placement`)).json().hereOnly;
+  assert.deepEqual([await isHereOnly('first'), await isHereOnly('second')], [undefined, true]);
   await member(0).stop();
   await again(0);
   const { closing: after } = (await member(0).ask('GET', '/v1/status')).json();
