@@ -11,7 +11,7 @@ export function deviceFindings(facts: DoctorFacts): readonly Finding[] {
   return [...diskFindings(facts), ...clockFindings(facts), ...machineFindings(facts), ...releaseFindings(facts)];
 }
 
-function diskFindings({ disk }: DoctorFacts): readonly Finding[] {
+function diskFindings({ disk, lowPeerDisks = [] }: DoctorFacts): readonly Finding[] {
   const { readOnly, corruptRecords, refusedRecords, freeBytes } = disk;
   const found: Finding[] = [];
   const isLow = freeBytes !== null && freeBytes < RESERVE_BYTES;
@@ -21,6 +21,10 @@ function diskFindings({ disk }: DoctorFacts): readonly Finding[] {
     found.push({ id: isLow ? 'disk-full' : 'read-only', severity: 'problem', layer: 'disk', title, seen: [readOnly, ...left], todo: ['Make room on the disk that holds the data folder, or see why it refuses. It goes on by itself.'] });
   } else if (isLow) {
     found.push({ id: 'disk-low', severity: 'warning', layer: 'disk', title: 'The disk is almost full', seen: [...left, 'This device stores no files or large values for its teammates.'], todo: ['Make room on the disk that holds the data folder, before it refuses.'] });
+  }
+  if (lowPeerDisks.length > 0) {
+    const title = `${count(lowPeerDisks.length, 'other device')} ${lowPeerDisks.length === 1 ? 'is' : 'are'} low on disk space`;
+    found.push({ id: 'teammate-disk-low', severity: 'warning', layer: 'disk', title, seen: lowPeerDisks, todo: ['Free space there. What was refused is then copied automatically.'] });
   }
   if (refusedRecords > 0) {
     found.push({

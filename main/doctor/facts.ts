@@ -75,6 +75,8 @@ export interface DoctorFacts {
   readonly network: NetworkFacts | null;
   /** `refused` are the records found damaged since the start that nobody reachable could mend. */
   readonly disk: { readonly readOnly: string | null; readonly corruptRecords: number; readonly refusedRecords: number; readonly freeBytes: number | null };
+  /** One message for each other device that is low on disk space. */
+  readonly lowPeerDisks?: readonly string[];
   /** Partitions that are still to be fetched, and keys that have moved since the start. */
   readonly sync: { readonly owed: number; readonly keysMoved: number };
 }

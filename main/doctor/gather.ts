@@ -30,6 +30,7 @@ async function memberFacts(backend: Backend): Promise<DoctorFacts> {
     members: membersOf(backend),
     network: backend.network(),
     disk: { readOnly, corruptRecords: corrupt, refusedRecords: engine?.scrub().refused ?? 0, freeBytes },
+    lowPeerDisks: engine?.condition().lowPeerDisks ?? [],
     sync: { owed, keysMoved },
   };
 }

@@ -75,7 +75,7 @@ export interface Engine {
   /** Members whose absence keeps this one from leaving. */
   leaveWaitsFor(): readonly MemberId[];
   /** Why this member takes no part for now, and what else a person should know of this moment. */
-  condition(): { readonly quarantine: string | undefined; readonly warnings: readonly string[] };
+  condition(): { readonly quarantine: string | undefined; readonly warnings: readonly string[]; readonly lowPeerDisks?: readonly string[] };
   /** `joining`: others that are still fetching what they are to keep. */
   overview(): { readonly partitionsOwned: number; readonly alive: number; readonly members: number; readonly joining: readonly MemberId[] };
   /** Keys that somebody else merges at this moment. */

@@ -216,13 +216,13 @@ export class Driver {
   }
 
   /** Why this member takes no part for now, and what else a person should know of this moment. */
-  condition(): { readonly quarantine: string | undefined; readonly warnings: readonly string[] } {
-    const { core } = this.#node;
+  condition(): { readonly quarantine: string | undefined; readonly warnings: readonly string[]; readonly lowPeerDisks?: readonly string[] } {
+    const { core, diskReserve } = this.#node;
     core.kernel.now = this.#now();
     // An empty store that has met nobody yet is in no trouble: it waits, as a first sync does.
     const { fencing } = core;
     const isNew = !fencing.clones.isCloned && fencing.epoch.state === 'blank';
-    return { quarantine: fencing.isQuarantined && !isNew ? fencing.reason : undefined, warnings: [...fencing.warnings, ...this.#node.diskReserve.warnings()] };
+    return { quarantine: fencing.isQuarantined && !isNew ? fencing.reason : undefined, warnings: [...fencing.warnings, ...diskReserve.warnings()], lowPeerDisks: diskReserve.peerWarnings() };
   }
 
   reaping(): CollectionSnapshot {

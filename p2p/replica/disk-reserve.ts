@@ -63,7 +63,10 @@ export class DiskReserve {
   hold(bytes: number): () => void {
     this.#pendingBytes += bytes;
     this.#update();
-    return () => void (this.#pendingBytes -= bytes);
+    return () => {
+      this.#pendingBytes -= bytes;
+      this.#update();
+    };
   }
 
   /** Remembers a refused download until the level rises, so that it is not fetched again. */
@@ -120,8 +123,15 @@ export class DiskReserve {
 
   /** One message for each device that refuses its teammates' data. */
   warnings(): readonly string[] {
-    const peers = this.#team.peers();
-    return (peers.length === 0 ? [] : [this.#team.self, ...peers]).flatMap((member) => {
+    return this.#team.peers().length === 0 ? [] : [...this.#warningsAbout([this.#team.self]), ...this.peerWarnings()];
+  }
+
+  peerWarnings(): readonly string[] {
+    return this.#warningsAbout(this.#team.peers());
+  }
+
+  #warningsAbout(members: readonly MemberId[]): readonly string[] {
+    return members.flatMap((member) => {
       const level = this.levelOf(member);
       if (level === 'ample') return [];
       const name = member === this.#team.self ? 'This device' : this.#team.roster.get(member)?.name || 'A device';

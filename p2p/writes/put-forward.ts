@@ -85,8 +85,9 @@ export class PutRouter {
       this.#kernel.timers.cancel(timer);
       const answer = reply?.kind === 'forward-put-reply' ? reply : undefined;
       forwarding.isRefused ||= answer !== undefined && isRefusal(answer);
-      // A primary whose disk is full, or that is none, says nothing of the others.
-      const isFinal = answer !== undefined && !isRefusal(answer) && (answer.outcome !== 'read-only' || others.length === 0);
+      // A primary whose disk is full, or that is none, says nothing of the others. With `w=any` this member is the last resort.
+      const hasAlternative = others.length > 0 || w === 'any';
+      const isFinal = answer !== undefined && !isRefusal(answer) && (answer.outcome !== 'read-only' || !hasAlternative);
       if (!isFinal) return this.#forward(forwarding, others);
       this.#kernel.emit({ kind: 'trace', event: { kind: 'write-forwarded', to: next, bucket: ref.bucket, key: ref.key } });
       request.respond(outcomeOf(answer, this.#team.self, w === 'any'));

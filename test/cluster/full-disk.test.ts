@@ -34,6 +34,9 @@ test('ST-142 a small disk is not filled, and a full one starts', { skip: process
   const small = await start(join(disk, 'd'), 'small', ['--join', (await large.ask('POST', '/v1/invites')).json().invite]);
   await allSeeAll(members);
   await soon(async () => assert.match((await large.ask('GET', '/v1/status')).json().warnings.join(), /small is low on disk space/));
+  const findingsAt = async (member: RunningMember): Promise<string> => JSON.stringify((await member.ask('GET', '/v1/doctor')).json().findings);
+  assert.match(await findingsAt(large), /teammate-disk-low.*small is low on disk space/);
+  assert.doesNotMatch(await findingsAt(small), /teammate-disk-low/);
   assert.equal((await large.ask('PUT', '/v1/buckets/notes/keys/photo?w=all', { body: randomBytes(200_000) })).status, 503);
   await writeToAll(large, NOTE, { body: 'text' });
 

@@ -72,3 +72,27 @@ test('ST-141 a device does not leave while its successor refuses the last copy',
   lab.until('ben has left', () => lab.status('ben') === 'left');
   assert.deepEqual(keysAt(lab, 'ada'), ['large']);
 });
+
+test('ST-140 a write with w=any stays on its device when every owner refuses it', () => {
+  const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'] });
+  lab.fill('notes', 20);
+  const { key } = [...lab.keys.values()].find((ref) => !lab.primaries(ref).includes('ada'))!;
+  for (const name of ['ben', 'cleo', 'dan']) setFree(lab, name, 200);
+  assert.equal(lab.put('notes', key, LARGE, 'ada', { w: 'any' })?.kind, 'written');
+  lab.run(120_000);
+  const hasLarge = (name: string): boolean => (lab.member(name).disk.objects.get(`notes\0${key}`)?.summary.size ?? 0) >= LARGE.length;
+  assert.deepEqual(['ada', 'ben'].map(hasLarge), [true, false]);
+  for (const name of ['ben', 'cleo', 'dan']) setFree(lab, name, 1_000);
+  lab.until('the owners have it', () => ['ben', 'cleo', 'dan'].every(hasLarge));
+});
+
+test('ST-140 the level rises when a commit in flight ends', () => {
+  const lab = new Lab({ up: ['ada'] });
+  const { diskReserve } = lab.member('ada').node!;
+  setFree(lab, 'ada', 400);
+  const release = diskReserve.hold(80 * MIB);
+  setFree(lab, 'ada', 320);
+  assert.equal(diskReserve.level, 'low');
+  release();
+  assert.equal(diskReserve.level, 'ample');
+});
