@@ -34,12 +34,16 @@ export async function* everyKey<T>(engine: Engine, { bucket, prefix = '', withDe
     const { entries, next, partial, isMaybeStale = false } = outcome;
     if (!acceptsStale) mustBeWhole(partial, isMaybeStale, outcome.away);
     onAway?.(outcome);
-    const keys = entries.filter(only).map(({ key }) => key);
-    for (let from = 0; from < keys.length; from += KEYS_AT_ONCE) {
-      yield* await Promise.all(keys.slice(from, from + KEYS_AT_ONCE).map(async (key) => ({ key, found: await read(key) })));
-    }
+    yield* readKeys(entries.filter(only).map(({ key }) => key), read);
     after = next;
   } while (after !== undefined);
+}
+
+/** Reads several keys at a time, and yields them in the given order. */
+export async function* readKeys<T>(keys: readonly string[], read: Walk<T>['read']): AsyncGenerator<{ readonly key: string; readonly found: T }, void> {
+  for (let from = 0; from < keys.length; from += KEYS_AT_ONCE) {
+    yield* await Promise.all(keys.slice(from, from + KEYS_AT_ONCE).map(async (key) => ({ key, found: await read(key) })));
+  }
 }
 
 /** @param isMaybeStale Of some partition too few owners answered: keys may be missing. @param silent Owners that did not. */

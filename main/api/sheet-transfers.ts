@@ -106,33 +106,43 @@ export interface SheetExportOptions {
 }
 
 export class SheetExport implements Transfer {
-  readonly #making: Promise<Uint8Array>;
-  #file: Uint8Array | undefined;
-  #at = 0;
+  readonly #reading: Promise<void>;
+  /** `undefined` until all records are read. */
+  #chunks: AsyncIterator<Uint8Array, void> | undefined;
   #keys = 0;
   #missed: Pick<ExportPart, 'maybeStale' | 'away'> = {};
   #isStopped = false;
 
   constructor(engine: Engine, options: SheetExportOptions) {
-    this.#making = this.#make(engine, options);
+    this.#reading = this.#read(engine, options);
     // Whoever asks next hears of it.
-    this.#making.catch(() => undefined);
+    this.#reading.catch(() => undefined);
   }
 
   async next(): Promise<ExportPart> {
-    await withinPart(this.#making);
-    const piece = this.#file?.subarray(this.#at, this.#at + PART_BYTES) ?? new Uint8Array();
-    this.#at += piece.length;
-    return { text: Buffer.from(piece).toString('base64'), isBase64: true, keys: this.#keys, isDone: this.#at === this.#file?.length, ...this.#missed };
+    await withinPart(this.#reading);
+    const chunks: Uint8Array[] = [];
+    let isDone = false;
+    const dueMs = performance.now() + PART_MS;
+    for (let bytes = 0; this.#chunks !== undefined && bytes < PART_BYTES && performance.now() < dueMs; ) {
+      const next = await this.#chunks.next();
+      if (next.done === true) {
+        isDone = true;
+        break;
+      }
+      chunks.push(next.value);
+      bytes += next.value.length;
+    }
+    return { text: Buffer.concat(chunks).toString('base64'), isBase64: true, keys: this.#keys, isDone, ...this.#missed };
   }
 
   async stop(): Promise<void> {
     this.#isStopped = true;
-    await this.#making.catch(() => undefined);
+    await this.#reading.catch(() => undefined);
   }
 
-  async #make(engine: Engine, { bucket, format, keys }: SheetExportOptions): Promise<Uint8Array> {
-    const { exportTable, withoutKeys, writeCsv, writeWorkbook } = await sheets();
+  async #read(engine: Engine, { bucket, format, keys }: SheetExportOptions): Promise<void> {
+    const { exportTable, withoutKeys, writeTable } = await sheets();
     const table = await exportTable(engine, bucket, {
       ...(keys !== undefined && { only: keys }),
       isHereEnough: true,
@@ -142,8 +152,7 @@ export class SheetExport implements Transfer {
       },
     });
     if (table.away !== undefined || table.isMaybeStale === true) this.#missed = { maybeStale: true, ...(table.away && { away: table.away }) };
-    const rows = withoutKeys(table.rows);
-    return (this.#file = format === 'csv' ? Buffer.from([...writeCsv(rows)].join('')) : await writeWorkbook(rows));
+    this.#chunks = writeTable(await withoutKeys(table.rows), format);
   }
 }
 

@@ -6,26 +6,26 @@
 import { expect } from '../api/answers.ts';
 import { ApiError } from '../api/api-error.ts';
 import { Away } from '../api/away.ts';
-import { everyKey } from '../api/every-key.ts';
-import { executePatiently } from '../api/patience.ts';
+import { everyKey, readKeys, type Walk } from '../api/every-key.ts';
+import { executePatiently, givingWay } from '../api/patience.ts';
 import { Reach } from '../api/reach.ts';
 import { encodeValue } from '../api/values.ts';
 import type { Engine } from '../member/engine.ts';
 import type { ListOutcome, ReadOutcome } from '../../p2p/index.ts';
+import { PackedRows } from './packed-rows.ts';
 import { cellOf, recordIn } from './record-row.ts';
 import { KEY_COLUMN, madeName } from './row-keys.ts';
-import { spell, type Cell } from './sheet.ts';
+import { spell, type Cell, type Rows } from './sheet.ts';
 import { saysTotal } from './total-row.ts';
 
 /** Limits of a sheet of Excel. */
 const ROWS_MAX = 1_048_576;
 const COLUMNS_MAX = 16_384;
-/** Limit for all values together: a table is put together in memory. */
+/** Limit for all values together. It bounds the memory of the packed rows. */
 const BYTES_MAX = 256 * 1024 * 1024;
 
 export interface ExportedTable {
-  /** The names of the columns stand first. */
-  readonly rows: readonly (readonly Cell[])[];
+  readonly rows: Rows;
   /** Keys that are no records: notes, files, lists. */
   readonly leftOut: number;
   /** Records that have several versions; the newest stands in the table. */
@@ -49,11 +49,10 @@ export interface TableExport {
 
 /** @throws ApiError when a key cannot be read, and `VALUE_TOO_LARGE` beyond what a sheet holds. */
 export async function exportTable(engine: Engine, bucket: string, { only, isHereEnough = false, onRecord }: TableExport = {}): Promise<ExportedTable> {
-  const places = only === undefined ? undefined : new Map(only.map((key, at) => [key, at]));
   const away = new Away();
-  const records: { readonly key: string; readonly fields: Fields }[] = [];
-  const columns = new Map<string, number>();
-  let [leftOut, inConflict, bytes] = [0, 0, 0];
+  const records = new PackedRows();
+  const columns = new Set<string>();
+  let [count, leftOut, inConflict, bytes] = [0, 0, 0, 0];
   const reach = new Reach(engine, isHereEnough);
   const lacks = { something: false };
   const onAway = (page: Pick<ListOutcome, 'away' | 'partial' | 'isMaybeStale'>): void => {
@@ -62,7 +61,8 @@ export async function exportTable(engine: Engine, bucket: string, { only, isHere
   };
   const read = async (key: string): Promise<ReadOutcome> =>
     isHereEnough ? reach.read({ bucket, key }) : expect(await executePatiently(engine, { kind: 'get', bucket, key, acceptsMiss: false }), 'read');
-  for await (const { key, found } of everyKey(engine, { bucket, withDeleted: false, acceptsStale: isHereEnough, mustHearAll: false, onAway, read, ...(places !== undefined && { only: ({ key }) => places.has(key) }) })) {
+  const walk = { bucket, withDeleted: false, acceptsStale: isHereEnough, mustHearAll: false, onAway, read };
+  for await (const { key, found } of only === undefined ? everyKey(engine, walk) : chosenKeys(engine, walk, only)) {
     const siblings = found.siblings.filter(({ value }) => value !== undefined);
     const fields = newestRecord(siblings);
     if (fields === undefined) {
@@ -72,15 +72,30 @@ export async function exportTable(engine: Engine, bucket: string, { only, isHere
     if (siblings.length > 1) inConflict += 1;
     bytes += siblings.reduce((sum, { value }) => sum + (value?.length ?? 0), 0);
     if (bytes > BYTES_MAX) throw new ApiError('VALUE_TOO_LARGE', `The records come to more than ${BYTES_MAX / 1024 ** 2} MiB: export them as a backup.`);
-    records.push({ key, fields });
+    for (const name of fields.keys()) columns.add(name);
+    count += 1;
+    if (count >= ROWS_MAX || columns.size >= COLUMNS_MAX) throw new ApiError('VALUE_TOO_LARGE', `A sheet holds ${ROWS_MAX} rows and ${COLUMNS_MAX} columns, and this is more.`);
+    records.add([key, ...Array.from(columns, (name) => fields.get(name) ?? null)]);
     if (onRecord?.() === false) break;
-    for (const name of fields.keys()) if (!columns.has(name)) columns.set(name, columns.size + 1);
-    if (records.length >= ROWS_MAX || columns.size >= COLUMNS_MAX) throw new ApiError('VALUE_TOO_LARGE', `A sheet holds ${ROWS_MAX} rows and ${COLUMNS_MAX} columns, and this is more.`);
   }
-  const names = [...columns.keys()];
-  const ordered = places === undefined ? records : records.toSorted((a, b) => (places.get(a.key) ?? 0) - (places.get(b.key) ?? 0));
-  const rows = ordered.map(({ key, fields }) => [key, ...names.map((name) => fields.get(name) ?? null)]);
-  return { rows: [[KEY_COLUMN, ...names], ...rows], leftOut, inConflict, ...(lacks.something && { isMaybeStale: true }), ...away.field };
+  return { rows: underHeading([KEY_COLUMN, ...columns], records), leftOut, inConflict, ...(lacks.something && { isMaybeStale: true }), ...away.field };
+}
+
+/** Reads those of `keys` that exist, in the order of `keys`. */
+async function* chosenKeys<T>(engine: Engine, walk: Walk<T>, keys: readonly string[]): ReturnType<typeof readKeys<T>> {
+  const unlisted = new Set(keys);
+  for await (const { key } of everyKey(engine, { ...walk, read: () => Promise.resolve() })) unlisted.delete(key);
+  yield* readKeys([...new Set(keys)].filter((key) => !unlisted.has(key)), walk.read);
+}
+
+/** Pads each record, which lacks the columns that later records added. */
+function underHeading(heading: readonly string[], records: PackedRows): Rows {
+  return {
+    *[Symbol.iterator]() {
+      yield heading;
+      for (const cells of records) yield heading.map((_, at) => cells[at] ?? null);
+    },
+  };
 }
 
 /**
@@ -88,12 +103,34 @@ export async function exportTable(engine: Engine, bucket: string, { only, isHere
  * them. It stands first then, so that it names the records when the file comes back. With a record that
  * is called "Total" the keys stay: without them, an import would take it for the sum of the others.
  */
-export function withoutKeys(rows: ExportedTable['rows']): ExportedTable['rows'] {
-  const [head = [], ...records] = rows;
-  const isKey = (cell: Cell | undefined, key: Cell | undefined): boolean => spell(cell) === key && madeName(key) === key;
-  const twin = head.findIndex((_, at) => at > 0 && records.every((cells) => isKey(cells[at], cells[0])));
-  if (twin === -1 || records.length === 0 || head.lastIndexOf(KEY_COLUMN) > 0 || records.some((cells) => cells.some(saysTotal))) return rows;
-  return rows.map((cells) => [cells[twin] ?? null, ...cells.filter((_, at) => at !== 0 && at !== twin)]);
+export async function withoutKeys(rows: Rows): Promise<Rows> {
+  const twin = await twinColumn(rows);
+  if (twin === undefined) return rows;
+  return {
+    *[Symbol.iterator]() {
+      for (const cells of rows) yield [cells[twin] ?? null, ...cells.filter((_, at) => at !== 0 && at !== twin)];
+    },
+  };
+}
+
+/** The first column that can replace the keys. */
+async function twinColumn(rows: Rows): Promise<number | undefined> {
+  const giveWay = givingWay();
+  let candidates: readonly number[] | undefined;
+  let twin: number | undefined;
+  for (const cells of rows) {
+    if (candidates === undefined) {
+      if (cells.lastIndexOf(KEY_COLUMN) > 0) return undefined;
+      candidates = [...cells.keys()].slice(1);
+      continue;
+    }
+    const key = spell(cells[0]);
+    candidates = candidates.filter((at) => spell(cells[at]) === key);
+    [twin] = candidates;
+    if (twin === undefined || madeName(key) !== key || cells.some(saysTotal)) return undefined;
+    await giveWay();
+  }
+  return twin;
 }
 
 function newestRecord(siblings: ReadOutcome['siblings']): Fields | undefined {

@@ -2,20 +2,21 @@
 import { ApiError } from '../api/api-error.ts';
 import type { RestoredKey, SheetReport, SheetSource } from '../api/contract.ts';
 import type { Engine } from '../member/engine.ts';
+import { inChunks } from './chunks.ts';
 import { importTable } from './import-table.ts';
 import { withPlainKeys } from './padded-names.ts';
 import { readCsv } from './read-csv.ts';
 import { KEY_COLUMN, keyRows, type KeyedTable } from './row-keys.ts';
 import { respelledByTheWay, respelledNames, withNamesThere, type Respelled } from './respelled-names.ts';
-import { ROWS_TOLD_MAX, type Sheet } from './sheet.ts';
+import { ROWS_TOLD_MAX, type Rows, type Sheet } from './sheet.ts';
 import { readTable, type Column, type Table, type TableOptions } from './table.ts';
 import { totalRow } from './total-row.ts';
 import { warningsOf } from './warnings.ts';
 import { readWorkbookInWorker } from './workbook-thread.ts';
+import { writeCsv } from './write-csv.ts';
+import { writeWorkbook } from './xlsx/write-workbook.ts';
 
 export { exportTable, withoutKeys } from './export-table.ts';
-export { writeCsv } from './write-csv.ts';
-export { writeWorkbookInWorker as writeWorkbook } from './workbook-thread.ts';
 
 export const CSV_TYPE = 'text/csv; charset=utf-8';
 export const WORKBOOK_TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
@@ -65,6 +66,11 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     onTable?.({ ...table, columns: table.columns.map((column) => ({ ...(known.find(({ index }) => index === column.index) ?? column), name: column.name })) }, source);
   const report = await importTable(engine, findsRespelled === true ? withNamesThere(keyed, respelled) : keyed, { ...request, onColumns });
   return { ...report, ...source, ...warningsOf(sheet, table), ...remarksOn(sheet, table.above, total), ...(respelled.length > 0 && { respelled: respelled.slice(0, ROWS_TOLD_MAX) }) };
+}
+
+/** Streams a table as a file. @throws ApiError `VALUE_TOO_LARGE`, before the first chunk. */
+export function writeTable(rows: Rows, format: 'csv' | 'xlsx'): AsyncGenerator<Uint8Array, void> {
+  return format === 'csv' ? inChunks(writeCsv(rows)) : writeWorkbook(rows);
 }
 
 function respelledIn(table: KeyedTable, engine: Engine, { bucket, dryRun, isHereEnough = false, findsRespelled }: SheetImport): Promise<readonly Respelled[]> {

@@ -16,6 +16,9 @@ export class CalendarDate {
 /** `null`: nothing in it. */
 export type Cell = string | number | boolean | CalendarDate | null;
 
+/** A table to export, with the heading row first. It can be iterated more than once. */
+export type Rows = Iterable<readonly Cell[]>;
+
 export interface Sheet {
   /** In ascending order. Empty rows may be omitted. */
   readonly rows: readonly TableRow[];
@@ -69,7 +72,7 @@ export function columnLetters(index: number): string {
   return index < 26 ? last : columnLetters(Math.floor(index / 26) - 1) + last;
 }
 
-/** Serialization between threads drops the class of a date. */
+/** Serialization drops the class of a date. */
 export function revived(cell: Cell): Cell {
   return typeof cell === 'object' && cell !== null ? new CalendarDate(cell.iso) : cell;
 }

@@ -1,17 +1,10 @@
-/** Parses each workbook in a worker thread with a heap limit, so that no file can stall or end the member. Large exports are written in one too. */
+/** Parses each workbook in a worker thread with a heap limit, so that no file can stall or end the member. */
 import { deserialize } from 'node:v8';
 import { Worker } from 'node:worker_threads';
 import { ApiError } from '../api/api-error.ts';
 import type { ApiErrorBody } from '../api/error-code.ts';
 import { givingWay } from '../api/patience.ts';
-import { revived, type Cell, type Sheet, type TableRow } from './sheet.ts';
-import { writeWorkbook } from './write-workbook.ts';
-
-export interface WriteJob {
-  readonly rows: readonly (readonly Cell[])[];
-}
-
-export type WriteReply = { readonly file: Uint8Array } | { readonly error: ApiErrorBody };
+import { revived, type Sheet, type TableRow } from './sheet.ts';
 
 export interface ReadJob {
   readonly bytes: Uint8Array;
@@ -25,15 +18,13 @@ export type ReadReply = { readonly sheet: Omit<Sheet, 'rows'>; readonly batches:
 const SCRIPT = new URL(import.meta.url.endsWith('.ts') ? './workbook-worker.ts' : './workbook-worker.js', import.meta.url);
 /** Does not cover buffers. The reader bounds those itself: it streams the parts, and limits cells and characters. */
 const HEAP_MIB_MAX = 1_024;
-/** Writing a smaller table costs less than starting a thread. */
-const INLINE_CELLS_MAX = 20_000;
 
 /** Workbooks are parsed one at a time, so their memory does not add up. */
 let previous: Promise<unknown> = Promise.resolve();
 
 /** @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
 export async function readWorkbookInWorker(job: ReadJob, heapMibMax = HEAP_MIB_MAX): Promise<Sheet> {
-  const running = previous.then(() => runWorker<ReadReply>(job, heapMibMax));
+  const running = previous.then(() => runWorker(job, heapMibMax));
   previous = running.then(() => undefined, () => undefined);
   const reply = await running;
   if ('error' in reply) throw new ApiError(reply.error.code, reply.error.message);
@@ -46,20 +37,12 @@ export async function readWorkbookInWorker(job: ReadJob, heapMibMax = HEAP_MIB_M
   return { ...reply.sheet, rows };
 }
 
-/** @throws ApiError `VALUE_TOO_LARGE`. */
-export async function writeWorkbookInWorker(rows: WriteJob['rows']): Promise<Uint8Array> {
-  if (rows.length * (rows[0]?.length ?? 0) <= INLINE_CELLS_MAX) return writeWorkbook(rows);
-  const reply = await runWorker<WriteReply>({ rows });
-  if ('error' in reply) throw new ApiError(reply.error.code, reply.error.message);
-  return reply.file;
-}
-
-function runWorker<Reply>(job: ReadJob | WriteJob, heapMibMax?: number): Promise<Reply> {
+function runWorker(job: ReadJob, heapMibMax: number): Promise<ReadReply> {
   return new Promise((resolve, reject) => {
-    const worker = new Worker(SCRIPT, { workerData: job, ...(heapMibMax !== undefined && { resourceLimits: { maxOldGenerationSizeMb: heapMibMax } }) });
+    const worker = new Worker(SCRIPT, { workerData: job, resourceLimits: { maxOldGenerationSizeMb: heapMibMax } });
     worker.once('message', resolve);
     worker.once('error', (error: NodeJS.ErrnoException) => {
-      const isOutOfMemory = heapMibMax !== undefined && error.code === 'ERR_WORKER_OUT_OF_MEMORY';
+      const isOutOfMemory = error.code === 'ERR_WORKER_OUT_OF_MEMORY';
       reject(isOutOfMemory ? new ApiError('VALUE_TOO_LARGE', `Reading this workbook takes more than ${heapMibMax} MiB of memory: split it into smaller files.`) : error);
     });
     worker.once('exit', () => reject(new Error('The workbook worker exited without a result.')));

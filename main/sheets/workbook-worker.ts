@@ -1,10 +1,8 @@
-/** The worker thread that parses or writes one workbook. */
+/** The worker thread that parses one workbook. */
 import { serialize } from 'node:v8';
 import { parentPort, workerData } from 'node:worker_threads';
 import { errorBody } from '../api/api-error.ts';
-import { revived } from './sheet.ts';
-import type { ReadJob, ReadReply, WriteJob, WriteReply } from './workbook-thread.ts';
-import { writeWorkbook } from './write-workbook.ts';
+import type { ReadJob, ReadReply } from './workbook-thread.ts';
 import { readWorkbook } from './xlsx/read-workbook.ts';
 
 /** The member deserializes a batch in a few milliseconds, and serves requests in between. */
@@ -22,14 +20,5 @@ async function read({ bytes, sheet: wanted }: ReadJob): Promise<ReadReply> {
   }
 }
 
-async function write({ rows }: WriteJob): Promise<WriteReply> {
-  try {
-    return { file: await writeWorkbook(rows.map((row) => row.map(revived))) };
-  } catch (error) {
-    return { error: errorBody(error) };
-  }
-}
-
-const job = workerData as ReadJob | WriteJob;
-const reply = 'rows' in job ? await write(job) : await read(job);
+const reply = await read(workerData as ReadJob);
 parentPort?.postMessage(reply, 'batches' in reply ? reply.batches : []);

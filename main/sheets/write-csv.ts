@@ -1,12 +1,12 @@
 /** Tables as CSV that Excel, LibreOffice and Google Sheets open as it is meant. */
 import { guarded } from './guard.ts';
-import { spell, type Cell } from './sheet.ts';
+import { spell, type Cell, type Rows } from './sheet.ts';
 
 /** Without it Excel takes UTF-8 for the code page of its system. */
 const MARK = '\uFEFF';
 const NEEDS_QUOTES = /[",;\t\r\n]|^\s|\s$/;
 
-export function* writeCsv(rows: readonly (readonly Cell[])[]): Generator<string, void> {
+export function* writeCsv(rows: Rows): Generator<string, void> {
   yield MARK;
   for (const row of rows) yield `${row.map(csvCell).join(',')}\r\n`;
 }

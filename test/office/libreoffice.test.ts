@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import { exportTable, writeCsv, writeWorkbook } from '../../main/sheets/index.ts';
+import { exportTable, writeTable } from '../../main/sheets/index.ts';
 import { removeDir, temporaryDir } from '../cluster/member-harness.ts';
 import { PATIENCE_MS, TIMEOUT } from '../patience.ts';
 import { provideLibreOffice } from '../provide/libreoffice.ts';
@@ -22,8 +22,8 @@ before(async () => {
   program = await provideLibreOffice();
   dir = await temporaryDir();
   const { rows } = await exportTable(officeBucket().engine, 'b');
-  await writeFile(join(dir, 'text.csv'), [...writeCsv(rows)].join(''));
-  await writeFile(join(dir, 'workbook.xlsx'), await writeWorkbook(rows));
+  await writeFile(join(dir, 'text.csv'), writeTable(rows, 'csv'));
+  await writeFile(join(dir, 'workbook.xlsx'), writeTable(rows, 'xlsx'));
 }, TIMEOUT);
 after(() => removeDir(dir));
 

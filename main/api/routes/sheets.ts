@@ -2,7 +2,7 @@
 import { ApiError } from '../api-error.ts';
 import { markStale } from '../away.ts';
 import type { Dispatch } from '../dispatch.ts';
-import { readBody, sendBytes, sendJson } from '../exchange.ts';
+import { drained, readBody, sendJson, setSafeHeaders } from '../exchange.ts';
 import { refuseForm, refuseOneLine } from '../form-body.ts';
 import { toBucket } from '../names.ts';
 import { pick } from '../query.ts';
@@ -41,13 +41,21 @@ export function sheetRoutes(dispatch: Dispatch): readonly Route[] {
       async handle({ query, response }, { bucket = '' }) {
         const { format = 'csv' } = pick(query, { format: 'text' });
         if (format !== 'csv' && format !== 'xlsx') throw new ApiError('BAD_REQUEST', 'format: csv or xlsx');
-        const { CSV_TYPE, exportTable, WORKBOOK_TYPE, writeCsv, writeWorkbook } = await sheets();
+        const { CSV_TYPE, exportTable, WORKBOOK_TYPE, writeTable } = await sheets();
         const { rows, leftOut, inConflict, away } = await exportTable(dispatch.engine(), toBucket(bucket));
-        const bytes = format === 'csv' ? Buffer.from([...writeCsv(rows)].join('')) : await writeWorkbook(rows);
+        const chunks = writeTable(rows, format);
+        // A table that does not fit the format is refused here, before any header is set.
+        let next = await chunks.next();
         if (away !== undefined) markStale(response, { away });
         response.setHeader('X-Left-Out', leftOut);
         response.setHeader('X-In-Conflict', inConflict);
-        sendBytes(response, 200, format === 'csv' ? CSV_TYPE : WORKBOOK_TYPE, bytes);
+        response.setHeader('Content-Type', format === 'csv' ? CSV_TYPE : WORKBOOK_TYPE);
+        setSafeHeaders(response);
+        while (next.done !== true && !response.destroyed) {
+          if (!response.write(next.value)) await drained(response);
+          next = await chunks.next();
+        }
+        response.end();
       },
     },
   ];

@@ -72,8 +72,12 @@ test('SH-12 a window saves a table alone, and says what it may lack', async () =
   const calls = transferCalls(() => engine);
   const { transferId } = await calls.startExport({ bucket: 'b', format: 'csv' });
   let part: ExportPart = await calls.nextExport({ transferId });
-  while (!part.isDone) part = await calls.nextExport({ transferId });
-  assert.deepEqual([Buffer.from(part.text, 'base64').toString(), part.maybeStale, part.away], ['\uFEFFkey,Room\r\nlamp,B12\r\n', true, AWAY]);
+  const pieces = [Buffer.from(part.text, 'base64')];
+  while (!part.isDone) {
+    part = await calls.nextExport({ transferId });
+    pieces.push(Buffer.from(part.text, 'base64'));
+  }
+  assert.deepEqual([Buffer.concat(pieces).toString(), part.maybeStale, part.away], ['\uFEFFkey,Room\r\nlamp,B12\r\n', true, AWAY]);
 });
 
 test('TS-123 a folder that is partly elsewhere goes back as far as it is here', async () => {

@@ -52,10 +52,10 @@ export class OneBucket {
   }
 }
 
-function siblingOf(value: Uint8Array | undefined, writtenAt: number): Sibling {
+export function siblingOf(value: Uint8Array | undefined, writtenAt: number): Sibling {
   return { value, contentType: 'application/json', dot: `a:${writtenAt + 1}`, writtenBy: 'ada', writtenAt };
 }
 
-function entryOf(key: string): IndexEntry {
+export function entryOf(key: string): IndexEntry {
   return { key, live: 1, siblings: 1, contentType: 'application/json', size: 1, writtenBy: 'ada', writtenAt: 0, hash: new Uint8Array(8) };
 }

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { importSheet, writeCsv } from '../../../../main/sheets/index.ts';
+import { importSheet } from '../../../../main/sheets/index.ts';
+import { writeCsv } from '../../../../main/sheets/write-csv.ts';
 import { readCsv as readSheet } from '../../../../main/sheets/read-csv.ts';
 import { OneBucket } from './one-bucket.ts';
 
