@@ -23,6 +23,7 @@ const OTHERS: readonly (readonly [begin: RegExp, what: string])[] = [
   [/^%PDF-/, 'a PDF'],
   [/^\{\\rtf/, 'a text document'],
 ];
+const OPENING_FENCE = /^\s*(`{3,})\w* *\r?\n/;
 const NUMBER = /^ *[-+]?[\d.,]+ *$/;
 
 /** @throws ApiError `BAD_REQUEST` where the bytes are no text, or one that has no rows. */
@@ -32,8 +33,9 @@ export async function readCsv(bytes: Uint8Array, contentType: string): Promise<S
   if (reading === undefined) throw new ApiError('BAD_REQUEST', 'This file is no text: save the table as CSV or XLSX.');
   const [, other] = OTHERS.find(([begin]) => begin.test(reading.value)) ?? [];
   if (other !== undefined) throw new ApiError('BAD_REQUEST', `This file is ${other}: open it in a spreadsheet, and save it as XLSX or CSV.`);
-  const told = SEPARATOR_LINE.exec(reading.value);
-  const text = reading.value.slice(told?.[0].length ?? 0);
+  const content = unfenced(reading.value);
+  const told = SEPARATOR_LINE.exec(content);
+  const text = content.slice(told?.[0].length ?? 0);
   const { charset, isGuess } = reading;
   const letters = charset === 'utf-8' ? { hasWrongBytes: isGuess } : { letters: { charset, isGuess } };
   const named = told?.[1] ?? (essenceOf(contentType) === TAB_TYPE ? TAB : undefined);
@@ -49,6 +51,14 @@ export async function readCsv(bytes: Uint8Array, contentType: string): Promise<S
     if (hasStrayQuote) strayQuotes.push(rows.length);
   }
   return { rows, isTyped: false, ...(strayQuotes.length > 0 && { strayQuotes }), ...letters };
+}
+
+/** A table copied from a chat or a Markdown page may have a code fence around it. */
+function unfenced(text: string): string {
+  const [opening, fence] = OPENING_FENCE.exec(text) ?? [];
+  if (opening === undefined || fence === undefined) return text;
+  const rest = text.slice(opening.length).trimEnd();
+  return rest.endsWith(`\n${fence}`) ? rest.slice(0, -fence.length) : text;
 }
 
 /** The one that gives the most rows of one width. Between equals it is the one that cuts no text, then the one with the widest rows. */

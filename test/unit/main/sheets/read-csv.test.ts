@@ -100,6 +100,12 @@ test('SH-1 a table that is drawn within a cell stays in it', async () => {
   }
 });
 
+test('SH-1 a code fence around the table is no row', async () => {
+  const fenced = ['```csv\nName,Count\nLamp,3\n```\n', '\r\n```\r\nName;Count\r\nLamp;3\r\n```', '````md\n| Name | Count |\n|---|---|\n| Lamp | 3 |\n````\n\n'];
+  for (const text of fenced) assert.deepEqual((await readCsv(Buffer.from(text), 'text/csv')).rows.filter((row) => row.join('') !== ''), [['Name', 'Count'], ['Lamp', '3']], text);
+  await cut([['Name', 'Code'], ['Lamp', '```'], ['```', '3']], ',');
+});
+
 test('SH-1 an inch mark above a drawn table opens no cell', async () => {
   assert.deepEqual((await readCsv(Buffer.from('Monitors 27"\n| Name | Count |\n|---|---|\n| Lamp | 3 |'), 'text/csv')).rows, [['Monitors 27"'], ['Name', 'Count'], [], ['Lamp', '3']]);
 });
