@@ -1,6 +1,7 @@
 /**
  * The default heading row, for when nobody has chosen one. It is the first row that fills most columns. Remarks beside
- * the table can make that a data row, so an earlier row of at least half the usual width competes with it.
+ * the table can make that a data row, so an earlier row competes with it if it has most of the usual width or spans a
+ * block of columns.
  *
  *     Inventory 2026                                   a title
  *     Name     Count   Place                           the headings
@@ -15,23 +16,32 @@ import { dateOf } from './spellings.ts';
 const HEAD_ROWS_MAX = 20;
 /** Rows that tell how wide a row is here. */
 const SAMPLE_ROWS = 200;
-/** The names stand where at least this share of all columns has something. */
+/** A heading row fills at least this share of all columns, or of a usual row. */
 const HEAD_SHARE = 0.6;
+/** A cell such as `Team:` labels its neighbour, not a column. */
+const LABEL = /:\s*$/;
+
+export interface HeadingHints {
+  /** The caller knows that the table has headings. */
+  readonly isThere: boolean;
+  /** The name of a column that must exist. */
+  readonly wanted: string | undefined;
+  /** The sheet's column for each cell of a row, if the rows omit empty columns. */
+  readonly columns: readonly number[] | undefined;
+}
 
 /**
  * @param used The columns that have a value.
- * @param isThere The caller knows that the table has headings.
- * @param wanted The name of a column that must exist.
  * @returns `undefined` if the first full row is data.
  */
-export function headOf(rows: readonly TableRow[], used: readonly number[], isThere: boolean, wanted?: string): TableRow | undefined {
+export function headOf(rows: readonly TableRow[], used: readonly number[], { isThere, wanted, columns }: HeadingHints): TableRow | undefined {
   const widths = rows.slice(0, SAMPLE_ROWS).map((row) => filledIn(row, used).length);
   const usual = widths.toSorted((a, b) => a - b)[Math.floor(widths.length / 2)] ?? 0;
   const fullAt = widths.slice(0, HEAD_ROWS_MAX).findIndex((width) => width >= HEAD_SHARE * used.length);
   const full = rows[fullAt];
   const above = rows.slice(0, full === undefined ? HEAD_ROWS_MAX : fullAt);
-  const first = above.find((_, at) => (widths[at] ?? 0) > 1 && (widths[at] ?? 0) >= usual / 2);
-  const head = first !== undefined && (full === undefined || isHeadOf(first, full, rows, used)) ? first : full;
+  const first = above.find((row, at) => (widths[at] ?? 0) > 1 && ((widths[at] ?? 0) >= HEAD_SHARE * usual || isBlock(row, used, columns)));
+  const head = first !== undefined && (full === undefined || isHeadOf(first, full, { rows, used, columns })) ? first : full;
   const isHead = head !== undefined && (isThere || head.cells.some((cell) => columnName(cell) === wanted) || (head.cells.some(isName) && !isData(head, rows, used)));
   return isHead ? lowestOf(head, rows) : undefined;
 }
@@ -55,10 +65,14 @@ function lowestOf(head: TableRow, rows: readonly TableRow[]): TableRow {
   return next !== undefined && isPart ? lowestOf(next, rows) : head;
 }
 
-/** Whether `first` beats the later row `full`. A row of names beats one with values; between equals, the row wins that leaves fewer cells unnamed or out. */
-function isHeadOf(first: TableRow, full: TableRow, rows: readonly TableRow[], used: readonly number[]): boolean {
-  const isAllNames = ({ cells }: TableRow): boolean => cells.every((cell) => isEmpty(cell) || isName(cell));
-  if (isAllNames(first) !== isAllNames(full)) return isAllNames(first);
+/**
+ * Whether `first` beats the later row `full`. A row of names beats one with values, but `first` must also span a block,
+ * because headings can be years. Otherwise the row wins that leaves fewer cells unnamed or out.
+ */
+function isHeadOf(first: TableRow, full: TableRow, { rows, used, columns }: { readonly rows: readonly TableRow[]; readonly used: readonly number[] } & Pick<HeadingHints, 'columns'>): boolean {
+  const isAllNames = ({ cells }: TableRow): boolean => cells.every((cell) => isEmpty(cell) || (isName(cell) && !LABEL.test(spell(cell))));
+  if (isAllNames(full) && !isAllNames(first)) return false;
+  if (isAllNames(first) && !isAllNames(full) && isBlock(first, used, columns)) return true;
   return unnamedBelow(first, rows, used) <= unnamedBelow(full, rows, used) + rowsAbove(full, rows).reduce((sum, row) => sum + filledIn(row, used).length, 0);
 }
 
@@ -70,6 +84,15 @@ export function rowsAbove(head: TableRow | undefined, rows: readonly TableRow[])
 function unnamedBelow(head: TableRow, rows: readonly TableRow[], used: readonly number[]): number {
   const unnamed = used.filter((index) => isEmpty(head.cells[index]));
   return rows.slice(rows.indexOf(head) + 1, SAMPLE_ROWS).reduce((sum, row) => sum + filledIn(row, unnamed).length, 0);
+}
+
+/** Whether the row fills all columns between two empty columns, and no others. */
+function isBlock(row: TableRow, used: readonly number[], columns: HeadingHints['columns']): boolean {
+  const columnOf = (index: number): number => columns?.[index] ?? index;
+  const filled = filledIn(row, used).map(columnOf);
+  const from = filled[0] ?? 0;
+  const to = filled.at(-1) ?? 0;
+  return filled.length === to - from + 1 && !used.map(columnOf).some((column) => column === from - 1 || column === to + 1);
 }
 
 function filledIn({ cells }: TableRow, columns: readonly number[]): readonly number[] {

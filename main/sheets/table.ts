@@ -61,7 +61,7 @@ export interface TableOptions {
 /** @throws ApiError `BAD_REQUEST` if the chosen heading row is empty. */
 export async function readTable(sheet: Sheet, options: TableOptions = {}): Promise<Table> {
   const filled = sheet.rows.filter(({ cells }) => !cells.every(isEmpty));
-  const head = await headingRow(filled, options);
+  const head = await headingRow(filled, sheet.columns, options);
   const headAt = head === undefined ? -1 : filled.indexOf(head);
   const rows = filled.slice(headAt + 1);
   const used = await usedColumns(filled.slice(Math.max(0, headAt)));
@@ -80,8 +80,8 @@ export async function readTable(sheet: Sheet, options: TableOptions = {}): Promi
   return { columns, rows, head, above: rowsAbove(head, filled).map(({ number }) => number) };
 }
 
-async function headingRow(rows: readonly TableRow[], { headerRow, hasHeadings, keyColumn }: TableOptions): Promise<TableRow | undefined> {
-  if (headerRow === undefined) return hasHeadings === false ? undefined : headOf(rows, await usedColumns(rows), hasHeadings === true, keyColumn);
+async function headingRow(rows: readonly TableRow[], columns: Sheet['columns'], { headerRow, hasHeadings, keyColumn }: TableOptions): Promise<TableRow | undefined> {
+  if (headerRow === undefined) return hasHeadings === false ? undefined : headOf(rows, await usedColumns(rows), { isThere: hasHeadings === true, wanted: keyColumn, columns });
   if (headerRow === 0) return undefined;
   const head = rows.find(({ number }) => number === headerRow);
   if (head !== undefined) return head;

@@ -22,6 +22,17 @@ test('SH-1 a legend beside a table does not hide its headings', async () => {
   assert.deepEqual(await read('Name Count Place', 'Lamp 3 A1 - Sign Means Who', 'Chair 4 B2 - x sold Ada', 'Desk 5 B2 - y lent Bob', 'Saw 6 C2'), { names: 'Name Count Place E F G', rows: 4, above: [] });
 });
 
+test('SH-1 a legend may be wider than its table, also in a sheet without its empty columns', async () => {
+  const lines = ['Name Count', 'Lamp 3 - Sign Means Who', 'Saw 4 - x sold Ada', 'Axe 5 - y lent Bob'];
+  assert.deepEqual(await read(...lines), { names: 'Name Count D E F', rows: 3, above: [] });
+  const sparse = { ...sheetOf(lines.map((line) => line.replace(' -', '').split(' '))), columns: [0, 1, 3, 4, 5] };
+  assert.deepEqual((await readTable(sparse)).columns.map(({ name }) => name), ['Name', 'Count', 'D', 'E', 'F']);
+});
+
+test('SH-1 a remark does not replace headings that are years', async () => {
+  assert.deepEqual(await read('Owner Ada', 'Item 2024 2025 2026', 'Lamp 3 4 5', 'Saw 4 5 6'), { names: 'Item 2024 2025 2026', rows: 2, above: [1] });
+});
+
 test('SH-1 a list without headings loses no row', async () => {
   assert.deepEqual(await read('1 Lamp', '2 Saw', '3 Nail'), { names: 'A B', rows: 3, above: [] });
   assert.deepEqual(await read('Year 2025', '1 Saw', '2 Nail'), { names: 'Year 2025', rows: 2, above: [] });
@@ -42,7 +53,7 @@ test('SH-1 rows above the headings are named, a title is none', async () => {
 });
 
 test('SH-1 labels above a table with many empty cells are no headings', async () => {
-  for (const above of [['Date 2026-03-02', 'Author Anna'], ['Year 2026']]) {
+  for (const above of [['Date 2026-03-02', 'Author Anna'], ['Team: Sales', 'Author: Anna'], ['Year 2026']]) {
     const found = await read(...above, 'Name Count Place Owner Serial', 'Lamp 3', 'Chair 4', 'Desk 5', 'Saw 1', 'Axe 1');
     assert.deepEqual(found, { names: 'Name Count Place Owner Serial', rows: 5, above: above.map((_, at) => at + 1) });
   }
