@@ -11,7 +11,7 @@ const FALSE_LEAP_DAY = 60;
 /** Under a time format, a few days are the overflow of a sum such as 22:00 + 8:00. More are a date that the format hides. */
 const OVERFLOW_DAYS_MAX = 366;
 const RANGE_MS = { from: Date.parse('0001-01-01'), to: Date.UTC(10_000, 0, 1) } as const;
-const ISO_DATE_TIME = /^(\d{4}-\d\d-\d\d)?T?(?:(\d\d):(\d\d)(?::(\d\d(?:\.\d+)?))?)?(?:Z|[+-]\d\d:\d\d)?$/;
+const ISO_DATE_TIME = /^(\d{4}-\d\d-\d\d)?[T ]?(?:(\d\d):(\d\d)(?::(\d\d(?:\.\d+)?))?)?(?:Z|[+-]\d\d:\d\d)?$/;
 const ISO_DURATION = /^(-)?P(?:(\d+)D)?(?:T(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?)?$/;
 
 /** @returns a date, or the text of a time or a duration; the number itself if it is beyond the calendar. */

@@ -22,6 +22,8 @@ const LOCALE_DATES: readonly number[] = [27, 28, 29, 30, 31, 34, 35, 36, 50, 51,
 const LOCALE_TIMES: readonly number[] = [32, 33, 75, 76, 78, 80];
 /** LibreOffice's codes for the week, the quarter and the weekday. */
 const LIBREOFFICE_DATE_CODES = /WW|QQ?|N{2,4}/g;
+/** LibreOffice's modifiers for numerals and calendars. They change only how a value is shown. */
+const LIBREOFFICE_MODIFIERS = /\[(?:NatNum|~)[^[\]]*\]/gi;
 /** Excel allows 255. */
 const CODE_CHARS_MAX = 2_048;
 const LITERALS: readonly string[] = [numfmt.TOKEN_STRING, numfmt.TOKEN_ESCAPED, numfmt.TOKEN_SPACE, numfmt.TOKEN_MINUS, numfmt.TOKEN_PLUS, numfmt.TOKEN_SLASH, numfmt.TOKEN_PAREN, numfmt.TOKEN_CHAR];
@@ -52,7 +54,7 @@ export function formatCode(digits: string, { pattern }: CodeFormat): string {
 function formatOf(id: number, customCode: string | undefined): NumberFormat {
   if (customCode === undefined && LOCALE_DATES.includes(id)) return { kind: 'date' };
   if (customCode === undefined && LOCALE_TIMES.includes(id)) return { kind: 'time' };
-  const code = customCode ?? numfmt.getFormatFromId(id) ?? 'General';
+  const code = customCode?.replace(LIBREOFFICE_MODIFIERS, '') ?? numfmt.getFormatFromId(id) ?? 'General';
   if (code.length > CODE_CHARS_MAX) return undefined;
   const { type } = numfmt.getFormatInfo(code.replace(LIBREOFFICE_DATE_CODES, 'd'));
   if (type === 'error') return undefined;

@@ -64,8 +64,9 @@ export class Package {
     }
   }
 
+  /** An empty part counts as absent. */
   has(part: string): boolean {
-    return this.#entries.has(normalized(part));
+    return (this.#entries.get(normalized(part))?.uncompressedSize ?? 0) > 0;
   }
 
   /** The relationships of a part by their ids. The part `''` is the package itself. */
@@ -114,7 +115,8 @@ export class Package {
     } catch (error) {
       throw damaged(`${part} cannot be unpacked (${error instanceof Error ? error.message : String(error)})`);
     }
-    if (checksum !== entry.crc32) throw damaged(`the checksum of ${part} is wrong`);
+    // A writer that computes no checksum leaves zero.
+    if (entry.crc32 !== 0 && checksum !== entry.crc32) throw damaged(`the checksum of ${part} is wrong`);
   }
 }
 
@@ -127,6 +129,8 @@ class XmlStream {
   #text = '';
   #tokenBytes = 0;
   #hasRoot = false;
+  /** A CR at the end of a chunk, whose LF may begin the next chunk. */
+  #pending = '';
 
   constructor(part: string, visitor: XmlVisitor) {
     this.#part = part;
@@ -157,7 +161,10 @@ class XmlStream {
     this.#tokenBytes += chunk.length;
     if (this.#tokenBytes > TOKEN_BYTES_MAX) throw damaged(`${this.#part} has a tag or a text of more than ${TOKEN_BYTES_MAX / MIB} MiB`);
     this.#decoder ??= new TextDecoder(encodingOf(chunk));
-    this.#parser.write(this.#decoder.decode(chunk, { stream: true }));
+    const text = this.#pending + this.#decoder.decode(chunk, { stream: true });
+    this.#pending = text.endsWith('\r') ? '\r' : '';
+    // XML reads CR LF as one line feed, before it resolves references such as `&#13;`.
+    this.#parser.write(text.slice(0, text.length - this.#pending.length).replaceAll('\r\n', '\n'));
   }
 
   end(): void {

@@ -36,7 +36,7 @@ export async function readSharedStrings(archive: Package, part: string): Promise
   return strings;
 }
 
-/** XML reads CR LF as one line feed, and a workbook writes control characters as `_x000D_`. */
+/** A workbook writes control characters as `_x000D_`. */
 export function decodeText(text: string): string {
-  return text.replace(/\r\n|_x([0-9A-Fa-f]{4})_/g, (_, hex?: string) => (hex === undefined ? '\n' : String.fromCharCode(parseInt(hex, 16))));
+  return text.replace(/_x([0-9A-Fa-f]{4})_/g, (_, hex: string) => String.fromCharCode(parseInt(hex, 16)));
 }

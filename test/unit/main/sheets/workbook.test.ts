@@ -38,18 +38,24 @@ test('SH-17 the 1904 date system is read in each spelling', async () => {
 });
 
 test('SH-17 a number is a date under each date format', async () => {
-  for (const format of ['yyyymmdd', 'ddmmyyyy', '[$-F800]dddd\\,\\ mmmm', 'yyyy-mm-ddThh:mm:ss', '[$-411]ggge"年"m"月"', 'WW', 'mm:ss.0']) assert.equal(await shown(46_083, format), '2026-03-02', format);
+  for (const format of ['yyyymmdd', 'ddmmyyyy', '[$-F800]dddd\\,\\ mmmm', 'yyyy-mm-ddThh:mm:ss', '[$-411]ggge"年"m"月"', 'WW', '[NatNum12 MMMM=upper]d mmmm', '[~gregorian]yyyy-mm-dd', 'mm:ss.0']) assert.equal(await shown(46_083, format), '2026-03-02', format);
   for (const format of ['0.00" m"', '[Red]0', '\\h0', 'Standard', '00" kg"', '#,##00']) assert.equal(await shown(7, format), '7', format);
 });
 
 test('SH-17 ISO dates, times and durations are read', async () => {
-  for (const [stored, format, text] of [['06:30:00', 'h:mm', '06:30'], ['2026-03-02T14:00:00Z', 'General', '2026-03-02T14:00'], ['PT30H5M', '[h]:mm', '30:05']]) {
+  for (const [stored, format, text] of [['06:30:00', 'h:mm', '06:30'], ['2026-03-02T14:00:00Z', 'General', '2026-03-02T14:00'], ['2026-03-02 14:00:00', 'General', '2026-03-02T14:00'], ['PT30H5M', '[h]:mm', '30:05']]) {
     assert.equal(await valueOf(`<c s="1" t="d"><v>${stored}</v></c>`, format), text);
   }
 });
 
 test('SH-17 rich text is joined, without its phonetic guides', async () => {
   assert.equal(await valueOf('<x:c t="inlineStr"><x:is><x:r><x:t>a&amp;</x:t></x:r><x:r><x:t><![CDATA[<b>]]>_x0009_</x:t></x:r><x:rPh><x:r><x:t>c</x:t></x:r></x:rPh></x:is></x:c>'), 'a&<b>\t');
+});
+
+test('SH-17 a literal CR LF is one line feed, and an escaped one is kept', async () => {
+  assert.equal(await valueOf('<c t="inlineStr"><is><t>a\r\nb&#13;&#10;c_x000D_\r\nd</t></is></c>'), 'a\nb\r\nc\r\nd');
+  // Long enough that chunks end between CR and LF.
+  assert.equal(await valueOf(`<c t="inlineStr"><is><t>${'a\r\n'.repeat(30_000)}</t></is></c>`), 'a\n'.repeat(30_000));
 });
 
 test('SH-14 durations keep their days, and codes their zeros', async () => {
@@ -80,6 +86,18 @@ test('SH-19 damaged and exploding workbooks are refused with their cause', async
   const files = [[whole.subarray(0, -30), /zip directory/], [declaring(2 ** 28), /more than 200 times/], [declaring(10), /too many bytes/], [workbook({ One: '' }, { parts: { [SHEET]: '<worksheet><sheetData><row>' } }), /ends inside <row>/], [repeated, /characters/]] as const;
   for (const [file, message] of files) await assert.rejects(readWorkbook(file), { message });
   assert.equal((await readWorkbook(Buffer.concat([whole, Buffer.from('\r\n')]))).rows.length, 1);
+});
+
+test('SH-19 a wrong checksum is damage, an omitted checksum or an empty optional part is not', async () => {
+  const withChecksum = (checksum: number): Buffer => {
+    const file = workbook({ One: textRow('a') });
+    // In the zip directory, the checksum precedes the name by 30 bytes.
+    file.writeUInt32LE(checksum, file.lastIndexOf(SHEET) - 30);
+    return file;
+  };
+  await assert.rejects(readWorkbook(withChecksum(1)), { message: /checksum/ });
+  const withEmptyParts = workbook({ One: textRow('a') }, { parts: { '_rels/.rels': '', 'xl/worksheets/_rels/sheet0.xml.rels': '' } });
+  for (const file of [withChecksum(0), withEmptyParts]) assert.deepEqual((await readWorkbook(file)).rows[0]?.cells, ['a']);
 });
 
 test('SH-19 a worker that runs out of memory fails only its import', async () => {
