@@ -18,7 +18,7 @@
   ];
 </script>
 
-<div class="key">
+<div class="key source">
   {#if sheet.sheets.length > 1}
     <label class="key">
       Sheet
@@ -27,15 +27,17 @@
       </select>
     </label>
   {/if}
-  <label class="key">
-    <input type="checkbox" checked={sheet.hasHeadings} onchange={({ currentTarget }) => void sheet.setHeadings(currentTarget.checked)} data-testid="sheet-headings" /> Headings
-  </label>
-  {#if sheet.hasHeadings}
+  <div class="key">
     <label class="key">
-      in row
-      <input type="number" min="1" required value={sheet.headerRow} onchange={({ currentTarget }) => currentTarget.reportValidity() && void sheet.chooseHeaderRow(currentTarget.valueAsNumber)} data-testid="sheet-header-row" />
+      <input type="checkbox" checked={sheet.hasHeadings} onchange={({ currentTarget }) => void sheet.setHeadings(currentTarget.checked)} data-testid="sheet-headings" /> Headings
     </label>
-  {/if}
+    {#if sheet.hasHeadings}
+      <label class="key">
+        in row
+        <input type="number" min="1" required value={sheet.headerRow} onchange={({ currentTarget }) => currentTarget.reportValidity() && void sheet.chooseHeaderRow(currentTarget.valueAsNumber)} data-testid="sheet-header-row" />
+      </label>
+    {/if}
+  </div>
 </div>
 <label class="key">
   Each record is named by
@@ -72,6 +74,9 @@
     gap: var(--space-2);
     font-size: var(--size-s);
     font-weight: var(--weight-medium);
+  }
+  .source {
+    column-gap: var(--space-4);
   }
   ul {
     /* The buttons below stay in sight. */
