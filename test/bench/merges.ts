@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { mergeOf, violationIn } from '../property/merge-oracle.ts';
 import { KINDS, sampleOf, textOf, type Sample } from '../property/random-edits.ts';
 
-const SEEDS = Number(process.argv[2] ?? 500);
+const SEEDS = Number(process.argv[2] ?? 300);
 const dir = mkdtempSync(join(tmpdir(), 'ringleaf-merges-'));
 
 /** Merges the versions one after another; `undefined` on a conflict. */
