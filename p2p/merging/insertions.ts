@@ -32,7 +32,7 @@ export function unitedInsertions(blocks: readonly Lines[], above: string): Lines
 }
 
 function entriesOf(lines: Lines, block: number, places: Places): readonly Entry[] {
-  const outline = outlineOf(lines);
+  const outline = outlineOf(lines, true);
   const seen = new Map<number, number>();
   const entries = places.of(lines, outline).map((place, index) => {
     const line = lines[index] ?? '';

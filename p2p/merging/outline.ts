@@ -14,20 +14,22 @@ const HEADING = /^ {0,3}(#{1,6})(?:\s|$)/;
 const UNDERLINE = /^(?:=+|--+)\s*$/;
 const FENCE = /^\s*(`{3,}(?!.*`)|~{3,})/;
 const ITEM = /^\s*(?:(?:[-*+]|\d{1,9}[.)])(?:\s|$)|\|)/;
+const ROW = /^[\s>]*\|/;
 const TICK = /^(\s*(?:[-*+]|\d+[.)])\s+)\[[xX]\]/;
 const FRONT_MATTER = '---';
 /** Headings have the depths 1 to 6. */
 const TEXT_DEPTH = 7;
 const TAB = '    ';
 
-export function outlineOf(lines: readonly string[]): readonly OutlineLine[] {
+/** @param isFragment The lines are a part of a text, so their first row need not be the header of its table. */
+export function outlineOf(lines: readonly string[], isFragment = false): readonly OutlineLine[] {
   const ancestors: { readonly index: number; readonly depth: number }[] = [];
   /** The code block or table that the current line may continue. */
   let block: { readonly start: number; readonly end: number } | undefined;
   return lines.map((line, index) => {
     if (isBlank(line)) return { parent: -1, depth: Infinity };
     if (block !== undefined && index < block.end) return { parent: block.start, depth: Infinity };
-    const end = blockEnd(lines, index);
+    const end = blockEnd(lines, index, isFragment);
     block = end === undefined ? undefined : { start: index, end };
     const depth = depthOf(line, block === undefined ? lines[index + 1] : undefined);
     while ((ancestors.at(-1)?.depth ?? 0) >= depth) ancestors.pop();
@@ -87,20 +89,21 @@ function depthOf(line: string, next = ''): number {
 }
 
 /** The index after the last line of the code block, front matter or table that begins at `start`, if one does. */
-function blockEnd(lines: readonly string[], start: number): number | undefined {
+function blockEnd(lines: readonly string[], start: number, isFragment: boolean): number | undefined {
   const line = lines[start] ?? '';
   const find = (isFound: (text: string) => boolean): number => {
     let index = start + 1;
     while (index < lines.length && !isFound(lines[index] ?? '')) index += 1;
     return index;
   };
-  if (start === 0 && line.trim() === FRONT_MATTER) {
+  if (start === 0 && !isFragment && line.trim() === FRONT_MATTER) {
     const last = find((text) => text.trim() === FRONT_MATTER);
     return last < lines.length ? last + 1 : undefined;
   }
   const fence = FENCE.exec(line)?.[1];
   if (fence !== undefined) return find((text) => text.trim().startsWith(fence)) + 1;
-  return isDelimiterRow(lines[start + 1] ?? '') ? find((text) => !text.includes('|')) : undefined;
+  const isHeader = isDelimiterRow(lines[start + 1] ?? '') || (!isFragment && ROW.test(line));
+  return isHeader ? find((text) => !text.includes('|')) : undefined;
 }
 
 function isDelimiterRow(line: string): boolean {

@@ -82,7 +82,7 @@ const TABLE = row('Item', 'Count', 'Room') + row('---', '---', '---');
 
 test('LV-53 two different edits of one line are a question', () => {
   const lamp = (count: string, room: string): string => TABLE + row('Lamp', count, room);
-  const gloves = TABLE + row('Gloves S', '10', '') + row('Gloves M', '4', '');
+  const stock = row('Item', 'Size', 'Count', 'Remark') + row('---', '---', '---', '---');
   check({
     'tick and more words': { base: '- [ ] Pay invoice 12\n', one: '- [x] Pay invoice 12\n', other: '- [ ] Pay invoice 12 and 13\n', merged: undefined },
     'tick and another number': { base: '- [ ] Pay invoice 12\n', one: '- [x] Pay invoice 12\n', other: '- [ ] Pay invoice 13\n', merged: undefined },
@@ -90,13 +90,22 @@ test('LV-53 two different edits of one line are a question', () => {
     'two cells': { base: lamp('4', 'Hall'), one: lamp('3', 'Hall'), other: lamp('4', 'Lab'), merged: undefined },
     'one cell': { base: lamp('4', 'Hall'), one: lamp('3', 'Hall'), other: lamp('5', 'Hall'), merged: undefined },
     'a cell of a row that another row took the place of': {
-      base: gloves,
-      one: TABLE + row('Gloves M', '3', '') + row('Gloves L', '10', ''),
-      other: TABLE + row('Gloves S', '10', 'expired') + row('Gloves M', '4', ''),
+      base: stock + row('Gloves', 'S', '10', '') + row('Gloves', 'M', '4', ''),
+      one: stock + row('Gloves', 'M', '3', '') + row('Gloves', 'L', '10', ''),
+      other: stock + row('Gloves', 'S', '10', 'expired') + row('Gloves', 'M', '4', ''),
       merged: undefined,
     },
     'other line breaks': { base: 'a b\rc\n', one: 'a x b\rc\n', other: 'a b\rc d\n', merged: undefined },
   });
+});
+
+test('LV-28 a new row and a new column are a question, however the table is written', () => {
+  for (const [quote, dashes] of [['', ''], ['', '|---|\n'], ['> ', '> |---|---|\n']] as const) {
+    const table = (header: readonly string[], ...rows: readonly (readonly string[])[]): string => quote + row(...header) + dashes + rows.map((cells) => quote + row(...cells)).join('');
+    const [header, desk] = [['Item', 'Room'], ['Desk', 'Hall']];
+    const wider = table(header.toSpliced(1, 0, 'Count'), desk.toSpliced(1, 0, '2'));
+    check({ [quote + dashes]: { base: table(header, desk), one: wider, other: table(header, desk, ['Lamp', 'Attic']), merged: undefined } });
+  }
 });
 
 test('LV-53 each tick is an edit of its own', () => {

@@ -110,6 +110,7 @@
     color: var(--text-muted);
   }
   .last {
+    display: inline-block;
     color: var(--text);
     font-weight: var(--weight-strong);
   }
