@@ -72,3 +72,6 @@ export const INCARNATION_MAX = 4 * BOOTS_MAX * INCARNATIONS_A_BOOT;
 export const SETTINGS_VERSION_MAX = 2 ** 40;
 /** Reapings of a team. */
 export const EPOCH_MAX = 2 ** 40;
+
+/** Free disk space that files and large values leave to notes, whether they are uploaded here or come from teammates. */
+export const RESERVE_BYTES = 256 * 1024 * 1024;

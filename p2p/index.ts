@@ -4,7 +4,6 @@ export type { NodeConfig } from './config.ts';
 export * from './ports.ts';
 export type * from './types.ts';
 export { STAMP_MAX } from './causality/stamp.ts';
-export { RESERVE_BYTES } from './replica/disk-reserve.ts';
 export { storedBackups } from './replica/stored-backup.ts';
 export { storedKey, storedValues } from './replica/stored-values.ts';
 export type { StoredValue } from './replica/stored-values.ts';

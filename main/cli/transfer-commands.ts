@@ -143,7 +143,8 @@ function remarksOn({ sheet, headerRow, leftOut = {}, respelled = [], warnings = 
   const { above = [], totalRow, sheets = [], links, comments } = leftOut;
   return [
     ...(sheet === undefined ? [] : [`sheet ${printable(sheet)} was read (--sheet chooses another)`]),
-    `${headerRow === 0 ? 'no row' : `row ${headerRow}`} has the headings (--header-row chooses another)`,
+    // A running member of an earlier release reports no heading row.
+    ...(Number.isInteger(headerRow) ? [`${headerRow === 0 ? 'no row' : `row ${headerRow}`} has the headings (--header-row chooses another)`] : []),
     ...above.map((row) => `row ${row} stands above the names of the columns and is left out`),
     ...(totalRow === undefined ? [] : [`row ${totalRow} adds up those above it and is left out`]),
     ...sheets.map((name) => `sheet ${printable(name)} is left out`),

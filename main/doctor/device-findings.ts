@@ -1,5 +1,5 @@
 /** Finds faults of this device itself: its disk, its clock, its release. Pure. */
-import { RESERVE_BYTES } from '../../p2p/index.ts';
+import { RESERVE_BYTES } from '../../p2p/bounds.ts';
 import type { DoctorFacts, MemberFact } from './facts.ts';
 import type { Finding } from './report.ts';
 import { count, listed, megabytes, span } from './words.ts';

@@ -9,6 +9,7 @@
  * A refusal is a failed commit, which no release counts as a copy. Peers are told the level, and leave out of repair and
  * handoff what would be refused. Writes made on this device are not limited here.
  */
+import { RESERVE_BYTES } from '../bounds.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { KeyRef, MemberId } from '../types.ts';
@@ -18,8 +19,6 @@ import { decodeStored } from './object-summary.ts';
 export type SpaceLevel = MessageOf<'disk-space'>['level'];
 
 const MIB = 1024 * 1024;
-/** Free space that files and large values leave to notes, on upload too. */
-export const RESERVE_BYTES = 256 * MIB;
 /** Free space left to this device's own writes, and to LevelDB, which writes new tables before it deletes old ones. */
 const FLOOR_BYTES = 96 * MIB;
 /** The level rises only this far above its limit, so that it does not flap. */
