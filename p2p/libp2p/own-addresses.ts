@@ -7,7 +7,8 @@ import { hostOf } from './addresses.ts';
 /**
  * Every address at which the listeners accept connections. libp2p expands a wildcard to the adapters' addresses but
  * omits 169.254.0.0/16, which is all that a direct cable has. IPv6 link-local addresses stay omitted: they
- * cannot be dialled without the name of an adapter on the dialling machine.
+ * cannot be dialled without the name of an adapter on the dialling machine. `::1` is omitted where 127.0.0.1 serves
+ * the same port.
  *
  * @param listen The configured addresses.
  * @param bound The addresses that libp2p's listeners report.
@@ -16,7 +17,8 @@ export function listeningAddresses(listen: readonly string[], bound: readonly Mu
   const loopbackPorts = bound.flatMap((address) => /^\/ip4\/127\.0\.0\.1\/tcp\/(\d+)$/.exec(address.toString())?.[1] ?? []);
   const wildcardPorts = loopbackPorts.filter((port) => listen.includes(`/ip4/0.0.0.0/tcp/${port}`) || listen.includes('/ip4/0.0.0.0/tcp/0'));
   const linkLocal = wildcardPorts.flatMap((port) => ownIps().filter((ip) => ip.startsWith('169.254.')).map((ip) => multiaddr(`/ip4/${ip}/tcp/${port}`)));
-  return [...bound, ...linkLocal];
+  const redundant = wildcardPorts.map((port) => `/ip6/::1/tcp/${port}`);
+  return [...bound.filter((address) => !redundant.includes(address.toString())), ...linkLocal];
 }
 
 /** Whether a dial of this address stays on this machine. */
