@@ -61,7 +61,7 @@ test('WN-228 WN-140 WN-227 pictures stay with notes, and words in sight', TIMEOU
   await page.keyboard.press('Control+k');
   await page.getByTestId('palette-input').fill('zeppelin');
   await page.getByTestId('palette-item').first().filter({ hasText: 'Rounds' }).click();
-  await page.getByTestId('editor-text').locator('img[src^="blob:"]').waitFor();
+  await page.getByTestId('editor-text').locator('img[src^="data:image/svg+xml"]').waitFor();
   const words = page.getByTestId('editor-text').getByText('The zeppelin has landed.');
   await soon(async () => {
     const [place, height] = [await words.boundingBox(), await page.evaluate(() => innerHeight)];
