@@ -73,7 +73,7 @@ export function answerWords(outcome: DialOutcome, platform: string = process.pla
 /** Outcomes that a missing Local Network permission can cause: macOS reports no route, or the connection hangs. */
 const BLOCKED: readonly DialOutcome[] = ['timed-out', 'unreachable'];
 
-/** What to check on this operating system after a failed dial. */
+/** Advice on the permissions of this operating system that may have blocked a dial. */
 export function permissionAdvice(outcome: DialOutcome, platform: string): readonly string[] {
   if (platform !== 'darwin' || !BLOCKED.includes(outcome)) return [];
   return ['On this Mac, allow Ringleaf under System Settings, Privacy & Security, Local Network.'];

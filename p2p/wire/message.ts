@@ -149,7 +149,7 @@ export const messages = {
   /** Asks for the time by the peer's clock, and for its release. */
   about: question(35, { id }),
   'about-reply': reply(36, { id, wallMs: float, release: text(limits.RELEASE_BYTES) }),
-  /** What the sender's disk has space for: see `replica/disk-reserve.ts`. */
+  /** Announces the sender's level of free disk space: see `replica/disk-reserve.ts`. */
   'disk-space': question(72, { id, level: oneOf('ample', 'low', 'critical') }),
   'disk-space-reply': reply(73, { id }),
   /** To a few peers at each beat: I live, all that I know hashes to `root`, and news of others. */

@@ -23,7 +23,7 @@ export class EntryCopies {
   #lookTimer: ReturnType<typeof setTimeout> | undefined;
   #isClosed = false;
   placement = $state.raw<Placement | null>(null);
-  /** Of the version that is shown; `null` while they are unknown. */
+  /** The copies of the displayed version; `null` until they are known. */
   all = $state.raw<Copies | null>(null);
 
   constructor(ports: CopiesPorts) {

@@ -11,7 +11,7 @@ interface Statement {
 
 const NAME = /\b(?:old[a-z]{2}|(?:ann|ben|cy)[a-z]|eggs|toner)\b/;
 
-/** What a member makes of the sample; `undefined` if it asks. */
+/** The automatic merge of the sample; `undefined` if a person has to decide. */
 export function mergeOf({ kind, contentType, base, versions }: Sample): string | undefined {
   const [first, ...others] = [base, ...versions].map((doc, index) => ({ dot: `a:${index}`, value: textOf(kind, doc), contentType, encoding: 'utf8', deleted: false }) as const);
   return mergedByItself(others, first)?.value;
