@@ -43,8 +43,25 @@ export default tseslint.config(
     files: PURE_ROOMS,
     ignores: DRIVERS,
     rules: {
-      'no-restricted-globals': ['error', 'Date', 'performance', 'setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask', 'Promise', 'Buffer', 'process', 'console', 'fetch', 'crypto'],
-      'no-restricted-properties': ['error', { object: 'Math', property: 'random', message: 'Chance is a port: Random.' }],
+      'no-restricted-globals': [
+        'error',
+        'Date',
+        'performance',
+        'setTimeout',
+        'setInterval',
+        'setImmediate',
+        'queueMicrotask',
+        'Promise',
+        'Buffer',
+        'process',
+        'console',
+        'fetch',
+        'crypto',
+      ],
+      'no-restricted-properties': [
+        'error',
+        { object: 'Math', property: 'random', message: 'Chance is a port: Random.' },
+      ],
       'no-restricted-syntax': [
         'error',
         { selector: 'AwaitExpression', message: 'The core is step(event) → effects; only the driver awaits.' },
@@ -52,10 +69,7 @@ export default tseslint.config(
       ],
     },
   },
-  {
-    files: ['**/*.svelte', '**/*.svelte.ts'],
-    languageOptions: { parserOptions: { parser: tseslint.parser } },
-  },
+  { files: ['**/*.svelte', '**/*.svelte.ts'], languageOptions: { parserOptions: { parser: tseslint.parser } } },
   {
     files: ['**/*.svelte'],
     rules: {
@@ -73,7 +87,14 @@ export default tseslint.config(
   {
     files: ['renderer/**/*.{ts,svelte}'],
     rules: {
-      'no-restricted-properties': ['error', { object: 'URL', property: 'createObjectURL', message: 'A blob: URL has the origin of the window. Use renderer/files/blob-url.ts.' }],
+      'no-restricted-properties': [
+        'error',
+        {
+          object: 'URL',
+          property: 'createObjectURL',
+          message: 'A blob: URL has the origin of the window. Use renderer/files/blob-url.ts.',
+        },
+      ],
     },
   },
   {
@@ -83,7 +104,11 @@ export default tseslint.config(
       // `test()` gives a promise that the runner awaits.
       '@typescript-eslint/no-floating-promises': [
         'error',
-        { allowForKnownSafeCalls: [{ from: 'package', package: 'node:test', name: ['test', 'it', 'describe', 'suite', 'before', 'after'] }] },
+        {
+          allowForKnownSafeCalls: [
+            { from: 'package', package: 'node:test', name: ['test', 'it', 'describe', 'suite', 'before', 'after'] },
+          ],
+        },
       ],
       complexity: 'off',
     },

@@ -17,7 +17,9 @@ const ownIcon: Plugin = {
 const ICONS = new Map(
   ['icons/index.js', 'aliases/aliases.js'].flatMap((index) => {
     const text = readFileSync(new URL(`node_modules/@lucide/svelte/dist/${index}`, import.meta.url), 'utf8');
-    return [...text.matchAll(/default as (\w+)[^}]*\} from '[^']*?([\w-]+)\.(?:js|svelte)'/g)].map(([, name = '', file = '']) => [name, file] as const);
+    return [...text.matchAll(/default as (\w+)[^}]*\} from '[^']*?([\w-]+)\.(?:js|svelte)'/g)].map(
+      ([, name = '', file = '']) => [name, file] as const,
+    );
   }),
 );
 
@@ -28,11 +30,15 @@ const singleIcons: Plugin = {
   transform(code, id) {
     if (!id.endsWith('.svelte') || !code.includes('@lucide/svelte')) return null;
     const single = code.replaceAll(/import \{([^}]+)\} from '@lucide\/svelte';/g, (all, names: string) => {
-      const imports = names.split(',').map((name) => name.trim()).filter((name) => name !== '').map((name) => {
-        const [icon = '', local = icon] = name.split(' as ');
-        const file = ICONS.get(icon);
-        return file === undefined ? undefined : `import ${local} from '@lucide/svelte/icons/${file}';`;
-      });
+      const imports = names
+        .split(',')
+        .map((name) => name.trim())
+        .filter((name) => name !== '')
+        .map((name) => {
+          const [icon = '', local = icon] = name.split(' as ');
+          const file = ICONS.get(icon);
+          return file === undefined ? undefined : `import ${local} from '@lucide/svelte/icons/${file}';`;
+        });
       return imports.includes(undefined) ? all : imports.join(' ');
     });
     return { code: single, map: null };
@@ -55,7 +61,8 @@ const pdfParts: Plugin = {
     for (const { from, to, names } of PDF_PARTS) {
       const folder = new URL(`node_modules/pdfjs-dist/${from}/`, import.meta.url);
       for (const name of readdirSync(folder)) {
-        if (names.test(name)) this.emitFile({ type: 'asset', fileName: `${to}/${name}`, source: readFileSync(new URL(name, folder)) });
+        if (names.test(name))
+          this.emitFile({ type: 'asset', fileName: `${to}/${name}`, source: readFileSync(new URL(name, folder)) });
       }
     }
   },
@@ -72,8 +79,12 @@ const pdfImageBudget: Plugin = {
     const sizeCheck = 'if (maxImageSize !== -1 && w * h > maxImageSize) {';
     if (!code.includes(sizeCheck)) throw new Error('pdf.js has changed its check of image sizes.');
     const budget = JSON.stringify(fileURLToPath(new URL('renderer/files/pdf-image-budget.ts', import.meta.url)));
-    const refusal = 'if (!admitsImage(this, dict)) return this._sendImgData(`img_${this.idFactory.createObjId()}`, null);';
-    return { code: `import { admitsImage } from ${budget};\n${code.replace(sizeCheck, () => refusal + sizeCheck)}`, map: null };
+    const refusal =
+      'if (!admitsImage(this, dict)) return this._sendImgData(`img_${this.idFactory.createObjId()}`, null);';
+    return {
+      code: `import { admitsImage } from ${budget};\n${code.replace(sizeCheck, () => refusal + sizeCheck)}`,
+      map: null,
+    };
   },
 };
 
@@ -85,7 +96,12 @@ const dialFirst: Plugin = {
     handler(html) {
       const [link = '', file] = /<link rel="modulepreload"[^>]* href="([^"]*\/dial-[^"]*)">\s*/.exec(html) ?? [];
       if (file === undefined) throw new Error('The page does not name the script that dials.');
-      return html.replace(link, '').replace('<script type="module"', (others) => `<script type="module" crossorigin src="${file}"></script>\n    ${others}`);
+      return html
+        .replace(link, '')
+        .replace(
+          '<script type="module"',
+          (others) => `<script type="module" crossorigin src="${file}"></script>\n    ${others}`,
+        );
     },
   },
 };

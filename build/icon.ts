@@ -15,7 +15,8 @@ const MARKS: Readonly<Record<TrayState, string>> = {
   fine: '',
   conflicts: '<circle cx="384" cy="384" r="128" fill="#f3c64b" stroke="#10382b" stroke-width="28"/>',
   alone: '<circle cx="392" cy="392" r="92" fill="#10382b" stroke="#d5dbe0" stroke-width="44"/>',
-  problem: '<path d="M376 236 508 496H244Z" fill="#ff6b5e" stroke="#10382b" stroke-width="28" stroke-linejoin="round"/>',
+  problem:
+    '<path d="M376 236 508 496H244Z" fill="#ff6b5e" stroke="#10382b" stroke-width="28" stroke-linejoin="round"/>',
 };
 
 const svg = readFileSync(join(folder, 'icon.svg'), 'utf8');

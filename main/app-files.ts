@@ -54,7 +54,11 @@ export function isAppUrl(text: string): boolean {
 
 /** May the system open a URL? Only the web and mail, no program by a scheme of its own. */
 export function isOutsideUrl(text: string): boolean {
-  return text.length <= OUTSIDE_CHARS_MAX && URL.canParse(text) && ['http:', 'https:', 'mailto:'].includes(new URL(text).protocol);
+  return (
+    text.length <= OUTSIDE_CHARS_MAX &&
+    URL.canParse(text) &&
+    ['http:', 'https:', 'mailto:'].includes(new URL(text).protocol)
+  );
 }
 
 /** Is a URL the interface's own page, at any `#/route`? */

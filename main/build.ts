@@ -48,7 +48,15 @@ interface Part {
 const MAIN_BUNDLES: readonly Pick<Bundle, 'entries' | 'format'>[] = [
   { format: 'es', entries: { index: 'index.ts' } },
   { format: 'cjs', entries: { preload: 'preload.ts' } },
-  { format: 'es', entries: { member: 'member/utility-entry.ts', cli: 'cli/index.ts', 'search-worker': 'search/worker.ts', 'workbook-worker': 'sheets/workbook-worker.ts' } },
+  {
+    format: 'es',
+    entries: {
+      member: 'member/utility-entry.ts',
+      cli: 'cli/index.ts',
+      'search-worker': 'search/worker.ts',
+      'workbook-worker': 'sheets/workbook-worker.ts',
+    },
+  },
 ];
 
 const PARTS: readonly Part[] = [
@@ -59,7 +67,12 @@ const PARTS: readonly Part[] = [
     build: async (root, outDir) => {
       const packages = new Set<string>();
       const plugins = [packageCollector(packages)];
-      await viteBuild({ configFile: join(root, 'vite.config.ts'), logLevel: 'warn', plugins, build: { outDir, emptyOutDir: true } });
+      await viteBuild({
+        configFile: join(root, 'vite.config.ts'),
+        logLevel: 'warn',
+        plugins,
+        build: { outDir, emptyOutDir: true },
+      });
       writeThirdParty(outDir, packages);
     },
   },
@@ -73,7 +86,10 @@ const PARTS: readonly Part[] = [
       writeThirdParty(outDir, packages);
       // Electron starts a folder by its manifest. The project's own names no `main`: npm would ship that file.
       const { name, version } = MANIFEST;
-      writeFileSync(join(outDir, 'package.json'), `${JSON.stringify({ name, version, type: 'module', main: 'index.js' })}\n`);
+      writeFileSync(
+        join(outDir, 'package.json'),
+        `${JSON.stringify({ name, version, type: 'module', main: 'index.js' })}\n`,
+      );
       const icons = join(root, 'build/tray');
       if (existsSync(icons)) cpSync(icons, join(outDir, 'tray'), { recursive: true });
       if (existsSync(join(root, WINDOW_ICON))) cpSync(join(root, WINDOW_ICON), join(outDir, 'tray/window.png'));
@@ -171,7 +187,10 @@ async function filesOf(path: string): Promise<readonly string[]> {
   if (!existsSync(path)) return [];
   if (statSync(path).isFile()) return [path];
   const entries = await readdir(path, { recursive: true, withFileTypes: true });
-  return entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name)).sort();
+  return entries
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name))
+    .sort();
 }
 
 if (import.meta.main) {

@@ -100,7 +100,11 @@ const REFRESH = `  if command -v update-desktop-database >/dev/null 2>&1; then
 `;
 
 export function copyrightText(licence: string): string {
-  const body = licence.trim().split('\n').map((line) => (line.trim() === '' ? ' .' : ` ${line}`)).join('\n');
+  const body = licence
+    .trim()
+    .split('\n')
+    .map((line) => (line.trim() === '' ? ' .' : ` ${line}`))
+    .join('\n');
   return `Format: https://www.debian.org/doc/packaging-manuals/copyright-format/1.0/
 Upstream-Name: Ringleaf
 Comment: ${APP_FOLDER} holds the licences of Electron, Chromium and the bundled

@@ -4,13 +4,31 @@
  */
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { chmodSync, cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { PROJECT_ROOT } from './build.ts';
-import { APP_FOLDER, controlText, copyrightText, desktopEntry, launcherText, postinstText, postrmText } from './deb-files.ts';
+import {
+  APP_FOLDER,
+  controlText,
+  copyrightText,
+  desktopEntry,
+  launcherText,
+  postinstText,
+  postrmText,
+} from './deb-files.ts';
 
 const ARCHITECTURES: Readonly<Record<string, string>> = { x64: 'amd64', arm64: 'arm64' };
 const PLAIN = 0o644;
@@ -40,7 +58,13 @@ export async function makeDeb({ appDir, outDir, compressed }: DebOptions): Promi
     put(root, 'DEBIAN/postrm', postrmText(), PROGRAM);
     mkdirSync(outDir, { recursive: true });
     const made = join(outDir, `ringleaf_${version}_${architecture}.deb`);
-    await promisify(execFile)('dpkg-deb', ['--root-owner-group', ...(compressed ? ['-Zxz', '-z1'] : ['-Znone']), '--build', root, made]);
+    await promisify(execFile)('dpkg-deb', [
+      '--root-owner-group',
+      ...(compressed ? ['-Zxz', '-z1'] : ['-Znone']),
+      '--build',
+      root,
+      made,
+    ]);
     return made;
   } finally {
     rmSync(root, { recursive: true, force: true });
@@ -58,7 +82,11 @@ function layOut(root: string, appDir: string): void {
   put(root, 'usr/bin/ringleaf', launcherText(), PROGRAM);
   put(root, 'usr/share/applications/ringleaf.desktop', desktopEntry());
   put(root, 'usr/share/doc/ringleaf/copyright', copyrightText(readFileSync(join(PROJECT_ROOT, 'LICENSE'), 'utf8')));
-  put(root, 'usr/share/doc/ringleaf/changelog.gz', gzipSync(readFileSync(join(PROJECT_ROOT, 'CHANGELOG.md')), { level: 9 }));
+  put(
+    root,
+    'usr/share/doc/ringleaf/changelog.gz',
+    gzipSync(readFileSync(join(PROJECT_ROOT, 'CHANGELOG.md')), { level: 9 }),
+  );
   const icons = join(PROJECT_ROOT, 'build/icons');
   for (const icon of readdirSync(icons)) {
     put(root, `usr/share/icons/hicolor/${icon.replace('.png', '')}/apps/ringleaf.png`, readFileSync(join(icons, icon)));
@@ -74,7 +102,10 @@ function put(root: string, path: string, content: string | Uint8Array, mode = PL
 
 function filesBelow(folder: string): readonly string[] {
   const entries = readdirSync(folder, { recursive: true, withFileTypes: true });
-  return entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name)).sort();
+  return entries
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name))
+    .sort();
 }
 
 function foldersBelow(folder: string): readonly string[] {

@@ -21,7 +21,8 @@ export interface DemoRecord {
   readonly contentType: string;
 }
 
-const CREDIT = 'Data: [Countries of the world](https://github.com/mledoze/countries) by Mohammed Le Doze and contributors, under the Open Database License (ODbL) 1.0.';
+const CREDIT =
+  'Data: [Countries of the world](https://github.com/mledoze/countries) by Mohammed Le Doze and contributors, under the Open Database License (ODbL) 1.0.';
 const LARGEST = 10;
 
 export async function countryRecords(): Promise<readonly DemoRecord[]> {
@@ -30,7 +31,9 @@ export async function countryRecords(): Promise<readonly DemoRecord[]> {
   return [
     ...countries.map((country) => json(`countries/${country.name.common}`, rowOf(country))),
     { name: 'notes/Countries of the world.md', text: noteOf(countries), contentType: 'text/markdown' },
-    json('notes/Capitals of Europe', { items: capitalsOf(countries).map((text, at) => ({ id: `capital-${at}`, text, done: at < 3 })) }),
+    json('notes/Capitals of Europe', {
+      items: capitalsOf(countries).map((text, at) => ({ id: `capital-${at}`, text, done: at < 3 })),
+    }),
   ];
 }
 
@@ -44,15 +47,21 @@ function rowOf({ capital, region, subregion, languages, currencies, area, unMemb
     Region: region,
     Part: subregion,
     Languages: Object.values(languages).join(', '),
-    Currency: Object.values(currencies).map(({ name }) => name).join(', '),
+    Currency: Object.values(currencies)
+      .map(({ name }) => name)
+      .join(', '),
     'Area in km²': area,
     'In the United Nations': unMember,
   };
 }
 
 function capitalsOf(countries: readonly Country[]): readonly string[] {
-  const european = countries.filter(({ region, unMember, capital }) => region === 'Europe' && unMember && capital.length > 0);
-  return european.map(({ name, capital }) => `${capital.join(', ')}, ${name.common}`).sort((a, b) => a.localeCompare(b, 'en'));
+  const european = countries.filter(
+    ({ region, unMember, capital }) => region === 'Europe' && unMember && capital.length > 0,
+  );
+  return european
+    .map(({ name, capital }) => `${capital.join(', ')}, ${name.common}`)
+    .sort((a, b) => a.localeCompare(b, 'en'));
 }
 
 function noteOf(countries: readonly Country[]): string {
@@ -67,7 +76,10 @@ function noteOf(countries: readonly Country[]): string {
     '',
     '| Region | Countries | Area in km² |',
     '| --- | --- | --- |',
-    ...regions.map((region) => `| ${region} | ${inside(region).length} | ${number(inside(region).reduce((sum, { area }) => sum + Math.max(0, area), 0))} |`),
+    ...regions.map(
+      (region) =>
+        `| ${region} | ${inside(region).length} | ${number(inside(region).reduce((sum, { area }) => sum + Math.max(0, area), 0))} |`,
+    ),
     '',
     '## The largest',
     '',

@@ -28,7 +28,10 @@ const SETTLE_MS = 60_000;
 const POLL_MS = 200;
 const WRITES_AT_ONCE = 32;
 const FOUNDER = { name: 'Front desk', person: 'Anna Berg' };
-const JOINERS = [{ name: 'Workshop', person: 'Ben Ito' }, { name: 'Office', person: 'Cleo Diaz' }];
+const JOINERS = [
+  { name: 'Workshop', person: 'Ben Ito' },
+  { name: 'Office', person: 'Cleo Diaz' },
+];
 const NOTE = 'Shopping\n\n- Coffee\n- Paper\n';
 const STOCK = { item: 'Desk lamp', count: 12, shelf: 'A3' };
 
@@ -66,7 +69,11 @@ async function prepare(): Promise<void> {
   say('Two members now write the same keys while they are apart…');
   await writeApart();
   await until('both conflicts are there, whichever window somebody opens', async () => {
-    const lists = await Promise.all(desks.map(async (desk) => (await (await ask(desk, 'GET', '/v1/conflicts')).json()) as { conflicts: readonly unknown[] }));
+    const lists = await Promise.all(
+      desks.map(
+        async (desk) => (await (await ask(desk, 'GET', '/v1/conflicts')).json()) as { conflicts: readonly unknown[] },
+      ),
+    );
     // A read asks all copies and repairs them: it brings the two writes together at once.
     await read(first, 'notes/shopping.md');
     await read(first, 'inventory/desk-lamp');
@@ -88,7 +95,13 @@ async function writeApart(): Promise<void> {
   await stop(first);
   await restart(second);
   await write(second, 'notes/shopping.md', `${NOTE}- Envelopes\n`, 'text/markdown', note);
-  await write(second, 'inventory/desk-lamp', JSON.stringify({ ...STOCK, count: 9, shelf: 'B1' }), 'application/json', stock);
+  await write(
+    second,
+    'inventory/desk-lamp',
+    JSON.stringify({ ...STOCK, count: 9, shelf: 'B1' }),
+    'application/json',
+    stock,
+  );
   await restart(third);
   await restart(first);
   await until('the members found each other again', everybodyUp);
@@ -96,7 +109,11 @@ async function writeApart(): Promise<void> {
 
 async function writeAll(desk: Desk, records: readonly DemoRecord[]): Promise<void> {
   for (let from = 0; from < records.length; from += WRITES_AT_ONCE) {
-    await Promise.all(records.slice(from, from + WRITES_AT_ONCE).map(({ name, text, contentType }) => write(desk, name, text, contentType)));
+    await Promise.all(
+      records
+        .slice(from, from + WRITES_AT_ONCE)
+        .map(({ name, text, contentType }) => write(desk, name, text, contentType)),
+    );
   }
 }
 
@@ -116,7 +133,18 @@ async function launch(
   desk: Pick<Desk, 'name' | 'person' | 'dir' | 'machine' | 'listen'>,
   args: readonly string[],
 ): Promise<Pick<Desk, 'process' | 'http' | 'ui' | 'listen'>> {
-  const fixed = ['--data-dir', desk.dir, '--name', desk.name, '--person', desk.person, '--machine', desk.machine, '--listen', desk.listen];
+  const fixed = [
+    '--data-dir',
+    desk.dir,
+    '--name',
+    desk.name,
+    '--person',
+    desk.person,
+    '--machine',
+    desk.machine,
+    '--listen',
+    desk.listen,
+  ];
   const alone = ['--no-mdns', '--no-dht', '--http', '127.0.0.1:0', '--phones', '127.0.0.1:0'];
   const child = spawn(process.execPath, [LAUNCHER, 'start', ...fixed, ...alone, ...args], {
     stdio: ['ignore', 'pipe', 'ignore'],
@@ -160,7 +188,10 @@ async function stop(desk: Desk): Promise<void> {
 
 async function everybodyUp(): Promise<boolean> {
   for (const desk of desks) {
-    const members = (await (await ask(desk, 'GET', '/v1/members')).json()) as readonly { status: string; liveness: string }[];
+    const members = (await (await ask(desk, 'GET', '/v1/members')).json()) as readonly {
+      status: string;
+      liveness: string;
+    }[];
     const up = members.filter(({ status, liveness }) => status === 'up' && liveness === 'alive');
     if (up.length !== desks.length) return false;
   }
@@ -191,7 +222,12 @@ function pathOf(record: string): string {
   return `/v1/buckets/${bucket}/keys/${encodeURIComponent(key.join('/'))}`;
 }
 
-async function ask(desk: Desk, method: string, path: string, init: RequestInit & { headers?: Record<string, string> } = {}): Promise<Response> {
+async function ask(
+  desk: Desk,
+  method: string,
+  path: string,
+  init: RequestInit & { headers?: Record<string, string> } = {},
+): Promise<Response> {
   const token = new URL(desk.ui).searchParams.get('token') ?? '';
   return fetch(desk.http + path, { ...init, method, headers: { ...init.headers, authorization: `Bearer ${token}` } });
 }

@@ -2,7 +2,19 @@ import { accessSync, constants, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { app, type BrowserWindow, dialog, ipcMain, type IpcMainEvent, MessageChannelMain, type MessagePortMain, powerMonitor, safeStorage, session, shell } from 'electron';
+import {
+  app,
+  type BrowserWindow,
+  dialog,
+  ipcMain,
+  type IpcMainEvent,
+  MessageChannelMain,
+  type MessagePortMain,
+  powerMonitor,
+  safeStorage,
+  session,
+  shell,
+} from 'electron';
 import type { DesktopCommand } from './desktop/contract.ts';
 import { type DeepLink, deepLinkIn, parseDeepLink, welcomeRoute } from './deep-link.ts';
 import { cliArgsOf } from './desktop/cli-mode.ts';
@@ -60,7 +72,10 @@ class Desktop {
     this.#route = launch.link === null ? '' : welcomeRoute(launch.link);
     this.#host = new MemberHost<MessagePortMain>({
       spawn: (events) =>
-        spawnMember({ file: join(built, 'member.js'), args: launch.memberArgs, onOutput: (text) => this.#log.take(text) }, events),
+        spawnMember(
+          { file: join(built, 'member.js'), args: launch.memberArgs, onOutput: (text) => this.#log.take(text) },
+          events,
+        ),
       clock: systemClock,
       onReady: () => this.#onMemberReady(),
       onDown: () => this.#onMemberDown(),
@@ -68,7 +83,10 @@ class Desktop {
       onKeychain: (ask) => keychain.answer(ask),
       onSafeMode: (reason) => this.#enterSafeMode(reason),
     });
-    this.#unlocking = new Unlocking({ send: (passphrase) => this.#host.unlock(passphrase), onAsk: () => this.#askPassphrase() });
+    this.#unlocking = new Unlocking({
+      send: (passphrase) => this.#host.unlock(passphrase),
+      onAsk: () => this.#askPassphrase(),
+    });
     this.#companion = new Companion({
       launch,
       log: this.#log,
@@ -96,13 +114,21 @@ class Desktop {
       troubleAt: (url) => teamFiles.troubleAt(url),
       onProgress: (progress) => this.#toPage('ringleaf-desktop-saving', progress),
       onEnd: (saved) => this.#toPage('ringleaf-desktop-saved', saved),
-      opening: { folder: this.#copies, open: (path) => shell.openPath(path), showInFolder: (path) => shell.showItemInFolder(path) },
+      opening: {
+        folder: this.#copies,
+        open: (path) => shell.openPath(path),
+        showInFolder: (path) => shell.showItemInFolder(path),
+      },
     });
     this.#saving = saving;
     serveApp(session.defaultSession, {
       root: join(built, '..', 'renderer'),
       safeModePage: (nonce) =>
-        safeModePage({ reason: this.#safeModeReason ?? 'None any more: try again.', dataDir: this.#launch.dataDir, nonce }),
+        safeModePage({
+          reason: this.#safeModeReason ?? 'None any more: try again.',
+          dataDir: this.#launch.dataDir,
+          nonce,
+        }),
       quitPage: (nonce) => quitPage({ ...this.#quitting.shown, nonce }),
       unlockPage: (nonce) => unlockPage({ phase: this.#unlocking.phase, nonce }),
       onPassphrase: (passphrase) => this.#unlocking.onPassphrase(passphrase),
@@ -196,7 +222,13 @@ class Desktop {
 
   #open(hidden: boolean): void {
     const spelling = session.defaultSession.isSpellCheckerEnabled();
-    const window = openWindow({ preload: join(built, 'preload.cjs'), icon: join(built, 'tray/window.png'), dataDir: this.#launch.dataDir, hidden, spelling });
+    const window = openWindow({
+      preload: join(built, 'preload.cjs'),
+      icon: join(built, 'tray/window.png'),
+      dataDir: this.#launch.dataDir,
+      hidden,
+      spelling,
+    });
     offerContextMenu(window.webContents);
     this.#window = window;
     window.webContents.on('did-start-navigation', (details) => {

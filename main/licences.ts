@@ -24,7 +24,10 @@ export function packageCollector(packages: Set<string>): Plugin {
 
 /** `…/node_modules/@a/b/dist/x.js` → `…/node_modules/@a/b`. The innermost `node_modules` counts. */
 export function packageFolderOf(moduleId: string): string | null {
-  const path = moduleId.replace(/^\0+/, '').replace(/[?#].*$/, '').replaceAll('\\', '/');
+  const path = moduleId
+    .replace(/^\0+/, '')
+    .replace(/[?#].*$/, '')
+    .replaceAll('\\', '/');
   return /^(.*\/node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(path)?.[1] ?? null;
 }
 

@@ -12,11 +12,9 @@ export interface MemberEntry {
 
 /** Starts the member in a process of its own, without a window's or the shell's memory. */
 export function spawnMember(entry: MemberEntry, events: MemberEvents): MemberProcess<MessagePortMain> {
-  const child = utilityProcess.fork(entry.file, [...entry.args], {
-    serviceName: 'Ringleaf member',
-    stdio: 'pipe',
-  });
-  for (const stream of [child.stdout, child.stderr]) stream?.on('data', (bytes: Buffer) => entry.onOutput(bytes.toString('utf8')));
+  const child = utilityProcess.fork(entry.file, [...entry.args], { serviceName: 'Ringleaf member', stdio: 'pipe' });
+  for (const stream of [child.stdout, child.stderr])
+    stream?.on('data', (bytes: Buffer) => entry.onOutput(bytes.toString('utf8')));
   let running = true;
   child.on('message', events.onMessage);
   child.on('exit', (code) => {

@@ -15,7 +15,12 @@ export interface MenuActions {
 /** The OS's commands with their standard roles, and the app's own with their shortcuts. */
 export function setMenu(actions: MenuActions): void {
   const isMac = process.platform === 'darwin';
-  app.setAboutPanelOptions({ applicationName: 'Ringleaf', applicationVersion: app.getVersion(), copyright: 'Free software under the MIT licence', iconPath: actions.icon });
+  app.setAboutPanelOptions({
+    applicationName: 'Ringleaf',
+    applicationVersion: app.getVersion(),
+    copyright: 'Free software under the MIT licence',
+    iconPath: actions.icon,
+  });
   const settings: MenuItemConstructorOptions = {
     label: 'Settings…',
     accelerator: 'CmdOrCtrl+,',
@@ -23,15 +28,34 @@ export function setMenu(actions: MenuActions): void {
   };
   const macApp: MenuItemConstructorOptions = {
     role: 'appMenu',
-    submenu: [{ role: 'about' }, { type: 'separator' }, settings, { type: 'separator' }, { role: 'services' }, { type: 'separator' }, { role: 'hide' }, { role: 'hideOthers' }, { role: 'unhide' }, { type: 'separator' }, { role: 'quit' }],
+    submenu: [
+      { role: 'about' },
+      { type: 'separator' },
+      settings,
+      { type: 'separator' },
+      { role: 'services' },
+      { type: 'separator' },
+      { role: 'hide' },
+      { role: 'hideOthers' },
+      { role: 'unhide' },
+      { type: 'separator' },
+      { role: 'quit' },
+    ],
   };
   const file: MenuItemConstructorOptions[] = [
     { label: 'New Note', accelerator: 'CmdOrCtrl+N', click: () => actions.onCommand('new-key') },
     { label: 'Import Records…', click: () => actions.onCommand('import') },
     { label: 'Export Records…', click: () => actions.onCommand('export') },
-    { label: 'Print…', accelerator: 'CmdOrCtrl+P', registerAccelerator: false, click: () => actions.onCommand('print') },
+    {
+      label: 'Print…',
+      accelerator: 'CmdOrCtrl+P',
+      registerAccelerator: false,
+      click: () => actions.onCommand('print'),
+    },
     { type: 'separator' },
-    ...(isMac ? [{ role: 'close' } as const] : [settings, { type: 'separator' } as const, { role: 'close' } as const, { role: 'quit' } as const]),
+    ...(isMac
+      ? [{ role: 'close' } as const]
+      : [settings, { type: 'separator' } as const, { role: 'close' } as const, { role: 'quit' } as const]),
   ];
   Menu.setApplicationMenu(
     Menu.buildFromTemplate([
@@ -47,8 +71,18 @@ export function setMenu(actions: MenuActions): void {
 }
 
 function viewMenu(): MenuItemConstructorOptions[] {
-  const zoomKeys = ZOOM_KEYS.map(([role, accelerator]): MenuItemConstructorOptions => ({ role, accelerator, visible: false }));
-  const view: MenuItemConstructorOptions[] = [{ role: 'resetZoom' }, { role: 'zoomIn' }, { role: 'zoomOut' }, ...zoomKeys, { role: 'togglefullscreen' }];
+  const zoomKeys = ZOOM_KEYS.map(([role, accelerator]): MenuItemConstructorOptions => ({
+    role,
+    accelerator,
+    visible: false,
+  }));
+  const view: MenuItemConstructorOptions[] = [
+    { role: 'resetZoom' },
+    { role: 'zoomIn' },
+    { role: 'zoomOut' },
+    ...zoomKeys,
+    { role: 'togglefullscreen' },
+  ];
   return app.isPackaged ? view : [...view, { role: 'reload' }, { role: 'toggleDevTools' }];
 }
 
@@ -58,7 +92,11 @@ function goMenu({ onRoute, onCommand }: MenuActions): MenuItemConstructorOptions
     { label: 'Find or Do…', accelerator: 'CmdOrCtrl+K', registerAccelerator: false, click: () => onCommand('palette') },
     { type: 'separator' },
     // A single & would underline the next letter.
-    ...GO_MENU.map(({ label, route }, at) => ({ label: label.replace('&', '&&'), accelerator: `CmdOrCtrl+${at + 1}`, click: () => onRoute(route) })),
+    ...GO_MENU.map(({ label, route }, at) => ({
+      label: label.replace('&', '&&'),
+      accelerator: `CmdOrCtrl+${at + 1}`,
+      click: () => onRoute(route),
+    })),
   ];
 }
 
@@ -70,6 +108,8 @@ function helpMenu({ onCommand, onSaveDiagnostics, onShowLog }: MenuActions): Men
     { label: 'Save Diagnostics…', click: onSaveDiagnostics },
     { label: 'Show Log', click: onShowLog },
     // macOS has it in the menu of the app.
-    ...(process.platform === 'darwin' ? [] : [{ type: 'separator' } as const, { role: 'about', label: 'About Ringleaf' } as const]),
+    ...(process.platform === 'darwin'
+      ? []
+      : [{ type: 'separator' } as const, { role: 'about', label: 'About Ringleaf' } as const]),
   ];
 }

@@ -12,6 +12,7 @@ export function whyItDied(said: string, sandbox: string): string {
     return `this system lets programs make no user namespaces, which Electron's sandbox needs; for a window, run: sudo chown root:root ${file} && sudo chmod 4755 ${file}`;
   }
   const library = NO_LIBRARY.exec(said)?.[1];
-  if (library !== undefined) return `Electron needs the library ${library}; for a window, install the package that has it`;
+  if (library !== undefined)
+    return `Electron needs the library ${library}; for a window, install the package that has it`;
   return 'Electron could not start here, for the reason that it gives above';
 }

@@ -86,7 +86,8 @@ async function main(): Promise<void> {
     forTest: values['for-test'],
   });
   console.log(packed);
-  if (values.deb) console.log(await makeDeb({ appDir: packed, outDir: dirname(packed), compressed: !values['for-test'] }));
+  if (values.deb)
+    console.log(await makeDeb({ appDir: packed, outDir: dirname(packed), compressed: !values['for-test'] }));
 }
 
 if (import.meta.main) {

@@ -11,7 +11,12 @@ ipcRenderer.on('ringleaf-port', (event) => {
 });
 
 /** From the shell to the page: its state, the commands of its menu, and what becomes of a file to be saved. */
-for (const type of ['ringleaf-desktop-state', 'ringleaf-desktop-command', 'ringleaf-desktop-saving', 'ringleaf-desktop-saved']) {
+for (const type of [
+  'ringleaf-desktop-state',
+  'ringleaf-desktop-command',
+  'ringleaf-desktop-saving',
+  'ringleaf-desktop-saved',
+]) {
   ipcRenderer.on(type, (_event, detail: unknown) => window.postMessage({ type, detail }, window.location.origin));
 }
 

@@ -19,7 +19,9 @@ function runWithOwnNode() {
   const node = fileURLToPath(new URL(`../node_modules/${program}`, import.meta.url));
   if (!existsSync(node)) {
     const checkout = fileURLToPath(new URL('..', import.meta.url));
-    process.stderr.write(`ringleaf: a checkout needs Node ${SOURCES_NODE_MAJOR_MIN}, which "npm ci" brings: run it in ${checkout}\n`);
+    process.stderr.write(
+      `ringleaf: a checkout needs Node ${SOURCES_NODE_MAJOR_MIN}, which "npm ci" brings: run it in ${checkout}\n`,
+    );
     process.exit(5);
   }
   const child = spawn(node, [fileURLToPath(import.meta.url), ...process.argv.slice(2)], { stdio: 'inherit' });

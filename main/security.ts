@@ -61,11 +61,18 @@ async function unlock(request: Request, pages: AppPages, nonce: string): Promise
   return respond(pages.unlockPage(nonce), 'text/html; charset=utf-8', nonce, 'forms');
 }
 
-function respond(body: string | Uint8Array<ArrayBuffer>, contentType: string, nonce: string, forms: 'forms' | 'no-forms' = 'no-forms'): Response {
+function respond(
+  body: string | Uint8Array<ArrayBuffer>,
+  contentType: string,
+  nonce: string,
+  forms: 'forms' | 'no-forms' = 'no-forms',
+): Response {
   return new Response(body, {
     headers: {
       'Content-Type': contentType,
-      'Content-Security-Policy': contentType.startsWith('text/javascript') ? SCRIPT_POLICY : contentSecurityPolicy(nonce, forms),
+      'Content-Security-Policy': contentType.startsWith('text/javascript')
+        ? SCRIPT_POLICY
+        : contentSecurityPolicy(nonce, forms),
       'X-Content-Type-Options': 'nosniff',
       'Cross-Origin-Opener-Policy': 'same-origin',
       'Referrer-Policy': 'no-referrer',

@@ -25,7 +25,9 @@ const LAST_WORDS_MS = 1_000;
 
 async function start(args: readonly string[]): Promise<number> {
   await build();
-  const why = hasDisplay() ? await startDesktop(args) : 'there is no display (neither DISPLAY nor WAYLAND_DISPLAY is set)';
+  const why = hasDisplay()
+    ? await startDesktop(args)
+    : 'there is no display (neither DISPLAY nor WAYLAND_DISPLAY is set)';
   if (typeof why === 'number') return why;
   console.error(`Ringleaf opens in a browser instead of a window: ${why}`);
   const http = args.some((one) => one === '--http' || one.startsWith('--http=')) ? [] : ['--http', '127.0.0.1:0'];
@@ -41,7 +43,9 @@ async function startDesktop(args: readonly string[]): Promise<number | string> {
   if (asRoot) console.error('Ringleaf runs as root: Electron starts without its sandbox (--no-sandbox).');
   const end = await run(electron.path, [...(asRoot ? ['--no-sandbox'] : []), DESKTOP_APP, ...args], 'pipe');
   const died = FATAL_SIGNALS.includes(end.signal) || end.code === MISSING_LIBRARY_EXIT;
-  return died && end.afterMs < FAILED_START_MS ? whyItDied(end.said, join(dirname(electron.path), 'chrome-sandbox')) : exitCodeOf(end);
+  return died && end.afterMs < FAILED_START_MS
+    ? whyItDied(end.said, join(dirname(electron.path), 'chrome-sandbox'))
+    : exitCodeOf(end);
 }
 
 function hasDisplay(): boolean {

@@ -54,7 +54,8 @@ ${form(phase)}
 
 function form(phase: UnlockPhase): string {
   if (phase === 'trying') return '<p role="status">Opening the key…</p>';
-  const wrong = phase === 'wrong' ? '<p role="alert">That is not the passphrase. Nothing was changed: try again.</p>\n' : '';
+  const wrong =
+    phase === 'wrong' ? '<p role="alert">That is not the passphrase. Nothing was changed: try again.</p>\n' : '';
   return `${wrong}<form method="post" action="${UNLOCK_URL}">
 <label for="${FIELD}">Passphrase</label>
 <input id="${FIELD}" name="${FIELD}" type="password" autocomplete="off" required autofocus maxlength="${PASSPHRASE_CHARS_MAX}">

@@ -4,13 +4,7 @@ import { APP_ORIGIN, isHomeUrl } from './app-files.ts';
 import { SAFE_MODE_URL } from './safe-mode.ts';
 import { UNLOCK_URL } from './unlock-page.ts';
 import { textOf, writeWhole } from './whole-file.ts';
-import {
-  WINDOW_DEFAULT,
-  WINDOW_HEIGHT_MIN,
-  WINDOW_WIDTH_MIN,
-  windowStateOf,
-  windowStateText,
-} from './window-state.ts';
+import { WINDOW_DEFAULT, WINDOW_HEIGHT_MIN, WINDOW_WIDTH_MIN, windowStateOf, windowStateText } from './window-state.ts';
 
 const SAVE_DELAY_MS = 500;
 

@@ -12,7 +12,12 @@ export type { MergingKey } from './gossip/merge-presence.ts';
 export type * from './kernel/commands.ts';
 export type { TraceEvent } from './kernel/trace.ts';
 export { admitMember, isSignedIn } from './membership/admission.ts';
-export { decodeBucketRecord, DEFAULT_SETTINGS, HISTORY_DAYS_MAX, HISTORY_VERSIONS_MAX } from './membership/bucket-registry.ts';
+export {
+  decodeBucketRecord,
+  DEFAULT_SETTINGS,
+  HISTORY_DAYS_MAX,
+  HISTORY_VERSIONS_MAX,
+} from './membership/bucket-registry.ts';
 export { addressesToTell } from './membership/listen-addresses.ts';
 export type { MemberSnapshot, OwnProfile, MemberStanding as Standing } from './membership/local-member.ts';
 export { isPersonName } from './membership/person-name.ts';

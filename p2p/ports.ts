@@ -181,12 +181,7 @@ export type Mutation =
    * Removes an object with its index row, conflict row, note and earlier versions, and folds `leafDelta`
    * (the hash that it had) out of the leaf. `keysDelta` is -1 or 0.
    */
-  | {
-      readonly kind: 'drop';
-      readonly ref: KeyRef;
-      readonly leafDelta: Uint8Array;
-      readonly keysDelta: number;
-    }
+  | { readonly kind: 'drop'; readonly ref: KeyRef; readonly leafDelta: Uint8Array; readonly keysDelta: number }
   /**
    * Makes a Merkle leaf anew, in each bucket, from the good records under it: a damaged record is
    * then lacking in it. Other mutations of the batch fold into the result. Cost: the leaf's keys.

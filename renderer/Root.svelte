@@ -15,7 +15,9 @@
   }
   let { app }: Props = $props();
   untrack(() => setApp(app));
-  const title = $derived(app.status?.team && app.link !== 'refused' ? `${app.status.team.name} · Ringleaf` : 'Ringleaf');
+  const title = $derived(
+    app.status?.team && app.link !== 'refused' ? `${app.status.team.name} · Ringleaf` : 'Ringleaf',
+  );
 </script>
 
 <svelte:head>

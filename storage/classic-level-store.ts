@@ -3,7 +3,17 @@ import { statfsSync } from 'node:fs';
 import { statfs } from 'node:fs/promises';
 import { performance } from 'node:perf_hooks';
 import { setTimeout } from 'node:timers/promises';
-import type { BucketLeaves, HintsQuery, LeafPlace, Mutation, ScanPage, Store, StoreCounts, StoreIdentity, StoredHint } from '../p2p/ports.ts';
+import type {
+  BucketLeaves,
+  HintsQuery,
+  LeafPlace,
+  Mutation,
+  ScanPage,
+  Store,
+  StoreCounts,
+  StoreIdentity,
+  StoredHint,
+} from '../p2p/ports.ts';
 import type { KeyRef, MemberId, PartitionId } from '../p2p/types.ts';
 import { Database, type Operation } from './database.ts';
 import { StoreLockedError, StoreSchemaError, StoreUnavailableError } from './errors.ts';
@@ -72,7 +82,8 @@ export async function openStore(options: StoreOptions): Promise<Store> {
   try {
     return await openWritable(options, create, checks);
   } catch (error) {
-    const refusal = error instanceof StoreLockedError || error instanceof StoreSchemaError ? undefined : lackOfSpace(options.dir);
+    const refusal =
+      error instanceof StoreLockedError || error instanceof StoreSchemaError ? undefined : lackOfSpace(options.dir);
     if (refusal === undefined) throw error;
     return openReadOnly(options, create, checks, refusal).catch(() => {
       throw error;
@@ -80,7 +91,12 @@ export async function openStore(options: StoreOptions): Promise<Store> {
   }
 }
 
-async function openReadOnly(options: StoreOptions, create: LevelFactory, checks: TableChecks, refusal: unknown): Promise<Store> {
+async function openReadOnly(
+  options: StoreOptions,
+  create: LevelFactory,
+  checks: TableChecks,
+  refusal: unknown,
+): Promise<Store> {
   const database = new Database(options.dir, create, new FileReader(options.dir), options.flushDrive);
   await checkSchema(database);
   const opening = await newOpening(options.dir, database, checks);
@@ -210,7 +226,8 @@ class ClassicLevelStore extends Readings implements Store {
 
   async purge(): Promise<void> {
     const { bavail, bsize } = await statfs(this.#dir);
-    if (bavail * bsize < this.#purgeRoomBytes) throw new StoreUnavailableError('the disk has too little room for a purge');
+    if (bavail * bsize < this.#purgeRoomBytes)
+      throw new StoreUnavailableError('the disk has too little room for a purge');
     await this.#checks.beforeReadingAll(true);
     // In a group: it takes out what was found.
     await this.#submitRows([NO_ROW]);
@@ -242,12 +259,22 @@ class ClassicLevelStore extends Readings implements Store {
 
   counts(): StoreCounts {
     const { keys, conflicts, hints, hintBytes } = this.#former.counters;
-    return { keys, conflicts, hints, hintBytes, knowsHints: this.#former.knowsHints, isCounted: !this.#former.isCounting, corrupt: this.#database.corrupt, readOnly: this.#gate.reason };
+    return {
+      keys,
+      conflicts,
+      hints,
+      hintBytes,
+      knowsHints: this.#former.knowsHints,
+      isCounted: !this.#former.isCounting,
+      corrupt: this.#database.corrupt,
+      readOnly: this.#gate.reason,
+    };
   }
 
   freeBytes(): number {
     const nowMs = performance.now();
-    if (this.#free === undefined || nowMs - this.#free.measuredMs >= FREE_SPACE_VALID_MS) this.#free = { bytes: freeBytesOf(this.#dir), measuredMs: nowMs };
+    if (this.#free === undefined || nowMs - this.#free.measuredMs >= FREE_SPACE_VALID_MS)
+      this.#free = { bytes: freeBytesOf(this.#dir), measuredMs: nowMs };
     return this.#free.bytes;
   }
 
@@ -271,7 +298,8 @@ class ClassicLevelStore extends Readings implements Store {
   }
 
   async #reload(): Promise<void> {
-    if (!this.#isOpeningSaved) this.#saved = await saveOpening(this.#dir, this.#database, { identity: this.identity, saved: this.#saved });
+    if (!this.#isOpeningSaved)
+      this.#saved = await saveOpening(this.#dir, this.#database, { identity: this.identity, saved: this.#saved });
     this.#isOpeningSaved = true;
     await reload(this.#database, this.#former, this.#checks);
     void this.#countAnew();
@@ -296,7 +324,11 @@ class ClassicLevelStore extends Readings implements Store {
   }
 
   async #submitRows(rows: readonly Operation[], rank: PreparedCommit['rank'] = 'other'): Promise<void> {
-    await this.#submit({ mutations: rows.map((row) => ({ kind: 'system', row })), bytes: rows.reduce((sum, { key }) => sum + key.length, 0), rank });
+    await this.#submit({
+      mutations: rows.map((row) => ({ kind: 'system', row })),
+      bytes: rows.reduce((sum, { key }) => sum + key.length, 0),
+      rank,
+    });
   }
 
   async #submit(commit: PreparedCommit): Promise<void> {
@@ -348,5 +380,10 @@ function freeBytesOf(dir: string): number {
 
 /** Good for a damaged row alone: no hint is empty. */
 function hintGone(target: MemberId, id: KeyRef['id']): Mutation {
-  return { kind: 'hint-done', target, ref: { bucket: '', key: '', position: NOTHING, partition: 0, leaf: 0, id }, object: NOTHING };
+  return {
+    kind: 'hint-done',
+    target,
+    ref: { bucket: '', key: '', position: NOTHING, partition: 0, leaf: 0, id },
+    object: NOTHING,
+  };
 }

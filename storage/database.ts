@@ -92,7 +92,10 @@ export class Database {
   /** The same on a thread: for large rows that may have to come from the disk. One at a time, so that writes find a thread too. */
   async findLarge(key: Buffer): Promise<Buffer | 'damaged' | undefined> {
     const found = this.#lastLarge.then(() => this.#findOnThread(key));
-    this.#lastLarge = found.then(() => undefined, () => undefined);
+    this.#lastLarge = found.then(
+      () => undefined,
+      () => undefined,
+    );
     return found;
   }
 
@@ -143,16 +146,26 @@ export class Database {
    * the last rows before the end, so those are asked for again one by one. A write that waits for the
    * iterator's end (`snapshots.ts`) and a reopening cut a walk off; it then goes on behind the last row.
    */
-  async walk(range: KeyRange, chunkRows: number, visit: (key: Buffer, payload: Buffer | undefined) => boolean): Promise<void> {
+  async walk(
+    range: KeyRange,
+    chunkRows: number,
+    visit: (key: Buffer, payload: Buffer | undefined) => boolean,
+  ): Promise<void> {
     let part: Part | undefined = { range, chunkRows };
     while (part !== undefined) part = await this.#walkPart(part, visit);
   }
 
   /** With one iterator. @returns what is left */
-  async #walkPart({ range, chunkRows }: Part, visit: (key: Buffer, payload: Buffer | undefined) => boolean): Promise<Part | undefined> {
+  async #walkPart(
+    { range, chunkRows }: Part,
+    visit: (key: Buffer, payload: Buffer | undefined) => boolean,
+  ): Promise<Part | undefined> {
     const snapshot = await this.#snapshots.begin();
     let last: Buffer | undefined;
-    const left = (rows: number): Part => ({ range: { gte: last === undefined ? range.gte : justAfter(last), lt: range.lt }, chunkRows: rows });
+    const left = (rows: number): Part => ({
+      range: { gte: last === undefined ? range.gte : justAfter(last), lt: range.lt },
+      chunkRows: rows,
+    });
     let level = this.#level;
     let iterator: ReturnType<FileReader['iterator']> | undefined;
     try {
@@ -230,7 +243,8 @@ export class Database {
     const level = this.#level;
     let from: Buffer = LOWEST;
     for (const end of [...ends, HIGHEST]) {
-      if (this.#level !== level || level.status !== 'open') throw new StoreUnavailableError('the store was opened again');
+      if (this.#level !== level || level.status !== 'open')
+        throw new StoreUnavailableError('the store was opened again');
       await this.compactRange(from, end);
       from = end;
     }

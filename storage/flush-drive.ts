@@ -24,7 +24,9 @@ export const flushDrive: FlushDrive = async (dir) => {
 };
 
 async function syncNewestLog(dir: string): Promise<void> {
-  const logs = (await readdir(dir)).filter((name) => /^\d+\.log$/.test(name)).sort((a, b) => parseInt(a, 10) - parseInt(b, 10));
+  const logs = (await readdir(dir))
+    .filter((name) => /^\d+\.log$/.test(name))
+    .sort((a, b) => parseInt(a, 10) - parseInt(b, 10));
   const log = await open(join(dir, logs.at(-1) ?? 'no log'));
   try {
     await log.sync();

@@ -10,12 +10,32 @@ import { type Counters, CountersDraft, decodeCounters, encodeCounters, NO_COUNTE
 import { type Database, type Operation, deleteOperation, putOperation } from './database.ts';
 import { unseal } from './envelope.ts';
 import { dropHint, hintLength, hintRows, type KeptHint } from './hint-rows.ts';
-import { familyRange, hintKey, hintPartsRange, indexKey, leavesRange, marksKey, parseObjectKey, partsRange, rowsRange, systemKey, versionKey } from './keyspace.ts';
+import {
+  familyRange,
+  hintKey,
+  hintPartsRange,
+  indexKey,
+  leavesRange,
+  marksKey,
+  parseObjectKey,
+  partsRange,
+  rowsRange,
+  systemKey,
+  versionKey,
+} from './keyspace.ts';
 import { type LeafDelta, type LeavesDraft, MerkleLeaves } from './merkle-leaves.ts';
 import { dropObject, lostParts, objectIn, objectRows } from './object-rows.ts';
 import type { PreparedCommit, PreparedMutation } from './prepared.ts';
 import { decodeMarks, decodeSummary, encodeMarks, hintBytes, type SlotMark } from './records.ts';
-import { ALL_UNCOUNTED, CONFLICTS_UNCOUNTED, countSlice, isCounted, KEYS_UNCOUNTED, knowsHints, type Uncounted } from './uncounted.ts';
+import {
+  ALL_UNCOUNTED,
+  CONFLICTS_UNCOUNTED,
+  countSlice,
+  isCounted,
+  KEYS_UNCOUNTED,
+  knowsHints,
+  type Uncounted,
+} from './uncounted.ts';
 
 const COUNTERS_KEY = systemKey('counters');
 
@@ -71,7 +91,8 @@ export class Former {
     const lost = hasLost ? await lostParts(this.#database, hintPartsRange()) : [];
     if (lost.length > 0) await this.#database.write(lost);
     const known = hasLost ? undefined : saved && decodeCounters(saved);
-    const hasKeysWrong = known?.countsParts === true && (await this.#database.nextKey(rowsRange('i', PARTS_BUCKET, ''))) !== undefined;
+    const hasKeysWrong =
+      known?.countsParts === true && (await this.#database.nextKey(rowsRange('i', PARTS_BUCKET, ''))) !== undefined;
     // Conflicts are always recounted: LevelDB skips damaged batches of its log without an error.
     this.#uncounted = known === undefined ? ALL_UNCOUNTED : hasKeysWrong ? KEYS_UNCOUNTED : CONFLICTS_UNCOUNTED;
     this.#counters = { ...(known?.counters ?? NO_COUNTERS), ...(hasKeysWrong && { keys: 0 }) };
@@ -94,14 +115,19 @@ export class Former {
       pending: new Map(),
     };
     const isSlice = mutations.some(({ kind }) => kind === 'count');
-    if (isSlice && draft.uncounted !== undefined) draft.uncounted = await countSlice(this.#database, draft.uncounted, draft.counters);
+    if (isSlice && draft.uncounted !== undefined)
+      draft.uncounted = await countSlice(this.#database, draft.uncounted, draft.counters);
     for (const mutation of mutations) this.#form(draft, mutation);
     for (const { partition, bucket, leaf, delta } of deltas) draft.leaves.fold(partition, bucket, leaf, delta);
     draft.operations.push(...draft.leaves.operations());
     const isNews = draft.counters.changed || this.#isUnsaved;
     // Slices write nothing: they go on while the disk refuses writes. A row from before this count would deny the hints that came since.
     if (isNews && draft.operations.length > 0) {
-      draft.operations.push(draft.uncounted === undefined ? putOperation(COUNTERS_KEY, encodeCounters(draft.counters)) : deleteOperation(COUNTERS_KEY));
+      draft.operations.push(
+        draft.uncounted === undefined
+          ? putOperation(COUNTERS_KEY, encodeCounters(draft.counters))
+          : deleteOperation(COUNTERS_KEY),
+      );
     }
     return draft;
   }
@@ -130,18 +156,27 @@ export class Former {
    * What separates leaves from the good records under them, as the database shows both before this
    * group: what the group folds besides holds either way. `lost`: parts of records that are gone.
    */
-  async #recount(mutations: readonly PreparedMutation[]): Promise<{ readonly deltas: readonly LeafDelta[]; readonly lost: readonly Operation[] }> {
+  async #recount(
+    mutations: readonly PreparedMutation[],
+  ): Promise<{ readonly deltas: readonly LeafDelta[]; readonly lost: readonly Operation[] }> {
     const asked = new Map<string, Prepared<'recount'>>();
     for (const mutation of mutations) {
       if (mutation.kind === 'recount') asked.set(`${mutation.partition}/${mutation.leaf}`, mutation);
     }
     const found = await Promise.all(
       [...asked.values()].map(async ({ partition, leaf }) => {
-        const hashes = await this.#database.collect(leavesRange(partition, { first: leaf, last: leaf }), Infinity, (key, payload) => {
-          const [ref, record] = [parseObjectKey(key), objectIn(this.#database, key, payload)];
-          return ref && record && { bucket: ref.bucket, hash: record.hash };
-        });
-        return { deltas: this.leaves.deltas(partition, leaf, hashes), lost: await lostParts(this.#database, partsRange(partition, leaf)) };
+        const hashes = await this.#database.collect(
+          leavesRange(partition, { first: leaf, last: leaf }),
+          Infinity,
+          (key, payload) => {
+            const [ref, record] = [parseObjectKey(key), objectIn(this.#database, key, payload)];
+            return ref && record && { bucket: ref.bucket, hash: record.hash };
+          },
+        );
+        return {
+          deltas: this.leaves.deltas(partition, leaf, hashes),
+          lost: await lostParts(this.#database, partsRange(partition, leaf)),
+        };
       }),
     );
     return { deltas: found.flatMap(({ deltas }) => deltas), lost: found.flatMap(({ lost }) => lost) };
@@ -217,7 +252,8 @@ export class Former {
   #formHint(draft: Draft, { from, row }: Prepared<'hint'>): void {
     const key = hintKey(from.target, from.ref.id);
     const kept = this.#hintNow(draft, from.target, key);
-    if (isCounted(draft.uncounted, key)) draft.counters.addHint(from.target, Number(kept === undefined), from.object.length - (kept?.bytes ?? 0));
+    if (isCounted(draft.uncounted, key))
+      draft.counters.addHint(from.target, Number(kept === undefined), from.object.length - (kept?.bytes ?? 0));
     for (const operation of hintRows(from, row, kept, (one) => this.#find(draft, one))) push(draft, operation);
   }
 
@@ -281,9 +317,14 @@ export class Former {
 }
 
 /** The count of conflicts follows the stored conflict rows, which can differ from what the writer read. */
-function count(draft: Draft, { from, row, conflict }: Prepared<'object'> | Prepared<'drop'>, wasInConflict: boolean): void {
+function count(
+  draft: Draft,
+  { from, row, conflict }: Prepared<'object'> | Prepared<'drop'>,
+  wasInConflict: boolean,
+): void {
   if (isCounted(draft.uncounted, row.key)) draft.counters.addKeys(from.ref.bucket, from.keysDelta);
-  if (isCounted(draft.uncounted, conflict.key)) draft.counters.addConflicts(from.ref.bucket, Number(conflict.value !== undefined) - Number(wasInConflict));
+  if (isCounted(draft.uncounted, conflict.key))
+    draft.counters.addConflicts(from.ref.bucket, Number(conflict.value !== undefined) - Number(wasInConflict));
 }
 
 function push(draft: Draft, operation: Operation): void {

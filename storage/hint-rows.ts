@@ -36,7 +36,12 @@ export interface KeptHint {
 }
 
 /** @param whole The row of a hint that surely has no parts. */
-export function hintRows(from: HintMutation, whole: Operation | undefined, kept: KeptHint | undefined, find: FindRow): readonly Operation[] {
+export function hintRows(
+  from: HintMutation,
+  whole: Operation | undefined,
+  kept: KeptHint | undefined,
+  find: FindRow,
+): readonly Operation[] {
   const key = hintKey(from.target, from.ref.id);
   const manifest = manifestIn(kept);
   const parted = whole === undefined ? partObject(key, manifest, from.object, find) : undefined;

@@ -48,10 +48,15 @@ export interface Opening {
 }
 
 /** Takes a new actor. `saveOpening` must follow before anything is minted. */
-export async function newOpening(dir: string, database: Database, { hasLost, hasGaps, warnings }: Pick<TableChecks, 'hasLost' | 'hasGaps' | 'warnings'>): Promise<Opening> {
+export async function newOpening(
+  dir: string,
+  database: Database,
+  { hasLost, hasGaps, warnings }: Pick<TableChecks, 'hasLost' | 'hasGaps' | 'warnings'>,
+): Promise<Opening> {
   const before = readIdentity(database);
   const isRestored = before === undefined ? await isDamaged(database) : isCopied(before, readMarker(dir));
-  const boots = Math.max(before?.boots ?? 0, ...bootFiles(dir).map((name) => Number(name.slice(BOOT_FILE.length)) || 0)) + 1;
+  const boots =
+    Math.max(before?.boots ?? 0, ...bootFiles(dir).map((name) => Number(name.slice(BOOT_FILE.length)) || 0)) + 1;
   // The marker is right again from here on: what it told must not be forgotten with this opening.
   const restoredAt = isRestored ? boots : (before?.restoredAt ?? 0);
   const bootNonce = randomBytes(ID_BYTES).toString('base64url');
@@ -68,7 +73,11 @@ export async function newOpening(dir: string, database: Database, { hasLost, has
 }
 
 /** Makes the actor and "open, not closed cleanly" durable. */
-export async function saveOpening(dir: string, database: Database, { identity, saved }: Opening): Promise<SavedIdentity> {
+export async function saveOpening(
+  dir: string,
+  database: Database,
+  { identity, saved }: Opening,
+): Promise<SavedIdentity> {
   const marked = await remember(dir, database, saved, identity.bootNonce);
   for (const name of bootFiles(dir)) rmSync(join(dir, name), { force: true });
   return marked;
@@ -92,7 +101,12 @@ export async function closeIdentity(dir: string, database: Database, saved: Save
   await remember(dir, database, { ...saved, clean: true }, `${saved.actor} closed`);
 }
 
-async function remember(dir: string, database: Database, identity: SavedIdentity, text: string): Promise<SavedIdentity> {
+async function remember(
+  dir: string,
+  database: Database,
+  identity: SavedIdentity,
+  text: string,
+): Promise<SavedIdentity> {
   const formerMarker = readMarker(dir);
   const saved = { ...identity, marker: prepareMarker(dir, text), formerMarker };
   await database.write([identityOperation(saved)]);
@@ -107,7 +121,12 @@ export function identityOperation(saved: SavedIdentity): Operation {
 /** Virtual machines that were cloned while they ran may draw the same random bytes: time differs. */
 function newActor(): string {
   const moment = `${process.pid} ${Date.now()} ${process.hrtime.bigint()}`;
-  return createHash('sha256').update(randomBytes(16)).update(moment).digest().subarray(0, ID_BYTES).toString('base64url');
+  return createHash('sha256')
+    .update(randomBytes(16))
+    .update(moment)
+    .digest()
+    .subarray(0, ID_BYTES)
+    .toString('base64url');
 }
 
 function readIdentity(database: Database): SavedIdentity | undefined {

@@ -89,7 +89,9 @@ export function familyRange(family: 'i' | 'c' | 'd' | 'o' | 'p' | 'h' | 'w' | 'l
 
 /** May there be objects between two keys, or parts of such, whomever they are kept for? */
 export function mayHaveObjects({ from, to }: { readonly from: Buffer; readonly to: Buffer }): boolean {
-  return (['h', 'o', 'p'] as const).map(familyRange).some(({ gte, lt }) => from.compare(lt) < 0 && to.compare(gte) >= 0);
+  return (['h', 'o', 'p'] as const)
+    .map(familyRange)
+    .some(({ gte, lt }) => from.compare(lt) < 0 && to.compare(gte) >= 0);
 }
 
 /** Reads the key of an index row, a conflict row, a note of a deletion or a row that names earlier versions. */

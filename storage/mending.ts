@@ -45,7 +45,12 @@ export async function finishMending(dir: string, create: LevelFactory): Promise<
  * @returns where the damaged files are now; `undefined`, with nothing changed, if they hold no record.
  * @throws when the machine is to blame: no room, no permission. Then nothing has changed either.
  */
-export async function mend(dir: string, create: LevelFactory, beforeSwap: (hasGaps: boolean) => void, read: ReadAt = readAt): Promise<string | undefined> {
+export async function mend(
+  dir: string,
+  create: LevelFactory,
+  beforeSwap: (hasGaps: boolean) => void,
+  read: ReadAt = readAt,
+): Promise<string | undefined> {
   return alone(dir, create, async ({ files, fresh, ready }) => {
     forgetMended(dir);
     const hasGaps = await gather(dir, files, read);
@@ -75,11 +80,21 @@ interface Folders {
 
 function foldersOf(dir: string): Folders {
   const work = `${dir}.mending`;
-  return { work, lock: join(work, 'lock'), files: join(work, 'files'), fresh: join(work, 'new'), ready: join(work, 'ready') };
+  return {
+    work,
+    lock: join(work, 'lock'),
+    files: join(work, 'files'),
+    fresh: join(work, 'new'),
+    ready: join(work, 'ready'),
+  };
 }
 
 /** The damaged store has no lock that holds while it is read, so an empty database beside it stands for it. */
-async function alone<Result>(dir: string, create: LevelFactory, work: (folders: Folders) => Promise<Result>): Promise<Result> {
+async function alone<Result>(
+  dir: string,
+  create: LevelFactory,
+  work: (folders: Folders) => Promise<Result>,
+): Promise<Result> {
   const folders = foldersOf(dir);
   mkdirSync(folders.work, { recursive: true, mode: 0o700 });
   const lock = create(folders.lock);
@@ -100,7 +115,10 @@ async function gather(dir: string, files: string, read: ReadAt): Promise<boolean
   rmSync(files, { recursive: true, force: true });
   mkdirSync(files, { mode: 0o700 });
   const names = readdirSync(dir).filter((name) => /^\d+\.(ldb|log)$/.test(name));
-  await mustFit(dir, names.reduce((sum, name) => sum + statSync(join(dir, name)).size, 2 * WRITE_BUFFER_BYTES));
+  await mustFit(
+    dir,
+    names.reduce((sum, name) => sum + statSync(join(dir, name)).size, 2 * WRITE_BUFFER_BYTES),
+  );
   let hasGaps = false;
   for (const name of names) {
     if (name.endsWith('.log')) linkOrCopy(join(dir, name), join(files, name));
@@ -114,7 +132,9 @@ async function mustFit(dir: string, bytes: number): Promise<void> {
   const { bavail, bsize } = await statfs(dir);
   const free = bavail * bsize;
   if (free >= bytes) return;
-  throw new StoreUnavailableError(`it is damaged, and mending it takes ${Math.ceil(bytes / MIB)} MiB of free disk; there are ${Math.floor(free / MIB)}`);
+  throw new StoreUnavailableError(
+    `it is damaged, and mending it takes ${Math.ceil(bytes / MIB)} MiB of free disk; there are ${Math.floor(free / MIB)}`,
+  );
 }
 
 interface Copied {

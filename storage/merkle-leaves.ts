@@ -37,7 +37,9 @@ export class MerkleLeaves {
   get(partition: PartitionId): readonly BucketLeaves[] | undefined {
     const buckets = this.#loaded.get(partition);
     if (buckets === undefined) return undefined;
-    return [...buckets].filter(([, leaves]) => !isZero(leaves)).map(([bucket, leaves]) => ({ bucket, leaves: leaves.slice() }));
+    return [...buckets]
+      .filter(([, leaves]) => !isZero(leaves))
+      .map(([bucket, leaves]) => ({ bucket, leaves: leaves.slice() }));
   }
 
   has(partition: PartitionId): boolean {
@@ -82,7 +84,9 @@ export class MerkleLeaves {
       xorInto(delta, 0, hash);
       deltas.set(bucket, delta);
     }
-    return [...deltas].filter(([, delta]) => !isZero(delta)).map(([bucket, delta]) => ({ partition, bucket, leaf, delta }));
+    return [...deltas]
+      .filter(([, delta]) => !isZero(delta))
+      .map(([bucket, delta]) => ({ partition, bucket, leaf, delta }));
   }
 
   draft(): LeavesDraft {

@@ -29,7 +29,8 @@ export async function refuseOlderStates(database: Database, lost: readonly RowSp
     for (const { ref, key, payload } of range.gte.compare(range.lt) < 0 ? await differing(database, range) : []) {
       const row = keyspace.indexKey(ref.id);
       // A compaction may have passed meanwhile, and the index row can be read again.
-      if (isSameWrite(database.find(row), payload) || (isWithin(lost, row) && (await isCounted(database, ref)))) continue;
+      if (isSameWrite(database.find(row), payload) || (isWithin(lost, row) && (await isCounted(database, ref))))
+        continue;
       refused.set(key.toString('latin1'), { key, value: refusedRow(key, payload) });
     }
   }
@@ -47,7 +48,8 @@ async function differing(database: Database, range: keyspace.KeyRange): Promise<
   const found: Differing[] = [];
   await database.walk(range, CHUNK_ROWS, (key, payload) => {
     const ref = keyspace.parseObjectKey(key);
-    if (ref !== undefined && payload !== undefined && !isSameWrite(database.find(keyspace.indexKey(ref.id)), payload)) found.push({ ref, key, payload });
+    if (ref !== undefined && payload !== undefined && !isSameWrite(database.find(keyspace.indexKey(ref.id)), payload))
+      found.push({ ref, key, payload });
     return true;
   });
   return found;
@@ -63,13 +65,18 @@ async function isCounted(database: Database, { partition, leaf, bucket }: KeyRef
   if (database.find(keyspace.leafRowKey(partition, bucket, leaf)) === 'damaged') return true;
   const leaves = new MerkleLeaves();
   await leaves.load(database, partition);
-  const hashes = await database.collect(keyspace.leavesRange(partition, { first: leaf, last: leaf }), Infinity, (key, payload) => {
-    const ref = keyspace.parseObjectKey(key);
-    return ref && { bucket: ref.bucket, hash: hashOf(payload) };
-  });
+  const hashes = await database.collect(
+    keyspace.leavesRange(partition, { first: leaf, last: leaf }),
+    Infinity,
+    (key, payload) => {
+      const ref = keyspace.parseObjectKey(key);
+      return ref && { bucket: ref.bucket, hash: hashOf(payload) };
+    },
+  );
   return !leaves.deltas(partition, leaf, hashes).some((delta) => delta.bucket === bucket);
 }
 
-const isWithin = (spans: readonly RowSpan[], key: Buffer): boolean => spans.some(({ from, to }) => from.compare(key) <= 0 && to.compare(key) >= 0);
+const isWithin = (spans: readonly RowSpan[], key: Buffer): boolean =>
+  spans.some(({ from, to }) => from.compare(key) <= 0 && to.compare(key) >= 0);
 const higher = (a: Buffer, b: Buffer): Buffer => (a.compare(b) > 0 ? a : b);
 const lower = (a: Buffer, b: Buffer): Buffer => (a.compare(b) < 0 ? a : b);

@@ -60,7 +60,11 @@ function makeRoom(dir: string): string {
 
 function opened(dir: string, level: Level, now?: { readonly aside: string; readonly why: string }): Opened {
   const asides = untold(dir);
-  return { level, asides, warnings: asides.map((aside) => inWords(aside, aside === now?.aside ? ` (${now.why})` : '')) };
+  return {
+    level,
+    asides,
+    warnings: asides.map((aside) => inWords(aside, aside === now?.aside ? ` (${now.why})` : '')),
+  };
 }
 
 function inWords(aside: string, why: string): string {

@@ -45,11 +45,20 @@ export interface PartedObject {
  * @param manifest What the row has now, if it is parted; `damaged`: that is not known.
  * @returns `undefined` for an object that is better kept whole.
  */
-export function partObject(key: Buffer, manifest: Uint8Array | 'damaged' | undefined, object: Uint8Array, find: FindRow): PartedObject | undefined {
+export function partObject(
+  key: Buffer,
+  manifest: Uint8Array | 'damaged' | undefined,
+  object: Uint8Array,
+  find: FindRow,
+): PartedObject | undefined {
   const pieces = object.length < PARTED_BYTES_MIN ? undefined : cutObject(object);
   if (pieces === undefined || pieces.siblings.length < 2) return undefined;
   const before = manifest === undefined || manifest === 'damaged' ? undefined : readParts(key, manifest, find);
-  const { kept, change } = nextChange(before === undefined || before === 'damaged' ? [] : before.states, pieces.siblings, 2 * object.length);
+  const { kept, change } = nextChange(
+    before === undefined || before === 'damaged' ? [] : before.states,
+    pieces.siblings,
+    2 * object.length,
+  );
   const parts = kept + 1;
   return {
     manifest: encodeManifest({ parts, length: object.length, crc: crc32(object), head: pieces.head }),
@@ -60,14 +69,20 @@ export function partObject(key: Buffer, manifest: Uint8Array | 'damaged' | undef
 /** The end of all parts behind the first `kept`. */
 export function dropParts(key: Buffer, manifest: Uint8Array | 'damaged' | undefined, kept = 0): readonly Operation[] {
   const parts = manifest === undefined ? 0 : manifest === 'damaged' ? PARTS_MAX : decodeManifest(manifest).parts;
-  return Array.from({ length: Math.max(0, parts - kept) }, (_, index) => deleteOperation(partKey(key, kept + index + 1)));
+  return Array.from({ length: Math.max(0, parts - kept) }, (_, index) =>
+    deleteOperation(partKey(key, kept + index + 1)),
+  );
 }
 
 /**
  * A row with its object put together: damaged as soon as one part is.
  * @param manifestOf What it has instead of an object, if that is in parts.
  */
-export function findWhole(database: Database, key: Buffer, manifestOf: (row: Buffer) => Uint8Array | undefined): FoundRow | 'damaged' | undefined {
+export function findWhole(
+  database: Database,
+  key: Buffer,
+  manifestOf: (row: Buffer) => Uint8Array | undefined,
+): FoundRow | 'damaged' | undefined {
   let row = database.find(key);
   for (;;) {
     if (row === undefined || row === 'damaged') return row;
@@ -93,7 +108,11 @@ export const lengthOf = (manifest: Uint8Array): number => decodeManifest(manifes
 export const partsOf = (manifest: Uint8Array): number => decodeManifest(manifest).parts;
 
 /** @returns `damaged` for a part that is; `undefined` for parts that are not there, or of another write. */
-function readParts(key: Buffer, manifest: Uint8Array, find: FindRow): { readonly states: readonly ChangedTo[]; readonly object: Uint8Array } | 'damaged' | undefined {
+function readParts(
+  key: Buffer,
+  manifest: Uint8Array,
+  find: FindRow,
+): { readonly states: readonly ChangedTo[]; readonly object: Uint8Array } | 'damaged' | undefined {
   const { parts, length, crc, head } = decodeManifest(manifest);
   const states: ChangedTo[] = [];
   for (let number = 1; number <= parts; number += 1) {

@@ -24,7 +24,14 @@ export type PreparedMutation =
       readonly row: Operation;
       readonly conflict: Operation;
     }
-  | { readonly kind: 'drop'; readonly from: Of<'drop'>; readonly object: Operation; readonly row: Operation; readonly conflict: Operation; readonly note: Operation }
+  | {
+      readonly kind: 'drop';
+      readonly from: Of<'drop'>;
+      readonly object: Operation;
+      readonly row: Operation;
+      readonly conflict: Operation;
+      readonly note: Operation;
+    }
   | { readonly kind: 'recount'; readonly partition: PartitionId; readonly leaf: number; readonly replaced?: KeyRef }
   /** `row` is `undefined` where it may have parts, as for an object. */
   | { readonly kind: 'hint'; readonly from: Of<'hint'>; readonly row: Operation | undefined }
@@ -54,7 +61,13 @@ export function prepare(batch: readonly Mutation[]): PreparedCommit {
 function rankOf(batch: readonly Mutation[]): Commit['rank'] {
   let rank: Commit['rank'] = 'other';
   for (const mutation of batch) {
-    if (mutation.kind !== 'object' && mutation.kind !== 'history' && mutation.kind !== 'hint' && mutation.kind !== 'deletion') return 'other';
+    if (
+      mutation.kind !== 'object' &&
+      mutation.kind !== 'history' &&
+      mutation.kind !== 'hint' &&
+      mutation.kind !== 'deletion'
+    )
+      return 'other';
     const its = laneOfBucket(mutation.ref.bucket) === 'bulk' ? 'part' : 'write';
     if (rank !== 'other' && rank !== its) return 'other';
     rank = its;
@@ -79,7 +92,10 @@ function prepareOne(mutation: Mutation): PreparedMutation {
     case 'deletion': {
       const key = deletionKey(mutation.ref.id);
       const { notedAt } = mutation;
-      return { kind: 'system', row: notedAt === undefined ? deleteOperation(key) : putOperation(key, encodeNotedAt(notedAt)) };
+      return {
+        kind: 'system',
+        row: notedAt === undefined ? deleteOperation(key) : putOperation(key, encodeNotedAt(notedAt)),
+      };
     }
     case 'meta': {
       const key = metaKey(mutation.name);

@@ -88,7 +88,7 @@ function probe(dir: string): void {
   const path = join(dir, PROBE_FILE);
   const file = openSync(path, 'w', 0o600);
   try {
-    for (let written = 0; written < PROBE_BYTES; ) written += writeSync(file, PROBE_CHUNK);
+    for (let written = 0; written < PROBE_BYTES;) written += writeSync(file, PROBE_CHUNK);
     fsyncSync(file);
   } finally {
     closeSync(file);

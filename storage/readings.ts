@@ -1,5 +1,15 @@
 /** The reading half of the port: ranges of the keyspace, decoded. Nothing here writes. */
-import type { ConflictsQuery, DeletionNote, HintsQuery, HistoryRow, IndexEntry, KeptVersions, LeafSpan, Store, StoredHint } from '../p2p/ports.ts';
+import type {
+  ConflictsQuery,
+  DeletionNote,
+  HintsQuery,
+  HistoryRow,
+  IndexEntry,
+  KeptVersions,
+  LeafSpan,
+  Store,
+  StoredHint,
+} from '../p2p/ports.ts';
 import { CorruptRecordError, laneOfBucket } from '../p2p/ports.ts';
 import type { BucketName, Dot, KeyRef, PartitionId } from '../p2p/types.ts';
 import type { Database } from './database.ts';
@@ -24,10 +34,15 @@ export class Readings {
   async read(ref: KeyRef): Promise<Uint8Array | undefined> {
     await this.#database.ready();
     const key = keyspace.objectKey(ref);
-    let found = laneOfBucket(ref.bucket) === 'bulk' ? await findLargeObject(this.#database, key) : findObject(this.#database, key);
+    let found =
+      laneOfBucket(ref.bucket) === 'bulk'
+        ? await findLargeObject(this.#database, key)
+        : findObject(this.#database, key);
     // A block that was taken out leaves no trace of a record but its index row. One that was written between the two looks is there now.
-    if (found === undefined && this.#database.get(keyspace.indexKey(ref.id)) !== undefined) found = findObject(this.#database, key) ?? this.#database.noteDamaged(key);
-    if (found === 'damaged') throw new CorruptRecordError(`the record of ${JSON.stringify(ref.key)} is damaged on this disk`);
+    if (found === undefined && this.#database.get(keyspace.indexKey(ref.id)) !== undefined)
+      found = findObject(this.#database, key) ?? this.#database.noteDamaged(key);
+    if (found === 'damaged')
+      throw new CorruptRecordError(`the record of ${JSON.stringify(ref.key)} is damaged on this disk`);
     return found?.object;
   }
 
@@ -49,7 +64,11 @@ export class Readings {
     }
   }
 
-  conflicts({ bucket, after, limit }: ConflictsQuery): Promise<readonly { readonly bucket: BucketName; readonly entry: IndexEntry }[]> {
+  conflicts({
+    bucket,
+    after,
+    limit,
+  }: ConflictsQuery): Promise<readonly { readonly bucket: BucketName; readonly entry: IndexEntry }[]> {
     const range = bucket === undefined ? keyspace.familyRange('c') : keyspace.rowsRange('c', bucket, '');
     const from = after && Buffer.from(`c${after.bucket}\0${after.key}`);
     return this.#database.collect(startAfter(range, from), limit, toRow);
@@ -72,7 +91,12 @@ export class Readings {
   }
 
   /** `damaged`: what follows the target in the keys of rows that were passed over, or of the first of them. */
-  protected async hintsOf({ target, afterId, limit, bytesMax }: HintsQuery): Promise<{ readonly hints: readonly StoredHint[]; readonly damaged: readonly string[] }> {
+  protected async hintsOf({
+    target,
+    afterId,
+    limit,
+    bytesMax,
+  }: HintsQuery): Promise<{ readonly hints: readonly StoredHint[]; readonly damaged: readonly string[] }> {
     const range = keyspace.hintsRange(target);
     const from = afterId === undefined ? undefined : keyspace.hintKey(target, afterId);
     const hints: StoredHint[] = [];

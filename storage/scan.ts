@@ -30,16 +30,27 @@ type Sums = Map<BucketName, Uint8Array>;
 
 type LeavesOf = (partition: PartitionId) => Promise<readonly BucketLeaves[]>;
 
-export async function scan(database: Database, leavesOf: LeavesOf, from: LeafPlace, recordsMax: number): Promise<ScanPage> {
+export async function scan(
+  database: Database,
+  leavesOf: LeavesOf,
+  from: LeafPlace,
+  recordsMax: number,
+): Promise<ScanPage> {
   const { outdated, ...page } = await look(database, leavesOf, from, recordsMax);
   if (outdated.length === 0) return page;
   // Where LevelDB still has the newer state, in a deeper table, a compaction of the row brings it up again.
-  for (const key of outdated.flatMap((ref) => [keyspace.objectKey(ref), keyspace.indexKey(ref.id)])) await database.compactRange(key, key);
+  for (const key of outdated.flatMap((ref) => [keyspace.objectKey(ref), keyspace.indexKey(ref.id)]))
+    await database.compactRange(key, key);
   const { outdated: _, ...again } = await look(database, leavesOf, from, recordsMax);
   return again;
 }
 
-async function look(database: Database, leavesOf: LeavesOf, from: LeafPlace, recordsMax: number): Promise<ScanPage & Pick<Page, 'outdated'>> {
+async function look(
+  database: Database,
+  leavesOf: LeavesOf,
+  from: LeafPlace,
+  recordsMax: number,
+): Promise<ScanPage & Pick<Page, 'outdated'>> {
   const page: Page = { records: 0, damaged: [], unlisted: [], outdated: [], miscounted: [] };
   for (let at: LeafPlace | undefined = from; at !== undefined; at = await nextPlace(database, at)) {
     if (page.records >= recordsMax) return { ...page, next: at };
@@ -53,7 +64,13 @@ async function look(database: Database, leavesOf: LeavesOf, from: LeafPlace, rec
 }
 
 /** Up to the end of the partition, or of the leaf in which there were enough. @returns the first leaf that is left. */
-async function sumUp(database: Database, page: Page, sums: Sums, { partition, leaf }: LeafPlace, recordsMax: number): Promise<number> {
+async function sumUp(
+  database: Database,
+  page: Page,
+  sums: Sums,
+  { partition, leaf }: LeafPlace,
+  recordsMax: number,
+): Promise<number> {
   let current = leaf;
   let isOver = false;
   const range = keyspace.leavesRange(partition, { first: leaf, last: LEAVES_PER_PARTITION - 1 });
@@ -92,7 +109,13 @@ function rowOf(database: Database, id: KeyRef['id'], hash: Uint8Array): 'good' |
   return isConflict === (conflict !== undefined) ? 'good' : 'absent';
 }
 
-function compare(page: Page, { partition, leaf: from }: LeafPlace, end: number, kept: readonly BucketLeaves[], sums: Sums): void {
+function compare(
+  page: Page,
+  { partition, leaf: from }: LeafPlace,
+  end: number,
+  kept: readonly BucketLeaves[],
+  sums: Sums,
+): void {
   const known = new Map(kept.map(({ bucket, leaves }) => [bucket, leaves]));
   const buckets = [...new Set([...known.keys(), ...sums.keys()])];
   for (let leaf = from; leaf < end; leaf += 1) {
@@ -105,7 +128,10 @@ function compare(page: Page, { partition, leaf: from }: LeafPlace, end: number, 
 async function nextPlace(database: Database, { partition }: LeafPlace): Promise<LeafPlace | undefined> {
   const found = await Promise.all(
     (['o', 'l'] as const).map((family) =>
-      database.nextKey({ gte: keyspace.prefixRange(keyspace.numbered(family, partition)).lt, lt: keyspace.familyRange(family).lt }),
+      database.nextKey({
+        gte: keyspace.prefixRange(keyspace.numbered(family, partition)).lt,
+        lt: keyspace.familyRange(family).lt,
+      }),
     ),
   );
   const partitions = found.flatMap((key) => (key === undefined ? [] : [key.readUInt16BE(1)]));
@@ -113,6 +139,7 @@ async function nextPlace(database: Database, { partition }: LeafPlace): Promise<
 }
 
 function isSame(a: Uint8Array | undefined, b: Uint8Array | undefined, leaf: number): boolean {
-  for (let at = leaf * LEAF_BYTES; at < (leaf + 1) * LEAF_BYTES; at += 1) if ((a?.[at] ?? 0) !== (b?.[at] ?? 0)) return false;
+  for (let at = leaf * LEAF_BYTES; at < (leaf + 1) * LEAF_BYTES; at += 1)
+    if ((a?.[at] ?? 0) !== (b?.[at] ?? 0)) return false;
   return true;
 }

@@ -18,7 +18,9 @@ export async function checkSchema(database: Database): Promise<void> {
     const hasParts = (await database.nextKey(familyRange('p'))) !== undefined;
     await database.write([schemaOperation(hasParts ? WITH_PARTS : FIRST)]);
   } else if (version > WITH_PARTS) {
-    throw new StoreSchemaError(`the store has version ${version}, this program reads up to ${WITH_PARTS}: update the program`);
+    throw new StoreSchemaError(
+      `the store has version ${version}, this program reads up to ${WITH_PARTS}: update the program`,
+    );
   }
 }
 

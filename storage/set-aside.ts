@@ -17,7 +17,8 @@ export const NOTE_FILE = 'ringleaf.json';
 
 /** The note stays with the records. One that cannot be read is there all the same. */
 export function carryNote(from: string, to: string): void {
-  if (existsSync(join(from, NOTE_FILE))) writeFileSync(join(to, NOTE_FILE), readNote(from), { mode: 0o600, flush: true });
+  if (existsSync(join(from, NOTE_FILE)))
+    writeFileSync(join(to, NOTE_FILE), readNote(from), { mode: 0o600, flush: true });
 }
 
 function readNote(dir: string): Buffer {

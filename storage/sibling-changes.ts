@@ -44,15 +44,19 @@ export function nextChange(before: readonly ChangedTo[], after: Siblings, bytesM
 export function encodeChange(before: Siblings, after: Siblings): Uint8Array {
   const [isInBefore, isInAfter] = [isIn(before), isIn(after)];
   const writer = new ByteWriter();
-  for (let [from, to] = [0, 0]; from < before.length || to < after.length; ) {
+  for (let [from, to] = [0, 0]; from < before.length || to < after.length;) {
     const [keptFrom, keptTo] = [from, to];
     while (isSame(before[from], after[to])) [from, to] = [from + 1, to + 1];
     const [goneFrom, newFrom] = [from, to];
     while (from < before.length && !isInAfter(before[from])) from += 1;
     while (to < after.length && (from === before.length || !isInBefore(after[to]))) to += 1;
     // Both have it, in another place or with other bytes.
-    if (from === keptFrom && to === keptTo) [from, to] = [Math.min(from + 1, before.length), Math.min(to + 1, after.length)];
-    writer.varint(goneFrom - keptFrom).varint(from - goneFrom).varint(to - newFrom);
+    if (from === keptFrom && to === keptTo)
+      [from, to] = [Math.min(from + 1, before.length), Math.min(to + 1, after.length)];
+    writer
+      .varint(goneFrom - keptFrom)
+      .varint(from - goneFrom)
+      .varint(to - newFrom);
     for (const { dot, body } of after.slice(newFrom, to)) writer.bytes(dot).bytes(body);
   }
   return writer.finish();
@@ -62,11 +66,12 @@ export function encodeChange(before: Siblings, after: Siblings): Uint8Array {
 export function applyChange(before: Siblings, change: Uint8Array): Siblings {
   const reader = new ByteReader(change);
   const after: SiblingPiece[] = [];
-  for (let at = 0; reader.left > 0; ) {
+  for (let at = 0; reader.left > 0;) {
     const stay = reader.varint();
     for (const sibling of before.slice(at, at + stay)) after.push(sibling);
     at += stay + reader.varint();
-    for (let added = reader.varint(); added > 0; added -= 1) after.push({ dot: reader.bytes(Infinity), body: reader.bytes(Infinity) });
+    for (let added = reader.varint(); added > 0; added -= 1)
+      after.push({ dot: reader.bytes(Infinity), body: reader.bytes(Infinity) });
   }
   return after;
 }
@@ -82,5 +87,7 @@ function nameOf({ dot }: SiblingPiece): string {
 }
 
 function isSame(a: SiblingPiece | undefined, b: SiblingPiece | undefined): boolean {
-  return a !== undefined && b !== undefined && Buffer.compare(a.dot, b.dot) === 0 && Buffer.compare(a.body, b.body) === 0;
+  return (
+    a !== undefined && b !== undefined && Buffer.compare(a.dot, b.dot) === 0 && Buffer.compare(a.body, b.body) === 0
+  );
 }

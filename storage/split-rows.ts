@@ -15,7 +15,9 @@ import { type LiveTable, liveTables } from './tables/manifest.ts';
 
 /** Keys of which two tables of a level have a state. */
 export function splitRows(tables: readonly LiveTable[]): readonly Buffer[] {
-  const inOrder = tables.filter(({ level }) => level > 0).sort((a, b) => a.level - b.level || Buffer.compare(a.firstKey, b.firstKey));
+  const inOrder = tables
+    .filter(({ level }) => level > 0)
+    .sort((a, b) => a.level - b.level || Buffer.compare(a.firstKey, b.firstKey));
   const keys = new Map<string, Buffer>();
   for (const [index, { level, lastKey }] of inOrder.entries()) {
     const next = inOrder[index + 1];

@@ -26,4 +26,5 @@ export function lockedOr(error: unknown, dir: string): unknown {
   return new StoreLockedError(`another process uses the store in ${dir}`, { cause: error });
 }
 
-const isAnswer = (error: unknown): boolean => /\((error_if_exists|create_if_missing) is (true|false)\)$/.test(describeError(error).message);
+const isAnswer = (error: unknown): boolean =>
+  /\((error_if_exists|create_if_missing) is (true|false)\)$/.test(describeError(error).message);

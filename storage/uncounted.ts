@@ -47,7 +47,11 @@ export function knowsHints(uncounted: Uncounted | undefined): boolean {
 }
 
 /** Adds the next rows, up to `SLICE_ROWS`, to the counters. @returns Where to go on; `undefined` at the end. */
-export async function countSlice(database: Database, uncounted: Uncounted, counters: CountersDraft): Promise<Uncounted | undefined> {
+export async function countSlice(
+  database: Database,
+  uncounted: Uncounted,
+  counters: CountersDraft,
+): Promise<Uncounted | undefined> {
   let left = SLICE_ROWS;
   for (const [family, letter] of FAMILIES.entries()) {
     if (family < uncounted.family) continue;
@@ -65,14 +69,25 @@ export async function countSlice(database: Database, uncounted: Uncounted, count
 }
 
 /** A damaged row, without a payload, counts as what it was, as it does for whoever writes it anew. */
-function countRow(database: Database, counters: CountersDraft, { key, payload }: { readonly key: Buffer; readonly payload: Buffer | undefined }): void {
+function countRow(
+  database: Database,
+  counters: CountersDraft,
+  { key, payload }: { readonly key: Buffer; readonly payload: Buffer | undefined },
+): void {
   switch (key[0]) {
     case 0x68:
-      return counters.addHint(targetOf(key), 1, payload === undefined ? hintBytes(database.sizeOf(key) ?? 0) : hintLength(payload));
+      return counters.addHint(
+        targetOf(key),
+        1,
+        payload === undefined ? hintBytes(database.sizeOf(key) ?? 0) : hintLength(payload),
+      );
     case 0x63:
       return counters.addConflicts(parseRowKey(key)?.bucket ?? '', 1);
     default:
-      return counters.addKeys(parseRowKey(key)?.bucket ?? '', Number(payload === undefined || decodeSummary(payload).live > 0));
+      return counters.addKeys(
+        parseRowKey(key)?.bucket ?? '',
+        Number(payload === undefined || decodeSummary(payload).live > 0),
+      );
   }
 }
 

@@ -6,16 +6,20 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 
 /** Those that take longest first. */
-const CHECKS = ['lint', 'types', 'svelte', 'law', 'dead', 'bundle', 'platforms'];
+const CHECKS = ['lint', 'types', 'svelte', 'law', 'format', 'dead', 'bundle', 'platforms'];
 const AT_ONCE = 2;
 
 const failed: string[] = [];
 
 async function check(name: string): Promise<void> {
   const beganMs = performance.now();
-  const child = spawn('npm', ['run', '--silent', `check:${name}`], { stdio: ['ignore', 'pipe', 'pipe'], shell: process.platform === 'win32' });
+  const child = spawn('npm', ['run', '--silent', `check:${name}`], {
+    stdio: ['ignore', 'pipe', 'pipe'],
+    shell: process.platform === 'win32',
+  });
   let said = '';
-  for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (text: string) => (said += text));
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding('utf8').on('data', (text: string) => (said += text));
   const [code] = await once(child, 'close');
   if (code !== 0) failed.push(name);
   console.log(`${code === 0 ? '✔' : '✖'} check:${name} (${((performance.now() - beganMs) / 1_000).toFixed(0)} s)`);
@@ -23,9 +27,11 @@ async function check(name: string): Promise<void> {
 }
 
 const left = [...CHECKS];
-await Promise.all(Array.from({ length: AT_ONCE }, async () => {
-  for (let name = left.shift(); name !== undefined; name = left.shift()) await check(name);
-}));
+await Promise.all(
+  Array.from({ length: AT_ONCE }, async () => {
+    for (let name = left.shift(); name !== undefined; name = left.shift()) await check(name);
+  }),
+);
 if (failed.length > 0) {
   console.log(`failed: ${failed.map((name) => `npm run check:${name}`).join(', ')}`);
   process.exitCode = 1;

@@ -32,18 +32,28 @@ const TIERS: readonly Tier[] = [
   { name: 'scenarios', files: 'test/scenarios/**/*.test.ts', atOnce: 2, needsProvisions: false, givesWay: true },
   { name: 'sim', files: 'test/sim/**/*.test.ts', atOnce: 2, needsProvisions: false, givesWay: true },
   {
-    name: 'cluster', files: 'test/cluster/**/*.test.ts', atOnce: 3, needsProvisions: true,
+    name: 'cluster',
+    files: 'test/cluster/**/*.test.ts',
+    atOnce: 3,
+    needsProvisions: true,
     long: ['copies', 'departures', 'subnets', 'ring-change'],
     alone: ['flooding-peer', 'large-team'],
   },
   {
-    name: 'e2e', files: 'test/e2e/**/*.test.ts', atOnce: 3, needsProvisions: true,
+    name: 'e2e',
+    files: 'test/e2e/**/*.test.ts',
+    atOnce: 3,
+    needsProvisions: true,
     long: ['installing', 'states', 'trust', 'screens', 'electron-shell', 'doctor', 'transfer', 'packed-app'],
   },
 ];
 
 /** Members start with half the work as built, and with less again when what Node compiled is kept. */
-const ENV = { ...process.env, TEST_LAUNCHER: join(DESKTOP_APP, 'cli.js'), NODE_COMPILE_CACHE: join(import.meta.dirname, '../.cache/compiled') };
+const ENV = {
+  ...process.env,
+  TEST_LAUNCHER: join(DESKTOP_APP, 'cli.js'),
+  NODE_COMPILE_CACHE: join(import.meta.dirname, '../.cache/compiled'),
+};
 
 const SEED = new URL('./seed.ts', import.meta.url).href;
 
@@ -72,15 +82,20 @@ async function main(): Promise<number> {
   // Real processes mostly wait, and the other tiers mostly calculate: side by side they take less time.
   const waiting = tiers.filter(({ needsProvisions }) => needsProvisions);
   const calculating = tiers.filter(({ needsProvisions }) => !needsProvisions);
-  await Promise.all([calculating, waiting].map(async (some) => {
-    for (const tier of some) await runTier(tier, totals);
-  }));
+  await Promise.all(
+    [calculating, waiting].map(async (some) => {
+      for (const tier of some) await runTier(tier, totals);
+    }),
+  );
   for (const file of totals.broken) console.log(`✖ ${file}`);
   console.log(`\n${totals.passed} passed, ${totals.failed} failed, ${totals.skipped} skipped`);
   return totals.broken.length > 0 || totals.failed > 0 || totals.passed === 0 ? 1 : 0;
 }
 
-async function runTier({ name, files: pattern, atOnce, long = [], alone = [], givesWay = false }: Tier, totals: Totals): Promise<void> {
+async function runTier(
+  { name, files: pattern, atOnce, long = [], alone = [], givesWay = false }: Tier,
+  totals: Totals,
+): Promise<void> {
   const files = globSync(pattern).sort();
   if (files.length === 0) throw new Error(`the tier ${name} has no tests`);
   const called = (names: readonly string[]): readonly string[] => names.map((one) => pattern.replace('**/*', one));
@@ -108,10 +123,14 @@ async function eachOf(files: readonly string[], atOnce: number, run: (file: stri
 function runFile(file: string, totals: Totals, givesWay: boolean): Promise<void> {
   const beganMs = performance.now();
   const seeding = readFileSync(file, 'utf8').includes('fast-check') ? ['--import', SEED] : [];
-  const child = spawn(process.execPath, ['--test-reporter=spec', ...seeding, file], { env: ENV, stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(process.execPath, ['--test-reporter=spec', ...seeding, file], {
+    env: ENV,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
   if (givesWay && child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_BELOW_NORMAL);
   let said = '';
-  for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (text: string) => (said += text));
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding('utf8').on('data', (text: string) => (said += text));
   return new Promise((resolve) => {
     child.once('close', (code) => {
       if (code !== 0) totals.broken.push(file);

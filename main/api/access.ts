@@ -6,7 +6,12 @@ export interface AccessInfo {
    * `mode`: who may open the file, as three octal digits, looked at now; `null` where the system has none (Windows).
    * `isProtected`: it is encrypted; `protectedBy`: by what.
    */
-  readonly key: { readonly file: string; readonly mode: string | null; readonly isProtected: boolean; readonly protectedBy: 'passphrase' | 'keychain' | null };
+  readonly key: {
+    readonly file: string;
+    readonly mode: string | null;
+    readonly isProtected: boolean;
+    readonly protectedBy: 'passphrase' | 'keychain' | null;
+  };
 }
 
 /** The new protection of the key's file: this passphrase, none (`null`), or this computer's keychain. */

@@ -4,7 +4,14 @@ import type { MemberStatus } from './standing.ts';
 /** Something that happened, as this device saw it. */
 export type ActivityFact =
   /** `by` wrote the latest of what is there now, at `writtenAt` (ISO 8601, by its clock). `byItself`: its device merged it, and nobody chose. */
-  | { readonly kind: 'put' | 'delete' | 'conflict' | 'resolved'; readonly bucket: string; readonly key: string; readonly by: string; readonly writtenAt: string; readonly byItself?: true }
+  | {
+      readonly kind: 'put' | 'delete' | 'conflict' | 'resolved';
+      readonly bucket: string;
+      readonly key: string;
+      readonly by: string;
+      readonly writtenAt: string;
+      readonly byItself?: true;
+    }
   /** A member is down, or alive again. */
   | { readonly kind: 'away' | 'back'; readonly member: string }
   /** A member's place in the team changed. */

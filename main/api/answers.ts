@@ -56,7 +56,10 @@ export function expect<K extends Outcome['kind']>(outcome: Outcome, kind: K): Ex
   throw isRefusal(outcome) ? refusalError(outcome) : new Error(`asked for ${kind}, the core answered ${outcome.kind}`);
 }
 
-function isKind<K extends Outcome['kind']>(outcome: Outcome, kind: K): outcome is Extract<Outcome, { readonly kind: K }> {
+function isKind<K extends Outcome['kind']>(
+  outcome: Outcome,
+  kind: K,
+): outcome is Extract<Outcome, { readonly kind: K }> {
   return outcome.kind === kind;
 }
 
@@ -84,7 +87,12 @@ function refusalError(refusal: Refusal): ApiError {
 function unreachable({ needed, acks, durable, silent }: Extract<Refusal, { kind: 'unreachable' }>): ApiError {
   const survives = durable > 0 ? `; ${durable} on disk, so it may survive` : '';
   const message = `${needed} answers were needed, ${acks} came${survives}.`;
-  return new ApiError('QUORUM_UNREACHABLE', message, { needed, acks, durable, ...(silent !== undefined && { silent }) });
+  return new ApiError('QUORUM_UNREACHABLE', message, {
+    needed,
+    acks,
+    durable,
+    ...(silent !== undefined && { silent }),
+  });
 }
 
 export function toReadResult(outcome: ReadOutcome, whoIs: WhoIs): ReadResult {
@@ -111,7 +119,14 @@ export function toHistoryResult(outcome: HistoryOutcome, whoIs: WhoIs): HistoryR
     ...(silent.length === 0 && isWhole ? {} : { partial: { silent, cut: !isWhole } }),
     ...(unbroken === 0 && versions.length > 0 && silent.length > 0 && { gap: true }),
     ...(away && { maybeStale: true, away }),
-    ...(merge && { merge: { versions: merge.versions.map((version) => toSibling(version, whoIs)), base: toSibling(merge.base, whoIs), context: merge.context, ...(merge.isBaseOld === true && { baseIsOld: true }) } }),
+    ...(merge && {
+      merge: {
+        versions: merge.versions.map((version) => toSibling(version, whoIs)),
+        base: toSibling(merge.base, whoIs),
+        context: merge.context,
+        ...(merge.isBaseOld === true && { baseIsOld: true }),
+      },
+    }),
   };
 }
 
@@ -186,7 +201,18 @@ export interface Viewer {
 }
 
 export function toMemberInfo(snapshot: MemberSnapshot, { self, founder, whoIs }: Viewer): MemberInfo {
-  const { record, liveness, heartbeat, lastHeardMs, hintsFor, partitionsOwned, address, roundTripMs, clockOffsetMs, release } = snapshot;
+  const {
+    record,
+    liveness,
+    heartbeat,
+    lastHeardMs,
+    hintsFor,
+    partitionsOwned,
+    address,
+    roundTripMs,
+    clockOffsetMs,
+    release,
+  } = snapshot;
   return {
     memberId: record.member,
     name: record.name,
@@ -226,7 +252,10 @@ export function toRemovedBy({ by, at }: Removal, whoIs: WhoIs): RemovedBy {
   return { ...toBy(by, whoIs), at: toIso(at) };
 }
 
-function toBy(by: MemberId, whoIs: WhoIs): { readonly by: string; readonly byName: string; readonly byPerson: string | null } {
+function toBy(
+  by: MemberId,
+  whoIs: WhoIs,
+): { readonly by: string; readonly byName: string; readonly byPerson: string | null } {
   const { name, person } = whoIs(by);
   return { by, byName: name, byPerson: person };
 }
@@ -241,7 +270,12 @@ export function toApiEvent(notice: Notice): ApiEvent {
     }
     case 'typing': {
       const { bucket, ...window } = notice;
-      return { type: 'typing', bucket, ...toTypingWindow(window), ...(notice.unsaved === undefined && { unsaved: null }) };
+      return {
+        type: 'typing',
+        bucket,
+        ...toTypingWindow(window),
+        ...(notice.unsaved === undefined && { unsaved: null }),
+      };
     }
     case 'copies': {
       const { bucket, key, dot, context, copies, needed } = notice;

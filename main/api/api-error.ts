@@ -53,8 +53,17 @@ const DISK_REFUSES: readonly unknown[] = ['STORE_READ_ONLY', 'ENOSPC', 'EDQUOT',
 
 /** Whatever a call writes, a disk may refuse it: that is no fault inside this member. */
 export function expectedOf(error: unknown): unknown {
-  if (error instanceof ApiError || !(error instanceof Error) || !('code' in error) || !DISK_REFUSES.includes(error.code)) return error;
-  return new ApiError('STORE_READ_ONLY', error.code === 'STORE_READ_ONLY' ? error.message : `the disk refuses writes: ${error.message}`);
+  if (
+    error instanceof ApiError ||
+    !(error instanceof Error) ||
+    !('code' in error) ||
+    !DISK_REFUSES.includes(error.code)
+  )
+    return error;
+  return new ApiError(
+    'STORE_READ_ONLY',
+    error.code === 'STORE_READ_ONLY' ? error.message : `the disk refuses writes: ${error.message}`,
+  );
 }
 
 /** The body that a client gets for any failure: the details of an unexpected one stay inside. */
@@ -66,4 +75,3 @@ export function errorBody(error: unknown): ApiErrorBody {
 export function noTeam(): ApiError {
   return new ApiError('NO_TEAM', 'This device is in no team yet: create one, or join with an invite.');
 }
-

@@ -14,7 +14,17 @@ import type { NameChange } from '../member/own-names.ts';
 import type { SetAsideStores } from '../member/set-aside.ts';
 import type { Question } from '../search/search.ts';
 import type { PhoneDesk } from './phoning.ts';
-import type { AccessInfo, InviteFacts, KeyChoice, KeyName, LeaveResult, MembershipInfo, NewInvite, SearchPage, TeamInfo } from './contract.ts';
+import type {
+  AccessInfo,
+  InviteFacts,
+  KeyChoice,
+  KeyName,
+  LeaveResult,
+  MembershipInfo,
+  NewInvite,
+  SearchPage,
+  TeamInfo,
+} from './contract.ts';
 
 export interface Backend {
   readonly memberId: MemberId;
@@ -57,7 +67,11 @@ export interface Backend {
   readonly phones: PhoneDesk;
   readonly setAside: Pick<SetAsideStores, 'all' | 'open' | 'settle'>;
   /** @throws ApiError `ALREADY_IN_TEAM`, `CANNOT_LISTEN`. */
-  createTeam(init: { readonly name: string; readonly partitions: number; readonly person?: string | null }): Promise<TeamInfo>;
+  createTeam(init: {
+    readonly name: string;
+    readonly partitions: number;
+    readonly person?: string | null;
+  }): Promise<TeamInfo>;
   /** @throws ApiError `NO_TEAM`. */
   invite(init: { readonly expiresInMs: number; readonly role: string }): Promise<NewInvite>;
   /** The newest first. @throws ApiError `NO_TEAM`. */

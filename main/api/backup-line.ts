@@ -50,7 +50,10 @@ const sibling = v.pipe(
       v.finite('not a time'),
     ),
     writeId: v.exactOptional(
-      v.pipe(v.string(), v.check((text) => Buffer.byteLength(text) <= WRITE_ID_BYTES_MAX && isWellFormed(text), 'not a write id')),
+      v.pipe(
+        v.string(),
+        v.check((text) => Buffer.byteLength(text) <= WRITE_ID_BYTES_MAX && isWellFormed(text), 'not a write id'),
+      ),
     ),
     seen: v.exactOptional(token),
     stamp: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(STAMP_MAX))),
@@ -77,7 +80,10 @@ const SETTINGS_LINE = v.object({
 });
 
 /** With its line feed. */
-export function settingsLine(bucket: string, { n, r, w, sloppy, resolution, historyVersions, historyDays, ...others }: BucketSettings): string {
+export function settingsLine(
+  bucket: string,
+  { n, r, w, sloppy, resolution, historyVersions, historyDays, ...others }: BucketSettings,
+): string {
   return `${JSON.stringify({ bucket, settings: { n, r, w, sloppy, resolution, historyVersions, historyDays }, ...others })}\n`;
 }
 
@@ -96,13 +102,24 @@ export function importCommand(line: FileLine, dryRun: boolean): ImportCommand {
     const { bucket, settings, ...others } = checkParams(SETTINGS_LINE, parsed);
     return { kind: 'import-bucket', bucket, settings: { ...settings, ...others }, dryRun };
   }
-  if (!Object.hasOwn(parsed, 'siblings') && !Object.hasOwn(parsed, 'context')) return recordLine(parsed, line.bytes ?? Buffer.alloc(0), dryRun);
+  if (!Object.hasOwn(parsed, 'siblings') && !Object.hasOwn(parsed, 'context'))
+    return recordLine(parsed, line.bytes ?? Buffer.alloc(0), dryRun);
   const { bucket, key, context, siblings } = checkParams(KEY_LINE, parsed);
   return { kind: 'import', bucket, key, context, siblings: siblings.map(fromJson), dryRun };
 }
 
 function toJson({ value, contentType, dot, writtenBy, writtenAt, writeId, seen, stamp }: BackupSibling): object {
-  return { ...encoded(value), contentType, deleted: value === undefined, dot, writtenBy, writtenAt: toIso(writtenAt), writeId, seen, stamp };
+  return {
+    ...encoded(value),
+    contentType,
+    deleted: value === undefined,
+    dot,
+    writtenBy,
+    writtenAt: toIso(writtenAt),
+    writeId,
+    seen,
+    stamp,
+  };
 }
 
 function encoded(value: Uint8Array | undefined): { readonly value: string | null; readonly encoding: Encoding } {
@@ -112,7 +129,17 @@ function encoded(value: Uint8Array | undefined): { readonly value: string | null
   return isLong ? { value: Buffer.from(value).toString('base64'), encoding: 'base64' } : text;
 }
 
-function fromJson({ value, encoding, contentType, dot, writtenBy, writtenAt, writeId = '', seen = '', stamp }: v.InferOutput<typeof sibling>): BackupSibling {
+function fromJson({
+  value,
+  encoding,
+  contentType,
+  dot,
+  writtenBy,
+  writtenAt,
+  writeId = '',
+  seen = '',
+  stamp,
+}: v.InferOutput<typeof sibling>): BackupSibling {
   const known = { dot, writtenBy, writtenAt, writeId, seen, ...(stamp !== undefined && { stamp }) };
   if (value === null) return { ...known, value: undefined, contentType: '' };
   return { ...known, value: decodeValue(value, encoding), contentType: toContentType(contentType) };

@@ -12,7 +12,11 @@ const RANGE = /^bytes=[ \t]*(\d*)-(\d*)[ \t]*$/i;
  * `whole`: no range, one that is not valid, or several, which a server may pass over.
  * @param ifRange The value that the client has a part of. Only a strong tag proves that it is this one.
  */
-export function rangeOf({ range, ifRange }: { readonly range: string | undefined; readonly ifRange: string | undefined }, tag: string, size: number): ByteRange | 'whole' | 'unsatisfiable' {
+export function rangeOf(
+  { range, ifRange }: { readonly range: string | undefined; readonly ifRange: string | undefined },
+  tag: string,
+  size: number,
+): ByteRange | 'whole' | 'unsatisfiable' {
   const [, first, last] = RANGE.exec(range ?? '') ?? [];
   if (first === undefined || last === undefined || (first === '' && last === '')) return 'whole';
   if (ifRange !== undefined && ifRange.trim() !== tag) return 'whole';

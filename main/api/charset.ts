@@ -45,7 +45,8 @@ const CODE_PAGES: readonly (readonly [charset: string, languages: string])[] = [
 const WESTERN = 'windows-1252';
 
 /** Types that may be text; `octet-stream` is what programs say that do not know. */
-const MAYBE_TEXT = /^(?:$|text\/|application\/(?:octet-stream|json|xml|yaml|toml|javascript|sql|x-ndjson|x-sh|x-www-form-urlencoded)$|[^/]+\/[^/]+\+(?:json|xml|yaml)$)/;
+const MAYBE_TEXT =
+  /^(?:$|text\/|application\/(?:octet-stream|json|xml|yaml|toml|javascript|sql|x-ndjson|x-sh|x-www-form-urlencoded)$|[^/]+\/[^/]+\+(?:json|xml|yaml)$)/;
 /** Line ends, tabs, page feeds, escapes and the end mark of DOS are text; other control characters are not. */
 const CONTROL = /[\0-\x08\x0e-\x19\x1c-\x1f\x7f-\x9f]/;
 /** Types that say nothing. */
@@ -75,7 +76,9 @@ export function readText(bytes: Uint8Array, contentType = '', language?: string)
   if (isWide !== undefined) return decoded(bytes, isWide, true);
   const damaged = mostlyUtf8(bytes);
   if (damaged !== undefined) return { value: damaged, charset: 'utf-8', isGuess: true };
-  const guess = [codePageOf(language ?? ownLanguage()), WESTERN].map((charset) => decoded(bytes, charset, true)).find((text) => text !== undefined);
+  const guess = [codePageOf(language ?? ownLanguage()), WESTERN]
+    .map((charset) => decoded(bytes, charset, true))
+    .find((text) => text !== undefined);
   return guess !== undefined && (!UNTOLD.includes(essence) || isMostlyWords(guess.value)) ? guess : undefined;
 }
 
@@ -123,7 +126,8 @@ export function essenceOf(contentType: string): string {
 function decoded(bytes: Uint8Array, charset: string, isGuess: boolean): TextReading | undefined {
   try {
     const decoder = new TextDecoder(charset, { fatal: true });
-    if (charset !== 'utf-8' && CONTROL.test(new TextDecoder(charset).decode(bytes.subarray(0, LOOKED_AT_BYTES)))) return undefined;
+    if (charset !== 'utf-8' && CONTROL.test(new TextDecoder(charset).decode(bytes.subarray(0, LOOKED_AT_BYTES))))
+      return undefined;
     const value = decoder.decode(bytes);
     return charset !== 'utf-8' && CONTROL.test(value) ? undefined : { value, charset, isGuess };
   } catch {

@@ -83,7 +83,8 @@ function wordsOf(verdict: ClosingVerdict, facts: ClosingFacts): { readonly words
     case 'read-only':
       return { words: 'Read only', detail: facts.readOnly ?? '' };
     case 'alone':
-      if (!facts.isMember) return { words: 'In no team', detail: 'This device is in no team, so it hands nothing over.' };
+      if (!facts.isMember)
+        return { words: 'In no team', detail: 'This device is in no team, so it hands nothing over.' };
       return { words: 'On this device only', detail: 'Nobody else is in the team yet, so no other device has a copy.' };
     case 'here-only':
       return {
@@ -91,21 +92,34 @@ function wordsOf(verdict: ClosingVerdict, facts: ClosingFacts): { readonly words
         detail: `${keys(hereOnly, orMore)} changed here ${hereOnly === 1 ? 'is' : 'are'} on no other device yet. ${handOver(facts)} Keep this device on until then.`,
       };
     case 'saving':
-      return { words: `Copying ${underWay}…`, detail: `${underWay === 1 ? 'One write is' : `${underWay} writes are`} on the way to other devices. That takes a moment.` };
+      return {
+        words: `Copying ${underWay}…`,
+        detail: `${underWay === 1 ? 'One write is' : `${underWay} writes are`} on the way to other devices. That takes a moment.`,
+      };
     case 'waiting':
       if (unconfirmed === 0 && inherited === 0 && isWhole) {
-        return { words: 'Not on enough devices', detail: `${joinedNames(facts.joining)} still fetching what is here. Keep this device on until then.` };
+        return {
+          words: 'Not on enough devices',
+          detail: `${joinedNames(facts.joining)} still fetching what is here. Keep this device on until then.`,
+        };
       }
-      return { words: 'Not on enough devices', detail: `${tooFew(unconfirmed, orMore, inherited)} ${handOver(facts)}`.trim() };
+      return {
+        words: 'Not on enough devices',
+        detail: `${tooFew(unconfirmed, orMore, inherited)} ${handOver(facts)}`.trim(),
+      };
     case 'covered':
       return { words: 'Safe to close', detail: `What was written here is on enough other devices. ${handOver(facts)}` };
     case 'safe':
-      return { words: 'Safe to close', detail: 'What was written here is on enough other devices, and nothing waits to be handed over.' };
+      return {
+        words: 'Safe to close',
+        detail: 'What was written here is on enough other devices, and nothing waits to be handed over.',
+      };
   }
 }
 
 function tooFew(unconfirmed: number, orMore: string, inherited: number): string {
-  if (unconfirmed > 0 || orMore !== '') return `Without this device ${keys(unconfirmed, orMore).toLowerCase()} changed here ${unconfirmed === 1 ? 'is' : 'are'} on fewer devices than the bucket asks for.`;
+  if (unconfirmed > 0 || orMore !== '')
+    return `Without this device ${keys(unconfirmed, orMore).toLowerCase()} changed here ${unconfirmed === 1 ? 'is' : 'are'} on fewer devices than the bucket asks for.`;
   const copies = inherited === 1 ? 'A copy' : `${inherited} copies`;
   return `${copies} from before the last start ${inherited === 1 ? 'waits' : 'wait'} here; how many others have ${inherited === 1 ? 'it' : 'them'} is not known.`;
 }

@@ -13,18 +13,33 @@ interface Content {
 
 /** The file that a version is; `undefined` for any other value. */
 export function manifestOf({ value, encoding, contentType }: Sibling): Manifest | undefined {
-  return value === null || encoding !== 'base64' || !isFileType(contentType) ? undefined : decodeManifest(Buffer.from(value, 'base64'), contentType);
+  return value === null || encoding !== 'base64' || !isFileType(contentType)
+    ? undefined
+    : decodeManifest(Buffer.from(value, 'base64'), contentType);
 }
 
 /** Of one version, whoever sends it. `writtenAt`: ISO 8601. */
 export function versionHeaders(version: Pick<Sibling, 'dot' | 'writtenBy' | 'writtenAt'>): RawHeaders {
-  return ['ETag', tagOf(version), 'Accept-Ranges', 'bytes', 'X-Written-By', version.writtenBy, 'X-Written-At', version.writtenAt];
+  return [
+    'ETag',
+    tagOf(version),
+    'Accept-Ranges',
+    'bytes',
+    'X-Written-By',
+    version.writtenBy,
+    'X-Written-At',
+    version.writtenAt,
+  ];
 }
 
 const tagOf = ({ dot }: Pick<Sibling, 'dot'>): string => `"${dot}"`;
 
 /** @throws ApiError `QUORUM_UNREACHABLE` when its first part cannot be fetched; later it can only break off. */
-export async function sendContent({ request, response, method }: Exchange, sibling: Sibling, files: () => Files): Promise<void> {
+export async function sendContent(
+  { request, response, method }: Exchange,
+  sibling: Sibling,
+  files: () => Files,
+): Promise<void> {
   const { headers } = request;
   const content = contentOf(sibling, files);
   const tag = tagOf(sibling);
@@ -36,7 +51,10 @@ export async function sendContent({ request, response, method }: Exchange, sibli
     response.end();
     return;
   }
-  const asked = method === 'GET' ? rangeOf({ range: headers.range, ifRange: headerText(headers['if-range']) }, tag, content.size) : 'whole';
+  const asked =
+    method === 'GET'
+      ? rangeOf({ range: headers.range, ifRange: headerText(headers['if-range']) }, tag, content.size)
+      : 'whole';
   if (asked === 'unsatisfiable') {
     response.setHeader('Content-Range', `bytes */${content.size}`);
     sendJson(response, 416, { code: 'BAD_REQUEST', message: `Range: the value has ${content.size} bytes.` });
@@ -62,7 +80,11 @@ function contentOf(sibling: Sibling, files: () => Files): Content {
   const manifest = manifestOf(sibling);
   if (manifest !== undefined) return { ...manifest, read: ({ start, end }) => files().read(manifest, start, end) };
   const bytes = Buffer.from(sibling.value ?? '', sibling.encoding);
-  return { contentType: sibling.contentType, size: bytes.length, read: ({ start, end }) => (end > start ? [bytes.subarray(start, end)] : []) };
+  return {
+    contentType: sibling.contentType,
+    size: bytes.length,
+    read: ({ start, end }) => (end > start ? [bytes.subarray(start, end)] : []),
+  };
 }
 
 function iteratorOf(pieces: AsyncIterable<Buffer> | Iterable<Buffer>): AsyncIterator<Buffer, unknown> {

@@ -39,7 +39,14 @@ export type { SearchHit, SearchPage } from './searching.ts';
 export type { Summary } from './summary.ts';
 export type { LeaveResult, MembershipInfo, MemberStatus, RemovedBy } from './standing.ts';
 export type { ExportPart, ImportPart, ImportReport } from './transferring.ts';
-export type { SheetColumn, SheetColumnChoice, SheetColumnSeen, SheetPart, SheetReport, SheetSource } from './sheet-report.ts';
+export type {
+  SheetColumn,
+  SheetColumnChoice,
+  SheetColumnSeen,
+  SheetPart,
+  SheetReport,
+  SheetSource,
+} from './sheet-report.ts';
 export type { TypedSplice, TypingWindow, Unsaved } from './typing.ts';
 export type { Reaping, RepairReport } from './upkeep.ts';
 
@@ -123,7 +130,12 @@ export interface HistoryResult {
   readonly maybeStale?: true;
   readonly away?: readonly string[];
   /** The versions from which a member merged the current one without asking anybody. `context` covers them, and not the merge. */
-  readonly merge?: { readonly versions: readonly Sibling[]; readonly base: Sibling; readonly baseIsOld?: true; readonly context: string };
+  readonly merge?: {
+    readonly versions: readonly Sibling[];
+    readonly base: Sibling;
+    readonly baseIsOld?: true;
+    readonly context: string;
+  };
 }
 
 export interface WriteResult {
@@ -309,7 +321,12 @@ export interface Status {
   /** Bytes of the records in them, by target member id. */
   readonly hintBytes: Readonly<Record<string, number>>;
   /** Over `bytesMax` this device stands in for nobody: `isFull` once it has refused to, until it has handed something over. */
-  readonly hintRoom: { readonly bytes: number; readonly bytesMax: number; readonly refused: number; readonly isFull: boolean };
+  readonly hintRoom: {
+    readonly bytes: number;
+    readonly bytesMax: number;
+    readonly refused: number;
+    readonly isFull: boolean;
+  };
   readonly antiEntropy: {
     /** ISO 8601, or `null` before the first round. */
     readonly lastRound: string | null;
@@ -321,11 +338,19 @@ export interface Status {
     readonly owed: number;
     /** Keys repaired, fetched or handed over since the start. */
     readonly keysMoved: number;
-    readonly underWay: readonly { readonly peer: string; readonly direction: 'in' | 'out'; readonly partitions: number }[];
+    readonly underWay: readonly {
+      readonly peer: string;
+      readonly direction: 'in' | 'out';
+      readonly partitions: number;
+    }[];
   };
   readonly reaping: Reaping;
   readonly disk: { readonly readOnly: string | null; readonly corruptRecords: number; readonly scrub: ScrubInfo };
-  readonly quorum: { readonly n: number | 'all'; readonly r: number | QuorumWord; readonly w: number | QuorumWord | 'any' };
+  readonly quorum: {
+    readonly n: number | 'all';
+    readonly r: number | QuorumWord;
+    readonly w: number | QuorumWord | 'any';
+  };
   /** Why this device takes no part in its team for now, or `null`: a copy of its folder runs elsewhere, or its folder is an old one. */
   readonly quarantine: string | null;
   readonly closing: Closing;
@@ -377,13 +402,29 @@ export interface MergingKey extends KeyName {
 
 /** Pushed to whoever watches. */
 export type ApiEvent =
-  | { readonly type: 'put' | 'delete' | 'conflict' | 'resolved'; readonly bucket: string; readonly key: string; readonly context: string }
+  | {
+      readonly type: 'put' | 'delete' | 'conflict' | 'resolved';
+      readonly bucket: string;
+      readonly key: string;
+      readonly context: string;
+    }
   /** A write made here gained a copy after it was answered. Each of `copies` has the write `dot`, or one that replaced it. */
-  | { readonly type: 'copies'; readonly bucket: string; readonly key: string; readonly dot: string; readonly context: string; readonly copies: readonly CopyInfo[]; readonly needed: number }
+  | {
+      readonly type: 'copies';
+      readonly bucket: string;
+      readonly key: string;
+      readonly dot: string;
+      readonly context: string;
+      readonly copies: readonly CopyInfo[];
+      readonly needed: number;
+    }
   /** The others who merge this key now; `by` is empty when nobody does. */
   | ({ readonly type: 'merging' } & MergingKey)
   /** Somebody types in a key that this client has said it has open; `null`: that window has closed it. */
-  | ({ readonly type: 'typing'; readonly bucket: string; readonly unsaved: Unsaved | null } & Omit<TypingWindow, 'unsaved'>)
+  | ({ readonly type: 'typing'; readonly bucket: string; readonly unsaved: Unsaved | null } & Omit<
+      TypingWindow,
+      'unsaved'
+    >)
   /** Somebody joined, left, went away or came back. */
   | { readonly type: 'members' }
   /** A phone was added, came, went or was removed. */
@@ -406,9 +447,16 @@ export interface Calls {
   /** Encrypts the file of this device's key by a passphrase from now on; `null`: no longer. */
   protectKey: (params: KeyChoice) => AccessInfo;
   /** Calls this device, or who works at it, otherwise from now on; `null`: nobody. Others hear of it as of a change of address. */
-  rename: (params: { readonly name?: string; readonly person?: string | null }) => { readonly name: string; readonly person: string | null };
+  rename: (params: { readonly name?: string; readonly person?: string | null }) => {
+    readonly name: string;
+    readonly person: string | null;
+  };
   /** @param params `person`: who founds it. */
-  createTeam: (params: { readonly name: string; readonly partitions?: number; readonly person?: string | null }) => TeamInfo;
+  createTeam: (params: {
+    readonly name: string;
+    readonly partitions?: number;
+    readonly person?: string | null;
+  }) => TeamInfo;
   invite: (params: { readonly expiresInS?: number; readonly role?: string }) => NewInvite;
   /** The newest first; those made on this device. */
   invites: (params: Record<string, never>) => readonly InviteInfo[];
@@ -427,7 +475,11 @@ export interface Calls {
   neighbours: (params: Record<string, never>) => NeighboursInfo;
   /** Asks one of them, and joins when its person says yes. Answers once there are words to compare. */
   /** With `confirms`, this device joins no sooner than its own person has said that the words are the same. */
-  askNeighbour: (params: { readonly id: string; readonly person?: string | null; readonly confirms?: boolean }) => NeighboursInfo;
+  askNeighbour: (params: {
+    readonly id: string;
+    readonly person?: string | null;
+    readonly confirms?: boolean;
+  }) => NeighboursInfo;
   confirmWords: (params: Record<string, never>) => NeighboursInfo;
   stopAsking: (params: Record<string, never>) => NeighboursInfo;
   /** Whether this member lets somebody in, and who asks. */
@@ -447,11 +499,26 @@ export interface Calls {
   getBucket: (params: { readonly bucket: string }) => BucketInfo;
   setBucket: (params: { readonly bucket: string } & Partial<Omit<BucketInfo, 'bucket'>>) => BucketInfo;
   /** With `deleted`, also keys of which only deletions are left. With `here`, a bucket that is whole on this device is listed from it alone. */
-  keys: (params: { readonly bucket: string; readonly prefix?: string; readonly after?: string; readonly limit?: number; readonly deleted?: boolean; readonly here?: boolean }) => KeyPage;
+  keys: (params: {
+    readonly bucket: string;
+    readonly prefix?: string;
+    readonly after?: string;
+    readonly limit?: number;
+    readonly deleted?: boolean;
+    readonly here?: boolean;
+  }) => KeyPage;
   /** Like `keys`, with the values of the records. With `only`, these records alone, as they are now. */
-  rows: (params: { readonly bucket: string; readonly prefix?: string; readonly after?: string; readonly limit?: number; readonly only?: readonly string[] }) => RecordPage;
+  rows: (params: {
+    readonly bucket: string;
+    readonly prefix?: string;
+    readonly after?: string;
+    readonly limit?: number;
+    readonly only?: readonly string[];
+  }) => RecordPage;
   /** One line of each record for lists, as far as this device can tell. */
-  summaries: (params: { readonly bucket: string; readonly keys: readonly string[] }) => { readonly summaries: readonly Summary[] };
+  summaries: (params: { readonly bucket: string; readonly keys: readonly string[] }) => {
+    readonly summaries: readonly Summary[];
+  };
   conflicts: (params: { readonly bucket?: string; readonly after?: string; readonly limit?: number }) => ConflictPage;
   get: (params: KeyName & ReadOptions) => ReadResult;
   /** Without `context` it never overwrites: it adds a sibling. */
@@ -478,18 +545,39 @@ export interface Calls {
   /** The answer, for the whole team. `isWanted`: every folder gets a copy on every device. */
   answerEverywhere: (params: { readonly isWanted: boolean }) => Record<string, never>;
   /** Over what this device keeps. Every word of `q` has to begin a word of a name, a text or a field. */
-  search: (params: { readonly q: string; readonly bucket?: string; readonly folder?: string; readonly limit?: number; readonly after?: string }) => SearchPage;
+  search: (params: {
+    readonly q: string;
+    readonly bucket?: string;
+    readonly folder?: string;
+    readonly limit?: number;
+    readonly after?: string;
+  }) => SearchPage;
   /** Writes what the bucket held at that time (ISO 8601) over what it holds now. */
-  restoreBucket: (params: { readonly bucket: string; readonly at: string; readonly prefix?: string; readonly dryRun?: boolean }) => RestoreReport;
+  restoreBucket: (params: {
+    readonly bucket: string;
+    readonly at: string;
+    readonly prefix?: string;
+    readonly dryRun?: boolean;
+  }) => RestoreReport;
   /** The same in steps: the next keys of the bucket, or `only` these. */
-  restorePart: (params: { readonly bucket: string; readonly at: string; readonly dryRun: boolean; readonly after?: string; readonly only?: readonly string[] }) => RestorePart;
+  restorePart: (params: {
+    readonly bucket: string;
+    readonly at: string;
+    readonly dryRun: boolean;
+    readonly after?: string;
+    readonly only?: readonly string[];
+  }) => RestorePart;
   /** Writes again what was there before. Answers the keys that stay, because somebody has written to them since. */
-  undoRestore: (params: { readonly bucket: string; readonly restored: readonly RestoredKey[] }) => { readonly left: readonly string[] };
+  undoRestore: (params: { readonly bucket: string; readonly restored: readonly RestoredKey[] }) => {
+    readonly left: readonly string[];
+  };
   /** Also of a deleted key. `r`: as of a read. */
   history: (params: KeyName & Pick<ReadOptions, 'r' | 'timeoutMs'> & { readonly withOlder?: boolean }) => HistoryResult;
   placement: (params: KeyName) => Placement;
   /** The copies of each record, in numbers, for lists. */
-  copies: (params: { readonly bucket: string; readonly keys: readonly string[] }) => { readonly copies: readonly KeyCopies[] };
+  copies: (params: { readonly bucket: string; readonly keys: readonly string[] }) => {
+    readonly copies: readonly KeyCopies[];
+  };
   /** This window merges the key now, or no more; says who else does. What is not said again is forgotten after 35 s. */
   sayMerging: (params: KeyName & { readonly isOn: boolean }) => MergingKey;
   /**
@@ -497,24 +585,48 @@ export interface Calls {
    * open, of whom events tell from then on. What is not said again is forgotten after 25 s. With `''` for the key it has all keys
    * of the bucket open.
    */
-  sayTyping: (params: KeyName & { readonly window: string; readonly unsaved: Unsaved | null }) => readonly TypingWindow[];
+  sayTyping: (
+    params: KeyName & { readonly window: string; readonly unsaved: Unsaved | null },
+  ) => readonly TypingWindow[];
   /** All keys that others merge now. */
   merging: (params: Record<string, never>) => readonly MergingKey[];
   /** Compares everything, or one bucket, with everybody who is alive, now; answers when done. */
   repair: (params: { readonly bucket?: string }) => RepairReport;
   /** Begins an export of a bucket, or of all; it is forgotten when nothing is asked of it for a minute. With `format`, the records of the bucket as a spreadsheet, or with `keys` these alone, in this order. With `reachable`, a backup has what can be read now, however few devices are there. */
-  startExport: (params: { readonly bucket?: string; readonly format?: 'csv' | 'xlsx'; readonly keys?: readonly string[]; readonly reachable?: boolean }) => { readonly transferId: string };
+  startExport: (params: {
+    readonly bucket?: string;
+    readonly format?: 'csv' | 'xlsx';
+    readonly keys?: readonly string[];
+    readonly reachable?: boolean;
+  }) => { readonly transferId: string };
   /** The next piece of the file, of half a second's work at most. What cannot be read ends the export. */
   nextExport: (params: { readonly transferId: string }) => ExportPart;
   stopExport: (params: { readonly transferId: string }) => Record<string, never>;
   /** With `bringBack`, what was replaced since the export is written again, over what is there now. With `from`, the records of a store that was set aside: no bytes are handed on. */
-  startImport: (params: { readonly dryRun: boolean; readonly bringBack?: boolean; readonly from?: string }) => { readonly transferId: string };
+  startImport: (params: { readonly dryRun: boolean; readonly bringBack?: boolean; readonly from?: string }) => {
+    readonly transferId: string;
+  };
   /** Hands on the next bytes of the file, in base64, or none; answers within a second, how far it is. */
-  feedImport: (params: { readonly transferId: string; readonly bytes?: string; readonly isLast?: boolean }) => ImportPart;
+  feedImport: (params: {
+    readonly transferId: string;
+    readonly bytes?: string;
+    readonly isLast?: boolean;
+  }) => ImportPart;
   /** Takes no more lines. What is written stays, and is counted. */
   stopImport: (params: { readonly transferId: string }) => ImportReport;
   /** Begins the import of a spreadsheet into a bucket. @param params `key`: the column that names the records. `overwrites`: also what was changed after the file was saved. `respelled`: a row called `7` is about the record `007`. `headings`: whether the table has headings. `sheet`: a sheet of the workbook. `headerRow`: the number of the heading row, or 0 for none. */
-  startSheet: (params: { readonly bucket: string; readonly dryRun: boolean; readonly contentType?: string; readonly key?: string; readonly columns?: readonly SheetColumnChoice[]; readonly overwrites?: boolean; readonly respelled?: boolean; readonly headings?: boolean; readonly sheet?: string; readonly headerRow?: number }) => { readonly transferId: string };
+  startSheet: (params: {
+    readonly bucket: string;
+    readonly dryRun: boolean;
+    readonly contentType?: string;
+    readonly key?: string;
+    readonly columns?: readonly SheetColumnChoice[];
+    readonly overwrites?: boolean;
+    readonly respelled?: boolean;
+    readonly headings?: boolean;
+    readonly sheet?: string;
+    readonly headerRow?: number;
+  }) => { readonly transferId: string };
   /** Hands on the next bytes of the file, in base64; after the last, answers within a second how far it is. */
   feedSheet: (params: { readonly transferId: string; readonly bytes?: string; readonly isLast?: boolean }) => SheetPart;
   /** Begins no more rows. What is written stays. */
@@ -525,11 +637,36 @@ export interface Calls {
   limitFiles: (params: { readonly bucket: string; readonly bytesMax: number | null }) => FolderFiles;
   beginFile: (params: KeyName & { readonly uploadId: string; readonly size: number }) => FileBegun;
   /** One part, in any order and several at a time. */
-  putPart: (params: KeyName & { readonly uploadId: string; readonly fileId?: string; readonly index: number; readonly bytes: string; readonly w?: 'any' }) => { readonly hash: string };
+  putPart: (
+    params: KeyName & {
+      readonly uploadId: string;
+      readonly fileId?: string;
+      readonly index: number;
+      readonly bytes: string;
+      readonly w?: 'any';
+    },
+  ) => { readonly hash: string };
   /** Puts the file under its key, once all parts are there: as `put`. `hashes`: of each part. */
-  putFile: (params: KeyName & WriteOptions & { readonly uploadId: string; readonly fileId?: string; readonly size: number; readonly hashes: readonly string[]; readonly contentType: string; readonly context?: string }) => WriteResult;
+  putFile: (
+    params: KeyName &
+      WriteOptions & {
+        readonly uploadId: string;
+        readonly fileId?: string;
+        readonly size: number;
+        readonly hashes: readonly string[];
+        readonly contentType: string;
+        readonly context?: string;
+      },
+  ) => WriteResult;
   /** Bytes of a version that is a file, from `offset` to the end of a part, or `length` of them. `text`: what they say, if `asText` asks and they are one. */
-  readFile: (params: KeyName & { readonly dot: string; readonly offset: number; readonly length?: number; readonly asText?: boolean }) => { readonly bytes: string; readonly text?: TextReading };
+  readFile: (
+    params: KeyName & {
+      readonly dot: string;
+      readonly offset: number;
+      readonly length?: number;
+      readonly asText?: boolean;
+    },
+  ) => { readonly bytes: string; readonly text?: TextReading };
   /** Where a browser gets a version by itself, without a token: relative to the page, for half a day. */
   linkFile: (params: KeyName & { readonly dot: string }) => { readonly path: string };
   /** Recent events: bounded, and only since this member's start. With `after`, those that are new or have grown since. */

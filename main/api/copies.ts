@@ -10,19 +10,33 @@ import { executePatiently } from './patience.ts';
 const AT_ONCE = 8;
 
 /** One that nobody can tell of is left out. */
-export async function readCopies(engine: Pick<Engine, 'execute'>, bucket: string, keys: readonly string[]): Promise<readonly KeyCopies[]> {
+export async function readCopies(
+  engine: Pick<Engine, 'execute'>,
+  bucket: string,
+  keys: readonly string[],
+): Promise<readonly KeyCopies[]> {
   const turns = new Turns(AT_ONCE);
   const counted = await Promise.all(keys.map((key) => turns.take(() => countCopies(engine, bucket, key))));
   return counted.filter((one) => one !== undefined);
 }
 
-async function countCopies(engine: Pick<Engine, 'execute'>, bucket: string, key: string): Promise<KeyCopies | undefined> {
+async function countCopies(
+  engine: Pick<Engine, 'execute'>,
+  bucket: string,
+  key: string,
+): Promise<KeyCopies | undefined> {
   try {
-    const { primaries, holders, dots, silent } = expect(await executePatiently(engine, { kind: 'placement', bucket, key }), 'placed');
+    const { primaries, holders, dots, silent } = expect(
+      await executePatiently(engine, { kind: 'placement', bucket, key }),
+      'placed',
+    );
     const answered = new Set(holders.map(({ member }) => member));
     return {
       key,
-      held: dots.length === 0 ? 0 : holders.filter((holder) => holder.durable && dots.every((dot) => holder.dots.includes(dot))).length,
+      held:
+        dots.length === 0
+          ? 0
+          : holders.filter((holder) => holder.durable && dots.every((dot) => holder.dots.includes(dot))).length,
       wanted: primaries.length,
       unknown: primaries.filter((member) => !answered.has(member) && silent.includes(member)).length,
     };

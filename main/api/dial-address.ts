@@ -6,14 +6,18 @@ import { ApiError } from './api-error.ts';
 const MULTIADDR = /^\/(ip4|ip6|dns|dns4|dns6)\/([^/]+)\/tcp\/(\d{1,5})(?:\/p2p\/([1-9A-HJ-NP-Za-km-z]{40,64}))?\/?$/;
 const HOST_PORT = /^(?:\[([0-9A-Fa-f:.]+)\]|([^\s:/[\]]+)):(\d{1,5})$/;
 /** RFC 1123, with the dots of a whole name. */
-const NAME = /^(?=.{1,253}$)[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?(?:\.[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*\.?$/;
+const NAME =
+  /^(?=.{1,253}$)[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?(?:\.[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*\.?$/;
 
 /** The one way in which it is dialled and kept. @throws ApiError `BAD_REQUEST`. */
 export function toDialAddress(typed: string): string {
   const text = typed.trim();
   const address = text.length > ADDRESS_BYTES_MAX ? undefined : (fromMultiaddr(text) ?? fromHostPort(text));
   if (address !== undefined) return address;
-  throw new ApiError('BAD_REQUEST', 'This is no address of a device. It looks like 192.168.1.20:4001 or /ip4/192.168.1.20/tcp/4001.');
+  throw new ApiError(
+    'BAD_REQUEST',
+    'This is no address of a device. It looks like 192.168.1.20:4001 or /ip4/192.168.1.20/tcp/4001.',
+  );
 }
 
 function fromMultiaddr(text: string): string | undefined {
@@ -26,7 +30,8 @@ function fromMultiaddr(text: string): string | undefined {
 function fromHostPort(text: string): string | undefined {
   const [, bracketed, host = '', port = ''] = HOST_PORT.exec(text) ?? [];
   if (!isPort(port)) return undefined;
-  if (bracketed !== undefined) return isSomewhere(bracketed, 6) ? `/ip6/${bracketed.toLowerCase()}/tcp/${Number(port)}` : undefined;
+  if (bracketed !== undefined)
+    return isSomewhere(bracketed, 6) ? `/ip6/${bracketed.toLowerCase()}/tcp/${Number(port)}` : undefined;
   if (isSomewhere(host, 4)) return `/ip4/${host}/tcp/${Number(port)}`;
   return isHostName(host) ? `/dns/${host.toLowerCase()}/tcp/${Number(port)}` : undefined;
 }

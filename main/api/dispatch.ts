@@ -24,13 +24,30 @@ import {
 } from './answers.ts';
 import { ApiError, errorBody, expectedOf, noTeam } from './api-error.ts';
 import type { Backend } from './backend.ts';
-import type { ApiEvent, BucketInfo, CallName, MembershipInfo, ReadResult, Result, RingInfo, WriteResult } from './contract.ts';
+import type {
+  ApiEvent,
+  BucketInfo,
+  CallName,
+  MembershipInfo,
+  ReadResult,
+  Result,
+  RingInfo,
+  WriteResult,
+} from './contract.ts';
 import { fileCalls, type FileCalls } from './file-calls.ts';
 import { FileLinks } from './file-links.ts';
 import { answerEverywhere, beginBucket, everywhereOffer } from './everywhere.ts';
 import { memberReport } from '../doctor/gather.ts';
 import { answerWords } from '../doctor/words.ts';
-import { checkParams, HITS_LIMIT_DEFAULT, KEYS_LIMIT_DEFAULT, KEYS_LIMIT_MAX, PARAMS, WRITE_BYTES, type Checked } from './params.ts';
+import {
+  checkParams,
+  HITS_LIMIT_DEFAULT,
+  KEYS_LIMIT_DEFAULT,
+  KEYS_LIMIT_MAX,
+  PARAMS,
+  WRITE_BYTES,
+  type Checked,
+} from './params.ts';
 import { restoreBucket, restorePart, undoRestore } from './restore.ts';
 import { readRows, recordPage } from './record-rows.ts';
 import { readCopies } from './copies.ts';
@@ -80,7 +97,15 @@ export function createDispatch(backend: Backend): Dispatch {
   const data = dataCalls(backend);
   const links = new FileLinks();
   const files = fileCalls({ files: () => backend.files(), links, get: data.get, history: data.history, put: data.put });
-  const handlers: Handlers = { ...teamCalls(backend), ...data, ...files, ...transferCalls(() => engineOf(backend), { scarceOf: () => backend.files().scarce, setAside: () => backend.setAside }) };
+  const handlers: Handlers = {
+    ...teamCalls(backend),
+    ...data,
+    ...files,
+    ...transferCalls(() => engineOf(backend), {
+      scarceOf: () => backend.files().scarce,
+      setAside: () => backend.setAside,
+    }),
+  };
   const whoIs = whoInTeam(backend);
   const observed = async <T>(name: CallName, run: () => T | Promise<T>): Promise<T> => {
     const startMs = performance.now();
@@ -96,15 +121,17 @@ export function createDispatch(backend: Backend): Dispatch {
     }
   };
   return {
-    call: <C extends CallName>(name: C, params: unknown): Promise<Result<C>> => observed(name, () => {
-      if (name === 'delete') requireContext(params);
-      const handler: Handlers[C] = handlers[name];
-      return handler(checkParams(PARAMS[name], params));
-    }),
-    read: (params) => observed('get', async () => {
-      const outcome = await readKey(backend, checkParams(PARAMS.get, params));
-      return { outcome, result: () => toReadResult(outcome, whoIs) };
-    }),
+    call: <C extends CallName>(name: C, params: unknown): Promise<Result<C>> =>
+      observed(name, () => {
+        if (name === 'delete') requireContext(params);
+        const handler: Handlers[C] = handlers[name];
+        return handler(checkParams(PARAMS[name], params));
+      }),
+    read: (params) =>
+      observed('get', async () => {
+        const outcome = await readKey(backend, checkParams(PARAMS.get, params));
+        return { outcome, result: () => toReadResult(outcome, whoIs) };
+      }),
     write: (params, value) => observed('put', () => writeKey(backend, checkParams(WRITE_BYTES, params), value)),
     engine: () => engineOf(backend),
     files: () => backend.files(),
@@ -115,15 +142,50 @@ export function createDispatch(backend: Backend): Dispatch {
   };
 }
 
-function teamCalls(backend: Backend): Pick<Handlers, 'status' | 'protectKey' | 'rename' | 'createTeam' | 'invite' | 'invites' | 'withdrawInvite' | 'phones' | 'addPhone' | 'removePhone' | 'readInvite' | 'join' | 'neighbours' | 'askNeighbour' | 'confirmWords' | 'stopAsking' | 'door' | 'openDoor' | 'closeDoor' | 'answerDoor' | 'leave' | 'removeMember' | 'members' | 'ring' | 'search' | 'activity' | 'doctor' | 'dial' | 'forgetAddress'> {
+function teamCalls(
+  backend: Backend,
+): Pick<
+  Handlers,
+  | 'status'
+  | 'protectKey'
+  | 'rename'
+  | 'createTeam'
+  | 'invite'
+  | 'invites'
+  | 'withdrawInvite'
+  | 'phones'
+  | 'addPhone'
+  | 'removePhone'
+  | 'readInvite'
+  | 'join'
+  | 'neighbours'
+  | 'askNeighbour'
+  | 'confirmWords'
+  | 'stopAsking'
+  | 'door'
+  | 'openDoor'
+  | 'closeDoor'
+  | 'answerDoor'
+  | 'leave'
+  | 'removeMember'
+  | 'members'
+  | 'ring'
+  | 'search'
+  | 'activity'
+  | 'doctor'
+  | 'dial'
+  | 'forgetAddress'
+> {
   const whoIs = whoInTeam(backend);
   const viewer = (): Viewer => ({ self: backend.memberId, founder: backend.founder(), whoIs });
-  const listInvites = async (): Promise<Result<'invites'>> => (await backend.invites()).map((one) => toInviteInfo(one, whoIs));
+  const listInvites = async (): Promise<Result<'invites'>> =>
+    (await backend.invites()).map((one) => toInviteInfo(one, whoIs));
   return {
     status: () => statusFrom(backend),
     protectKey: (choice) => backend.protectKey(choice),
     createTeam: ({ partitions = PARTITIONS_DEFAULT, ...choices }) => backend.createTeam({ partitions, ...choices }),
-    invite: ({ expiresInS = INVITE_EXPIRES_S_DEFAULT, role = 'member' }) => backend.invite({ expiresInMs: expiresInS * 1_000, role }),
+    invite: ({ expiresInS = INVITE_EXPIRES_S_DEFAULT, role = 'member' }) =>
+      backend.invite({ expiresInMs: expiresInS * 1_000, role }),
     invites: () => listInvites(),
     async withdrawInvite({ inviteId }) {
       await backend.withdrawInvite(inviteId);
@@ -154,12 +216,16 @@ function teamCalls(backend: Backend): Pick<Handlers, 'status' | 'protectKey' | '
       if (removed === undefined) throw new ApiError('NOT_FOUND', 'No member of the team has this id.');
       return toMemberInfo(removed, viewer());
     },
-    members: () => engineOf(backend).members().map((snapshot) => toMemberInfo(snapshot, viewer())),
+    members: () =>
+      engineOf(backend)
+        .members()
+        .map((snapshot) => toMemberInfo(snapshot, viewer())),
     ring(): RingInfo {
       const { partitions, tokensPerMember, version, owners } = engineOf(backend).ring();
       return { partitions, tokensPerMember, version, owners };
     },
-    search: ({ limit = HITS_LIMIT_DEFAULT, after = '0', ...question }) => backend.search({ ...question, limit, from: Number(after) }),
+    search: ({ limit = HITS_LIMIT_DEFAULT, after = '0', ...question }) =>
+      backend.search({ ...question, limit, from: Number(after) }),
     activity({ after = 0, limit = KEYS_LIMIT_MAX }) {
       engineOf(backend);
       return backend.activity.page({ after, limit });
@@ -177,9 +243,13 @@ function teamCalls(backend: Backend): Pick<Handlers, 'status' | 'protectKey' | '
   };
 }
 
-function dataCalls(backend: Backend): Omit<Handlers, keyof ReturnType<typeof teamCalls> | keyof TransferCalls | keyof FileCalls> {
+function dataCalls(
+  backend: Backend,
+): Omit<Handlers, keyof ReturnType<typeof teamCalls> | keyof TransferCalls | keyof FileCalls> {
   const execute = <K extends Outcome['kind']>(command: Command, kind: K): Promise<Extract<Outcome, { kind: K }>> =>
-    engineOf(backend).execute(command).then((outcome) => expect(outcome, kind));
+    engineOf(backend)
+      .execute(command)
+      .then((outcome) => expect(outcome, kind));
   const whoIs = whoInTeam(backend);
 
   return {
@@ -193,18 +263,37 @@ function dataCalls(backend: Backend): Omit<Handlers, keyof ReturnType<typeof tea
       const set = await execute({ kind: 'set-bucket', bucket, settings }, 'settings');
       return bucketInfo(bucket, set.settings);
     },
-    async keys({ bucket, prefix = '', limit = KEYS_LIMIT_DEFAULT, deleted: withDeleted = false, here: isHere = false, after: first }) {
-      return toKeyPage(await withRows(first, (after) => execute({ kind: 'list', bucket, prefix, limit, withDeleted, isHere, ...after }, 'listed')));
+    async keys({
+      bucket,
+      prefix = '',
+      limit = KEYS_LIMIT_DEFAULT,
+      deleted: withDeleted = false,
+      here: isHere = false,
+      after: first,
+    }) {
+      return toKeyPage(
+        await withRows(first, (after) =>
+          execute({ kind: 'list', bucket, prefix, limit, withDeleted, isHere, ...after }, 'listed'),
+        ),
+      );
     },
     async rows({ bucket, prefix = '', limit = KEYS_LIMIT_DEFAULT, after: first, only }) {
       const engine = engineOf(backend);
       if (only !== undefined) return { rows: await readRows(engine, bucket, only), others: 0 };
-      return recordPage(engine, bucket, await withRows(first, (after) => execute({ kind: 'list', bucket, prefix, limit, withDeleted: false, isHere: true, ...after }, 'listed')));
+      return recordPage(
+        engine,
+        bucket,
+        await withRows(first, (after) =>
+          execute({ kind: 'list', bucket, prefix, limit, withDeleted: false, isHere: true, ...after }, 'listed'),
+        ),
+      );
     },
     copies: async ({ bucket, keys }) => ({ copies: await readCopies(engineOf(backend), bucket, keys) }),
     summaries: async ({ bucket, keys }) => ({ summaries: await readSummaries(engineOf(backend), bucket, keys) }),
     async conflicts({ limit = KEYS_LIMIT_MAX, after: first, ...bucket }) {
-      return toConflictPage(await withRows(first, (after) => execute({ kind: 'conflicts', limit, ...bucket, ...after }, 'conflicts')));
+      return toConflictPage(
+        await withRows(first, (after) => execute({ kind: 'conflicts', limit, ...bucket, ...after }, 'conflicts')),
+      );
     },
     async get(params) {
       return toReadResult(await readKey(backend, params), whoIs);
@@ -226,7 +315,10 @@ function dataCalls(backend: Backend): Omit<Handlers, keyof ReturnType<typeof tea
     },
     mergeItself: async (name) => ({ isOne: await backend.mergeItself(name) }),
     async repair(params) {
-      const { partitions, exchanged, differing, repaired, leftOut } = await execute({ kind: 'repair', ...params }, 'repaired');
+      const { partitions, exchanged, differing, repaired, leftOut } = await execute(
+        { kind: 'repair', ...params },
+        'repaired',
+      );
       return { partitions, exchanged, differing, repaired, ...(leftOut && { leftOut }) };
     },
     async history(params) {
@@ -238,14 +330,21 @@ function dataCalls(backend: Backend): Omit<Handlers, keyof ReturnType<typeof tea
     },
     merging: () => engineOf(backend).merging(),
     async sayTyping({ unsaved, ...params }) {
-      const { windows } = await execute({ kind: 'say-typing', ...params, unsaved: unsaved === null ? undefined : encodeUnsaved(unsaved) }, 'typing');
+      const { windows } = await execute(
+        { kind: 'say-typing', ...params, unsaved: unsaved === null ? undefined : encodeUnsaved(unsaved) },
+        'typing',
+      );
       return windows.map(toTypingWindow);
     },
-    restoreBucket: ({ prefix = '', dryRun = false, ...params }) => restoreBucket(engineOf(backend), { ...params, prefix, dryRun }),
+    restoreBucket: ({ prefix = '', dryRun = false, ...params }) =>
+      restoreBucket(engineOf(backend), { ...params, prefix, dryRun }),
     restorePart: (params) => restorePart(engineOf(backend), params),
     undoRestore: ({ bucket, restored }) => undoRestore(engineOf(backend), bucket, restored),
     async placement(params) {
-      const { partition, position, primaries, fallbacks, holders, dots, silent, hereOnly } = await execute({ kind: 'placement', ...params }, 'placed');
+      const { partition, position, primaries, fallbacks, holders, dots, silent, hereOnly } = await execute(
+        { kind: 'placement', ...params },
+        'placed',
+      );
       return { partition, position, primaries, fallbacks, holders, dots, silent, ...(hereOnly && { hereOnly }) };
     },
   };
@@ -255,23 +354,39 @@ async function readKey(backend: Backend, { here: isHere = false, ...params }: Ch
   return expect(await engineOf(backend).execute({ kind: 'get', ...params, isHere }), 'read');
 }
 
-async function writeKey(backend: Backend, params: Omit<Checked<'put'>, 'value' | 'encoding'>, value: Uint8Array): Promise<WriteResult> {
-  const put = async (): Promise<WriteResult> => toWriteResult(expect(await engineOf(backend).execute({ kind: 'put', ...params, value }), 'written'));
+async function writeKey(
+  backend: Backend,
+  params: Omit<Checked<'put'>, 'value' | 'encoding'>,
+  value: Uint8Array,
+): Promise<WriteResult> {
+  const put = async (): Promise<WriteResult> =>
+    toWriteResult(expect(await engineOf(backend).execute({ kind: 'put', ...params, value }), 'written'));
   const file = decodeManifest(value, params.contentType);
   return file === undefined ? put() : backend.files().keep(params, file, put);
 }
 
 /** The core ends a page after so many keys, and all of them may be deleted: whoever asks wants to see what is there. */
-async function withRows<N, P extends { readonly entries: readonly unknown[]; readonly next: N | undefined; readonly partial: readonly number[]; readonly isMaybeStale?: boolean; readonly away?: readonly string[] }>(
-  first: N | undefined,
-  ask: (after: { readonly after?: N }) => Promise<P>,
-): Promise<P> {
+async function withRows<
+  N,
+  P extends {
+    readonly entries: readonly unknown[];
+    readonly next: N | undefined;
+    readonly partial: readonly number[];
+    readonly isMaybeStale?: boolean;
+    readonly away?: readonly string[];
+  },
+>(first: N | undefined, ask: (after: { readonly after?: N }) => Promise<P>): Promise<P> {
   const untilMs = performance.now() + EMPTY_PAGES_MS;
   let page = await ask(first === undefined ? {} : { after: first });
   while (page.entries.length === 0 && page.next !== undefined && performance.now() < untilMs) {
     const next = await ask({ after: page.next });
     const away = page.away ?? next.away;
-    page = { ...next, partial: [...new Set([...page.partial, ...next.partial])], ...(page.isMaybeStale === true && { isMaybeStale: true }), ...(away && { away }) };
+    page = {
+      ...next,
+      partial: [...new Set([...page.partial, ...next.partial])],
+      ...(page.isMaybeStale === true && { isMaybeStale: true }),
+      ...(away && { away }),
+    };
   }
   return page;
 }
@@ -294,7 +409,8 @@ function bucketInfo(bucket: string, { merging = 'people', ...settings }: BucketS
 
 function requireContext(params: unknown): void {
   const given = typeof params === 'object' && params !== null && 'context' in params && params.context !== undefined;
-  if (!given) throw new ApiError('CONTEXT_REQUIRED', 'A delete needs the context of a read: it deletes exactly what was seen.');
+  if (!given)
+    throw new ApiError('CONTEXT_REQUIRED', 'A delete needs the context of a read: it deletes exactly what was seen.');
 }
 
 /** The core's notices, from the moment that there is a core. */
@@ -318,4 +434,3 @@ function subscribe(backend: Backend, handler: (event: ApiEvent) => void): () => 
     stopNotices?.();
   };
 }
-

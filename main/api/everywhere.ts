@@ -32,7 +32,12 @@ export async function beginBucket(engine: Commands, bucket: string): Promise<Buc
 export async function everywhereOffer(engine: Commands & Pick<Engine, 'members'>): Promise<EverywhereOffer | null> {
   const { buckets, configured } = expect(await engine.execute({ kind: 'buckets' }), 'buckets');
   if (configured.some(({ bucket }) => bucket === ASKED_BUCKET)) return null;
-  const machines = new Set(engine.members().filter(({ record }) => record.status === 'up').map(({ record }) => record.machine)).size;
+  const machines = new Set(
+    engine
+      .members()
+      .filter(({ record }) => record.status === 'up')
+      .map(({ record }) => record.machine),
+  ).size;
   const partly = buckets.filter((bucket) => {
     const { n } = engine.bucketSettings(bucket);
     return bucket !== PARTS_BUCKET && n !== 'all' && n < machines;
@@ -49,19 +54,35 @@ export async function answerEverywhere(engine: Commands, isWanted: boolean): Pro
     // Files are large: their parts have as many copies as any bucket.
     if (n === 'all' || bucket === PARTS_BUCKET) continue;
     // All of three copies are three devices; all devices of a team are seldom awake.
-    const settings = { n: EVERYWHERE.n, r: r === 'all' ? n : r, w: w === 'quorum' ? EVERYWHERE.w : w === 'all' ? n : w };
+    const settings = {
+      n: EVERYWHERE.n,
+      r: r === 'all' ? n : r,
+      w: w === 'quorum' ? EVERYWHERE.w : w === 'all' ? n : w,
+    };
     expect(await engine.execute({ kind: 'set-bucket', bucket, settings }), 'settings');
   }
   expect(await engine.execute({ kind: 'set-bucket', bucket: ASKED_BUCKET, settings: {} }), 'settings');
 }
 
-async function sizeOf(engine: Commands, buckets: readonly string[]): Promise<Pick<EverywhereOffer, 'bytes' | 'isWhole'>> {
+async function sizeOf(
+  engine: Commands,
+  buckets: readonly string[],
+): Promise<Pick<EverywhereOffer, 'bytes' | 'isWhole'>> {
   const untilMs = performance.now() + COUNT_MS;
   let bytes = 0;
   for (const bucket of buckets) {
     let after: string | undefined;
     do {
-      const page = expect(await engine.execute({ kind: 'list', bucket, prefix: '', limit: KEYS_LIMIT_MAX, ...(after !== undefined && { after }) }), 'listed');
+      const page = expect(
+        await engine.execute({
+          kind: 'list',
+          bucket,
+          prefix: '',
+          limit: KEYS_LIMIT_MAX,
+          ...(after !== undefined && { after }),
+        }),
+        'listed',
+      );
       bytes += page.entries.reduce((sum, { size }) => sum + size, 0);
       after = page.next;
       if (performance.now() > untilMs) return { bytes, isWhole: false };

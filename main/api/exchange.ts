@@ -88,7 +88,10 @@ function collect(request: IncomingMessage, bytesMax: number): Promise<Buffer | A
       resolve(chunks.length > 1 ? Buffer.concat(chunks) : only);
     };
     const breakOff = (): void => fail(brokenOff());
-    const timer = setTimeout(() => fail(new ApiError('BAD_REQUEST', 'The body did not arrive in time.')), BODY_TIMEOUT_MS);
+    const timer = setTimeout(
+      () => fail(new ApiError('BAD_REQUEST', 'The body did not arrive in time.')),
+      BODY_TIMEOUT_MS,
+    );
     const stop = (): void => {
       clearTimeout(timer);
       request.off('data', take).off('end', end).off('error', breakOff);
@@ -134,12 +137,18 @@ export type RawHeaders = readonly string[];
 const ONE_WRITE_CHARS = 12 * 1024;
 
 /** What `sendBytes` answers, for where every microsecond counts: all headers at once, in one write with the body. */
-export function sendWhole(response: ServerResponse, status: number, headers: RawHeaders, body: Uint8Array | string): void {
+export function sendWhole(
+  response: ServerResponse,
+  status: number,
+  headers: RawHeaders,
+  body: Uint8Array | string,
+): void {
   const size = Buffer.byteLength(body);
   response.writeHead(status, [...headers, 'Content-Length', String(size), ...SAFE_HEADERS]);
   // node:http joins a text to the headers; bytes would be a second piece of the write.
   if (size > ONE_WRITE_CHARS) response.end(body);
-  else if (typeof body !== 'string') response.end(Buffer.from(body.buffer, body.byteOffset, size).toString('latin1'), 'latin1');
+  else if (typeof body !== 'string')
+    response.end(Buffer.from(body.buffer, body.byteOffset, size).toString('latin1'), 'latin1');
   else response.end(body, size === body.length ? 'latin1' : 'utf8');
 }
 
@@ -158,11 +167,16 @@ function setBytes(response: ServerResponse, status: number, contentType: string,
 
 /** No sniffing, no framing, no cache; a stored value opened as a page runs no script. */
 const SAFE_HEADERS: RawHeaders = [
-  'X-Content-Type-Options', 'nosniff',
-  'Cache-Control', 'no-store',
-  'Referrer-Policy', 'no-referrer',
-  'Cross-Origin-Resource-Policy', 'same-origin',
-  'Content-Security-Policy', "default-src 'none'; frame-ancestors 'none'; sandbox",
+  'X-Content-Type-Options',
+  'nosniff',
+  'Cache-Control',
+  'no-store',
+  'Referrer-Policy',
+  'no-referrer',
+  'Cross-Origin-Resource-Policy',
+  'same-origin',
+  'Content-Security-Policy',
+  "default-src 'none'; frame-ancestors 'none'; sandbox",
 ];
 
 /** Those that whoever answers may have decided already. */

@@ -12,19 +12,31 @@ export function faultWords(issue: Issue, schema: v.GenericSchema): string {
   if (!message.startsWith(OWN)) return message;
   const bound = typeof requirement === 'number' ? requirement.toLocaleString('en') : '';
   switch (type) {
-    case 'max_value': return `at most ${bound}`;
-    case 'min_value': return `at least ${bound}`;
-    case 'max_length': return `too long: at most ${bound}`;
-    case 'min_length': return 'empty';
-    case 'integer': return 'a whole number';
-    case 'number': return 'a number';
-    case 'string': return 'a text';
-    case 'boolean': return 'true or false';
-    case 'array': return 'a list';
+    case 'max_value':
+      return `at most ${bound}`;
+    case 'min_value':
+      return `at least ${bound}`;
+    case 'max_length':
+      return `too long: at most ${bound}`;
+    case 'min_length':
+      return 'empty';
+    case 'integer':
+      return 'a whole number';
+    case 'number':
+      return 'a number';
+    case 'string':
+      return 'a text';
+    case 'boolean':
+      return 'true or false';
+    case 'array':
+      return 'a list';
     case 'picklist':
-    case 'literal': return `one of ${choices(expected)}`;
-    case 'strict_object': return expected === 'never' ? `there is no such field${known(schema)}` : 'an object';
-    default: return message;
+    case 'literal':
+      return `one of ${choices(expected)}`;
+    case 'strict_object':
+      return expected === 'never' ? `there is no such field${known(schema)}` : 'an object';
+    default:
+      return message;
   }
 }
 
@@ -34,6 +46,9 @@ function choices(expected: string | null): string {
 }
 
 function known(schema: v.GenericSchema): string {
-  const names = 'entries' in schema && typeof schema.entries === 'object' && schema.entries !== null ? Object.keys(schema.entries) : [];
+  const names =
+    'entries' in schema && typeof schema.entries === 'object' && schema.entries !== null
+      ? Object.keys(schema.entries)
+      : [];
   return names.length === 0 ? '' : `; there are ${names.join(', ')}`;
 }

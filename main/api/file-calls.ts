@@ -12,7 +12,10 @@ import type { FileLinks } from './file-links.ts';
 import { findVersion } from './one-version.ts';
 import type { Checked } from './params.ts';
 
-type FileCall = Extract<CallName, 'folderFiles' | 'limitFiles' | 'beginFile' | 'putPart' | 'putFile' | 'readFile' | 'linkFile'>;
+type FileCall = Extract<
+  CallName,
+  'folderFiles' | 'limitFiles' | 'beginFile' | 'putPart' | 'putFile' | 'readFile' | 'linkFile'
+>;
 export type FileCalls = { readonly [C in FileCall]: (params: Checked<C>) => Result<C> | Promise<Result<C>> };
 
 export interface FileCallsInit {
@@ -48,7 +51,11 @@ export function fileCalls({ files, links, get, history, put }: FileCallsInit): F
     },
     async beginFile({ uploadId, size, ...name }) {
       const { id, parts } = await files().begin(name, uploadId, size);
-      return { fileId: id, partBytes: PART_BYTES, parts: parts.map(({ index, hash }) => ({ index, hash: hash.toString('base64url') })) };
+      return {
+        fileId: id,
+        partBytes: PART_BYTES,
+        parts: parts.map(({ index, hash }) => ({ index, hash: hash.toString('base64url') })),
+      };
     },
     async putPart({ bucket, key, ...part }) {
       const hash = await files().storePart({ bucket, key }, part);
@@ -57,11 +64,20 @@ export function fileCalls({ files, links, get, history, put }: FileCallsInit): F
     async putFile({ uploadId, fileId, size, hashes, contentType, ...write }) {
       const parts = hashes.map((hash) => Buffer.from(hash, 'base64url'));
       const record = await files().recordOf(write, { uploadId, fileId, size, contentType, hashes: parts });
-      return put({ ...write, value: record.value.toString('base64'), encoding: 'base64', contentType: record.contentType });
+      return put({
+        ...write,
+        value: record.value.toString('base64'),
+        encoding: 'base64',
+        contentType: record.contentType,
+      });
     },
     async readFile({ dot, offset, length = Infinity, asText = false, ...name }) {
       const record = await recordOf(name, dot);
-      const end = Math.min(record.size, offset + length, (Math.floor(offset / record.partBytes) + 1) * record.partBytes);
+      const end = Math.min(
+        record.size,
+        offset + length,
+        (Math.floor(offset / record.partBytes) + 1) * record.partBytes,
+      );
       const pieces: Buffer[] = [];
       if (offset < end) for await (const piece of files().read(record, offset, end)) pieces.push(piece);
       const bytes = Buffer.concat(pieces);

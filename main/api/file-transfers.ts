@@ -33,16 +33,37 @@ export class FileTransfers {
   }
 
   /** Stores a body that is larger than a value, or the rest of one. @returns what to put under its key. */
-  async receive(request: IncomingMessage, body: Buffer | AsyncIterable<Buffer>, { upload, ...options }: Readonly<Record<string, unknown>>): Promise<FileRecord> {
+  async receive(
+    request: IncomingMessage,
+    body: Buffer | AsyncIterable<Buffer>,
+    { upload, ...options }: Readonly<Record<string, unknown>>,
+  ): Promise<FileRecord> {
     try {
       // An upload is not worth its time if the write at its end will be refused.
-      const { bucket, key, contentType, writeId, w } = checkParams(PARAMS.put, { ...options, value: '', encoding: 'utf8' });
+      const { bucket, key, contentType, writeId, w } = checkParams(PARAMS.put, {
+        ...options,
+        value: '',
+        encoding: 'utf8',
+      });
       const uploadId = typeof upload === 'string' ? checkWriteId(upload, 'upload') : writeId;
       const place = placeOf(request);
-      if (place.from > 0 && uploadId === undefined) throw new ApiError('BAD_REQUEST', 'upload or Idempotency-Key is missing: it says which upload this goes on with.');
+      if (place.from > 0 && uploadId === undefined)
+        throw new ApiError(
+          'BAD_REQUEST',
+          'upload or Idempotency-Key is missing: it says which upload this goes on with.',
+        );
       checkFileSize(place.size ?? 0);
-      const incoming = { bucket, key, contentType, ...place, ...(uploadId !== undefined && { uploadId }), ...(w === 'any' && { w }) };
-      return await this.#inTurn(() => this.#dispatch.files().store(incoming, Buffer.isBuffer(body) ? once(body) : body));
+      const incoming = {
+        bucket,
+        key,
+        contentType,
+        ...place,
+        ...(uploadId !== undefined && { uploadId }),
+        ...(w === 'any' && { w }),
+      };
+      return await this.#inTurn(() =>
+        this.#dispatch.files().store(incoming, Buffer.isBuffer(body) ? once(body) : body),
+      );
     } catch (error) {
       discard(request);
       throw error;
@@ -50,9 +71,16 @@ export class FileTransfers {
   }
 
   /** The bytes of an upload that are there without a gap from the start. */
-  async received({ bucket = '', key = '' }: Name, uploadId: string): Promise<{ readonly received: number; readonly partBytes: number; readonly hashes: readonly string[] }> {
+  async received(
+    { bucket = '', key = '' }: Name,
+    uploadId: string,
+  ): Promise<{ readonly received: number; readonly partBytes: number; readonly hashes: readonly string[] }> {
     const parts = await this.#dispatch.files().received({ bucket: toBucket(bucket), key: toKey(key) }, uploadId);
-    return { received: parts.length * PART_BYTES, partBytes: PART_BYTES, hashes: parts.map(({ hash }) => hash.toString('base64url')) };
+    return {
+      received: parts.length * PART_BYTES,
+      partBytes: PART_BYTES,
+      hashes: parts.map(({ hash }) => hash.toString('base64url')),
+    };
   }
 
   async send(exchange: Exchange, sibling: Sibling): Promise<void> {
@@ -61,9 +89,15 @@ export class FileTransfers {
   }
 
   /** One of several siblings, or an earlier version. @throws ApiError `NOT_FOUND`, `QUORUM_UNREACHABLE`. */
-  async sendVersion(exchange: Exchange, { name, result, dot }: { readonly name: Name; readonly result: ReadResult; readonly dot: string }): Promise<void> {
+  async sendVersion(
+    exchange: Exchange,
+    { name, result, dot }: { readonly name: Name; readonly result: ReadResult; readonly dot: string },
+  ): Promise<void> {
     const sibling = result.siblings.find((one) => one.dot === dot);
-    await this.sendFound(exchange, sibling ?? versionIn(await this.#dispatch.call('history', { ...name, withOlder: true }), dot));
+    await this.sendFound(
+      exchange,
+      sibling ?? versionIn(await this.#dispatch.call('history', { ...name, withOlder: true }), dot),
+    );
   }
 
   /** @throws ApiError `NOT_FOUND` where there is no such version, or it is a deletion. */
@@ -93,7 +127,10 @@ function placeOf({ headers }: IncomingMessage): Place {
   const from = first === undefined ? size : Number(first);
   const isToEnd = last === undefined || Number(last) === size - 1;
   if (total === undefined || !isToEnd || from > size || (length !== undefined && Number(length) !== size - from)) {
-    throw new ApiError('BAD_REQUEST', 'Content-Range: the body goes on to the end of the file, as bytes 1048576-2097151/2097152');
+    throw new ApiError(
+      'BAD_REQUEST',
+      'Content-Range: the body goes on to the end of the file, as bytes 1048576-2097151/2097152',
+    );
   }
   return { from, size };
 }

@@ -26,7 +26,8 @@ export function tcpGuard(init: { readonly host: string; readonly port: number; r
   };
   return {
     checkSource: sourceCheck(init.host, init.port),
-    checkToken: ({ headers }) => checkGivenToken(/^Bearer ([\x21-\x7e]{1,256})$/i.exec(headers.authorization ?? '')?.[1]),
+    checkToken: ({ headers }) =>
+      checkGivenToken(/^Bearer ([\x21-\x7e]{1,256})$/i.exec(headers.authorization ?? '')?.[1]),
     checkGivenToken,
   };
 }

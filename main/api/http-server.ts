@@ -40,7 +40,13 @@ const HEADER_BYTES_MAX = 80 * 1024;
 const CONNECTIONS_MAX = 16_384;
 
 /** @throws the listener's error, such as `EADDRINUSE`. */
-export async function startHttp({ dispatch, backend, serveFile, guard: guardAt, ...init }: HttpInit): Promise<HttpServer> {
+export async function startHttp({
+  dispatch,
+  backend,
+  serveFile,
+  guard: guardAt,
+  ...init
+}: HttpInit): Promise<HttpServer> {
   const listener = await openListener({
     ...init,
     connectionsMax: Math.min(CONNECTIONS_MAX, filesToSpare()),
@@ -88,7 +94,11 @@ interface Parts {
   readonly serveLink: ServeLink;
 }
 
-async function serve(request: IncomingMessage, response: ServerResponse, { routes, guard, serveFile, serveLink, backend }: Parts): Promise<void> {
+async function serve(
+  request: IncomingMessage,
+  response: ServerResponse,
+  { routes, guard, serveFile, serveLink, backend }: Parts,
+): Promise<void> {
   guard.checkSource(request);
   const method = request.method ?? '';
   const exchange: Exchange = { request, response, method, ...parseTarget(request.url ?? '') };

@@ -74,7 +74,10 @@ function textOf(bytes: Buffer): string {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
-    throw new ApiError('BAD_REQUEST', 'The line is not in UTF-8. Save the file as UTF-8, or name its encoding: "text/plain; charset=windows-1252".');
+    throw new ApiError(
+      'BAD_REQUEST',
+      'The line is not in UTF-8. Save the file as UTF-8, or name its encoding: "text/plain; charset=windows-1252".',
+    );
   }
 }
 
@@ -89,7 +92,8 @@ export function memberSource(line: Uint8Array, wanted: string): string {
     const nameTo = endOfString(bytes, nameAt) + 1;
     const valueAt = bytes.indexOf(COLON, nameTo) + 1;
     at = endOfValue(bytes, valueAt);
-    if (JSON.parse(bytes.toString('utf8', nameAt, nameTo)) === wanted) found = bytes.toString('utf8', valueAt, at).trim();
+    if (JSON.parse(bytes.toString('utf8', nameAt, nameTo)) === wanted)
+      found = bytes.toString('utf8', valueAt, at).trim();
   }
   return found;
 }
@@ -119,7 +123,8 @@ function checkStructure(bytes: Buffer, { depthMax, tokensMax }: Structure): void
       depth += 1;
       tokens += 1;
     }
-    if (depth > depthMax || tokens > tokensMax) throw new ApiError('BAD_REQUEST', 'The line is nested too deep or holds too much.');
+    if (depth > depthMax || tokens > tokensMax)
+      throw new ApiError('BAD_REQUEST', 'The line is nested too deep or holds too much.');
   }
 }
 

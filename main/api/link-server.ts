@@ -12,10 +12,15 @@ export function linkServer(dispatch: Dispatch): ServeLink {
   return async (exchange) => {
     const [, id = '', ...more] = exchange.segments;
     const link = more.length === 0 ? dispatch.links.find(id) : undefined;
-    if (link === undefined) throw new ApiError('NOT_FOUND', 'This address of a file has expired. Open the file again in Ringleaf.');
+    if (link === undefined)
+      throw new ApiError('NOT_FOUND', 'This address of a file has expired. Open the file again in Ringleaf.');
     // Opened as a page it is saved: a page of somebody else's must not stand at this member's address.
     exchange.response.setHeader('Content-Disposition', 'attachment');
-    const found = await findVersion({ get: (name) => dispatch.call('get', name), history: (name) => dispatch.call('history', name) }, link.name, link.dot);
+    const found = await findVersion(
+      { get: (name) => dispatch.call('get', name), history: (name) => dispatch.call('history', name) },
+      link.name,
+      link.dot,
+    );
     await transfers.sendFound(exchange, found);
   };
 }

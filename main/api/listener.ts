@@ -125,9 +125,15 @@ function isOurTurn(served: Served | undefined): boolean {
 /** Answers a request that is not HTTP, or too large, in the same shape, and closes the connection. */
 function refuseGarbage(error: NodeJS.ErrnoException, socket: NodeJS.WritableStream & Partial<Socket>): void {
   const status = error.code === 'HPE_HEADER_OVERFLOW' ? 431 : error.code === 'ERR_HTTP_REQUEST_TIMEOUT' ? 408 : 400;
-  const body = JSON.stringify({ code: 'BAD_REQUEST', message: 'The request is not valid HTTP, too large or too slow.' });
+  const body = JSON.stringify({
+    code: 'BAD_REQUEST',
+    message: 'The request is not valid HTTP, too large or too slow.',
+  });
   if (error.code === 'ECONNRESET' || socket.writable === false) socket.destroy?.();
-  else socket.end(`HTTP/1.1 ${status} Refused\r\nContent-Type: application/json\r\nContent-Length: ${body.length}\r\nConnection: close\r\n\r\n${body}`);
+  else
+    socket.end(
+      `HTTP/1.1 ${status} Refused\r\nContent-Type: application/json\r\nContent-Length: ${body.length}\r\nConnection: close\r\n\r\n${body}`,
+    );
 }
 
 function listen(server: Server, where: ListenerInit['listen']): Promise<number> {

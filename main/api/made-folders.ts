@@ -13,12 +13,22 @@ const MARK = 'Ringleaf: folder ';
 const NAME_BYTES_MAX = BUCKET_BYTES_MAX - MARK.length;
 
 export function madeFolders(engine: Pick<Engine, 'bucketsWithSettings'>): readonly string[] {
-  return engine.bucketsWithSettings().flatMap(({ bucket, settings }) => (bucket.startsWith(MARK) && settings.sloppy ? [bucket.slice(MARK.length)] : []));
+  return engine
+    .bucketsWithSettings()
+    .flatMap(({ bucket, settings }) => (bucket.startsWith(MARK) && settings.sloppy ? [bucket.slice(MARK.length)] : []));
 }
 
 /** @throws ApiError `BAD_REQUEST` for a name that leaves no room for the mark, `STORE_READ_ONLY`. */
-export async function keepFolder(engine: Pick<Engine, 'execute' | 'bucketSettings'>, bucket: string, isKept: boolean): Promise<void> {
-  if (Buffer.byteLength(bucket) > NAME_BYTES_MAX) throw new ApiError('BAD_REQUEST', `The name of a folder without notes has at most ${NAME_BYTES_MAX} bytes of UTF-8.`);
+export async function keepFolder(
+  engine: Pick<Engine, 'execute' | 'bucketSettings'>,
+  bucket: string,
+  isKept: boolean,
+): Promise<void> {
+  if (Buffer.byteLength(bucket) > NAME_BYTES_MAX)
+    throw new ApiError(
+      'BAD_REQUEST',
+      `The name of a folder without notes has at most ${NAME_BYTES_MAX} bytes of UTF-8.`,
+    );
   if (isKept) await beginBucket(engine, bucket);
   expect(await engine.execute({ kind: 'set-bucket', bucket: MARK + bucket, settings: { sloppy: isKept } }), 'settings');
 }

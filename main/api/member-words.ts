@@ -19,7 +19,7 @@ export function memberWords(member: MemberId): readonly string[] {
 /** Six words that say the first 66 bits of a hash. */
 export function wordsOf(hash: Uint8Array): readonly string[] {
   const digest = Buffer.from(hash);
-  let bits = digest.readBigUInt64BE(0) << 8n | BigInt(digest.readUInt8(8));
+  let bits = (digest.readBigUInt64BE(0) << 8n) | BigInt(digest.readUInt8(8));
   bits >>= BigInt(72 - WORDS * BITS_PER_WORD);
   const words: string[] = [];
   for (let at = 0; at < WORDS; at += 1) {

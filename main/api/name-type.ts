@@ -50,5 +50,7 @@ const TYPES: Readonly<Record<string, string>> = {
 export function typeOfName(name: string, value: Uint8Array | undefined): string | undefined {
   const ending = /\.([a-z0-9]+)$/i.exec(name)?.[1]?.toLowerCase() ?? '';
   const type = Object.hasOwn(TYPES, ending) ? TYPES[ending] : undefined;
-  return value !== undefined && type?.startsWith('text/') === true && isUtf8(value) && looksWide(value) === undefined ? `${type}; charset=utf-8` : type;
+  return value !== undefined && type?.startsWith('text/') === true && isUtf8(value) && looksWide(value) === undefined
+    ? `${type}; charset=utf-8`
+    : type;
 }

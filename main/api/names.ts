@@ -14,7 +14,11 @@ const LONE_SURROGATE = /\p{Cs}/u;
 /** @throws ApiError `BAD_REQUEST`, also for the bucket that clients do not see. */
 export function toBucket(text: string): string {
   const bucket = toStoredBucket(text);
-  if (bucket === PARTS_BUCKET) throw new ApiError('BAD_REQUEST', `The bucket "${PARTS_BUCKET}" holds the parts of files: read or write the files.`);
+  if (bucket === PARTS_BUCKET)
+    throw new ApiError(
+      'BAD_REQUEST',
+      `The bucket "${PARTS_BUCKET}" holds the parts of files: read or write the files.`,
+    );
   return bucket;
 }
 

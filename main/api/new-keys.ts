@@ -44,7 +44,13 @@ export class NewKeys {
   /** Those of which no device keeps anything, not even a deletion; the others may be there. Tells each key once. */
   async among(names: readonly KeyName[]): Promise<ReadonlySet<KeyName>> {
     const [name] = names;
-    if (name === undefined || name.bucket === PARTS_BUCKET || names.length < KEYS_MIN || names.some(({ bucket }) => bucket !== name.bucket)) return new Set();
+    if (
+      name === undefined ||
+      name.bucket === PARTS_BUCKET ||
+      names.length < KEYS_MIN ||
+      names.some(({ bucket }) => bucket !== name.bucket)
+    )
+      return new Set();
     const known = this.#told(names);
     if (2 * known.size >= names.length) return known;
     if (this.#restsFor > 0) {
@@ -61,7 +67,8 @@ export class NewKeys {
     const page = this.#page;
     if (page === undefined || performance.now() - page.lookedMs >= GOOD_FOR_MS) return new Set();
     const { bucket, after, to, there } = page;
-    const isTold = ({ key }: KeyName): boolean => compareBytes(key, after) > 0 && (to === undefined || compareBytes(key, to) < 0) && !there.has(key);
+    const isTold = ({ key }: KeyName): boolean =>
+      compareBytes(key, after) > 0 && (to === undefined || compareBytes(key, to) < 0) && !there.has(key);
     const found = names.filter((name) => name.bucket === bucket && isTold(name));
     for (const { key } of found) there.add(key);
     return new Set(found);
@@ -73,7 +80,15 @@ export class NewKeys {
     if (first === undefined) return undefined;
     const { bucket } = first;
     const after = withoutLast(first.key);
-    const page = await this.#engine.execute({ kind: 'list', bucket, prefix: '', limit: 2 * names.length, withDeleted: true, isThorough: true, ...(after !== '' && { after }) });
+    const page = await this.#engine.execute({
+      kind: 'list',
+      bucket,
+      prefix: '',
+      limit: 2 * names.length,
+      withDeleted: true,
+      isThorough: true,
+      ...(after !== '' && { after }),
+    });
     if (page.kind !== 'listed' || page.partial.length > 0 || page.isMaybeStale === true) return undefined;
     this.#note(page);
     return { bucket, lookedMs, after, to: page.next, there: new Set(page.entries.map(({ key }) => key)) };

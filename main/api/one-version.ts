@@ -7,7 +7,9 @@ import type { HistoryResult, KeyName, ReadResult, Sibling } from './contract.ts'
 
 export interface Asked {
   readonly get: (params: KeyName & { readonly r?: 'one' }) => ReadResult | Promise<ReadResult>;
-  readonly history: (params: KeyName & { readonly r: 'one'; readonly withOlder: true }) => HistoryResult | Promise<HistoryResult>;
+  readonly history: (
+    params: KeyName & { readonly r: 'one'; readonly withOlder: true },
+  ) => HistoryResult | Promise<HistoryResult>;
 }
 
 /** @returns `undefined`: nobody has it. @throws ApiError `QUORUM_UNREACHABLE` where too few devices are there to know. */
@@ -27,5 +29,9 @@ export function versionIn({ versions, replies, partial }: HistoryResult, dot: st
   if (found !== undefined || silent.length === 0) return found;
   const asked = new Set([...replies.map(({ member }) => member), ...silent]).size;
   const facts = { needed: asked, acks: asked - silent.length, durable: 0, silent };
-  throw new ApiError('QUORUM_UNREACHABLE', `Nobody who answered has this version. Devices that may have it did not answer: ${silent.length}.`, facts);
+  throw new ApiError(
+    'QUORUM_UNREACHABLE',
+    `Nobody who answered has this version. Devices that may have it did not answer: ${silent.length}.`,
+    facts,
+  );
 }

@@ -18,5 +18,7 @@ function openFilesLimit(): number {
 }
 
 function partOf(whole: unknown, name: string): unknown {
-  return typeof whole === 'object' && whole !== null ? Object.entries(whole).find(([key]) => key === name)?.[1] : undefined;
+  return typeof whole === 'object' && whole !== null
+    ? Object.entries(whole).find(([key]) => key === name)?.[1]
+    : undefined;
 }

@@ -18,7 +18,8 @@ export class OpenKeys {
 
   /** Whether it hears of what is typed there. */
   has({ bucket, key }: KeyName): boolean {
-    for (const one of this.#windows.values()) if (one.bucket === bucket && (one.key === key || one.key === ALL_KEYS || key === ALL_KEYS)) return true;
+    for (const one of this.#windows.values())
+      if (one.bucket === bucket && (one.key === key || one.key === ALL_KEYS || key === ALL_KEYS)) return true;
     return false;
   }
 

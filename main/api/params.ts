@@ -1,6 +1,18 @@
 /** The shape of every call's parameters, checked at the border. Unknown fields are refused. */
 import * as v from 'valibot';
-import { ACTOR_BYTES_MAX, ADDRESS_BYTES_MAX, COPIES_MAX, DOOR_OPEN_MAX_MS, MEMBER_BYTES_MAX, MEMBER_NAME_BYTES_MAX, PARTITIONS_FOUNDED_MAX, PASSPHRASE_CHARS_MAX, PASSPHRASE_CHARS_MIN, TEAM_NAME_BYTES_MAX, TOKEN_CHARS_MAX } from '../../p2p/bounds.ts';
+import {
+  ACTOR_BYTES_MAX,
+  ADDRESS_BYTES_MAX,
+  COPIES_MAX,
+  DOOR_OPEN_MAX_MS,
+  MEMBER_BYTES_MAX,
+  MEMBER_NAME_BYTES_MAX,
+  PARTITIONS_FOUNDED_MAX,
+  PASSPHRASE_CHARS_MAX,
+  PASSPHRASE_CHARS_MIN,
+  TEAM_NAME_BYTES_MAX,
+  TOKEN_CHARS_MAX,
+} from '../../p2p/bounds.ts';
 import { ALL_KEYS, DEFAULT_CONFIG, HISTORY_DAYS_MAX, HISTORY_VERSIONS_MAX, isPersonName } from '../../p2p/index.ts';
 import { FILE_BYTES_MAX, PART_BYTES } from '../files/manifest.ts';
 import { ApiError } from './api-error.ts';
@@ -43,13 +55,20 @@ const context = v.pipe(v.string(), v.maxLength(TOKEN_CHARS_MAX), v.regex(/^[A-Za
 const writeId = v.pipe(v.string(), v.regex(/^[A-Za-z0-9_-]{1,64}$/, '1 to 64 letters, digits, - or _'));
 const invite = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(INVITE_CHARS_MAX));
 const spelling = v.pipe(v.string(), v.transform(spelled));
-const title = (bytesMax: number) => v.pipe(spelling, v.check((text) => isTitle(text, bytesMax), titleError(bytesMax)));
+const title = (bytesMax: number) =>
+  v.pipe(
+    spelling,
+    v.check((text) => isTitle(text, bytesMax), titleError(bytesMax)),
+  );
 /** `null`: nobody. */
 const person = v.nullable(v.pipe(spelling, v.check(isPersonName, PERSON_ERROR)));
 const memberId = v.pipe(v.string(), v.minLength(1), v.maxLength(MEMBER_BYTES_MAX));
 const partitions = v.pipe(
   v.number(),
-  v.check((count) => count >= 1 && count <= PARTITIONS_FOUNDED_MAX && Number.isInteger(Math.log2(count)), `a power of two from 1 to ${PARTITIONS_FOUNDED_MAX}`),
+  v.check(
+    (count) => count >= 1 && count <= PARTITIONS_FOUNDED_MAX && Number.isInteger(Math.log2(count)),
+    `a power of two from 1 to ${PARTITIONS_FOUNDED_MAX}`,
+  ),
 );
 const optional = <S extends v.GenericSchema>(schema: S): v.ExactOptionalSchema<S, undefined> => v.exactOptional(schema);
 
@@ -68,17 +87,28 @@ export const SETTINGS = {
 /** No message of it may hold what was given. */
 const passphrase = v.pipe(
   v.string('a text'),
-  v.check((text) => text.length >= PASSPHRASE_CHARS_MIN && text.length <= PASSPHRASE_CHARS_MAX, `${PASSPHRASE_CHARS_MIN} to ${PASSPHRASE_CHARS_MAX} characters`),
+  v.check(
+    (text) => text.length >= PASSPHRASE_CHARS_MIN && text.length <= PASSPHRASE_CHARS_MAX,
+    `${PASSPHRASE_CHARS_MIN} to ${PASSPHRASE_CHARS_MAX} characters`,
+  ),
 );
 
 const keyChoice = v.pipe(
   v.strictObject({ passphrase: optional(v.nullable(passphrase)), keychain: optional(v.literal(true)) }),
-  v.rawTransform(({ dataset: { value: { passphrase: given, keychain } }, addIssue, NEVER }): KeyChoice => {
-    if (given === undefined && keychain === true) return { keychain };
-    if (given !== undefined && keychain === undefined) return { passphrase: given };
-    addIssue({ message: 'either passphrase or keychain' });
-    return NEVER;
-  }),
+  v.rawTransform(
+    ({
+      dataset: {
+        value: { passphrase: given, keychain },
+      },
+      addIssue,
+      NEVER,
+    }): KeyChoice => {
+      if (given === undefined && keychain === true) return { keychain };
+      if (given !== undefined && keychain === undefined) return { passphrase: given };
+      addIssue({ message: 'either passphrase or keychain' });
+      return NEVER;
+    },
+  ),
 );
 
 const moment = v.pipe(
@@ -91,7 +121,12 @@ const nothing = v.strictObject({});
 const transfer = { transferId: v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/, '32 hex digits')) };
 const feeding = {
   ...transfer,
-  bytes: optional(v.pipe(v.string(), v.transform((text) => decodeValue(text, 'base64')))),
+  bytes: optional(
+    v.pipe(
+      v.string(),
+      v.transform((text) => decodeValue(text, 'base64')),
+    ),
+  ),
   isLast: optional(v.boolean()),
 };
 const columnName = v.pipe(v.string(), v.maxLength(COLUMN_CHARS_MAX));
@@ -122,7 +157,11 @@ export const PARAMS = {
   status: nothing,
   protectKey: keyChoice,
   rename: v.strictObject({ name: optional(title(MEMBER_NAME_BYTES_MAX)), person: optional(person) }),
-  createTeam: v.strictObject({ name: title(TEAM_NAME_BYTES_MAX), partitions: optional(partitions), person: optional(person) }),
+  createTeam: v.strictObject({
+    name: title(TEAM_NAME_BYTES_MAX),
+    partitions: optional(partitions),
+    person: optional(person),
+  }),
   invite: v.strictObject({
     expiresInS: optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(EXPIRES_S_MAX))),
     role: optional(v.picklist(['member'])),
@@ -130,7 +169,10 @@ export const PARAMS = {
   invites: nothing,
   withdrawInvite: v.strictObject({ inviteId: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/, '16 hex digits')) }),
   phones: nothing,
-  addPhone: v.strictObject({ name: title(MEMBER_NAME_BYTES_MAX), host: optional(v.pipe(v.string(), v.ip('an IP address'))) }),
+  addPhone: v.strictObject({
+    name: title(MEMBER_NAME_BYTES_MAX),
+    host: optional(v.pipe(v.string(), v.ip('an IP address'))),
+  }),
   removePhone: v.strictObject({ phoneId: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/, '16 hex digits')) }),
   readInvite: v.strictObject({ invite }),
   join: v.strictObject({ invite, person: optional(person) }),
@@ -139,7 +181,9 @@ export const PARAMS = {
   confirmWords: nothing,
   stopAsking: nothing,
   door: nothing,
-  openDoor: v.strictObject({ forS: optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(DOOR_OPEN_MAX_MS / 1_000))) }),
+  openDoor: v.strictObject({
+    forS: optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(DOOR_OPEN_MAX_MS / 1_000))),
+  }),
   closeDoor: nothing,
   answerDoor: v.strictObject({ member: memberId, isWelcome: v.boolean() }),
   leave: v.strictObject({ force: optional(v.boolean()), timeoutMs: optional(timeoutMs) }),
@@ -180,7 +224,12 @@ export const PARAMS = {
     after: optional(v.pipe(v.string(), v.transform(fromCursor))),
     limit: optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(KEYS_LIMIT_MAX))),
   }),
-  restoreBucket: v.strictObject({ bucket, at: moment, prefix: optional(v.pipe(v.string(), v.transform(toPrefix))), dryRun: optional(v.boolean()) }),
+  restoreBucket: v.strictObject({
+    bucket,
+    at: moment,
+    prefix: optional(v.pipe(v.string(), v.transform(toPrefix))),
+    dryRun: optional(v.boolean()),
+  }),
   restorePart: v.strictObject({
     bucket,
     at: moment,
@@ -190,7 +239,18 @@ export const PARAMS = {
   }),
   undoRestore: v.strictObject({
     bucket,
-    restored: v.pipe(v.array(v.strictObject({ key, becomes: v.picklist(['earlier', 'back', 'deleted']), context, was: v.pipe(v.string(), v.maxLength(DOT_CHARS_MAX)), then: optional(v.pipe(v.string(), v.maxLength(DOT_CHARS_MAX))) })), v.maxLength(RESTORED_MAX)),
+    restored: v.pipe(
+      v.array(
+        v.strictObject({
+          key,
+          becomes: v.picklist(['earlier', 'back', 'deleted']),
+          context,
+          was: v.pipe(v.string(), v.maxLength(DOT_CHARS_MAX)),
+          then: optional(v.pipe(v.string(), v.maxLength(DOT_CHARS_MAX))),
+        }),
+      ),
+      v.maxLength(RESTORED_MAX),
+    ),
   }),
   search: v.strictObject({
     q: v.pipe(v.string(), v.maxLength(QUESTION_CHARS_MAX, `at most ${QUESTION_CHARS_MAX} characters`)),
@@ -203,10 +263,19 @@ export const PARAMS = {
     after: optional(v.pipe(v.number(), v.integer(), v.minValue(0))),
     limit: optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(KEYS_LIMIT_MAX))),
   }),
-  startExport: v.strictObject({ bucket: optional(bucket), format: optional(v.picklist(['csv', 'xlsx'])), keys: optional(v.array(key)), reachable: optional(v.boolean()) }),
+  startExport: v.strictObject({
+    bucket: optional(bucket),
+    format: optional(v.picklist(['csv', 'xlsx'])),
+    keys: optional(v.array(key)),
+    reachable: optional(v.boolean()),
+  }),
   nextExport: v.strictObject(transfer),
   stopExport: v.strictObject(transfer),
-  startImport: v.strictObject({ dryRun: v.boolean(), bringBack: optional(v.boolean()), from: optional(v.pipe(v.string(), v.maxLength(FOLDER_CHARS_MAX))) }),
+  startImport: v.strictObject({
+    dryRun: v.boolean(),
+    bringBack: optional(v.boolean()),
+    from: optional(v.pipe(v.string(), v.maxLength(FOLDER_CHARS_MAX))),
+  }),
   feedImport: v.strictObject(feeding),
   stopImport: v.strictObject(transfer),
   startSheet: v.strictObject({
@@ -221,7 +290,13 @@ export const PARAMS = {
     headerRow: optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
     columns: optional(
       v.pipe(
-        v.array(v.strictObject({ name: columnName, kind: optional(v.picklist(['text', 'number', 'date', 'boolean'])), dayOrder: optional(v.picklist(['day-first', 'month-first'])) })),
+        v.array(
+          v.strictObject({
+            name: columnName,
+            kind: optional(v.picklist(['text', 'number', 'date', 'boolean'])),
+            dayOrder: optional(v.picklist(['day-first', 'month-first'])),
+          }),
+        ),
         v.maxLength(COLUMNS_CHOSEN_MAX),
       ),
     ),
@@ -229,14 +304,20 @@ export const PARAMS = {
   feedSheet: v.strictObject(feeding),
   stopSheet: v.strictObject(transfer),
   folderFiles: v.strictObject({ bucket }),
-  limitFiles: v.strictObject({ bucket, bytesMax: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(Number.MAX_SAFE_INTEGER))) }),
+  limitFiles: v.strictObject({
+    bucket,
+    bytesMax: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(Number.MAX_SAFE_INTEGER))),
+  }),
   beginFile: v.strictObject({ ...keyName, uploadId: writeId, size: fileSize }),
   putPart: v.strictObject({
     ...keyName,
     uploadId: writeId,
     fileId: optional(fileId),
     index: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(PARTS_MAX - 1)),
-    bytes: v.pipe(v.string(), v.transform((text) => decodeValue(text, 'base64'))),
+    bytes: v.pipe(
+      v.string(),
+      v.transform((text) => decodeValue(text, 'base64')),
+    ),
     w: optional(v.literal('any')),
   }),
   putFile: v.strictObject({
@@ -249,13 +330,25 @@ export const PARAMS = {
     contentType: v.pipe(v.string(), v.transform(toContentType)),
     context: optional(context),
   }),
-  readFile: v.strictObject({ ...keyName, dot, offset: fileSize, length: optional(fileSize), asText: optional(v.boolean()) }),
+  readFile: v.strictObject({
+    ...keyName,
+    dot,
+    offset: fileSize,
+    length: optional(fileSize),
+    asText: optional(v.boolean()),
+  }),
   linkFile: v.strictObject({ ...keyName, dot }),
   doctor: nothing,
   dial: v.strictObject({ address: dialAddress }),
   forgetAddress: v.strictObject({ address: dialAddress }),
   repair: v.strictObject({ bucket: optional(bucket) }),
-  get: v.strictObject({ ...keyName, r: optional(quorum), sloppy: optional(v.boolean()), timeoutMs: optional(timeoutMs), here: optional(v.boolean()) }),
+  get: v.strictObject({
+    ...keyName,
+    r: optional(quorum),
+    sloppy: optional(v.boolean()),
+    timeoutMs: optional(timeoutMs),
+    here: optional(v.boolean()),
+  }),
   put: v.strictObject({ ...writing, value: v.string(), encoding: v.picklist(['utf8', 'base64']) }),
   delete: v.strictObject({ ...keyName, ...writeOptions, context }),
   mergeItself: v.strictObject(keyName),
@@ -264,23 +357,40 @@ export const PARAMS = {
   keepFolder: v.strictObject({ bucket, isKept: v.boolean() }),
   everywhere: nothing,
   answerEverywhere: v.strictObject({ isWanted: v.boolean() }),
-  history: v.strictObject({ ...keyName, r: optional(quorum), timeoutMs: optional(timeoutMs), withOlder: optional(v.boolean()) }),
+  history: v.strictObject({
+    ...keyName,
+    r: optional(quorum),
+    timeoutMs: optional(timeoutMs),
+    withOlder: optional(v.boolean()),
+  }),
   placement: v.strictObject(keyName),
   copies: v.strictObject({ bucket, keys: v.pipe(v.array(key), v.maxLength(ROWS_ONLY_MAX)) }),
   sayMerging: v.strictObject({ ...keyName, isOn: v.boolean() }),
   merging: nothing,
-  sayTyping: v.strictObject({ bucket, key: v.union([v.literal(ALL_KEYS), key]), window: windowName, unsaved: v.nullable(unsaved) }),
+  sayTyping: v.strictObject({
+    bucket,
+    key: v.union([v.literal(ALL_KEYS), key]),
+    window: windowName,
+    unsaved: v.nullable(unsaved),
+  }),
 } satisfies Record<CallName, v.GenericSchema>;
 
 export type Checked<C extends CallName> = v.InferOutput<(typeof PARAMS)[C]>;
 
 /** @param name Of what is no object. @throws ApiError `BAD_REQUEST`, naming the parameter; `CONTEXT_REQUIRED` for a blind delete. */
-export function checkParams<S extends v.GenericSchema>(schema: S, params: unknown, name = 'parameters'): v.InferOutput<S> {
+export function checkParams<S extends v.GenericSchema>(
+  schema: S,
+  params: unknown,
+  name = 'parameters',
+): v.InferOutput<S> {
   const checked = v.safeParse(schema, params, { abortEarly: true });
   if (checked.success) return checked.output;
   const [issue] = checked.issues;
   const where = v.getDotPath(issue) ?? name;
-  throw new ApiError('BAD_REQUEST', issue.received === 'undefined' ? `${where} is missing` : `${where}: ${faultWords(issue, schema)}`);
+  throw new ApiError(
+    'BAD_REQUEST',
+    issue.received === 'undefined' ? `${where} is missing` : `${where}: ${faultWords(issue, schema)}`,
+  );
 }
 
 export function isCallName(name: unknown): name is CallName {

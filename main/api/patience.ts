@@ -52,7 +52,12 @@ export async function executeHearingAll(engine: Pick<Engine, 'execute'>, command
   const last = await executePatiently(engine, command);
   const silent = awayIn(last);
   if (silent.length === 0) return last;
-  throw new ApiError('QUORUM_UNREACHABLE', 'Devices have gone that may have something which nobody else has.', { needed: silent.length, acks: 0, durable: 0, silent });
+  throw new ApiError('QUORUM_UNREACHABLE', 'Devices have gone that may have something which nobody else has.', {
+    needed: silent.length,
+    acks: 0,
+    durable: 0,
+    silent,
+  });
 }
 
 function awayIn(outcome: Outcome): readonly string[] {

@@ -17,7 +17,8 @@ export function picturesIn(text: string): readonly WrittenPicture[] {
   let fence: string | undefined;
   for (const line of text.split('\n')) {
     const mark = FENCE.exec(line)?.[1];
-    if (mark !== undefined && (fence === undefined || mark.startsWith(fence))) fence = fence === undefined ? mark : undefined;
+    if (mark !== undefined && (fence === undefined || mark.startsWith(fence)))
+      fence = fence === undefined ? mark : undefined;
     if (fence !== undefined || !line.includes('![')) continue;
     for (const [, name, bracketed, address] of line.replaceAll(/`[^`]*`/g, '').matchAll(PICTURE)) {
       if (name !== undefined) found.push({ kind: 'name', target: name });

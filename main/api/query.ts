@@ -22,7 +22,8 @@ export function pick(query: URLSearchParams, kinds: Readonly<Record<string, Kind
 /** Other parameters may be misspelt without harm, and are passed over. @throws ApiError `BAD_REQUEST`. */
 function checkSpelling(names: Iterable<string>): void {
   for (const name of names) {
-    if (name !== 'dryRun' && /^dry[-_]?run$/i.test(name)) throw new ApiError('BAD_REQUEST', `${name}: it is written dryRun; nothing was done`);
+    if (name !== 'dryRun' && /^dry[-_]?run$/i.test(name))
+      throw new ApiError('BAD_REQUEST', `${name}: it is written dryRun; nothing was done`);
   }
 }
 

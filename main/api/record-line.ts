@@ -50,20 +50,32 @@ const WRITE_ID_CHARS = 32;
  */
 export function recordLine(parsed: object, source: Uint8Array, dryRun: boolean): RecordLine {
   const stranger = Object.keys(parsed).find((name) => !FIELDS.includes(name));
-  if (stranger !== undefined) throw new ApiError('BAD_REQUEST', `${JSON.stringify(stranger.slice(0, 40))} is no field of a line: it has ${FIELDS.join(', ')}.`);
+  if (stranger !== undefined)
+    throw new ApiError(
+      'BAD_REQUEST',
+      `${JSON.stringify(stranger.slice(0, 40))} is no field of a line: it has ${FIELDS.join(', ')}.`,
+    );
   const { bucket, key, value, contentType, encoding = 'utf8' } = checkParams(RECORD, parsed);
   if (value === null) throw new ApiError('BAD_REQUEST', 'value: null is none. To delete a record, use "ringleaf del".');
-  const bytes = decodeValue(typeof value === 'string' ? value : memberSource(source, 'value'), typeof value === 'string' ? encoding : 'utf8');
+  const bytes = decodeValue(
+    typeof value === 'string' ? value : memberSource(source, 'value'),
+    typeof value === 'string' ? encoding : 'utf8',
+  );
   const usual = typeof value === 'string' ? (typeOfName(key, bytes) ?? TEXT) : JSON_TYPE;
   return { kind: 'record', bucket, key, value: bytes, contentType: contentType ?? usual, dryRun };
 }
 
 /** @param isNew Nobody keeps anything of the key. @throws ApiError when it cannot be read or written now. */
-export async function importRecord(reach: Reach, { bucket, key, value, contentType, dryRun }: RecordLine, isNew = false): Promise<ImportOutcome> {
+export async function importRecord(
+  reach: Reach,
+  { bucket, key, value, contentType, dryRun }: RecordLine,
+  isNew = false,
+): Promise<ImportOutcome> {
   const name = { bucket, key };
   const { context, siblings, away } = isNew ? UNKNOWN : await reach.export(name);
   const nothing: ImportOutcome = { ...NOTHING, ...(away && { away }) };
-  const isThis = (other: { readonly value: Uint8Array | undefined }): boolean => other.value !== undefined && Buffer.compare(other.value, value) === 0;
+  const isThis = (other: { readonly value: Uint8Array | undefined }): boolean =>
+    other.value !== undefined && Buffer.compare(other.value, value) === 0;
   if (siblings.some(isThis)) return { ...nothing, present: 1 };
   const isGone = siblings.every((sibling) => sibling.value === undefined);
   if (!isGone) {
@@ -72,7 +84,11 @@ export async function importRecord(reach: Reach, { bucket, key, value, contentTy
   }
   if (!dryRun) {
     // The id follows from the state that decided: a retry is the same write, the same line after a deletion is another.
-    const writeId = createHash('sha256').update(`${context}\0${contentType}\0`).update(value).digest('hex').slice(0, WRITE_ID_CHARS);
+    const writeId = createHash('sha256')
+      .update(`${context}\0${contentType}\0`)
+      .update(value)
+      .digest('hex')
+      .slice(0, WRITE_ID_CHARS);
     await reach.write({ ...name, value, contentType, writeId, ...(isGone && context !== '' && { context }) });
   }
   return { ...nothing, written: 1 };

@@ -21,12 +21,25 @@ export interface Listed {
   readonly partial: NonNullable<KeyPage['partial']>;
 }
 
-export async function recordPage(engine: Engine, bucket: string, { entries, next, partial }: Listed): Promise<RecordPage> {
+export async function recordPage(
+  engine: Engine,
+  bucket: string,
+  { entries, next, partial }: Listed,
+): Promise<RecordPage> {
   const shown = entries.slice(0, fitting(entries));
   const records = shown.filter(({ contentType }) => isJson(contentType));
-  const rows = await readRows(engine, bucket, records.map(({ key }) => key));
+  const rows = await readRows(
+    engine,
+    bucket,
+    records.map(({ key }) => key),
+  );
   const end = shown.length < entries.length ? shown.at(-1)?.key : next;
-  return { rows, others: shown.length - rows.length, ...(end !== undefined && { next: end }), ...(partial.length > 0 && { partial }) };
+  return {
+    rows,
+    others: shown.length - rows.length,
+    ...(end !== undefined && { next: end }),
+    ...(partial.length > 0 && { partial }),
+  };
 }
 
 /** These records as they are now; a key that is gone, or holds something else by now, is left out. */
@@ -35,7 +48,9 @@ export async function readRows(engine: Engine, bucket: string, keys: readonly st
   // Records on every device are read from this one: else a table of 20,000 rows would ask fifty members for each.
   const isHere = engine.bucketSettings(bucket).n === 'all';
   for (let from = 0; from < keys.length; from += READ_AT_ONCE) {
-    const read = await Promise.all(keys.slice(from, from + READ_AT_ONCE).map((key) => readRow(engine, { bucket, key, isHere })));
+    const read = await Promise.all(
+      keys.slice(from, from + READ_AT_ONCE).map((key) => readRow(engine, { bucket, key, isHere })),
+    );
     rows.push(...read.filter((row) => row !== undefined));
   }
   return rows;
@@ -48,15 +63,21 @@ function fitting(entries: Listed['entries']): number {
   return last === -1 ? entries.length : last + 1;
 }
 
-async function readRow(engine: Engine, name: Pick<Extract<Command, { readonly kind: 'get' }>, 'bucket' | 'key' | 'isHere'>): Promise<RecordRow | undefined> {
-  const read = await attempt(engine, { kind: 'get', ...name }) ?? await attempt(engine, { kind: 'get', ...name, r: 'one' });
+async function readRow(
+  engine: Engine,
+  name: Pick<Extract<Command, { readonly kind: 'get' }>, 'bucket' | 'key' | 'isHere'>,
+): Promise<RecordRow | undefined> {
+  const read =
+    (await attempt(engine, { kind: 'get', ...name })) ?? (await attempt(engine, { kind: 'get', ...name, r: 'one' }));
   const { key } = name;
   if (read === undefined) return { key, context: '', siblings: 1 };
   const living = read.siblings.filter(({ value }) => value !== undefined);
   const [newest] = living.toSorted((a, b) => b.writtenAt - a.writtenAt);
   if (newest?.value === undefined || !isJson(newest.contentType)) return undefined;
   const { value, encoding } = encodeValue(newest.value);
-  return encoding === 'base64' ? undefined : { key, text: value, context: read.context, siblings: read.siblings.length };
+  return encoding === 'base64'
+    ? undefined
+    : { key, text: value, context: read.context, siblings: read.siblings.length };
 }
 
 /** `undefined`: too few devices are there for it. */

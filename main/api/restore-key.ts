@@ -10,7 +10,10 @@ import { Away } from './away.ts';
 import type { KeyName, RestoredKey } from './contract.ts';
 import { Reach } from './reach.ts';
 
-export type KeyRestored = { readonly is: 'unchanged' } | { readonly is: 'unknown' } | ({ readonly is: 'changed' } & RestoredKey);
+export type KeyRestored =
+  | { readonly is: 'unchanged' }
+  | { readonly is: 'unknown' }
+  | ({ readonly is: 'changed' } & RestoredKey);
 
 type Version = ReadOutcome['siblings'][number];
 type Then = Version | 'absent' | 'unknown';
@@ -49,7 +52,14 @@ export class KeyRestorer {
     const isGone = then === 'absent' || then.value === undefined;
     const wasGone = now.siblings.every(({ value }) => value === undefined);
     const context = dryRun ? now.context : await this.#write(name, then === 'absent' ? NOTHING : then, now.context);
-    return { is: 'changed', key: name.key, becomes: isGone ? 'deleted' : wasGone ? 'back' : 'earlier', context, was: now.siblings[0]?.dot ?? '', ...(then !== 'absent' && { then: then.dot }) };
+    return {
+      is: 'changed',
+      key: name.key,
+      becomes: isGone ? 'deleted' : wasGone ? 'back' : 'earlier',
+      context,
+      was: now.siblings[0]?.dot ?? '',
+      ...(then !== 'absent' && { then: then.dot }),
+    };
   }
 
   /** False: somebody has written to the key since, or what was there before is no longer kept; it stays as it is. */
@@ -83,7 +93,11 @@ export class KeyRestorer {
   }
 
   /** Whether nothing was there before the first version that is kept. Its writer had seen nothing, but may not have looked. */
-  #isAll(at: number, { versions, unbroken, silent, isWhole }: HistoryOutcome, { resolution, historyVersions, historyDays }: BucketSettings): boolean {
+  #isAll(
+    at: number,
+    { versions, unbroken, silent, isWhole }: HistoryOutcome,
+    { resolution, historyVersions, historyDays }: BucketSettings,
+  ): boolean {
     // Versions of an earlier life, and its deletion, are forgotten by then.
     if (at < this.#engine.earliestMs() - historyDays * DAY_MS) return false;
     const hasAnswers = silent.length === 0 && isWhole;
@@ -96,7 +110,11 @@ export class KeyRestorer {
     return Promise.all([this.#reach.history(name), this.#reach.read(name)]);
   }
 
-  #write(name: KeyName, { value, contentType }: Pick<Version, 'value' | 'contentType'>, context: string): Promise<string> {
+  #write(
+    name: KeyName,
+    { value, contentType }: Pick<Version, 'value' | 'contentType'>,
+    context: string,
+  ): Promise<string> {
     return this.#reach.write({ ...name, context, value, contentType });
   }
 }
@@ -105,5 +123,7 @@ function isSame(siblings: readonly Version[], then: Pick<Version, 'value' | 'con
   const [now, ...others] = siblings;
   if (then === 'absent') return siblings.every(({ value }) => value === undefined);
   if (now === undefined || others.length > 0 || now.contentType !== then.contentType) return false;
-  return now.value === undefined || then.value === undefined ? now.value === then.value : Buffer.compare(now.value, then.value) === 0;
+  return now.value === undefined || then.value === undefined
+    ? now.value === then.value
+    : Buffer.compare(now.value, then.value) === 0;
 }

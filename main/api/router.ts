@@ -30,7 +30,9 @@ export async function route(routes: RouteTable, exchange: Exchange): Promise<voi
   const candidates = routes.get(segments.length) ?? [];
   // HEAD runs as GET; node:http leaves out the body.
   const method = exchange.method === 'HEAD' ? 'GET' : exchange.method;
-  for (const one of candidates) if (one.method === method && fits(one.pattern, segments)) return one.handle(exchange, argsIn(one.pattern, segments));
+  for (const one of candidates)
+    if (one.method === method && fits(one.pattern, segments))
+      return one.handle(exchange, argsIn(one.pattern, segments));
   const fitting = candidates.filter(({ pattern }) => fits(pattern, segments));
   if (fitting.length === 0) throw new ApiError('NOT_FOUND', 'There is nothing at this address.');
   const allowed = [...new Set(fitting.map((candidate) => candidate.method))].join(', ');

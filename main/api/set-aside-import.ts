@@ -45,7 +45,9 @@ export class SetAsideImport implements Transfer {
   /** @throws where the records cannot be read to their end. */
   async feed(): Promise<ImportPart> {
     const late = new AbortController();
-    await Promise.race([this.#done, sleep(PART_MS, undefined, { signal: late.signal }).catch(() => undefined)]).finally(() => late.abort());
+    await Promise.race([this.#done, sleep(PART_MS, undefined, { signal: late.signal }).catch(() => undefined)]).finally(
+      () => late.abort(),
+    );
     return { report: this.#withDamaged(this.#importing.soFar()), hasRoom: false, isDone: this.#isOver };
   }
 

@@ -43,7 +43,13 @@ export class SheetImportTransfer implements Transfer {
     if (bytes !== undefined) this.#pieces.push(bytes);
     if (isLast) this.#running ??= this.#run();
     await withinPart(this.#running);
-    return { ...this.#seen, done: this.#done, isDone: this.#report !== undefined, ...this.takeWritten(), ...(this.#report !== undefined && { report: this.#report }) };
+    return {
+      ...this.#seen,
+      done: this.#done,
+      isDone: this.#report !== undefined,
+      ...this.takeWritten(),
+      ...(this.#report !== undefined && { report: this.#report }),
+    };
   }
 
   /** What was written since this was asked for last. */
@@ -61,7 +67,18 @@ export class SheetImportTransfer implements Transfer {
 
   async #run(): Promise<void> {
     const { importSheet } = await sheets();
-    const { bucket, contentType = '', key, columns = [], dryRun, overwrites = false, respelled = false, headings, sheet, headerRow } = this.#options;
+    const {
+      bucket,
+      contentType = '',
+      key,
+      columns = [],
+      dryRun,
+      overwrites = false,
+      respelled = false,
+      headings,
+      sheet,
+      headerRow,
+    } = this.#options;
     if (!dryRun) await beginBucket(this.#engine, bucket);
     this.#report = await importSheet(this.#engine, Buffer.concat(this.#pieces), {
       bucket,
@@ -77,7 +94,16 @@ export class SheetImportTransfer implements Transfer {
       headerRow,
       onTable: ({ columns: found, rows }, source) => {
         this.#pieces.length = 0;
-        this.#seen = { columns: found.map(({ name, kind, isEitherDate, index }) => ({ name, kind, ...(isEitherDate && { isEitherDate }), examples: examplesIn(rows, index) })), ...source, rows: rows.length };
+        this.#seen = {
+          columns: found.map(({ name, kind, isEitherDate, index }) => ({
+            name,
+            kind,
+            ...(isEitherDate && { isEitherDate }),
+            examples: examplesIn(rows, index),
+          })),
+          ...source,
+          rows: rows.length,
+        };
       },
       onRow: () => {
         this.#done += 1;
@@ -124,7 +150,7 @@ export class SheetExport implements Transfer {
     const chunks: Uint8Array[] = [];
     let isDone = false;
     const dueMs = performance.now() + PART_MS;
-    for (let bytes = 0; this.#chunks !== undefined && bytes < PART_BYTES && performance.now() < dueMs; ) {
+    for (let bytes = 0; this.#chunks !== undefined && bytes < PART_BYTES && performance.now() < dueMs;) {
       const next = await this.#chunks.next();
       if (next.done === true) {
         isDone = true;
@@ -133,7 +159,13 @@ export class SheetExport implements Transfer {
       chunks.push(next.value);
       bytes += next.value.length;
     }
-    return { text: Buffer.concat(chunks).toString('base64'), isBase64: true, keys: this.#keys, isDone, ...this.#missed };
+    return {
+      text: Buffer.concat(chunks).toString('base64'),
+      isBase64: true,
+      keys: this.#keys,
+      isDone,
+      ...this.#missed,
+    };
   }
 
   async stop(): Promise<void> {
@@ -151,7 +183,8 @@ export class SheetExport implements Transfer {
         return !this.#isStopped;
       },
     });
-    if (table.away !== undefined || table.isMaybeStale === true) this.#missed = { maybeStale: true, ...(table.away && { away: table.away }) };
+    if (table.away !== undefined || table.isMaybeStale === true)
+      this.#missed = { maybeStale: true, ...(table.away && { away: table.away }) };
     this.#chunks = writeTable(await withoutKeys(table.rows), format);
   }
 }

@@ -58,8 +58,14 @@ function setAsideFrom({ setAside: { all } }: Backend): Pick<Status, 'setAside'> 
   return all.length > 0 ? { setAside: all } : {};
 }
 
-export function hintRoomFrom(counts: Pick<StoreCounts, 'hintBytes'>, engine: Pick<Engine, 'hintRoom'> | undefined): Status['hintRoom'] {
-  return { bytes: totalHintBytes(counts), ...(engine?.hintRoom() ?? { bytesMax: DEFAULT_CONFIG.hintBytesMax, refused: 0, isFull: false }) };
+export function hintRoomFrom(
+  counts: Pick<StoreCounts, 'hintBytes'>,
+  engine: Pick<Engine, 'hintRoom'> | undefined,
+): Status['hintRoom'] {
+  return {
+    bytes: totalHintBytes(counts),
+    ...(engine?.hintRoom() ?? { bytesMax: DEFAULT_CONFIG.hintBytesMax, refused: 0, isFull: false }),
+  };
 }
 
 export function roomWarning({ bytes, isFull }: Status['hintRoom']): readonly string[] {

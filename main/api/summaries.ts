@@ -17,7 +17,11 @@ const FIELDS_MAX = 5;
 const TEXT_CHARS_MAX = 20_000;
 
 /** In the order asked for. One that this device cannot read now is left out. */
-export async function readSummaries(engine: Engine, bucket: string, keys: readonly string[]): Promise<readonly Summary[]> {
+export async function readSummaries(
+  engine: Engine,
+  bucket: string,
+  keys: readonly string[],
+): Promise<readonly Summary[]> {
   const read = await Promise.all(keys.map((key) => readSummary(engine, bucket, key)));
   return read.filter((summary) => summary !== undefined);
 }
@@ -69,7 +73,13 @@ interface Item {
 /** Those of a checklist, `{"items": [{"text", "done"}]}` or that array alone; `undefined`: it is none. */
 function itemsIn(value: object): readonly Item[] | undefined {
   const list: unknown = Array.isArray(value) ? value : (value as { readonly items?: unknown }).items;
-  const isItem = (one: unknown): one is Item => typeof one === 'object' && one !== null && 'text' in one && typeof one.text === 'string' && 'done' in one && typeof one.done === 'boolean';
+  const isItem = (one: unknown): one is Item =>
+    typeof one === 'object' &&
+    one !== null &&
+    'text' in one &&
+    typeof one.text === 'string' &&
+    'done' in one &&
+    typeof one.done === 'boolean';
   return Array.isArray(list) && list.every(isItem) ? list : undefined;
 }
 
@@ -77,14 +87,27 @@ function listLine(items: readonly Item[]): string {
   const left = items.filter(({ done, text }) => !done && text.trim() !== '');
   if (items.length === 0) return '';
   if (left.length === 0) return items.length === 1 ? 'Done' : `All ${items.length} done`;
-  return cut(`${left.length} left: ${left.slice(0, FIELDS_MAX).map(({ text }) => oneLine(text)).join(', ')}`, LINE_CHARS);
+  return cut(
+    `${left.length} left: ${left
+      .slice(0, FIELDS_MAX)
+      .map(({ text }) => oneLine(text))
+      .join(', ')}`,
+    LINE_CHARS,
+  );
 }
 
 /** Fields in their order: whoever made the record put first what matters. */
 function fieldsLine(record: object, title: string): string {
   if (Array.isArray(record)) return `${record.length} ${record.length === 1 ? 'entry' : 'entries'}`;
   const telling = Object.entries(record).flatMap(([name, value]: [string, unknown]) => {
-    const words = typeof value === 'boolean' ? (value ? 'yes' : 'no') : typeof value === 'number' || typeof value === 'string' ? oneLine(String(value)) : '';
+    const words =
+      typeof value === 'boolean'
+        ? value
+          ? 'yes'
+          : 'no'
+        : typeof value === 'number' || typeof value === 'string'
+          ? oneLine(String(value))
+          : '';
     return words === '' || plain(words) === title ? [] : [`${oneLine(name)}: ${cut(words, FIELD_CHARS)}`];
   });
   return cut(telling.slice(0, FIELDS_MAX).join(' · '), LINE_CHARS);
@@ -107,7 +130,10 @@ function withoutMarks(line: string): string {
 }
 
 function oneLine(text: string): string {
-  return text.slice(0, LINE_CHARS * 4).replace(/\s+/g, ' ').trim();
+  return text
+    .slice(0, LINE_CHARS * 4)
+    .replace(/\s+/g, ' ')
+    .trim();
 }
 
 function plain(text: string): string {
@@ -115,5 +141,10 @@ function plain(text: string): string {
 }
 
 function cut(text: string, most: number): string {
-  return text.length <= most ? text : `${text.slice(0, most - 1).trimEnd().toWellFormed()}…`;
+  return text.length <= most
+    ? text
+    : `${text
+        .slice(0, most - 1)
+        .trimEnd()
+        .toWellFormed()}…`;
 }

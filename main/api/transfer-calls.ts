@@ -17,7 +17,18 @@ import { SheetExport, SheetImportTransfer } from './sheet-transfers.ts';
 import { exportLines, type ExportLine } from './transfer-export.ts';
 import { startImport, type ImportChoice, type Importing } from './transfer-import.ts';
 
-type TransferCall = Extract<CallName, 'startExport' | 'nextExport' | 'stopExport' | 'startImport' | 'feedImport' | 'stopImport' | 'startSheet' | 'feedSheet' | 'stopSheet'>;
+type TransferCall = Extract<
+  CallName,
+  | 'startExport'
+  | 'nextExport'
+  | 'stopExport'
+  | 'startImport'
+  | 'feedImport'
+  | 'stopImport'
+  | 'startSheet'
+  | 'feedSheet'
+  | 'stopSheet'
+>;
 export type TransferCalls = { readonly [C in TransferCall]: (params: Checked<C>) => Result<C> | Promise<Result<C>> };
 
 type Noting = Pick<ScarceFiles, 'note'>;
@@ -36,7 +47,10 @@ export interface TransferSources {
   readonly setAside?: () => Pick<SetAsideStores, 'open' | 'settle'>;
 }
 
-export function transferCalls(engineOf: () => Engine, { scarceOf = () => undefined, setAside }: TransferSources = {}): TransferCalls {
+export function transferCalls(
+  engineOf: () => Engine,
+  { scarceOf = () => undefined, setAside }: TransferSources = {},
+): TransferCalls {
   const exports = new OpenTransfers<ExportTransfer | SheetExport>();
   const imports = new OpenTransfers<ImportTransfer | SetAsideImport>();
   const sheets = new OpenTransfers<SheetImportTransfer>();
@@ -69,10 +83,12 @@ export function transferCalls(engineOf: () => Engine, { scarceOf = () => undefin
         throw error;
       }
     },
-    feedImport: ({ transferId, bytes, isLast = false }) => imports.use(transferId, (transfer) => transfer.feed(bytes, isLast)),
+    feedImport: ({ transferId, bytes, isLast = false }) =>
+      imports.use(transferId, (transfer) => transfer.feed(bytes, isLast)),
     stopImport: ({ transferId }) => imports.take(transferId).stop(),
     startSheet: (options) => add(sheets, new SheetImportTransfer(engineOf(), options)),
-    feedSheet: ({ transferId, bytes, isLast = false }) => sheets.use(transferId, (transfer) => transfer.feed(bytes, isLast)),
+    feedSheet: ({ transferId, bytes, isLast = false }) =>
+      sheets.use(transferId, (transfer) => transfer.feed(bytes, isLast)),
     async stopSheet({ transferId }) {
       const transfer = sheets.take(transferId);
       await transfer.stop();
@@ -91,7 +107,10 @@ class ExportTransfer implements Transfer {
   #withoutContents = 0;
 
   constructor(engine: Engine, bucket: string | undefined, isReachable: boolean) {
-    this.#lines = exportLines(engine, bucket, { isReachable, onStale: (missed) => (this.#missed = { maybeStale: true, ...missed }) });
+    this.#lines = exportLines(engine, bucket, {
+      isReachable,
+      onStale: (missed) => (this.#missed = { maybeStale: true, ...missed }),
+    });
   }
 
   async next(): Promise<ExportPart> {
@@ -108,7 +127,13 @@ class ExportTransfer implements Transfer {
     const cut = cutAt(this.#text, PART_CHARS);
     const text = this.#text.slice(0, cut);
     this.#text = this.#text.slice(cut);
-    return { text, keys: this.#keys, isDone: this.#isRead && this.#text === '', ...this.#missed, ...(this.#withoutContents > 0 && { withoutContents: this.#withoutContents }) };
+    return {
+      text,
+      keys: this.#keys,
+      isDone: this.#isRead && this.#text === '',
+      ...this.#missed,
+      ...(this.#withoutContents > 0 && { withoutContents: this.#withoutContents }),
+    };
   }
 
   async stop(): Promise<void> {
@@ -124,14 +149,17 @@ class ImportTransfer implements Transfer {
   constructor(engine: Engine, choice: ImportChoice) {
     this.#importing = startImport(engine, this.#feed, choice);
     // Whoever broke it off asks what became of it, not why it ended.
-    void this.#importing.done.catch(() => undefined).then(() => {
-      this.#isOver = true;
-      this.#feed.break();
-    });
+    void this.#importing.done
+      .catch(() => undefined)
+      .then(() => {
+        this.#isOver = true;
+        this.#feed.break();
+      });
   }
 
   async feed(bytes: Uint8Array | undefined, isLast: boolean): Promise<ImportPart> {
-    if (bytes !== undefined && !this.#feed.hasRoom) throw new ApiError('BAD_REQUEST', 'Hand on bytes when there is room for them.');
+    if (bytes !== undefined && !this.#feed.hasRoom)
+      throw new ApiError('BAD_REQUEST', 'Hand on bytes when there is room for them.');
     if (bytes !== undefined) this.#feed.push(bytes);
     if (isLast) this.#feed.end();
     const late = new AbortController();
@@ -156,4 +184,3 @@ function cutAt(text: string, most: number): number {
   const next = text.charCodeAt(most);
   return next >= 0xdc00 && next <= 0xdfff ? most - 1 : most;
 }
-

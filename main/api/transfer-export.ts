@@ -34,11 +34,26 @@ export interface ExportChoice {
 }
 
 /** @throws ApiError when a partition or a key cannot be read. */
-export async function* exportLines(engine: Engine, only: string | undefined, choice: ExportChoice = {}): AsyncGenerator<ExportLine, void> {
-  const { buckets, configured, partial, isMaybeStale = false } = expect(await executePatiently(engine, { kind: 'buckets' }), 'buckets');
-  const settings = new Map(configured.filter(({ bucket }) => bucket !== ASKED_BUCKET).map((one) => [one.bucket, one.settings]));
+export async function* exportLines(
+  engine: Engine,
+  only: string | undefined,
+  choice: ExportChoice = {},
+): AsyncGenerator<ExportLine, void> {
+  const {
+    buckets,
+    configured,
+    partial,
+    isMaybeStale = false,
+  } = expect(await executePatiently(engine, { kind: 'buckets' }), 'buckets');
+  const settings = new Map(
+    configured.filter(({ bucket }) => bucket !== ASKED_BUCKET).map((one) => [one.bucket, one.settings]),
+  );
   const names = only === undefined ? [...new Set([...buckets, ...settings.keys()])] : [only];
-  const reading = await readingOf(engine, { names, settings, unasked: only === undefined ? partial : [], isMaybeStale }, choice);
+  const reading = await readingOf(
+    engine,
+    { names, settings, unasked: only === undefined ? partial : [], isMaybeStale },
+    choice,
+  );
   const ofParts = settings.get(PARTS_BUCKET);
   let isSaid = ofParts === undefined;
   for (const bucket of names.filter((name) => name !== PARTS_BUCKET)) {
@@ -46,7 +61,8 @@ export async function* exportLines(engine: Engine, only: string | undefined, cho
     if (own !== undefined) yield { text: settingsLine(bucket, own), kind: 'settings' };
     for await (const line of keyLines(engine, bucket, reading)) {
       // Only exports with files name the bucket of their parts.
-      if (line.kind === 'part' && !isSaid && ofParts !== undefined) yield { text: settingsLine(PARTS_BUCKET, ofParts), kind: 'settings' };
+      if (line.kind === 'part' && !isSaid && ofParts !== undefined)
+        yield { text: settingsLine(PARTS_BUCKET, ofParts), kind: 'settings' };
       isSaid ||= line.kind === 'part';
       yield line;
     }
@@ -68,10 +84,19 @@ interface Exported {
 }
 
 /** @throws ApiError if something may be missing, and the request is for all there is. */
-async function readingOf(engine: Engine, { names, settings, unasked, isMaybeStale }: Exported, { isReachable = false, onStale }: ExportChoice): Promise<Reading> {
+async function readingOf(
+  engine: Engine,
+  { names, settings, unasked, isMaybeStale }: Exported,
+  { isReachable = false, onStale }: ExportChoice,
+): Promise<Reading> {
   // Contents of files may be out of reach though all records are there.
-  const looked = names.filter((name) => name !== PARTS_BUCKET).concat(isReachable && settings.has(PARTS_BUCKET) ? [PARTS_BUCKET] : []);
-  const { isShort, away } = await whatMayLack(engine, looked.map((name) => [name, settings.get(name) ?? DEFAULT_SETTINGS]));
+  const looked = names
+    .filter((name) => name !== PARTS_BUCKET)
+    .concat(isReachable && settings.has(PARTS_BUCKET) ? [PARTS_BUCKET] : []);
+  const { isShort, away } = await whatMayLack(
+    engine,
+    looked.map((name) => [name, settings.get(name) ?? DEFAULT_SETTINGS]),
+  );
   const acceptsStale = isMaybeStale || (isReachable && (isShort || unasked.length > 0));
   if (!acceptsStale) mustBeWhole(unasked, isShort, away.field.away);
   const isTold = acceptsStale || away.field.away !== undefined;
@@ -79,32 +104,63 @@ async function readingOf(engine: Engine, { names, settings, unasked, isMaybeStal
   return { acceptsStale, isTold };
 }
 
-async function* keyLines(engine: Engine, bucket: string, { acceptsStale, isTold }: Reading): AsyncGenerator<ExportLine, void> {
+async function* keyLines(
+  engine: Engine,
+  bucket: string,
+  { acceptsStale, isTold }: Reading,
+): AsyncGenerator<ExportLine, void> {
   const ask = isTold ? executePatiently : executeHearingAll;
-  const readFrom = async (from: string, key: string): Promise<ExportOutcome> => expect(await ask(engine, { kind: 'export', bucket: from, key, acceptsStale }), 'exported');
+  const readFrom = async (from: string, key: string): Promise<ExportOutcome> =>
+    expect(await ask(engine, { kind: 'export', bucket: from, key, acceptsStale }), 'exported');
   const read = (key: string): Promise<ExportOutcome> => readFrom(bucket, key);
-  for await (const { key, found } of everyKey(engine, { bucket, withDeleted: true, acceptsStale, mustHearAll: !isTold, read })) {
+  for await (const { key, found } of everyKey(engine, {
+    bucket,
+    withDeleted: true,
+    acceptsStale,
+    mustHearAll: !isTold,
+    read,
+  })) {
     let isWithoutContents = false;
     for (const part of partsOf(found)) {
       const stored = await readFrom(PARTS_BUCKET, part).catch((error: unknown) => {
         if (acceptsStale && error instanceof ApiError && error.code === 'QUORUM_UNREACHABLE') return undefined;
         throw error;
       });
-      if (stored?.siblings.some(({ value }) => value !== undefined) === true) yield { text: keyLine(PARTS_BUCKET, part, stored), kind: 'part' };
+      if (stored?.siblings.some(({ value }) => value !== undefined) === true)
+        yield { text: keyLine(PARTS_BUCKET, part, stored), kind: 'part' };
       else if (acceptsStale) isWithoutContents = true;
-      else throw new ApiError('QUORUM_UNREACHABLE', `A part of the file "${key}" is on none of the devices that can be reached now.`, NOWHERE);
+      else
+        throw new ApiError(
+          'QUORUM_UNREACHABLE',
+          `A part of the file "${key}" is on none of the devices that can be reached now.`,
+          NOWHERE,
+        );
     }
-    if (found.siblings.length > 0) yield { text: keyLine(bucket, key, found), kind: 'key', ...(isWithoutContents && { isWithoutContents }) };
+    if (found.siblings.length > 0)
+      yield { text: keyLine(bucket, key, found), kind: 'key', ...(isWithoutContents && { isWithoutContents }) };
   }
 }
 
 /** Buckets with equal quorums lack the same: one page of one of them tells. */
-async function whatMayLack(engine: Engine, buckets: readonly (readonly [name: string, settings: BucketSettings])[]): Promise<{ readonly isShort: boolean; readonly away: Away }> {
+async function whatMayLack(
+  engine: Engine,
+  buckets: readonly (readonly [name: string, settings: BucketSettings])[],
+): Promise<{ readonly isShort: boolean; readonly away: Away }> {
   const one = new Map(buckets.map(([name, { n, r, w }]) => [`${n} ${r} ${w}`, name]));
   const away = new Away();
   let isShort = false;
   for (const bucket of one.values()) {
-    const page = expect(await executePatiently(engine, { kind: 'list', bucket, prefix: '', limit: 1, withDeleted: true, isThorough: true }), 'listed');
+    const page = expect(
+      await executePatiently(engine, {
+        kind: 'list',
+        bucket,
+        prefix: '',
+        limit: 1,
+        withDeleted: true,
+        isThorough: true,
+      }),
+      'listed',
+    );
     isShort ||= page.partial.length > 0 || page.isMaybeStale === true;
     away.note(page);
   }

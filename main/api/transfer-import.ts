@@ -34,7 +34,8 @@ import { toUtf8 } from './utf8-body.ts';
 import { WaveSize } from './wave-size.ts';
 
 /** The line keeps the time of the write that it was exported from, so it can not be the later one. */
-const CHANGED = 'The value was changed in the file, and not written: in this bucket the latest write counts, and the line has the time of the one that is there. A line with bucket, key and value alone is a new write.';
+const CHANGED =
+  'The value was changed in the file, and not written: in this bucket the latest write counts, and the line has the time of the one that is there. A line with bucket, key and value alone is a new write.';
 const FAILURES_MAX = 100;
 /** Lines end in any order: a few more than are told are kept. */
 const FAILURES_KEPT = 2 * FAILURES_MAX;
@@ -76,7 +77,11 @@ export function importLines(engine: Engine, body: AsyncIterable<Buffer>, choice:
   return startImport(engine, body, choice).done;
 }
 
-export function startImport(engine: Engine, body: AsyncIterable<Buffer>, { contentType, ...choice }: ImportChoice): Importing {
+export function startImport(
+  engine: Engine,
+  body: AsyncIterable<Buffer>,
+  { contentType, ...choice }: ImportChoice,
+): Importing {
   const run = new ImportRun(engine, choice);
   const take = async (): Promise<ImportReport> => {
     try {
@@ -163,7 +168,14 @@ class ImportRun {
 
   soFar(): ImportReport {
     const failed = this.#failed.toSorted((a, b) => a.line - b.line).slice(0, FAILURES_MAX);
-    return { dryRun: this.#dryRun, ...this.#counts, settings: { ...this.#settings }, failed, ...(this.#bringsBack && { broughtBack: this.#broughtBack }), ...this.#away.field };
+    return {
+      dryRun: this.#dryRun,
+      ...this.#counts,
+      settings: { ...this.#settings },
+      failed,
+      ...(this.#bringsBack && { broughtBack: this.#broughtBack }),
+      ...this.#away.field,
+    };
   }
 
   async #idle(): Promise<void> {
@@ -192,7 +204,13 @@ class ImportRun {
       // Only such a line tells that devices are back: others may have had theirs all the time.
       if (hasWaited) this.#silentMs = undefined;
     } catch (error) {
-      if (error instanceof ApiError && error.code === 'QUORUM_UNREACHABLE' && !this.#areAway(error.facts.silent) && (await this.#mayBeBack(hasWaited))) await this.#carryOut(line, asked, false, true);
+      if (
+        error instanceof ApiError &&
+        error.code === 'QUORUM_UNREACHABLE' &&
+        !this.#areAway(error.facts.silent) &&
+        (await this.#mayBeBack(hasWaited))
+      )
+        await this.#carryOut(line, asked, false, true);
       else this.#fail(line, error);
     }
   }
@@ -205,7 +223,8 @@ class ImportRun {
     if (asked.kind === 'record') await this.#begin(asked.bucket);
     const command = await this.#renamed(asked);
     if (command.kind !== 'import-bucket' && !this.#dryRun) await this.#claimFiles(command);
-    const outcome = command.kind === 'record' ? importRecord(this.#reach, command, isNew) : this.#import(command, isNew);
+    const outcome =
+      command.kind === 'record' ? importRecord(this.#reach, command, isNew) : this.#import(command, isNew);
     this.#count(line, command, await this.#broughtBackOf(command, await outcome));
   }
 
@@ -221,13 +240,22 @@ class ImportRun {
 
   #import(command: Exclude<ImportCommand, { readonly kind: 'record' }>, isNew: boolean): Promise<Outcome> {
     if (command.kind === 'import-bucket') return executePatiently(this.#engine, command);
-    return executePatiently(this.#engine, { ...command, ...(this.#isHereEnough && { acceptsStale: true }), ...(isNew && { isNew }) });
+    return executePatiently(this.#engine, {
+      ...command,
+      ...(this.#isHereEnough && { acceptsStale: true }),
+      ...(isNew && { isNew }),
+    });
   }
 
   /** Somebody at a window need not wait for devices that are known to be off. */
   #areAway(silent: readonly string[] = []): boolean {
     if (!this.#isHereEnough || silent.length === 0) return false;
-    const alive = new Set(this.#engine.members().filter(({ liveness }) => liveness === 'alive').map(({ record }) => record.member));
+    const alive = new Set(
+      this.#engine
+        .members()
+        .filter(({ liveness }) => liveness === 'alive')
+        .map(({ record }) => record.member),
+    );
     return silent.every((member) => !alive.has(member));
   }
 
@@ -242,9 +270,20 @@ class ImportRun {
 
   /** Writes a line after all whose write was left out. */
   async #broughtBackOf(command: ImportCommand, outcome: Outcome): Promise<Outcome> {
-    if (!this.#bringsBack || command.kind === 'import-bucket' || outcome.kind !== 'imported' || outcome.superseded + outcome.changed === 0) return outcome;
+    if (
+      !this.#bringsBack ||
+      command.kind === 'import-bucket' ||
+      outcome.kind !== 'imported' ||
+      outcome.superseded + outcome.changed === 0
+    )
+      return outcome;
     const { bucket, key } = command;
-    const brought = await bringBack(this.#reach, { bucket, key }, command.kind === 'record' ? [command] : command.siblings, this.#dryRun);
+    const brought = await bringBack(
+      this.#reach,
+      { bucket, key },
+      command.kind === 'record' ? [command] : command.siblings,
+      this.#dryRun,
+    );
     if (brought === 0) return outcome;
     this.#broughtBack += Math.max(0, brought - outcome.written);
     return { ...outcome, superseded: 0, changed: 0 };
@@ -263,7 +302,10 @@ class ImportRun {
   async #renamed(command: ImportCommand): Promise<ImportCommand> {
     if (filesIn(command).length === 0 || command.kind === 'import-bucket') return command;
     if (command.kind === 'record') return this.#returning.renamed(command, command);
-    return { ...command, siblings: await Promise.all(command.siblings.map((sibling) => this.#returning.renamed(command, sibling))) };
+    return {
+      ...command,
+      siblings: await Promise.all(command.siblings.map((sibling) => this.#returning.renamed(command, sibling))),
+    };
   }
 
   async #restorePart({ key, siblings }: Extract<ImportCommand, { readonly kind: 'import' }>): Promise<void> {
@@ -298,7 +340,9 @@ function filesIn(command: ImportCommand): readonly Manifest[] {
 }
 
 /** What is no deletion. */
-function valuesIn(command: ImportCommand): readonly { readonly value: Uint8Array | undefined; readonly contentType: string }[] {
+function valuesIn(
+  command: ImportCommand,
+): readonly { readonly value: Uint8Array | undefined; readonly contentType: string }[] {
   if (command.kind === 'import-bucket') return [];
   return (command.kind === 'record' ? [command] : command.siblings).filter(({ value }) => value !== undefined);
 }

@@ -10,16 +10,28 @@ const NOTHING: Unsaved = { over: [], cursor: null };
 
 const offset = v.pipe(v.number(), v.integer(), v.minValue(0));
 const splices = v.pipe(
-  v.array(v.pipe(v.strictObject({ from: offset, to: offset, insert: v.string() }), v.check(({ from, to }) => from <= to, 'from is behind to'))),
+  v.array(
+    v.pipe(
+      v.strictObject({ from: offset, to: offset, insert: v.string() }),
+      v.check(({ from, to }) => from <= to, 'from is behind to'),
+    ),
+  ),
   v.maxLength(SPLICES_MAX),
   v.check((all) => all.every(({ from }, at) => from >= (all[at - 1]?.to ?? 0)), 'splices in order'),
 );
 
-export const windowName = v.pipe(v.string(), v.regex(/^[A-Za-z0-9_-]+$/, 'letters, digits, - or _'), v.maxLength(WINDOW_NAME_BYTES_MAX));
+export const windowName = v.pipe(
+  v.string(),
+  v.regex(/^[A-Za-z0-9_-]+$/, 'letters, digits, - or _'),
+  v.maxLength(WINDOW_NAME_BYTES_MAX),
+);
 
 export const unsaved = v.pipe(
   v.strictObject({
-    over: v.pipe(v.array(v.strictObject({ saved: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/, '16 hex digits')), splices })), v.maxLength(SAVED_TEXTS_MAX)),
+    over: v.pipe(
+      v.array(v.strictObject({ saved: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/, '16 hex digits')), splices })),
+      v.maxLength(SAVED_TEXTS_MAX),
+    ),
     cursor: v.nullable(offset),
   }),
   v.check((one) => Buffer.byteLength(encodeUnsaved(one)) <= UNSAVED_BYTES_MAX, `at most ${UNSAVED_BYTES_MAX} bytes`),
@@ -31,7 +43,12 @@ export function encodeUnsaved(one: Unsaved): string {
 }
 
 /** Another member may send anything: text that is not valid counts as nothing. */
-export function toTypingWindow({ key, member, window, unsaved: text = '' }: Omit<OpenWindow, 'unsaved'> & { readonly unsaved: string | undefined }): TypingWindow {
+export function toTypingWindow({
+  key,
+  member,
+  window,
+  unsaved: text = '',
+}: Omit<OpenWindow, 'unsaved'> & { readonly unsaved: string | undefined }): TypingWindow {
   return { key, member, window, unsaved: text === '' ? NOTHING : decoded(text) };
 }
 

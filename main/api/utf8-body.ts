@@ -83,7 +83,10 @@ function recoder(charset: string): Recoder {
     try {
       return Buffer.from(decoder.decode(piece, { stream: piece !== undefined }));
     } catch {
-      throw new ApiError('BAD_REQUEST', `The file is not wholly in ${charset}, as it claims to be: it may be cut off or damaged.`);
+      throw new ApiError(
+        'BAD_REQUEST',
+        `The file is not wholly in ${charset}, as it claims to be: it may be cut off or damaged.`,
+      );
     }
   };
 }

@@ -9,7 +9,10 @@ const NAMED_MAX = 5;
 
 /** Names members by their ids; one that is not known, by its id. */
 export async function memberNames(call: Invocation): Promise<(id: string) => string> {
-  const known = (await call.client.json({ path: at('members') }).catch(() => [])) as readonly Pick<MemberInfo, 'memberId' | 'name'>[];
+  const known = (await call.client.json({ path: at('members') }).catch(() => [])) as readonly Pick<
+    MemberInfo,
+    'memberId' | 'name'
+  >[];
   return (id) => showName(known.find(({ memberId }) => memberId === id)?.name ?? id);
 }
 
@@ -22,7 +25,8 @@ export async function namesOf(call: Invocation, members: readonly string[]): Pro
 
 /** @param what May be old, or may lack something. */
 export async function warnOfAbsent(call: Invocation, what: string, away: readonly string[] | undefined): Promise<void> {
-  if (away !== undefined && away.length > 0) call.warn(`${what}: it was made without ${await namesOf(call, away)}, which may have what nobody else has`);
+  if (away !== undefined && away.length > 0)
+    call.warn(`${what}: it was made without ${await namesOf(call, away)}, which may have what nobody else has`);
 }
 
 /** A refused read says who did not answer. @throws CliError */
@@ -30,5 +34,9 @@ export async function refusedWithNames(call: Invocation, error: unknown): Promis
   if (!(error instanceof CliError) || error.api?.code !== 'QUORUM_UNREACHABLE') throw error;
   const { silent = [] } = JSON.parse(error.api.body) as Partial<ApiErrorBody>;
   if (silent.length === 0) throw error;
-  throw new CliError(error.exitCode, `${error.message} Without an answer, and may have it: ${await namesOf(call, silent)}`, error.api);
+  throw new CliError(
+    error.exitCode,
+    `${error.message} Without an answer, and may have it: ${await namesOf(call, silent)}`,
+    error.api,
+  );
 }

@@ -4,7 +4,11 @@ import { toBucket } from '../api/names.ts';
 import { CliError } from './exit-codes.ts';
 
 /** The same bytes. @throws CliError (exit 1) at a line of another bucket, before the end of that line is given. */
-export async function* backupOf(bucket: string, body: AsyncIterable<Uint8Array>, ending: string): AsyncGenerator<Uint8Array> {
+export async function* backupOf(
+  bucket: string,
+  body: AsyncIterable<Uint8Array>,
+  ending: string,
+): AsyncGenerator<Uint8Array> {
   const own = toBucket(bucket);
   const decoder = new TextDecoder();
   let [rest, number] = ['', 0];
@@ -12,7 +16,10 @@ export async function* backupOf(bucket: string, body: AsyncIterable<Uint8Array>,
     number += 1;
     const named = bucketIn(line);
     if (named === undefined || named === own || named === PARTS_BUCKET) return;
-    throw new CliError(1, `a backup goes into the buckets that its lines name, and line ${number} names ${JSON.stringify(named)}, not ${JSON.stringify(own)}; ${ending}`);
+    throw new CliError(
+      1,
+      `a backup goes into the buckets that its lines name, and line ${number} names ${JSON.stringify(named)}, not ${JSON.stringify(own)}; ${ending}`,
+    );
   };
   for await (const piece of body) {
     // Of UTF-16, half of the bytes are zeros where the other half says all.

@@ -28,13 +28,25 @@ export async function doctor(call: Invocation): Promise<ExitCode> {
 export async function dial(call: Invocation): Promise<ExitCode> {
   const body = JSON.stringify({ address: call.word(0, 'ADDRESS (such as 192.168.1.20:4001)') });
   if (call.forget) {
-    const left = (await call.client.json({ method: 'POST', path: at('dial', 'forget'), body })) as { readonly keptAddresses: readonly string[] };
-    call.out(call.json ? `${JSON.stringify(left)}\n` : table(['still dialled'], left.keptAddresses.map((address) => [address])));
+    const left = (await call.client.json({ method: 'POST', path: at('dial', 'forget'), body })) as {
+      readonly keptAddresses: readonly string[];
+    };
+    call.out(
+      call.json
+        ? `${JSON.stringify(left)}\n`
+        : table(
+            ['still dialled'],
+            left.keptAddresses.map((address) => [address]),
+          ),
+    );
     return 0;
   }
   const result = (await call.client.json({ method: 'POST', path: at('dial'), body })) as DialResult;
   const who = result.member === null ? '' : `${show(result.memberName ?? result.member)}\n`;
-  const kept = result.kept && result.outcome !== 'reached' ? 'It is tried again by itself; "ringleaf dial ADDRESS --forget" ends that.\n' : '';
+  const kept =
+    result.kept && result.outcome !== 'reached'
+      ? 'It is tried again by itself; "ringleaf dial ADDRESS --forget" ends that.\n'
+      : '';
   call.out(call.json ? `${JSON.stringify(result)}\n` : `${show(result.address)}  ${result.words}\n${who}${kept}`);
   return result.outcome === 'reached' ? 0 : 4;
 }
@@ -51,7 +63,8 @@ async function asked(call: Invocation): Promise<DoctorReport | undefined> {
 
 function print(call: Invocation, report: DoctorReport): void {
   if (call.json) call.out(`${JSON.stringify(report)}\n`);
-  else call.out(`${report.findings.map(paragraph).join('\n')}${'members' in report.facts ? membersOf(report.facts) : ''}`);
+  else
+    call.out(`${report.findings.map(paragraph).join('\n')}${'members' in report.facts ? membersOf(report.facts) : ''}`);
 }
 
 function paragraph({ severity, title, seen, todo }: Finding): string {
@@ -60,12 +73,18 @@ function paragraph({ severity, title, seen, todo }: Finding): string {
 }
 
 function membersOf({ members }: DoctorFacts): string {
-  const rows = members.filter(({ status }) => status !== 'left' && status !== 'removed').map((one) => [
-    one.self ? `${one.name} (this device)` : one.name,
-    one.liveness,
-    one.roundTripMs === null ? '-' : `${one.roundTripMs.toFixed(1)} ms`,
-    one.clockOffsetMs === null ? '-' : Math.abs(one.clockOffsetMs) < 1_000 ? 'same' : `${span(one.clockOffsetMs)} ${one.clockOffsetMs > 0 ? 'ahead' : 'behind'}`,
-    one.release,
-  ]);
+  const rows = members
+    .filter(({ status }) => status !== 'left' && status !== 'removed')
+    .map((one) => [
+      one.self ? `${one.name} (this device)` : one.name,
+      one.liveness,
+      one.roundTripMs === null ? '-' : `${one.roundTripMs.toFixed(1)} ms`,
+      one.clockOffsetMs === null
+        ? '-'
+        : Math.abs(one.clockOffsetMs) < 1_000
+          ? 'same'
+          : `${span(one.clockOffsetMs)} ${one.clockOffsetMs > 0 ? 'ahead' : 'behind'}`,
+      one.release,
+    ]);
   return rows.length === 0 ? '' : `\n${table(['device', 'liveness', 'round trip', 'clock', 'release'], rows)}`;
 }

@@ -45,7 +45,10 @@ export async function saveTo(file: string, source: Readable | Uint8Array): Promi
   let sourceFailure: Error | undefined;
   body.once('error', (error: Error) => (sourceFailure = error));
   const target = await realpath(file).catch(() => file);
-  const isFile = await stat(target).then((found) => found.isFile(), () => true);
+  const isFile = await stat(target).then(
+    (found) => found.isFile(),
+    () => true,
+  );
   // It may have broken off while the disk was asked.
   if (body.destroyed && !body.readableEnded) throw sourceFailure ?? new Error('It broke off.');
   // Another export may be writing to the same file.

@@ -14,9 +14,16 @@ const READING = ['r', 'sloppy', 'timeout-ms'] as const;
 const WRITING = ['write-id', 'w', 'sloppy', 'timeout-ms'] as const;
 
 export const COMMAND_HELP = {
-  get: { words: 'BUCKET KEY', does: 'print a value, or all siblings', options: ['file', ...READING], more: 'With --file the value is written there, byte for byte; a ">" of PowerShell 5.1 changes bytes.' },
+  get: {
+    words: 'BUCKET KEY',
+    does: 'print a value, or all siblings',
+    options: ['file', ...READING],
+    more: 'With --file the value is written there, byte for byte; a ">" of PowerShell 5.1 changes bytes.',
+  },
   put: {
-    words: 'BUCKET KEY VALUE|-', does: 'write a value; - reads it from standard input', options: ['file', 'type', 'context', ...WRITING],
+    words: 'BUCKET KEY VALUE|-',
+    does: 'write a value; - reads it from standard input',
+    options: ['file', 'type', 'context', ...WRITING],
     more: `A value of several words stands in quotes. One that begins like an option goes after "--":
   ringleaf put stock temperature -5
   ringleaf put notes flag -- --verbose
@@ -24,15 +31,34 @@ The type comes from the ending of the key or of the file: scope.json is a record
 Nothing is overwritten that was not seen: without --context, a value goes beside the one that is there.
 Each put prints the context for the next one; "ringleaf resolve" replaces all values.`,
   },
-  del: { words: 'BUCKET KEY', does: 'delete the one value that is there; several are shown instead', options: ['context', 'r', ...WRITING] },
-  resolve: { words: 'BUCKET KEY [VALUE]', does: 'replace all siblings by one value', options: ['take', 'file', 'type', 'context', 'r', ...WRITING] },
-  ls: { words: '[BUCKET [PREFIX]]', does: 'list the buckets, or the keys of one', options: ['prefix', 'after', 'limit', 'deleted'] },
-  search: { words: 'WORDS…', does: 'find records by words of their names, texts and fields', options: ['bucket', 'limit', 'after'], more: 'Each word may be the beginning of one, without case or accents. What this device keeps is searched.' },
+  del: {
+    words: 'BUCKET KEY',
+    does: 'delete the one value that is there; several are shown instead',
+    options: ['context', 'r', ...WRITING],
+  },
+  resolve: {
+    words: 'BUCKET KEY [VALUE]',
+    does: 'replace all siblings by one value',
+    options: ['take', 'file', 'type', 'context', 'r', ...WRITING],
+  },
+  ls: {
+    words: '[BUCKET [PREFIX]]',
+    does: 'list the buckets, or the keys of one',
+    options: ['prefix', 'after', 'limit', 'deleted'],
+  },
+  search: {
+    words: 'WORDS…',
+    does: 'find records by words of their names, texts and fields',
+    options: ['bucket', 'limit', 'after'],
+    more: 'Each word may be the beginning of one, without case or accents. What this device keeps is searched.',
+  },
   conflicts: { words: '[BUCKET]', does: 'list keys with several siblings', options: ['bucket', 'after', 'limit'] },
   watch: { words: '[BUCKET [PREFIX]]', does: 'print changes as they happen', options: ['prefix'] },
   history: { words: 'BUCKET KEY', does: 'list earlier versions, newest first', options: ['r', 'timeout-ms'] },
   restore: {
-    words: 'BUCKET KEY DOT', does: 'write an earlier version over the one value that is there; several are shown instead', options: ['context', 'at', 'prefix', 'dry-run', 'r', ...WRITING],
+    words: 'BUCKET KEY DOT',
+    does: 'write an earlier version over the one value that is there; several are shown instead',
+    options: ['context', 'at', 'prefix', 'dry-run', 'r', ...WRITING],
     more: `DOT names the version, as "ringleaf history" lists it. With --at, all of a bucket goes back to a time:
   ringleaf restore notes --at 2026-03-02T16:40 --dry-run`,
   },
@@ -43,25 +69,39 @@ Each put prints the context for the next one; "ringleaf resolve" replaces all va
   invite: { words: '', does: 'make an invite for one device', options: ['expires-in-s', 'list', 'withdraw'] },
   join: { words: 'INVITE', does: 'join a team', options: ['person'] },
   near: {
-    words: '[TEAM]', does: 'list the teams nearby that let somebody in, or join one', options: ['person'],
+    words: '[TEAM]',
+    does: 'list the teams nearby that let somebody in, or join one',
+    options: ['person'],
     more: 'Both screens show the same six words. Say yes once you have compared them; whoever is at the other one does so too.',
   },
-  admit: { words: '', does: 'let a device nearby in, after comparing words', more: 'It ends once somebody is in, after ten minutes, or with Ctrl-C.' },
-  names: { words: '', does: 'show or set what this device is called, and who works at it', options: ['name', 'person'] },
+  admit: {
+    words: '',
+    does: 'let a device nearby in, after comparing words',
+    more: 'It ends once somebody is in, after ten minutes, or with Ctrl-C.',
+  },
+  names: {
+    words: '',
+    does: 'show or set what this device is called, and who works at it',
+    options: ['name', 'person'],
+  },
   leave: { words: '', does: 'hand over all data, then leave the team', options: ['force'] },
   remove: { words: 'MEMBER', does: 'take out a member that will not come back, by its id or name' },
   repair: { words: '[BUCKET]', does: 'compare all copies now', options: ['bucket'] },
   doctor: { words: '', does: 'say why it does not sync, and what to do' },
   dial: { words: 'HOST:PORT', does: 'connect to a device by its address', options: ['forget'] },
   export: {
-    words: '[BUCKET]', does: 'print a backup, or a bucket as a table', options: ['bucket', 'format', 'file', 'reachable', 'from'],
+    words: '[BUCKET]',
+    does: 'print a backup, or a bucket as a table',
+    options: ['bucket', 'format', 'file', 'reachable', 'from'],
     more: `A backup is JSON Lines. With --file it is written whole or not at all:
   ringleaf export tools --format xlsx --file tools.xlsx
 With --from, no member and no key is needed, as where a passphrase is forgotten or a store was set aside:
   ringleaf export --from DATA-FOLDER/store.removed-1 --file found.jsonl`,
   },
   import: {
-    words: 'FILE|-', does: 'write a backup, new records or a spreadsheet', options: ['file', 'dry-run', 'bring-back', 'type', 'bucket', 'key', 'sheet', 'header-row', 'respelled'],
+    words: 'FILE|-',
+    does: 'write a backup, new records or a spreadsheet',
+    options: ['file', 'dry-run', 'bring-back', 'type', 'bucket', 'key', 'sheet', 'header-row', 'respelled'],
     more: `A CSV, TSV or XLSX file needs a bucket; --key names the column with the keys:
   ringleaf import tools.xlsx --bucket tools --key Number
 A backup names its buckets itself. Each of its lines is one of "ringleaf export", or a new record:
@@ -134,7 +174,19 @@ Each but --new-identity is an environment variable too: --data-dir is RINGLEAF_D
 const COLUMN = 36;
 const commands = Object.entries<CommandHelp>(COMMAND_HELP);
 const OTHER_NAMES: Readonly<Record<string, CommandName>> = {
-  add: 'put', set: 'put', write: 'put', read: 'get', cat: 'get', show: 'get', delete: 'del', rm: 'del', list: 'ls', keys: 'ls', find: 'search', merge: 'resolve', backup: 'export',
+  add: 'put',
+  set: 'put',
+  write: 'put',
+  read: 'get',
+  cat: 'get',
+  show: 'get',
+  delete: 'del',
+  rm: 'del',
+  list: 'ls',
+  keys: 'ls',
+  find: 'search',
+  merge: 'resolve',
+  backup: 'export',
 };
 
 export function optionsOf(name: CommandName): readonly (keyof typeof OPTIONS)[] {
@@ -144,7 +196,9 @@ export function optionsOf(name: CommandName): readonly (keyof typeof OPTIONS)[] 
 
 /** What somebody who typed `--typed` may have meant: the start of an option, or one with a slip in it. */
 export function closestOption(name: CommandName, typed: string): string | undefined {
-  return optionsOf(name).find((option) => option.startsWith(`${typed}-`) || isOneSlip(typed, option) || isOneSlip(option, typed));
+  return optionsOf(name).find(
+    (option) => option.startsWith(`${typed}-`) || isOneSlip(typed, option) || isOneSlip(option, typed),
+  );
 }
 
 /** As many words as a command has a use for. */
@@ -166,7 +220,9 @@ Exit codes: 0 done, 1 wrong use, 2 not found, 3 several siblings, 4 not possible
 /** What somebody who typed `name` may have meant: a name of other programs, or one with a slip in it. */
 export function closestCommand(name: string): string | undefined {
   if (Object.hasOwn(OTHER_NAMES, name)) return OTHER_NAMES[name];
-  return ['start', ...Object.keys(COMMAND_HELP)].find((command) => isOneSlip(name, command) || isOneSlip(command, name));
+  return ['start', ...Object.keys(COMMAND_HELP)].find(
+    (command) => isOneSlip(name, command) || isOneSlip(command, name),
+  );
 }
 
 /** One letter more, one other letter, or two that changed places. */
@@ -174,7 +230,11 @@ function isOneSlip(typed: string, meant: string): boolean {
   const at = [...typed].findIndex((letter, index) => letter !== meant[index]);
   if (at < 0) return false;
   const [rest, wanted] = [typed.slice(at), meant.slice(at)];
-  return [rest.slice(1), (wanted[0] ?? '') + rest.slice(1), `${rest[1] ?? ''}${rest[0] ?? ''}${rest.slice(2)}`].includes(wanted);
+  return [
+    rest.slice(1),
+    (wanted[0] ?? '') + rest.slice(1),
+    `${rest[1] ?? ''}${rest[0] ?? ''}${rest.slice(2)}`,
+  ].includes(wanted);
 }
 
 /** Help for one command; `undefined` if there is none of that name. */

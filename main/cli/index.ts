@@ -66,8 +66,10 @@ async function main([name = '', ...rest]: readonly string[]): Promise<number> {
     const guarding = useless.find((option) => option === 'dry-run' || (option === 'context' && name === 'import'));
     if (guarding !== undefined) throw new CliError(1, `"${name}" has no --${guarding}; nothing was done`);
     const surplus = call.words[wordsMax(name)];
-    if (surplus !== undefined) throw new CliError(1, `"${surplus}" is one word too many. A name or value of several words stands in quotes`);
-    for (const option of useless) call.warn(`"${name}" has no --${option}, and goes on without it${hintOf(name, option)}`);
+    if (surplus !== undefined)
+      throw new CliError(1, `"${surplus}" is one word too many. A name or value of several words stands in quotes`);
+    for (const option of useless)
+      call.warn(`"${name}" has no --${option}, and goes on without it${hintOf(name, option)}`);
     return await command(call);
   } catch (error) {
     return report(error, name, rest);
@@ -102,14 +104,19 @@ function help(topic: string): number {
 }
 
 function version(): number {
-  const { version: release } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as { readonly version: string };
+  const { version: release } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as {
+    readonly version: string;
+  };
   process.stdout.write(`${release}\n`);
   return 0;
 }
 
 function noCommand(name: string): number {
   const close = closestCommand(name);
-  const hint = close === undefined ? '"ringleaf --help" lists them' : `did you mean "ringleaf ${close}"? "ringleaf --help" lists all`;
+  const hint =
+    close === undefined
+      ? '"ringleaf --help" lists them'
+      : `did you mean "ringleaf ${close}"? "ringleaf --help" lists all`;
   process.stderr.write(name === '' ? OVERVIEW : `ringleaf: there is no command "${name}"; ${hint}\n`);
   return 1;
 }
@@ -120,7 +127,10 @@ function report(error: unknown, command: CommandName, given: readonly string[]):
   const api = error instanceof CliError ? error.api : undefined;
   if (given.includes('--json') && api !== undefined) process.stdout.write(`${api.body}\n`);
   process.stderr.write(`ringleaf: ${withOption(error instanceof Error ? error.message : String(error), given)}\n`);
-  if (api?.code === 'NO_TEAM') process.stderr.write('"ringleaf join INVITE" joins a team. To create one, stop this member and start it with --create-team NAME\n');
+  if (api?.code === 'NO_TEAM')
+    process.stderr.write(
+      '"ringleaf join INVITE" joins a team. To create one, stop this member and start it with --create-team NAME\n',
+    );
   if (isCommandLine) process.stderr.write(`usage: ${usageOf(command)}   ("ringleaf ${command} --help" says more)\n`);
   return error instanceof CliError ? error.exitCode : 5;
 }

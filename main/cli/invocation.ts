@@ -72,7 +72,8 @@ export function invocationOf(command: CommandName, argv: readonly string[], env:
       return word;
     },
     either(first, second) {
-      if (first !== undefined && second !== undefined && first !== second) warn(`"${first}" and "${second}" are both given: "${command}" goes on with "${first}" alone`);
+      if (first !== undefined && second !== undefined && first !== second)
+        warn(`"${first}" and "${second}" are both given: "${command}" goes on with "${first}" alone`);
       return first ?? second;
     },
     out: (text) => void process.stdout.write(text),
@@ -80,10 +81,21 @@ export function invocationOf(command: CommandName, argv: readonly string[], env:
   };
 }
 
-function parse(command: CommandName, argv: readonly string[]): ReturnType<typeof parseArgs<{ options: typeof OPTIONS; allowPositionals: true }>> {
+function parse(
+  command: CommandName,
+  argv: readonly string[],
+): ReturnType<typeof parseArgs<{ options: typeof OPTIONS; allowPositionals: true }>> {
   try {
-    const { values, positionals } = parseArgs({ args: marked(argv), options: OPTIONS, allowPositionals: true, strict: true });
-    const plain = Object.entries(values).map(([name, value]) => [name, typeof value === 'string' ? unmarked(value) : value]);
+    const { values, positionals } = parseArgs({
+      args: marked(argv),
+      options: OPTIONS,
+      allowPositionals: true,
+      strict: true,
+    });
+    const plain = Object.entries(values).map(([name, value]) => [
+      name,
+      typeof value === 'string' ? unmarked(value) : value,
+    ]);
     return { values: Object.fromEntries(plain) as typeof values, positionals: positionals.map(unmarked) };
   } catch (error) {
     const message = error instanceof Error ? (error.message.split('. ')[0] ?? '') : String(error);
@@ -102,7 +114,8 @@ export function hintOf(command: CommandName, typed: string): string {
 
 function marked(argv: readonly string[]): string[] {
   const end = argv.indexOf('--');
-  const isValue = (word: string, at: number): boolean => (end < 0 || at < end) && /^-./.test(word) && !LIKE_OPTION.test(word);
+  const isValue = (word: string, at: number): boolean =>
+    (end < 0 || at < end) && /^-./.test(word) && !LIKE_OPTION.test(word);
   return argv.map((word, at) => (isValue(word, at) ? VALUE_MARK + word : word));
 }
 

@@ -2,7 +2,15 @@
 import { randomUUID } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import type { ApiErrorBody, HistoryResult, Placement, ReadResult, RestoreReport, Sibling, WriteResult } from '../api/contract.ts';
+import type {
+  ApiErrorBody,
+  HistoryResult,
+  Placement,
+  ReadResult,
+  RestoreReport,
+  Sibling,
+  WriteResult,
+} from '../api/contract.ts';
 import { typeOfName } from '../api/name-type.ts';
 import { whoWrote } from '../api/who-wrote.ts';
 import { memberNames, refusedWithNames, warnOfAbsent } from './absent.ts';
@@ -28,14 +36,17 @@ export async function get(call: Invocation): Promise<ExitCode> {
   const target = call.option('file') ?? '-';
   const isToFile = target !== '-' && only !== undefined && more.length === 0;
   if (only?.file !== undefined && more.length === 0 && (isToFile || !call.json)) {
-    const bytes = Readable.from(receiveLarge(call, { path: keyPath(call), query: readQuery(call) }, only), { objectMode: false });
+    const bytes = Readable.from(receiveLarge(call, { path: keyPath(call), query: readQuery(call) }, only), {
+      objectMode: false,
+    });
     await (isToFile ? saveTo(target, bytes) : pipeline(bytes, process.stdout, { end: false }));
   } else if (isToFile) await saveTo(target, bytesOf(only));
   else if (call.json) call.out(`${JSON.stringify(result)}\n`);
   else if (only === undefined || more.length > 0) printSiblings(call, result);
   else call.out(process.stdout.isTTY ? forTerminal(only) : bytesOf(only));
   if (more.length === 0) return 0;
-  if (target !== '-') call.warn(`${target} was not written, because there are several values: "ringleaf resolve" replaces them by one`);
+  if (target !== '-')
+    call.warn(`${target} was not written, because there are several values: "ringleaf resolve" replaces them by one`);
   return 3;
 }
 
@@ -45,12 +56,20 @@ export async function put(call: Invocation): Promise<ExitCode> {
   const value = await givenValue(call, 2);
   if (value === undefined) throw new CliError(1, 'VALUE (or --file F, or -) is missing');
   const whole = value instanceof Uint8Array ? value : undefined;
-  return write(call, value, call.option('context'), call.option('type') ?? typeOfName(key, whole) ?? typeOfName(call.option('file') ?? '', whole));
+  return write(
+    call,
+    value,
+    call.option('context'),
+    call.option('type') ?? typeOfName(key, whole) ?? typeOfName(call.option('file') ?? '', whole),
+  );
 }
 
 /** Without `--context` it deletes the one value that is there; several are shown, not deleted. */
 export async function del(call: Invocation): Promise<ExitCode> {
-  const context = await seenContext(call, 'nothing was deleted, because there are several values: "ringleaf resolve" replaces them by one, --context CONTEXT deletes them all');
+  const context = await seenContext(
+    call,
+    'nothing was deleted, because there are several values: "ringleaf resolve" replaces them by one, --context CONTEXT deletes them all',
+  );
   return context === undefined ? 3 : remove(call, context);
 }
 
@@ -73,7 +92,8 @@ export async function resolve(call: Invocation): Promise<ExitCode> {
   const taken = result.siblings.find(({ dot }) => dot === take);
   if (take !== undefined && taken === undefined) throw new CliError(2, `no sibling has the dot ${take}`);
   const value = await givenValue(call, 2);
-  if (taken !== undefined && value !== undefined) throw new CliError(1, 'a new value and --take are both given: one of them is written');
+  if (taken !== undefined && value !== undefined)
+    throw new CliError(1, 'a new value and --take are both given: one of them is written');
   if (taken?.deleted === true) return remove(call, context);
   if (taken !== undefined) return writeAgain(call, taken, context, call.option('type'));
   if (value === undefined) {
@@ -89,10 +109,20 @@ export async function history(call: Invocation): Promise<ExitCode> {
   const result = await earlier(call);
   if (call.json) call.out(`${JSON.stringify(result)}\n`);
   else {
-    call.out(table(['version', 'written', 'by', 'type', 'value'], result.versions.map((version) => [
-      version.dot, version.writtenAt, writerOf(version), typeOf(version), preview(version),
-    ])));
-    if (result.partial !== undefined) call.out(`there may be more: ${result.partial.silent.length} replicas did not answer\n`);
+    call.out(
+      table(
+        ['version', 'written', 'by', 'type', 'value'],
+        result.versions.map((version) => [
+          version.dot,
+          version.writtenAt,
+          writerOf(version),
+          typeOf(version),
+          preview(version),
+        ]),
+      ),
+    );
+    if (result.partial !== undefined)
+      call.out(`there may be more: ${result.partial.silent.length} replicas did not answer\n`);
     call.out(`context ${result.context}\n`);
   }
   return 0;
@@ -103,14 +133,25 @@ export async function restore(call: Invocation): Promise<ExitCode> {
   const time = call.option('at');
   if (time !== undefined) return restoreBucket(call, time);
   const dot = call.word(2, 'DOT (the version, as "history" names it)');
-  if (call.dryRun) throw new CliError(1, '--dry-run goes with --at; "ringleaf history" shows what the version holds. Nothing was done');
+  if (call.dryRun)
+    throw new CliError(
+      1,
+      '--dry-run goes with --at; "ringleaf history" shows what the version holds. Nothing was done',
+    );
   if (call.option('prefix') !== undefined) call.warn('--prefix is for --at TIME: this one key is restored without it');
   const { versions, context: known, partial } = await earlier(call);
   const version = versions.find((candidate) => candidate.dot === dot);
   const silent = partial?.silent.length ?? 0;
-  if (version === undefined && silent > 0) throw new CliError(4, `no version that was found has the dot ${dot}, but replicas that may have it did not answer: ${silent}`);
+  if (version === undefined && silent > 0)
+    throw new CliError(
+      4,
+      `no version that was found has the dot ${dot}, but replicas that may have it did not answer: ${silent}`,
+    );
   if (version === undefined) throw new CliError(2, `no earlier version has the dot ${dot}`);
-  const context = await seenContext(call, 'nothing was written, because there are several values: "ringleaf resolve" replaces them by one, --context CONTEXT by the earlier version').catch((error: unknown) => contextOfDeleted(error) ?? known);
+  const context = await seenContext(
+    call,
+    'nothing was written, because there are several values: "ringleaf resolve" replaces them by one, --context CONTEXT by the earlier version',
+  ).catch((error: unknown) => contextOfDeleted(error) ?? known);
   return context === undefined ? 3 : writeAgain(call, version, context);
 }
 
@@ -122,14 +163,28 @@ function contextOfDeleted(error: unknown): string | undefined {
 
 async function restoreBucket(call: Invocation, time: string): Promise<ExitCode> {
   const bucket = call.word(0, 'BUCKET');
-  if (call.words.length > 1) throw new CliError(1, `--at brings back all of a bucket. For one key, look at "ringleaf history ${shellWord(bucket)} ${shellWord(call.words[1] ?? '')}"; for keys that begin alike, use --prefix`);
-  for (const option of call.given.filter((name) => OF_ONE_KEY.includes(name))) call.warn(`--${option} is for one key: --at goes on without it`);
+  if (call.words.length > 1)
+    throw new CliError(
+      1,
+      `--at brings back all of a bucket. For one key, look at "ringleaf history ${shellWord(bucket)} ${shellWord(call.words[1] ?? '')}"; for keys that begin alike, use --prefix`,
+    );
+  for (const option of call.given.filter((name) => OF_ONE_KEY.includes(name)))
+    call.warn(`--${option} is for one key: --at goes on without it`);
   const query = { at: time, prefix: call.option('prefix'), dryRun: call.dryRun ? 'true' : undefined };
-  const report = (await call.client.json({ method: 'POST', path: at('buckets', bucket, 'restore'), query })) as RestoreReport;
+  const report = (await call.client.json({
+    method: 'POST',
+    path: at('buckets', bucket, 'restore'),
+    query,
+  })) as RestoreReport;
   if (report.restored + report.unchanged + report.unknowns === 0) await warnOfNoBucket(call, bucket);
   if (call.json) call.out(`${JSON.stringify(report)}\n`);
   else {
-    call.out(table(['as of', call.dryRun ? 'would be written' : 'written', 'unchanged', 'no longer known'], [[report.at, report.restored, report.unchanged, report.unknowns]]));
+    call.out(
+      table(
+        ['as of', call.dryRun ? 'would be written' : 'written', 'unchanged', 'no longer known'],
+        [[report.at, report.restored, report.unchanged, report.unknowns]],
+      ),
+    );
     for (const key of report.unknown) call.out(`no longer known: ${showName(key)}\n`);
     const prefix = query.prefix === undefined ? '' : ` --prefix=${shellWord(query.prefix)}`;
     await warnOfAbsent(call, 'some records may be missing', report.away);
@@ -138,11 +193,21 @@ async function restoreBucket(call: Invocation, time: string): Promise<ExitCode> 
   return 0;
 }
 
-function printUndo(call: Invocation, bucket: string, prefix: string, { restored, undoAt, undoApart = [], undoneApart = 0 }: RestoreReport): void {
+function printUndo(
+  call: Invocation,
+  bucket: string,
+  prefix: string,
+  { restored, undoAt, undoApart = [], undoneApart = 0 }: RestoreReport,
+): void {
   const name = shellWord(bucket);
-  if (undoAt !== undefined && restored > undoneApart) call.out(`to undo: ringleaf restore ${name}${prefix} --at ${undoAt}\n`);
-  for (const { key, version } of undoApart) call.out(`to undo: ringleaf ${version === null ? 'del' : 'restore'} ${name} ${shellWord(key)}${version === null ? '' : ` ${version}`}\n`);
-  if (undoneApart > undoApart.length) call.out(`to undo ${undoneApart - undoApart.length} more: "ringleaf history" names what was there\n`);
+  if (undoAt !== undefined && restored > undoneApart)
+    call.out(`to undo: ringleaf restore ${name}${prefix} --at ${undoAt}\n`);
+  for (const { key, version } of undoApart)
+    call.out(
+      `to undo: ringleaf ${version === null ? 'del' : 'restore'} ${name} ${shellWord(key)}${version === null ? '' : ` ${version}`}\n`,
+    );
+  if (undoneApart > undoApart.length)
+    call.out(`to undo ${undoneApart - undoApart.length} more: "ringleaf history" names what was there\n`);
 }
 
 export async function where(call: Invocation): Promise<ExitCode> {
@@ -151,18 +216,29 @@ export async function where(call: Invocation): Promise<ExitCode> {
   else {
     call.out(`partition ${placed.partition}, position ${placed.position}\n`);
     const nameOf = await memberNames(call);
-    const rows = [...placed.primaries.map((member) => ['primary', member] as const), ...placed.fallbacks.map((member) => ['fallback', member] as const)];
-    call.out(table(['role', 'member', 'holds', 'durable', 'name'], rows.map(([role, member]) => {
-      const holder = placed.holders.find((candidate) => candidate.member === member);
-      const answer = placed.silent.includes(member) ? 'did not answer' : holder?.dots.join(' ');
-      return [role, member, answer, holder?.durable, nameOf(member)];
-    })));
+    const rows = [
+      ...placed.primaries.map((member) => ['primary', member] as const),
+      ...placed.fallbacks.map((member) => ['fallback', member] as const),
+    ];
+    call.out(
+      table(
+        ['role', 'member', 'holds', 'durable', 'name'],
+        rows.map(([role, member]) => {
+          const holder = placed.holders.find((candidate) => candidate.member === member);
+          const answer = placed.silent.includes(member) ? 'did not answer' : holder?.dots.join(' ');
+          return [role, member, answer, holder?.durable, nameOf(member)];
+        }),
+      ),
+    );
   }
   return 0;
 }
 
 async function earlier(call: Invocation): Promise<HistoryResult> {
-  return (await call.client.json({ path: `${keyPath(call)}/history`, query: { r: call.option('r'), timeoutMs: call.option('timeout-ms') } })) as HistoryResult;
+  return (await call.client.json({
+    path: `${keyPath(call)}/history`,
+    query: { r: call.option('r'), timeoutMs: call.option('timeout-ms') },
+  })) as HistoryResult;
 }
 
 /** The first line of a text, as much as a table has room for. */
@@ -170,20 +246,31 @@ function preview(sibling: Sibling): string {
   const text = textOf(sibling);
   if (text === undefined) return `(${sizeOf(sibling)} bytes)`;
   const [line = '', ...more] = text.split('\n');
-  return line.length > PREVIEW_CHARS || more.length > 0 ? `${line.slice(0, PREVIEW_CHARS)}… (${sizeOf(sibling)} bytes)` : line;
+  return line.length > PREVIEW_CHARS || more.length > 0
+    ? `${line.slice(0, PREVIEW_CHARS)}… (${sizeOf(sibling)} bytes)`
+    : line;
 }
 
 async function read(call: Invocation): Promise<ReadResult> {
-  const result = (await call.client.json({ path: keyPath(call), query: readQuery(call), headers: { accept: 'application/json' } }).catch((error: unknown) => refusedWithNames(call, error))) as ReadResult;
+  const result = (await call.client
+    .json({ path: keyPath(call), query: readQuery(call), headers: { accept: 'application/json' } })
+    .catch((error: unknown) => refusedWithNames(call, error))) as ReadResult;
   if (result.away !== undefined) await warnOfAbsent(call, 'this may be old', result.away);
   else if (result.maybeStale === true) call.warn('this may be old: too few of the devices that keep it could be asked');
   return result;
 }
 
-async function write(call: Invocation, value: Uint8Array | LargeBody, context: string | undefined, type?: string): Promise<ExitCode> {
+async function write(
+  call: Invocation,
+  value: Uint8Array | LargeBody,
+  context: string | undefined,
+  type?: string,
+): Promise<ExitCode> {
   const headers = { 'x-causal-context': context, 'content-type': type ?? usualType(value) };
   const ask = { method: 'PUT', path: keyPath(call), query: writeQuery(call), headers } as const;
-  return value instanceof Uint8Array ? sendWrite(call, { ...ask, body: value }) : sendWrite(call, ask, (write) => sendLarge(call, value, write));
+  return value instanceof Uint8Array
+    ? sendWrite(call, { ...ask, body: value })
+    : sendWrite(call, ask, (write) => sendLarge(call, value, write));
 }
 
 /** @param type Instead of its own. A file is written as its record, which holds the type, too. */
@@ -198,7 +285,12 @@ async function writeAgain(call: Invocation, version: Sibling, context: string, t
 }
 
 async function remove(call: Invocation, context: string): Promise<ExitCode> {
-  return sendWrite(call, { method: 'DELETE', path: keyPath(call), query: writeQuery(call), headers: { 'x-causal-context': context } });
+  return sendWrite(call, {
+    method: 'DELETE',
+    path: keyPath(call),
+    query: writeQuery(call),
+    headers: { 'x-causal-context': context },
+  });
 }
 
 /** A write that failed may have reached some devices. Under the same id the next try is the same write, and no second version. */
@@ -207,8 +299,10 @@ async function sendWrite(call: Invocation, ask: Ask, send: MemberClient['json'] 
   try {
     return printWritten(call, await send({ ...ask, headers: { ...ask.headers, 'idempotency-key': id } }));
   } catch (error) {
-    const isInDoubt = error instanceof BrokenOff || (error instanceof CliError && error.api?.code === 'QUORUM_UNREACHABLE');
-    if (isInDoubt) call.warn(`some devices may have it all the same. To try again, add --write-id ${id}: then it is one write`);
+    const isInDoubt =
+      error instanceof BrokenOff || (error instanceof CliError && error.api?.code === 'QUORUM_UNREACHABLE');
+    if (isInDoubt)
+      call.warn(`some devices may have it all the same. To try again, add --write-id ${id}: then it is one write`);
     throw error;
   }
 }
@@ -231,7 +325,9 @@ function printWritten(call: Invocation, answer: unknown): ExitCode {
   if (call.json) call.out(`${JSON.stringify(answer)}\n`);
   else {
     const more = siblings > 1 ? `; the key has ${siblings} siblings: ringleaf resolve` : '';
-    call.out(`kept by ${acks} (${needed} needed), ${copies.filter(({ durable }) => durable).length} durable${more}\ncontext ${context}\n`);
+    call.out(
+      `kept by ${acks} (${needed} needed), ${copies.filter(({ durable }) => durable).length} durable${more}\ncontext ${context}\n`,
+    );
   }
   return 0;
 }
@@ -268,7 +364,8 @@ function writeQuery(call: Invocation): Readonly<Record<string, string | undefine
 async function givenValue(call: Invocation, index: number): Promise<Uint8Array | LargeBody | undefined> {
   const file = call.option('file');
   const word = call.words[index];
-  if (word !== undefined && file !== undefined) throw new CliError(1, `VALUE and --file are both given: one of them is written`);
+  if (word !== undefined && file !== undefined)
+    throw new CliError(1, `VALUE and --file are both given: one of them is written`);
   if (file !== undefined && file !== '-') return givenBody(file);
   if (file === '-' || word === '-') return givenBody(undefined);
   return word === undefined ? undefined : Buffer.from(word);

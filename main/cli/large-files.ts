@@ -40,7 +40,11 @@ export async function givenBody(file: string | undefined): Promise<Uint8Array | 
   if (size <= VALUE_BYTES_MAX) return bytesOfFile(file);
   const rest = await openFile(file);
   const head = await startOf(rest, HEAD_BYTES);
-  return { head: Buffer.concat(head), rest: again(head, rest), file: { path: await realpath(file), size, modified: mtimeMs } };
+  return {
+    head: Buffer.concat(head),
+    rest: again(head, rest),
+    file: { path: await realpath(file), size, modified: mtimeMs },
+  };
 }
 
 /** The member's answer to the write. */
@@ -51,13 +55,22 @@ export async function sendLarge(call: Invocation, { rest, file }: LargeBody, ask
   const upload = createHash('sha256').update(JSON.stringify(file)).digest('hex').slice(0, 32);
   const from = await receivedOf(call, file.path, { ...ask, query: { upload } });
   const progress = progressOf(call, size);
-  const headers = { ...ask.headers, 'content-length': String(size - from), ...(from > 0 && { 'content-range': rangeOf(from, size) }) };
+  const headers = {
+    ...ask.headers,
+    'content-length': String(size - from),
+    ...(from > 0 && { 'content-range': rangeOf(from, size) }),
+  };
   const source = await open(file.path);
   const body = Readable.from(counted(unchanged(source, file, from), from, progress), { objectMode: false });
   try {
     return await call.client.json({ ...ask, query: { ...ask.query, upload }, headers, body });
   } catch (error) {
-    throw error instanceof BrokenOff ? new BrokenOff(5, 'the member stopped in the middle of the file. Start it and write the same file again: that goes on where it stopped') : error;
+    throw error instanceof BrokenOff
+      ? new BrokenOff(
+          5,
+          'the member stopped in the middle of the file. Start it and write the same file again: that goes on where it stopped',
+        )
+      : error;
   } finally {
     await source.close();
     progress.end();
@@ -65,7 +78,11 @@ export async function sendLarge(call: Invocation, { rest, file }: LargeBody, ask
 }
 
 /** The bytes of a version that is a file, found by the same `query` as the version was. @throws CliError (exit 4) when they cannot be had whole. */
-export async function* receiveLarge(call: Invocation, { path, query }: Ask, { dot, file }: Sibling): AsyncGenerator<Buffer, void> {
+export async function* receiveLarge(
+  call: Invocation,
+  { path, query }: Ask,
+  { dot, file }: Sibling,
+): AsyncGenerator<Buffer, void> {
   const size = file?.size ?? 0;
   const progress = progressOf(call, size);
   let received = 0;
@@ -73,7 +90,11 @@ export async function* receiveLarge(call: Invocation, { path, query }: Ask, { do
     for (let breaks = 0; breaks < BREAKS_MAX; breaks += 1) {
       const headers = received === 0 ? {} : { range: `bytes=${received}-`, 'if-range': `"${dot}"` };
       try {
-        for await (const piece of (await call.client.stream({ path, query: { ...query, version: dot }, headers })) as AsyncIterable<Buffer>) {
+        for await (const piece of (await call.client.stream({
+          path,
+          query: { ...query, version: dot },
+          headers,
+        })) as AsyncIterable<Buffer>) {
           received += piece.length;
           breaks = 0;
           progress.show(received);
@@ -94,10 +115,16 @@ export async function* receiveLarge(call: Invocation, { path, query }: Ask, { do
 
 /** Up to the first part in which the file is not as it was. */
 async function receivedOf(call: Invocation, path: string, { path: key, query }: Ask): Promise<number> {
-  const { partBytes, hashes } = (await call.client.json({ path: `${key}/upload`, query: query ?? {} })) as { readonly partBytes: number; readonly hashes: readonly string[] };
+  const { partBytes, hashes } = (await call.client.json({ path: `${key}/upload`, query: query ?? {} })) as {
+    readonly partBytes: number;
+    readonly hashes: readonly string[];
+  };
   if (hashes.length === 0) return 0;
   let same = 0;
-  for await (const part of createReadStream(path, { end: hashes.length * partBytes - 1, highWaterMark: partBytes }) as AsyncIterable<Buffer>) {
+  for await (const part of createReadStream(path, {
+    end: hashes.length * partBytes - 1,
+    highWaterMark: partBytes,
+  }) as AsyncIterable<Buffer>) {
     if (part.length !== partBytes || createHash('sha256').update(part).digest('base64url') !== hashes[same]) break;
     same += 1;
   }
@@ -127,10 +154,13 @@ async function startOf(source: Readable, bytes: number): Promise<readonly Buffer
 }
 
 function again(start: readonly Buffer[], rest: Readable): Readable {
-  return Readable.from((async function* () {
-    yield* start;
-    yield* rest as AsyncIterable<Buffer>;
-  })(), { objectMode: false });
+  return Readable.from(
+    (async function* () {
+      yield* start;
+      yield* rest as AsyncIterable<Buffer>;
+    })(),
+    { objectMode: false },
+  );
 }
 
 interface Progress {
@@ -139,14 +169,22 @@ interface Progress {
 }
 
 /** The last piece comes only if the file is as it was: without it the member stores nothing, and else it would get halves of two states. */
-async function* unchanged(source: FileHandle, { size, modified }: NonNullable<LargeBody['file']>, from: number): AsyncGenerator<Buffer, void> {
+async function* unchanged(
+  source: FileHandle,
+  { size, modified }: NonNullable<LargeBody['file']>,
+  from: number,
+): AsyncGenerator<Buffer, void> {
   let last: Buffer | undefined;
   for await (const piece of source.createReadStream({ start: from, autoClose: false }) as AsyncIterable<Buffer>) {
     if (last !== undefined) yield last;
     last = piece;
   }
   const now = await source.stat();
-  if (now.size !== size || now.mtimeMs !== modified) throw new CliError(1, 'the file changed while it was sent, so it was not stored. Write it again, or give what it holds on standard input');
+  if (now.size !== size || now.mtimeMs !== modified)
+    throw new CliError(
+      1,
+      'the file changed while it was sent, so it was not stored. Write it again, or give what it holds on standard input',
+    );
   if (last !== undefined) yield last;
 }
 
@@ -166,7 +204,9 @@ function progressOf(call: Invocation, size: number): Progress {
     const nowMs = performance.now();
     if (nowMs - shownMs < SHOWN_EVERY_MS) return;
     shownMs = nowMs;
-    process.stderr.write(`\r${Math.floor((100 * bytes) / Math.max(1, size))} % of ${Math.ceil(size / MEBIBYTE)} MiB\u001b[K`);
+    process.stderr.write(
+      `\r${Math.floor((100 * bytes) / Math.max(1, size))} % of ${Math.ceil(size / MEBIBYTE)} MiB\u001b[K`,
+    );
   };
   return { show, end: () => void process.stderr.write('\r\u001b[K') };
 }

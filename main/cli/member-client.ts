@@ -45,15 +45,24 @@ export function at(...parts: readonly string[]): string {
 }
 
 function send(socket: string, dataDir: string, ask: Ask): Promise<IncomingMessage> {
-  const given = Object.entries(ask.query ?? {}).flatMap(([name, value]) => (value === undefined ? [] : [[name, value]]));
+  const given = Object.entries(ask.query ?? {}).flatMap(([name, value]) =>
+    value === undefined ? [] : [[name, value]],
+  );
   const query = given.length === 0 ? '' : `?${String(new URLSearchParams(given))}`;
   const headers = Object.fromEntries(Object.entries(ask.headers ?? {}).filter(([, value]) => value !== undefined));
   return new Promise((resolve, reject) => {
     const request = httpRequest(
-      { socketPath: socket, maxHeaderSize: HEADER_BYTES_MAX, path: ask.path + query, method: ask.method ?? 'GET', headers: { host: 'localhost', ...headers } },
+      {
+        socketPath: socket,
+        maxHeaderSize: HEADER_BYTES_MAX,
+        path: ask.path + query,
+        method: ask.method ?? 'GET',
+        headers: { host: 'localhost', ...headers },
+      },
       resolve,
     );
-    if (ask.timeoutMs !== undefined) request.setTimeout(ask.timeoutMs, () => request.destroy(Object.assign(new Error(), { code: 'ETIMEDOUT' })));
+    if (ask.timeoutMs !== undefined)
+      request.setTimeout(ask.timeoutMs, () => request.destroy(Object.assign(new Error(), { code: 'ETIMEDOUT' })));
     request.on('error', (error) => reject(lost(error, dataDir)));
     if (ask.body === undefined || typeof ask.body === 'string' || ask.body instanceof Uint8Array) request.end(ask.body);
     else ask.body.on('error', (error) => request.destroy(error)).pipe(request);
@@ -64,10 +73,15 @@ function lost(error: Error, dataDir: string): CliError {
   // What was to be sent could not be read.
   if (error instanceof CliError) return error;
   const code = 'code' in error ? String(error.code) : '';
-  if (['ENOENT', 'ECONNREFUSED', 'ENOTDIR', 'ENOTSOCK'].includes(code)) return new CliError(5, `no member runs on ${dataDir}: start one with "ringleaf start"`);
-  if (['EACCES', 'EPERM'].includes(code)) return new CliError(5, `the member on ${dataDir} belongs to another user of this computer`);
+  if (['ENOENT', 'ECONNREFUSED', 'ENOTDIR', 'ENOTSOCK'].includes(code))
+    return new CliError(5, `no member runs on ${dataDir}: start one with "ringleaf start"`);
+  if (['EACCES', 'EPERM'].includes(code))
+    return new CliError(5, `the member on ${dataDir} belongs to another user of this computer`);
   if (code === 'ETIMEDOUT') return new CliError(5, `the member on ${dataDir} does not answer`);
-  return new BrokenOff(5, `the member on ${dataDir} stopped before it had answered: what it was asked to do may be done`);
+  return new BrokenOff(
+    5,
+    `the member on ${dataDir} stopped before it had answered: what it was asked to do may be done`,
+  );
 }
 
 async function whole(answer: IncomingMessage, dataDir: string): Promise<string> {

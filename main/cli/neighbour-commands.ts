@@ -23,9 +23,12 @@ export async function near(call: Invocation): Promise<ExitCode> {
 
 /** Opens the door, and ends once somebody is in. 4: it was closed before. */
 export async function admit(call: Invocation): Promise<ExitCode> {
-  const door = async (ask: Omit<Ask, 'path'> = {}): Promise<DoorInfo> => (await call.client.json({ ...ask, path: at('door') })) as DoorInfo;
+  const door = async (ask: Omit<Ask, 'path'> = {}): Promise<DoorInfo> =>
+    (await call.client.json({ ...ask, path: at('door') })) as DoorInfo;
   let info = await door({ method: 'PUT' });
-  call.warn('this team is listed now on devices nearby that are in none: "ringleaf near", or "Teams near you" in the window');
+  call.warn(
+    'this team is listed now on devices nearby that are in none: "ringleaf near", or "Teams near you" in the window',
+  );
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   process.once('SIGINT', () => terminal.close());
   // Ctrl-C, or the end of what is read: nobody is there to compare anything.
@@ -37,7 +40,12 @@ export async function admit(call: Invocation): Promise<ExitCode> {
       const { asking } = info;
       if (asking !== null) {
         const who = asking.person === null ? asking.name : `${asking.person} on ${asking.name}`;
-        const said = await Promise.race([terminal.question(`${show(who)} asks to be let in. Does that screen show these words?\n\n  ${asking.words.join(' ')}\n\n[y/N] `), gone]);
+        const said = await Promise.race([
+          terminal.question(
+            `${show(who)} asks to be let in. Does that screen show these words?\n\n  ${asking.words.join(' ')}\n\n[y/N] `,
+          ),
+          gone,
+        ]);
         const isWelcome = isYes(said);
         if (await answer(call, asking.memberId, isWelcome)) {
           call.out(call.json ? `${JSON.stringify(asking)}\n` : `let in ${show(who)}\n`);
@@ -58,7 +66,8 @@ async function search(call: Invocation, wanted: string | undefined): Promise<Nei
   const untilMs = performance.now() + SEARCH_MS;
   for (;;) {
     const info = (await call.client.json({ path: at('neighbours') })) as NeighboursInfo;
-    if (!info.isLooking) throw new CliError(4, 'this member was started with --no-mdns, so it finds nobody nearby: join with an invite');
+    if (!info.isLooking)
+      throw new CliError(4, 'this member was started with --no-mdns, so it finds nobody nearby: join with an invite');
     const isThere = info.neighbours.some((one) => wanted === undefined || isCalled(one, wanted));
     if (isThere || performance.now() > untilMs) return info;
     await delay(LOOK_EVERY_MS);
@@ -72,16 +81,29 @@ function isCalled({ id, team, person }: NeighbourInfo, wanted: string): boolean 
 async function ask(call: Invocation, { neighbours }: NeighboursInfo, wanted: string): Promise<ExitCode> {
   const [neighbour, ...others] = neighbours.filter((one) => isCalled(one, wanted));
   if (neighbour === undefined) throw new CliError(2, `nobody nearby is called ${wanted} and lets somebody in`);
-  if (others.length > 0) throw new CliError(1, `${others.length + 1} devices nearby say that they are ${wanted}: give the id, and compare the words well`);
+  if (others.length > 0)
+    throw new CliError(
+      1,
+      `${others.length + 1} devices nearby say that they are ${wanted}: give the id, and compare the words well`,
+    );
   const person = call.option('person')?.trim();
   const confirms = process.stdin.isTTY && process.stderr.isTTY && !call.json;
-  const body = JSON.stringify({ ...(person !== undefined && { person: person || null }), ...(confirms && { confirms }) });
-  const { asked } = (await call.client.json({ method: 'POST', path: at('neighbours', neighbour.id, 'ask'), body })) as NeighboursInfo;
+  const body = JSON.stringify({
+    ...(person !== undefined && { person: person || null }),
+    ...(confirms && { confirms }),
+  });
+  const { asked } = (await call.client.json({
+    method: 'POST',
+    path: at('neighbours', neighbour.id, 'ask'),
+    body,
+  })) as NeighboursInfo;
   const words = `\n\n  ${asked?.words.join(' ') ?? ''}\n`;
-  const stopAsking = (): Promise<unknown> => call.client.json({ method: 'DELETE', path: at('neighbours', 'asked') }).catch(() => undefined);
+  const stopAsking = (): Promise<unknown> =>
+    call.client.json({ method: 'DELETE', path: at('neighbours', 'asked') }).catch(() => undefined);
   process.once('SIGINT', () => void stopAsking().finally(() => process.exit(4)));
   if (!confirms) call.warn(`if the other screen shows other words than these, press Ctrl-C:${words}`);
-  else if (await saysYes(`Does the other screen show these words?${words}\n[y/N] `)) await call.client.json({ method: 'POST', path: at('neighbours', 'asked', 'confirm') });
+  else if (await saysYes(`Does the other screen show these words?${words}\n[y/N] `))
+    await call.client.json({ method: 'POST', path: at('neighbours', 'asked', 'confirm') });
   else {
     await stopAsking();
     throw new CliError(4, 'not joined: only the same words mean that nobody is in between');

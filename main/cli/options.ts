@@ -36,4 +36,7 @@ export const OPTIONS = {
   person: { type: 'string' },
 } as const;
 
-export type OptionName = Exclude<keyof typeof OPTIONS, 'json' | 'dry-run' | 'bring-back' | 'respelled' | 'reachable' | 'deleted' | 'force' | 'forget' | 'words' | 'list'>;
+export type OptionName = Exclude<
+  keyof typeof OPTIONS,
+  'json' | 'dry-run' | 'bring-back' | 'respelled' | 'reachable' | 'deleted' | 'force' | 'forget' | 'words' | 'list'
+>;

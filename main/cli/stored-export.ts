@@ -10,16 +10,22 @@ import type { Invocation } from './invocation.ts';
 
 export async function exportStored(call: Invocation, folder: string): Promise<ExitCode> {
   const isPart = call.words.length > 0 || call.option('bucket') !== undefined || call.option('format') !== undefined;
-  if (isPart || call.isReachable) throw new CliError(1, '--from is for a backup of all records in a folder: only --file goes with it');
+  if (isPart || call.isReachable)
+    throw new CliError(1, '--from is for a backup of all records in a folder: only --file goes with it');
   const records = await opened(folder);
   try {
     for (const warning of records.warnings) call.warn(warning);
     const lines = Readable.from(inBytes(records.lines));
     const file = call.option('file') ?? '-';
-    if (file === '-') await pipeline(process.platform === 'win32' ? inAscii(lines) : lines, process.stdout, { end: false });
+    if (file === '-')
+      await pipeline(process.platform === 'win32' ? inAscii(lines) : lines, process.stdout, { end: false });
     else {
       const bytes = await saveTo(file, lines);
-      call.out(call.json ? `${JSON.stringify({ file, bytes })}\n` : `exported to ${file}: ${bytes.toLocaleString('en')} bytes\n`);
+      call.out(
+        call.json
+          ? `${JSON.stringify({ file, bytes })}\n`
+          : `exported to ${file}: ${bytes.toLocaleString('en')} bytes\n`,
+      );
     }
     if (records.lacksSome()) call.warn('some records are damaged on this disk, and not in the backup');
     return 0;
@@ -31,9 +37,15 @@ export async function exportStored(call: Invocation, folder: string): Promise<Ex
 async function opened(folder: string): Promise<StoredRecords> {
   const records = await openStoredRecords(folder).catch(async (error: unknown) => {
     const isInUse = error instanceof Error && 'code' in error && error.code === 'STORE_LOCKED';
-    throw new CliError(5, isInUse ? `Ringleaf runs on ${folder}: close it first, or export without --from` : `${folder} cannot be read: ${await folderRefusal(folder, error)}`);
+    throw new CliError(
+      5,
+      isInUse
+        ? `Ringleaf runs on ${folder}: close it first, or export without --from`
+        : `${folder} cannot be read: ${await folderRefusal(folder, error)}`,
+    );
   });
-  if (records === undefined) throw new CliError(1, `${folder} is no data folder of Ringleaf, and no store that was set aside in one`);
+  if (records === undefined)
+    throw new CliError(1, `${folder} is no data folder of Ringleaf, and no store that was set aside in one`);
   return records;
 }
 

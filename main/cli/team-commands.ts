@@ -1,6 +1,18 @@
 /** Commands about the team and whole buckets. */
 import { pipeline } from 'node:stream/promises';
-import type { BucketPage, ConflictPage, InviteInfo, KeyPage, LeaveResult, MemberInfo, NewInvite, RepairReport, RingInfo, SearchPage, Status } from '../api/contract.ts';
+import type {
+  BucketPage,
+  ConflictPage,
+  InviteInfo,
+  KeyPage,
+  LeaveResult,
+  MemberInfo,
+  NewInvite,
+  RepairReport,
+  RingInfo,
+  SearchPage,
+  Status,
+} from '../api/contract.ts';
 import { whoWrote } from '../api/who-wrote.ts';
 import { namesOf } from './absent.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
@@ -16,39 +28,83 @@ const ROWS = 100;
 export async function ls(call: Invocation): Promise<ExitCode> {
   const bucket = call.words[0];
   if (bucket === undefined) {
-    return show<BucketPage>(call, { path: at('buckets') }, ({ buckets, partial }) => table(['bucket'], buckets.map((name) => [showName(name)])) + missing(partial));
+    return show<BucketPage>(
+      call,
+      { path: at('buckets') },
+      ({ buckets, partial }) =>
+        table(
+          ['bucket'],
+          buckets.map((name) => [showName(name)]),
+        ) + missing(partial),
+    );
   }
-  const query = { prefix: call.either(call.option('prefix'), call.words[1]), after: call.option('after'), limit: call.option('limit'), deleted: call.deleted ? 'true' : undefined };
+  const query = {
+    prefix: call.either(call.option('prefix'), call.words[1]),
+    after: call.option('after'),
+    limit: call.option('limit'),
+    deleted: call.deleted ? 'true' : undefined,
+  };
   let isEmpty = false;
-  const code = await showPage(call, { path: at('buckets', bucket, 'keys'), query }, ({ keys, next, partial, maybeStale }) => {
-    isEmpty = keys.length === 0;
-    if (maybeStale === true) call.warn('this list may be old: too few of the devices that keep these records could be asked');
-    const rows = keys.map(({ key, siblings, contentType, size, writtenAt, deleted }) => [showName(key), siblings, deleted ? '(deleted)' : contentType, size, writtenAt]);
-    const more = next === undefined ? '' : `more: --after=${shellWord(next)}\n`;
-    return table(['key', 'siblings', 'type', 'bytes', 'written'], rows) + more + missing(partial);
-  });
+  const code = await showPage(
+    call,
+    { path: at('buckets', bucket, 'keys'), query },
+    ({ keys, next, partial, maybeStale }) => {
+      isEmpty = keys.length === 0;
+      if (maybeStale === true)
+        call.warn('this list may be old: too few of the devices that keep these records could be asked');
+      const rows = keys.map(({ key, siblings, contentType, size, writtenAt, deleted }) => [
+        showName(key),
+        siblings,
+        deleted ? '(deleted)' : contentType,
+        size,
+        writtenAt,
+      ]);
+      const more = next === undefined ? '' : `more: --after=${shellWord(next)}\n`;
+      return table(['key', 'siblings', 'type', 'bytes', 'written'], rows) + more + missing(partial);
+    },
+  );
   if (isEmpty) await warnOfNoBucket(call, bucket);
   return code;
 }
 
 export async function search(call: Invocation): Promise<ExitCode> {
   call.word(0, 'a word to look for');
-  const query = { q: call.words.join(' '), bucket: call.option('bucket'), after: call.option('after'), limit: call.option('limit') };
+  const query = {
+    q: call.words.join(' '),
+    bucket: call.option('bucket'),
+    after: call.option('after'),
+    limit: call.option('limit'),
+  };
   const page = (await call.client.json({ path: at('search'), query })) as SearchPage;
   if (call.json) call.out(`${JSON.stringify(page)}\n`);
   else {
-    const rows = page.hits.map(({ bucket, key, where, field, snippet }) => [showName(bucket), showName(key), printable(field ?? (where === 'text' ? '' : where)), printable(snippet)]);
-    call.out(table(['bucket', 'key', 'field', 'line'], rows) + (page.next === undefined ? '' : `more: --after ${page.next}\n`));
+    const rows = page.hits.map(({ bucket, key, where, field, snippet }) => [
+      showName(bucket),
+      showName(key),
+      printable(field ?? (where === 'text' ? '' : where)),
+      printable(snippet),
+    ]);
+    call.out(
+      table(['bucket', 'key', 'field', 'line'], rows) + (page.next === undefined ? '' : `more: --after ${page.next}\n`),
+    );
   }
   if (!page.complete) call.warn('the index is being made: there may be more');
   return page.hits.length === 0 ? 2 : 0;
 }
 
 export function conflicts(call: Invocation): Promise<ExitCode> {
-  const query = { bucket: call.either(call.words[0], call.option('bucket')), after: call.option('after'), limit: call.option('limit') };
+  const query = {
+    bucket: call.either(call.words[0], call.option('bucket')),
+    after: call.option('after'),
+    limit: call.option('limit'),
+  };
   return show<ConflictPage>(call, { path: at('conflicts'), query }, (page) => {
     const rows = page.conflicts.map((row) => [showName(row.bucket), showName(row.key), row.siblings, row.writtenAt]);
-    return table(['bucket', 'key', 'siblings', 'written'], rows) + (page.next === undefined ? '' : `more: --after ${page.next}\n`) + missing(page.partial);
+    return (
+      table(['bucket', 'key', 'siblings', 'written'], rows) +
+      (page.next === undefined ? '' : `more: --after ${page.next}\n`) +
+      missing(page.partial)
+    );
   });
 }
 
@@ -59,15 +115,31 @@ function missing(partial: readonly number[] | undefined): string {
 
 export function status(call: Invocation): Promise<ExitCode> {
   return show<Status>(call, { path: at('status') }, (now) =>
-    table(['what', 'now'], [
-      ['member', now.memberId], ['name', now.name], ['person', now.person], ['team', now.team?.name], ['membership', now.membership?.status], ['keys', now.counts.keys],
-      ['conflicts', now.counts.siblings], ['partitions', now.counts.partitions],
-      ['members', `${now.counts.alive} of ${now.counts.members} alive`], ['hints', now.hints], ['safe to close', `${now.closing.isSafe ? 'yes' : 'no'}: ${now.closing.detail}`],
-      ['last repair round', now.antiEntropy.lastRound], ['partitions to fetch', now.transfers.owed], ['last scrub', now.disk.scrub.last], ['damaged records', now.disk.scrub.refused],
-      ['deletions to forget', deletionsText(now.reaping)],
-      ['read only', now.disk.readOnly], ['quarantine', now.quarantine],
-      ...now.listen.map((address) => ['listens', address]), ...now.warnings.map((warning) => ['warning', warning]),
-    ]),
+    table(
+      ['what', 'now'],
+      [
+        ['member', now.memberId],
+        ['name', now.name],
+        ['person', now.person],
+        ['team', now.team?.name],
+        ['membership', now.membership?.status],
+        ['keys', now.counts.keys],
+        ['conflicts', now.counts.siblings],
+        ['partitions', now.counts.partitions],
+        ['members', `${now.counts.alive} of ${now.counts.members} alive`],
+        ['hints', now.hints],
+        ['safe to close', `${now.closing.isSafe ? 'yes' : 'no'}: ${now.closing.detail}`],
+        ['last repair round', now.antiEntropy.lastRound],
+        ['partitions to fetch', now.transfers.owed],
+        ['last scrub', now.disk.scrub.last],
+        ['damaged records', now.disk.scrub.refused],
+        ['deletions to forget', deletionsText(now.reaping)],
+        ['read only', now.disk.readOnly],
+        ['quarantine', now.quarantine],
+        ...now.listen.map((address) => ['listens', address]),
+        ...now.warnings.map((warning) => ['warning', warning]),
+      ],
+    ),
   );
 }
 
@@ -75,16 +147,35 @@ export function members(call: Invocation): Promise<ExitCode> {
   const nameOf = ({ name, self }: MemberInfo): string => (self ? `${name} (this device)` : name);
   return show<readonly MemberInfo[]>(call, { path: at('members') }, (all) =>
     call.memberWords
-      ? table(['name', 'person', 'words', 'member'], all.map((one) => [nameOf(one), one.person, one.words.join(' '), one.memberId]))
-      : table(['name', 'person', 'role', 'status', 'liveness', 'partitions', 'hints', 'member'], all.map((one) => [
-          nameOf(one), one.person, one.role, one.status, one.liveness, one.partitionsOwned, one.hintsFor, one.memberId,
-        ])),
+      ? table(
+          ['name', 'person', 'words', 'member'],
+          all.map((one) => [nameOf(one), one.person, one.words.join(' '), one.memberId]),
+        )
+      : table(
+          ['name', 'person', 'role', 'status', 'liveness', 'partitions', 'hints', 'member'],
+          all.map((one) => [
+            nameOf(one),
+            one.person,
+            one.role,
+            one.status,
+            one.liveness,
+            one.partitionsOwned,
+            one.hintsFor,
+            one.memberId,
+          ]),
+        ),
   );
 }
 
 export function ring(call: Invocation): Promise<ExitCode> {
-  return show<RingInfo>(call, { path: at('ring') }, (now) =>
-    `${now.partitions} partitions, ring ${now.version}\n${table(['partition', 'owners'], now.owners.map((owners, index) => [index, owners.join(' ')]))}`,
+  return show<RingInfo>(
+    call,
+    { path: at('ring') },
+    (now) =>
+      `${now.partitions} partitions, ring ${now.version}\n${table(
+        ['partition', 'owners'],
+        now.owners.map((owners, index) => [index, owners.join(' ')]),
+      )}`,
   );
 }
 
@@ -98,14 +189,22 @@ export async function repair(call: Invocation): Promise<ExitCode> {
   const report = (await call.client.json({ method: 'POST', path: at('repair'), query })) as RepairReport;
   const { partitions, exchanged, differing, repaired, leftOut = [] } = report;
   if (call.json) call.out(`${JSON.stringify(report)}\n`);
-  else call.out(table(['partitions', 'comparisons', 'keys that differed', 'repaired'], [[partitions, exchanged, differing, repaired]]));
-  if (leftOut.length > 0) call.warn(`busy, and not wholly compared with: ${await namesOf(call, leftOut)}. Repair again later`);
+  else
+    call.out(
+      table(
+        ['partitions', 'comparisons', 'keys that differed', 'repaired'],
+        [[partitions, exchanged, differing, repaired]],
+      ),
+    );
+  if (leftOut.length > 0)
+    call.warn(`busy, and not wholly compared with: ${await namesOf(call, leftOut)}. Repair again later`);
   return 0;
 }
 
 export function invite(call: Invocation): Promise<ExitCode> {
   const withdrawn = call.option('withdraw');
-  if (withdrawn !== undefined) return show<readonly InviteInfo[]>(call, { method: 'DELETE', path: at('invites', withdrawn) }, invitesTable);
+  if (withdrawn !== undefined)
+    return show<readonly InviteInfo[]>(call, { method: 'DELETE', path: at('invites', withdrawn) }, invitesTable);
   if (call.list) return show<readonly InviteInfo[]>(call, { path: at('invites') }, invitesTable);
   const expires = call.option('expires-in-s');
   const body = JSON.stringify(expires === undefined ? {} : { expiresInS: Number(expires) });
@@ -113,7 +212,13 @@ export function invite(call: Invocation): Promise<ExitCode> {
 }
 
 function invitesTable(all: readonly InviteInfo[]): string {
-  const rows = all.map(({ inviteId, madeAt, expiresAt, used }) => [inviteId, used === null ? 'open' : `used by ${whoWrote({ id: used.by, name: used.byName, person: used.byPerson })}`, madeAt, expiresAt, used?.at]);
+  const rows = all.map(({ inviteId, madeAt, expiresAt, used }) => [
+    inviteId,
+    used === null ? 'open' : `used by ${whoWrote({ id: used.by, name: used.byName, person: used.byPerson })}`,
+    madeAt,
+    expiresAt,
+    used?.at,
+  ]);
   return table(['invite', 'state', 'made', 'expires', 'used'], rows);
 }
 
@@ -127,7 +232,13 @@ export function names(call: Invocation): Promise<ExitCode> {
   const name = call.option('name');
   const body = JSON.stringify({ ...(name !== undefined && { name }), ...personGiven(call) });
   return show<{ name: string; person: string | null }>(call, { method: 'PUT', path: at('names'), body }, (now) =>
-    table(['what', 'now'], [['device', now.name], ['person', now.person]]),
+    table(
+      ['what', 'now'],
+      [
+        ['device', now.name],
+        ['person', now.person],
+      ],
+    ),
   );
 }
 
@@ -150,7 +261,10 @@ export async function leave(call: Invocation): Promise<ExitCode> {
 export async function remove(call: Invocation): Promise<ExitCode> {
   const wanted = call.word(0, 'MEMBER (its id or name)');
   const all = (await call.client.json({ path: at('members') })) as readonly MemberInfo[];
-  const named = all.filter(({ memberId, name, status: now }) => memberId === wanted || (name === wanted && now !== 'removed' && now !== 'left'));
+  const named = all.filter(
+    ({ memberId, name, status: now }) =>
+      memberId === wanted || (name === wanted && now !== 'removed' && now !== 'left'),
+  );
   if (named.length > 1) throw new CliError(1, `${named.length} members are called ${wanted}: give the id`);
   const ask: Ask = { method: 'POST', path: at('members', named[0]?.memberId ?? wanted, 'remove') };
   return show<MemberInfo>(call, ask, ({ name, memberId }) => `removed ${name} ${memberId}\n`);

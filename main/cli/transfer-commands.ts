@@ -15,7 +15,8 @@ import { warnOfNoBucket } from './no-bucket.ts';
 import { shellWord } from './shell-word.ts';
 import { show as printable, showName, table } from './table.ts';
 
-const HALF_IMPORTED = 'the member stopped in the middle of the import, and a part was written. Start it and import the same file again: that finishes it, and writes nothing twice';
+const HALF_IMPORTED =
+  'the member stopped in the middle of the import, and a part was written. Start it and import the same file again: that finishes it, and writes nothing twice';
 /** Only a spreadsheet is called so; what else comes with a bucket is one, unless it is called a backup. */
 const SHEET_NAME = /\.(?:csv|tsv|tab|xlsx?|xlsm)$/i;
 const BACKUP_NAME = /\.(?:jsonl|ndjson|json)$/i;
@@ -25,15 +26,24 @@ const EMPTY_TABLE_BYTES_MAX = 4_096;
 const KEY_NAME = 'key';
 
 export async function exportAll(call: Invocation): Promise<ExitCode> {
-  if (call.option('from') !== undefined) return (await import('./stored-export.ts')).exportStored(call, call.option('from') ?? '');
+  if (call.option('from') !== undefined)
+    return (await import('./stored-export.ts')).exportStored(call, call.option('from') ?? '');
   const bucket = call.either(call.words[0], call.option('bucket'));
   const format = call.option('format');
-  if (format !== undefined && bucket === undefined) throw new CliError(1, `a table is of one bucket: export BUCKET --format ${format}`);
-  if (format !== undefined && call.isReachable) throw new CliError(1, '--reachable is for backups: a table has the records that a majority knows');
-  const answer = await call.client.stream(format === undefined || bucket === undefined ? { path: at('export'), query: { bucket, reachable: call.isReachable ? 'true' : undefined } } : { path: at('buckets', bucket, 'export'), query: { format } });
+  if (format !== undefined && bucket === undefined)
+    throw new CliError(1, `a table is of one bucket: export BUCKET --format ${format}`);
+  if (format !== undefined && call.isReachable)
+    throw new CliError(1, '--reachable is for backups: a table has the records that a majority knows');
+  const answer = await call.client.stream(
+    format === undefined || bucket === undefined
+      ? { path: at('export'), query: { bucket, reachable: call.isReachable ? 'true' : undefined } }
+      : { path: at('buckets', bucket, 'export'), query: { format } },
+  );
   const file = call.option('file') ?? '-';
   const brokeOff = (error: unknown): never => {
-    throw error instanceof CliError ? error : new CliError(4, `the export broke off: it is not complete${file === '-' ? '' : `, and ${file} is as it was`}`);
+    throw error instanceof CliError
+      ? error
+      : new CliError(4, `the export broke off: it is not complete${file === '-' ? '' : `, and ${file} is as it was`}`);
   };
   const isRewritten = process.platform === 'win32' && format === undefined;
   let bytes = 0;
@@ -47,7 +57,9 @@ export async function exportAll(call: Invocation): Promise<ExitCode> {
     await pipeline(isRewritten ? inAscii(answer) : answer, counted, process.stdout, { end: false }).catch(brokeOff);
   } else {
     bytes = await saveTo(file, answer).catch(brokeOff);
-    call.out(call.json ? `${JSON.stringify({ file, bytes })}\n` : `exported to ${file}: ${bytes.toLocaleString('en')} bytes\n`);
+    call.out(
+      call.json ? `${JSON.stringify({ file, bytes })}\n` : `exported to ${file}: ${bytes.toLocaleString('en')} bytes\n`,
+    );
   }
   await warnOfOther(call, { bucket, format, file, bytes });
   await warnOfGaps(call, answer);
@@ -55,18 +67,39 @@ export async function exportAll(call: Invocation): Promise<ExitCode> {
 }
 
 /** What was exported may be something else than was meant. */
-async function warnOfOther(call: Invocation, { bucket, format, file, bytes }: { readonly bucket: string | undefined; readonly format: string | undefined; readonly file: string; readonly bytes: number }): Promise<void> {
-  if (bucket !== undefined && bytes <= (format === undefined ? 0 : EMPTY_TABLE_BYTES_MAX)) await warnOfNoBucket(call, bucket);
-  if (format === undefined && SHEET_NAME.test(file)) call.warn(`${file} is a backup, which no spreadsheet reads: "ringleaf export ${shellWord(bucket ?? 'BUCKET')} --format ${/\.xl\w*$/i.test(file) ? 'xlsx' : 'csv'}" writes a table`);
+async function warnOfOther(
+  call: Invocation,
+  {
+    bucket,
+    format,
+    file,
+    bytes,
+  }: {
+    readonly bucket: string | undefined;
+    readonly format: string | undefined;
+    readonly file: string;
+    readonly bytes: number;
+  },
+): Promise<void> {
+  if (bucket !== undefined && bytes <= (format === undefined ? 0 : EMPTY_TABLE_BYTES_MAX))
+    await warnOfNoBucket(call, bucket);
+  if (format === undefined && SHEET_NAME.test(file))
+    call.warn(
+      `${file} is a backup, which no spreadsheet reads: "ringleaf export ${shellWord(bucket ?? 'BUCKET')} --format ${/\.xl\w*$/i.test(file) ? 'xlsx' : 'csv'}" writes a table`,
+    );
 }
 
 /** What the export may lack. The trailers are there once all of it was read. */
 async function warnOfGaps(call: Invocation, answer: IncomingMessage): Promise<void> {
   const away = answer.headers['x-away'];
   if (typeof away === 'string') await warnOfAbsent(call, 'this export may be old', away.split(', '));
-  else if (answer.headers['x-maybe-stale'] === 'true') call.warn('this export may be old: it has what this device holds, and too few others could be asked for later writes');
+  else if (answer.headers['x-maybe-stale'] === 'true')
+    call.warn(
+      'this export may be old: it has what this device holds, and too few others could be asked for later writes',
+    );
   const withoutContents = Number(answer.trailers['x-without-contents'] ?? 0);
-  if (withoutContents > 0) call.warn(`${withoutContents} files are in it by name alone: their contents are on devices that are away`);
+  if (withoutContents > 0)
+    call.warn(`${withoutContents} files are in it by name alone: their contents are on devices that are away`);
   const [leftOut, inConflict] = ['x-left-out', 'x-in-conflict'].map((name) => Number(answer.headers[name] ?? 0));
   if (leftOut) call.warn(`${leftOut} keys are no records, and not in the table`);
   if (inConflict) call.warn(`${inConflict} records have several versions, and the newest is in the table`);
@@ -75,11 +108,13 @@ async function warnOfGaps(call: Invocation, answer: IncomingMessage): Promise<vo
 export async function importAll(call: Invocation): Promise<ExitCode> {
   const file = call.either(call.option('file'), call.words[0]) ?? call.word(0, 'FILE (or -)');
   const bucket = call.option('bucket');
-  if (SHEET_NAME.test(file) && bucket === undefined) throw new CliError(1, `a table goes into a bucket: import ${file} --bucket BUCKET`);
+  if (SHEET_NAME.test(file) && bucket === undefined)
+    throw new CliError(1, `a table goes into a bucket: import ${file} --bucket BUCKET`);
   const body = file === '-' ? process.stdin : await openFile(file);
   if (bucket === undefined) return importNamed(call, body);
   if (!BACKUP_NAME.test(file) && !(await beginsAsJson(body))) return importSheet(call, body, bucket);
-  if (file === '-') return importNamed(call, Readable.from(backupOf(bucket, body, 'what stands before it may be written')));
+  if (file === '-')
+    return importNamed(call, Readable.from(backupOf(bucket, body, 'what stands before it may be written')));
   for await (const piece of backupOf(bucket, body, 'nothing was written')) void piece;
   return importNamed(call, await openFile(file));
 }
@@ -99,20 +134,54 @@ async function beginsAsJson(body: Readable): Promise<boolean> {
   const first: unknown = body.read();
   if (!(first instanceof Uint8Array)) return false;
   body.unshift(first);
-  return /^\s*\{/.test(Buffer.from(first).toString('utf8').replaceAll('\0', '').replace(/^[^\s\x21-\x7e]+/, ''));
+  return /^\s*\{/.test(
+    Buffer.from(first)
+      .toString('utf8')
+      .replaceAll('\0', '')
+      .replace(/^[^\s\x21-\x7e]+/, ''),
+  );
 }
 
 async function importBackup(call: Invocation, body: Readable): Promise<ExitCode> {
   if (call.findsRespelled) call.warn('--respelled is for spreadsheets: a backup has the names as they are');
-  if ((call.option('sheet') ?? call.option('header-row')) !== undefined) call.warn('--sheet and --header-row are for spreadsheets, and this is a backup');
+  if ((call.option('sheet') ?? call.option('header-row')) !== undefined)
+    call.warn('--sheet and --header-row are for spreadsheets, and this is a backup');
   const query = { ...(call.dryRun && { dryRun: 'true' }), ...(call.bringsBack && { bringBack: 'true' }) };
-  const ask: Ask = { method: 'POST', path: at('import'), query, headers: { 'content-type': call.option('type') }, body };
+  const ask: Ask = {
+    method: 'POST',
+    path: at('import'),
+    query,
+    headers: { 'content-type': call.option('type') },
+    body,
+  };
   const report = (await finished(call, ask)) as ImportReport;
   if (call.json) call.out(`${JSON.stringify(report)}\n`);
   else {
     const { lines, written, present, superseded, broughtBack, settings, failures, changed } = report;
-    const head = ['lines', call.dryRun ? 'would be written' : 'written', 'there already', 'replaced since', 'settings', 'failed', ...(changed > 0 ? ['of them changed'] : []), ...(broughtBack === undefined ? [] : [call.dryRun ? 'would be brought back' : 'brought back'])];
-    call.out(table(head, [[lines, written, present, superseded, settings.written, failures, ...(changed > 0 ? [changed] : []), ...(broughtBack === undefined ? [] : [broughtBack])]]));
+    const head = [
+      'lines',
+      call.dryRun ? 'would be written' : 'written',
+      'there already',
+      'replaced since',
+      'settings',
+      'failed',
+      ...(changed > 0 ? ['of them changed'] : []),
+      ...(broughtBack === undefined ? [] : [call.dryRun ? 'would be brought back' : 'brought back']),
+    ];
+    call.out(
+      table(head, [
+        [
+          lines,
+          written,
+          present,
+          superseded,
+          settings.written,
+          failures,
+          ...(changed > 0 ? [changed] : []),
+          ...(broughtBack === undefined ? [] : [broughtBack]),
+        ],
+      ]),
+    );
     for (const { line, error } of report.failed) call.out(`line ${line}: ${error.code} ${printable(error.message)}\n`);
   }
   await warnOfAbsent(call, 'later versions may stand beside what was written', report.away);
@@ -121,30 +190,67 @@ async function importBackup(call: Invocation, body: Readable): Promise<ExitCode>
 
 async function importSheet(call: Invocation, body: Readable, bucket: string): Promise<ExitCode> {
   if (call.bringsBack) call.warn('--bring-back is for backups: a spreadsheet always writes what it says');
-  const query = { key: call.option('key'), sheet: call.option('sheet'), headerRow: call.option('header-row'), dryRun: call.dryRun ? 'true' : undefined, respelled: call.findsRespelled ? 'true' : undefined };
-  const ask: Ask = { method: 'POST', path: at('buckets', bucket, 'import'), query, headers: { 'content-type': call.option('type') ?? 'text/csv' }, body };
+  const query = {
+    key: call.option('key'),
+    sheet: call.option('sheet'),
+    headerRow: call.option('header-row'),
+    dryRun: call.dryRun ? 'true' : undefined,
+    respelled: call.findsRespelled ? 'true' : undefined,
+  };
+  const ask: Ask = {
+    method: 'POST',
+    path: at('buckets', bucket, 'import'),
+    query,
+    headers: { 'content-type': call.option('type') ?? 'text/csv' },
+    body,
+  };
   const before = new Date().toISOString();
   const report = (await finished(call, ask)) as SheetReport;
   if (call.json) call.out(`${JSON.stringify(report)}\n`);
   else {
-    call.out(table(['column', 'read as'], report.columns.map(({ name, kind, isEitherDate }) => [printable(name), isEitherDate === true ? 'text: day or month first?' : kind])));
-    call.out(table(['rows', call.dryRun ? 'would be written' : 'written', 'unchanged', 'failed'], [[report.rows, report.written, report.unchanged, report.failed]]));
+    call.out(
+      table(
+        ['column', 'read as'],
+        report.columns.map(({ name, kind, isEitherDate }) => [
+          printable(name),
+          isEitherDate === true ? 'text: day or month first?' : kind,
+        ]),
+      ),
+    );
+    call.out(
+      table(
+        ['rows', call.dryRun ? 'would be written' : 'written', 'unchanged', 'failed'],
+        [[report.rows, report.written, report.unchanged, report.failed]],
+      ),
+    );
     for (const line of remarksOn(report)) call.out(`${line}\n`);
     for (const { row, code, message } of report.failures) call.out(`row ${row}: ${code} ${printable(message)}\n`);
   }
   if (!call.findsRespelled) warnOfRespelled(call, report, `ringleaf restore ${shellWord(bucket)} --at ${before}`);
-  if (report.isGuess === true) call.warn(`the letters were read as ${report.charset ?? ''}, which is a guess. If they are wrong, name the encoding, as with --type "text/csv; charset=macintosh"`);
+  if (report.isGuess === true)
+    call.warn(
+      `the letters were read as ${report.charset ?? ''}, which is a guess. If they are wrong, name the encoding, as with --type "text/csv; charset=macintosh"`,
+    );
   await warnOfAbsent(call, 'later versions may stand beside what was written', report.away);
   return failureCode(report.failures.map(({ code }) => code));
 }
 
 /** How the file was understood, where that may be otherwise than it was meant. */
-function remarksOn({ sheet, headerRow, leftOut = {}, respelled = [], warnings = [], warned }: SheetReport): readonly string[] {
+function remarksOn({
+  sheet,
+  headerRow,
+  leftOut = {},
+  respelled = [],
+  warnings = [],
+  warned,
+}: SheetReport): readonly string[] {
   const { above = [], totalRow, sheets = [], links, comments } = leftOut;
   return [
     ...(sheet === undefined ? [] : [`sheet ${printable(sheet)} was read (--sheet chooses another)`]),
     // A running member of an earlier release reports no heading row.
-    ...(Number.isInteger(headerRow) ? [`${headerRow === 0 ? 'no row' : `row ${headerRow}`} has the headings (--header-row chooses another)`] : []),
+    ...(Number.isInteger(headerRow)
+      ? [`${headerRow === 0 ? 'no row' : `row ${headerRow}`} has the headings (--header-row chooses another)`]
+      : []),
     ...above.map((row) => `row ${row} stands above the names of the columns and is left out`),
     ...(totalRow === undefined ? [] : [`row ${totalRow} adds up those above it and is left out`]),
     ...sheets.map((name) => `sheet ${printable(name)} is left out`),
@@ -152,7 +258,10 @@ function remarksOn({ sheet, headerRow, leftOut = {}, respelled = [], warnings = 
     ...(comments === undefined ? [] : [`comments are left out: ${printable(comments.join(', '))}`]),
     ...warnings.map(({ row, code, message }) => `row ${row}: ${code} ${message}`),
     ...(warned > warnings.length ? [`${warned - warnings.length} more warnings`] : []),
-    ...respelled.map(({ row, name, keys }) => `row ${row}: a spreadsheet may write ${keys.map(printable).join(' or ')} as ${printable(name)}`),
+    ...respelled.map(
+      ({ row, name, keys }) =>
+        `row ${row}: a spreadsheet may write ${keys.map(printable).join(' or ')} as ${printable(name)}`,
+    ),
   ];
 }
 
@@ -160,9 +269,16 @@ function remarksOn({ sheet, headerRow, leftOut = {}, respelled = [], warnings = 
 function warnOfRespelled(call: Invocation, { dryRun, respelled = [] }: SheetReport, undo: string): void {
   const [first] = respelled;
   if (first === undefined) return;
-  const rows = respelled.length === 1 ? '1 row seems' : `${respelled.length < ROWS_TOLD_MAX ? '' : 'at least '}${respelled.length} rows seem`;
+  const rows =
+    respelled.length === 1
+      ? '1 row seems'
+      : `${respelled.length < ROWS_TOLD_MAX ? '' : 'at least '}${respelled.length} rows seem`;
   const seem = `${rows} to be about records that are there, whose names a spreadsheet has written otherwise, such as ${showName(first.keys[0] ?? '')} as ${showName(first.name)}`;
-  call.warn(dryRun ? `${seem}. With --respelled they are` : `${seem}. They are new records now. If that is wrong, "${undo}" takes back all that was written there since: then import the file again with --respelled`);
+  call.warn(
+    dryRun
+      ? `${seem}. With --respelled they are`
+      : `${seem}. They are new records now. If that is wrong, "${undo}" takes back all that was written there since: then import the file again with --respelled`,
+  );
 }
 
 /** @throws CliError where a member that stopped has written a part. */

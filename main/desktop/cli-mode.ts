@@ -6,7 +6,14 @@
 export const CLI_SWITCH = '--ringleaf-cli';
 
 /** The command line shows no page, so it needs neither display nor sandbox. Chromium logs only fatal errors to its stderr. */
-export const HEADLESS_SWITCHES = ['--ozone-platform=headless', '--no-sandbox', '--no-zygote', '--disable-gpu', '--disable-logging', '--log-level=3'] as const;
+export const HEADLESS_SWITCHES = [
+  '--ozone-platform=headless',
+  '--no-sandbox',
+  '--no-zygote',
+  '--disable-gpu',
+  '--disable-logging',
+  '--log-level=3',
+] as const;
 
 /** The command line's arguments, or `null` when it is not asked for. A deep link can never ask for it. */
 export function cliArgsOf(argv: readonly string[]): readonly string[] | null {

@@ -83,7 +83,16 @@ export class Companion {
 
   state(): DesktopState {
     const { notifications, keyNames, spelling, closeToTray } = this.#settings.now;
-    return { tray: this.hasTray, closeToTray: closeToTray ?? true, startAtLogin: startsAtLogin(this.#parts.launch.dataDirArgs), notifications, keyNames, spelling, keychain: this.#parts.keychain.standing, said: this.#said };
+    return {
+      tray: this.hasTray,
+      closeToTray: closeToTray ?? true,
+      startAtLogin: startsAtLogin(this.#parts.launch.dataDirArgs),
+      notifications,
+      keyNames,
+      spelling,
+      keychain: this.#parts.keychain.standing,
+      said: this.#said,
+    };
   }
 
   onRequest(request: DesktopRequest, window: BrowserWindow): void {
@@ -104,7 +113,9 @@ export class Companion {
       defaultPath: join(app.getPath('documents'), `ringleaf-diagnostics-${at.toISOString().slice(0, 10)}.json`),
       filters: [{ name: 'JSON', extensions: ['json'] }],
     };
-    const { canceled, filePath } = await (window === null ? dialog.showSaveDialog(options) : dialog.showSaveDialog(window, options));
+    const { canceled, filePath } = await (window === null
+      ? dialog.showSaveDialog(options)
+      : dialog.showSaveDialog(window, options));
     if (canceled || filePath === '') return;
     try {
       await writeFile(filePath, await this.#diagnostics(at), { mode: 0o600 });

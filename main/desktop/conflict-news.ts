@@ -32,9 +32,7 @@ export interface ConflictNewsState {
 
 export const NO_NEWS: ConflictNewsState = { gathered: [], told: [], dueAt: null, lastShownAt: null };
 
-export type ConflictNewsEvent =
-  | ({ readonly type: 'conflict' | 'resolved' } & ConflictKey)
-  | { readonly type: 'timer' };
+export type ConflictNewsEvent = ({ readonly type: 'conflict' | 'resolved' } & ConflictKey) | { readonly type: 'timer' };
 
 export interface ConflictNewsStep {
   readonly state: ConflictNewsState;
@@ -92,7 +90,9 @@ export interface NotificationWords {
 export function notificationWords(keys: readonly ConflictKey[], showNames: boolean): NotificationWords {
   const [first] = keys;
   const isOne = first !== undefined && keys.length === 1;
-  const route = isOne ? `#/conflicts/${encodeURIComponent(first.bucket)}/${encodeURIComponent(first.key)}` : '#/conflicts';
+  const route = isOne
+    ? `#/conflicts/${encodeURIComponent(first.bucket)}/${encodeURIComponent(first.key)}`
+    : '#/conflicts';
   const title = isOne ? 'A record was changed by two people' : `${keys.length} records were changed by two people`;
   if (!showNames) return { title, body: 'Open Ringleaf to merge.', route };
   const named = keys.slice(0, NAMED_MAX).map(({ bucket, key }) => shortened(`${bucket} / ${key}`));

@@ -7,7 +7,13 @@ export interface MenuPlace {
   /** Empty where the word is right, or spelling is not checked. */
   readonly misspelledWord: string;
   readonly dictionarySuggestions: readonly string[];
-  readonly editFlags: { readonly canCut: boolean; readonly canCopy: boolean; readonly canPaste: boolean; readonly canUndo: boolean; readonly canRedo: boolean };
+  readonly editFlags: {
+    readonly canCut: boolean;
+    readonly canCopy: boolean;
+    readonly canPaste: boolean;
+    readonly canUndo: boolean;
+    readonly canRedo: boolean;
+  };
 }
 
 export type MenuLine =
@@ -16,18 +22,40 @@ export type MenuLine =
   | { readonly type: 'learn'; readonly word: string }
   | { readonly type: 'look-up'; readonly label: string }
   | { readonly type: 'none'; readonly label: string }
-  | { readonly type: 'role'; readonly role: 'undo' | 'redo' | 'cut' | 'copy' | 'paste' | 'pasteAndMatchStyle' | 'selectAll'; readonly label: string; readonly enabled: boolean };
+  | {
+      readonly type: 'role';
+      readonly role: 'undo' | 'redo' | 'cut' | 'copy' | 'paste' | 'pasteAndMatchStyle' | 'selectAll';
+      readonly label: string;
+      readonly enabled: boolean;
+    };
 
 const SUGGESTIONS_MAX = 6;
 const SHOWN_CHARS_MAX = 30;
 
-export function contextLines({ isEditable, selectionText, misspelledWord, dictionarySuggestions, editFlags }: MenuPlace, platform: string): readonly MenuLine[] {
+export function contextLines(
+  { isEditable, selectionText, misspelledWord, dictionarySuggestions, editFlags }: MenuPlace,
+  platform: string,
+): readonly MenuLine[] {
   const words = selectionText.trim();
-  const role = (name: Extract<MenuLine, { type: 'role' }>['role'], label: string, enabled: boolean): MenuLine => ({ type: 'role', role: name, label, enabled });
-  const suggestions = dictionarySuggestions.slice(0, SUGGESTIONS_MAX).map((word): MenuLine => ({ type: 'replace', word }));
-  const spelling: readonly MenuLine[] = misspelledWord === '' ? [] : [...(suggestions.length > 0 ? suggestions : [{ type: 'none', label: 'No suggestions' } as const]), { type: 'learn', word: misspelledWord }];
+  const role = (name: Extract<MenuLine, { type: 'role' }>['role'], label: string, enabled: boolean): MenuLine => ({
+    type: 'role',
+    role: name,
+    label,
+    enabled,
+  });
+  const suggestions = dictionarySuggestions
+    .slice(0, SUGGESTIONS_MAX)
+    .map((word): MenuLine => ({ type: 'replace', word }));
+  const spelling: readonly MenuLine[] =
+    misspelledWord === ''
+      ? []
+      : [
+          ...(suggestions.length > 0 ? suggestions : [{ type: 'none', label: 'No suggestions' } as const]),
+          { type: 'learn', word: misspelledWord },
+        ];
   const shown = words.length > SHOWN_CHARS_MAX ? `${words.slice(0, SHOWN_CHARS_MAX)}…` : words;
-  const lookUp: readonly MenuLine[] = platform === 'darwin' && words !== '' ? [{ type: 'look-up', label: `Look up “${shown}”` }] : [];
+  const lookUp: readonly MenuLine[] =
+    platform === 'darwin' && words !== '' ? [{ type: 'look-up', label: `Look up “${shown}”` }] : [];
   const editing: readonly MenuLine[] = [
     role('cut', 'Cut', editFlags.canCut),
     role('copy', 'Copy', editFlags.canCopy),
@@ -36,6 +64,12 @@ export function contextLines({ isEditable, selectionText, misspelledWord, dictio
     { type: 'line' },
     role('selectAll', 'Select all', true),
   ];
-  const groups = isEditable ? [spelling, lookUp, editing] : words === '' ? [] : [lookUp, [role('copy', 'Copy', editFlags.canCopy)]];
-  return groups.filter((group) => group.length > 0).flatMap((group, index): readonly MenuLine[] => (index === 0 ? group : [{ type: 'line' }, ...group]));
+  const groups = isEditable
+    ? [spelling, lookUp, editing]
+    : words === ''
+      ? []
+      : [lookUp, [role('copy', 'Copy', editFlags.canCopy)]];
+  return groups
+    .filter((group) => group.length > 0)
+    .flatMap((group, index): readonly MenuLine[] => (index === 0 ? group : [{ type: 'line' }, ...group]));
 }

@@ -28,7 +28,12 @@ export type DesktopRequest =
   | { readonly type: 'open-file'; readonly url: string }
   /** What is being written from this address is not wanted any more. */
   | { readonly type: 'stop-file'; readonly url: string }
-  | { readonly type: 'change'; readonly change: Partial<Pick<DesktopState, 'closeToTray' | 'startAtLogin' | 'notifications' | 'keyNames' | 'spelling'>> };
+  | {
+      readonly type: 'change';
+      readonly change: Partial<
+        Pick<DesktopState, 'closeToTray' | 'startAtLogin' | 'notifications' | 'keyNames' | 'spelling'>
+      >;
+    };
 
 /** A command of the shell's menu that the page carries out. */
 export type DesktopCommand = 'palette' | 'guide' | 'help' | 'new-key' | 'import' | 'export' | 'print';

@@ -52,11 +52,24 @@ export function redactedOptions(args: readonly string[]): readonly string[] {
 
 function redactedStatus(status: unknown): unknown {
   if (!isRecord(status)) return null;
-  const shown = picked(status, ['memberId', 'version', 'listen', 'counts', 'hints', 'antiEntropy', 'transfers', 'quorum']);
+  const shown = picked(status, [
+    'memberId',
+    'version',
+    'listen',
+    'counts',
+    'hints',
+    'antiEntropy',
+    'transfers',
+    'quorum',
+  ]);
   const team = isRecord(status['team']) ? picked(status['team'], ['teamId', 'partitions']) : null;
   const membership = isRecord(status['membership']) ? picked(status['membership'], ['status']) : null;
-  const disk = isRecord(status['disk']) ? { readOnly: status['disk']['readOnly'] !== null, corruptRecords: status['disk']['corruptRecords'] } : null;
-  const closing = isRecord(status['closing']) ? picked(status['closing'], ['verdict', 'isSafe', 'underWay', 'unconfirmed', 'hereOnly', 'inherited']) : null;
+  const disk = isRecord(status['disk'])
+    ? { readOnly: status['disk']['readOnly'] !== null, corruptRecords: status['disk']['corruptRecords'] }
+    : null;
+  const closing = isRecord(status['closing'])
+    ? picked(status['closing'], ['verdict', 'isSafe', 'underWay', 'unconfirmed', 'hereOnly', 'inherited'])
+    : null;
   const warnings = Array.isArray(status['warnings']) ? status['warnings'].length : 0;
   return { ...shown, team, membership, disk, closing, warnings };
 }
@@ -66,32 +79,65 @@ function redactedDoctor(doctor: unknown): unknown {
   if (!isRecord(doctor)) return null;
   const facts = isRecord(doctor['facts']) ? doctor['facts'] : {};
   const network = isRecord(facts['network']) ? facts['network'] : null;
-  const each = (list: unknown, names: readonly string[]): unknown => (Array.isArray(list) ? list.filter(isRecord).map((one) => picked(one, names)) : []);
+  const each = (list: unknown, names: readonly string[]): unknown =>
+    Array.isArray(list) ? list.filter(isRecord).map((one) => picked(one, names)) : [];
   return {
     ...picked(doctor, ['at', 'verdict']),
     findings: each(doctor['findings'], ['id', 'severity', 'layer']),
-    members: each(facts['members'], ['memberId', 'self', 'status', 'liveness', 'lastHeardMs', 'roundTripMs', 'clockOffsetMs']),
+    members: each(facts['members'], [
+      'memberId',
+      'self',
+      'status',
+      'liveness',
+      'lastHeardMs',
+      'roundTripMs',
+      'clockOffsetMs',
+    ]),
     interfaces: each(facts['interfaces'], ['address', 'prefix', 'internal']),
     disk: isRecord(facts['disk']) ? picked(facts['disk'], ['corruptRecords', 'refusedRecords', 'freeBytes']) : null,
-    network: network === null ? null : { ...picked(network, ['sinceMs', 'mdns', 'otherTeams', 'portsLost']), dials: each(network['dials'], ['member', 'byHand', 'outcome', 'failures', 'agoMs']), refusals: each(network['refusals'], ['member', 'reason', 'agoMs']) },
+    network:
+      network === null
+        ? null
+        : {
+            ...picked(network, ['sinceMs', 'mdns', 'otherTeams', 'portsLost']),
+            dials: each(network['dials'], ['member', 'byHand', 'outcome', 'failures', 'agoMs']),
+            refusals: each(network['refusals'], ['member', 'reason', 'agoMs']),
+          },
   };
 }
 
-const FACTS_SHOWN: readonly string[] = ['level', 'time', 'pid', 'peer', 'member', 'by', 'joiner', 'code', 'exitCode', 'scope'];
+const FACTS_SHOWN: readonly string[] = [
+  'level',
+  'time',
+  'pid',
+  'peer',
+  'member',
+  'by',
+  'joiner',
+  'code',
+  'exitCode',
+  'scope',
+];
 /** Texts of the program itself are short; what is longer was put together of something else. */
 const MESSAGE_CHARS_MAX = 160;
 
 /** A line of the log with its fixed text and harmless facts. Errors keep kind, code and places, not their words. */
 export function redactedLine(line: string): unknown {
   const parsed = parsedLine(line);
-  if (parsed === null) return /^\s+at [\w.<>$ [\]]+ \(?(?:node:|file:)/.test(line) ? placeOf(line) : `[left out: ${line.length} characters]`;
-  const facts = Object.fromEntries(FACTS_SHOWN.filter((name) => isPlain(parsed[name])).map((name) => [name, parsed[name]]));
+  if (parsed === null)
+    return /^\s+at [\w.<>$ [\]]+ \(?(?:node:|file:)/.test(line)
+      ? placeOf(line)
+      : `[left out: ${line.length} characters]`;
+  const facts = Object.fromEntries(
+    FACTS_SHOWN.filter((name) => isPlain(parsed[name])).map((name) => [name, parsed[name]]),
+  );
   const msg = typeof parsed['msg'] === 'string' ? withoutSecrets(parsed['msg'].slice(0, MESSAGE_CHARS_MAX)) : '';
   return { ...facts, msg, ...(isRecord(parsed['err']) && { err: redactedError(parsed['err']) }) };
 }
 
 function redactedError(error: Readonly<Record<string, unknown>>): unknown {
-  const stack = typeof error['stack'] === 'string' ? error['stack'].split('\n').filter((line) => /^\s+at /.test(line)) : [];
+  const stack =
+    typeof error['stack'] === 'string' ? error['stack'].split('\n').filter((line) => /^\s+at /.test(line)) : [];
   return { ...picked(error, ['type', 'code']), at: stack.slice(0, 20).map(placeOf) };
 }
 
@@ -104,7 +150,9 @@ function placeOf(line: string): string {
 function withoutSecrets(text: string): string {
   return text
     .replace(/ringleaf:\S*/gi, '[left out]')
-    .replace(/[A-Za-z0-9_~-]{24,}/g, (word) => (/^(?:12D3|16Uiu)/.test(word) && word.length <= 56 ? word : '[left out]'))
+    .replace(/[A-Za-z0-9_~-]{24,}/g, (word) =>
+      /^(?:12D3|16Uiu)/.test(word) && word.length <= 56 ? word : '[left out]',
+    )
     .replace(/"[^"]*"/g, '"[left out]"')
     .replace(/(?:\/[^\s/]+){2,}/g, '[path]');
 }

@@ -13,7 +13,13 @@ const statusSchema = v.object({
   hints: v.record(v.string(), count),
   disk: v.object({ readOnly: v.nullable(v.string()) }),
   quarantine: v.nullish(v.string()),
-  closing: v.object({ verdict: v.string(), isSafe: v.boolean(), words: v.string(), detail: v.string(), underWay: count }),
+  closing: v.object({
+    verdict: v.string(),
+    isSafe: v.boolean(),
+    words: v.string(),
+    detail: v.string(),
+    underWay: count,
+  }),
 });
 
 export type StatusSeen = v.InferOutput<typeof statusSchema>;
@@ -48,7 +54,8 @@ export function factsOf({ phase, status, conflicts, safeModeReason }: SeenNow): 
 function problemOf(status: StatusSeen | null, safeModeReason: string | null): string | null {
   if (safeModeReason !== null) return 'Ringleaf cannot start on this device';
   if (status?.membership?.status === 'removed') return 'This device was removed from its team';
-  if (status !== null && (status.disk.readOnly ?? status.quarantine ?? null) !== null) return 'This device takes no writes now';
+  if (status !== null && (status.disk.readOnly ?? status.quarantine ?? null) !== null)
+    return 'This device takes no writes now';
   return null;
 }
 
@@ -57,8 +64,13 @@ const memberSchema = v.object({ memberId: v.string(), liveness: v.string(), self
 /** @param members The answer of `members`. */
 export function waitingOf(status: StatusSeen, members: unknown): Waiting {
   const known = v.safeParse(v.array(memberSchema), members);
-  const targets = new Set(Object.entries(status.hints).filter(([, hints]) => hints > 0).map(([target]) => target));
-  const reachable = known.success && known.output.some(({ memberId, liveness }) => liveness === 'alive' && targets.has(memberId));
+  const targets = new Set(
+    Object.entries(status.hints)
+      .filter(([, hints]) => hints > 0)
+      .map(([target]) => target),
+  );
+  const reachable =
+    known.success && known.output.some(({ memberId, liveness }) => liveness === 'alive' && targets.has(memberId));
   const { verdict, isSafe, words, detail, underWay } = status.closing;
   return { underWay, isSafe, isReadOnly: verdict === 'read-only', hints: hintsOf(status), reachable, words, detail };
 }
@@ -71,11 +83,23 @@ const readSchema = v.object({ siblings: v.array(v.object({ writtenBy: v.string()
 
 export function siblingsSeen(answer: unknown): readonly { writtenBy: string; writtenAtMs: number }[] {
   const parsed = v.safeParse(readSchema, answer);
-  return parsed.success ? parsed.output.siblings.map(({ writtenBy, writtenAt }) => ({ writtenBy, writtenAtMs: Date.parse(writtenAt) })) : [];
+  return parsed.success
+    ? parsed.output.siblings.map(({ writtenBy, writtenAt }) => ({ writtenBy, writtenAtMs: Date.parse(writtenAt) }))
+    : [];
 }
 
-const versionSchema = v.object({ dot: v.string(), deleted: v.boolean(), value: v.nullable(v.string()), encoding: v.picklist(['utf8', 'base64']), contentType: v.string() });
-const versionsSchema = v.object({ siblings: v.array(versionSchema), base: v.optional(versionSchema), baseIsOld: v.optional(v.boolean()) });
+const versionSchema = v.object({
+  dot: v.string(),
+  deleted: v.boolean(),
+  value: v.nullable(v.string()),
+  encoding: v.picklist(['utf8', 'base64']),
+  contentType: v.string(),
+});
+const versionsSchema = v.object({
+  siblings: v.array(versionSchema),
+  base: v.optional(versionSchema),
+  baseIsOld: v.optional(v.boolean()),
+});
 
 /** False where versions merge without a person, or have merged already. What cannot be read may be a question. */
 export function asksPeople(answer: unknown): boolean {

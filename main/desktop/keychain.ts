@@ -55,7 +55,10 @@ export class SystemKeychain {
 
   /** Its state, as far as it can be known without asking it. */
   get standing(): KeychainStanding {
-    const name = this.#platform === 'linux' ? ON_LINUX.get(this.#storage.getSelectedStorageBackend()) : ELSEWHERE.get(this.#platform);
+    const name =
+      this.#platform === 'linux'
+        ? ON_LINUX.get(this.#storage.getSelectedStorageBackend())
+        : ELSEWHERE.get(this.#platform);
     if (name !== undefined) return { isUsable: true, words: name };
     return { isUsable: false, words: 'No keychain was found in this desktop session.' };
   }
@@ -63,7 +66,11 @@ export class SystemKeychain {
   async answer({ id, verb, bytes }: KeychainAsk): Promise<KeychainAnswer> {
     const { standing } = this;
     if (!standing.isUsable) return { type: 'keychain', id, refusal: standing.words };
-    const denied = { type: 'keychain', id, refusal: `No access was given to ${standing.words}: it does not run, is locked, or somebody said no.` } as const;
+    const denied = {
+      type: 'keychain',
+      id,
+      refusal: `No access was given to ${standing.words}: it does not run, is locked, or somebody said no.`,
+    } as const;
     try {
       const encryption = asyncEncryptionOf(this.#storage);
       if (!(await encryption.isAsyncEncryptionAvailable())) return denied;
@@ -72,16 +79,26 @@ export class SystemKeychain {
     } catch (error) {
       if (error instanceof Error && error.message.includes(LOCKED)) return denied;
       // The text of the error may contain the secret.
-      return { type: 'keychain', id, refusal: verb === 'open' ? KEYCHAIN_FORGOT : 'It took nothing. Try again, or choose a passphrase.' };
+      return {
+        type: 'keychain',
+        id,
+        refusal: verb === 'open' ? KEYCHAIN_FORGOT : 'It took nothing. Try again, or choose a passphrase.',
+      };
     }
   }
 
   /** Decrypts the result once, so that a keychain that loses secrets is refused before it locks the device out. */
   async #seal(encryption: AsyncEncryption, secret: Uint8Array): Promise<Done> {
     const sealed = await encryption.encryptStringAsync(textOf(secret));
-    const isFeigned = this.#platform === 'linux' && sealed.subarray(0, NO_PROTECTION.length).toString('latin1') === NO_PROTECTION;
-    const isWhole = sealed.byteLength > 0 && sealed.byteLength <= KEYCHAIN_SEALED_BYTES_MAX && (await encryption.decryptStringAsync(sealed)).result === textOf(secret);
-    return isFeigned || !isWhole ? { refusal: 'It did not keep what it was given. Choose a passphrase.' } : { bytes: new Uint8Array(sealed) };
+    const isFeigned =
+      this.#platform === 'linux' && sealed.subarray(0, NO_PROTECTION.length).toString('latin1') === NO_PROTECTION;
+    const isWhole =
+      sealed.byteLength > 0 &&
+      sealed.byteLength <= KEYCHAIN_SEALED_BYTES_MAX &&
+      (await encryption.decryptStringAsync(sealed)).result === textOf(secret);
+    return isFeigned || !isWhole
+      ? { refusal: 'It did not keep what it was given. Choose a passphrase.' }
+      : { bytes: new Uint8Array(sealed) };
   }
 
   async #open(encryption: AsyncEncryption, sealed: Uint8Array): Promise<Done> {

@@ -22,8 +22,10 @@ export function startsAtLogin(dataDirArgs: readonly string[]): boolean {
 
 /** @throws when the system refuses, and on macOS for another data folder than the usual one. */
 export function setStartsAtLogin(on: boolean, dataDirArgs: readonly string[]): void {
-  if (process.platform === 'linux') return setAutostart(autostartDir(process.env, homedir()), on ? ownCommand(dataDirArgs) : null);
+  if (process.platform === 'linux')
+    return setAutostart(autostartDir(process.env, homedir()), on ? ownCommand(dataDirArgs) : null);
   // macOS starts an app without arguments: it would open the usual folder.
-  if (process.platform === 'darwin' && on && dataDirArgs.length > 0) throw new Error('macOS starts only the usual data folder at login');
+  if (process.platform === 'darwin' && on && dataDirArgs.length > 0)
+    throw new Error('macOS starts only the usual data folder at login');
   app.setLoginItemSettings({ openAtLogin: on, args: entryArgs(dataDirArgs) });
 }

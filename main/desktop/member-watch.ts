@@ -1,7 +1,23 @@
 /** Keeps what the shell knows of the member fresh, and tells of conflicts that others made. */
 import type { ApiEvent } from '../api/contract.ts';
-import { conflictNewsStep, isOwnDoing, NO_NEWS, type ConflictKey, type ConflictNewsEvent, type ConflictNewsState } from './conflict-news.ts';
-import { asksPeople, conflictsSeen, factsOf, mergesAlone, siblingsSeen, statusSeen, waitingOf, type StatusSeen } from './facts.ts';
+import {
+  conflictNewsStep,
+  isOwnDoing,
+  NO_NEWS,
+  type ConflictKey,
+  type ConflictNewsEvent,
+  type ConflictNewsState,
+} from './conflict-news.ts';
+import {
+  asksPeople,
+  conflictsSeen,
+  factsOf,
+  mergesAlone,
+  siblingsSeen,
+  statusSeen,
+  waitingOf,
+  type StatusSeen,
+} from './facts.ts';
 import type { MemberLink } from './member-link.ts';
 import type { Waiting } from './quit-plan.ts';
 import type { DesktopFacts, MemberPhase } from './tray-model.ts';
@@ -39,7 +55,12 @@ export class MemberWatch {
   }
 
   get facts(): DesktopFacts {
-    return factsOf({ phase: this.#phase, status: this.#status, conflicts: this.#conflicts, safeModeReason: this.#safeModeReason });
+    return factsOf({
+      phase: this.#phase,
+      status: this.#status,
+      conflicts: this.#conflicts,
+      safeModeReason: this.#safeModeReason,
+    });
   }
 
   attach(link: MemberLink): void {
@@ -60,7 +81,15 @@ export class MemberWatch {
   }
 
   onEvent(event: ApiEvent): void {
-    if (event.type === 'copies' || event.type === 'activity' || event.type === 'merging' || event.type === 'typing' || event.type === 'put' || event.type === 'delete') return;
+    if (
+      event.type === 'copies' ||
+      event.type === 'activity' ||
+      event.type === 'merging' ||
+      event.type === 'typing' ||
+      event.type === 'put' ||
+      event.type === 'delete'
+    )
+      return;
     if (event.type === 'conflict') void this.#onConflict(event);
     if (event.type === 'resolved') this.#step({ type: 'resolved', bucket: event.bucket, key: event.key });
     this.#refreshSoon();
@@ -89,9 +118,15 @@ export class MemberWatch {
   }
 
   /** Bytes of a file of the team, from `offset` to the end of a part. @throws Error in the member's words. */
-  async readFile(params: { readonly bucket: string; readonly key: string; readonly dot: string; readonly offset: number }): Promise<Buffer> {
+  async readFile(params: {
+    readonly bucket: string;
+    readonly key: string;
+    readonly dot: string;
+    readonly offset: number;
+  }): Promise<Buffer> {
     const answer: unknown = await this.#link?.call('readFile', params, PART_TIMEOUT_MS);
-    if (typeof answer !== 'object' || answer === null || !('bytes' in answer) || typeof answer.bytes !== 'string') throw new Error('Ringleaf is starting. Try again.');
+    if (typeof answer !== 'object' || answer === null || !('bytes' in answer) || typeof answer.bytes !== 'string')
+      throw new Error('Ringleaf is starting. Try again.');
     return Buffer.from(answer.bytes, 'base64');
   }
 
@@ -128,7 +163,9 @@ export class MemberWatch {
     const questions: ConflictKey[] = [];
     for (const [at, one] of keys.entries()) {
       try {
-        const isLeft = mergesAlone(await this.#link?.call('getBucket', { bucket: one.bucket })) && !asksPeople(await this.#link?.call('get', { ...one, r: 'one' }));
+        const isLeft =
+          mergesAlone(await this.#link?.call('getBucket', { bucket: one.bucket })) &&
+          !asksPeople(await this.#link?.call('get', { ...one, r: 'one' }));
         if (!isLeft) questions.push(one);
       } catch {
         // A member that is silent once may be silent for each.
@@ -151,7 +188,10 @@ export class MemberWatch {
     if (link === null) return;
     try {
       const status = statusSeen(await link.call('status', {}));
-      const inbox = status === null || status.team === null ? 0 : conflictsSeen(await link.call('conflicts', { limit: CONFLICTS_COUNTED }));
+      const inbox =
+        status === null || status.team === null
+          ? 0
+          : conflictsSeen(await link.call('conflicts', { limit: CONFLICTS_COUNTED }));
       if (this.#link !== link) return;
       this.#status = status;
       this.#conflicts = inbox ?? this.#conflicts;

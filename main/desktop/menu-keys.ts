@@ -1,7 +1,14 @@
 /** Keys of the app's menus that the system does not bring. */
 
 /** A letter behind & opens the menu with Alt. */
-export const MENU_NAMES = { file: '&File', edit: '&Edit', view: '&View', go: '&Go', window: '&Window', help: '&Help' } as const;
+export const MENU_NAMES = {
+  file: '&File',
+  edit: '&Edit',
+  view: '&View',
+  go: '&Go',
+  window: '&Window',
+  help: '&Help',
+} as const;
 
 /** As in a browser: the plus of many keyboards needs Shift, and the keypad has keys of its own. */
 export const ZOOM_KEYS = [

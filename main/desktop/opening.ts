@@ -13,7 +13,9 @@ import { textOf } from '../whole-file.ts';
 
 /** Documents, pictures, sound and films. Any other file could be a program, which a click must not start. */
 const OPENED = new Set(
-  '.avif .bmp .csv .doc .docx .flac .gif .heic .jpeg .jpg .json .log .m4a .markdown .md .mkv .mov .mp3 .mp4 .odp .ods .odt .ogg .opus .pdf .png .ppt .pptx .rtf .svg .tif .tiff .tsv .txt .wav .webm .webp .xls .xlsx .xml .yaml .yml'.split(' '),
+  '.avif .bmp .csv .doc .docx .flac .gif .heic .jpeg .jpg .json .log .m4a .markdown .md .mkv .mov .mp3 .mp4 .odp .ods .odt .ogg .opus .pdf .png .ppt .pptx .rtf .svg .tif .tiff .tsv .txt .wav .webm .webp .xls .xlsx .xml .yaml .yml'.split(
+    ' ',
+  ),
 );
 const READ_ONLY = 0o444;
 const WRITING = 'writing';

@@ -4,7 +4,10 @@ import { teamFileOf } from './team-files.ts';
 
 const BLOB_URL_CHARS_MAX = 200;
 /** What the page may give to be written: a blob of its own, or a file of the team. */
-const fileUrl = v.pipe(v.string(), v.check((url) => (url.startsWith('blob:') && url.length <= BLOB_URL_CHARS_MAX) || teamFileOf(url) !== null));
+const fileUrl = v.pipe(
+  v.string(),
+  v.check((url) => (url.startsWith('blob:') && url.length <= BLOB_URL_CHARS_MAX) || teamFileOf(url) !== null),
+);
 const switches = v.strictObject({
   closeToTray: v.optional(v.boolean()),
   startAtLogin: v.optional(v.boolean()),

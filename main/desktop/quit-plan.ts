@@ -61,7 +61,9 @@ export function beginQuit(now: number, visible: boolean, hasFiles = false): Quit
 
 /** Files that were waited for are whole, or given up: what is left are copies. */
 export function afterFiles(run: QuitRun, now: number, hasFiles: boolean): QuitRun {
-  return run.isForFiles && !hasFiles ? { ...run, deadlineAt: now + QUIT_DEADLINE_MS, limitMs: QUIT_DEADLINE_MS, isForFiles: false } : run;
+  return run.isForFiles && !hasFiles
+    ? { ...run, deadlineAt: now + QUIT_DEADLINE_MS, limitMs: QUIT_DEADLINE_MS, isForFiles: false }
+    : run;
 }
 
 /** A person said "Wait". */
@@ -76,11 +78,18 @@ export function waitOn(run: QuitRun, now: number): QuitRun {
 export function quitMove(run: QuitRun, waiting: Waiting | null, now: number, hasFiles = false): QuitMove {
   if (now >= run.deadlineAt) return { kind: 'quit' };
   const elapsedMs = now - run.askedAt;
-  if (hasFiles && run.visible) return elapsedMs < SILENT_MS ? { kind: 'wait' } : { kind: 'show', words: 'Files are still on their way', detail: filesWords(run.limitMs) };
+  if (hasFiles && run.visible)
+    return elapsedMs < SILENT_MS
+      ? { kind: 'wait' }
+      : { kind: 'show', words: 'Files are still on their way', detail: filesWords(run.limitMs) };
   if (waiting === null) return elapsedMs >= ANSWER_MAX_MS ? { kind: 'quit' } : { kind: 'wait' };
   if (isDone(run, waiting)) return { kind: 'quit' };
   if (!run.visible || elapsedMs < SILENT_MS) return { kind: 'wait' };
-  return { kind: 'show', words: waiting.words, detail: `${waiting.detail} Ringleaf quits by itself within ${limitWords(run.limitMs)}; what is left is kept here, and handed over at the next start.` };
+  return {
+    kind: 'show',
+    words: waiting.words,
+    detail: `${waiting.detail} Ringleaf quits by itself within ${limitWords(run.limitMs)}; what is left is kept here, and handed over at the next start.`,
+  };
 }
 
 /** Copies that nobody is here to take are not waited for without a person who could turn something on. */

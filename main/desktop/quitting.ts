@@ -1,7 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { BrowserWindow } from 'electron';
 import { QUIT_NOW_URL, QUIT_STAY_URL, QUIT_URL, QUIT_WAIT_URL } from './quit-page.ts';
-import { afterFiles, ANSWER_MAX_MS, beginQuit, quitMove, type QuitMove, type QuitRun, waitOn, type Waiting } from './quit-plan.ts';
+import {
+  afterFiles,
+  ANSWER_MAX_MS,
+  beginQuit,
+  quitMove,
+  type QuitMove,
+  type QuitRun,
+  waitOn,
+  type Waiting,
+} from './quit-plan.ts';
 
 const POLL_MS = 250;
 /** One question may take this long; then the last answer counts, for `ANSWER_MAX_MS`. */

@@ -45,7 +45,10 @@ export interface Saving {
  * Files that the page gives to be saved: the system asks where to, and the page is told what came of
  * it, which a browser tells nobody. What Chromium cannot write whole it takes away.
  */
-export function watchSaving(session: SavingSession, { folder, onProgress, onEnd, troubleAt, opening }: SavingParts): Saving {
+export function watchSaving(
+  session: SavingSession,
+  { folder, onProgress, onEnd, troubleAt, opening }: SavingParts,
+): Saving {
   const toOpen = new Set<string>();
   const underWay = new Map<string, SavingItem>();
   session.on('will-download', (event, item) => {
@@ -57,7 +60,12 @@ export function watchSaving(session: SavingSession, { folder, onProgress, onEnd,
     try {
       if (isOpened) item.setSavePath(placeToOpen(name, opening));
       // Without a title the dialog has the address of the blob for one.
-      else item.setSaveDialogOptions({ title: `Save ${name}`, defaultPath: join(folder(), name), filters: filtersOf(name) });
+      else
+        item.setSaveDialogOptions({
+          title: `Save ${name}`,
+          defaultPath: join(folder(), name),
+          filters: filtersOf(name),
+        });
     } catch {
       event.preventDefault();
       return onEnd({ url, outcome: 'failed', path: '' });
@@ -75,7 +83,8 @@ export function watchSaving(session: SavingSession, { folder, onProgress, onEnd,
       const trouble = troubleAt(url);
       const outcome = state === 'completed' ? 'saved' : isBroken || state === 'interrupted' ? 'failed' : 'cancelled';
       const path = item.getSavePath();
-      if (isOpened && outcome === 'saved') openAt(path, opening).catch((error: unknown) => console.error(`cannot open a copy: ${String(error)}`));
+      if (isOpened && outcome === 'saved')
+        openAt(path, opening).catch((error: unknown) => console.error(`cannot open a copy: ${String(error)}`));
       onEnd({ url, outcome, path, ...(outcome === 'failed' && trouble !== '' && { trouble }) });
     });
   });
@@ -90,5 +99,7 @@ export function watchSaving(session: SavingSession, { folder, onProgress, onEnd,
 
 function filtersOf(name: string): FileFilter[] {
   const [, extension] = /\.([a-z0-9]+)$/.exec(name) ?? [];
-  return extension === undefined ? [] : [{ name: extension === 'jsonl' ? 'JSON Lines' : extension.toUpperCase(), extensions: [extension] }];
+  return extension === undefined
+    ? []
+    : [{ name: extension === 'jsonl' ? 'JSON Lines' : extension.toUpperCase(), extensions: [extension] }];
 }

@@ -12,7 +12,12 @@ export interface DesktopSettings {
   readonly spelling: boolean;
 }
 
-export const SETTINGS_DEFAULT: DesktopSettings = { notifications: true, keyNames: true, closeToTray: null, spelling: process.platform === 'darwin' };
+export const SETTINGS_DEFAULT: DesktopSettings = {
+  notifications: true,
+  keyNames: true,
+  closeToTray: null,
+  spelling: process.platform === 'darwin',
+};
 
 const settingsSchema = v.object({
   notifications: v.fallback(v.boolean(), SETTINGS_DEFAULT.notifications),

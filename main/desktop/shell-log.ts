@@ -17,7 +17,9 @@ export class ShellLog {
 
   /** @param message A fixed text; what varies goes into `facts`. */
   say(level: ShellLevel, message: string, facts: Readonly<Record<string, unknown>> = {}): void {
-    this.take(`${JSON.stringify({ level: LEVELS[level], time: Date.now(), pid: process.pid, scope: 'shell', ...facts, msg: message })}\n`);
+    this.take(
+      `${JSON.stringify({ level: LEVELS[level], time: Date.now(), pid: process.pid, scope: 'shell', ...facts, msg: message })}\n`,
+    );
   }
 
   /** Takes output of the member, as it came. */

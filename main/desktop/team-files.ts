@@ -6,7 +6,12 @@ import type { FileLinkParts } from './contract.ts';
 import { isAppUrl } from '../app-files.ts';
 
 /** Bytes from `offset` to the end of a part of the file. */
-export type ReadPart = (params: { readonly bucket: string; readonly key: string; readonly dot: string; readonly offset: number }) => Promise<Buffer>;
+export type ReadPart = (params: {
+  readonly bucket: string;
+  readonly key: string;
+  readonly dot: string;
+  readonly offset: number;
+}) => Promise<Buffer>;
 
 interface Range {
   readonly start: number;
@@ -60,7 +65,10 @@ export class TeamFiles {
   }
 
   #stream(url: string, file: FileLinkParts, range: Range): ReadableStream<Uint8Array> {
-    const pieces = piecesOf((offset) => this.#read({ bucket: file.bucket, key: file.key, dot: file.dot, offset }), range);
+    const pieces = piecesOf(
+      (offset) => this.#read({ bucket: file.bucket, key: file.key, dot: file.dot, offset }),
+      range,
+    );
     return new ReadableStream<Uint8Array>(
       {
         pull: async (controller) => {
@@ -91,7 +99,9 @@ export class TeamFiles {
 export function teamFileOf(url: string): FileLinkParts | null {
   if (url.length > URL_CHARS_MAX || !isAppUrl(url)) return null;
   const { pathname, searchParams } = new URL(url);
-  const [bucket, key, dot, contentType] = ['bucket', 'key', 'dot', 'contentType'].map((name) => searchParams.get(name) ?? '');
+  const [bucket, key, dot, contentType] = ['bucket', 'key', 'dot', 'contentType'].map(
+    (name) => searchParams.get(name) ?? '',
+  );
   const size = Number(searchParams.get('size') ?? Number.NaN);
   if (pathname !== PATH || !bucket || !key || !dot || !Number.isSafeInteger(size) || size < 0) return null;
   return { bucket, key, dot, size, contentType: isType(contentType) ? contentType : 'application/octet-stream' };
@@ -111,12 +121,16 @@ function rangeIn(header: string | null, size: number): Range | null {
 }
 
 /** The member answers up to the end of a part. How large parts are is known once one was read from its beginning. */
-async function* piecesOf(read: (offset: number) => Promise<Buffer>, { start, end }: Range): AsyncGenerator<Buffer, void> {
+async function* piecesOf(
+  read: (offset: number) => Promise<Buffer>,
+  { start, end }: Range,
+): AsyncGenerator<Buffer, void> {
   const ahead: Promise<Buffer>[] = [];
   let partBytes = 0;
-  for (let at = start; at < end; ) {
+  for (let at = start; at < end;) {
     const count = partBytes === 0 ? 1 : READ_AHEAD;
-    while (ahead.length < count && at + ahead.length * partBytes < end) ahead.push(quiet(read(at + ahead.length * partBytes)));
+    while (ahead.length < count && at + ahead.length * partBytes < end)
+      ahead.push(quiet(read(at + ahead.length * partBytes)));
     const piece = await ahead.shift();
     if (piece === undefined || piece.length === 0) throw new Error('The file has ended before its end.');
     if (at === 0 || at > start) partBytes = piece.length;

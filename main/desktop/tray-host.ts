@@ -4,8 +4,25 @@ import { promisify } from 'node:util';
 
 const ASK_TIMEOUT_MS = 2_000;
 const WATCHER = 'org.kde.StatusNotifierWatcher';
-const DBUS_SEND = ['--session', '--print-reply', '--dest=org.freedesktop.DBus', '/org/freedesktop/DBus', 'org.freedesktop.DBus.NameHasOwner', `string:${WATCHER}`];
-const GDBUS = ['call', '--session', '--dest', 'org.freedesktop.DBus', '--object-path', '/org/freedesktop/DBus', '--method', 'org.freedesktop.DBus.NameHasOwner', WATCHER];
+const DBUS_SEND = [
+  '--session',
+  '--print-reply',
+  '--dest=org.freedesktop.DBus',
+  '/org/freedesktop/DBus',
+  'org.freedesktop.DBus.NameHasOwner',
+  `string:${WATCHER}`,
+];
+const GDBUS = [
+  'call',
+  '--session',
+  '--dest',
+  'org.freedesktop.DBus',
+  '--object-path',
+  '/org/freedesktop/DBus',
+  '--method',
+  'org.freedesktop.DBus.NameHasOwner',
+  WATCHER,
+];
 
 /**
  * On Linux a tray is a service on the session bus, which many desktops do not have; Electron makes an
@@ -14,7 +31,10 @@ const GDBUS = ['call', '--session', '--dest', 'org.freedesktop.DBus', '--object-
  */
 export async function hasTrayHost(platform: NodeJS.Platform): Promise<boolean> {
   if (platform !== 'linux') return true;
-  for (const [program, args] of [['dbus-send', DBUS_SEND], ['gdbus', GDBUS]] as const) {
+  for (const [program, args] of [
+    ['dbus-send', DBUS_SEND],
+    ['gdbus', GDBUS],
+  ] as const) {
     try {
       const { stdout } = await promisify(execFile)(program, args, { timeout: ASK_TIMEOUT_MS });
       return /\btrue\b/.test(stdout);

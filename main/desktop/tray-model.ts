@@ -60,7 +60,10 @@ export function trayModel(facts: DesktopFacts, pausedNotifications: boolean): Tr
     facts.conflicts === 0 ? [] : [{ kind: 'action', action: 'conflicts', label: conflictWords(facts.conflicts) }];
   return {
     state: trayState(facts),
-    tooltip: `${name}\n${facts.conflicts === 0 ? words : `${conflictWords(facts.conflicts)}. ${words}`}`.slice(0, TOOLTIP_CHARS_MAX),
+    tooltip: `${name}\n${facts.conflicts === 0 ? words : `${conflictWords(facts.conflicts)}. ${words}`}`.slice(
+      0,
+      TOOLTIP_CHARS_MAX,
+    ),
     items: [
       { kind: 'action', action: 'open', label: 'Open Ringleaf' },
       ...conflicts,

@@ -22,17 +22,46 @@ function teamFindings(facts: DoctorFacts): readonly Finding[] {
   const { team, quarantine } = facts;
   const found: Finding[] = [];
   if (team === null) {
-    found.push({ id: 'no-team', severity: 'note', layer: 'team', title: 'This device is in no team yet', seen: [], todo: ['Start a team, or join one with an invitation from a teammate.'] });
+    found.push({
+      id: 'no-team',
+      severity: 'note',
+      layer: 'team',
+      title: 'This device is in no team yet',
+      seen: [],
+      todo: ['Start a team, or join one with an invitation from a teammate.'],
+    });
   } else if (team.standing === 'removed') {
-    const by = team.removedBy === null ? 'It was removed from the team.' : `It was removed from the team by ${team.removedBy}.`;
-    found.push({ id: 'removed', severity: 'problem', layer: 'team', title: 'This device is no longer in its team', seen: [by], todo: ['Ask a teammate for a new invitation. What is here can still be read and exported.'] });
+    const by =
+      team.removedBy === null ? 'It was removed from the team.' : `It was removed from the team by ${team.removedBy}.`;
+    found.push({
+      id: 'removed',
+      severity: 'problem',
+      layer: 'team',
+      title: 'This device is no longer in its team',
+      seen: [by],
+      todo: ['Ask a teammate for a new invitation. What is here can still be read and exported.'],
+    });
   } else if (team.standing !== 'left' && othersIn(facts).length === 0) {
-    found.push({ id: 'alone', severity: 'note', layer: 'team', title: 'Nobody else is in the team', seen: ['So nothing is kept on a second device, and there is nobody to reach.'], todo: ['Invite another device under Team, or with "ringleaf invite".'] });
+    found.push({
+      id: 'alone',
+      severity: 'note',
+      layer: 'team',
+      title: 'Nobody else is in the team',
+      seen: ['So nothing is kept on a second device, and there is nobody to reach.'],
+      todo: ['Invite another device under Team, or with "ringleaf invite".'],
+    });
   }
   if (quarantine !== null) {
     found.push({
-      id: 'quarantined', severity: 'problem', layer: 'folder', title: 'This device takes no part in its team for now', seen: [quarantine],
-      todo: ['If the folder runs twice, stop one of the two; to keep both, start one with "ringleaf start --new-identity --join INVITE".', 'If it was put back from a backup, see that another device of the team is reached.'],
+      id: 'quarantined',
+      severity: 'problem',
+      layer: 'folder',
+      title: 'This device takes no part in its team for now',
+      seen: [quarantine],
+      todo: [
+        'If the folder runs twice, stop one of the two; to keep both, start one with "ringleaf start --new-identity --join INVITE".',
+        'If it was put back from a backup, see that another device of the team is reached.',
+      ],
     });
   }
   return found;
@@ -41,6 +70,9 @@ function teamFindings(facts: DoctorFacts): readonly Finding[] {
 function allWell(facts: DoctorFacts): Finding {
   const others = othersIn(facts);
   const reached = others.filter(({ liveness }) => liveness === 'alive').length;
-  const seen = others.length > 0 && hasPlace(facts) ? [`${reached} of ${count(others.length, 'other device')} ${reached === 1 ? 'is' : 'are'} reached.`] : [];
+  const seen =
+    others.length > 0 && hasPlace(facts)
+      ? [`${reached} of ${count(others.length, 'other device')} ${reached === 1 ? 'is' : 'are'} reached.`]
+      : [];
   return { id: 'all-well', severity: 'ok', layer: 'team', title: 'Nothing is wrong', seen, todo: [] };
 }

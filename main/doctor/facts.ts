@@ -12,8 +12,19 @@ export interface InterfaceFact {
 
 /** `p2p/libp2p/dial-failure.ts` says what each is. */
 export type DialOutcome =
-  | 'reached' | 'knocking' | 'turned-away' | 'silent' | 'other-peer' | 'not-ringleaf' | 'self'
-  | 'refused' | 'unreachable' | 'no-such-name' | 'timed-out' | 'no-address' | 'failed';
+  | 'reached'
+  | 'knocking'
+  | 'turned-away'
+  | 'silent'
+  | 'other-peer'
+  | 'not-ringleaf'
+  | 'self'
+  | 'refused'
+  | 'unreachable'
+  | 'no-such-name'
+  | 'timed-out'
+  | 'no-address'
+  | 'failed';
 
 export interface DialFact {
   /** The member that was to be reached, or that answered; `null`: nobody is known to be there. */
@@ -31,10 +42,19 @@ export interface DialFact {
 export interface NetworkSeen {
   readonly sinceMs: number;
   /** `deafOn`: addresses of this device's interfaces on which not even its own questions come back. */
-  readonly mdns: { readonly on: boolean; readonly heard: number; readonly lastAgoMs: number | null; readonly deafOn: readonly string[] };
+  readonly mdns: {
+    readonly on: boolean;
+    readonly heard: number;
+    readonly lastAgoMs: number | null;
+    readonly deafOn: readonly string[];
+  };
   readonly dials: readonly DialFact[];
   /** Members that do not let this device in, and say why. */
-  readonly refusals: readonly { readonly member: string; readonly reason: 'removed' | 'copy'; readonly agoMs: number }[];
+  readonly refusals: readonly {
+    readonly member: string;
+    readonly reason: 'removed' | 'copy';
+    readonly agoMs: number;
+  }[];
   /** Devices that knocked and are of another team. */
   readonly otherTeams: { readonly devices: number; readonly lastAgoMs: number | null };
 }
@@ -74,7 +94,12 @@ export interface DoctorFacts {
   /** `null`: this device is in no team, or was removed. */
   readonly network: NetworkFacts | null;
   /** `refused` are the records found damaged since the start that nobody reachable could mend. */
-  readonly disk: { readonly readOnly: string | null; readonly corruptRecords: number; readonly refusedRecords: number; readonly freeBytes: number | null };
+  readonly disk: {
+    readonly readOnly: string | null;
+    readonly corruptRecords: number;
+    readonly refusedRecords: number;
+    readonly freeBytes: number | null;
+  };
   /** One message for each other device that is low on disk space. */
   readonly lowPeerDisks?: readonly string[];
   /** Partitions that are still to be fetched, and keys that have moved since the start. */

@@ -63,7 +63,9 @@ function knock(path: string | undefined): Promise<FolderFacts['socket']> {
     };
     socket.setTimeout(KNOCK_MS, () => settle('silent'));
     socket.once('connect', () => settle('silent'));
-    socket.once('error', (error) => settle(codeIn(error) === 'ENOENT' ? 'missing' : codeIn(error) === 'EACCES' ? 'denied' : 'nobody'));
+    socket.once('error', (error) =>
+      settle(codeIn(error) === 'ENOENT' ? 'missing' : codeIn(error) === 'EACCES' ? 'denied' : 'nobody'),
+    );
   });
 }
 
@@ -73,7 +75,13 @@ async function lockState(path: string): Promise<Pick<FolderFacts, 'lock' | 'lock
     const refusal = await codeOf(open(path, 'r+').then((file) => file.close()));
     return { lock: refusal === 'EBUSY' ? 'held' : 'free', lockedBy: null };
   }
-  const [locks, inode] = await Promise.all([readFile('/proc/locks', 'utf8').catch(() => null), stat(path).then(({ ino }) => ino, () => null)]);
+  const [locks, inode] = await Promise.all([
+    readFile('/proc/locks', 'utf8').catch(() => null),
+    stat(path).then(
+      ({ ino }) => ino,
+      () => null,
+    ),
+  ]);
   if (inode === null) return { lock: 'free', lockedBy: null };
   if (locks === null) return { lock: 'unknown', lockedBy: null };
   const held = new RegExp(` WRITE +(\\d+) [0-9a-f]+:[0-9a-f]+:${inode} `).exec(locks);

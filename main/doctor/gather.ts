@@ -22,7 +22,8 @@ async function memberFacts(backend: Backend): Promise<DoctorFacts> {
   return {
     release: backend.version,
     platform: process.platform,
-    team: membership === undefined ? null : { standing: membership.status, removedBy: membership.removed?.byName ?? null },
+    team:
+      membership === undefined ? null : { standing: membership.status, removedBy: membership.removed?.byName ?? null },
     quarantine: engine?.condition().quarantine ?? null,
     interfaces: interfacesNow(),
     listen: backend.listen(),
@@ -36,19 +37,21 @@ async function memberFacts(backend: Backend): Promise<DoctorFacts> {
 }
 
 function membersOf(backend: Backend): readonly MemberFact[] {
-  return (backend.engine()?.members() ?? []).map(({ record, liveness, lastHeardMs, address, roundTripMs, clockOffsetMs, release }) => ({
-    memberId: record.member,
-    name: record.name,
-    self: record.member === backend.memberId,
-    machine: record.machine,
-    status: record.status,
-    liveness,
-    lastHeardMs: lastHeardMs ?? null,
-    addresses: [...new Set([...record.addresses, ...(address === undefined ? [] : [address])])],
-    roundTripMs: roundTripMs ?? null,
-    clockOffsetMs: clockOffsetMs ?? null,
-    release: release ?? null,
-  }));
+  return (backend.engine()?.members() ?? []).map(
+    ({ record, liveness, lastHeardMs, address, roundTripMs, clockOffsetMs, release }) => ({
+      memberId: record.member,
+      name: record.name,
+      self: record.member === backend.memberId,
+      machine: record.machine,
+      status: record.status,
+      liveness,
+      lastHeardMs: lastHeardMs ?? null,
+      addresses: [...new Set([...record.addresses, ...(address === undefined ? [] : [address])])],
+      roundTripMs: roundTripMs ?? null,
+      clockOffsetMs: clockOffsetMs ?? null,
+      release: release ?? null,
+    }),
+  );
 }
 
 /** Free space of a folder's disk, as this user may use it; `null` when that cannot be told. */
@@ -63,7 +66,12 @@ export async function freeBytesOf(folder: string): Promise<number | null> {
 
 function interfacesNow(): readonly InterfaceFact[] {
   const all = Object.entries(networkInterfaces()).flatMap(([name, addresses = []]) =>
-    addresses.map(({ address, cidr, internal }) => ({ name, address, prefix: Number(cidr?.split('/')[1] ?? Number.NaN), internal })),
+    addresses.map(({ address, cidr, internal }) => ({
+      name,
+      address,
+      prefix: Number(cidr?.split('/')[1] ?? Number.NaN),
+      internal,
+    })),
   );
   return all.filter(({ prefix }) => Number.isInteger(prefix)).slice(0, INTERFACES_MAX);
 }

@@ -4,7 +4,20 @@ import type { DialOutcome, DoctorFacts, FolderFacts } from './facts.ts';
 export type Severity = 'ok' | 'note' | 'warning' | 'problem';
 
 /** Where it fails, from the device outwards. */
-export type Layer = 'process' | 'folder' | 'disk' | 'team' | 'network' | 'vpn' | 'mdns' | 'firewall' | 'address' | 'admission' | 'clock' | 'sync' | 'release';
+export type Layer =
+  | 'process'
+  | 'folder'
+  | 'disk'
+  | 'team'
+  | 'network'
+  | 'vpn'
+  | 'mdns'
+  | 'firewall'
+  | 'address'
+  | 'admission'
+  | 'clock'
+  | 'sync'
+  | 'release';
 
 export interface Finding {
   /** Stable: for programs. */

@@ -15,12 +15,16 @@ export function isLoopback(ip: string): boolean {
 }
 
 export function tunnels(interfaces: readonly InterfaceFact[]): readonly string[] {
-  return [...new Set(interfaces.filter(({ internal, name }) => !internal && TUNNEL.test(name)).map(({ name }) => name))];
+  return [
+    ...new Set(interfaces.filter(({ internal, name }) => !internal && TUNNEL.test(name)).map(({ name }) => name)),
+  ];
 }
 
 /** True when none of the addresses is in a subnet of this device, and there are any to go by. */
 export function isElsewhere(addresses: readonly string[], interfaces: readonly InterfaceFact[]): boolean {
-  const ips = addresses.map(ipOf).filter((ip) => ip !== undefined && !isLoopback(ip) && !isLinkLocal(ip)) as readonly string[];
+  const ips = addresses
+    .map(ipOf)
+    .filter((ip) => ip !== undefined && !isLoopback(ip) && !isLinkLocal(ip)) as readonly string[];
   const here = subnetsOf(interfaces);
   return ips.length > 0 && here !== undefined && !ips.some((ip) => here.check(ip, familyOf(ip)));
 }

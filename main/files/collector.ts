@@ -65,7 +65,8 @@ export class Collector {
     const unused: string[] = [];
     const failures: unknown[] = [];
     // A file that cannot be looked at now must not hold up those behind it.
-    const attempt = (work: () => Promise<void>): Promise<void> => work().catch((error: unknown) => void failures.push(error));
+    const attempt = (work: () => Promise<void>): Promise<void> =>
+      work().catch((error: unknown) => void failures.push(error));
     for await (const id of parts.files()) {
       if (this.#stopped.signal.aborted) return;
       if (!this.#isMine(id)) continue;
@@ -83,14 +84,20 @@ export class Collector {
         else if (await this.#isUnused(id)) await parts.drop(id);
       });
     }
-    if (failures.length > 0) this.#init.log('warn', 'Some files could not be looked at; it is tried again.', { files: failures.length, err: failures[0] });
+    if (failures.length > 0)
+      this.#init.log('warn', 'Some files could not be looked at; it is tried again.', {
+        files: failures.length,
+        err: failures[0],
+      });
   }
 
   async #goOn(): Promise<void> {
     for (let waitMs = FIRST_MS; !this.#stopped.signal.aborted; waitMs = HOUR_MS) {
       await this.#rest(waitMs);
       if (this.#stopped.signal.aborted) return;
-      await this.sweep().catch((error: unknown) => this.#init.log('warn', 'Files could not be looked through; it is tried again.', { err: error }));
+      await this.sweep().catch((error: unknown) =>
+        this.#init.log('warn', 'Files could not be looked through; it is tried again.', { err: error }),
+      );
     }
   }
 
@@ -98,8 +105,14 @@ export class Collector {
   async #isUnused(id: string): Promise<boolean> {
     const { engine, parts } = this.#init;
     const owners = await parts.owners(id);
-    const isThere = ({ record, liveness }: ReturnType<Engine['members']>[number]): boolean => GONE.has(record.status) || liveness === 'alive' || record.member === this.#init.self;
-    const absent = new Set(engine.members().filter((member) => !isThere(member)).map(({ record }) => record.member));
+    const isThere = ({ record, liveness }: ReturnType<Engine['members']>[number]): boolean =>
+      GONE.has(record.status) || liveness === 'alive' || record.member === this.#init.self;
+    const absent = new Set(
+      engine
+        .members()
+        .filter((member) => !isThere(member))
+        .map(({ record }) => record.member),
+    );
     for (const owner of owners) if (await this.#isKept(id, owner, absent)) return false;
     if (owners.length === 0 || absent.size > UNHEARD_MAX) return false;
     let isUnused = true;
@@ -124,18 +137,35 @@ export class Collector {
     const { engine, parts } = this.#init;
     const { bucket, key, state } = owner;
     if (state === 'coming' && this.#ageMs(owner) < COMING_MS) return true;
-    const has = ({ value, contentType }: { readonly value: Uint8Array | undefined; readonly contentType: string }): boolean => (value && decodeManifest(value, contentType)?.id) === id;
-    const { siblings } = expect(await executePatiently(engine, { kind: 'get', bucket, key, r: 'quorum', acceptsMiss: true }), 'read');
+    const has = ({
+      value,
+      contentType,
+    }: {
+      readonly value: Uint8Array | undefined;
+      readonly contentType: string;
+    }): boolean => (value && decodeManifest(value, contentType)?.id) === id;
+    const { siblings } = expect(
+      await executePatiently(engine, { kind: 'get', bucket, key, r: 'quorum', acceptsMiss: true }),
+      'read',
+    );
     const isThere = siblings.some(has) || (await this.#isInHistory({ bucket, key }, has, absent));
     if (isThere && state === 'unused') await parts.claim(id, { bucket, key }, 'kept');
     return isThere;
   }
 
-  async #isInHistory(name: KeyName, has: (version: { readonly value: Uint8Array | undefined; readonly contentType: string }) => boolean, absent: Set<string>): Promise<boolean> {
+  async #isInHistory(
+    name: KeyName,
+    has: (version: { readonly value: Uint8Array | undefined; readonly contentType: string }) => boolean,
+    absent: Set<string>,
+  ): Promise<boolean> {
     const outcome = await executePatiently(this.#init.engine, { kind: 'history', ...name, withOlder: true });
     // Those who are there know nothing of the key any more, not even its deletion.
     const isForgotten = outcome.kind === 'unreachable' && (outcome.silent?.length ?? 0) > 0;
-    const { versions, silent = [], isWhole } = isForgotten ? { ...outcome, versions: [], isWhole: true } : expect(outcome, 'history');
+    const {
+      versions,
+      silent = [],
+      isWhole,
+    } = isForgotten ? { ...outcome, versions: [], isWhole: true } : expect(outcome, 'history');
     for (const member of silent) absent.add(member);
     return versions.some(has) || !isWhole;
   }
@@ -147,11 +177,22 @@ export class Collector {
     const { buckets } = expect(await executePatiently(engine, { kind: 'buckets' }), 'buckets');
     for (const bucket of buckets.filter((name) => name !== PARTS_BUCKET)) {
       const read = async (key: string): Promise<readonly string[]> => {
-        const { siblings } = expect(await executePatiently(engine, { kind: 'get', bucket, key, acceptsMiss: false }), 'read');
+        const { siblings } = expect(
+          await executePatiently(engine, { kind: 'get', bucket, key, acceptsMiss: false }),
+          'read',
+        );
         return siblings.flatMap(({ value, contentType }) => (value && decodeManifest(value, contentType)?.id) ?? []);
       };
-      const only = ({ contentType, siblings }: { readonly contentType: string; readonly siblings: number }): boolean => isFileType(contentType) || siblings > 1;
-      for await (const { key, found: files } of everyKey(engine, { bucket, withDeleted: false, acceptsStale: false, mustHearAll: false, only, read })) {
+      const only = ({ contentType, siblings }: { readonly contentType: string; readonly siblings: number }): boolean =>
+        isFileType(contentType) || siblings > 1;
+      for await (const { key, found: files } of everyKey(engine, {
+        bucket,
+        withDeleted: false,
+        acceptsStale: false,
+        mustHearAll: false,
+        only,
+        read,
+      })) {
         for (const id of files) if (ids.has(id)) found.set(id, { bucket, key });
       }
     }
@@ -162,7 +203,10 @@ export class Collector {
     const { engine, self, wallMs } = this.#init;
     const turn = Math.floor(wallMs() / HOUR_MS);
     const alive = engine.members().filter(({ record, liveness }) => record.status === 'up' && liveness === 'alive');
-    const ranked = alive.map(({ record: { member } }) => ({ member, rank: createHash('sha256').update(`${id} ${turn} ${member}`).digest('hex') }));
+    const ranked = alive.map(({ record: { member } }) => ({
+      member,
+      rank: createHash('sha256').update(`${id} ${turn} ${member}`).digest('hex'),
+    }));
     return ranked.toSorted((a, b) => (a.rank < b.rank ? -1 : 1))[0]?.member === self;
   }
 

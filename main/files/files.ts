@@ -99,37 +99,76 @@ export class Files {
   }
 
   /** @returns its hash. @throws ApiError `BAD_REQUEST`, `NOT_FOUND`, `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`. */
-  async storePart(name: KeyName, { uploadId, fileId, index, bytes, ...w }: OfUpload & { readonly index: number; readonly bytes: Uint8Array; readonly w?: 'any' }): Promise<Buffer> {
-    if (bytes.length === 0 || bytes.length > PART_BYTES) throw new ApiError('BAD_REQUEST', `bytes: a part has 1 to ${PART_BYTES}`);
+  async storePart(
+    name: KeyName,
+    {
+      uploadId,
+      fileId,
+      index,
+      bytes,
+      ...w
+    }: OfUpload & { readonly index: number; readonly bytes: Uint8Array; readonly w?: 'any' },
+  ): Promise<Buffer> {
+    if (bytes.length === 0 || bytes.length > PART_BYTES)
+      throw new ApiError('BAD_REQUEST', `bytes: a part has 1 to ${PART_BYTES}`);
     const hash = sha256(bytes);
-    await this.#writePart(await this.#idOf(name, { uploadId, fileId }), { index, bytes, hash }, { ...w, isAwaited: false });
+    await this.#writePart(
+      await this.#idOf(name, { uploadId, fileId }),
+      { index, bytes, hash },
+      { ...w, isAwaited: false },
+    );
     return hash;
   }
 
   /** The record to put under the key of an upload whose parts are all there. @throws ApiError `BAD_REQUEST`, `NOT_FOUND`. */
-  async recordOf(name: KeyName, { uploadId, fileId, size, contentType, hashes }: OfUpload & { readonly size: number; readonly contentType: string; readonly hashes: readonly Buffer[] }): Promise<FileRecord> {
+  async recordOf(
+    name: KeyName,
+    {
+      uploadId,
+      fileId,
+      size,
+      contentType,
+      hashes,
+    }: OfUpload & { readonly size: number; readonly contentType: string; readonly hashes: readonly Buffer[] },
+  ): Promise<FileRecord> {
     checkFileSize(size);
-    if (hashes.length !== Math.ceil(size / PART_BYTES)) throw new ApiError('BAD_REQUEST', `hashes: a file of ${size} bytes has ${Math.ceil(size / PART_BYTES)} parts`);
-    return recordOf({ id: await this.#idOf(name, { uploadId, fileId }), size, contentType, partBytes: PART_BYTES, hashes });
+    if (hashes.length !== Math.ceil(size / PART_BYTES))
+      throw new ApiError('BAD_REQUEST', `hashes: a file of ${size} bytes has ${Math.ceil(size / PART_BYTES)} parts`);
+    return recordOf({
+      id: await this.#idOf(name, { uploadId, fileId }),
+      size,
+      contentType,
+      partBytes: PART_BYTES,
+      hashes,
+    });
   }
 
   /** @throws ApiError `VALUE_TOO_LARGE`, `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`, `BAD_REQUEST`. */
   async store(incoming: Incoming, body: AsyncIterable<Buffer>): Promise<FileRecord> {
     const { uploadId, from = 0, size: told } = incoming;
     const bytesMax = await this.folders.mustFit(incoming, told ?? 0);
-    const { id, parts: known } = uploadId === undefined ? { id: newId(), parts: [] } : await this.#resume(incoming, uploadId);
+    const { id, parts: known } =
+      uploadId === undefined ? { id: newId(), parts: [] } : await this.#resume(incoming, uploadId);
     if (told !== undefined) await this.#mustFit(told - bytesOf(known));
     const before = from === 0 ? [] : partsBefore(known, from);
     await this.parts.claim(id, incoming, 'coming');
     const written = await this.#write(id, { incoming, before, known, bytesMax }, body).catch((error: unknown) => {
       // Nobody can go on with an upload that has no name, or has no room. If the key has the file already, the collector sees it.
-      if (uploadId === undefined || (error instanceof ApiError && error.code === 'VALUE_TOO_LARGE')) void quiet(this.parts.claim(id, incoming, 'unused'));
+      if (uploadId === undefined || (error instanceof ApiError && error.code === 'VALUE_TOO_LARGE'))
+        void quiet(this.parts.claim(id, incoming, 'unused'));
       throw error;
     });
     const all = [...before, ...written];
     const size = all.reduce((sum, part) => sum + part.size, 0);
-    if (told !== undefined && size !== told) throw new ApiError('BAD_REQUEST', `The body has ended after ${size} of ${told} bytes.`);
-    return recordOf({ id, size, contentType: incoming.contentType, partBytes: PART_BYTES, hashes: all.map(({ hash }) => hash) });
+    if (told !== undefined && size !== told)
+      throw new ApiError('BAD_REQUEST', `The body has ended after ${size} of ${told} bytes.`);
+    return recordOf({
+      id,
+      size,
+      contentType: incoming.contentType,
+      partBytes: PART_BYTES,
+      hashes: all.map(({ hash }) => hash),
+    });
   }
 
   /** Bytes of a file from `start` to before `end`. @throws ApiError `QUORUM_UNREACHABLE`. */
@@ -145,7 +184,8 @@ export class Files {
       const until = index === first ? first + 1 : Math.min(last, index + READ_AHEAD);
       for (; next < until; next += 1) ahead.push(quiet(this.parts.read(manifest, next, next > first)));
       const part = await ahead.shift();
-      if (part !== undefined) yield part.subarray(Math.max(0, start - index * partBytes), Math.max(0, end - index * partBytes));
+      if (part !== undefined)
+        yield part.subarray(Math.max(0, start - index * partBytes), Math.max(0, end - index * partBytes));
     }
   }
 
@@ -154,7 +194,11 @@ export class Files {
    * @throws ApiError `NOT_FOUND` where its parts are gone: a file that nobody could open must not look like one.
    * `QUORUM_UNREACHABLE` where a part of an upload has too few copies, unless `w` is `any`.
    */
-  async keep({ w, ...name }: KeyName & { readonly w?: unknown }, manifest: Manifest, put: () => Promise<WriteResult>): Promise<WriteResult> {
+  async keep(
+    { w, ...name }: KeyName & { readonly w?: unknown },
+    manifest: Manifest,
+    put: () => Promise<WriteResult>,
+  ): Promise<WriteResult> {
     const owner = await this.parts.claimOf(manifest.id, name);
     if (owner === undefined || owner.state === 'unused') {
       await this.parts.claim(manifest.id, name, 'coming');
@@ -184,7 +228,8 @@ export class Files {
 
   async #idOf(name: KeyName, { uploadId, fileId }: OfUpload): Promise<string> {
     const id = fileId ?? (await this.parts.inUse(name, startOfUpload(name, uploadId)));
-    if (id === undefined) throw new ApiError('NOT_FOUND', 'Nobody has begun this upload, or it has expired: begin it again.');
+    if (id === undefined)
+      throw new ApiError('NOT_FOUND', 'Nobody has begun this upload, or it has expired: begin it again.');
     return id;
   }
 
@@ -194,7 +239,21 @@ export class Files {
     if (writing.w === undefined) this.#copies.note(id, part);
   }
 
-  async #write(id: string, { incoming, before, known, bytesMax }: { readonly incoming: Incoming; readonly before: readonly KnownPart[]; readonly known: readonly KnownPart[]; readonly bytesMax: number }, body: AsyncIterable<Buffer>): Promise<readonly KnownPart[]> {
+  async #write(
+    id: string,
+    {
+      incoming,
+      before,
+      known,
+      bytesMax,
+    }: {
+      readonly incoming: Incoming;
+      readonly before: readonly KnownPart[];
+      readonly known: readonly KnownPart[];
+      readonly bytesMax: number;
+    },
+    body: AsyncIterable<Buffer>,
+  ): Promise<readonly KnownPart[]> {
     const there = new Set(known.map(nameOf));
     const written: KnownPart[] = [];
     const underWay = new Set<Promise<void>>();
@@ -210,7 +269,9 @@ export class Files {
       const part = { index: before.length + written.length, bytes: piece, hash: sha256(piece) };
       written.push({ index: part.index, size: piece.length, hash: part.hash });
       if (there.has(nameOf(part))) continue;
-      const writing = quiet(this.#writePart(id, part, { ...w, isAwaited: written.length > 1 }).then(() => void underWay.delete(writing)));
+      const writing = quiet(
+        this.#writePart(id, part, { ...w, isAwaited: written.length > 1 }).then(() => void underWay.delete(writing)),
+      );
       underWay.add(writing);
       while (underWay.size >= WRITTEN_AT_ONCE) await Promise.race(underWay);
     }
@@ -219,12 +280,17 @@ export class Files {
   }
 
   async #mustHaveRoom(): Promise<void> {
-    if ((await this.#roomBytes()) <= 0) throw new ApiError('VALUE_TOO_LARGE', 'The disk of this device has no room for the rest of the file.');
+    if ((await this.#roomBytes()) <= 0)
+      throw new ApiError('VALUE_TOO_LARGE', 'The disk of this device has no room for the rest of the file.');
   }
 
   async #mustFit(bytes: number): Promise<void> {
     const room = await this.#roomBytes();
-    if (bytes > room) throw new ApiError('VALUE_TOO_LARGE', `The file needs ${inMebibytes(bytes)} MiB. The disk of this device has room for ${inMebibytes(Math.max(0, room))} MiB.`);
+    if (bytes > room)
+      throw new ApiError(
+        'VALUE_TOO_LARGE',
+        `The file needs ${inMebibytes(bytes)} MiB. The disk of this device has room for ${inMebibytes(Math.max(0, room))} MiB.`,
+      );
   }
 }
 
@@ -239,7 +305,11 @@ function recordOf(manifest: Manifest): FileRecord {
 
 function tooFewCopies({ hashes }: Manifest, { index, needed, holders }: ScarcePart): ApiError {
   const facts = { needed, acks: holders.length, durable: holders.length };
-  return new ApiError('QUORUM_UNREACHABLE', `Part ${index + 1} of ${hashes.length} of this file has ${holders.length} of ${needed} copies so far. Another attempt goes on from there.`, facts);
+  return new ApiError(
+    'QUORUM_UNREACHABLE',
+    `Part ${index + 1} of ${hashes.length} of this file has ${holders.length} of ${needed} copies so far. Another attempt goes on from there.`,
+    facts,
+  );
 }
 
 /** A file has no more copies than the part with the fewest. */
@@ -263,7 +333,9 @@ function startOfUpload({ bucket, key }: KeyName, uploadId: string): string {
 
 /** Whole parts without a gap, up to the first place with several: only who has the file knows which of them is its own. */
 function fromStart(parts: readonly KnownPart[]): readonly KnownPart[] {
-  const end = parts.findIndex(({ index, size }, at) => index !== at || size !== PART_BYTES || parts[at + 1]?.index === at);
+  const end = parts.findIndex(
+    ({ index, size }, at) => index !== at || size !== PART_BYTES || parts[at + 1]?.index === at,
+  );
   return end < 0 ? parts : parts.slice(0, end);
 }
 
@@ -272,7 +344,10 @@ function partsBefore(known: readonly KnownPart[], from: number): readonly KnownP
   const parts = fromStart(known);
   const count = from / PART_BYTES;
   if (Number.isInteger(count) && count <= parts.length) return parts.slice(0, count);
-  throw new ApiError('BAD_REQUEST', `Content-Range: go on at a multiple of ${PART_BYTES} bytes, and at ${parts.length * PART_BYTES} at most.`);
+  throw new ApiError(
+    'BAD_REQUEST',
+    `Content-Range: go on at a multiple of ${PART_BYTES} bytes, and at ${parts.length * PART_BYTES} at most.`,
+  );
 }
 
 /** Whoever waits for it hears of a failure; nobody may be waiting yet, or any more. */

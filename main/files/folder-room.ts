@@ -44,7 +44,11 @@ export class FolderRoom {
     const bytesMax = await this.#limitOf(name.bucket);
     if (bytesMax === null) return Infinity;
     const room = Math.max(0, bytesMax - (await this.#bytesIn(name)));
-    if (size > room) throw new ApiError('VALUE_TOO_LARGE', `"${name.bucket}" may have ${inMegabytes(bytesMax)} MB of files. There is room for ${inMegabytes(room)} MB, and this file has ${inMegabytes(size)} MB.`);
+    if (size > room)
+      throw new ApiError(
+        'VALUE_TOO_LARGE',
+        `"${name.bucket}" may have ${inMegabytes(bytesMax)} MB of files. There is room for ${inMegabytes(room)} MB, and this file has ${inMegabytes(size)} MB.`,
+      );
     return room;
   }
 

@@ -67,9 +67,12 @@ export function decodeManifest(value: Uint8Array, storedType: string): Manifest 
   const partBytes = bytes.readUInt32BE((at += SIZE_BYTES));
   const typeLength = bytes.readUInt16BE((at += PART_SIZE_BYTES));
   const contentType = bytes.toString('latin1', (at += TYPE_LENGTH_BYTES), (at += typeLength));
-  const isSound = size <= FILE_BYTES_MAX && partBytes >= 1 && partBytes <= VALUE_BYTES_MAX && PRINTABLE.test(contentType);
+  const isSound =
+    size <= FILE_BYTES_MAX && partBytes >= 1 && partBytes <= VALUE_BYTES_MAX && PRINTABLE.test(contentType);
   if (!isSound || bytes.length - at !== HASH_BYTES * Math.ceil(size / partBytes)) return undefined;
-  const hashes = Array.from({ length: (bytes.length - at) / HASH_BYTES }, (_, part) => bytes.subarray(at + part * HASH_BYTES, at + (part + 1) * HASH_BYTES));
+  const hashes = Array.from({ length: (bytes.length - at) / HASH_BYTES }, (_, part) =>
+    bytes.subarray(at + part * HASH_BYTES, at + (part + 1) * HASH_BYTES),
+  );
   return { id, size, contentType, partBytes, hashes };
 }
 

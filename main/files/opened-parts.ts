@@ -75,7 +75,9 @@ export class OpenedParts {
   async #load(): Promise<Set<string>> {
     // Of a team that this device has left. A folder that cannot be deleted is in nobody's way.
     const teams = await readdir(join(this.#init.dataDir, DIR)).catch(() => []);
-    for (const team of teams) if (team !== this.#init.team) await rm(join(this.#init.dataDir, DIR, team), { recursive: true, force: true }).catch(() => undefined);
+    for (const team of teams)
+      if (team !== this.#init.team)
+        await rm(join(this.#init.dataDir, DIR, team), { recursive: true, force: true }).catch(() => undefined);
     return new Set(await readdir(this.#dir).catch(() => []));
   }
 
@@ -94,8 +96,21 @@ export class OpenedParts {
   async #sizeOf(id: string): Promise<{ readonly bytes: number; readonly usedMs: number }> {
     const dir = join(this.#dir, id);
     const parts = await readdir(dir).catch(() => []);
-    const sizes = await Promise.all(parts.map((part) => stat(join(dir, part)).then(({ size }) => size, () => 0)));
-    return { bytes: sizes.reduce((sum, size) => sum + size, 0), usedMs: await stat(dir).then(({ mtimeMs }) => mtimeMs, () => 0) };
+    const sizes = await Promise.all(
+      parts.map((part) =>
+        stat(join(dir, part)).then(
+          ({ size }) => size,
+          () => 0,
+        ),
+      ),
+    );
+    return {
+      bytes: sizes.reduce((sum, size) => sum + size, 0),
+      usedMs: await stat(dir).then(
+        ({ mtimeMs }) => mtimeMs,
+        () => 0,
+      ),
+    };
   }
 
   #pathOf(id: string, index: number): string {

@@ -54,13 +54,19 @@ export class PartCopies {
       const needed = Math.max(usual, Math.min(least, owners));
       if (holders.length < needed) {
         if (w === 'any' || performance.now() > untilMs) return { index, needed, holders };
-        await this.#parts.write(id, { index, hash, bytes: await this.#parts.read(manifest, index, false) }, { isAwaited: false, w: needed });
+        await this.#parts.write(
+          id,
+          { index, hash, bytes: await this.#parts.read(manifest, index, false) },
+          { isAwaited: false, w: needed },
+        );
       }
       this.note(id, { index, hash });
       return undefined;
     };
     for (let first = 0; first < hashes.length; first += AT_ONCE) {
-      const looked = await Promise.all(hashes.slice(first, first + AT_ONCE).map((hash, at) => completeOne(first + at, hash)));
+      const looked = await Promise.all(
+        hashes.slice(first, first + AT_ONCE).map((hash, at) => completeOne(first + at, hash)),
+      );
       const scarce = looked.find((one) => one !== undefined);
       if (scarce !== undefined) return scarce;
     }

@@ -74,7 +74,12 @@ const GOING_AGAIN_MS = 200;
 /** A member that restarts, or a Wi-Fi that changes, is back within that time. */
 const WAITS_MS: readonly number[] = [500, 1_000, 2_000, 4_000, 8_000];
 
-const OWNER = v.object({ bucket: v.string(), key: v.string(), state: v.picklist(['coming', 'kept', 'unused']), unheard: v.optional(v.array(v.string())) });
+const OWNER = v.object({
+  bucket: v.string(),
+  key: v.string(),
+  state: v.picklist(['coming', 'kept', 'unused']),
+  unheard: v.optional(v.array(v.string())),
+});
 const SETTINGS = { resolution: 'lww', historyVersions: 0 } as const;
 
 export class Parts {
@@ -91,7 +96,10 @@ export class Parts {
 
   /** @throws ApiError `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`. */
   async write(id: string, { index, bytes, hash }: NewPart, { isAwaited, ...w }: Writing): Promise<void> {
-    await this.#put({ key: partKey(id, index, hash), value: bytes, contentType: PART_TYPE, ...w }, isAwaited ? WAITS_MS : []);
+    await this.#put(
+      { key: partKey(id, index, hash), value: bytes, contentType: PART_TYPE, ...w },
+      isAwaited ? WAITS_MS : [],
+    );
   }
 
   /**
@@ -104,21 +112,34 @@ export class Parts {
     const isGood = (bytes: Uint8Array): boolean => hash.equals(sha256(bytes));
     const opened = await this.#kept?.opened.read(id, index);
     if (opened !== undefined && isGood(opened)) return opened;
-    const command = { kind: 'get', bucket: PARTS_BUCKET, key: partKey(id, index, hash), r: 'one', timeoutMs: PART_TIMEOUT_MS } as const;
-    const ask = (isHere: boolean): Promise<Outcome> => this.#again(this.#reads, { ...command, isHere }, isAwaited ? WAITS_MS : []);
+    const command = {
+      kind: 'get',
+      bucket: PARTS_BUCKET,
+      key: partKey(id, index, hash),
+      r: 'one',
+      timeoutMs: PART_TIMEOUT_MS,
+    } as const;
+    const ask = (isHere: boolean): Promise<Outcome> =>
+      this.#again(this.#reads, { ...command, isHere }, isAwaited ? WAITS_MS : []);
     // A part never changes: where this device has it, its hash says enough, and nobody else is asked.
     const first = await ask(true);
     const isOther = first.kind === 'read' && !first.siblings.some(({ value }) => value !== undefined && isGood(value));
     const outcome = isOther ? await ask(false) : first;
     const of = `Part ${index + 1} of ${hashes.length} of this file`;
-    if (outcome.kind === 'unreachable') throw new ApiError('QUORUM_UNREACHABLE', `${of} ${this.#whereabouts(outcome.silent ?? [])}`, factsOf(outcome));
+    if (outcome.kind === 'unreachable')
+      throw new ApiError('QUORUM_UNREACHABLE', `${of} ${this.#whereabouts(outcome.silent ?? [])}`, factsOf(outcome));
     const { siblings, replies } = expect(outcome, 'read');
     const good = siblings.find(({ value }) => value !== undefined && isGood(value))?.value;
     if (good !== undefined) {
-      if (this.#kept !== undefined && !replies.some(({ member }) => member === this.#kept?.self)) await this.#kept.opened.keep(id, index, good);
+      if (this.#kept !== undefined && !replies.some(({ member }) => member === this.#kept?.self))
+        await this.#kept.opened.keep(id, index, good);
       return Buffer.from(good.buffer, good.byteOffset, good.byteLength);
     }
-    throw new ApiError('QUORUM_UNREACHABLE', `${of} is on none of the devices that can be reached now.`, { needed: 1, acks: 0, durable: 0 });
+    throw new ApiError('QUORUM_UNREACHABLE', `${of} is on none of the devices that can be reached now.`, {
+      needed: 1,
+      acks: 0,
+      durable: 0,
+    });
   }
 
   /** The parts of a file that are there, in order; several at one place if it has changed. `isWhole`: nobody who may have more was away. */
@@ -137,15 +158,23 @@ export class Parts {
     const { parts, isWhole } = await this.known(id);
     const there = new Set(parts.map(({ index, hash }) => partKey(id, index, hash)));
     const lacking = hashes.findIndex((hash, index) => !there.has(partKey(id, index, hash)));
-    if (isWhole && lacking >= 0) throw new ApiError('NOT_FOUND', `Part ${lacking + 1} of ${hashes.length} of this file is no longer there.`);
+    if (isWhole && lacking >= 0)
+      throw new ApiError('NOT_FOUND', `Part ${lacking + 1} of ${hashes.length} of this file is no longer there.`);
   }
 
   /** Devices that have a part, of those that answer, how many of them a write of it asks for, and how many are to keep it. */
-  async copiesOf(id: string, { index, hash }: Pick<KnownPart, 'index' | 'hash'>): Promise<{ readonly needed: number; readonly owners: number; readonly holders: readonly string[] }> {
+  async copiesOf(
+    id: string,
+    { index, hash }: Pick<KnownPart, 'index' | 'hash'>,
+  ): Promise<{ readonly needed: number; readonly owners: number; readonly holders: readonly string[] }> {
     const placement = { kind: 'placement', bucket: PARTS_BUCKET, key: partKey(id, index, hash) } as const;
     const { primaries, holders, dots } = expect(await executePatiently(this.#engine, placement), 'placed');
     const current = holders.filter((holder) => holder.dots.some((dot) => dots.includes(dot)));
-    return { needed: Math.floor(primaries.length / 2) + 1, owners: primaries.length, holders: current.map(({ member }) => member) };
+    return {
+      needed: Math.floor(primaries.length / 2) + 1,
+      owners: primaries.length,
+      holders: current.map(({ member }) => member),
+    };
   }
 
   /** Says what a key has to do with this file. */
@@ -175,7 +204,9 @@ export class Parts {
     const part = { key, value, contentType };
     const command = { kind: 'get', bucket: PARTS_BUCKET, key } as const;
     const outcome = await executePatiently(this.#engine, command);
-    const isThere = (found: Outcome): boolean => found.kind === 'read' && found.siblings.some((one) => one.value !== undefined && Buffer.compare(one.value, value) === 0);
+    const isThere = (found: Outcome): boolean =>
+      found.kind === 'read' &&
+      found.siblings.some((one) => one.value !== undefined && Buffer.compare(one.value, value) === 0);
     if (alone === undefined || outcome.kind !== 'unreachable') {
       if (!isThere(expect(outcome, 'read'))) await this.#put(part, WAITS_MS);
     } else if (!isThere(await executePatiently(this.#engine, { ...command, r: 'one' }))) {
@@ -214,7 +245,8 @@ export class Parts {
 
   /** Whether enough devices are there to know that nobody has noted anything of a file: then nobody deletes its parts. */
   async isUnknown(id: string): Promise<boolean> {
-    for await (const { entries, isWhole } of this.#pages(`file/${id}/`)) if (entries.length > 0 || !isWhole) return false;
+    for await (const { entries, isWhole } of this.#pages(`file/${id}/`))
+      if (entries.length > 0 || !isWhole) return false;
     return true;
   }
 
@@ -233,7 +265,9 @@ export class Parts {
   async idUnder({ bucket, key }: KeyName, starts: readonly string[]): Promise<string | undefined> {
     const outcome = await executePatiently(this.#engine, { kind: 'get', bucket, key, r: 'one', acceptsMiss: true });
     if (outcome.kind !== 'read') return undefined;
-    const ids = outcome.siblings.flatMap(({ value, contentType }) => (value && decodeManifest(value, contentType)?.id) ?? []);
+    const ids = outcome.siblings.flatMap(
+      ({ value, contentType }) => (value && decodeManifest(value, contentType)?.id) ?? [],
+    );
     return starts.flatMap((start) => ids.filter((id) => id.startsWith(start)))[0];
   }
 
@@ -277,14 +311,16 @@ export class Parts {
     // First: a file that is kept for nothing any more is never looked at again, and this note would stay.
     await this.#delete(goingKey(id));
     for await (const { entries } of this.#pages(`file/${id}/`)) {
-      for (const { key } of entries) if ((await this.#ownersUnder(key)).every(({ state }) => state === 'unused')) await this.#delete(key);
+      for (const { key } of entries)
+        if ((await this.#ownersUnder(key)).every(({ state }) => state === 'unused')) await this.#delete(key);
     }
   }
 
   /** After a file was taken into use: a deletion that has not seen that has begun by then. */
   async notGoing(id: string): Promise<void> {
     const untilMs = performance.now() + GOING_MS;
-    while ((await this.noted(goingKey(id))) !== undefined && performance.now() < untilMs) await sleep(GOING_AGAIN_MS, undefined, { ref: false });
+    while ((await this.noted(goingKey(id))) !== undefined && performance.now() < untilMs)
+      await sleep(GOING_AGAIN_MS, undefined, { ref: false });
   }
 
   async #delete(key: string): Promise<void> {
@@ -294,7 +330,10 @@ export class Parts {
   async #setUp(): Promise<void> {
     const { resolution, historyVersions } = this.#engine.bucketSettings(PARTS_BUCKET);
     if (resolution === SETTINGS.resolution && historyVersions === SETTINGS.historyVersions) return;
-    expect(await executePatiently(this.#engine, { kind: 'set-bucket', bucket: PARTS_BUCKET, settings: SETTINGS }), 'settings');
+    expect(
+      await executePatiently(this.#engine, { kind: 'set-bucket', bucket: PARTS_BUCKET, settings: SETTINGS }),
+      'settings',
+    );
   }
 
   async #ownersUnder(key: string): Promise<readonly Owner[]> {
@@ -302,10 +341,25 @@ export class Parts {
   }
 
   /** By its owners alone, if enough of them are there: others would only have to hand it on. */
-  async #put(what: { readonly key: string; readonly value: Uint8Array | undefined; readonly contentType: string; readonly w?: NonNullable<Writing['w']> }, waitsMs: readonly number[]): Promise<void> {
+  async #put(
+    what: {
+      readonly key: string;
+      readonly value: Uint8Array | undefined;
+      readonly contentType: string;
+      readonly w?: NonNullable<Writing['w']>;
+    },
+    waitsMs: readonly number[],
+  ): Promise<void> {
     const command = { kind: 'put', bucket: PARTS_BUCKET, ...what } as const;
-    const written = await this.#writes.take(() => executePatiently(this.#engine, { ...command, sloppy: false, timeoutMs: OWNERS_TIMEOUT_MS }));
-    expect(written.kind === 'unreachable' ? await this.#again(this.#writes, { ...command, timeoutMs: PART_TIMEOUT_MS }, waitsMs) : written, 'written');
+    const written = await this.#writes.take(() =>
+      executePatiently(this.#engine, { ...command, sloppy: false, timeoutMs: OWNERS_TIMEOUT_MS }),
+    );
+    expect(
+      written.kind === 'unreachable'
+        ? await this.#again(this.#writes, { ...command, timeoutMs: PART_TIMEOUT_MS }, waitsMs)
+        : written,
+      'written',
+    );
   }
 
   /** A turn is for one attempt: while devices are waited for, others have theirs. */
@@ -320,11 +374,24 @@ export class Parts {
     return outcome;
   }
 
-  async *#pages(prefix: string): AsyncGenerator<{ readonly entries: readonly IndexEntry[]; readonly isWhole: boolean }, void> {
+  async *#pages(
+    prefix: string,
+  ): AsyncGenerator<{ readonly entries: readonly IndexEntry[]; readonly isWhole: boolean }, void> {
     let after: string | undefined;
     do {
-      const page = { kind: 'list', bucket: PARTS_BUCKET, prefix, limit: PAGE, ...(after !== undefined && { after }) } as const;
-      const { entries, next, partial, isMaybeStale = false } = expect(await executePatiently(this.#engine, page), 'listed');
+      const page = {
+        kind: 'list',
+        bucket: PARTS_BUCKET,
+        prefix,
+        limit: PAGE,
+        ...(after !== undefined && { after }),
+      } as const;
+      const {
+        entries,
+        next,
+        partial,
+        isMaybeStale = false,
+      } = expect(await executePatiently(this.#engine, page), 'listed');
       yield { entries, isWhole: partial.length === 0 && !isMaybeStale };
       after = next;
     } while (after !== undefined);
@@ -355,7 +422,9 @@ function goingKey(id: string): string {
 
 function knownPart({ key, size }: IndexEntry): readonly KnownPart[] {
   const [, index, hash] = PART_KEY.exec(key) ?? [];
-  return index === undefined || hash === undefined ? [] : [{ index: Number(index), size, hash: Buffer.from(hash, 'base64url') }];
+  return index === undefined || hash === undefined
+    ? []
+    : [{ index: Number(index), size, hash: Buffer.from(hash, 'base64url') }];
 }
 
 function ownersIn(outcome: Outcome): readonly Owner[] {
@@ -366,7 +435,12 @@ function ownersIn(outcome: Outcome): readonly Owner[] {
   });
 }
 
-function factsOf({ needed, acks, durable, silent }: Extract<Outcome, { readonly kind: 'unreachable' }>): ApiError['facts'] {
+function factsOf({
+  needed,
+  acks,
+  durable,
+  silent,
+}: Extract<Outcome, { readonly kind: 'unreachable' }>): ApiError['facts'] {
   return { needed, acks, durable, ...(silent !== undefined && { silent }) };
 }
 

@@ -42,14 +42,22 @@ export class ReturningFiles {
     // An export of the first release has all that is kept beside the parts.
     if (!FAMILIES.includes(family)) return;
     const id = await this.#idOf(old, key);
-    if (!this.#dryRun) await this.#parts.restore([family, id, ...place].join('/'), value, contentType, this.#alone && (() => this.#noted(id)));
+    if (!this.#dryRun)
+      await this.#parts.restore(
+        [family, id, ...place].join('/'),
+        value,
+        contentType,
+        this.#alone && (() => this.#noted(id)),
+      );
   }
 
   /** A value out of a backup, as it is to be written. */
   async renamed<V extends Value>(name: KeyName, version: V): Promise<V> {
     const manifest = version.value && decodeManifest(version.value, version.contentType);
     if (manifest === undefined) return version;
-    const id = (await this.#parts.idUnder(name, [manifest.id, startOfReturned(manifest.id)])) ?? (await this.#ids.get(manifest.id));
+    const id =
+      (await this.#parts.idUnder(name, [manifest.id, startOfReturned(manifest.id)])) ??
+      (await this.#ids.get(manifest.id));
     if (id === undefined || id === manifest.id) return version;
     return { ...version, value: encodeManifest({ ...manifest, id }), contentType: storedTypeOf({ ...manifest, id }) };
   }

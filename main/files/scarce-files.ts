@@ -35,7 +35,10 @@ export class ScarceFiles {
 
   static async open(init: ScarceInit): Promise<ScarceFiles> {
     const rows = await init.store.meta(ROW);
-    return new ScarceFiles(init, rows.map(({ name }) => name.slice(ROW.length)));
+    return new ScarceFiles(
+      init,
+      rows.map(({ name }) => name.slice(ROW.length)),
+    );
   }
 
   /** Files from before the start of which a part may be on this device alone. Later ones are counted as writes. */
@@ -84,7 +87,10 @@ export class ScarceFiles {
     const { signal } = this.#stopped;
     while (!signal.aborted) {
       await sleep(LOOK_MS, undefined, { signal, ref: false }).catch(() => undefined);
-      if (!signal.aborted) await this.look().catch((error: unknown) => this.#init.log('warn', 'Copies of files could not be counted; it is tried again.', { err: error }));
+      if (!signal.aborted)
+        await this.look().catch((error: unknown) =>
+          this.#init.log('warn', 'Copies of files could not be counted; it is tried again.', { err: error }),
+        );
     }
   }
 }

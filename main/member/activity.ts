@@ -18,7 +18,21 @@ const JOIN_MS = 5 * 60_000;
 const NEWS_EVERY_MS = 500;
 const MESSAGE_CHARS_MAX = 500;
 
-const NO_NEWS = ['alone-again', 'caught-up', 'ring', 'hint-stored', 'owed', 'refused', 'rejected', 'overloaded', 'hints-full', 'scrubbed', 'write-acknowledged', 'write-refused', 'write-forwarded'] as const;
+const NO_NEWS = [
+  'alone-again',
+  'caught-up',
+  'ring',
+  'hint-stored',
+  'owed',
+  'refused',
+  'rejected',
+  'overloaded',
+  'hints-full',
+  'scrubbed',
+  'write-acknowledged',
+  'write-refused',
+  'write-forwarded',
+] as const;
 
 interface Entry {
   readonly id: number;
@@ -74,7 +88,8 @@ class Recent {
 const TROUBLES = {
   copied: 'Another device is running with a copy of the data folder of this one.',
   stale: 'The data folder is older than what the team remembers of it; what it missed is being fetched.',
-  behind: 'The data folder is from before deletions that the team has forgotten since. It is set aside, and what is kept here is fetched anew.',
+  behind:
+    'The data folder is from before deletions that the team has forgotten since. It is set aside, and what is kept here is fetched anew.',
 } as const;
 
 function isTrouble(event: TraceEvent): event is Extract<TraceEvent, { readonly kind: keyof typeof TROUBLES }> {
@@ -127,10 +142,18 @@ export class ActivityLog {
   }
 
   notice(notice: Notice): void {
-    if (notice.kind === 'members' || notice.kind === 'copies' || notice.kind === 'merging' || notice.kind === 'typing') return;
+    if (notice.kind === 'members' || notice.kind === 'copies' || notice.kind === 'merging' || notice.kind === 'typing')
+      return;
     const { kind, bucket, key, by, writtenAt, isMergedByItself: byItself } = notice;
     const name = `${byItself === true ? 'merged' : kind}\0${bucket}\0${key}\0${by}`;
-    this.#add(this.#writes, name, () => ({ kind, bucket, key, by, writtenAt: toIso(writtenAt), ...(byItself && { byItself }) }));
+    this.#add(this.#writes, name, () => ({
+      kind,
+      bucket,
+      key,
+      by,
+      writtenAt: toIso(writtenAt),
+      ...(byItself && { byItself }),
+    }));
   }
 
   trace(event: TraceEvent): void {
@@ -180,11 +203,13 @@ export class ActivityLog {
   #status(member: MemberId, status: MemberStatus): void {
     if (this.#statuses.get(member) === status) return;
     this.#statuses.set(member, status);
-    if (this.#hasBegun) this.#add(this.#news, `status\0${member}\0${status}`, () => ({ kind: 'status', member, status }));
+    if (this.#hasBegun)
+      this.#add(this.#news, `status\0${member}\0${status}`, () => ({ kind: 'status', member, status }));
   }
 
   #keys(kind: 'hints' | 'repair' | 'transfer', member: MemberId, keys: number): void {
-    if (keys > 0) this.#add(this.#news, `${kind}\0${member}`, (before) => ({ kind, member, keys: keys + keysIn(before) }));
+    if (keys > 0)
+      this.#add(this.#news, `${kind}\0${member}`, (before) => ({ kind, member, keys: keys + keysIn(before) }));
   }
 
   #here(kind: 'dropped' | 'damaged' | 'mended' | 'reaped', keys: number): void {
@@ -194,7 +219,15 @@ export class ActivityLog {
   #add(recent: Recent, name: string, factAfter: (before: ActivityFact | undefined) => ActivityFact): void {
     const atMs = this.#wallMs();
     this.#revision += 1;
-    const entry: Entry = recent.young(name, atMs) ?? { id: this.#revision, name, sinceMs: atMs, fact: factAfter(undefined), revision: 0, atMs, count: 0 };
+    const entry: Entry = recent.young(name, atMs) ?? {
+      id: this.#revision,
+      name,
+      sinceMs: atMs,
+      fact: factAfter(undefined),
+      revision: 0,
+      atMs,
+      count: 0,
+    };
     if (entry.count > 0) entry.fact = factAfter(entry.fact);
     entry.count += 1;
     entry.atMs = atMs;

@@ -13,7 +13,15 @@
 import { createHash } from 'node:crypto';
 import { MERGED, mergedByItself, type Merged } from '../../p2p/merging/by-itself.ts';
 import type { Version } from '../../p2p/merging/versions.ts';
-import type { BucketSettings, Command, MemberId, MergeRound, Outcome, ReadOutcome, ReadSibling } from '../../p2p/index.ts';
+import type {
+  BucketSettings,
+  Command,
+  MemberId,
+  MergeRound,
+  Outcome,
+  ReadOutcome,
+  ReadSibling,
+} from '../../p2p/index.ts';
 import type { KeyName } from '../api/contract.ts';
 
 export interface MergePorts {
@@ -123,10 +131,18 @@ export class AutomaticMerges {
   #after(ms: number, name: KeyName): void {
     const id = idOf(name);
     if (this.#isStopped || this.#waiting.has(id) || this.#waiting.size >= WAITING_MAX) return;
-    this.#waiting.set(id, this.#ports.after(ms, () => {
-      this.#waiting.delete(id);
-      this.#inTurn(this.#queue, name, () => undefined, (answer) => this.#mergeIfLeft(name, answer));
-    }));
+    this.#waiting.set(
+      id,
+      this.#ports.after(ms, () => {
+        this.#waiting.delete(id);
+        this.#inTurn(
+          this.#queue,
+          name,
+          () => undefined,
+          (answer) => this.#mergeIfLeft(name, answer),
+        );
+      }),
+    );
   }
 
   /** This device's place among those who keep the key; the last one's where it keeps none. */
@@ -154,7 +170,14 @@ export class AutomaticMerges {
     const merged = this.#mergedOf(read);
     if (merged === undefined || !this.#mayAgain(name)) return done(false);
     const { value, contentType } = merged;
-    const put = { kind: 'put', ...name, value: Buffer.from(value), contentType, context: read.context, writeId: idOfMerge(read.siblings, merged) } as const;
+    const put = {
+      kind: 'put',
+      ...name,
+      value: Buffer.from(value),
+      contentType,
+      context: read.context,
+      writeId: idOfMerge(read.siblings, merged),
+    } as const;
     this.#execute(put, { ...put, w: 'any' }, (written) => done(written?.kind === 'written' && written.siblings === 1));
   }
 
@@ -193,7 +216,10 @@ export class AutomaticMerges {
   #look(): void {
     this.#ports.execute({ kind: 'buckets' }, (known) => {
       const buckets = known?.kind === 'buckets' ? known.configured.map(({ bucket }) => bucket) : [];
-      this.#lookIn(buckets.filter((bucket) => this.#isWanted(bucket)), undefined);
+      this.#lookIn(
+        buckets.filter((bucket) => this.#isWanted(bucket)),
+        undefined,
+      );
     });
   }
 
@@ -215,7 +241,10 @@ function mergedInRounds(siblings: readonly ReadSibling[], rounds: readonly Merge
   const versions = new Map(siblings.map((sibling) => [sibling.dot, versionOf(sibling)]));
   let merged: Merged | undefined;
   for (const { of, base } of rounds) {
-    merged = mergedByItself(of.flatMap((dot) => versions.get(dot) ?? []), versionOf(base));
+    merged = mergedByItself(
+      of.flatMap((dot) => versions.get(dot) ?? []),
+      versionOf(base),
+    );
     const [dot] = of;
     if (merged === undefined || dot === undefined) return undefined;
     versions.set(dot, { ...merged, dot, encoding: 'utf8', deleted: false });
@@ -226,7 +255,12 @@ function mergedInRounds(siblings: readonly ReadSibling[], rounds: readonly Merge
 /** An id for the merged versions and their result: another result is another write. */
 function idOfMerge(siblings: readonly ReadSibling[], { value, contentType }: Merged): string {
   const dots = siblings.map(({ dot }) => dot).sort();
-  return MERGED + createHash('sha256').update(JSON.stringify([dots, contentType, value])).digest('base64url');
+  return (
+    MERGED +
+    createHash('sha256')
+      .update(JSON.stringify([dots, contentType, value]))
+      .digest('base64url')
+  );
 }
 
 function versionOf({ dot, value, contentType }: ReadSibling): Version {

@@ -5,7 +5,10 @@
 import type { StoreCounts } from '../../p2p/index.ts';
 import type { Engine } from './engine.ts';
 
-export function conflictsShown({ conflicts }: Pick<StoreCounts, 'conflicts'>, engine: Pick<Engine, 'bucketSettings'> | undefined): number {
+export function conflictsShown(
+  { conflicts }: Pick<StoreCounts, 'conflicts'>,
+  engine: Pick<Engine, 'bucketSettings'> | undefined,
+): number {
   let shown = 0;
   for (const [bucket, count] of conflicts) if (engine?.bucketSettings(bucket).resolution !== 'lww') shown += count;
   return shown;

@@ -75,9 +75,18 @@ export interface Engine {
   /** Members whose absence keeps this one from leaving. */
   leaveWaitsFor(): readonly MemberId[];
   /** Why this member takes no part for now, and what else a person should know of this moment. */
-  condition(): { readonly quarantine: string | undefined; readonly warnings: readonly string[]; readonly lowPeerDisks?: readonly string[] };
+  condition(): {
+    readonly quarantine: string | undefined;
+    readonly warnings: readonly string[];
+    readonly lowPeerDisks?: readonly string[];
+  };
   /** `joining`: others that are still fetching what they are to keep. */
-  overview(): { readonly partitionsOwned: number; readonly alive: number; readonly members: number; readonly joining: readonly MemberId[] };
+  overview(): {
+    readonly partitionsOwned: number;
+    readonly alive: number;
+    readonly members: number;
+    readonly joining: readonly MemberId[];
+  };
   /** Keys that somebody else merges at this moment. */
   merging(): readonly MergingKey[];
   transfers(): TransfersSnapshot;
@@ -178,7 +187,11 @@ export type InviteReading =
 /** An inviter's answer to a device that joins. */
 export type JoinAnswer =
   | { readonly ok: true; readonly answer: Uint8Array }
-  | { readonly ok: false; readonly code: 'INVITE_INVALID' | 'INVITE_REFUSED' | 'INVITER_UNREACHABLE'; readonly message: string };
+  | {
+      readonly ok: false;
+      readonly code: 'INVITE_INVALID' | 'INVITE_REFUSED' | 'INVITER_UNREACHABLE';
+      readonly message: string;
+    };
 
 /** A team as kept in the store: what it is, and what let this device in. */
 export interface Charter {
@@ -219,11 +232,7 @@ export interface Parts {
   openKey(dataDir: string, openers: KeyOpeners): Promise<DeviceKey>;
   /** Not kept anywhere yet. */
   newIdentity(): Promise<Identity>;
-  foundTeam(init: {
-    readonly identity: Identity;
-    readonly name: string;
-    readonly partitions: number;
-  }): Charter;
+  foundTeam(init: { readonly identity: Identity; readonly name: string; readonly partitions: number }): Charter;
   /** `undefined` when it lets another key in. @throws when it is no charter. */
   readCharter(bytes: Uint8Array, identity: Identity): Charter | undefined;
   /** The team that a charter is of, whoever's it is. */
@@ -239,7 +248,9 @@ export interface Parts {
   /** Looks for members nearby that let somebody in, until it is stopped. */
   searchNeighbours(log: Log): Pick<NeighbourSearch, 'all' | 'stop'>;
   /** Asks one of them. Never rejects. */
-  askToBeLetIn(request: Omit<PairingRequest, 'identity' | 'log'> & { readonly identity: Identity; readonly log: Log }): Promise<PairingEnd>;
+  askToBeLetIn(
+    request: Omit<PairingRequest, 'identity' | 'log'> & { readonly identity: Identity; readonly log: Log },
+  ): Promise<PairingEnd>;
   encodeInvite(invite: InviteText): string;
   /** The content of a link or its code, believed or not. */
   readInvite(invite: string): InviteReading;

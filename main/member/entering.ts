@@ -47,11 +47,15 @@ export class Entering {
   }
 
   /** @param person Who enters, if it is said; what a refusal leaves is as it was. */
-  async #enter(person: string | null | undefined, makeCharter: (identity: Identity) => Promise<Charter> | Charter): Promise<Charter> {
+  async #enter(
+    person: string | null | undefined,
+    makeCharter: (identity: Identity) => Promise<Charter> | Charter,
+  ): Promise<Charter> {
     const { parts, options, seat, stay, log, namePerson } = this.#init;
     const wasRemoved = stay.membership()?.status === 'removed';
     const isIn = stay.session !== undefined && !wasRemoved;
-    if (isIn || this.#isUnderWay || stay.isLeaving) throw new ApiError('ALREADY_IN_TEAM', 'This device is in a team already.');
+    if (isIn || this.#isUnderWay || stay.isLeaving)
+      throw new ApiError('ALREADY_IN_TEAM', 'This device is in a team already.');
     this.#isUnderWay = true;
     try {
       // Before the invite is used up: a member that nobody can reach would have joined for nothing.
@@ -59,7 +63,8 @@ export class Entering {
       const identity = wasRemoved ? await parts.newIdentity() : seat.identity;
       const charter = await makeCharter(identity);
       // Before anything is kept: with a charter that cannot be read the device would not start again.
-      if (parts.readCharter(charter.bytes, identity) === undefined) throw new Error('the charter does not let this device in');
+      if (parts.readCharter(charter.bytes, identity) === undefined)
+        throw new Error('the charter does not let this device in');
       // Not before the others have said yes: until then nothing is lost by a refusal.
       if (wasRemoved) {
         await stay.end();
@@ -67,7 +72,8 @@ export class Entering {
       }
       await seat.take(charter);
       // The team is entered already: a disk that does not keep the name is no reason to turn back.
-      if (person !== undefined) await namePerson(person).catch((error: unknown) => log('warn', 'The person was not kept.', { err: error }));
+      if (person !== undefined)
+        await namePerson(person).catch((error: unknown) => log('warn', 'The person was not kept.', { err: error }));
       await stay.start(charter);
       stay.tell();
       await stay.session?.online;
@@ -85,7 +91,14 @@ export class Entering {
   /** @throws ApiError `INVITE_INVALID`, `INVITE_REFUSED`, `INVITER_UNREACHABLE`. */
   async #askInviter(identity: Identity, invite: string): Promise<Charter> {
     const { parts, options, log } = this.#init;
-    const joined = await parts.joinTeam({ identity, invite, request: new Uint8Array(), timeoutMs: JOIN_TIMEOUT_MS, mdns: options.mdns, log });
+    const joined = await parts.joinTeam({
+      identity,
+      invite,
+      request: new Uint8Array(),
+      timeoutMs: JOIN_TIMEOUT_MS,
+      mdns: options.mdns,
+      log,
+    });
     if (!joined.ok) throw new ApiError(joined.code, joined.message);
     try {
       return parts.acceptAdmission(invite, joined.answer, identity);

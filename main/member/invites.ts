@@ -31,7 +31,14 @@ export interface InviteRecord {
 
 const time = v.nullish(v.number(), null);
 /** `madeFor`: the one device that it lets in; `null` where it is whoever has it. */
-const ROW = v.object({ secret: v.string(), madeAt: time, expiresAt: v.number(), madeFor: v.nullish(v.string(), null), usedBy: v.nullable(v.string()), usedAt: time });
+const ROW = v.object({
+  secret: v.string(),
+  madeAt: time,
+  expiresAt: v.number(),
+  madeFor: v.nullish(v.string(), null),
+  usedBy: v.nullable(v.string()),
+  usedAt: time,
+});
 type Row = v.InferOutput<typeof ROW>;
 
 const ROWS = 'invite/';
@@ -58,7 +65,14 @@ export class Invites {
       const secret = new Uint8Array(randomBytes(INVITE_SECRET_BYTES));
       const madeAt = this.#wallMs();
       const expiresAt = madeAt + expiresInMs;
-      await this.#keep(nameOf(inviteId), { secret: toHex(secret), madeAt, expiresAt, madeFor, usedBy: null, usedAt: null });
+      await this.#keep(nameOf(inviteId), {
+        secret: toHex(secret),
+        madeAt,
+        expiresAt,
+        madeFor,
+        usedBy: null,
+        usedAt: null,
+      });
       return { inviteId, secret, expiresAt };
     });
   }
@@ -67,11 +81,21 @@ export class Invites {
    * True once the invite is used up on disk by `joiner`, who proved that it knows the secret.
    * @param isKnown The joiner has been a member already: it did get the answer.
    */
-  redeem(inviteId: string, proofCheck: (secret: Uint8Array) => boolean, joiner: MemberId, isKnown = false): Promise<boolean> {
+  redeem(
+    inviteId: string,
+    proofCheck: (secret: Uint8Array) => boolean,
+    joiner: MemberId,
+    isKnown = false,
+  ): Promise<boolean> {
     return this.#inTurn(async () => {
       const name = nameOf(inviteId);
       const row = await this.#find(name);
-      if (row === undefined || (row.madeFor !== null && row.madeFor !== joiner) || !proofCheck(new Uint8Array(Buffer.from(row.secret, 'hex')))) return false;
+      if (
+        row === undefined ||
+        (row.madeFor !== null && row.madeFor !== joiner) ||
+        !proofCheck(new Uint8Array(Buffer.from(row.secret, 'hex')))
+      )
+        return false;
       if (row.usedBy === joiner) return !isKnown;
       const usedAt = this.#wallMs();
       if (row.usedBy !== null || row.expiresAt <= usedAt) return false;
@@ -97,8 +121,13 @@ export class Invites {
     return this.#inTurn(async () => {
       const name = nameOf(inviteId);
       const row = await this.#find(name);
-      if (row === undefined) throw new ApiError('NOT_FOUND', 'There is no open invitation with this id: it expired, or was withdrawn.');
-      if (row.usedBy !== null) throw new ApiError('INVITE_USED', 'This invitation was used already: who came by it can only be removed from the team.');
+      if (row === undefined)
+        throw new ApiError('NOT_FOUND', 'There is no open invitation with this id: it expired, or was withdrawn.');
+      if (row.usedBy !== null)
+        throw new ApiError(
+          'INVITE_USED',
+          'This invitation was used already: who came by it can only be removed from the team.',
+        );
       await this.#store.commit([{ kind: 'meta', name, bytes: undefined }]);
     });
   }
@@ -122,7 +151,8 @@ export class Invites {
   async #dropExpired(): Promise<void> {
     const rows = await this.#store.meta(ROWS);
     const expired = rows.filter(({ bytes }) => (decodeRow(bytes)?.expiresAt ?? 0) <= this.#wallMs());
-    if (rows.length - expired.length >= INVITES_MAX) throw new ApiError('OVERLOADED', `${INVITES_MAX} invitations are open: withdraw some first.`);
+    if (rows.length - expired.length >= INVITES_MAX)
+      throw new ApiError('OVERLOADED', `${INVITES_MAX} invitations are open: withdraw some first.`);
     if (expired.length === 0) return;
     await this.#store.commit(expired.map(({ name }) => ({ kind: 'meta', name, bytes: undefined })));
   }

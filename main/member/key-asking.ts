@@ -47,8 +47,13 @@ export function openersOf({ passphrase, keychain }: KeyAsking, dataDir: string):
 
 /** @throws ApiError `KEYCHAIN_UNAVAILABLE`. */
 export async function protectionOf(choice: KeyChoice, keychain: Keychain | undefined): Promise<KeyProtection | null> {
-  if ('passphrase' in choice) return choice.passphrase === null ? null : { by: 'passphrase', passphrase: choice.passphrase };
-  if (keychain === undefined) throw new ApiError('KEYCHAIN_UNAVAILABLE', 'Only the desktop app can use the keychain of this computer. A passphrase works everywhere.');
+  if ('passphrase' in choice)
+    return choice.passphrase === null ? null : { by: 'passphrase', passphrase: choice.passphrase };
+  if (keychain === undefined)
+    throw new ApiError(
+      'KEYCHAIN_UNAVAILABLE',
+      'Only the desktop app can use the keychain of this computer. A passphrase works everywhere.',
+    );
   const secret = new Uint8Array(randomBytes(KEYCHAIN_SECRET_BYTES));
   try {
     return { by: 'keychain', secret, sealed: await keychain.seal(secret) };

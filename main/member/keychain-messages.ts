@@ -17,7 +17,8 @@ export type KeychainAnswer = { readonly type: 'keychain'; readonly id: number } 
 );
 
 /** Why what was sealed does not open, whoever finds out. */
-export const KEYCHAIN_FORGOT = 'It opens another key than this one: it was reset, or this data folder comes from another account or computer.';
+export const KEYCHAIN_FORGOT =
+  'It opens another key than this one: it was reset, or this data folder comes from another account or computer.';
 
 const REFUSAL_CHARS_MAX = 500;
 

@@ -37,7 +37,10 @@ export class Leaving {
   }
 
   /** @throws ApiError where this device has to stay. */
-  async ask(engine: Engine, { force, timeoutMs }: { readonly force: boolean; readonly timeoutMs: number }): Promise<LeaveResult> {
+  async ask(
+    engine: Engine,
+    { force, timeoutMs }: { readonly force: boolean; readonly timeoutMs: number },
+  ): Promise<LeaveResult> {
     const gone = this.#left.promise;
     expect(await engine.execute({ kind: 'leave', force }), 'departing');
     // A later call without force takes nothing back.
@@ -77,7 +80,9 @@ export class Leaving {
       waitedMs += FAREWELL_POLL_MS;
     } while (waitedMs < FAREWELL_MS && engine.standing().connected > 0);
     const self = seat.identity.signer.member;
-    const wasLast = !engine.members().some(({ record: { member, status } }) => member !== self && (status === 'up' || status === 'joining'));
+    const wasLast = !engine
+      .members()
+      .some(({ record: { member, status } }) => member !== self && (status === 'up' || status === 'joining'));
     await session.stop();
     onEnded();
     const setAside = await seat.vacate(wasLast || this.#isForced);

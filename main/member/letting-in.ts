@@ -30,7 +30,9 @@ const LOOK_EVERY_MS = 1_000;
 export class LettingIn {
   readonly #init: LettingInInit;
   readonly #door = new Door();
-  #open: { readonly untilWallMs: number; readonly timer: NodeJS.Timeout; readonly close: () => Promise<void> } | undefined;
+  #open:
+    | { readonly untilWallMs: number; readonly timer: NodeJS.Timeout; readonly close: () => Promise<void> }
+    | undefined;
   #pending: Pending | undefined;
   /** Opening and closing, one after the other. */
   #changing: Promise<unknown> = Promise.resolve();
@@ -43,7 +45,10 @@ export class LettingIn {
     const asked = this.#pending?.asked;
     return {
       openUntil: this.#open === undefined ? null : toIso(this.#open.untilWallMs),
-      asking: asked === undefined ? null : { memberId: asked.member, name: asked.name, person: asked.person || null, words: wordsOf(asked.digest) },
+      asking:
+        asked === undefined
+          ? null
+          : { memberId: asked.member, name: asked.name, person: asked.person || null, words: wordsOf(asked.digest) },
     };
   }
 
@@ -61,7 +66,11 @@ export class LettingIn {
           this.#look();
         },
       });
-      this.#open = { untilWallMs: Date.now() + forMs, close, timer: setInterval(() => this.#look(), LOOK_EVERY_MS).unref() };
+      this.#open = {
+        untilWallMs: Date.now() + forMs,
+        close,
+        timer: setInterval(() => this.#look(), LOOK_EVERY_MS).unref(),
+      };
       this.#init.onNews();
       return this.info;
     });
@@ -80,7 +89,8 @@ export class LettingIn {
 
   /** @throws ApiError `NOT_FOUND` when this device does not ask any more. */
   answer(joiner: MemberId, isWelcome: boolean): DoorInfo {
-    if (this.#pending?.asked.member !== joiner) throw new ApiError('NOT_FOUND', 'This device does not ask any more. It can ask again.');
+    if (this.#pending?.asked.member !== joiner)
+      throw new ApiError('NOT_FOUND', 'This device does not ask any more. It can ask again.');
     this.#pending.decide(isWelcome);
     return this.info;
   }
@@ -108,8 +118,11 @@ export class LettingIn {
 
   /** A computer that slept has two clocks that disagree: the door is closed as soon as one says so. Whoever asks already may be answered. */
   #look(): void {
-    if (this.#open === undefined || (this.#door.isOpen(performance.now()) && Date.now() < this.#open.untilWallMs)) return;
-    this.#inTurn(() => this.#shut()).catch((error: unknown) => this.#init.log('warn', 'The door did not close.', { err: error }));
+    if (this.#open === undefined || (this.#door.isOpen(performance.now()) && Date.now() < this.#open.untilWallMs))
+      return;
+    this.#inTurn(() => this.#shut()).catch((error: unknown) =>
+      this.#init.log('warn', 'The door did not close.', { err: error }),
+    );
   }
 
   async #shut(): Promise<void> {

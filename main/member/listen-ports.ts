@@ -49,8 +49,14 @@ export async function mustListen(listen: readonly string[]): Promise<void> {
     const [, , host, port] = LISTEN.exec(address) ?? [];
     const obstacle = host === undefined || port === '0' ? undefined : await obstacleAt(host, Number(port));
     if (obstacle === undefined) continue;
-    const why = 'code' in obstacle && obstacle.code === 'EADDRINUSE' ? 'something else listens there. Stop it' : `${obstacle.message}. Mend that`;
-    throw new ApiError('CANNOT_LISTEN', `This device cannot listen on ${address}: ${why}, or start Ringleaf with another --listen.`);
+    const why =
+      'code' in obstacle && obstacle.code === 'EADDRINUSE'
+        ? 'something else listens there. Stop it'
+        : `${obstacle.message}. Mend that`;
+    throw new ApiError(
+      'CANNOT_LISTEN',
+      `This device cannot listen on ${address}: ${why}, or start Ringleaf with another --listen.`,
+    );
   }
 }
 
@@ -73,7 +79,9 @@ function obstacleAt(host: string, port: number): Promise<Error | undefined> {
   return new Promise((resolve) => {
     const server = createServer();
     server.once('error', resolve);
-    server.listen({ host, port, exclusive: true, ipv6Only: host.includes(':') }, () => server.close(() => resolve(undefined)));
+    server.listen({ host, port, exclusive: true, ipv6Only: host.includes(':') }, () =>
+      server.close(() => resolve(undefined)),
+    );
   });
 }
 

@@ -41,7 +41,14 @@ async function askSystem(): Promise<string | undefined> {
     case 'darwin':
       return platformUuidIn(await said('/usr/sbin/ioreg', ['-rd1', '-c', 'IOPlatformExpertDevice']));
     case 'win32':
-      return registryGuidIn(await said(join(process.env['SystemRoot'] ?? 'C:\\Windows', 'System32', 'reg.exe'), ['query', 'HKLM\\SOFTWARE\\Microsoft\\Cryptography', '/v', 'MachineGuid']));
+      return registryGuidIn(
+        await said(join(process.env['SystemRoot'] ?? 'C:\\Windows', 'System32', 'reg.exe'), [
+          'query',
+          'HKLM\\SOFTWARE\\Microsoft\\Cryptography',
+          '/v',
+          'MachineGuid',
+        ]),
+      );
     default:
       return (await readFile('/etc/machine-id', 'utf8').catch(() => '')).trim() || undefined;
   }
@@ -50,7 +57,11 @@ async function askSystem(): Promise<string | undefined> {
 /** Output of a program; empty when it failed or took too long. */
 async function said(program: string, args: readonly string[]): Promise<string> {
   try {
-    const { stdout } = await promisify(execFile)(program, [...args], { timeout: ASK_TIMEOUT_MS, maxBuffer: ANSWER_BYTES_MAX, windowsHide: true });
+    const { stdout } = await promisify(execFile)(program, [...args], {
+      timeout: ASK_TIMEOUT_MS,
+      maxBuffer: ANSWER_BYTES_MAX,
+      windowsHide: true,
+    });
     return stdout;
   } catch {
     return '';

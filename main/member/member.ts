@@ -14,7 +14,18 @@ import { startHttp, type HttpServer } from '../api/http-server.ts';
 import { serveFiles, type ServeFile } from '../api/static-files.ts';
 import { folderRefusal } from '../doctor/folder.ts';
 import { OwnPhones } from '../phone/own-phones.ts';
-import { httpPort, httpToken, isServed, keepHttpPort, keepPhones, makeDataDir, phonesKept, removeStaleSocket, socketPath, STORE_DIR } from './data-dir.ts';
+import {
+  httpPort,
+  httpToken,
+  isServed,
+  keepHttpPort,
+  keepPhones,
+  makeDataDir,
+  phonesKept,
+  removeStaleSocket,
+  socketPath,
+  STORE_DIR,
+} from './data-dir.ts';
 import type { Log, Parts } from './engine.ts';
 import { type KeyAsking, openersOf } from './key-asking.ts';
 import { keptPort } from './listen-ports.ts';
@@ -54,7 +65,12 @@ const PACKAGE_FILE = new URL('../../package.json', import.meta.url);
 const INTERFACE_DIR = fileURLToPath(new URL('../../dist/renderer', import.meta.url));
 
 /** @param asking Who opens the device's key, where it is encrypted. @throws StartError with the exit code. */
-export async function startMember(options: StartOptions, log: Log, asking: KeyAsking, parts: Parts = realParts): Promise<Member> {
+export async function startMember(
+  options: StartOptions,
+  log: Log,
+  asking: KeyAsking,
+  parts: Parts = realParts,
+): Promise<Member> {
   const { dataDir } = options;
   await makeDataDir(dataDir).catch(async (error: unknown) => {
     throw new StartError(5, `The data folder ${dataDir} cannot be used: ${await folderRefusal(dataDir, error)}`);
@@ -76,8 +92,23 @@ export async function startMember(options: StartOptions, log: Log, asking: KeyAs
     const names = await OwnNames.open(dataDir, options);
     const seat = await Seat.open({ dataDir, parts, log, store, key });
     closeStore = () => seat.close();
-    const phones = new OwnPhones({ kept: await phonesKept(dataDir), keep: (bytes) => keepPhones(dataDir, bytes), at: options.phones, log });
-    const desk = await openTeamDesk({ parts, options, seat, names, phones, place: { machine, zone, weight }, keychain: asking.keychain, log, version: packageVersion() });
+    const phones = new OwnPhones({
+      kept: await phonesKept(dataDir),
+      keep: (bytes) => keepPhones(dataDir, bytes),
+      at: options.phones,
+      log,
+    });
+    const desk = await openTeamDesk({
+      parts,
+      options,
+      seat,
+      names,
+      phones,
+      place: { machine, zone, weight },
+      keychain: asking.keychain,
+      log,
+      version: packageVersion(),
+    });
     opened.push(() => desk.stop());
     for (const warning of peerWarnings(options.peers)) log('warn', warning);
     await enterTeam(desk, options, log, parts);
@@ -106,7 +137,8 @@ export async function startMember(options: StartOptions, log: Log, asking: KeyAs
       get ready() {
         return ready();
       },
-      dispatch, online,
+      dispatch,
+      online,
       stop: () => (stopping ??= closeAll()),
     };
   } catch (error) {
@@ -127,7 +159,12 @@ async function openOwnStore(dataDir: string, parts: Parts): Promise<Store> {
 }
 
 /** `--create-team` and `--join` at a later start, in a team already, change nothing; after a removal they do. */
-async function enterTeam(desk: TeamDesk, options: StartOptions, log: Log, { readInvite }: Pick<Parts, 'readInvite'>): Promise<void> {
+async function enterTeam(
+  desk: TeamDesk,
+  options: StartOptions,
+  log: Log,
+  { readInvite }: Pick<Parts, 'readInvite'>,
+): Promise<void> {
   const wanted = options.createTeam ?? options.join;
   if (wanted === undefined) return;
   const present = desk.team();
@@ -138,7 +175,11 @@ async function enterTeam(desk: TeamDesk, options: StartOptions, log: Log, { read
     }
     const reading = options.join === undefined ? undefined : readInvite(options.join);
     const isOther = reading?.ok === true && reading.teamId !== present.teamId;
-    if (isOther) log('warn', 'This device stays in its team. To join the one of the invite, leave first.', { team: present.name, invitedTo: reading.teamName });
+    if (isOther)
+      log('warn', 'This device stays in its team. To join the one of the invite, leave first.', {
+        team: present.name,
+        invitedTo: reading.teamName,
+      });
     else log('info', 'This device is in its team already.', { team: present.name });
     return;
   }
@@ -167,7 +208,15 @@ interface Doors {
 }
 
 /** The socket for the CLI, and HTTP over TCP when it is asked for. */
-async function openDoors({ options, dispatch, backend, serveFile, token, log, opened }: Doors): Promise<HttpServer | undefined> {
+async function openDoors({
+  options,
+  dispatch,
+  backend,
+  serveFile,
+  token,
+  log,
+  opened,
+}: Doors): Promise<HttpServer | undefined> {
   const shared = {
     dispatch,
     backend,
@@ -185,12 +234,17 @@ async function openDoors({ options, dispatch, backend, serveFile, token, log, op
   if (options.http === undefined) return undefined;
   const { host, port } = options.http;
   const known = port === 0 ? await httpPort(options.dataDir) : undefined;
-  const listenAt = (at: number): Promise<HttpServer> => startHttp({ ...shared, listen: { host, port: at }, guard: (bound) => tcpGuard({ host, port: bound, token }) });
+  const listenAt = (at: number): Promise<HttpServer> =>
+    startHttp({ ...shared, listen: { host, port: at }, guard: (bound) => tcpGuard({ host, port: bound, token }) });
   try {
     // Something else may take a port in the moment after it was found free.
-    const http = port === 0 ? await listenAt(await keptPort(host, known)).catch(() => listenAt(0)) : await listenAt(port);
+    const http =
+      port === 0 ? await listenAt(await keptPort(host, known)).catch(() => listenAt(0)) : await listenAt(port);
     opened.push(() => http.stop());
-    if (port === 0 && http.port !== known) await keepHttpPort(options.dataDir, http.port).catch((error: unknown) => log('warn', 'The port of HTTP could not be kept.', { err: error }));
+    if (port === 0 && http.port !== known)
+      await keepHttpPort(options.dataDir, http.port).catch((error: unknown) =>
+        log('warn', 'The port of HTTP could not be kept.', { err: error }),
+      );
     return http;
   } catch (error) {
     throw new StartError(5, `HTTP cannot listen on ${host}:${port}: ${messageOf(error)}`);

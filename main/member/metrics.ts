@@ -38,9 +38,22 @@ export function createMetrics(source: MetricsSource): Metrics {
     buckets: LATENCY_BUCKETS,
     registers,
   });
-  const events = new Counter({ name: 'ringleaf_events_total', help: 'What happened inside the engine, by kind.', labelNames: ['kind'], registers });
-  const repaired = new Counter({ name: 'ringleaf_repaired_keys_total', help: 'Keys that Merkle exchange has mended.', registers });
-  const reaped = new Counter({ name: 'ringleaf_reaped_keys_total', help: 'Deleted keys that were forgotten here, as every member agreed.', registers });
+  const events = new Counter({
+    name: 'ringleaf_events_total',
+    help: 'What happened inside the engine, by kind.',
+    labelNames: ['kind'],
+    registers,
+  });
+  const repaired = new Counter({
+    name: 'ringleaf_repaired_keys_total',
+    help: 'Keys that Merkle exchange has mended.',
+    registers,
+  });
+  const reaped = new Counter({
+    name: 'ringleaf_reaped_keys_total',
+    help: 'Deleted keys that were forgotten here, as every member agreed.',
+    registers,
+  });
   // Finding the labels anew costs more than the count.
   const timed = new Known<ReturnType<typeof calls.labels>>();
   const counted = new Known<ReturnType<typeof events.labels>>();
@@ -74,7 +87,11 @@ async function measureProcess(registry: Registry): Promise<void> {
   const { user, system } = process.cpuUsage();
   collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: LOOP_SAMPLE_MS });
   // It counts from now, and its readers count from the start.
-  for (const [name, micros] of [['user_', user], ['system_', system], ['', user + system]] as const) {
+  for (const [name, micros] of [
+    ['user_', user],
+    ['system_', system],
+    ['', user + system],
+  ] as const) {
     const counter = registry.getSingleMetric(`process_cpu_${name}seconds_total`);
     if (counter instanceof Counter) counter.inc(micros / 1_000_000);
   }
@@ -94,22 +111,67 @@ class Known<T> {
 
 function gauges(registers: Registry[], source: MetricsSource): void {
   const gauge = (name: string, help: string, value: () => number): void => {
-    new Gauge({ name: `ringleaf_${name}`, help, registers, collect() { this.set(value()); } });
+    new Gauge({
+      name: `ringleaf_${name}`,
+      help,
+      registers,
+      collect() {
+        this.set(value());
+      },
+    });
   };
   gauge('keys', 'Live keys on this device.', () => source.counts().keys);
-  gauge('conflicts', 'Keys on this device of which a reader finds more than one sibling.', () => conflictsShown(source.counts(), source.engine()));
+  gauge('conflicts', 'Keys on this device of which a reader finds more than one sibling.', () =>
+    conflictsShown(source.counts(), source.engine()),
+  );
   gauge('corrupt_records', 'Records whose checksum failed since the start.', () => source.counts().corrupt);
-  gauge('scrubbed_records', 'Records that the scrub has looked at since the start.', () => source.engine()?.scrub().looked ?? 0);
-  gauge('mended_records', 'Damaged records that were fetched from others and written anew, since the start.', () => source.engine()?.scrub().mended ?? 0);
-  gauge('refused_records', 'Damaged records that nobody reachable has: refused, never served.', () => source.engine()?.scrub().refused ?? 0);
-  gauge('last_scrub_timestamp_seconds', 'When every record had been looked at last; 0 = not yet.', () => (source.engine()?.scrub().lastMs ?? 0) / 1_000);
-  gauge('hint_bytes', 'Bytes of the records kept here for members that are away.', () => totalHintBytes(source.counts()));
-  gauge('hints_refused', 'Requests to keep a record for a member that is away, refused for want of room, since the start.', () => source.engine()?.hintRoom().refused ?? 0);
+  gauge(
+    'scrubbed_records',
+    'Records that the scrub has looked at since the start.',
+    () => source.engine()?.scrub().looked ?? 0,
+  );
+  gauge(
+    'mended_records',
+    'Damaged records that were fetched from others and written anew, since the start.',
+    () => source.engine()?.scrub().mended ?? 0,
+  );
+  gauge(
+    'refused_records',
+    'Damaged records that nobody reachable has: refused, never served.',
+    () => source.engine()?.scrub().refused ?? 0,
+  );
+  gauge(
+    'last_scrub_timestamp_seconds',
+    'When every record had been looked at last; 0 = not yet.',
+    () => (source.engine()?.scrub().lastMs ?? 0) / 1_000,
+  );
+  gauge('hint_bytes', 'Bytes of the records kept here for members that are away.', () =>
+    totalHintBytes(source.counts()),
+  );
+  gauge(
+    'hints_refused',
+    'Requests to keep a record for a member that is away, refused for want of room, since the start.',
+    () => source.engine()?.hintRoom().refused ?? 0,
+  );
   gauge('store_read_only', '1 while the disk takes no writes.', () => Number(source.counts().readOnly !== undefined));
-  gauge('deletions_waiting', 'Deletions old enough to be forgotten that this device is to see to.', () => source.engine()?.reaping().waiting ?? 0);
-  gauge('deletions_blocked_by', 'Members that did not agree to forget deletions, or are away.', () => source.engine()?.reaping().blockedBy.length ?? 0);
-  gauge('quarantined', '1 while a copy of the data folder runs elsewhere, or it is an old one.', () => Number(source.engine()?.condition().quarantine !== undefined));
-  gauge('partitions', 'Partitions that this device is to keep.', () => source.engine()?.overview().partitionsOwned ?? 0);
+  gauge(
+    'deletions_waiting',
+    'Deletions old enough to be forgotten that this device is to see to.',
+    () => source.engine()?.reaping().waiting ?? 0,
+  );
+  gauge(
+    'deletions_blocked_by',
+    'Members that did not agree to forget deletions, or are away.',
+    () => source.engine()?.reaping().blockedBy.length ?? 0,
+  );
+  gauge('quarantined', '1 while a copy of the data folder runs elsewhere, or it is an old one.', () =>
+    Number(source.engine()?.condition().quarantine !== undefined),
+  );
+  gauge(
+    'partitions',
+    'Partitions that this device is to keep.',
+    () => source.engine()?.overview().partitionsOwned ?? 0,
+  );
   new Gauge({
     name: 'ringleaf_hints',
     help: 'Writes kept here for a member that is away.',
@@ -127,7 +189,8 @@ function gauges(registers: Registry[], source: MetricsSource): void {
     registers,
     collect() {
       this.reset();
-      for (const { record, liveness } of source.engine()?.members() ?? []) if (isActive(record.status)) this.labels(liveness).inc();
+      for (const { record, liveness } of source.engine()?.members() ?? [])
+        if (isActive(record.status)) this.labels(liveness).inc();
     },
   });
 }

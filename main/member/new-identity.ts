@@ -24,7 +24,10 @@ export async function takeNewIdentity(dataDir: string, store: Store): Promise<vo
   const own = (await Promise.all(OWN_ROWS.map((prefix) => store.meta(prefix)))).flat();
   const batch: Mutation[] = own.map(({ name }) => ({ kind: 'meta', name, bytes: undefined }));
   if (team !== undefined) {
-    batch.push({ kind: 'meta', name: FORMER_TEAM_ROW, bytes: team }, { kind: 'meta', name: CHARTER_ROW, bytes: undefined });
+    batch.push(
+      { kind: 'meta', name: FORMER_TEAM_ROW, bytes: team },
+      { kind: 'meta', name: CHARTER_ROW, bytes: undefined },
+    );
   }
   await store.commit(batch);
   // Only now: a key without its team joins, a team without its key is a member that nobody admitted.
@@ -39,9 +42,15 @@ export async function formerTeam(store: Store): Promise<Uint8Array | undefined> 
 }
 
 /** @throws ApiError `FOREIGN_RECORDS` unless the team is the one that the records here are of. */
-export function mustBeFormer(former: { readonly id: string; readonly name: string } | undefined, teamId: string | undefined): void {
+export function mustBeFormer(
+  former: { readonly id: string; readonly name: string } | undefined,
+  teamId: string | undefined,
+): void {
   if (former === undefined || former.id === teamId) return;
-  throw new ApiError('FOREIGN_RECORDS', `This data folder holds records of the team "${former.name}". Join that team again, or start with an empty folder and import what "ringleaf export --from" makes of this one.`);
+  throw new ApiError(
+    'FOREIGN_RECORDS',
+    `This data folder holds records of the team "${former.name}". Join that team again, or start with an empty folder and import what "ringleaf export --from" makes of this one.`,
+  );
 }
 
 async function rowsOf(store: Store, row: string): Promise<readonly Uint8Array[]> {
@@ -55,5 +64,8 @@ async function freeName(path: string): Promise<string> {
 }
 
 async function exists(path: string): Promise<boolean> {
-  return access(path).then(() => true, () => false);
+  return access(path).then(
+    () => true,
+    () => false,
+  );
 }

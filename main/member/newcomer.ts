@@ -59,7 +59,8 @@ export class Newcomer {
    */
   async ask(id: string, person: string | null | undefined, confirms = false): Promise<NeighboursInfo> {
     const neighbour = this.#search?.all.find(({ member }) => member === id);
-    if (neighbour === undefined) throw new ApiError('NOT_FOUND', 'Nobody nearby lets you in under this id now. Look at the list again.');
+    if (neighbour === undefined)
+      throw new ApiError('NOT_FOUND', 'Nobody nearby lets you in under this id now. Look at the list again.');
     this.stopAsking();
     this.#stopping = new AbortController();
     const { signal } = this.#stopping;
@@ -69,21 +70,37 @@ export class Newcomer {
     signal.addEventListener('abort', () => confirmed.reject(signal.reason));
     confirmed.promise.catch(() => undefined);
     const say = (state: AskedNeighbour['state'], more: Partial<AskedNeighbour> = {}): void => {
-      if (!signal.aborted) this.#asked = { ...toInfo(neighbour), words: this.#asked?.words ?? [], toConfirm: false, message: null, state, ...more };
+      if (!signal.aborted)
+        this.#asked = {
+          ...toInfo(neighbour),
+          words: this.#asked?.words ?? [],
+          toConfirm: false,
+          message: null,
+          state,
+          ...more,
+        };
     };
     say('reaching', { words: [] });
     const onCompare = (digest: Uint8Array): void => {
       say('comparing', { words: wordsOf(digest), toConfirm: confirms });
       resolve();
     };
-    this.#comeIn(neighbour, person, { signal, onCompare, onJoining: () => say('joining'), ...(confirms && { confirmed: confirmed.promise }) }).then(
+    this.#comeIn(neighbour, person, {
+      signal,
+      onCompare,
+      onJoining: () => say('joining'),
+      ...(confirms && { confirmed: confirmed.promise }),
+    }).then(
       () => {
         this.#asked = null;
         resolve();
       },
       (error: unknown) => {
-        if (!(error instanceof ApiError) && !signal.aborted) this.#init.log('warn', 'A neighbour was asked in vain.', { err: error });
-        say('failed', { message: error instanceof ApiError ? error.message : 'Something went wrong. Ask again, or use a link.' });
+        if (!(error instanceof ApiError) && !signal.aborted)
+          this.#init.log('warn', 'A neighbour was asked in vain.', { err: error });
+        say('failed', {
+          message: error instanceof ApiError ? error.message : 'Something went wrong. Ask again, or use a link.',
+        });
         reject(error);
       },
     );
@@ -120,12 +137,19 @@ export class Newcomer {
     this.rest();
   }
 
-  async #comeIn(neighbour: Neighbour, person: string | null | undefined, { signal, onCompare, onJoining, confirmed }: Asking): Promise<void> {
+  async #comeIn(
+    neighbour: Neighbour,
+    person: string | null | undefined,
+    { signal, onCompare, onJoining, confirmed }: Asking,
+  ): Promise<void> {
     const { parts, identity, asker, join, log, pause = untilOver } = this.#init;
     const { name, person: known } = asker();
     let shown: Promise<unknown> = Promise.resolve();
     const end = await parts.askToBeLetIn({
-      identity: identity(), neighbour, signal, log,
+      identity: identity(),
+      neighbour,
+      signal,
+      log,
       asker: { name, person: person === undefined ? known : (person ?? '') },
       onCompare: (digest) => {
         shown = confirmed ?? pause(WORDS_SHOWN_MS, signal);
@@ -136,7 +160,8 @@ export class Newcomer {
     if (end.kind !== 'invited') throw failureOf(end);
     const reading = parts.readInvite(end.invite);
     // The words were those of this very device.
-    if (!reading.ok || reading.inviter !== neighbour.member) throw new ApiError('INVITE_REFUSED', 'The answer of the other device is not sound.');
+    if (!reading.ok || reading.inviter !== neighbour.member)
+      throw new ApiError('INVITE_REFUSED', 'The answer of the other device is not sound.');
     await shown;
     onJoining();
     await join({ invite: end.invite, ...(person !== undefined && { person }) });
@@ -159,9 +184,22 @@ function toInfo({ member, team, person }: Neighbour): NeighboursInfo['neighbours
 }
 
 function failureOf(end: Exclude<PairingEnd, { readonly kind: 'invited' }>): ApiError {
-  if (end.kind === 'unreachable') return new ApiError('INVITER_UNREACHABLE', `The other device cannot be reached. ${joinAdvice(end.outcome, process.platform)}`);
-  if (end.kind === 'closed') return new ApiError('INVITER_UNREACHABLE', 'The other device does not answer, or lets nobody in any more.');
-  if (end.kind === 'unanswered') return new ApiError('INVITER_UNREACHABLE', 'Nobody has answered on the other device. Ask again when somebody is there.');
-  if (end.why === 'busy') return new ApiError('OVERLOADED', 'Another device is asking just now. Try again in a moment.');
-  return new ApiError('INVITE_REFUSED', 'The other device does not let you in. It hears you again after two minutes; a link works at once.');
+  if (end.kind === 'unreachable')
+    return new ApiError(
+      'INVITER_UNREACHABLE',
+      `The other device cannot be reached. ${joinAdvice(end.outcome, process.platform)}`,
+    );
+  if (end.kind === 'closed')
+    return new ApiError('INVITER_UNREACHABLE', 'The other device does not answer, or lets nobody in any more.');
+  if (end.kind === 'unanswered')
+    return new ApiError(
+      'INVITER_UNREACHABLE',
+      'Nobody has answered on the other device. Ask again when somebody is there.',
+    );
+  if (end.why === 'busy')
+    return new ApiError('OVERLOADED', 'Another device is asking just now. Try again in a moment.');
+  return new ApiError(
+    'INVITE_REFUSED',
+    'The other device does not let you in. It hears you again after two minutes; a link works at once.',
+  );
 }

@@ -2,7 +2,15 @@
 import { hostname } from 'node:os';
 import { isIP } from 'node:net';
 import { parseArgs } from 'node:util';
-import { ADDRESS_BYTES_MAX, MACHINE_BYTES_MAX, MEMBER_NAME_BYTES_MAX, PARTITIONS_FOUNDED_MAX, TEAM_NAME_BYTES_MAX, WEIGHT_MAX, ZONE_BYTES_MAX } from '../../p2p/bounds.ts';
+import {
+  ADDRESS_BYTES_MAX,
+  MACHINE_BYTES_MAX,
+  MEMBER_NAME_BYTES_MAX,
+  PARTITIONS_FOUNDED_MAX,
+  TEAM_NAME_BYTES_MAX,
+  WEIGHT_MAX,
+  ZONE_BYTES_MAX,
+} from '../../p2p/bounds.ts';
 import { isPersonName } from '../../p2p/index.ts';
 import { isTitle, PERSON_ERROR, spelled, titleError } from '../api/names.ts';
 import { dataDirOf } from './data-dir-name.ts';
@@ -36,7 +44,19 @@ export interface StartOptions {
 
 type Env = Readonly<Record<string, string | undefined>>;
 
-const TEXT_OPTIONS = ['data-dir', 'name', 'person', 'create-team', 'join', 'http', 'phones', 'zone', 'weight', 'machine', 'partitions'] as const;
+const TEXT_OPTIONS = [
+  'data-dir',
+  'name',
+  'person',
+  'create-team',
+  'join',
+  'http',
+  'phones',
+  'zone',
+  'weight',
+  'machine',
+  'partitions',
+] as const;
 const LIST_OPTIONS = ['listen', 'peer'] as const;
 const FLAG_OPTIONS = ['no-mdns', 'no-dht', 'open', 'new-identity'] as const;
 
@@ -49,7 +69,12 @@ export function parseStartOptions(argv: readonly string[], env: Env): StartOptio
   const given = readArgv(argv);
   const text = (name: (typeof TEXT_OPTIONS)[number]): string | undefined => given.texts[name] ?? fromEnv(env, name);
   const list = (name: (typeof LIST_OPTIONS)[number]): readonly string[] =>
-    given.lists[name] ?? fromEnv(env, name)?.split(',').map((part) => part.trim()).filter((part) => part !== '') ?? [];
+    given.lists[name] ??
+    fromEnv(env, name)
+      ?.split(',')
+      .map((part) => part.trim())
+      .filter((part) => part !== '') ??
+    [];
   const flag = (name: (typeof FLAG_OPTIONS)[number]): boolean => given.flags[name] ?? toFlag(name, fromEnv(env, name));
 
   const listen = list('listen');
@@ -158,7 +183,8 @@ function toPerson(text: string | undefined): string | null | undefined {
 
 /** As `ready` names it, too. What nobody can listen on would be found out only once this device is in a team. */
 function toListenAddress(text: string): string {
-  const [, address = '', family, host = '', port] = /^(\/ip([46])\/([^/]+)\/tcp\/(\d{1,5}))(?:\/p2p\/\w+)?$/.exec(text) ?? [];
+  const [, address = '', family, host = '', port] =
+    /^(\/ip([46])\/([^/]+)\/tcp\/(\d{1,5}))(?:\/p2p\/\w+)?$/.exec(text) ?? [];
   if (isIP(host) === Number(family) && Number(port) <= PORT_MAX) return address;
   throw new StartError(1, `--listen: "${text}" is no address to listen on, such as /ip4/0.0.0.0/tcp/24001`);
 }
@@ -171,7 +197,8 @@ function toMultiaddr(option: string, text: string): string {
 /** The address stands in a QR code, so it has to be one that leads somewhere. */
 function toPhonesPlace(text: string | undefined): StartOptions['phones'] {
   const place = toHostPort('phones', text);
-  if (place?.host === '0.0.0.0' || place?.host === '::') throw new StartError(1, `--phones: "${text}" is no single address of this computer`);
+  if (place?.host === '0.0.0.0' || place?.host === '::')
+    throw new StartError(1, `--phones: "${text}" is no single address of this computer`);
   return place;
 }
 

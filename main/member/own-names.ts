@@ -18,7 +18,12 @@ import type { StartOptions } from './options.ts';
 
 const NAMES_FILE = 'names.json';
 const form = v.object({
-  name: v.exactOptional(v.pipe(v.string(), v.check((text) => isTitle(text, MEMBER_NAME_BYTES_MAX)))),
+  name: v.exactOptional(
+    v.pipe(
+      v.string(),
+      v.check((text) => isTitle(text, MEMBER_NAME_BYTES_MAX)),
+    ),
+  ),
   person: v.exactOptional(v.pipe(v.string(), v.check(isPersonName))),
 });
 

@@ -2,7 +2,17 @@
  * The real parts of a member, bound to what the composition root asks for: storage, libp2p and the
  * engine meet here and nowhere else.
  */
-import { DEFAULT_CONFIG, Driver, foundTeam, isActive, isSignedIn, PARTS_BUCKET, TEAM_NONCE_BYTES, TOKENS_PER_WEIGHT, admitMember } from '../../p2p/index.ts';
+import {
+  DEFAULT_CONFIG,
+  Driver,
+  foundTeam,
+  isActive,
+  isSignedIn,
+  PARTS_BUCKET,
+  TEAM_NONCE_BYTES,
+  TOKENS_PER_WEIGHT,
+  admitMember,
+} from '../../p2p/index.ts';
 import type { MemberId, NodeConfig, Signer } from '../../p2p/index.ts';
 import { DeviceKey } from '../../p2p/libp2p/device-key.ts';
 import type { Identity as NetIdentity } from '../../p2p/libp2p/identity.ts';
@@ -87,10 +97,13 @@ const fixedParts: Omit<Parts, 'openMembership'> = {
   searchNeighbours: (log) => new NeighbourSearch(netLog(log)),
 
   askToBeLetIn: async ({ identity, log, ...request }) =>
-    (await import('../../p2p/libp2p/pairing.ts')).askToBeLetIn({ ...request, identity: netIdentityOf(identity), log: netLog(log) }),
+    (await import('../../p2p/libp2p/pairing.ts')).askToBeLetIn({
+      ...request,
+      identity: netIdentityOf(identity),
+      log: netLog(log),
+    }),
 
-  encodeInvite: (invite) =>
-    encodeInvite({ ...invite, inviteId: new Uint8Array(Buffer.from(invite.inviteId, 'hex')) }),
+  encodeInvite: (invite) => encodeInvite({ ...invite, inviteId: new Uint8Array(Buffer.from(invite.inviteId, 'hex')) }),
 
   readInvite: (invite) => {
     try {
@@ -105,13 +118,25 @@ const fixedParts: Omit<Parts, 'openMembership'> = {
   joinTeam: async ({ identity, invite, request, timeoutMs, mdns, log }) => {
     const { JoinError, joinTeam } = await import('../../p2p/libp2p/join.ts');
     try {
-      const answer = await joinTeam({ identity: netIdentityOf(identity), invite, payload: request, timeoutMs, mdns, log: netLog(log) });
+      const answer = await joinTeam({
+        identity: netIdentityOf(identity),
+        invite,
+        payload: request,
+        timeoutMs,
+        mdns,
+        log: netLog(log),
+      });
       return { ok: true, answer };
     } catch (error) {
       if (error instanceof JoinError && error.code === 'INVITER_UNREACHABLE') {
-        return { ok: false, code: error.code, message: `${error.message} ${joinAdvice(error.outcome, process.platform)}` };
+        return {
+          ok: false,
+          code: error.code,
+          message: `${error.message} ${joinAdvice(error.outcome, process.platform)}`,
+        };
       }
-      if (error instanceof InviteInvalidError || error instanceof JoinError) return { ok: false, code: error.code, message: error.message };
+      if (error instanceof InviteInvalidError || error instanceof JoinError)
+        return { ok: false, code: error.code, message: error.message };
       throw error;
     }
   },
@@ -124,7 +149,10 @@ export function partsWith(config: NodeConfig): Parts {
   return { ...fixedParts, openMembership: (init) => openMembership(init, config) };
 }
 
-async function openMembership({ charter, identity, profile, version, store, trace, setAside }: MembershipInit, config: NodeConfig): Promise<Membership> {
+async function openMembership(
+  { charter, identity, profile, version, store, trace, setAside }: MembershipInit,
+  config: NodeConfig,
+): Promise<Membership> {
   const { team, admission, firstStatus, introduced } = decodeCharter(charter.bytes);
   const clock = systemClock();
   const { signer } = identity;
@@ -147,9 +175,10 @@ async function openMembership({ charter, identity, profile, version, store, trac
   const engine: Engine = {
     execute: (command) => driver.execute(command),
     // A part of a file is no news of its own.
-    onNotice: (handler) => driver.onNotice((notice) => {
-      if (!('bucket' in notice) || notice.bucket !== PARTS_BUCKET) handler(notice);
-    }),
+    onNotice: (handler) =>
+      driver.onNotice((notice) => {
+        if (!('bucket' in notice) || notice.bucket !== PARTS_BUCKET) handler(notice);
+      }),
     members,
     nameOf: (member) => driver.nameOf(member),
     personOf: (member) => driver.personOf(member),
@@ -174,7 +203,9 @@ async function openMembership({ charter, identity, profile, version, store, trac
         partitionsOwned: all.find(({ record }) => record.member === signer.member)?.partitionsOwned ?? 0,
         alive: all.filter(({ record, liveness }) => isActive(record.status) && liveness === 'alive').length,
         members: all.filter(({ record }) => isActive(record.status)).length,
-        joining: all.filter(({ record }) => record.status === 'joining' && record.member !== signer.member).map(({ record }) => record.member),
+        joining: all
+          .filter(({ record }) => record.status === 'joining' && record.member !== signer.member)
+          .map(({ record }) => record.member),
       };
     },
     stop: () => {

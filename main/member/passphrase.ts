@@ -43,7 +43,10 @@ export function askAtTerminal(terminal: Terminal, say: (text: string) => void): 
   let tries = 0;
   return async (wasWrong) => {
     if (terminal.isTTY !== true) {
-      throw new StartError(5, `This device's key is encrypted: give its passphrase in ${VARIABLE}, or start in a terminal.`);
+      throw new StartError(
+        5,
+        `This device's key is encrypted: give its passphrase in ${VARIABLE}, or start in a terminal.`,
+      );
     }
     tries += 1;
     if (tries > TRIES_MAX) throw new StartError(5, `${TRIES_MAX} times a wrong passphrase. Nothing was changed.`);
@@ -69,7 +72,8 @@ function hiddenLine(terminal: Terminal): Promise<string> {
     const onData = (text: string): void => {
       for (const letter of text) {
         if (letter === '\r' || letter === '\n') return end(() => resolve(line.join('')));
-        if (letter === INTERRUPT || letter === END) return end(() => reject(new StartError(5, 'No passphrase was given.')));
+        if (letter === INTERRUPT || letter === END)
+          return end(() => reject(new StartError(5, 'No passphrase was given.')));
         if (BACKSPACES.includes(letter)) line = line.slice(0, -1);
         else if (line.length < PASSPHRASE_CHARS_MAX) line = [...line, letter];
       }

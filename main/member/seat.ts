@@ -30,7 +30,8 @@ export interface SeatInit {
 /** Between two attempts to begin a new store. */
 const RETRY_MS = 1_000;
 /** People may have written what is nowhere else. */
-const HOW_TO_READ = 'Its records can be brought back: the window offers it, and "ringleaf export --from" with that folder makes a file to import.';
+const HOW_TO_READ =
+  'Its records can be brought back: the window offers it, and "ringleaf export --from" with that folder makes a file to import.';
 
 export class Seat {
   /** Earlier stores whose records the team may lack. */
@@ -87,7 +88,8 @@ export class Seat {
 
   /** News of the store for people. */
   get warnings(): readonly string[] {
-    const departures = this.#departure === undefined || this.#departure.team === this.#charter?.team.id ? [] : [this.#departure.warning];
+    const departures =
+      this.#departure === undefined || this.#departure.team === this.#charter?.team.id ? [] : [this.#departure.warning];
     const obstacles = this.#obstacle === undefined ? [] : [this.#obstacle];
     return [...obstacles, ...this.#store.identity.warnings, ...this.#warnings, ...departures];
   }
@@ -97,7 +99,9 @@ export class Seat {
     await this.#store.commit([{ kind: 'meta', name: CHARTER_ROW, bytes: charter.bytes }]);
     this.#charter = charter;
     // In the team by now, whatever becomes of the copy: it is written again with the records of the team.
-    await this.#inTurn(() => writeDurably(this.#charterPath, charter.bytes)).catch((error: unknown) => this.#init.log('warn', 'The charter file could not be written.', { err: error }));
+    await this.#inTurn(() => writeDurably(this.#charterPath, charter.bytes)).catch((error: unknown) =>
+      this.#init.log('warn', 'The charter file could not be written.', { err: error }),
+    );
   }
 
   /** Keeps in the file whom this device would have to ask, were its store lost. */
@@ -116,7 +120,10 @@ export class Seat {
     await this.#inTurn(() => removeFile(this.#charterPath));
     const aside = isOnlyHere ? await this.#offerStore('left', team?.name ?? null) : await this.#freshStore('left');
     this.#warnings = [];
-    this.#departure = { team: team?.id, warning: `This device has left the team "${team?.name ?? ''}". What it kept is in ${aside}.` };
+    this.#departure = {
+      team: team?.id,
+      warning: `This device has left the team "${team?.name ?? ''}". What it kept is in ${aside}.`,
+    };
     return aside;
   }
 
@@ -126,7 +133,9 @@ export class Seat {
     const aside = await this.#offerStore('removed', team?.name ?? null);
     const keyAside = await this.#init.key.replace(identity, 'removed');
     this.#charter = undefined;
-    this.#warnings = [`This device was removed from the team "${team?.name ?? ''}" and is another member now. What it kept is in ${aside}, its former key in ${keyAside}. ${HOW_TO_READ}`];
+    this.#warnings = [
+      `This device was removed from the team "${team?.name ?? ''}" and is another member now. What it kept is in ${aside}, its former key in ${keyAside}. ${HOW_TO_READ}`,
+    ];
   }
 
   /** The store holds what the team has deleted and forgotten: the device begins anew in its team. @param writes May be in it alone. */
@@ -138,7 +147,9 @@ export class Seat {
     this.#warnings = [
       ...this.#warnings,
       `The data folder was from before deletions that the team has forgotten since, as after restoring a backup. What it held is in ${aside}. ` +
-        (writes.length === 0 ? '' : 'What was written on this device alone since then can be brought back: the window offers it. ') +
+        (writes.length === 0
+          ? ''
+          : 'What was written on this device alone since then can be brought back: the window offers it. ') +
         '"ringleaf export --from" with that folder makes a file of everything, deleted values too.',
     ];
   }
@@ -161,7 +172,9 @@ export class Seat {
       this.#charter = parts.readCharter(row.bytes, this.identity);
       if (this.#charter !== undefined) return;
       const aside = await this.#offerStore('foreign', parts.teamOf(row.bytes).name);
-      this.#warnings = [`The store belonged to another key than this device's. It was set aside: ${aside}. ${HOW_TO_READ}`];
+      this.#warnings = [
+        `The store belonged to another key than this device's. It was set aside: ${aside}. ${HOW_TO_READ}`,
+      ];
     }
     const bytes = await readIfThere(this.#charterPath);
     const kept = bytes && parts.readCharter(bytes, this.identity);
@@ -180,7 +193,10 @@ export class Seat {
   /** Its records may be nowhere else. @param writes If there are any, only these. */
   async #offerStore(why: string, team: string | null, writes?: readonly WritesOfActor[]): Promise<string> {
     const { keys, hints, isCounted } = this.#store.counts();
-    const note = writes === undefined ? { team, isDone: isCounted && keys === 0 && hints.size === 0 } : { team, isDone: writes.length === 0, writes };
+    const note =
+      writes === undefined
+        ? { team, isDone: isCounted && keys === 0 && hints.size === 0 }
+        : { team, isDone: writes.length === 0, writes };
     // Without it they would not be offered.
     await this.#untilDone(() => this.setAside.note(STORE_DIR, note));
     const aside = await this.#freshStore(why);

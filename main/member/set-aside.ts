@@ -22,7 +22,11 @@ const FOLDER = /^store\.(?:removed|foreign|left|behind)-\d+$/;
 /** Whoever leaves hands over first: without a note, the team has it all. */
 const HANDED_OVER = /^store\.left-/;
 const TOO_OLD = /^store\.behind-/;
-const NOTE = v.object({ team: v.nullable(v.string()), isDone: v.boolean(), writes: v.exactOptional(v.array(v.object({ actor: v.string(), after: v.number() }))) });
+const NOTE = v.object({
+  team: v.nullable(v.string()),
+  isDone: v.boolean(),
+  writes: v.exactOptional(v.array(v.object({ actor: v.string(), after: v.number() }))),
+});
 
 interface Note {
   readonly team: string | null;
@@ -87,7 +91,9 @@ export class SetAsideStores {
     const bytes = await readIfThere(join(this.#dataDir, folder, NOTE_FILE)).catch(() => new Uint8Array());
     const none = TOO_OLD.test(folder) ? NO_WRITES : NO_NOTE;
     try {
-      return bytes === undefined ? { ...none, isDone: none.isDone || HANDED_OVER.test(folder) } : v.parse(NOTE, JSON.parse(Buffer.from(bytes).toString()));
+      return bytes === undefined
+        ? { ...none, isDone: none.isDone || HANDED_OVER.test(folder) }
+        : v.parse(NOTE, JSON.parse(Buffer.from(bytes).toString()));
     } catch {
       return none;
     }

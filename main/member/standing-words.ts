@@ -11,6 +11,9 @@ export function standingOf(engine: Engine): MembershipInfo {
 }
 
 export function removedText({ removed }: MembershipInfo): string {
-  const by = removed === null ? 'the device that let it in had been removed before' : `removed from the team by ${whoWrote({ id: removed.by, name: removed.byName, person: removed.byPerson })}`;
+  const by =
+    removed === null
+      ? 'the device that let it in had been removed before'
+      : `removed from the team by ${whoWrote({ id: removed.by, name: removed.byName, person: removed.byPerson })}`;
   return `This device is no longer in the team: ${by}. It keeps what it has, to be read and exported; join again with a new invite.`;
 }

@@ -14,7 +14,11 @@ const STOP_DEADLINE_MS = 10_000;
 const DAY_MS = 86_400_000;
 
 /** Runs to the end. @returns the exit code. */
-export async function start(argv: readonly string[], env: NodeJS.ProcessEnv, parts: Parts = realParts): Promise<number> {
+export async function start(
+  argv: readonly string[],
+  env: NodeJS.ProcessEnv,
+  parts: Parts = realParts,
+): Promise<number> {
   const log = openLog(env['RINGLEAF_LOG_LEVEL']);
   const stopAsked = new Promise<void>((resolve) => {
     for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => resolve());
@@ -23,8 +27,13 @@ export async function start(argv: readonly string[], env: NodeJS.ProcessEnv, par
   const alive = setInterval(() => undefined, DAY_MS);
   try {
     const options = optionsWithDoor(parseStartOptions(argv, env));
-    const ask = askGiven(takePassphrase(env), askAtTerminal(process.stdin, (text) => process.stderr.write(text)));
-    const stopped = stopAsked.then(() => Promise.reject(new StartError(5, 'It was stopped before its key was opened.')));
+    const ask = askGiven(
+      takePassphrase(env),
+      askAtTerminal(process.stdin, (text) => process.stderr.write(text)),
+    );
+    const stopped = stopAsked.then(() =>
+      Promise.reject(new StartError(5, 'It was stopped before its key was opened.')),
+    );
     stopped.catch(() => undefined);
     const asking = { passphrase: (wasWrong: boolean) => Promise.race([ask(wasWrong), stopped]), keychain: undefined };
     const member = await startMember(options, log, asking, parts);
@@ -54,7 +63,9 @@ function optionsWithDoor(options: StartOptions): StartOptions {
 
 function openBrowser(url: string): void {
   const [command, ...args] =
-    process.platform === 'win32' ? ['rundll32', 'url.dll,FileProtocolHandler', url] : [process.platform === 'darwin' ? 'open' : 'xdg-open', url];
+    process.platform === 'win32'
+      ? ['rundll32', 'url.dll,FileProtocolHandler', url]
+      : [process.platform === 'darwin' ? 'open' : 'xdg-open', url];
   const child = spawn(command, args, { stdio: 'ignore', detached: true });
   const offer = (): void => void process.stderr.write(`ringleaf: no browser could be opened; go to ${url}\n`);
   child.on('error', offer);

@@ -12,7 +12,17 @@ import { existsSync, readdirSync } from 'node:fs';
 import { access, constants, mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { decodeBucketRecord, type ExportOutcome, type KeyRef, PARTS_BUCKET, type Store, storedBackups, type Team, TEAM_NONCE_BYTES, type WritesOfActor } from '../../p2p/index.ts';
+import {
+  decodeBucketRecord,
+  type ExportOutcome,
+  type KeyRef,
+  PARTS_BUCKET,
+  type Store,
+  storedBackups,
+  type Team,
+  TEAM_NONCE_BYTES,
+  type WritesOfActor,
+} from '../../p2p/index.ts';
 import { PARTITIONS_MAX } from '../../p2p/bounds.ts';
 import { openStore, readAt, readTable, type ReadAt } from '../../storage/index.ts';
 import { keyLine, settingsLine } from '../api/backup-line.ts';
@@ -44,13 +54,22 @@ export interface StoredRecords {
  * @returns `undefined` if there is no store in it.
  * @throws as `openStore`, for one that a member runs on.
  */
-export async function openStoredRecords(folder: string, writes?: readonly WritesOfActor[], disk: Disk = { isReadOnly, readAt }): Promise<StoredRecords | undefined> {
+export async function openStoredRecords(
+  folder: string,
+  writes?: readonly WritesOfActor[],
+  disk: Disk = { isReadOnly, readAt },
+): Promise<StoredRecords | undefined> {
   const dir = [join(folder, STORE_DIR), folder].find(isStore);
   if (dir === undefined) return undefined;
   const { store, hasGaps, close } = (await disk.isReadOnly(dir)) ? await openCopy(dir, disk) : await openInPlace(dir);
   let isWhole = !hasGaps;
   const all = { ...(await teamOf(store, dir)), writes, onMissing: () => (isWhole = false) };
-  return { lines: linesOf(store, all), warnings: store.identity.warnings, lacksSome: () => !isWhole || store.counts().corrupt > 0, close };
+  return {
+    lines: linesOf(store, all),
+    warnings: store.identity.warnings,
+    lacksSome: () => !isWhole || store.counts().corrupt > 0,
+    close,
+  };
 }
 
 /** LevelDB would make an empty database of any other folder. */
@@ -99,14 +118,19 @@ async function openCopy(dir: string, disk: Disk): Promise<Opened> {
 }
 
 function isReadOnly(dir: string): Promise<boolean> {
-  return access(dir, constants.W_OK).then(() => false, (error: unknown) => error instanceof Error && 'code' in error && error.code === 'EROFS');
+  return access(dir, constants.W_OK).then(
+    () => false,
+    (error: unknown) => error instanceof Error && 'code' in error && error.code === 'EROFS',
+  );
 }
 
 /** Whom contexts are sealed for. Without its charter a store is read all the same, as that of another team. */
 async function teamOf(store: Store, dir: string): Promise<Pick<Team, 'nonce' | 'partitions'>> {
   const row = (await store.meta(CHARTER_ROW)).find(({ name }) => name === CHARTER_ROW);
   const charter = row?.bytes ?? (await formerTeam(store)) ?? (await readIfThere(join(dirname(dir), CHARTER_FILE)));
-  return charter === undefined ? { nonce: new Uint8Array(TEAM_NONCE_BYTES), partitions: PARTITIONS_MAX } : decodeCharter(charter).team;
+  return charter === undefined
+    ? { nonce: new Uint8Array(TEAM_NONCE_BYTES), partitions: PARTITIONS_MAX }
+    : decodeCharter(charter).team;
 }
 
 interface Wanted extends Pick<Team, 'nonce' | 'partitions'> {
@@ -149,7 +173,11 @@ async function countListed(store: Store): Promise<number> {
 }
 
 /** Ids of the files that are among the records. */
-async function filesIn(store: Store, partitions: number, backupOf: ReturnType<typeof storedBackups>): Promise<ReadonlySet<string>> {
+async function filesIn(
+  store: Store,
+  partitions: number,
+  backupOf: ReturnType<typeof storedBackups>,
+): Promise<ReadonlySet<string>> {
   const ids = new Set<string>();
   for await (const { ref, object } of objects(store, partitions)) {
     if (ref.bucket === PARTS_BUCKET) continue;
@@ -192,5 +220,8 @@ async function* objects(store: Store, partitions: number): AsyncGenerator<Found>
 
 /** It then has all that the hint has, and a backup has each record once. A damaged copy is none. */
 function hasOwnCopy(store: Store, ref: KeyRef): Promise<boolean> {
-  return store.read(ref).then((object) => object !== undefined, () => false);
+  return store.read(ref).then(
+    (object) => object !== undefined,
+    () => false,
+  );
 }

@@ -5,7 +5,16 @@ import type { MemberId } from '../../p2p/index.ts';
 import { ApiError } from '../api/api-error.ts';
 import type { Backend } from '../api/backend.ts';
 import type { PhoneDesk } from '../api/phoning.ts';
-import type { AccessInfo, InviteFacts, KeyChoice, KeyName, LeaveResult, MembershipInfo, NewInvite, TeamInfo } from '../api/contract.ts';
+import type {
+  AccessInfo,
+  InviteFacts,
+  KeyChoice,
+  KeyName,
+  LeaveResult,
+  MembershipInfo,
+  NewInvite,
+  TeamInfo,
+} from '../api/contract.ts';
 import { memberWords } from '../api/member-words.ts';
 import type { Files } from '../files/files.ts';
 import { ActivityLog } from './activity.ts';
@@ -71,7 +80,9 @@ class Desk implements TeamDesk {
     this.#init = init;
     const { parts, options, seat, names, log } = init;
     this.#newcomer = new Newcomer({
-      parts, log, mdns: options.mdns,
+      parts,
+      log,
+      mdns: options.mdns,
       identity: () => seat.identity,
       asker: () => ({ name: names.now.name, person: names.now.person ?? '' }),
       join: (invitation) => this.join(invitation),
@@ -86,7 +97,14 @@ class Desk implements TeamDesk {
         for (const handler of this.#doorHandlers) handler();
       },
     });
-    this.#entering = new Entering({ parts, options, seat, log, stay: this.#stay, namePerson: (person) => this.rename({ person }) });
+    this.#entering = new Entering({
+      parts,
+      options,
+      seat,
+      log,
+      stay: this.#stay,
+      namePerson: (person) => this.rename({ person }),
+    });
   }
 
   get memberId(): string {
@@ -171,7 +189,11 @@ class Desk implements TeamDesk {
   warnings(): readonly string[] {
     const { seat, options } = this.#init;
     const standing = this.membership();
-    return [...(standing?.status === 'removed' ? [removedText(standing)] : []), ...seat.warnings, ...peerWarnings(options.peers)];
+    return [
+      ...(standing?.status === 'removed' ? [removedText(standing)] : []),
+      ...seat.warnings,
+      ...peerWarnings(options.peers),
+    ];
   }
 
   network(): ReturnType<Backend['network']> {

@@ -78,7 +78,9 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
   const invites = new Invites(store, Date.now);
   const kept = await KeptAddresses.open(store);
   const membership = await parts.openMembership({
-    charter, identity, store,
+    charter,
+    identity,
+    store,
     profile: init.profile,
     version: init.version,
     trace: init.trace,
@@ -90,12 +92,16 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     await mustListen(init.options.listen);
     const plan = await planListening(init.options.listen, addressesOf(identity, membership.records()));
     ({ lost } = plan);
-    if (lost.length > 0) init.log('warn', 'Something else listens on the port of this device: it takes another one.', { lost });
+    if (lost.length > 0)
+      init.log('warn', 'Something else listens on the port of this device: it takes another one.', { lost });
     return joinNetwork(init, membership, { invites, kept, listen: plan.listen });
   };
   let network: LateNetwork | undefined;
   const closers = [
-    watchAddresses(() => network?.host?.addresses() ?? [], (addresses) => membership.moved(addresses)),
+    watchAddresses(
+      () => network?.host?.addresses() ?? [],
+      (addresses) => membership.moved(addresses),
+    ),
     keepRecords(init, membership),
     engine.onNotice(() => leaveNetworkIfRemoved()),
   ];
@@ -112,21 +118,44 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     init.log('warn', 'This device was removed from its team.', { by: engine.standing().removal?.by });
     stopNetwork().catch((error: unknown) => init.log('error', 'The network did not stop.', { err: error }));
   };
-  const search = openSearch({ dataDir: init.options.dataDir, store, team: charter.team.id, partitions: charter.team.partitions, engine, log: init.log });
+  const search = openSearch({
+    dataDir: init.options.dataDir,
+    store,
+    team: charter.team.id,
+    partitions: charter.team.partitions,
+    engine,
+    log: init.log,
+  });
   const merging = new MergingItself({ engine, self: identity.signer.member, log: init.log });
   const { dataDir } = init.options;
   const roomBytes = (): Promise<number> => roomForFiles(dataDir);
   const opened = new OpenedParts({ dataDir, team: charter.team.id, roomBytes });
   const scarce = await ScarceFiles.open({ store, parts: new FileParts(engine), log: init.log });
   const files = new Files({ engine, roomBytes, kept: { opened, self: identity.signer.member }, scarce });
-  const collector = new Collector({ engine, parts: files.parts, self: identity.signer.member, log: init.log, wallMs: Date.now, earliestMs: () => engine.earliestMs() });
+  const collector = new Collector({
+    engine,
+    parts: files.parts,
+    self: identity.signer.member,
+    log: init.log,
+    wallMs: Date.now,
+    earliestMs: () => engine.earliestMs(),
+  });
 
   const invite = async (expiresInMs: number, madeFor?: MemberId): Promise<NewInvite> => {
     await network?.online;
     const issued = await invites.issue(expiresInMs, madeFor);
-    const addresses = [...addressesToTell(network?.host?.addresses() ?? []).slice(0, INVITE_ADDRESSES_MAX), ...neighbours(engine, identity)];
+    const addresses = [
+      ...addressesToTell(network?.host?.addresses() ?? []).slice(0, INVITE_ADDRESSES_MAX),
+      ...neighbours(engine, identity),
+    ];
     const { team } = charter;
-    const text = parts.encodeInvite({ ...issued, teamId: team.id, teamName: team.name, inviter: identity.signer.member, addresses });
+    const text = parts.encodeInvite({
+      ...issued,
+      teamId: team.id,
+      teamName: team.name,
+      inviter: identity.signer.member,
+      addresses,
+    });
     return { invite: text, inviteId: issued.inviteId, expiresAt: toIso(issued.expiresAt) };
   };
   const lettingIn = new LettingIn({
@@ -164,7 +193,8 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
       await engine.stop();
       await stopNetwork();
       // Whoever ends this session to begin another one has to get there, also with a full disk.
-      if (engine.standing().status !== 'left') await init.remember(membership.records()).catch((error: unknown) => unwritten(init, error));
+      if (engine.standing().status !== 'left')
+        await init.remember(membership.records()).catch((error: unknown) => unwritten(init, error));
     },
   };
 }
@@ -173,9 +203,14 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
 function hostAtDoor({ options }: SessionInit, engine: Engine, host: RunningHost | undefined): RunningHost {
   const { quarantine } = engine.condition();
   const { status } = engine.standing();
-  if (host === undefined || (status !== 'up' && status !== 'joining')) throw new ApiError('NO_TEAM', 'This device lets nobody in any more: it is on its way out of its team.');
+  if (host === undefined || (status !== 'up' && status !== 'joining'))
+    throw new ApiError('NO_TEAM', 'This device lets nobody in any more: it is on its way out of its team.');
   if (quarantine !== undefined) throw new ApiError('QUARANTINED', quarantine);
-  if (!options.mdns) throw new ApiError('MDNS_OFF', 'Nobody nearby can find this device: it was started with --no-mdns. Use an invitation link.');
+  if (!options.mdns)
+    throw new ApiError(
+      'MDNS_OFF',
+      'Nobody nearby can find this device: it was started with --no-mdns. Use an invitation link.',
+    );
   return host;
 }
 
@@ -185,38 +220,51 @@ interface NetworkInit {
   readonly listen: readonly string[];
 }
 
-async function joinNetwork({ parts, identity, charter, options, store, log }: SessionInit, membership: Membership, { invites, kept, listen }: NetworkInit): Promise<RunningHost> {
-  const listenAt = (addresses: readonly string[]): Promise<RunningHost> => parts.startHost({
-    identity, log,
-    team: charter.team,
-    listen: addresses,
-    peers: [...new Set([...options.peers, ...kept.all])],
-    mdns: options.mdns,
-    dht: options.dht,
-    gate: membership.gate,
-    bootNonce: store.identity.bootNonce,
-    join: {
-      async redeem(inviteId, provesSecret, joiner, request) {
-        // The other copy of this folder holds the same invites: each is for one device.
-        if (membership.engine.condition().quarantine !== undefined) return { ok: false, reason: 'quarantined' };
-        const asks = membership.mayAdmit(joiner);
-        if (asks === 'never' || !(await invites.redeem(inviteId, provesSecret, joiner, asks === 'again'))) return { ok: false, reason: 'refused' };
-        log('info', 'A device was let in by an invite.', { joiner });
-        return { ok: true, answer: membership.admit(joiner, request) };
+async function joinNetwork(
+  { parts, identity, charter, options, store, log }: SessionInit,
+  membership: Membership,
+  { invites, kept, listen }: NetworkInit,
+): Promise<RunningHost> {
+  const listenAt = (addresses: readonly string[]): Promise<RunningHost> =>
+    parts.startHost({
+      identity,
+      log,
+      team: charter.team,
+      listen: addresses,
+      peers: [...new Set([...options.peers, ...kept.all])],
+      mdns: options.mdns,
+      dht: options.dht,
+      gate: membership.gate,
+      bootNonce: store.identity.bootNonce,
+      join: {
+        async redeem(inviteId, provesSecret, joiner, request) {
+          // The other copy of this folder holds the same invites: each is for one device.
+          if (membership.engine.condition().quarantine !== undefined) return { ok: false, reason: 'quarantined' };
+          const asks = membership.mayAdmit(joiner);
+          if (asks === 'never' || !(await invites.redeem(inviteId, provesSecret, joiner, asks === 'again')))
+            return { ok: false, reason: 'refused' };
+          log('info', 'A device was let in by an invite.', { joiner });
+          return { ok: true, answer: membership.admit(joiner, request) };
+        },
       },
-    },
-  });
+    });
   // Something else may take a port in the moment after it was found free.
   return listenAt(listen).catch(() => listenAt(options.listen));
 }
 
 function neighbours(engine: Engine, { signer }: Identity): readonly string[] {
-  const alive = engine.members().filter(({ record, liveness }) => record.member !== signer.member && record.status === 'up' && liveness === 'alive');
-  return alive.flatMap(({ record: { member, addresses }, address: reached }) => {
-    const bare = addresses.map(withoutPeer);
-    const address = bare.find((one) => reached !== undefined && one === withoutPeer(reached)) ?? bare[0];
-    return address === undefined ? [] : `${address}/p2p/${member}`;
-  }).slice(0, INVITE_NEIGHBOURS_MAX);
+  const alive = engine
+    .members()
+    .filter(
+      ({ record, liveness }) => record.member !== signer.member && record.status === 'up' && liveness === 'alive',
+    );
+  return alive
+    .flatMap(({ record: { member, addresses }, address: reached }) => {
+      const bare = addresses.map(withoutPeer);
+      const address = bare.find((one) => reached !== undefined && one === withoutPeer(reached)) ?? bare[0];
+      return address === undefined ? [] : `${address}/p2p/${member}`;
+    })
+    .slice(0, INVITE_NEIGHBOURS_MAX);
 }
 
 function withoutPeer(address: string): string {
@@ -232,7 +280,11 @@ function addressesOf({ signer }: Identity, records: readonly MemberRecord[]): re
 const HOPELESS: readonly DialOutcome[] = ['turned-away', 'other-peer', 'not-ringleaf', 'self', 'no-address'];
 
 /** Addresses that a person gives while the member runs. */
-function dialling({ log, options }: SessionInit, kept: KeptAddresses, running: () => LateNetwork | undefined): Pick<TeamSession, 'dial' | 'forgetAddress'> {
+function dialling(
+  { log, options }: SessionInit,
+  kept: KeptAddresses,
+  running: () => LateNetwork | undefined,
+): Pick<TeamSession, 'dial' | 'forgetAddress'> {
   let underWay = 0;
   const drop = (address: string): void => {
     if (!options.peers.includes(address)) running()?.host?.forget(address);
@@ -242,7 +294,8 @@ function dialling({ log, options }: SessionInit, kept: KeptAddresses, running: (
       await running()?.online;
       const host = running()?.host;
       if (host === undefined) throw noTeam();
-      if (underWay >= DIALS_MAX) throw new ApiError('OVERLOADED', 'Other addresses are being tried; try this one in a moment.');
+      if (underWay >= DIALS_MAX)
+        throw new ApiError('OVERLOADED', 'Other addresses are being tried; try this one in a moment.');
       underWay += 1;
       try {
         const { outcome, member = null } = await host.reach(address);
@@ -260,14 +313,20 @@ function dialling({ log, options }: SessionInit, kept: KeptAddresses, running: (
     async forgetAddress(address) {
       running()?.host?.forget(address);
       await kept.forget(address).catch((error: unknown) => {
-        if (error instanceof StoreReadOnlyError) throw new ApiError('STORE_READ_ONLY', 'The disk refuses: at the next start the address is dialled again.');
+        if (error instanceof StoreReadOnlyError)
+          throw new ApiError('STORE_READ_ONLY', 'The disk refuses: at the next start the address is dialled again.');
         throw error;
       });
     },
   };
 }
 
-async function keepOrForget(kept: KeptAddresses, address: string, isWanted: boolean, drop: (address: string) => void): Promise<boolean> {
+async function keepOrForget(
+  kept: KeptAddresses,
+  address: string,
+  isWanted: boolean,
+  drop: (address: string) => void,
+): Promise<boolean> {
   if (!isWanted) {
     await kept.forget(address);
     return false;
@@ -300,7 +359,9 @@ function keepRecords(init: SessionInit, { engine, records }: Membership): () => 
   let timer: NodeJS.Timeout | undefined;
   const keep = (): void => {
     timer = undefined;
-    const now = records().map(({ member, incarnation, status }) => `${member} ${incarnation} ${status}`).join();
+    const now = records()
+      .map(({ member, incarnation, status }) => `${member} ${incarnation} ${status}`)
+      .join();
     if (now === kept || engine.standing().status === 'left') return;
     kept = now;
     init.remember(records()).catch((error: unknown) => {

@@ -88,7 +88,11 @@ export class TeamStay {
     const { seat, names, place, activity, onStarted, trace, ...rest } = this.#init;
     activity.reset();
     const session = await startSession({
-      ...rest, charter, profile: { ...place, ...names.now }, store: seat.store, identity: seat.identity,
+      ...rest,
+      charter,
+      profile: { ...place, ...names.now },
+      store: seat.store,
+      identity: seat.identity,
       remember: (records) => seat.remember(records),
       setAside: (writes) => setImmediate(() => this.#beginAnew(writes)),
       trace: (event) => {

@@ -16,7 +16,10 @@ interface ClientPort {
   start(): void;
 }
 interface ParentPort {
-  on(event: 'message', handler: (message: { readonly data: unknown; readonly ports: readonly ClientPort[] }) => void): void;
+  on(
+    event: 'message',
+    handler: (message: { readonly data: unknown; readonly ports: readonly ClientPort[] }) => void,
+  ): void;
   postMessage(message: unknown): void;
 }
 
@@ -108,5 +111,5 @@ function exitWithParent(running: Promise<Member>): void {
 }
 
 function parentPort(): ParentPort | undefined {
-  return 'parentPort' in process ? (process.parentPort) : undefined;
+  return 'parentPort' in process ? process.parentPort : undefined;
 }

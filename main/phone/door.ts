@@ -57,11 +57,22 @@ const CODE_BODY_BYTES_MAX = 1_024;
 const codeBody = v.strictObject({ code: v.pipe(v.string(), v.maxLength(64)) });
 
 /** @throws the listener's error, such as `EADDRNOTAVAIL`. */
-export async function openDoor({ host, port: wanted, serveFile, redeem, enter, onUnexpected }: DoorInit): Promise<Door> {
+export async function openDoor({
+  host,
+  port: wanted,
+  serveFile,
+  redeem,
+  enter,
+  onUnexpected,
+}: DoorInit): Promise<Door> {
   const tries = new WrongTries(() => performance.now());
   /** @throws ApiError `OVERLOADED`. */
-  const inTries = <T>({ socket: { remoteAddress = '' } }: IncomingMessage, attempt: () => T | undefined): T | undefined => {
-    if (tries.isOver(remoteAddress)) throw new ApiError('OVERLOADED', 'Too many wrong keys came from here. Try again in a minute.');
+  const inTries = <T>(
+    { socket: { remoteAddress = '' } }: IncomingMessage,
+    attempt: () => T | undefined,
+  ): T | undefined => {
+    if (tries.isOver(remoteAddress))
+      throw new ApiError('OVERLOADED', 'Too many wrong keys came from here. Try again in a minute.');
     const found = attempt();
     if (found === undefined) tries.count(remoteAddress);
     return found;
@@ -98,11 +109,13 @@ export async function openDoor({ host, port: wanted, serveFile, redeem, enter, o
           checkSource(request);
           const { segments } = parseTarget(request.url ?? '');
           if (request.method === 'POST' && segments.join('/') === 'v1/phone') return takeCode(request, response);
-          if (request.method !== 'GET' && request.method !== 'HEAD') throw new ApiError('METHOD_NOT_ALLOWED', 'This address takes GET.');
+          if (request.method !== 'GET' && request.method !== 'HEAD')
+            throw new ApiError('METHOD_NOT_ALLOWED', 'This address takes GET.');
           if (segments[0] === 'v1') throw new ApiError('NOT_FOUND', 'There is nothing at this address.');
           // A browser forgets a cookie 30 days after it was set, also one that is used every day.
           const key = cookie.in(request);
-          if (key !== undefined && !segments.some((name) => name.includes('.'))) response.setHeader('Set-Cookie', cookie.set(key));
+          if (key !== undefined && !segments.some((name) => name.includes('.')))
+            response.setHeader('Set-Cookie', cookie.set(key));
           return serveFile(segments, response);
         },
         upgrade: sockets.upgrade,
@@ -127,6 +140,7 @@ function cookieOf(port: number): Cookie {
       const [, phoneId, key] = pattern.exec(headers.cookie ?? '') ?? [];
       return phoneId === undefined || key === undefined ? undefined : { phoneId, key };
     },
-    set: ({ phoneId, key }) => `${name}=${phoneId}.${key}; Path=/; Max-Age=${KEY_IDLE_MS / 1_000}; HttpOnly; SameSite=Strict`,
+    set: ({ phoneId, key }) =>
+      `${name}=${phoneId}.${key}; Path=/; Max-Age=${KEY_IDLE_MS / 1_000}; HttpOnly; SameSite=Strict`,
   };
 }

@@ -21,5 +21,7 @@ export function lanHosts(places: readonly Place[] = placesNow()): readonly strin
 }
 
 function placesNow(): readonly Place[] {
-  return Object.entries(networkInterfaces()).flatMap(([name, addresses = []]) => addresses.map(({ address, internal }) => ({ name, address, internal })));
+  return Object.entries(networkInterfaces()).flatMap(([name, addresses = []]) =>
+    addresses.map(({ address, internal }) => ({ name, address, internal })),
+  );
 }

@@ -48,7 +48,9 @@ const SEEN_KEPT_MS = 10 * 60_000;
 const OPEN_KEPT_MS = 24 * 3_600_000;
 const form = v.object({
   teamId: v.nullable(v.string()),
-  place: v.nullable(v.object({ host: v.string(), port: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535)) })),
+  place: v.nullable(
+    v.object({ host: v.string(), port: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535)) }),
+  ),
   phones: phonesForm,
 });
 
@@ -99,7 +101,14 @@ export class OwnPhones implements PhoneDesk {
       const seen = isHere ? this.#now() : seenAt;
       return { phoneId, name, madeAt: iso(madeAt), seenAt: iso(seen), isHere, expiresAt: iso(seen + KEY_IDLE_MS) };
     });
-    const expected = this.#keys.expected.map(({ phoneId, name, madeAt, expiresAt }): PhoneInfo => ({ phoneId, name, madeAt: iso(madeAt), seenAt: null, isHere: false, expiresAt: iso(expiresAt) }));
+    const expected = this.#keys.expected.map(({ phoneId, name, madeAt, expiresAt }): PhoneInfo => ({
+      phoneId,
+      name,
+      madeAt: iso(madeAt),
+      seenAt: null,
+      isHere: false,
+      expiresAt: iso(expiresAt),
+    }));
     const hosts = this.#hosts();
     const door = this.#door;
     // A socket outlives the address that it listens at.
@@ -109,7 +118,8 @@ export class OwnPhones implements PhoneDesk {
 
   async add({ name, host }: { readonly name: string; readonly host?: string }): Promise<NewPhone> {
     if (this.#served?.teamId() === undefined) throw noTeam();
-    if (this.#keys.isFull) throw new ApiError('OVERLOADED', 'There are too many phones. Take back the keys of those that are not used.');
+    if (this.#keys.isFull)
+      throw new ApiError('OVERLOADED', 'There are too many phones. Take back the keys of those that are not used.');
     const door = await this.#inTurn(() => this.#openAt(this.#choose(host))).catch((error: unknown) => {
       // Where it was before, for the phones that are in already.
       void this.#settle();
@@ -130,7 +140,10 @@ export class OwnPhones implements PhoneDesk {
       await this.#keep();
     } catch (error) {
       this.#init.log('error', 'The key of a phone could not be taken off the disk.', { err: error });
-      throw new ApiError('STORE_READ_ONLY', 'The phone is out now, but the disk did not keep that for the next start. Make room on it, then take back or add any other phone.');
+      throw new ApiError(
+        'STORE_READ_ONLY',
+        'The phone is out now, but the disk did not keep that for the next start. Make room on it, then take back or add any other phone.',
+      );
     }
     await this.#settle();
     return this.list();
@@ -146,7 +159,10 @@ export class OwnPhones implements PhoneDesk {
     this.#stopEvents();
     clearTimeout(this.#timer);
     for (const phoneId of this.#open.keys()) this.#keys.see(phoneId);
-    if (this.#keys.phones.length > 0 || !this.#isKept) await this.#keep().catch((error: unknown) => this.#init.log('warn', 'The phones could not be kept.', { err: error }));
+    if (this.#keys.phones.length > 0 || !this.#isKept)
+      await this.#keep().catch((error: unknown) =>
+        this.#init.log('warn', 'The phones could not be kept.', { err: error }),
+      );
     await this.#inTurn(() => this.#close());
   }
 
@@ -158,7 +174,10 @@ export class OwnPhones implements PhoneDesk {
     for (const end of [...this.#open.values()].flatMap((ends) => [...ends])) end(NO_KEY);
     const hadPhones = this.#keys.phones.length > 0;
     this.#keys.clear();
-    if (hadPhones) void this.#keep().catch((error: unknown) => this.#init.log('error', 'The keys of phones could not be taken off the disk.', { err: error }));
+    if (hadPhones)
+      void this.#keep().catch((error: unknown) =>
+        this.#init.log('error', 'The keys of phones could not be taken off the disk.', { err: error }),
+      );
     void this.#settle();
     this.#tell();
   }
@@ -186,10 +205,18 @@ export class OwnPhones implements PhoneDesk {
   /** @throws ApiError `BAD_REQUEST`. */
   #choose(host: string | undefined): string {
     const hosts = this.#hosts();
-    if (host !== undefined && !hosts.includes(host)) throw new ApiError('BAD_REQUEST', `host: one of ${hosts.join(', ') || 'none, as this computer is in no network'}`);
+    if (host !== undefined && !hosts.includes(host))
+      throw new ApiError(
+        'BAD_REQUEST',
+        `host: one of ${hosts.join(', ') || 'none, as this computer is in no network'}`,
+      );
     const open = this.#door?.host;
     const chosen = host ?? (open !== undefined && hosts.includes(open) ? open : hosts[0]);
-    if (chosen === undefined) throw new ApiError('BAD_REQUEST', 'This computer is in no network that a phone could share. Connect it to the Wi-Fi or the cable that the phone uses.');
+    if (chosen === undefined)
+      throw new ApiError(
+        'BAD_REQUEST',
+        'This computer is in no network that a phone could share. Connect it to the Wi-Fi or the cable that the phone uses.',
+      );
     return chosen;
   }
 
@@ -211,7 +238,10 @@ export class OwnPhones implements PhoneDesk {
       });
     try {
       // A phone finds the window at the port that it knows.
-      const door = at !== undefined && at.port !== 0 ? await listenAt(at.port) : await listenAt(await keptPort(host, this.#place?.port));
+      const door =
+        at !== undefined && at.port !== 0
+          ? await listenAt(at.port)
+          : await listenAt(await keptPort(host, this.#place?.port));
       [this.#door, this.#trouble] = [door, null];
       this.#place = { host, port: door.port };
       this.#tell();
@@ -238,7 +268,11 @@ export class OwnPhones implements PhoneDesk {
   #redeem(code: string): PhoneKey | undefined {
     const key = this.#keys.redeem(code);
     if (key === undefined) return undefined;
-    this.#keep().catch((error: unknown) => this.#init.log('warn', 'The key of a phone lasts until the next start: the disk did not keep it.', { err: error }));
+    this.#keep().catch((error: unknown) =>
+      this.#init.log('warn', 'The key of a phone lasts until the next start: the disk did not keep it.', {
+        err: error,
+      }),
+    );
     this.#tell();
     return key;
   }
@@ -291,7 +325,11 @@ export class OwnPhones implements PhoneDesk {
   #keep(): Promise<void> {
     return this.#inTurn(async () => {
       [this.#keptAt, this.#isKept] = [this.#now(), false];
-      const kept: v.InferOutput<typeof form> = { teamId: this.#teamId, place: this.#place, phones: [...this.#keys.phones] };
+      const kept: v.InferOutput<typeof form> = {
+        teamId: this.#teamId,
+        place: this.#place,
+        phones: [...this.#keys.phones],
+      };
       await this.#init.keep(Buffer.from(`${JSON.stringify(kept)}\n`));
       this.#isKept = true;
     });

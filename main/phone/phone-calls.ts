@@ -14,7 +14,8 @@ const whole = <T>(result: T): T => result;
 
 const PHONE_CALLS = {
   status: withoutSetup,
-  members: (members: Result<'members'>) => members.map((member) => ({ ...member, machine: '', zone: null, address: null })),
+  members: (members: Result<'members'>) =>
+    members.map((member) => ({ ...member, machine: '', zone: null, address: null })),
   buckets: whole,
   getBucket: whole,
   keys: whole,
@@ -42,7 +43,18 @@ const PHONE_CALLS = {
 
 export const PHONE_CALL_NAMES = Object.keys(PHONE_CALLS);
 
-const PHONE_EVENTS: ReadonlySet<ApiEvent['type']> = new Set(['put', 'delete', 'conflict', 'resolved', 'copies', 'merging', 'typing', 'members', 'team', 'missed']);
+const PHONE_EVENTS: ReadonlySet<ApiEvent['type']> = new Set([
+  'put',
+  'delete',
+  'conflict',
+  'resolved',
+  'copies',
+  'merging',
+  'typing',
+  'members',
+  'team',
+  'missed',
+]);
 
 /** The calls of one phone. @param isLetIn Asked before each call and after it: a key that was taken back gets no answer. */
 export function phoneDispatch(dispatch: SessionDispatch, name: string, isLetIn: () => boolean): SessionDispatch {
@@ -55,15 +67,18 @@ export function phoneDispatch(dispatch: SessionDispatch, name: string, isLetIn: 
       const allowed: Shown = PHONE_CALLS;
       const show = Object.hasOwn(allowed, call) ? allowed[call] : undefined;
       if (show === undefined) throw new ApiError('FORBIDDEN', 'This cannot be done on a phone. Do it on the computer.');
-      const result = show(await dispatch.call(call, params).catch((error: unknown) => {
-        throw withoutPath(error);
-      }));
+      const result = show(
+        await dispatch.call(call, params).catch((error: unknown) => {
+          throw withoutPath(error);
+        }),
+      );
       checkKey();
       return call === 'status' ? { ...result, phone: { name } } : result;
     },
-    onEvent: (handler) => dispatch.onEvent((event) => {
-      if (PHONE_EVENTS.has(event.type) && isLetIn()) handler(event);
-    }),
+    onEvent: (handler) =>
+      dispatch.onEvent((event) => {
+        if (PHONE_EVENTS.has(event.type) && isLetIn()) handler(event);
+      }),
   };
 }
 
@@ -79,11 +94,16 @@ function withoutSetup({ setAside: _, ...status }: Status): Status {
     listen: [],
     access: { http: null, key: { file: '', mode: null, isProtected: access.key.isProtected, protectedBy: null } },
     warnings: [],
-    ...(disk.readOnly !== null && { disk: { ...disk, readOnly: DISK_REFUSES }, closing: { ...closing, detail: DISK_REFUSES } }),
+    ...(disk.readOnly !== null && {
+      disk: { ...disk, readOnly: DISK_REFUSES },
+      closing: { ...closing, detail: DISK_REFUSES },
+    }),
   };
 }
 
 /** The store says which file the disk refuses. */
 function withoutPath(error: unknown): unknown {
-  return error instanceof ApiError && error.code === 'STORE_READ_ONLY' ? new ApiError(error.code, DISK_REFUSES, error.facts) : error;
+  return error instanceof ApiError && error.code === 'STORE_READ_ONLY'
+    ? new ApiError(error.code, DISK_REFUSES, error.facts)
+    : error;
 }

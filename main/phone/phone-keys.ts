@@ -17,7 +17,10 @@ const ID_BYTES = 8;
 const wallMs = v.pipe(v.number(), v.integer(), v.minValue(0));
 const phone = v.object({
   phoneId: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/)),
-  name: v.pipe(v.string(), v.check((text) => isTitle(text, MEMBER_NAME_BYTES_MAX))),
+  name: v.pipe(
+    v.string(),
+    v.check((text) => isTitle(text, MEMBER_NAME_BYTES_MAX)),
+  ),
   madeAt: wallMs,
   seenAt: wallMs,
   /** SHA-256 of its key, hex. */
@@ -61,7 +64,13 @@ export class PhoneKeys {
   expect(name: string): Expected & { readonly code: string } {
     const code = randomBytes(CODE_BYTES).toString('base64url');
     const madeAt = this.#now();
-    const expected = { phoneId: randomBytes(ID_BYTES).toString('hex'), name, madeAt, codeHash: digest(code), expiresAt: madeAt + CODE_LIVES_MS };
+    const expected = {
+      phoneId: randomBytes(ID_BYTES).toString('hex'),
+      name,
+      madeAt,
+      codeHash: digest(code),
+      expiresAt: madeAt + CODE_LIVES_MS,
+    };
     this.#expected = [...this.expected, expected];
     return { ...expected, code };
   }
@@ -74,7 +83,10 @@ export class PhoneKeys {
     const { phoneId, name, madeAt } = found;
     const key = randomBytes(KEY_BYTES).toString('base64url');
     this.#expected = this.#expected.filter((one) => one !== found);
-    this.#phones = [...this.phones, { phoneId, name, madeAt, seenAt: this.#now(), keyHash: digest(key).toString('hex') }];
+    this.#phones = [
+      ...this.phones,
+      { phoneId, name, madeAt, seenAt: this.#now(), keyHash: digest(key).toString('hex') },
+    ];
     return { phoneId, key };
   }
 

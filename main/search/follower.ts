@@ -4,7 +4,15 @@
  * it runs, each change names its key.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { CorruptRecordError, keyRef, LEAVES_PER_PARTITION, PARTS_BUCKET, storedKey, type KeyRef, type Store } from '../../p2p/index.ts';
+import {
+  CorruptRecordError,
+  keyRef,
+  LEAVES_PER_PARTITION,
+  PARTS_BUCKET,
+  storedKey,
+  type KeyRef,
+  type Store,
+} from '../../p2p/index.ts';
 import type { Index } from './index-thread.ts';
 import type { Document, Leaves } from './protocol.ts';
 
@@ -154,7 +162,10 @@ export class Follower {
     const sums = await this.#init.index.sums();
     for (let partition = 0; partition < this.#init.partitions && !this.#stopped.signal.aborted; partition += 1) {
       const stored = await this.#init.store.leaves(partition);
-      const differing = differingLeaves(sums.get(partition), stored.map(({ leaves }) => leaves));
+      const differing = differingLeaves(
+        sums.get(partition),
+        stored.map(({ leaves }) => leaves),
+      );
       if (differing !== undefined) await this.#take({ partition, ...differing });
       if (performance.now() - this.#tookMs >= SETTLE_MS) await this.#takeChanged();
     }
@@ -228,11 +239,17 @@ export class Follower {
 }
 
 /** From the first leaf to the last one that are not what the leaves of all buckets together come to. */
-function differingLeaves(sums: Uint8Array | undefined, buckets: readonly Uint8Array[]): Pick<Leaves, 'first' | 'last'> | undefined {
+function differingLeaves(
+  sums: Uint8Array | undefined,
+  buckets: readonly Uint8Array[],
+): Pick<Leaves, 'first' | 'last'> | undefined {
   const together = new Uint8Array(LEAVES_PER_PARTITION * LEAF_BYTES);
   if (sums !== undefined) together.set(sums);
   for (const leaves of buckets) for (const [at, byte] of leaves.entries()) together[at] = (together[at] ?? 0) ^ byte;
   const first = together.findIndex((byte) => byte !== 0);
   if (first === -1) return undefined;
-  return { first: Math.floor(first / LEAF_BYTES), last: Math.floor(together.findLastIndex((byte) => byte !== 0) / LEAF_BYTES) };
+  return {
+    first: Math.floor(first / LEAF_BYTES),
+    last: Math.floor(together.findLastIndex((byte) => byte !== 0) / LEAF_BYTES),
+  };
 }

@@ -75,10 +75,12 @@ export function openIndex(file: string): IndexCalls {
       throw error;
     }
   };
-  const all = <T>(sql: string, ...values: Bound): readonly T[] => watched(() => prepare(sql).all([...values]) as unknown as readonly T[]);
+  const all = <T>(sql: string, ...values: Bound): readonly T[] =>
+    watched(() => prepare(sql).all([...values]) as unknown as readonly T[]);
   const run = (sql: string, ...values: Bound): number => Number(prepare(sql).run([...values]).lastInsertRowid);
   const sums = new LeafSums({
-    read: (partition) => all<{ readonly sums: Uint8Array }>('SELECT sums FROM leaves WHERE partition = ?', partition)[0]?.sums,
+    read: (partition) =>
+      all<{ readonly sums: Uint8Array }>('SELECT sums FROM leaves WHERE partition = ?', partition)[0]?.sums,
     write: (partition, row) => void run('INSERT OR REPLACE INTO leaves(partition, sums) VALUES (?, ?)', partition, row),
   });
   /** Keys that were added in the transaction. */
@@ -90,14 +92,36 @@ export function openIndex(file: string): IndexCalls {
     sums.fold(partition, leaf, hash);
   };
   const under = (partition: number, first: number, last: number): ReadonlyMap<string, KeyRow> =>
-    new Map(all<KeyRow>('SELECT id, leaf, bucket, key, hash FROM keys WHERE partition = ? AND leaf BETWEEN ? AND ?', partition, first, last).map((row) => [idOf(row), row]));
+    new Map(
+      all<KeyRow>(
+        'SELECT id, leaf, bucket, key, hash FROM keys WHERE partition = ? AND leaf BETWEEN ? AND ?',
+        partition,
+        first,
+        last,
+      ).map((row) => [idOf(row), row]),
+    );
   const replace = ({ partition, leaf, bucket, key, hash, values }: Document): void => {
-    for (const row of all<KeyRow>('SELECT id, leaf, bucket, key, hash FROM keys WHERE partition = ? AND leaf = ? AND key = ? AND bucket = ?', partition, leaf, key, bucket)) forget(partition, row);
+    for (const row of all<KeyRow>(
+      'SELECT id, leaf, bucket, key, hash FROM keys WHERE partition = ? AND leaf = ? AND key = ? AND bucket = ?',
+      partition,
+      leaf,
+      key,
+      bucket,
+    ))
+      forget(partition, row);
     // The store has it no more.
     if (hash === undefined) return;
     const name = [...placesOf(bucket, key), ...termsOf(key)];
     const words = [...new Set([...name, ...values.flatMap(passagesOf).flatMap(({ text }) => termsOf(text))])];
-    const id = run('INSERT INTO keys(partition, leaf, bucket, key, hash, length) VALUES (?, ?, ?, ?, ?, ?)', partition, leaf, bucket, key, hash, words.length);
+    const id = run(
+      'INSERT INTO keys(partition, leaf, bucket, key, hash, length) VALUES (?, ?, ?, ?, ?, ?)',
+      partition,
+      leaf,
+      bucket,
+      key,
+      hash,
+      words.length,
+    );
     if (values.length > 0) {
       run('INSERT INTO words(rowid, text) VALUES (?, ?)', id, words.join(' '));
       run('INSERT INTO names(rowid, text) VALUES (?, ?)', id, name.join(' '));
@@ -105,17 +129,18 @@ export function openIndex(file: string): IndexCalls {
     sums.fold(partition, leaf, hash);
   };
   /** All of the transaction or nothing: the leaves tell the rest. */
-  const inTransaction = (work: () => void): void => watched(() => {
-    try {
-      if (!database.inTransaction) database.exec('BEGIN');
-      work();
-    } catch (error) {
-      sums.forget();
-      added = 0;
-      if (database.inTransaction) database.exec('ROLLBACK');
-      throw error;
-    }
-  });
+  const inTransaction = (work: () => void): void =>
+    watched(() => {
+      try {
+        if (!database.inTransaction) database.exec('BEGIN');
+        work();
+      } catch (error) {
+        sums.forget();
+        added = 0;
+        if (database.inTransaction) database.exec('ROLLBACK');
+        throw error;
+      }
+    });
   const save = (): void => {
     if (!database.inTransaction) return;
     inTransaction(() => {
@@ -128,7 +153,11 @@ export function openIndex(file: string): IndexCalls {
   return {
     sums() {
       save();
-      return new Map(all<{ readonly partition: number; readonly sums: Uint8Array }>('SELECT partition, sums FROM leaves').map((row) => [row.partition, unpacked(row.sums)]));
+      return new Map(
+        all<{ readonly partition: number; readonly sums: Uint8Array }>('SELECT partition, sums FROM leaves').map(
+          (row) => [row.partition, unpacked(row.sums)],
+        ),
+      );
     },
     compare({ partition, first, last }, entries) {
       const known = under(partition, first, last);
@@ -146,7 +175,11 @@ export function openIndex(file: string): IndexCalls {
     find(query) {
       const { from, limit } = query;
       const rows = (table: 'names' | 'words', match: string, most: number): readonly FoundRow[] =>
-        all(`SELECT bucket, key, length FROM (SELECT rowid FROM ${table} WHERE ${table} MATCH ? ORDER BY rowid DESC LIMIT ?) JOIN keys ON id = rowid`, match, most);
+        all(
+          `SELECT bucket, key, length FROM (SELECT rowid FROM ${table} WHERE ${table} MATCH ? ORDER BY rowid DESC LIMIT ?) JOIN keys ON id = rowid`,
+          match,
+          most,
+        );
       const most = Math.max(RANKED_MAX + 1, from + limit + 3 * NAMED_MAX);
       const found = new Map<string, FoundRow>();
       const add = (some: readonly FoundRow[], lengthOf: (row: FoundRow) => number): void => {
@@ -155,7 +188,8 @@ export function openIndex(file: string): IndexCalls {
       };
       const matches = matchesOf(query);
       for (const match of matches) add(rows('names', match, NAMED_MAX), ({ key }) => key.length);
-      for (const match of matches) if (found.size < from + limit) add(rows('words', match, most + found.size), ({ length }) => length);
+      for (const match of matches)
+        if (found.size < from + limit) add(rows('words', match, most + found.size), ({ length }) => length);
       return [...found.values()].slice(from, from + limit);
     },
     explain: (words, documents) => documents.map(({ key, values }) => findIn(key, values, words)),
@@ -178,12 +212,16 @@ function open(file: string): Database {
   const dir = dirname(file);
   mkdirSync(dir, { recursive: true });
   // These indexes belong to a team that this device has left.
-  for (const name of readdirSync(dir)) if (!name.startsWith(basename(file))) rmSync(join(dir, name), { recursive: true, force: true });
+  for (const name of readdirSync(dir))
+    if (!name.startsWith(basename(file))) rmSync(join(dir, name), { recursive: true, force: true });
   // The store's lock keeps every other process out; a killed one leaves this behind.
   rmSync(`${file}.lock`, { recursive: true, force: true });
   try {
     const database = prepared(file);
-    if (pragma(database, 'user_version') === VERSION && (!existsSync(`${file}${DOUBTED}`) || pragma(database, 'quick_check') === 'ok')) {
+    if (
+      pragma(database, 'user_version') === VERSION &&
+      (!existsSync(`${file}${DOUBTED}`) || pragma(database, 'quick_check') === 'ok')
+    ) {
       rmSync(`${file}${DOUBTED}`, { force: true });
       return database;
     }
@@ -200,7 +238,9 @@ function open(file: string): Database {
 function prepared(file: string): Database {
   const database = new sqlite.Database(file);
   // The log is in this process alone, as there is no shared memory. It is flushed once for many changes.
-  database.exec('PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA cache_size = -16000;');
+  database.exec(
+    'PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA cache_size = -16000;',
+  );
   return database;
 }
 
@@ -218,7 +258,10 @@ function matchesOf({ words, bucket, folder }: Query): readonly string[] {
   // Only a word that is kept whole has several spellings.
   const terms = words.flatMap(([word, ...others]) => termsOf(word).map((term) => [term, ...others]));
   // They hold letters and digits alone, so no quote can end one early.
-  const begunFrom = (first: number): string => terms.map((spellings, at) => `(${spellings.map((one) => `"${one}"${at < first ? '' : '*'}`).join(' OR ')})`).join(' AND ') + place;
+  const begunFrom = (first: number): string =>
+    terms
+      .map((spellings, at) => `(${spellings.map((one) => `"${one}"${at < first ? '' : '*'}`).join(' OR ')})`)
+      .join(' AND ') + place;
   return [...new Set([terms.length, terms.length - 1, 0].map(begunFrom))];
 }
 

@@ -35,12 +35,22 @@ export function startIndex(file: string, onEnd: (error: Error) => void): Index {
   };
   worker.on('error', (error) => end(error instanceof Error ? error : new Error(String(error))));
   worker.on('exit', () => end(new Error('The index has ended.')));
-  const ask = <O extends Op>(op: O) => (...args: Parameters<IndexCalls[O]>): Promise<ReturnType<IndexCalls[O]>> =>
-    new Promise((resolve, reject) => {
-      if (ended !== undefined) return reject(ended);
-      last += 1;
-      waiting.set(last, { resolve, reject });
-      worker.postMessage({ id: last, op, args } satisfies Request);
-    });
-  return { sums: ask('sums'), compare: ask('compare'), add: ask('add'), save: ask('save'), find: ask('find'), explain: ask('explain'), close: ask('close') };
+  const ask =
+    <O extends Op>(op: O) =>
+    (...args: Parameters<IndexCalls[O]>): Promise<ReturnType<IndexCalls[O]>> =>
+      new Promise((resolve, reject) => {
+        if (ended !== undefined) return reject(ended);
+        last += 1;
+        waiting.set(last, { resolve, reject });
+        worker.postMessage({ id: last, op, args } satisfies Request);
+      });
+  return {
+    sums: ask('sums'),
+    compare: ask('compare'),
+    add: ask('add'),
+    save: ask('save'),
+    find: ask('find'),
+    explain: ask('explain'),
+    close: ask('close'),
+  };
 }

@@ -61,6 +61,7 @@ function packed(sums: Uint8Array): Uint8Array {
 export function unpacked(row: Uint8Array): Uint8Array {
   const sums = new Uint8Array(LEAVES * HASH_BYTES);
   // A number beyond them is damage: what it says is compared with the store like any other leaf.
-  for (let at = 0; at < row.length; at += 1 + HASH_BYTES) sums.set(row.subarray(at + 1, at + 1 + HASH_BYTES), ((row[at] ?? 0) % LEAVES) * HASH_BYTES);
+  for (let at = 0; at < row.length; at += 1 + HASH_BYTES)
+    sums.set(row.subarray(at + 1, at + 1 + HASH_BYTES), ((row[at] ?? 0) % LEAVES) * HASH_BYTES);
   return sums;
 }

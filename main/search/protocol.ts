@@ -50,7 +50,10 @@ export interface IndexCalls {
   readonly save: () => void;
   readonly find: (query: Query) => readonly KeyName[];
   /** Where the words stand in these; `undefined` for one that has them no more. */
-  readonly explain: (words: readonly Sought[], documents: readonly (KeyName & { readonly values: readonly Value[] })[]) => readonly (Found | undefined)[];
+  readonly explain: (
+    words: readonly Sought[],
+    documents: readonly (KeyName & { readonly values: readonly Value[] })[],
+  ) => readonly (Found | undefined)[];
   readonly close: () => void;
 }
 

@@ -55,7 +55,8 @@ export function openSearch(init: SearchInit): Search {
     async find({ q, ...page }) {
       const words = [...new Map(wordsOf(q).map((word) => [word.join(' '), word])).values()];
       if (words.length === 0) throw new ApiError('BAD_REQUEST', 'q: no word to look for');
-      if (page.folder !== undefined && page.bucket === undefined) throw new ApiError('BAD_REQUEST', 'folder: of which bucket?');
+      if (page.folder !== undefined && page.bucket === undefined)
+        throw new ApiError('BAD_REQUEST', 'folder: of which bucket?');
       return open().find({ ...page, words });
     },
     async stop() {
@@ -96,7 +97,14 @@ function openIndexOf({ dataDir, store, team, partitions, engine, log }: SearchIn
       const complete = await follower.catchUp();
       const keys = await index.find({ ...query, limit: limit + 1 });
       const page = await Promise.all(keys.slice(0, limit).map(read));
-      const found = await index.explain(words, page.map(({ bucket, key, stored }) => ({ bucket, key, values: stored.map(({ value, contentType }) => ({ bytes: value, contentType })) })));
+      const found = await index.explain(
+        words,
+        page.map(({ bucket, key, stored }) => ({
+          bucket,
+          key,
+          values: stored.map(({ value, contentType }) => ({ bytes: value, contentType })),
+        })),
+      );
       const hits = page.flatMap((one, at) => hitOf(one, found[at]));
       return { hits, ...(keys.length > limit && { next: String(from + limit) }), complete };
     },
@@ -126,5 +134,13 @@ type Stored = KeyName & { readonly stored: readonly StoredValue[] };
 function hitOf({ bucket, key, stored }: Stored, found: Found | undefined): readonly SearchHit[] {
   const [newest] = stored.toSorted((a, b) => b.writtenAt - a.writtenAt);
   if (found === undefined || newest === undefined) return [];
-  return [{ bucket, key, contentType: fileFactsOf(newest.contentType)?.contentType ?? newest.contentType, ...found, writtenAt: toIso(newest.writtenAt) }];
+  return [
+    {
+      bucket,
+      key,
+      contentType: fileFactsOf(newest.contentType)?.contentType ?? newest.contentType,
+      ...found,
+      writtenAt: toIso(newest.writtenAt),
+    },
+  ];
 }

@@ -44,7 +44,8 @@ function fieldsOf(text: string): readonly Passage[] | undefined {
     if (node.kind === 'string') found.push({ text: node.text, ...place });
     else if (node.kind === 'number') found.push({ text: text.slice(node.from, node.to), ...place });
     else if (node.kind === 'array' && depth < DEPTH_MAX) for (const part of node.parts) collect(part, field, depth + 1);
-    else if (node.kind === 'object' && depth < DEPTH_MAX) for (const { name, value } of node.parts) collect(value, name, depth + 1);
+    else if (node.kind === 'object' && depth < DEPTH_MAX)
+      for (const { name, value } of node.parts) collect(value, name, depth + 1);
   };
   collect(parsed.root, undefined, 0);
   return found;

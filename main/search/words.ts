@@ -4,7 +4,18 @@
  */
 
 /** Letters that are no accented ones, and are typed as if they were. */
-const PLAIN: Readonly<Record<string, string>> = { ß: 'ss', ø: 'o', đ: 'd', ł: 'l', ı: 'i', æ: 'ae', œ: 'oe', ð: 'd', þ: 'th', ς: 'σ' };
+const PLAIN: Readonly<Record<string, string>> = {
+  ß: 'ss',
+  ø: 'o',
+  đ: 'd',
+  ł: 'l',
+  ı: 'i',
+  æ: 'ae',
+  œ: 'oe',
+  ð: 'd',
+  þ: 'th',
+  ς: 'σ',
+};
 const SPECIAL = new RegExp(`[${Object.keys(PLAIN).join('')}]`, 'g');
 /** Marks are letters' own in Thai, Hindi and others; those around a sign, as in 1️⃣, are of no word. */
 const WORD = /[\p{L}\p{N}\p{Mn}\p{Mc}]+/gu;
@@ -53,7 +64,12 @@ export function termsOf(text: string): readonly string[] {
 function plain(text: string): string {
   // Most text is, and the rest costs ten times as much.
   if (ASCII.test(text)) return text.toLowerCase();
-  return text.normalize('NFKD').replace(UNTYPED, '').normalize('NFC').toLowerCase().replace(SPECIAL, (letter) => PLAIN[letter] ?? letter);
+  return text
+    .normalize('NFKD')
+    .replace(UNTYPED, '')
+    .normalize('NFC')
+    .toLowerCase()
+    .replace(SPECIAL, (letter) => PLAIN[letter] ?? letter);
 }
 
 /** Who looks for `Mueller` finds `Müller`: behind the text, its words with umlauts stand once more. */
@@ -76,7 +92,9 @@ function spelt(letters: string): string {
 
 /** About where the word stands; -1: nowhere. */
 export function placeIn(text: string, spellings: Sought): number {
-  const places = [plain(text), plain(spelt(composed(text)))].flatMap((letters) => spellings.map((one) => letters.indexOf(one)));
+  const places = [plain(text), plain(spelt(composed(text)))].flatMap((letters) =>
+    spellings.map((one) => letters.indexOf(one)),
+  );
   return places.find((at) => at >= 0) ?? -1;
 }
 
@@ -87,7 +105,9 @@ export function begunWords(text: string, sought: readonly Sought[]): readonly So
   const there = sought.filter((spellings) => spellings.some((one) => letters.includes(one)));
   if (there.length === 0) return there;
   const words = spacedWords(letters);
-  return there.filter((spellings) => spellings.some((one) => IS_UNSPACED.test(one) || words.some((word) => word.startsWith(one))));
+  return there.filter((spellings) =>
+    spellings.some((one) => IS_UNSPACED.test(one) || words.some((word) => word.startsWith(one))),
+  );
 }
 
 function askedWords(letters: string): readonly string[] {

@@ -52,7 +52,8 @@ function cellReader(text: string, separator: string): (from: number) => CsvCell 
     if (text[from] !== '"') return plain(endFrom(from));
     const closing = closingQuote(text, from);
     const end = endFrom(closing === -1 ? from : closing);
-    if (closing !== -1 && text.slice(closing + 1, end).trim() === '') return { text: text.slice(from + 1, closing).replaceAll('""', '"'), end, isStray: false };
+    if (closing !== -1 && text.slice(closing + 1, end).trim() === '')
+      return { text: text.slice(from + 1, closing).replaceAll('""', '"'), end, isStray: false };
     withOneQuote.lastIndex = from;
     const [whole = '', inner] = withOneQuote.exec(text) ?? [];
     if (inner !== undefined) return { text: inner, end: from + whole.length, isStray: true };

@@ -23,10 +23,12 @@ export function drawnRows(text: string): readonly (readonly string[])[] | undefi
   const first = text.split(LINE_END, HEAD_ROWS_MAX);
   const headAt = first.findIndex((line) => line.includes('|'));
   const [head = '', below = ''] = first.slice(headAt).map((line) => line.trim());
-  if (headAt === -1 || !(DRAWN_LINE.test(below) || SHORT_LINE.test(below)) || isInQuotes(text, text.indexOf('|'))) return undefined;
+  if (headAt === -1 || !(DRAWN_LINE.test(below) || SHORT_LINE.test(below)) || isInQuotes(text, text.indexOf('|')))
+    return undefined;
   const lines = text.trimEnd().split(LINE_END);
   if (ROW_COUNT.test(lines.at(-1) ?? '')) lines.pop();
-  const isDrawn = (line: string, at: number): boolean => at === headAt + 1 || (line.startsWith('+') && DRAWN_LINE.test(line));
+  const isDrawn = (line: string, at: number): boolean =>
+    at === headAt + 1 || (line.startsWith('+') && DRAWN_LINE.test(line));
   return lines.map((line, at) => (isDrawn(line, at) ? [] : cellsOf(line, head)));
 }
 

@@ -48,7 +48,11 @@ export interface TableExport {
 }
 
 /** @throws ApiError when a key cannot be read, and `VALUE_TOO_LARGE` beyond what a sheet holds. */
-export async function exportTable(engine: Engine, bucket: string, { only, isHereEnough = false, onRecord }: TableExport = {}): Promise<ExportedTable> {
+export async function exportTable(
+  engine: Engine,
+  bucket: string,
+  { only, isHereEnough = false, onRecord }: TableExport = {},
+): Promise<ExportedTable> {
   const away = new Away();
   const records = new PackedRows();
   const columns = new Set<string>();
@@ -60,7 +64,9 @@ export async function exportTable(engine: Engine, bucket: string, { only, isHere
     away.note(page);
   };
   const read = async (key: string): Promise<ReadOutcome> =>
-    isHereEnough ? reach.read({ bucket, key }) : expect(await executePatiently(engine, { kind: 'get', bucket, key, acceptsMiss: false }), 'read');
+    isHereEnough
+      ? reach.read({ bucket, key })
+      : expect(await executePatiently(engine, { kind: 'get', bucket, key, acceptsMiss: false }), 'read');
   const walk = { bucket, withDeleted: false, acceptsStale: isHereEnough, mustHearAll: false, onAway, read };
   for await (const { key, found } of only === undefined ? everyKey(engine, walk) : chosenKeys(engine, walk, only)) {
     const siblings = found.siblings.filter(({ value }) => value !== undefined);
@@ -71,21 +77,38 @@ export async function exportTable(engine: Engine, bucket: string, { only, isHere
     }
     if (siblings.length > 1) inConflict += 1;
     bytes += siblings.reduce((sum, { value }) => sum + (value?.length ?? 0), 0);
-    if (bytes > BYTES_MAX) throw new ApiError('VALUE_TOO_LARGE', `The records come to more than ${BYTES_MAX / 1024 ** 2} MiB: export them as a backup.`);
+    if (bytes > BYTES_MAX)
+      throw new ApiError(
+        'VALUE_TOO_LARGE',
+        `The records come to more than ${BYTES_MAX / 1024 ** 2} MiB: export them as a backup.`,
+      );
     for (const name of fields.keys()) columns.add(name);
     count += 1;
-    if (count >= ROWS_MAX || columns.size >= COLUMNS_MAX) throw new ApiError('VALUE_TOO_LARGE', `A sheet holds ${ROWS_MAX} rows and ${COLUMNS_MAX} columns, and this is more.`);
+    if (count >= ROWS_MAX || columns.size >= COLUMNS_MAX)
+      throw new ApiError(
+        'VALUE_TOO_LARGE',
+        `A sheet holds ${ROWS_MAX} rows and ${COLUMNS_MAX} columns, and this is more.`,
+      );
     records.add([key, ...Array.from(columns, (name) => fields.get(name) ?? null)]);
     if (onRecord?.() === false) break;
   }
-  return { rows: underHeading([KEY_COLUMN, ...columns], records), leftOut, inConflict, ...(lacks.something && { isMaybeStale: true }), ...away.field };
+  return {
+    rows: underHeading([KEY_COLUMN, ...columns], records),
+    leftOut,
+    inConflict,
+    ...(lacks.something && { isMaybeStale: true }),
+    ...away.field,
+  };
 }
 
 /** Reads those of `keys` that exist, in the order of `keys`. */
 async function* chosenKeys<T>(engine: Engine, walk: Walk<T>, keys: readonly string[]): ReturnType<typeof readKeys<T>> {
   const unlisted = new Set(keys);
   for await (const { key } of everyKey(engine, { ...walk, read: () => Promise.resolve() })) unlisted.delete(key);
-  yield* readKeys([...new Set(keys)].filter((key) => !unlisted.has(key)), walk.read);
+  yield* readKeys(
+    [...new Set(keys)].filter((key) => !unlisted.has(key)),
+    walk.read,
+  );
 }
 
 /** Pads each record, which lacks the columns that later records added. */

@@ -34,15 +34,26 @@ export interface HeadingHints {
  * @param used The columns that have a value.
  * @returns `undefined` if the first full row is data.
  */
-export function headOf(rows: readonly TableRow[], used: readonly number[], { isThere, wanted, columns }: HeadingHints): TableRow | undefined {
+export function headOf(
+  rows: readonly TableRow[],
+  used: readonly number[],
+  { isThere, wanted, columns }: HeadingHints,
+): TableRow | undefined {
   const widths = rows.slice(0, SAMPLE_ROWS).map((row) => filledIn(row, used).length);
   const usual = widths.toSorted((a, b) => a - b)[Math.floor(widths.length / 2)] ?? 0;
   const fullAt = widths.slice(0, HEAD_ROWS_MAX).findIndex((width) => width >= HEAD_SHARE * used.length);
   const full = rows[fullAt];
   const above = rows.slice(0, full === undefined ? HEAD_ROWS_MAX : fullAt);
-  const first = above.find((row, at) => (widths[at] ?? 0) > 1 && ((widths[at] ?? 0) >= HEAD_SHARE * usual || isBlock(row, used, columns)));
-  const head = first !== undefined && (full === undefined || isHeadOf(first, full, { rows, used, columns })) ? first : full;
-  const isHead = head !== undefined && (isThere || head.cells.some((cell) => columnName(cell) === wanted) || (head.cells.some(isName) && !isData(head, rows, used)));
+  const first = above.find(
+    (row, at) => (widths[at] ?? 0) > 1 && ((widths[at] ?? 0) >= HEAD_SHARE * usual || isBlock(row, used, columns)),
+  );
+  const head =
+    first !== undefined && (full === undefined || isHeadOf(first, full, { rows, used, columns })) ? first : full;
+  const isHead =
+    head !== undefined &&
+    (isThere ||
+      head.cells.some((cell) => columnName(cell) === wanted) ||
+      (head.cells.some(isName) && !isData(head, rows, used)));
   return isHead ? lowestOf(head, rows) : undefined;
 }
 
@@ -54,8 +65,12 @@ export function columnName(heading: Cell | undefined): string {
 /** Of rows that are numbered, the first one is a row like the others: "1, Lamp", "2, Chair". But "2025, Budget" above "101, 500" is none. */
 function isData(head: TableRow, rows: readonly TableRow[], [first = 0]: readonly number[]): boolean {
   const from = rows.indexOf(head);
-  const [number, next, ...others] = rows.slice(from, from + SAMPLE_ROWS).map(({ cells }) => /^\d+$/.exec(spell(cells[first]).trim())?.[0]);
-  return number !== undefined && next !== undefined && Number(next) === Number(number) + 1 && !others.includes(undefined);
+  const [number, next, ...others] = rows
+    .slice(from, from + SAMPLE_ROWS)
+    .map(({ cells }) => /^\d+$/.exec(spell(cells[first]).trim())?.[0]);
+  return (
+    number !== undefined && next !== undefined && Number(next) === Number(number) + 1 && !others.includes(undefined)
+  );
 }
 
 /** A name that is one cell over several rows stands beside others that are parted below: "Address" into "Street" and "City". */
@@ -69,16 +84,30 @@ function lowestOf(head: TableRow, rows: readonly TableRow[]): TableRow {
  * Whether `first` beats the later row `full`. A row of names beats one with values, but `first` must also span a block,
  * because headings can be years. Otherwise the row wins that leaves fewer cells unnamed or out.
  */
-function isHeadOf(first: TableRow, full: TableRow, { rows, used, columns }: { readonly rows: readonly TableRow[]; readonly used: readonly number[] } & Pick<HeadingHints, 'columns'>): boolean {
-  const isAllNames = ({ cells }: TableRow): boolean => cells.every((cell) => isEmpty(cell) || (isName(cell) && !LABEL.test(spell(cell))));
+function isHeadOf(
+  first: TableRow,
+  full: TableRow,
+  {
+    rows,
+    used,
+    columns,
+  }: { readonly rows: readonly TableRow[]; readonly used: readonly number[] } & Pick<HeadingHints, 'columns'>,
+): boolean {
+  const isAllNames = ({ cells }: TableRow): boolean =>
+    cells.every((cell) => isEmpty(cell) || (isName(cell) && !LABEL.test(spell(cell))));
   if (isAllNames(full) && !isAllNames(first)) return false;
   if (isAllNames(first) && !isAllNames(full) && isBlock(first, used, columns)) return true;
-  return unnamedBelow(first, rows, used) <= unnamedBelow(full, rows, used) + rowsAbove(full, rows).reduce((sum, row) => sum + filledIn(row, used).length, 0);
+  return (
+    unnamedBelow(first, rows, used) <=
+    unnamedBelow(full, rows, used) + rowsAbove(full, rows).reduce((sum, row) => sum + filledIn(row, used).length, 0)
+  );
 }
 
 /** Rows above the names that are more than a title. */
 export function rowsAbove(head: TableRow | undefined, rows: readonly TableRow[]): readonly TableRow[] {
-  return rows.slice(0, head === undefined ? 0 : rows.indexOf(head)).filter(({ cells }) => cells.filter((cell) => !isEmpty(cell)).length > 1);
+  return rows
+    .slice(0, head === undefined ? 0 : rows.indexOf(head))
+    .filter(({ cells }) => cells.filter((cell) => !isEmpty(cell)).length > 1);
 }
 
 function unnamedBelow(head: TableRow, rows: readonly TableRow[], used: readonly number[]): number {
@@ -92,7 +121,9 @@ function isBlock(row: TableRow, used: readonly number[], columns: HeadingHints['
   const filled = filledIn(row, used).map(columnOf);
   const from = filled[0] ?? 0;
   const to = filled.at(-1) ?? 0;
-  return filled.length === to - from + 1 && !used.map(columnOf).some((column) => column === from - 1 || column === to + 1);
+  return (
+    filled.length === to - from + 1 && !used.map(columnOf).some((column) => column === from - 1 || column === to + 1)
+  );
 }
 
 function filledIn({ cells }: TableRow, columns: readonly number[]): readonly number[] {
@@ -100,5 +131,11 @@ function filledIn({ cells }: TableRow, columns: readonly number[]): readonly num
 }
 
 function isName(cell: Cell | undefined): boolean {
-  return typeof cell === 'string' && !isEmpty(cell) && numberOf(cell, '.') === undefined && numberOf(cell, ',') === undefined && dateOf(cell) === undefined;
+  return (
+    typeof cell === 'string' &&
+    !isEmpty(cell) &&
+    numberOf(cell, '.') === undefined &&
+    numberOf(cell, ',') === undefined &&
+    dateOf(cell) === undefined
+  );
 }

@@ -46,7 +46,11 @@ interface ImportOptions {
   readonly onWritten?: (written: RestoredKey) => void;
 }
 
-export async function importTable(engine: Engine, keyed: KeyedTable, { bucket, dryRun, isHereEnough = false, keepsLater = false, onColumns, onRow, onWritten }: ImportOptions): Promise<Omit<SheetReport, 'headerRow' | 'warnings' | 'warned'>> {
+export async function importTable(
+  engine: Engine,
+  keyed: KeyedTable,
+  { bucket, dryRun, isHereEnough = false, keepsLater = false, onColumns, onRow, onWritten }: ImportOptions,
+): Promise<Omit<SheetReport, 'headerRow' | 'warnings' | 'warned'>> {
   const counts: Counts = { written: 0, unchanged: 0, later: 0 };
   const failures: Failure[] = [];
   const rows = keyed.rows.values();
@@ -60,7 +64,13 @@ export async function importTable(engine: Engine, keyed: KeyedTable, { bucket, d
     for (const row of rows) {
       await giveWay();
       try {
-        const { is, isLater } = await importRow(reach, table, row, { bucket, dryRun, keepsLater, away, ...(onWritten !== undefined && { onWritten }) });
+        const { is, isLater } = await importRow(reach, table, row, {
+          bucket,
+          dryRun,
+          keepsLater,
+          away,
+          ...(onWritten !== undefined && { onWritten }),
+        });
         counts[is] += 1;
         counts.later += Number(isLater);
       } catch (error) {
@@ -71,17 +81,34 @@ export async function importTable(engine: Engine, keyed: KeyedTable, { bucket, d
     }
   };
   await Promise.all(Array.from({ length: ROWS_AT_ONCE }, work));
-  const columns = table.columns.map(({ name, kind, isEitherDate }) => ({ name, kind, ...(isEitherDate === true && { isEitherDate }) }));
+  const columns = table.columns.map(({ name, kind, isEitherDate }) => ({
+    name,
+    kind,
+    ...(isEitherDate === true && { isEitherDate }),
+  }));
   const told = failures.sort((a, b) => a.row - b.row).slice(0, ROWS_TOLD_MAX);
   const { later, ...done } = counts;
-  return { dryRun, rows: table.rows.length, ...done, ...(later > 0 && { later }), columns, failures: told, failed: failures.length, ...away.field };
+  return {
+    dryRun,
+    rows: table.rows.length,
+    ...done,
+    ...(later > 0 && { later }),
+    columns,
+    failures: told,
+    failed: failures.length,
+    ...away.field,
+  };
 }
 
 /** Else the new rows of a table that was imported before would have fields of their own, and its dates other months. */
 async function columnsAsThere(reach: Reach, { columns, rows }: KeyedTable, bucket: string): Promise<readonly Column[]> {
   let called = columns;
   for (const { key, plainKey, cells } of rows.slice(0, ROWS_LOOKED_AT)) {
-    if (key instanceof ApiError || called.every(({ name, field = name, hasEitherDates = false }) => field === name && !hasEitherDates)) continue;
+    if (
+      key instanceof ApiError ||
+      called.every(({ name, field = name, hasEitherDates = false }) => field === name && !hasEitherDates)
+    )
+      continue;
     const named = await readNamed((name) => reach.read({ bucket, key: name }), key, plainKey).catch(() => undefined);
     // The rows say why, each for itself.
     if (named === undefined) return called;
@@ -93,19 +120,38 @@ async function columnsAsThere(reach: Reach, { columns, rows }: KeyedTable, bucke
 }
 
 /** @returns The version that is there, and its text; bytes that are none count as an empty one. */
-function presentOf(key: string, siblings: ReadOutcome['siblings']): { readonly there: ReadOutcome['siblings'][number] | undefined; readonly before: string | undefined } {
+function presentOf(
+  key: string,
+  siblings: ReadOutcome['siblings'],
+): { readonly there: ReadOutcome['siblings'][number] | undefined; readonly before: string | undefined } {
   const [there, ...others] = siblings.filter(({ value }) => value !== undefined);
-  if (others.length > 0) throw new ApiError('BAD_REQUEST', `"${key}" has ${others.length + 1} versions: merge them first.`);
+  if (others.length > 0)
+    throw new ApiError('BAD_REQUEST', `"${key}" has ${others.length + 1} versions: merge them first.`);
   const text = there?.value === undefined ? undefined : encodeValue(there.value);
   return { there, before: text?.encoding === 'base64' ? '' : text?.value };
 }
 
 /** A name that a spreadsheet has written otherwise stays as the record says it. @param found The name that the record has. */
-function columnsFor({ key, isRespelled, namedBy }: KeyedRow, found: string, { columns }: KeyedTable): readonly Column[] {
+function columnsFor(
+  { key, isRespelled, namedBy }: KeyedRow,
+  found: string,
+  { columns }: KeyedTable,
+): readonly Column[] {
   return isRespelled === true || found !== key ? columns.filter(({ index }) => index !== namedBy?.index) : columns;
 }
 
-async function importRow(reach: Reach, table: KeyedTable, row: KeyedRow, { bucket, dryRun, keepsLater, away, onWritten }: Pick<ImportOptions, 'bucket' | 'dryRun' | 'keepsLater' | 'onWritten'> & { readonly away: Away }): Promise<Imported> {
+async function importRow(
+  reach: Reach,
+  table: KeyedTable,
+  row: KeyedRow,
+  {
+    bucket,
+    dryRun,
+    keepsLater,
+    away,
+    onWritten,
+  }: Pick<ImportOptions, 'bucket' | 'dryRun' | 'keepsLater' | 'onWritten'> & { readonly away: Away },
+): Promise<Imported> {
   const { cells, isNumbered } = row;
   if (row.key instanceof ApiError) throw row.key;
   const readKey = async (name: string): Promise<ReadOutcome> => {
@@ -113,19 +159,34 @@ async function importRow(reach: Reach, table: KeyedTable, row: KeyedRow, { bucke
     away.note(read);
     return read;
   };
-  const { key, read: { context, siblings } } = await readNamed(readKey, row.key, row.plainKey);
+  const {
+    key,
+    read: { context, siblings },
+  } = await readNamed(readKey, row.key, row.plainKey);
   const { there, before } = presentOf(key, siblings);
   const columns = before === undefined ? table.columns : columnsFor(row, key, table);
   const isDeleted = before === undefined && context !== '';
-  if (isDeleted && keepsLater && (await isOfDeleted(reach, { bucket, key }, columns, cells))) return { is: 'unchanged', isLater: true };
+  if (isDeleted && keepsLater && (await isOfDeleted(reach, { bucket, key }, columns, cells)))
+    return { is: 'unchanged', isLater: true };
   const all = { own: columns, isLater: false };
-  const { own, isLater } = before !== undefined && keepsLater ? await ownChanges(reach, { bucket, key }, before, columns, cells) : all;
+  const { own, isLater } =
+    before !== undefined && keepsLater ? await ownChanges(reach, { bucket, key }, before, columns, cells) : all;
   const after = before === undefined ? newRecord(columns, cells) : changedRecord(before, own, cells);
   if (after === undefined) throw new ApiError('BAD_REQUEST', `"${key}" is there already, and is no record.`);
   if (after === before) return { is: 'unchanged', isLater };
-  if (isNumbered === true && before !== undefined) throw new ApiError('BAD_REQUEST', `Several rows begin with the same words, so "${key}" may be another record: choose the column that names the records.`);
+  if (isNumbered === true && before !== undefined)
+    throw new ApiError(
+      'BAD_REQUEST',
+      `Several rows begin with the same words, so "${key}" may be another record: choose the column that names the records.`,
+    );
   if (dryRun) return { is: 'written', isLater };
-  const covered = await reach.write({ bucket, key, value: Buffer.from(after), contentType: JSON_TYPE, ...(context !== '' && { context }) });
+  const covered = await reach.write({
+    bucket,
+    key,
+    value: Buffer.from(after),
+    contentType: JSON_TYPE,
+    ...(context !== '' && { context }),
+  });
   onWritten?.({ key, becomes: there === undefined ? 'back' : 'earlier', context: covered, was: there?.dot ?? '' });
   return { is: 'written', isLater };
 }

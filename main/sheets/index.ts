@@ -55,7 +55,10 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
   // Who names the records has one in each row, also one that is called "Total".
   const isNamed = keyColumn !== undefined || whole.columns.some(({ name }) => name === KEY_COLUMN);
   const total = isNamed ? undefined : totalRow(whole)?.number;
-  const table = total === undefined ? whole : await readTable({ ...sheet, rows: sheet.rows.filter(({ number }) => number < total) }, request);
+  const table =
+    total === undefined
+      ? whole
+      : await readTable({ ...sheet, rows: sheet.rows.filter(({ number }) => number < total) }, request);
   if (table.columns.length === 0) throw new ApiError('BAD_REQUEST', 'This table is empty.');
   const source = { ...sheet.workbook, headerRow: table.head?.number ?? 0 };
   const named = withPlainKeys(keyRows(table, keyColumn));
@@ -63,9 +66,27 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
   onTable?.(table, source);
   const respelled = await respelledIn(keyed, engine, request);
   const onColumns = (known: readonly Column[]): void =>
-    onTable?.({ ...table, columns: table.columns.map((column) => ({ ...(known.find(({ index }) => index === column.index) ?? column), name: column.name })) }, source);
-  const report = await importTable(engine, findsRespelled === true ? withNamesThere(keyed, respelled) : keyed, { ...request, onColumns });
-  return { ...report, ...source, ...warningsOf(sheet, table), ...remarksOn(sheet, table.above, total), ...(respelled.length > 0 && { respelled: respelled.slice(0, ROWS_TOLD_MAX) }) };
+    onTable?.(
+      {
+        ...table,
+        columns: table.columns.map((column) => ({
+          ...(known.find(({ index }) => index === column.index) ?? column),
+          name: column.name,
+        })),
+      },
+      source,
+    );
+  const report = await importTable(engine, findsRespelled === true ? withNamesThere(keyed, respelled) : keyed, {
+    ...request,
+    onColumns,
+  });
+  return {
+    ...report,
+    ...source,
+    ...warningsOf(sheet, table),
+    ...remarksOn(sheet, table.above, total),
+    ...(respelled.length > 0 && { respelled: respelled.slice(0, ROWS_TOLD_MAX) }),
+  };
 }
 
 /** Streams a table as a file. @throws ApiError `VALUE_TOO_LARGE`, before the first chunk. */
@@ -73,22 +94,36 @@ export function writeTable(rows: Rows, format: 'csv' | 'xlsx'): AsyncGenerator<U
   return format === 'csv' ? inChunks(writeCsv(rows)) : writeWorkbook(rows);
 }
 
-function respelledIn(table: KeyedTable, engine: Engine, { bucket, dryRun, isHereEnough = false, findsRespelled }: SheetImport): Promise<readonly Respelled[]> {
-  if (dryRun || findsRespelled === true) return respelledNames(engine, table, { bucket, acceptsStale: isHereEnough || findsRespelled !== true });
+function respelledIn(
+  table: KeyedTable,
+  engine: Engine,
+  { bucket, dryRun, isHereEnough = false, findsRespelled }: SheetImport,
+): Promise<readonly Respelled[]> {
+  if (dryRun || findsRespelled === true)
+    return respelledNames(engine, table, { bucket, acceptsStale: isHereEnough || findsRespelled !== true });
   return findsRespelled === false ? Promise.resolve([]) : respelledByTheWay(engine, table, bucket);
 }
 
 function readSheet(bytes: Uint8Array, { contentType, sheet }: SheetImport): Promise<Sheet> {
   const begins = (mark: readonly number[]): boolean => mark.every((byte, at) => bytes[at] === byte);
-  if (begins(COMPOUND)) throw new ApiError('BAD_REQUEST', 'This workbook is protected by a password, or of Excel 2003 or older: save it as XLSX or CSV.');
+  if (begins(COMPOUND))
+    throw new ApiError(
+      'BAD_REQUEST',
+      'This workbook is protected by a password, or of Excel 2003 or older: save it as XLSX or CSV.',
+    );
   // By the file itself: what a program says of it is often wrong.
   if (begins(ZIP)) return readWorkbookInWorker({ bytes, sheet });
-  if (sheet !== undefined) throw new ApiError('BAD_REQUEST', `There is no sheet "${sheet}": only an XLSX workbook has sheets.`);
+  if (sheet !== undefined)
+    throw new ApiError('BAD_REQUEST', `There is no sheet "${sheet}": only an XLSX workbook has sheets.`);
   return readCsv(bytes, contentType);
 }
 
 /** How the file was read, and what of it is no part of the table. */
-function remarksOn({ letters, strayQuotes, workbook, links, comments }: Sheet, above: readonly number[], total: number | undefined): Pick<SheetReport, 'charset' | 'isGuess' | 'strayQuotes' | 'leftOut'> {
+function remarksOn(
+  { letters, strayQuotes, workbook, links, comments }: Sheet,
+  above: readonly number[],
+  total: number | undefined,
+): Pick<SheetReport, 'charset' | 'isGuess' | 'strayQuotes' | 'leftOut'> {
   const sheets = workbook?.sheets.filter((name) => name !== workbook.sheet) ?? [];
   const leftOut = {
     ...(above.length > 0 && { above: above.slice(0, ROWS_TOLD_MAX) }),
@@ -97,12 +132,19 @@ function remarksOn({ letters, strayQuotes, workbook, links, comments }: Sheet, a
     ...(links !== undefined && { links }),
     ...(comments !== undefined && { comments }),
   };
-  return { ...letters, ...(strayQuotes !== undefined && { strayQuotes: strayQuotes.slice(0, ROWS_TOLD_MAX) }), ...(Object.keys(leftOut).length > 0 && { leftOut }) };
+  return {
+    ...letters,
+    ...(strayQuotes !== undefined && { strayQuotes: strayQuotes.slice(0, ROWS_TOLD_MAX) }),
+    ...(Object.keys(leftOut).length > 0 && { leftOut }),
+  };
 }
 
 /** Rows in which a letter is lost are named, and not written: nobody would notice among thousands. */
 function withoutDamaged(table: KeyedTable): KeyedTable {
-  const lost = new ApiError('BAD_REQUEST', 'A letter in this row is damaged (a byte that is not UTF-8): save the file as CSV UTF-8 or XLSX.');
+  const lost = new ApiError(
+    'BAD_REQUEST',
+    'A letter in this row is damaged (a byte that is not UTF-8): save the file as CSV UTF-8 or XLSX.',
+  );
   const isWhole = (cell: unknown): boolean => typeof cell !== 'string' || !cell.includes('\uFFFD');
   return { ...table, rows: table.rows.map((row) => (row.cells.every(isWhole) ? row : { ...row, key: lost })) };
 }

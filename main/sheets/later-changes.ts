@@ -18,7 +18,13 @@ import type { Cell } from './sheet.ts';
 import type { Column } from './table.ts';
 
 /** @returns The columns in which the row changes the record `text`, and whether others stay, where the row says what stood there earlier. */
-export async function ownChanges(reach: Pick<Reach, 'history'>, name: KeyName, text: string, columns: readonly Column[], cells: readonly Cell[]): Promise<{ readonly own: readonly Column[]; readonly isLater: boolean }> {
+export async function ownChanges(
+  reach: Pick<Reach, 'history'>,
+  name: KeyName,
+  text: string,
+  columns: readonly Column[],
+  cells: readonly Cell[],
+): Promise<{ readonly own: readonly Column[]; readonly isLater: boolean }> {
   const now = differing(text, columns, cells) ?? [];
   if (now.length === 0) return { own: now, isLater: false };
   const { versions } = await reach.history(name);
@@ -33,7 +39,12 @@ export async function ownChanges(reach: Pick<Reach, 'history'>, name: KeyName, t
 }
 
 /** Whether the row says what stood in a record before somebody deleted it. */
-export async function isOfDeleted(reach: Pick<Reach, 'history'>, name: KeyName, columns: readonly Column[], cells: readonly Cell[]): Promise<boolean> {
+export async function isOfDeleted(
+  reach: Pick<Reach, 'history'>,
+  name: KeyName,
+  columns: readonly Column[],
+  cells: readonly Cell[],
+): Promise<boolean> {
   const { versions } = await reach.history(name);
   return versions.some(({ value }) => {
     const earlier = value && encodeValue(value);

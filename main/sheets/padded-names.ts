@@ -28,11 +28,17 @@ export function withPlainKeys(table: KeyedTable): KeyedTable {
 }
 
 /** What is there of a row's record, and the name that it has there. A deleted one counts where no other is there. */
-export async function readNamed(readKey: (key: string) => Promise<ReadOutcome>, key: string, plainKey?: string): Promise<{ readonly key: string; readonly read: ReadOutcome }> {
+export async function readNamed(
+  readKey: (key: string) => Promise<ReadOutcome>,
+  key: string,
+  plainKey?: string,
+): Promise<{ readonly key: string; readonly read: ReadOutcome }> {
   const read = await readKey(key);
   if (plainKey === undefined || isThere(read)) return { key, read };
   const plain = await readKey(plainKey);
-  return isThere(plain) || (read.context === '' && plain.context !== '') ? { key: plainKey, read: plain } : { key, read };
+  return isThere(plain) || (read.context === '' && plain.context !== '')
+    ? { key: plainKey, read: plain }
+    : { key, read };
 }
 
 function isThere({ siblings }: ReadOutcome): boolean {

@@ -19,7 +19,10 @@ const SEPARATOR_LINE = /^sep=(.)\r?\n/i;
 /** What programs save under the name of a table, though it is none: web pages as XLS, and reports. */
 const OTHERS: readonly (readonly [begin: RegExp, what: string])[] = [
   // Names of columns may stand in angle brackets, too: a separator follows the first one then, and cells may have parts of pages in them.
-  [/^\s*<(?:!doctype html|html[\s>]|\?xml\s|(?![^<>]*>(?:[,;|]|\t(?!\s*<t[rdh][\s>])))[^]*<\/t(?:able|r|d)>)/i, 'a web page, whatever its name says'],
+  [
+    /^\s*<(?:!doctype html|html[\s>]|\?xml\s|(?![^<>]*>(?:[,;|]|\t(?!\s*<t[rdh][\s>])))[^]*<\/t(?:able|r|d)>)/i,
+    'a web page, whatever its name says',
+  ],
   [/^%PDF-/, 'a PDF'],
   [/^\{\\rtf/, 'a text document'],
 ];
@@ -32,7 +35,8 @@ export async function readCsv(bytes: Uint8Array, contentType: string): Promise<S
   const reading = readText(bytes, /^\s*text\//i.test(contentType) ? contentType : contentType.replace(/^[^;]*/, ''));
   if (reading === undefined) throw new ApiError('BAD_REQUEST', 'This file is no text: save the table as CSV or XLSX.');
   const [, other] = OTHERS.find(([begin]) => begin.test(reading.value)) ?? [];
-  if (other !== undefined) throw new ApiError('BAD_REQUEST', `This file is ${other}: open it in a spreadsheet, and save it as XLSX or CSV.`);
+  if (other !== undefined)
+    throw new ApiError('BAD_REQUEST', `This file is ${other}: open it in a spreadsheet, and save it as XLSX or CSV.`);
   const content = unfenced(reading.value);
   const told = SEPARATOR_LINE.exec(content);
   const text = content.slice(told?.[0].length ?? 0);
@@ -40,7 +44,8 @@ export async function readCsv(bytes: Uint8Array, contentType: string): Promise<S
   const letters = charset === 'utf-8' ? { hasWrongBytes: isGuess } : { letters: { charset, isGuess } };
   const named = told?.[1] ?? (essenceOf(contentType) === TAB_TYPE ? TAB : undefined);
   const drawn = named === undefined ? drawnRows(text) : undefined;
-  if (drawn !== undefined) return { rows: drawn.map((cells, at) => ({ number: at + 1, cells })), isTyped: false, ...letters };
+  if (drawn !== undefined)
+    return { rows: drawn.map((cells, at) => ({ number: at + 1, cells })), isTyped: false, ...letters };
   const separator = named ?? separatorOf(text);
   const rows: TableRow[] = [];
   const strayQuotes: number[] = [];
@@ -93,7 +98,11 @@ function cutOf(rows: readonly (readonly string[])[]): Cut {
 
 /** People who type a table put a blank behind each separator; it belongs to no value. */
 function isSpaced(text: string, separator: string): boolean {
-  const head = text.slice(0, SAMPLE_CHARS).split(LINE_END).find((line) => line.includes(separator)) ?? '';
+  const head =
+    text
+      .slice(0, SAMPLE_CHARS)
+      .split(LINE_END)
+      .find((line) => line.includes(separator)) ?? '';
   const [, ...later] = head.split(separator);
   return later.length > 0 && later.every((cell) => cell.startsWith(' '));
 }

@@ -15,7 +15,10 @@ type Value = string | number | boolean | null;
 
 /** The JSON of a new record: a member a column, in their order. */
 export function newRecord(columns: readonly Column[], cells: readonly Cell[]): string {
-  const members = columns.map((column) => `  ${JSON.stringify(column.field ?? column.name)}: ${JSON.stringify(valueOf(cells[column.index], column))}`);
+  const members = columns.map(
+    (column) =>
+      `  ${JSON.stringify(column.field ?? column.name)}: ${JSON.stringify(valueOf(cells[column.index], column))}`,
+  );
   return members.length === 0 ? '{}' : `{\n${members.join(',\n')}\n}`;
 }
 
@@ -30,7 +33,11 @@ export function changedRecord(text: string, columns: readonly Column[], cells: r
     const there = valueIn(members, column);
     const cell = cells[column.index];
     if (saysTheSame(there, text, cell, column)) continue;
-    if (there !== undefined && isFault(cell)) throw new ApiError('BAD_REQUEST', `"${column.name}" could not be calculated (${cell.trim()}): mend it in the spreadsheet.`);
+    if (there !== undefined && isFault(cell))
+      throw new ApiError(
+        'BAD_REQUEST',
+        `"${column.name}" could not be calculated (${cell.trim()}): mend it in the spreadsheet.`,
+      );
     if (there === undefined) added.push([column.field ?? column.name, JSON.stringify(valueOf(cell, column))]);
     else replaced.push({ from: there.from, to: there.to, written: writtenLike(there, cell, column) });
   }
@@ -47,7 +54,11 @@ function valueIn(members: ReadonlyMap<string, SourceNode>, { heading, name }: Co
 export function calledAsIn(text: string, columns: readonly Column[]): readonly Column[] {
   const object = recordIn(text);
   const members = object && membersOf(object);
-  return columns.map((column) => (column.field !== undefined && members?.has(column.field) === false && members.has(column.name) ? { ...column, field: column.name } : column));
+  return columns.map((column) =>
+    column.field !== undefined && members?.has(column.field) === false && members.has(column.name)
+      ? { ...column, field: column.name }
+      : column,
+  );
 }
 
 /** With the order of day and month that the record tells: where it has 2 March, 3/2/2026 is no 3 February. */
@@ -57,7 +68,9 @@ export function datedAsIn(text: string, columns: readonly Column[], cells: reado
   return columns.map((column) => {
     const there = members && column.hasEitherDates === true ? valueIn(members, column) : undefined;
     if (there?.kind !== 'string') return column;
-    const [dayOrder, other] = DAY_ORDERS.filter((order) => saysText(cells[column.index], { ...column, dayOrder: order }, there.text));
+    const [dayOrder, other] = DAY_ORDERS.filter((order) =>
+      saysText(cells[column.index], { ...column, dayOrder: order }, there.text),
+    );
     if (dayOrder === undefined || other !== undefined) return column;
     const { hasEitherDates: _, isEitherDate, ...told } = column;
     return { ...told, dayOrder, ...(isEitherDate === true && { kind: 'date' }) };
@@ -71,7 +84,9 @@ function withMembers(text: string, added: readonly Member[]): string {
   const [first, ...others] = added;
   const object = recordIn(text);
   if (first === undefined || object === undefined) return text;
-  return object.parts.length > 0 ? appendMembers(text, object, added) : withMembers(insertMember(text, object, 0, ...first), others);
+  return object.parts.length > 0
+    ? appendMembers(text, object, added)
+    : withMembers(insertMember(text, object, 0, ...first), others);
 }
 
 /** A record has each name once. */
@@ -80,10 +95,16 @@ function membersOf({ parts }: SourceObject): ReadonlyMap<string, SourceNode> {
 }
 
 /** The columns in which the row says something else than the record; `undefined`: this is no record. */
-export function differing(text: string, columns: readonly Column[], cells: readonly Cell[]): readonly Column[] | undefined {
+export function differing(
+  text: string,
+  columns: readonly Column[],
+  cells: readonly Cell[],
+): readonly Column[] | undefined {
   const object = recordIn(text);
   const members = object && membersOf(object);
-  return members && columns.filter((column) => !saysTheSame(valueIn(members, column), text, cells[column.index], column));
+  return (
+    members && columns.filter((column) => !saysTheSame(valueIn(members, column), text, cells[column.index], column))
+  );
 }
 
 /** The object of a record; `undefined` for other JSON, and where two members have one name. */
@@ -99,7 +120,9 @@ export function cellOf(node: SourceNode, text: string): Cell {
       return dateOf(node.text) === node.text ? new CalendarDate(node.text) : node.text;
     case 'number':
       // A number that a double does not keep stays as it is spelled.
-      return Number.isInteger(node.value) && !Number.isSafeInteger(node.value) ? text.slice(node.from, node.to) : node.value;
+      return Number.isInteger(node.value) && !Number.isSafeInteger(node.value)
+        ? text.slice(node.from, node.to)
+        : node.value;
     case 'boolean':
       return node.flag;
     case 'null':
@@ -119,7 +142,8 @@ function saysTheSame(node: SourceNode | undefined, text: string, cell: Cell | un
   if (node.kind === 'boolean') return booleanOf(said) === node.flag;
   if (node.kind === 'number') return isNumberShown(node.value, cell, column);
   if (node.kind !== 'string') return false;
-  if ((column.kind === 'date' && dateOf(said, column.dayOrder) === node.text) || saysText(cell, column, node.text)) return true;
+  if ((column.kind === 'date' && dateOf(said, column.dayOrder) === node.text) || saysText(cell, column, node.text))
+    return true;
   // A workbook's text is meant as it stands there, but for a number that the reader could not keep as one.
   const isNumber = typeof cell === 'number' || !column.isTyped || Math.abs(Number(said)) > Number.MAX_SAFE_INTEGER;
   return isNumber && isRespelled(node.text, cell, column);
@@ -128,7 +152,9 @@ function saysTheSame(node: SourceNode | undefined, text: string, cell: Cell | un
 /** Text files have numbers as the spreadsheet showed them: `118.000`, `50%`, and 12.504 as `12.50`. */
 function isNumberShown(number: number, cell: Cell | undefined, { decimalMark, isFormatted }: Column): boolean {
   if (typeof cell === 'number') return hasSameDigits(cell, number);
-  return readingsOf(spell(cell).trim(), decimalMark).some((amount) => (isFormatted || amount.isFormatted ? isShownSo : isSpelledSo)(amount, number));
+  return readingsOf(spell(cell).trim(), decimalMark).some((amount) =>
+    (isFormatted || amount.isFormatted ? isShownSo : isSpelledSo)(amount, number),
+  );
 }
 
 const DAY_ORDERS = ['day-first', 'month-first'] as const;
@@ -143,8 +169,12 @@ function isRespelled(text: string, cell: Cell | undefined, { decimalMark }: Colu
   const said = spell(cell).trim();
   if (!DIGITS.test(text) || !DIGITS.test(said)) return false;
   // Spreadsheets take zeros away, and people add them: 1.10 is no 1.1.
-  const isPadded = ({ decimals }: Amount): boolean => /^[+-]?0\d/.test(said) || (decimals > 0 && /^[^e]*0$/i.test(said));
-  const isSame = (number: number): boolean => (typeof cell === 'number' ? hasSameDigits(cell, number) : readingsOf(said, decimalMark).some((amount) => !isPadded(amount) && isSpelledSo(amount, number)));
+  const isPadded = ({ decimals }: Amount): boolean =>
+    /^[+-]?0\d/.test(said) || (decimals > 0 && /^[^e]*0$/i.test(said));
+  const isSame = (number: number): boolean =>
+    typeof cell === 'number'
+      ? hasSameDigits(cell, number)
+      : readingsOf(said, decimalMark).some((amount) => !isPadded(amount) && isSpelledSo(amount, number));
   // The text may come from anybody, whatever mark this file has.
   return readingsOf(text.replace(/[.,]$/, ''), undefined).some(({ value }) => isSame(value));
 }
@@ -154,7 +184,8 @@ function writtenLike(node: SourceNode, cell: Cell | undefined, column: Column): 
   if (node.kind === 'number' && typeof cell === 'string') return numberLike(node.value, cell, column);
   if (node.kind !== 'array' && node.kind !== 'object') return JSON.stringify(valueLike(node, cell, column));
   const text = spell(cell).trim();
-  if (text === '' || 'fault' in parseSource(text)) throw new ApiError('BAD_REQUEST', `"${column.name}" is a list or an object here, and its cell is no JSON.`);
+  if (text === '' || 'fault' in parseSource(text))
+    throw new ApiError('BAD_REQUEST', `"${column.name}" is a list or an object here, and its cell is no JSON.`);
   return text;
 }
 
@@ -169,7 +200,10 @@ function valueLike(node: SourceNode, cell: Cell | undefined, column: Column): Va
 function momentLike(there: string, cell: string, column: Column): string | undefined {
   const [moment, other] = column.isTyped || !MOMENT.test(there) ? [] : momentsIn(cell.trim(), column.dayOrder);
   if (other !== undefined && column.hasEitherDates === true) {
-    throw new ApiError('BAD_REQUEST', `"${column.name}" is a date here, and "${cell.trim()}" may be ${moment} or ${other}: say which number is the day, or save the file as XLSX.`);
+    throw new ApiError(
+      'BAD_REQUEST',
+      `"${column.name}" is a date here, and "${cell.trim()}" may be ${moment} or ${other}: say which number is the day, or save the file as XLSX.`,
+    );
   }
   return other === undefined ? moment?.replace(' ', there.charAt(10) || ' ') : undefined;
 }
@@ -189,7 +223,10 @@ function numberLike(there: number, cell: string, column: Column): string {
   const isCut = amount?.isExact === false && EXPONENT.test(text);
   if (amount !== undefined && (other !== undefined || isCut)) {
     const why = other === undefined ? 'is no exact one' : `may be ${amount.value} or ${other.value}`;
-    throw new ApiError('BAD_REQUEST', `"${column.name}" is a number here, and "${text}" ${why}: save the file as XLSX.`);
+    throw new ApiError(
+      'BAD_REQUEST',
+      `"${column.name}" is a number here, and "${text}" ${why}: save the file as XLSX.`,
+    );
   }
   return JSON.stringify(amount?.isExact === true ? amount.value : valueOf(cell, column));
 }

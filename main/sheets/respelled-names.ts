@@ -31,7 +31,11 @@ interface NamesThere {
 }
 
 /** Rows that may be about records with other names. Only a file with such names costs a look at the names that are there. */
-export async function respelledNames(engine: Engine, { rows }: KeyedTable, { bucket, acceptsStale, lookedAtMax = Number.POSITIVE_INFINITY }: NamesThere): Promise<readonly Respelled[]> {
+export async function respelledNames(
+  engine: Engine,
+  { rows }: KeyedTable,
+  { bucket, acceptsStale, lookedAtMax = Number.POSITIVE_INFINITY }: NamesThere,
+): Promise<readonly Respelled[]> {
   const doubtful: { readonly row: KeyedRow; readonly name: string; readonly readings: readonly string[] }[] = [];
   const giveWay = givingWay();
   for (const row of rows) {
@@ -43,19 +47,31 @@ export async function respelledNames(engine: Engine, { rows }: KeyedTable, { buc
   const named = new Set(rows.map((row) => (typeof row.key === 'string' ? row.key : nameIn(row))));
   const there = new Set<string>();
   const others = new Map<string, string[]>();
-  for await (const { key } of everyKey(engine, { bucket, withDeleted: false, acceptsStale, mustHearAll: false, read: () => Promise.resolve() })) {
+  for await (const { key } of everyKey(engine, {
+    bucket,
+    withDeleted: false,
+    acceptsStale,
+    mustHearAll: false,
+    read: () => Promise.resolve(),
+  })) {
     there.add(key);
     if (there.size > lookedAtMax) return [];
     if (!named.has(key)) for (const reading of readingsOfText(key)) addTo(others, reading, key);
   }
   return doubtful.flatMap(({ row, name, readings }) => {
-    const keys = there.has(name) ? [] : [...new Set(readings.flatMap((reading) => others.get(reading) ?? []))].slice(0, NAMES_MAX);
+    const keys = there.has(name)
+      ? []
+      : [...new Set(readings.flatMap((reading) => others.get(reading) ?? []))].slice(0, NAMES_MAX);
     return keys.length === 0 ? [] : [{ row: row.number, name, keys }];
   });
 }
 
 /** The same, for an import that goes on as it would without them: a few rows for a large bucket do not wait until all its names are read. */
-export async function respelledByTheWay(engine: Engine, table: KeyedTable, bucket: string): Promise<readonly Respelled[]> {
+export async function respelledByTheWay(
+  engine: Engine,
+  table: KeyedTable,
+  bucket: string,
+): Promise<readonly Respelled[]> {
   const lookedAtMax = Math.max(LOOKED_AT_MIN, LOOKED_AT_A_ROW * table.rows.length);
   return respelledNames(engine, table, { bucket, acceptsStale: true, lookedAtMax }).catch(() => []);
 }
@@ -82,8 +98,14 @@ export function withNamesThere(table: KeyedTable, respelled: readonly Respelled[
 }
 
 function doubt(name: string, keys: readonly string[]): ApiError {
-  const told = keys.slice(0, NAMES_TOLD_MAX).map((key) => `"${key}"`).join(' or ');
-  return new ApiError('BAD_REQUEST', `"${name}" may be the record ${told}${keys.length > NAMES_TOLD_MAX ? ' or another one' : ''}, as spreadsheets write such names: save the file as XLSX, or write the whole name.`);
+  const told = keys
+    .slice(0, NAMES_TOLD_MAX)
+    .map((key) => `"${key}"`)
+    .join(' or ');
+  return new ApiError(
+    'BAD_REQUEST',
+    `"${name}" may be the record ${told}${keys.length > NAMES_TOLD_MAX ? ' or another one' : ''}, as spreadsheets write such names: save the file as XLSX, or write the whole name.`,
+  );
 }
 
 function nameIn({ cells, namedBy }: KeyedRow): string {

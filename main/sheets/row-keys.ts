@@ -48,7 +48,12 @@ export function keyRows(table: Table, chosen?: string): KeyedTable {
     if (typeof key !== 'string') return { ...row, key };
     const before = taken.get(key);
     taken.set(key, before ?? row.number);
-    return { ...row, namedBy: named, key: before === undefined ? key : new ApiError('BAD_REQUEST', `Row ${before} has the same "${named.name}": ${key}`) };
+    return {
+      ...row,
+      namedBy: named,
+      key:
+        before === undefined ? key : new ApiError('BAD_REQUEST', `Row ${before} has the same "${named.name}": ${key}`),
+    };
   });
   return { columns, rows };
 }
@@ -68,7 +73,9 @@ function givenKey(row: TableRow, column: Column, isExact: boolean): string {
 
 /** Makes a row's key of its first cell, numbered where an earlier row has it too. */
 function madeKeys({ columns, rows }: Table): readonly KeyedRow[] {
-  const naming = rows.map(({ cells, repeated = [] }) => columns.find(({ index }) => !isEmpty(cells[index]) && !repeated.includes(index)));
+  const naming = rows.map(({ cells, repeated = [] }) =>
+    columns.find(({ index }) => !isEmpty(cells[index]) && !repeated.includes(index)),
+  );
   const names = rows.map(({ cells, number }, at) => madeName(spell(cells[naming[at]?.index ?? 0])) || `Row ${number}`);
   const [once, repeated] = [new Set<string>(), new Set<string>()];
   for (const name of names) (once.has(name) ? repeated : once).add(name);
@@ -82,7 +89,12 @@ function madeKeys({ columns, rows }: Table): readonly KeyedRow[] {
     nextOf.set(name, count + 1);
     used.add(key);
     const namedBy = naming[at];
-    return { ...row, key: attempt(() => toKey(key)), ...(repeated.has(name) && { isNumbered: true }), ...(namedBy !== undefined && { namedBy }) };
+    return {
+      ...row,
+      key: attempt(() => toKey(key)),
+      ...(repeated.has(name) && { isNumbered: true }),
+      ...(namedBy !== undefined && { namedBy }),
+    };
   });
 }
 
@@ -97,7 +109,11 @@ export function madeName(text: string): string {
 
 /** Not cut within a character. */
 function short(text: string): string {
-  return Buffer.from(text.normalize('NFC')).subarray(0, MADE_BYTES_MAX).toString('utf8').replace(/\uFFFD$/, '').trim();
+  return Buffer.from(text.normalize('NFC'))
+    .subarray(0, MADE_BYTES_MAX)
+    .toString('utf8')
+    .replace(/\uFFFD$/, '')
+    .trim();
 }
 
 function attempt(run: () => string): string | ApiError {

@@ -53,10 +53,12 @@ export interface TableRow {
   readonly unpadded?: ReadonlyMap<number, string>;
 }
 
-export const isEmpty = (cell: Cell | undefined): boolean => cell === undefined || cell === null || (typeof cell === 'string' && cell.trim() === '');
+export const isEmpty = (cell: Cell | undefined): boolean =>
+  cell === undefined || cell === null || (typeof cell === 'string' && cell.trim() === '');
 
 /** What stands in a cell that could not be calculated, in English, German and French. */
-const FAULT = /^#(?:DIV\/0!|N\/A|NV|(?:NAME|NOM)\?|(?:CALC|NULL?|NUM|REF|SPILL|VALUE|BEZUG|WERT|ZAHL|ÜBERLAUF|NOMBRE|PROPAGATION|VALEUR)!)$/;
+const FAULT =
+  /^#(?:DIV\/0!|N\/A|NV|(?:NAME|NOM)\?|(?:CALC|NULL?|NUM|REF|SPILL|VALUE|BEZUG|WERT|ZAHL|ÜBERLAUF|NOMBRE|PROPAGATION|VALEUR)!)$/;
 
 export const isFault = (cell: Cell | undefined): cell is string => typeof cell === 'string' && FAULT.test(cell.trim());
 

@@ -3,7 +3,11 @@
 /** Which of the first two numbers of a date is the day. */
 export type DayOrder = 'day-first' | 'month-first';
 
-const TRUE_FALSE: readonly (readonly [string, string])[] = [['true', 'false'], ['wahr', 'falsch'], ['vrai', 'faux']];
+const TRUE_FALSE: readonly (readonly [string, string])[] = [
+  ['true', 'false'],
+  ['wahr', 'falsch'],
+  ['vrai', 'faux'],
+];
 const YEAR_FIRST = /^(\d{4})([-/.])(\d{1,2})\2(\d{1,2})$/;
 const YEAR_LAST = /^(\d{1,2})([-/.])(\d{1,2})\2(\d{4})$/;
 const SHORT_YEAR = /^(\d{1,2}([-/.])\d{1,2}\2)(\d{2})(?!\d)/;
@@ -25,15 +29,24 @@ export function dateOf(text: string, order?: DayOrder): string | 'either' | unde
   const [, year, , month, day] = YEAR_FIRST.exec(text) ?? [];
   if (year !== undefined) return isoOf(year, Number(month), Number(day));
   const [, first, mark, second, last] = YEAR_LAST.exec(text) ?? [];
-  return last === undefined ? dateInWords(text) : dateInNumbers(last, Number(first), Number(second), mark === '.' ? 'day-first' : order);
+  return last === undefined
+    ? dateInWords(text)
+    : dateInNumbers(last, Number(first), Number(second), mark === '.' ? 'day-first' : order);
 }
 
 /** With dots the day stands first, in all languages that write them. */
-function dateInNumbers(year: string, first: number, second: number, order: DayOrder | undefined): string | 'either' | undefined {
+function dateInNumbers(
+  year: string,
+  first: number,
+  second: number,
+  order: DayOrder | undefined,
+): string | 'either' | undefined {
   const dayFirst = isoOf(year, second, first);
   const monthFirst = isoOf(year, first, second);
   if (order !== undefined) return order === 'day-first' ? dayFirst : monthFirst;
-  return dayFirst !== undefined && monthFirst !== undefined && dayFirst !== monthFirst ? 'either' : (dayFirst ?? monthFirst);
+  return dayFirst !== undefined && monthFirst !== undefined && dayFirst !== monthFirst
+    ? 'either'
+    : (dayFirst ?? monthFirst);
 }
 
 function dateInWords(text: string): string | undefined {
@@ -52,7 +65,10 @@ export function dayAndMonth(text: string): string | undefined {
 
 /** `3/4/26` as the `3/4/2026` that a spreadsheet means by it. */
 export function withWholeYear(text: string): string {
-  return text.replace(SHORT_YEAR, (_, before: string, __, year: string) => `${before}${Number(year) > LAST_OF_2000 ? 19 : 20}${year}`);
+  return text.replace(
+    SHORT_YEAR,
+    (_, before: string, __, year: string) => `${before}${Number(year) > LAST_OF_2000 ? 19 : 20}${year}`,
+  );
 }
 
 /** The date alone of `3/4/26 14:30`. */
@@ -72,7 +88,8 @@ export function orderOf(texts: Iterable<string>): DayOrder | undefined {
 
 function isoOf(year: string, month: number, day: number): string | undefined {
   const date = new Date(Date.UTC(Number(year), month - 1, day));
-  const isThere = date.getUTCMonth() === month - 1 && date.getUTCDate() === day && date.getUTCFullYear() === Number(year);
+  const isThere =
+    date.getUTCMonth() === month - 1 && date.getUTCDate() === day && date.getUTCFullYear() === Number(year);
   return isThere ? date.toISOString().slice(0, 10) : undefined;
 }
 
@@ -89,15 +106,27 @@ function monthNames(): ReadonlyMap<string, number> {
   for (const language of ['en', 'de', 'fr']) {
     for (const month of ['long', 'short'] as const) {
       const format = new Intl.DateTimeFormat(language, { month, timeZone: 'UTC' });
-      for (let number = 1; number <= 12; number += 1) names.set(plain(format.format(Date.UTC(2026, number - 1, 1))), number);
+      for (let number = 1; number <= 12; number += 1)
+        names.set(plain(format.format(Date.UTC(2026, number - 1, 1))), number);
     }
   }
   // Excel shortens them to three letters; German has Mrz and Mai, French février and avril with four.
-  for (const [short, number] of [['mrz', 3], ['jän', 1], ['jänner', 1], ['fevr', 2], ['sep', 9], ['jui', 6]] as const) names.set(plain(short), number);
+  for (const [short, number] of [
+    ['mrz', 3],
+    ['jän', 1],
+    ['jänner', 1],
+    ['fevr', 2],
+    ['sep', 9],
+    ['jui', 6],
+  ] as const)
+    names.set(plain(short), number);
   return names;
 }
 
 /** Without a dot, accents and capitals. */
 function plain(word: string): string {
-  return word.normalize('NFD').replace(/\p{M}|\./gu, '').toLowerCase();
+  return word
+    .normalize('NFD')
+    .replace(/\p{M}|\./gu, '')
+    .toLowerCase();
 }

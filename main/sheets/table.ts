@@ -65,7 +65,10 @@ export async function readTable(sheet: Sheet, options: TableOptions = {}): Promi
   const headAt = head === undefined ? -1 : filled.indexOf(head);
   const rows = filled.slice(headAt + 1);
   const used = await usedColumns(filled.slice(Math.max(0, headAt)));
-  const names = uniqueNames(used.map((index) => columnName(head?.cells[index])), used.map((index) => columnLetters(sheet.columns?.[index] ?? index)));
+  const names = uniqueNames(
+    used.map((index) => columnName(head?.cells[index])),
+    used.map((index) => columnLetters(sheet.columns?.[index] ?? index)),
+  );
   const headings = used.map((index) => spell(head?.cells[index]));
   const [once, repeated] = [new Set<string>(), new Set<string>()];
   for (const heading of headings) (once.has(heading) ? repeated : once).add(heading);
@@ -75,18 +78,33 @@ export async function readTable(sheet: Sheet, options: TableOptions = {}): Promi
     await giveWay();
     const name = names[at] ?? '';
     const heading = headings[at] ?? '';
-    columns.push({ name, ...(heading !== name && head !== undefined && !repeated.has(heading) && { heading }), index, ...natureOf(rows, index, sheet.isTyped, options.choices?.get(name)) });
+    columns.push({
+      name,
+      ...(heading !== name && head !== undefined && !repeated.has(heading) && { heading }),
+      index,
+      ...natureOf(rows, index, sheet.isTyped, options.choices?.get(name)),
+    });
   }
   return { columns, rows, head, above: rowsAbove(head, filled).map(({ number }) => number) };
 }
 
-async function headingRow(rows: readonly TableRow[], columns: Sheet['columns'], { headerRow, hasHeadings, keyColumn }: TableOptions): Promise<TableRow | undefined> {
-  if (headerRow === undefined) return hasHeadings === false ? undefined : headOf(rows, await usedColumns(rows), { isThere: hasHeadings === true, wanted: keyColumn, columns });
+async function headingRow(
+  rows: readonly TableRow[],
+  columns: Sheet['columns'],
+  { headerRow, hasHeadings, keyColumn }: TableOptions,
+): Promise<TableRow | undefined> {
+  if (headerRow === undefined)
+    return hasHeadings === false
+      ? undefined
+      : headOf(rows, await usedColumns(rows), { isThere: hasHeadings === true, wanted: keyColumn, columns });
   if (headerRow === 0) return undefined;
   const head = rows.find(({ number }) => number === headerRow);
   if (head !== undefined) return head;
   const nearest = rows.find(({ number }) => number > headerRow) ?? rows.at(-1);
-  const hint = nearest === undefined ? '' : ` Row ${nearest.number} is the ${nearest.number > headerRow ? 'next' : 'last'} one with values.`;
+  const hint =
+    nearest === undefined
+      ? ''
+      : ` Row ${nearest.number} is the ${nearest.number > headerRow ? 'next' : 'last'} one with values.`;
   throw new ApiError('BAD_REQUEST', `Row ${headerRow} is empty, so it cannot have the headings.${hint}`);
 }
 
@@ -106,7 +124,8 @@ function uniqueNames(given: readonly string[], letters: readonly string[]): read
   return given.map((name, at) => {
     const plain = name === '' ? (letters[at] ?? '') : name;
     let unique = plain;
-    for (let count = 2; taken.has(unique) || (unique !== plain && given.includes(unique)); count += 1) unique = `${plain} (${count})`;
+    for (let count = 2; taken.has(unique) || (unique !== plain && given.includes(unique)); count += 1)
+      unique = `${plain} (${count})`;
     taken.add(unique);
     return unique;
   });
@@ -121,15 +140,30 @@ function natureOf(rows: readonly TableRow[], index: number, isTyped: boolean, ch
   const spelled = texts.filter((_, at) => typeof cells[at] === 'string');
   const decimalMark = decimalMarkIn(spelled);
   const dayOrder = choice.dayOrder ?? orderOf(texts);
-  const nature = { isTyped, decimalMark, isFormatted: haveFormat(spelled, decimalMark), ...(dayOrder !== undefined && { dayOrder }) } as const;
+  const nature = {
+    isTyped,
+    decimalMark,
+    isFormatted: haveFormat(spelled, decimalMark),
+    ...(dayOrder !== undefined && { dayOrder }),
+  } as const;
   if (choice.kind !== undefined) return { kind: choice.kind, ...nature };
   if (cells.length === 0) return { kind: 'text', ...nature };
-  const all = (is: (cell: Cell | undefined, text: string) => boolean): boolean => cells.every((cell, at) => is(cell, texts[at] ?? ''));
+  const all = (is: (cell: Cell | undefined, text: string) => boolean): boolean =>
+    cells.every((cell, at) => is(cell, texts[at] ?? ''));
   const isSpelled = (cell: Cell | undefined): boolean => typeof cell === 'string' && !isTyped;
-  if (all((cell) => typeof cell === 'boolean') || all((cell, text) => isSpelled(cell) && booleanOf(text) !== undefined)) return { kind: 'boolean', ...nature };
-  if (all((cell, text) => typeof cell === 'number' || (isSpelled(cell) && numberOf(text, decimalMark) !== undefined))) return { kind: 'number', ...nature };
-  const dates = texts.map((text, at) => (cells[at] instanceof CalendarDate ? text : isSpelled(cells[at]) ? dateOf(text, dayOrder) : undefined));
+  if (all((cell) => typeof cell === 'boolean') || all((cell, text) => isSpelled(cell) && booleanOf(text) !== undefined))
+    return { kind: 'boolean', ...nature };
+  if (all((cell, text) => typeof cell === 'number' || (isSpelled(cell) && numberOf(text, decimalMark) !== undefined)))
+    return { kind: 'number', ...nature };
+  const dates = texts.map((text, at) =>
+    cells[at] instanceof CalendarDate ? text : isSpelled(cells[at]) ? dateOf(text, dayOrder) : undefined,
+  );
   const hasEitherDates = !isTyped && texts.some((text) => dateOf(withoutTime(text), dayOrder) === 'either');
   if (!dates.includes(undefined) && !hasEitherDates) return { kind: 'date', ...nature };
-  return { kind: 'text', ...nature, ...(hasEitherDates && { hasEitherDates }), ...(!dates.includes(undefined) && { isEitherDate: true }) };
+  return {
+    kind: 'text',
+    ...nature,
+    ...(hasEitherDates && { hasEitherDates }),
+    ...(!dates.includes(undefined) && { isEitherDate: true }),
+  };
 }

@@ -44,9 +44,13 @@ export function saysText(cell: Cell | undefined, column: CellKind, text: string)
 export function readingsOfText(text: string): readonly string[] {
   const numbers = NUMBER.test(text) ? readingsOf(text, undefined).map(({ value }) => value) : [];
   const [, first, second] = DAY_OF_MONTH.exec(text) ?? [];
-  const days = first === undefined || second === undefined ? [dayAndMonth(text)] : [`${Number(first)}.${Number(second)}`, `${Number(second)}.${Number(first)}`];
+  const days =
+    first === undefined || second === undefined
+      ? [dayAndMonth(text)]
+      : [`${Number(first)}.${Number(second)}`, `${Number(second)}.${Number(first)}`];
   const [moment, other] = momentsIn(text);
-  const moments = moment === undefined || other !== undefined ? [] : [withSeconds(moment), withSeconds(moment).slice(CENTURY)];
+  const moments =
+    moment === undefined || other !== undefined ? [] : [withSeconds(moment), withSeconds(moment).slice(CENTURY)];
   // Spreadsheets leave out the seconds.
   const times = [...moments, timeIn(text)].flatMap((time) => [time, time?.replace(SECONDS, ':00')]);
   return distinct([...numbers.map(plain), ...numbers.filter(isLong).map(long), ...days, ...times, truthIn(text)]);
@@ -62,7 +66,9 @@ export function readingsOfCell(cell: Cell | undefined, { isTyped, dayOrder }: Ce
   if (isTyped) return [];
   const number = numberOf(text, '.') ?? numberOf(text, ',');
   if (number !== undefined) return [plain(number)];
-  const moments = momentsIn(text, dayOrder).map((moment) => withSeconds(moment).slice(withWholeYear(text) === text ? 0 : CENTURY));
+  const moments = momentsIn(text, dayOrder).map((moment) =>
+    withSeconds(moment).slice(withWholeYear(text) === text ? 0 : CENTURY),
+  );
   return distinct([...moments, dayAndMonth(text), timeIn(text), truthIn(text)]);
 }
 

@@ -16,7 +16,8 @@ export function totalRow({ columns, rows }: Table): TableRow | undefined {
   const last = rows.at(-1);
   if (last === undefined || rows.length <= ROWS_MIN || !last.cells.some(saysTotal)) return undefined;
   const addsUp = (index: number, mark: DecimalMark): boolean => {
-    const valueOf = (cell: Cell | undefined): number | undefined => (typeof cell === 'number' ? cell : isEmpty(cell) ? undefined : readAmount(spell(cell).trim(), mark)?.value);
+    const valueOf = (cell: Cell | undefined): number | undefined =>
+      typeof cell === 'number' ? cell : isEmpty(cell) ? undefined : readAmount(spell(cell).trim(), mark)?.value;
     const total = valueOf(last.cells[index]);
     if (total === undefined || total === 0) return false;
     const sum = rows.slice(0, -1).reduce((so, { cells }) => so + (valueOf(cells[index]) ?? 0), 0);
@@ -24,6 +25,8 @@ export function totalRow({ columns, rows }: Table): TableRow | undefined {
     return Math.abs(sum - total) < Math.abs(total) * 1e-9;
   };
   // Where no number tells the mark, a sum that is right with one of them does.
-  const isSum = columns.some(({ index, decimalMark }) => (decimalMark === undefined ? (['.', ','] as const) : [decimalMark]).some((mark) => addsUp(index, mark)));
+  const isSum = columns.some(({ index, decimalMark }) =>
+    (decimalMark === undefined ? (['.', ','] as const) : [decimalMark]).some((mark) => addsUp(index, mark)),
+  );
   return isSum ? last : undefined;
 }

@@ -3,8 +3,15 @@ import type { SheetReport, SheetWarning } from '../api/sheet-report.ts';
 import { isEmpty, ROWS_TOLD_MAX, type Sheet, type TableRow } from './sheet.ts';
 import type { Table } from './table.ts';
 
-export function warningsOf({ isTyped, strayQuotes = [] }: Sheet, table: Table): Pick<SheetReport, 'warnings' | 'warned'> {
-  const quotes = strayQuotes.map((row): SheetWarning => ({ row, code: 'STRAY_QUOTE', message: 'A quote is never closed, and is read as a character.' }));
+export function warningsOf(
+  { isTyped, strayQuotes = [] }: Sheet,
+  table: Table,
+): Pick<SheetReport, 'warnings' | 'warned'> {
+  const quotes = strayQuotes.map((row): SheetWarning => ({
+    row,
+    code: 'STRAY_QUOTE',
+    message: 'A quote is never closed, and is read as a character.',
+  }));
   const all = [...quotes, ...(isTyped ? [] : longRows(table))].sort((a, b) => a.row - b.row);
   return { warnings: all.slice(0, ROWS_TOLD_MAX), warned: all.length };
 }
@@ -14,10 +21,13 @@ function longRows({ head, rows }: Table): readonly SheetWarning[] {
   const usual = rows.map(({ cells }) => cells.length).sort((a, b) => a - b)[Math.floor((rows.length - 1) / 2)] ?? 0;
   const expected = head?.cells.length ?? usual;
   // Some programs end each data row with a separator.
-  const isLong = ({ cells }: TableRow): boolean => cells.length > Math.max(expected, usual) || !cells.slice(expected).every(isEmpty);
-  return rows.filter(isLong).map(({ number, cells }) => ({
-    row: number,
-    code: 'TOO_MANY_CELLS',
-    message: `This row has ${cells.length} cells instead of ${expected}, so its values may be in the wrong columns. A value that contains the separator needs quotes.`,
-  }));
+  const isLong = ({ cells }: TableRow): boolean =>
+    cells.length > Math.max(expected, usual) || !cells.slice(expected).every(isEmpty);
+  return rows
+    .filter(isLong)
+    .map(({ number, cells }) => ({
+      row: number,
+      code: 'TOO_MANY_CELLS',
+      message: `This row has ${cells.length} cells instead of ${expected}, so its values may be in the wrong columns. A value that contains the separator needs quotes.`,
+    }));
 }

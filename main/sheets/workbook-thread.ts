@@ -12,10 +12,15 @@ export interface ReadJob {
 }
 
 /** Each batch is a serialized array of rows. */
-export type ReadReply = { readonly sheet: Omit<Sheet, 'rows'>; readonly batches: ArrayBuffer[] } | { readonly error: ApiErrorBody };
+export type ReadReply =
+  | { readonly sheet: Omit<Sheet, 'rows'>; readonly batches: ArrayBuffer[] }
+  | { readonly error: ApiErrorBody };
 
 /** In the bundle, all scripts are in one folder. */
-const SCRIPT = new URL(import.meta.url.endsWith('.ts') ? './workbook-worker.ts' : './workbook-worker.js', import.meta.url);
+const SCRIPT = new URL(
+  import.meta.url.endsWith('.ts') ? './workbook-worker.ts' : './workbook-worker.js',
+  import.meta.url,
+);
 /** Does not cover buffers. The reader bounds those itself: it streams the parts, and limits cells and characters. */
 const HEAP_MIB_MAX = 1_024;
 
@@ -25,14 +30,18 @@ let previous: Promise<unknown> = Promise.resolve();
 /** @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
 export async function readWorkbookInWorker(job: ReadJob, heapMibMax = HEAP_MIB_MAX): Promise<Sheet> {
   const running = previous.then(() => runWorker(job, heapMibMax));
-  previous = running.then(() => undefined, () => undefined);
+  previous = running.then(
+    () => undefined,
+    () => undefined,
+  );
   const reply = await running;
   if ('error' in reply) throw new ApiError(reply.error.code, reply.error.message);
   const rows: TableRow[] = [];
   const giveWay = givingWay();
   for (let batch = reply.batches.shift(); batch !== undefined; batch = reply.batches.shift()) {
     await giveWay();
-    for (const row of deserialize(new Uint8Array(batch)) as readonly TableRow[]) rows.push({ ...row, cells: row.cells.map(revived) });
+    for (const row of deserialize(new Uint8Array(batch)) as readonly TableRow[])
+      rows.push({ ...row, cells: row.cells.map(revived) });
   }
   return { ...reply.sheet, rows };
 }
@@ -43,7 +52,14 @@ function runWorker(job: ReadJob, heapMibMax: number): Promise<ReadReply> {
     worker.once('message', resolve);
     worker.once('error', (error: NodeJS.ErrnoException) => {
       const isOutOfMemory = error.code === 'ERR_WORKER_OUT_OF_MEMORY';
-      reject(isOutOfMemory ? new ApiError('VALUE_TOO_LARGE', `Reading this workbook takes more than ${heapMibMax} MiB of memory: split it into smaller files.`) : error);
+      reject(
+        isOutOfMemory
+          ? new ApiError(
+              'VALUE_TOO_LARGE',
+              `Reading this workbook takes more than ${heapMibMax} MiB of memory: split it into smaller files.`,
+            )
+          : error,
+      );
     });
     worker.once('exit', () => reject(new Error('The workbook worker exited without a result.')));
   });

@@ -13,7 +13,8 @@ async function read({ bytes, sheet: wanted }: ReadJob): Promise<ReadReply> {
     const { rows, ...sheet } = await readWorkbook(bytes, wanted);
     const batchRows = Math.ceil(BATCH_CELLS / (sheet.columns?.length ?? 1));
     const batches: ArrayBuffer[] = [];
-    for (let from = 0; from < rows.length; from += batchRows) batches.push(new Uint8Array(serialize(rows.slice(from, from + batchRows))).buffer);
+    for (let from = 0; from < rows.length; from += batchRows)
+      batches.push(new Uint8Array(serialize(rows.slice(from, from + batchRows))).buffer);
     return { sheet, batches };
   } catch (error) {
     return { error: errorBody(error) };

@@ -12,7 +12,8 @@ export function toBase64url(bytes: Uint8Array): string {
   let length = 0;
   for (let index = 0; index < bytes.length; index += 3) {
     const word = ((bytes[index] ?? 0) << 16) | ((bytes[index + 1] ?? 0) << 8) | (bytes[index + 2] ?? 0);
-    for (let shift = 18; shift >= 0 && length < letters.length; shift -= 6) letters[length++] = LETTERS[(word >> shift) & 63] ?? 0;
+    for (let shift = 18; shift >= 0 && length < letters.length; shift -= 6)
+      letters[length++] = LETTERS[(word >> shift) & 63] ?? 0;
   }
   return utf8Decode(letters);
 }

@@ -32,7 +32,8 @@ export class ByteWriter {
 
   /** @throws RangeError above `max`: no reader with the same bound takes it. */
   varint(value: number, max = Number.MAX_SAFE_INTEGER): this {
-    if (!Number.isSafeInteger(value) || value < 0 || value > max) throw new RangeError(`not a varint up to ${max}: ${value}`);
+    if (!Number.isSafeInteger(value) || value < 0 || value > max)
+      throw new RangeError(`not a varint up to ${max}: ${value}`);
     this.#reserve(8);
     let rest = value;
     while (rest >= 0x80) {

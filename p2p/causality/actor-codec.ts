@@ -35,7 +35,8 @@ export function readActor(reader: ByteReader): ActorId {
   const length = reader.varint(ACTOR_BYTES_MAX);
   if (length === 0) return nameOf(reader.raw(PACKED_BYTES));
   const actor = textOf(reader.raw(length));
-  if (actor.length === PACKED_CHARS && packedOf(actor) !== undefined) throw new MalformedError('an actor is longer than it needs to be');
+  if (actor.length === PACKED_CHARS && packedOf(actor) !== undefined)
+    throw new MalformedError('an actor is longer than it needs to be');
   return actor;
 }
 

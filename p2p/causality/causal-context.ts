@@ -65,7 +65,9 @@ export function seenTwice(contexts: readonly CausalContext[]): CausalContext {
 /** The writes that `context` has seen, and `less` has not. */
 export function difference(context: CausalContext, less: CausalContext): CausalContext {
   const gone = new Map(spansByActor(less));
-  return inOneForm(spansByActor(context).map(([actor, spans]) => [actor, differenceOfSpans(spans, gone.get(actor) ?? [])]));
+  return inOneForm(
+    spansByActor(context).map(([actor, spans]) => [actor, differenceOfSpans(spans, gone.get(actor) ?? [])]),
+  );
 }
 
 /** Just this write. */
@@ -76,7 +78,15 @@ export function only({ actor, counter }: Dot): CausalContext {
 /** The part of the context that is about the dot's actor, up to the dot. */
 export function upTo({ upper, except }: CausalContext, { actor, counter }: Dot): CausalContext {
   const to = Math.min(counter, upper.get(actor) ?? 0);
-  return inOneForm([[actor, differenceOfSpans([{ from: 1, to }], except.filter((range) => range.actor === actor))]]);
+  return inOneForm([
+    [
+      actor,
+      differenceOfSpans(
+        [{ from: 1, to }],
+        except.filter((range) => range.actor === actor),
+      ),
+    ],
+  ]);
 }
 
 /** `context` after its holder, which knows each write of the dot's actor to the key, made that write. */

@@ -18,7 +18,10 @@ export function commonBase(
   siblings: readonly StoredSibling[],
   versions: readonly StoredSibling[],
 ): StoredSibling | undefined {
-  return latestCommon(siblings.map(({ seen }) => seen), versions);
+  return latestCommon(
+    siblings.map(({ seen }) => seen),
+    versions,
+  );
 }
 
 /** The same for siblings of which only what they had seen is known. */
@@ -30,13 +33,19 @@ export function latestCommon(
 }
 
 /** Those that no other common version has seen, with all attempts of each write. */
-export function allLatestCommon(contexts: readonly CausalContext[], versions: readonly StoredSibling[]): readonly StoredSibling[] {
+export function allLatestCommon(
+  contexts: readonly CausalContext[],
+  versions: readonly StoredSibling[],
+): readonly StoredSibling[] {
   const common = versions.filter(({ dot }) => contexts.every((seen) => covers(seen, dot)));
   return common.filter(({ dot }) => !common.some((other) => covers(other.seen, dot)));
 }
 
 function latestOf(versions: readonly StoredSibling[]): StoredSibling | undefined {
-  return versions.reduce<StoredSibling | undefined>((best, next) => (best === undefined || next.writtenAt > best.writtenAt ? next : best), undefined);
+  return versions.reduce<StoredSibling | undefined>(
+    (best, next) => (best === undefined || next.writtenAt > best.writtenAt ? next : best),
+    undefined,
+  );
 }
 
 /** What siblings come from. */
@@ -77,7 +86,9 @@ export function roundsOf(siblings: Round): readonly Round[] {
   let open = siblings;
   while (open.length > 1) {
     const round = closestOf(open);
-    const merged = round.slice(0, 1).map(({ dot }) => ({ dot, writeId: '', seen: unionOf(round.map(({ seen }) => seen)) }));
+    const merged = round
+      .slice(0, 1)
+      .map(({ dot }) => ({ dot, writeId: '', seen: unionOf(round.map(({ seen }) => seen)) }));
     open = open.flatMap((one) => (one === round[0] ? merged : round.includes(one) ? [] : [one]));
     rounds.push(round);
   }

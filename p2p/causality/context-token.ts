@@ -46,7 +46,13 @@ const PURPOSE = utf8Encode('ringleaf context');
 
 export type TokenReading =
   /** `isSealed`: by the team that was asked about. */
-  | { readonly kind: 'context'; readonly context: CausalContext; readonly stamp: number; readonly writes: readonly ReplacedWrite[]; readonly isSealed: boolean }
+  | {
+      readonly kind: 'context';
+      readonly context: CausalContext;
+      readonly stamp: number;
+      readonly writes: readonly ReplacedWrite[];
+      readonly isSealed: boolean;
+    }
   | { readonly kind: 'malformed' }
   /** It is a token, of another key. */
   | { readonly kind: 'mismatch' };
@@ -72,15 +78,28 @@ export interface TokenExtras {
   readonly writes?: readonly ReplacedWrite[] | undefined;
 }
 
-export function contextToken(ref: KeyRef, context: CausalContext, seal: Seal, { stamp = 0, writes = [] }: TokenExtras = {}): string {
+export function contextToken(
+  ref: KeyRef,
+  context: CausalContext,
+  seal: Seal,
+  { stamp = 0, writes = [] }: TokenExtras = {},
+): string {
   const covered = writes.filter(({ dot }) => covers(context, dot));
   const token = encodeToken(ref, context, seal, stamp, covered);
   // A context that fills a token goes without: better no retry recognised than no read.
   return token.length <= TOKEN_CHARS_MAX || covered.length === 0 ? token : encodeToken(ref, context, seal, stamp, []);
 }
 
-function encodeToken(ref: KeyRef, context: CausalContext, seal: Seal, stamp: number, writes: readonly ReplacedWrite[]): string {
-  const writer = new ByteWriter().u8(writes.length === 0 ? VERSION : VERSION_WITH_WRITES).raw(ref.position.subarray(0, KEY_BYTES));
+function encodeToken(
+  ref: KeyRef,
+  context: CausalContext,
+  seal: Seal,
+  stamp: number,
+  writes: readonly ReplacedWrite[],
+): string {
+  const writer = new ByteWriter()
+    .u8(writes.length === 0 ? VERSION : VERSION_WITH_WRITES)
+    .raw(ref.position.subarray(0, KEY_BYTES));
   writeContext(writer, context);
   writer.varint(Math.min(stamp, STAMP_TOLD_MAX));
   if (writes.length > 0) writeWrites(writer, context, writes);
@@ -113,7 +132,10 @@ export function readToken(ref: KeyRef, token: string, seal: Seal): TokenReading 
   const bytes = token.length > TOKEN_CHARS_MAX ? undefined : fromBase64url(token);
   if (bytes === undefined || bytes.length < 1 + KEY_BYTES + CHECK_BYTES + SEAL_BYTES) return { kind: 'malformed' };
   const body = bytes.subarray(0, bytes.length - CHECK_BYTES - SEAL_BYTES);
-  const [check, sealed] = [bytes.subarray(body.length, body.length + CHECK_BYTES), bytes.subarray(body.length + CHECK_BYTES)];
+  const [check, sealed] = [
+    bytes.subarray(body.length, body.length + CHECK_BYTES),
+    bytes.subarray(body.length + CHECK_BYTES),
+  ];
   if (!bytesEqual(check, checkOf(body))) return { kind: 'malformed' };
   const reader = new ByteReader(body);
   const version = reader.u8();

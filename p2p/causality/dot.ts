@@ -13,7 +13,8 @@ export function parseDot(name: string): Dot | undefined {
   const cut = name.lastIndexOf(':');
   const [actor, digits] = [name.slice(0, Math.max(0, cut)), name.slice(cut + 1)];
   const counter = Number(digits);
-  if (actor === '' || !isActor(actor) || !/^[1-9]\d{0,15}$/.test(digits) || !Number.isSafeInteger(counter)) return undefined;
+  if (actor === '' || !isActor(actor) || !/^[1-9]\d{0,15}$/.test(digits) || !Number.isSafeInteger(counter))
+    return undefined;
   return { actor, counter };
 }
 

@@ -75,7 +75,9 @@ function judge(now: KeyObject, sibling: StoredSibling): Verdict {
 function judgeByTime(now: KeyObject, backup: KeyObject, sibling: StoredSibling): Verdict {
   if (now.siblings.some((other) => isSameValue(other, sibling) && stampOf(other) >= stampOf(sibling))) return 'present';
   if (now.siblings.some((other) => stampOf(other) >= stampOf(sibling))) {
-    return now.siblings.some((other) => isSameWrite(other, sibling) && !isSameValue(other, sibling)) ? 'outdated' : 'superseded';
+    return now.siblings.some((other) => isSameWrite(other, sibling) && !isSameValue(other, sibling))
+      ? 'outdated'
+      : 'superseded';
   }
   if (backup.siblings.some((other) => isLater(other, sibling))) return 'superseded';
   return judge(now, sibling);
@@ -88,7 +90,11 @@ function asWritten(now: KeyObject, backup: KeyObject, sibling: StoredSibling): P
 }
 
 function asChanged(sibling: StoredSibling): PlannedWrite {
-  return { sibling: { ...sibling, seen: EMPTY_CONTEXT, writeId: hashOf(sibling) }, replaces: EMPTY_CONTEXT, origin: undefined };
+  return {
+    sibling: { ...sibling, seen: EMPTY_CONTEXT, writeId: hashOf(sibling) },
+    replaces: EMPTY_CONTEXT,
+    origin: undefined,
+  };
 }
 
 /** The id tells retries of one write apart from other writes: under one id there is one value. */

@@ -87,7 +87,8 @@ export function write(
 export function answerTo({ context, siblings }: KeyObject, seen: CausalContext, dot: Dot): CausalContext {
   const unseen = siblings.filter((sibling) => !sameDot(sibling.dot, dot) && !covers(seen, sibling.dot));
   // Nearly always: nobody else has written, or the writer has seen it all.
-  if (unseen.length === 0 && context.except.length === 0 && covers(context, dot)) return union(seen, { upper: new Map([[dot.actor, dot.counter]]), except: [] });
+  if (unseen.length === 0 && context.except.length === 0 && covers(context, dot))
+    return union(seen, { upper: new Map([[dot.actor, dot.counter]]), except: [] });
   const theirs = unionOf(unseen.flatMap((sibling) => [upTo(sibling.seen, dot), only(sibling.dot)]));
   const known = difference(upTo(context, dot), theirs);
   return union(seen, covers(known, dot) ? known : union(known, only(dot)));
@@ -97,10 +98,18 @@ export function answerTo({ context, siblings }: KeyObject, seen: CausalContext, 
  * A write of a last-writer-wins bucket: replaces all that its coordinator holds and that is earlier. One
  * of now has a stamp above all of that; an old one, out of a backup, leaves what is later beside it.
  */
-export function writeLatest(object: KeyObject, seen: CausalContext, sibling: NewSibling, options: WriteOptions = {}): Written {
+export function writeLatest(
+  object: KeyObject,
+  seen: CausalContext,
+  sibling: NewSibling,
+  options: WriteOptions = {},
+): Written {
   const later = object.siblings.filter((other) => isLater(other, sibling)).map(({ dot }) => only(dot));
   const known = union(object.context, seen);
-  const written = write(object, later.length === 0 ? known : difference(known, unionOf(later)), sibling, { writerSaw: seen, ...options });
+  const written = write(object, later.length === 0 ? known : difference(known, unionOf(later)), sibling, {
+    writerSaw: seen,
+    ...options,
+  });
   return { ...written, context: answerTo(written.object, seen, sibling.dot) };
 }
 
@@ -125,8 +134,12 @@ export function liveSiblings(object: KeyObject): readonly StoredSibling[] {
 
 /** Was anything replaced on the way to this? */
 export function hasPast({ context, siblings }: KeyObject): boolean {
-  const isNow = (actor: ActorId, counter: number): boolean => siblings.some(({ dot }) => dot.actor === actor && dot.counter === counter);
-  return siblings.some(({ seen }) => seen.upper.size > 0) || [...context.upper].some(([actor, counter]) => !isNow(actor, counter));
+  const isNow = (actor: ActorId, counter: number): boolean =>
+    siblings.some(({ dot }) => dot.actor === actor && dot.counter === counter);
+  return (
+    siblings.some(({ seen }) => seen.upper.size > 0) ||
+    [...context.upper].some(([actor, counter]) => !isNow(actor, counter))
+  );
 }
 
 export function holds(object: KeyObject, dot: Dot): boolean {

@@ -99,7 +99,11 @@ function writeRanges(writer: ByteWriter, ranges: readonly DotRange[]): void {
   for (const { actor, from, to } of ranges) {
     writeActor(writer, actor);
     if (from === to) writer.varint(from);
-    else writer.varint(0).varint(from).varint(to - from);
+    else
+      writer
+        .varint(0)
+        .varint(from)
+        .varint(to - from);
   }
 }
 
@@ -113,7 +117,8 @@ function readRanges(reader: ByteReader, upper: CausalContext['upper']): readonly
     if (before?.actor === range.actor && range.from <= before.to) throw new MalformedError('exceptions overlap');
     if (range.to > (upper.get(range.actor) ?? 0)) throw new MalformedError('an exception is above its bound');
     // Stores of before have each write of a row by itself.
-    if (before?.actor === range.actor && range.from === before.to + 1) ranges[ranges.length - 1] = { ...before, to: range.to };
+    if (before?.actor === range.actor && range.from === before.to + 1)
+      ranges[ranges.length - 1] = { ...before, to: range.to };
     else ranges.push(range);
   }
   return ranges;
@@ -205,7 +210,8 @@ function readDot(reader: ByteReader): Dot {
 function mustBeInOrder(dots: readonly Dot[]): void {
   for (let index = 1; index < dots.length; index += 1) {
     const [before, dot] = [dots[index - 1], dots[index]];
-    if (before !== undefined && dot !== undefined && compareDots(before, dot) >= 0) throw new MalformedError('dots out of order');
+    if (before !== undefined && dot !== undefined && compareDots(before, dot) >= 0)
+      throw new MalformedError('dots out of order');
   }
 }
 

@@ -37,9 +37,14 @@ type Replaceable = Attempt & Pick<StoredSibling, 'dot' | 'replaced'>;
  * What a write that replaces `gone` remembers: the newest last. `undefined` = nothing.
  * @param told What its writer was told of them, who may have seen more than is here.
  */
-export function replacedBy(gone: readonly Replaceable[], told: readonly ReplacedWrite[] = []): readonly ReplacedWrite[] | undefined {
+export function replacedBy(
+  gone: readonly Replaceable[],
+  told: readonly ReplacedWrite[] = [],
+): readonly ReplacedWrite[] | undefined {
   if (told.length === 0 && !gone.some((write) => write.replaced !== undefined || isRetryable(write))) return undefined;
-  const own = onePerWrite(gone.filter(isRetryable)).slice(-REPLACED_MAX).map((write) => ({ tag: tagOf(write), dot: write.dot }));
+  const own = onePerWrite(gone.filter(isRetryable))
+    .slice(-REPLACED_MAX)
+    .map((write) => ({ tag: tagOf(write), dot: write.dot }));
   const inherited = gone.flatMap(({ replaced }) => (replaced === undefined ? [] : [replaced]));
   const all = newestOf([own, ...inherited, told]);
   return all.length === 0 ? undefined : all;
@@ -113,10 +118,13 @@ export function onePerWrite<T extends Attempt>(versions: readonly T[]): readonly
 function withoutReplaced(siblings: readonly StoredSibling[]): readonly StoredSibling[] {
   const remembered = new Map<number, Remembered[]>();
   for (const by of siblings) {
-    for (const { tag } of by.replaced ?? []) remembered.set(idOf(tag), [...(remembered.get(idOf(tag)) ?? []), { by, tag }]);
+    for (const { tag } of by.replaced ?? [])
+      remembered.set(idOf(tag), [...(remembered.get(idOf(tag)) ?? []), { by, tag }]);
   }
   const replacers = new Map(siblings.map((sibling) => [sibling, replacersOf(sibling, remembered)]));
-  const live = siblings.filter((sibling) => !(replacers.get(sibling) ?? []).some((other) => replacers.get(other)?.includes(sibling) !== true));
+  const live = siblings.filter(
+    (sibling) => !(replacers.get(sibling) ?? []).some((other) => replacers.get(other)?.includes(sibling) !== true),
+  );
   return live.length === 0 ? siblings : live;
 }
 
@@ -125,7 +133,10 @@ interface Remembered {
   readonly tag: Uint8Array;
 }
 
-function replacersOf(sibling: StoredSibling, remembered: ReadonlyMap<number, readonly Remembered[]>): readonly StoredSibling[] {
+function replacersOf(
+  sibling: StoredSibling,
+  remembered: ReadonlyMap<number, readonly Remembered[]>,
+): readonly StoredSibling[] {
   if (!isRetryable(sibling)) return [];
   const named = remembered.get(idOf(hashOf(sibling.writeId))) ?? [];
   return named.filter(({ by, tag }) => by.writeId !== sibling.writeId && tells(tag, sibling)).map(({ by }) => by);

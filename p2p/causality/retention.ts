@@ -73,10 +73,13 @@ export function withAdded<Mark extends VersionMark, Added extends News>(
   added: readonly Added[],
   nowMs: number,
 ): readonly (Mark | (Added & VersionMark))[] {
-  return added.filter(({ dot }) => !marks.some((mark) => sameDot(mark.dot, dot))).reduce<readonly (Mark | (Added & VersionMark))[]>(
-    (placed, version) => placed.toSpliced(placeOf(version, placed), 0, { ...version, keptAt: version.keptAt ?? nowMs }),
-    marks,
-  );
+  return added
+    .filter(({ dot }) => !marks.some((mark) => sameDot(mark.dot, dot)))
+    .reduce<readonly (Mark | (Added & VersionMark))[]>(
+      (placed, version) =>
+        placed.toSpliced(placeOf(version, placed), 0, { ...version, keptAt: version.keptAt ?? nowMs }),
+      marks,
+    );
 }
 
 /** Last. One that came late stands right behind what its writer had seen, and so before all that replaced it: devices that were away saw others replaced later. */
@@ -90,9 +93,14 @@ function placeOf({ seen, keptAt }: News, marks: readonly VersionMark[]): number 
  * @param nowMs Wall ms of this device, from which ages are taken.
  * @returns Those that are kept, in the same order.
  */
-export function retained<Mark extends VersionMark>(marks: readonly Mark[], retention: Retention, nowMs: number): readonly Mark[] {
+export function retained<Mark extends VersionMark>(
+  marks: readonly Mark[],
+  retention: Retention,
+  nowMs: number,
+): readonly Mark[] {
   const { versions, keptSince, siblings, parted } = retention;
-  const base = siblings.length === 0 ? undefined : marks.findLast(({ dot }) => siblings.every((seen) => covers(seen, dot)));
+  const base =
+    siblings.length === 0 ? undefined : marks.findLast(({ dot }) => siblings.every((seen) => covers(seen, dot)));
   if (versions === 0) return base === undefined ? [] : [base];
   const required = new Set([...marks.slice(-versions), ...partedAt(marks, parted)]);
   const unexpired = marks.filter(({ keptAt }) => keptAt >= keptSince);
@@ -101,14 +109,21 @@ export function retained<Mark extends VersionMark>(marks: readonly Mark[], reten
 }
 
 /** The required marks and the landmarks among the others. The first mark always stays: a restore needs it to tell when the key was created. */
-function thinned<Mark extends VersionMark>(marks: readonly Mark[], isRequired: (mark: Mark) => boolean, nowMs: number): ReadonlySet<Mark> {
+function thinned<Mark extends VersionMark>(
+  marks: readonly Mark[],
+  isRequired: (mark: Mark) => boolean,
+  nowMs: number,
+): ReadonlySet<Mark> {
   const [first] = marks;
   const isOptional = (mark: Mark): boolean => mark !== first && !isRequired(mark);
   const kept: Mark[] = [];
   // A version that arrived late, or a clock that was set back, puts the times out of order.
-  for (const mark of marks.toSorted((a, b) => a.keptAt - b.keptAt)) if (!isOptional(mark) || gapMs(kept.at(-1), mark) >= GAP_MIN_MS) kept.push(mark);
+  for (const mark of marks.toSorted((a, b) => a.keptAt - b.keptAt))
+    if (!isOptional(mark) || gapMs(kept.at(-1), mark) >= GAP_MIN_MS) kept.push(mark);
   for (let landmarks = 1 + kept.filter(isOptional).length; landmarks > LANDMARKS_MAX; landmarks -= 1) {
-    const ratios = kept.map((mark, index) => (isOptional(mark) ? gapMs(kept[index - 1], mark) / (Math.max(0, nowMs - mark.keptAt) + GAP_MIN_MS) : Infinity));
+    const ratios = kept.map((mark, index) =>
+      isOptional(mark) ? gapMs(kept[index - 1], mark) / (Math.max(0, nowMs - mark.keptAt) + GAP_MIN_MS) : Infinity,
+    );
     kept.splice(ratios.indexOf(Math.min(...ratios)), 1);
   }
   return new Set(kept);

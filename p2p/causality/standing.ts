@@ -21,11 +21,19 @@ const ARRIVES_MS = 2_000;
  * @param replacedAt When this device saw the version replaced, wall ms, if it did.
  * @returns wall ms; `undefined` = nobody knows.
  */
-export function stoodUntil({ dot }: StoredSibling, later: readonly StoredSibling[], known: readonly StoredSibling[], replacedAt: number | undefined): number | undefined {
+export function stoodUntil(
+  { dot }: StoredSibling,
+  later: readonly StoredSibling[],
+  known: readonly StoredSibling[],
+  replacedAt: number | undefined,
+): number | undefined {
   const successor = later.findLast(({ seen }) => covers(seen, dot));
-  const isBetween = successor !== undefined && replacedAt !== undefined && replacedAt < successor.writtenAt - SKEW_MAX_MS;
+  const isBetween =
+    successor !== undefined && replacedAt !== undefined && replacedAt < successor.writtenAt - SKEW_MAX_MS;
   if (successor !== undefined && !isBetween && isExplained(successor, known)) return successor.writtenAt;
   const next = successor ?? later.at(-1);
   // A device that was away saw both at once, and what was between them not at all.
-  return next !== undefined && replacedAt !== undefined && next.writtenAt > replacedAt - ARRIVES_MS ? replacedAt : undefined;
+  return next !== undefined && replacedAt !== undefined && next.writtenAt > replacedAt - ARRIVES_MS
+    ? replacedAt
+    : undefined;
 }

@@ -13,7 +13,11 @@ import type { StoredSibling } from './sibling.ts';
  * @param known All versions that are at hand, also those that are not asked about.
  * @returns the first of `earlier`.
  */
-export function unbrokenOf(current: readonly StoredSibling[], earlier: readonly StoredSibling[], known: readonly StoredSibling[]): readonly StoredSibling[] {
+export function unbrokenOf(
+  current: readonly StoredSibling[],
+  earlier: readonly StoredSibling[],
+  known: readonly StoredSibling[],
+): readonly StoredSibling[] {
   if (!current.every((version) => isExplained(version, known))) return [];
   const gap = earlier.findIndex((version) => !isExplained(version, known));
   return gap === -1 ? earlier : earlier.slice(0, gap + 1);
@@ -23,6 +27,10 @@ export function unbrokenOf(current: readonly StoredSibling[], earlier: readonly 
 export function isExplained({ seen }: Pick<StoredSibling, 'seen'>, known: readonly StoredSibling[]): boolean {
   const before = known.filter(({ dot }) => covers(seen, dot));
   return [...seen.upper].every(([actor, counter]) =>
-    before.some((version) => (version.dot.actor === actor && version.dot.counter >= counter) || (version.seen.upper.get(actor) ?? 0) >= counter),
+    before.some(
+      (version) =>
+        (version.dot.actor === actor && version.dot.counter >= counter) ||
+        (version.seen.upper.get(actor) ?? 0) >= counter,
+    ),
   );
 }

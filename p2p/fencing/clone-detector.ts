@@ -190,7 +190,7 @@ export class CloneDetector {
   /** Two copies that were started together would beat in step, and neither hear of a later one. */
   get #firstHeartbeat(): number {
     const [a = 0, b = 0, c = 0, d = 0] = sha256(utf8Encode(this.#kernel.identity.bootNonce));
-    return this.#number * HEARTBEATS_A_BOOT + ((a * 256 + b) * 65_536 + c * 256 + d) % STARTS;
+    return this.#number * HEARTBEATS_A_BOOT + (((a * 256 + b) * 65_536 + c * 256 + d) % STARTS);
   }
 
   #becomeStale(reason: string): void {
@@ -221,7 +221,11 @@ export class CloneDetector {
   }
 
   #keep(): void {
-    const bytes = new ByteWriter().varint(Math.max(0, this.#offset)).u8(this.isStale ? 1 : 0).varint(Math.max(0, this.#knownOffset)).finish();
+    const bytes = new ByteWriter()
+      .varint(Math.max(0, this.#offset))
+      .u8(this.isStale ? 1 : 0)
+      .varint(Math.max(0, this.#knownOffset))
+      .finish();
     this.#kernel.commit([{ kind: 'meta', name: BOOT_ROW, bytes }], () => undefined);
   }
 }

@@ -178,7 +178,12 @@ export class CollectionEpoch {
   /** `done` when all that was committed before is on disk as well. */
   flush(done: (isDurable: boolean) => void = () => undefined): void {
     const isBlank = this.#state === 'blank' ? 1 : 0;
-    const bytes = new ByteWriter().varint(this.highest).varint(this.minEpoch).varint(this.#settledBoots).u8(isBlank).finish();
+    const bytes = new ByteWriter()
+      .varint(this.highest)
+      .varint(this.minEpoch)
+      .varint(this.#settledBoots)
+      .u8(isBlank)
+      .finish();
     this.#kernel.commit([{ kind: 'meta', name: EPOCH_ROW, bytes }], ({ ok }) => done(ok));
   }
 

@@ -57,10 +57,12 @@ export class Fencing {
   /** Warnings of this moment for status, command line and window. */
   get warnings(): readonly string[] {
     const { nowMs } = this.#kernel.now;
-    const cloned = [...this.clonedMembers].filter(([, seenMs]) => nowMs - seenMs < QUIET_MS).map(([member]) => {
-      const name = this.#team.roster.get(member)?.name ?? member;
-      return `Two devices are running with the data folder of "${name}", so neither is let in. Stop one of them.`;
-    });
+    const cloned = [...this.clonedMembers]
+      .filter(([, seenMs]) => nowMs - seenMs < QUIET_MS)
+      .map(([member]) => {
+        const name = this.#team.roster.get(member)?.name ?? member;
+        return `Two devices are running with the data folder of "${name}", so neither is let in. Stop one of them.`;
+      });
     return [...(this.clones.isStale ? [STALE] : []), ...cloned];
   }
 }

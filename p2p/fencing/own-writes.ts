@@ -91,7 +91,9 @@ export class OwnWrites {
   }
 
   #closed(): readonly Span[] {
-    return this.#isOpen ? this.#spans.map((span, index) => (index === this.#spans.length - 1 ? { ...span, last: this.#last } : span)) : this.#spans;
+    return this.#isOpen
+      ? this.#spans.map((span, index) => (index === this.#spans.length - 1 ? { ...span, last: this.#last } : span))
+      : this.#spans;
   }
 
   #keep(): void {
@@ -112,7 +114,12 @@ export class OwnWrites {
 
   #recall(bytes: Uint8Array): void {
     const reader = new ByteReader(bytes);
-    this.#spans = Array.from({ length: reader.varint() }, () => ({ actor: reader.text(ACTOR_BYTES_MAX), boots: reader.varint(), last: reader.varint() }));
-    for (let left = reader.varint(); left > 0; left -= 1) this.#heard.set(reader.text(MEMBER_BYTES_MAX), reader.varint());
+    this.#spans = Array.from({ length: reader.varint() }, () => ({
+      actor: reader.text(ACTOR_BYTES_MAX),
+      boots: reader.varint(),
+      last: reader.varint(),
+    }));
+    for (let left = reader.varint(); left > 0; left -= 1)
+      this.#heard.set(reader.text(MEMBER_BYTES_MAX), reader.varint());
   }
 }

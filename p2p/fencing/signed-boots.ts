@@ -30,7 +30,12 @@ export interface SignedBoot {
 }
 
 export function signBoot({ id }: Pick<Team, 'id'>, signer: Signer, boot: string, number: number): SignedBoot {
-  return { member: signer.member, boot, number, signature: signer.sign(signedBytes(id, { member: signer.member, boot, number })) };
+  return {
+    member: signer.member,
+    boot,
+    number,
+    signature: signer.sign(signedBytes(id, { member: signer.member, boot, number })),
+  };
 }
 
 export class SignedBoots {
@@ -70,7 +75,14 @@ export class SignedBoots {
   }
 
   ask(of: MemberId, boot: string, number: number): void {
-    this.#kernel.send(of, 'quorum', { kind: 'gossip-life', member: this.#team.self, boot, number, isPassedOn: false, signature: undefined });
+    this.#kernel.send(of, 'quorum', {
+      kind: 'gossip-life',
+      member: this.#team.self,
+      boot,
+      number,
+      isPassedOn: false,
+      signature: undefined,
+    });
   }
 
   heard(from: MemberId, { member, boot, number, isPassedOn, signature }: MessageOf<'gossip-life'>): void {
@@ -79,7 +91,8 @@ export class SignedBoots {
       return;
     }
     const proof = this.#find(member, boot);
-    if (proof !== undefined && proof.number >= number) this.#kernel.send(from, 'quorum', { kind: 'gossip-life', ...proof, isPassedOn });
+    if (proof !== undefined && proof.number >= number)
+      this.#kernel.send(from, 'quorum', { kind: 'gossip-life', ...proof, isPassedOn });
     else if (!isPassedOn) this.#passOn(from, { member, boot, number });
   }
 
@@ -90,7 +103,8 @@ export class SignedBoots {
     this.#passedOnMs = now.nowMs;
     this.#asking = { member: asking, boot: question.boot };
     const others = this.#team.peers().filter((member) => member !== asking && detector.isConnected(member));
-    for (const member of others) this.#kernel.send(member, 'quorum', { kind: 'gossip-life', ...question, isPassedOn: true, signature: undefined });
+    for (const member of others)
+      this.#kernel.send(member, 'quorum', { kind: 'gossip-life', ...question, isPassedOn: true, signature: undefined });
   }
 
   #take(proof: SignedBoot): void {

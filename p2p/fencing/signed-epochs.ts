@@ -44,7 +44,9 @@ export class SignedEpochs {
 
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): void {
     for (const { name, bytes } of remembered) {
-      const proof = name.startsWith(SIGNED_EPOCH_ROW) ? decodeProof(name.slice(SIGNED_EPOCH_ROW.length), bytes) : undefined;
+      const proof = name.startsWith(SIGNED_EPOCH_ROW)
+        ? decodeProof(name.slice(SIGNED_EPOCH_ROW.length), bytes)
+        : undefined;
       if (proof !== undefined && this.#holds(proof)) this.#proofs.set(proof.member, proof);
     }
   }

@@ -78,7 +78,9 @@ export class FactExchange {
     };
     const lacking = ours.filter(differs);
     const known = new Map(ours.map((fact) => [fact.name, fact]));
-    const wanted = message.facts.map(({ name }) => name).filter((name) => differsFrom(known.get(name), theirs.get(name)));
+    const wanted = message.facts
+      .map(({ name }) => name)
+      .filter((name) => differsFrom(known.get(name), theirs.get(name)));
     if (lacking.length + wanted.length > 0) this.#sendDelta(from, lacking, wanted);
   }
 
@@ -109,7 +111,13 @@ export class FactExchange {
       else buckets.push(bytes);
     }
     const root = this.#team.facts.root();
-    this.#kernel.send(to, 'quorum', { kind: 'gossip-delta', root, records, buckets, wanted: wanted.slice(0, RECORDS_IN_DELTA) });
+    this.#kernel.send(to, 'quorum', {
+      kind: 'gossip-delta',
+      root,
+      records,
+      buckets,
+      wanted: wanted.slice(0, RECORDS_IN_DELTA),
+    });
   }
 }
 

@@ -33,7 +33,9 @@ import { Rumours } from './rumours.ts';
  */
 const CONTACTS_A_MERGING = 32;
 
-type GossipMessage = MessageOf<'heartbeat' | 'gossip-beat' | 'gossip-ranges' | 'gossip-briefs' | 'gossip-delta' | 'gossip-raised' | 'gossip-life'>;
+type GossipMessage = MessageOf<
+  'heartbeat' | 'gossip-beat' | 'gossip-ranges' | 'gossip-briefs' | 'gossip-delta' | 'gossip-raised' | 'gossip-life'
+>;
 type Beat = Pick<MessageOf<'gossip-beat'>, 'heartbeat' | 'boot' | 'root' | 'raised' | 'minEpoch' | 'isSure' | 'news'>;
 
 export class Gossip {
@@ -102,7 +104,12 @@ export class Gossip {
   /** Somebody begins an exchange. */
   #answer(from: MemberId, message: MessageOf<'gossip-beat'>): void {
     this.#learn(from, message);
-    this.#kernel.send(from, 'quorum', { kind: 'gossip-beat-reply', id: message.id, ...this.#ownBeat(), root: this.#rootFor(message.root) });
+    this.#kernel.send(from, 'quorum', {
+      kind: 'gossip-beat-reply',
+      id: message.id,
+      ...this.#ownBeat(),
+      root: this.#rootFor(message.root),
+    });
   }
 
   /** An exchange now, with somebody who has just come or is due. */
@@ -168,7 +175,16 @@ export class Gossip {
     this.#announced = record;
     this.#broadcastAt = this.#beats + pace.broadcastBeats;
     const news = isNews && record !== undefined ? encodeRecord(record) : undefined;
-    this.#kernel.emit({ kind: 'broadcast', message: { kind: 'heartbeat', member: self, heartbeat: heartbeats.of(self), boot: identity.bootNonce, record: news } });
+    this.#kernel.emit({
+      kind: 'broadcast',
+      message: {
+        kind: 'heartbeat',
+        member: self,
+        heartbeat: heartbeats.of(self),
+        boot: identity.bootNonce,
+        record: news,
+      },
+    });
   }
 
   /** Up to half are peers that owe an answer; the others are those not asked for longest. */
@@ -188,8 +204,18 @@ export class Gossip {
   #ownBeat(): Beat {
     const { identity } = this.#kernel;
     const { self, heartbeats, facts } = this.#team;
-    const { epoch: { readEpoch, minEpoch, isSure } } = this.#fencing;
-    return { heartbeat: heartbeats.of(self), boot: identity.bootNonce, root: facts.root(), raised: readEpoch, minEpoch, isSure, news: this.#news() };
+    const {
+      epoch: { readEpoch, minEpoch, isSure },
+    } = this.#fencing;
+    return {
+      heartbeat: heartbeats.of(self),
+      boot: identity.bootNonce,
+      root: facts.root(),
+      raised: readEpoch,
+      minEpoch,
+      isSure,
+      news: this.#news(),
+    };
   }
 
   /** The root to compare with that of a peer: its own where there is nothing to compare. */
@@ -211,7 +237,12 @@ export class Gossip {
     }
     return [...members].map((member) => {
       const lostAt = this.#isTight ? undefined : detector.rumourOf(member);
-      return { member, heartbeat: lostAt ?? heartbeats.of(member), boot: heartbeats.lifeOf(member), isLost: lostAt !== undefined };
+      return {
+        member,
+        heartbeat: lostAt ?? heartbeats.of(member),
+        boot: heartbeats.lifeOf(member),
+        isLost: lostAt !== undefined,
+      };
     });
   }
 

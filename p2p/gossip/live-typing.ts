@@ -81,7 +81,12 @@ export class LiveTyping {
     }
     if (!isSame || known === undefined) this.#tellOwn(own, others);
     this.#lookLater();
-    return others.map(({ key, member, window: other, unsaved: typed }) => ({ key, member, window: other, unsaved: typed }));
+    return others.map(({ key, member, window: other, unsaved: typed }) => ({
+      key,
+      member,
+      window: other,
+      unsaved: typed,
+    }));
   }
 
   heard(from: MemberId, { bucket, key, window, isOpen, unsaved }: MessageOf<'typing'>): void {
@@ -94,7 +99,12 @@ export class LiveTyping {
       if (known !== undefined) this.#forget(id, known);
       return;
     }
-    if (known === undefined && (here.filter((one) => one.key === key).length >= WINDOWS_PER_KEY_MAX || this.#countOf(from) >= WINDOWS_PER_MEMBER_MAX)) return;
+    if (
+      known === undefined &&
+      (here.filter((one) => one.key === key).length >= WINDOWS_PER_KEY_MAX ||
+        this.#countOf(from) >= WINDOWS_PER_MEMBER_MAX)
+    )
+      return;
     const { nowMs } = this.#kernel.now;
     const other = known ?? watched({ bucket, key }, from, window, nowMs);
     const isNews = known === undefined || known.unsaved !== unsaved;
@@ -108,10 +118,19 @@ export class LiveTyping {
     this.#windows.delete(id);
     const others = this.#of(own);
     for (const member of new Set(others.map((one) => one.member))) {
-      if (member !== own.member) this.#kernel.send(member, 'quorum', { kind: 'typing', bucket: own.bucket, key: own.key, window: own.window, isOpen: false, unsaved: '' });
+      if (member !== own.member)
+        this.#kernel.send(member, 'quorum', {
+          kind: 'typing',
+          bucket: own.bucket,
+          key: own.key,
+          window: own.window,
+          isOpen: false,
+          unsaved: '',
+        });
     }
     if (others.some(({ member }) => member === own.member)) this.#tell(own, undefined);
-    for (const other of others) if (!this.#isWatched(other)) this.#windows.delete(idOf(other, other.member, other.window));
+    for (const other of others)
+      if (!this.#isWatched(other)) this.#windows.delete(idOf(other, other.member, other.window));
   }
 
   #isWatched(ref: KeyName): boolean {
@@ -152,7 +171,9 @@ export class LiveTyping {
 
   /** The windows that hear what is typed there, and those that a window there hears. */
   #of({ bucket, key }: KeyName): readonly Watched[] {
-    return [...this.#windows.values()].filter((one) => one.bucket === bucket && (one.key === key || one.key === ALL_KEYS || key === ALL_KEYS));
+    return [...this.#windows.values()].filter(
+      (one) => one.bucket === bucket && (one.key === key || one.key === ALL_KEYS || key === ALL_KEYS),
+    );
   }
 
   #countOf(member: MemberId): number {
@@ -186,7 +207,17 @@ export class LiveTyping {
 type KeyName = Pick<KeyRef, 'bucket' | 'key'>;
 
 function watched({ bucket, key }: KeyName, member: MemberId, window: string, announcedMs: number): Watched {
-  return { bucket, key, member, window, unsaved: '', saidMs: announcedMs, announcedMs, toldMs: Number.NEGATIVE_INFINITY, isOwed: false };
+  return {
+    bucket,
+    key,
+    member,
+    window,
+    unsaved: '',
+    saidMs: announcedMs,
+    announcedMs,
+    toldMs: Number.NEGATIVE_INFINITY,
+    isOwed: false,
+  };
 }
 
 function idOf({ bucket, key }: KeyName, member: MemberId, window: string): string {

@@ -45,7 +45,8 @@ export class MergePresence {
 
   /** A person here begins, goes on, or is done. @returns who else merges this key. */
   say({ bucket, key }: KeyRef, isOn: boolean): readonly MemberId[] {
-    for (const member of this.#team.alivePeers()) this.#kernel.send(member, 'quorum', { kind: 'merging', bucket, key, isOn });
+    for (const member of this.#team.alivePeers())
+      this.#kernel.send(member, 'quorum', { kind: 'merging', bucket, key, isOn });
     return this.by(bucket, key);
   }
 
@@ -67,7 +68,9 @@ export class MergePresence {
   }
 
   by(bucket: BucketName, key: string): readonly MemberId[] {
-    return this.#present().filter((merger) => merger.bucket === bucket && merger.key === key).map(({ member }) => member);
+    return this.#present()
+      .filter((merger) => merger.bucket === bucket && merger.key === key)
+      .map(({ member }) => member);
   }
 
   snapshot(): readonly MergingKey[] {
@@ -86,7 +89,11 @@ export class MergePresence {
   }
 
   #isOn({ member, saidMs }: Merger): boolean {
-    return this.#kernel.now.nowMs - saidMs < MERGING_FORGET_MS && this.#team.isPeer(member) && this.#team.liveness(member) !== 'down';
+    return (
+      this.#kernel.now.nowMs - saidMs < MERGING_FORGET_MS &&
+      this.#team.isPeer(member) &&
+      this.#team.liveness(member) !== 'down'
+    );
   }
 
   #keysOf(member: MemberId): number {

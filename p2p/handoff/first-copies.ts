@@ -49,24 +49,35 @@ export class FirstCopies {
     const waiting = [done];
     this.#fetches.set(ref.id, waiting);
     let given = 0;
-    forEachLimit(members, members.length, (member, next) => this.#take(ref, member, (isTaken) => {
-      given += Number(isTaken);
-      next();
-    }), () => {
-      this.#fetches.delete(ref.id);
-      for (const answer of waiting) answer(given >= needed);
-    });
+    forEachLimit(
+      members,
+      members.length,
+      (member, next) =>
+        this.#take(ref, member, (isTaken) => {
+          given += Number(isTaken);
+          next();
+        }),
+      () => {
+        this.#fetches.delete(ref.id);
+        for (const answer of waiting) answer(given >= needed);
+      },
+    );
   }
 
   /** Gives all that this member has of the key, merged here and on disk; also if that is nothing. */
   #take(ref: KeyRef, member: MemberId, done: Done): void {
     const { bucket, key } = ref;
-    const id = this.#kernel.request(member, 'quorum', { kind: 'read', bucket, key, digest: false, asPrimary: true }, (reply) => {
-      this.#kernel.timers.cancel(timer);
-      if (reply?.kind !== 'read-reply' || reply.refused) done(false);
-      else if (reply.object === undefined) done(true);
-      else this.#replica.merge(ref, reply.object, { readEpoch: reply.readEpoch }, ({ ok }) => done(ok));
-    });
+    const id = this.#kernel.request(
+      member,
+      'quorum',
+      { kind: 'read', bucket, key, digest: false, asPrimary: true },
+      (reply) => {
+        this.#kernel.timers.cancel(timer);
+        if (reply?.kind !== 'read-reply' || reply.refused) done(false);
+        else if (reply.object === undefined) done(true);
+        else this.#replica.merge(ref, reply.object, { readEpoch: reply.readEpoch }, ({ ok }) => done(ok));
+      },
+    );
     const timer = this.#kernel.after(this.#kernel.config.requestTimeoutMs / 2, () => {
       this.#kernel.forget(id);
       done(false);

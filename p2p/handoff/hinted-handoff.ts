@@ -101,10 +101,12 @@ export class HintedHandoff {
             next();
           });
         },
-        () => this.#settle(done, (isSettled) => {
-          if (isSettled && done.length === hints.length) this.#page(target, last.ref.id, handle, isGathered && isFull(hints));
-          else this.#end(target);
-        }),
+        () =>
+          this.#settle(done, (isSettled) => {
+            if (isSettled && done.length === hints.length)
+              this.#page(target, last.ref.id, handle, isGathered && isFull(hints));
+            else this.#end(target);
+          }),
       );
     });
   }
@@ -123,13 +125,23 @@ export class HintedHandoff {
     const { n } = this.#team.buckets.settings(ref.bucket);
     const { primaries } = this.#team.placement.preferenceList(ref.partition, n);
     const others = primaries.filter((member) => member !== this.#team.self);
-    this.#replica.readdress(ref, object, { readEpoch, targets: ownersToHint(others), keepsReserve: true }, ({ ok }) => settle(ok));
+    this.#replica.readdress(ref, object, { readEpoch, targets: ownersToHint(others), keepsReserve: true }, ({ ok }) =>
+      settle(ok),
+    );
   }
 
   #deliver(hint: ReadHint, settle: (isDelivered: boolean) => void): void {
     const { target, ref, object, readEpoch } = hint;
     if (!this.#replica.reserve.fitsAt(target, object)) return settle(false);
-    const message = { kind: 'replicate', bucket: ref.bucket, key: ref.key, object, standsFor: undefined, asPrimary: false, readEpoch } as const;
+    const message = {
+      kind: 'replicate',
+      bucket: ref.bucket,
+      key: ref.key,
+      object,
+      standsFor: undefined,
+      asPrimary: false,
+      readEpoch,
+    } as const;
     requestWithRetry(this.#kernel, target, message, (reply) => {
       if (reply?.kind !== 'replicate-reply' || !reply.durable) {
         settle(false);
@@ -144,5 +156,7 @@ export class HintedHandoff {
 
 /** The next one may have been too large for the rest of it. */
 function isFull(hints: readonly StoredHint[]): boolean {
-  return hints.length === WINDOW.limit || hints.reduce((sum, { object }) => sum + object.length, 0) > WINDOW.bytesMax / 2;
+  return (
+    hints.length === WINDOW.limit || hints.reduce((sum, { object }) => sum + object.length, 0) > WINDOW.bytesMax / 2
+  );
 }

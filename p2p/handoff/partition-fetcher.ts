@@ -18,7 +18,16 @@ import { classOf } from '../ring/scope.ts';
 import type { KeyRef, MemberId, PartitionId } from '../types.ts';
 import { decodeLedger, encodeLedger } from './pending-transfers-codec.ts';
 import type { PendingTransfer, PlacementSnapshot } from './pending-transfers.ts';
-import { debtsOfNothing, enoughOf, grow, isOfMoreCopies, isPaid, paid, ringOf, sourcesOf } from './pending-transfers.ts';
+import {
+  debtsOfNothing,
+  enoughOf,
+  grow,
+  isOfMoreCopies,
+  isPaid,
+  paid,
+  ringOf,
+  sourcesOf,
+} from './pending-transfers.ts';
 
 /** The meta row that it keeps. */
 export const OWNERSHIP_ROW = 'ownership/ledger';
@@ -80,7 +89,13 @@ export class PartitionFetcher {
   #isSaving = false;
 
   /** @param settled Called whenever nothing is owed, and the disk knows. */
-  constructor(kernel: Kernel, team: TeamState, fencing: Fencing, { antiEntropy, reserve }: { readonly antiEntropy: AntiEntropy; readonly reserve: DiskReserve }, settled: () => void) {
+  constructor(
+    kernel: Kernel,
+    team: TeamState,
+    fencing: Fencing,
+    { antiEntropy, reserve }: { readonly antiEntropy: AntiEntropy; readonly reserve: DiskReserve },
+    settled: () => void,
+  ) {
     this.#kernel = kernel;
     this.#team = team;
     this.#fencing = fencing;
@@ -92,7 +107,13 @@ export class PartitionFetcher {
   /** After the roster and the settings are known. */
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): void {
     const row = remembered.find(({ name }) => name === OWNERSHIP_ROW);
-    if (row === undefined || this.#fencing.epoch.wasRestored || this.#fencing.clones.isStale || !this.#recall(row.bytes)) this.lost();
+    if (
+      row === undefined ||
+      this.#fencing.epoch.wasRestored ||
+      this.#fencing.clones.isStale ||
+      !this.#recall(row.bytes)
+    )
+      this.lost();
     this.#tick();
   }
 
@@ -136,13 +157,18 @@ export class PartitionFetcher {
 
   /** Owed partitions are on their way, because this member asked for them. */
   get isFetching(): boolean {
-    const progressMs = Math.max(this.#progressMs, ...[...this.#fetching.keys()].map((peer) => this.#kernel.movingMs(peer)));
+    const progressMs = Math.max(
+      this.#progressMs,
+      ...[...this.#fetching.keys()].map((peer) => this.#kernel.movingMs(peer)),
+    );
     return this.#debts.length > 0 && this.#kernel.now.nowMs - progressMs < STANDSTILL_MS;
   }
 
   /** Partitions owed, each counted once a scope, also those that a change of the ring brought since the last look. */
   get owed(): number {
-    return countOf(this.#stand !== undefined && this.#isStale() ? this.#debtsAfter(this.#stand, this.#standNow()) : this.#debts);
+    return countOf(
+      this.#stand !== undefined && this.#isStale() ? this.#debtsAfter(this.#stand, this.#standNow()) : this.#debts,
+    );
   }
 
   transfers(): readonly Transfer[] {
@@ -168,7 +194,11 @@ export class PartitionFetcher {
 
   #isStale(): boolean {
     const { placement, pendingPlacement, buckets } = this.#team;
-    return this.#stand?.current !== placement || this.#stand.pending !== pendingPlacement || this.#revision !== buckets.revision;
+    return (
+      this.#stand?.current !== placement ||
+      this.#stand.pending !== pendingPlacement ||
+      this.#revision !== buckets.revision
+    );
   }
 
   #refresh(): void {
@@ -196,7 +226,11 @@ export class PartitionFetcher {
    * not come, they have been there, and what this device had is gone.
    */
   #isForgotten(before: PlacementSnapshot): boolean {
-    return this.#isNew && this.#othersIn(before).size === 0 && this.#team.placement.members.some(({ member }) => member !== this.#team.self);
+    return (
+      this.#isNew &&
+      this.#othersIn(before).size === 0 &&
+      this.#team.placement.members.some(({ member }) => member !== this.#team.self)
+    );
   }
 
   /** Those who are up joined while this member was there and owed nothing: what there is, they have from it. */
@@ -240,16 +274,23 @@ export class PartitionFetcher {
       const { scope } = debt;
       const outcomes: PartitionOutcome[] = [];
       this.#fetching.set(peer, new Set(partitions.map((partition) => nameOf(scope, partition))));
-      this.#antiEntropy.sync({ peer, scope, partitions, onPartition: (outcome) => outcomes.push(outcome) }, (result, isComplete) => {
-        this.#fetching.delete(peer);
-        for (const outcome of outcomes) this.#heard(scope, peer, outcome);
-        const given = new Set(outcomes.filter(({ isTaken }) => isTaken).map(({ partition }) => partition));
-        for (const partition of partitions) if (!given.has(partition)) this.#hearing(scope, partition).silent.set(peer, this.#kernel.now.nowMs);
-        this.#kernel.emit({ kind: 'trace', event: { kind: 'transfer', peer, partitions: outcomes.length, keys: result.repaired } });
-        this.#settle();
-        // The next look asks again for whatever did not come.
-        if (isComplete && outcomes.some(({ isTaken }) => isTaken)) this.work();
-      });
+      this.#antiEntropy.sync(
+        { peer, scope, partitions, onPartition: (outcome) => outcomes.push(outcome) },
+        (result, isComplete) => {
+          this.#fetching.delete(peer);
+          for (const outcome of outcomes) this.#heard(scope, peer, outcome);
+          const given = new Set(outcomes.filter(({ isTaken }) => isTaken).map(({ partition }) => partition));
+          for (const partition of partitions)
+            if (!given.has(partition)) this.#hearing(scope, partition).silent.set(peer, this.#kernel.now.nowMs);
+          this.#kernel.emit({
+            kind: 'trace',
+            event: { kind: 'transfer', peer, partitions: outcomes.length, keys: result.repaired },
+          });
+          this.#settle();
+          // The next look asks again for whatever did not come.
+          if (isComplete && outcomes.some(({ isTaken }) => isTaken)) this.work();
+        },
+      );
       return;
     }
   }
@@ -259,7 +300,10 @@ export class PartitionFetcher {
     const hearing = this.#hearings.get(nameOf(debt.scope, partition));
     if (hearing?.whole.has(peer) === true) return false;
     const isRefused = hearing?.isIncomplete === true && this.#reserve.level !== 'ample';
-    return this.#isOver(hearing?.partial.get(peer), ASK_AGAIN_MS) && this.#isOver(hearing?.silent.get(peer), isRefused ? ASK_WHILE_LOW_MS : ASK_OTHERS_MS);
+    return (
+      this.#isOver(hearing?.partial.get(peer), ASK_AGAIN_MS) &&
+      this.#isOver(hearing?.silent.get(peer), isRefused ? ASK_WHILE_LOW_MS : ASK_OTHERS_MS)
+    );
   }
 
   #isOver(sinceMs: number | undefined, forMs: number): boolean {
@@ -358,7 +402,11 @@ export class PartitionFetcher {
 }
 
 function isIn({ scope, partitions }: PendingTransfer, { n, bucket }: Scope, partition: PartitionId): boolean {
-  return scope.n === n && (scope.bucket === undefined || bucket === undefined || scope.bucket === bucket) && partitions.has(partition);
+  return (
+    scope.n === n &&
+    (scope.bucket === undefined || bucket === undefined || scope.bucket === bucket) &&
+    partitions.has(partition)
+  );
 }
 
 function countOf(debts: readonly PendingTransfer[]): number {

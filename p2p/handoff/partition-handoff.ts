@@ -79,10 +79,13 @@ export class PartitionHandoff {
 
   start(): void {
     const { exchangeIntervalMs } = this.#kernel.config;
-    this.#kernel.after(this.#parts.departures.isLeaving ? Math.min(LEAVING_EVERY_MS, exchangeIntervalMs) : exchangeIntervalMs, () => {
-      this.run();
-      this.start();
-    });
+    this.#kernel.after(
+      this.#parts.departures.isLeaving ? Math.min(LEAVING_EVERY_MS, exchangeIntervalMs) : exchangeIntervalMs,
+      () => {
+        this.run();
+        this.start();
+      },
+    );
   }
 
   transfers(): readonly Transfer[] {
@@ -140,7 +143,8 @@ export class PartitionHandoff {
       return;
     }
     this.#isRunning = true;
-    const ownersOf = ({ bucket, partition }: KeyRef): readonly MemberId[] => this.#ownersOf({ n: classOf(this.#team.buckets.settings(bucket).n) }, partition);
+    const ownersOf = ({ bucket, partition }: KeyRef): readonly MemberId[] =>
+      this.#ownersOf({ n: classOf(this.#team.buckets.settings(bucket).n) }, partition);
     const { versions, departures } = this.#parts;
     versions.offerAll(ownersOf, departures.lacking, (lacking) => {
       this.#isRunning = false;
@@ -182,7 +186,9 @@ export class PartitionHandoff {
     const n = copiesOf(scope);
     const foreign: PartitionId[] = [];
     for (let partition = 0; partition < this.#team.partitions; partition += 1) {
-      const keeps = isLeaving ? this.#team.pendingPlacement.isPrimary(self, partition, n) : this.#team.isOwner(self, partition, n);
+      const keeps = isLeaving
+        ? this.#team.pendingPlacement.isPrimary(self, partition, n)
+        : this.#team.isOwner(self, partition, n);
       if (!keeps) foreign.push(partition);
     }
     this.#parts.trees.roots(scope, foreign, (roots) => {
@@ -210,19 +216,36 @@ export class PartitionHandoff {
     this.#batch = batch;
     // A leaver drops nothing, so it has nothing to note.
     const toDrop = this.#parts.departures.isLeaving ? [] : partitions;
-    forEachLimit(toDrop, 1, (partition, next) => this.#note(batch, partition, next), () => {
-      const owners = [...new Set(partitions.flatMap((partition) => this.#ownersOf(scope, partition)))];
-      const reachable = owners.filter((owner) => this.#team.liveness(owner) === 'alive');
-      forEachLimit(reachable, 1, (owner, next) => this.#giveTo(batch, owner, next), () => {
-        const isGiven = partitions.every((partition) =>
-          this.#ownersOf(scope, partition).every((owner) => batch.outcomes.get(partition)?.get(owner)?.isGiven === true),
+    forEachLimit(
+      toDrop,
+      1,
+      (partition, next) => this.#note(batch, partition, next),
+      () => {
+        const owners = [...new Set(partitions.flatMap((partition) => this.#ownersOf(scope, partition)))];
+        const reachable = owners.filter((owner) => this.#team.liveness(owner) === 'alive');
+        forEachLimit(
+          reachable,
+          1,
+          (owner, next) => this.#giveTo(batch, owner, next),
+          () => {
+            const isGiven = partitions.every((partition) =>
+              this.#ownersOf(scope, partition).every(
+                (owner) => batch.outcomes.get(partition)?.get(owner)?.isGiven === true,
+              ),
+            );
+            forEachLimit(
+              toDrop,
+              1,
+              (partition, next) => this.#drop(batch, partition, next),
+              () => {
+                this.#batch = undefined;
+                done(isGiven);
+              },
+            );
+          },
         );
-        forEachLimit(toDrop, 1, (partition, next) => this.#drop(batch, partition, next), () => {
-          this.#batch = undefined;
-          done(isGiven);
-        });
-      });
-    });
+      },
+    );
   }
 
   #giveTo({ scope, partitions, outcomes }: Batch, peer: MemberId, done: () => void): void {
@@ -235,7 +258,11 @@ export class PartitionHandoff {
       outcomes.set(outcome.partition, ofPartition.set(peer, outcome));
     };
     this.#parts.antiEntropy.sync({ peer, scope, partitions: theirs, onPartition, skipsOwed: true }, ({ repaired }) => {
-      if (repaired > 0) this.#kernel.emit({ kind: 'trace', event: { kind: 'transfer', peer, partitions: theirs.length, keys: repaired } });
+      if (repaired > 0)
+        this.#kernel.emit({
+          kind: 'trace',
+          event: { kind: 'transfer', peer, partitions: theirs.length, keys: repaired },
+        });
       if (!theirs.every((partition) => outcomes.get(partition)?.get(peer)?.isGiven)) this.#lacking.add(peer);
       done();
     });
@@ -282,10 +309,14 @@ export class PartitionHandoff {
     }
     const unlike = new Set(compared.flatMap((outcome) => [...(outcome?.unlike ?? [])]));
     const entries = (noted.get(partition) ?? []).filter(({ ref }) => !unlike.has(ref.id));
-    this.#parts.versions.offer(entries.map(({ ref }) => ref), () => owners, (lacking) => {
-      if (lacking.length === 0) this.#dropAll(batch, partition, entries, done);
-      else done();
-    });
+    this.#parts.versions.offer(
+      entries.map(({ ref }) => ref),
+      () => owners,
+      (lacking) => {
+        if (lacking.length === 0) this.#dropAll(batch, partition, entries, done);
+        else done();
+      },
+    );
   }
 
   #dropAll({ scope, outcomes }: Batch, partition: PartitionId, entries: readonly Entry[], done: () => void): void {
@@ -297,7 +328,8 @@ export class PartitionHandoff {
       ({ ref, hash }, next) => {
         // The bucket may have more copies by now than when it was compared, and an owner another disk.
         const hasShown = (owner: MemberId): boolean => outcomes.get(partition)?.has(owner) ?? false;
-        const isKept = (): boolean => this.#isOurs(partition, this.#team.buckets.settings(ref.bucket).n) || !owners.every(hasShown);
+        const isKept = (): boolean =>
+          this.#isOurs(partition, this.#team.buckets.settings(ref.bucket).n) || !owners.every(hasShown);
         this.#parts.replica.drop(ref, { hash, isKept, alsoDamaged: false }, (isDropped) => {
           dropped += Number(isDropped);
           next();

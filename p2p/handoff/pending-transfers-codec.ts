@@ -33,14 +33,24 @@ export function encodeLedger({ stand, debts, isNew }: Ledger): Uint8Array {
   for (const { members } of rings) {
     writer.varint(members.length);
     for (const { member, machine, zone, weight, seed } of members) {
-      writer.text(member).text(machine).text(zone ?? '').f64(weight).varint(seed ?? 0);
+      writer
+        .text(member)
+        .text(machine)
+        .text(zone ?? '')
+        .f64(weight)
+        .varint(seed ?? 0);
     }
   }
   writer.varint(rings.indexOf(stand.current)).varint(rings.indexOf(stand.pending)).varint(stand.classes.size);
   for (const [bucket, n] of stand.classes) writer.text(bucket).varint(n);
   writer.varint(debts.length);
   for (const { scope, source, sourceClass, partitions } of debts) {
-    writer.varint(scope.n).text(scope.bucket ?? '').varint(rings.indexOf(source)).varint(sourceClass).bytes(bitmapOf(partitions));
+    writer
+      .varint(scope.n)
+      .text(scope.bucket ?? '')
+      .varint(rings.indexOf(source))
+      .varint(sourceClass)
+      .bytes(bitmapOf(partitions));
   }
   return writer.finish();
 }
@@ -50,17 +60,31 @@ export function decodeLedger(bytes: Uint8Array, partitions: number): Ledger {
   const reader = new ByteReader(bytes);
   if (reader.u8() !== VERSION) throw new MalformedError('a ledger of another version');
   const isNew = reader.flag();
-  const rings = times(reader.varint(RINGS_MAX), () => new Placement(times(reader.varint(MEMBERS_MAX), () => readMember(reader)), partitions));
+  const rings = times(
+    reader.varint(RINGS_MAX),
+    () =>
+      new Placement(
+        times(reader.varint(MEMBERS_MAX), () => readMember(reader)),
+        partitions,
+      ),
+  );
   const ring = (): Placement => {
     const found = rings[reader.varint()];
     if (found === undefined) throw new MalformedError('a ring is not there');
     return found;
   };
   const [current, pending] = [ring(), ring()];
-  const classes = new Map(times(reader.varint(BUCKETS_MAX), () => [reader.text(TEXT_BYTES_MAX), reader.varint(COPIES_MAX)] as const));
+  const classes = new Map(
+    times(reader.varint(BUCKETS_MAX), () => [reader.text(TEXT_BYTES_MAX), reader.varint(COPIES_MAX)] as const),
+  );
   const debts = times(reader.varint(DEBTS_MAX), (): PendingTransfer => {
     const scope = { n: reader.varint(COPIES_MAX), bucket: reader.text(TEXT_BYTES_MAX) || undefined };
-    return { scope, source: ring(), sourceClass: reader.varint(COPIES_MAX), partitions: partitionsOf(reader.bytes(BITMAP_BYTES_MAX), partitions) };
+    return {
+      scope,
+      source: ring(),
+      sourceClass: reader.varint(COPIES_MAX),
+      partitions: partitionsOf(reader.bytes(BITMAP_BYTES_MAX), partitions),
+    };
   });
   reader.end();
   return { stand: { current, pending, classes }, debts, isNew };
@@ -68,11 +92,17 @@ export function decodeLedger(bytes: Uint8Array, partitions: number): Ledger {
 
 function readMember(reader: ByteReader): RingMember {
   const [member, machine] = [reader.text(TEXT_BYTES_MAX), reader.text(TEXT_BYTES_MAX)];
-  return { member, machine, zone: reader.text(TEXT_BYTES_MAX) || undefined, weight: reader.f64(), seed: reader.varint() };
+  return {
+    member,
+    machine,
+    zone: reader.text(TEXT_BYTES_MAX) || undefined,
+    weight: reader.f64(),
+    seed: reader.varint(),
+  };
 }
 
 function bitmapOf(partitions: ReadonlySet<PartitionId>): Uint8Array {
-  const bitmap = new Uint8Array(((Math.max(-1, ...partitions) + 8) >> 3) || 0);
+  const bitmap = new Uint8Array((Math.max(-1, ...partitions) + 8) >> 3 || 0);
   for (const partition of partitions) bitmap[partition >> 3] = (bitmap[partition >> 3] ?? 0) | (1 << (partition & 7));
   return bitmap;
 }

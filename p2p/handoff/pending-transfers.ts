@@ -48,7 +48,8 @@ export function owned({ current, pending }: PlacementSnapshot, member: MemberId,
   const copies = copiesOf({ n });
   const partitions = new Set<PartitionId>();
   for (let partition = 0; partition < current.partitions; partition += 1) {
-    if (current.isPrimary(member, partition, copies) || pending.isPrimary(member, partition, copies)) partitions.add(partition);
+    if (current.isPrimary(member, partition, copies) || pending.isPrimary(member, partition, copies))
+      partitions.add(partition);
   }
   return partitions;
 }
@@ -57,13 +58,22 @@ export function owned({ current, pending }: PlacementSnapshot, member: MemberId,
 export function debtsOfNothing(stand: PlacementSnapshot, member: MemberId): readonly PendingTransfer[] {
   return joined(
     classesOf(stand).map((n) => ({
-      scope: { n, bucket: undefined }, source: ringOf(stand), sourceClass: n, partitions: owned(stand, member, n),
+      scope: { n, bucket: undefined },
+      source: ringOf(stand),
+      sourceClass: n,
+      partitions: owned(stand, member, n),
     })),
   );
 }
 
 /** @param isNew the store began empty and never had everything: settings that it learns are no change. */
-export function grow(debts: readonly PendingTransfer[], before: PlacementSnapshot, after: PlacementSnapshot, member: MemberId, isNew = false): readonly PendingTransfer[] {
+export function grow(
+  debts: readonly PendingTransfer[],
+  before: PlacementSnapshot,
+  after: PlacementSnapshot,
+  member: MemberId,
+  isNew = false,
+): readonly PendingTransfer[] {
   const carried = debts.flatMap((debt) => carry(debt, before, after, member));
   const gained = classesOf(before).map((n): PendingTransfer => {
     const known = union(carried.filter(({ scope }) => scope.n === n && scope.bucket === undefined));
@@ -73,7 +83,8 @@ export function grow(debts: readonly PendingTransfer[], before: PlacementSnapsho
   const moved = movedBuckets(before, after).map(([bucket, from, to]): PendingTransfer => {
     const scope = { n: to, bucket };
     const known = union(carried.filter((debt) => debt.scope.bucket === bucket));
-    if (isNew) return { scope, source: ringOf(after), sourceClass: to, partitions: minus(owned(after, member, to), known) };
+    if (isNew)
+      return { scope, source: ringOf(after), sourceClass: to, partitions: minus(owned(after, member, to), known) };
     const partitions = minus(minus(owned(after, member, to), owned(before, member, from)), known);
     return { scope, source: ringOf(before), sourceClass: from, partitions };
   });
@@ -86,17 +97,31 @@ export function ringOf({ current, pending }: Pick<PlacementSnapshot, 'current' |
 }
 
 /** Without this partition. */
-export function paid(debts: readonly PendingTransfer[], debt: PendingTransfer, partitions: ReadonlySet<PartitionId>): readonly PendingTransfer[] {
+export function paid(
+  debts: readonly PendingTransfer[],
+  debt: PendingTransfer,
+  partitions: ReadonlySet<PartitionId>,
+): readonly PendingTransfer[] {
   const left = debts.map((one) => (one === debt ? { ...one, partitions: minus(one.partitions, partitions) } : one));
   return left.filter((one) => one.partitions.size > 0);
 }
 
 /** Those who can be asked for a partition, as far as they are members still. */
-export function sourcesOf(debt: PendingTransfer, partition: PartitionId, member: MemberId, isMember: (other: MemberId) => boolean): readonly MemberId[] {
+export function sourcesOf(
+  debt: PendingTransfer,
+  partition: PartitionId,
+  member: MemberId,
+  isMember: (other: MemberId) => boolean,
+): readonly MemberId[] {
   return primariesOf(debt, partition).filter((other) => other !== member && isMember(other));
 }
 
-export function isPaid(debt: PendingTransfer, partition: PartitionId, sources: readonly MemberId[], heard: Heard): boolean {
+export function isPaid(
+  debt: PendingTransfer,
+  partition: PartitionId,
+  sources: readonly MemberId[],
+  heard: Heard,
+): boolean {
   const whole = sources.filter((source) => heard.whole.has(source)).length;
   if (whole >= enoughOf(debt, partition, sources)) return true;
   return sources.every((source) => heard.whole.has(source) || heard.partial.has(source));
@@ -117,7 +142,12 @@ function primariesOf({ source, sourceClass }: PendingTransfer, partition: Partit
 }
 
 /** The rest of a debt, under the scopes that its keys have now. */
-function carry(debt: PendingTransfer, before: PlacementSnapshot, after: PlacementSnapshot, member: MemberId): readonly PendingTransfer[] {
+function carry(
+  debt: PendingTransfer,
+  before: PlacementSnapshot,
+  after: PlacementSnapshot,
+  member: MemberId,
+): readonly PendingTransfer[] {
   const { n, bucket } = debt.scope;
   const still = (to: number): ReadonlySet<PartitionId> => {
     const mine = owned(after, member, to);
@@ -130,11 +160,18 @@ function carry(debt: PendingTransfer, before: PlacementSnapshot, after: Placemen
   const moved = movedBuckets(before, after).filter(([, from]) => from === n);
   return [
     { ...debt, partitions: still(n) },
-    ...moved.map(([name, , to]): PendingTransfer => ({ ...debt, scope: { n: to, bucket: name }, partitions: still(to) })),
+    ...moved.map(([name, , to]): PendingTransfer => ({
+      ...debt,
+      scope: { n: to, bucket: name },
+      partitions: still(to),
+    })),
   ];
 }
 
-function movedBuckets(before: PlacementSnapshot, after: PlacementSnapshot): readonly (readonly [BucketName, number, number])[] {
+function movedBuckets(
+  before: PlacementSnapshot,
+  after: PlacementSnapshot,
+): readonly (readonly [BucketName, number, number])[] {
   return [...new Set([...before.classes.keys(), ...after.classes.keys()])].flatMap((bucket) => {
     const from = before.classes.get(bucket) ?? DEFAULT_CLASS;
     const to = after.classes.get(bucket) ?? DEFAULT_CLASS;
@@ -152,7 +189,10 @@ function joined(debts: readonly PendingTransfer[]): readonly PendingTransfer[] {
   for (const debt of debts) {
     const name = `${scopeName(debt.scope)}\0${debt.source.version}\0${debt.sourceClass}`;
     const other = known.get(name);
-    known.set(name, other === undefined ? debt : { ...other, partitions: new Set([...other.partitions, ...debt.partitions]) });
+    known.set(
+      name,
+      other === undefined ? debt : { ...other, partitions: new Set([...other.partitions, ...debt.partitions]) },
+    );
   }
   return [...known.values()].filter(({ partitions }) => partitions.size > 0);
 }

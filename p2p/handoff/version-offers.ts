@@ -48,19 +48,25 @@ export class VersionOffers {
     let lacking: readonly MemberId[] = [];
     const run = (page: readonly KeyRef[], next: () => void): void => {
       if (lacking.length > 0) next();
-      else this.#offerPage(page, ownersOf, (lackingOfPage) => {
-        lacking = lackingOfPage;
-        next();
-      });
+      else
+        this.#offerPage(page, ownersOf, (lackingOfPage) => {
+          lacking = lackingOfPage;
+          next();
+        });
     };
     forEachLimit(batchesOf(refs, KEYS_IN_FETCH), 1, run, () => done(lacking));
   }
 
   /** Of all keys that have any here. @param first Those who did not take them last time: while they do not, others are spared. */
   offerAll(ownersOf: OwnersOf, first: readonly MemberId[], done: Offered): void {
-    const toOthers = (): void => this.#offerFrom(undefined, (ref) => ownersOf(ref).filter((owner) => !first.includes(owner)), done);
+    const toOthers = (): void =>
+      this.#offerFrom(undefined, (ref) => ownersOf(ref).filter((owner) => !first.includes(owner)), done);
     if (first.length === 0) return toOthers();
-    this.#offerFrom(undefined, (ref) => ownersOf(ref).filter((owner) => first.includes(owner)), (lacking) => (lacking.length > 0 ? done(lacking) : toOthers()));
+    this.#offerFrom(
+      undefined,
+      (ref) => ownersOf(ref).filter((owner) => first.includes(owner)),
+      (lacking) => (lacking.length > 0 ? done(lacking) : toOthers()),
+    );
   }
 
   #offerFrom(afterId: string | undefined, ownersOf: OwnersOf, done: Offered): void {
@@ -86,13 +92,18 @@ export class VersionOffers {
       });
       const owners = [...new Set(offers.flatMap((offer) => offer.owners))];
       const lacking = answer?.kind === 'version-dots' ? [] : [this.#team.self];
-      forEachLimit(owners, owners.length, (owner, next) => {
-        const keys = offers.filter((offer) => offer.owners.includes(owner)).map(({ key }) => key);
-        this.#offerTo(owner, keys, (isTaken) => {
-          if (!isTaken) lacking.push(owner);
-          next();
-        });
-      }, () => done(lacking));
+      forEachLimit(
+        owners,
+        owners.length,
+        (owner, next) => {
+          const keys = offers.filter((offer) => offer.owners.includes(owner)).map(({ key }) => key);
+          this.#offerTo(owner, keys, (isTaken) => {
+            if (!isTaken) lacking.push(owner);
+            next();
+          });
+        },
+        () => done(lacking),
+      );
     });
   }
 
@@ -100,7 +111,8 @@ export class VersionOffers {
   #offerTo(owner: MemberId, keys: MessageOf<'versions-offer'>['keys'], done: (isTaken: boolean) => void): void {
     this.#peers.reconsider(owner);
     this.#peers.whenHeard(owner, (isKnown) => {
-      if (isKnown) requestWithRetry(this.#kernel, owner, { kind: 'versions-offer', keys }, (reply) => done(reply !== undefined));
+      if (isKnown)
+        requestWithRetry(this.#kernel, owner, { kind: 'versions-offer', keys }, (reply) => done(reply !== undefined));
       else done(this.#team.liveness(owner) === 'alive');
     });
   }
@@ -112,8 +124,12 @@ export class VersionOffers {
     const refs = keys.map(({ bucket, key }) => this.#team.keyRef(bucket, key));
     this.#kernel.query({ kind: 'version-dots', refs }, (answer) => {
       const dots = answer?.kind === 'version-dots' ? answer.dots : [];
-      const lacking = refs.filter((_, index) => keys[index]?.kept.some((dot) => !dots[index]?.some((here) => sameDot(here, dot))));
-      this.#versions.offered(lacking, from, (isWhole) => say(isWhole ? { kind: 'versions-offer-reply', id } : undefined));
+      const lacking = refs.filter((_, index) =>
+        keys[index]?.kept.some((dot) => !dots[index]?.some((here) => sameDot(here, dot))),
+      );
+      this.#versions.offered(lacking, from, (isWhole) =>
+        say(isWhole ? { kind: 'versions-offer-reply', id } : undefined),
+      );
     });
   }
 }

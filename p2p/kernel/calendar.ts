@@ -57,7 +57,10 @@ export class Calendar {
   }
 
   #follow(): number {
-    const { now: { nowMs, wallMs }, config: { dateFollowsBy } } = this.#kernel;
+    const {
+      now: { nowMs, wallMs },
+      config: { dateFollowsBy },
+    } = this.#kernel;
     const followed = this.#followedMs ?? wallMs;
     const most = Math.max(0, nowMs - this.#atMs) * dateFollowsBy;
     this.#atMs = nowMs;

@@ -3,15 +3,7 @@
  * is an outcome, never an exception.
  */
 import type { IndexEntry } from '../ports.ts';
-import type {
-  BucketName,
-  BucketSettings,
-  Copy,
-  MemberId,
-  PartitionId,
-  QuorumSpec,
-  WriteQuorumSpec,
-} from '../types.ts';
+import type { BucketName, BucketSettings, Copy, MemberId, PartitionId, QuorumSpec, WriteQuorumSpec } from '../types.ts';
 
 export type Command =
   | {
@@ -58,10 +50,23 @@ export type Command =
       readonly isHere?: boolean;
     }
   /** `isHere`: as of a list. */
-  | { readonly kind: 'conflicts'; readonly bucket?: BucketName; readonly after?: RowName; readonly limit: number; readonly isHere?: boolean }
+  | {
+      readonly kind: 'conflicts';
+      readonly bucket?: BucketName;
+      readonly after?: RowName;
+      readonly limit: number;
+      readonly isHere?: boolean;
+    }
   | { readonly kind: 'buckets' }
   /** `withOlder`: also versions beyond the number that the bucket keeps, as far as they are there. */
-  | { readonly kind: 'history'; readonly bucket: BucketName; readonly key: string; readonly r?: QuorumSpec; readonly timeoutMs?: number; readonly withOlder?: boolean }
+  | {
+      readonly kind: 'history';
+      readonly bucket: BucketName;
+      readonly key: string;
+      readonly r?: QuorumSpec;
+      readonly timeoutMs?: number;
+      readonly withOlder?: boolean;
+    }
   | { readonly kind: 'placement'; readonly bucket: BucketName; readonly key: string }
   /** Hand over and go. `force`: at once, whatever others lack. */
   | { readonly kind: 'leave'; readonly force: boolean }
@@ -87,11 +92,22 @@ export type Command =
       readonly isNew?: boolean;
     }
   /** Settings of a backup: taken where the bucket has none of its own. */
-  | { readonly kind: 'import-bucket'; readonly bucket: BucketName; readonly settings: BucketSettings; readonly dryRun: boolean }
+  | {
+      readonly kind: 'import-bucket';
+      readonly bucket: BucketName;
+      readonly settings: BucketSettings;
+      readonly dryRun: boolean;
+    }
   /** A person at this device merges this key now, or no more: told to the others. */
   | { readonly kind: 'say-merging'; readonly bucket: BucketName; readonly key: string; readonly isOn: boolean }
   /** A window of this device has a key open, and has typed `unsaved`; `undefined`: it has closed it. */
-  | { readonly kind: 'say-typing'; readonly bucket: BucketName; readonly key: string; readonly window: string; readonly unsaved: string | undefined }
+  | {
+      readonly kind: 'say-typing';
+      readonly bucket: BucketName;
+      readonly key: string;
+      readonly window: string;
+      readonly unsaved: string | undefined;
+    }
   /** Compares everything, or one bucket, with everybody who is alive, now. Takes as long as it takes. */
   | { readonly kind: 'repair'; readonly bucket?: BucketName };
 
@@ -145,13 +161,18 @@ export type Refusal =
   /** Another device runs with a copy of this one's data folder. */
   | { readonly kind: 'quarantined'; readonly message: string }
   /** `durable` > 0: the write may survive all the same. `silent`, of a read: owners that did not answer, and may have the key. */
-  | { readonly kind: 'unreachable'; readonly needed: number; readonly acks: number; readonly durable: number; readonly silent?: readonly MemberId[] };
+  | {
+      readonly kind: 'unreachable';
+      readonly needed: number;
+      readonly acks: number;
+      readonly durable: number;
+      readonly silent?: readonly MemberId[];
+    };
 
 /** Why a command about members, or any from outside the team, was not carried out. */
 export type MemberRefusal =
   /** This device has left its team, or was removed from it. */
-  | { readonly kind: 'no-team'; readonly message: string }
-  | { readonly kind: 'not-found'; readonly message: string };
+  { readonly kind: 'no-team'; readonly message: string } | { readonly kind: 'not-found'; readonly message: string };
 
 export interface ReadOutcome {
   readonly kind: 'read';
@@ -200,7 +221,12 @@ export interface HistoryOutcome {
   /** Owners that are away, if they are so many that they may have a later write. */
   readonly away?: readonly MemberId[];
   /** The versions from which a member merged the current one by itself, if all of them are still kept. `context` covers them, and not the merge. */
-  readonly merge?: { readonly versions: readonly ReadSibling[]; readonly base: ReadSibling; readonly isBaseOld?: boolean; readonly context: string };
+  readonly merge?: {
+    readonly versions: readonly ReadSibling[];
+    readonly base: ReadSibling;
+    readonly isBaseOld?: boolean;
+    readonly context: string;
+  };
 }
 
 export interface WriteOutcome {
@@ -281,7 +307,11 @@ export interface PlacementOutcome {
   readonly position: string;
   readonly primaries: readonly MemberId[];
   readonly fallbacks: readonly MemberId[];
-  readonly holders: readonly { readonly member: MemberId; readonly dots: readonly string[]; readonly durable: boolean }[];
+  readonly holders: readonly {
+    readonly member: MemberId;
+    readonly dots: readonly string[];
+    readonly durable: boolean;
+  }[];
   /** All dots that the holders have together, without those that one of them knows to be replaced. */
   readonly dots: readonly string[];
   /** Asked, and did not answer: they may have it or not. */
@@ -355,5 +385,12 @@ export type Notice =
   /** Another member began to merge a key, or has stopped. */
   | { readonly kind: 'merging'; readonly bucket: BucketName; readonly key: string; readonly by: readonly MemberId[] }
   /** Somebody types in a key that is open here; `undefined`: that window has closed it. */
-  | { readonly kind: 'typing'; readonly bucket: BucketName; readonly key: string; readonly member: MemberId; readonly window: string; readonly unsaved: string | undefined }
+  | {
+      readonly kind: 'typing';
+      readonly bucket: BucketName;
+      readonly key: string;
+      readonly member: MemberId;
+      readonly window: string;
+      readonly unsaved: string | undefined;
+    }
   | { readonly kind: 'members' };

@@ -2,7 +2,21 @@
  * The whole language between the core and the world: `step(event) → effects`. The driver performs
  * the effects over the real ports, the simulator over its own; neither knows what they mean.
  */
-import type { BucketLeaves, ConflictsQuery, DeletionNote, HistoryRow, IndexEntry, KeptVersions, Lane, LeafPlace, LeafSpan, Mutation, PeerEvent, ScanPage, StoredHint } from '../ports.ts';
+import type {
+  BucketLeaves,
+  ConflictsQuery,
+  DeletionNote,
+  HistoryRow,
+  IndexEntry,
+  KeptVersions,
+  Lane,
+  LeafPlace,
+  LeafSpan,
+  Mutation,
+  PeerEvent,
+  ScanPage,
+  StoredHint,
+} from '../ports.ts';
 import type { BucketName, Dot, KeyRef, MemberId, PartitionId, WritesOfActor } from '../types.ts';
 import type { Message } from '../wire/message.ts';
 import type { Command, Notice, Outcome } from './commands.ts';
@@ -13,13 +27,26 @@ export type Token = number;
 
 /** Questions to the store. They do not change what it would answer. */
 export type StoreQuery =
-  | { readonly kind: 'list'; readonly bucket: BucketName; readonly prefix: string; readonly after: string | undefined; readonly limit: number; readonly conflictsOnly: boolean }
+  | {
+      readonly kind: 'list';
+      readonly bucket: BucketName;
+      readonly prefix: string;
+      readonly after: string | undefined;
+      readonly limit: number;
+      readonly conflictsOnly: boolean;
+    }
   | { readonly kind: 'buckets' }
   | ({ readonly kind: 'conflicts' } & ConflictsQuery)
   | { readonly kind: 'leaves'; readonly partition: PartitionId }
   | { readonly kind: 'leaf-entries'; readonly partition: PartitionId; readonly leaves: LeafSpan }
   | { readonly kind: 'scan'; readonly from: LeafPlace | undefined; readonly recordsMax: number }
-  | { readonly kind: 'hints'; readonly target: MemberId; readonly afterId: string | undefined; readonly limit: number; readonly bytesMax: number }
+  | {
+      readonly kind: 'hints';
+      readonly target: MemberId;
+      readonly afterId: string | undefined;
+      readonly limit: number;
+      readonly bytesMax: number;
+    }
   /** Members that hints are kept for. */
   | { readonly kind: 'hint-targets' }
   /** Bytes of all hints. */
@@ -34,7 +61,10 @@ export type StoreQuery =
 export type StoreAnswer =
   | { readonly kind: 'list'; readonly entries: readonly IndexEntry[] }
   | { readonly kind: 'buckets'; readonly buckets: readonly BucketName[] }
-  | { readonly kind: 'conflicts'; readonly entries: readonly { readonly bucket: BucketName; readonly entry: IndexEntry }[] }
+  | {
+      readonly kind: 'conflicts';
+      readonly entries: readonly { readonly bucket: BucketName; readonly entry: IndexEntry }[];
+    }
   | { readonly kind: 'leaves'; readonly leaves: readonly BucketLeaves[] }
   | { readonly kind: 'leaf-entries'; readonly entries: readonly { readonly ref: KeyRef; readonly hash: Uint8Array }[] }
   | ({ readonly kind: 'scan' } & ScanPage)
@@ -81,7 +111,10 @@ export type Effect =
   | { readonly kind: 'broadcast'; readonly message: Message }
   /** Its connection stands and nothing is answered on it. */
   | { readonly kind: 'drop'; readonly member: MemberId }
-  | { readonly kind: 'introduce'; readonly peers: readonly { readonly member: MemberId; readonly addresses: readonly string[] }[] }
+  | {
+      readonly kind: 'introduce';
+      readonly peers: readonly { readonly member: MemberId; readonly addresses: readonly string[] }[];
+    }
   | { readonly kind: 'read'; readonly token: Token; readonly ref: KeyRef }
   | { readonly kind: 'query'; readonly token: Token; readonly query: StoreQuery }
   | { readonly kind: 'commit'; readonly token: Token; readonly batch: readonly Mutation[] }

@@ -2,7 +2,12 @@
  * Works through a list with at most `window` items under way, then calls `done`. An item that
  * finishes before `run` returns is as good as one that finishes in a later step.
  */
-export function forEachLimit<T>(items: readonly T[], window: number, run: (item: T, next: () => void) => void, done: () => void): void {
+export function forEachLimit<T>(
+  items: readonly T[],
+  window: number,
+  run: (item: T, next: () => void) => void,
+  done: () => void,
+): void {
   let started = 0;
   let underWay = 0;
   let isStarting = false;

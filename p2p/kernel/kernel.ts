@@ -18,7 +18,9 @@ import { Calendar } from './calendar.ts';
 import { Reservations } from './reservations.ts';
 import { TimerQueue } from './timer-queue.ts';
 
-export type CommitResult = { readonly ok: true } | { readonly ok: false; readonly readOnly: boolean; readonly message: string; readonly isReserve?: true };
+export type CommitResult =
+  | { readonly ok: true }
+  | { readonly ok: false; readonly readOnly: boolean; readonly message: string; readonly isReserve?: true };
 export type ReplyMessage = Extract<Message, { readonly kind: `${string}-reply` }>;
 export type RequestMessage = Exclude<Extract<Message, { readonly id: number }>, ReplyMessage>;
 type WithoutId<M> = M extends unknown ? Omit<M, 'id'> : never;
@@ -249,7 +251,8 @@ export class Kernel {
 
   /** One of several connections of a peer is gone, and what was on it with it. A request that arrives twice does what it does once. */
   askAgain(member: MemberId): void {
-    for (const [id, { to, lane, message }] of this.#requests) if (to === member) this.send(to, lane, { ...message, id });
+    for (const [id, { to, lane, message }] of this.#requests)
+      if (to === member) this.send(to, lane, { ...message, id });
   }
 
   /** Everything asked of a peer whose connection is gone will not be answered. */

@@ -25,7 +25,12 @@ const BACK_OFF_MIN_MS = 50;
 const BACK_OFF_MAX_MS = 2_000;
 
 /** A request on the bulk lane with a timer of its own, asked again while the peer is overloaded. `undefined` = no answer. */
-export function requestWithRetry(kernel: Kernel, peer: MemberId, message: RequestBody, done: (reply: ReplyMessage | undefined) => void): void {
+export function requestWithRetry(
+  kernel: Kernel,
+  peer: MemberId,
+  message: RequestBody,
+  done: (reply: ReplyMessage | undefined) => void,
+): void {
   const startMs = kernel.now.nowMs;
   const patienceMs = REPLY_WITHIN_MS + unseenMs(message);
   let again: ReturnType<Kernel['after']> | undefined;
@@ -57,5 +62,7 @@ export function requestWithRetry(kernel: Kernel, peer: MemberId, message: Reques
 }
 
 function unseenMs(message: RequestBody): number {
-  return 'object' in message && message.object !== undefined ? Math.min(message.object.length, UNSEEN_BYTES_MAX) / SLOWEST_BYTES_A_MS : 0;
+  return 'object' in message && message.object !== undefined
+    ? Math.min(message.object.length, UNSEEN_BYTES_MAX) / SLOWEST_BYTES_A_MS
+    : 0;
 }

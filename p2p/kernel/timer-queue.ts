@@ -59,7 +59,9 @@ export class TimerQueue {
 
   /** Only those that are to run: a list in order is a heap. */
   #tidy(): void {
-    this.#heap = this.#heap.filter(({ run }) => run !== undefined).sort((a, b) => a.atMs - b.atMs || a.sequence - b.sequence);
+    this.#heap = this.#heap
+      .filter(({ run }) => run !== undefined)
+      .sort((a, b) => a.atMs - b.atMs || a.sequence - b.sequence);
     this.#cancelled = 0;
   }
 

@@ -1,5 +1,14 @@
 /** Events inside a member, typed: the log, the Activity screen and tests read them. */
-import type { BucketName, Copy, Liveness, MachineId, MemberId, MemberStatus, PartitionId, WriteQuorumSpec } from '../types.ts';
+import type {
+  BucketName,
+  Copy,
+  Liveness,
+  MachineId,
+  MemberId,
+  MemberStatus,
+  PartitionId,
+  WriteQuorumSpec,
+} from '../types.ts';
 import type { Refusal } from './commands.ts';
 
 /** The knowledge of a write's coordinator when it answered. */
@@ -11,7 +20,12 @@ export interface WriteEvidence {
   readonly needed: number;
   readonly acks: number;
   /** Each has it on disk. Members on one machine are one ack. */
-  readonly counted: readonly { readonly member: MemberId; readonly machine: MachineId; readonly role: Copy['role']; readonly standsFor?: MemberId }[];
+  readonly counted: readonly {
+    readonly member: MemberId;
+    readonly machine: MachineId;
+    readonly role: Copy['role'];
+    readonly standsFor?: MemberId;
+  }[];
   /** Owners of the key without an ack. `not asked`: down, or not to be reached. */
   readonly missing: readonly { readonly member: MemberId; readonly reason: 'not asked' | 'no answer yet' | 'failed' }[];
   /** Present while the ring changes: the same of those who keep the key afterwards. */
@@ -19,7 +33,13 @@ export interface WriteEvidence {
 }
 
 export type TraceEvent =
-  | { readonly kind: 'liveness'; readonly member: MemberId; readonly from: Liveness; readonly to: Liveness; readonly reason: string }
+  | {
+      readonly kind: 'liveness';
+      readonly member: MemberId;
+      readonly from: Liveness;
+      readonly to: Liveness;
+      readonly reason: string;
+    }
   | { readonly kind: 'member'; readonly member: MemberId; readonly status: MemberStatus; readonly incarnation: number }
   | { readonly kind: 'ring'; readonly version: string; readonly members: number }
   /** This member coordinated a write, and this is why its client was answered so. */
@@ -30,7 +50,13 @@ export type TraceEvent =
   | { readonly kind: 'hint-stored'; readonly target: MemberId; readonly key: string }
   | { readonly kind: 'hint-delivered'; readonly target: MemberId; readonly key: string }
   | { readonly kind: 'read-repair'; readonly key: string; readonly members: readonly MemberId[] }
-  | { readonly kind: 'exchange'; readonly peer: MemberId; readonly partitions: number; readonly differing: number; readonly repaired: number }
+  | {
+      readonly kind: 'exchange';
+      readonly peer: MemberId;
+      readonly partitions: number;
+      readonly differing: number;
+      readonly repaired: number;
+    }
   /** This member has to fetch more: so many partitions until it is complete. */
   | { readonly kind: 'owed'; readonly partitions: number }
   /** Partitions were fetched from a peer, or handed over to it; `keys` of them moved. */

@@ -24,7 +24,13 @@ export class BootNonces {
     if (current === nonce) return 'same-run';
     if (current !== undefined && seen.includes(nonce)) {
       this.#seen.delete(member);
-      this.#copied.set(member, new Map([[current, nowMs], [nonce, nowMs]]));
+      this.#copied.set(
+        member,
+        new Map([
+          [current, nowMs],
+          [nonce, nowMs],
+        ]),
+      );
       return 'copied';
     }
     this.#remember(member, [...seen, nonce].slice(-BOOT_NONCES_KEPT));

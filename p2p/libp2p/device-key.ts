@@ -62,7 +62,10 @@ export class DeviceKey {
   static async open(dataDir: string, openers: KeyOpeners): Promise<DeviceKey> {
     const path = join(dataDir, KEY_FILE);
     const stored = await readIfThere(path);
-    const opened = stored === undefined ? { identity: await madeIn(dataDir, path), lock: undefined } : await openStored(stored, path, openers);
+    const opened =
+      stored === undefined
+        ? { identity: await madeIn(dataDir, path), lock: undefined }
+        : await openStored(stored, path, openers);
     await clearAside(dataDir);
     return new DeviceKey(path, opened);
   }
@@ -129,7 +132,8 @@ async function openStored(stored: Uint8Array, path: string, openers: KeyOpeners)
   if (wrapped === undefined) throw noKeyIn(path);
   for (let wasWrong = false; ; wasWrong = true) {
     const unwrapped = await attempt(wrapped, openers, wasWrong);
-    if (unwrapped.outcome === 'opened') return { identity: identityOf(decodeKey(unwrapped.plain, path)), lock: unwrapped.lock };
+    if (unwrapped.outcome === 'opened')
+      return { identity: identityOf(decodeKey(unwrapped.plain, path)), lock: unwrapped.lock };
   }
 }
 
@@ -139,7 +143,9 @@ async function attempt(wrapped: WrappedKey, openers: KeyOpeners, wasWrong: boole
 }
 
 async function lockBy(protection: KeyProtection): Promise<KeyLock> {
-  return protection.by === 'passphrase' ? passphraseLock(protection.passphrase, protection.cost) : keychainLock(protection.secret, protection.sealed);
+  return protection.by === 'passphrase'
+    ? passphraseLock(protection.passphrase, protection.cost)
+    : keychainLock(protection.secret, protection.sealed);
 }
 
 /** A file that a crash left may hold the key as it was before somebody protected it. */
@@ -165,7 +171,9 @@ function decodeKey(bytes: Uint8Array, path: string): Ed25519PrivateKey {
 }
 
 function noKeyIn(path: string): Error {
-  return new Error(`${path} holds no Ed25519 key. Restore it from a backup. Without one, give the file another name: Ringleaf then makes a new key, and offers to bring back the records that are here.`);
+  return new Error(
+    `${path} holds no Ed25519 key. Restore it from a backup. Without one, give the file another name: Ringleaf then makes a new key, and offers to bring back the records that are here.`,
+  );
 }
 
 async function readIfThere(path: string): Promise<Uint8Array | undefined> {

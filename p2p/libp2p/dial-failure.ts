@@ -11,8 +11,19 @@ import { isOwnAddress } from './own-addresses.ts';
  * answers at this address. `not-ringleaf`: something else answers.
  */
 export type DialOutcome =
-  | 'reached' | 'knocking' | 'turned-away' | 'silent' | 'other-peer' | 'not-ringleaf' | 'self'
-  | 'refused' | 'unreachable' | 'no-such-name' | 'timed-out' | 'no-address' | 'failed';
+  | 'reached'
+  | 'knocking'
+  | 'turned-away'
+  | 'silent'
+  | 'other-peer'
+  | 'not-ringleaf'
+  | 'self'
+  | 'refused'
+  | 'unreachable'
+  | 'no-such-name'
+  | 'timed-out'
+  | 'no-address'
+  | 'failed';
 
 /** Errors within errors, and their causes, looked at at most. */
 const ERRORS_MAX = 128;
@@ -51,7 +62,16 @@ const BY_NAME: Readonly<Record<string, DialOutcome>> = {
 const OTHER_PEER = /identity key .* does not match expected/i;
 
 /** Outcomes of dials, the most telling first: of several addresses, that one is reported. */
-const TELLING: readonly DialOutcome[] = ['self', 'other-peer', 'not-ringleaf', 'refused', 'timed-out', 'unreachable', 'no-such-name', 'no-address'];
+const TELLING: readonly DialOutcome[] = [
+  'self',
+  'other-peer',
+  'not-ringleaf',
+  'refused',
+  'timed-out',
+  'unreachable',
+  'no-such-name',
+  'no-address',
+];
 
 export class NoAddressError extends Error {
   override readonly name = 'NoAddressError';
@@ -87,7 +107,8 @@ function flatten(errors: readonly unknown[]): readonly Error[] {
 }
 
 function kindOf(error: Error): DialOutcome | undefined {
-  if ('code' in error && typeof error.code === 'string' && Object.hasOwn(BY_CODE, error.code)) return BY_CODE[error.code];
+  if ('code' in error && typeof error.code === 'string' && Object.hasOwn(BY_CODE, error.code))
+    return BY_CODE[error.code];
   if (/ dial self$/.test(error.message)) return 'self';
   // libp2p keeps of an error of noise its words alone.
   if (OTHER_PEER.test(error.message)) return 'other-peer';

@@ -27,7 +27,11 @@ export class AddressError extends Error {
 }
 
 /** @throws AggregateError of one `AddressError` for each address. */
-export async function dialFirst(addresses: readonly Multiaddr[], dial: DialAddress, signal: AbortSignal): Promise<Connection> {
+export async function dialFirst(
+  addresses: readonly Multiaddr[],
+  dial: DialAddress,
+  signal: AbortSignal,
+): Promise<Connection> {
   // One each: libp2p closes a connection when the signal that it was dialled with ends, however late.
   const pending = new Set<AbortController>();
   const giveUp = (): void => {
@@ -49,7 +53,11 @@ export async function dialFirst(addresses: readonly Multiaddr[], dial: DialAddre
   try {
     const attempts = await beginEach(addresses, tryOne);
     const first = await Promise.any(attempts);
-    for (const attempt of attempts) attempt.then((other) => other === first || other.abort(new Error('another address was faster')), () => undefined);
+    for (const attempt of attempts)
+      attempt.then(
+        (other) => other === first || other.abort(new Error('another address was faster')),
+        () => undefined,
+      );
     return first;
   } finally {
     signal.removeEventListener('abort', giveUp);
@@ -58,13 +66,22 @@ export async function dialFirst(addresses: readonly Multiaddr[], dial: DialAddre
 }
 
 /** Until one of them is connected. */
-async function beginEach(addresses: readonly Multiaddr[], tryOne: (address: Multiaddr) => Promise<Connection>): Promise<readonly Promise<Connection>[]> {
+async function beginEach(
+  addresses: readonly Multiaddr[],
+  tryOne: (address: Multiaddr) => Promise<Connection>,
+): Promise<readonly Promise<Connection>[]> {
   const attempts: Promise<Connection>[] = [];
   for (const address of addresses) {
     const latest = tryOne(address);
     attempts.push(latest);
-    const isOver = latest.then(() => true, () => false);
-    const isConnected = Promise.any(attempts).then(() => true, () => false);
+    const isOver = latest.then(
+      () => true,
+      () => false,
+    );
+    const isConnected = Promise.any(attempts).then(
+      () => true,
+      () => false,
+    );
     if (await Promise.race([isOver, isConnected, delay(ADDRESS_HEAD_START_MS, false, { ref: false })])) break;
   }
   return attempts;

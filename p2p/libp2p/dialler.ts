@@ -10,7 +10,13 @@ import type { MemberId } from '../types.ts';
 import { hostOf, memberMultiaddrs, memberOf, parseAddress } from './addresses.ts';
 import { NoAddressError, outcomeOf, SelfError } from './dial-failure.ts';
 import type { DialOutcome } from './dial-failure.ts';
-import { DIAL_BACKOFF_MAX_MS, DIAL_BACKOFF_MIN_MS, DIALS_AT_ONCE_MAX, DIALS_OF_FOUND_MAX, PEER_BOOK_MAX } from './limits.ts';
+import {
+  DIAL_BACKOFF_MAX_MS,
+  DIAL_BACKOFF_MIN_MS,
+  DIALS_AT_ONCE_MAX,
+  DIALS_OF_FOUND_MAX,
+  PEER_BOOK_MAX,
+} from './limits.ts';
 import { reasonOf } from './log.ts';
 import type { DialTarget } from './network-observations.ts';
 
@@ -107,7 +113,8 @@ export class Dialler {
 
   /** @param address Of the connection. */
   connected(member: MemberId, address: string): void {
-    for (const entry of this.#book.values()) if (entry.member === member) Object.assign(entry, { failures: 0, good: address });
+    for (const entry of this.#book.values())
+      if (entry.member === member) Object.assign(entry, { failures: 0, good: address });
   }
 
   disconnected(member: MemberId): void {
@@ -119,9 +126,17 @@ export class Dialler {
   tick(): void {
     const nowMs = this.#init.nowMs();
     const dialling = { all: this.#dialling, found: this.#found().filter((entry) => entry.dialling).length };
-    const due = [...this.#book.values()].filter((entry) => !entry.dialling && nowMs >= entry.nextAtMs && this.#wanted(entry));
-    const busy = new Set([...this.#book.values()].flatMap(({ dialling: isBusy, member }) => (isBusy && member !== undefined ? [member] : [])));
-    for (const entry of due.toSorted((one, other) => this.#turn(one) - this.#turn(other) || one.nextAtMs - other.nextAtMs)) {
+    const due = [...this.#book.values()].filter(
+      (entry) => !entry.dialling && nowMs >= entry.nextAtMs && this.#wanted(entry),
+    );
+    const busy = new Set(
+      [...this.#book.values()].flatMap(({ dialling: isBusy, member }) =>
+        isBusy && member !== undefined ? [member] : [],
+      ),
+    );
+    for (const entry of due.toSorted(
+      (one, other) => this.#turn(one) - this.#turn(other) || one.nextAtMs - other.nextAtMs,
+    )) {
       if (dialling.all >= DIALS_AT_ONCE_MAX) return;
       // Addresses from its record and from mDNS are dialled together, not twice.
       if (entry.member !== undefined && busy.has(entry.member)) continue;
@@ -166,7 +181,17 @@ export class Dialler {
       return;
     }
     if (this.#book.size >= PEER_BOOK_MAX && !this.#forgetOne(source)) return;
-    this.#book.set(key, { key, member, addresses, source, failures: 0, nextAtMs: 0, dialling: false, hasNews: false, good: undefined });
+    this.#book.set(key, {
+      key,
+      member,
+      addresses,
+      source,
+      failures: 0,
+      nextAtMs: 0,
+      dialling: false,
+      hasNews: false,
+      good: undefined,
+    });
   }
 
   /** Makes room: a peer that mDNS found goes first, one that a person named last, and never for one that mDNS found. */
@@ -187,7 +212,9 @@ export class Dialler {
     const known = [member, byMdns(member)].flatMap((key) => this.#book.get(key)?.addresses ?? []);
     const byText = new Map(known.map((address) => [address.toString(), address]));
     const last = good === undefined ? undefined : byText.get(good);
-    return last === undefined ? [...byText.values()] : [last, ...[...byText.values()].filter((address) => address !== last)];
+    return last === undefined
+      ? [...byText.values()]
+      : [last, ...[...byText.values()].filter((address) => address !== last)];
   }
 
   async #attempt(entry: Entry): Promise<MemberId> {

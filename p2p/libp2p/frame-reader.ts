@@ -149,7 +149,8 @@ export class FrameReader {
   }
 
   #whole(last: Uint8Array, needed: number): Uint8Array {
-    if (this.#buffered === 0) return needed > COPY_MAX_BYTES || last.buffer.byteLength <= 2 * needed ? last : sharedCopy(last);
+    if (this.#buffered === 0)
+      return needed > COPY_MAX_BYTES || last.buffer.byteLength <= 2 * needed ? last : sharedCopy(last);
     this.#keep(last, needed);
     const whole = this.#buffer.subarray(0, needed);
     this.#buffer = NOTHING;

@@ -61,11 +61,7 @@ function guardedHandler(handler: StreamHandler, doorkeeper: () => Doorkeeper): S
   };
 }
 
-async function heldUntilAdmitted(
-  stream: Stream,
-  connection: Connection,
-  doorkeeper: Doorkeeper,
-): Promise<boolean> {
+async function heldUntilAdmitted(stream: Stream, connection: Connection, doorkeeper: Doorkeeper): Promise<boolean> {
   if (stream.status === 'open') stream.pause();
   const admitted = await doorkeeper.whenAdmitted(connection, HELD_STREAMS_MAX);
   if (!admitted) stream.abort(new Error('not admitted'));

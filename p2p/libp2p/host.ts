@@ -109,14 +109,23 @@ export async function startHost(init: HostInit): Promise<Host> {
     handlers.frame(from, frame);
   };
   const links = new Links({
-    self: identity.peerId, teamSecret: teamSecret(init.team), bootNonce: init.bootNonce, gate, limits, log, nowMs, onFrame, onPeer,
+    self: identity.peerId,
+    teamSecret: teamSecret(init.team),
+    bootNonce: init.bootNonce,
+    gate,
+    limits,
+    log,
+    nowMs,
+    onFrame,
+    onPeer,
     onReady: (connection) => void identifyMember(node, connection, log),
     onShut: (member, outcome) => encounters.shut(member, outcome),
     onRefused: (by, reason) => encounters.refused(by, reason),
     onStranger: (peer) => encounters.stranger(peer),
   });
   const dialler = new Dialler({
-    self: identity.peerId, nowMs,
+    self: identity.peerId,
+    nowMs,
     isMember: (member) => gate.isMember(member),
     isConnected: (member) => links.isConnected(member),
     dial: async (member, addresses) => dialOrFind({ node, log }, member, addresses),
@@ -124,7 +133,10 @@ export async function startHost(init: HostInit): Promise<Host> {
     onFailed: (member, reason) => onPeer({ kind: 'dial-failed', member, reason }),
   });
   const node = await createNode({
-    identity, tags, listen: init.listen, dht: init.dht,
+    identity,
+    tags,
+    listen: init.listen,
+    dht: init.dht,
     doorkeeper: () => links,
     gater: gaterOf(dialler),
   });
@@ -171,7 +183,8 @@ interface Discovery {
 
 function mdnsOf({ service, node, log, dialler, encounters }: Discovery): Mdns {
   return new Mdns({
-    service, log,
+    service,
+    log,
     addresses: () => node.getMultiaddrs().map(String),
     onFound: (member, addresses) => {
       encounters.heard(member);
@@ -227,7 +240,10 @@ function transportOf({ links, dialler, log, handlers }: TransportParts, broadcas
 
 /** Decides who is dialled, and for which newcomers there is room. */
 function gaterOf(dialler: Dialler): ConnectionGater {
-  const arrivals = new PendingConnections({ max: bounds.INBOUND_PENDING_MAX, isMembers: (host) => dialler.memberHosts.has(host) });
+  const arrivals = new PendingConnections({
+    max: bounds.INBOUND_PENDING_MAX,
+    isMembers: (host) => dialler.memberHosts.has(host),
+  });
   return {
     denyInboundConnection: (connection) => !arrivals.came(connection),
     denyInboundUpgradedConnection: (_, connection) => {
@@ -247,7 +263,10 @@ interface Served {
 }
 
 /** Serves connections: lanes for members, two protocols for devices with an invite. */
-async function serveProtocols({ node, links, dialler }: Served, { team, join, gate, log, identity }: HostInit): Promise<void> {
+async function serveProtocols(
+  { node, links, dialler }: Served,
+  { team, join, gate, log, identity }: HostInit,
+): Promise<void> {
   node.addEventListener('connection:open', (event) => {
     links.opened(event.detail);
   });
@@ -262,12 +281,18 @@ async function serveProtocols({ node, links, dialler }: Served, { team, join, ga
     await node.handle(LANE_PROTOCOLS[lane], accept, { maxInboundStreams: 1, maxOutboundStreams: 1 });
   }
   const inviter = { teamId: team.id, inviter: identity.peerId, redeemer: join, log };
-  await node.handle(JOIN_PROTOCOL, async (stream, connection) => {
-    links.extendDeadline(connection, JOIN_TIMEOUT_MS);
-    await serveJoin(stream, connection, inviter);
-  }, { maxInboundStreams: 1 });
+  await node.handle(
+    JOIN_PROTOCOL,
+    async (stream, connection) => {
+      links.extendDeadline(connection, JOIN_TIMEOUT_MS);
+      await serveJoin(stream, connection, inviter);
+    },
+    { maxInboundStreams: 1 },
+  );
   const informant = { teamId: team.id, addressesOf: (member: MemberId) => dialler.whereaboutsOf(member) };
-  await node.handle(WHEREABOUTS_PROTOCOL, (stream, connection) => tellWhereabouts(stream, connection, informant), { maxInboundStreams: 1 });
+  await node.handle(WHEREABOUTS_PROTOCOL, (stream, connection) => tellWhereabouts(stream, connection, informant), {
+    maxInboundStreams: 1,
+  });
 }
 
 /** Gossipsub and the DHT wait for this. The other side may still be a moment from ready. */
@@ -303,7 +328,10 @@ async function dialOrFind(
 async function dial(node: RingleafNode, addresses: readonly Multiaddr[]): Promise<MemberId> {
   const [member] = addresses.map(memberOf);
   // It may have dialled us a moment ago, and not be admitted yet.
-  const open = member === undefined ? undefined : node.getConnections(peerIdFromString(member)).find(({ status }) => status === 'open');
+  const open =
+    member === undefined
+      ? undefined
+      : node.getConnections(peerIdFromString(member)).find(({ status }) => status === 'open');
   const connection = open ?? (await dialFirst(addresses, dialEach(node), AbortSignal.timeout(bounds.DIAL_TIMEOUT_MS)));
   return connection.remotePeer.toString();
 }
@@ -311,7 +339,9 @@ async function dial(node: RingleafNode, addresses: readonly Multiaddr[]): Promis
 /** A `dnsaddr` stands for addresses that libp2p looks up. */
 function dialEach(node: RingleafNode): DialAddress {
   return (address, signal) =>
-    address.getComponents()[0]?.name === 'dnsaddr' ? node.dial(address, { signal }) : node.services.addresses.dial(address, signal);
+    address.getComponents()[0]?.name === 'dnsaddr'
+      ? node.dial(address, { signal })
+      : node.services.addresses.dial(address, signal);
 }
 
 async function findAddresses(node: RingleafNode, member: MemberId): Promise<Multiaddr[]> {

@@ -55,7 +55,8 @@ export function decodeInvite(text: string): Invite {
   const body = isLink ? whole.slice(PREFIX.length).replace(/\/$/, '') : whole;
   const bytes = body === '' ? undefined : fromBase64url(body);
   // Any word may be base64: what is no link has to begin as a code does.
-  if (bytes === undefined || (!isLink && bytes[0] !== INVITE_VERSION)) throw new InviteInvalidError('This is not a Ringleaf invite.');
+  if (bytes === undefined || (!isLink && bytes[0] !== INVITE_VERSION))
+    throw new InviteInvalidError('This is not a Ringleaf invite.');
   try {
     return decodeBody(new ByteReader(bytes));
   } catch (error) {

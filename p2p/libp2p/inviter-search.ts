@@ -52,7 +52,9 @@ export async function findInviter(init: SearchInit, signal: AbortSignal): Promis
   const direct = untilAnswered(() => dialAt(invite.addresses), until);
   const failed = new Promise<void>((resolve) => void direct.catch(() => resolve()));
   const isSlow = Promise.race([failed, delay(HEAD_START_MS, undefined, { signal: until, ref: false })]);
-  const elsewhere = async (search: (init: SearchInit, signal: AbortSignal) => Promise<readonly string[]>): Promise<Connection> => {
+  const elsewhere = async (
+    search: (init: SearchInit, signal: AbortSignal) => Promise<readonly string[]>,
+  ): Promise<Connection> => {
     await isSlow;
     until.throwIfAborted();
     return dialAt(await search(init, until));
@@ -85,7 +87,8 @@ async function heardByMdns({ invite, mdns, log }: SearchInit, signal: AbortSigna
   if (!mdns) throw new Error('mDNS is off');
   const { promise, resolve, reject } = Promise.withResolvers<readonly string[]>();
   const ear = new Mdns({
-    service: teamTags(invite.teamId).mdnsService, log,
+    service: teamTags(invite.teamId).mdnsService,
+    log,
     addresses: () => [],
     onFound: (member, addresses) => {
       if (member === invite.inviter) resolve(addresses);
@@ -107,8 +110,10 @@ async function toldByOthers({ invite, self, dial }: SearchInit, signal: AbortSig
     const member = memberOf(address);
     if (member !== undefined && member !== invite.inviter) others.set(member, [...(others.get(member) ?? []), address]);
   }
-  return Promise.any([...others.values()].map(async (addresses) => {
-    const connection = await dialFirst(addresses, dial, signal);
-    return askWhereabouts(connection, { teamId: invite.teamId, self, member: invite.inviter }, signal);
-  }));
+  return Promise.any(
+    [...others.values()].map(async (addresses) => {
+      const connection = await dialFirst(addresses, dial, signal);
+      return askWhereabouts(connection, { teamId: invite.teamId, self, member: invite.inviter }, signal);
+    }),
+  );
 }

@@ -78,18 +78,26 @@ export interface JoinRequest {
 export async function joinTeam(request: JoinRequest): Promise<Uint8Array> {
   const invite = decodeInvite(request.invite);
   if (request.payload.byteLength > JOIN_PAYLOAD_MAX_BYTES) throw new RangeError('The payload is too large.');
-  if (memberMultiaddrs(invite.inviter, invite.addresses).length === 0) throw new InviteInvalidError('The invite names no address of its maker.');
+  if (memberMultiaddrs(invite.inviter, invite.addresses).length === 0)
+    throw new InviteInvalidError('The invite names no address of its maker.');
   const signal = AbortSignal.timeout(request.timeoutMs);
   const node = await newcomerNode(request.identity);
   let connection: Connection | undefined;
   try {
     const { identity, mdns, log } = request;
-    connection = await findInviter({ invite, self: identity.peerId, dial: node.services.addresses.dial, mdns, log }, signal);
+    connection = await findInviter(
+      { invite, self: identity.peerId, dial: node.services.addresses.dial, mdns, log },
+      signal,
+    );
     return await askToJoin(connection, invite, request, signal);
   } catch (error) {
     if (error instanceof JoinError) throw error;
     request.log.info({ inviter: invite.inviter, reason: reasonOf(error) }, 'The inviter did not answer.');
-    throw new JoinError('INVITER_UNREACHABLE', 'The device that made the invite cannot be reached.', connection === undefined ? outcomeOf(error) : 'reached');
+    throw new JoinError(
+      'INVITER_UNREACHABLE',
+      'The device that made the invite cannot be reached.',
+      connection === undefined ? outcomeOf(error) : 'reached',
+    );
   } finally {
     await node.stop();
   }
@@ -104,9 +112,7 @@ async function askToJoin(
   const frames = new FrameStream(await connection.newStream(JOIN_PROTOCOL, { signal }), JOIN_ANSWER_MAX_BYTES);
   const nonce = await frames.read(signal);
   if (nonce?.byteLength !== JOIN_NONCE_BYTES) throw new Error('no nonce');
-  const transcript = {
-    teamId: invite.teamId, joiner: request.identity.peerId, inviter: invite.inviter, nonce,
-  };
+  const transcript = { teamId: invite.teamId, joiner: request.identity.peerId, inviter: invite.inviter, nonce };
   frames.send(Buffer.concat([invite.inviteId, joinProof(invite.secret, transcript), request.payload]));
   const answer = await frames.read(signal);
   if (answer !== undefined) return answer;

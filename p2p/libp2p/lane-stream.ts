@@ -60,11 +60,21 @@ export class LaneStream {
   #unread: Uint8Array[] = [];
   #frames = 0;
   /** The frame that was coming at the last look, since when, and how much of it had come. */
-  #coming: { readonly frame: number | undefined; readonly sinceMs: number; readonly bytes: number } = { frame: undefined, sinceMs: 0, bytes: 0 };
+  #coming: { readonly frame: number | undefined; readonly sinceMs: number; readonly bytes: number } = {
+    frame: undefined,
+    sinceMs: 0,
+    bytes: 0,
+  };
   /** Bytes that had left at the last look, if some were still to leave then. */
   #leaving: number | undefined;
 
-  constructor(stream: Stream, proof: TeamProof, ownHello: () => Uint8Array, events: LaneEvents, room = new SendBudget()) {
+  constructor(
+    stream: Stream,
+    proof: TeamProof,
+    ownHello: () => Uint8Array,
+    events: LaneEvents,
+    room = new SendBudget(),
+  ) {
     this.#stream = stream;
     this.#reader = new FrameReader(PROOF_MAX_BYTES, room.coming);
     this.#proof = proof;
@@ -112,7 +122,8 @@ export class LaneStream {
     const { frame: known, sinceMs, bytes: before } = this.#coming;
     const isSame = frame === known;
     this.#coming = { frame, sinceMs: isSame ? sinceMs : nowMs, bytes };
-    if (isSame && frame !== undefined && nowMs - sinceMs > FRAME_TIME_MAX_MS) this.close('a frame did not get whole in time');
+    if (isSame && frame !== undefined && nowMs - sinceMs > FRAME_TIME_MAX_MS)
+      this.close('a frame did not get whole in time');
     return isSame && bytes > before;
   }
 

@@ -66,8 +66,7 @@ function makesStreams(muxer: StreamMuxer): muxer is StreamMuxer & StreamMaker {
 }
 
 function hasWindow(stream: object): stream is Windowed {
-  const has = (name: keyof Windowed, type: string): boolean =>
-    typeof Reflect.get(stream, name) === type;
+  const has = (name: keyof Windowed, type: string): boolean => typeof Reflect.get(stream, name) === type;
   if (!has('state', 'number') || !has('sendWindowUpdate', 'function')) return false;
   return has('recvWindow', 'number') && has('recvWindowCapacity', 'number');
 }

@@ -39,7 +39,9 @@ export async function createNode(init: NodeInit) {
       listen: [...init.listen],
       // By default libp2p withholds a public address until AutoNAT confirms it, which needs peers outside the team.
       announceFilter: (): Multiaddr[] =>
-        listeningAddresses(init.listen, node.services.addresses.bound()).map((address) => address.encapsulate(`/p2p/${init.identity.peerId}`)),
+        listeningAddresses(init.listen, node.services.addresses.bound()).map((address) =>
+          address.encapsulate(`/p2p/${init.identity.peerId}`),
+        ),
     },
     transports: [tcp({ maxConnections: limits.CONNECTIONS_MAX + limits.INBOUND_PENDING_MAX })],
     connectionEncrypters: [joinedNoise()],

@@ -76,7 +76,11 @@ export class Links {
   constructor(init: LinksInit) {
     this.#init = init;
     // An address of a member says nothing here: who is one is known by its key by now.
-    this.#strangers = new PendingConnections({ max: init.limits.strangersMax, isMembers: () => false, shareOf: networkOf });
+    this.#strangers = new PendingConnections({
+      max: init.limits.strangersMax,
+      isMembers: () => false,
+      shareOf: networkOf,
+    });
   }
 
   all(): readonly Link[] {
@@ -165,7 +169,14 @@ export class Links {
     const member = connection.remotePeer.toString();
     const deadlineMs = this.#init.nowMs() + this.#init.limits.admissionTimeoutMs;
     const link: Link = {
-      connection, member, lanes: {}, ready: false, closed: false, deadlineMs, movingMs: 0, waiting: [],
+      connection,
+      member,
+      lanes: {},
+      ready: false,
+      closed: false,
+      deadlineMs,
+      movingMs: 0,
+      waiting: [],
     };
     this.#byConnection.set(connection.id, link);
     const siblings = this.all().filter((other) => other.member === member).length;
@@ -183,7 +194,11 @@ export class Links {
       else this.#attach(link, lane, stream, true);
     } catch (error) {
       const outcome = outcomeOf(error);
-      this.#close(link, reasonOf(error), outcome === 'timed-out' ? 'silent' : outcome === 'not-ringleaf' ? outcome : 'turned-away');
+      this.#close(
+        link,
+        reasonOf(error),
+        outcome === 'timed-out' ? 'silent' : outcome === 'not-ringleaf' ? outcome : 'turned-away',
+      );
     }
   }
 
@@ -191,26 +206,32 @@ export class Links {
     const { self, teamSecret } = this.#init;
     const ends = dialled ? { dialler: self, listener: link.member } : { dialler: link.member, listener: self };
     const proof = new TeamProof(teamSecret, ends, dialled ? 'dialler' : 'listener');
-    link.lanes[lane] = new LaneStream(stream, proof, () => this.#ownHello(), {
-      stranger: () => {
-        if (!dialled) this.#init.onStranger(link.member);
+    link.lanes[lane] = new LaneStream(
+      stream,
+      proof,
+      () => this.#ownHello(),
+      {
+        stranger: () => {
+          if (!dialled) this.#init.onStranger(link.member);
+        },
+        accepts: (hello) => this.#verdict(link, hello),
+        refusal: (verdict) => this.#refusal(link.member, verdict),
+        refused: (refusal) => {
+          this.#refused(link.member, refusal);
+        },
+        ready: (hello) => {
+          if (lane === 'bulk') this.#becomeReady(link, hello);
+          else if (dialled) void this.#dialLane(link, 'bulk');
+        },
+        frame: (payload) => {
+          if (link.ready) this.#init.onFrame(link.member, payload);
+        },
+        closed: (reason) => {
+          this.#close(link, reason);
+        },
       },
-      accepts: (hello) => this.#verdict(link, hello),
-      refusal: (verdict) => this.#refusal(link.member, verdict),
-      refused: (refusal) => {
-        this.#refused(link.member, refusal);
-      },
-      ready: (hello) => {
-        if (lane === 'bulk') this.#becomeReady(link, hello);
-        else if (dialled) void this.#dialLane(link, 'bulk');
-      },
-      frame: (payload) => {
-        if (link.ready) this.#init.onFrame(link.member, payload);
-      },
-      closed: (reason) => {
-        this.#close(link, reason);
-      },
-    }, this.#room);
+      this.#room,
+    );
   }
 
   #ownHello(): Uint8Array {
@@ -252,7 +273,10 @@ export class Links {
     }
     if (verdict === 'copied') {
       this.#close(link, 'copied');
-      this.#init.log.warn({ member: link.member }, 'Two runs of this member were seen: none is let in until one was stopped.');
+      this.#init.log.warn(
+        { member: link.member },
+        'Two runs of this member were seen: none is let in until one was stopped.',
+      );
       this.#init.onPeer({ kind: 'copied', member: link.member });
       return;
     }
@@ -280,7 +304,8 @@ export class Links {
 
   /** One of several connections of a member is no loss. */
   #tellShut(link: Link, outcome: DialOutcome): void {
-    if (!link.ready && link.connection.direction === 'outbound' && !this.isConnected(link.member)) this.#init.onShut(link.member, outcome);
+    if (!link.ready && link.connection.direction === 'outbound' && !this.isConnected(link.member))
+      this.#init.onShut(link.member, outcome);
   }
 
   #retire(link: Link): void {

@@ -19,7 +19,9 @@ export function currentEndpoints(): readonly Endpoint[] {
   const adapters = Object.entries(networkInterfaces()).map(([name, addresses = []]) => ({ name, addresses }));
   const external = adapters.filter(({ addresses }) => addresses.some(({ internal }) => !internal));
   const ipv4 = external.flatMap(ipv4Endpoint);
-  return [ipv4.length > 0 ? ipv4 : adapters.flatMap(ipv4Endpoint), external.flatMap(ipv6Endpoint)].flatMap((endpoints) => endpoints.slice(0, ADAPTERS_MAX));
+  return [ipv4.length > 0 ? ipv4 : adapters.flatMap(ipv4Endpoint), external.flatMap(ipv6Endpoint)].flatMap(
+    (endpoints) => endpoints.slice(0, ADAPTERS_MAX),
+  );
 }
 
 interface Adapter {

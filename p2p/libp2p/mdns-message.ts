@@ -35,7 +35,12 @@ export function encodeQuestion(service: string, by: string): Uint8Array {
 }
 
 /** With as many of the addresses as fit, the first ones. @param texts What else is to be known; they go first. */
-export function encodeAnswer(service: string, by: string, addresses: readonly string[], texts: readonly string[] = []): Uint8Array {
+export function encodeAnswer(
+  service: string,
+  by: string,
+  addresses: readonly string[],
+  texts: readonly string[] = [],
+): Uint8Array {
   const name = `${by}.${service}`;
   const answers: Answer[] = [{ name: service, type: 'PTR', ttl: TTL_S, data: name }];
   let message = encode({ type: 'response', flags: AUTHORITATIVE_ANSWER, answers });
@@ -57,14 +62,18 @@ export function decodeSpoken(service: string, bytes: Uint8Array): Spoken | undef
   const pointer = records.find(({ type, name }) => type === 'PTR' && name === service);
   const by = pointer?.type === 'PTR' ? pointer.data.slice(0, -service.length - 1) : '';
   if (message.type === 'query') {
-    return message.questions?.some(({ name }) => name === service) === true ? { kind: 'question', by, member: undefined, addresses: [], texts: [] } : undefined;
+    return message.questions?.some(({ name }) => name === service) === true
+      ? { kind: 'question', by, member: undefined, addresses: [], texts: [] }
+      : undefined;
   }
   if (pointer === undefined) return undefined;
   const all = records.flatMap((record) => (record.type === 'TXT' ? textsOf(record.data) : []));
   const addresses = all.flatMap((text) => (text.startsWith(PREFIX) ? [text.slice(PREFIX.length)] : []));
   const [first] = addresses.flatMap((text) => parseAddress(text) ?? []);
   const member = first && memberOf(first);
-  return member === undefined ? undefined : { kind: 'answer', by, member, addresses, texts: all.filter((text) => !text.startsWith(PREFIX)) };
+  return member === undefined
+    ? undefined
+    : { kind: 'answer', by, member, addresses, texts: all.filter((text) => !text.startsWith(PREFIX)) };
 }
 
 function decoded(bytes: Uint8Array): ReturnType<typeof decode> | undefined {

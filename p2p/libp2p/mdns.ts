@@ -68,7 +68,9 @@ export class Mdns {
 
   /** Addresses of this machine's interfaces on which nothing can be heard by either IP version. */
   get deaf(): readonly string[] {
-    const hearing = new Set(this.#endpoints.filter((endpoint) => !this.#isDeaf(endpoint)).map(({ adapter }) => adapter));
+    const hearing = new Set(
+      this.#endpoints.filter((endpoint) => !this.#isDeaf(endpoint)).map(({ adapter }) => adapter),
+    );
     return this.#deaf.filter(({ adapter }) => !hearing.has(adapter)).map(({ address }) => address);
   }
 
@@ -100,7 +102,10 @@ export class Mdns {
     this.#asked.isChecked = true;
     this.#deaf = deaf;
     if (isKnown) return;
-    this.#init.log.info({ deaf: deaf.map(({ address }) => address) }, 'mDNS hears nothing on an interface: its socket is made anew.');
+    this.#init.log.info(
+      { deaf: deaf.map(({ address }) => address) },
+      'mDNS hears nothing on an interface: its socket is made anew.',
+    );
     this.#open(this.#endpoints);
     this.#ask();
   }
@@ -138,7 +143,14 @@ export class Mdns {
     this.#endpoints = endpoints;
     this.#openedMs = performance.now();
     const types = new Set(endpoints.map(({ type }) => type));
-    this.#sending = Promise.all([...types].map((type) => this.#bind(type, endpoints.filter((endpoint) => endpoint.type === type))));
+    this.#sending = Promise.all(
+      [...types].map((type) =>
+        this.#bind(
+          type,
+          endpoints.filter((endpoint) => endpoint.type === type),
+        ),
+      ),
+    );
   }
 
   /** Resolves when the socket has joined its group on these endpoints, or has failed. */
@@ -173,7 +185,8 @@ export class Mdns {
     this.#sending = this.#sending.then(async () => {
       for (const endpoint of endpoints) {
         const socket = sockets.get(endpoint.type);
-        if (socket !== undefined && socket === this.#sockets.get(endpoint.type)) await sendBy(socket, endpoint, message);
+        if (socket !== undefined && socket === this.#sockets.get(endpoint.type))
+          await sendBy(socket, endpoint, message);
       }
     });
   }

@@ -40,7 +40,9 @@ export class NeighbourSearch {
 
   constructor(log: NetLog) {
     this.#mdns = new Mdns({
-      service: SERVICE, log, askEveryMs: ASK_EVERY_MS,
+      service: SERVICE,
+      log,
+      askEveryMs: ASK_EVERY_MS,
       addresses: () => [],
       onFound: (member, addresses, texts) => this.#hear({ member, addresses, ...offerOf(texts) }),
     });
@@ -71,7 +73,11 @@ export class NeighbourSearch {
 
 function offerOf(texts: readonly string[]): Offer {
   const valueOf = (name: string, bytesMax: number): string => {
-    const value = texts.find((text) => text.startsWith(name))?.slice(name.length).trim() ?? '';
+    const value =
+      texts
+        .find((text) => text.startsWith(name))
+        ?.slice(name.length)
+        .trim() ?? '';
     return Buffer.byteLength(value) <= bytesMax ? value : '';
   };
   return { team: valueOf(TEAM, TEAM_NAME_BYTES_MAX), person: valueOf(PERSON, PERSON_BYTES_MAX) };

@@ -20,7 +20,12 @@ export interface DialSeen {
 export interface NetworkSeen {
   readonly sinceMs: number;
   /** `deafOn`: addresses of this machine's interfaces on which not even its own questions come back. */
-  readonly mdns: { readonly on: boolean; readonly heard: number; readonly lastAgoMs: number | null; readonly deafOn: readonly string[] };
+  readonly mdns: {
+    readonly on: boolean;
+    readonly heard: number;
+    readonly lastAgoMs: number | null;
+    readonly deafOn: readonly string[];
+  };
   readonly dials: readonly DialSeen[];
   readonly refusals: readonly { readonly member: MemberId; readonly reason: RefusalReason; readonly agoMs: number }[];
   /** Devices that knocked and are of another team. */
@@ -64,7 +69,8 @@ export class NetworkObservations {
   }
 
   dialled({ key, ...target }: DialTarget, outcome: DialOutcome): void {
-    const failures = outcome === 'reached' ? 0 : (this.#dials.get(key)?.failures ?? 0) + (outcome === 'knocking' ? 0 : 1);
+    const failures =
+      outcome === 'reached' ? 0 : (this.#dials.get(key)?.failures ?? 0) + (outcome === 'knocking' ? 0 : 1);
     this.#keep(key, { ...target, outcome, failures, atMs: this.#nowMs() });
   }
 
@@ -75,12 +81,14 @@ export class NetworkObservations {
   /** Admitted, whoever dialled: what went wrong on the way before is over. */
   admitted(member: MemberId): void {
     this.#refusals.delete(member);
-    for (const [key, dial] of this.#dialsOf(member)) this.#keep(key, { ...dial, outcome: 'reached', failures: 0, atMs: this.#nowMs() });
+    for (const [key, dial] of this.#dialsOf(member))
+      this.#keep(key, { ...dial, outcome: 'reached', failures: 0, atMs: this.#nowMs() });
   }
 
   /** We were connected to it by our dial, and it ended before we were let in. */
   shut(member: MemberId, outcome: DialOutcome): void {
-    for (const [key, dial] of this.#dialsOf(member)) this.#keep(key, { ...dial, outcome, failures: dial.failures + 1, atMs: this.#nowMs() });
+    for (const [key, dial] of this.#dialsOf(member))
+      this.#keep(key, { ...dial, outcome, failures: dial.failures + 1, atMs: this.#nowMs() });
   }
 
   refused(by: MemberId, reason: RefusalReason): void {
@@ -110,7 +118,14 @@ export class NetworkObservations {
     return {
       sinceMs: ago(this.#startMs),
       mdns: { on: this.#mdnsOn, heard: this.#heard.size, lastAgoMs: lastOf(this.#heard.values()), deafOn },
-      dials: [...this.#dials.values()].map(({ member, addresses, byHand, outcome, failures, atMs }) => ({ member: member ?? null, addresses, byHand, outcome, failures, agoMs: ago(atMs) })),
+      dials: [...this.#dials.values()].map(({ member, addresses, byHand, outcome, failures, atMs }) => ({
+        member: member ?? null,
+        addresses,
+        byHand,
+        outcome,
+        failures,
+        agoMs: ago(atMs),
+      })),
       refusals: [...this.#refusals].map(([member, { reason, atMs }]) => ({ member, reason, agoMs: ago(atMs) })),
       otherTeams: { devices: this.#strangers.size, lastAgoMs: lastOf(this.#strangers.values()) },
     };

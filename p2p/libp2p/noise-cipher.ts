@@ -25,7 +25,12 @@ export function noiseCipher(): ICryptoInterface {
   return { ...defaultCrypto, chaCha20Poly1305Encrypt: encrypt, chaCha20Poly1305Decrypt: decrypt };
 }
 
-function encrypt(plaintext: Uint8Array | Uint8ArrayList, nonce: Uint8Array, ad: Uint8Array, key: Uint8Array): Uint8Array | Uint8ArrayList {
+function encrypt(
+  plaintext: Uint8Array | Uint8ArrayList,
+  nonce: Uint8Array,
+  ad: Uint8Array,
+  key: Uint8Array,
+): Uint8Array | Uint8ArrayList {
   if (plaintext.byteLength < NODE_FROM_BYTES) return defaultCrypto.chaCha20Poly1305Encrypt(plaintext, nonce, ad, key);
   const text = plaintext.subarray();
   const cipher = createCipheriv(CIPHER, keyOf(key), nonce, { authTagLength: TAG_BYTES });
@@ -34,7 +39,9 @@ function encrypt(plaintext: Uint8Array | Uint8ArrayList, nonce: Uint8Array, ad: 
   cipher.final();
   const tag = cipher.getAuthTag();
   // Of a large frame, whoever writes it makes the only copy.
-  return text.byteLength < JOINED_BYTES_MAX ? Buffer.concat([encrypted, tag], encrypted.byteLength + TAG_BYTES) : new Uint8ArrayList(encrypted, tag);
+  return text.byteLength < JOINED_BYTES_MAX
+    ? Buffer.concat([encrypted, tag], encrypted.byteLength + TAG_BYTES)
+    : new Uint8ArrayList(encrypted, tag);
 }
 
 /** @throws when the tag does not hold. */
@@ -45,7 +52,8 @@ function decrypt(
   key: Uint8Array,
   dst?: Uint8Array,
 ): Uint8Array | Uint8ArrayList {
-  if (ciphertext.byteLength < NODE_FROM_BYTES) return defaultCrypto.chaCha20Poly1305Decrypt(ciphertext, nonce, ad, key, dst);
+  if (ciphertext.byteLength < NODE_FROM_BYTES)
+    return defaultCrypto.chaCha20Poly1305Decrypt(ciphertext, nonce, ad, key, dst);
   const sealed = ciphertext.subarray();
   const length = sealed.byteLength - TAG_BYTES;
   const decipher = createDecipheriv(CIPHER, keyOf(key), nonce, { authTagLength: TAG_BYTES });

@@ -105,14 +105,20 @@ function takeFrames(bytes: Buffer, secured: Secured): Buffer {
 }
 
 function isRaw(stream: object): stream is Raw {
-  const hasQueues = hasQueue(stream, 'readBuffer') && hasQueue(stream, 'writeBuffer') && has(stream, 'writeStatus', 'string');
+  const hasQueues =
+    hasQueue(stream, 'readBuffer') && hasQueue(stream, 'writeBuffer') && has(stream, 'writeStatus', 'string');
   return hasQueues && has(stream, 'onData', 'function') && has(Reflect.get(stream, 'socket'), 'write', 'function');
 }
 
 function isSecured(stream: object): stream is Secured {
   const handshake: unknown = Reflect.get(stream, 'handshake');
   const isCipher = has(handshake, 'encrypt', 'function') && has(handshake, 'decrypt', 'function');
-  return isCipher && has(stream, 'onData', 'function') && has(stream, 'sendData', 'function') && hasQueue(Reflect.get(stream, 'decoder'), 'buffer');
+  return (
+    isCipher &&
+    has(stream, 'onData', 'function') &&
+    has(stream, 'sendData', 'function') &&
+    hasQueue(Reflect.get(stream, 'decoder'), 'buffer')
+  );
 }
 
 function hasQueue(value: unknown, name: string): boolean {

@@ -18,9 +18,15 @@ export interface DoorParts {
 }
 
 /** To a device that knocks at a closed door it is as if there never was one: the protocol is not known. @returns how to close it. */
-export async function openDoor({ node, links, self, mdns, log }: DoorParts, offer: Offer, desk: PairingDesk): Promise<() => Promise<void>> {
+export async function openDoor(
+  { node, links, self, mdns, log }: DoorParts,
+  offer: Offer,
+  desk: PairingDesk,
+): Promise<() => Promise<void>> {
   const side = { self, desk, log, hold: links.extendDeadline.bind(links) };
-  await node.handle(PAIRING_PROTOCOL, (stream, connection) => servePairing(stream, connection, side), { maxInboundStreams: 1 });
+  await node.handle(PAIRING_PROTOCOL, (stream, connection) => servePairing(stream, connection, side), {
+    maxInboundStreams: 1,
+  });
   const announcement = mdns ? announce(offer, () => node.getMultiaddrs().map(String), log) : undefined;
   return async () => {
     announcement?.stop();

@@ -14,9 +14,17 @@ import { hostOf } from './addresses.ts';
  * @param bound The addresses that libp2p's listeners report.
  */
 export function listeningAddresses(listen: readonly string[], bound: readonly Multiaddr[]): Multiaddr[] {
-  const loopbackPorts = bound.flatMap((address) => /^\/ip4\/127\.0\.0\.1\/tcp\/(\d+)$/.exec(address.toString())?.[1] ?? []);
-  const wildcardPorts = loopbackPorts.filter((port) => listen.includes(`/ip4/0.0.0.0/tcp/${port}`) || listen.includes('/ip4/0.0.0.0/tcp/0'));
-  const linkLocal = wildcardPorts.flatMap((port) => ownIps().filter((ip) => ip.startsWith('169.254.')).map((ip) => multiaddr(`/ip4/${ip}/tcp/${port}`)));
+  const loopbackPorts = bound.flatMap(
+    (address) => /^\/ip4\/127\.0\.0\.1\/tcp\/(\d+)$/.exec(address.toString())?.[1] ?? [],
+  );
+  const wildcardPorts = loopbackPorts.filter(
+    (port) => listen.includes(`/ip4/0.0.0.0/tcp/${port}`) || listen.includes('/ip4/0.0.0.0/tcp/0'),
+  );
+  const linkLocal = wildcardPorts.flatMap((port) =>
+    ownIps()
+      .filter((ip) => ip.startsWith('169.254.'))
+      .map((ip) => multiaddr(`/ip4/${ip}/tcp/${port}`)),
+  );
   const redundant = wildcardPorts.map((port) => `/ip6/::1/tcp/${port}`);
   return [...bound.filter((address) => !redundant.includes(address.toString())), ...linkLocal];
 }

@@ -47,7 +47,11 @@ export interface MemberSide {
 }
 
 /** Runs the member's side of one conversation. */
-export async function servePairing(stream: Stream, connection: Connection, { self, desk, log, hold }: MemberSide): Promise<void> {
+export async function servePairing(
+  stream: Stream,
+  connection: Connection,
+  { self, desk, log, hold }: MemberSide,
+): Promise<void> {
   const joiner = connection.remotePeer.toString();
   const frames = new FrameStream(stream, PAIRING_FRAME_BYTES_MAX);
   const side = new PairingMember({ joiner, member: self, nonce: randomBytes(NONCE_BYTES) });
@@ -106,7 +110,11 @@ export async function askToBeLetIn(request: PairingRequest): Promise<PairingEnd>
   let connection: Connection | undefined;
   try {
     const soon = AbortSignal.any([signal, AbortSignal.timeout(EXCHANGE_MS)]);
-    connection = await dialFirst(memberMultiaddrs(neighbour.member, neighbour.addresses), node.services.addresses.dial, soon);
+    connection = await dialFirst(
+      memberMultiaddrs(neighbour.member, neighbour.addresses),
+      node.services.addresses.dial,
+      soon,
+    );
     const stream = await connection.newStream(PAIRING_PROTOCOL, { signal: soon });
     return await converse(new FrameStream(stream, PAIRING_FRAME_BYTES_MAX), request);
   } catch (error) {
@@ -117,8 +125,14 @@ export async function askToBeLetIn(request: PairingRequest): Promise<PairingEnd>
   }
 }
 
-async function converse(frames: FrameStream, { identity, neighbour, asker, signal, onCompare }: PairingRequest): Promise<PairingEnd> {
-  const side = new PairingJoiner({ joiner: identity.peerId, member: neighbour.member, nonce: randomBytes(NONCE_BYTES) }, asker);
+async function converse(
+  frames: FrameStream,
+  { identity, neighbour, asker, signal, onCompare }: PairingRequest,
+): Promise<PairingEnd> {
+  const side = new PairingJoiner(
+    { joiner: identity.peerId, member: neighbour.member, nonce: randomBytes(NONCE_BYTES) },
+    asker,
+  );
   const next = async (withinMs: number): Promise<JoinerStep> => {
     const frame = await frames.read(AbortSignal.any([signal, AbortSignal.timeout(withinMs)]));
     return frame === undefined ? { kind: 'broken' } : side.take(frame);

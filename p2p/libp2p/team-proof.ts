@@ -36,7 +36,9 @@ export interface Step {
 
 /** A secret that only members of the team know. */
 export function teamSecret({ id, nonce }: Pick<Team, 'id' | 'nonce'>): Uint8Array {
-  return createHash('sha256').update(new ByteWriter().text('ringleaf team secret 1').text(id).bytes(nonce).finish()).digest();
+  return createHash('sha256')
+    .update(new ByteWriter().text('ringleaf team secret 1').text(id).bytes(nonce).finish())
+    .digest();
 }
 
 /** One side of one lane. */
@@ -89,7 +91,13 @@ export class TeamProof {
     const { dialler, listener } = this.#ends;
     const theirs = this.#theirs ?? new Uint8Array(0);
     const [first, second] = this.#side === 'dialler' ? [this.#nonce, theirs] : [theirs, this.#nonce];
-    const said = new ByteWriter().text('ringleaf team proof 1').text(by).text(dialler).text(listener).bytes(first).bytes(second);
+    const said = new ByteWriter()
+      .text('ringleaf team proof 1')
+      .text(by)
+      .text(dialler)
+      .text(listener)
+      .bytes(first)
+      .bytes(second);
     return createHmac('sha256', this.#secret).update(said.finish()).digest();
   }
 }

@@ -25,14 +25,19 @@ export interface Informant {
   readonly addressesOf: (member: MemberId) => readonly string[];
 }
 
-export async function tellWhereabouts(stream: Stream, connection: Connection, { teamId, addressesOf }: Informant): Promise<void> {
+export async function tellWhereabouts(
+  stream: Stream,
+  connection: Connection,
+  { teamId, addressesOf }: Informant,
+): Promise<void> {
   const frames = new FrameStream(stream, JOIN_PROOF_BYTES + MEMBER_BYTES_MAX);
   const nonce = randomBytes(JOIN_NONCE_BYTES);
   frames.send(nonce);
   const request = await frames.read(AbortSignal.timeout(ANSWER_TIMEOUT_MS));
   const member = Buffer.from(request?.subarray(JOIN_PROOF_BYTES) ?? []).toString('utf8');
   const transcript = { teamId, joiner: connection.remotePeer.toString(), inviter: member, nonce };
-  const mayKnow = request !== undefined && isJoinProof(request.subarray(0, JOIN_PROOF_BYTES), Buffer.from(teamId), transcript);
+  const mayKnow =
+    request !== undefined && isJoinProof(request.subarray(0, JOIN_PROOF_BYTES), Buffer.from(teamId), transcript);
   const addresses = mayKnow ? addressesOf(member) : [];
   frames.send(Buffer.from(addresses.slice(0, ADDRESSES_TOLD_MAX).join(SEPARATOR)));
 }
@@ -44,7 +49,11 @@ export interface Question {
 }
 
 /** @throws when the other side does not say. */
-export async function askWhereabouts(connection: Connection, { teamId, self, member }: Question, signal: AbortSignal): Promise<readonly string[]> {
+export async function askWhereabouts(
+  connection: Connection,
+  { teamId, self, member }: Question,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
   const stream = await connection.newStream(WHEREABOUTS_PROTOCOL, { signal });
   const frames = new FrameStream(stream, ADDRESSES_TOLD_MAX * (ADDRESS_BYTES_MAX + SEPARATOR.length));
   const nonce = await frames.read(signal);

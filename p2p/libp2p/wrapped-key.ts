@@ -74,7 +74,8 @@ export function readWrapped(bytes: Uint8Array): WrappedKey | undefined {
   const { byteLength } = bytes;
   if (!isWrapped(bytes) || byteLength < SAYS_AT + CHECK_BYTES || byteLength > WRAPPED_BYTES_MAX) return undefined;
   const said = bytes.subarray(0, byteLength - CHECK_BYTES);
-  if (!checkOf(said).equals(bytes.subarray(byteLength - CHECK_BYTES)) || said[MAGIC.length] !== VERSION) return undefined;
+  if (!checkOf(said).equals(bytes.subarray(byteLength - CHECK_BYTES)) || said[MAGIC.length] !== VERSION)
+    return undefined;
   if (said[BY_AT] === BY_PASSPHRASE) return ofPassphrase(said);
   return said[BY_AT] === BY_KEYCHAIN ? ofKeychain(said) : undefined;
 }
@@ -87,8 +88,10 @@ export async function passphraseLock(passphrase: string, cost: ScryptCost = COST
 
 /** @param sealed What the keychain made of `secret`. */
 export function keychainLock(secret: Uint8Array, sealed: Uint8Array): KeyLock {
-  if (secret.byteLength !== KEYCHAIN_SECRET_BYTES) throw new RangeError('the secret of a keychain is of another length');
-  if (sealed.byteLength === 0 || sealed.byteLength > KEYCHAIN_SEALED_BYTES_MAX) throw new RangeError('what the keychain sealed is of no such length');
+  if (secret.byteLength !== KEYCHAIN_SECRET_BYTES)
+    throw new RangeError('the secret of a keychain is of another length');
+  if (sealed.byteLength === 0 || sealed.byteLength > KEYCHAIN_SEALED_BYTES_MAX)
+    throw new RangeError('what the keychain sealed is of no such length');
   const length = Buffer.alloc(2);
   length.writeUInt16BE(sealed.byteLength);
   return lockOf('keychain', secret, Buffer.concat([MAGIC, Buffer.from([VERSION, BY_KEYCHAIN]), length, sealed]));
@@ -97,7 +100,8 @@ export function keychainLock(secret: Uint8Array, sealed: Uint8Array): KeyLock {
 function ofPassphrase(said: Uint8Array): WrappedKey | undefined {
   const nonceAt = SALT_AT + SALT_BYTES;
   const [log2N = 0, r = 0, p = 0] = said.subarray(SAYS_AT, SALT_AT);
-  const isWithin = log2N >= LOG2_N_MIN && log2N <= COST_MAX.log2N && r >= 1 && r <= COST_MAX.r && p >= 1 && p <= COST_MAX.p;
+  const isWithin =
+    log2N >= LOG2_N_MIN && log2N <= COST_MAX.log2N && r >= 1 && r <= COST_MAX.r && p >= 1 && p <= COST_MAX.p;
   if (!isWithin || !hasRoom(said, nonceAt)) return undefined;
   const cost = { log2N, r, p };
   const salt = Buffer.from(said.subarray(SALT_AT, nonceAt));
@@ -119,7 +123,10 @@ function ofKeychain(said: Uint8Array): WrappedKey | undefined {
   return {
     by: 'keychain',
     sealed,
-    open: (secret) => (secret.byteLength === KEYCHAIN_SECRET_BYTES ? opened(said, nonceAt, secret, () => keychainLock(secret, sealed)) : { outcome: 'wrong' }),
+    open: (secret) =>
+      secret.byteLength === KEYCHAIN_SECRET_BYTES
+        ? opened(said, nonceAt, secret, () => keychainLock(secret, sealed))
+        : { outcome: 'wrong' },
   };
 }
 

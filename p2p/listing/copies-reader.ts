@@ -46,7 +46,12 @@ export class CopiesReader {
   }
 
   /** From the first who answers; the next is asked when one fails, takes long, or has given its copy away. */
-  #fetch(ref: KeyRef, holders: readonly MemberId[], timeoutMs: number, done: (object: KeyObject | undefined) => void): void {
+  #fetch(
+    ref: KeyRef,
+    holders: readonly MemberId[],
+    timeoutMs: number,
+    done: (object: KeyObject | undefined) => void,
+  ): void {
     const requestIds: number[] = [];
     const timers: ReturnType<Kernel['after']>[] = [];
     let asked = 0;
@@ -82,7 +87,9 @@ export class CopiesReader {
 
   #ask(ref: KeyRef, holder: MemberId, done: (object: KeyObject | undefined) => void): number | undefined {
     if (holder === this.#team.self) {
-      this.#replicas.readHere(ref, (held) => done(typeof held === 'string' ? undefined : (held?.object ?? EMPTY_OBJECT)));
+      this.#replicas.readHere(ref, (held) =>
+        done(typeof held === 'string' ? undefined : (held?.object ?? EMPTY_OBJECT)),
+      );
       return undefined;
     }
     const message = { kind: 'read', bucket: ref.bucket, key: ref.key, digest: false, asPrimary: false } as const;

@@ -64,7 +64,10 @@ function mostHelpful(gains: ReadonlyMap<MemberId, number>): MemberId | undefined
   return best;
 }
 
-function helpersOf({ primaries, fallbacks, lacking }: Slot, canAsk: (member: MemberId) => boolean): readonly MemberId[] {
+function helpersOf(
+  { primaries, fallbacks, lacking }: Slot,
+  canAsk: (member: MemberId) => boolean,
+): readonly MemberId[] {
   if (lacking <= 0) return [];
   const able = primaries.filter(canAsk);
   return able.length >= lacking ? able : [...able, ...fallbacks.filter(canAsk).slice(0, lacking - able.length)];

@@ -53,7 +53,11 @@ export class CoveragePlan {
 
   /** Members to ask though they may be away: nobody else keeps some of the partitions. */
   doubtful(): readonly MemberId[] {
-    const slots = this.#places.map((place) => ({ ...place, fallbacks: [], lacking: Number(!this.#hasPrimary(place, (stream) => stream.state !== 'failed')) }));
+    const slots = this.#places.map((place) => ({
+      ...place,
+      fallbacks: [],
+      lacking: Number(!this.#hasPrimary(place, (stream) => stream.state !== 'failed')),
+    }));
     return extendCover(slots, (member) => !this.#streams.has(member) && this.#team.liveness(member) === 'suspect');
   }
 
@@ -61,19 +65,26 @@ export class CoveragePlan {
   needsLate(): boolean {
     const isLate = (stream: RangeStream): boolean => stream.state === 'asking' && stream.isLate;
     if (![...this.#streams.values()].some(isLate)) return false;
-    const lacks = (place: Place): boolean => this.#count(place, place.needed) < place.needed || !this.#hasPrimary(place, ({ state }) => state === 'heard');
+    const lacks = (place: Place): boolean =>
+      this.#count(place, place.needed) < place.needed || !this.#hasPrimary(place, ({ state }) => state === 'heard');
     return this.#places.some((place) => lacks(place) && this.#hasPrimary(place, isLate));
   }
 
   /** Is an owner of some partition not there? */
   hasAbsentOwner(): boolean {
-    const absent = new Set(this.#team.placement.members.map(({ member }) => member).filter((member) => this.#team.liveness(member) !== 'alive'));
+    const absent = new Set(
+      this.#team.placement.members
+        .map(({ member }) => member)
+        .filter((member) => this.#team.liveness(member) !== 'alive'),
+    );
     return absent.size > 0 && this.#places.some(({ primaries }) => primaries.some((member) => absent.has(member)));
   }
 
   /** Did fewer owners than a read needs answer for some partition? */
   isShort(): boolean {
-    return this.#places.some(({ n, partition, primaries, needed }) => this.#answeredOf(primaries, n, partition).length < needed);
+    return this.#places.some(
+      ({ n, partition, primaries, needed }) => this.#answeredOf(primaries, n, partition).length < needed,
+    );
   }
 
   /** Owners that did not answer where they are so many that they may have acknowledged a write alone. */
@@ -82,7 +93,9 @@ export class CoveragePlan {
     for (const { n, partition, primaries, needed, w } of this.#places) {
       const answered = this.#answeredOf(primaries, n, partition);
       const silent = primaries.filter((member) => !answered.includes(member));
-      const isShort = answered.length < needed || (w !== undefined && mayHaveAlone(this.#team, { n: copiesOf({ n }), w }, primaries, silent));
+      const isShort =
+        answered.length < needed ||
+        (w !== undefined && mayHaveAlone(this.#team, { n: copiesOf({ n }), w }, primaries, silent));
       if (isShort) for (const member of silent) away.add(member);
     }
     return [...away];
@@ -115,7 +128,8 @@ export class CoveragePlan {
       const needed = Math.max(...reads.map((r) => quorumSize(r, primaries.length)));
       // Whoever asks for one answer gets what that one has.
       const w = needed === 1 ? undefined : acknowledging;
-      const wanted = w === undefined ? needed : wantsAll ? primaries.length : Math.max(needed, overlapSize(w, primaries.length));
+      const wanted =
+        w === undefined ? needed : wantsAll ? primaries.length : Math.max(needed, overlapSize(w, primaries.length));
       return { n, partition, primaries, fallbacks, needed, wanted, w };
     });
     for (const [member, count] of owned) this.#most.set(member, Math.max(count, this.#most.get(member) ?? 0));

@@ -57,7 +57,10 @@ export class Coverage {
     this.#owes = owes;
   }
 
-  list({ bucket, prefix, after, limit, withDeleted, isThorough, isHere }: ListRequest, respond: (outcome: ListOutcome) => void): void {
+  list(
+    { bucket, prefix, after, limit, withDeleted, isThorough, isHere }: ListRequest,
+    respond: (outcome: ListOutcome) => void,
+  ): void {
     const { n, reads } = this.#classOf(bucket);
     const { w } = this.#team.buckets.settings(bucket);
     const isOwn = isHere && !isThorough && this.#keepsAll(bucket);
@@ -75,13 +78,24 @@ export class Coverage {
       respond: ({ rows, next, partial, isMaybeStale, away: silent }) => {
         const isShort = isMaybeStale || (isOwn && this.#isAlone(bucket));
         const away = isOwn ? [...new Set([...silent, ...this.#absentOwners(bucket)])] : silent;
-        respond({ kind: 'listed', entries: rows.map(({ entry }) => entry), next: next?.key, partial, ...(isShort && { isMaybeStale: true }), ...(away.length > 0 && { away }) });
+        respond({
+          kind: 'listed',
+          entries: rows.map(({ entry }) => entry),
+          next: next?.key,
+          partial,
+          ...(isShort && { isMaybeStale: true }),
+          ...(away.length > 0 && { away }),
+        });
       },
     });
   }
 
   /** A key that is in conflict at one owner may be merged at another: then the key is read. */
-  conflicts({ bucket, after, limit }: ConflictsQuery, isHere: boolean, respond: (outcome: ConflictsOutcome) => void): void {
+  conflicts(
+    { bucket, after, limit }: ConflictsQuery,
+    isHere: boolean,
+    respond: (outcome: ConflictsOutcome) => void,
+  ): void {
     const isOwn = isHere && bucket !== undefined && this.#keepsAll(bucket);
     const classes = bucket === undefined ? this.#classes() : [this.#classOf(bucket)];
     this.#scan({
@@ -110,7 +124,13 @@ export class Coverage {
       const configured = this.#team.buckets.all().map(({ bucket, settings }) => ({ bucket, settings }));
       configured.sort((a, b) => compareText(a.bucket, b.bucket));
       const buckets = [...new Set([...answers.values()].flat())].sort(compareText);
-      respond({ kind: 'buckets', buckets, configured, partial: this.#unasked(answers), ...(this.#isCutOff() && { isMaybeStale: true }) });
+      respond({
+        kind: 'buckets',
+        buckets,
+        configured,
+        partial: this.#unasked(answers),
+        ...(this.#isCutOff() && { isMaybeStale: true }),
+      });
     };
     const settle = (member: MemberId, names: readonly BucketName[] | undefined): void => {
       if (!waiting.delete(member)) return;
@@ -131,11 +151,16 @@ export class Coverage {
       requestIds.push(id);
     };
     for (const member of this.#team.alivePeers()) askOn(member, []);
-    this.#kernel.query({ kind: 'buckets' }, (answer) => settle(this.#team.self, answer?.kind === 'buckets' ? answer.buckets : undefined));
+    this.#kernel.query({ kind: 'buckets' }, (answer) =>
+      settle(this.#team.self, answer?.kind === 'buckets' ? answer.buckets : undefined),
+    );
   }
 
   #scan(request: ScanRequest): void {
-    new RangeScan(this.#kernel, this.#team, request, { listingServer: this.#listingServer, read: (keys, timeoutMs, done) => this.#readAll(keys, timeoutMs, done) }).start();
+    new RangeScan(this.#kernel, this.#team, request, {
+      listingServer: this.#listingServer,
+      read: (keys, timeoutMs, done) => this.#readAll(keys, timeoutMs, done),
+    }).start();
   }
 
   /** What this device still fetches, others are asked for. */
@@ -154,7 +179,9 @@ export class Coverage {
     if (this.#fencing.isQuarantined) return true;
     const { n, r } = this.#team.buckets.settings(bucket);
     const { primaries } = this.#team.placement.preferenceList(0, n);
-    return primaries.filter((member) => this.#team.liveness(member) === 'alive').length < quorumSize(r, primaries.length);
+    return (
+      primaries.filter((member) => this.#team.liveness(member) === 'alive').length < quorumSize(r, primaries.length)
+    );
   }
 
   #classOf(bucket: BucketName): BucketClass {
@@ -164,7 +191,9 @@ export class Coverage {
 
   #classes(): readonly BucketClass[] {
     const all = [DEFAULT_SETTINGS, ...this.#team.buckets.all().map(({ settings }) => settings)];
-    return this.#team.classes().map(({ n }) => ({ n, reads: all.filter((settings) => classOf(settings.n) === n).map(({ r }) => r) }));
+    return this.#team
+      .classes()
+      .map(({ n }) => ({ n, reads: all.filter((settings) => classOf(settings.n) === n).map(({ r }) => r) }));
   }
 
   #readAll(groups: readonly DoubtfulKey[], timeoutMs: number, done: (rows: readonly Row[]) => void): void {
@@ -172,11 +201,25 @@ export class Coverage {
     for (const { row, kinds } of groups) {
       const ref = this.#team.keyRef(row.bucket, row.entry.key);
       this.#copies.read({
-        ref, kinds, timeoutMs,
+        ref,
+        kinds,
+        timeoutMs,
         done: (object, isWhole) => {
           // Where only the latest counts, rows do not tell which it is: their times are of clocks that differ.
-          const isRead = object.siblings.length > 0 && (isWhole || (this.#team.isLatestOnly(row.bucket) && showsValue(this.#team, ref, object)));
-          read.push(isRead ? { bucket: row.bucket, entry: { key: ref.key, ...summarize(visibleSiblings(this.#team, ref, object), clockHash(ref, object)) } } : this.#unread(row));
+          const isRead =
+            object.siblings.length > 0 &&
+            (isWhole || (this.#team.isLatestOnly(row.bucket) && showsValue(this.#team, ref, object)));
+          read.push(
+            isRead
+              ? {
+                  bucket: row.bucket,
+                  entry: {
+                    key: ref.key,
+                    ...summarize(visibleSiblings(this.#team, ref, object), clockHash(ref, object)),
+                  },
+                }
+              : this.#unread(row),
+          );
           if (read.length === groups.length) done(read);
         },
       });
@@ -193,12 +236,14 @@ export class Coverage {
   #isCutOff(): boolean {
     if (this.#fencing.isQuarantined) return true;
     const { self, partitions, placement } = this.#team;
-    return this.#team.classes().some((scope) => Array.from({ length: partitions }, (_, partition) => partition).some((partition) => {
-      const { primaries } = placement.preferenceList(partition, copiesOf(scope));
-      if (!primaries.includes(self) || !this.#owes(scope, partition)) return false;
-      const others = primaries.filter((member) => member !== self && this.#team.liveness(member) === 'alive');
-      return others.length < quorumSize('quorum', primaries.length);
-    }));
+    return this.#team.classes().some((scope) =>
+      Array.from({ length: partitions }, (_, partition) => partition).some((partition) => {
+        const { primaries } = placement.preferenceList(partition, copiesOf(scope));
+        if (!primaries.includes(self) || !this.#owes(scope, partition)) return false;
+        const others = primaries.filter((member) => member !== self && this.#team.liveness(member) === 'alive');
+        return others.length < quorumSize('quorum', primaries.length);
+      }),
+    );
   }
 
   /** Partitions none of whose primaries answered. */

@@ -31,7 +31,13 @@ export interface RangePage {
 }
 
 export type RangeQuestion =
-  | { readonly kind: 'list'; readonly bucket: BucketName; readonly prefix: string; readonly after: string | undefined; readonly limit: number }
+  | {
+      readonly kind: 'list';
+      readonly bucket: BucketName;
+      readonly prefix: string;
+      readonly after: string | undefined;
+      readonly limit: number;
+    }
   | ({ readonly kind: 'conflicts' } & ConflictsQuery);
 
 export interface ListingServerParts {
@@ -74,7 +80,10 @@ export class ListingServer {
     this.#kernel.query(query, (answer) => {
       const isRead = answer?.kind === 'list' || answer?.kind === 'conflicts';
       if (!isRead) return done({ rows: [], isMore: false, answersFor: [] });
-      const read = answer.kind === 'list' ? answer.entries.map((entry) => ({ bucket: question.bucket ?? '', entry })) : answer.entries;
+      const read =
+        answer.kind === 'list'
+          ? answer.entries.map((entry) => ({ bucket: question.bucket ?? '', entry }))
+          : answer.entries;
       const rows = fitting(read.slice(0, question.limit));
       done({ rows, isMore: read.length > rows.length, answersFor: this.#answersFor(question.bucket, view) });
     });
@@ -84,14 +93,18 @@ export class ListingServer {
   buckets({ id, after }: MessageOf<'buckets'>, answer: Answer): void {
     this.#kernel.query({ kind: 'buckets' }, (found) => {
       if (found?.kind !== 'buckets') return answer();
-      const rest = found.buckets.filter((bucket) => after === undefined || compareText(bucket, after) > 0).sort(compareText);
+      const rest = found.buckets
+        .filter((bucket) => after === undefined || compareText(bucket, after) > 0)
+        .sort(compareText);
       answer({ kind: 'buckets-reply', id, buckets: rest.slice(0, PAGE_MAX), isMore: rest.length > PAGE_MAX });
     });
   }
 
   #answersFor(bucket: BucketName | undefined, view: Uint8Array): AnswersFor | undefined {
-    if (this.#team.departed !== undefined || (this.#on.isSettled() && bytesEqual(view, this.#team.placementHash()))) return undefined;
-    const scopes = bucket === undefined ? this.#team.classes() : [{ n: classOf(this.#team.buckets.settings(bucket).n), bucket }];
+    if (this.#team.departed !== undefined || (this.#on.isSettled() && bytesEqual(view, this.#team.placementHash())))
+      return undefined;
+    const scopes =
+      bucket === undefined ? this.#team.classes() : [{ n: classOf(this.#team.buckets.settings(bucket).n), bucket }];
     return scopes.map((scope) => ({ n: scope.n, partitions: this.#bitsOf(scope) }));
   }
 
@@ -99,7 +112,8 @@ export class ListingServer {
     const { partitions } = this.#team;
     const bits = new Uint8Array(Math.ceil(partitions / 8));
     for (let partition = 0; partition < partitions; partition += 1) {
-      const isGood = this.#team.isOwner(this.#team.self, partition, copiesOf(scope)) && !this.#on.owes(scope, partition);
+      const isGood =
+        this.#team.isOwner(this.#team.self, partition, copiesOf(scope)) && !this.#on.owes(scope, partition);
       if (isGood) bits[partition >> 3] = (bits[partition >> 3] ?? 0) | (1 << (partition & 7));
     }
     return bits;

@@ -119,7 +119,9 @@ export class RangeScan {
     this.#begin(this.#team.self, false);
     // Any fallback may hold writes from while owners are away.
     const others = this.#team.alivePeers();
-    const asksAll = this.#request.isThorough || (!this.#request.isOwn && others.length <= ASKED_ALL_MAX && this.#cover.hasAbsentOwner());
+    const asksAll =
+      this.#request.isThorough ||
+      (!this.#request.isOwn && others.length <= ASKED_ALL_MAX && this.#cover.hasAbsentOwner());
     if (asksAll) for (const member of others) this.#begin(member, false);
     this.#evaluate();
   }
@@ -146,7 +148,8 @@ export class RangeScan {
     }
     const id = this.#kernel.request(stream.member, 'quorum', { ...question, view }, (reply) => {
       this.#requestIds.delete(id);
-      if (reply?.kind === 'list-reply') done({ ...reply, rows: reply.entries.map((entry) => ({ bucket: question.bucket ?? '', entry })) });
+      if (reply?.kind === 'list-reply')
+        done({ ...reply, rows: reply.entries.map((entry) => ({ bucket: question.bucket ?? '', entry })) });
       else if (reply?.kind === 'conflicts-reply') done({ ...reply, rows: reply.entries });
       else done(undefined);
     });
@@ -189,7 +192,10 @@ export class RangeScan {
       for (const member of this.#cover.doubtful()) this.#begin(member, true);
     }
     // A stand-in may be the only one to hold a key: where none is to be missed, it is waited for as well.
-    const isAwaited = [...this.#streams.values()].some(({ state, isLate }) => state === 'asking' && (!isLate || this.#request.isThorough)) || this.#cover.needsLate();
+    const isAwaited =
+      [...this.#streams.values()].some(
+        ({ state, isLate }) => state === 'asking' && (!isLate || this.#request.isThorough),
+      ) || this.#cover.needsLate();
     if (this.#isOver || !isAwaited) this.#settle();
   }
 
@@ -201,11 +207,16 @@ export class RangeScan {
     const doubtful: DoubtfulKey[] = [];
     let looked = 0;
     for (const group of groups) {
-      if (this.#shown.length + taken.length + doubtful.length >= this.#request.limit || this.#reads + doubtful.length >= READS_MAX) break;
+      if (
+        this.#shown.length + taken.length + doubtful.length >= this.#request.limit ||
+        this.#reads + doubtful.length >= READS_MAX
+      )
+        break;
       looked += 1;
       const newest = newestOf(group.rows);
       const kinds = this.#kindsOf(group);
-      if (kinds.length > 1 || this.#request.isOpen(newest)) doubtful.push({ row: this.#likelyRow(group) ?? newest, kinds });
+      if (kinds.length > 1 || this.#request.isOpen(newest))
+        doubtful.push({ row: this.#likelyRow(group) ?? newest, kinds });
       else if (this.#request.isWanted(newest)) taken.push(newest);
     }
     const isEnd = looked === groups.length && frontier === undefined;
@@ -228,7 +239,12 @@ export class RangeScan {
     }
     this.#settled = through ?? this.#settled;
     if (through !== undefined) for (const stream of this.#streams.values()) stream.dropThrough(through);
-    if (this.#shown.length >= this.#request.limit || this.#rounds >= ROUNDS_MAX || this.#reads >= READS_MAX || this.#isOver) {
+    if (
+      this.#shown.length >= this.#request.limit ||
+      this.#rounds >= ROUNDS_MAX ||
+      this.#reads >= READS_MAX ||
+      this.#isOver
+    ) {
       this.#finish(this.#settled);
       return;
     }
@@ -242,7 +258,8 @@ export class RangeScan {
     const target = this.#target();
     for (const stream of this.#streams.values()) {
       if (stream.state !== 'heard' || !stream.isOpen) continue;
-      if (stream.rows.length < this.#cover.share(stream.member) * target || stream.rows.length === 0) this.#ask(stream, target);
+      if (stream.rows.length < this.#cover.share(stream.member) * target || stream.rows.length === 0)
+        this.#ask(stream, target);
     }
   }
 
@@ -265,7 +282,10 @@ export class RangeScan {
   }
 
   #groups(frontier: RowName | undefined): readonly Group[] {
-    const groups = new Map<string, { readonly name: RowName; readonly rows: { readonly member: MemberId; readonly row: Row }[] }>();
+    const groups = new Map<
+      string,
+      { readonly name: RowName; readonly rows: { readonly member: MemberId; readonly row: Row }[] }
+    >();
     for (const { member, rows } of this.#streams.values()) {
       for (const row of rows) {
         const name = nameOf(row);
@@ -294,7 +314,12 @@ export class RangeScan {
       if (known === undefined) kinds.push({ hash, holders: [member] });
       else known.holders.push(member);
     }
-    const lacking = this.#request.mustBeAtAll ? this.#lackingIt(name, rows.map(({ member }) => member)) : [];
+    const lacking = this.#request.mustBeAtAll
+      ? this.#lackingIt(
+          name,
+          rows.map(({ member }) => member),
+        )
+      : [];
     return [...kinds.map(({ holders }) => holders), ...lacking.map((member) => [member])];
   }
 
@@ -306,14 +331,25 @@ export class RangeScan {
 
   #read(keys: readonly DoubtfulKey[], done: (rows: readonly Row[]) => void): void {
     if (keys.length === 0) done([]);
-    else this.#parts.read(keys, Math.min(this.#kernel.config.requestTimeoutMs / 2, this.#deadlineMs - this.#kernel.now.nowMs), done);
+    else
+      this.#parts.read(
+        keys,
+        Math.min(this.#kernel.config.requestTimeoutMs / 2, this.#deadlineMs - this.#kernel.now.nowMs),
+        done,
+      );
   }
 
   #finish(next: RowName | undefined): void {
     this.#isDone = true;
     for (const timer of this.#timers) this.#kernel.timers.cancel(timer);
     for (const id of this.#requestIds) this.#kernel.forget(id);
-    this.#request.respond({ rows: this.#shown, next, partial: this.#cover.partial(), isMaybeStale: this.#cover.isShort(), away: this.#cover.away() });
+    this.#request.respond({
+      rows: this.#shown,
+      next,
+      partial: this.#cover.partial(),
+      isMaybeStale: this.#cover.isShort(),
+      away: this.#cover.away(),
+    });
   }
 
   #after(delayMs: number, run: () => void): ReturnType<Kernel['after']> {

@@ -25,7 +25,13 @@ export function admitMember(team: Team, signer: Signer, member: MemberId, at: nu
 }
 
 /** @param at Wall ms; not before any admission by `member` that is to go on counting. */
-export function removeMember(team: Team, signer: Signer, member: MemberId, at: number, known?: KnownAdmissions): Removal {
+export function removeMember(
+  team: Team,
+  signer: Signer,
+  member: MemberId,
+  at: number,
+  known?: KnownAdmissions,
+): Removal {
   const signature = signer.sign(removalBody(team, member, at, known));
   return { by: signer.member, at, signature, ...(known && { known }) };
 }
@@ -69,9 +75,16 @@ export function outlivesRemoval(member: MemberId, admission: Admission, removal:
 }
 
 /** Leaving is one's own to say, and is another thing: nobody removes itself. */
-function isRemoval(team: Team, member: MemberId, removal: Removal, isKnown: (member: MemberId) => boolean, signer: Signer): boolean {
+function isRemoval(
+  team: Team,
+  member: MemberId,
+  removal: Removal,
+  isKnown: (member: MemberId) => boolean,
+  signer: Signer,
+): boolean {
   const { by, at, known, signature } = removal;
-  if (by === member || !isKnown(by) || !signer.verify(by, removalBody(team, member, at, known), signature)) return false;
+  if (by === member || !isKnown(by) || !signer.verify(by, removalBody(team, member, at, known), signature))
+    return false;
   const ends = { signer: by, founder: team.founder, removed: member };
   return known === undefined || isPathPast(known, ends, (who, admission) => isSignedIn(team, who, admission, signer));
 }
@@ -81,6 +94,10 @@ function admissionBody(team: Team, member: MemberId, at: number): Uint8Array {
 }
 
 function removalBody(team: Team, member: MemberId, at: number, known: KnownAdmissions | undefined): Uint8Array {
-  const writer = new ByteWriter().text(known === undefined ? 'ringleaf-removal-1' : 'ringleaf-removal-2').text(team.id).text(member).f64(at);
+  const writer = new ByteWriter()
+    .text(known === undefined ? 'ringleaf-removal-1' : 'ringleaf-removal-2')
+    .text(team.id)
+    .text(member)
+    .f64(at);
   return (known === undefined ? writer : writeKnown(writer, known)).finish();
 }

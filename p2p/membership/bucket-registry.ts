@@ -62,14 +62,20 @@ export class BucketRegistry {
   /** The smallest `n` in use: with that many members away, some bucket may miss a key. */
   narrowestN(): number {
     let narrowest = 3;
-    for (const { settings } of this.#records.values()) if (settings.n !== 'all') narrowest = Math.min(narrowest, settings.n);
+    for (const { settings } of this.#records.values())
+      if (settings.n !== 'all') narrowest = Math.min(narrowest, settings.n);
     return narrowest;
   }
 
   /** True when the record is news: `get` then has what to keep. */
   merge(record: BucketRecord): boolean {
     const known = this.#records.get(record.bucket);
-    const merged = known === undefined ? record : isNewer(record, known) ? withMergingOf(known, record) : withMergingOf(record, known);
+    const merged =
+      known === undefined
+        ? record
+        : isNewer(record, known)
+          ? withMergingOf(known, record)
+          : withMergingOf(record, known);
     if (merged === known || (known === undefined && this.#records.size >= BUCKETS_MAX)) return false;
     this.#records.set(record.bucket, merged);
     this.revision += 1;
@@ -81,7 +87,9 @@ export class BucketRegistry {
    * or sets anywhere wins over them. `undefined` where there are settings, or no room.
    */
   adoption(bucket: BucketName, settings: BucketSettings, by: MemberId): BucketRecord | undefined {
-    return this.#records.has(bucket) || this.#records.size >= BUCKETS_MAX ? undefined : { bucket, version: 0, by, settings };
+    return this.#records.has(bucket) || this.#records.size >= BUCKETS_MAX
+      ? undefined
+      : { bucket, version: 0, by, settings };
   }
 
   /** A record that `merge` takes for a change. `undefined` when there is no room for more, or somebody used up the versions of this one. */
@@ -125,7 +133,8 @@ function isNewer(a: BucketRecord, b: BucketRecord): boolean {
 
 /** `later`, with the setting that its writer did not know. */
 function withMergingOf(earlier: BucketRecord, later: BucketRecord): BucketRecord {
-  const isLost = later.version === earlier.version + 1 && earlier.settings.merging === 'auto' && later.settings.merging !== 'auto';
+  const isLost =
+    later.version === earlier.version + 1 && earlier.settings.merging === 'auto' && later.settings.merging !== 'auto';
   if (!isLost) return later;
   const settings: BucketSettings = { ...later.settings, merging: 'auto' };
   return settingsText(settings) === settingsText(earlier.settings) ? later : { ...later, settings };
@@ -136,7 +145,16 @@ function settingsText(settings: BucketSettings): string {
   return JSON.stringify(fieldsOf(settings));
 }
 
-function fieldsOf({ n, r, w, sloppy, resolution, historyVersions, historyDays, merging }: BucketSettings): BucketSettings {
+function fieldsOf({
+  n,
+  r,
+  w,
+  sloppy,
+  resolution,
+  historyVersions,
+  historyDays,
+  merging,
+}: BucketSettings): BucketSettings {
   return { n, r, w, sloppy, resolution, historyVersions, historyDays, ...(merging === 'auto' && { merging }) };
 }
 
@@ -153,7 +171,9 @@ function parseSettings(text: string): BucketSettings {
 
 export function isSettings(value: unknown): value is BucketSettings {
   if (typeof value !== 'object' || value === null) return false;
-  const { n, r, w, sloppy, resolution, historyVersions, historyDays } = value as Partial<Record<keyof BucketSettings, unknown>>;
+  const { n, r, w, sloppy, resolution, historyVersions, historyDays } = value as Partial<
+    Record<keyof BucketSettings, unknown>
+  >;
   return (
     (n === 'all' || isCount(n)) &&
     isQuorum(r) &&

@@ -4,7 +4,12 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { MemberId } from '../types.ts';
 
 /** @param from Whose they are: it is traced which of them were rejected. */
-export function decodeEach<T>(kernel: Kernel, from: MemberId, parts: readonly Uint8Array[], decode: (bytes: Uint8Array) => T): readonly T[] {
+export function decodeEach<T>(
+  kernel: Kernel,
+  from: MemberId,
+  parts: readonly Uint8Array[],
+  decode: (bytes: Uint8Array) => T,
+): readonly T[] {
   return parts.flatMap((bytes) => {
     try {
       return [decode(bytes)];

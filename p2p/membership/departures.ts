@@ -55,7 +55,8 @@ export class Departures {
   leave(force: boolean): Outcome {
     if (this.#team.departed !== undefined) return outOfTeam(this.#team.departed);
     if (!force && !this.hasHeirs) {
-      const message = 'No member stays that could take over what this device keeps. Leaving by force keeps it in this device\'s data folder only.';
+      const message =
+        "No member stays that could take over what this device keeps. Leaving by force keeps it in this device's data folder only.";
       return { kind: 'bad-request', code: 'BAD_REQUEST', message };
     }
     if (force) this.#depart();
@@ -75,11 +76,13 @@ export class Departures {
     lostStores.expectRemoval();
     const make = (): DurableChange | undefined => {
       const [known, record] = [roster.get(member), roster.removal(member, now.wallMs)];
-      return record && {
-        ...this.#on.rowOf(record),
-        isCurrent: () => roster.get(member) === known,
-        tell: () => this.#on.changed(roster.offer([record])),
-      };
+      return (
+        record && {
+          ...this.#on.rowOf(record),
+          isCurrent: () => roster.get(member) === known,
+          tell: () => this.#on.changed(roster.offer([record])),
+        }
+      );
     };
     this.#on.change(make, (failure) => respond(failure ?? { kind: 'removed', member }));
   }
@@ -89,7 +92,11 @@ export class Departures {
     const record = this.#team.roster.get(member);
     if (record === undefined) return { kind: 'not-found', message: 'No member of the team has this id.' };
     if (member === this.#team.self) {
-      return { kind: 'bad-request', code: 'BAD_REQUEST', message: 'A device does not remove itself: it leaves the team.' };
+      return {
+        kind: 'bad-request',
+        code: 'BAD_REQUEST',
+        message: 'A device does not remove itself: it leaves the team.',
+      };
     }
     return undefined;
   }
@@ -138,7 +145,10 @@ export class Departures {
   waitingFor(): readonly MemberId[] {
     if (!this.isLeaving) return [];
     const heirs = this.hasHeirs ? this.#heirs() : [this.#first()];
-    return heirs.filter((member) => member !== this.#team.self && (this.#team.liveness(member) !== 'alive' || this.lacking.includes(member)));
+    return heirs.filter(
+      (member) =>
+        member !== this.#team.self && (this.#team.liveness(member) !== 'alive' || this.lacking.includes(member)),
+    );
   }
 
   /** Lets a removed member know, for it hears of nothing else any more; and whoever missed the farewell of this one. */
@@ -172,14 +182,17 @@ export class Departures {
   }
 
   #heirs(): readonly MemberId[] {
-    return this.#team.peers().filter((member) => ['joining', 'up'].includes(this.#team.roster.get(member)?.status ?? ''));
+    return this.#team
+      .peers()
+      .filter((member) => ['joining', 'up'].includes(this.#team.roster.get(member)?.status ?? ''));
   }
 }
 
 /** The refusal of whatever needs a team, in the last moments in it. */
 export const GOING: MemberRefusal = {
   kind: 'no-team',
-  message: 'This device is just leaving the team and takes no more writes. Write on another device, or try again if it does not leave.',
+  message:
+    'This device is just leaving the team and takes no more writes. Write on another device, or try again if it does not leave.',
 };
 
 /** The refusal of whatever needs a team. */

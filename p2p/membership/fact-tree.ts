@@ -87,8 +87,10 @@ export class FactTree {
   /** All facts, or those of some ranges. */
   all(ranges?: ReadonlySet<number>): readonly Fact[] {
     const facts: Fact[] = [];
-    for (const record of this.#roster.records()) if (ranges?.has(memberDigest(record).range) ?? true) facts.push(memberFact(record));
-    for (const record of this.#buckets.all()) if (ranges?.has(bucketDigest(record).range) ?? true) facts.push(bucketFact(record));
+    for (const record of this.#roster.records())
+      if (ranges?.has(memberDigest(record).range) ?? true) facts.push(memberFact(record));
+    for (const record of this.#buckets.all())
+      if (ranges?.has(bucketDigest(record).range) ?? true) facts.push(bucketFact(record));
     return facts;
   }
 

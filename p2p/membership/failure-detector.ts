@@ -151,8 +151,11 @@ export class FailureDetector {
     this.#wokeMs = nowMs;
     for (const member of this.#connected) this.#unheard.add(member);
     // Who was down before stays so, and was last heard when it was.
-    const downAfterMs = this.#config.downAfterMs * this.#stretch(Math.max(this.#silence.connectedMs, this.#silence.distantMs));
-    this.#heardMs.update((heardMs) => (nowMs - gapMs - heardMs > downAfterMs ? heardMs : Math.min(nowMs, heardMs + gapMs)));
+    const downAfterMs =
+      this.#config.downAfterMs * this.#stretch(Math.max(this.#silence.connectedMs, this.#silence.distantMs));
+    this.#heardMs.update((heardMs) =>
+      nowMs - gapMs - heardMs > downAfterMs ? heardMs : Math.min(nowMs, heardMs + gapMs),
+    );
     for (const member of this.#owed.keys()) this.#owed.set(member, { sinceMs: nowMs, isHeard: false });
     for (const [member, { heartbeat, sinceMs }] of this.#rumours) {
       this.#rumours.set(member, { heartbeat, sinceMs: Math.min(nowMs, sinceMs + gapMs) });
@@ -200,7 +203,9 @@ export class FailureDetector {
     const silenceMs = nowMs - this.#heardMs.get(slot);
     if (Number.isNaN(silenceMs)) return 'suspect';
     const marks = this.#marks.get(slot);
-    return this.isConnected(member) ? this.#nearby(member, marks, silenceMs, nowMs) : this.#away(member, marks, silenceMs, nowMs);
+    return this.isConnected(member)
+      ? this.#nearby(member, marks, silenceMs, nowMs)
+      : this.#away(member, marks, silenceMs, nowMs);
   }
 
   #nearby(member: MemberId, marks: number, silenceMs: number, nowMs: number): Liveness {

@@ -30,10 +30,13 @@ export class KeptNews {
   }
 
   #save(rows: readonly (readonly [string, Uint8Array])[]): void {
-    this.#kernel.commit(rows.map(([name, bytes]) => ({ kind: 'meta', name, bytes })), ({ ok }) => {
-      if (!ok) this.#tryAgain();
-      else for (const [name, bytes] of rows) if (this.#unsaved.get(name) === bytes) this.#unsaved.delete(name);
-    });
+    this.#kernel.commit(
+      rows.map(([name, bytes]) => ({ kind: 'meta', name, bytes })),
+      ({ ok }) => {
+        if (!ok) this.#tryAgain();
+        else for (const [name, bytes] of rows) if (this.#unsaved.get(name) === bytes) this.#unsaved.delete(name);
+      },
+    );
   }
 
   #tryAgain(): void {

@@ -10,7 +10,17 @@ import { utf8Encode } from '../bytes/utf8.ts';
 import type { Outcome, Refusal } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { chooseSeed } from '../ring/seed-choice.ts';
-import type { Admission, BucketName, Liveness, MachineId, MemberId, MemberRecord, MemberStatus, OwnStatus, Removal } from '../types.ts';
+import type {
+  Admission,
+  BucketName,
+  Liveness,
+  MachineId,
+  MemberId,
+  MemberRecord,
+  MemberStatus,
+  OwnStatus,
+  Removal,
+} from '../types.ts';
 import { signRecord } from './admission.ts';
 import type { BucketRecord } from './bucket-registry.ts';
 import { decodeBucketRecord, encodeBucketRecord } from './bucket-registry.ts';
@@ -116,9 +126,11 @@ export class LocalMember {
   /** @param remembered Meta rows of an earlier run, checked like a stranger's. */
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): void {
     const { self } = this.#team;
-    const rows = (kind: string): readonly Uint8Array[] => remembered.filter(({ name }) => name.startsWith(kind)).map(({ bytes }) => bytes);
+    const rows = (kind: string): readonly Uint8Array[] =>
+      remembered.filter(({ name }) => name.startsWith(kind)).map(({ bytes }) => bytes);
     const records = decodeEach(this.#kernel, self, rows(MEMBER_ROW), decodeRecord);
-    for (const record of decodeEach(this.#kernel, self, rows(BUCKET_ROW), decodeBucketRecord)) this.#team.buckets.merge(record);
+    for (const record of decodeEach(this.#kernel, self, rows(BUCKET_ROW), decodeBucketRecord))
+      this.#team.buckets.merge(record);
     // Records of this device that others remember say nothing of what is on its disk now.
     const own = records.find(({ member }) => member === self);
     this.#status = own?.said ?? this.#profile.firstStatus;
@@ -153,20 +165,26 @@ export class LocalMember {
   }
 
   /** @param propose Settings over those that are known. @param done Is given those that are kept, or why none are. */
-  changeBucket(bucket: BucketName, propose: () => BucketRecord | undefined, done: (kept: BucketRecord | Refusal | undefined) => void): void {
+  changeBucket(
+    bucket: BucketName,
+    propose: () => BucketRecord | undefined,
+    done: (kept: BucketRecord | Refusal | undefined) => void,
+  ): void {
     const { buckets } = this.#team;
     let kept: BucketRecord | undefined;
     const make = (): DurableChange | undefined => {
       const [known, record, row] = [buckets.get(bucket), propose(), `${BUCKET_ROW}${bucket}`];
-      return record && {
-        row,
-        bytes: encodeBucketRecord(record),
-        isCurrent: () => buckets.get(bucket) === known,
-        tell: () => {
-          kept = buckets.merge(record) ? record : undefined;
-          if (kept !== undefined) this.#news.replaced(row);
-        },
-      };
+      return (
+        record && {
+          row,
+          bytes: encodeBucketRecord(record),
+          isCurrent: () => buckets.get(bucket) === known,
+          tell: () => {
+            kept = buckets.merge(record) ? record : undefined;
+            if (kept !== undefined) this.#news.replaced(row);
+          },
+        }
+      );
     };
     this.#durable.change(make, (refusal) => done(refusal ?? kept));
   }
@@ -179,16 +197,22 @@ export class LocalMember {
   moved(listened: readonly string[]): void {
     const own = this.#team.roster.get(this.#team.self);
     const addresses = addressesToTell(listened);
-    if (own === undefined || this.#team.departed !== undefined || own.addresses.join(' ') === addresses.join(' ')) return;
+    if (own === undefined || this.#team.departed !== undefined || own.addresses.join(' ') === addresses.join(' '))
+      return;
     this.#listen = addresses;
     this.#declare(this.#status);
   }
 
   /** Says what it is called now; what it says already is not said again. */
   rename({ name, person }: Naming): Outcome {
-    if (!isFit(name, person)) return { kind: 'bad-request', code: 'BAD_REQUEST', message: 'no name of a device or of a person' };
+    if (!isFit(name, person))
+      return { kind: 'bad-request', code: 'BAD_REQUEST', message: 'no name of a device or of a person' };
     if (name === this.#profile.name && person === this.#profile.person) return { kind: 'renamed' };
-    if (this.#renamings >= RENAMINGS_A_BOOT) return { kind: 'overloaded', message: 'the name was changed too often since the start; start this member again first' };
+    if (this.#renamings >= RENAMINGS_A_BOOT)
+      return {
+        kind: 'overloaded',
+        message: 'the name was changed too often since the start; start this member again first',
+      };
     this.#renamings += 1;
     this.#profile = { ...this.#profile, name, person };
     if (this.#team.departed === undefined) this.#declare(this.#status);
@@ -203,9 +227,13 @@ export class LocalMember {
   complete(): void {
     if (this.#status !== 'joining' || this.#team.departed !== undefined || this.#isCompleting) return;
     this.#isCompleting = true;
-    this.#declareDurably('up', () => this.#status === 'joining', () => {
-      this.#isCompleting = false;
-    });
+    this.#declareDurably(
+      'up',
+      () => this.#status === 'joining',
+      () => {
+        this.#isCompleting = false;
+      },
+    );
   }
 
   get status(): MemberStatus {
@@ -279,12 +307,26 @@ export class LocalMember {
   #sign(status: OwnStatus): MemberRecord {
     const { name, person, machine, zone, weight, admission } = this.#profile;
     const known = this.#team.roster.get(this.#team.self);
-    const incarnation = Math.min(INCARNATION_MAX, Math.max((known?.incarnation ?? 0) + 1, this.#parts.firstIncarnation()));
+    const incarnation = Math.min(
+      INCARNATION_MAX,
+      Math.max((known?.incarnation ?? 0) + 1, this.#parts.firstIncarnation()),
+    );
     // Chosen once: another one would move all that this member keeps.
     const seed = known === undefined ? this.#chooseSeed() : (known.seed ?? 0);
     const given = { ...(person !== undefined && { person }), ...(seed > 0 && { seed }) };
     return signRecord(
-      { member: this.#team.self, incarnation, status, name, machine, zone, weight, ...given, addresses: this.#listen, admission },
+      {
+        member: this.#team.self,
+        incarnation,
+        status,
+        name,
+        machine,
+        zone,
+        weight,
+        ...given,
+        addresses: this.#listen,
+        admission,
+      },
       this.#team.signer,
     );
   }
@@ -309,7 +351,9 @@ export class LocalMember {
     }
     this.#team.departed = this.#standingOut();
     this.#placement.update(news.some(({ member }) => member === this.#team.self));
-    const peers = this.#team.peers().map((member) => ({ member, addresses: this.#team.roster.get(member)?.addresses ?? [] }));
+    const peers = this.#team
+      .peers()
+      .map((member) => ({ member, addresses: this.#team.roster.get(member)?.addresses ?? [] }));
     this.#kernel.emit({ kind: 'introduce', peers });
     this.#kernel.notify(() => ({ kind: 'members' }));
   }

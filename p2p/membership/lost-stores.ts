@@ -97,21 +97,34 @@ export class LostStores {
     // Who had left before handed everything over, and who was still joining had acknowledged nothing alone.
     const isTaken = (member: MemberId): boolean => {
       const record = roster.get(member);
-      return !kept.removed.has(member) && record !== undefined && record.weight > 0 && (record.said === 'up' || record.said === 'leaving');
+      return (
+        !kept.removed.has(member) &&
+        record !== undefined &&
+        record.weight > 0 &&
+        (record.said === 'up' || record.said === 'leaving')
+      );
     };
     const staying = new Set(after.members.map(({ member }) => member));
-    const begunAnew = before.members.filter(({ member }) => !staying.has(member) && !removed.has(member) && roster.get(member)?.said === 'joining');
+    const begunAnew = before.members.filter(
+      ({ member }) => !staying.has(member) && !removed.has(member) && roster.get(member)?.said === 'joining',
+    );
     const lost = [...[...removed].filter(isTaken), ...begunAnew.map(({ member }) => member)];
     if (lost.length === 0) {
       const unheard = new Set([...kept.unheard].filter((member) => staying.has(member)));
-      if (removed.size !== kept.removed.size || unheard.size < kept.unheard.size) this.#keep({ ...kept, removed, unheard });
+      if (removed.size !== kept.removed.size || unheard.size < kept.unheard.size)
+        this.#keep({ ...kept, removed, unheard });
       else this.#kept = kept;
       return;
     }
     staying.delete(this.#self);
     this.revision += 1;
     const machines = Math.max(before.machineCount, after.machineCount);
-    this.#keep({ removed, lost: new Set([...kept.lost, ...lost]), unheard: staying, machines: kept.lost.size === 0 ? machines : Math.min(kept.machines, machines) });
+    this.#keep({
+      removed,
+      lost: new Set([...kept.lost, ...lost]),
+      unheard: staying,
+      machines: kept.lost.size === 0 ? machines : Math.min(kept.machines, machines),
+    });
     this.onLost();
   }
 
@@ -124,7 +137,8 @@ export class LostStores {
 
   /** This device has all that one had for which these losses were over. @param since As above. */
   heardAll(since: number): void {
-    if (this.#kept !== undefined && since === this.revision && this.count > 0) this.#keep({ ...this.#kept, unheard: new Set() });
+    if (this.#kept !== undefined && since === this.revision && this.count > 0)
+      this.#keep({ ...this.#kept, unheard: new Set() });
   }
 
   #keep(kept: Kept): void {
@@ -149,7 +163,8 @@ function encodeKept({ removed, lost, unheard, machines }: Kept): Uint8Array {
 function decodeKept(bytes: Uint8Array): Kept {
   const reader = new ByteReader(bytes);
   const machines = reader.varint();
-  const members = (): ReadonlySet<MemberId> => new Set(Array.from({ length: reader.varint(MEMBERS_MAX) }, () => reader.text(MEMBER_BYTES_MAX)));
+  const members = (): ReadonlySet<MemberId> =>
+    new Set(Array.from({ length: reader.varint(MEMBERS_MAX) }, () => reader.text(MEMBER_BYTES_MAX)));
   const kept = { machines, removed: members(), lost: members(), unheard: members() };
   reader.end();
   return kept;

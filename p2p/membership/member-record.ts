@@ -12,8 +12,16 @@
  * section 4.2).
  */
 import {
-  ADDRESS_BYTES_MAX, INCARNATION_MAX, MACHINE_BYTES_MAX, MEMBER_BYTES_MAX, MEMBER_NAME_BYTES_MAX, PERSON_BYTES_MAX, RECORD_ADDRESSES_MAX,
-  SIGNATURE_BYTES_MAX, WEIGHT_MAX, ZONE_BYTES_MAX,
+  ADDRESS_BYTES_MAX,
+  INCARNATION_MAX,
+  MACHINE_BYTES_MAX,
+  MEMBER_BYTES_MAX,
+  MEMBER_NAME_BYTES_MAX,
+  PERSON_BYTES_MAX,
+  RECORD_ADDRESSES_MAX,
+  SIGNATURE_BYTES_MAX,
+  WEIGHT_MAX,
+  ZONE_BYTES_MAX,
 } from '../bounds.ts';
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
@@ -34,7 +42,9 @@ const SEED_MAX = 0xffff;
 export const RECORD_BYTES_MAX = 24 * 1024;
 
 /** A record before its member signs it. */
-export type UnsignedRecord = Omit<MemberRecord, 'signature' | 'said' | 'removal' | 'status'> & { readonly status: OwnStatus };
+export type UnsignedRecord = Omit<MemberRecord, 'signature' | 'said' | 'removal' | 'status'> & {
+  readonly status: OwnStatus;
+};
 
 /** The least record that says all that the two say. */
 export function mergeRecords(a: MemberRecord, b: MemberRecord): MemberRecord {
@@ -59,7 +69,11 @@ function compareSaid(a: MemberRecord, b: MemberRecord): number {
 /** One that says what it knew counts more than any that does not: who says it owes nothing to the removed member. */
 function weightierRemoval(a: Removal | undefined, b: Removal | undefined): Removal | undefined {
   if (a === undefined || b === undefined) return a ?? b;
-  const order = Number(a.known !== undefined) - Number(b.known !== undefined) || a.at - b.at || compareText(a.by, b.by) || compareBytes(a.signature, b.signature);
+  const order =
+    Number(a.known !== undefined) - Number(b.known !== undefined) ||
+    a.at - b.at ||
+    compareText(a.by, b.by) ||
+    compareBytes(a.signature, b.signature);
   return order >= 0 ? a : b;
 }
 
@@ -121,14 +135,29 @@ export function decodeRecord(bytes: Uint8Array): MemberRecord {
   if (!isWeight(weight)) throw new MalformedError('a weight is out of range');
   const seed = reader.varint(SEED_MAX);
   const addresses: string[] = [];
-  for (let left = reader.varint(RECORD_ADDRESSES_MAX); left > 0; left -= 1) addresses.push(reader.text(ADDRESS_BYTES_MAX));
+  for (let left = reader.varint(RECORD_ADDRESSES_MAX); left > 0; left -= 1)
+    addresses.push(reader.text(ADDRESS_BYTES_MAX));
   const admission = readStatement(reader);
   const person = reader.left === 0 ? undefined : reader.text(PERSON_BYTES_MAX);
   if (person !== undefined && !isPersonName(person)) throw new MalformedError('not the name of a person');
   reader.end();
   const status = removal === undefined ? said : 'removed';
   const given = { ...(person !== undefined && { person }), ...(seed > 0 && { seed }) };
-  return { member, incarnation, status, said, name, machine, zone, weight, ...given, addresses, admission, signature, removal };
+  return {
+    member,
+    incarnation,
+    status,
+    said,
+    name,
+    machine,
+    zone,
+    weight,
+    ...given,
+    addresses,
+    admission,
+    signature,
+    removal,
+  };
 }
 
 function writeRemoval(writer: ByteWriter, removal: Removal | undefined): ByteWriter {
@@ -140,7 +169,8 @@ function writeRemoval(writer: ByteWriter, removal: Removal | undefined): ByteWri
 function readRemoval(reader: ByteReader): Removal | undefined {
   const form = reader.u8();
   if (form === REMOVAL_FORMS.none) return undefined;
-  if (form !== REMOVAL_FORMS.dated && form !== REMOVAL_FORMS.known) throw new MalformedError('a removal of an unknown form');
+  if (form !== REMOVAL_FORMS.dated && form !== REMOVAL_FORMS.known)
+    throw new MalformedError('a removal of an unknown form');
   const removal = readStatement(reader);
   return form === REMOVAL_FORMS.known ? { ...removal, known: readKnown(reader) } : removal;
 }

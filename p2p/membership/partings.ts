@@ -51,7 +51,9 @@ export class Partings {
 
   /** Wall ms of this device, the latest first: of those who are away, and of those who returned lately. */
   get times(): readonly number[] {
-    this.#times ??= [...new Set([...this.#parted.values()].flatMap(({ atMs }) => atMs))].sort((a, b) => b - a).slice(0, TIMES_MAX);
+    this.#times ??= [...new Set([...this.#parted.values()].flatMap(({ atMs }) => atMs))]
+      .sort((a, b) => b - a)
+      .slice(0, TIMES_MAX);
     return this.#times;
   }
 
@@ -59,7 +61,11 @@ export class Partings {
    * @param remembered Rows of an earlier run.
    * @param peers Others of the team. Nothing was written here since this device stopped: for those who were there then, now is as good.
    */
-  start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[], self: MemberId, peers: readonly MemberId[]): void {
+  start(
+    remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[],
+    self: MemberId,
+    peers: readonly MemberId[],
+  ): void {
     const rows = remembered.filter(({ name }) => name.startsWith(PARTING_ROW)).map(({ bytes }) => bytes);
     const known = new Map(decodeEach(this.#kernel, self, rows, decodeParting).map((row) => [row.member, row]));
     for (const member of known.keys()) this.#stored.add(member);
@@ -73,11 +79,17 @@ export class Partings {
 
   /** @param heardMs When it was heard last, monotonic. */
   lost(member: MemberId, heardMs: number): void {
-    const { now: { nowMs }, calendar } = this.#kernel;
+    const {
+      now: { nowMs },
+      calendar,
+    } = this.#kernel;
     const { atMs, returnedMs, isBrief: wasBrief = false } = this.#parted.get(member) ?? { atMs: [] };
     const isBrief = returnedMs !== undefined && nowMs - returnedMs < BRIEFLY_MS;
     const before = isBrief && wasBrief ? atMs.slice(1) : atMs;
-    this.#set(member, { atMs: [calendar.latestMs - Math.max(0, nowMs - heardMs), ...before].slice(0, PARTINGS_MAX), isBrief });
+    this.#set(member, {
+      atMs: [calendar.latestMs - Math.max(0, nowMs - heardMs), ...before].slice(0, PARTINGS_MAX),
+      isBrief,
+    });
   }
 
   returned(member: MemberId): void {
@@ -113,13 +125,20 @@ export class Partings {
 }
 
 function encodeParting(member: MemberId, { atMs, returnedMs }: Parted): Uint8Array {
-  const writer = new ByteWriter().text(member).u8(returnedMs === undefined ? 0 : 1).varint(atMs.length);
+  const writer = new ByteWriter()
+    .text(member)
+    .u8(returnedMs === undefined ? 0 : 1)
+    .varint(atMs.length);
   for (const ms of atMs) writer.f64(ms);
   return writer.finish();
 }
 
 /** @throws MalformedError */
-function decodeParting(bytes: Uint8Array): { readonly member: MemberId; readonly isBack: boolean; readonly atMs: readonly number[] } {
+function decodeParting(bytes: Uint8Array): {
+  readonly member: MemberId;
+  readonly isBack: boolean;
+  readonly atMs: readonly number[];
+} {
   const reader = new ByteReader(bytes);
   const [member, isBack] = [reader.text(MEMBER_BYTES_MAX), reader.flag()];
   const atMs = Array.from({ length: Math.min(PARTINGS_MAX, reader.varint()) }, () => reader.f64());

@@ -72,7 +72,12 @@ export class PeerStats {
   }
 
   answer(from: MemberId, { id }: MessageOf<'about'>): void {
-    this.#kernel.send(from, 'quorum', { kind: 'about-reply', id, wallMs: this.#kernel.now.wallMs, release: this.#release });
+    this.#kernel.send(from, 'quorum', {
+      kind: 'about-reply',
+      id,
+      wallMs: this.#kernel.now.wallMs,
+      release: this.#release,
+    });
   }
 
   /** Any answer of a peer shows how far away it is. */
@@ -89,7 +94,12 @@ export class PeerStats {
   }
 
   of(member: MemberId): PeerStatsSnapshot {
-    if (member === this.#team.self) return { roundTripMs: undefined, clockOffsetMs: undefined, release: this.#release === '' ? undefined : this.#release };
+    if (member === this.#team.self)
+      return {
+        roundTripMs: undefined,
+        clockOffsetMs: undefined,
+        release: this.#release === '' ? undefined : this.#release,
+      };
     const { roundTripMs, clockOffsetMs, release } = this.#seen.get(member) ?? {};
     return { roundTripMs, clockOffsetMs, release };
   }
@@ -98,7 +108,8 @@ export class PeerStats {
     const { detector } = this.#team;
     let next: MemberId | undefined;
     for (const member of detector.connectedMembers()) {
-      if (this.#team.isPeer(member) && (next === undefined || this.#askedMs(member) < this.#askedMs(next))) next = member;
+      if (this.#team.isPeer(member) && (next === undefined || this.#askedMs(member) < this.#askedMs(next)))
+        next = member;
     }
     return next;
   }
@@ -109,7 +120,12 @@ export class PeerStats {
 
   /** Only members that were connected have an entry, so there are at most as many as in the roster. */
   #of(member: MemberId): Seen {
-    const seen = this.#seen.get(member) ?? { roundTripMs: undefined, clockOffsetMs: undefined, release: undefined, askedMs: Number.NEGATIVE_INFINITY };
+    const seen = this.#seen.get(member) ?? {
+      roundTripMs: undefined,
+      clockOffsetMs: undefined,
+      release: undefined,
+      askedMs: Number.NEGATIVE_INFINITY,
+    };
     this.#seen.set(member, seen);
     return seen;
   }

@@ -38,7 +38,10 @@ export class PlacementUpdater {
     const records = this.#records();
     const up = records.filter(({ status }) => status === 'up' || status === 'leaving');
     const ring = changed(placement, new Placement(keepers(up), team.partitions));
-    const soon = new Placement(keepers(records.filter(({ status }) => status === 'up' || status === 'joining')), team.partitions);
+    const soon = new Placement(
+      keepers(records.filter(({ status }) => status === 'up' || status === 'joining')),
+      team.partitions,
+    );
     const pending = soon.version === ring.version ? ring : changed(pendingPlacement, soon);
     const isSame = ring === placement && pending === pendingPlacement;
     if (!isSame && !isOwn && !this.#mayChange()) return;
@@ -47,7 +50,8 @@ export class PlacementUpdater {
     this.#team.placement = ring;
     this.#team.pendingPlacement = pending;
     this.#team.ringChangedMs = now.nowMs;
-    if (ring !== placement) this.#kernel.emit({ kind: 'trace', event: { kind: 'ring', version: ring.version, members: up.length } });
+    if (ring !== placement)
+      this.#kernel.emit({ kind: 'trace', event: { kind: 'ring', version: ring.version, members: up.length } });
   }
 
   /** If not, it is tried again as soon as it may. */

@@ -7,7 +7,13 @@ import { encodeRecord } from './member-record.ts';
 import type { TeamState } from './team-state.ts';
 
 /** @param wantedMembers Those whose records the peer is to send back as it knows them. */
-export function sendRecords(kernel: Kernel, team: TeamState, to: MemberId, records: readonly MemberRecord[], wantedMembers: readonly MemberId[] = []): void {
+export function sendRecords(
+  kernel: Kernel,
+  team: TeamState,
+  to: MemberId,
+  records: readonly MemberRecord[],
+  wantedMembers: readonly MemberId[] = [],
+): void {
   kernel.send(to, 'quorum', {
     kind: 'gossip-delta',
     root: team.facts.root(),

@@ -87,7 +87,9 @@ export class Roster {
     if (record === undefined) return undefined;
     const known = knownAdmissions(this.#records, this.team.founder, this.#signer.member, member);
     if (record.removal !== undefined && (known === undefined || record.removal.known !== undefined)) return undefined;
-    const signed = this.all().filter(({ admission }) => admission.by === member).map(({ admission }) => admission.at);
+    const signed = this.all()
+      .filter(({ admission }) => admission.by === member)
+      .map(({ admission }) => admission.at);
     const at = signed.reduce((latest, next) => Math.max(latest, next), wallMs);
     return { ...record, removal: removeMember(this.team, this.#signer, member, at, known), status: 'removed' };
   }
@@ -110,7 +112,8 @@ export class Roster {
     const shown = new Set<MemberId>([member]);
     for (const next of shown) {
       const record = this.#records.get(next);
-      if (record !== undefined && shown.size < CREDENTIALS_MAX) shown.add(record.admission.by).add(record.removal?.by ?? next);
+      if (record !== undefined && shown.size < CREDENTIALS_MAX)
+        shown.add(record.admission.by).add(record.removal?.by ?? next);
     }
     return [...shown].slice(0, CREDENTIALS_MAX).flatMap((next) => this.#records.get(next) ?? []);
   }
@@ -202,7 +205,8 @@ export function decodeTeamRecords(bytes: Uint8Array): readonly MemberRecord[] {
 function readParts(bytes: Uint8Array, partsMax: number): readonly Uint8Array[] {
   const reader = new ByteReader(bytes);
   const parts: Uint8Array[] = [];
-  for (let left = reader.varint(partsMax); left > 0; left -= 1) parts.push(reader.bytes(RECORD_BYTES_MAX + STATEMENTS_BYTES_MAX));
+  for (let left = reader.varint(partsMax); left > 0; left -= 1)
+    parts.push(reader.bytes(RECORD_BYTES_MAX + STATEMENTS_BYTES_MAX));
   reader.end();
   return parts;
 }

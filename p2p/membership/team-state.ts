@@ -64,7 +64,14 @@ export class TeamState implements Team {
   /** Set once this member is no longer of the team: then it stands alone with what it has. */
   departed: 'left' | 'removed' | undefined;
   readonly #kernel: Kernel;
-  #view: { readonly placement: Placement; readonly pending: Placement; readonly revision: number; readonly hash: Uint8Array } | undefined;
+  #view:
+    | {
+        readonly placement: Placement;
+        readonly pending: Placement;
+        readonly revision: number;
+        readonly hash: Uint8Array;
+      }
+    | undefined;
 
   constructor(kernel: Kernel, { team, signer, roster, slots }: TeamInit) {
     this.#kernel = kernel;
@@ -139,7 +146,8 @@ export class TeamState implements Team {
 
   /** Is this device to keep every key of the buckets with `n` copies? What others write comes by itself then. */
   keepsAll(n: number | 'all'): boolean {
-    for (let partition = 0; partition < this.partitions; partition += 1) if (!this.placement.isPrimary(this.self, partition, n)) return false;
+    for (let partition = 0; partition < this.partitions; partition += 1)
+      if (!this.placement.isPrimary(this.self, partition, n)) return false;
     return true;
   }
 
@@ -167,7 +175,8 @@ export class TeamState implements Team {
   placementHash(): Uint8Array {
     const { placement, pendingPlacement, buckets } = this;
     const known = this.#view;
-    if (known?.placement === placement && known.pending === pendingPlacement && known.revision === buckets.revision) return known.hash;
+    if (known?.placement === placement && known.pending === pendingPlacement && known.revision === buckets.revision)
+      return known.hash;
     const writer = new ByteWriter().text(placement.version).text(pendingPlacement.version);
     const records = buckets.all().toSorted((a, b) => compareText(a.bucket, b.bucket));
     for (const { bucket, settings } of records) {

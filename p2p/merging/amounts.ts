@@ -36,7 +36,8 @@ const NUMBER = /^-?(?:0|[1-9]\d*)(?:[.,]\d*[1-9])?$/;
 /** Below zero, as accounts have it: `(12.50)`, `12.50-`. */
 const BELOW_ZERO = /^\((.*)\)$|^(\d.*)-$/;
 /** A sign before or behind a unit, digits with what people put between them, an exponent, and a unit. */
-const AMOUNT = /^([-+\u2212]?)\s?(?:[€$£¥]|[A-Z]{3}(?=\s))?\s?([-+\u2212]?)\s?([\d.,](?:[\d.,'’\s]*\d)?)(?:[eE]([-+]?\d{1,3}))?\s?([€$£¥%]|[A-Z]{3})?$/;
+const AMOUNT =
+  /^([-+\u2212]?)\s?(?:[€$£¥]|[A-Z]{3}(?=\s))?\s?([-+\u2212]?)\s?([\d.,](?:[\d.,'’\s]*\d)?)(?:[eE]([-+]?\d{1,3}))?\s?([€$£¥%]|[A-Z]{3})?$/;
 /** Groups of three have one mark between them all, and it is not the one before the decimals. */
 const DIGITS = {
   '.': /^(\d*|[1-9]\d{0,2}([,'’\s])\d{3}(?:\2\d{3})*)(?:\.(\d+))?$/,
@@ -45,7 +46,8 @@ const DIGITS = {
 
 /** A number as programs write it. @returns `undefined` unless it would be spelled the same again, and for `1.249` where no mark is known. */
 export function numberOf(text: string, mark: DecimalMark | undefined): number | undefined {
-  if (!NUMBER.test(text) || text === '-0' || MARKS.some((other) => other !== mark && text.includes(other))) return undefined;
+  if (!NUMBER.test(text) || text === '-0' || MARKS.some((other) => other !== mark && text.includes(other)))
+    return undefined;
   return text.replace(/[-.,]/g, '').length > DIGITS_MAX ? undefined : Number(text.replace(',', '.'));
 }
 
@@ -145,7 +147,11 @@ export function isSpelledSo({ value, lost }: Amount, number: number): boolean {
 /** Would a spreadsheet show this number so, in a format of its own? */
 export function isShownSo(amount: Amount, number: number): boolean {
   // Binary fractions leave a rest.
-  return isSpelledSo(amount, number) || (amount.lost !== undefined && (amount.shown === number || Math.abs(number - amount.value) <= (amount.step / 2) * (1 + 1e-9)));
+  return (
+    isSpelledSo(amount, number) ||
+    (amount.lost !== undefined &&
+      (amount.shown === number || Math.abs(number - amount.value) <= (amount.step / 2) * (1 + 1e-9)))
+  );
 }
 
 export function hasSameDigits(one: number, other: number): boolean {

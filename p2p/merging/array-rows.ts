@@ -28,7 +28,10 @@ export function itemText(row: JsonObject): string | undefined {
 }
 
 /** Ids of new checklist items whose text an earlier version added under another id. */
-export function addedTwice(base: ReadonlyMap<string, JsonObject>, versions: readonly ReadonlyMap<string, JsonObject>[]): ReadonlySet<string> {
+export function addedTwice(
+  base: ReadonlyMap<string, JsonObject>,
+  versions: readonly ReadonlyMap<string, JsonObject>[],
+): ReadonlySet<string> {
   const doubled = new Set<string>();
   const firstIds = new Map<string, string>();
   for (const rows of versions) {
@@ -52,7 +55,10 @@ export function decideOrder(
   lists: readonly (readonly string[] | undefined)[],
 ): 'same' | 'choose' | readonly number[] {
   const given = lists.flatMap((list, index) => (list === undefined ? [] : [{ list, index }]));
-  const merged = mergeOrder(base ?? given[0]?.list ?? [], given.map(({ list }) => list));
+  const merged = mergeOrder(
+    base ?? given[0]?.list ?? [],
+    given.map(({ list }) => list),
+  );
   if (given.every(({ list }) => agree(list, merged))) return 'same';
   if (base === undefined) return 'choose';
   const movers = given.filter(({ list }) => !agree(list, base));

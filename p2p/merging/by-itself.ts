@@ -58,5 +58,7 @@ function textIn(model: MergeModel, isNote: boolean): string | undefined {
 function typeIn({ contentType, columns: [first] }: MergeModel): string | undefined {
   if (contentType === undefined) return first?.contentType;
   const { verdict } = contentType;
-  return verdict.state === 'auto' && verdict.take.is === 'value' && typeof verdict.take.value === 'string' ? verdict.take.value : undefined;
+  return verdict.state === 'auto' && verdict.take.is === 'value' && typeof verdict.take.value === 'string'
+    ? verdict.take.value
+    : undefined;
 }

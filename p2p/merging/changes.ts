@@ -55,7 +55,8 @@ export function trimmed(text: string, { from, to, insert }: Splice): Splice {
   while (head < most && text.charCodeAt(from + head) === insert.charCodeAt(head)) head += 1;
   if (isHighSurrogate(insert.charCodeAt(head - 1))) head -= 1;
   let tail = 0;
-  while (tail < most - head && text.charCodeAt(to - 1 - tail) === insert.charCodeAt(insert.length - 1 - tail)) tail += 1;
+  while (tail < most - head && text.charCodeAt(to - 1 - tail) === insert.charCodeAt(insert.length - 1 - tail))
+    tail += 1;
   if (isLowSurrogate(insert.charCodeAt(insert.length - tail))) tail -= 1;
   return { from: from + head, to: to - tail, insert: insert.slice(head, insert.length - tail) };
 }
@@ -191,7 +192,9 @@ class Reader {
   get next(): Part | undefined {
     const part = this.#parts[this.#index];
     if (part === undefined || this.#read === 0) return part;
-    return part.do === 'keep' ? { do: 'keep', length: part.length - this.#read } : { do: part.do, text: part.text.slice(this.#read) };
+    return part.do === 'keep'
+      ? { do: 'keep', length: part.length - this.#read }
+      : { do: part.do, text: part.text.slice(this.#read) };
   }
 
   /** Reads on by a length within the next part; answers its text, `''` for what is kept. */

@@ -20,7 +20,13 @@ export type Cell =
   | { readonly is: 'deleted' };
 
 export type Rule = 'one-changed' | 'changed-alike' | 'parts-changed';
-export type Why = 'changed-differently' | 'edited-removed' | 'edited-deleted' | 'no-base' | 'same-number' | 'interdependent';
+export type Why =
+  | 'changed-differently'
+  | 'edited-removed'
+  | 'edited-deleted'
+  | 'no-base'
+  | 'same-number'
+  | 'interdependent';
 
 export type Verdict =
   /** `by`: indices of the columns that changed it. */

@@ -8,7 +8,11 @@ export function splicesBetween(before: string, after: string): readonly Splice[]
   return hunks(old, next).map(({ at, removed, to, added }) => {
     from += lengthOf(old.slice(line, at));
     line = at;
-    const splice = { from, to: from + lengthOf(old.slice(at, at + removed)), insert: next.slice(to, to + added).join('') };
+    const splice = {
+      from,
+      to: from + lengthOf(old.slice(at, at + removed)),
+      insert: next.slice(to, to + added).join(''),
+    };
     return trimmed(before, splice);
   });
 }

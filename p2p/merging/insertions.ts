@@ -37,7 +37,12 @@ function entriesOf(lines: Lines, block: number, places: Places): readonly Entry[
   const entries = places.of(lines, outline).map((place, index) => {
     const line = lines[index] ?? '';
     seen.set(place, (seen.get(place) ?? 0) + 1);
-    return { line, id: isBlank(line) ? undefined : `${place} ${seen.get(place) ?? 0} ${isTicked(line)}`, depth: outline[index]?.depth ?? 0, block };
+    return {
+      line,
+      id: isBlank(line) ? undefined : `${place} ${seen.get(place) ?? 0} ${isTicked(line)}`,
+      depth: outline[index]?.depth ?? 0,
+      block,
+    };
   });
   // A blank line goes with the text after it; at the end of the block, with the text before it.
   let depth = entries.findLast(({ id }) => id !== undefined)?.depth ?? 0;
@@ -54,7 +59,8 @@ function unite(earlier: readonly Entry[], entries: readonly Entry[], above: stri
   const united: Entry[] = [];
   let [next, sinceShared, previous] = [0, 0, above];
   const takeWhile = (isTaken: (other: Entry) => boolean): void => {
-    for (let other = earlier[next]; other !== undefined && isTaken(other); other = earlier[(next += 1)]) united.push(other);
+    for (let other = earlier[next]; other !== undefined && isTaken(other); other = earlier[(next += 1)])
+      united.push(other);
   };
   for (const entry of entries) {
     const shared = entry.id === undefined ? undefined : positions.get(entry.id);

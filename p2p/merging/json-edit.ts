@@ -32,7 +32,8 @@ export function insertPart(text: string, container: Container, index: number, wr
   const { parts } = container;
   const at = parts[index];
   const before = parts[index - 1];
-  if (before !== undefined) return replace(text, { from: before.to, to: before.to }, `,${gapIn(text, container)}${written}`);
+  if (before !== undefined)
+    return replace(text, { from: before.to, to: before.to }, `,${gapIn(text, container)}${written}`);
   if (at !== undefined) return replace(text, { from: at.from, to: at.from }, `${written},${gapIn(text, container)}`);
   return replace(text, container, fill(text, container, written));
 }
@@ -41,7 +42,9 @@ export function insertPart(text: string, container: Container, index: number, wr
 export function insertParts(text: string, container: Container, index: number, written: readonly string[]): string {
   const before = container.parts[index - 1];
   const gap = gapIn(text, container);
-  return before === undefined ? text : replace(text, { from: before.to, to: before.to }, written.map((part) => `,${gap}${part}`).join(''));
+  return before === undefined
+    ? text
+    : replace(text, { from: before.to, to: before.to }, written.map((part) => `,${gap}${part}`).join(''));
 }
 
 export function insertMember(text: string, object: SourceObject, index: number, name: string, written: string): string {
@@ -49,9 +52,18 @@ export function insertMember(text: string, object: SourceObject, index: number, 
 }
 
 /** Behind the last member, which there has to be. */
-export function appendMembers(text: string, object: SourceObject, members: readonly (readonly [name: string, written: string])[]): string {
+export function appendMembers(
+  text: string,
+  object: SourceObject,
+  members: readonly (readonly [name: string, written: string])[],
+): string {
   const colon = colonIn(text, object);
-  return insertParts(text, object, object.parts.length, members.map(([name, written]) => `${JSON.stringify(name)}${colon}${written}`));
+  return insertParts(
+    text,
+    object,
+    object.parts.length,
+    members.map(([name, written]) => `${JSON.stringify(name)}${colon}${written}`),
+  );
 }
 
 export function removePart(text: string, container: Container, index: number): string {
@@ -94,11 +106,17 @@ export function renameMember(text: string, { from, nameTo }: SourceMember, name:
 }
 
 /** An object of plain values as one part of this array: on a line of its own if its neighbours' members are. */
-export function writeRow(text: string, array: SourceArray, row: Readonly<Record<string, string | number | boolean>>): string {
+export function writeRow(
+  text: string,
+  array: SourceArray,
+  row: Readonly<Record<string, string | number | boolean>>,
+): string {
   const like = array.parts.at(-1);
   const spelling = like === undefined ? '' : text.slice(like.from, like.to);
   const blank = like === undefined ? (text.includes('\n') ? ' ' : '') : spelling.includes(': ') ? ' ' : '';
-  const members = Object.entries(row).map(([name, value]) => `${JSON.stringify(name)}:${blank}${JSON.stringify(value)}`);
+  const members = Object.entries(row).map(
+    ([name, value]) => `${JSON.stringify(name)}:${blank}${JSON.stringify(value)}`,
+  );
   if (!spelling.includes('\n') || like === undefined) return `{${members.join(`,${blank}`)}}`;
   const outer = newlineOf(text) + indentAt(text, like.from);
   return `{${members.map((member) => outer + indentOf(text) + member).join(',')}${outer}}`;

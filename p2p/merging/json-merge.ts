@@ -10,7 +10,19 @@
  *      leaf    descend while every living sibling holds an object
  */
 import { addedTwice, decideOrder, itemText, mergeOrder, rowsById } from './array-rows.ts';
-import { ABSENT, cellOf, decide, DELETED, interdependent, joinedOf, sameCell, sumOf, type Cell, type Decision, type DecisionKind } from './decision.ts';
+import {
+  ABSENT,
+  cellOf,
+  decide,
+  DELETED,
+  interdependent,
+  joinedOf,
+  sameCell,
+  sumOf,
+  type Cell,
+  type Decision,
+  type DecisionKind,
+} from './decision.ts';
 import { canonical, isArray, isObject, member, objectOf, type Json, type JsonObject } from './json-value.ts';
 import { entriesIn, joinedList, joinedOrder } from './list-merge.ts';
 import { movedApart, withOtherNumbers } from './merge-law.ts';
@@ -109,7 +121,9 @@ function walk(path: Path, versions: Versions): Tree {
   if (tree !== undefined) return tree;
   const own = fieldVerdict(versions, verdict);
   const { moved } = path;
-  const isAsked = path.isAsked === true || (moved !== undefined && versions.cells.flatMap(entriesOf).some((entry) => moved.has(entry)));
+  const isAsked =
+    path.isAsked === true ||
+    (moved !== undefined && versions.cells.flatMap(entriesOf).some((entry) => moved.has(entry)));
   return { is: 'decision', decision: decisionAt(path, 'field', versions, isAsked ? interdependent(own) : own) };
 }
 
@@ -119,7 +133,9 @@ function entriesOf(cell: Cell): readonly string[] {
 
 function fieldVerdict({ base, cells }: Versions, verdict: Decision['verdict']): Decision['verdict'] {
   if (verdict.state === 'auto') {
-    return verdict.by.length > 1 && changesNumber(base, verdict.take) ? { state: 'choose', why: 'same-number' } : verdict;
+    return verdict.by.length > 1 && changesNumber(base, verdict.take)
+      ? { state: 'choose', why: 'same-number' }
+      : verdict;
   }
   const values = cells.flatMap((cell) => (cell.is === 'value' ? [cell.value] : []));
   if (base?.is !== 'value' || cells.some(({ is }) => is === 'absent')) return verdict;
@@ -137,7 +153,12 @@ function fieldVerdict({ base, cells }: Versions, verdict: Decision['verdict']): 
 function changesNumber(before: Cell | undefined, after: Cell): boolean {
   if (after.is === 'value' && typeof after.value === 'number') return true;
   const [old, next] = [new Set(partsOf(before)), new Set(partsOf(after))];
-  return withOtherNumbers([...old].filter((part) => !next.has(part)), [...next].filter((part) => !old.has(part))).length > 0;
+  return (
+    withOtherNumbers(
+      [...old].filter((part) => !next.has(part)),
+      [...next].filter((part) => !old.has(part)),
+    ).length > 0
+  );
 }
 
 function partsOf(cell: Cell | undefined): readonly string[] {
@@ -165,7 +186,14 @@ function walkRows(path: Path, versions: Versions): Tree | undefined {
   const ids = new Set(all.flatMap((rows) => [...rows.keys()]));
   const doubled = isView(views.base) ? addedTwice(views.base, views.cells.filter(isView)) : new Set();
   const rows = new Map(
-    [...ids].map((id) => [id, walkRow(into(path, `#${id}`), descend(versions, views, (view) => view.get(id)), doubled.has(id))]),
+    [...ids].map((id) => [
+      id,
+      walkRow(
+        into(path, `#${id}`),
+        descend(versions, views, (view) => view.get(id)),
+        doubled.has(id),
+      ),
+    ]),
   );
   const lists = all.map((view) => [...view.keys()]);
   const order = orderOf(path, versions, views);
@@ -181,8 +209,12 @@ function walkRows(path: Path, versions: Versions): Tree | undefined {
 function walkRow(path: Path, versions: Versions, isDoubled: boolean): Tree {
   const tree = walk(path, versions);
   const verdicts = decisionsIn(tree).map(({ verdict }) => verdict);
-  const isItem = versions.cells.some((cell) => cell.is === 'value' && isObject(cell.value) && itemText(cell.value) !== undefined);
-  const hasOneAuthor = [...versions.cells.keys()].some((column) => verdicts.every((verdict) => verdict.state === 'auto' && verdict.by.includes(column)));
+  const isItem = versions.cells.some(
+    (cell) => cell.is === 'value' && isObject(cell.value) && itemText(cell.value) !== undefined,
+  );
+  const hasOneAuthor = [...versions.cells.keys()].some((column) =>
+    verdicts.every((verdict) => verdict.state === 'auto' && verdict.by.includes(column)),
+  );
   return isDoubled || (isItem && !hasOneAuthor) ? walk({ ...path, isAsked: true }, versions) : tree;
 }
 
@@ -191,12 +223,25 @@ function orderOf(path: Path, versions: Versions, views: Views<ReadonlyMap<string
     isView(view) ? [...view.keys()] : undefined;
   const verdict = decideOrder(list(views.base), views.cells.map(list));
   if (verdict === 'same') return undefined;
-  const cells = views.cells.map((view, index) => (isView(view) ? idCell([...view.keys()]) : (versions.cells[index] ?? ABSENT)));
+  const cells = views.cells.map((view, index) =>
+    isView(view) ? idCell([...view.keys()]) : (versions.cells[index] ?? ABSENT),
+  );
   const base = isView(views.base) ? idCell([...views.base.keys()]) : versions.base;
-  const joined = verdict === 'choose' && isView(views.base) ? joinedOrder([...views.base.keys()], views.cells.filter(isView).map((view) => [...view.keys()])) : undefined;
+  const joined =
+    verdict === 'choose' && isView(views.base)
+      ? joinedOrder(
+          [...views.base.keys()],
+          views.cells.filter(isView).map((view) => [...view.keys()]),
+        )
+      : undefined;
   if (joined !== undefined) {
     const by = [...cells.keys()].filter((index) => isView(views.cells[index]));
-    return decisionAt(path, 'order', { base, cells }, { state: 'auto', rule: 'parts-changed', by, take: idCell(joined) });
+    return decisionAt(
+      path,
+      'order',
+      { base, cells },
+      { state: 'auto', rule: 'parts-changed', by, take: idCell(joined) },
+    );
   }
   if (verdict === 'choose') {
     const why = versions.base === undefined ? 'no-base' : 'changed-differently';

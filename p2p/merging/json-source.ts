@@ -124,7 +124,12 @@ class Reader {
     const from = this.#at;
     switch (this.#text[from]) {
       case '{':
-        return this.#nested(() => ({ kind: 'object', parts: this.#list('}', () => this.#member()), from, to: this.#at }));
+        return this.#nested(() => ({
+          kind: 'object',
+          parts: this.#list('}', () => this.#member()),
+          from,
+          to: this.#at,
+        }));
       case '[':
         return this.#nested(() => ({ kind: 'array', parts: this.#list(']', () => this.#value()), from, to: this.#at }));
       case '"':
@@ -156,7 +161,11 @@ class Reader {
 
   #comma(end: string): void {
     const at = this.#at;
-    if (this.#text[at] !== ',') throw new Fault(at, at === this.#text.length ? `${end} is missing at the end.` : `a comma or ${end} is missing before this.`);
+    if (this.#text[at] !== ',')
+      throw new Fault(
+        at,
+        at === this.#text.length ? `${end} is missing at the end.` : `a comma or ${end} is missing before this.`,
+      );
     this.#at += 1;
     this.#blank();
     if (this.#text[this.#at] === end) throw new Fault(at, 'this comma is one too many.');
@@ -164,7 +173,11 @@ class Reader {
 
   #member(): SourceMember {
     const from = this.#at;
-    if (this.#text[from] !== '"') throw new Fault(from, from === this.#text.length ? '} is missing at the end.' : 'a name in double quotes is missing here.');
+    if (this.#text[from] !== '"')
+      throw new Fault(
+        from,
+        from === this.#text.length ? '} is missing at the end.' : 'a name in double quotes is missing here.',
+      );
     const name = this.#string();
     const nameTo = this.#at;
     this.#blank();
@@ -185,7 +198,8 @@ class Reader {
         this.#at = at + 1;
         return isPlain ? this.#text.slice(from + 1, at) : (JSON.parse(this.#text.slice(from, this.#at)) as string);
       }
-      if (code === 0x0a || code === 0x0d) throw new Fault(from, 'this text has no closing quote on its line; a line break in it is written \\n.');
+      if (code === 0x0a || code === 0x0d)
+        throw new Fault(from, 'this text has no closing quote on its line; a line break in it is written \\n.');
       if (code < 0x20) throw new Fault(at, 'a control character is written as an escape, such as \\t.');
       if (code !== 0x5c) continue;
       isPlain = false;

@@ -28,12 +28,26 @@ export function linesLike(base: readonly string[], own: readonly string[]): read
 }
 
 /** Joins merged lines. Every line but the last has a line end; the last has one as in the base, unless a side changed that. */
-export function withLineEnds(lines: readonly string[], base: readonly string[], sides: readonly (readonly string[])[]): string {
+export function withLineEnds(
+  lines: readonly string[],
+  base: readonly string[],
+  sides: readonly (readonly string[])[],
+): string {
   const endOf = (line = ''): string => line.slice(bareLine(line).length);
-  const usual = [base, ...sides].flat().map(endOf).find((end) => end !== '') ?? '\n';
+  const usual =
+    [base, ...sides]
+      .flat()
+      .map(endOf)
+      .find((end) => end !== '') ?? '\n';
   const isEnded = (text: readonly string[]): boolean => endOf(text.at(-1)) !== '';
   const isLastEnded = sides.some((side) => side.length > 0 && isEnded(side) !== isEnded(base)) !== isEnded(base);
-  return lines.map((line, index) => bareLine(line) + (index === lines.length - 1 && !isLastEnded ? '' : (endOf(base[0]) !== '' && endOf(line)) || usual)).join('');
+  return lines
+    .map(
+      (line, index) =>
+        bareLine(line) +
+        (index === lines.length - 1 && !isLastEnded ? '' : (endOf(base[0]) !== '' && endOf(line)) || usual),
+    )
+    .join('');
 }
 
 /** A byte order mark is no part of the first line's words. */

@@ -46,7 +46,8 @@ export function mergeLines(base: Lines, sides: readonly Lines[], above = ''): Li
   let touching: readonly SharedEdit[] = [];
   for (const edit of edits) {
     touching = touching.filter(({ end }) => end >= edit.at);
-    if (touching.some((other) => !other.sides.some((side) => edit.sides.includes(side)) && clashes(base, edit, other))) return undefined;
+    if (touching.some((other) => !other.sides.some((side) => edit.sides.includes(side)) && clashes(base, edit, other)))
+      return undefined;
     touching = [...touching, edit];
   }
   return applied(base, edits, above);
@@ -57,7 +58,10 @@ function editsOf(base: Lines, side: Lines): readonly Edit[] {
   const compared = (line: string): string => unticked(bareLine(line));
   const edits: Edit[] = [];
   let done = 0;
-  for (const { at, removed, to, added } of [...lineHunks(base.map(compared), side.map(compared)), { at: base.length, removed: 0, to: side.length, added: 0 }]) {
+  for (const { at, removed, to, added } of [
+    ...lineHunks(base.map(compared), side.map(compared)),
+    { at: base.length, removed: 0, to: side.length, added: 0 },
+  ]) {
     for (; done < at; done += 1) {
       const line = side[to - at + done] ?? '';
       if (bareLine(line) !== bareLine(base[done] ?? '')) edits.push({ at: done, end: done + 1, lines: [line] });

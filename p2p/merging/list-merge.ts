@@ -15,7 +15,10 @@ export function joinedList(base: Json, values: readonly Json[]): Json | undefine
 }
 
 /** Merges lists of canonical JSON texts. */
-export function joinedOrder(base: readonly string[], lists: readonly (readonly string[])[]): readonly string[] | undefined {
+export function joinedOrder(
+  base: readonly string[],
+  lists: readonly (readonly string[])[],
+): readonly string[] | undefined {
   const entries = new Map([base, ...lists].flat().map((entry) => [itemOf(entry), entry]));
   const [before, sides] = [base.map(itemOf), lists.map((list) => list.map(itemOf))];
   const merged = mergeLines(before, sides);
@@ -26,7 +29,8 @@ export function joinedOrder(base: readonly string[], lists: readonly (readonly s
 /** The entries of all arrays in a value. A row with an id is represented by its id. */
 export function entriesIn(value: Json): readonly string[] {
   if (isArray(value)) {
-    const isOwnName = (entry: Json): boolean => typeof entry === 'string' || (isObject(entry) && member(entry, 'id') === undefined);
+    const isOwnName = (entry: Json): boolean =>
+      typeof entry === 'string' || (isObject(entry) && member(entry, 'id') === undefined);
     return value.flatMap((entry) => (isOwnName(entry) ? [canonical(entry), ...entriesIn(entry)] : entriesIn(entry)));
   }
   if (!isObject(value)) return [];

@@ -28,7 +28,15 @@ const MEANINGFUL = /[\p{L}\p{N}\p{So}]/u;
 
 /** The lines, as `contentOf` gives them, for which `result` breaks the law. */
 export function unlawfulLines(base: Lines, versions: readonly Lines[], result: Lines): ReadonlySet<string> {
-  const distinct = new Map(versions.map((lines) => [lines.map((line) => line.trimEnd()).join('\n').trim(), lines]));
+  const distinct = new Map(
+    versions.map((lines) => [
+      lines
+        .map((line) => line.trimEnd())
+        .join('\n')
+        .trim(),
+      lines,
+    ]),
+  );
   const texts = mapped({ base, versions: [...distinct.values()], result }, withoutMark);
   const contents = mapped(texts, (lines) => lines.map(contentOf));
   const unlawful = [...misplaced(texts), ...movedApart(contents), ...numbersChangedAlike(contents)];
@@ -39,12 +47,13 @@ export function unlawfulLines(base: Lines, versions: readonly Lines[], result: L
 function misplaced(texts: Merge<Lines>): Lines {
   const places = new Places();
   const contents = new Map<string, string>();
-  const keysOf = (lines: Lines): Lines => places.of(lines).flatMap((place, index) => {
-    const line = lines[index] ?? '';
-    const keys = [`${place}`, `${place} ${isTicked(line)}`];
-    for (const key of keys) contents.set(key, line);
-    return keys;
-  });
+  const keysOf = (lines: Lines): Lines =>
+    places.of(lines).flatMap((place, index) => {
+      const line = lines[index] ?? '';
+      const keys = [`${place}`, `${place} ${isTicked(line)}`];
+      for (const key of keys) contents.set(key, line);
+      return keys;
+    });
   return changesOf(mapped(texts, keysOf))
     .filter(({ versions, result }) => result !== Math.max(0, ...versions) + Math.min(0, ...versions))
     .map(({ key }) => contentOf(contents.get(key) ?? ''));
@@ -53,13 +62,17 @@ function misplaced(texts: Merge<Lines>): Lines {
 /** The entries that one version moved while another removed them or moved them elsewhere. */
 export function movedApart(entries: Merge<Lines>): Lines {
   return changesOf(entries)
-    .filter(({ versions, result }) => result > versions.reduce((sum, change) => sum + Math.max(0, change), Math.min(0, ...versions)))
+    .filter(
+      ({ versions, result }) =>
+        result > versions.reduce((sum, change) => sum + Math.max(0, change), Math.min(0, ...versions)),
+    )
     .map(({ key }) => key);
 }
 
 function numbersChangedAlike(contents: Merge<Lines>): Lines {
   const changes = changesOf(contents);
-  const bySeveral = (sign: number): Lines => changes.filter(({ versions }) => versions.filter((change) => change * sign > 0).length > 1).map(({ key }) => key);
+  const bySeveral = (sign: number): Lines =>
+    changes.filter(({ versions }) => versions.filter((change) => change * sign > 0).length > 1).map(({ key }) => key);
   return withOtherNumbers(bySeveral(-1), bySeveral(1));
 }
 

@@ -24,7 +24,10 @@ export interface MergeModel<C extends Column = Column> extends MergeInput<C> {
 }
 
 /** @param nameOf How a field is called where a decision is shown. */
-export function modelOf<C extends Column>(input: MergeInput<C>, nameOf: (field: string) => string = (field) => field): MergeModel<C> {
+export function modelOf<C extends Column>(
+  input: MergeInput<C>,
+  nameOf: (field: string) => string = (field) => field,
+): MergeModel<C> {
   const body = bodyOf(input, nameOf);
   const existence = existenceOf(input);
   // The type of bytes is a part of them: one version's picture under another's type would be neither.
@@ -45,13 +48,20 @@ export function mergesByItself({ decisions }: Pick<MergeModel, 'decisions'>): bo
 }
 
 /** The text that the given cells make; `undefined`: nothing is left of the value. */
-export function textOf({ columns, base, body }: MergeModel & { readonly body: Exclude<Body, { kind: 'binary' }> }, cellFor: (decision: Decision) => Cell): string | undefined {
+export function textOf(
+  { columns, base, body }: MergeModel & { readonly body: Exclude<Body, { kind: 'binary' }> },
+  cellFor: (decision: Decision) => Cell,
+): string | undefined {
   if (body.kind === 'text') return buildText(body.passages, cellFor);
   const built = buildJson(body.tree, cellFor);
   if (built.is !== 'value') return undefined;
   const siblings = columns.filter((column) => !column.deleted).map(({ value }) => value);
   const before = base === undefined || base.deleted ? [] : [base.value];
-  return withNumbersOf(spell(built.value, [...siblings, ...before]), { siblings, base: before[0], typed: typedIn(body.tree, cellFor) });
+  return withNumbersOf(spell(built.value, [...siblings, ...before]), {
+    siblings,
+    base: before[0],
+    typed: typedIn(body.tree, cellFor),
+  });
 }
 
 /** The merged value with what was typed as it was typed; `undefined`: nothing was. */

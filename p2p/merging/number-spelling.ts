@@ -29,7 +29,9 @@ export function withNumbersOf(merged: string, { siblings, base, typed }: Spellin
   for (const [path, { from, to, text: now }] of numbersIn(merged)) {
     const isSame = (other: string | undefined): other is string => other !== undefined && Number(other) === Number(now);
     const was = before?.get(path)?.text;
-    const spelt = isSame(was) ? others.map((numbers) => numbers.get(path)?.text).find((other) => isSame(other) && other !== was) : undefined;
+    const spelt = isSame(was)
+      ? others.map((numbers) => numbers.get(path)?.text).find((other) => isSame(other) && other !== was)
+      : undefined;
     const wanted = asked?.get(path)?.text;
     text += merged.slice(done, from) + (isSame(wanted) ? wanted : (spelt ?? now));
     done = to;
@@ -46,7 +48,8 @@ function numbersIn(text: string): Numbers {
 function placesIn(node: SourceNode, text: string, path: string): readonly (readonly [string, Place])[] {
   const { from, to } = node;
   if (node.kind === 'number') return [[path, { from, to, text: text.slice(from, to) }]];
-  if (node.kind === 'object') return node.parts.flatMap(({ name, value }) => placesIn(value, text, `${path}.${JSON.stringify(name)}`));
+  if (node.kind === 'object')
+    return node.parts.flatMap(({ name, value }) => placesIn(value, text, `${path}.${JSON.stringify(name)}`));
   if (node.kind !== 'array') return [];
   const ids = [...(rowsById(valueIn(node, text) ?? null)?.keys() ?? node.parts.keys())];
   return node.parts.flatMap((item, index) => placesIn(item, text, `${path}[${ids[index]}]`));

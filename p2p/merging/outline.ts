@@ -57,7 +57,12 @@ export class Places {
 
 /** A line without its tick, its trailing whitespace and the padding of its table cells. */
 export function contentOf(line: string): string {
-  return line.includes('|') ? unticked(line).split('|').map((cell) => cell.trim()).join('|') : unticked(line).trimEnd();
+  return line.includes('|')
+    ? unticked(line)
+        .split('|')
+        .map((cell) => cell.trim())
+        .join('|')
+    : unticked(line).trimEnd();
 }
 
 export function unticked(line: string): string {

@@ -40,13 +40,28 @@ function spellObject(value: JsonObject, known: readonly Written[]): string {
   const [frame] = objects;
   if (frame === undefined) return JSON.stringify(value);
   const members = objects.map(({ text, node }) => new Map(node.parts.map((part) => [part.name, { text, part }])));
-  const names = new Set([...frame.node.parts.map(({ name }) => name).filter((name) => Object.hasOwn(value, name)), ...Object.keys(value)]);
-  return framed(frame, [...names].map((name) => {
-    const there = members.map((parts) => parts.get(name)).filter((one) => one !== undefined);
-    const [like] = there;
-    const head = like === undefined ? JSON.stringify(name) + colonIn(frame) : like.text.slice(like.part.from, like.part.value.from);
-    return head + spellOne(member(value, name) ?? null, there.map(({ text, part }) => ({ text, node: part.value })));
-  }));
+  const names = new Set([
+    ...frame.node.parts.map(({ name }) => name).filter((name) => Object.hasOwn(value, name)),
+    ...Object.keys(value),
+  ]);
+  return framed(
+    frame,
+    [...names].map((name) => {
+      const there = members.map((parts) => parts.get(name)).filter((one) => one !== undefined);
+      const [like] = there;
+      const head =
+        like === undefined
+          ? JSON.stringify(name) + colonIn(frame)
+          : like.text.slice(like.part.from, like.part.value.from);
+      return (
+        head +
+        spellOne(
+          member(value, name) ?? null,
+          there.map(({ text, part }) => ({ text, node: part.value })),
+        )
+      );
+    }),
+  );
 }
 
 /** Rows are known by their ids, other items by what they say, and new ones by their place. */
@@ -61,10 +76,13 @@ function spellArray(value: readonly Json[], known: readonly Written[]): string {
   });
   const names = namesIn(value);
   const isOfRows = rowsById(value) !== undefined;
-  return framed(frame, value.map((item, index) => {
-    const there = lists.flatMap(({ named }) => named.get(names[index]) ?? []);
-    return spellOne(item, there.length > 0 || isOfRows ? there : lists.flatMap(({ parts }) => parts[index] ?? []));
-  }));
+  return framed(
+    frame,
+    value.map((item, index) => {
+      const there = lists.flatMap(({ named }) => named.get(names[index]) ?? []);
+      return spellOne(item, there.length > 0 || isOfRows ? there : lists.flatMap(({ parts }) => parts[index] ?? []));
+    }),
+  );
 }
 
 function namesIn(value: Json): readonly string[] {
@@ -72,14 +90,19 @@ function namesIn(value: Json): readonly string[] {
 }
 
 /** The pieces between the brackets and with the commas of this text. */
-function framed({ text, node }: { readonly text: string; readonly node: SourceObject | SourceArray }, pieces: readonly string[]): string {
+function framed(
+  { text, node }: { readonly text: string; readonly node: SourceObject | SourceArray },
+  pieces: readonly string[],
+): string {
   const { parts, from, to } = node;
   const [first, last] = [parts[0], parts.at(-1)];
   const [open, close] = [text.slice(from, first?.from ?? from + 1), text.slice(last?.to ?? to - 1, to)];
   if (pieces.length === 0) return open.slice(0, 1) + close.slice(-1);
   const gaps = parts.slice(1).map((part, index) => text.slice(parts[index]?.to, part.from));
   const usual = gaps.at(-1) ?? `,${open.slice(1)}`;
-  return open + pieces.map((piece, index) => (index === 0 ? piece : (gaps[index - 1] ?? usual) + piece)).join('') + close;
+  return (
+    open + pieces.map((piece, index) => (index === 0 ? piece : (gaps[index - 1] ?? usual) + piece)).join('') + close
+  );
 }
 
 function colonIn({ text, node }: { readonly text: string; readonly node: SourceObject }): string {

@@ -35,7 +35,11 @@ export function hunks(before: readonly string[], after: readonly string[], cells
     if (anchors.length === 0) return [{ at: head, removed: left.length, to: head, added: right.length }];
     return [...anchors, [left.length, right.length] as const].flatMap(([end, endTo], index) => {
       const [last, lastTo] = anchors[index - 1] ?? [-1, -1];
-      return hunks(left.slice(last + 1, end), right.slice(lastTo + 1, endTo), cellsMax).map((hunk) => ({ ...hunk, at: hunk.at + head + last + 1, to: hunk.to + head + lastTo + 1 }));
+      return hunks(left.slice(last + 1, end), right.slice(lastTo + 1, endTo), cellsMax).map((hunk) => ({
+        ...hunk,
+        at: hunk.at + head + last + 1,
+        to: hunk.to + head + lastTo + 1,
+      }));
     });
   }
   return diffIndices(left, right).map(({ buffer1, buffer2 }) => ({
@@ -55,10 +59,20 @@ export function lineHunks(before: readonly string[], after: readonly string[]): 
   const found: Hunk[] = [];
   let [kept, at, to] = [0, 0, 0];
   const align = (end: number, endTo: number): void => {
-    if (end > at || endTo > to) found.push(...hunks(before.slice(at, end), after.slice(to, endTo)).map((hunk) => ({ ...hunk, at: hunk.at + at, to: hunk.to + to })));
+    if (end > at || endTo > to)
+      found.push(
+        ...hunks(before.slice(at, end), after.slice(to, endTo)).map((hunk) => ({
+          ...hunk,
+          at: hunk.at + at,
+          to: hunk.to + to,
+        })),
+      );
     [at, to] = [end + 1, endTo + 1];
   };
-  for (const hunk of hunks(old.map((index) => before[index] ?? ''), next.map((index) => after[index] ?? ''))) {
+  for (const hunk of hunks(
+    old.map((index) => before[index] ?? ''),
+    next.map((index) => after[index] ?? ''),
+  )) {
     for (; kept < hunk.at; kept += 1) align(old[kept] ?? 0, next[hunk.to - hunk.at + kept] ?? 0);
     kept += hunk.removed;
   }
@@ -68,9 +82,15 @@ export function lineHunks(before: readonly string[], after: readonly string[]): 
 }
 
 /** The longest run of parts, in the order of both, that each has once. */
-function anchorsOf(before: readonly string[], after: readonly string[]): readonly (readonly [at: number, to: number])[] {
+function anchorsOf(
+  before: readonly string[],
+  after: readonly string[],
+): readonly (readonly [at: number, to: number])[] {
   const [old, next] = [placesOf(before), placesOf(after)];
-  interface Anchor { readonly place: readonly [number, number]; readonly last: Anchor | undefined }
+  interface Anchor {
+    readonly place: readonly [number, number];
+    readonly last: Anchor | undefined;
+  }
   /** By length of the run: the one that ends first. */
   const runs: Anchor[] = [];
   for (const [part, at] of old) {

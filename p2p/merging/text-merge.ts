@@ -58,7 +58,8 @@ export function mergeText(input: MergeInput): readonly Passage[] {
     const before = cellOf(lines.slice(region.start, region.end).join(''));
     const decision = decisionAt(region, lines, cells, known ? before : undefined);
     if (decision === undefined) settle(passages, lines.slice(region.start, region.end));
-    else passages.push({ is: 'decision', decision: isEmptied ? decision : withJoined(decision, lines[region.start - 1]) });
+    else
+      passages.push({ is: 'decision', decision: isEmptied ? decision : withJoined(decision, lines[region.start - 1]) });
   }
   settle(passages, lines.slice(done));
   const changed = living.filter(({ hunks }) => hunks.length > 0).map((side) => side.lines);
@@ -66,7 +67,9 @@ export function mergeText(input: MergeInput): readonly Passage[] {
 }
 
 export function buildText(passages: readonly Passage[], cellFor: (decision: Decision) => Cell): string {
-  return passages.map((passage) => (passage.is === 'settled' ? passage.text : textIn(cellFor(passage.decision)))).join('');
+  return passages
+    .map((passage) => (passage.is === 'settled' ? passage.text : textIn(cellFor(passage.decision))))
+    .join('');
 }
 
 export function textIn(cell: Cell): string {
@@ -78,7 +81,9 @@ export function joinedTexts(base: string, texts: readonly string[]): string | un
   const before = linesOf(base);
   const sides = texts.map((text) => linesLike(before, linesOf(text)));
   const merged = mergeLines(before, sides);
-  return merged === undefined || unlawfulLines(before, sides, merged).size > 0 ? undefined : withLineEnds(merged, before, sides);
+  return merged === undefined || unlawfulLines(before, sides, merged).size > 0
+    ? undefined
+    : withLineEnds(merged, before, sides);
 }
 
 function sideOf(base: readonly string[], text: string): Side {
@@ -93,15 +98,22 @@ function withJoined(decision: Decision, above: string | undefined): Decision {
   const before = linesOf(textIn(base));
   const sides = cells.filter(({ is }) => is !== 'deleted').map((cell) => linesOf(textIn(cell)));
   const merged = mergeLines(before, sides, above);
-  return merged === undefined ? decision : { ...decision, verdict: { ...verdict, joined: cellOf(withLineEnds(merged, before, sides)) } };
+  return merged === undefined
+    ? decision
+    : { ...decision, verdict: { ...verdict, joined: cellOf(withLineEnds(merged, before, sides)) } };
 }
 
 /** Turns each passage that holds a line for which the result would break the law into a question. */
-function checked(passages: readonly Passage[], base: readonly string[], sides: readonly (readonly string[])[]): readonly Passage[] {
+function checked(
+  passages: readonly Passage[],
+  base: readonly string[],
+  sides: readonly (readonly string[])[],
+): readonly Passage[] {
   const result = buildText(passages, (decision) => joinedOf(decision.verdict) ?? decision.base ?? DELETED);
   const unlawful = unlawfulLines(base, sides, linesOf(result));
   if (unlawful.size === 0) return passages;
-  const hasUnlawful = (cell: Cell): boolean => linesOf(textIn(cell).replace(BYTE_ORDER_MARK, '')).some((line) => unlawful.has(contentOf(line)));
+  const hasUnlawful = (cell: Cell): boolean =>
+    linesOf(textIn(cell).replace(BYTE_ORDER_MARK, '')).some((line) => unlawful.has(contentOf(line)));
   const decisions = passages.flatMap((passage) => (passage.is === 'decision' ? [passage.decision] : []));
   const suspects = decisions.filter(({ cells }) => cells.some(hasUnlawful));
   // A line that nobody edited breaks the law only if several versions changed its ancestors.
@@ -137,7 +149,12 @@ function shifted(own: readonly Hunk[], position: number, inclusive: boolean): nu
   return before.reduce((sum, { added, removed }) => sum + added - removed, position);
 }
 
-function decisionAt(region: Region, lines: readonly string[], cells: Cell[], base: Cell | undefined): Decision | undefined {
+function decisionAt(
+  region: Region,
+  lines: readonly string[],
+  cells: Cell[],
+  base: Cell | undefined,
+): Decision | undefined {
   const verdict = decide(base, cells);
   if (verdict === 'same') return undefined;
   const id = `text[${region.start},${region.end}]`;

@@ -50,7 +50,9 @@ export function compareDots(a: string, b: string): number {
 export function kindOf(versions: readonly Version[]): MergeKind {
   const living = versions.filter((version) => !version.deleted);
   if (living.some((version) => version.encoding !== 'utf8')) return 'binary';
-  const isJson = living.every(({ contentType, value }) => /[/+]json\b/i.test(contentType) && parseLossless(value ?? '') !== undefined);
+  const isJson = living.every(
+    ({ contentType, value }) => /[/+]json\b/i.test(contentType) && parseLossless(value ?? '') !== undefined,
+  );
   return isJson && living.length > 0 ? 'json' : 'text';
 }
 
@@ -71,7 +73,9 @@ export function alike<V extends Version>(versions: readonly V[], kind: MergeKind
  */
 export function speltIn<V extends Version>(group: Alike<V>, base: Version | undefined): V {
   const [first] = group;
-  return group.some(({ dot }) => dot === base?.dot) ? first : (group.find(({ value }) => value !== base?.value) ?? first);
+  return group.some(({ dot }) => dot === base?.dot)
+    ? first
+    : (group.find(({ value }) => value !== base?.value) ?? first);
 }
 
 export function columnOf({ deleted, encoding, contentType, ...version }: Version, kind: MergeKind): Column {

@@ -102,13 +102,15 @@ export class ClientRequests {
       room.release();
       this.#kernel.reply(token, outcome);
     };
-    const serve = (told: (outcome: Outcome) => void): void => this.#kernel.reservations.within(room, () => this.#serve(command, told));
+    const serve = (told: (outcome: Outcome) => void): void =>
+      this.#kernel.reservations.within(room, () => this.#serve(command, told));
     if (!isOfFile) return serve(respond);
     const { reads, writes } = this.#parts.pace;
-    const begin = (done: () => void): void => serve((outcome) => {
-      respond(outcome);
-      done();
-    });
+    const begin = (done: () => void): void =>
+      serve((outcome) => {
+        respond(outcome);
+        done();
+      });
     // How large a part is that is read is known only then.
     if (command.kind === 'get') reads.take(Infinity, begin);
     else writes.take(weightOf(command), begin);
@@ -123,7 +125,11 @@ export class ClientRequests {
       case 'list':
         return this.#list(command, respond);
       case 'conflicts':
-        return this.#parts.coverage.conflicts({ bucket: command.bucket, after: command.after, limit: command.limit }, command.isHere === true, respond);
+        return this.#parts.coverage.conflicts(
+          { bucket: command.bucket, after: command.after, limit: command.limit },
+          command.isHere === true,
+          respond,
+        );
       case 'buckets':
         return this.#parts.coverage.buckets(respond);
       case 'export':
@@ -139,9 +145,19 @@ export class ClientRequests {
       case 'set-bucket':
         return this.#setBucket(command, respond);
       case 'say-merging':
-        return respond({ kind: 'merging', by: this.#parts.mergePresence.say(this.#team.keyRef(command.bucket, command.key), command.isOn) });
+        return respond({
+          kind: 'merging',
+          by: this.#parts.mergePresence.say(this.#team.keyRef(command.bucket, command.key), command.isOn),
+        });
       case 'say-typing':
-        return respond({ kind: 'typing', windows: this.#parts.liveTyping.say(this.#team.keyRef(command.bucket, command.key), command.window, command.unsaved) });
+        return respond({
+          kind: 'typing',
+          windows: this.#parts.liveTyping.say(
+            this.#team.keyRef(command.bucket, command.key),
+            command.window,
+            command.unsaved,
+          ),
+        });
       case 'repair':
         return repairNow(this.#team, this.#parts.antiEntropy, command.bucket, respond);
       case 'leave':
@@ -160,7 +176,8 @@ export class ClientRequests {
     const { departed } = this.#team;
     const { requests, bytes } = this.#load;
     const hasBytes = requests === 0 || bytes + weightOf(command) <= config.requestsBytesMax;
-    if (requests >= config.requestsMax || !hasBytes) return { kind: 'overloaded', message: 'too many requests are under way; try again' };
+    if (requests >= config.requestsMax || !hasBytes)
+      return { kind: 'overloaded', message: 'too many requests are under way; try again' };
     if (this.#fencing.isQuarantined && WRITES.has(kind)) return { kind: 'quarantined', message: this.#fencing.reason };
     if (!NEEDS_TEAM.has(kind)) return undefined;
     if (departed !== undefined) return outOfTeam(departed);
@@ -190,11 +207,26 @@ export class ClientRequests {
       return;
     }
     this.#parts.puts.coordinate({
-      ref, ...seen, value: value?.slice(), contentType, w, sloppy, timeoutMs, writeId, writtenBy, imported, isLocal: false, isForwarded: true, respond,
+      ref,
+      ...seen,
+      value: value?.slice(),
+      contentType,
+      w,
+      sloppy,
+      timeoutMs,
+      writeId,
+      writtenBy,
+      imported,
+      isLocal: false,
+      isForwarded: true,
+      respond,
     });
   }
 
-  #list({ bucket, prefix, after, limit, withDeleted = false, isThorough = false, isHere = false }: CommandOf<'list'>, respond: (outcome: Outcome) => void): void {
+  #list(
+    { bucket, prefix, after, limit, withDeleted = false, isThorough = false, isHere = false }: CommandOf<'list'>,
+    respond: (outcome: Outcome) => void,
+  ): void {
     this.#parts.coverage.list({ bucket, prefix, after, limit, withDeleted, isThorough, isHere }, respond);
   }
 
@@ -209,24 +241,29 @@ export class ClientRequests {
     const timeoutMs = command.timeoutMs ?? this.#kernel.config.requestTimeoutMs;
     const deadlineMs = this.#kernel.now.nowMs + timeoutMs;
     const show = (reading: Reading): void => {
-      this.#parts.histories.base(ref, reading, deadlineMs, (base) => respond(toReadOutcome(this.#team, ref, reading, base)));
+      this.#parts.histories.base(ref, reading, deadlineMs, (base) =>
+        respond(toReadOutcome(this.#team, ref, reading, base)),
+      );
     };
-    const read = (): void => this.#parts.gets.coordinate({
-      ref,
-      r,
-      sloppy: command.sloppy ?? settings.sloppy,
-      timeoutMs: Math.max(1, Math.floor(deadlineMs - this.#kernel.now.nowMs)),
-      // A client that asks for several answers by number gets them, or a refusal.
-      acceptsStale: command.r === undefined || command.r === 'one' || command.r === 1,
-      isThorough: false,
-      acceptsMiss: command.acceptsMiss ?? isOneEnough(settings.w),
-      respond: (reading) => {
-        if (reading.kind !== 'reading') respond(reading);
-        else show(reading);
-      },
-    });
+    const read = (): void =>
+      this.#parts.gets.coordinate({
+        ref,
+        r,
+        sloppy: command.sloppy ?? settings.sloppy,
+        timeoutMs: Math.max(1, Math.floor(deadlineMs - this.#kernel.now.nowMs)),
+        // A client that asks for several answers by number gets them, or a refusal.
+        acceptsStale: command.r === undefined || command.r === 'one' || command.r === 1,
+        isThorough: false,
+        acceptsMiss: command.acceptsMiss ?? isOneEnough(settings.w),
+        respond: (reading) => {
+          if (reading.kind !== 'reading') respond(reading);
+          else show(reading);
+        },
+      });
     if (command.isHere !== true) return read();
-    readOwnCopy({ kernel: this.#kernel, team: this.#team, fencing: this.#fencing }, this.#parts, { ref, r }, (own) => (own === undefined ? read() : show(own)));
+    readOwnCopy({ kernel: this.#kernel, team: this.#team, fencing: this.#fencing }, this.#parts, { ref, r }, (own) =>
+      own === undefined ? read() : show(own),
+    );
   }
 
   #put(command: CommandOf<'put'>, respond: (outcome: Outcome) => void): void {
@@ -269,7 +306,9 @@ export class ClientRequests {
       const settings = { ...buckets.settings(bucket), ...change };
       const { n, r, w, historyVersions, historyDays } = settings;
       if (isSettings(settings) && isPossible(r, n) && isPossible(w, n)) return buckets.next(bucket, change, self);
-      refusal = badRequest(`n=${n}, r=${r}, w=${w}, historyVersions=${historyVersions}, historyDays=${historyDays} do not go together`);
+      refusal = badRequest(
+        `n=${n}, r=${r}, w=${w}, historyVersions=${historyVersions}, historyDays=${historyDays} do not go together`,
+      );
       return undefined;
     };
     this.#parts.members.changeBucket(bucket, propose, (kept = refusal) => {
@@ -282,7 +321,14 @@ export class ClientRequests {
     const list = this.#team.placement.preferenceList(ref.partition, this.#team.buckets.settings(command.bucket).n);
     new PlacementLookup(this.#kernel, this.#team, this.#parts.replicaServer, ref, (found) => {
       const isHereOnly = this.#parts.confirmations.isHereOnly(ref);
-      respond({ kind: 'placed', partition: ref.partition, position: toHex(ref.position), ...list, ...found, ...(isHereOnly && { hereOnly: true }) });
+      respond({
+        kind: 'placed',
+        partition: ref.partition,
+        position: toHex(ref.position),
+        ...list,
+        ...found,
+        ...(isHereOnly && { hereOnly: true }),
+      });
     }).start();
   }
 }

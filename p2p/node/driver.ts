@@ -183,7 +183,10 @@ export class Driver {
   ring(): RingSnapshot {
     const team = this.#node.core.team;
     const { placement } = team;
-    const owners = Array.from({ length: team.partitions }, (_, partition) => placement.preferenceList(partition, 3).primaries);
+    const owners = Array.from(
+      { length: team.partitions },
+      (_, partition) => placement.preferenceList(partition, 3).primaries,
+    );
     return { partitions: team.partitions, version: placement.version, owners };
   }
 
@@ -200,7 +203,10 @@ export class Driver {
   ownersOf(bucket: BucketName, key: string): readonly MemberId[] {
     const { kernel, team } = this.#node.core;
     kernel.now = this.#now();
-    const { primaries } = team.placement.preferenceList(team.keyRef(bucket, key).partition, team.buckets.settings(bucket).n);
+    const { primaries } = team.placement.preferenceList(
+      team.keyRef(bucket, key).partition,
+      team.buckets.settings(bucket).n,
+    );
     return primaries.filter((member) => team.liveness(member) === 'alive');
   }
 
@@ -216,13 +222,21 @@ export class Driver {
   }
 
   /** Why this member takes no part for now, and what else a person should know of this moment. */
-  condition(): { readonly quarantine: string | undefined; readonly warnings: readonly string[]; readonly lowPeerDisks?: readonly string[] } {
+  condition(): {
+    readonly quarantine: string | undefined;
+    readonly warnings: readonly string[];
+    readonly lowPeerDisks?: readonly string[];
+  } {
     const { core, diskReserve } = this.#node;
     core.kernel.now = this.#now();
     // An empty store that has met nobody yet is in no trouble: it waits, as a first sync does.
     const { fencing } = core;
     const isNew = !fencing.clones.isCloned && fencing.epoch.state === 'blank';
-    return { quarantine: fencing.isQuarantined && !isNew ? fencing.reason : undefined, warnings: [...fencing.warnings, ...diskReserve.warnings()], lowPeerDisks: diskReserve.peerWarnings() };
+    return {
+      quarantine: fencing.isQuarantined && !isNew ? fencing.reason : undefined,
+      warnings: [...fencing.warnings, ...diskReserve.warnings()],
+      lowPeerDisks: diskReserve.peerWarnings(),
+    };
   }
 
   reaping(): CollectionSnapshot {
@@ -232,7 +246,11 @@ export class Driver {
   /** Partitions that this member still has to fetch, and transfers that are under way. */
   transfers(): TransfersSnapshot {
     const { partitionFetcher, partitionHandoff, antiEntropy } = this.#node;
-    return { owed: partitionFetcher.owed, keysMoved: antiEntropy.keysMoved, underWay: [...partitionFetcher.transfers(), ...partitionHandoff.transfers()] };
+    return {
+      owed: partitionFetcher.owed,
+      keysMoved: antiEntropy.keysMoved,
+      underWay: [...partitionFetcher.transfers(), ...partitionHandoff.transfers()],
+    };
   }
 
   /** Writes made here that are not on enough other machines. O(1), but once after a change of the ring. */
@@ -299,11 +317,23 @@ export class Driver {
       case 'introduce':
         return this.#reach(effect);
       case 'read':
-        return this.#await(effect.token, store.read(effect.ref), (object) => ({ kind: 'read', token: effect.token, object }));
+        return this.#await(effect.token, store.read(effect.ref), (object) => ({
+          kind: 'read',
+          token: effect.token,
+          object,
+        }));
       case 'query':
-        return this.#await(effect.token, ask(store, effect.query), (answer) => ({ kind: 'answered', token: effect.token, answer }));
+        return this.#await(effect.token, ask(store, effect.query), (answer) => ({
+          kind: 'answered',
+          token: effect.token,
+          answer,
+        }));
       case 'commit':
-        return this.#await(effect.token, store.commit(effect.batch).finally(() => this.#reportFreeSpace()), () => ({ kind: 'committed', token: effect.token }));
+        return this.#await(
+          effect.token,
+          store.commit(effect.batch).finally(() => this.#reportFreeSpace()),
+          () => ({ kind: 'committed', token: effect.token }),
+        );
       case 'lease':
         store.leaseDots(effect.through).then(
           () => this.#feed({ kind: 'leased', through: effect.through }),
@@ -358,7 +388,11 @@ export class Driver {
       frame = encodeMessage(message);
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;
-      this.#init.trace?.({ kind: 'rejected', from: this.#node.core.team.self, reason: `${message.kind}: ${error.message}` });
+      this.#init.trace?.({
+        kind: 'rejected',
+        from: this.#node.core.team.self,
+        reason: `${message.kind}: ${error.message}`,
+      });
       return;
     }
     send(frame);

@@ -75,7 +75,13 @@ export class KeyBackups {
   #readHere(ref: KeyRef, refuse: (refusal: Refusal) => void, then: (reading: Reading) => void): void {
     const timeoutMs = this.#kernel.config.requestTimeoutMs;
     this.#parts.gets.coordinate({
-      ref, r: 'one', sloppy: true, timeoutMs, acceptsStale: true, isThorough: true, acceptsMiss: true,
+      ref,
+      r: 'one',
+      sloppy: true,
+      timeoutMs,
+      acceptsStale: true,
+      isThorough: true,
+      acceptsMiss: true,
       respond: (reading) => (reading.kind === 'reading' ? then(reading) : refuse(reading)),
     });
   }
@@ -96,9 +102,13 @@ export class KeyBackups {
       else this.#writeAll(ref, plan.writes, { w: this.#copiesFor(ref, acceptsStale), outcome, respond });
     };
     // A backup may have what is lost for good. The write looks again.
-    const unread = (refusal: Refusal): void => (refusal.kind === 'unreachable' && this.#parts.isLost(ref) ? found({ object: EMPTY_OBJECT, away: [] }) : respond(refusal));
+    const unread = (refusal: Refusal): void =>
+      refusal.kind === 'unreachable' && this.#parts.isLost(ref)
+        ? found({ object: EMPTY_OBJECT, away: [] })
+        : respond(refusal);
     if (command.isNew === true) found({ object: EMPTY_OBJECT, away: [] });
-    else if (acceptsStale && this.#aliveOwners(ref).length < this.#ownersToHear(ref)) this.#readHere(ref, respond, found);
+    else if (acceptsStale && this.#aliveOwners(ref).length < this.#ownersToHear(ref))
+      this.#readHere(ref, respond, found);
     else this.#read(ref, unread, found);
   }
 
@@ -112,16 +122,26 @@ export class KeyBackups {
       respond({ kind: 'bucket-imported', isTaken: this.#team.buckets.get(bucket) === undefined });
       return;
     }
-    this.#parts.members.changeBucket(bucket, () => this.#team.buckets.adoption(bucket, settings, this.#team.self), (kept) => {
-      respond(kept !== undefined && 'kind' in kept ? kept : { kind: 'bucket-imported', isTaken: kept !== undefined });
-    });
+    this.#parts.members.changeBucket(
+      bucket,
+      () => this.#team.buckets.adoption(bucket, settings, this.#team.self),
+      (kept) => {
+        respond(kept !== undefined && 'kind' in kept ? kept : { kind: 'bucket-imported', isTaken: kept !== undefined });
+      },
+    );
   }
 
   #read(ref: KeyRef, refuse: (refusal: Refusal) => void, then: (reading: Reading) => void): void {
     const [owners, alive] = [this.#ownersOf(ref), this.#aliveOwners(ref)];
     const majority = quorumSize('quorum', owners.length);
     if (alive.length < majority) {
-      refuse({ kind: 'unreachable', needed: majority, acks: alive.length, durable: 0, silent: owners.filter((member) => !alive.includes(member)) });
+      refuse({
+        kind: 'unreachable',
+        needed: majority,
+        acks: alive.length,
+        durable: 0,
+        silent: owners.filter((member) => !alive.includes(member)),
+      });
       return;
     }
     this.#parts.gets.coordinate({
@@ -134,7 +154,8 @@ export class KeyBackups {
       acceptsMiss: true,
       respond: (reading) => {
         if (reading.kind !== 'reading') refuse(reading);
-        else if (reading.evidence < reading.needed) refuse({ kind: 'unreachable', needed: reading.needed, acks: reading.evidence, durable: 0 });
+        else if (reading.evidence < reading.needed)
+          refuse({ kind: 'unreachable', needed: reading.needed, acks: reading.evidence, durable: 0 });
         else then(reading);
       },
     });
@@ -176,7 +197,9 @@ export class KeyBackups {
       siblings.push({ ...sibling, dot, seen: origin.seen });
     }
     siblings.sort((a, b) => compareDots(a.dot, b.dot));
-    const isTwice = siblings.some(({ dot }, index) => index > 0 && compareDots(siblings[index - 1]?.dot ?? dot, dot) === 0);
+    const isTwice = siblings.some(
+      ({ dot }, index) => index > 0 && compareDots(siblings[index - 1]?.dot ?? dot, dot) === 0,
+    );
     return isTwice ? refused('two siblings have one dot') : { context, siblings };
   }
 

@@ -146,15 +146,24 @@ export class Node {
     this.#versions = new VersionTransfer(kernel, team, fencing, replica, (ref) => this.partitionFetcher.owesKey(ref));
     this.#versionOffers = new VersionOffers(kernel, team, this.#versions);
     this.#versionServer = new VersionServer(kernel, team, fencing);
-    this.corruptionRepair = new CorruptionRepair(kernel, team, { replica, trees, lost: () => this.#dotAllocator.renewActor() });
+    this.corruptionRepair = new CorruptionRepair(kernel, team, {
+      replica,
+      trees,
+      lost: () => this.#dotAllocator.renewActor(),
+    });
     this.scrub = new Scrub(kernel, team, { replica, corruptionRepair: this.corruptionRepair, trees });
     const greet = (peer: string): void => this.#gossip.contact(peer);
     const isHanding = (peer: string): boolean => this.#hintedHandoff.isHanding(peer);
     const owes = (scope: Scope, partition: PartitionId): boolean => this.partitionFetcher.owes(scope, partition);
     this.#turns = new ExchangeTurns(kernel, team.self);
     this.antiEntropy = new AntiEntropy(kernel, team, fencing, {
-      turns: this.#turns, isHanding, isSettled: (member) => this.#gossip.liveness.isSettled(member),
-      trees, walk: new MerkleDiff(kernel, trees), repair: new KeyRepair(kernel, team, fencing, replica, this.#versions), contact: greet,
+      turns: this.#turns,
+      isHanding,
+      isSettled: (member) => this.#gossip.liveness.isSettled(member),
+      trees,
+      walk: new MerkleDiff(kernel, trees),
+      repair: new KeyRepair(kernel, team, fencing, replica, this.#versions),
+      contact: greet,
       isFetching: (scope, partition) => this.partitionFetcher.isFetching && owes(scope, partition),
     });
     team.lostStores.onLost = () => {
@@ -173,10 +182,16 @@ export class Node {
       recordSeen: (incarnation) => fencing.clones.recordSeen(incarnation),
       lost: () => this.partitionFetcher.lost(),
     });
-    this.partitionFetcher = new PartitionFetcher(kernel, team, fencing, { antiEntropy: this.antiEntropy, reserve }, () => {
-      fencing.clones.caughtUp();
-      this.members.complete();
-    });
+    this.partitionFetcher = new PartitionFetcher(
+      kernel,
+      team,
+      fencing,
+      { antiEntropy: this.antiEntropy, reserve },
+      () => {
+        fencing.clones.caughtUp();
+        this.members.complete();
+      },
+    );
     this.partitionHandoff = new PartitionHandoff(kernel, team, fencing, {
       antiEntropy: this.antiEntropy,
       trees,
@@ -186,7 +201,15 @@ export class Node {
     });
     this.votes = new CollectionVotes(kernel, team, fencing, replica, (ref) => this.partitionFetcher.owesKey(ref));
     this.tombstoneCollector = new TombstoneCollector(kernel, team, fencing, this.votes);
-    this.#merkleServer = new MerkleServer(team, fencing, trees, { reserve, contact: greet, owes, isFetching: () => this.partitionFetcher.isFetching, turns: this.#turns, isHanding, check: (partitions, done) => this.scrub.check(partitions, done) });
+    this.#merkleServer = new MerkleServer(team, fencing, trees, {
+      reserve,
+      contact: greet,
+      owes,
+      isFetching: () => this.partitionFetcher.isFetching,
+      turns: this.#turns,
+      isHanding,
+      check: (partitions, done) => this.scrub.check(partitions, done),
+    });
     this.#listingServer = new ListingServer(kernel, team, {
       owes,
       isSettled: () => this.partitionFetcher.isSettled,
@@ -214,15 +237,30 @@ export class Node {
     });
     const isLost = (ref: KeyRef): boolean => this.corruptionRepair.isLost(ref);
     this.#histories = new HistoryReader(kernel, team, gets, isLost);
-    const puts = new PutCoordinator(kernel, team, fencing, replica, { dotAllocator: this.#dotAllocator, confirmations: this.confirmations, departures: this.members.departures, isLost });
+    const puts = new PutCoordinator(kernel, team, fencing, replica, {
+      dotAllocator: this.#dotAllocator,
+      confirmations: this.confirmations,
+      departures: this.members.departures,
+      isLost,
+    });
     const router = new PutRouter(kernel, team, puts);
     this.#clients = new ClientRequests(kernel, team, fencing, {
       gets,
       puts,
       router,
       replicaServer: this.#replicaServer,
-      coverage: new Coverage(kernel, team, fencing, { copies: new CopiesReader(kernel, team, this.#replicaServer), listingServer: this.#listingServer, owes }),
-      backups: new KeyBackups(kernel, team, { gets, router, members: this.members, dotAllocator: this.#dotAllocator, isLost }),
+      coverage: new Coverage(kernel, team, fencing, {
+        copies: new CopiesReader(kernel, team, this.#replicaServer),
+        listingServer: this.#listingServer,
+        owes,
+      }),
+      backups: new KeyBackups(kernel, team, {
+        gets,
+        router,
+        members: this.members,
+        dotAllocator: this.#dotAllocator,
+        isLost,
+      }),
       histories: this.#histories,
       members: this.members,
       antiEntropy: this.antiEntropy,
@@ -252,7 +290,9 @@ export class Node {
     this.#gossip.start();
     this.core.peerStats.start();
     this.#hintedHandoff.start();
-    new CopyCheck(this.core.kernel, this.core.team, this.confirmations, (peer) => this.#hintedHandoff.isHanding(peer)).start();
+    new CopyCheck(this.core.kernel, this.core.team, this.confirmations, (peer) =>
+      this.#hintedHandoff.isHanding(peer),
+    ).start();
     this.#sweep.start();
     this.scrub.start(this.#init.remembered);
     this.#merkleTrees.start();
@@ -281,7 +321,12 @@ export class Node {
   }
 
   load(): NodeLoad {
-    return { ...this.core.kernel.load(), peerRequests: this.peerLimiter.underWay, ...this.#replica.load(), clientRequests: this.#clients.underWay };
+    return {
+      ...this.core.kernel.load(),
+      peerRequests: this.peerLimiter.underWay,
+      ...this.#replica.load(),
+      clientRequests: this.#clients.underWay,
+    };
   }
 
   #handle(event: Event): void {
@@ -332,7 +377,8 @@ export class Node {
     if (this.#gossip.receive(from, message)) return;
     if (this.#isOfExchange(message)) this.#turns.heard(from, message.kind.endsWith('-reply'));
     if (message.kind === 'replicate' && this.#isHint(message)) this.#turns.serve(from);
-    if ('readEpoch' in message && this.core.fencing.epoch.isBefore(message.readEpoch)) return this.#refuse(from, message);
+    if ('readEpoch' in message && this.core.fencing.epoch.isBefore(message.readEpoch))
+      return this.#refuse(from, message);
     if (message.kind === 'probe') return this.core.kernel.send(from, 'quorum', { kind: 'probe-reply', id: message.id });
     if (message.kind === 'merging') return this.mergePresence.heard(from, message);
     if (message.kind === 'typing') return this.#liveTyping.heard(from, message);
@@ -346,13 +392,17 @@ export class Node {
   #isOfExchange(message: Message): boolean {
     const given = message.kind === 'replicate-reply' ? this.core.kernel.asked(message.id) : message;
     if (given?.kind === 'replicate') return !given.asPrimary && given.standsFor === undefined;
-    return message.kind.startsWith('tree-') || message.kind.startsWith('fetch-keys') || message.kind.startsWith('versions');
+    return (
+      message.kind.startsWith('tree-') || message.kind.startsWith('fetch-keys') || message.kind.startsWith('versions')
+    );
   }
 
   /** Of a key that all keep: others have it too, and are to wait with theirs. */
   #isHint({ bucket, asPrimary, standsFor }: MessageOf<'replicate'>): boolean {
     const { team } = this.core;
-    return !asPrimary && standsFor === undefined && team.isKeptByAll({ n: classOf(team.buckets.settings(bucket).n), bucket });
+    return (
+      !asPrimary && standsFor === undefined && team.isKeptByAll({ n: classOf(team.buckets.settings(bucket).n), bucket })
+    );
   }
 
   /** Each calls `answer`, now or in a later step. */
@@ -408,11 +458,23 @@ export class Node {
   }
 
   /** It was read before a collection that is over here, on a slow way or by a store that is behind: let that one hear of it. */
-  #refuse(from: string, message: MessageOf<'replicate' | 'read-reply' | 'fetch-keys-reply' | 'versions-reply' | 'reap'>): void {
-    this.core.kernel.emit({ kind: 'trace', event: { kind: 'rejected', from, reason: `${message.kind} of before a reaping` } });
+  #refuse(
+    from: string,
+    message: MessageOf<'replicate' | 'read-reply' | 'fetch-keys-reply' | 'versions-reply' | 'reap'>,
+  ): void {
+    this.core.kernel.emit({
+      kind: 'trace',
+      event: { kind: 'rejected', from, reason: `${message.kind} of before a reaping` },
+    });
     this.#gossip.contact(from);
     const isAwaited = message.kind === 'replicate' && message.id !== 0;
-    if (isAwaited) this.core.kernel.send(from, 'quorum', { kind: 'replicate-reply', id: message.id, durable: false, notOwner: false });
+    if (isAwaited)
+      this.core.kernel.send(from, 'quorum', {
+        kind: 'replicate-reply',
+        id: message.id,
+        durable: false,
+        notOwner: false,
+      });
     else if (message.kind.endsWith('-reply')) this.core.kernel.abandon(from, message.id);
   }
 
@@ -429,7 +491,8 @@ export class Node {
     const { member } = event;
     const { now } = this.core.kernel;
     const { detector } = this.core.team;
-    if (event.kind === 'connected' || event.kind === 'moved' || event.kind === 'disconnected') this.partitionHandoff.met(member);
+    if (event.kind === 'connected' || event.kind === 'moved' || event.kind === 'disconnected')
+      this.partitionHandoff.met(member);
     switch (event.kind) {
       case 'connected':
         if (!this.core.team.isPeer(member)) return this.members.departures.tell(member);
@@ -475,7 +538,12 @@ export class Node {
 
   #wake(): void {
     this.#wakeAtMs = undefined;
-    for (let run = this.core.kernel.timers.due(this.core.kernel.now.nowMs); run !== undefined; run = this.core.kernel.timers.due(this.core.kernel.now.nowMs)) run();
+    for (
+      let run = this.core.kernel.timers.due(this.core.kernel.now.nowMs);
+      run !== undefined;
+      run = this.core.kernel.timers.due(this.core.kernel.now.nowMs)
+    )
+      run();
   }
 
   /**

@@ -37,7 +37,12 @@ export type Answer =
 const ANSWER_KINDS = { nonce: 1, invite: 2, no: 3, busy: 4 } as const;
 
 export function encodeRequest({ commitment, name, person }: Request): Uint8Array {
-  return new ByteWriter().u8(VERSION).raw(commitment).text(name, MEMBER_NAME_BYTES_MAX).text(person, PERSON_BYTES_MAX).finish();
+  return new ByteWriter()
+    .u8(VERSION)
+    .raw(commitment)
+    .text(name, MEMBER_NAME_BYTES_MAX)
+    .text(person, PERSON_BYTES_MAX)
+    .finish();
 }
 
 /** @throws MalformedError. */

@@ -55,7 +55,8 @@ export class PairingJoiner {
   take(frame: Uint8Array): JoinerStep {
     const answer = orBroken(() => decodeAnswer(frame));
     if (answer.kind === 'refused' || answer.kind === 'broken') return answer;
-    if (answer.kind === 'invite') return this.#isComparing ? { kind: 'invited', invite: answer.invite } : { kind: 'broken' };
+    if (answer.kind === 'invite')
+      return this.#isComparing ? { kind: 'invited', invite: answer.invite } : { kind: 'broken' };
     if (this.#isComparing) return { kind: 'broken' };
     this.#isComparing = true;
     const digest = digestOf(this.#init, { request: this.opening, member: answer.nonce, joiner: this.#init.nonce });
@@ -101,8 +102,13 @@ export class PairingMember {
   }
 
   #hearNonce(nonce: Uint8Array, { request, commitment, asker }: Asked): MemberStep {
-    if (nonce.length !== NONCE_BYTES || !bytesEqual(commitmentTo(nonce, this.#init), commitment)) return { kind: 'broken' };
-    return { kind: 'compare', digest: digestOf(this.#init, { request, member: this.#init.nonce, joiner: nonce }), asker };
+    if (nonce.length !== NONCE_BYTES || !bytesEqual(commitmentTo(nonce, this.#init), commitment))
+      return { kind: 'broken' };
+    return {
+      kind: 'compare',
+      digest: digestOf(this.#init, { request, member: this.#init.nonce, joiner: nonce }),
+      asker,
+    };
   }
 }
 

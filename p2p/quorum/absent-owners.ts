@@ -16,7 +16,12 @@ export function absentOwners(team: TeamState, settings: Settings, primaries: rea
 }
 
 /** May these alone have acknowledged a write? @param silent Those of the primaries that did not answer. */
-export function mayHaveAlone(team: TeamState, settings: Settings, primaries: readonly MemberId[], silent: readonly MemberId[]): boolean {
+export function mayHaveAlone(
+  team: TeamState,
+  settings: Settings,
+  primaries: readonly MemberId[],
+  silent: readonly MemberId[],
+): boolean {
   if (silent.length > primaries.length - overlapSize(settings.w, primaries.length)) return true;
   return countsLostStores(team, settings) && mayHaveWithLost(team, settings, primaries, silent);
 }
@@ -26,7 +31,12 @@ export function countsLostStores(team: TeamState, { n }: Pick<BucketSettings, 'n
   return team.lostStores.count > 0 && team.isKeptByAll({ n: classOf(n), bucket: undefined });
 }
 
-function mayHaveWithLost({ self, lostStores }: TeamState, { n, w }: Settings, primaries: readonly MemberId[], silent: readonly MemberId[]): boolean {
+function mayHaveWithLost(
+  { self, lostStores }: TeamState,
+  { n, w }: Settings,
+  primaries: readonly MemberId[],
+  silent: readonly MemberId[],
+): boolean {
   // What this device has taken from an owner since counts only where it answers for itself.
   const speaksForOthers = primaries.includes(self) && !silent.includes(self);
   const unheard = speaksForOthers ? silent.filter((member) => lostStores.isUnheard(member)).length : silent.length;

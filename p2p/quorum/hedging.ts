@@ -84,7 +84,10 @@ export class Hedging<R extends Hedged> {
 
   /** @param silent A primary, or who stands in for one. */
   #callFallbackFor(request: R, silent: MemberId): void {
-    const { tally, request: { ref, sloppy } } = request;
+    const {
+      tally,
+      request: { ref, sloppy },
+    } = request;
     const list = this.#team.preferenceList(ref);
     const primary = tally.primaryOf(silent);
     if (!sloppy || primary === undefined || !list.primaries.includes(primary) || tally.isStoodFor(primary)) return;

@@ -20,7 +20,12 @@ export interface Tried {
 }
 
 /** False when there is no reason for a second try, or no time. @param again Is given the time that is left. */
-export function retryOnRingChange(kernel: Kernel, team: TeamState, tried: Tried, again: (timeoutMs: number) => void): boolean {
+export function retryOnRingChange(
+  kernel: Kernel,
+  team: TeamState,
+  tried: Tried,
+  again: (timeoutMs: number) => void,
+): boolean {
   const isStale = !bytesEqual(tried.placementHash, team.placementHash());
   const leftMs = Math.floor(tried.startedMs + tried.request.timeoutMs - kernel.now.nowMs) - RETRY_AFTER_MS;
   if (tried.isSecond || leftMs < WORTHWHILE_MS || !(isStale || tried.isRefused)) return false;

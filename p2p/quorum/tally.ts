@@ -40,7 +40,12 @@ export class Tally {
   #awaited = 0;
 
   /** @param machineOf members on one machine count once. */
-  constructor(targets: readonly Target[], needed: number, machineOf = (member: MemberId): string => member, counting: Counting = 'machines') {
+  constructor(
+    targets: readonly Target[],
+    needed: number,
+    machineOf = (member: MemberId): string => member,
+    counting: Counting = 'machines',
+  ) {
     this.needed = needed;
     this.#counting = counting;
     this.#machineOf = machineOf;
@@ -60,7 +65,10 @@ export class Tally {
     if (at === this.#entries.length) this.#awaited += 1;
     this.#entries[at] = {
       target,
-      machine: this.#entries.find((entry) => entry.machine.name === machine)?.machine ?? { name: machine, countedAt: 0 },
+      machine: this.#entries.find((entry) => entry.machine.name === machine)?.machine ?? {
+        name: machine,
+        countedAt: 0,
+      },
       place: this.#entries.find((entry) => entry.place.name === place)?.place ?? { name: place, countedAt: 0 },
       state: 'awaited',
     };
@@ -95,7 +103,10 @@ export class Tally {
 
   /** Some fallback that has neither failed nor lagged was asked to stand in for it. */
   isStoodFor(primary: MemberId): boolean {
-    return this.#entries.some(({ target, state }) => target.standsFor === primary && (state === 'answered' || (state === 'awaited' && !this.#isLagging(target))));
+    return this.#entries.some(
+      ({ target, state }) =>
+        target.standsFor === primary && (state === 'answered' || (state === 'awaited' && !this.#isLagging(target))),
+    );
   }
 
   #isLagging({ member }: Target): boolean {
@@ -199,5 +210,5 @@ function isAnswered({ state }: Entry): boolean {
 }
 
 function placeOf({ member, role, standsFor }: Target): MemberId {
-  return role === 'primary' ? member : standsFor ?? member;
+  return role === 'primary' ? member : (standsFor ?? member);
 }

@@ -116,7 +116,10 @@ export class GetCoordinator {
   }
 
   coordinate(request: GetRequest, isSecond = false): void {
-    const overlap = overlapSize(this.#team.buckets.settings(request.ref.bucket).w, this.#team.preferenceList(request.ref).primaries.length);
+    const overlap = overlapSize(
+      this.#team.buckets.settings(request.ref.bucket).w,
+      this.#team.preferenceList(request.ref).primaries.length,
+    );
     const { tally, spare } = this.#firstAsked(request, overlap);
     const get: Get = {
       request,
@@ -156,14 +159,25 @@ export class GetCoordinator {
   #firstAsked(request: GetRequest, overlap: number): Pick<Get, 'tally' | 'spare'> {
     const targets = this.#targetsOf(request);
     const { primaries } = this.#team.preferenceList(request.ref);
-    const tallyOf = (asked: readonly Target[]): Tally => new Tally(asked, quorumSize(request.r, primaries.length), (member) => this.#team.machineOf(member), 'places');
+    const tallyOf = (asked: readonly Target[]): Tally =>
+      new Tally(asked, quorumSize(request.r, primaries.length), (member) => this.#team.machineOf(member), 'places');
     this.#reads += 1;
-    const isAtRest = targets.length === primaries.length && targets.every(({ member, role }) => role === 'primary' && this.#team.liveness(member) === 'alive');
-    const isSure = isAtRest && this.#team.pendingPlacement === this.#team.placement && !this.#fencing.isQuarantined && this.#team.lostStores.count === 0;
+    const isAtRest =
+      targets.length === primaries.length &&
+      targets.every(({ member, role }) => role === 'primary' && this.#team.liveness(member) === 'alive');
+    const isSure =
+      isAtRest &&
+      this.#team.pendingPlacement === this.#team.placement &&
+      !this.#fencing.isQuarantined &&
+      this.#team.lostStores.count === 0;
     if (request.isThorough || !isSure || this.#reads % ALL_EVERY === 0) return { tally: tallyOf(targets), spare: [] };
     const others = targets.filter(({ member }) => member !== this.#team.self);
     const turn = this.#reads % Math.max(1, others.length);
-    const inTurn = [...targets.filter(({ member }) => member === this.#team.self), ...others.slice(turn), ...others.slice(0, turn)];
+    const inTurn = [
+      ...targets.filter(({ member }) => member === this.#team.self),
+      ...others.slice(turn),
+      ...others.slice(0, turn),
+    ];
     const tally = tallyOf([]);
     const wanted = tally.needed === 1 ? 1 : Math.max(tally.needed, overlap);
     let asked = 0;
@@ -190,14 +204,15 @@ export class GetCoordinator {
     const { ref } = get.request;
     const asPrimary = get.tally.isPrimary(member);
     if (member === this.#team.self) {
-      const answer = (mayAnswer: boolean): void => this.#parts.replicaServer.readHere(ref, (held) => {
-        if (typeof held !== 'string' && mayAnswer) {
-          this.#replied(get, member, undefined, held?.object);
-          return;
-        }
-        if (typeof held !== 'string') get.own = held?.object;
-        this.#refused(get, member);
-      });
+      const answer = (mayAnswer: boolean): void =>
+        this.#parts.replicaServer.readHere(ref, (held) => {
+          if (typeof held !== 'string' && mayAnswer) {
+            this.#replied(get, member, undefined, held?.object);
+            return;
+          }
+          if (typeof held !== 'string') get.own = held?.object;
+          this.#refused(get, member);
+        });
       if (this.#fencing.isQuarantined || !asPrimary) answer(!this.#fencing.isQuarantined);
       else this.#parts.replicaServer.complete(ref, answer);
       return;
@@ -288,7 +303,8 @@ export class GetCoordinator {
     else if (get.look !== 'over') this.#lookHere(get);
     else if (isVouched && this.#isWhole(get)) this.#answer(get, this.#withStrays(get, kept));
     else if (get.search !== 'over') this.#seek(get);
-    else if (isVouched || showsValue(this.#team, get.request.ref, this.#withStrays(get, kept))) this.#answer(get, this.#withStrays(get, kept));
+    else if (isVouched || showsValue(this.#team, get.request.ref, this.#withStrays(get, kept)))
+      this.#answer(get, this.#withStrays(get, kept));
     else this.#unreachable(get);
   }
 
@@ -297,7 +313,10 @@ export class GetCoordinator {
     const { tally, overlap } = get;
     if (this.#evidence(get) < tally.needed) return false;
     if (tally.needed === 1) return true;
-    return tally.acksOf(({ role }) => role === 'primary') >= overlap && (this.#team.lostStores.count === 0 || !this.#mayMiss(get, this.#silentOwners(get)));
+    return (
+      tally.acksOf(({ role }) => role === 'primary') >= overlap &&
+      (this.#team.lostStores.count === 0 || !this.#mayMiss(get, this.#silentOwners(get)))
+    );
   }
 
   /** Owners that answered, and stand-ins that hold something. */
@@ -312,7 +331,9 @@ export class GetCoordinator {
 
   /** An owner that can be reached has not answered yet. */
   #awaitsOwner({ tally }: Get): boolean {
-    return tally.outstanding().some(({ member, role }) => role === 'primary' && this.#team.liveness(member) === 'alive');
+    return tally
+      .outstanding()
+      .some(({ member, role }) => role === 'primary' && this.#team.liveness(member) === 'alive');
   }
 
   /** Waits as long as a probe takes to tell whether it hears us: a slow disk must not hold up each read of a missing key. */
@@ -321,10 +342,12 @@ export class GetCoordinator {
     get.patience = 'under way';
     const { config, now } = this.#kernel;
     const untilMs = get.startedMs + config.hedgeAfterMs + config.probeTimeoutMs;
-    get.timers.push(this.#kernel.after(Math.max(0, untilMs - now.nowMs), () => {
-      get.patience = 'over';
-      this.#evaluate(get);
-    }));
+    get.timers.push(
+      this.#kernel.after(Math.max(0, untilMs - now.nowMs), () => {
+        get.patience = 'over';
+        this.#evaluate(get);
+      }),
+    );
   }
 
   /** Somebody has told the hash of a copy that nobody has shown yet. */
@@ -334,7 +357,9 @@ export class GetCoordinator {
 
   /** Every owner has answered, and no hint for one of them is on its way. */
   #isWhole({ request: { ref }, tally }: Get): boolean {
-    return this.#team.preferenceList(ref).primaries.every((member) => tally.hasAnswered(member) && this.#parts.isSettled(member));
+    return this.#team
+      .preferenceList(ref)
+      .primaries.every((member) => tally.hasAnswered(member) && this.#parts.isSettled(member));
   }
 
   /** This device may stand in for an owner whose disk has refused the record, and is not asked otherwise. */
@@ -378,7 +403,15 @@ export class GetCoordinator {
     get.isAnswered = true;
     const object = visibleSiblings(this.#team, get.request.ref, kept);
     const { needed } = get.tally;
-    get.request.respond({ kind: 'reading', object, hidden: object === kept ? [] : superseded(kept, object), replies: this.#replies(get), needed, evidence: this.#evidence(get), away: this.#away(get) });
+    get.request.respond({
+      kind: 'reading',
+      object,
+      hidden: object === kept ? [] : superseded(kept, object),
+      replies: this.#replies(get),
+      needed,
+      evidence: this.#evidence(get),
+      away: this.#away(get),
+    });
   }
 
   /** Who answers in a moment is not away, though a read that asks for one answer does not wait for it. */
@@ -399,19 +432,38 @@ export class GetCoordinator {
 
   /** May a write have been acknowledged by these alone? */
   #mayMiss({ request: { ref } }: Get, silent: readonly MemberId[]): boolean {
-    return mayHaveAlone(this.#team, this.#team.buckets.settings(ref.bucket), this.#team.preferenceList(ref).primaries, silent);
+    return mayHaveAlone(
+      this.#team,
+      this.#team.buckets.settings(ref.bucket),
+      this.#team.preferenceList(ref).primaries,
+      silent,
+    );
   }
 
   /** All whose copies the reading was made of. */
   #replies({ tally, own, strays }: Get): readonly Target[] {
-    const holders = [...(own === undefined ? [] : [this.#team.self]), ...strays.map(({ member }) => member)].filter((member) => !tally.hasAnswered(member));
-    return [...tally.answered(), ...holders.map((member): Target => ({ member, role: tally.isPrimary(member) ? 'primary' : 'fallback', standsFor: undefined }))];
+    const holders = [...(own === undefined ? [] : [this.#team.self]), ...strays.map(({ member }) => member)].filter(
+      (member) => !tally.hasAnswered(member),
+    );
+    return [
+      ...tally.answered(),
+      ...holders.map((member): Target => ({
+        member,
+        role: tally.isPrimary(member) ? 'primary' : 'fallback',
+        standsFor: undefined,
+      })),
+    ];
   }
 
   #unreachable(get: Get): void {
     if (get.isAnswered) return;
     const isAlone = this.#fencing.isQuarantined || this.#team.alivePeers().length === 0;
-    if (!isAlone && retryOnRingChange(this.#kernel, this.#team, get, (timeoutMs) => this.coordinate({ ...get.request, timeoutMs }, true))) {
+    if (
+      !isAlone &&
+      retryOnRingChange(this.#kernel, this.#team, get, (timeoutMs) =>
+        this.coordinate({ ...get.request, timeoutMs }, true),
+      )
+    ) {
       get.isAnswered = true;
       return;
     }
@@ -450,7 +502,10 @@ export class GetCoordinator {
     const answered = get.tally.answered();
     if (answered.length === get.hashes.size && isOneState(get.hashes)) return;
     if (new Set(answered.map(({ member }) => get.hashes.get(member))).size < 2) return;
-    const { request: { ref }, readEpoch } = get;
+    const {
+      request: { ref },
+      readEpoch,
+    } = get;
     const object = this.#merged(get);
     const merged = toHex(clockHash(ref, object));
     const behind = answered
@@ -465,7 +520,9 @@ export class GetCoordinator {
     const [first] = get.hashes.values();
     const only = first !== undefined && isOneState(get.hashes) ? get.objects.get(first) : undefined;
     if (only !== undefined && get.tally.acks > 0) return only;
-    const objects = get.tally.answered().map(({ member }) => get.objects.get(get.hashes.get(member) ?? '') ?? EMPTY_OBJECT);
+    const objects = get.tally
+      .answered()
+      .map(({ member }) => get.objects.get(get.hashes.get(member) ?? '') ?? EMPTY_OBJECT);
     return objects.reduce(merge, EMPTY_OBJECT);
   }
 
@@ -474,7 +531,8 @@ export class GetCoordinator {
     const list = this.#team.preferenceList(request.ref);
     const targets = chooseTargets(list, (member) => this.#team.liveness(member), request.sloppy);
     const away = list.primaries.find((member) => this.#team.liveness(member) !== 'alive');
-    if (!request.sloppy || away === undefined || targets.some(({ member }) => member === this.#team.self)) return targets;
+    if (!request.sloppy || away === undefined || targets.some(({ member }) => member === this.#team.self))
+      return targets;
     return [...targets, { member: this.#team.self, role: 'fallback', standsFor: away }];
   }
 }

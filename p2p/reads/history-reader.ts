@@ -9,7 +9,16 @@ import { ByteReader } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { CausalContext } from '../causality/causal-context.ts';
 import { covers, difference, unionOf, withWrite } from '../causality/causal-context.ts';
-import { allLatestCommon, baseOf, closestOf, latestCommon, roundsOf, type Base, type BasedRound, type Round } from '../causality/common-base.ts';
+import {
+  allLatestCommon,
+  baseOf,
+  closestOf,
+  latestCommon,
+  roundsOf,
+  type Base,
+  type BasedRound,
+  type Round,
+} from '../causality/common-base.ts';
 import { dotName, sameDot } from '../causality/dot.ts';
 import { EMPTY_OBJECT } from '../causality/key-object.ts';
 import { decodeSibling, encodeSibling, readContext, writeContext } from '../causality/object-codec.ts';
@@ -74,15 +83,29 @@ export class HistoryReader {
     this.#isLost = isLost;
   }
 
-  history(command: Extract<Command, { readonly kind: 'history' }>, respond: (outcome: HistoryOutcome | Refusal) => void): void {
+  history(
+    command: Extract<Command, { readonly kind: 'history' }>,
+    respond: (outcome: HistoryOutcome | Refusal) => void,
+  ): void {
     const settings = this.#team.buckets.settings(command.bucket);
     const ref = this.#team.keyRef(command.bucket, command.key);
     const timeoutMs = command.timeoutMs ?? this.#kernel.config.requestTimeoutMs;
     const deadlineMs = this.#kernel.now.nowMs + timeoutMs;
     const answer = (reading: Reading): void => {
-      const { object: { context }, away, needed, evidence } = reading;
+      const {
+        object: { context },
+        away,
+        needed,
+        evidence,
+      } = reading;
       if (context.upper.size === 0 && away.length > 0 && !isOneEnough(settings.w)) {
-        respond({ kind: 'unreachable', needed: Math.max(needed, evidence + 1), acks: evidence, durable: 0, silent: away });
+        respond({
+          kind: 'unreachable',
+          needed: Math.max(needed, evidence + 1),
+          acks: evidence,
+          durable: 0,
+          silent: away,
+        });
         return;
       }
       const members = this.#replicas(ref, reading);
@@ -109,12 +132,28 @@ export class HistoryReader {
   }
 
   /** A record that is lost for good may have earlier versions that are not. */
-  #withoutCurrent(ref: KeyRef, refusal: Refusal, { withOlder = false }: Pick<Extract<Command, { readonly kind: 'history' }>, 'withOlder'>, respond: (outcome: HistoryOutcome | Refusal) => void): void {
+  #withoutCurrent(
+    ref: KeyRef,
+    refusal: Refusal,
+    { withOlder = false }: Pick<Extract<Command, { readonly kind: 'history' }>, 'withOlder'>,
+    respond: (outcome: HistoryOutcome | Refusal) => void,
+  ): void {
     if (refusal.kind !== 'unreachable' || !this.#isLost(ref)) return respond(refusal);
-    const reading: Reading = { kind: 'reading', object: EMPTY_OBJECT, hidden: [], replies: [], needed: refusal.needed, evidence: 0, away: [] };
+    const reading: Reading = {
+      kind: 'reading',
+      object: EMPTY_OBJECT,
+      hidden: [],
+      replies: [],
+      needed: refusal.needed,
+      evidence: 0,
+      away: [],
+    };
     this.#own(ref, [], (own) => {
       if (own === undefined || own.versions.length === 0) respond(refusal);
-      else respond(present(this.#team, { ref, reading, answers: new Map([[this.#team.self, own]]), silent: [], withOlder }));
+      else
+        respond(
+          present(this.#team, { ref, reading, answers: new Map([[this.#team.self, own]]), silent: [], withOlder }),
+        );
     });
   }
 
@@ -133,12 +172,20 @@ export class HistoryReader {
     this.#baseOf({ ref, reading, deadlineMs }, siblings, (base) => {
       const rounds = base?.isOld === true && siblings.length <= MERGED_IN_ROUNDS_MAX ? roundsOf(siblings) : [];
       if (base === undefined || rounds.length < 2) done(base);
-      else this.#basesOf({ ref, reading, deadlineMs }, rounds, [], (found) => done({ ...base, ...(found && { rounds: found }) }));
+      else
+        this.#basesOf({ ref, reading, deadlineMs }, rounds, [], (found) =>
+          done({ ...base, ...(found && { rounds: found }) }),
+        );
     });
   }
 
   /** `undefined`: one of them has none, or an old one. */
-  #basesOf(looked: Looked, [round, ...others]: readonly Round[], found: readonly BasedRound[], done: (found: readonly BasedRound[] | undefined) => void): void {
+  #basesOf(
+    looked: Looked,
+    [round, ...others]: readonly Round[],
+    found: readonly BasedRound[],
+    done: (found: readonly BasedRound[] | undefined) => void,
+  ): void {
     if (round === undefined) return done(found);
     this.#baseOf(looked, round, (base) => {
       if (base === undefined || base.isOld) done(undefined);
@@ -155,7 +202,12 @@ export class HistoryReader {
       return;
     }
     const isEnough = ({ versions }: Pick<Versions, 'versions'>): boolean => baseOf(contexts, versions)?.isOld === false;
-    const question = { ref, seen: contexts, isEnough, withinMs: this.#leftMs(deadlineMs, this.#kernel.config.hedgeAfterMs) };
+    const question = {
+      ref,
+      seen: contexts,
+      isEnough,
+      withinMs: this.#leftMs(deadlineMs, this.#kernel.config.hedgeAfterMs),
+    };
     this.#ask({ ...question, members: [] }, (own) => {
       const local = [...own.values()].flatMap(({ versions }) => versions);
       const members = this.#replicas(ref, reading);
@@ -212,7 +264,12 @@ export class HistoryReader {
     for (const member of members) {
       const lane = seen.length > 0 ? 'quorum' : 'bulk';
       const id = this.#kernel.request(member, lane, question, (reply) => {
-        settle(member, reply?.kind === 'history-reply' ? { versions: reply.versions.map(decodeSibling), isWhole: reply.isWhole } : undefined);
+        settle(
+          member,
+          reply?.kind === 'history-reply'
+            ? { versions: reply.versions.map(decodeSibling), isWhole: reply.isWhole }
+            : undefined,
+        );
       });
       requestIds.push(id);
     }
@@ -244,10 +301,14 @@ interface Found {
 
 function present(team: TeamState, { ref, reading, answers, silent, withOlder }: Found): HistoryOutcome {
   const { siblings } = reading.object;
-  const isCurrent = (version: StoredSibling): boolean => siblings.some((sibling) => sameDot(sibling.dot, version.dot) || (version.writeId !== '' && isSameWrite(sibling, version)));
+  const isCurrent = (version: StoredSibling): boolean =>
+    siblings.some(
+      (sibling) => sameDot(sibling.dot, version.dot) || (version.writeId !== '' && isSameWrite(sibling, version)),
+    );
   const byDot = new Map(reading.hidden.map((sibling) => [dotName(sibling.dot), sibling]));
   for (const { versions } of answers.values()) {
-    for (const version of withOlder ? versions : shown(team, ref, reading, versions)) byDot.set(dotName(version.dot), version);
+    for (const version of withOlder ? versions : shown(team, ref, reading, versions))
+      byDot.set(dotName(version.dot), version);
   }
   const earlier = newestFirst([...byDot.values()].filter((version) => !isCurrent(version)));
   const own = answers.get(team.self);
@@ -255,10 +316,20 @@ function present(team: TeamState, { ref, reading, answers, silent, withOlder }: 
   const all = [...byDot.values()];
   const chain = onePerWrite(earlier);
   const versions = chain.map((version, index): EarlierVersion => {
-    const until = stoodUntil(version, [...siblings, ...chain.slice(0, index)], all, replacedAt.get(dotName(version.dot)));
+    const until = stoodUntil(
+      version,
+      [...siblings, ...chain.slice(0, index)],
+      all,
+      replacedAt.get(dotName(version.dot)),
+    );
     return { ...readSibling(version), ...(until !== undefined && { until }) };
   });
-  const merge = mergeOf(team, ref, siblings, [...answers.values()].flatMap(({ versions }) => versions));
+  const merge = mergeOf(
+    team,
+    ref,
+    siblings,
+    [...answers.values()].flatMap(({ versions }) => versions),
+  );
   return {
     kind: 'history',
     context: tokenOfReading(team, ref, reading),
@@ -273,15 +344,35 @@ function present(team: TeamState, { ref, reading, answers, silent, withOlder }: 
 }
 
 /** The latest that a merge had seen are what it was made of. */
-function mergeOf(team: TeamState, ref: KeyRef, [only, ...others]: readonly StoredSibling[], versions: readonly StoredSibling[]): HistoryOutcome['merge'] {
+function mergeOf(
+  team: TeamState,
+  ref: KeyRef,
+  [only, ...others]: readonly StoredSibling[],
+  versions: readonly StoredSibling[],
+): HistoryOutcome['merge'] {
   if (only === undefined || others.length > 0 || originOf(only.writeId) !== 'merged') return undefined;
   const seen = versions.filter(({ dot }) => covers(only.seen, dot));
-  const latest = new Map(seen.filter(({ dot }) => !seen.some((other) => covers(other.seen, dot))).map((version) => [dotName(version.dot), version]));
+  const latest = new Map(
+    seen
+      .filter(({ dot }) => !seen.some((other) => covers(other.seen, dot)))
+      .map((version) => [dotName(version.dot), version]),
+  );
   const merged = onePerWrite([...latest.values()]);
-  const base = baseOf(merged.map((version) => version.seen), versions);
+  const base = baseOf(
+    merged.map((version) => version.seen),
+    versions,
+  );
   if (merged.length < 2 || base === undefined || !isExplained(only, versions)) return undefined;
-  const context = tokenOf(team, ref, { context: unionOf(merged.map(({ seen, dot }) => withWrite(seen, dot))), siblings: merged });
-  return { versions: merged.map(readSibling), base: readSibling(base.version), context, ...(base.isOld && { isBaseOld: true }) };
+  const context = tokenOf(team, ref, {
+    context: unionOf(merged.map(({ seen, dot }) => withWrite(seen, dot))),
+    siblings: merged,
+  });
+  return {
+    versions: merged.map(readSibling),
+    base: readSibling(base.version),
+    context,
+    ...(base.isOld && { isBaseOld: true }),
+  };
 }
 
 /**
@@ -291,9 +382,12 @@ function mergeOf(team: TeamState, ref: KeyRef, [only, ...others]: readonly Store
  */
 function mergeOfAllCommon(siblings: Round, read: readonly StoredSibling[]): StoredSibling | undefined {
   if (siblings.some(({ writeId }) => originOf(writeId) === 'apart')) return undefined;
-  const isCommon = (seen: CausalContext): boolean => siblings.every((other) => difference(seen, other.seen).upper.size === 0);
+  const isCommon = (seen: CausalContext): boolean =>
+    siblings.every((other) => difference(seen, other.seen).upper.size === 0);
   const merge = siblings.find(({ writeId, seen }) => originOf(writeId) === 'merged' && isCommon(seen));
-  return merge && closestOf(siblings).length === siblings.length ? read.find(({ dot }) => sameDot(dot, merge.dot)) : undefined;
+  return merge && closestOf(siblings).length === siblings.length
+    ? read.find(({ dot }) => sameDot(dot, merge.dot))
+    : undefined;
 }
 
 /**
@@ -301,12 +395,23 @@ function mergeOfAllCommon(siblings: Round, read: readonly StoredSibling[]): Stor
  * each second these are of some seconds, so in such buckets, and for people, landmarks are listed too.
  * @param versions Of one replica, newest first.
  */
-function shown(team: TeamState, ref: KeyRef, reading: Reading, versions: readonly StoredSibling[]): readonly StoredSibling[] {
+function shown(
+  team: TeamState,
+  ref: KeyRef,
+  reading: Reading,
+  versions: readonly StoredSibling[],
+): readonly StoredSibling[] {
   const { historyVersions, merging } = team.buckets.settings(ref.bucket);
   if (merging === 'auto') return versions;
   const newest = versions.slice(0, historyVersions);
   const { siblings } = reading.object;
-  const base = siblings.length < 2 ? undefined : latestCommon(siblings.map(({ seen }) => seen), versions);
+  const base =
+    siblings.length < 2
+      ? undefined
+      : latestCommon(
+          siblings.map(({ seen }) => seen),
+          versions,
+        );
   return base === undefined ? newest : [...newest, base];
 }
 

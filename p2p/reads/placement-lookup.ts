@@ -59,10 +59,18 @@ export class PlacementLookup {
     this.#timer = this.#kernel.after(this.#kernel.config.requestTimeoutMs / 2, () => this.#finish());
     this.#replicas.readHere(this.#ref, (held) => {
       if (typeof held === 'object') this.#objects.set(this.#hashOf(held.object), held.object);
-      this.#answered(this.#team.self, typeof held === 'string' ? undefined : held === undefined ? NOTHING : this.#hashOf(held.object));
+      this.#answered(
+        this.#team.self,
+        typeof held === 'string' ? undefined : held === undefined ? NOTHING : this.#hashOf(held.object),
+      );
     });
     for (const member of others) {
-      this.#ask(member, true, (reply) => this.#answered(member, reply === undefined ? undefined : reply.hash === undefined ? NOTHING : toHex(reply.hash)));
+      this.#ask(member, true, (reply) =>
+        this.#answered(
+          member,
+          reply === undefined ? undefined : reply.hash === undefined ? NOTHING : toHex(reply.hash),
+        ),
+      );
     }
   }
 
@@ -106,9 +114,19 @@ export class PlacementLookup {
     }
   }
 
-  #ask(member: MemberId, digest: boolean, done: (reply: { readonly hash: Uint8Array | undefined; readonly object: Uint8Array | undefined } | undefined) => void): void {
+  #ask(
+    member: MemberId,
+    digest: boolean,
+    done: (
+      reply: { readonly hash: Uint8Array | undefined; readonly object: Uint8Array | undefined } | undefined,
+    ) => void,
+  ): void {
     const message = { kind: 'read', bucket: this.#ref.bucket, key: this.#ref.key, digest, asPrimary: false } as const;
-    this.#requestIds.push(this.#kernel.request(member, 'quorum', message, (reply) => done(reply?.kind === 'read-reply' && !reply.refused ? reply : undefined)));
+    this.#requestIds.push(
+      this.#kernel.request(member, 'quorum', message, (reply) =>
+        done(reply?.kind === 'read-reply' && !reply.refused ? reply : undefined),
+      ),
+    );
   }
 
   #finish(): void {

@@ -18,7 +18,9 @@ export function toReadOutcome(team: TeamState, ref: KeyRef, reading: Reading, ba
     siblings: distinctWrites(reading.object.siblings).map(readSibling),
     base: base && readSibling(base.version),
     ...(base?.isOld === true && { isBaseOld: true }),
-    ...(base?.rounds && { rounds: base.rounds.map((round) => ({ of: round.of.map(dotName), base: readSibling(round.base) })) }),
+    ...(base?.rounds && {
+      rounds: base.rounds.map((round) => ({ of: round.of.map(dotName), base: readSibling(round.base) })),
+    }),
     replies: reading.replies.map(({ member, role }) => ({ member, role })),
     needed: reading.needed,
     acks: reading.replies.length,
@@ -36,5 +38,13 @@ export function tokenOfReading(team: TeamState, ref: KeyRef, { object }: Reading
 export function readSibling(sibling: StoredSibling): ReadSibling {
   const { value, contentType, writtenBy, writtenAt, dot, seen, writeId } = sibling;
   const origin = originOf(writeId);
-  return { value, contentType, dot: dotName(dot), writtenBy, writtenAt, ...(seen.upper.size === 0 && { isFirst: true }), ...(origin && { origin }) };
+  return {
+    value,
+    contentType,
+    dot: dotName(dot),
+    writtenBy,
+    writtenAt,
+    ...(seen.upper.size === 0 && { isFirst: true }),
+    ...(origin && { origin }),
+  };
 }

@@ -26,7 +26,12 @@ export interface StraySearch {
 }
 
 /** @returns Gives up; `done` is not called then. */
-export function findStrayCopies(kernel: Kernel, team: TeamState, fencing: Fencing, { ref, hasAnswered, withinMs, done }: StraySearch): () => void {
+export function findStrayCopies(
+  kernel: Kernel,
+  team: TeamState,
+  fencing: Fencing,
+  { ref, hasAnswered, withinMs, done }: StraySearch,
+): () => void {
   const waiting = new Set(membersToAsk(team, ref, hasAnswered));
   const found: StrayCopy[] = [];
   const requestIds: number[] = [];
@@ -58,5 +63,7 @@ function membersToAsk(team: TeamState, ref: KeyRef, hasAnswered: (member: Member
   const { n } = team.buckets.settings(ref.bucket);
   const { fallbacks } = team.placement.preferenceList(ref.partition, n);
   const inOrder = new Set([...team.ownersOf(ref.partition, n), ...fallbacks, ...team.peers()]);
-  return [...inOrder].filter((member) => member !== team.self && !hasAnswered(member) && team.liveness(member) === 'alive').slice(0, ASKED_MAX);
+  return [...inOrder]
+    .filter((member) => member !== team.self && !hasAnswered(member) && team.liveness(member) === 'alive')
+    .slice(0, ASKED_MAX);
 }

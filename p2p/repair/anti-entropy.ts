@@ -131,7 +131,8 @@ export class AntiEntropy {
     this.#kernel.after(this.#kernel.config.exchangeIntervalMs, () => {
       const peers = this.#team.alivePeers();
       const peer = peers[this.#kernel.random.uint32() % Math.max(1, peers.length)];
-      if (peer !== undefined && !this.#rounds.has(peer) && !this.#parts.isHanding(peer)) this.#inBackground(peer, this.#team.classes());
+      if (peer !== undefined && !this.#rounds.has(peer) && !this.#parts.isHanding(peer))
+        this.#inBackground(peer, this.#team.classes());
       this.start();
     });
   }
@@ -182,7 +183,8 @@ export class AntiEntropy {
     if (!lostStores.isUnheard(peer)) return;
     if (!keepsAll) {
       const unheard = [...lostStores.unheard];
-      if (unheard.every((member) => this.#parts.isSettled(member))) for (const member of unheard) lostStores.heard(member, losses);
+      if (unheard.every((member) => this.#parts.isSettled(member)))
+        for (const member of unheard) lostStores.heard(member, losses);
     } else if (isWhole) lostStores.heard(peer, losses);
     else this.#compareLater(peer, 'of-all');
   }
@@ -193,7 +195,13 @@ export class AntiEntropy {
     const removed = [...lostStores.lost];
     if (removed.length > MEMBERS_IN_LIST) return;
     requestWithRetry(this.#kernel, peer, { kind: 'lost-stores', removed }, (reply) => {
-      if (reply?.kind !== 'lost-stores-reply' || !reply.isOver || losses !== lostStores.revision || lostStores.count === 0) return;
+      if (
+        reply?.kind !== 'lost-stores-reply' ||
+        !reply.isOver ||
+        losses !== lostStores.revision ||
+        lostStores.count === 0
+      )
+        return;
       this.#whole.set(peer, losses);
       this.#compareLater(peer, 'of-all');
     });
@@ -230,10 +238,15 @@ export class AntiEntropy {
       this.#compareLater(round.peer, 'of-all');
       done({ ...NOTHING, isCut: true }, true);
     } else {
-      this.#compare(round, scope, () => turns.begin(round.peer), (result, isComplete) => {
-        turns.end(round.peer);
-        done(result, isComplete);
-      });
+      this.#compare(
+        round,
+        scope,
+        () => turns.begin(round.peer),
+        (result, isComplete) => {
+          turns.end(round.peer);
+          done(result, isComplete);
+        },
+      );
     }
   }
 
@@ -248,8 +261,13 @@ export class AntiEntropy {
       // One that is only doubted is soon alive again without a new connection, or down.
       if (liveness === 'down') return;
       const classes = this.#team.classes();
-      if (liveness === 'suspect' || this.#rounds.has(peer) || this.#parts.isHanding(peer)) this.#compareLater(peer, wanted);
-      else this.#inBackground(peer, wanted === 'everything' ? classes : classes.filter((scope) => this.#team.isKeptByAll(scope)));
+      if (liveness === 'suspect' || this.#rounds.has(peer) || this.#parts.isHanding(peer))
+        this.#compareLater(peer, wanted);
+      else
+        this.#inBackground(
+          peer,
+          wanted === 'everything' ? classes : classes.filter((scope) => this.#team.isKeptByAll(scope)),
+        );
     });
   }
 
@@ -268,28 +286,35 @@ export class AntiEntropy {
       }
       const groups = groupsOf(shared);
       const hashes = groups.map((group) => hashOfAll(group.map((partition) => roots.get(partition) ?? EMPTY_ROOT)));
-      requestWithRetry(this.#kernel, peer, { kind: 'tree-top', scope, view: this.#team.placementHash(), top: hashOfAll(hashes) }, (reply) => {
-        const verdict = reply?.kind === 'tree-top-reply' ? reply.verdict : undefined;
-        const compared = { ...NOTHING, partitions: shared.length };
-        if (verdict === 'same') done(compared, true);
-        else if (reply?.kind === 'tree-top-reply' && verdict === 'differs') {
-          if (!goesOn()) return done({ ...compared, isCut: true }, true);
-          const partitions = groups.filter((_, index) => !sameAt(reply.groups, index, hashes)).flat();
-          let taken = 0;
-          const onPartition = ({ isTaken }: PartitionOutcome): void => void (taken += Number(isTaken));
-          this.sync({ peer, scope, partitions, skipsOwed, onPartition }, (result, isComplete) => {
-            const isLeft = skipsOwed && taken < partitions.length;
-            done({ ...result, partitions: shared.length, ...(isLeft && { isCut: true }) }, isComplete);
-          });
-        } else {
-          if (verdict === 'other-view') this.#parts.contact(peer);
-          if (verdict === 'other-view' && triesLeft > 0) {
-            this.#kernel.after(TURN_MS, () => this.#compare({ ...round, triesLeft: triesLeft - 1 }, scope, goesOn, done));
-            return;
+      requestWithRetry(
+        this.#kernel,
+        peer,
+        { kind: 'tree-top', scope, view: this.#team.placementHash(), top: hashOfAll(hashes) },
+        (reply) => {
+          const verdict = reply?.kind === 'tree-top-reply' ? reply.verdict : undefined;
+          const compared = { ...NOTHING, partitions: shared.length };
+          if (verdict === 'same') done(compared, true);
+          else if (reply?.kind === 'tree-top-reply' && verdict === 'differs') {
+            if (!goesOn()) return done({ ...compared, isCut: true }, true);
+            const partitions = groups.filter((_, index) => !sameAt(reply.groups, index, hashes)).flat();
+            let taken = 0;
+            const onPartition = ({ isTaken }: PartitionOutcome): void => void (taken += Number(isTaken));
+            this.sync({ peer, scope, partitions, skipsOwed, onPartition }, (result, isComplete) => {
+              const isLeft = skipsOwed && taken < partitions.length;
+              done({ ...result, partitions: shared.length, ...(isLeft && { isCut: true }) }, isComplete);
+            });
+          } else {
+            if (verdict === 'other-view') this.#parts.contact(peer);
+            if (verdict === 'other-view' && triesLeft > 0) {
+              this.#kernel.after(TURN_MS, () =>
+                this.#compare({ ...round, triesLeft: triesLeft - 1 }, scope, goesOn, done),
+              );
+              return;
+            }
+            done({ ...NOTHING, isCut: true }, verdict === 'other-view');
           }
-          done({ ...NOTHING, isCut: true }, verdict === 'other-view');
-        }
-      });
+        },
+      );
     });
   }
 
@@ -305,10 +330,12 @@ export class AntiEntropy {
         return;
       }
       const differing = new Set(roots.differing);
-      for (const partition of partitions) if (!differing.has(partition)) request.onPartition?.(sameOutcome(partition, roots));
+      for (const partition of partitions)
+        if (!differing.has(partition)) request.onPartition?.(sameOutcome(partition, roots));
       const sum = { ...result, partitions: result.partitions + partitions.length - differing.size };
       const isSkipped = (partition: PartitionId): boolean =>
-        request.skipsOwed === true && ((roots.isFetching && roots.owing.has(partition)) || this.#parts.isFetching(request.scope, partition));
+        request.skipsOwed === true &&
+        ((roots.isFetching && roots.owing.has(partition)) || this.#parts.isFetching(request.scope, partition));
       const walked = roots.differing.filter((partition) => !isSkipped(partition));
       this.#keysOf(request, roots, walked, sum, (after, isComplete) => {
         if (isComplete) this.#rootsOf(request, waiting.slice(PARTITIONS_IN_TREE), after, done);
@@ -317,7 +344,13 @@ export class AntiEntropy {
     });
   }
 
-  #keysOf(request: SyncRequest, roots: DifferingRoots, waiting: readonly PartitionId[], result: ExchangeResult, done: Done): void {
+  #keysOf(
+    request: SyncRequest,
+    roots: DifferingRoots,
+    waiting: readonly PartitionId[],
+    result: ExchangeResult,
+    done: Done,
+  ): void {
     const partitions = waiting.slice(0, PARTITIONS_AT_ONCE);
     if (partitions.length === 0) {
       done(result, true);
@@ -345,7 +378,9 @@ export class AntiEntropy {
     const isOurs = ({ partition }: Difference): boolean => this.#team.isOwner(this.#team.self, partition, n);
     const isSource = !this.#fencing.clones.isStale;
     const isTheirs = ({ partition }: Difference): boolean => isSource && this.#team.isOwner(peer, partition, n);
-    const takes = found.filter((difference) => difference.isTheirs && (difference.ours !== undefined || isOurs(difference)));
+    const takes = found.filter(
+      (difference) => difference.isTheirs && (difference.ours !== undefined || isOurs(difference)),
+    );
     const gives = found.filter((difference) => !difference.isTheirs && isTheirs(difference));
     const mended: Mended = { wanted: new Set([...takes, ...gives]), done: new Set() };
     const onKey = (difference: Difference, isMended: boolean): void => {
@@ -361,10 +396,23 @@ interface Mended {
 }
 
 function sameOutcome(partition: PartitionId, { owing }: DifferingRoots): PartitionOutcome {
-  return { partition, differing: 0, repaired: 0, isTaken: true, isGiven: true, isOwing: owing.has(partition), unlike: new Set() };
+  return {
+    partition,
+    differing: 0,
+    repaired: 0,
+    isTaken: true,
+    isGiven: true,
+    isOwing: owing.has(partition),
+    unlike: new Set(),
+  };
 }
 
-function outcomeOf(partition: PartitionId, found: readonly Difference[], mended: Mended, { owing }: DifferingRoots): PartitionOutcome {
+function outcomeOf(
+  partition: PartitionId,
+  found: readonly Difference[],
+  mended: Mended,
+  { owing }: DifferingRoots,
+): PartitionOutcome {
   const within = found.filter((difference) => difference.partition === partition);
   const wanted = within.filter((difference) => mended.wanted.has(difference));
   const left = within.filter((difference) => !mended.done.has(difference));
@@ -380,7 +428,12 @@ function outcomeOf(partition: PartitionId, found: readonly Difference[], mended:
 }
 
 function add(a: ExchangeResult, b: ExchangeResult): ExchangeResult {
-  return { partitions: a.partitions + b.partitions, differing: a.differing + b.differing, repaired: a.repaired + b.repaired, ...((a.isCut ?? b.isCut) && { isCut: true }) };
+  return {
+    partitions: a.partitions + b.partitions,
+    differing: a.differing + b.differing,
+    repaired: a.repaired + b.repaired,
+    ...((a.isCut ?? b.isCut) && { isCut: true }),
+  };
 }
 
 function sameAt(groups: Uint8Array, index: number, hashes: readonly Uint8Array[]): boolean {

@@ -94,10 +94,16 @@ export class CorruptionRepair {
       others,
       others.length,
       (member, next) => {
-        requestWithRetry(this.#kernel, member, { kind: 'read', bucket, key, digest: false, asPrimary: false }, (reply) => {
-          if (reply?.kind === 'read-reply' && reply.object !== undefined) this.#merge(ref, member, reply, reply.object, next);
-          else next();
-        });
+        requestWithRetry(
+          this.#kernel,
+          member,
+          { kind: 'read', bucket, key, digest: false, asPrimary: false },
+          (reply) => {
+            if (reply?.kind === 'read-reply' && reply.object !== undefined)
+              this.#merge(ref, member, reply, reply.object, next);
+            else next();
+          },
+        );
       },
       () => {
         this.#mending.delete(ref.id);
@@ -106,7 +112,13 @@ export class CorruptionRepair {
     );
   }
 
-  #merge(ref: KeyRef, from: string, { readEpoch }: { readonly readEpoch: number }, object: Uint8Array, next: () => void): void {
+  #merge(
+    ref: KeyRef,
+    from: string,
+    { readEpoch }: { readonly readEpoch: number },
+    object: Uint8Array,
+    next: () => void,
+  ): void {
     try {
       this.#parts.replica.merge(ref, object, { readEpoch }, next);
     } catch (error) {

@@ -80,9 +80,19 @@ export class KeyRepair {
     const wasRefused = (difference: Difference): boolean => this.#replica.reserve.wasRefused(stateOf(difference));
     for (const difference of request.takes.filter(wasRefused)) request.onKey(difference, false);
     const takes = request.takes.filter((difference) => !wasRefused(difference));
-    forEachLimit(batchesOf(takes, keysInFetch), fetches, (batch, next) => this.#takeAll(request, batch, this.#paced(next)), () => {
-      forEachLimit(request.gives, gifts, (difference, next) => this.#give(request, difference, this.#paced(next)), done);
-    });
+    forEachLimit(
+      batchesOf(takes, keysInFetch),
+      fetches,
+      (batch, next) => this.#takeAll(request, batch, this.#paced(next)),
+      () => {
+        forEachLimit(
+          request.gives,
+          gifts,
+          (difference, next) => this.#give(request, difference, this.#paced(next)),
+          done,
+        );
+      },
+    );
   }
 
   #takeAll(request: RepairRequest, batch: readonly Difference[], done: () => void): void {
@@ -101,20 +111,30 @@ export class KeyRepair {
       const withPast = taken.flatMap((one) => this.#withPast(one));
       this.#versions.gathering.gather(withPast, peer, (earlier, left) => {
         const whole = taken.filter(({ ref }) => !left.has(ref.id));
-        for (const { ref, difference } of taken) if (left.has(ref.id)) waiting.set(nameOf({ ...ref, brief: briefOf(ref.position) }), difference);
-        forEachLimit(whole, KEYS_IN_FETCH, (one, next) => this.#take(request, { ...one, earlier: earlier.get(one.ref.id) ?? [] }, next), () => {
-          if (waiting.size === 0) done();
-          else if (waiting.size < batch.length) this.#takeAll(request, [...waiting.values()], done);
-          else {
-            for (const difference of batch) request.onKey(difference, false);
-            done();
-          }
-        });
+        for (const { ref, difference } of taken)
+          if (left.has(ref.id)) waiting.set(nameOf({ ...ref, brief: briefOf(ref.position) }), difference);
+        forEachLimit(
+          whole,
+          KEYS_IN_FETCH,
+          (one, next) => this.#take(request, { ...one, earlier: earlier.get(one.ref.id) ?? [] }, next),
+          () => {
+            if (waiting.size === 0) done();
+            else if (waiting.size < batch.length) this.#takeAll(request, [...waiting.values()], done);
+            else {
+              for (const difference of batch) request.onKey(difference, false);
+              done();
+            }
+          },
+        );
       });
     });
   }
 
-  #take(request: RepairRequest, { ref, object: incoming, readEpoch, earlier, difference }: Taken, next: () => void): void {
+  #take(
+    request: RepairRequest,
+    { ref, object: incoming, readEpoch, earlier, difference }: Taken,
+    next: () => void,
+  ): void {
     const settle = (isMended: boolean): void => {
       this.moved += Number(isMended);
       request.onKey(difference, isMended);
@@ -136,7 +156,9 @@ export class KeyRepair {
   /** What is malformed is told of when it is merged. */
   #withPast({ ref, object: bytes, difference: { ours } }: Omit<Taken, 'earlier'>): readonly Arrival[] {
     const object = decodeStored(bytes);
-    return object !== undefined && this.#versions.mayHavePast(ref, object) ? [{ ref, seen: seenBy(object), isNew: ours === undefined }] : [];
+    return object !== undefined && this.#versions.mayHavePast(ref, object)
+      ? [{ ref, seen: seenBy(object), isNew: ours === undefined }]
+      : [];
   }
 
   #give(request: RepairRequest, difference: Difference, next: () => void): void {
@@ -160,9 +182,14 @@ export class KeyRepair {
   #push(peer: MemberId, { ref, object, readEpoch }: Given, done: (isDurable: boolean) => void): void {
     if (!this.#replica.reserve.fitsAt(peer, object)) return done(false);
     const { bucket, key } = ref;
-    requestWithRetry(this.#kernel, peer, { kind: 'replicate', bucket, key, object, standsFor: undefined, asPrimary: false, readEpoch }, (reply) => {
-      done(reply?.kind === 'replicate-reply' && reply.durable);
-    });
+    requestWithRetry(
+      this.#kernel,
+      peer,
+      { kind: 'replicate', bucket, key, object, standsFor: undefined, asPrimary: false, readEpoch },
+      (reply) => {
+        done(reply?.kind === 'replicate-reply' && reply.durable);
+      },
+    );
   }
 
   /** While people's requests come in, repair works a fifth of the time; the busier all are, the longer it takes and rests. */

@@ -51,7 +51,8 @@ export class KnownQuestion {
   /** It knows this question as well: it has sent what only releases with both send. */
   learn(peer: MemberId): void {
     const known = this.#peers.get(peer);
-    if (known === undefined) this.#peers.set(peer, { knows: true, waiting: [], isAsked: false, askedMs: 0, againMs: AGAIN_MS });
+    if (known === undefined)
+      this.#peers.set(peer, { knows: true, waiting: [], isAsked: false, askedMs: 0, againMs: AGAIN_MS });
     else if (known.knows !== true) this.#hear(peer, known, true);
   }
 
@@ -93,9 +94,10 @@ export class KnownQuestion {
     const known: Acquaintance = { knows: undefined, waiting: [], isAsked: true, askedMs: 0, againMs: AGAIN_MS };
     this.#peers.set(peer, known);
     const { withinMs } = this.#options;
-    if (withinMs !== undefined) this.#kernel.after(withinMs, () => {
-      if (known.knows === undefined) this.#hear(peer, known, false);
-    });
+    if (withinMs !== undefined)
+      this.#kernel.after(withinMs, () => {
+        if (known.knows === undefined) this.#hear(peer, known, false);
+      });
     this.#request(peer, known);
     this.#repeat(peer, known);
     return known;

@@ -107,7 +107,10 @@ export function encodeEntries(entries: readonly Entry[]): Uint8Array {
 export function decodeEntries(bytes: Uint8Array): readonly { readonly brief: Uint8Array; readonly hash: Uint8Array }[] {
   return Array.from({ length: Math.floor(bytes.length / ENTRY_BYTES) }, (_, index) => {
     const from = index * ENTRY_BYTES;
-    return { brief: bytes.subarray(from, from + BRIEF_BYTES), hash: bytes.subarray(from + BRIEF_BYTES, from + ENTRY_BYTES) };
+    return {
+      brief: bytes.subarray(from, from + BRIEF_BYTES),
+      hash: bytes.subarray(from + BRIEF_BYTES, from + ENTRY_BYTES),
+    };
   });
 }
 

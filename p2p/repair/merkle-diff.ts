@@ -58,7 +58,12 @@ export class MerkleDiff {
   }
 
   /** @param partitions In order, at most PARTITIONS_IN_TREE. `undefined` = no answer. */
-  roots(peer: MemberId, scope: Scope, partitions: readonly PartitionId[], done: (roots: DifferingRoots | undefined) => void): void {
+  roots(
+    peer: MemberId,
+    scope: Scope,
+    partitions: readonly PartitionId[],
+    done: (roots: DifferingRoots | undefined) => void,
+  ): void {
     requestWithRetry(this.#kernel, peer, { kind: 'tree-roots', scope, partitions }, (reply) => {
       if (reply?.kind !== 'tree-roots-reply') {
         done(undefined);
@@ -75,7 +80,12 @@ export class MerkleDiff {
   }
 
   /** All keys of these partitions that differ. `undefined` = no answer. */
-  differences(peer: MemberId, scope: Scope, partitions: readonly PartitionId[], done: (found: readonly Difference[] | undefined) => void): void {
+  differences(
+    peer: MemberId,
+    scope: Scope,
+    partitions: readonly PartitionId[],
+    done: (found: readonly Difference[] | undefined) => void,
+  ): void {
     requestWithRetry(this.#kernel, peer, { kind: 'tree-leaves', scope, partitions }, (reply) => {
       if (reply?.kind !== 'tree-leaves-reply' || reply.leaves.length !== partitions.length) {
         done(undefined);
@@ -141,13 +151,22 @@ export class MerkleDiff {
 }
 
 /** Compares one range: gives the keys that differ, or the parts of it that do. */
-function compare(walk: Walk, range: LeafRange | undefined, ours: readonly Entry[], theirs: RangeAnswer | undefined): void {
+function compare(
+  walk: Walk,
+  range: LeafRange | undefined,
+  ours: readonly Entry[],
+  theirs: RangeAnswer | undefined,
+): void {
   if (range === undefined || theirs === undefined) return;
   if (theirs.isCut) walk.waiting.push(...differingParts(range, partHashes(ours, range.path), theirs.hashes));
   else walk.found.push(...compareEntries(range, ours, theirs.hashes));
 }
 
-function compareEntries({ partition, leaf }: LeafRange, entries: readonly Entry[], listed: Uint8Array): readonly Difference[] {
+function compareEntries(
+  { partition, leaf }: LeafRange,
+  entries: readonly Entry[],
+  listed: Uint8Array,
+): readonly Difference[] {
   const ours = new Map<string, Entry>();
   const same = new Set<string>();
   for (const entry of entries) {
@@ -160,7 +179,8 @@ function compareEntries({ partition, leaf }: LeafRange, entries: readonly Entry[
   for (const { brief, hash } of decodeEntries(listed)) {
     const name = toHex(brief);
     theirs.add(name);
-    if (!same.has(name + toHex(hash))) found.push({ partition, leaf, brief, ours: ours.get(name)?.ref, isTheirs: true, theirHash: hash });
+    if (!same.has(name + toHex(hash)))
+      found.push({ partition, leaf, brief, ours: ours.get(name)?.ref, isTheirs: true, theirHash: hash });
   }
   for (const [name, { ref }] of ours) {
     if (!theirs.has(name)) found.push({ partition, leaf, brief: briefOf(ref.position), ours: ref, isTheirs: false });

@@ -41,7 +41,8 @@ function sameLeaf(a: Uint8Array, b: Uint8Array, offset: number): boolean {
 /** The leaves of several buckets together. @returns LEAVES_PER_PARTITION × LEAF_BYTES. */
 export function sumLeaves(buckets: readonly Uint8Array[]): Uint8Array {
   const sum = new Uint8Array(LEAVES_PER_PARTITION * LEAF_BYTES);
-  for (const leaves of buckets) for (let index = 0; index < sum.length; index += 1) sum[index] = (sum[index] ?? 0) ^ (leaves[index] ?? 0);
+  for (const leaves of buckets)
+    for (let index = 0; index < sum.length; index += 1) sum[index] = (sum[index] ?? 0) ^ (leaves[index] ?? 0);
   return sum;
 }
 

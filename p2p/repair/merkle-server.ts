@@ -66,11 +66,15 @@ export class MerkleServer {
     const shared = this.#team.sharedPartitions(this.#team.self, from, copiesOf(scope));
     this.#trees.roots(scope, shared, (roots) => {
       if (roots === undefined) return answer();
-      const hashes = groupsOf(shared).map((group) => hashOfAll(group.map((partition) => roots.get(partition) ?? EMPTY_ROOT)));
+      const hashes = groupsOf(shared).map((group) =>
+        hashOfAll(group.map((partition) => roots.get(partition) ?? EMPTY_ROOT)),
+      );
       if (bytesEqual(hashOfAll(hashes), top)) answer({ ...reply, verdict: 'same' });
       // To earlier releases as well this says: not now.
-      else if (this.#on.isHanding(from) || this.#on.reserve.isUninformed(from)) answer({ ...reply, verdict: 'other-view' });
-      else if (this.#team.isKeptByAll(scope) && !this.#on.turns.serve(from)) answer({ ...reply, verdict: 'other-view' });
+      else if (this.#on.isHanding(from) || this.#on.reserve.isUninformed(from))
+        answer({ ...reply, verdict: 'other-view' });
+      else if (this.#team.isKeptByAll(scope) && !this.#on.turns.serve(from))
+        answer({ ...reply, verdict: 'other-view' });
       else answer({ ...reply, verdict: 'differs', groups: joined(hashes) });
     });
   }
@@ -169,7 +173,8 @@ export class MerkleServer {
   }
 
   #mustBeThere(partitions: readonly PartitionId[]): void {
-    if (partitions.some((partition) => partition >= this.#team.partitions)) throw new MalformedError('a partition is not there');
+    if (partitions.some((partition) => partition >= this.#team.partitions))
+      throw new MalformedError('a partition is not there');
   }
 
   /** Keys by their briefs, a run of leaves at a time. */
@@ -197,7 +202,10 @@ export class MerkleServer {
   }
 }
 
-function describe(entries: readonly Entry[], path: Uint8Array): { readonly isCut: boolean; readonly hashes: Uint8Array } {
+function describe(
+  entries: readonly Entry[],
+  path: Uint8Array,
+): { readonly isCut: boolean; readonly hashes: Uint8Array } {
   if (isListed(entries, path)) return { isCut: false, hashes: encodeEntries(entries) };
   return { isCut: true, hashes: partHashes(entries, path) };
 }

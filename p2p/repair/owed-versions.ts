@@ -37,7 +37,11 @@ export class OwedVersions {
     const mayCome = ({ from }: Owed): boolean => this.#team.roster.isMember(from);
     const [left, gone] = [all.filter(mayCome), all.filter((owed) => !mayCome(owed))];
     for (const owed of left) this.#rows.add(rowOf(owed));
-    if (gone.length > 0) this.#kernel.commit(gone.map((owed) => ({ kind: 'meta', name: rowOf(owed), bytes: undefined })), () => undefined);
+    if (gone.length > 0)
+      this.#kernel.commit(
+        gone.map((owed) => ({ kind: 'meta', name: rowOf(owed), bytes: undefined })),
+        () => undefined,
+      );
     return left;
   }
 
@@ -56,10 +60,11 @@ export class OwedVersions {
       rows.push({ kind: 'meta', name, bytes: new ByteWriter().text(from).text(ref.bucket).text(ref.key).finish() });
     }
     if (rows.length === 0) done();
-    else this.#kernel.commit(rows, ({ ok }) => {
-      if (!ok) for (const { name } of rows) this.#rows.delete(name);
-      done();
-    });
+    else
+      this.#kernel.commit(rows, ({ ok }) => {
+        if (!ok) for (const { name } of rows) this.#rows.delete(name);
+        done();
+      });
   }
 
   over(owed: Owed): void {
@@ -70,7 +75,11 @@ export class OwedVersions {
   /** @throws MalformedError */
   #decode(bytes: Uint8Array): Owed {
     const reader = new ByteReader(bytes);
-    const [from, bucket, key] = [reader.text(MEMBER_BYTES_MAX), reader.text(BUCKET_BYTES_MAX), reader.text(KEY_BYTES_MAX)];
+    const [from, bucket, key] = [
+      reader.text(MEMBER_BYTES_MAX),
+      reader.text(BUCKET_BYTES_MAX),
+      reader.text(KEY_BYTES_MAX),
+    ];
     reader.end();
     return { from, ref: this.#team.keyRef(bucket, key) };
   }

@@ -45,8 +45,13 @@ export class ReadRepair {
     const name = `${member} ${id}`;
     if (this.#underWay.has(name) || this.#underWay.size >= REPAIRS_AT_ONCE) return;
     this.#underWay.add(name);
-    requestWithRetry(this.#kernel, member, { kind: 'replicate', bucket, key, object: bytes, standsFor: undefined, asPrimary: false, readEpoch }, () => {
-      this.#underWay.delete(name);
-    });
+    requestWithRetry(
+      this.#kernel,
+      member,
+      { kind: 'replicate', bucket, key, object: bytes, standsFor: undefined, asPrimary: false, readEpoch },
+      () => {
+        this.#underWay.delete(name);
+      },
+    );
   }
 }

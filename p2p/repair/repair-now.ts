@@ -9,8 +9,14 @@ import type { AntiEntropy } from './anti-entropy.ts';
 
 const PEERS_AT_ONCE = 4;
 
-export function repairNow(team: TeamState, exchange: Pick<AntiEntropy, 'round'>, bucket: BucketName | undefined, respond: (outcome: RepairOutcome) => void): void {
-  const scopes: readonly Scope[] = bucket === undefined ? team.classes() : [{ n: classOf(team.buckets.settings(bucket).n), bucket }];
+export function repairNow(
+  team: TeamState,
+  exchange: Pick<AntiEntropy, 'round'>,
+  bucket: BucketName | undefined,
+  respond: (outcome: RepairOutcome) => void,
+): void {
+  const scopes: readonly Scope[] =
+    bucket === undefined ? team.classes() : [{ n: classOf(team.buckets.settings(bucket).n), bucket }];
   const peers = team.alivePeers();
   const compared = new Set<string>();
   const leftOut: MemberId[] = [];
@@ -21,7 +27,9 @@ export function repairNow(team: TeamState, exchange: Pick<AntiEntropy, 'round'>,
     (peer, next) => {
       exchange.round(peer, scopes, (result) => {
         if (result.partitions > 0) {
-          for (const scope of scopes) for (const partition of team.sharedPartitions(team.self, peer, copiesOf(scope))) compared.add(`${scope.n} ${partition}`);
+          for (const scope of scopes)
+            for (const partition of team.sharedPartitions(team.self, peer, copiesOf(scope)))
+              compared.add(`${scope.n} ${partition}`);
         }
         if (result.isCut === true) leftOut.push(peer);
         exchanged += result.partitions;
@@ -30,6 +38,14 @@ export function repairNow(team: TeamState, exchange: Pick<AntiEntropy, 'round'>,
         next();
       });
     },
-    () => respond({ kind: 'repaired', partitions: compared.size, exchanged, differing, repaired, ...(leftOut.length > 0 && { leftOut }) }),
+    () =>
+      respond({
+        kind: 'repaired',
+        partitions: compared.size,
+        exchanged,
+        differing,
+        repaired,
+        ...(leftOut.length > 0 && { leftOut }),
+      }),
   );
 }

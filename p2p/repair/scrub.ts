@@ -91,13 +91,15 @@ export class Scrub {
   check(partitions: readonly PartitionId[], done: (isSure: boolean) => void): void {
     if (this.#checked === undefined) return done(true);
     // One after another: who asks again, or beside others, finds most of it looked at.
-    this.#checks.push(this.#kernel.reservations.held(() => {
-      this.#checkAll(partitions, (isSure) => {
-        this.#checks.shift();
-        done(isSure);
-        this.#checks[0]?.();
-      });
-    }));
+    this.#checks.push(
+      this.#kernel.reservations.held(() => {
+        this.#checkAll(partitions, (isSure) => {
+          this.#checks.shift();
+          done(isSure);
+          this.#checks[0]?.();
+        });
+      }),
+    );
     if (this.#checks.length === 1) this.#checks[0]?.();
   }
 
@@ -204,7 +206,12 @@ export class Scrub {
   /** @see NOTED_EVERY */
   #note(): void {
     const { partition = 0, leaf = 0 } = this.#place ?? {};
-    const bytes = new ByteWriter().u8(this.#place === undefined ? 0 : 1).varint(partition).varint(leaf).f64(this.finishedMs ?? (this.#checked === undefined ? NEVER : LOST)).finish();
+    const bytes = new ByteWriter()
+      .u8(this.#place === undefined ? 0 : 1)
+      .varint(partition)
+      .varint(leaf)
+      .f64(this.finishedMs ?? (this.#checked === undefined ? NEVER : LOST))
+      .finish();
     this.#kernel.commit([{ kind: 'meta', name: SCRUB_ROW, bytes }], () => undefined);
   }
 

@@ -62,22 +62,47 @@ export class VersionGathering {
    * What others keep of keys that are about to be here, or have just come. @param from The one that gives them.
    * @param done `left`: ids of keys that are to be gathered anew, once the others are written. The first key is none of them.
    */
-  gather(arrivals: readonly Arrival[], from: MemberId | undefined, done: (found: VersionsOfKeys, left: ReadonlySet<string>) => void): void {
+  gather(
+    arrivals: readonly Arrival[],
+    from: MemberId | undefined,
+    done: (found: VersionsOfKeys, left: ReadonlySet<string>) => void,
+  ): void {
     const all: Gathering = { known: new Map(), found: new Map(), left: new Set(), bytes: 0 };
-    forEachLimit(arrivals, OBJECTS_AT_ONCE, (arrival, next) => this.#look(arrival, all, next), () => {
-      const asked = new Map<MemberId, KeyRef[]>();
-      const lacking = arrivals.filter(({ ref }) => all.known.has(ref.id));
-      if (from !== undefined && this.#peers.isKnownTo(from) === false) this.#miss(from, lacking.map(({ ref }) => ref));
-      for (const arrival of lacking) {
-        const sources = this.#sources(arrival, from);
-        for (const source of sources) asked.set(source, [...(asked.get(source) ?? []), arrival.ref]);
-        // Whoever wrote it went right after.
-        if (from === undefined && sources.length === 0) for (const owner of this.#otherOwners(arrival.ref).slice(0, SOURCES_MAX)) this.#miss(owner, [arrival.ref]);
-      }
-      // All at once: each may be of an earlier release.
-      for (const source of asked.keys()) this.#peers.ask(source);
-      forEachLimit([...asked], 1, ([source, theirs], next) => this.#ask(source, theirs.filter(({ id }) => !all.left.has(id)), all, next), () => done(all.found, all.left));
-    });
+    forEachLimit(
+      arrivals,
+      OBJECTS_AT_ONCE,
+      (arrival, next) => this.#look(arrival, all, next),
+      () => {
+        const asked = new Map<MemberId, KeyRef[]>();
+        const lacking = arrivals.filter(({ ref }) => all.known.has(ref.id));
+        if (from !== undefined && this.#peers.isKnownTo(from) === false)
+          this.#miss(
+            from,
+            lacking.map(({ ref }) => ref),
+          );
+        for (const arrival of lacking) {
+          const sources = this.#sources(arrival, from);
+          for (const source of sources) asked.set(source, [...(asked.get(source) ?? []), arrival.ref]);
+          // Whoever wrote it went right after.
+          if (from === undefined && sources.length === 0)
+            for (const owner of this.#otherOwners(arrival.ref).slice(0, SOURCES_MAX)) this.#miss(owner, [arrival.ref]);
+        }
+        // All at once: each may be of an earlier release.
+        for (const source of asked.keys()) this.#peers.ask(source);
+        forEachLimit(
+          [...asked],
+          1,
+          ([source, theirs], next) =>
+            this.#ask(
+              source,
+              theirs.filter(({ id }) => !all.left.has(id)),
+              all,
+              next,
+            ),
+          () => done(all.found, all.left),
+        );
+      },
+    );
   }
 
   /** Nobody is asked about a key of which the writes before these are here. */
@@ -91,8 +116,15 @@ export class VersionGathering {
       const current = (bytes && decodeStored(bytes))?.siblings ?? [];
       this.#kernel.query({ kind: 'history', ref, bytesMax: HISTORY_REPLY_BYTES }, (kept) => {
         const versions = kept?.kind === 'history' ? kept.versions.map(decodeSibling) : [];
-        const isWhole = !this.#team.isLatestOnly(ref.bucket) && seen.length > 0 && seen.every((one) => isExplained({ seen: one }, [...current, ...versions]));
-        if (!isWhole) known.set(ref.id, versions.map(({ dot }) => dot));
+        const isWhole =
+          !this.#team.isLatestOnly(ref.bucket) &&
+          seen.length > 0 &&
+          seen.every((one) => isExplained({ seen: one }, [...current, ...versions]));
+        if (!isWhole)
+          known.set(
+            ref.id,
+            versions.map(({ dot }) => dot),
+          );
         done();
       });
     });
@@ -106,7 +138,9 @@ export class VersionGathering {
   }
 
   #otherOwners({ bucket, partition }: KeyRef): readonly MemberId[] {
-    return this.#team.ownersOf(partition, this.#team.buckets.settings(bucket).n).filter((owner) => owner !== this.#team.self);
+    return this.#team
+      .ownersOf(partition, this.#team.buckets.settings(bucket).n)
+      .filter((owner) => owner !== this.#team.self);
   }
 
   #ask(source: MemberId, refs: readonly KeyRef[], all: Gathering, done: () => void): void {
@@ -124,7 +158,11 @@ export class VersionGathering {
   }
 
   #request(source: MemberId, refs: readonly KeyRef[], all: Gathering, done: () => void): void {
-    const keys = refs.map(({ bucket, key, id }) => ({ bucket, key, known: [...(all.known.get(id) ?? []), ...(all.found.get(id) ?? []).map(({ dot }) => dot)] }));
+    const keys = refs.map(({ bucket, key, id }) => ({
+      bucket,
+      key,
+      known: [...(all.known.get(id) ?? []), ...(all.found.get(id) ?? []).map(({ dot }) => dot)],
+    }));
     requestWithRetry(this.#kernel, source, { kind: 'versions', keys }, (reply) => {
       if (reply?.kind !== 'versions-reply') {
         this.#miss(source, refs);
@@ -139,7 +177,8 @@ export class VersionGathering {
       for (const { id, ...version } of news) add(all, id, version);
       const last = reply.versions.at(-1)?.of;
       if (reply.isWhole || last === undefined || all.bytes === before) done();
-      else if (all.bytes < GATHERED_BYTES || (last === 0 && bytesOf(all, refs[0]) < GATHERED_BYTES)) this.#ask(source, refs.slice(last), all, done);
+      else if (all.bytes < GATHERED_BYTES || (last === 0 && bytesOf(all, refs[0]) < GATHERED_BYTES))
+        this.#ask(source, refs.slice(last), all, done);
       else {
         // Of a key that has more than that, what has come is written before the rest is asked for.
         if (last === 0) this.#miss(source, refs.slice(0, 1));

@@ -35,24 +35,30 @@ export class VersionServer {
           next();
           return;
         }
-        this.#kernel.query({ kind: 'history', ref: this.#team.keyRef(bucket, key), bytesMax: HISTORY_REPLY_BYTES, except: known }, (kept) => {
-          if (kept?.kind !== 'history') {
-            // Nobody knows what is there.
-            isWhole = false;
-            next();
-            return;
-          }
-          for (const [index, sibling] of kept.versions.entries()) {
-            // The first goes whatever its size, or it would never go.
-            if (versions.length > 0 && (bytes + sibling.length > ANSWER_BYTES || versions.length >= VERSIONS_IN_REPLY)) {
+        this.#kernel.query(
+          { kind: 'history', ref: this.#team.keyRef(bucket, key), bytesMax: HISTORY_REPLY_BYTES, except: known },
+          (kept) => {
+            if (kept?.kind !== 'history') {
+              // Nobody knows what is there.
               isWhole = false;
-              break;
+              next();
+              return;
             }
-            versions.push({ of, sibling, keptAt: kept.keptAt[index] ?? 0 });
-            bytes += sibling.length;
-          }
-          next();
-        });
+            for (const [index, sibling] of kept.versions.entries()) {
+              // The first goes whatever its size, or it would never go.
+              if (
+                versions.length > 0 &&
+                (bytes + sibling.length > ANSWER_BYTES || versions.length >= VERSIONS_IN_REPLY)
+              ) {
+                isWhole = false;
+                break;
+              }
+              versions.push({ of, sibling, keptAt: kept.keptAt[index] ?? 0 });
+              bytes += sibling.length;
+            }
+            next();
+          },
+        );
       },
       () => {
         // What it was offered, it answers after it has taken these.

@@ -63,19 +63,24 @@ export class VersionTransfer {
     this.#replica = replica;
     this.#owesKey = owesKey;
     this.#owed = new OwedVersions(kernel, team);
-    this.#peers = new KnownQuestion(kernel, { kind: 'versions', keys: [] }, {
-      withinMs: KNOWN_WITHIN_MS,
-      heard: (peer, isKnown) => {
-        if (isKnown) this.#remember(peer);
-        else this.#peers.askLater(peer);
+    this.#peers = new KnownQuestion(
+      kernel,
+      { kind: 'versions', keys: [] },
+      {
+        withinMs: KNOWN_WITHIN_MS,
+        heard: (peer, isKnown) => {
+          if (isKnown) this.#remember(peer);
+          else this.#peers.askLater(peer);
+        },
       },
-    });
+    );
     this.gathering = new VersionGathering(kernel, team, this.#peers, (source, refs) => this.#miss(source, refs));
   }
 
   /** Once the members are known, and before one of them is met. */
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): void {
-    for (const { ref, from } of this.#owed.start(remembered)) this.#missed.set(nameOf(ref, from), { ref, seen: [], isNew: false, from, done: () => undefined });
+    for (const { ref, from } of this.#owed.start(remembered))
+      this.#missed.set(nameOf(ref, from), { ref, seen: [], isNew: false, from, done: () => undefined });
   }
 
   /** It has connected, perhaps with another release: if that knows the question, what is missing is asked for. */
@@ -97,7 +102,8 @@ export class VersionTransfer {
   arrived(ref: KeyRef, object: KeyObject, isNew: boolean): void {
     if (this.#waiting.size >= WAITING_MAX || !this.#isOurs(ref) || !this.mayHavePast(ref, object)) return;
     // One that no write says anything of had a past if others kept it before this member.
-    if (hasPast(object) || this.#owesKey(ref)) this.#wait({ ref, seen: seenBy(object), isNew, from: undefined, done: () => undefined });
+    if (hasPast(object) || this.#owesKey(ref))
+      this.#wait({ ref, seen: seenBy(object), isNew, from: undefined, done: () => undefined });
   }
 
   /**
@@ -126,10 +132,16 @@ export class VersionTransfer {
     // Versions for which a full disk has no room would cross the network with each offer.
     this.#fencing.epoch.flush((isWritable) => {
       let isWhole = isWritable;
-      forEachLimit(isWritable ? refs : [], refs.length, (ref, next) => this.#take({ ref, seen: [] }, from, (isTaken) => {
-        isWhole &&= isTaken;
-        next();
-      }), () => done(isWhole));
+      forEachLimit(
+        isWritable ? refs : [],
+        refs.length,
+        (ref, next) =>
+          this.#take({ ref, seen: [] }, from, (isTaken) => {
+            isWhole &&= isTaken;
+            next();
+          }),
+        () => done(isWhole),
+      );
     });
   }
 
@@ -205,22 +217,32 @@ export class VersionTransfer {
     const batch = all.filter(({ from }) => from === giver).slice(0, KEYS_IN_FETCH);
     for (const { ref } of batch) this.#waiting.delete(nameOf(ref, giver));
     const { readEpoch } = this.#fencing.epoch;
-    this.gathering.gather(batch.filter(({ ref }) => this.#isOurs(ref)), giver, (found, left) => {
-      for (const one of batch) if (left.has(one.ref.id)) this.#wait(one);
-      const keep = ({ ref, done }: Waiting, next: () => void): void => this.#replica.keepVersions(ref, found.get(ref.id) ?? [], readEpoch, (result) => {
-        const isKept = result.ok;
-        if (!result.ok && result.isReserve) this.#replica.reserve.noteRefused(nameOf(ref, giver));
-        if (!isKept && giver !== undefined) this.#miss(giver, [ref]);
-        const isWhole = isKept && !this.#missed.has(nameOf(ref, giver));
-        if (isWhole && giver !== undefined) this.#owed.over({ ref, from: giver });
-        done(isWhole);
-        next();
-      });
-      forEachLimit(batch.filter(({ ref }) => !left.has(ref.id)), OBJECTS_AT_ONCE, keep, () => {
-        this.#isWorking = false;
-        if (this.#waiting.size > 0) this.#workLater(0);
-      });
-    });
+    this.gathering.gather(
+      batch.filter(({ ref }) => this.#isOurs(ref)),
+      giver,
+      (found, left) => {
+        for (const one of batch) if (left.has(one.ref.id)) this.#wait(one);
+        const keep = ({ ref, done }: Waiting, next: () => void): void =>
+          this.#replica.keepVersions(ref, found.get(ref.id) ?? [], readEpoch, (result) => {
+            const isKept = result.ok;
+            if (!result.ok && result.isReserve) this.#replica.reserve.noteRefused(nameOf(ref, giver));
+            if (!isKept && giver !== undefined) this.#miss(giver, [ref]);
+            const isWhole = isKept && !this.#missed.has(nameOf(ref, giver));
+            if (isWhole && giver !== undefined) this.#owed.over({ ref, from: giver });
+            done(isWhole);
+            next();
+          });
+        forEachLimit(
+          batch.filter(({ ref }) => !left.has(ref.id)),
+          OBJECTS_AT_ONCE,
+          keep,
+          () => {
+            this.#isWorking = false;
+            if (this.#waiting.size > 0) this.#workLater(0);
+          },
+        );
+      },
+    );
   }
 
   #isOurs({ bucket, partition }: KeyRef): boolean {

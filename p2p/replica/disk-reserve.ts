@@ -80,24 +80,33 @@ export class DiskReserve {
   levelOf(member: MemberId): SpaceLevel {
     if (member === this.#team.self) return this.level;
     const known = this.#peers.get(member);
-    return known !== undefined && this.#kernel.now.nowMs - known.heardMs < ANNOUNCEMENT_VALID_MS ? known.level : 'ample';
+    return known !== undefined && this.#kernel.now.nowMs - known.heardMs < ANNOUNCEMENT_VALID_MS
+      ? known.level
+      : 'ample';
   }
 
   /** Whether the peer would store this object, by its last announcement. */
   fitsAt(peer: MemberId, object: Uint8Array): boolean {
-    return object.length <= OBJECT_BYTES_MAX[this.levelOf(peer)] || decodeStored(object)?.siblings.every(({ value }) => value === undefined) === true;
+    return (
+      object.length <= OBJECT_BYTES_MAX[this.levelOf(peer)] ||
+      decodeStored(object)?.siblings.every(({ value }) => value === undefined) === true
+    );
   }
 
   /** Reads an object that is to be sent, unless the peer would refuse it. The index is asked first, so large values stay unread. */
   readFor(peer: MemberId, ref: KeyRef, done: (object: Uint8Array | undefined) => void): void {
-    const read = (): void => this.#kernel.read(ref, (object) => done(object !== undefined && this.fitsAt(peer, object) ? object : undefined));
+    const read = (): void =>
+      this.#kernel.read(ref, (object) => done(object !== undefined && this.fitsAt(peer, object) ? object : undefined));
     const level = this.levelOf(peer);
     if (level === 'ample') return read();
-    this.#kernel.query({ kind: 'list', bucket: ref.bucket, prefix: ref.key, after: undefined, limit: 1, conflictsOnly: false }, (answer) => {
-      const [entry] = answer?.kind === 'list' ? answer.entries : [];
-      if (entry?.key === ref.key && entry.size > OBJECT_BYTES_MAX[level]) done(undefined);
-      else read();
-    });
+    this.#kernel.query(
+      { kind: 'list', bucket: ref.bucket, prefix: ref.key, after: undefined, limit: 1, conflictsOnly: false },
+      (answer) => {
+        const [entry] = answer?.kind === 'list' ? answer.entries : [];
+        if (entry?.key === ref.key && entry.size > OBJECT_BYTES_MAX[level]) done(undefined);
+        else read();
+      },
+    );
   }
 
   /** Whether the peer would send objects that are refused here, because it does not know the level. */
@@ -134,8 +143,13 @@ export class DiskReserve {
       const level = this.levelOf(member);
       if (level === 'ample') return [];
       const name = member === this.#team.self ? 'This device' : this.#team.roster.get(member)?.name || 'A device';
-      const effect = level === 'low' ? 'It stores notes, but no files or large values from teammates' : 'It stores no changes from teammates';
-      return [`${name} is low on disk space. ${effect}, so these have one copy fewer. It catches up once ${(RESERVE_BYTES + HYSTERESIS_BYTES) / MIB} MiB are free.`];
+      const effect =
+        level === 'low'
+          ? 'It stores notes, but no files or large values from teammates'
+          : 'It stores no changes from teammates';
+      return [
+        `${name} is low on disk space. ${effect}, so these have one copy fewer. It catches up once ${(RESERVE_BYTES + HYSTERESIS_BYTES) / MIB} MiB are free.`,
+      ];
     });
   }
 

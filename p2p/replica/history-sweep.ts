@@ -48,7 +48,9 @@ export class HistorySweep {
   #isDue({ bucket, versions, oldestKeptAt }: HistoryRow): boolean {
     const { historyVersions, historyDays } = this.#team.buckets.settings(bucket);
     const extras = historyVersions === 0 ? 0 : EXTRAS_MAX;
-    return versions > historyVersions + extras || oldestKeptAt < this.#kernel.calendar.earliestMs - historyDays * DAY_MS;
+    return (
+      versions > historyVersions + extras || oldestKeptAt < this.#kernel.calendar.earliestMs - historyDays * DAY_MS
+    );
   }
 
   /** Under the key's lock: what its siblings are decides whether a base has to stay. */

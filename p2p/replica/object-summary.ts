@@ -42,17 +42,25 @@ export function tokenOf(team: TeamState, ref: KeyRef, { context, siblings }: Key
 /** Several deletions and nothing else are no conflict: `siblings` counts what a person would see. */
 export function summarize(object: KeyObject, hash: Uint8Array): KeySummary {
   const [first, ...others] = object.siblings;
-  if (others.length === 0) return rowOf(first, { live: Number(first?.value !== undefined), siblings: object.siblings.length, hash });
+  if (others.length === 0)
+    return rowOf(first, { live: Number(first?.value !== undefined), siblings: object.siblings.length, hash });
   const writes = distinctWrites(object.siblings);
   const live = liveSiblings({ ...object, siblings: writes });
   const newest = (live.length > 0 ? live : writes).reduce<(typeof writes)[number] | undefined>(
     (best, next) => (best === undefined || next.writtenAt > best.writtenAt ? next : best),
     undefined,
   );
-  return rowOf(newest, { live: live.length, siblings: live.length === 0 ? Math.min(1, writes.length) : writes.length, hash });
+  return rowOf(newest, {
+    live: live.length,
+    siblings: live.length === 0 ? Math.min(1, writes.length) : writes.length,
+    hash,
+  });
 }
 
-function rowOf(newest: StoredSibling | undefined, { live, siblings, hash }: Pick<KeySummary, 'live' | 'siblings' | 'hash'>): KeySummary {
+function rowOf(
+  newest: StoredSibling | undefined,
+  { live, siblings, hash }: Pick<KeySummary, 'live' | 'siblings' | 'hash'>,
+): KeySummary {
   return {
     live,
     siblings,

@@ -48,7 +48,8 @@ export class ReplicaServer {
   read(from: MemberId, { id, bucket, key, digest, asPrimary }: MessageOf<'read'>, answer: Answer): void {
     const ref = this.#team.keyRef(bucket, key);
     const { readEpoch } = this.#fencing.epoch;
-    const refuse = (): void => answer({ kind: 'read-reply', id, refused: true, hash: undefined, object: undefined, readEpoch });
+    const refuse = (): void =>
+      answer({ kind: 'read-reply', id, refused: true, hash: undefined, object: undefined, readEpoch });
     const reply = (mayAnswer: boolean): void => {
       if (!mayAnswer) {
         refuse();
@@ -81,7 +82,10 @@ export class ReplicaServer {
     const { replica } = this.#parts;
     const readLater = (): void => replica.afterWrites(ref, () => this.#readNow(ref, done));
     if (this.#isRingChanging) readLater();
-    else if (replica.isWriting(ref)) this.#readNow(ref, (held) => (typeof held === 'string' || (held && showsValue(this.#team, ref, held.object)) ? done(held) : readLater()));
+    else if (replica.isWriting(ref))
+      this.#readNow(ref, (held) =>
+        typeof held === 'string' || (held && showsValue(this.#team, ref, held.object)) ? done(held) : readLater(),
+      );
     else this.#readNow(ref, done);
   }
 
@@ -127,7 +131,12 @@ export class ReplicaServer {
   }
 
   /** With a hint, if there is room for it. */
-  #standIn(from: MemberId, ref: KeyRef, { id, object, standsFor, readEpoch }: MessageOf<'replicate'> & { readonly standsFor: MemberId }, answer: Answer): void {
+  #standIn(
+    from: MemberId,
+    ref: KeyRef,
+    { id, object, standsFor, readEpoch }: MessageOf<'replicate'> & { readonly standsFor: MemberId },
+    answer: Answer,
+  ): void {
     this.#parts.hintQuota.take(object.length, (release) => {
       if (release === undefined) {
         this.#kernel.emit({ kind: 'trace', event: { kind: 'hints-full', from, target: standsFor } });

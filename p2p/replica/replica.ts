@@ -83,7 +83,12 @@ export interface Origin {
 }
 
 const FENCED: CommitResult = { ok: false, readOnly: false, message: 'it was read before a reaping that is over here' };
-const NO_SPACE: CommitResult = { ok: false, readOnly: true, isReserve: true, message: 'a device that keeps this key is low on disk space' };
+const NO_SPACE: CommitResult = {
+  ok: false,
+  readOnly: true,
+  isReserve: true,
+  message: 'a device that keeps this key is low on disk space',
+};
 
 export interface ReplicaEvents {
   readonly changed: (partition: PartitionId) => void;
@@ -132,7 +137,12 @@ export class Replica {
   }
 
   /** Merges what another replica holds, unless it was read there before a collection that is over here. */
-  merge(ref: KeyRef, bytes: Uint8Array, { readEpoch, standsFor, earlier }: Origin, done: (result: CommitResult, changed: Changed) => void): void {
+  merge(
+    ref: KeyRef,
+    bytes: Uint8Array,
+    { readEpoch, standsFor, earlier }: Origin,
+    done: (result: CommitResult, changed: Changed) => void,
+  ): void {
     const incoming = decodeObject(bytes);
     let isFenced = false;
     this.#kernel.clock.observe(latestStamp(incoming.siblings));
@@ -144,7 +154,10 @@ export class Replica {
         isFenced = this.#fencing.epoch.isBefore(readEpoch);
         if (isFenced) return undefined;
         const hintTargets = standsFor === undefined ? [] : [standsFor];
-        const change = before === EMPTY_OBJECT ? { object: incoming, bytes, hintTargets } : { ...joined(before, incoming), hintTargets };
+        const change =
+          before === EMPTY_OBJECT
+            ? { object: incoming, bytes, hintTargets }
+            : { ...joined(before, incoming), hintTargets };
         return earlier === undefined ? change : { ...change, earlier };
       },
       done: (result, changed) => done(isFenced ? FENCED : result, changed),
@@ -152,10 +165,22 @@ export class Replica {
   }
 
   /** Adds what others saw replaced of a key that is here, unless it was read there before a collection that is over here. */
-  keepVersions(ref: KeyRef, earlier: readonly AddedVersion[], readEpoch: number, done: (result: CommitResult) => void): void {
+  keepVersions(
+    ref: KeyRef,
+    earlier: readonly AddedVersion[],
+    readEpoch: number,
+    done: (result: CommitResult) => void,
+  ): void {
     const isOver = (): boolean => this.#fencing.epoch.isBefore(readEpoch);
     if (earlier.length === 0) done({ ok: true });
-    else this.mutate({ ref, onDamage: 'fail', keepsReserve: true, change: (object) => (object === EMPTY_OBJECT || isOver() ? undefined : { object, earlier, hintTargets: [] }), done });
+    else
+      this.mutate({
+        ref,
+        onDamage: 'fail',
+        keepsReserve: true,
+        change: (object) => (object === EMPTY_OBJECT || isOver() ? undefined : { object, earlier, hintTargets: [] }),
+        done,
+      });
   }
 
   isWriting(ref: KeyRef): boolean {
@@ -193,7 +218,16 @@ export class Replica {
   }
 
   /** Merges an object here, and keeps what then is on disk as a hint for each of `targets`. */
-  readdress(ref: KeyRef, bytes: Uint8Array, { readEpoch, targets, keepsReserve = false }: { readonly readEpoch: number; readonly targets: readonly MemberId[]; readonly keepsReserve?: boolean }, done: (result: CommitResult) => void): void {
+  readdress(
+    ref: KeyRef,
+    bytes: Uint8Array,
+    {
+      readEpoch,
+      targets,
+      keepsReserve = false,
+    }: { readonly readEpoch: number; readonly targets: readonly MemberId[]; readonly keepsReserve?: boolean },
+    done: (result: CommitResult) => void,
+  ): void {
     const incoming = decodeObject(bytes);
     let isFenced = false;
     this.mutate({
@@ -219,7 +253,9 @@ export class Replica {
       const change = failed ? undefined : mutation.change(before, isDamaged);
       if (isDamaged) this.#found(ref, change);
       if (change === undefined) {
-        const result: CommitResult = failed ? { ok: false, readOnly: false, message: 'the record could not be read' } : { ok: true };
+        const result: CommitResult = failed
+          ? { ok: false, readOnly: false, message: 'the record could not be read' }
+          : { ok: true };
         this.#finish(mutation, result, { object: before, bytes: bytes ?? encodeObject(before) });
         return;
       }
@@ -231,7 +267,13 @@ export class Replica {
       const hints = change.hintTargets.map((target) => hintOf(target, ref, changed.bytes));
       const recount = withoutDamaged(ref, isDamaged);
       const news = this.#objectBatch(ref, before, bytes, changed);
-      const batch = [...recount, ...news, ...this.#pastOf(change, ref, changed), ...this.#also(change, ref, bytes, changed), ...hints];
+      const batch = [
+        ...recount,
+        ...news,
+        ...this.#pastOf(change, ref, changed),
+        ...this.#also(change, ref, bytes, changed),
+        ...hints,
+      ];
       const sizes = sizesOf(batch, change);
       if (!this.#hasSpace(mutation, change, sizes, { isStored: stored !== undefined, isDamaged })) {
         this.#finish(mutation, NO_SPACE, changed);
@@ -258,7 +300,12 @@ export class Replica {
   }
 
   /** A damaged record is only replaced, and the deletion of a stored key frees space. */
-  #hasSpace({ keepsReserve = false }: Mutate, { object, earlier = [] }: Change, sizes: readonly number[], record: { readonly isStored: boolean; readonly isDamaged: boolean }): boolean {
+  #hasSpace(
+    { keepsReserve = false }: Mutate,
+    { object, earlier = [] }: Change,
+    sizes: readonly number[],
+    record: { readonly isStored: boolean; readonly isDamaged: boolean },
+  ): boolean {
     if (!keepsReserve || record.isDamaged || sizes.every((size) => this.reserve.admits(size))) return true;
     return record.isStored && liveSiblings(object).length === 0 && earlier.length === 0;
   }
@@ -297,7 +344,12 @@ export class Replica {
   }
 
   /** Empty when the bytes stay as they are. */
-  #objectBatch(ref: KeyRef, before: KeyObject, bytesBefore: Uint8Array | undefined, after: Changed): readonly Mutation[] {
+  #objectBatch(
+    ref: KeyRef,
+    before: KeyObject,
+    bytesBefore: Uint8Array | undefined,
+    after: Changed,
+  ): readonly Mutation[] {
     if (bytesBefore !== undefined && bytesEqual(bytesBefore, after.bytes)) return [];
     // The store makes a copy with a checksum of it.
     this.#kernel.reservations.grow(after.bytes.length);
@@ -313,7 +365,16 @@ export class Replica {
       keysDelta: Number(summary.live > 0) - Number(wasSummary.live > 0),
     };
     const replaced = superseded(before, after.object).filter(({ value }) => value !== undefined);
-    const history = replaced.length === 0 ? [] : [this.#historyOf(ref, after.object, replaced.map((sibling) => ({ dot: sibling.dot, sibling: encodeSibling(sibling) })))];
+    const history =
+      replaced.length === 0
+        ? []
+        : [
+            this.#historyOf(
+              ref,
+              after.object,
+              replaced.map((sibling) => ({ dot: sibling.dot, sibling: encodeSibling(sibling) })),
+            ),
+          ];
     return [object, ...history, ...this.#noteOf(ref, wasSummary, summary)];
   }
 
@@ -339,7 +400,10 @@ export class Replica {
   }
 
   #pastOf({ earlier = [], late = [] }: Change, ref: KeyRef, { object }: Changed): readonly Mutation[] {
-    const added = [...earlier, ...late.map((sibling) => ({ dot: sibling.dot, sibling: encodeSibling(sibling), seen: sibling.seen }))];
+    const added = [
+      ...earlier,
+      ...late.map((sibling) => ({ dot: sibling.dot, sibling: encodeSibling(sibling), seen: sibling.seen })),
+    ];
     return added.length === 0 ? [] : [this.#historyOf(ref, object, added)];
   }
 
@@ -365,10 +429,19 @@ export class Replica {
     this.#kernel.notify(() => {
       const visible = visibleSiblings(this.#team, ref, after);
       const [was, is] = [summarize(visibleSiblings(this.#team, ref, before), NO_HASH), summarize(visible, NO_HASH)];
-      const isMergedByItself = is.siblings === 1 && visible.siblings.every(({ writeId }) => originOf(writeId) === 'merged');
+      const isMergedByItself =
+        is.siblings === 1 && visible.siblings.every(({ writeId }) => originOf(writeId) === 'merged');
       const { bucket, key } = ref;
       const kind = is.siblings > 1 ? 'conflict' : was.siblings > 1 ? 'resolved' : is.live === 0 ? 'delete' : 'put';
-      return { kind, bucket, key, context: () => tokenOf(this.#team, ref, after), by: is.writtenBy, writtenAt: is.writtenAt, ...(isMergedByItself && { isMergedByItself }) };
+      return {
+        kind,
+        bucket,
+        key,
+        context: () => tokenOf(this.#team, ref, after),
+        by: is.writtenBy,
+        writtenAt: is.writtenAt,
+        ...(isMergedByItself && { isMergedByItself }),
+      };
     });
   }
 }
@@ -376,14 +449,17 @@ export class Replica {
 /** What was replaced here before it came is kept as an earlier version: perhaps nobody else has it. */
 function joined(before: KeyObject, incoming: KeyObject): Pick<Change, 'object' | 'late' | 'isAfterMissed'> {
   const object = merge(before, incoming);
-  const hasMissed = ({ upper }: CausalContext): boolean => [...upper].some(([actor, counter]) => !covers(before.context, { actor, counter }));
+  const hasMissed = ({ upper }: CausalContext): boolean =>
+    [...upper].some(([actor, counter]) => !covers(before.context, { actor, counter }));
   const isAfterMissed = incoming.siblings.some(({ dot, seen }) => !covers(before.context, dot) && hasMissed(seen));
   return { object, late: superseded(incoming, object).filter(({ value }) => value !== undefined), isAfterMissed };
 }
 
 /** Sizes of the objects, hints and earlier versions that a batch adds to the disk. */
 function sizesOf(batch: readonly Mutation[], { earlier = [], late = [] }: Change): readonly number[] {
-  const objects = batch.flatMap((mutation) => (mutation.kind === 'object' || mutation.kind === 'hint' ? mutation.object.length : []));
+  const objects = batch.flatMap((mutation) =>
+    mutation.kind === 'object' || mutation.kind === 'hint' ? mutation.object.length : [],
+  );
   return [...objects, ...earlier.map(({ sibling }) => sibling.length), ...late.map(({ value }) => value?.length ?? 0)];
 }
 

@@ -12,19 +12,32 @@ import { decodeStored } from './object-summary.ts';
  * @param writes Only siblings that were written by these.
  * @returns `undefined` for bytes that are no object.
  */
-export function storedBackups(team: Pick<Team, 'nonce'>, writes?: readonly WritesOfActor[]): (ref: KeyRef, bytes: Uint8Array) => ExportOutcome | undefined {
+export function storedBackups(
+  team: Pick<Team, 'nonce'>,
+  writes?: readonly WritesOfActor[],
+): (ref: KeyRef, bytes: Uint8Array) => ExportOutcome | undefined {
   const seal = sealOf(team);
   const after = writes && new Map(writes.map((one) => [one.actor, one.after]));
   return (ref, bytes) => {
     const object = decodeStored(bytes);
-    return object && backupOf(ref, after === undefined ? object : partOf(object, ({ actor, counter }) => counter > (after.get(actor) ?? Infinity)), seal);
+    return (
+      object &&
+      backupOf(
+        ref,
+        after === undefined ? object : partOf(object, ({ actor, counter }) => counter > (after.get(actor) ?? Infinity)),
+        seal,
+      )
+    );
   };
 }
 
 /** The others as if they had never been seen: an import would else take them for replaced, also where the team has them. */
 function partOf({ context, siblings }: KeyObject, isPart: (dot: Dot) => boolean): KeyObject {
   const others = siblings.filter(({ dot }) => !isPart(dot));
-  return { context: difference(context, unionOf(others.map(({ dot }) => only(dot)))), siblings: siblings.filter(({ dot }) => isPart(dot)) };
+  return {
+    context: difference(context, unionOf(others.map(({ dot }) => only(dot)))),
+    siblings: siblings.filter(({ dot }) => isPart(dot)),
+  };
 }
 
 export function backupOf(ref: KeyRef, { context, siblings }: KeyObject, seal: Seal): ExportOutcome {
@@ -32,7 +45,15 @@ export function backupOf(ref: KeyRef, { context, siblings }: KeyObject, seal: Se
     kind: 'exported',
     context: backupToken(ref, context, seal),
     siblings: siblings.map(({ dot, value, contentType, writtenBy, writtenAt, writeId, seen, stamp }) => {
-      const known = { dot: dotName(dot), value, contentType, writtenBy, writtenAt, writeId, seen: backupToken(ref, seen, seal) };
+      const known = {
+        dot: dotName(dot),
+        value,
+        contentType,
+        writtenBy,
+        writtenAt,
+        writeId,
+        seen: backupToken(ref, seen, seal),
+      };
       return stamp === undefined ? known : { ...known, stamp };
     }),
   };

@@ -31,5 +31,7 @@ export function storedKey(ref: KeyRef, bytes: Uint8Array, showsLatest: boolean):
 }
 
 function valuesOf(object: KeyObject, showsLatest: boolean): readonly StoredValue[] {
-  return liveSiblings(showsLatest ? latestOnly(object) : object).flatMap(({ value, contentType, writtenAt }) => (value === undefined ? [] : [{ value, contentType, writtenAt }]));
+  return liveSiblings(showsLatest ? latestOnly(object) : object).flatMap(({ value, contentType, writtenAt }) =>
+    value === undefined ? [] : [{ value, contentType, writtenAt }],
+  );
 }

@@ -58,8 +58,14 @@ export function boundLoads(
   bounds: readonly Bounds[],
 ): readonly Holders[] {
   const loads = new BoundedLoads(walks, first, bounds);
-  loads.shift((load, { most }) => load > most, (load, { most }) => load < most);
-  loads.shift((load, { least }) => load > least, (load, { least }) => load < least);
+  loads.shift(
+    (load, { most }) => load > most,
+    (load, { most }) => load < most,
+  );
+  loads.shift(
+    (load, { least }) => load > least,
+    (load, { least }) => load < least,
+  );
   return loads.holders;
 }
 
@@ -161,11 +167,19 @@ class BoundedLoads {
   #pathTo(last: number, arrival: readonly (Passage | undefined)[]): readonly Step[] {
     const path: Step[] = [];
     let member = last;
-    for (let passage = arrival[member]; passage !== undefined && path.length < this.#bounds.length; passage = arrival[member]) {
+    for (
+      let passage = arrival[member];
+      passage !== undefined && path.length < this.#bounds.length;
+      passage = arrival[member]
+    ) {
       const { giver, taker, prices } = passage;
       const place = prices.firstLowest();
       const partition = this.#kept[giver]?.partitions[place] ?? 0;
-      path.unshift({ partition, from: this.#kept[giver]?.ranks[place] ?? 0, to: this.#ranks[partition]?.get(taker) ?? 0 });
+      path.unshift({
+        partition,
+        from: this.#kept[giver]?.ranks[place] ?? 0,
+        to: this.#ranks[partition]?.get(taker) ?? 0,
+      });
       member = giver;
     }
     return path;
@@ -221,7 +235,8 @@ class BoundedLoads {
     const place = keeper?.places.get(partition);
     if (keeper === undefined || place === undefined || giver === taker) return;
     let passage = keeper.passages.get(taker);
-    if (passage === undefined) keeper.passages.set(taker, (passage = { giver, taker, prices: new PriceTree(this.#share) }));
+    if (passage === undefined)
+      keeper.passages.set(taker, (passage = { giver, taker, prices: new PriceTree(this.#share) }));
     const costs = this.#costs[partition];
     passage.prices.set(place, this.#isAllowed(step) ? (costs?.[to] ?? 0) - (costs?.[from] ?? 0) : Infinity);
   }

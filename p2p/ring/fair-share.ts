@@ -23,7 +23,9 @@ const HALVINGS = 64;
 /** The share of all partitions that each member is to hold when there are `n` copies. */
 export function fairShares(members: readonly RingMember[], n: number): ReadonlyMap<MemberId, number> {
   const shares = new Map<MemberId, number>();
-  const zones = [...groups(members, zoneOf).values()].map((zone) => [...groups(zone, ({ machine }) => machine).values()]);
+  const zones = [...groups(members, zoneOf).values()].map((zone) => [
+    ...groups(zone, ({ machine }) => machine).values(),
+  ]);
   const copies = Math.min(n, new Set(members.map(({ machine }) => machine)).size);
   const ofZones = divide(
     copies,
@@ -34,7 +36,10 @@ export function fairShares(members: readonly RingMember[], n: number): ReadonlyM
     })),
   );
   for (const [index, machines] of zones.entries()) {
-    const ofMachines = divide(ofZones[index] ?? 0, machines.map((machine) => ({ weight: weightOf(machine), least: 0, most: 1 })));
+    const ofMachines = divide(
+      ofZones[index] ?? 0,
+      machines.map((machine) => ({ weight: weightOf(machine), least: 0, most: 1 })),
+    );
     for (const [at, machine] of machines.entries()) {
       const total = weightOf(machine);
       for (const { member, weight } of machine) shares.set(member, ((ofMachines[at] ?? 0) * weight) / total);
@@ -45,7 +50,8 @@ export function fairShares(members: readonly RingMember[], n: number): ReadonlyM
 
 /** The level at which clamp(level · weight) adds up to the total, found by halving. */
 function divide(total: number, parts: readonly Bounds[]): readonly number[] {
-  const at = (level: number): number[] => parts.map(({ weight, least, most }) => Math.min(most, Math.max(least, level * weight)));
+  const at = (level: number): number[] =>
+    parts.map(({ weight, least, most }) => Math.min(most, Math.max(least, level * weight)));
   let [low, high] = [0, Math.max(...parts.map(({ weight, most }) => most / weight))];
   for (let step = 0; step < HALVINGS; step += 1) {
     const middle = (low + high) / 2;

@@ -22,9 +22,7 @@ export interface Seat {
 export type HashRing = readonly VirtualNode[];
 
 export function createRing(nodes: readonly VirtualNode[]): HashRing {
-  return nodes.toSorted((a, b) =>
-    a.token === b.token ? (a.member < b.member ? -1 : 1) : a.token < b.token ? -1 : 1,
-  );
+  return nodes.toSorted((a, b) => (a.token === b.token ? (a.member < b.member ? -1 : 1) : a.token < b.token ? -1 : 1));
 }
 
 /** Index of the virtual node that owns a position: the first with token ≥ position, around the end. */

@@ -81,12 +81,21 @@ export class Placement {
     const walks = Array.from({ length: this.partitions }, (_, partition) => this.#walk(partition, copies));
     const first = walks.map((): Holders => Array.from({ length: copies }, (_, rank) => rank));
     const isFree = copies < this.machineCount;
-    const holders = isFree ? boundLoads(walks.map((met, partition) => this.#meetings(met, partition)), first, this.#bounds(copies)) : first;
+    const holders = isFree
+      ? boundLoads(
+          walks.map((met, partition) => this.#meetings(met, partition)),
+          first,
+          this.#bounds(copies),
+        )
+      : first;
     return walks.map((met, partition) => {
       const kept = new Set(holders[partition]);
       return {
         primaries: met.filter((_, rank) => kept.has(rank)).map(({ member }) => member),
-        fallbacks: met.filter((_, rank) => !kept.has(rank)).slice(0, FALLBACKS_MAX).map(({ member }) => member),
+        fallbacks: met
+          .filter((_, rank) => !kept.has(rank))
+          .slice(0, FALLBACKS_MAX)
+          .map(({ member }) => member),
       };
     });
   }
@@ -94,7 +103,12 @@ export class Placement {
   /** Machines in the order in which they are met, those that bring a zone of their own before others. */
   #walk(partition: PartitionId, copies: number): readonly VirtualNode[] {
     this.#ring ??= createRing(this.members.flatMap(virtualNodes));
-    const met = walk(this.#ring, partitionEnd(partition, this.partitions), this.#seats, this.#hasZones ? this.machineCount : copies + TAKERS_MAX);
+    const met = walk(
+      this.#ring,
+      partitionEnd(partition, this.partitions),
+      this.#seats,
+      this.#hasZones ? this.machineCount : copies + TAKERS_MAX,
+    );
     return this.#hasZones ? preferZones(met, this.#seats, copies) : met;
   }
 

@@ -47,7 +47,10 @@ export function keyRef(bucket: BucketName, key: string, partitions: number): Key
 }
 
 /** The partition and leaf whose arcs hold a position. */
-export function arcOf(position: Position, partitions: number): { readonly partition: PartitionId; readonly leaf: number } {
+export function arcOf(
+  position: Position,
+  partitions: number,
+): { readonly partition: PartitionId; readonly leaf: number } {
   const bits = Math.log2(partitions);
   const leaves = 2 ** (bits + LEAF_BITS);
   const onBoundary = trailingBitsAreZero(position, bits + LEAF_BITS);
@@ -71,13 +74,14 @@ export function positionToBigint(position: Position): bigint {
 
 /** The first `count` bits as a number; `count` at most 32. */
 function leadingBits(position: Position, count: number): number {
-  const word = ((position[0] ?? 0) * 2 ** 24) + ((position[1] ?? 0) << 16) + ((position[2] ?? 0) << 8) + (position[3] ?? 0);
+  const word =
+    (position[0] ?? 0) * 2 ** 24 + ((position[1] ?? 0) << 16) + ((position[2] ?? 0) << 8) + (position[3] ?? 0);
   return Math.floor(word / 2 ** (32 - count));
 }
 
 function trailingBitsAreZero(position: Position, after: number): boolean {
   const whole = Math.floor(after / 8);
-  const mask = 0xff >> after % 8;
+  const mask = 0xff >> (after % 8);
   if (((position[whole] ?? 0) & mask) !== 0) return false;
   return position.subarray(whole + 1).every((byte) => byte === 0);
 }

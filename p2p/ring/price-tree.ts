@@ -76,6 +76,7 @@ export class PriceTree {
     if (this.#isBuilt) return;
     this.#isBuilt = true;
     const lowest = this.#lowest;
-    for (let node = this.#leaves - 1; node >= 1; node -= 1) lowest[node] = Math.min(lowest[2 * node] ?? Infinity, lowest[2 * node + 1] ?? Infinity);
+    for (let node = this.#leaves - 1; node >= 1; node -= 1)
+      lowest[node] = Math.min(lowest[2 * node] ?? Infinity, lowest[2 * node + 1] ?? Infinity);
   }
 }

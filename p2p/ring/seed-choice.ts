@@ -51,7 +51,10 @@ export function chooseSeed(members: readonly RingMember[], joiner: RingMember, p
   return best.seed;
 }
 
-function walkAll(others: readonly RingMember[], partitions: number): { readonly loads: ReadonlyMap<MemberId, number>; readonly lasts: readonly Last[] } {
+function walkAll(
+  others: readonly RingMember[],
+  partitions: number,
+): { readonly loads: ReadonlyMap<MemberId, number>; readonly lasts: readonly Last[] } {
   const ring = createRing(others.flatMap(virtualNodes));
   const seats = new Map(others.map((member) => [member.member, member]));
   const loads = new Map(others.map(({ member }) => [member, 0]));

@@ -91,7 +91,12 @@ export class CollectionVotes {
     const { departed } = this.#team;
     const { clones } = this.#fencing;
     const isHere = departed === undefined && !this.#fencing.isQuarantined && !clones.isStale;
-    return isHere && !this.#fencing.epoch.isBefore(readEpoch) && minEpoch <= this.#fencing.epoch.readEpoch && bytesEqual(team, teamOf(this.#team));
+    return (
+      isHere &&
+      !this.#fencing.epoch.isBefore(readEpoch) &&
+      minEpoch <= this.#fencing.epoch.readEpoch &&
+      bytesEqual(team, teamOf(this.#team))
+    );
   }
 
   #hold(from: MemberId, question: ReapQuestion, done: (consent: Consent) => void): void {
@@ -107,7 +112,16 @@ export class CollectionVotes {
       const before = this.#votes.get(id);
       const watch = before?.isHeld === true && bytesEqual(before.hash, key.hash) ? before.watch : { isPurged: false };
       this.#votes.delete(id);
-      this.#votes.set(id, { hash: key.hash.slice(), by: from, epoch, team: question.team.slice(), heldMs: now.nowMs, watch, isHeld: false, isSealed: false });
+      this.#votes.set(id, {
+        hash: key.hash.slice(),
+        by: from,
+        epoch,
+        team: question.team.slice(),
+        heldMs: now.nowMs,
+        watch,
+        isHeld: false,
+        isSealed: false,
+      });
     }
     this.#bound();
     // Hints that were on their way to the disk when the watch began are there once this is.
@@ -243,7 +257,10 @@ export class CollectionVotes {
       change: () => undefined,
       done: ({ ok }, { object }) => {
         if (!ok || (object !== EMPTY_OBJECT && !bytesEqual(clockHash(ref, object), hash))) done(false);
-        else this.#kernel.query({ kind: 'is-hinted', ref }, (answer) => done(answer?.kind === 'is-hinted' && !answer.isHinted));
+        else
+          this.#kernel.query({ kind: 'is-hinted', ref }, (answer) =>
+            done(answer?.kind === 'is-hinted' && !answer.isHinted),
+          );
       },
     });
   }

@@ -84,11 +84,16 @@ export class TombstoneCollector {
         return;
       }
       const { notes } = answer;
-      const found = notes.filter((note) => this.#isDue(note)).map(({ bucket, key }) => this.#team.keyRef(bucket, key)).filter((ref) => this.#isOurs(ref));
+      const found = notes
+        .filter((note) => this.#isDue(note))
+        .map(({ bucket, key }) => this.#team.keyRef(bucket, key))
+        .filter((ref) => this.#isOurs(ref));
       const all = [...due, ...found].slice(0, KEYS_IN_REAP);
       const last = notes.at(-1);
       if (last !== undefined && notes.length === PAGE) {
-        this.#kernel.after(this.#kernel.config.historySweepIntervalMs, () => this.#walk(`${last.bucket}\0${last.key}`, all, waiting + found.length));
+        this.#kernel.after(this.#kernel.config.historySweepIntervalMs, () =>
+          this.#walk(`${last.bucket}\0${last.key}`, all, waiting + found.length),
+        );
         return;
       }
       this.#waiting = waiting + found.length;
@@ -130,7 +135,9 @@ export class TombstoneCollector {
         done();
         return;
       }
-      this.#kernel.after(this.#kernel.config.reapQuietMs * CLOCKS_DIFFER, () => this.askAll('seal', epoch, held, (sealed) => this.#drop(epoch, sealed, done)));
+      this.#kernel.after(this.#kernel.config.reapQuietMs * CLOCKS_DIFFER, () =>
+        this.askAll('seal', epoch, held, (sealed) => this.#drop(epoch, sealed, done)),
+      );
     });
   }
 
@@ -144,7 +151,13 @@ export class TombstoneCollector {
         this.#kernel.read(ref, (bytes) => {
           const object = bytes && decodeStored(bytes);
           const isDeleted = object !== undefined && object.siblings.every(({ value }) => value === undefined);
-          if (isDeleted) keys.push({ bucket: ref.bucket, key: ref.key, hash: clockHash(ref, object), stamp: latestStamp(object.siblings) });
+          if (isDeleted)
+            keys.push({
+              bucket: ref.bucket,
+              key: ref.key,
+              hash: clockHash(ref, object),
+              stamp: latestStamp(object.siblings),
+            });
           next();
         });
       },
@@ -211,7 +224,13 @@ export class TombstoneCollector {
   }
 
   /** `undefined` = no answer. */
-  #ask(member: MemberId, phase: ReapQuestion['phase'], epoch: number, keys: Keys, done: (consent: Consent | undefined) => void): void {
+  #ask(
+    member: MemberId,
+    phase: ReapQuestion['phase'],
+    epoch: number,
+    keys: Keys,
+    done: (consent: Consent | undefined) => void,
+  ): void {
     const { readEpoch, minEpoch } = this.#fencing.epoch;
     const question: ReapQuestion = { phase, epoch, keys, readEpoch, minEpoch, team: teamOf(this.#team) };
     if (member === this.#team.self) {

@@ -41,16 +41,38 @@ interface RequestDeclaration<T> extends Declaration<'request', T> {
 
 type Fields<F> = { readonly [K in keyof F]: F[K] } & object;
 
-export function request<F extends Fields<F>>(number: number, fields: F, cost: CostOf<Struct<F>>): RequestDeclaration<Struct<F>> {
+export function request<F extends Fields<F>>(
+  number: number,
+  fields: F,
+  cost: CostOf<Struct<F>>,
+): RequestDeclaration<Struct<F>> {
   return { class: 'request', number, schema: struct(fields), cost };
 }
 
-const declare = <C extends MessageClass>(of: C) => <F extends Fields<F>>(number: number, fields: F): Declaration<C, Struct<F>> => ({ class: of, number, schema: struct(fields) });
+const declare =
+  <C extends MessageClass>(of: C) =>
+  <F extends Fields<F>>(number: number, fields: F): Declaration<C, Struct<F>> => ({
+    class: of,
+    number,
+    schema: struct(fields),
+  });
 export const question = declare('question');
 export const reply = declare('reply');
 export const notice = declare('notice');
 export const gossip = declare('gossip');
 
-export const people = (bytes = 0, answerBytes = 0): RequestCost => ({ account: 'people', lane: 'quorum', bytes, answerBytes, isScan: false });
+export const people = (bytes = 0, answerBytes = 0): RequestCost => ({
+  account: 'people',
+  lane: 'quorum',
+  bytes,
+  answerBytes,
+  isScan: false,
+});
 export const upkeep = (): RequestCost => ({ account: 'upkeep', lane: 'bulk', bytes: 0, answerBytes: 0, isScan: false });
-export const scan = (bytes: number, answerBytes = 0): RequestCost => ({ account: 'upkeep', lane: 'bulk', bytes, answerBytes, isScan: true });
+export const scan = (bytes: number, answerBytes = 0): RequestCost => ({
+  account: 'upkeep',
+  lane: 'bulk',
+  bytes,
+  answerBytes,
+  isScan: true,
+});

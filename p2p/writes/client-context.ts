@@ -57,21 +57,31 @@ export function parseBackupContext(reader: Reader, ref: KeyRef, token: string): 
   if (isSealed) return { seen, seenStamp, seenWrites, known: (dot) => dot };
   const upper = new Map([...seen.upper].map(([actor, counter]) => [foreign(actor), counter]));
   const except = seen.except.map((range) => ({ ...range, actor: foreign(range.actor) })).sort(compareRanges);
-  return { seen: { upper, except }, seenStamp, seenWrites: [], known: ({ actor, counter }) => ({ actor: foreign(actor), counter }) };
+  return {
+    seen: { upper, except },
+    seenStamp,
+    seenWrites: [],
+    known: ({ actor, counter }) => ({ actor: foreign(actor), counter }),
+  };
 }
 
 export function isRefused(seen: Seen | Refusal): seen is Refusal {
   return 'kind' in seen;
 }
 
-function sealedOrNot({ seal, dotAllocator }: Reader, ref: KeyRef, token: string): (Seen & { readonly isSealed: boolean }) | Refusal {
+function sealedOrNot(
+  { seal, dotAllocator }: Reader,
+  ref: KeyRef,
+  token: string,
+): (Seen & { readonly isSealed: boolean }) | Refusal {
   const reading = readToken(ref, token, seal);
   if (reading.kind === 'mismatch') {
     return { kind: 'bad-request', code: 'CONTEXT_MISMATCH', message: 'the context belongs to another key' };
   }
   if (reading.kind === 'malformed') return refused('the context is damaged');
   const { context, stamp, writes, isSealed } = reading;
-  if (isSealed && !dotAllocator.mayKnow(context.upper)) return refused('the context speaks of writes that were never made');
+  if (isSealed && !dotAllocator.mayKnow(context.upper))
+    return refused('the context speaks of writes that were never made');
   return { seen: context, seenStamp: stamp, seenWrites: writes, isSealed };
 }
 

@@ -74,7 +74,16 @@ export class Confirmations {
 
   begin(ref: KeyRef, dot: Dot, known: CausalContext = EMPTY_CONTEXT): Confirmation {
     this.#order += 1;
-    const begun = { ref, dot, known, beside: [], machines: new Set<MachineId>(), order: this.#order, wanted: this.#wanted(ref), isOpen: true };
+    const begun = {
+      ref,
+      dot,
+      known,
+      beside: [],
+      machines: new Set<MachineId>(),
+      order: this.#order,
+      wanted: this.#wanted(ref),
+      isOpen: true,
+    };
     this.#underWay += 1;
     const others = this.#open.get(ref.id);
     if (others === undefined) this.#open.set(ref.id, new Set([begun]));
@@ -139,7 +148,8 @@ export class Confirmations {
     if (this.#byKey.get(id) !== waiting) return;
     const [dot, ...beside] = [waiting.dot, ...waiting.beside].filter((one) => covers(context, one));
     if (dot === undefined) this.#byKey.delete(id);
-    else if (dot !== waiting.dot || beside.length < waiting.beside.length) this.#byKey.set(id, { ...waiting, dot, beside });
+    else if (dot !== waiting.dot || beside.length < waiting.beside.length)
+      this.#byKey.set(id, { ...waiting, dot, beside });
   }
 
   /** There were more than are remembered, and now there are none: what is left shows as hints. */
@@ -166,7 +176,10 @@ export class Confirmations {
 
   /** With other owners or settings, other numbers are enough: looked at once for each change. */
   #reconsider(): void {
-    const { ringChangedMs, buckets: { revision } } = this.#team;
+    const {
+      ringChangedMs,
+      buckets: { revision },
+    } = this.#team;
     if (this.#ringChangedMs === ringChangedMs && this.#revision === revision) return;
     this.#ringChangedMs = ringChangedMs;
     this.#revision = revision;

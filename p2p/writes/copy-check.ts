@@ -44,10 +44,15 @@ export class CopyCheck {
     if (this.#team.departed !== undefined) return;
     if (this.#confirmations.isToRecount) this.#recount();
     const waiting = this.#team.alivePeers().length === 0 ? [] : this.#confirmations.unconfirmed(KEYS_AT_ONCE);
-    forEachLimit(waiting, KEYS_AT_ONCE, (one, next) => this.#lookAt(one, next), () => {
-      if (waiting.some(({ ref }) => !this.#confirmations.isWaiting(ref))) this.#look();
-      else this.start();
-    });
+    forEachLimit(
+      waiting,
+      KEYS_AT_ONCE,
+      (one, next) => this.#lookAt(one, next),
+      () => {
+        if (waiting.some(({ ref }) => !this.#confirmations.isWaiting(ref))) this.#look();
+        else this.start();
+      },
+    );
   }
 
   #lookAt(waiting: Confirmation, done: () => void): void {
@@ -56,13 +61,19 @@ export class CopyCheck {
     this.#kernel.read(ref, (bytes, failure) => {
       const own = bytes && decodeStored(bytes);
       // Of a record that is damaged, nobody knows what it covers.
-      if (failure === undefined && (bytes === undefined || own !== undefined)) this.#confirmations.kept(waiting, own?.context);
-      forEachLimit(members, KEYS_AT_ONCE, (member, next) => {
-        this.#ask(ref, own, member, (context) => {
-          if (context !== undefined) this.#confirmations.held(ref, member, context);
-          next();
-        });
-      }, done);
+      if (failure === undefined && (bytes === undefined || own !== undefined))
+        this.#confirmations.kept(waiting, own?.context);
+      forEachLimit(
+        members,
+        KEYS_AT_ONCE,
+        (member, next) => {
+          this.#ask(ref, own, member, (context) => {
+            if (context !== undefined) this.#confirmations.held(ref, member, context);
+            next();
+          });
+        },
+        done,
+      );
     });
   }
 
@@ -72,12 +83,19 @@ export class CopyCheck {
     const own = this.#team.machineOf(this.#team.self);
     return this.#team.ownersOf(ref.partition, n).filter((member) => {
       const machine = this.#team.machineOf(member);
-      return machine !== own && !machines.has(machine) && this.#team.liveness(member) === 'alive' && !this.#isHanding(member);
+      return (
+        machine !== own && !machines.has(machine) && this.#team.liveness(member) === 'alive' && !this.#isHanding(member)
+      );
     });
   }
 
   /** The member's context of the key. `undefined` = nothing, or no answer. */
-  #ask(ref: KeyRef, own: KeyObject | undefined, member: MemberId, done: (context: CausalContext | undefined) => void): void {
+  #ask(
+    ref: KeyRef,
+    own: KeyObject | undefined,
+    member: MemberId,
+    done: (context: CausalContext | undefined) => void,
+  ): void {
     const { bucket, key } = ref;
     const message = { kind: 'read', bucket, key, asPrimary: false } as const;
     requestWithRetry(this.#kernel, member, { ...message, digest: true }, (reply) => {

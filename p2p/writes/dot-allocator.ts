@@ -107,6 +107,9 @@ export class DotAllocator {
   #lease(): void {
     if (this.#isLeasing) return;
     this.#isLeasing = true;
-    this.#kernel.emit({ kind: 'lease', through: Math.max(this.#leasedThrough, this.#next) + this.#kernel.config.dotLease });
+    this.#kernel.emit({
+      kind: 'lease',
+      through: Math.max(this.#leasedThrough, this.#next) + this.#kernel.config.dotLease,
+    });
   }
 }

@@ -50,7 +50,15 @@ export class PendingReplicas {
       if (object === undefined || member === this.#team.self || put.primaries.includes(member)) continue;
       put.pending.add(member);
       if (this.#team.liveness(member) === 'down') continue;
-      const message = { kind: 'replicate', bucket: ref.bucket, key: ref.key, object, standsFor: undefined, asPrimary: true, readEpoch: put.readEpoch } as const;
+      const message = {
+        kind: 'replicate',
+        bucket: ref.bucket,
+        key: ref.key,
+        object,
+        standsFor: undefined,
+        asPrimary: true,
+        readEpoch: put.readEpoch,
+      } as const;
       const id = this.#kernel.request(member, laneOfBucket(ref.bucket), message, (reply) => {
         const isDurable = reply?.kind === 'replicate-reply' && reply.durable;
         if (isDurable) put.pending.delete(member);
@@ -62,7 +70,8 @@ export class PendingReplicas {
     }
     // Members that were to keep the key when this began, and no longer are, are not asked.
     for (const { member } of put.next?.outstanding() ?? []) {
-      if (member !== this.#team.self && !put.primaries.includes(member) && !put.pending.has(member)) put.next?.fail(member);
+      if (member !== this.#team.self && !put.primaries.includes(member) && !put.pending.has(member))
+        put.next?.fail(member);
     }
   }
 

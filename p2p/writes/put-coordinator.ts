@@ -91,7 +91,12 @@ export class PutCoordinator {
   #begin(asked: PutRequest, tried: Put | undefined): void {
     if (this.#team.departed !== undefined || this.#departures.isClosed) {
       // Its ring is this member alone, or about to be: nobody would ever read what it took now.
-      asked.respond({ kind: 'unreachable', needed: tried?.tally.needed ?? 1, acks: 0, durable: tried?.tally.acks ?? 0 });
+      asked.respond({
+        kind: 'unreachable',
+        needed: tried?.tally.needed ?? 1,
+        acks: 0,
+        durable: tried?.tally.acks ?? 0,
+      });
       return;
     }
     const request = { ...asked, timeoutMs: Math.min(asked.timeoutMs, this.#kernel.config.requestTimeoutMaxMs) };
@@ -185,7 +190,10 @@ export class PutCoordinator {
     const writtenAt = imported?.writtenAt ?? this.#kernel.now.wallMs;
     const sibling: NewSibling = { dot, value, contentType, writtenBy, writtenAt, writeId, stamp: put.stamp };
     const make = isLatestOnly ? writeLatest : write;
-    const written = make(before, request.seen, sibling, { told: request.seenWrites, ...(imported && { writerSaw: imported.seen }) });
+    const written = make(before, request.seen, sibling, {
+      told: request.seenWrites,
+      ...(imported && { writerSaw: imported.seen }),
+    });
     put.context = written.context;
     put.writes = this.#writesWith(put, written.object, dot);
     return written.object;
@@ -200,7 +208,13 @@ export class PutCoordinator {
 
   /** The disk may have lost since what it took then: with another dot it would be two writes. */
   #withTried({ tried }: Put, stored: KeyObject): KeyObject {
-    if (tried?.dot === undefined || tried.changed === undefined || covers(stored.context, tried.dot) || this.#fencing.epoch.isBefore(tried.readEpoch)) return stored;
+    if (
+      tried?.dot === undefined ||
+      tried.changed === undefined ||
+      covers(stored.context, tried.dot) ||
+      this.#fencing.epoch.isBefore(tried.readEpoch)
+    )
+      return stored;
     return merge(stored, tried.changed.object);
   }
 
@@ -213,7 +227,9 @@ export class PutCoordinator {
   /** In every bucket: any may come to show the latest only. */
   #stampOf({ imported, seenStamp }: PutRequest, before: KeyObject): number {
     const held = latestStamp(before.siblings);
-    return imported === undefined ? this.#kernel.clock.stamp(Math.max(seenStamp, held)) : stampOfImport(imported.stamp, held);
+    return imported === undefined
+      ? this.#kernel.clock.stamp(Math.max(seenStamp, held))
+      : stampOfImport(imported.stamp, held);
   }
 
   #replicate(put: Put): void {
@@ -226,7 +242,15 @@ export class PutCoordinator {
     const { bucket, key } = put.request.ref;
     const object = put.changed?.bytes;
     if (object === undefined) return;
-    const message = { kind: 'replicate', bucket, key, object, standsFor: target.standsFor, asPrimary: target.role === 'primary', readEpoch: put.readEpoch } as const;
+    const message = {
+      kind: 'replicate',
+      bucket,
+      key,
+      object,
+      standsFor: target.standsFor,
+      asPrimary: target.role === 'primary',
+      readEpoch: put.readEpoch,
+    } as const;
     const id = this.#kernel.request(target.member, laneOfBucket(bucket), message, (reply) => {
       const isDurable = reply?.kind === 'replicate-reply' && reply.durable;
       if (isDurable && !reply.notOwner) this.#acked(put, target.member);
@@ -247,7 +271,8 @@ export class PutCoordinator {
     } else {
       this.#dotAllocator.renewActor();
       // Copies that were sent already live on at others: then those who have one say how it ended.
-      if (result.readOnly && put.requestIds.length === 0) this.#refuse(put, { kind: 'read-only', message: result.message });
+      if (result.readOnly && put.requestIds.length === 0)
+        this.#refuse(put, { kind: 'read-only', message: result.message });
       this.#failed(put, this.#team.self);
     }
     if (put.isSettled && !put.isConcluded) this.#conclude(put);
@@ -311,14 +336,19 @@ export class PutCoordinator {
     if (put.isAnswered) return;
     put.isAnswered = true;
     const again = (timeoutMs: number): void => {
-      if (isStrict(put.request) && !this.#team.preferenceList(put.request.ref).primaries.includes(this.#team.self)) put.request.respond(refusal);
+      if (isStrict(put.request) && !this.#team.preferenceList(put.request.ref).primaries.includes(this.#team.self))
+        put.request.respond(refusal);
       else this.#begin({ ...put.request, timeoutMs }, put);
     };
     // If the own disk has not kept the write, it lives on at others alone: only they can tell what became of it.
     const isKept = put.tally.hasAnswered(this.#team.self);
-    put.isTriedAgain = refusal.kind === 'unreachable' && isKept && retryOnRingChange(this.#kernel, this.#team, put, again);
+    put.isTriedAgain =
+      refusal.kind === 'unreachable' && isKept && retryOnRingChange(this.#kernel, this.#team, put, again);
     if (put.isTriedAgain) return;
-    this.#kernel.emit({ kind: 'trace', event: { kind: 'write-refused', refusal: refusal.kind, evidence: evidenceOf(put, this.#team) } });
+    this.#kernel.emit({
+      kind: 'trace',
+      event: { kind: 'write-refused', refusal: refusal.kind, evidence: evidenceOf(put, this.#team) },
+    });
     put.request.respond(refusal);
     if (refusal.kind !== 'unreachable') this.#settle(put);
   }
@@ -326,7 +356,8 @@ export class PutCoordinator {
   #expire(put: Put): void {
     const { readOnly } = this.#kernel;
     if (put.tally.verdict() === 'met') this.#answer(put);
-    else if (readOnly !== undefined && put.dot === undefined && put.tried === undefined) this.#refuse(put, { kind: 'read-only', message: readOnly });
+    else if (readOnly !== undefined && put.dot === undefined && put.tried === undefined)
+      this.#refuse(put, { kind: 'read-only', message: readOnly });
     else this.#unreachable(put);
     this.#settle(put);
   }
@@ -344,7 +375,8 @@ export class PutCoordinator {
   /** Everybody has answered, or is not waited for, and this disk has. */
   #conclude(put: Put): void {
     put.isConcluded = true;
-    if (put.confirmation !== undefined) this.#confirmations.settle(put.confirmation, put.tally.hasAnswered(this.#team.self));
+    if (put.confirmation !== undefined)
+      this.#confirmations.settle(put.confirmation, put.tally.hasAnswered(this.#team.self));
     this.#hintMissed(put);
   }
 
@@ -360,13 +392,16 @@ export class PutCoordinator {
       .unanswered()
       .filter(({ member, role }) => role === 'primary' && !covered.has(member) && !put.hinted.has(member))
       .map(({ member }) => member);
-    const targets = [...new Set([...this.#toHint(put, missed), ...[...put.pending].filter((member) => !put.hinted.has(member))])];
+    const targets = [
+      ...new Set([...this.#toHint(put, missed), ...[...put.pending].filter((member) => !put.hinted.has(member))]),
+    ];
     for (const target of targets) put.hinted.add(target);
     const kept = ({ ok }: CommitResult): void => {
       if (!ok) for (const target of targets) put.hinted.delete(target);
     };
     // In the key's turn: a later write of it may have left newer hints.
-    if (targets.length > 0) this.#replica.readdress(put.request.ref, object, { readEpoch: put.readEpoch, targets }, kept);
+    if (targets.length > 0)
+      this.#replica.readdress(put.request.ref, object, { readEpoch: put.readEpoch, targets }, kept);
   }
 
   /** Primaries that are away and that no other stands in for: this device keeps their hint. */
@@ -377,9 +412,11 @@ export class PutCoordinator {
         .filter(({ member }) => member !== this.#team.self)
         .map(({ standsFor }) => standsFor),
     );
-    const targets = this.#team.preferenceList(put.request.ref).primaries.filter(
-      (member) => member !== this.#team.self && this.#team.liveness(member) !== 'alive' && !stoodFor.has(member),
-    );
+    const targets = this.#team
+      .preferenceList(put.request.ref)
+      .primaries.filter(
+        (member) => member !== this.#team.self && this.#team.liveness(member) !== 'alive' && !stoodFor.has(member),
+      );
     const hinted = this.#toHint(put, targets);
     for (const target of hinted) put.hinted.add(target);
     return hinted;
@@ -387,7 +424,8 @@ export class PutCoordinator {
 
   /** Of a file that is kept here anyway, hints would be as much again: whoever comes back gets it by comparing. */
   #toHint({ request: { ref }, hinted }: Put, missing: readonly MemberId[]): readonly MemberId[] {
-    const isKeptAnyway = ref.bucket === PARTS_BUCKET && this.#team.preferenceList(ref).primaries.includes(this.#team.self);
+    const isKeptAnyway =
+      ref.bucket === PARTS_BUCKET && this.#team.preferenceList(ref).primaries.includes(this.#team.self);
     return isKeptAnyway ? [] : ownersToHint(missing, hinted.size);
   }
 
@@ -397,7 +435,15 @@ export class PutCoordinator {
     if (!isLocal || dot === undefined) return;
     const { bucket, key } = ref;
     const context = (): string => contextToken(ref, put.context, this.#team.seal, put);
-    this.#kernel.notify(() => ({ kind: 'copies', bucket, key, dot: dotName(dot), context, copies: put.tally.copies(), needed: put.tally.needed }));
+    this.#kernel.notify(() => ({
+      kind: 'copies',
+      bucket,
+      key,
+      dot: dotName(dot),
+      context,
+      copies: put.tally.copies(),
+      needed: put.tally.needed,
+    }));
   }
 
   #targetsOf(request: PutRequest): readonly Target[] {

@@ -54,7 +54,17 @@ export class PutRouter {
       return;
     }
     const handedOn = { ...request, writeId: retryable(request.writeId) };
-    this.#forward({ request: handedOn, context, startedMs: this.#kernel.now.nowMs, placementHash: this.#team.placementHash(), isSecond, isRefused: false }, primaries);
+    this.#forward(
+      {
+        request: handedOn,
+        context,
+        startedMs: this.#kernel.now.nowMs,
+        placementHash: this.#team.placementHash(),
+        isSecond,
+        isRefused: false,
+      },
+      primaries,
+    );
   }
 
   #forward(forwarding: Forwarding, primaries: readonly MemberId[]): void {
@@ -77,9 +87,23 @@ export class PutRouter {
       this.#team.prober.probe(next);
       this.#forward(forwarding, others);
     });
-    const imported = request.imported && { ...request.imported, seen: contextToken(ref, request.imported.seen, this.#team.seal) };
+    const imported = request.imported && {
+      ...request.imported,
+      seen: contextToken(ref, request.imported.seen, this.#team.seal),
+    };
     const message = {
-      kind: 'forward-put', bucket: ref.bucket, key: ref.key, value, contentType, context, w: String(w), sloppy, timeoutMs: shareMs, writeId, writtenBy, imported,
+      kind: 'forward-put',
+      bucket: ref.bucket,
+      key: ref.key,
+      value,
+      contentType,
+      context,
+      w: String(w),
+      sloppy,
+      timeoutMs: shareMs,
+      writeId,
+      writtenBy,
+      imported,
     } as const;
     const id = this.#kernel.request(next, laneOfBucket(ref.bucket), message, (reply) => {
       this.#kernel.timers.cancel(timer);
@@ -89,7 +113,10 @@ export class PutRouter {
       const hasAlternative = others.length > 0 || w === 'any';
       const isFinal = answer !== undefined && !isRefusal(answer) && (answer.outcome !== 'read-only' || !hasAlternative);
       if (!isFinal) return this.#forward(forwarding, others);
-      this.#kernel.emit({ kind: 'trace', event: { kind: 'write-forwarded', to: next, bucket: ref.bucket, key: ref.key } });
+      this.#kernel.emit({
+        kind: 'trace',
+        event: { kind: 'write-forwarded', to: next, bucket: ref.bucket, key: ref.key },
+      });
       request.respond(outcomeOf(answer, this.#team.self, w === 'any'));
     });
   }
@@ -124,7 +151,16 @@ function retryable(writeId: string): string {
 }
 
 export function replyOf(id: number, outcome: WriteOutcome | Refusal): MessageOf<'forward-put-reply'> {
-  const reply = { kind: 'forward-put-reply', id, context: '', copies: [], needed: 0, acks: 0, siblings: 0, message: '' } as const;
+  const reply = {
+    kind: 'forward-put-reply',
+    id,
+    context: '',
+    copies: [],
+    needed: 0,
+    acks: 0,
+    siblings: 0,
+    message: '',
+  } as const;
   switch (outcome.kind) {
     case 'written': {
       const { context, copies, needed, acks, siblings } = outcome;
@@ -133,7 +169,11 @@ export function replyOf(id: number, outcome: WriteOutcome | Refusal): MessageOf<
     case 'unreachable':
       return { ...reply, outcome: 'unreachable', needed: outcome.needed, acks: outcome.acks };
     case 'bad-request':
-      return { ...reply, outcome: outcome.code === 'CONTEXT_MISMATCH' ? 'context-mismatch' : 'bad-request', message: outcome.message };
+      return {
+        ...reply,
+        outcome: outcome.code === 'CONTEXT_MISMATCH' ? 'context-mismatch' : 'bad-request',
+        message: outcome.message,
+      };
     case 'too-large':
       return { ...reply, outcome: 'too-large', message: outcome.message };
     case 'read-only':
@@ -143,7 +183,11 @@ export function replyOf(id: number, outcome: WriteOutcome | Refusal): MessageOf<
   }
 }
 
-export function outcomeOf(reply: MessageOf<'forward-put-reply'>, self: MemberId, isAny: boolean): WriteOutcome | Refusal {
+export function outcomeOf(
+  reply: MessageOf<'forward-put-reply'>,
+  self: MemberId,
+  isAny: boolean,
+): WriteOutcome | Refusal {
   const { context, copies, needed, acks, siblings, message } = reply;
   switch (reply.outcome) {
     case 'written': {

@@ -8,7 +8,12 @@ import type { TeamState } from '../membership/team-state.ts';
 import type { PutRequest } from './put-request.ts';
 
 /** @param before What is there; the write is none that it knows already. */
-export function refusalOf(request: PutRequest, before: KeyObject, kernel: Kernel, team: TeamState): Refusal | undefined {
+export function refusalOf(
+  request: PutRequest,
+  before: KeyObject,
+  kernel: Kernel,
+  team: TeamState,
+): Refusal | undefined {
   const { ref, value, seen } = request;
   if (isReused(before, request)) {
     const message = 'the Idempotency-Key was given to another write of this key already; each write needs a new one';

@@ -11,10 +11,20 @@ export function evidenceOf({ request, tally, next, primaries }: Put, team: TeamS
     w: request.w,
     needed: tally.needed,
     acks: tally.acks,
-    counted: tally.answered().map(({ member, role, standsFor }) => ({ member, machine: team.machineOf(member), role, ...(standsFor !== undefined && { standsFor }) })),
+    counted: tally
+      .answered()
+      .map(({ member, role, standsFor }) => ({
+        member,
+        machine: team.machineOf(member),
+        role,
+        ...(standsFor !== undefined && { standsFor }),
+      })),
     missing: primaries
       .filter((member) => !tally.hasAnswered(member))
-      .map((member) => ({ member, reason: !tally.has(member) ? 'not asked' : silent.has(member) ? 'no answer yet' : 'failed' })),
+      .map((member) => ({
+        member,
+        reason: !tally.has(member) ? 'not asked' : silent.has(member) ? 'no answer yet' : 'failed',
+      })),
     ...(next !== undefined && { nextOwners: { needed: next.needed, acks: next.acks } }),
   };
 }

@@ -68,18 +68,28 @@ const TOPIC_OF: Readonly<Record<ActivityEntry['kind'], Topic>> = {
 };
 
 /** Joins entries with those that have come or grown: latest first, no more than `max`. */
-export function joinEntries(known: readonly ActivityEntry[], news: readonly ActivityEntry[], max: number): readonly ActivityEntry[] {
+export function joinEntries(
+  known: readonly ActivityEntry[],
+  news: readonly ActivityEntry[],
+  max: number,
+): readonly ActivityEntry[] {
   const renewed = new Set(news.map(({ id }) => id));
   return [...news, ...known.filter(({ id }) => !renewed.has(id))].sort((a, b) => b.revision - a.revision).slice(0, max);
 }
 
 /** @param entries Latest first. @param sought Words that have to occur. */
-export function linesOf(entries: readonly ActivityEntry[], names: Names, topics: ReadonlySet<Topic>, sought = ''): readonly Line[] {
+export function linesOf(
+  entries: readonly ActivityEntry[],
+  names: Names,
+  topics: ReadonlySet<Topic>,
+  sought = '',
+): readonly Line[] {
   const words = sought.toLowerCase().split(/\s+/).filter(Boolean);
   return bundles(unsettled(entries).filter((entry) => topics.size === 0 || topics.has(topicOf(entry))))
     .map((bundle) => lineOf(bundle, names))
     .filter((line) => {
-      const text = `${line.words} ${line.detail} ${line.keys.map(({ bucket, key }) => `${bucket}/${key}`).join(' ')}`.toLowerCase();
+      const text =
+        `${line.words} ${line.detail} ${line.keys.map(({ bucket, key }) => `${bucket}/${key}`).join(' ')}`.toLowerCase();
       return words.every((word) => text.includes(word));
     });
 }
@@ -125,8 +135,10 @@ function bundles(entries: readonly ActivityEntry[]): readonly Bundle[] {
 }
 
 function belong(later: ActivityEntry, earlier: ActivityEntry): boolean {
-  if (isMerged(later) || isMerged(earlier)) return isMerged(later) && isMerged(earlier) && Date.parse(later.at) - Date.parse(earlier.at) <= TOGETHER_MS;
-  if (TOPIC_OF[later.kind] !== 'writes' || later.kind !== earlier.kind || !('by' in later) || !('by' in earlier)) return false;
+  if (isMerged(later) || isMerged(earlier))
+    return isMerged(later) && isMerged(earlier) && Date.parse(later.at) - Date.parse(earlier.at) <= TOGETHER_MS;
+  if (TOPIC_OF[later.kind] !== 'writes' || later.kind !== earlier.kind || !('by' in later) || !('by' in earlier))
+    return false;
   const isSameHand = later.bucket === earlier.bucket && later.by === earlier.by && isLate(later) === isLate(earlier);
   return isSameHand && Date.parse(later.at) - Date.parse(earlier.at) <= TOGETHER_MS;
 }
@@ -139,8 +151,23 @@ function lineOf(bundle: Bundle, names: Names): Line {
   const [latest] = bundle;
   const oldest = bundle.at(-1) ?? latest;
   const { kind, at } = latest;
-  const keys = [...new Map(bundle.flatMap((entry) => ('key' in entry ? [[nameOf(entry), { bucket: entry.bucket, key: entry.key, merges: entry.kind === 'conflict' }] as const] : []))).values()];
-  return { id: oldest.id, kind: isMerged(latest) ? 'resolved' : kind, topic: topicOf(latest), at, keys, ...wordsOf(bundle, names) };
+  const keys = [
+    ...new Map(
+      bundle.flatMap((entry) =>
+        'key' in entry
+          ? [[nameOf(entry), { bucket: entry.bucket, key: entry.key, merges: entry.kind === 'conflict' }] as const]
+          : [],
+      ),
+    ).values(),
+  ];
+  return {
+    id: oldest.id,
+    kind: isMerged(latest) ? 'resolved' : kind,
+    topic: topicOf(latest),
+    at,
+    keys,
+    ...wordsOf(bundle, names),
+  };
 }
 
 function wordsOf(bundle: Bundle, names: Names): { readonly words: string; readonly detail: string } {
@@ -152,25 +179,46 @@ function wordsOf(bundle: Bundle, names: Names): { readonly words: string; readon
     case 'resolved':
       return writeWords(entry, bundle, names);
     case 'away':
-      return { words: `${memberName(entry.member, names)} went away${times(entry.count)}`, detail: 'What is written for it waits with others.' };
+      return {
+        words: `${memberName(entry.member, names)} went away${times(entry.count)}`,
+        detail: 'What is written for it waits with others.',
+      };
     case 'back':
       return { words: `${memberName(entry.member, names)} is back${times(entry.count)}`, detail: '' };
     case 'status':
       return statusWords(entry, memberName(entry.member, names));
     case 'hints':
-      return { words: `${records(entry.keys)} handed to ${memberName(entry.member, names)}`, detail: `Written while ${memberName(entry.member, names)} was away, and kept here until now.` };
+      return {
+        words: `${records(entry.keys)} handed to ${memberName(entry.member, names)}`,
+        detail: `Written while ${memberName(entry.member, names)} was away, and kept here until now.`,
+      };
     case 'repair':
-      return { words: `${records(entry.keys)} mended with ${memberName(entry.member, names)}`, detail: 'The copies were not the same; now they are.' };
+      return {
+        words: `${records(entry.keys)} mended with ${memberName(entry.member, names)}`,
+        detail: 'The copies were not the same; now they are.',
+      };
     case 'transfer':
-      return { words: `${records(entry.keys)} moved with ${memberName(entry.member, names)}`, detail: 'The team has changed, so who keeps what has changed.' };
+      return {
+        words: `${records(entry.keys)} moved with ${memberName(entry.member, names)}`,
+        detail: 'The team has changed, so who keeps what has changed.',
+      };
     case 'dropped':
       return { words: `${records(entry.keys)} let go here`, detail: 'Others keep them now, and have confirmed it.' };
     case 'damaged':
-      return { words: `${records(entry.keys)} damaged on this disk`, detail: 'Damage is never shown as a value. It is fetched from other devices.' };
+      return {
+        words: `${records(entry.keys)} damaged on this disk`,
+        detail: 'Damage is never shown as a value. It is fetched from other devices.',
+      };
     case 'mended':
-      return { words: `${records(entry.keys)} of this disk mended`, detail: 'Damaged here, and written anew from the copies of other devices.' };
+      return {
+        words: `${records(entry.keys)} of this disk mended`,
+        detail: 'Damaged here, and written anew from the copies of other devices.',
+      };
     case 'reaped':
-      return { words: `${entry.keys === 1 ? '1 deletion' : `${entry.keys.toLocaleString()} deletions`} forgotten here`, detail: 'They were old enough, and every device of the team agreed.' };
+      return {
+        words: `${entry.keys === 1 ? '1 deletion' : `${entry.keys.toLocaleString()} deletions`} forgotten here`,
+        detail: 'They were old enough, and every device of the team agreed.',
+      };
     case 'trouble':
       return { words: `The disk refused${times(entry.count)}`, detail: entry.message };
   }
@@ -182,20 +230,37 @@ function writeWords(entry: Write, bundle: Bundle, names: Names): { readonly word
   if (isMerged(entry)) {
     const count = mergedByItself(bundle);
     const detail = 'People had changed different places. The history takes it apart again.';
-    return { words: count === 1 ? `${visibleKey(entry.bucket, entry.key)} was merged by itself` : `${records(count)} were merged by themselves`, detail };
+    return {
+      words:
+        count === 1
+          ? `${visibleKey(entry.bucket, entry.key)} was merged by itself`
+          : `${records(count)} were merged by themselves`,
+      detail,
+    };
   }
   const who = writerName(entry.by, names, true);
   const keys = new Set(bundle.flatMap((one) => ('key' in one ? [one.key] : []))).size;
   const what = keys === 1 ? visibleKey(entry.bucket, entry.key) : `${records(keys)} in ${visible(entry.bucket)}`;
   const saves = bundle.reduce((sum, { count }) => sum + count, 0);
   const again = saves > keys ? `${saves.toLocaleString()} saves.` : '';
-  if (entry.kind === 'conflict') return { words: `${what} has versions that were edited apart`, detail: `The latest is from ${writerName(entry.by, names)}. All are kept until somebody merges.` };
+  if (entry.kind === 'conflict')
+    return {
+      words: `${what} has versions that were edited apart`,
+      detail: `The latest is from ${writerName(entry.by, names)}. All are kept until somebody merges.`,
+    };
   if (entry.kind === 'resolved') return { words: `${who} merged ${what}`, detail: '' };
-  if (isLate(entry)) return { words: `${what} ${entry.kind === 'put' ? 'arrived' : 'arrived as deleted'} from ${writerName(entry.by, names)}`, detail: 'Written earlier, while it could not reach this device.' };
+  if (isLate(entry))
+    return {
+      words: `${what} ${entry.kind === 'put' ? 'arrived' : 'arrived as deleted'} from ${writerName(entry.by, names)}`,
+      detail: 'Written earlier, while it could not reach this device.',
+    };
   return { words: `${who} ${entry.kind === 'put' ? 'wrote' : 'deleted'} ${what}`, detail: again };
 }
 
-function statusWords({ status }: Extract<ActivityEntry, { readonly kind: 'status' }>, who: string): { readonly words: string; readonly detail: string } {
+function statusWords(
+  { status }: Extract<ActivityEntry, { readonly kind: 'status' }>,
+  who: string,
+): { readonly words: string; readonly detail: string } {
   switch (status) {
     case 'joining':
       return { words: `${who} is joining`, detail: 'It fetches what it is to keep.' };
@@ -228,7 +293,10 @@ function times(count: number): string {
 }
 
 /** Lines under the day on which they happened: "Today", "Yesterday", "Monday 23 November". */
-export function daysOf(lines: readonly Line[], nowMs: number): readonly { readonly day: string; readonly lines: readonly Line[] }[] {
+export function daysOf(
+  lines: readonly Line[],
+  nowMs: number,
+): readonly { readonly day: string; readonly lines: readonly Line[] }[] {
   const days = new Map<string, Line[]>();
   for (const line of lines) {
     const day = dayWords(new Date(line.at), new Date(nowMs));
@@ -250,5 +318,8 @@ function dayWords(date: Date, now: Date): string {
 
 /** One entry a line, oldest first: for programs and for whoever is asked for help. */
 export function toJsonLines(entries: readonly ActivityEntry[]): string {
-  return [...entries].reverse().map((entry) => `${JSON.stringify(entry)}\n`).join('');
+  return [...entries]
+    .reverse()
+    .map((entry) => `${JSON.stringify(entry)}\n`)
+    .join('');
 }

@@ -14,7 +14,8 @@
 
 <div class={['banner', tone]} role={tone === 'danger' ? 'alert' : 'status'} data-testid={testid}>
   <span class="icon" aria-hidden="true">
-    {#if icon}{@render icon()}{:else if tone === 'info'}<Info />{:else if tone === 'danger'}<Unplug />{:else}<TriangleAlert />{/if}
+    {#if icon}{@render icon()}{:else if tone === 'info'}<Info />{:else if tone === 'danger'}<Unplug
+      />{:else}<TriangleAlert />{/if}
   </span>
   <div class="text">{@render children()}</div>
   {#if actions}<div class="actions">{@render actions()}</div>{/if}

@@ -11,8 +11,15 @@
   let { choices, chosen, onChoose }: Props = $props();
 </script>
 
-<select value={chosen} aria-label="Encoding of the text" data-testid="charset" onchange={({ currentTarget }) => onChoose(currentTarget.value)}>
-  {#if !choices.some(({ charset }) => charset === chosen)}<option value={chosen}>{chosen === '' ? 'As it was guessed' : chosen}</option>{/if}
+<select
+  value={chosen}
+  aria-label="Encoding of the text"
+  data-testid="charset"
+  onchange={({ currentTarget }) => onChoose(currentTarget.value)}
+>
+  {#if !choices.some(({ charset }) => charset === chosen)}<option value={chosen}>
+      {chosen === '' ? 'As it was guessed' : chosen}
+    </option>{/if}
   {#each choices as { charset, sample } (charset)}<option value={charset}>{sample} ({charset})</option>{/each}
 </select>
 

@@ -21,7 +21,9 @@
 
   /** The focus goes to the first field, else to the last button below: what one most likely wants. */
   function focusFirst(event?: Event): void {
-    const wanted = content?.querySelector<HTMLElement>('input:not([type=file])') ?? content?.querySelector<HTMLElement>('footer > :last-child');
+    const wanted =
+      content?.querySelector<HTMLElement>('input:not([type=file])') ??
+      content?.querySelector<HTMLElement>('footer > :last-child');
     if (wanted === undefined || wanted === null) return;
     event?.preventDefault();
     wanted.focus();
@@ -39,7 +41,13 @@
 <Dialog.Root bind:open={() => open, (next) => !next && onClose()}>
   <Dialog.Portal>
     <Dialog.Overlay class="dialog-scrim" />
-    <Dialog.Content bind:ref={content} class="dialog" data-testid={testid} onOpenAutoFocus={focusFirst} onCloseAutoFocus={(event) => !returnsFocus && event.preventDefault()}>
+    <Dialog.Content
+      bind:ref={content}
+      class="dialog"
+      data-testid={testid}
+      onOpenAutoFocus={focusFirst}
+      onCloseAutoFocus={(event) => !returnsFocus && event.preventDefault()}
+    >
       <header>
         <Dialog.Title class="dialog-title" level={2}>{title}</Dialog.Title>
         <Dialog.Close class="dialog-close" aria-label="Close"><X size={16} aria-hidden="true" /></Dialog.Close>

@@ -9,7 +9,9 @@
   const shown = $derived(keys.map((key) => (key === 'Mod' ? (mac ? '⌘' : 'Ctrl') : key)));
 </script>
 
-<span class="keys">{#each shown as key, index (index)}<kbd>{key}</kbd>{/each}</span>
+<span class="keys">
+  {#each shown as key, index (index)}<kbd>{key}</kbd>{/each}
+</span>
 
 <style>
   .keys {

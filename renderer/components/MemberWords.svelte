@@ -15,7 +15,9 @@
     {#each words as word, index (index)}<li>{word}</li>{/each}
   </ol>
 {:else}
-  <span class="line" data-testid={testid}><Fingerprint size={14} aria-hidden="true" /><span class="visually-hidden">Words: </span>{words.join(' ')}</span>
+  <span class="line" data-testid={testid}>
+    <Fingerprint size={14} aria-hidden="true" /><span class="visually-hidden">Words: </span>{words.join(' ')}
+  </span>
 {/if}
 
 <style>

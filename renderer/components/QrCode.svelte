@@ -11,7 +11,13 @@
   const code = $derived(qrPath(text));
 </script>
 
-<svg role="img" aria-label={label} viewBox="0 0 {code.size} {code.size}" shape-rendering="crispEdges" data-testid="qr-code">
+<svg
+  role="img"
+  aria-label={label}
+  viewBox="0 0 {code.size} {code.size}"
+  shape-rendering="crispEdges"
+  data-testid="qr-code"
+>
   <rect width={code.size} height={code.size} fill="#fff" />
   <path d={code.d} fill="#000" />
 </svg>

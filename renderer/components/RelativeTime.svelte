@@ -12,7 +12,9 @@
   let isPointedAt = $state(false);
 </script>
 
-<time datetime={at} title={isPointedAt ? exactTime(at) : undefined} onpointerover={() => (isPointedAt = true)}>{relativeTime(Date.parse(at), app.clock.nowMs)}</time>
+<time datetime={at} title={isPointedAt ? exactTime(at) : undefined} onpointerover={() => (isPointedAt = true)}>
+  {relativeTime(Date.parse(at), app.clock.nowMs)}
+</time>
 
 <style>
   time {

@@ -14,7 +14,12 @@
   onDestroy(() => clearInterval(timer));
 </script>
 
-<span class="spinner" role={label === undefined ? undefined : 'status'} aria-label={label} aria-hidden={label === undefined}></span>
+<span
+  class="spinner"
+  role={label === undefined ? undefined : 'status'}
+  aria-label={label}
+  aria-hidden={label === undefined}
+></span>
 {#if seconds > 0}<span class="seconds" aria-hidden="true" data-testid="seconds">{seconds} s</span>{/if}
 
 <style>

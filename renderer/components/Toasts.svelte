@@ -7,4 +7,10 @@
   const OFFSET = { bottom: '6.5rem' };
 </script>
 
-<Toaster theme={app.theme.choice} position={app.isPhone ? 'top-center' : 'bottom-right'} offset={OFFSET} mobileOffset={OFFSET} closeButton />
+<Toaster
+  theme={app.theme.choice}
+  position={app.isPhone ? 'top-center' : 'bottom-right'}
+  offset={OFFSET}
+  mobileOffset={OFFSET}
+  closeButton
+/>

@@ -22,6 +22,9 @@ export function isMonthFirst(language?: string): boolean {
 /** Found at the first use: it takes as long as all rows of a list. */
 let reader: DateWriting | undefined;
 
-export function dateFormat(options: Intl.DateTimeFormatOptions, { locale, hourCycle }: DateWriting = (reader ??= dateWriting(new Intl.DateTimeFormat().resolvedOptions().locale))): Intl.DateTimeFormat {
+export function dateFormat(
+  options: Intl.DateTimeFormatOptions,
+  { locale, hourCycle }: DateWriting = (reader ??= dateWriting(new Intl.DateTimeFormat().resolvedOptions().locale)),
+): Intl.DateTimeFormat {
   return new Intl.DateTimeFormat(locale, { ...options, hourCycle });
 }

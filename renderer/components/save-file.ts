@@ -55,7 +55,8 @@ function ask(request: DesktopRequest): void {
 function heard(type: string): Promise<void> {
   return new Promise((resolve) => {
     const listen = ({ source, data }: MessageEvent<unknown>): void => {
-      if (source !== window || typeof data !== 'object' || data === null || !('type' in data) || data.type !== type) return;
+      if (source !== window || typeof data !== 'object' || data === null || !('type' in data) || data.type !== type)
+        return;
       window.removeEventListener('message', listen);
       resolve();
     };
@@ -79,8 +80,15 @@ function fromShell(url: string, { onProgress, signal }: WhileSaving): Promise<Fi
   });
 }
 
-type FileWord = { readonly type: 'ringleaf-desktop-saving'; readonly detail: FileSaving } | { readonly type: 'ringleaf-desktop-saved'; readonly detail: FileSaved };
+type FileWord =
+  | { readonly type: 'ringleaf-desktop-saving'; readonly detail: FileSaving }
+  | { readonly type: 'ringleaf-desktop-saved'; readonly detail: FileSaved };
 
 function isFileWord(data: unknown): data is FileWord {
-  return typeof data === 'object' && data !== null && 'type' in data && (data.type === 'ringleaf-desktop-saving' || data.type === 'ringleaf-desktop-saved');
+  return (
+    typeof data === 'object' &&
+    data !== null &&
+    'type' in data &&
+    (data.type === 'ringleaf-desktop-saving' || data.type === 'ringleaf-desktop-saved')
+  );
 }

@@ -36,7 +36,9 @@ export function isEnough(copies: number, wanted: number): boolean {
 export function copyRows({ placement, dots, members, hints }: CopyFacts): readonly CopyRow[] {
   const known = new Map(members.map((member) => [member.memberId, member]));
   const self = members.find((member) => member.self)?.memberId;
-  const standIns = placement.holders.map(({ member }) => member).filter((member) => !placement.primaries.includes(member));
+  const standIns = placement.holders
+    .map(({ member }) => member)
+    .filter((member) => !placement.primaries.includes(member));
   const isWhole = (member: string): boolean => stateOf(placement, dots, member) === 'held';
   return [...placement.primaries, ...standIns].map((member, index) => {
     const info = known.get(member);
@@ -82,7 +84,8 @@ export function copySummary(rows: readonly CopyRow[]): CopySummary {
 export function summaryWords({ held, wanted, unknown, zones, isZoned }: CopySummary): string {
   const copies = `${held} of ${wanted} ${wanted === 1 ? 'copy' : 'copies'} on disk`;
   const where = isZoned && held > 1 ? `, in ${zones === 1 ? 'one zone' : `${zones} zones`}` : '';
-  const asked = unknown === 0 ? '' : unknown === 1 ? '. One device could not be asked' : `. ${unknown} devices could not be asked`;
+  const asked =
+    unknown === 0 ? '' : unknown === 1 ? '. One device could not be asked' : `. ${unknown} devices could not be asked`;
   return `${copies}${where}${asked}.`;
 }
 
@@ -103,9 +106,14 @@ export function stateWords(row: CopyRow, nameOf: (member: string) => string): st
 
 function returnWords({ handedBy, liveness, isSelf }: CopyRow, nameOf: (member: string) => string): string {
   if (isSelf) return 'It comes by itself.';
-  if (handedBy.length === 0) return liveness === 'alive' ? 'It gets what it lacks by itself.' : 'When it returns, it gets what it lacks from the others.';
+  if (handedBy.length === 0)
+    return liveness === 'alive'
+      ? 'It gets what it lacks by itself.'
+      : 'When it returns, it gets what it lacks from the others.';
   const names = handedBy.map(nameOf).join(' and ');
-  return liveness === 'alive' ? `${names} ${handedBy.length === 1 ? 'hands' : 'hand'} it over.` : `When it returns, ${names} ${handedBy.length === 1 ? 'hands' : 'hand'} it over.`;
+  return liveness === 'alive'
+    ? `${names} ${handedBy.length === 1 ? 'hands' : 'hand'} it over.`
+    : `When it returns, ${names} ${handedBy.length === 1 ? 'hands' : 'hand'} it over.`;
 }
 
 function stateOf(placement: Placement, dots: readonly string[], member: string): CopyState {

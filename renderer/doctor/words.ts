@@ -26,7 +26,12 @@ export function layerWords(layer: Layer): string {
   return LAYERS[layer];
 }
 
-export const SEVERITY_WORDS: Readonly<Record<Severity, string>> = { ok: 'Well', note: 'Note', warning: 'Look at this', problem: 'Problem' };
+export const SEVERITY_WORDS: Readonly<Record<Severity, string>> = {
+  ok: 'Well',
+  note: 'Note',
+  warning: 'Look at this',
+  problem: 'Problem',
+};
 
 /** "0.4 ms", "12 ms", "1.3 s". */
 export function roundTripWords(ms: number | null): string {

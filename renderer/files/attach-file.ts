@@ -23,7 +23,10 @@ export function attachFile(client: Client, note: KeyName, file: File): Promise<s
   const wanted = { bucket: note.bucket, key: note.key.slice(0, note.key.lastIndexOf('/') + 1) + titleOf(file) };
   const id = JSON.stringify([wanted.bucket, wanted.key]);
   const added = (coming.get(id) ?? Promise.resolve()).then(() => addFile(client, wanted, file));
-  coming.set(id, added.catch(() => undefined));
+  coming.set(
+    id,
+    added.catch(() => undefined),
+  );
   return added;
 }
 

@@ -11,7 +11,8 @@ interface Encoding {
 export function toBase64(bytes: Uint8Array & Encoding): string {
   if (bytes.toBase64 !== undefined) return bytes.toBase64();
   let letters = '';
-  for (let at = 0; at < bytes.length; at += SLICE_BYTES) letters += String.fromCharCode(...bytes.subarray(at, at + SLICE_BYTES));
+  for (let at = 0; at < bytes.length; at += SLICE_BYTES)
+    letters += String.fromCharCode(...bytes.subarray(at, at + SLICE_BYTES));
   return btoa(letters);
 }
 

@@ -5,7 +5,8 @@
 
 const SVG = 'image/svg+xml';
 /** Types that no browser parses as markup. Excludes `+xml`, and parameters or lists, which can hide a second type. */
-const INERT = /^(?:(?:image|audio|video)\/[\w.-]+|text\/(?:plain|csv)|application\/(?:pdf|json|zip|msword|vnd\.[\w.-]+))$/;
+const INERT =
+  /^(?:(?:image|audio|video)\/[\w.-]+|text\/(?:plain|csv)|application\/(?:pdf|json|zip|msword|vnd\.[\w.-]+))$/;
 
 /** A URL for downloads and players. Release it with `URL.revokeObjectURL`. */
 export function blobUrl(blob: Blob): string {

@@ -12,7 +12,9 @@ export const FILES_AT_ONCE_MAX = 1_000;
 
 /** To be called within the event: what was dropped is gone after it. @throws Error in words when there are too many. */
 export async function filesIn(data: DataTransfer): Promise<readonly DroppedFile[]> {
-  const entries = [...data.items].flatMap((item) => (item.kind === 'file' ? [{ entry: item.webkitGetAsEntry(), file: item.getAsFile() }] : []));
+  const entries = [...data.items].flatMap((item) =>
+    item.kind === 'file' ? [{ entry: item.webkitGetAsEntry(), file: item.getAsFile() }] : [],
+  );
   const found: DroppedFile[] = [];
   for (const { entry, file } of entries) {
     if (entry?.isDirectory === true) await collect(entry as FileSystemDirectoryEntry, found);
@@ -26,8 +28,17 @@ async function collect(directory: FileSystemDirectoryEntry, found: DroppedFile[]
   for (let entries = await read(reader); entries.length > 0; entries = await read(reader)) {
     for (const entry of entries) {
       if (entry.isDirectory) await collect(entry as FileSystemDirectoryEntry, found);
-      else found.push({ file: await fileOf(entry as FileSystemFileEntry), path: entry.fullPath.split('/').filter((part) => part !== '').map(nameOf).join('/') });
-      if (found.length > FILES_AT_ONCE_MAX) throw new Error(`These are more than ${FILES_AT_ONCE_MAX} files. Nothing was taken: drop fewer at once.`);
+      else
+        found.push({
+          file: await fileOf(entry as FileSystemFileEntry),
+          path: entry.fullPath
+            .split('/')
+            .filter((part) => part !== '')
+            .map(nameOf)
+            .join('/'),
+        });
+      if (found.length > FILES_AT_ONCE_MAX)
+        throw new Error(`These are more than ${FILES_AT_ONCE_MAX} files. Nothing was taken: drop fewer at once.`);
     }
   }
 }

@@ -10,9 +10,17 @@ export interface FieldLink {
 const LINK = /(!?)\[((?:[^\\[\]]|\\.)*)\]\(([^\s()]+)\)/g;
 
 export function linksIn(text: string): readonly FieldLink[] {
-  return Array.from(text.matchAll(LINK), ([, sign, words = '', target = '']) => ({ isPicture: sign === '!', words: words.replace(/\\(.)/g, '$1'), target }));
+  return Array.from(text.matchAll(LINK), ([, sign, words = '', target = '']) => ({
+    isPicture: sign === '!',
+    words: words.replace(/\\(.)/g, '$1'),
+    target,
+  }));
 }
 
 export function withTargets(text: string, next: (link: Pick<FieldLink, 'isPicture' | 'target'>) => string): string {
-  return text.replace(LINK, (_link, sign: string, words: string, target: string) => `${sign}[${words}](${next({ isPicture: sign === '!', target })})`);
+  return text.replace(
+    LINK,
+    (_link, sign: string, words: string, target: string) =>
+      `${sign}[${words}](${next({ isPicture: sign === '!', target })})`,
+  );
 }

@@ -4,12 +4,18 @@ import type { KeyName, Sibling } from '../../main/api/contract.ts';
 import { isCode, type Client } from '../state/client.ts';
 
 /** `null`: not on a phone. @throws CallError when the member cannot be asked now. */
-export async function fileAddress(client: Pick<Client, 'linkFile'>, name: KeyName, { dot, file }: Pick<Sibling, 'dot' | 'file'>): Promise<string | null> {
+export async function fileAddress(
+  client: Pick<Client, 'linkFile'>,
+  name: KeyName,
+  { dot, file }: Pick<Sibling, 'dot' | 'file'>,
+): Promise<string | null> {
   if (file === undefined) return null;
   if (window.ringleaf?.desktop === true) {
     // The shell reads it through its own line to the member.
     const parts: FileLinkParts = { ...name, dot, ...file };
-    return absolute(`files/?${String(new URLSearchParams(Object.entries(parts).map(([part, value]) => [part, String(value)])))}`);
+    return absolute(
+      `files/?${String(new URLSearchParams(Object.entries(parts).map(([part, value]) => [part, String(value)])))}`,
+    );
   }
   try {
     return absolute((await client.linkFile({ ...name, dot })).path);

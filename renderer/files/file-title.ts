@@ -11,11 +11,18 @@ export function titleOf(file: Pick<File, 'name'>): string {
   const name = nameOf(file.name);
   if (!UNNAMED.test(name)) return name;
   const time = new Date().toLocaleString('sv').replaceAll(':', '.');
-  const letters = [...crypto.getRandomValues(new Uint8Array(LETTERS_COUNT))].map((byte) => LETTERS[byte % LETTERS.length]).join('');
+  const letters = [...crypto.getRandomValues(new Uint8Array(LETTERS_COUNT))]
+    .map((byte) => LETTERS[byte % LETTERS.length])
+    .join('');
   return `Picture ${time} ${letters}${name.slice(name.lastIndexOf('.'))}`;
 }
 
 /** As a key may hold it. */
 export function nameOf(name: string): string {
-  return name.normalize('NFC').replace(/[/\p{Cc}]/gu, '-').trim() || 'File';
+  return (
+    name
+      .normalize('NFC')
+      .replace(/[/\p{Cc}]/gu, '-')
+      .trim() || 'File'
+  );
 }

@@ -9,7 +9,8 @@ export async function freeKey(api: Pick<Api, 'keys'>, bucket: string, wanted: st
   const [stem, ending] = [shortened(wanted.slice(0, cut), KEY_BYTES_MAX - 40), wanted.slice(cut)];
   const keyOf = (number: number): string => `${stem}${number === 1 ? '' : ` ${number}`}${ending}`;
   /** Asked for by itself: thousands of others may begin alike. A key is the first of all that it is a prefix of. */
-  const isFree = async (number: number): Promise<boolean> => (await api.keys({ bucket, prefix: keyOf(number), limit: 1 })).keys[0]?.key !== keyOf(number);
+  const isFree = async (number: number): Promise<boolean> =>
+    (await api.keys({ bucket, prefix: keyOf(number), limit: 1 })).keys[0]?.key !== keyOf(number);
   if (await isFree(1)) return keyOf(1);
   // A free number behind a taken one, in few questions also where hundreds are taken.
   let [taken, free] = [1, 2];

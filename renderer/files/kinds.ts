@@ -23,7 +23,10 @@ const FAMILIES: readonly (readonly [start: string, words: string])[] = [
 /** `undefined` for a type that nobody knows. */
 export function kindWords(contentType: string): string | undefined {
   const essence = essenceOf(contentType);
-  return (Object.hasOwn(WORDS, essence) ? WORDS[essence] : undefined) ?? FAMILIES.find(([start]) => essence.startsWith(start))?.[1];
+  return (
+    (Object.hasOwn(WORDS, essence) ? WORDS[essence] : undefined) ??
+    FAMILIES.find(([start]) => essence.startsWith(start))?.[1]
+  );
 }
 
 /** `pdf`: in the viewer of the browser. `pages`: drawn by this window, where there is none. */
@@ -40,7 +43,16 @@ export function previewOf(contentType: string, showsPdf: boolean): Preview | nul
 }
 
 /** That browsers draw. */
-const PICTURES = new Set(['image/avif', 'image/bmp', 'image/gif', 'image/jpeg', 'image/png', 'image/svg+xml', 'image/webp', 'image/x-icon']);
+const PICTURES = new Set([
+  'image/avif',
+  'image/bmp',
+  'image/gif',
+  'image/jpeg',
+  'image/png',
+  'image/svg+xml',
+  'image/webp',
+  'image/x-icon',
+]);
 
 export function isPicture(contentType: string): boolean {
   return PICTURES.has(essenceOf(contentType));

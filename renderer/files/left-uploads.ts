@@ -38,12 +38,17 @@ export class LeftUploads {
   /** Those of windows that have ended, once. */
   take(wallMs: number): readonly LeftUpload[] {
     const names = Array.from({ length: this.#storage.length }, (_, at) => this.#storage.key(at) ?? '');
-    return names.filter((name) => name.startsWith(NAME) && name !== this.#name).flatMap((name) => {
-      const { seenMs, files } = JSON.parse(this.#storage.getItem(name) ?? '{"seenMs":0,"files":[]}') as { readonly seenMs: number; readonly files: readonly LeftUpload[] };
-      // A clock that was ahead for a while would keep them for as long.
-      if (Math.abs(wallMs - seenMs) < GONE_AFTER_MS) return [];
-      this.#storage.removeItem(name);
-      return files;
-    });
+    return names
+      .filter((name) => name.startsWith(NAME) && name !== this.#name)
+      .flatMap((name) => {
+        const { seenMs, files } = JSON.parse(this.#storage.getItem(name) ?? '{"seenMs":0,"files":[]}') as {
+          readonly seenMs: number;
+          readonly files: readonly LeftUpload[];
+        };
+        // A clock that was ahead for a while would keep them for as long.
+        if (Math.abs(wallMs - seenMs) < GONE_AFTER_MS) return [];
+        this.#storage.removeItem(name);
+        return files;
+      });
   }
 }

@@ -12,7 +12,10 @@ export function pastedSheet(data: Pick<DataTransfer, 'getData'>, folders: readon
   const text = data.getData('text/plain');
   const rows = readBlock(text);
   const columns = rows[0]?.length ?? 0;
-  const isTable = rows.length > 1 && rows.every((row) => row.length === columns) && (columns > 1 || /<table[\s>]/i.test(data.getData('text/html')));
+  const isTable =
+    rows.length > 1 &&
+    rows.every((row) => row.length === columns) &&
+    (columns > 1 || /<table[\s>]/i.test(data.getData('text/html')));
   return isTable ? new File([text], `${freeName(folders)}.tsv`, { type: TYPE }) : null;
 }
 

@@ -45,15 +45,30 @@ export async function openPdf(parts: FileParts, gone: AbortSignal): Promise<PdfP
     const range = new Ranges(parts);
     const failed = Promise.race([
       range.failed,
-      new Promise<never>((_resolve, reject) => port.addEventListener('error', () => reject(new Error('The PDF cannot be read here.')), { once: true })),
+      new Promise<never>((_resolve, reject) =>
+        port.addEventListener('error', () => reject(new Error('The PDF cannot be read here.')), { once: true }),
+      ),
     ]);
     const base = new URL(PARTS, document.baseURI).href;
     const urls = { wasmUrl: base, cMapUrl: `${base}cmaps/`, standardFontDataUrl: `${base}fonts/` };
     const reading = { range, rangeChunkSize: CHUNK_BYTES, disableAutoFetch: true, disableStream: true } as const;
-    const task = getDocument({ ...reading, worker, ...urls, useWasm: false, useWorkerFetch: false, canvasMaxAreaInBytes: BITMAP_BYTES_MAX, verbosity: 0 });
+    const task = getDocument({
+      ...reading,
+      worker,
+      ...urls,
+      useWasm: false,
+      useWorkerFetch: false,
+      canvasMaxAreaInBytes: BITMAP_BYTES_MAX,
+      verbosity: 0,
+    });
     const pdf = await Promise.race([task.promise, failed]);
     const { width, height } = (await Promise.race([pdf.getPage(1), failed])).getViewport({ scale: 1 });
-    return { count: pdf.numPages, shape: height / width, draw: (number, canvas, wanted, left) => Promise.race([draw(pdf, { number, width: wanted }, canvas, left), failed]) };
+    return {
+      count: pdf.numPages,
+      shape: height / width,
+      draw: (number, canvas, wanted, left) =>
+        Promise.race([draw(pdf, { number, width: wanted }, canvas, left), failed]),
+    };
   } catch (error) {
     close();
     throw error;
@@ -79,11 +94,19 @@ class Ranges extends PDFDataRangeTransport {
   }
 }
 
-async function draw(pdf: PDFDocumentProxy, { number, width }: { readonly number: number; readonly width: number }, canvas: HTMLCanvasElement, gone: AbortSignal): Promise<DrawnPage> {
+async function draw(
+  pdf: PDFDocumentProxy,
+  { number, width }: { readonly number: number; readonly width: number },
+  canvas: HTMLCanvasElement,
+  gone: AbortSignal,
+): Promise<DrawnPage> {
   const page = await pdf.getPage(number);
   gone.throwIfAborted();
   const whole = page.getViewport({ scale: 1 });
-  const scale = Math.min((width * devicePixelRatio) / whole.width, Math.sqrt(PIXELS_MAX / (whole.width * whole.height)));
+  const scale = Math.min(
+    (width * devicePixelRatio) / whole.width,
+    Math.sqrt(PIXELS_MAX / (whole.width * whole.height)),
+  );
   const viewport = page.getViewport({ scale });
   canvas.width = Math.max(1, Math.floor(viewport.width));
   canvas.height = Math.max(1, Math.floor(viewport.height));
@@ -97,7 +120,16 @@ async function draw(pdf: PDFDocumentProxy, { number, width }: { readonly number:
 
 /** The page's policy takes no address of a script that was not made here. */
 function trusted(url: string): string {
-  const types = (globalThis as { readonly trustedTypes?: { createPolicy(name: string, rules: { createScriptURL(text: string): string }): { createScriptURL(text: string): string } } }).trustedTypes;
+  const types = (
+    globalThis as {
+      readonly trustedTypes?: {
+        createPolicy(
+          name: string,
+          rules: { createScriptURL(text: string): string },
+        ): { createScriptURL(text: string): string };
+      };
+    }
+  ).trustedTypes;
   policy ??= types?.createPolicy(POLICY, { createScriptURL: () => workerUrl });
   return policy?.createScriptURL(url) ?? url;
 }

@@ -22,15 +22,24 @@ export function typeOf({ file, contentType }: Pick<Sibling, 'file' | 'contentTyp
  */
 export async function fetchPictures(client: Client, name: KeyName): Promise<readonly (Blob | Error)[]> {
   const { siblings } = await readKey(client, name);
-  const versions = siblings.filter((version) => !version.deleted && isPicture(typeOf(version))).toSorted((a, b) => b.writtenAt.localeCompare(a.writtenAt));
-  const found = await Promise.all(versions.map((version) => fetchVersion(client, name, version).catch((error: unknown) => (error instanceof Error ? error : new Error(String(error))))));
+  const versions = siblings
+    .filter((version) => !version.deleted && isPicture(typeOf(version)))
+    .toSorted((a, b) => b.writtenAt.localeCompare(a.writtenAt));
+  const found = await Promise.all(
+    versions.map((version) =>
+      fetchVersion(client, name, version).catch((error: unknown) =>
+        error instanceof Error ? error : new Error(String(error)),
+      ),
+    ),
+  );
   const different: (Blob | Error)[] = [];
   for (const one of found) if (!(await includes(different, one))) different.push(one);
   return different;
 }
 
 async function fetchVersion(client: Client, name: KeyName, version: Sibling): Promise<Blob> {
-  if ((version.file?.size ?? 0) > PICTURE_BYTES_MAX) throw new Error('It is too large for a page: open it in its folder.');
+  if ((version.file?.size ?? 0) > PICTURE_BYTES_MAX)
+    throw new Error('It is too large for a page: open it in its folder.');
   return fetchFile(client, name, version, typeOf(version));
 }
 
@@ -39,7 +48,9 @@ async function includes(pictures: readonly (Blob | Error)[], wanted: Blob | Erro
   if (wanted instanceof Error) return false;
   for (const one of pictures) {
     if (one instanceof Error || one.size !== wanted.size) continue;
-    const [some, others] = await Promise.all([one, wanted].map(async (blob) => new Uint8Array(await blob.arrayBuffer())));
+    const [some, others] = await Promise.all(
+      [one, wanted].map(async (blob) => new Uint8Array(await blob.arrayBuffer())),
+    );
     if (some?.every((byte, at) => byte === others?.[at]) === true) return true;
   }
   return false;

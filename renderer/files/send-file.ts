@@ -30,10 +30,19 @@ export interface Watching {
 const VALUE_BYTES_MAX = 1024 * 1024;
 const PARTS_AT_ONCE = 3;
 
-export async function sendFile(api: SendApi, { name, file, contentType, writeId = newWriteId() }: Sending, { onProgress = () => undefined, signal }: Watching = {}): Promise<WriteResult> {
+export async function sendFile(
+  api: SendApi,
+  { name, file, contentType, writeId = newWriteId() }: Sending,
+  { onProgress = () => undefined, signal }: Watching = {},
+): Promise<WriteResult> {
   const write = { ...name, contentType, writeId };
   if (file.size <= VALUE_BYTES_MAX) {
-    const value = { ...write, ...(await overDeletion(api, name)), value: toBase64(await bytesOf(file)), encoding: 'base64' } as const;
+    const value = {
+      ...write,
+      ...(await overDeletion(api, name)),
+      value: toBase64(await bytesOf(file)),
+      encoding: 'base64',
+    } as const;
     return hereAtLeast((w) => api.put({ ...value, ...w }));
   }
   const uploadId = uploadIdOf(file);
@@ -48,7 +57,9 @@ export async function sendFile(api: SendApi, { name, file, contentType, writeId 
     const bytes = await bytesOf(file.slice(index * partBytes, (index + 1) * partBytes));
     const hash = begun.has(index) ? await hashOf(bytes) : undefined;
     const isThere = hash !== undefined && there.has(`${index} ${hash}`);
-    hashes[index] = isThere ? hash : (await hereAtLeast((w) => api.putPart({ ...name, ...upload, index, bytes: toBase64(bytes), ...w }))).hash;
+    hashes[index] = isThere
+      ? hash
+      : (await hereAtLeast((w) => api.putPart({ ...name, ...upload, index, bytes: toBase64(bytes), ...w }))).hash;
     onProgress((sent += bytes.length));
   };
   await eachLimit(Array(Math.ceil(file.size / partBytes)).keys(), PARTS_AT_ONCE, send);
@@ -80,7 +91,9 @@ function uploadIdOf({ size, lastModified }: Sending['file']): string {
 
 /** A browser hashes only for pages over HTTPS or of this computer, not on a phone. */
 async function hashOf(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
-  const digest = globalThis.isSecureContext ? new Uint8Array(await crypto.subtle.digest('SHA-256', bytes)) : (await import('@noble/hashes/sha2.js')).sha256(bytes);
+  const digest = globalThis.isSecureContext
+    ? new Uint8Array(await crypto.subtle.digest('SHA-256', bytes))
+    : (await import('@noble/hashes/sha2.js')).sha256(bytes);
   return toBase64(digest).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 }
 

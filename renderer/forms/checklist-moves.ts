@@ -1,5 +1,14 @@
 /** Each key of a checklist changes the source, and moves the cursor. */
-import { appendItems, insertItems, moveItem, removeItem, setItemDone, setItemText, type ChecklistItem, type NewItem } from './checklist.ts';
+import {
+  appendItems,
+  insertItems,
+  moveItem,
+  removeItem,
+  setItemDone,
+  setItemText,
+  type ChecklistItem,
+  type NewItem,
+} from './checklist.ts';
 
 export interface Caret {
   readonly from: number;
@@ -15,7 +24,13 @@ export interface Move {
 }
 
 /** Enter: the text behind the caret becomes the next item; at the very beginning an empty one comes before. */
-export function enter(source: string, items: readonly ChecklistItem[], key: string, { from, to }: Caret, id: string): Move {
+export function enter(
+  source: string,
+  items: readonly ChecklistItem[],
+  key: string,
+  { from, to }: Caret,
+  id: string,
+): Move {
   const index = indexOf(items, key);
   const text = items[index]?.text ?? '';
   const focus = { key: JSON.stringify(id), at: 0 };
@@ -28,7 +43,13 @@ export function enter(source: string, items: readonly ChecklistItem[], key: stri
 }
 
 /** Several lines into an item, or into the field that adds (`key` null): the first goes on there, each other is an item. */
-export function paste(source: string, items: readonly ChecklistItem[], key: string | null, caret: Caret, fresh: readonly NewItem[]): Move {
+export function paste(
+  source: string,
+  items: readonly ChecklistItem[],
+  key: string | null,
+  caret: Caret,
+  fresh: readonly NewItem[],
+): Move {
   const said = `${fresh.length} items pasted`;
   const last = fresh.at(-1);
   const focus = { key: JSON.stringify(last?.id ?? ''), at: last?.text.length ?? 0 };
@@ -43,7 +64,12 @@ export function paste(source: string, items: readonly ChecklistItem[], key: stri
 }
 
 /** An item goes; the writing goes on in the neighbour. `shown` are those that can be seen. */
-export function remove(source: string, shown: readonly ChecklistItem[], key: string, towards: 'before' | 'behind'): Move {
+export function remove(
+  source: string,
+  shown: readonly ChecklistItem[],
+  key: string,
+  towards: 'before' | 'behind',
+): Move {
   const index = indexOf(shown, key);
   const [before, behind] = [shown[index - 1], shown[index + 1]];
   const next = towards === 'before' ? (before ?? behind) : (behind ?? before);
@@ -52,7 +78,13 @@ export function remove(source: string, shown: readonly ChecklistItem[], key: str
 }
 
 /** Past the next one that can be seen; `undefined` at the end. */
-export function shift(source: string, items: readonly ChecklistItem[], shown: readonly ChecklistItem[], key: string, by: 1 | -1): string | undefined {
+export function shift(
+  source: string,
+  items: readonly ChecklistItem[],
+  shown: readonly ChecklistItem[],
+  key: string,
+  by: 1 | -1,
+): string | undefined {
   const next = shown[indexOf(shown, key) + by];
   return next === undefined ? undefined : moveItem(source, key, indexOf(items, next.key));
 }

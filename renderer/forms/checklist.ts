@@ -5,8 +5,24 @@
  * add, merge by themselves (renderer/merge/array-rows.ts). Other members, of an item or beside
  * `items`, are nobody's business here and stay.
  */
-import { insertMember, insertPart, insertParts, movePart, removePart, removeParts, replace, writeRow } from '../../p2p/merging/json-edit.ts';
-import { hasRepeatedNames, memberNamed, parseSource, type SourceArray, type SourceNode, type SourceObject } from '../../p2p/merging/json-source.ts';
+import {
+  insertMember,
+  insertPart,
+  insertParts,
+  movePart,
+  removePart,
+  removeParts,
+  replace,
+  writeRow,
+} from '../../p2p/merging/json-edit.ts';
+import {
+  hasRepeatedNames,
+  memberNamed,
+  parseSource,
+  type SourceArray,
+  type SourceNode,
+  type SourceObject,
+} from '../../p2p/merging/json-source.ts';
 import { fitsField } from './text-field.ts';
 
 export interface ChecklistItem {
@@ -30,7 +46,9 @@ interface Row extends ChecklistItem {
 
 /** `undefined`: no checklist. An array alone says so only by its items. */
 export function readChecklist(root: SourceNode): readonly ChecklistItem[] | undefined {
-  return isEmptyArray(root) ? undefined : rowsOf(root)?.rows.map(({ key, text, done, more }) => ({ key, text, done, more }));
+  return isEmptyArray(root)
+    ? undefined
+    : rowsOf(root)?.rows.map(({ key, text, done, more }) => ({ key, text, done, more }));
 }
 
 export function isEmptyArray(root: SourceNode): boolean {
@@ -56,11 +74,17 @@ export function insertItems(source: string, after: string | null, items: readonl
   const [first, ...others] = items;
   if (list === undefined || first === undefined) return source;
   const index = after === null ? 0 : list.rows.findIndex(({ key }) => key === after) + 1;
-  const written = ({ id, text, done }: NewItem, like: SourceArray, from: string): string => writeRow(from, like, { id, text, done });
+  const written = ({ id, text, done }: NewItem, like: SourceArray, from: string): string =>
+    writeRow(from, like, { id, text, done });
   const begun = insertPart(source, list.array, index, written(first, list.array, source));
   const now = others.length === 0 ? undefined : listIn(begun);
   if (now === undefined) return begun;
-  return insertParts(begun, now.array, index + 1, others.map((item) => written(item, now.array, begun)));
+  return insertParts(
+    begun,
+    now.array,
+    index + 1,
+    others.map((item) => written(item, now.array, begun)),
+  );
 }
 
 export function appendItems(source: string, items: readonly NewItem[]): string {
@@ -108,7 +132,11 @@ export function withKept(before: readonly ChecklistItem[], after: readonly Check
   const known = new Map(before.map((item) => [item.key, item]));
   return after.map((item) => {
     const was = known.get(item.key);
-    const isSame = was !== undefined && was.text === item.text && was.done === item.done && was.more.join('\0') === item.more.join('\0');
+    const isSame =
+      was !== undefined &&
+      was.text === item.text &&
+      was.done === item.done &&
+      was.more.join('\0') === item.more.join('\0');
     return isSame ? was : item;
   });
 }
@@ -122,7 +150,13 @@ function rowOf(node: SourceNode): Row | undefined {
   if (words?.kind !== 'string' || !fitsField(words.text)) return undefined;
   if (done !== undefined && done.kind !== 'boolean') return undefined;
   const more = node.parts.map(({ name }) => name).filter((name) => !['id', 'text', 'done'].includes(name));
-  return { node, key: JSON.stringify(id.kind === 'string' ? id.text : id.value), text: words.text, done: done?.flag ?? false, more };
+  return {
+    node,
+    key: JSON.stringify(id.kind === 'string' ? id.text : id.value),
+    text: words.text,
+    done: done?.flag ?? false,
+    more,
+  };
 }
 
 function onRow(source: string, key: string, edit: (row: Row, list: List) => string): string {

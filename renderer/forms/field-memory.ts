@@ -42,7 +42,12 @@ export class FieldMemory {
 
   #kept(field: ShownField): ShownField {
     const was = this.#shown.get(field.key);
-    const isSame = was !== undefined && was.name === field.name && was.written === field.written && was.kind === field.kind && was.shown === field.shown;
+    const isSame =
+      was !== undefined &&
+      was.name === field.name &&
+      was.written === field.written &&
+      was.kind === field.kind &&
+      was.shown === field.shown;
     return isSame ? was : field;
   }
 

@@ -6,7 +6,14 @@ import type { FieldKind, RecordField } from './record.ts';
 /** Of the neighbours; what fewer have is theirs alone. */
 const SHARE = 0.5;
 
-const EMPTY: Readonly<Record<FieldKind, string>> = { text: '""', date: 'null', number: 'null', 'yes-no': 'false', empty: 'null', json: 'null' };
+const EMPTY: Readonly<Record<FieldKind, string>> = {
+  text: '""',
+  date: 'null',
+  number: 'null',
+  'yes-no': 'false',
+  empty: 'null',
+  json: 'null',
+};
 
 /** @returns the text of a record; `{}` without neighbours. */
 export function recordLike(rows: readonly { readonly text?: string | undefined }[]): string {
@@ -15,7 +22,10 @@ export function recordLike(rows: readonly { readonly text?: string | undefined }
   for (const field of records.flat()) {
     const had = found.get(field.name);
     // A field that is empty in one record says nothing of what it is for.
-    found.set(field.name, { kind: had === undefined || had.kind === 'empty' ? field.kind : had.kind, count: (had?.count ?? 0) + 1 });
+    found.set(field.name, {
+      kind: had === undefined || had.kind === 'empty' ? field.kind : had.kind,
+      count: (had?.count ?? 0) + 1,
+    });
   }
   const shared = [...found].filter(([, { count }]) => count >= records.length * SHARE);
   if (shared.length === 0) return '{}';

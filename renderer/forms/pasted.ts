@@ -9,7 +9,29 @@ export interface PastedItem {
 const BULLET = /^\s*([-*+•–])\s+(?=\S)/u;
 const NUMBER = /^\s*(\d{1,9})([.)])\s+(?=\S)/u;
 /** Languages in which a day stands before its month, as `1. Mai`. */
-const DAY_FIRST = ['cs', 'da', 'de', 'et', 'fi', 'hr', 'is', 'lv', 'nb', 'sk', 'sl', 'sr-Latn', 'tr', 'en', 'es', 'fr', 'it', 'nl', 'pl', 'pt', 'sv'];
+const DAY_FIRST = [
+  'cs',
+  'da',
+  'de',
+  'et',
+  'fi',
+  'hr',
+  'is',
+  'lv',
+  'nb',
+  'sk',
+  'sl',
+  'sr-Latn',
+  'tr',
+  'en',
+  'es',
+  'fr',
+  'it',
+  'nl',
+  'pl',
+  'pt',
+  'sv',
+];
 const BOX = /^\s*(?:\[([ xX])\]\s+|([☐☑✓✔])\s*)(?=\S)/u;
 
 /**
@@ -19,7 +41,10 @@ const BOX = /^\s*(?:\[([ xX])\]\s+|([☐☑✓✔])\s*)(?=\S)/u;
  * `24. December` and `5) shelf five` are words. What two lines differ by is never a mark, nor is the day before a month.
  */
 export function pastedItems(text: string): readonly PastedItem[] | undefined {
-  const lines = text.split(/\r\n|\r|\n/).map((line) => withoutControls(line).replaceAll(/^\n+|\n+$/g, '')).filter((line) => line.trim() !== '');
+  const lines = text
+    .split(/\r\n|\r|\n/)
+    .map((line) => withoutControls(line).replaceAll(/^\n+|\n+$/g, ''))
+    .filter((line) => line.trim() !== '');
   if (lines.length < 2) return undefined;
   const bare = withoutBullets(lines) ?? withoutNumbers(lines) ?? lines;
   return withoutBoxes(bare) ?? bare.map((line) => ({ text: line, done: false }));

@@ -9,18 +9,25 @@ export type FormPlace = { readonly item: string } | { readonly field: string };
 export function placeAt(source: string, offset: number): FormPlace | undefined {
   const root = rootOf(source);
   if (root === undefined) return undefined;
-  const isIn = ({ from, to }: { readonly from: number; readonly to: number }): boolean => from <= offset && offset <= to;
+  const isIn = ({ from, to }: { readonly from: number; readonly to: number }): boolean =>
+    from <= offset && offset <= to;
   const items = itemNodes(root);
   const item = items.find(({ node }) => isIn(node));
   if (item !== undefined) return { item: item.key };
-  const field = root.kind === 'object' ? root.parts.find((part) => isIn({ from: part.from, to: part.value.to })) : undefined;
+  const field =
+    root.kind === 'object' ? root.parts.find((part) => isIn({ from: part.from, to: part.value.to })) : undefined;
   return field === undefined || (field.name === 'items' && items.length > 0) ? undefined : { field: field.name };
 }
 
 /** @param caret In the text of the place, as people read it. */
 export function offsetOf(source: string, place: FormPlace, caret: number): number | undefined {
   const root = rootOf(source);
-  const value = root === undefined ? undefined : 'item' in place ? valueIn(itemNodes(root).find(({ key }) => key === place.item)?.node, 'text') : valueIn(root, place.field);
+  const value =
+    root === undefined
+      ? undefined
+      : 'item' in place
+        ? valueIn(itemNodes(root).find(({ key }) => key === place.item)?.node, 'text')
+        : valueIn(root, place.field);
   if (value === undefined) return undefined;
   // In a text, quotes and line breaks are written with more letters than they have.
   const written = value.kind === 'string' ? JSON.stringify(value.text.slice(0, caret)).length - 1 : caret;

@@ -3,7 +3,13 @@
  * field each; what is nested is shown as JSON. Each field merges alone (renderer/merge/json-merge.ts).
  */
 import { insertMember, removePart, renameMember, replace } from '../../p2p/merging/json-edit.ts';
-import { hasRepeatedNames, parseSource, type SourceMember, type SourceNode, type SourceObject } from '../../p2p/merging/json-source.ts';
+import {
+  hasRepeatedNames,
+  parseSource,
+  type SourceMember,
+  type SourceNode,
+  type SourceObject,
+} from '../../p2p/merging/json-source.ts';
 import { fitsField } from './text-field.ts';
 
 export type FieldKind = 'text' | 'number' | 'yes-no' | 'date' | 'empty' | 'json';
@@ -57,12 +63,16 @@ export function fieldNameFault(name: string, others: readonly string[]): string 
 export function numberFault(typed: string): string | null {
   if (NUMBER.test(typed.trim())) return null;
   if (typed.trim() === '') return 'Write a number, or choose another kind.';
-  return /^-?\d+,\d+$/.test(typed.trim()) ? 'Write a point for the decimals: 1.5.' : 'This is no number: write 12, -0.5 or 2e3.';
+  return /^-?\d+,\d+$/.test(typed.trim())
+    ? 'Write a point for the decimals: 1.5.'
+    : 'This is no number: write 12, -0.5 or 2e3.';
 }
 
 /** A day as it is typed, or why it is none. Read alike everywhere: no order of day and month to guess. */
 export function dayFault(typed: string): string | null {
-  return typed.trim() === '' || isDay(typed.trim()) ? null : 'Write year, month and day, as 2026-12-01, or choose the day in the calendar.';
+  return typed.trim() === '' || isDay(typed.trim())
+    ? null
+    : 'Write year, month and day, as 2026-12-01, or choose the day in the calendar.';
 }
 
 /** Converts the value to another kind; `undefined` when something of it would be lost. */
@@ -120,7 +130,9 @@ function isNothing({ kind, text, written }: RecordField): boolean {
 }
 
 function flagOf(words: string): string | undefined {
-  return { true: 'true', yes: 'true', '1': 'true', false: 'false', no: 'false', '0': 'false' }[words.trim().toLowerCase()];
+  return { true: 'true', yes: 'true', '1': 'true', false: 'false', no: 'false', '0': 'false' }[
+    words.trim().toLowerCase()
+  ];
 }
 
 /** A day that the calendar has: not 2026-02-30. */

@@ -4,7 +4,11 @@ import { parseSource, type SourceFault } from '../../p2p/merging/json-source.ts'
 import { readRecord, type RecordField } from './record.ts';
 
 export type Shape =
-  | { readonly form: 'checklist'; readonly items: readonly ChecklistItem[]; /** What stands beside the items. */ readonly fields: readonly RecordField[] }
+  | {
+      readonly form: 'checklist';
+      readonly items: readonly ChecklistItem[];
+      /** What stands beside the items. */ readonly fields: readonly RecordField[];
+    }
   | { readonly form: 'record'; readonly fields: readonly RecordField[] }
   /** Nothing is written yet. */
   | { readonly form: 'none'; readonly is: 'blank' }
@@ -25,12 +29,19 @@ export function shapeOf(source: string, before?: Shape['form']): Shape {
   const { root } = parsed;
   if (before === 'checklist' && isEmptyArray(root)) return { form: 'checklist', items: [], fields: [] };
   const fields = readRecord(source, root);
-  if (fields !== undefined && fields.length > FIELDS_MAX) return unfit(`A form shows up to ${FIELDS_MAX} fields; this has ${fields.length}.`);
+  if (fields !== undefined && fields.length > FIELDS_MAX)
+    return unfit(`A form shows up to ${FIELDS_MAX} fields; this has ${fields.length}.`);
   const items = readChecklist(root);
-  if (items !== undefined && items.length > ITEMS_MAX) return unfit(`A form shows up to ${ITEMS_MAX} items; this has ${items.length}.`);
-  if (items !== undefined) return { form: 'checklist', items, fields: (fields ?? []).filter(({ name }) => name !== 'items') };
+  if (items !== undefined && items.length > ITEMS_MAX)
+    return unfit(`A form shows up to ${ITEMS_MAX} items; this has ${items.length}.`);
+  if (items !== undefined)
+    return { form: 'checklist', items, fields: (fields ?? []).filter(({ name }) => name !== 'items') };
   if (fields !== undefined) return { form: 'record', fields };
-  return unfit(root.kind === 'object' ? 'A name stands in this twice, so a form cannot say which is meant.' : 'A form shows a checklist or a record; this is another shape.');
+  return unfit(
+    root.kind === 'object'
+      ? 'A name stands in this twice, so a form cannot say which is meant.'
+      : 'A form shows a checklist or a record; this is another shape.',
+  );
 }
 
 function unfit(why: string): Shape {

@@ -7,7 +7,11 @@
  * @param before The rows as they were on the page.
  * @param stays The key of the row that somebody is in.
  */
-export function withStaying<Row extends { readonly key: string }>(before: readonly Row[], after: readonly Row[], stays: string | undefined): readonly Row[] {
+export function withStaying<Row extends { readonly key: string }>(
+  before: readonly Row[],
+  after: readonly Row[],
+  stays: string | undefined,
+): readonly Row[] {
   if (stays === undefined || after.some(({ key }) => key === stays)) return after;
   const at = before.findIndex(({ key }) => key === stays);
   const row = before[at];

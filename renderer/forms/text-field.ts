@@ -25,5 +25,8 @@ export function fromField(typed: string, before: string): string {
  * hyphens of Word. Nobody sees them, and a form could not show what has them.
  */
 export function withoutControls(text: string, lineBreak = '\n'): string {
-  return text.replaceAll(/[\v\f]/g, lineBreak).replaceAll('\u001e', '-').replaceAll(/[\0-\x08\x0e-\x1f]/g, '');
+  return text
+    .replaceAll(/[\v\f]/g, lineBreak)
+    .replaceAll('\u001e', '-')
+    .replaceAll(/[\0-\x08\x0e-\x1f]/g, '');
 }

@@ -10,12 +10,17 @@ export function changeWords(then: Sibling, now: Sibling | null): string {
   const { difference, type } = compare(then, now);
   switch (difference.kind) {
     case 'fields': {
-      const shown = difference.fields.slice(0, FIELDS_MAX).map(({ path, before, after }) => `${path}: ${valueWords(after)} → ${valueWords(before)}`);
+      const shown = difference.fields
+        .slice(0, FIELDS_MAX)
+        .map(({ path, before, after }) => `${path}: ${valueWords(after)} → ${valueWords(before)}`);
       const more = difference.fields.length + difference.cut - shown.length;
       return `${shown.join(' · ')}${more > 0 ? ` · ${more} more` : ''}`;
     }
     case 'text': {
-      const parts = [difference.removed > 0 && `${lines(difference.removed)} back`, difference.added > 0 && `${lines(difference.added)} gone`];
+      const parts = [
+        difference.removed > 0 && `${lines(difference.removed)} back`,
+        difference.added > 0 && `${lines(difference.added)} gone`,
+      ];
       return parts.filter((part) => part !== false).join(', ');
     }
     case 'bytes':

@@ -49,7 +49,11 @@ function namesIn(before: Json | undefined, after: Json | undefined): readonly Pa
   if (before === undefined || after === undefined || !isArray(before) || !isArray(after)) return undefined;
   const [old, now] = [rowsById(before), rowsById(after)];
   if (old !== undefined && now !== undefined && !isReordered([...old.keys()], [...now.keys()])) {
-    return [...new Set([...old.keys(), ...now.keys()])].map((id) => ({ name: titleIn(now.get(id) ?? old.get(id)) ?? `#${id}`, old: old.get(id), now: now.get(id) }));
+    return [...new Set([...old.keys(), ...now.keys()])].map((id) => ({
+      name: titleIn(now.get(id) ?? old.get(id)) ?? `#${id}`,
+      old: old.get(id),
+      now: now.get(id),
+    }));
   }
   return itemsIn(before, after);
 }
@@ -65,7 +69,11 @@ function itemsIn(before: readonly Json[], after: readonly Json[]): readonly Pair
   const [gone, come] = [before.slice(start, before.length - end), after.slice(start, after.length - end)];
   if (gone.length !== come.length && gone.length > 0 && come.length > 0) return undefined;
   const most = Math.max(gone.length, come.length);
-  return Array.from({ length: most }, (_, at) => ({ name: titleIn(come[at] ?? gone[at]) ?? `${start + at + 1}`, old: gone[at], now: come[at] }));
+  return Array.from({ length: most }, (_, at) => ({
+    name: titleIn(come[at] ?? gone[at]) ?? `${start + at + 1}`,
+    old: gone[at],
+    now: come[at],
+  }));
 }
 
 const TITLES = ['name', 'title', 'text', 'label'] as const;
@@ -74,7 +82,9 @@ const TITLE_CHARS_MAX = 60;
 /** What people call an item of a list. */
 function titleIn(item: Json | undefined): string | undefined {
   if (!isObject(item)) return undefined;
-  return TITLES.map((name) => member(item, name)).find((title): title is string => typeof title === 'string' && title.trim() !== '' && title.length <= TITLE_CHARS_MAX);
+  return TITLES.map((name) => member(item, name)).find(
+    (title): title is string => typeof title === 'string' && title.trim() !== '' && title.length <= TITLE_CHARS_MAX,
+  );
 }
 
 function isReordered(before: readonly string[], after: readonly string[]): boolean {

@@ -57,7 +57,12 @@ function pushSame(rows: LineRow[], lines: readonly string[], { from, to, isFirst
 }
 
 /** Lines that were changed one for one have their words compared. */
-function pushChange(rows: LineRow[], old: readonly string[], now: readonly string[], { at, removed, to, added }: Hunk): void {
+function pushChange(
+  rows: LineRow[],
+  old: readonly string[],
+  now: readonly string[],
+  { at, removed, to, added }: Hunk,
+): void {
   const isPaired = removed === added;
   for (let index = 0; index < removed; index += 1) {
     const counterpart = isPaired ? now[to + index] : undefined;

@@ -37,7 +37,10 @@ export function manyChanged(writes: readonly KeyWrite[]): readonly Work[] {
     if (work === undefined || last === undefined || last.atMs - write.atMs > APART_MS) found.push([write]);
     else work.push(write);
   }
-  const works = found.flatMap(passesOf).map(workOf).filter(({ count }) => count >= COUNT_MIN);
+  const works = found
+    .flatMap(passesOf)
+    .map(workOf)
+    .filter(({ count }) => count >= COUNT_MIN);
   return works.sort((a, b) => b.lastMs - a.lastMs).slice(0, SHOWN_MAX);
 }
 
@@ -77,7 +80,12 @@ function passesOf(writes: readonly Write[]): readonly (readonly Write[])[] {
 
 function workOf(writes: readonly Write[]): Work {
   const [last] = writes;
-  return { by: last?.by ?? '', count: new Set(writes.map(({ key }) => key)).size, firstMs: writes.at(-1)?.atMs ?? 0, lastMs: last?.atMs ?? 0 };
+  return {
+    by: last?.by ?? '',
+    count: new Set(writes.map(({ key }) => key)).size,
+    firstMs: writes.at(-1)?.atMs ?? 0,
+    lastMs: last?.atMs ?? 0,
+  };
 }
 
 function latestFirst(writes: readonly KeyWrite[]): readonly Write[] {

@@ -10,7 +10,21 @@ type Change = NonNullable<Piece['change']>;
 
 /** Parts of these are marked, never they themselves: nothing but items may stand in a list. */
 const AROUND: ReadonlySet<Tag> = new Set(['ul', 'ol', 'table', 'tr', 'blockquote']);
-const BLOCKS: ReadonlySet<Tag> = new Set([...AROUND, 'h1', 'h2', 'h3', 'h4', 'h5', 'h6', 'p', 'li', 'pre', 'hr', 'th', 'td']);
+const BLOCKS: ReadonlySet<Tag> = new Set([
+  ...AROUND,
+  'h1',
+  'h2',
+  'h3',
+  'h4',
+  'h5',
+  'h6',
+  'p',
+  'li',
+  'pre',
+  'hr',
+  'th',
+  'td',
+]);
 /** Of the words of the shorter one; with fewer in common it is another paragraph. */
 const ALIKE_SHARE = 0.5;
 const TOKEN = /[\p{L}\p{N}_]+|\s+|[^\p{L}\p{N}_\s]/gu;
@@ -38,14 +52,18 @@ function changed(old: readonly Part[], next: readonly Part[]): readonly Part[] {
       gone.push(part);
       continue;
     }
-    found.push(...marked(gone.splice(0), 'gone'), ...marked(next.slice(from, at), 'new'), { ...part, in: pageDiff(part.in, other.in) });
+    found.push(...marked(gone.splice(0), 'gone'), ...marked(next.slice(from, at), 'new'), {
+      ...part,
+      in: pageDiff(part.in, other.in),
+    });
     from = at + 1;
   }
   return [...found, ...marked(gone, 'gone'), ...marked(next.slice(from), 'new')];
 }
 
 function isAlike(one: Part, other: Part): boolean {
-  if (typeof one === 'string' || typeof other === 'string' || one.tag !== other.tag || !BLOCKS.has(one.tag)) return false;
+  if (typeof one === 'string' || typeof other === 'string' || one.tag !== other.tag || !BLOCKS.has(one.tag))
+    return false;
   if (one.isDone !== other.isDone) return false;
   if (AROUND.has(one.tag) && one.tag !== 'tr') return true;
   if (one.tag === 'td' || one.tag === 'th') return true;
@@ -58,7 +76,8 @@ function marked(parts: readonly Part[], change: Change): readonly Part[] {
   const found: Part[] = [];
   const words: Part[] = [];
   const close = (): void => {
-    if (words.length > 0) found.push({ tag: change === 'gone' ? 'del' : 'ins', change, in: wordsJoined(words.splice(0)) });
+    if (words.length > 0)
+      found.push({ tag: change === 'gone' ? 'del' : 'ins', change, in: wordsJoined(words.splice(0)) });
   };
   for (const part of parts) {
     if (typeof part === 'string' || !BLOCKS.has(part.tag)) {
@@ -77,9 +96,18 @@ function joinedHunks(old: readonly Part[], found: readonly Hunk[]): readonly Hun
   const joined: Hunk[] = [];
   for (const hunk of found) {
     const last = joined.at(-1);
-    const isNear = last !== undefined && old.slice(last.at + last.removed, hunk.at).every((part) => typeof part === 'string' && !/[\p{L}\p{N}]/u.test(part));
+    const isNear =
+      last !== undefined &&
+      old
+        .slice(last.at + last.removed, hunk.at)
+        .every((part) => typeof part === 'string' && !/[\p{L}\p{N}]/u.test(part));
     if (last === undefined || !isNear) joined.push(hunk);
-    else joined[joined.length - 1] = { ...last, removed: hunk.at + hunk.removed - last.at, added: hunk.to + hunk.added - last.to };
+    else
+      joined[joined.length - 1] = {
+        ...last,
+        removed: hunk.at + hunk.removed - last.at,
+        added: hunk.to + hunk.added - last.to,
+      };
   }
   return joined;
 }
@@ -107,5 +135,9 @@ function idOf(part: Part): string {
 
 function wordsIn(piece: Piece): ReadonlySet<string> {
   const textOf = (part: Part): string => (typeof part === 'string' ? part : part.in.map(textOf).join(' '));
-  return new Set(textOf(piece).toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []);
+  return new Set(
+    textOf(piece)
+      .toLowerCase()
+      .match(/[\p{L}\p{N}]+/gu) ?? [],
+  );
 }

@@ -28,7 +28,14 @@ const UNITS: Readonly<Record<Unit, RegExp>> = {
 };
 const UNIT_NAMES = ['minute', 'hour', 'day', 'week', 'month', 'year'] as const;
 const NUMBERS = ['', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten', 'eleven', 'twelve'];
-const AMOUNTS: Readonly<Record<string, number>> = { a: 1, an: 1, 'half a': 0.5, 'half an': 0.5, 'a quarter of an': 0.25, 'a couple of': 2 };
+const AMOUNTS: Readonly<Record<string, number>> = {
+  a: 1,
+  an: 1,
+  'half a': 0.5,
+  'half an': 0.5,
+  'a quarter of an': 0.25,
+  'a couple of': 2,
+};
 /** "an hour and 10 minutes ago". */
 const TWO_SPANS = /^(.+?) and (?!a half)(.+ (?:ago|earlier))$/;
 const LAST_SPAN = /^(?:the )?(?:last|past) (week|month|year)$/;
@@ -58,15 +65,28 @@ const POINTED = /^\d\d?\.\d\d?$/;
 /** What stands around the name of a day. */
 const AROUND = /(?:^| )(?:on|of|the|this|last|past|am|letzte[nr]?|vergangene[nr]?|le|dernier|el|pasado)(?= |$)/g;
 const IS_LAST = /(?:^| )(?:last|past|letzte[nr]?|vergangene[nr]?|dernier|pasado)(?= |$)/;
-const DAYS_AGO: Readonly<Record<string, number>> = { today: 0, morning: 0, afternoon: 0, evening: 0, yesterday: 1, 'day before yesterday': 2 };
+const DAYS_AGO: Readonly<Record<string, number>> = {
+  today: 0,
+  morning: 0,
+  afternoon: 0,
+  evening: 0,
+  yesterday: 1,
+  'day before yesterday': 2,
+};
 const ISO_DAY = /^(\d{4})[-/.](\d\d?)[-/.](\d\d?)$/;
 const NUMBERED_DAY = /^(\d\d?)([./-])(\d\d?)(?:[./-](\d{4}|\d\d)?)?$/;
 const NAMED_DAY = /^(?:(\d\d?)\.? ?(\p{L}+)|(\p{L}+)\.? (\d\d?))\.?,?(?: (\d{4}))?$/u;
 
 /** @returns wall ms, or why it is no time in the past. */
 export function readMoment(text: string, nowMs: number, monthFirst = isMonthFirst()): number | string {
-  const said = text.trim().toLowerCase().replace(/\s+/gu, ' ').replace(/^(\d{4}-\d\d?-\d\d?)t/, '$1 ').replace(/(\d)(?:st|nd|rd|th)\b/g, '$1')
-    .replace(/\blast night\b/, 'yesterday night').replace(/\bthis (?=morning|afternoon|evening)/, 'today ');
+  const said = text
+    .trim()
+    .toLowerCase()
+    .replace(/\s+/gu, ' ')
+    .replace(/^(\d{4}-\d\d?-\d\d?)t/, '$1 ')
+    .replace(/(\d)(?:st|nd|rd|th)\b/g, '$1')
+    .replace(/\blast night\b/, 'yesterday night')
+    .replace(/\bthis (?=morning|afternoon|evening)/, 'today ');
   const now = new Date(nowMs);
   const span = readSpan(said, now);
   if (span !== undefined) return span;
@@ -74,21 +94,32 @@ export function readMoment(text: string, nowMs: number, monthFirst = isMonthFirs
   const { rest, clock } = isDay ? { rest: said, clock: undefined } : splitClock(said);
   const [, dayWords = rest, part] = PART_OF_DAY.exec(rest) ?? [];
   const bare = clock === undefined ? BARE_HOUR.exec(said) : null;
-  const days = rest === '' && clock !== undefined ? [dayBefore(now, 0), dayBefore(now, 1)] : readDay(dayWords, now, monthFirst);
-  if (days === undefined) return bare === null ? UNKNOWN : readMoment(`${bare[1] ?? ''} ${bare[2] ?? ''}:00`, nowMs, monthFirst);
+  const days =
+    rest === '' && clock !== undefined ? [dayBefore(now, 0), dayBefore(now, 1)] : readDay(dayWords, now, monthFirst);
+  if (days === undefined)
+    return bare === null ? UNKNOWN : readMoment(`${bare[1] ?? ''} ${bare[2] ?? ''}:00`, nowMs, monthFirst);
   return latestOf(days, clock, part, now);
 }
 
 /** The latest that is over, of the days that were meant. */
-function latestOf(days: readonly Date[], clock: Clock | undefined, part: string | undefined, now: Date): number | string {
+function latestOf(
+  days: readonly Date[],
+  clock: Clock | undefined,
+  part: string | undefined,
+  now: Date,
+): number | string {
   if (days.length === 0 || (clock !== undefined && !isTime(clock))) return NO_SUCH;
   const moments = days.map((day) => momentOf(day, clock, part));
-  return moments.find((at) => at <= now.getTime()) ?? (clock === undefined && days[0]?.getTime() === dayBefore(now, 0).getTime() ? NOT_OVER : TO_COME);
+  return (
+    moments.find((at) => at <= now.getTime()) ??
+    (clock === undefined && days[0]?.getTime() === dayBefore(now, 0).getTime() ? NOT_OVER : TO_COME)
+  );
 }
 
 /** A day without a time is meant as it ended. */
 function momentOf(day: Date, clock: Clock | undefined, part: string | undefined): number {
-  const at = (hour: number, minute = 0, second = 0): number => new Date(day.getFullYear(), day.getMonth(), day.getDate(), hour, minute, second).getTime();
+  const at = (hour: number, minute = 0, second = 0): number =>
+    new Date(day.getFullYear(), day.getMonth(), day.getDate(), hour, minute, second).getTime();
   if (clock === undefined) return at(PART_ENDS[part ?? ''] ?? 24) - 1;
   return at(hourIn(part, clock.hour), clock.minute, clock.second);
 }
@@ -110,7 +141,9 @@ function readSpan(said: string, now: Date): number | undefined {
   }
   const [, words = '', name = '', half] = SPAN.exec(said) ?? [];
   const unit = UNIT_NAMES.find((one) => UNITS[one].test(name));
-  const number = /^\d+(?:[.,]\d+)?$/.test(words) ? Number(words.replace(',', '.')) : (AMOUNTS[words] ?? (NUMBERS.indexOf(words) || -1));
+  const number = /^\d+(?:[.,]\d+)?$/.test(words)
+    ? Number(words.replace(',', '.'))
+    : (AMOUNTS[words] ?? (NUMBERS.indexOf(words) || -1));
   if (unit !== undefined && number > 0) return before(now, number + (half === undefined ? 0 : 0.5), unit);
   const count = Number(/\d+/.exec(said)?.[0] ?? 0);
   const own = count === 0 ? undefined : UNIT_NAMES.find((one) => spansOf(count, one).includes(said));
@@ -145,12 +178,19 @@ function spansOf(count: number, unit: Unit): readonly string[] {
 /** @returns the words without their time of day. */
 function splitClock(said: string): { readonly rest: string; readonly clock: Clock | undefined } {
   const named = NAMED_CLOCK.exec(said);
-  if (named !== null) return { rest: said.slice(0, named.index).trim(), clock: { hour: named[1] === 'noon' ? 12 : 0, minute: 0, second: 0 } };
+  if (named !== null)
+    return {
+      rest: said.slice(0, named.index).trim(),
+      clock: { hour: named[1] === 'noon' ? 12 : 0, minute: 0, second: 0 },
+    };
   for (const form of [CLOCK_LAST, CLOCK_FIRST]) {
     const [all, at, hour, minute, second, half, uhr] = form.exec(said) ?? [];
     if (all === undefined || (at ?? minute ?? half ?? uhr) === undefined) continue;
     const rest = (form === CLOCK_LAST ? said.slice(0, -all.length) : said.slice(all.length)).replace(/,$/, '').trim();
-    return { rest, clock: { hour: hourOf(Number(hour), half), minute: Number(minute ?? 0), second: Number(second ?? 0) } };
+    return {
+      rest,
+      clock: { hour: hourOf(Number(hour), half), minute: Number(minute ?? 0), second: Number(second ?? 0) },
+    };
   }
   return { rest: said, clock: undefined };
 }
@@ -220,10 +260,11 @@ type Names = readonly (readonly string[])[];
 /** In English, and as the reader says them. */
 function namesOf(count: number, options: Intl.DateTimeFormatOptions, at: (index: number) => Date): () => Names {
   let names: Names | undefined;
-  return () => (names ??= ['en', undefined].map((language) => {
-    const format = new Intl.DateTimeFormat(language, options);
-    return Array.from({ length: count }, (_, index) => format.format(at(index)).toLowerCase());
-  }));
+  return () =>
+    (names ??= ['en', undefined].map((language) => {
+      const format = new Intl.DateTimeFormat(language, options);
+      return Array.from({ length: count }, (_, index) => format.format(at(index)).toLowerCase());
+    }));
 }
 
 /** 1 February 2026 is a Sunday. */
@@ -235,11 +276,19 @@ const months = namesOf(12, { month: 'long' }, (index) => new Date(2026, index, 1
 function weekdayOf(word: string): number {
   const long = indexIn(weekdays, word);
   const isIt = (name: string): boolean => name.replace('.', '') === word.replace('.', '');
-  return long >= 0 ? long : (shortWeekdays().map((some) => some.findIndex(isIt)).find((index) => index >= 0) ?? -1);
+  return long >= 0
+    ? long
+    : (shortWeekdays()
+        .map((some) => some.findIndex(isIt))
+        .find((index) => index >= 0) ?? -1);
 }
 
 /** @param word May be the beginning of a name. */
 function indexIn(names: () => Names, word: string): number {
   if (word.length < LETTERS_MIN) return -1;
-  return names().map((some) => some.findIndex((name) => name.startsWith(word))).find((index) => index >= 0) ?? -1;
+  return (
+    names()
+      .map((some) => some.findIndex((name) => name.startsWith(word)))
+      .find((index) => index >= 0) ?? -1
+  );
 }

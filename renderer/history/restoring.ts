@@ -42,5 +42,7 @@ export async function takeAllBack(api: RestoreApi, undos: readonly Undo[]): Prom
 /** Of a write over all that was there: one value, or one deletion, is written again as it was; a conflict is laid out as it was. */
 export function undoOfWrite(name: KeyName, current: ReadResult, { context }: WriteResult, value: Content): Undo {
   const { siblings } = current;
-  return siblings.length === 0 ? { name, context, pending: ['deletion'], made: [] } : undoOf(name, current, { context, newKeys: [], value });
+  return siblings.length === 0
+    ? { name, context, pending: ['deletion'], made: [] }
+    : undoOf(name, current, { context, newKeys: [], value });
 }

@@ -93,7 +93,10 @@ interface Sides {
   readonly theirs: Parts;
 }
 
-function markItems({ before, own, theirs, member }: Sides & { readonly member: string }, marks: Map<string, ItemMark>): void {
+function markItems(
+  { before, own, theirs, member }: Sides & { readonly member: string },
+  marks: Map<string, ItemMark>,
+): void {
   for (const [key, was] of before.items) {
     const [mine, their] = [own.items.get(key), theirs.items.get(key)];
     if (mine === undefined || their === was) continue;
@@ -105,11 +108,19 @@ function markItems({ before, own, theirs, member }: Sides & { readonly member: s
     const text = joined(was.text, mark.text ?? mine.text, their.text);
     const done = joined(was.done, mark.done ?? mine.done, their.done);
     if (text === undefined && done === undefined) continue;
-    marks.set(key, { ...mark, ...(text?.is === 'theirs' && { text: their.text, by: member }), ...(done?.is === 'theirs' && { done: their.done }), ...(text?.is === 'both' && { beside: [...mark.beside, { member, text: their.text }] }) });
+    marks.set(key, {
+      ...mark,
+      ...(text?.is === 'theirs' && { text: their.text, by: member }),
+      ...(done?.is === 'theirs' && { done: their.done }),
+      ...(text?.is === 'both' && { beside: [...mark.beside, { member, text: their.text }] }),
+    });
   }
 }
 
-function markFields({ before, own, theirs, member }: Sides & { readonly member: string }, marks: Map<string, FieldMark>): void {
+function markFields(
+  { before, own, theirs, member }: Sides & { readonly member: string },
+  marks: Map<string, FieldMark>,
+): void {
   for (const name of new Set([...before.fields.keys(), ...theirs.fields.keys()])) {
     const [was, mine, their] = [before.fields.get(name), own.fields.get(name), theirs.fields.get(name)];
     // A field that was taken away here stays away.
@@ -136,8 +147,13 @@ function addedItems({ before, own, theirs }: Sides, known: readonly AddedItem[])
   return added;
 }
 
-function stand(place: FormPlace, member: string, { items, fields }: { readonly items: Map<string, ItemMark>; readonly fields: Map<string, FieldMark> }): void {
-  const [marks, name]: readonly [Map<string, PlaceMark>, string] = 'item' in place ? [items, place.item] : [fields, place.field];
+function stand(
+  place: FormPlace,
+  member: string,
+  { items, fields }: { readonly items: Map<string, ItemMark>; readonly fields: Map<string, FieldMark> },
+): void {
+  const [marks, name]: readonly [Map<string, PlaceMark>, string] =
+    'item' in place ? [items, place.item] : [fields, place.field];
   const mark = marks.get(name) ?? NOTHING;
   if (!mark.here.includes(member)) marks.set(name, { ...mark, here: [...mark.here, member] });
 }
@@ -156,7 +172,11 @@ function isSameItem(one: ChecklistItem, other: ChecklistItem): boolean {
  * What others make of the words in a place where somebody writes here: also what would stand in it, as their words are not written over.
  * A phone, a second window and the desktop can be one member, of which the latest words count.
  */
-export function besideOf(mark: PlaceMark | undefined, shown: string | undefined, isWriting: boolean): PlaceMark['beside'] {
+export function besideOf(
+  mark: PlaceMark | undefined,
+  shown: string | undefined,
+  isWriting: boolean,
+): PlaceMark['beside'] {
   if (mark === undefined) return [];
   const isBeside = isWriting && shown !== undefined && mark.by !== undefined;
   const words = new Map(isBeside ? [[mark.by, shown]] : []);
@@ -174,5 +194,8 @@ function partsOf(text: string): Parts | undefined {
   const shape = shapeOf(text);
   if (shape.form === 'none') return undefined;
   const items = shape.form === 'checklist' ? shape.items : [];
-  return { items: new Map(items.map((item) => [item.key, item])), fields: new Map(shape.fields.map((field) => [field.name, field])) };
+  return {
+    items: new Map(items.map((item) => [item.key, item])),
+    fields: new Map(shape.fields.map((field) => [field.name, field])),
+  };
 }

@@ -14,7 +14,10 @@ export interface Piece extends TypedSplice {
 export function laidOver(theirs: readonly Piece[], mine: readonly TypedSplice[], isFirst: boolean): readonly Piece[] {
   return theirs.flatMap(({ from, to, insert, cursor }) => {
     const at = offsetAfter(mine, from, isFirst);
-    return [...(insert === '' && cursor === null ? [] : [{ from: at, to: at, insert, cursor }]), ...keptOf(mine, from, to)];
+    return [
+      ...(insert === '' && cursor === null ? [] : [{ from: at, to: at, insert, cursor }]),
+      ...keptOf(mine, from, to),
+    ];
   });
 }
 

@@ -9,7 +9,12 @@ export interface Mark extends Piece {
 }
 
 /** @param self This window: of two that write at one place, the one with the lower name stands first. */
-export function marksOf(text: string, saved: readonly SavedText[], others: readonly TypingWindow[], self: string): readonly Mark[] {
+export function marksOf(
+  text: string,
+  saved: readonly SavedText[],
+  others: readonly TypingWindow[],
+  self: string,
+): readonly Mark[] {
   const [newest] = saved;
   if (newest === undefined) return [];
   const mine = typedSplices(newest.text, text);
@@ -19,5 +24,7 @@ export function marksOf(text: string, saved: readonly SavedText[], others: reado
       laidOver([piece], mine, window < self).map((one) => ({ mark: { ...one, member }, window, savedAt: piece.from })),
     ),
   );
-  return placed.sort((a, b) => a.mark.from - b.mark.from || a.savedAt - b.savedAt || (a.window < b.window ? -1 : 1)).map(({ mark }) => mark);
+  return placed
+    .sort((a, b) => a.mark.from - b.mark.from || a.savedAt - b.savedAt || (a.window < b.window ? -1 : 1))
+    .map(({ mark }) => mark);
 }

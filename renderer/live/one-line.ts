@@ -22,7 +22,11 @@ const SENTENCE_WORDS_MIN = 5;
  * @param isFirst Where both put something in at one place, theirs stands first.
  * @returns `undefined`: people decide.
  */
-export function woven({ common, mine, theirs, contentType }: Sides, isJson: boolean, isFirst: boolean): string | undefined {
+export function woven(
+  { common, mine, theirs, contentType }: Sides,
+  isJson: boolean,
+  isFirst: boolean,
+): string | undefined {
   if (isJson) return wovenJson(common, mine, theirs);
   const isNote = isProse(contentType) && (isSentence(common) || common.trim().includes('\n'));
   return isNote ? wovenText(common, mine, theirs, isFirst) : undefined;
@@ -31,21 +35,36 @@ export function woven({ common, mine, theirs, contentType }: Sides, isJson: bool
 function wovenText(common: string, mine: string, theirs: string, isFirst: boolean): string {
   const own = typedSplices(common, mine);
   // An edit that both made is one edit: 10 changed to 9 by each is not 99.
-  const others = typedSplices(common, theirs).filter((one) => !own.some(({ from, to, insert }) => from === one.from && to === one.to && insert === one.insert));
-  return applied(mine, laidOver(others.map((splice) => ({ ...splice, cursor: null })), own, isFirst));
+  const others = typedSplices(common, theirs).filter(
+    (one) => !own.some(({ from, to, insert }) => from === one.from && to === one.to && insert === one.insert),
+  );
+  return applied(
+    mine,
+    laidOver(
+      others.map((splice) => ({ ...splice, cursor: null })),
+      own,
+      isFirst,
+    ),
+  );
 }
 
 function wovenJson(common: string, mine: string, theirs: string): string | undefined {
-  const [base, ...columns] = [common, mine, theirs].map((value) => columnOf({ value, contentType: 'application/json', encoding: 'utf8', deleted: false, dot: '' }, 'json'));
+  const [base, ...columns] = [common, mine, theirs].map((value) =>
+    columnOf({ value, contentType: 'application/json', encoding: 'utf8', deleted: false, dot: '' }, 'json'),
+  );
   if (base === undefined || [base, ...columns].some(({ json }) => json === undefined)) return undefined;
   const model = modelOf({ kind: 'json', columns, base });
-  const cells = new Map(model.decisions.map((decision) => [decision, joinedOf(decision.verdict) ?? wovenCell(decision)]));
+  const cells = new Map(
+    model.decisions.map((decision) => [decision, joinedOf(decision.verdict) ?? wovenCell(decision)]),
+  );
   if (model.body.kind !== 'json' || [...cells.values()].includes(undefined)) return undefined;
   return textOf({ ...model, body: model.body }, (decision) => cells.get(decision) ?? ABSENT);
 }
 
 function wovenCell({ base, cells: [mine, theirs] }: Decision): Cell | undefined {
-  const [before, own, other] = [base, mine, theirs].map((cell) => (cell?.is === 'value' && typeof cell.value === 'string' ? cell.value : undefined));
+  const [before, own, other] = [base, mine, theirs].map((cell) =>
+    cell?.is === 'value' && typeof cell.value === 'string' ? cell.value : undefined,
+  );
   if (before === undefined || own === undefined || other === undefined || !isSentence(before)) return undefined;
   const splices = typedSplices(before, other);
   const isApart = typedSplices(before, own).every((one) => splices.every((two) => hasWordBetween(before, one, two)));
@@ -64,7 +83,11 @@ function hasWordBetween(text: string, one: TypedSplice, two: TypedSplice): boole
 }
 
 /** What somebody has not saved contradicts what is typed here, if each saved it now, and would not if one saved after the other. */
-export function isShared({ common, mine, contentType }: Omit<Sides, 'theirs'>, splices: readonly TypedSplice[], isJson: boolean): boolean {
+export function isShared(
+  { common, mine, contentType }: Omit<Sides, 'theirs'>,
+  splices: readonly TypedSplice[],
+  isJson: boolean,
+): boolean {
   if (splices.length === 0) return false;
   const sides = { common, mine, theirs: applied(common, splices), contentType };
   return joinedText(sides) === undefined && woven(sides, isJson, true) !== undefined;

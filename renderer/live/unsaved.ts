@@ -42,8 +42,14 @@ export function withSaved(saved: readonly SavedText[], text: string, by: string 
 export function unsavedOf(text: string, saved: readonly SavedText[], self: string, cursor: number | null): Unsaved {
   if (text.length > TEXT_CHARS_MAX) return NOTHING_TYPED;
   const end = saved.findIndex(({ by }) => by !== self);
-  const over = saved.slice(0, end < 0 ? saved.length : end + 1).map((one) => ({ saved: one.print, splices: typedSplices(one.text, text) }));
-  const told = over.filter(({ splices }) => splices.length <= SPLICES_MAX && splices.reduce((sum, { insert }) => sum + insert.length, 0) <= INSERTED_CHARS_MAX);
+  const over = saved
+    .slice(0, end < 0 ? saved.length : end + 1)
+    .map((one) => ({ saved: one.print, splices: typedSplices(one.text, text) }));
+  const told = over.filter(
+    ({ splices }) =>
+      splices.length <= SPLICES_MAX &&
+      splices.reduce((sum, { insert }) => sum + insert.length, 0) <= INSERTED_CHARS_MAX,
+  );
   return told.length === 0 ? NOTHING_TYPED : { over: told, cursor };
 }
 
@@ -53,7 +59,11 @@ export function typedSplices(before: string, after: string): readonly TypedSplic
   const whole = trimmed(before, { from: 0, to: before.length, insert: after });
   if (whole.from === whole.to || whole.insert === '') return [whole];
   const { from } = whole;
-  return splicesBetween(before.slice(from, whole.to), whole.insert).map((one) => ({ from: from + one.from, to: from + one.to, insert: one.insert }));
+  return splicesBetween(before.slice(from, whole.to), whole.insert).map((one) => ({
+    from: from + one.from,
+    to: from + one.to,
+    insert: one.insert,
+  }));
 }
 
 /** Lays somebody's typed text over the newest of the texts saved here; empty where it is over none that is known here. */
@@ -83,11 +93,16 @@ export function textsOf(saved: readonly SavedText[], windows: readonly TypingWin
 
 /** Whether a window that told all this had exactly `text` before it. What is saved without a window, or in another one, nobody saw. */
 export function wasTold(text: string, saved: readonly SavedText[], told: readonly Unsaved[]): boolean {
-  return told.some(({ over }) => over.some(({ saved: print, splices }) => {
-    const before = saved.find((one) => one.print === print)?.text;
-    const length = splices.reduce((sum, { from, to, insert }) => sum + insert.length - (to - from), before?.length ?? 0);
-    return before !== undefined && length === text.length && applied(before, splices) === text;
-  }));
+  return told.some(({ over }) =>
+    over.some(({ saved: print, splices }) => {
+      const before = saved.find((one) => one.print === print)?.text;
+      const length = splices.reduce(
+        (sum, { from, to, insert }) => sum + insert.length - (to - from),
+        before?.length ?? 0,
+      );
+      return before !== undefined && length === text.length && applied(before, splices) === text;
+    }),
+  );
 }
 
 export function applied(text: string, splices: readonly TypedSplice[]): string {

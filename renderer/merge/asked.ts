@@ -11,7 +11,11 @@ export function askedWords(decision: Decision): string {
   if (kind === 'whole') return 'which file is right';
   const changed = variantsOf(decision).filter(({ unchanged }) => !unchanged);
   const quoted = (text: string): string => (kind === 'text' && text !== 'empty' ? `“${text}”` : text);
-  const words = changed.map(({ cell }) => (cell.is === 'value' ? quoted(shortened(typeof cell.value === 'string' ? cell.value : JSON.stringify(cell.value))) : 'left out'));
+  const words = changed.map(({ cell }) =>
+    cell.is === 'value'
+      ? quoted(shortened(typeof cell.value === 'string' ? cell.value : JSON.stringify(cell.value)))
+      : 'left out',
+  );
   return `${label}: ${words.join(' or ')}`;
 }
 

@@ -7,7 +7,15 @@
  */
 import * as v from 'valibot';
 import type { MergeModel } from './merge-model.ts';
-import { answersOf, choiceSchema, questionOf, stillAnswered, type Answer, type Choices, type Resolution } from './resolution.ts';
+import {
+  answersOf,
+  choiceSchema,
+  questionOf,
+  stillAnswered,
+  type Answer,
+  type Choices,
+  type Resolution,
+} from './resolution.ts';
 
 const answers = v.array(v.tuple([v.string(), choiceSchema]));
 const fingerprints = v.array(v.tuple([v.string(), v.string()]));
@@ -55,7 +63,13 @@ export function readDraft(text: string): Draft | undefined {
     const draft = v.safeParse(draftSchema, JSON.parse(text));
     if (!draft.success) return undefined;
     const { context, choices, past } = draft.output;
-    return { context, choices: Object.fromEntries(choices), answers: answersIn(draft.output), questions: new Map(draft.output.questions), past: past.map((step) => Object.fromEntries(step)) };
+    return {
+      context,
+      choices: Object.fromEntries(choices),
+      answers: answersIn(draft.output),
+      questions: new Map(draft.output.questions),
+      past: past.map((step) => Object.fromEntries(step)),
+    };
   } catch {
     return undefined;
   }
@@ -75,9 +89,13 @@ export function restore(draft: Draft, context: string, model: MergeModel): Resto
 function answersIn({ choices, questions, taken }: v.InferOutput<typeof draftSchema>): ReadonlyMap<string, Answer> {
   const choiceOf = new Map(choices);
   const takenOf = new Map(taken);
-  return new Map(questions.flatMap(([id, question]) => {
-    const choice = choiceOf.get(id);
-    const cell = takenOf.get(id);
-    return choice === undefined ? [] : [[id, { choice, question, ...(cell !== undefined && { taken: cell }) }] as const];
-  }));
+  return new Map(
+    questions.flatMap(([id, question]) => {
+      const choice = choiceOf.get(id);
+      const cell = takenOf.get(id);
+      return choice === undefined
+        ? []
+        : [[id, { choice, question, ...(cell !== undefined && { taken: cell }) }] as const];
+    }),
+  );
 }

@@ -15,7 +15,13 @@ export interface Sides {
 export function joinedText({ common, mine, theirs, contentType }: Sides): string | undefined {
   if (mine === common || mine === theirs) return theirs;
   if (theirs === common) return mine;
-  const [base, ...sides] = [common, theirs, mine].map((value, at): Version => ({ value, contentType, encoding: 'utf8', deleted: false, dot: `side:${at}` }));
+  const [base, ...sides] = [common, theirs, mine].map((value, at): Version => ({
+    value,
+    contentType,
+    encoding: 'utf8',
+    deleted: false,
+    dot: `side:${at}`,
+  }));
   return mergedByItself(sides, base)?.value;
 }
 

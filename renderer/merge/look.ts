@@ -35,7 +35,11 @@ export function lookAt(row: ConflictRow, read: ReadResult): Look {
     model,
     authors: writersShort(authors),
     authorsFull: writersWords(authors),
-    newestAt: authors.map((author) => author.at).sort().at(-1) ?? row.writtenAt,
+    newestAt:
+      authors
+        .map((author) => author.at)
+        .sort()
+        .at(-1) ?? row.writtenAt,
     questions: outcome.ready ? 0 : outcome.open.length,
     asked: outcome.ready ? [] : model.decisions.filter(({ id }) => outcome.open.includes(id)).map(askedWords),
     settled: model.decisions.filter(({ verdict }) => verdict.state === 'auto').length,

@@ -64,14 +64,20 @@ function valueOf(model: MergeModel, cellFor: (decision: Decision) => Cell): Valu
   const { body } = model;
   if (body.kind === 'binary') {
     const bytes = bytesOf(body.decision, first, cellFor);
-    const chosen = [...living, ...(model.base === undefined ? [] : [model.base])].find(({ value, encoding }) => value === bytes.value && encoding === bytes.encoding);
+    const chosen = [...living, ...(model.base === undefined ? [] : [model.base])].find(
+      ({ value, encoding }) => value === bytes.value && encoding === bytes.encoding,
+    );
     return { ...bytes, contentType: body.decision === undefined ? contentType : (chosen?.contentType ?? contentType) };
   }
   const text = textOf({ ...model, body }, cellFor);
   return text === undefined ? undefined : { value: text, encoding: 'utf8', contentType };
 }
 
-function bytesOf(decision: Decision | undefined, first: Column, cellFor: (decision: Decision) => Cell): Omit<Value, 'contentType'> {
+function bytesOf(
+  decision: Decision | undefined,
+  first: Column,
+  cellFor: (decision: Decision) => Cell,
+): Omit<Value, 'contentType'> {
   const cell = decision === undefined ? undefined : cellFor(decision);
   const tagged = cell?.is === 'value' && typeof cell.value === 'string' ? cell.value : '';
   const at = tagged.indexOf(' ');

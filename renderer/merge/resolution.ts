@@ -84,8 +84,10 @@ export function chosenCell(model: MergeModel, decision: Decision, choices: Choic
 /** One version, wherever it has something to take; a deletion is taken as a whole. @param column -1: what was before. */
 export function allOf(model: MergeModel, column: number): Choices {
   const dot = model.columns[column]?.authors[0].dot;
-  const isThere = ({ kind, base, cells }: Decision): boolean => (column < 0 ? base !== undefined : kind === 'existence' || cells[column]?.is !== 'deleted');
-  const choice: Choice | undefined = column < 0 ? { take: 'base' } : dot === undefined ? undefined : { take: 'sibling', dot };
+  const isThere = ({ kind, base, cells }: Decision): boolean =>
+    column < 0 ? base !== undefined : kind === 'existence' || cells[column]?.is !== 'deleted';
+  const choice: Choice | undefined =
+    column < 0 ? { take: 'base' } : dot === undefined ? undefined : { take: 'sibling', dot };
   return choice === undefined ? {} : Object.fromEntries(model.decisions.filter(isThere).map(({ id }) => [id, choice]));
 }
 
@@ -124,7 +126,12 @@ export function answersOf(model: MergeModel, choices: Choices): ReadonlyMap<stri
     const choice = choices[decision.id];
     if (choice === undefined) return [];
     const cell = choice.take === 'sibling' ? chosenCell(model, decision, choices) : undefined;
-    return [[decision.id, { choice, question: questionOf(decision), ...(cell !== undefined && { taken: fingerprint(cellKey(cell)) }) }] as const];
+    return [
+      [
+        decision.id,
+        { choice, question: questionOf(decision), ...(cell !== undefined && { taken: fingerprint(cellKey(cell)) }) },
+      ] as const,
+    ];
   });
   return new Map(asked);
 }

@@ -82,13 +82,20 @@ export async function savePlan(api: WriteApi, name: KeyName, context: string, pl
   return savedOf(await write(api, name, context, value), newKeys, value);
 }
 
-export function undoOf(name: KeyName, read: Former, { context, newKeys, value }: Pick<Saved, 'context' | 'newKeys' | 'value'>): Undo {
+export function undoOf(
+  name: KeyName,
+  read: Former,
+  { context, newKeys, value }: Pick<Saved, 'context' | 'newKeys' | 'value'>,
+): Undo {
   const distinct = new Map(read.siblings.map((sibling) => [contentOf(valueOf(sibling)), sibling]));
   const undo = { name, context, pending: [...distinct.values()], made: newKeys };
   if (distinct.size < 2) return undo;
   const ground = commonOf(read);
   const own = new Set([...distinct.keys(), contentOf(value)]);
-  return { ...undo, apart: { context: read.context, ...(ground && { ground, own: own.add(contentOf(valueOf(ground))) }) } };
+  return {
+    ...undo,
+    apart: { context: read.context, ...(ground && { ground, own: own.add(contentOf(valueOf(ground))) }) },
+  };
 }
 
 export function isUndone({ pending, made }: Undo): boolean {
@@ -97,12 +104,23 @@ export function isUndone({ pending, made }: Undo): boolean {
 
 /** Writes one version again, or deletes a key that was made; answers what is left, so that a failure can be taken up again. */
 export async function undoStep(api: WriteApi, undo: Undo): Promise<Undo> {
-  const { name, apart, pending: [next, ...pending] } = undo;
+  const {
+    name,
+    apart,
+    pending: [next, ...pending],
+  } = undo;
   if (apart?.ground !== undefined) {
     const { ground, ...rest } = apart;
-    return { ...undo, apart: { ...rest, context: (await write(api, name, apart.context, valueOf(ground), APART + newWriteId())).context } };
+    return {
+      ...undo,
+      apart: {
+        ...rest,
+        context: (await write(api, name, apart.context, valueOf(ground), APART + newWriteId())).context,
+      },
+    };
   }
-  if (apart?.own !== undefined) return { ...undo, context: await contextOfOwn(api, undo, apart.own), apart: { context: apart.context } };
+  if (apart?.own !== undefined)
+    return { ...undo, context: await contextOfOwn(api, undo, apart.own), apart: { context: apart.context } };
   if (next !== undefined) {
     const context = pending.length > 0 && apart !== undefined ? apart.context : undo.context;
     await write(api, name, context, valueOf(next), apart && APART + newWriteId());
@@ -128,7 +146,11 @@ function valueOf(version: Sibling | 'deletion'): Content {
 
 /** `report.pdf` → `report (Bo 2).pdf`: a name that says whose it is. */
 export function splitKey(key: string, author: string, attempt: number): string {
-  const who = author.replace(/[\p{Cc}\p{Cf}/]+/gu, ' ').trim().slice(0, 40) || 'other';
+  const who =
+    author
+      .replace(/[\p{Cc}\p{Cf}/]+/gu, ' ')
+      .trim()
+      .slice(0, 40) || 'other';
   const suffix = attempt === 1 ? ` (${who})` : ` (${who} ${attempt})`;
   const dot = key.lastIndexOf('.');
   return dot > key.lastIndexOf('/') + 1 ? key.slice(0, dot) + suffix + key.slice(dot) : key + suffix;
@@ -157,7 +179,13 @@ async function siblingsAt(api: WriteApi, name: KeyName): Promise<number> {
 }
 
 /** @param context Empty where nothing was read. */
-function write(api: WriteApi, name: KeyName, context: string, content: Content, writeId?: string): Promise<WriteResult> {
+function write(
+  api: WriteApi,
+  name: KeyName,
+  context: string,
+  content: Content,
+  writeId?: string,
+): Promise<WriteResult> {
   if (content === null) return stubborn((options) => api.delete({ ...name, context, ...options }), writeId);
   const { value, encoding, contentType } = content;
   const put = { ...name, value, encoding, contentType, ...(context !== '' && { context }) };
@@ -168,7 +196,10 @@ function write(api: WriteApi, name: KeyName, context: string, content: Content, 
  * Where a quorum cannot be reached, the work goes on with whoever is there. It is one write, under
  * one id: an attempt without its quorum may have reached some disks.
  */
-async function stubborn(attempt: (options: WriteOptions) => Promise<WriteResult>, writeId = newWriteId()): Promise<WriteResult> {
+async function stubborn(
+  attempt: (options: WriteOptions) => Promise<WriteResult>,
+  writeId = newWriteId(),
+): Promise<WriteResult> {
   try {
     return await attempt({ writeId });
   } catch (error) {

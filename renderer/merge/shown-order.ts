@@ -21,7 +21,12 @@ export function inShownOrder(model: MergeModel, selfId: string, seen: readonly s
     columns: inOrder(model.columns, order),
     decisions: model.decisions.map(shown),
     ...(body.kind === 'text' && {
-      body: { kind: 'text', passages: body.passages.map((passage) => (passage.is === 'decision' ? { is: 'decision', decision: shown(passage.decision) } : passage)) },
+      body: {
+        kind: 'text',
+        passages: body.passages.map((passage) =>
+          passage.is === 'decision' ? { is: 'decision', decision: shown(passage.decision) } : passage,
+        ),
+      },
     }),
   };
 }
@@ -30,7 +35,9 @@ export function inShownOrder(model: MergeModel, selfId: string, seen: readonly s
 function shownOrder(columns: readonly Column[], selfId: string, seen: readonly string[]): readonly number[] {
   const names = authorNames(columns, selfId);
   const places = columns.map((column) => (isOwn(column, selfId) ? -1 : placeAmong(column, seen)));
-  return [...columns.keys()].sort((a, b) => (places[a] ?? 0) - (places[b] ?? 0) || compareNames(names[a] ?? '', names[b] ?? ''));
+  return [...columns.keys()].sort(
+    (a, b) => (places[a] ?? 0) - (places[b] ?? 0) || compareNames(names[a] ?? '', names[b] ?? ''),
+  );
 }
 
 function placeAmong({ authors }: Column, seen: readonly string[]): number {
@@ -40,8 +47,13 @@ function placeAmong({ authors }: Column, seen: readonly string[]): number {
 
 function turn(decision: Decision, order: readonly number[], placeOf: ReadonlyMap<number, number>): Decision {
   const { cells, verdict } = decision;
-  const by = verdict.state === 'auto' ? verdict.by.map((column) => placeOf.get(column) ?? column).sort((a, b) => a - b) : [];
-  return { ...decision, cells: inOrder(cells, order), verdict: verdict.state === 'auto' ? { ...verdict, by } : verdict };
+  const by =
+    verdict.state === 'auto' ? verdict.by.map((column) => placeOf.get(column) ?? column).sort((a, b) => a - b) : [];
+  return {
+    ...decision,
+    cells: inOrder(cells, order),
+    verdict: verdict.state === 'auto' ? { ...verdict, by } : verdict,
+  };
 }
 
 function inOrder<T>(all: readonly T[], order: readonly number[]): readonly T[] {

@@ -1,6 +1,15 @@
 /** The columns of a merge as they are shown: with everybody who wrote what stands in them. */
 import type { FileInfo, ReadResult, Sibling } from '../../main/api/contract.ts';
-import { alike, columnOf, kindOf, speltIn, type Alike, type Column as Value, type MergeInput, type MergeKind } from '../../p2p/merging/versions.ts';
+import {
+  alike,
+  columnOf,
+  kindOf,
+  speltIn,
+  type Alike,
+  type Column as Value,
+  type MergeInput,
+  type MergeKind,
+} from '../../p2p/merging/versions.ts';
 import { writerOf, type Writer } from '../names/writer.ts';
 import { asText, commonOf } from '../state/sibling.ts';
 
@@ -33,7 +42,11 @@ export function columnByDot(columns: readonly Column[], dot: string): number {
 
 function shownColumn(group: Alike<Sibling>, kind: MergeKind, common?: Sibling): Column {
   const [first, ...others] = group;
-  return { ...columnOf(speltIn(group, common), kind), authors: [authorOf(first), ...others.map(authorOf)], ...(first.file && { file: first.file }) };
+  return {
+    ...columnOf(speltIn(group, common), kind),
+    authors: [authorOf(first), ...others.map(authorOf)],
+    ...(first.file && { file: first.file }),
+  };
 }
 
 function authorOf(sibling: Sibling): Author {

@@ -5,7 +5,22 @@
  * answer of `rename`: what somebody goes on editing is the name itself.
  */
 import type {
-  ActivityEntry, CallName, DialResult, DoctorReport, DoorInfo, ImportReport, InviteFacts, InviteInfo, MemberInfo, NeighbourInfo, NeighboursInfo, RemovedBy, Result, Sibling, Status, TeamInfo,
+  ActivityEntry,
+  CallName,
+  DialResult,
+  DoctorReport,
+  DoorInfo,
+  ImportReport,
+  InviteFacts,
+  InviteInfo,
+  MemberInfo,
+  NeighbourInfo,
+  NeighboursInfo,
+  RemovedBy,
+  Result,
+  Sibling,
+  Status,
+  TeamInfo,
 } from '../../main/api/contract.ts';
 import { visible } from './visible.ts';
 
@@ -28,7 +43,11 @@ const TAKE: Take = {
   answerDoor: door,
   members: (members) => members.map(member),
   removeMember: member,
-  get: (read) => ({ ...read, siblings: read.siblings.map(sibling), ...(read.base === undefined ? {} : { base: sibling(read.base) }) }),
+  get: (read) => ({
+    ...read,
+    siblings: read.siblings.map(sibling),
+    ...(read.base === undefined ? {} : { base: sibling(read.base) }),
+  }),
   history: ({ merge, ...history }) => ({
     ...history,
     versions: history.versions.map(sibling),
@@ -67,7 +86,9 @@ function team(answer: TeamInfo): TeamInfo {
 
 function invite(answer: InviteInfo): InviteInfo {
   const { used } = answer;
-  return used === null ? answer : { ...answer, used: { ...used, byName: visible(used.byName), byPerson: orNull(used.byPerson) } };
+  return used === null
+    ? answer
+    : { ...answer, used: { ...used, byName: visible(used.byName), byPerson: orNull(used.byPerson) } };
 }
 
 function readInvite(answer: InviteFacts): InviteFacts {
@@ -75,18 +96,36 @@ function readInvite(answer: InviteFacts): InviteFacts {
 }
 
 function neighbours(answer: NeighboursInfo): NeighboursInfo {
-  const named = <N extends NeighbourInfo>(one: N): N => ({ ...one, team: visible(one.team), person: orNull(one.person) });
-  return { ...answer, neighbours: answer.neighbours.map(named), asked: answer.asked === null ? null : named(answer.asked) };
+  const named = <N extends NeighbourInfo>(one: N): N => ({
+    ...one,
+    team: visible(one.team),
+    person: orNull(one.person),
+  });
+  return {
+    ...answer,
+    neighbours: answer.neighbours.map(named),
+    asked: answer.asked === null ? null : named(answer.asked),
+  };
 }
 
 function door(answer: DoorInfo): DoorInfo {
   const { asking } = answer;
-  return asking === null ? answer : { ...answer, asking: { ...asking, name: visible(asking.name), person: orNull(asking.person) } };
+  return asking === null
+    ? answer
+    : { ...answer, asking: { ...asking, name: visible(asking.name), person: orNull(asking.person) } };
 }
 
 function member(answer: MemberInfo): MemberInfo {
   const { name, person, machine, zone, address, removed } = answer;
-  return { ...answer, name: visible(name), person: orNull(person), machine: visible(machine), zone: orNull(zone), address: orNull(address), removed: removal(removed) };
+  return {
+    ...answer,
+    name: visible(name),
+    person: orNull(person),
+    machine: visible(machine),
+    zone: orNull(zone),
+    address: orNull(address),
+    removed: removal(removed),
+  };
 }
 
 function removal(removed: RemovedBy | null): RemovedBy | null {
@@ -95,7 +134,12 @@ function removal(removed: RemovedBy | null): RemovedBy | null {
 
 /** Facts stay as they are: the doctor's addresses are used to dial again. */
 function doctor(answer: DoctorReport): DoctorReport {
-  const findings = answer.findings.map((finding) => ({ ...finding, title: visible(finding.title), seen: finding.seen.map(visible), todo: finding.todo.map(visible) }));
+  const findings = answer.findings.map((finding) => ({
+    ...finding,
+    title: visible(finding.title),
+    seen: finding.seen.map(visible),
+    todo: finding.todo.map(visible),
+  }));
   return { ...answer, summary: visible(answer.summary), findings };
 }
 
@@ -109,7 +153,10 @@ function sibling(answer: Sibling): Sibling {
 
 /** Why a line failed may quote it. */
 function importReport(answer: ImportReport): ImportReport {
-  const failed = answer.failed.map(({ line, error }) => ({ line, error: { ...error, message: visible(error.message) } }));
+  const failed = answer.failed.map(({ line, error }) => ({
+    line,
+    error: { ...error, message: visible(error.message) },
+  }));
   return { ...answer, failed };
 }
 

@@ -13,7 +13,11 @@ export interface Writer {
   readonly person: string | null;
 }
 
-export function writerOf({ writtenBy, writtenByName, writtenByPerson }: Pick<Sibling, 'writtenBy' | 'writtenByName' | 'writtenByPerson'>): Writer {
+export function writerOf({
+  writtenBy,
+  writtenByName,
+  writtenByPerson,
+}: Pick<Sibling, 'writtenBy' | 'writtenByName' | 'writtenByPerson'>): Writer {
   return { memberId: writtenBy, device: writtenByName, person: writtenByPerson };
 }
 
@@ -22,7 +26,15 @@ export function writerAt({ memberId, name, person }: Pick<MemberInfo, 'memberId'
 }
 
 /** The author in an answer that names one: of a removal, or of the use of an invite. */
-export function writerBy({ by, byName, byPerson }: { readonly by: string; readonly byName: string; readonly byPerson: string | null }): Writer {
+export function writerBy({
+  by,
+  byName,
+  byPerson,
+}: {
+  readonly by: string;
+  readonly byName: string;
+  readonly byPerson: string | null;
+}): Writer {
   return { memberId: by, device: byName, person: byPerson };
 }
 
@@ -35,7 +47,9 @@ export function writerWords(writer: Writer): string {
 /** The same, where who it is stands out from where: `who` is never empty. */
 export function writerParts(writer: Writer): { readonly who: string; readonly where: string } {
   if (writer.device === '') return { who: `a device not known here (${idWords(writer)})`, where: '' };
-  return writer.person === null ? { who: writer.device, where: '' } : { who: writer.person, where: ` on ${writer.device}` };
+  return writer.person === null
+    ? { who: writer.device, where: '' }
+    : { who: writer.person, where: ` on ${writer.device}` };
 }
 
 /** Where there is little room: "Anna Berg", or the device. Whoever shows it has the full words at hand, as a title. */
@@ -62,7 +76,9 @@ export function writerNames(writers: readonly Writer[]): ReadonlyMap<string, str
 
 /** "on Front desk", "on Front desk and Workshop": where several wrote, in their order; empty where their names are devices. */
 export function devicesWords(writers: readonly Writer[]): string {
-  const devices = each(writers).filter(({ device, person }) => device !== '' && person !== null).map(({ device }) => device);
+  const devices = each(writers)
+    .filter(({ device, person }) => device !== '' && person !== null)
+    .map(({ device }) => device);
   return devices.length === 0 ? '' : `on ${listed([...new Set(devices)], 3)}`;
 }
 
@@ -74,7 +90,8 @@ function each(writers: readonly Writer[]): readonly Writer[] {
 /** Each in the first way of saying by which, in whatever way, no other of them is said, and with its id if none is left. */
 function apart(writers: readonly Writer[], ways: readonly ((writer: Writer) => string)[]): readonly string[] {
   const all = each(writers);
-  const isAlone = (words: string, writer: Writer): boolean => all.every((other) => other === writer || ways.every((way) => way(other) !== words));
+  const isAlone = (words: string, writer: Writer): boolean =>
+    all.every((other) => other === writer || ways.every((way) => way(other) !== words));
   return all.map((writer) => {
     const way = ways.find((one) => isAlone(one(writer), writer));
     return way === undefined ? `${writerWords(writer)} (${idWords(writer)})` : way(writer);

@@ -16,7 +16,10 @@ const waiting = StateField.define<DecorationSet>({
   update(found, { changes, effects }) {
     let next = found.map(changes);
     for (const effect of effects) {
-      if (effect.is(begin)) next = next.update({ add: [Decoration.widget({ widget: effect.value.widget, side: -1 }).range(effect.value.at)] });
+      if (effect.is(begin))
+        next = next.update({
+          add: [Decoration.widget({ widget: effect.value.widget, side: -1 }).range(effect.value.at)],
+        });
       if (effect.is(end)) next = next.update({ filter: (_from, _to, { spec }) => spec.widget !== effect.value });
     }
     return next;
@@ -58,13 +61,20 @@ export function attaching(attach: Attach): Extension {
     const lines = linesFor(view.state, at, files.length);
     if (lines === null) return files.forEach((file) => void putFile(view, file, at, attach));
     const isWriting = view.state.selection.main.head === at;
-    view.dispatch({ changes: { from: at, insert: lines.insert }, ...(isWriting && { selection: { anchor: at + lines.insert.length } }), userEvent: 'input.paste', scrollIntoView: true });
+    view.dispatch({
+      changes: { from: at, insert: lines.insert },
+      ...(isWriting && { selection: { anchor: at + lines.insert.length } }),
+      userEvent: 'input.paste',
+      scrollIntoView: true,
+    });
     for (const [index, file] of files.entries()) void putFile(view, file, at + lines.first + index, attach);
   };
   return [
     waiting,
     EditorView.updateListener.of(({ view, state, transactions }) => {
-      const chosen = transactions.flatMap(({ effects }) => effects).flatMap((effect) => (effect.is(chosenFiles) ? effect.value : []));
+      const chosen = transactions
+        .flatMap(({ effects }) => effects)
+        .flatMap((effect) => (effect.is(chosenFiles) ? effect.value : []));
       // An update has to end before the next one begins.
       if (chosen.length > 0) queueMicrotask(() => take(view, chosen, state.selection.main.head));
     }),
@@ -72,7 +82,8 @@ export function attaching(attach: Attach): Extension {
       paste(event, view) {
         const files = [...(event.clipboardData?.files ?? [])];
         // Spreadsheets and word processors bring a picture of the words beside the words.
-        if (files.length === 0 || view.state.readOnly || event.clipboardData?.types.includes('text/plain') === true) return false;
+        if (files.length === 0 || view.state.readOnly || event.clipboardData?.types.includes('text/plain') === true)
+          return false;
         event.preventDefault();
         take(view, files, view.state.selection.main.head);
         return true;
@@ -95,7 +106,11 @@ export function attaching(attach: Attach): Extension {
 }
 
 /** Behind the words of a paragraph each file has a line of its own, and the writing goes on below; elsewhere it stands among the words. */
-function linesFor(state: EditorState, at: number, files: number): { readonly insert: string; readonly first: number } | null {
+function linesFor(
+  state: EditorState,
+  at: number,
+  files: number,
+): { readonly insert: string; readonly first: number } | null {
   const line = state.doc.lineAt(at);
   const { lead, block } = lookOf(state, line);
   if (at !== line.to || lead.length > 0 || block !== 'text') return null;
@@ -110,16 +125,29 @@ export async function putFile(view: EditorView, file: File, at: number, attach: 
   const markdown = await attach.keep(file);
   const { state } = view;
   let place: number | undefined;
-  state.field(waiting, false)?.between(0, state.doc.length, (from, _to, { spec }) => void (spec.widget === widget && (place = from)));
+  state
+    .field(waiting, false)
+    ?.between(0, state.doc.length, (from, _to, { spec }) => void (spec.widget === widget && (place = from)));
   // The source has no such places: there it goes to where one writes.
   const from = place ?? state.selection.main.head;
   const line = state.doc.lineAt(from);
-  const insert = markdown === null ? '' : from > line.from && !/\s$/.test(state.sliceDoc(line.from, from)) ? ` ${markdown}` : markdown;
+  const insert =
+    markdown === null
+      ? ''
+      : from > line.from && !/\s$/.test(state.sliceDoc(line.from, from))
+        ? ` ${markdown}`
+        : markdown;
   const isLeft = !view.dom.isConnected;
   // Versions that wait to be merged may have come meanwhile: nothing that is put in here would be saved.
   const isLate = isLeft || state.readOnly;
   const changes = state.changes(insert === '' || isLate ? [] : { from, insert });
   // Whoever writes where it comes in goes on behind it.
-  if (!isLeft) view.dispatch({ effects: end.of(widget), changes, selection: state.selection.map(changes, 1), userEvent: 'input.paste' });
+  if (!isLeft)
+    view.dispatch({
+      effects: end.of(widget),
+      changes,
+      selection: state.selection.map(changes, 1),
+      userEvent: 'input.paste',
+    });
   if (isLate && insert !== '') attach.putLate({ text: state.doc.toString(), at: from }, insert);
 }

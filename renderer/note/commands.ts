@@ -1,6 +1,12 @@
 /** Commands of the bar and the keys of a page, as changes of the note's Markdown. */
 import { syntaxTree } from '@codemirror/language';
-import { EditorSelection, type EditorState, type Line, type SelectionRange, type StateCommand } from '@codemirror/state';
+import {
+  EditorSelection,
+  type EditorState,
+  type Line,
+  type SelectionRange,
+  type StateCommand,
+} from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 import { apartAsText, type Apart } from './apart.ts';
 import { lookOf, type LineLook } from './line-look.ts';
@@ -25,7 +31,10 @@ export interface Formats {
 export function formatsAt(state: EditorState): Formats {
   const { main } = state.selection;
   const kinds = Object.keys(SPANS) as SpanKind[];
-  return { spans: new Set(kinds.filter((kind) => spanAround(state, main, kind) !== null)), line: kindOf(lookOf(state, state.doc.lineAt(main.head))) };
+  return {
+    spans: new Set(kinds.filter((kind) => spanAround(state, main, kind) !== null)),
+    line: kindOf(lookOf(state, state.doc.lineAt(main.head))),
+  };
 }
 
 /** Around the words that are selected, or the one that is written in; where they have it, it goes. */
@@ -37,15 +46,32 @@ export function toggleSpan(kind: SpanKind): StateCommand {
       const around = spanAround(state, range, kind);
       if (around !== null) {
         const [first, last] = [around.firstChild, around.lastChild];
-        const changes = state.changes([{ from: around.from, to: first?.to ?? around.from }, { from: last?.from ?? around.to, to: around.to }]);
+        const changes = state.changes([
+          { from: around.from, to: first?.to ?? around.from },
+          { from: last?.from ?? around.to, to: around.to },
+        ]);
         return { changes, range: range.map(changes) };
       }
       const word = range.empty ? (state.wordAt(range.head) ?? range) : range;
       const pieces = piecesOf(state, word);
-      if (pieces.length === 0) return { changes: { from: range.head, insert: mark + mark }, range: EditorSelection.cursor(range.head + mark.length) };
-      const changes = state.changes(pieces.flatMap(({ from, to }) => [{ from, insert: mark }, { from: to, insert: mark }]));
+      if (pieces.length === 0)
+        return {
+          changes: { from: range.head, insert: mark + mark },
+          range: EditorSelection.cursor(range.head + mark.length),
+        };
+      const changes = state.changes(
+        pieces.flatMap(({ from, to }) => [
+          { from, insert: mark },
+          { from: to, insert: mark },
+        ]),
+      );
       const at = (place: number, side: -1 | 1): number => changes.mapPos(place, side);
-      return { changes, range: range.empty ? EditorSelection.cursor(at(range.head, range.head === word.from ? 1 : -1)) : EditorSelection.range(at(pieces[0]?.from ?? range.from, 1), at(pieces.at(-1)?.to ?? range.to, -1)) };
+      return {
+        changes,
+        range: range.empty
+          ? EditorSelection.cursor(at(range.head, range.head === word.from ? 1 : -1))
+          : EditorSelection.range(at(pieces[0]?.from ?? range.from, 1), at(pieces.at(-1)?.to ?? range.to, -1)),
+      };
     });
     dispatch(state.update(spec, { userEvent: 'input.format', scrollIntoView: true }));
     return true;
@@ -62,7 +88,10 @@ function spanAround(state: EditorState, { from, to }: SelectionRange, kind: Span
 }
 
 /** The parts of a selection that can be emphasised: the words of each line, without marks and blanks at their ends. */
-function piecesOf(state: EditorState, { from, to }: { readonly from: number; readonly to: number }): readonly { readonly from: number; readonly to: number }[] {
+function piecesOf(
+  state: EditorState,
+  { from, to }: { readonly from: number; readonly to: number },
+): readonly { readonly from: number; readonly to: number }[] {
   return linesIn(state, from, to).flatMap((line) => {
     const start = Math.max(from, lookOf(state, line).textFrom);
     const text = state.sliceDoc(start, Math.max(start, Math.min(to, line.to)));
@@ -78,13 +107,26 @@ export function setLines(kind: LineKind): StateCommand {
     if (state.readOnly) return false;
     const { from, to } = state.selection.main;
     const lines = linesIn(state, from, to).map((line) => ({ line, look: lookOf(state, line) }));
-    const written = lines.filter(({ line, look }) => lines.length === 1 || line.text.slice(look.textFrom - line.from).trim() !== '');
+    const written = lines.filter(
+      ({ line, look }) => lines.length === 1 || line.text.slice(look.textFrom - line.from).trim() !== '',
+    );
     const next = written.every(({ look }) => kindOf(look) === kind) ? 'text' : kind;
-    const changes = written.map(({ line, look }, index) => ({ from: markFrom(state, line, look), to: look.textFrom, insert: markOf(next, index + 1) }));
+    const changes = written.map(({ line, look }, index) => ({
+      from: markFrom(state, line, look),
+      to: look.textFrom,
+      insert: markOf(next, index + 1),
+    }));
     const { before, behind } = apartFrom(state, written, next);
     const set = [{ from: written[0]?.line.from ?? from, insert: before }, ...changes];
     const selection = state.selection.map(state.changes(set), 1);
-    dispatch(state.update({ changes: [...set, { from: written.at(-1)?.line.to ?? to, insert: behind }], selection, userEvent: 'input.format', scrollIntoView: true }));
+    dispatch(
+      state.update({
+        changes: [...set, { from: written.at(-1)?.line.to ?? to, insert: behind }],
+        selection,
+        userEvent: 'input.format',
+        scrollIntoView: true,
+      }),
+    );
     return true;
   };
 }
@@ -98,7 +140,13 @@ interface LookedAt {
 function apartFrom(state: EditorState, lines: readonly LookedAt[], kind: LineKind): Apart {
   const [first, last] = [lines[0], lines.at(-1)];
   if (first === undefined || last === undefined) return { before: '', behind: '' };
-  if (kind === 'text') return apartAsText(state, first.line, last.line, state.sliceDoc(first.line.from, markFrom(state, first.line, first.look)));
+  if (kind === 'text')
+    return apartAsText(
+      state,
+      first.line,
+      last.line,
+      state.sliceDoc(first.line.from, markFrom(state, first.line, first.look)),
+    );
   const isBelowTable = first.line.number > 1 && lookOf(state, state.doc.line(first.line.number - 1)).block === 'table';
   return { before: isBelowTable ? '\n' : '', behind: '' };
 }
@@ -114,11 +162,28 @@ function markFrom(state: EditorState, line: Line, { lead, textFrom }: LineLook):
 export function kindOf({ lead, block, level }: LineLook): LineKind {
   if (block === 'heading') return level === 1 ? 'h1' : level === 2 ? 'h2' : 'h3';
   const kinds = new Set(lead.map(({ kind }) => kind));
-  return kinds.has('tick') ? 'tick' : kinds.has('number') ? 'number' : kinds.has('bullet') ? 'bullet' : kinds.has('quote') ? 'quote' : 'text';
+  return kinds.has('tick')
+    ? 'tick'
+    : kinds.has('number')
+      ? 'number'
+      : kinds.has('bullet')
+        ? 'bullet'
+        : kinds.has('quote')
+          ? 'quote'
+          : 'text';
 }
 
 function markOf(kind: LineKind, number: number): string {
-  const marks: Readonly<Record<LineKind, string>> = { text: '', h1: '# ', h2: '## ', h3: '### ', bullet: '- ', number: `${number}. `, tick: '- [ ] ', quote: '> ' };
+  const marks: Readonly<Record<LineKind, string>> = {
+    text: '',
+    h1: '# ',
+    h2: '## ',
+    h3: '### ',
+    bullet: '- ',
+    number: `${number}. `,
+    tick: '- [ ] ',
+    quote: '> ',
+  };
   return marks[kind];
 }
 
@@ -150,7 +215,14 @@ export const insertLink: StateCommand = ({ state, dispatch }) => {
   const words = state.sliceDoc(from, to);
   if (words.includes('\n')) return false;
   const insert = words === '' ? '[[' : `[${words}]()`;
-  dispatch(state.update({ changes: { from, to, insert }, selection: { anchor: from + insert.length - (words === '' ? 0 : 1) }, userEvent: 'input.type', scrollIntoView: true }));
+  dispatch(
+    state.update({
+      changes: { from, to, insert },
+      selection: { anchor: from + insert.length - (words === '' ? 0 : 1) },
+      userEvent: 'input.type',
+      scrollIntoView: true,
+    }),
+  );
   return true;
 };
 
@@ -161,12 +233,17 @@ export const insertCode: StateCommand = ({ state, dispatch }) => {
   const text = state.sliceDoc(first.from, last.to);
   const fence = '`'.repeat(Math.max(3, ...[...text.matchAll(/`+/g)].map(([run]) => run.length + 1)));
   const opening = `${fence}${state.lineBreak}`;
-  dispatch(state.update({
-    changes: [{ from: first.from, insert: opening }, { from: last.to, insert: `${state.lineBreak}${fence}` }],
-    selection: { anchor: state.selection.main.head + opening.length },
-    userEvent: 'input.format',
-    scrollIntoView: true,
-  }));
+  dispatch(
+    state.update({
+      changes: [
+        { from: first.from, insert: opening },
+        { from: last.to, insert: `${state.lineBreak}${fence}` },
+      ],
+      selection: { anchor: state.selection.main.head + opening.length },
+      userEvent: 'input.format',
+      scrollIntoView: true,
+    }),
+  );
   return true;
 };
 
@@ -175,10 +252,25 @@ export const insertTable: StateCommand = ({ state, dispatch }) => {
   if (state.readOnly) return false;
   const line = state.doc.lineAt(state.selection.main.head);
   const isEmpty = line.text.trim() === '';
-  const before = isEmpty && (line.number === 1 || state.doc.line(line.number - 1).length === 0) ? '' : isEmpty ? '\n' : '\n\n';
+  const before =
+    isEmpty && (line.number === 1 || state.doc.line(line.number - 1).length === 0) ? '' : isEmpty ? '\n' : '\n\n';
   const behind = line.number < state.doc.lines && state.doc.line(line.number + 1).length > 0 ? '\n' : '';
   const from = isEmpty ? line.from : line.to;
-  const insert = before + newTable([['', '', ''], ['', '', ''], ['', '', '']]) + behind;
-  dispatch(state.update({ changes: { from, to: line.to, insert }, selection: { anchor: from + before.length }, userEvent: 'input.table', scrollIntoView: true }));
+  const insert =
+    before +
+    newTable([
+      ['', '', ''],
+      ['', '', ''],
+      ['', '', ''],
+    ]) +
+    behind;
+  dispatch(
+    state.update({
+      changes: { from, to: line.to, insert },
+      selection: { anchor: from + before.length },
+      userEvent: 'input.table',
+      scrollIntoView: true,
+    }),
+  );
   return true;
 };

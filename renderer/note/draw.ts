@@ -20,7 +20,10 @@ function elementOf(piece: Piece, parts: DrawParts): HTMLElement {
   const { tag, target, align, start, isDone, change } = piece;
   if (tag === 'img') {
     const words = String(piece.in[0] ?? '');
-    return (target === undefined ? null : parts.picture(target, words)) ?? Object.assign(document.createElement('span'), { textContent: words || (target?.target ?? '') });
+    return (
+      (target === undefined ? null : parts.picture(target, words)) ??
+      Object.assign(document.createElement('span'), { textContent: words || (target?.target ?? '') })
+    );
   }
   const element = document.createElement(tag);
   element.append(...draw(piece.in, parts));
@@ -35,7 +38,10 @@ function elementOf(piece: Piece, parts: DrawParts): HTMLElement {
   if (change !== undefined) {
     element.dataset['change'] = change;
     // Words that are struck out or put in are told by their elements.
-    if (WRITTEN.has(tag) || tag === 'pre') element.prepend(Object.assign(document.createElement('span'), { className: 'visually-hidden', textContent: `${change}: ` }));
+    if (WRITTEN.has(tag) || tag === 'pre')
+      element.prepend(
+        Object.assign(document.createElement('span'), { className: 'visually-hidden', textContent: `${change}: ` }),
+      );
   }
   return element;
 }

@@ -15,16 +15,102 @@ interface Node {
 
 /** Deeper than any text that people write. */
 const DEPTH_MAX = 200;
-const DROPPED = new Set(['script', 'style', 'head', 'title', 'meta', 'link', 'template', 'noscript', 'svg', 'iframe', 'object', 'annotation', 'annotation-xml', 'o:p', 'xml']);
-const BLOCKS = new Set(['p', 'div', 'section', 'article', 'header', 'footer', 'main', 'aside', 'nav', 'figure', 'figcaption', 'address', 'dl', 'dt', 'dd', 'ul', 'ol', 'li', 'blockquote', 'pre', 'hr', 'table', 'h1', 'h2', 'h3', 'h4', 'h5', 'h6', 'body', 'html', 'form', 'details', 'summary', 'center', 'fieldset', 'legend', 'hgroup', 'menu']);
+const DROPPED = new Set([
+  'script',
+  'style',
+  'head',
+  'title',
+  'meta',
+  'link',
+  'template',
+  'noscript',
+  'svg',
+  'iframe',
+  'object',
+  'annotation',
+  'annotation-xml',
+  'o:p',
+  'xml',
+]);
+const BLOCKS = new Set([
+  'p',
+  'div',
+  'section',
+  'article',
+  'header',
+  'footer',
+  'main',
+  'aside',
+  'nav',
+  'figure',
+  'figcaption',
+  'address',
+  'dl',
+  'dt',
+  'dd',
+  'ul',
+  'ol',
+  'li',
+  'blockquote',
+  'pre',
+  'hr',
+  'table',
+  'h1',
+  'h2',
+  'h3',
+  'h4',
+  'h5',
+  'h6',
+  'body',
+  'html',
+  'form',
+  'details',
+  'summary',
+  'center',
+  'fieldset',
+  'legend',
+  'hgroup',
+  'menu',
+]);
 /** Only these say more than the words themselves. */
-const FORMATTED = new Set(['strong', 'em', 'del', 'a', 'code', 'ul', 'ol', 'blockquote', 'pre', 'hr', 'table', 'h1', 'h2', 'h3', 'h4', 'h5', 'h6']);
+const FORMATTED = new Set([
+  'strong',
+  'em',
+  'del',
+  'a',
+  'code',
+  'ul',
+  'ol',
+  'blockquote',
+  'pre',
+  'hr',
+  'table',
+  'h1',
+  'h2',
+  'h3',
+  'h4',
+  'h5',
+  'h6',
+]);
 /** A field of a form shows its text, and these show none. */
 const WORDLESS = new Set(['hidden', 'password', 'checkbox', 'radio', 'file', 'color', 'range', 'image']);
 /** Cells further right are in one row each: no page can make a table larger than itself by much. */
 const SPANNED_COLUMNS_MAX = 1_000;
 const TICKED = 'aria-checked';
-const SPANS: Readonly<Record<string, string>> = { b: 'strong', strong: 'strong', i: 'em', em: 'em', cite: 'em', s: 'del', del: 'del', strike: 'del', code: 'code', kbd: 'code', samp: 'code', tt: 'code' };
+const SPANS: Readonly<Record<string, string>> = {
+  b: 'strong',
+  strong: 'strong',
+  i: 'em',
+  em: 'em',
+  cite: 'em',
+  s: 'del',
+  del: 'del',
+  strike: 'del',
+  code: 'code',
+  kbd: 'code',
+  samp: 'code',
+  tt: 'code',
+};
 const MARKS: Readonly<Record<string, string>> = { strong: '**', em: '*', del: '~~' };
 
 export interface Pasted {
@@ -45,7 +131,11 @@ export function fromHtml(html: string, rtf = ''): Pasted | null {
   const shelf = new PictureShelf(rtf);
   const root = meant(parse(withoutMarks(html), shelf));
   if (!hasFormat(root)) return null;
-  const { markdown, pictures } = shelf.place(blocks(root.children).replaceAll(/\n{3,}/g, '\n\n').trim());
+  const { markdown, pictures } = shelf.place(
+    blocks(root.children)
+      .replaceAll(/\n{3,}/g, '\n\n')
+      .trim(),
+  );
   const { linked, missing } = shelf;
   return markdown === '' && pictures.length === 0 && missing === 0 ? null : { markdown, pictures, linked, missing };
 }
@@ -56,7 +146,8 @@ function parse(html: string, shelf: PictureShelf): Node {
   let dropped = 0;
   const parser = new Parser({
     onopentag(name, attributes) {
-      if (dropped > 0 || DROPPED.has(name) || isUnseen(attributes) || isDrawnBox(name, open.at(-1))) return void (dropped += 1);
+      if (dropped > 0 || DROPPED.has(name) || isUnseen(attributes) || isDrawnBox(name, open.at(-1)))
+        return void (dropped += 1);
       const node: Node = { name, attributes: name === 'img' ? pictureOf(attributes, shelf) : attributes, children: [] };
       if (open.length < DEPTH_MAX) open.at(-1)?.children.push(node);
       open.push(node);
@@ -98,8 +189,12 @@ function meant(node: Node, isOuterKept = false): Node {
   const { name, attributes } = node;
   const style = attributes['style']?.toLowerCase() ?? '';
   const isKept = keepsLines(style, isOuterKept);
-  const children = node.children.flatMap((child) => (typeof child === 'string' ? linesOf(child, isKept) : [meant(child, isKept)]));
-  const level = /^mso(?:heading|title)(\d)?$/.exec(attributes['class']?.toLowerCase() ?? '')?.[1] ?? /mso-outline-level:\s*(\d)/.exec(style)?.[1];
+  const children = node.children.flatMap((child) =>
+    typeof child === 'string' ? linesOf(child, isKept) : [meant(child, isKept)],
+  );
+  const level =
+    /^mso(?:heading|title)(\d)?$/.exec(attributes['class']?.toLowerCase() ?? '')?.[1] ??
+    /mso-outline-level:\s*(\d)/.exec(style)?.[1];
   if (name === 'p' && /mso-list:\s*l\d/.test(style)) return wordItem(style, children);
   if (name === 'p' && level !== undefined) return { name: `h${Math.min(6, Number(level))}`, attributes, children };
   const isPlain = /font-weight:\s*(?:normal|[1-4]00)/.test(style);
@@ -122,17 +217,25 @@ function keepsLines(style: string, isOuterKept: boolean): boolean {
 
 function linesOf(text: string, isKept: boolean): readonly (Node | string)[] {
   if (!isKept) return [text];
-  return text.split(/\r\n?|\n/).flatMap((line, index) => (index === 0 ? [line] : [{ name: 'br', attributes: {}, children: [] }, line]));
+  return text
+    .split(/\r\n?|\n/)
+    .flatMap((line, index) => (index === 0 ? [line] : [{ name: 'br', attributes: {}, children: [] }, line]));
 }
 
 /** Word has no lists in its HTML: paragraphs say at which level they are, and bring their mark as text. */
 function wordItem(style: string, children: readonly (Node | string)[]): Node {
-  const isMark = (child: Node | string): boolean => typeof child !== 'string' && (/mso-list:\s*ignore/i.test(child.attributes['style'] ?? '') || child.children.some(isMark));
+  const isMark = (child: Node | string): boolean =>
+    typeof child !== 'string' &&
+    (/mso-list:\s*ignore/i.test(child.attributes['style'] ?? '') || child.children.some(isMark));
   const mark = plain(children.filter(isMark)).trim();
   const [, number] = /^(\d{1,9})[.)]?$/.exec(mark) ?? [];
   // Markdown counts in numbers alone: `b)` and `2.1.` are words of the item. A letter by itself is a sign of some font.
   const label = number === undefined && (/\d/.test(mark) || /^\(?\p{L}+[.)]$/u.test(mark)) ? [`${mark} `] : [];
-  return { name: 'word-item', attributes: { level: /level(\d)/.exec(style)?.[1] ?? '1', ...(number !== undefined && { value: number }) }, children: [...label, ...children.filter((child) => !isMark(child))] };
+  return {
+    name: 'word-item',
+    attributes: { level: /level(\d)/.exec(style)?.[1] ?? '1', ...(number !== undefined && { value: number }) },
+    children: [...label, ...children.filter((child) => !isMark(child))],
+  };
 }
 
 /** Items of Word that follow each other, as lists within each other. */
@@ -162,8 +265,15 @@ function withLists(children: readonly (Node | string)[]): readonly (Node | strin
 
 function hasFormat({ name, attributes, children }: Node): boolean {
   const isLink = name !== 'a' || addressOf(attributes) !== '';
-  if ((FORMATTED.has(name) && isLink) || name === 'word-item' || 'picture' in attributes || (name === 'input' && attributes['type'] === 'checkbox')) return true;
-  if (name === 'math' || ((name === 'sup' || name === 'sub') && shifted(name, children) !== words(children))) return true;
+  if (
+    (FORMATTED.has(name) && isLink) ||
+    name === 'word-item' ||
+    'picture' in attributes ||
+    (name === 'input' && attributes['type'] === 'checkbox')
+  )
+    return true;
+  if (name === 'math' || ((name === 'sup' || name === 'sub') && shifted(name, children) !== words(children)))
+    return true;
   return children.some((child) => typeof child !== 'string' && hasFormat(child));
 }
 
@@ -190,14 +300,18 @@ function blocks(children: readonly (Node | string)[], apart = '\n\n'): string {
 }
 
 function isBlock({ name, children }: Node): boolean {
-  return BLOCKS.has(name) || name === 'word-item' || children.some((child) => typeof child !== 'string' && isBlock(child));
+  return (
+    BLOCKS.has(name) || name === 'word-item' || children.some((child) => typeof child !== 'string' && isBlock(child))
+  );
 }
 
 function block(node: Node): string {
   const { name, children } = node;
   const level = /^h([1-6])$/.exec(name)?.[1];
   if (level !== undefined) {
-    const text = tidy(words(children).replaceAll('\n', ' ')).replace(/^\*\*([^*]+)\*\*$/, '$1').replace(/(?<= )#+$/, '\\$&');
+    const text = tidy(words(children).replaceAll('\n', ' '))
+      .replace(/^\*\*([^*]+)\*\*$/, '$1')
+      .replace(/(?<= )#+$/, '\\$&');
     return text === '' ? '' : `${'#'.repeat(Number(level))} ${text}`;
   }
   switch (name) {
@@ -230,7 +344,9 @@ function within(outer: Node, children: readonly (Node | string)[]): Node[] {
     }
     run = undefined;
     // The same around fewer of them says it again, and nothing has a format in code.
-    found.push(child.name === outer.name || child.name === 'pre' ? child : { ...child, children: within(outer, child.children) });
+    found.push(
+      child.name === outer.name || child.name === 'pre' ? child : { ...child, children: within(outer, child.children) },
+    );
   }
   return found;
 }
@@ -260,9 +376,17 @@ function table(node: Node): string {
   const lines = partsOf(node, ROWS);
   const rows = cellsOf(lines.filter(isRow)).filter((row) => row.length > 0);
   // Its caption, and what stands between its cells, which browsers show there too.
-  const above = blocks([...lines.filter((part) => !isRow(part)), ...lines.filter(isRow).flatMap((row) => partsOf(row, new Set()).filter((part) => !isCell(part)))]);
+  const above = blocks([
+    ...lines.filter((part) => !isRow(part)),
+    ...lines.filter(isRow).flatMap((row) => partsOf(row, new Set()).filter((part) => !isCell(part))),
+  ]);
   // Pages are laid out by tables of one cell.
-  const below = rows.every(({ length }) => length < 2) ? rows.flat().filter((cell) => cell !== '').join('\n\n') : newTable(rows);
+  const below = rows.every(({ length }) => length < 2)
+    ? rows
+        .flat()
+        .filter((cell) => cell !== '')
+        .join('\n\n')
+    : newTable(rows);
   return [above, below].filter((text) => text !== '').join('\n\n');
 }
 
@@ -278,7 +402,8 @@ function cellsOf(rows: readonly Node[]): readonly (readonly string[])[] {
     for (const cell of row.children.filter(isCell)) {
       skip();
       const [width, height] = [spanOf(cell, 'colspan', 100), spanOf(cell, 'rowspan', rows.length - at)];
-      if (line.length < SPANNED_COLUMNS_MAX) taken.splice(line.length, width, ...Array.from({ length: width }, () => at + height));
+      if (line.length < SPANNED_COLUMNS_MAX)
+        taken.splice(line.length, width, ...Array.from({ length: width }, () => at + height));
       line.push(blocks(cell.children, '\n'), ...Array.from({ length: width - 1 }, () => ''));
     }
     skip();
@@ -296,7 +421,9 @@ const ROWS = new Set(['thead', 'tbody', 'tfoot']);
 const IN_TABLES = new Set([...ROWS, 'tr', 'td', 'th']);
 
 function partsOf(node: Node, within: ReadonlySet<string>): readonly (Node | string)[] {
-  return node.children.flatMap((child) => (typeof child !== 'string' && within.has(child.name) ? partsOf(child, within) : [child]));
+  return node.children.flatMap((child) =>
+    typeof child !== 'string' && within.has(child.name) ? partsOf(child, within) : [child],
+  );
 }
 
 function isRow(part: Node | string): part is Node {
@@ -308,7 +435,9 @@ function isCell(part: Node | string): part is Node {
 }
 
 function words(children: readonly (Node | string)[]): string {
-  return children.map((child) => (typeof child === 'string' ? escaped(child.replaceAll(/[ \t\r\n\f]+/g, ' ')) : span(child))).join('');
+  return children
+    .map((child) => (typeof child === 'string' ? escaped(child.replaceAll(/[ \t\r\n\f]+/g, ' ')) : span(child)))
+    .join('');
 }
 
 function span({ name, attributes, children }: Node): string {
@@ -361,7 +490,9 @@ function fieldWords({ type = '', value = '', ...more }: Readonly<Record<string, 
 
 /** What a closed list of choices shows. */
 function chosenIn(children: readonly (Node | string)[]): readonly Node[] {
-  const choices = children.flatMap((child) => (typeof child === 'string' ? [] : child.name === 'optgroup' ? child.children : [child])).filter((child) => typeof child !== 'string');
+  const choices = children
+    .flatMap((child) => (typeof child === 'string' ? [] : child.name === 'optgroup' ? child.children : [child]))
+    .filter((child) => typeof child !== 'string');
   const chosen = choices.filter(({ attributes }) => 'selected' in attributes);
   return chosen.length > 0 ? chosen : choices.slice(0, 1);
 }
@@ -375,7 +506,14 @@ function marked(text: string, mark: string): string {
   const inner = text.trim();
   if (inner === '') return text;
   const at = text.indexOf(inner);
-  return text.slice(0, at) + inner.split('\n').map((line) => (line.trim() === '' ? line : mark + line.trim() + mark)).join('\n') + text.slice(at + inner.length);
+  return (
+    text.slice(0, at) +
+    inner
+      .split('\n')
+      .map((line) => (line.trim() === '' ? line : mark + line.trim() + mark))
+      .join('\n') +
+    text.slice(at + inner.length)
+  );
 }
 
 function addressOf(attributes: Readonly<Record<string, string>>): string {
@@ -385,7 +523,9 @@ function addressOf(attributes: Readonly<Record<string, string>>): string {
 }
 
 function plain(children: readonly (Node | string)[]): string {
-  return children.map((child) => (typeof child === 'string' ? child : child.name === 'br' ? '\n' : plain(child.children))).join('');
+  return children
+    .map((child) => (typeof child === 'string' ? child : child.name === 'br' ? '\n' : plain(child.children)))
+    .join('');
 }
 
 function code(text: string): string {
@@ -395,14 +535,21 @@ function code(text: string): string {
 
 /** Signs that Markdown would take for marks stay letters. */
 function escaped(text: string): string {
-  return text.replaceAll('\u00a0', ' ').replaceAll(/[\\`*[\]]|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])|~~|<(?=[a-z/!])/giu, '\\$&');
+  return text
+    .replaceAll('\u00a0', ' ')
+    .replaceAll(/[\\`*[\]]|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])|~~|<(?=[a-z/!])/giu, '\\$&');
 }
 
 /** A line that begins like a heading, a list or a quote, or looks like the line below a heading, and is none. */
 function guarded(text: string): string {
-  return text.replaceAll(/^(?:#{1,6}(?= |$)|[-+](?= |$)|>|=+$|(?=[ |:]*-)[|:-][ |:-]*$)/gm, '\\$&').replaceAll(/^(\d{1,9})([.)])(?= |$)/gm, '$1\\$2');
+  return text
+    .replaceAll(/^(?:#{1,6}(?= |$)|[-+](?= |$)|>|=+$|(?=[ |:]*-)[|:-][ |:-]*$)/gm, '\\$&')
+    .replaceAll(/^(\d{1,9})([.)])(?= |$)/gm, '$1\\$2');
 }
 
 function tidy(text: string): string {
-  return text.replaceAll(/ *\n */g, '\n').replaceAll(/ {2,}/g, ' ').trim();
+  return text
+    .replaceAll(/ *\n */g, '\n')
+    .replaceAll(/ {2,}/g, ' ')
+    .trim();
 }

@@ -34,14 +34,20 @@ export class LineBeside {
       event.preventDefault();
       event.stopPropagation();
       write('');
-      view.contentDOM.dispatchEvent(new ClipboardEvent('paste', { clipboardData: event.clipboardData, bubbles: true, cancelable: true }));
+      view.contentDOM.dispatchEvent(
+        new ClipboardEvent('paste', { clipboardData: event.clipboardData, bubbles: true, cancelable: true }),
+      );
     });
     const back = where === 'above' ? ['ArrowDown', 'ArrowRight', 'Delete'] : ['ArrowUp', 'ArrowLeft', 'Backspace'];
     field.addEventListener('keydown', (event) => {
       if (event.isComposing) return;
       const isBack = back.includes(event.key);
       if (isBack) goBack();
-      if (!isBack && !(event.key === 'Escape' || event.ctrlKey || event.metaKey ? runScopeHandlers(view, event, 'editor') : false)) return;
+      if (
+        !isBack &&
+        !(event.key === 'Escape' || event.ctrlKey || event.metaKey ? runScopeHandlers(view, event, 'editor') : false)
+      )
+        return;
       event.preventDefault();
       event.stopPropagation();
     });

@@ -35,7 +35,12 @@ export interface LineLook {
   readonly node: SyntaxNode | null;
 }
 
-const MARKS: Readonly<Record<string, LeadKind>> = { QuoteMark: 'quote', ListMark: 'bullet', TaskMarker: 'tick', HeaderMark: 'heading' };
+const MARKS: Readonly<Record<string, LeadKind>> = {
+  QuoteMark: 'quote',
+  ListMark: 'bullet',
+  TaskMarker: 'tick',
+  HeaderMark: 'heading',
+};
 const BLOCKS: Readonly<Record<string, BlockKind>> = {
   FencedCode: 'code',
   CodeBlock: 'code',
@@ -67,10 +72,19 @@ export function lookOf(state: EditorState, line: Line): LineLook {
   return { ...found, lead: parts, textFrom: parts.at(-1)?.to ?? line.from, isDone: isDone(state, lead) };
 }
 
-function blockOf(state: EditorState, node: SyntaxNode, inner: SyntaxNode): { readonly block: BlockKind; readonly level: number; readonly node: SyntaxNode } | undefined {
+function blockOf(
+  state: EditorState,
+  node: SyntaxNode,
+  inner: SyntaxNode,
+): { readonly block: BlockKind; readonly level: number; readonly node: SyntaxNode } | undefined {
   const [, kind, level] = HEADING.exec(node.name) ?? [];
   if (kind === 'Setext' && isBegun(state, node)) return undefined;
-  if (level !== undefined) return { block: kind === 'Setext' && inner.name === 'HeaderMark' ? 'underline' : 'heading', level: Number(level), node };
+  if (level !== undefined)
+    return {
+      block: kind === 'Setext' && inner.name === 'HeaderMark' ? 'underline' : 'heading',
+      level: Number(level),
+      node,
+    };
   const block = BLOCKS[node.name];
   return block === undefined ? undefined : { block, level: 0, node };
 }

@@ -22,7 +22,14 @@ export function linkOf({ doc }: Pick<EditorState, 'doc'>, node: SyntaxNode): Fou
     const words = node.getChild('NoteLinkWords');
     // The last part of a name in folders is enough to read.
     const textFrom = words?.from ?? target.from + text(target).lastIndexOf('/') + 1;
-    return { kind: 'name', target: text(target), from, to, textFrom: textFrom < target.to ? textFrom : target.from, textTo: to - 2 };
+    return {
+      kind: 'name',
+      target: text(target),
+      from,
+      to,
+      textFrom: textFrom < target.to ? textFrom : target.from,
+      textTo: to - 2,
+    };
   }
   const isBare = name === 'URL' && !['Link', 'Image', 'Autolink', 'LinkReference'].includes(node.parent?.name ?? '');
   if (isBare) return { kind: 'address', target: text(node), from, to, textFrom: from, textTo: to };
@@ -53,12 +60,20 @@ export function pictureOf({ doc }: Pick<EditorState, 'doc'>, node: SyntaxNode): 
   const { name, from, to } = node;
   if (name === 'NotePicture') {
     const target = node.getChild('NoteLinkTarget');
-    return target === null ? null : { kind: 'name', target: doc.sliceString(target.from, target.to), from, to, words: '' };
+    return target === null
+      ? null
+      : { kind: 'name', target: doc.sliceString(target.from, target.to), from, to, words: '' };
   }
   const url = name === 'Image' ? addressIn(node) : null;
   const [opening, closing] = node.getChildren('LinkMark');
   if (url === null || opening === undefined || closing === undefined) return null;
-  return { kind: 'address', target: bare(doc.sliceString(url.from, url.to)), from, to, words: doc.sliceString(opening.to, closing.from) };
+  return {
+    kind: 'address',
+    target: bare(doc.sliceString(url.from, url.to)),
+    from,
+    to,
+    words: doc.sliceString(opening.to, closing.from),
+  };
 }
 
 /** The picture that ends at a place (`side` -1) or begins there. */

@@ -11,8 +11,16 @@ const LINK_CHARS_MAX = 2_300;
 const noteLinks: MarkdownConfig = {
   defineNodes: ['NoteLink', 'NotePicture', 'NoteLinkMark', 'NoteLinkTarget', 'NoteLinkWords'],
   parseInline: [
-    { name: 'NoteLink', before: 'Link', parse: (context, next, from) => (next === OPENING ? noteLink(context, from, 'NoteLink') : -1) },
-    { name: 'NotePicture', before: 'Image', parse: (context, next, from) => (next === EXCLAMATION ? noteLink(context, from, 'NotePicture') : -1) },
+    {
+      name: 'NoteLink',
+      before: 'Link',
+      parse: (context, next, from) => (next === OPENING ? noteLink(context, from, 'NoteLink') : -1),
+    },
+    {
+      name: 'NotePicture',
+      before: 'Image',
+      parse: (context, next, from) => (next === EXCLAMATION ? noteLink(context, from, 'NotePicture') : -1),
+    },
   ],
 };
 
@@ -29,7 +37,9 @@ function noteLink(context: InlineContext, start: number, kind: 'NoteLink' | 'Not
     context.elt(kind, start, end + 2, [
       context.elt('NoteLinkMark', start, from + 2),
       context.elt('NoteLinkTarget', from + 2, targetEnd),
-      ...(bar < 0 ? [] : [context.elt('NoteLinkMark', targetEnd, targetEnd + 1), context.elt('NoteLinkWords', targetEnd + 1, end)]),
+      ...(bar < 0
+        ? []
+        : [context.elt('NoteLinkMark', targetEnd, targetEnd + 1), context.elt('NoteLinkWords', targetEnd + 1, end)]),
       context.elt('NoteLinkMark', end, end + 2),
     ]),
   );

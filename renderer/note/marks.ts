@@ -67,8 +67,14 @@ class Page {
     if (look.block === 'table') return;
     const isOpen = this.#isIn(line.from, look.textFrom - 1);
     for (const part of look.lead) this.#drawLead(part, look, isOpen);
-    if ((look.block === 'rule' || look.block === 'underline') && !this.#isIn(line.from, line.to)) this.#hide(look.textFrom, line.to);
-    if (look.block === 'code' && isFence(look, line.from, line.to) && !this.#isIn(look.node?.from ?? 0, look.node?.to ?? 0)) this.#hide(look.textFrom, line.to);
+    if ((look.block === 'rule' || look.block === 'underline') && !this.#isIn(line.from, line.to))
+      this.#hide(look.textFrom, line.to);
+    if (
+      look.block === 'code' &&
+      isFence(look, line.from, line.to) &&
+      !this.#isIn(look.node?.from ?? 0, look.node?.to ?? 0)
+    )
+      this.#hide(look.textFrom, line.to);
   }
 
   drawSpan(node: SyntaxNodeRef): boolean {
@@ -91,7 +97,8 @@ class Page {
       const widget = new Picture(found, found.words, picture);
       // Who writes beside a picture, as right after it was put there, does not write in its address.
       const isOpen = this.#isIn(found.from + 1, found.to - 1) || state.doc.lineAt(found.from).to < found.to;
-      if (isOpen) this.drawn.push(MARK.range(found.from, found.to), Decoration.widget({ widget, side: 1 }).range(found.to));
+      if (isOpen)
+        this.drawn.push(MARK.range(found.from, found.to), Decoration.widget({ widget, side: 1 }).range(found.to));
       else this.drawn.push(Decoration.replace({ widget }).range(found.from, found.to));
       return false;
     }
@@ -99,9 +106,16 @@ class Page {
     if (link === null) return true;
     const { from, to, textFrom, textTo, target } = link;
     const isOpen = this.#isIn(from, to);
-    const words = Decoration.mark(isOpen ? { class: 'note-link' } : { class: 'note-link note-link-closed', attributes: { title: visibleText(target) } });
+    const words = Decoration.mark(
+      isOpen
+        ? { class: 'note-link' }
+        : { class: 'note-link note-link-closed', attributes: { title: visibleText(target) } },
+    );
     if (textFrom < textTo) this.drawn.push(words.range(textFrom, textTo));
-    for (const [start, end] of [[from, textFrom], [textTo, to]] as const) {
+    for (const [start, end] of [
+      [from, textFrom],
+      [textTo, to],
+    ] as const) {
       if (isOpen && start < end) this.drawn.push(MARK.range(start, end));
       else this.#hide(start, end);
     }
@@ -115,7 +129,13 @@ class Page {
     if (!this.#isIn(from, to)) this.#hide(from, to);
   }
 
-  #mark({ node }: SyntaxNodeRef, from: number, to: number, around = node.parent?.from ?? from, end = node.parent?.to ?? to): void {
+  #mark(
+    { node }: SyntaxNodeRef,
+    from: number,
+    to: number,
+    around = node.parent?.from ?? from,
+    end = node.parent?.to ?? to,
+  ): void {
     if (this.#isIn(around, end)) this.drawn.push(MARK.range(from, to));
     else this.#hide(from, to);
   }
@@ -137,7 +157,9 @@ class Page {
   }
 
   #line(from: number, classes: string): void {
-    this.drawn.push(Decoration.line({ attributes: { dir: 'auto' }, ...(classes !== '' && { class: classes }) }).range(from));
+    this.drawn.push(
+      Decoration.line({ attributes: { dir: 'auto' }, ...(classes !== '' && { class: classes }) }).range(from),
+    );
   }
 
   /** Never over a line break: that would need a decoration of whole blocks. */
@@ -165,14 +187,19 @@ function classesOf({ block, level, lists, quotes, lead, isDone, node }: LineLook
     depth === 0 ? '' : `${isItem ? 'note-item' : 'note-in-item'} note-depth${depth}`,
     quotes === 0 ? '' : `note-quote${quotes > 1 ? ' note-quote-deep' : ''}`,
     isDone ? 'note-done' : '',
-  ].filter(Boolean).join(' ');
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 /** The first or last line of code between fences. */
 function isFence({ node }: LineLook, from: number, to: number): boolean {
   if (node?.name !== 'FencedCode') return false;
   const closing = node.lastChild;
-  return node.from >= from || (closing?.name === 'CodeMark' && closing.from > node.from && closing.from >= from && closing.to <= to);
+  return (
+    node.from >= from ||
+    (closing?.name === 'CodeMark' && closing.from > node.from && closing.from >= from && closing.to <= to)
+  );
 }
 
 class Bullet extends WidgetType {
@@ -246,6 +273,10 @@ class Picture extends WidgetType {
   }
 
   override eq(other: Picture): boolean {
-    return this.#target.kind === other.#target.kind && this.#target.target === other.#target.target && this.#words === other.#words;
+    return (
+      this.#target.kind === other.#target.kind &&
+      this.#target.target === other.#target.target &&
+      this.#words === other.#words
+    );
   }
 }

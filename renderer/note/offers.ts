@@ -1,5 +1,10 @@
 /** What a page offers while one types: other notes after `[[`, and what a line can become after `/`. */
-import { autocompletion, type Completion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete';
+import {
+  autocompletion,
+  type Completion,
+  type CompletionContext,
+  type CompletionResult,
+} from '@codemirror/autocomplete';
 import { Prec, StateEffect, StateField, type EditorState, type Extension } from '@codemirror/state';
 import { keymap, type Command } from '@codemirror/view';
 import type { KeyName } from '../../main/api/contract.ts';
@@ -32,7 +37,8 @@ export function offers({ note, notesFor }: OfferParts): Extension {
     const typed = found.text.slice(2);
     const behind = context.state.sliceDoc(context.pos, context.pos + 2);
     const names = await notesFor(typed);
-    const isNew = typed.trim() !== '' && !names.some(({ key }) => titleOf(key).toLowerCase() === typed.trim().toLowerCase());
+    const isNew =
+      typed.trim() !== '' && !names.some(({ key }) => titleOf(key).toLowerCase() === typed.trim().toLowerCase());
     const options = [
       ...names.map((name) => offer(visible(titleOf(name.key)), placeOf(name, note), linkTo(name, note))),
       ...(isNew ? [offer(`New note “${visible(typed.trim())}”`, '', `[[${typed.trim()}]]`)] : []),
@@ -57,7 +63,8 @@ export const justTyped = StateField.define<number>({
     const { docChanged, changes, newSelection } = transaction;
     const { head } = newSelection.main;
     if (transaction.effects.some((effect) => effect.is(wordsKept))) return -1;
-    if (docChanged && (transaction.isUserEvent('input.type') || (before >= 0 && transaction.isUserEvent('delete')))) return head;
+    if (docChanged && (transaction.isUserEvent('input.type') || (before >= 0 && transaction.isUserEvent('delete'))))
+      return head;
     return before >= 0 && changes.mapPos(before, 1) === head ? head : -1;
   },
 });
@@ -82,7 +89,8 @@ function placeOf({ bucket, key }: KeyName, note: KeyName): string {
 export const beginBlock: Command = (view) => {
   const { main } = view.state.selection;
   const asked = askedAt(view.state, main.head);
-  if (asked === undefined || !main.empty || main.head !== asked.to || view.state.field(justTyped, false) !== main.head) return false;
+  if (asked === undefined || !main.empty || main.head !== asked.to || view.state.field(justTyped, false) !== main.head)
+    return false;
   const words = `${asked.words.trim().toLowerCase()} `;
   const found = BLOCKS.find(([label]) => `${label.toLowerCase()} `.startsWith(words));
   if (found === undefined) return false;
@@ -91,11 +99,16 @@ export const beginBlock: Command = (view) => {
 };
 
 /** On a line with nothing else: elsewhere a slash is a slash. */
-function askedAt(state: EditorState, pos: number): { readonly from: number; readonly to: number; readonly words: string } | undefined {
+function askedAt(
+  state: EditorState,
+  pos: number,
+): { readonly from: number; readonly to: number; readonly words: string } | undefined {
   const line = state.doc.lineAt(pos);
   const { textFrom, block } = lookOf(state, line);
   const typed = state.sliceDoc(textFrom, line.to);
-  return /^\/[\p{L}\d ]{0,20}$/u.test(typed) && block === 'text' ? { from: textFrom, to: line.to, words: typed.slice(1) } : undefined;
+  return /^\/[\p{L}\d ]{0,20}$/u.test(typed) && block === 'text'
+    ? { from: textFrom, to: line.to, words: typed.slice(1) }
+    : undefined;
 }
 
 function blocks(context: CompletionContext): CompletionResult | null {

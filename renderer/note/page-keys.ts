@@ -1,7 +1,15 @@
 /** Keys of a page: the marks before the words of a line are one thing for them, not letters. */
 import { insertNewlineContinueMarkupCommand } from '@codemirror/lang-markdown';
 import { forceParsing } from '@codemirror/language';
-import { EditorSelection, EditorState, type Extension, type Line, Prec, type StateCommand, type TransactionSpec } from '@codemirror/state';
+import {
+  EditorSelection,
+  EditorState,
+  type Extension,
+  type Line,
+  Prec,
+  type StateCommand,
+  type TransactionSpec,
+} from '@codemirror/state';
 import { EditorView, keymap, type KeyBinding } from '@codemirror/view';
 import { apartAsText } from './apart.ts';
 import { insertLink, setLines, toggleSpan, toggleTick } from './commands.ts';
@@ -21,8 +29,19 @@ export const dropMark: StateCommand = ({ state, dispatch }) => {
   const marks = lead.filter(({ kind }) => kind !== 'quote');
   const from = (marks[0] ?? lead.at(-1))?.from ?? line.from;
   const { before, behind } = apartAsText(state, line, line, state.sliceDoc(line.from, from));
-  const changes = [{ from: line.from, insert: before }, { from, to: textFrom }, { from: line.to, insert: behind }];
-  dispatch(state.update({ changes, selection: { anchor: from + before.length }, userEvent: 'delete.backward', scrollIntoView: true }));
+  const changes = [
+    { from: line.from, insert: before },
+    { from, to: textFrom },
+    { from: line.to, insert: behind },
+  ];
+  dispatch(
+    state.update({
+      changes,
+      selection: { anchor: from + before.length },
+      userEvent: 'delete.backward',
+      scrollIntoView: true,
+    }),
+  );
   return true;
 };
 
@@ -54,7 +73,9 @@ const joinNext: StateCommand = ({ state, dispatch }) => {
   if (!main.empty || state.readOnly || main.head !== line.to || line.number === state.doc.lines) return false;
   const next = lookOf(state, state.doc.line(line.number + 1));
   if (next.lead.length === 0 || next.block === 'code') return false;
-  dispatch(state.update({ changes: { from: line.to, to: next.textFrom }, userEvent: 'delete.forward', scrollIntoView: true }));
+  dispatch(
+    state.update({ changes: { from: line.to, to: next.textFrom }, userEvent: 'delete.forward', scrollIntoView: true }),
+  );
   return true;
 };
 
@@ -65,7 +86,11 @@ export const indent: StateCommand = ({ state, dispatch }) => {
   const above = item === undefined ? undefined : siblingAbove(state, line, item);
   if (item === undefined || above === undefined || state.readOnly) return item !== undefined;
   const blanks = ' '.repeat(Math.max(0, above.to - above.from - blanksOf(state, item)));
-  return shift(state, dispatch, linesOfItem(state, line, item).map((one) => ({ from: one.from + item.from - line.from, insert: blanks })));
+  return shift(
+    state,
+    dispatch,
+    linesOfItem(state, line, item).map((one) => ({ from: one.from + item.from - line.from, insert: blanks })),
+  );
 };
 
 export const outdent: StateCommand = ({ state, dispatch }) => {
@@ -75,14 +100,22 @@ export const outdent: StateCommand = ({ state, dispatch }) => {
   if (item === undefined || state.readOnly) return false;
   if (width === 0) return false;
   const parent = parentAbove(state, line, width);
-  return shift(state, dispatch, linesOfItem(state, line, item).map((one) => {
-    const from = one.from + item.from - line.from;
-    const has = /^ */.exec(one.text.slice(from - one.from))?.[0].length ?? 0;
-    return { from, to: from + Math.min(has, width - parent) };
-  }));
+  return shift(
+    state,
+    dispatch,
+    linesOfItem(state, line, item).map((one) => {
+      const from = one.from + item.from - line.from;
+      const has = /^ */.exec(one.text.slice(from - one.from))?.[0].length ?? 0;
+      return { from, to: from + Math.min(has, width - parent) };
+    }),
+  );
 };
 
-function shift(state: EditorState, dispatch: (tr: ReturnType<EditorState['update']>) => void, changes: NonNullable<TransactionSpec['changes']>): boolean {
+function shift(
+  state: EditorState,
+  dispatch: (tr: ReturnType<EditorState['update']>) => void,
+  changes: NonNullable<TransactionSpec['changes']>,
+): boolean {
   dispatch(state.update({ changes, userEvent: 'input.indent', scrollIntoView: true }));
   return true;
 }
@@ -101,7 +134,8 @@ function siblingAbove(state: EditorState, line: Line, item: LeadPart): LeadPart 
   const width = blanksOf(state, item);
   for (let number = line.number - 1; number >= 1; number -= 1) {
     const above = itemOf(state, state.doc.line(number));
-    if (above !== undefined && blanksOf(state, above) <= width) return blanksOf(state, above) === width ? above : undefined;
+    if (above !== undefined && blanksOf(state, above) <= width)
+      return blanksOf(state, above) === width ? above : undefined;
     if (above === undefined && /^\S/.test(state.doc.line(number).text)) return undefined;
   }
   return undefined;
@@ -135,7 +169,8 @@ const tab: StateCommand = ({ state, dispatch }) => {
   const line = state.doc.lineAt(main.from);
   const { block, textFrom } = lookOf(state, line);
   if (block === 'code' || state.readOnly) return false;
-  if (main.empty && main.head > textFrom) dispatch(state.update(state.replaceSelection('\t'), { userEvent: 'input.type', scrollIntoView: true }));
+  if (main.empty && main.head > textFrom)
+    dispatch(state.update(state.replaceSelection('\t'), { userEvent: 'input.type', scrollIntoView: true }));
   return true;
 };
 
@@ -155,20 +190,35 @@ const home: StateCommand = ({ state, dispatch }) => {
   const line = state.doc.lineAt(main.head);
   const { lead, textFrom } = lookOf(state, line);
   if (lead.length === 0 || !main.empty) return false;
-  dispatch(state.update({ selection: { anchor: main.head === textFrom ? line.from : textFrom }, userEvent: 'select.home', scrollIntoView: true }));
+  dispatch(
+    state.update({
+      selection: { anchor: main.head === textFrom ? line.from : textFrom },
+      userEvent: 'select.home',
+      scrollIntoView: true,
+    }),
+  );
   return true;
 };
 
 /** Whoever comes into the marks of a line by a click or from another line means its words. */
 const intoWords = EditorState.transactionFilter.of((transaction) => {
   const { selection, startState: state } = transaction;
-  if (selection === undefined || transaction.docChanged || transaction.isUserEvent('select.home') || !selection.main.empty || selection.ranges.length > 1) return transaction;
+  if (
+    selection === undefined ||
+    transaction.docChanged ||
+    transaction.isUserEvent('select.home') ||
+    !selection.main.empty ||
+    selection.ranges.length > 1
+  )
+    return transaction;
   const { head } = selection.main;
   const line = state.doc.lineAt(head);
   const before = state.selection.main.head;
   const { lead, textFrom } = lookOf(state, line);
   const isWithin = before >= line.from && before <= textFrom && !transaction.isUserEvent('select.pointer');
-  return lead.length === 0 || head >= textFrom || isWithin ? transaction : [transaction, { selection: EditorSelection.cursor(textFrom), sequential: true }];
+  return lead.length === 0 || head >= textFrom || isWithin
+    ? transaction
+    : [transaction, { selection: EditorSelection.cursor(textFrom), sequential: true }];
 });
 
 const PARSING_MS_MAX = 500;
@@ -181,7 +231,8 @@ const KEYS_OF_LINES: ReadonlySet<string> = new Set(['Enter', 'Backspace', 'Delet
 const readFirst = Prec.highest(
   EditorView.domEventHandlers({
     keydown({ key, isComposing }, view) {
-      if (!isComposing && KEYS_OF_LINES.has(key)) forceParsing(view, view.state.doc.lineAt(view.state.selection.main.head).to, PARSING_MS_MAX);
+      if (!isComposing && KEYS_OF_LINES.has(key))
+        forceParsing(view, view.state.doc.lineAt(view.state.selection.main.head).to, PARSING_MS_MAX);
     },
   }),
 );
@@ -221,7 +272,12 @@ export function lineAcross(state: EditorState, from: number, to: number, text: s
   if (!isThird || state.doc.line(line.number - 1).text.trim() === '') return null;
   const { block } = lookOf(state, line);
   if (block === 'code' || block === 'markup') return null;
-  return { changes: { from: line.from, to, insert: '\n---' }, selection: { anchor: line.from + 4 }, userEvent: 'input.type', scrollIntoView: true };
+  return {
+    changes: { from: line.from, to, insert: '\n---' },
+    selection: { anchor: line.from + 4 },
+    userEvent: 'input.type',
+    scrollIntoView: true,
+  };
 }
 
 const dashes = EditorView.inputHandler.of((view, from, to, text) => {

@@ -52,23 +52,28 @@ export function notePage({ onFormats, onFollow, picture, attach, tell, ...parts 
   ];
 }
 
-const marks = (picture: PageParts['picture']): Extension => ViewPlugin.fromClass(
-  class {
-    decorations: DecorationSet;
+const marks = (picture: PageParts['picture']): Extension =>
+  ViewPlugin.fromClass(
+    class {
+      decorations: DecorationSet;
 
-    constructor(view: EditorView) {
-      this.decorations = decorationsOf(view, picture);
-    }
-
-    update(update: ViewUpdate): void {
-      const isOther = update.docChanged || update.viewportChanged || update.selectionSet || update.focusChanged;
-      if (isOther || update.startState.readOnly !== update.state.readOnly || syntaxTree(update.startState) !== syntaxTree(update.state)) {
-        this.decorations = decorationsOf(update.view, picture);
+      constructor(view: EditorView) {
+        this.decorations = decorationsOf(view, picture);
       }
-    }
-  },
-  { decorations: (plugin) => plugin.decorations },
-);
+
+      update(update: ViewUpdate): void {
+        const isOther = update.docChanged || update.viewportChanged || update.selectionSet || update.focusChanged;
+        if (
+          isOther ||
+          update.startState.readOnly !== update.state.readOnly ||
+          syntaxTree(update.startState) !== syntaxTree(update.state)
+        ) {
+          this.decorations = decorationsOf(update.view, picture);
+        }
+      }
+    },
+    { decorations: (plugin) => plugin.decorations },
+  );
 
 function decorationsOf({ state, viewport, hasFocus }: EditorView, picture: PageParts['picture']): DecorationSet {
   return pageDecorations({ state, from: viewport.from, to: viewport.to, hasFocus, picture });
@@ -86,7 +91,11 @@ function openLink(onFollow: PageParts['onFollow']): Command {
 /** A click ticks a box and opens a link, unless somebody writes in that link. */
 function following(onFollow: PageParts['onFollow']): Extension {
   const linkUnder = (event: MouseEvent, view: EditorView): FoundLink | null => {
-    const isLink = event.button === 0 && !event.shiftKey && event.target instanceof Element && event.target.closest('.note-link-closed') !== null;
+    const isLink =
+      event.button === 0 &&
+      !event.shiftKey &&
+      event.target instanceof Element &&
+      event.target.closest('.note-link-closed') !== null;
     if (!isLink) return null;
     const at = view.posAtDOM(event.target);
     const link = linkAt(view.state, at);

@@ -17,6 +17,12 @@ export function onPaper(text: string, picture: DrawParts['picture']): readonly (
 
 export function picturesIn(text: string): readonly WrittenTarget[] {
   const inside = (pieces: readonly (Piece | string)[]): readonly WrittenTarget[] =>
-    pieces.flatMap((piece) => (typeof piece === 'string' ? [] : piece.tag === 'img' && piece.target !== undefined ? [piece.target] : inside(piece.in)));
+    pieces.flatMap((piece) =>
+      typeof piece === 'string'
+        ? []
+        : piece.tag === 'img' && piece.target !== undefined
+          ? [piece.target]
+          : inside(piece.in),
+    );
   return inside(piecesOf(text));
 }

@@ -30,7 +30,9 @@ function shifted(text: string, signs: ReadonlyMap<string, string> | undefined, m
 
 /** MathML in one line. */
 export function formulaText({ name, children }: Marked): string {
-  const parts = children.map((child) => (typeof child === 'string' ? child.replaceAll(/\s+/g, ' ').trim() : formulaText(child))).filter((part) => part !== '');
+  const parts = children
+    .map((child) => (typeof child === 'string' ? child.replaceAll(/\s+/g, ' ').trim() : formulaText(child)))
+    .filter((part) => part !== '');
   const [first = '', second = '', third = ''] = parts;
   switch (name) {
     case 'mfrac':

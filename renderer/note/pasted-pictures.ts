@@ -61,12 +61,16 @@ export class PictureShelf {
   }
 
   /** The text without its marks, and where each picture belongs. */
-  place(marked: string): { readonly markdown: string; readonly pictures: readonly (PastedPicture & { readonly at: number })[] } {
+  place(marked: string): {
+    readonly markdown: string;
+    readonly pictures: readonly (PastedPicture & { readonly at: number })[];
+  } {
     const pictures: (PastedPicture & { readonly at: number })[] = [];
     let markdown = marked;
     for (let found = PLACE.exec(markdown); found !== null; found = PLACE.exec(markdown)) {
       const picture = this.#found[Number(found[1])];
-      if (picture !== undefined && (this.#isRtfWhole || !this.#ofRtf.includes(picture))) pictures.push({ ...picture, at: found.index });
+      if (picture !== undefined && (this.#isRtfWhole || !this.#ofRtf.includes(picture)))
+        pictures.push({ ...picture, at: found.index });
       markdown = markdown.slice(0, found.index) + markdown.slice(found.index + found[0].length);
     }
     return { markdown, pictures };
@@ -78,9 +82,12 @@ export class PictureShelf {
 }
 
 function pictureIn(url: string): PastedPicture | undefined {
-  const [, type = '', base64 = ''] = /^data:(image\/(?:png|jpeg|gif|webp|avif|bmp));base64,([\w+/=\s]+)$/i.exec(url) ?? [];
+  const [, type = '', base64 = ''] =
+    /^data:(image\/(?:png|jpeg|gif|webp|avif|bmp));base64,([\w+/=\s]+)$/i.exec(url) ?? [];
   try {
-    return base64 === '' ? undefined : { type: type.toLowerCase(), bytes: Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0)) };
+    return base64 === ''
+      ? undefined
+      : { type: type.toLowerCase(), bytes: Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0)) };
   } catch {
     return undefined;
   }
@@ -92,6 +99,11 @@ const RTF_PICTURE = /\\(png|jpeg)blip(?:\\[a-z]+-?\d* ?|\{[^{}]*\}|[\r\n])*([\da
 function picturesInRtf(rtf: string): readonly PastedPicture[] {
   return [...rtf.matchAll(RTF_PICTURE)].map(([, kind = '', digits = '']) => {
     const hex = digits.replaceAll(/\s+/g, '');
-    return { type: `image/${kind.toLowerCase()}`, bytes: Uint8Array.from({ length: hex.length >> 1 }, (_, at) => Number.parseInt(hex.slice(2 * at, 2 * at + 2), 16)) };
+    return {
+      type: `image/${kind.toLowerCase()}`,
+      bytes: Uint8Array.from({ length: hex.length >> 1 }, (_, at) =>
+        Number.parseInt(hex.slice(2 * at, 2 * at + 2), 16),
+      ),
+    };
   });
 }

@@ -14,50 +14,67 @@ const PICTURES = /data:image\/[\w.+-]+;base64,[\w+/=]+/g;
 const OWN = 'text/markdown';
 
 /** @param tell Says what became of pictures that are not in the note. */
-export const pasting = (attach: Attach, tell: (words: string) => void): Extension => EditorView.domEventHandlers({
-  copy(event, { state }) {
-    const text = state.selection.ranges.map(({ from, to }) => state.sliceDoc(from, to)).join('\n');
-    if (text === '' || event.clipboardData === null) return false;
-    const page = document.createElement('div');
-    page.append(...onPaper(text, () => null));
-    event.clipboardData.setData('text/plain', text);
-    event.clipboardData.setData(OWN, text);
-    event.clipboardData.setData('text/html', page.innerHTML);
-    event.preventDefault();
-    return true;
-  },
-  paste(event, view) {
-    const { state } = view;
-    const data = event.clipboardData;
-    const html = data?.getData('text/html') ?? '';
-    const line = state.doc.lineAt(state.selection.main.from);
-    const isCode = lookOf(state, line).block === 'code';
-    // Editors of source put coloured words on the clipboard: those are text.
-    const isText = ['vscode-editor-data', OWN].some((type) => data?.types.includes(type) === true);
-    if (state.readOnly || isCode || html === '' || isText || html.replaceAll(PICTURES, '').length > HTML_CHARS_MAX) return false;
-    const pasted = fromHtml(html, data?.getData('text/rtf'));
-    if (pasted === null) return false;
-    event.preventDefault();
-    const { from, to } = state.selection.main;
-    const last = state.doc.lineAt(to);
-    const next = last.number < state.doc.lines ? state.doc.line(last.number + 1).text : '';
-    const [text, behind] = fitted(pasted.markdown, { before: state.sliceDoc(line.from, from), behind: state.sliceDoc(to, last.to), next });
-    view.dispatch({ changes: { from, to, insert: text + behind }, selection: { anchor: from + text.length }, userEvent: 'input.paste', scrollIntoView: true });
-    const start = from + text.length - pasted.markdown.length;
-    // Named as any picture that brings no name.
-    for (const { at, type, bytes } of pasted.pictures) void putFile(view, new File([bytes], `image.${type.slice('image/'.length)}`, { type }), start + at, attach);
-    const words = absentWords(pasted);
-    if (words !== '') tell(words);
-    return true;
-  },
-});
+export const pasting = (attach: Attach, tell: (words: string) => void): Extension =>
+  EditorView.domEventHandlers({
+    copy(event, { state }) {
+      const text = state.selection.ranges.map(({ from, to }) => state.sliceDoc(from, to)).join('\n');
+      if (text === '' || event.clipboardData === null) return false;
+      const page = document.createElement('div');
+      page.append(...onPaper(text, () => null));
+      event.clipboardData.setData('text/plain', text);
+      event.clipboardData.setData(OWN, text);
+      event.clipboardData.setData('text/html', page.innerHTML);
+      event.preventDefault();
+      return true;
+    },
+    paste(event, view) {
+      const { state } = view;
+      const data = event.clipboardData;
+      const html = data?.getData('text/html') ?? '';
+      const line = state.doc.lineAt(state.selection.main.from);
+      const isCode = lookOf(state, line).block === 'code';
+      // Editors of source put coloured words on the clipboard: those are text.
+      const isText = ['vscode-editor-data', OWN].some((type) => data?.types.includes(type) === true);
+      if (state.readOnly || isCode || html === '' || isText || html.replaceAll(PICTURES, '').length > HTML_CHARS_MAX)
+        return false;
+      const pasted = fromHtml(html, data?.getData('text/rtf'));
+      if (pasted === null) return false;
+      event.preventDefault();
+      const { from, to } = state.selection.main;
+      const last = state.doc.lineAt(to);
+      const next = last.number < state.doc.lines ? state.doc.line(last.number + 1).text : '';
+      const [text, behind] = fitted(pasted.markdown, {
+        before: state.sliceDoc(line.from, from),
+        behind: state.sliceDoc(to, last.to),
+        next,
+      });
+      view.dispatch({
+        changes: { from, to, insert: text + behind },
+        selection: { anchor: from + text.length },
+        userEvent: 'input.paste',
+        scrollIntoView: true,
+      });
+      const start = from + text.length - pasted.markdown.length;
+      // Named as any picture that brings no name.
+      for (const { at, type, bytes } of pasted.pictures)
+        void putFile(view, new File([bytes], `image.${type.slice('image/'.length)}`, { type }), start + at, attach);
+      const words = absentWords(pasted);
+      if (words !== '') tell(words);
+      return true;
+    },
+  });
 
 /** Of pictures that did not come along with their text; empty when all did. */
 export function absentWords({ linked, missing }: Pick<Pasted, 'linked' | 'missing'>): string {
   const count = (number: number): string => (number === 1 ? 'One picture' : `${number.toLocaleString()} pictures`);
-  const links = linked === 0 ? '' : `${count(linked)} ${linked === 1 ? 'stays on its web page, with a link' : 'stay on their web page, with links'} in the note.`;
+  const links =
+    linked === 0
+      ? ''
+      : `${count(linked)} ${linked === 1 ? 'stays on its web page, with a link' : 'stay on their web page, with links'} in the note.`;
   const lost = missing === 0 ? '' : `${count(missing)} did not come along with the text.`;
-  return links === '' && lost === '' ? '' : `${[links, lost].filter((one) => one !== '').join(' ')} To keep ${linked + missing === 1 ? 'it' : 'one'} here, copy the picture by itself.`;
+  return links === '' && lost === ''
+    ? ''
+    : `${[links, lost].filter((one) => one !== '').join(' ')} To keep ${linked + missing === 1 ? 'it' : 'one'} here, copy the picture by itself.`;
 }
 
 interface Around {

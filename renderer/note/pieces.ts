@@ -10,7 +10,32 @@ import { frontMatterEnd, MARKDOWN_EXTENSIONS } from './markdown.ts';
 import { cellAt, readTable, type Align } from './table-text.ts';
 import type { WrittenTarget } from './targets.ts';
 
-export type Tag = 'h1' | 'h2' | 'h3' | 'h4' | 'h5' | 'h6' | 'p' | 'ul' | 'ol' | 'li' | 'blockquote' | 'pre' | 'hr' | 'table' | 'tr' | 'th' | 'td' | 'em' | 'strong' | 'del' | 'ins' | 'code' | 'a' | 'img' | 'br';
+export type Tag =
+  | 'h1'
+  | 'h2'
+  | 'h3'
+  | 'h4'
+  | 'h5'
+  | 'h6'
+  | 'p'
+  | 'ul'
+  | 'ol'
+  | 'li'
+  | 'blockquote'
+  | 'pre'
+  | 'hr'
+  | 'table'
+  | 'tr'
+  | 'th'
+  | 'td'
+  | 'em'
+  | 'strong'
+  | 'del'
+  | 'ins'
+  | 'code'
+  | 'a'
+  | 'img'
+  | 'br';
 
 export interface Piece {
   readonly tag: Tag;
@@ -26,12 +51,38 @@ export interface Piece {
   readonly change?: 'gone' | 'new';
 }
 
-const BLOCKS = ['IndentedCode', 'FencedCode', 'Blockquote', 'HorizontalRule', 'BulletList', 'OrderedList', 'ATXHeading', 'HTMLBlock', 'SetextHeading', 'LinkReference', 'Table', 'TaskList'];
+const BLOCKS = [
+  'IndentedCode',
+  'FencedCode',
+  'Blockquote',
+  'HorizontalRule',
+  'BulletList',
+  'OrderedList',
+  'ATXHeading',
+  'HTMLBlock',
+  'SetextHeading',
+  'LinkReference',
+  'Table',
+  'TaskList',
+];
 const whole = parser.configure(MARKDOWN_EXTENSIONS);
 const spans = whole.configure({ remove: BLOCKS });
 
-const TAGS: Readonly<Record<string, Tag>> = { Emphasis: 'em', StrongEmphasis: 'strong', Strikethrough: 'del', InlineCode: 'code' };
-const MARKS = new Set(['EmphasisMark', 'StrikethroughMark', 'CodeMark', 'HeaderMark', 'QuoteMark', 'ListMark', 'TaskMarker']);
+const TAGS: Readonly<Record<string, Tag>> = {
+  Emphasis: 'em',
+  StrongEmphasis: 'strong',
+  Strikethrough: 'del',
+  InlineCode: 'code',
+};
+const MARKS = new Set([
+  'EmphasisMark',
+  'StrikethroughMark',
+  'CodeMark',
+  'HeaderMark',
+  'QuoteMark',
+  'ListMark',
+  'TaskMarker',
+]);
 
 /** All of a note. */
 export function piecesOf(text: string): readonly Piece[] {
@@ -70,7 +121,8 @@ class Reader {
   #block(node: SyntaxNode): Piece | undefined {
     const { name } = node;
     const level = /^(?:ATX|Setext)Heading([1-6])$/.exec(name)?.[1];
-    if (level !== undefined) return { tag: `h${Number(level) as 1 | 2 | 3 | 4 | 5 | 6}`, in: trimmed(this.inside(node, node.from, node.to)) };
+    if (level !== undefined)
+      return { tag: `h${Number(level) as 1 | 2 | 3 | 4 | 5 | 6}`, in: trimmed(this.inside(node, node.from, node.to)) };
     if (MARKS.has(name)) return undefined;
     switch (name) {
       case 'Paragraph':
@@ -82,7 +134,15 @@ class Reader {
         return this.#list(node);
       case 'FencedCode':
       case 'CodeBlock':
-        return { tag: 'pre', in: [node.getChildren('CodeText').map(({ from, to }) => this.#text.slice(from, to)).join('')] };
+        return {
+          tag: 'pre',
+          in: [
+            node
+              .getChildren('CodeText')
+              .map(({ from, to }) => this.#text.slice(from, to))
+              .join(''),
+          ],
+        };
       case 'HorizontalRule':
         return { tag: 'hr', in: [] };
       case 'Table':
@@ -93,7 +153,9 @@ class Reader {
   }
 
   #list(node: SyntaxNode): Piece {
-    const items = childrenOf(node).filter(({ name }) => name === 'ListItem').map((item) => this.#item(item));
+    const items = childrenOf(node)
+      .filter(({ name }) => name === 'ListItem')
+      .map((item) => this.#item(item));
     if (node.name === 'BulletList') return { tag: 'ul', in: items };
     return { tag: 'ol', in: items, start: Number.parseInt(this.#text.slice(node.from, node.from + 9), 10) };
   }
@@ -104,9 +166,18 @@ class Reader {
     const [first, ...others] = parts;
     const mark = first?.name === 'Task' ? first.getChild('TaskMarker') : null;
     const isWords = first?.name === 'Task' || first?.name === 'Paragraph';
-    const words = first === undefined ? [] : isWords ? trimmed(this.inside(first, first.from, first.to)) : [this.#block(first) ?? ''];
+    const words =
+      first === undefined
+        ? []
+        : isWords
+          ? trimmed(this.inside(first, first.from, first.to))
+          : [this.#block(first) ?? ''];
     const rest = others.flatMap((node) => this.#block(node) ?? []);
-    return { tag: 'li', in: [...words, ...rest], ...(mark !== null && { isDone: /x/i.test(this.#text.slice(mark.from, mark.to)) }) };
+    return {
+      tag: 'li',
+      in: [...words, ...rest],
+      ...(mark !== null && { isDone: /x/i.test(this.#text.slice(mark.from, mark.to)) }),
+    };
   }
 
   #table(node: SyntaxNode): Piece {
@@ -115,7 +186,11 @@ class Reader {
     if (table === null) return { tag: 'pre', in: [text] };
     const row = (at: number): Piece => ({
       tag: 'tr',
-      in: table.aligns.map((align, column) => ({ tag: at === 0 ? 'th' : 'td', align, in: wordsOf(cellAt(table, at, column)) })),
+      in: table.aligns.map((align, column) => ({
+        tag: at === 0 ? 'th' : 'td',
+        align,
+        in: wordsOf(cellAt(table, at, column)),
+      })),
     });
     return { tag: 'table', in: table.rows.map((_, at) => row(at)) };
   }

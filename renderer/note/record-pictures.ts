@@ -11,20 +11,32 @@ import { destinationOf } from './targets.ts';
 const FILE = /\.\w{1,8}(?:#.*)?$/;
 
 export function namesInRecord(text: string, record: KeyName): readonly KeyName[] {
-  return fieldsWithLinks(text).flatMap((field) => linksIn(field.text)).flatMap(({ target }) => namesAt(target, record));
+  return fieldsWithLinks(text)
+    .flatMap((field) => linksIn(field.text))
+    .flatMap(({ target }) => namesAt(target, record));
 }
 
 /** Other fields stay to the byte. @param record Its name when its links were written. */
 export function recordMoved(text: string, record: KeyName, renamed: Renamed): string {
   return fieldsWithLinks(text).reduce((now, field) => {
-    const words = withTargets(field.text, (link) => (isLink(link, record, renamed) ? addressAfter(link.target, record, renamed) : link.target));
+    const words = withTargets(field.text, (link) =>
+      isLink(link, record, renamed) ? addressAfter(link.target, record, renamed) : link.target,
+    );
     return words === field.text ? now : setField(now, field.name, JSON.stringify(words));
   }, text);
 }
 
 /** Fields hold other words in brackets, too, such as `M4 [steel](20mm)`. */
-function isLink({ isPicture, target }: Pick<FieldLink, 'isPicture' | 'target'>, record: KeyName, { files = [] }: Renamed): boolean {
-  return isPicture || FILE.test(target) || namesAt(target, record).some((name) => files.some(({ from }) => isSameKey(name, from)));
+function isLink(
+  { isPicture, target }: Pick<FieldLink, 'isPicture' | 'target'>,
+  record: KeyName,
+  { files = [] }: Renamed,
+): boolean {
+  return (
+    isPicture ||
+    FILE.test(target) ||
+    namesAt(target, record).some((name) => files.some(({ from }) => isSameKey(name, from)))
+  );
 }
 
 function namesAt(target: string, record: KeyName): readonly KeyName[] {

@@ -38,7 +38,14 @@ export function relinked(text: string, note: KeyName, renamed: Renamed): readonl
       const isWritable = link.kind === 'address' || !/[[\]|\n]/.test(written.target);
       const words = node.getChild('NoteLinkWords');
       if (isWritable) splices.push({ from: target.from, to: target.to, insert: written.target });
-      else splices.push({ from: node.from, to: node.to, insert: (node.name === 'NotePicture' ? '!' : '') + linkTo(written.name, next, words === null ? '' : text.slice(words.from, words.to)) });
+      else
+        splices.push({
+          from: node.from,
+          to: node.to,
+          insert:
+            (node.name === 'NotePicture' ? '!' : '') +
+            linkTo(written.name, next, words === null ? '' : text.slice(words.from, words.to)),
+        });
     },
   });
   return splices.filter(({ from, to, insert }) => text.slice(from, to) !== insert);
@@ -79,7 +86,11 @@ export function addressAfter(target: string, record: KeyName, renamed: Renamed):
 }
 
 /** How the link has to be written now; `undefined`: as it is. */
-function leadsTo(link: WrittenTarget, { note, next }: { readonly note: KeyName; readonly next: KeyName }, renamed: Renamed): { readonly target: string; readonly name: KeyName } | undefined {
+function leadsTo(
+  link: WrittenTarget,
+  { note, next }: { readonly note: KeyName; readonly next: KeyName },
+  renamed: Renamed,
+): { readonly target: string; readonly name: KeyName } | undefined {
   const destination = destinationOf(link, note);
   if (destination?.to !== 'note') return undefined;
   const [first] = destination.names;
@@ -102,7 +113,10 @@ interface Moved {
 }
 
 /** What the link leads to, if it has another name now. */
-function movedOf(names: readonly [KeyName, ...KeyName[]], { from, to, hasTwin, files = [] }: Renamed): Moved | undefined {
+function movedOf(
+  names: readonly [KeyName, ...KeyName[]],
+  { from, to, hasTwin, files = [] }: Renamed,
+): Moved | undefined {
   const file = files.find((one) => names.some((name) => isSameKey(name, one.from)));
   if (file !== undefined) return { ...file, isFile: true };
   const isFound = hasTwin ? isSameKey(names[0], from) : names.some((name) => isSameKey(name, from));

@@ -7,7 +7,18 @@ import { LineBeside } from './line-beside.ts';
 import { inkOf } from '../components/hue.ts';
 import { wordsOf } from './pieces.ts';
 import { theirsWithin, type DrawnMark } from './their-marks.ts';
-import { addColumn, addRow, cellAt, toRead, removeColumn, removeRow, rowAfter, setCell, withCells, type Table } from './table-text.ts';
+import {
+  addColumn,
+  addRow,
+  cellAt,
+  toRead,
+  removeColumn,
+  removeRow,
+  rowAfter,
+  setCell,
+  withCells,
+  type Table,
+} from './table-text.ts';
 
 interface Place {
   readonly row: number;
@@ -42,8 +53,18 @@ export class TableDom {
     this.#table = table;
     const scroller = element('div', 'note-scroll');
     scroller.append(this.#grid);
-    this.#above = new LineBeside(view, 'above', (words) => this.#writeBeside(-1, words), () => this.#goTo(this.#at));
-    this.#below = new LineBeside(view, 'below', (words) => this.#writeBeside(1, words), () => this.#goTo(this.#at));
+    this.#above = new LineBeside(
+      view,
+      'above',
+      (words) => this.#writeBeside(-1, words),
+      () => this.#goTo(this.#at),
+    );
+    this.#below = new LineBeside(
+      view,
+      'below',
+      (words) => this.#writeBeside(1, words),
+      () => this.#goTo(this.#at),
+    );
     this.root.append(this.#above.field, scroller, this.#bar(), this.#below.field);
     this.#grid.addEventListener('keydown', (event) => this.#onKey(event));
     this.#grid.addEventListener('beforeinput', (event) => this.#onBeforeInput(event));
@@ -56,7 +77,8 @@ export class TableDom {
 
   /** Draws what differs; the field that is written in stays, with its cursor. */
   show(table: Table, isReadOnly: boolean): void {
-    const isSameSize = this.#grid.rows.length === table.rows.length && this.#grid.rows[0]?.cells.length === table.aligns.length;
+    const isSameSize =
+      this.#grid.rows.length === table.rows.length && this.#grid.rows[0]?.cells.length === table.aligns.length;
     const before = this.#table;
     this.#table = table;
     this.#isReadOnly = isReadOnly;
@@ -103,7 +125,10 @@ export class TableDom {
 
   /** The cell in which an offset of the table's text is. */
   placeAt(offset: number): Place {
-    const row = Math.max(0, this.#table.rows.findIndex(({ to }) => offset <= to));
+    const row = Math.max(
+      0,
+      this.#table.rows.findIndex(({ to }) => offset <= to),
+    );
     const column = this.#table.rows[row]?.parts.findIndex(({ to }) => offset <= to) ?? 0;
     return { row, column: Math.max(0, column) };
   }
@@ -138,15 +163,17 @@ export class TableDom {
 
   #row(row: number): HTMLElement {
     const line = element('tr', '');
-    line.append(...this.#table.aligns.map(() => {
-      const cell = element(row === 0 ? 'th' : 'td', '');
-      const field = element('textarea', '');
-      field.rows = 1;
-      const frame = element('div', 'note-cell');
-      frame.append(element('div', 'note-words'), field);
-      cell.append(frame);
-      return cell;
-    }));
+    line.append(
+      ...this.#table.aligns.map(() => {
+        const cell = element(row === 0 ? 'th' : 'td', '');
+        const field = element('textarea', '');
+        field.rows = 1;
+        const frame = element('div', 'note-cell');
+        frame.append(element('div', 'note-words'), field);
+        cell.append(frame);
+        return cell;
+      }),
+    );
     return line;
   }
 
@@ -193,7 +220,9 @@ export class TableDom {
     const { text } = this.#table;
     const start = this.#view.posAtDOM(this.root);
     if (splices.length === 0 || !this.#isRead) return false;
-    const changes = splices.map((splice) => trimmed(text, splice)).map(({ from, to, insert }) => ({ from: start + from, to: start + to, insert }));
+    const changes = splices
+      .map((splice) => trimmed(text, splice))
+      .map(({ from, to, insert }) => ({ from: start + from, to: start + to, insert }));
     this.#view.dispatch({ changes, userEvent });
     return true;
   }
@@ -228,7 +257,9 @@ export class TableDom {
     if (!(field instanceof HTMLTextAreaElement) || event.isComposing) return;
     const isCommand = event.ctrlKey || event.metaKey;
     const isTurn = isCommand && !event.altKey && ['z', 'y'].includes(event.key.toLowerCase());
-    const isDone = isTurn ? runScopeHandlers(this.#view, event, 'editor') : !isCommand && !event.altKey && this.#move(event, field);
+    const isDone = isTurn
+      ? runScopeHandlers(this.#view, event, 'editor')
+      : !isCommand && !event.altKey && this.#move(event, field);
     if (isDone) {
       event.preventDefault();
       event.stopPropagation();
@@ -314,7 +345,12 @@ export class TableDom {
     const start = this.#view.posAtDOM(this.root);
     const from = by === 1 ? start + this.#table.text.length : start;
     const insert = by === 1 ? `\n\n${words}` : `${words}\n\n`;
-    this.#view.dispatch({ changes: { from, insert }, selection: { anchor: from + words.length + (by === 1 ? 2 : 0) }, userEvent: 'input.table', scrollIntoView: true });
+    this.#view.dispatch({
+      changes: { from, insert },
+      selection: { anchor: from + words.length + (by === 1 ? 2 : 0) },
+      userEvent: 'input.table',
+      scrollIntoView: true,
+    });
     this.#view.focus();
   }
 
@@ -326,7 +362,10 @@ export class TableDom {
     event.preventDefault();
     const { row, column } = this.#at;
     const { text } = this.#table;
-    this.#edit([{ from: 0, to: text.length, insert: withCells(this.#table, row, column, readBlock(pasted)) }], 'input.paste');
+    this.#edit(
+      [{ from: 0, to: text.length, insert: withCells(this.#table, row, column, readBlock(pasted)) }],
+      'input.paste',
+    );
     this.#goTo({ row, column });
   }
 
@@ -366,7 +405,9 @@ function fieldIn(cell: Element | null | undefined): HTMLTextAreaElement | null {
 function placeOf(target: EventTarget | null): Place | undefined {
   const cell = target instanceof Element ? target.closest('td, th') : null;
   const row = cell?.parentElement;
-  return cell instanceof HTMLTableCellElement && row instanceof HTMLTableRowElement ? { row: row.rowIndex, column: cell.cellIndex } : undefined;
+  return cell instanceof HTMLTableCellElement && row instanceof HTMLTableRowElement
+    ? { row: row.rowIndex, column: cell.cellIndex }
+    : undefined;
 }
 
 function element<Name extends keyof HTMLElementTagNameMap>(name: Name, className: string): HTMLElementTagNameMap[Name] {

@@ -44,7 +44,8 @@ export function readTable(text: string): Table | null {
   const [head, ruler, ...body] = lines;
   if (head === undefined || ruler === undefined || ruler.parts.length !== head.parts.length) return null;
   const rules = ruler.parts.map((part) => text.slice(part.from, part.to));
-  const isShown = rules.every((rule) => RULE.test(rule)) && body.every(({ parts }) => parts.length <= head.parts.length);
+  const isShown =
+    rules.every((rule) => RULE.test(rule)) && body.every(({ parts }) => parts.length <= head.parts.length);
   return isShown ? { text, rows: [head, ...body], ruler, aligns: rules.map(alignOf) } : null;
 }
 
@@ -54,7 +55,10 @@ function rowOf(line: string, from: number): Row {
   const isOpened = /^\s*\|/.test(line);
   const isClosed = bars.length > (isOpened ? 1 : 0) && line.slice((bars.at(-1) ?? 0) + 1).trim() === '';
   const starts = isOpened ? bars : [-1, ...bars];
-  const parts = (isClosed ? starts.slice(0, -1) : starts).map((bar, index) => ({ from: from + bar + 1, to: from + (starts[index + 1] ?? line.length) }));
+  const parts = (isClosed ? starts.slice(0, -1) : starts).map((bar, index) => ({
+    from: from + bar + 1,
+    to: from + (starts[index + 1] ?? line.length),
+  }));
   return { from, to: from + line.length, parts, isOpened, isClosed };
 }
 
@@ -70,20 +74,25 @@ export function cellAt({ text, rows }: Table, row: number, column: number): stri
 }
 
 export function toRead(written: string): string {
-  return written.replaceAll(/<br\s*\/?>/gi, '\n').replaceAll(/((?:\\\\)*)\\\|/g, (_, pairs: string) => `${pairs.slice(pairs.length / 2)}|`);
+  return written
+    .replaceAll(/<br\s*\/?>/gi, '\n')
+    .replaceAll(/((?:\\\\)*)\\\|/g, (_, pairs: string) => `${pairs.slice(pairs.length / 2)}|`);
 }
 
 /** Where a row is after an edit of others: the nearest with the same cells; `undefined`: it is gone. */
 export function rowAfter(before: Table, after: Table, row: number): number | undefined {
   if (row === 0) return 0;
-  const cells = (table: Table, at: number): string => JSON.stringify(table.aligns.map((_, column) => cellAt(table, at, column)));
+  const cells = (table: Table, at: number): string =>
+    JSON.stringify(table.aligns.map((_, column) => cellAt(table, at, column)));
   const wanted = cells(before, row);
   const places = after.rows.map((_, at) => at).filter((at) => at > 0 && cells(after, at) === wanted);
   return places.toSorted((a, b) => Math.abs(a - row) - Math.abs(b - row))[0];
 }
 
 export function toWritten(read: string): string {
-  return read.replaceAll(/(\\*)\|/g, (_, backslashes: string) => `${backslashes}${backslashes}\\|`).replaceAll(/\r\n?|\n/g, '<br>');
+  return read
+    .replaceAll(/(\\*)\|/g, (_, backslashes: string) => `${backslashes}${backslashes}\\|`)
+    .replaceAll(/\r\n?|\n/g, '<br>');
 }
 
 export function setCell(table: Table, row: number, column: number, read: string): readonly Splice[] {
@@ -103,7 +112,8 @@ export function setCell(table: Table, row: number, column: number, read: string)
   // Words that begin a line could be read as the mark of a list, and no words at all as no cell.
   const opening = column === 0 && !line.isOpened ? '|' : '';
   const closing = isLast && written === '' ? ' |' : '';
-  const next = opening + (before + written).padEnd(isLast ? 0 : Math.max(width, before.length + written.length + 1)) + closing;
+  const next =
+    opening + (before + written).padEnd(isLast ? 0 : Math.max(width, before.length + written.length + 1)) + closing;
   return next === old ? [] : [{ from: part.from, to: part.to, insert: next }];
 }
 
@@ -128,7 +138,9 @@ export function addColumn({ rows, ruler }: Table, column: number, count = 1): re
     if (row === undefined || part === undefined) return [];
     const cell = row === ruler ? ' --- ' : '  ';
     const isOpen = column === row.parts.length - 1 && !row.isClosed;
-    return [{ from: part.to, to: part.to, insert: `${isOpen ? ' ' : ''}${`|${cell}`.repeat(count)}${isOpen ? '|' : ''}` }];
+    return [
+      { from: part.to, to: part.to, insert: `${isOpen ? ' ' : ''}${`|${cell}`.repeat(count)}${isOpen ? '|' : ''}` },
+    ];
   });
 }
 
@@ -154,7 +166,8 @@ export function removeColumn({ text, rows, ruler }: Table, column: number): read
 /** A table to fill in, or with cells that came from elsewhere. */
 export function newTable(rows: readonly (readonly string[])[]): string {
   const columns = Math.max(1, ...rows.map(({ length }) => length));
-  const line = (cells: readonly string[]): string => `| ${Array.from({ length: columns }, (_, at) => toWritten(cells[at] ?? '').trim()).join(' | ')} |`;
+  const line = (cells: readonly string[]): string =>
+    `| ${Array.from({ length: columns }, (_, at) => toWritten(cells[at] ?? '').trim()).join(' | ')} |`;
   const [head = [], ...body] = rows;
   return [line(head), line(Array.from({ length: columns }, () => '---')), ...body.map(line)].join('\n');
 }
@@ -163,7 +176,8 @@ export function newTable(rows: readonly (readonly string[])[]): string {
 export function withCells(table: Table, row: number, column: number, cells: readonly (readonly string[])[]): string {
   const width = column + Math.max(...cells.map(({ length }) => length));
   let now = table;
-  const edit = (splices: readonly Splice[]): void => void (now = readTable(apply(now.text, changesOf(now.text, splices))) ?? now);
+  const edit = (splices: readonly Splice[]): void =>
+    void (now = readTable(apply(now.text, changesOf(now.text, splices))) ?? now);
   if (now.aligns.length < width) edit(addColumn(now, now.aligns.length - 1, width - now.aligns.length));
   for (const [down, line] of cells.entries()) {
     if (row + down >= now.rows.length) edit(addRow(now, now.rows.length - 1));

@@ -1,6 +1,15 @@
 /** Tables of a page: each stands in the place of its Markdown, and the cursor goes into its cells. */
 import { ensureSyntaxTree, syntaxTree } from '@codemirror/language';
-import { EditorState, Prec, StateField, type EditorSelection, type Extension, type Line, type Range, type Transaction } from '@codemirror/state';
+import {
+  EditorState,
+  Prec,
+  StateField,
+  type EditorSelection,
+  type Extension,
+  type Line,
+  type Range,
+  type Transaction,
+} from '@codemirror/state';
 import { Decoration, EditorView, keymap, WidgetType, type Command, type DecorationSet } from '@codemirror/view';
 import type { Tree } from '@lezer/common';
 import type { DrawParts } from './draw.ts';
@@ -51,7 +60,10 @@ export function tables(parts: DrawParts): Extension {
     create: (state) => tablesIn(state, syntaxTree(state), parts),
     update(found, transaction) {
       const { startState, state } = transaction;
-      const isSame = !transaction.docChanged && syntaxTree(startState) === syntaxTree(state) && startState.readOnly === state.readOnly;
+      const isSame =
+        !transaction.docChanged &&
+        syntaxTree(startState) === syntaxTree(state) &&
+        startState.readOnly === state.readOnly;
       if (isSame) return found;
       const moved = found.map(transaction.changes);
       // A cell that is written in has to know its table at once, however busy the computer is.
@@ -64,7 +76,8 @@ export function tables(parts: DrawParts): Extension {
     provide: (from) => EditorView.decorations.from(from),
   });
   /** The table whose text has this place, its ends included. */
-  const at = (state: EditorState, place: number): Range<Decoration> | undefined => rangesOf(state.field(field), place, place)[0];
+  const at = (state: EditorState, place: number): Range<Decoration> | undefined =>
+    rangesOf(state.field(field), place, place)[0];
 
   /** Nobody writes beside the bars of a table: who comes there means its cells. */
   const intoCells = EditorView.updateListener.of(({ view, state, startState, selectionSet, focusChanged }) => {
@@ -85,7 +98,19 @@ export function tables(parts: DrawParts): Extension {
       shown.get(dom)?.showTheirs(marks.map((mark) => ({ ...mark, from: mark.from - start, to: mark.to - start })));
     }
   });
-  return [field, intoCells, theirs, belowLast(at), apartFromTables(at), Prec.high(keymap.of([{ key: 'Backspace', run: backOver(at) }, { key: 'Delete', run: forthOver(at) }]))];
+  return [
+    field,
+    intoCells,
+    theirs,
+    belowLast(at),
+    apartFromTables(at),
+    Prec.high(
+      keymap.of([
+        { key: 'Backspace', run: backOver(at) },
+        { key: 'Delete', run: forthOver(at) },
+      ]),
+    ),
+  ];
 }
 
 /** The place in the text of the cell in which somebody writes; `null`: in none. */
@@ -119,17 +144,23 @@ function showFound(view: EditorView): void {
 
 function tableLength(state: EditorState, start: number): number {
   let length = 0;
-  syntaxTree(state).iterate({ from: start, to: start + 1, enter: ({ name, from, to }) => {
-    if (name === 'Table' && from === start) length = to - from;
-    return name === 'Document';
-  } });
+  syntaxTree(state).iterate({
+    from: start,
+    to: start + 1,
+    enter: ({ name, from, to }) => {
+      if (name === 'Table' && from === start) length = to - from;
+      return name === 'Document';
+    },
+  });
   return length;
 }
 
 /** The end of what changed in tables; 0: nothing did. */
 function changedUpTo({ changes }: Transaction, tables: DecorationSet): number {
   let end = 0;
-  changes.iterChangedRanges((_from, _to, from, to) => tables.between(from, to, (_start, last) => void (end = Math.max(end, last, to))));
+  changes.iterChangedRanges((_from, _to, from, to) =>
+    tables.between(from, to, (_start, last) => void (end = Math.max(end, last, to))),
+  );
   return end;
 }
 
@@ -138,9 +169,12 @@ function tablesIn(state: EditorState, tree: Tree, parts: DrawParts): DecorationS
   tree.iterate({
     enter({ name, from, to }) {
       if (name === 'Document') return true;
-      const table = name === 'Table' && state.doc.lineAt(from).from === from ? readTable(state.sliceDoc(from, to)) : null;
+      const table =
+        name === 'Table' && state.doc.lineAt(from).from === from ? readTable(state.sliceDoc(from, to)) : null;
       if (table !== null && table.rows.length * table.aligns.length <= CELLS_MAX && state.doc.lineAt(to).to === to) {
-        found.push(Decoration.replace({ widget: new TableWidget(table, state.readOnly, parts), block: true }).range(from, to));
+        found.push(
+          Decoration.replace({ widget: new TableWidget(table, state.readOnly, parts), block: true }).range(from, to),
+        );
       }
       return false;
     },
@@ -160,7 +194,8 @@ function belowLast(at: TableAt): Extension {
     mousedown(event, view) {
       const { length } = view.state.doc;
       const last = [...view.contentDOM.querySelectorAll<HTMLElement>('.note-frame')].at(-1);
-      const isBelow = event.target === view.contentDOM && last !== undefined && event.clientY > last.getBoundingClientRect().bottom;
+      const isBelow =
+        event.target === view.contentDOM && last !== undefined && event.clientY > last.getBoundingClientRect().bottom;
       if (!isBelow || view.state.readOnly || at(view.state, length) === undefined) return false;
       event.preventDefault();
       return shown.get(last)?.writeOn(1) ?? false;
@@ -171,15 +206,23 @@ function belowLast(at: TableAt): Extension {
 /** Markdown takes words right below a table for a row of it: an empty line comes between them. */
 function apartFromTables(at: TableAt): Extension {
   return EditorState.transactionFilter.of((transaction) => {
-    if (!transaction.docChanged || !transaction.isUserEvent('input') || transaction.isUserEvent('input.table')) return transaction;
+    if (!transaction.docChanged || !transaction.isUserEvent('input') || transaction.isUserEvent('input.table'))
+      return transaction;
     const { head, empty } = transaction.startState.selection.main;
     const line = transaction.startState.doc.lineAt(head);
-    if (!empty || line.length > 0 || line.from === 0 || at(transaction.startState, line.from - 1) === undefined) return transaction;
+    if (!empty || line.length > 0 || line.from === 0 || at(transaction.startState, line.from - 1) === undefined)
+      return transaction;
     const { newDoc } = transaction;
     const written = newDoc.lineAt(line.from);
     if (written.length === 0) return transaction;
     const isTight = written.number < newDoc.lines && newDoc.line(written.number + 1).length > 0;
-    return [transaction, { changes: [{ from: line.from, insert: '\n' }, ...(isTight ? [{ from: written.to, insert: '\n' }] : [])], sequential: true }];
+    return [
+      transaction,
+      {
+        changes: [{ from: line.from, insert: '\n' }, ...(isTight ? [{ from: written.to, insert: '\n' }] : [])],
+        sequential: true,
+      },
+    ];
   });
 }
 
@@ -203,7 +246,8 @@ function forthOver(at: TableAt): Command {
   return (view) => {
     const { state } = view;
     const line = state.doc.lineAt(state.selection.main.head);
-    if (!isEmptyAt(state.selection, line.to) || line.to === state.doc.length || at(state, line.to + 1) === undefined) return false;
+    if (!isEmptyAt(state.selection, line.to) || line.to === state.doc.length || at(state, line.to + 1) === undefined)
+      return false;
     return goOver(view, line, line.to + 1);
   };
 }
@@ -212,6 +256,10 @@ function goOver(view: EditorView, line: Line, anchor: number): boolean {
   const isKept = line.length > 0 || view.state.readOnly || line.to === view.state.doc.length;
   const changes = isKept ? undefined : { from: line.from, to: line.to + 1 };
   const place = changes !== undefined && anchor > line.from ? anchor - 1 : anchor;
-  view.dispatch({ ...(changes !== undefined && { changes, userEvent: 'delete' }), selection: { anchor: place }, scrollIntoView: true });
+  view.dispatch({
+    ...(changes !== undefined && { changes, userEvent: 'delete' }),
+    selection: { anchor: place },
+    scrollIntoView: true,
+  });
   return true;
 }

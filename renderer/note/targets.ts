@@ -42,7 +42,9 @@ function toNote(path: string, bucket: string): Destination | null {
   const hash = key.lastIndexOf('#');
   // Both a sign in names and what leads to a heading.
   const keys = [key, ...(hash > 0 ? [key.slice(0, hash)] : [])];
-  const names = keys.flatMap((one) => [one, ...(/\.\w{1,8}$/.test(one) ? [] : [`${one}.md`])]).map((one) => ({ bucket: home, key: one }));
+  const names = keys
+    .flatMap((one) => [one, ...(/\.\w{1,8}$/.test(one) ? [] : [`${one}.md`])])
+    .map((one) => ({ bucket: home, key: one }));
   const [first, ...others] = names;
   return first === undefined ? null : { to: 'note', names: [first, ...others] };
 }

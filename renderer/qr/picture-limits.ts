@@ -23,7 +23,8 @@ export function pictureProblem(bytes: number, head: Uint8Array): string | undefi
   if (bytes > PICTURE_BYTES_MAX) return 'This file is too large for a picture of a QR code.';
   const size = pictureSize(head);
   if (size === undefined) return 'This is no PNG or JPEG picture.';
-  if (size.width * size.height === 0 || size.width * size.height > PIXELS_MAX) return 'This picture has too many pixels. Cut out the QR code.';
+  if (size.width * size.height === 0 || size.width * size.height > PIXELS_MAX)
+    return 'This picture has too many pixels. Cut out the QR code.';
   return undefined;
 }
 

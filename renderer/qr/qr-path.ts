@@ -15,7 +15,10 @@ const QUIET_ZONE = 4;
 export function qrPath(text: string): QrPath {
   // On a screen nothing is torn off: the lowest level of correction makes the largest modules.
   const rows = encodeQR(text, 'raw', { ecc: 'low', border: QUIET_ZONE });
-  return { size: rows.length, d: rows.flatMap((row, y) => runsOf(row).map(([x, length]) => `M${x} ${y}h${length}v1h-${length}z`)).join('') };
+  return {
+    size: rows.length,
+    d: rows.flatMap((row, y) => runsOf(row).map(([x, length]) => `M${x} ${y}h${length}v1h-${length}z`)).join(''),
+  };
 }
 
 /** Where dark modules begin in a row, and how many follow each other. */

@@ -28,7 +28,10 @@ async function pixelsOf(file: Blob): Promise<ImageData> {
   });
   try {
     const scale = Math.min(1, SIDE_MAX / Math.max(picture.width, picture.height));
-    const [width, height] = [Math.max(1, Math.round(picture.width * scale)), Math.max(1, Math.round(picture.height * scale))];
+    const [width, height] = [
+      Math.max(1, Math.round(picture.width * scale)),
+      Math.max(1, Math.round(picture.height * scale)),
+    ];
     const context = new OffscreenCanvas(width, height).getContext('2d');
     if (context === null) throw new PictureError('This window cannot read pictures.');
     // Transparent parts are paper, not ink.

@@ -50,7 +50,10 @@ export function sharesOf(owners: readonly (readonly string[])[]): ReadonlyMap<st
 }
 
 /** Fewest copies at hand first, then the largest. */
-export function groupsOf(owners: readonly (readonly string[])[], isHere: (member: string) => boolean): readonly OwnerGroup[] {
+export function groupsOf(
+  owners: readonly (readonly string[])[],
+  isHere: (member: string) => boolean,
+): readonly OwnerGroup[] {
   const groups = new Map<string, { owners: readonly string[]; partitions: number; atHand: number }>();
   for (const list of owners) {
     const name = list.join(' ');
@@ -75,12 +78,19 @@ export function coverageOf(groups: readonly OwnerGroup[]): Coverage {
 /** The state of all copies in one or two sentences. @param wanted Copies that the team's default asks for. */
 export function coverageWords({ partitions, copies, lacking }: Coverage, wanted: number | 'all'): string {
   const number = (count: number): string => count.toLocaleString();
-  const few = wanted !== 'all' && copies < wanted ? ` There are devices for ${copies} of the ${wanted} copies that are wanted.` : '';
-  const having = (atHand: number): string => (atHand === 0 ? 'no copy at hand' : `${atHand} of ${copies} copies at hand`);
-  if (lacking.every((count) => count === 0)) return `Every partition has ${copies === 1 ? 'its one copy' : `all ${copies} copies`} at hand.${few}`;
+  const few =
+    wanted !== 'all' && copies < wanted
+      ? ` There are devices for ${copies} of the ${wanted} copies that are wanted.`
+      : '';
+  const having = (atHand: number): string =>
+    atHand === 0 ? 'no copy at hand' : `${atHand} of ${copies} copies at hand`;
+  if (lacking.every((count) => count === 0))
+    return `Every partition has ${copies === 1 ? 'its one copy' : `all ${copies} copies`} at hand.${few}`;
   const alike = lacking.indexOf(partitions);
   if (alike >= 0) return `All ${number(partitions)} partitions have ${having(alike)}.${few}`;
-  const said = lacking.flatMap((count, atHand) => (count === 0 ? [] : [`${number(count)} ${count === 1 ? 'has' : 'have'} ${having(atHand)}`]));
+  const said = lacking.flatMap((count, atHand) =>
+    count === 0 ? [] : [`${number(count)} ${count === 1 ? 'has' : 'have'} ${having(atHand)}`],
+  );
   return `Of ${number(partitions)} partitions ${said.join(', ')}.${few}`;
 }
 
@@ -95,7 +105,10 @@ export interface KeeperRow {
 }
 
 /** Primaries in their order, then stand-ins that hold something. */
-export function keepersOf({ primaries, holders }: Placement, livenessOf: (member: string) => Liveness | undefined): readonly KeeperRow[] {
+export function keepersOf(
+  { primaries, holders }: Placement,
+  livenessOf: (member: string) => Liveness | undefined,
+): readonly KeeperRow[] {
   const held = new Map(holders.map((holder) => [holder.member, holder]));
   const stateOf = (member: string): CopyState => {
     const holder = held.get(member);

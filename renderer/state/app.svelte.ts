@@ -71,7 +71,9 @@ export class App {
   readonly typedAhead = new TypedAhead();
   readonly layers = new Layers();
   readonly actions = new Actions();
-  readonly moves = new Moves(this, (kind, words, undo) => notify(kind, words, undo && { label: 'Undo', onClick: undo }));
+  readonly moves = new Moves(this, (kind, words, undo) =>
+    notify(kind, words, undo && { label: 'Undo', onClick: undo }),
+  );
   readonly closedEntries = new ClosedEntries(this.moves);
   readonly #folders: FoldersWithNotes;
   readonly #phoneKey = new KeyRenewal();
@@ -80,7 +82,11 @@ export class App {
   readonly firstPage = new FirstPage();
   readonly readAhead = new ReadAhead();
   readonly recent = new RecentPages(window.localStorage);
-  readonly desktop = new Desktop(this.overlays, this.actions, () => ('bucket' in this.router.route ? this.router.route.bucket : undefined) ?? this.buckets?.[0] ?? '');
+  readonly desktop = new Desktop(
+    this.overlays,
+    this.actions,
+    () => ('bucket' in this.router.route ? this.router.route.bucket : undefined) ?? this.buckets?.[0] ?? '',
+  );
 
   link = $state<LinkState>('connecting');
   status = $state.raw<Status | null>(null);
@@ -88,7 +94,9 @@ export class App {
   #withNotes = $state.raw<readonly string[] | null>(null);
   readonly made: MadeFolders;
   /** Those with something in them, and those that somebody made; `null` before the first answer. */
-  readonly buckets = $derived.by(() => this.#withNotes && [...new Set([...this.#withNotes, ...this.made.all])].toSorted(compareNames));
+  readonly buckets = $derived.by(
+    () => this.#withNotes && [...new Set([...this.#withNotes, ...this.made.all])].toSorted(compareNames),
+  );
   /** With those in which everything is deleted: the trash has something of them. */
   allBuckets = $state.raw<readonly string[]>([]);
   /** The inbox; `null` before the first answer. */
@@ -128,7 +136,12 @@ export class App {
     this.away = new AwayDevices(client);
     this.leftDrafts = new LeftDrafts(client);
     this.lettingIn = new LettingIn(client);
-    this.uploads = new Uploads({ client, beginBucket: (bucket) => this.beginBucket(bucket), isWithoutFolders: () => this.buckets?.length === 0, left: new LeftUploads(window.localStorage, newWriteId()) });
+    this.uploads = new Uploads({
+      client,
+      beginBucket: (bucket) => this.beginBucket(bucket),
+      isWithoutFolders: () => this.buckets?.length === 0,
+      left: new LeftUploads(window.localStorage, newWriteId()),
+    });
     client.explainLoss(() => this.lostWords);
     client.onLink((state) => {
       this.link = state;
@@ -149,7 +162,9 @@ export class App {
 
   /** The others among those who are in one place, as a narrow place names them; not who looks at it. */
   othersAmong(memberIds: readonly string[]): readonly string[] {
-    return memberIds.filter((memberId) => memberId !== this.status?.memberId).map((memberId) => writerShort(this.writerOf(memberId)));
+    return memberIds
+      .filter((memberId) => memberId !== this.status?.memberId)
+      .map((memberId) => writerShort(this.writerOf(memberId)));
   }
 
   /** The name of a device, whoever works at it: for its copies, its network, its disk. */

@@ -37,7 +37,11 @@ export class AwayDevices {
 
   /** At each answer of the member. */
   look(members: readonly Pick<MemberInfo, 'memberId' | 'self' | 'status' | 'liveness'>[], nowMs: number): void {
-    const away = members.filter(({ self, status, liveness }) => !self && (status === 'up' || status === 'leaving') && liveness !== 'alive').map(({ memberId }) => memberId);
+    const away = members
+      .filter(
+        ({ self, status, liveness }) => !self && (status === 'up' || status === 'leaving') && liveness !== 'alive',
+      )
+      .map(({ memberId }) => memberId);
     for (const member of this.#sinceMs.keys()) if (!away.includes(member)) this.#sinceMs.delete(member);
     for (const member of away) this.#sinceMs.set(member, this.#sinceMs.get(member) ?? nowMs);
     const lasting = away.filter((member) => nowMs - (this.#sinceMs.get(member) ?? nowMs) >= LONE_AFTER_MS);

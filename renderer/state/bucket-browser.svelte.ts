@@ -5,7 +5,17 @@ import { isChange, messageOf, type Unsubscribe } from './client.ts';
 import { oneAtATime } from './one-at-a-time.ts';
 import { PAGE_ROWS } from './first-dial.ts';
 import { NOTHING_LISTED, withPage, type Reading } from './key-reading.ts';
-import { entriesIn, grown, idOf, inReadersOrder, isFolder, parentOf, withoutKey, withRow, type ListEntry } from './key-tree.ts';
+import {
+  entriesIn,
+  grown,
+  idOf,
+  inReadersOrder,
+  isFolder,
+  parentOf,
+  withoutKey,
+  withRow,
+  type ListEntry,
+} from './key-tree.ts';
 import { NotePictures } from './note-pictures.ts';
 import { rowsByWords } from './rows-by-words.ts';
 
@@ -21,7 +31,9 @@ const CHANGES_PAUSE_MS = 120;
 /** The index has not taken in all that was written: it is asked again after this. */
 const WORDS_AGAIN_MS = 3_000;
 
-type BrowserPorts = Pick<App, 'onEvent' | 'onReconnect' | 'firstPage'> & { readonly client: Pick<Api, 'keys' | 'search' | 'summaries'> };
+type BrowserPorts = Pick<App, 'onEvent' | 'onReconnect' | 'firstPage'> & {
+  readonly client: Pick<Api, 'keys' | 'search' | 'summaries'>;
+};
 
 export class BucketBrowser {
   readonly bucket: string;
@@ -176,16 +188,20 @@ export class BucketBrowser {
     const load = ++this.#load;
     this.#more = undefined;
     const first = this.#prefix === '' ? this.#app.firstPage.take(this.bucket) : undefined;
-    await this.#fetch(load, async () => {
-      let read = withPage(NOTHING_LISTED, await (first ?? this.#page(Math.min(count, LATER_PAGE_ROWS))), this.#shown);
-      while (load === this.#load && read.next !== undefined && read.rows.length < count) {
-        read = withPage(read, await this.#page(LATER_PAGE_ROWS, read.next), this.#shown);
-      }
-      return read;
-    }, (read) => {
-      this.#read = read;
-      this.#show();
-    });
+    await this.#fetch(
+      load,
+      async () => {
+        let read = withPage(NOTHING_LISTED, await (first ?? this.#page(Math.min(count, LATER_PAGE_ROWS))), this.#shown);
+        while (load === this.#load && read.next !== undefined && read.rows.length < count) {
+          read = withPage(read, await this.#page(LATER_PAGE_ROWS, read.next), this.#shown);
+        }
+        return read;
+      },
+      (read) => {
+        this.#read = read;
+        this.#show();
+      },
+    );
   }
 
   /** The next page, or the one that is under way. */
@@ -205,10 +221,14 @@ export class BucketBrowser {
 
   async #readOn(after: string): Promise<void> {
     const limit = this.#read.rows.length <= PAGE_ROWS ? PAGE_ROWS : LATER_PAGE_ROWS;
-    await this.#fetch(this.#load, () => this.#page(limit, after), (page) => {
-      this.#read = withPage(this.#read, page, this.#shown);
-      this.#list(grown(this.#all, entriesIn(page.keys, this.folder, this.#isSearching, this.#read.passed)));
-    });
+    await this.#fetch(
+      this.#load,
+      () => this.#page(limit, after),
+      (page) => {
+        this.#read = withPage(this.#read, page, this.#shown);
+        this.#list(grown(this.#all, entriesIn(page.keys, this.folder, this.#isSearching, this.#read.passed)));
+      },
+    );
   }
 
   async #fetch<T>(load: number, ask: () => Promise<T>, take: (answer: T) => void): Promise<void> {
@@ -257,7 +277,10 @@ export class BucketBrowser {
   #sift(): void {
     const isWhole = this.#isSearching || this.#withPictures;
     this.inNotes = this.#isSearching ? 0 : this.#pictures.count;
-    this.entries = isWhole || !this.#pictures.isAny ? this.#all : this.#all.filter((entry) => isFolder(entry) || !this.#pictures.has(entry.key));
+    this.entries =
+      isWhole || !this.#pictures.isAny
+        ? this.#all
+        : this.#all.filter((entry) => isFolder(entry) || !this.#pictures.has(entry.key));
   }
 
   #picturesOfNotes(): NotePictures {
@@ -281,7 +304,14 @@ export class BucketBrowser {
   async #page(limit: number, after?: string, prefix = this.#prefix): Promise<KeyPage> {
     const optional = { ...(prefix === '' ? {} : { prefix }), ...(after === undefined ? {} : { after }) };
     const page = await this.#app.client.keys({ bucket: this.bucket, limit, here: true, ...optional });
-    return { ...page, keys: page.keys.map((row) => ({ ...row, contentType: this.#once(row.contentType), writtenBy: this.#once(row.writtenBy) })) };
+    return {
+      ...page,
+      keys: page.keys.map((row) => ({
+        ...row,
+        contentType: this.#once(row.contentType),
+        writtenBy: this.#once(row.writtenBy),
+      })),
+    };
   }
 
   /** The few people and types that many rows name are kept once: half of what a row is. */

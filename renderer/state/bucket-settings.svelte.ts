@@ -8,7 +8,16 @@ export interface SettingsPorts {
   readonly onSaved: (bucket: string) => void;
 }
 
-const FIELDS = ['n', 'r', 'w', 'sloppy', 'resolution', 'historyVersions', 'historyDays', 'merging'] as const satisfies readonly (keyof BucketSettings)[];
+const FIELDS = [
+  'n',
+  'r',
+  'w',
+  'sloppy',
+  'resolution',
+  'historyVersions',
+  'historyDays',
+  'merging',
+] as const satisfies readonly (keyof BucketSettings)[];
 
 export class BucketSettingsForm {
   readonly #ports: SettingsPorts;
@@ -94,11 +103,22 @@ export class BucketSettingsForm {
   }
 }
 
-function settingsOf({ n, r, w, sloppy, resolution, historyVersions, historyDays, merging }: BucketSettings): BucketSettings {
+function settingsOf({
+  n,
+  r,
+  w,
+  sloppy,
+  resolution,
+  historyVersions,
+  historyDays,
+  merging,
+}: BucketSettings): BucketSettings {
   return { n, r, w, sloppy, resolution, historyVersions, historyDays, merging };
 }
 
 function changesOf(known: BucketSettings | null, draft: BucketSettings | null): Partial<BucketSettings> {
   if (known === null || draft === null) return {};
-  return Object.fromEntries(FIELDS.filter((field) => draft[field] !== known[field]).map((field) => [field, draft[field]]));
+  return Object.fromEntries(
+    FIELDS.filter((field) => draft[field] !== known[field]).map((field) => [field, draft[field]]),
+  );
 }

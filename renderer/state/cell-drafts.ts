@@ -95,7 +95,15 @@ export class CellDrafts {
 function draftOf({ seen, column, written, isTyped = false, typed }: FieldChange): CellDraft {
   const before = writtenIn(seen, column);
   const field = before === undefined ? '{}' : `{${JSON.stringify(column)}:${before}}`;
-  return { key: seen.key, column, ...(written !== undefined && { written }), text: isTyped ? (seen.text ?? '{}') : field, context: isTyped ? seen.context : '', isTyped, ...(typed !== undefined && { typed }) };
+  return {
+    key: seen.key,
+    column,
+    ...(written !== undefined && { written }),
+    text: isTyped ? (seen.text ?? '{}') : field,
+    context: isTyped ? seen.context : '',
+    isTyped,
+    ...(typed !== undefined && { typed }),
+  };
 }
 
 function changesIn(stored: string | null): readonly FieldChange[] {
@@ -115,5 +123,9 @@ function changeOf({ key, column, written, text, context, isTyped, typed }: CellD
 function isDraft(value: unknown): value is CellDraft {
   if (typeof value !== 'object' || value === null) return false;
   const isTextOrNone = (name: string): boolean => ['string', 'undefined'].includes(typeof Reflect.get(value, name));
-  return ['key', 'column', 'text', 'context'].every((name) => typeof Reflect.get(value, name) === 'string') && typeof Reflect.get(value, 'isTyped') === 'boolean' && ['written', 'typed'].every(isTextOrNone);
+  return (
+    ['key', 'column', 'text', 'context'].every((name) => typeof Reflect.get(value, name) === 'string') &&
+    typeof Reflect.get(value, 'isTyped') === 'boolean' &&
+    ['written', 'typed'].every(isTextOrNone)
+  );
 }

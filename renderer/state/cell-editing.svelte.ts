@@ -69,7 +69,9 @@ export class CellEditing {
   readonly unsaved = $derived(this.#open.filter(({ failed }) => failed > 0));
   /** Cells that could not be saved. */
   readonly failed = $derived(this.unsaved.reduce((sum, step) => sum + step.failed, 0));
-  readonly isSettled = $derived(this.typed === null && this.#open.every(({ isRunning, failed }) => !isRunning && failed === 0));
+  readonly isSettled = $derived(
+    this.typed === null && this.#open.every(({ isRunning, failed }) => !isRunning && failed === 0),
+  );
   /** Many cells that are written now. */
   readonly underWay = $derived(this.#open.find((step) => step.isRunning && step.size > 1) ?? null);
 
@@ -107,7 +109,11 @@ export class CellEditing {
     const field = seen.fields.get(column);
     const read = typed === typedOf(field) ? undefined : readCell(typed, field, kindIn(this.#table.rows, column));
     const text = seen.text ?? '{}';
-    return { row: seen, column, text: read === undefined || 'fault' in read ? text : withField(text, seen, column, read.written) };
+    return {
+      row: seen,
+      column,
+      text: read === undefined || 'fault' in read ? text : withField(text, seen, column, read.written),
+    };
   }
 
   /** What is typed is saved when the cell is left. */
@@ -146,12 +152,19 @@ export class CellEditing {
     if (typed === null) return Promise.resolve(null);
     const edited = this.#cell;
     // The editor hides what others write in its cell meanwhile.
-    const aims = this.#aimsWith(typed).map((aim) => (aim.row?.key === edited?.seen.key && aim.column === edited?.column ? { ...aim, row: edited?.seen } : aim));
+    const aims = this.#aimsWith(typed).map((aim) =>
+      aim.row?.key === edited?.seen.key && aim.column === edited?.column ? { ...aim, row: edited?.seen } : aim,
+    );
     const { changes, leftOut, fault } = changesOf(aims);
     this.fault = fault;
     if (fault !== null) return null;
     this.cancel();
-    return this.changeMany({ changes: changes.map((change) => (change.seen === edited?.seen && change.column === edited.column ? { ...change, isTyped: true } : change)), leftOut });
+    return this.changeMany({
+      changes: changes.map((change) =>
+        change.seen === edited?.seen && change.column === edited.column ? { ...change, isTyped: true } : change,
+      ),
+      leftOut,
+    });
   }
 
   /** Yes becomes no, where there is one of the two; the others that are chosen become the same. */
@@ -160,8 +173,12 @@ export class CellEditing {
     const field = row?.fields.get(this.#column);
     if (row === undefined || row.inConflict || field?.kind !== 'yes-no') return Promise.resolve(null);
     const written = field.written === 'true' ? 'false' : 'true';
-    const flags = this.#aimsWith('').filter((aim) => aim.row?.inConflict === false && aim.row.fields.get(aim.column)?.kind === 'yes-no');
-    const changes = flags.flatMap(({ row: seen, column }) => (seen === undefined || seen.fields.get(column)?.written === written ? [] : [{ seen, column, written }]));
+    const flags = this.#aimsWith('').filter(
+      (aim) => aim.row?.inConflict === false && aim.row.fields.get(aim.column)?.kind === 'yes-no',
+    );
+    const changes = flags.flatMap(({ row: seen, column }) =>
+      seen === undefined || seen.fields.get(column)?.written === written ? [] : [{ seen, column, written }],
+    );
     return this.changeMany({ changes, leftOut: 0 });
   }
 
@@ -199,7 +216,8 @@ export class CellEditing {
         // A value for a whole record is meant for its fields, and a copied record keeps its own name.
         if (column === NAME_COLUMN && (width < columns || typed === row?.key)) continue;
         if (row === undefined || column === undefined || column === NAME_COLUMN) beyond += 1;
-        else aims.push({ row, column, kind, typed: meant(typed, cellKind(row.fields.get(column), kind), along % width) });
+        else
+          aims.push({ row, column, kind, typed: meant(typed, cellKind(row.fields.get(column), kind), along % width) });
       }
     }
     return { aims, beyond };
@@ -225,7 +243,10 @@ export class CellEditing {
     const stay = leftOut + step.left.length;
     const text = `${countOf(step.saved)} changed.`;
     const isWhole = stay === 0 && step.failed === 0;
-    const told = stay === 0 ? text : `${text} ${countOf(stay)} ${stay === 1 ? 'stays' : 'stay'}: to merge first, edited in the record itself, or changed by others.`;
+    const told =
+      stay === 0
+        ? text
+        : `${text} ${countOf(stay)} ${stay === 1 ? 'stays' : 'stay'}: to merge first, edited in the record itself, or changed by others.`;
     return { tone: isWhole ? 'success' : 'info', text: told, ...(step.saved > 0 && { step }) };
   }
 
@@ -248,7 +269,9 @@ export class CellEditing {
     if (!this.#done.includes(step)) return null;
     this.#done = this.#done.filter((one) => one !== step);
     this.#undone = [...this.#undone, step];
-    return step instanceof CellStep ? this.#turnCells(step, step.undo(), 'taken back') : this.#turnRecords(() => step.undo());
+    return step instanceof CellStep
+      ? this.#turnCells(step, step.undo(), 'taken back')
+      : this.#turnRecords(() => step.undo());
   }
 
   /** Does again what was taken back last. */
@@ -258,7 +281,9 @@ export class CellEditing {
     if (last === undefined) return { tone: 'info', text: 'There is nothing to do again.' };
     this.#undone = this.#undone.slice(0, -1);
     this.#done = [...this.#done, last];
-    return last instanceof CellStep ? this.#turnCells(last, last.run(), 'changed again') : this.#turnRecords(() => last.redo());
+    return last instanceof CellStep
+      ? this.#turnCells(last, last.run(), 'changed again')
+      : this.#turnRecords(() => last.redo());
   }
 
   /** Tells what is not saved yet. An effect that asks for this runs again when that may be something else. */
@@ -273,7 +298,12 @@ export class CellEditing {
     const lost = changes.filter((change) => change.typed !== undefined && !this.#beginAgain(change)).map(lostWords);
     const told = step.size === 0 ? null : await this.run(step);
     const { saved, left } = step;
-    const now = saved === 0 ? [] : [`${saved === 1 ? 'A change that was' : `${saved.toLocaleString()} changes that were`} not saved last time ${saved === 1 ? 'is' : 'are'} now.`];
+    const now =
+      saved === 0
+        ? []
+        : [
+            `${saved === 1 ? 'A change that was' : `${saved.toLocaleString()} changes that were`} not saved last time ${saved === 1 ? 'is' : 'are'} now.`,
+          ];
     const words = [...now, ...(told === null ? [] : leftWords(left)), ...lost];
     return words.length === 0 ? null : { tone: 'info', ...told, text: words.join(' ') };
   }
@@ -305,7 +335,14 @@ export class CellEditing {
     const { seen, column } = this.#cell;
     const field = seen.fields.get(column);
     const read = readCell(typed, field, kindIn(this.#table.rows, column));
-    return [{ seen, column, isTyped: true, ...('fault' in read ? { written: field?.written, typed } : { written: read.written }) }];
+    return [
+      {
+        seen,
+        column,
+        isTyped: true,
+        ...('fault' in read ? { written: field?.written, typed } : { written: read.written }),
+      },
+    ];
   }
 
   async #turnCells(step: CellStep, turning: Promise<boolean>, what: string): Promise<Told | null> {
@@ -372,7 +409,11 @@ function toldOf(step: CellStep, what: string): Told | null {
 function leftWords(records: readonly string[]): readonly string[] {
   const names = [...new Set(records)].map(visible);
   const more = names.length > NAMED_MAX ? ` and ${(names.length - NAMED_MAX).toLocaleString()} more` : '';
-  return names.length === 0 ? [] : [`${countOf(records.length)} ${records.length === 1 ? 'stays' : 'stay'}, changed by others since: ${names.slice(0, NAMED_MAX).join(', ')}${more}.`];
+  return names.length === 0
+    ? []
+    : [
+        `${countOf(records.length)} ${records.length === 1 ? 'stays' : 'stay'}, changed by others since: ${names.slice(0, NAMED_MAX).join(', ')}${more}.`,
+      ];
 }
 
 function lostWords({ seen, column, typed = '' }: FieldChange): string {

@@ -47,7 +47,9 @@ export class CellMark {
   readonly column = $derived.by(() => this.#columnOf(this.#place));
   readonly row = $derived.by(() => this.#table.shown[this.index]);
   readonly #area = $derived.by(() => this.#areaOf(this.#range));
-  readonly chosen = $derived<Chosen>(this.#area ?? { top: this.index, bottom: this.index, left: this.column, right: this.column });
+  readonly chosen = $derived<Chosen>(
+    this.#area ?? { top: this.index, bottom: this.index, left: this.column, right: this.column },
+  );
   readonly isRange = $derived(this.chosen.bottom > this.chosen.top || this.chosen.right > this.chosen.left);
   readonly #corner = $derived(this.#area !== null && this.#range?.isMoving === true ? this.#range.to : null);
   readonly #reachIndex = $derived(this.#corner === null ? this.index : this.#indexOf(this.#corner));
@@ -95,7 +97,11 @@ export class CellMark {
     const [height, width] = [bottom - top + 1, right - left + 1];
     const [down, along] = [this.index - top, this.column - left];
     const at = ((isAlong ? down * width + along : along * height + down) + by + width * height) % (width * height);
-    this.#stand(isAlong ? this.#placeAt(top + Math.floor(at / width), left + (at % width)) : this.#placeAt(top + (at % height), left + Math.floor(at / height)));
+    this.#stand(
+      isAlong
+        ? this.#placeAt(top + Math.floor(at / width), left + (at % width))
+        : this.#placeAt(top + (at % height), left + Math.floor(at / height)),
+    );
   }
 
   /** True where the key moves. */
@@ -104,10 +110,12 @@ export class CellMark {
     const isFar = event.ctrlKey || event.metaKey;
     const last = this.#table.shown.length - 1;
     const from = event.shiftKey ? this.reach : this;
-    if (rows !== 0 || columns !== 0) this.step(isFar ? rows * last : rows, isFar ? columns * this.#table.columns.length : columns, event.shiftKey);
+    if (rows !== 0 || columns !== 0)
+      this.step(isFar ? rows * last : rows, isFar ? columns * this.#table.columns.length : columns, event.shiftKey);
     else if (isFar && event.key.toLowerCase() === 'a') this.chooseAll();
     else if (isFar && event.key === ' ') this.#choose({ ...this.chosen, top: 0, bottom: last });
-    else if (event.shiftKey && event.key === ' ') this.#choose({ ...this.chosen, left: 0, right: this.#table.columns.length - 1 });
+    else if (event.shiftKey && event.key === ' ')
+      this.#choose({ ...this.chosen, left: 0, right: this.#table.columns.length - 1 });
     else if (event.key === 'PageDown') this.step(pageRows, 0, event.shiftKey);
     else if (event.key === 'PageUp') this.step(-pageRows, 0, event.shiftKey);
     else if (event.key === 'Home') this.set(isFar ? 0 : from.index, 0, event.shiftKey);
@@ -130,7 +138,9 @@ export class CellMark {
   #placeAt(index: number, column: number): Place | null {
     const { shown, columns } = this.#table;
     const row = shown[Math.max(0, Math.min(index, shown.length - 1))];
-    return row === undefined ? null : { key: row.key, columnName: columns[Math.max(0, Math.min(column, columns.length - 1))]?.name ?? NAME_COLUMN };
+    return row === undefined
+      ? null
+      : { key: row.key, columnName: columns[Math.max(0, Math.min(column, columns.length - 1))]?.name ?? NAME_COLUMN };
   }
 
   #rangeOf(from: Place, to: Place, isMoving: boolean): Range {
@@ -146,13 +156,23 @@ export class CellMark {
     const area = this.#between(range.from, range.to);
     const { shown, columns } = this.#table;
     if (area.top < 0) return null;
-    const isAsChosen = isPartOf(shown.slice(area.top, area.bottom + 1), ({ key }) => key, range.keys) && isPartOf(columns.slice(area.left, area.right + 1), ({ name }) => name, range.columnNames);
+    const isAsChosen =
+      isPartOf(shown.slice(area.top, area.bottom + 1), ({ key }) => key, range.keys) &&
+      isPartOf(columns.slice(area.left, area.right + 1), ({ name }) => name, range.columnNames);
     return isAsChosen ? area : null;
   }
 
   #between(from: Place, to: Place): Chosen {
-    const [rows, columns] = [[this.#indexOf(from), this.#indexOf(to)], [this.#columnOf(from), this.#columnOf(to)]];
-    return { top: Math.min(...rows), bottom: Math.max(...rows), left: Math.min(...columns), right: Math.max(...columns) };
+    const [rows, columns] = [
+      [this.#indexOf(from), this.#indexOf(to)],
+      [this.#columnOf(from), this.#columnOf(to)],
+    ];
+    return {
+      top: Math.min(...rows),
+      bottom: Math.max(...rows),
+      left: Math.min(...columns),
+      right: Math.max(...columns),
+    };
   }
 
   #indexOf(place: Place): number {
@@ -160,7 +180,10 @@ export class CellMark {
   }
 
   #columnOf(place: Place | null): number {
-    return Math.max(0, this.#table.columns.findIndex(({ name }) => name === place?.columnName));
+    return Math.max(
+      0,
+      this.#table.columns.findIndex(({ name }) => name === place?.columnName),
+    );
   }
 
   #find(): number {

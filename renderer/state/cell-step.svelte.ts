@@ -64,7 +64,12 @@ export class CellStep {
 
   constructor(table: Pick<RecordTable, 'lay' | 'settle'>, writes: CellWrites, changes: readonly FieldChange[]) {
     [this.#table, this.#writes] = [table, writes];
-    this.#cells = changes.map((change) => ({ change, before: writtenIn(change.seen, change.column), isThere: false, isPassed: false }));
+    this.#cells = changes.map((change) => ({
+      change,
+      before: writtenIn(change.seen, change.column),
+      isThere: false,
+      isPassed: false,
+    }));
   }
 
   get size(): number {
@@ -134,9 +139,19 @@ export class CellStep {
   async #go(pass: Pass, cells: readonly Cell[]): Promise<boolean> {
     this.#pass = pass;
     for (const cell of cells) pass.owed.add(cell);
-    [this.phase, this.done, this.saved, this.left, this.failed, this.trouble] = [pass.isBack ? 'undoing' : 'running', 0, 0, [], 0, null];
+    [this.phase, this.done, this.saved, this.left, this.failed, this.trouble] = [
+      pass.isBack ? 'undoing' : 'running',
+      0,
+      0,
+      [],
+      0,
+      null,
+    ];
     const changing = cells.map((cell) => ({ cell, laid: laidOf(cell, pass.isBack) }));
-    this.#table.lay(changing.map(({ laid }) => laid), pass.isFirst ? cells.find(({ change }) => change.isTyped)?.change.seen : undefined);
+    this.#table.lay(
+      changing.map(({ laid }) => laid),
+      pass.isFirst ? cells.find(({ change }) => change.isTyped)?.change.seen : undefined,
+    );
     const byRecord = new Map<string, Changing[]>();
     for (const one of changing) {
       const inRecord = byRecord.get(one.laid.key);
@@ -154,12 +169,22 @@ export class CellStep {
     const others = cells.filter((one) => !isTyped(one));
     await Promise.all([
       ...cells.filter(isTyped).map((one) => this.#save(pass, [one], () => this.#writes.save(one.cell.change))),
-      ...(others.length === 0 ? [] : [this.#save(pass, others, (wanted) => this.#writes.swap(key, () => wanted().map(({ cell }) => swapOf(cell, pass.isBack))))]),
+      ...(others.length === 0
+        ? []
+        : [
+            this.#save(pass, others, (wanted) =>
+              this.#writes.swap(key, () => wanted().map(({ cell }) => swapOf(cell, pass.isBack))),
+            ),
+          ]),
     ]);
   }
 
   /** @param write Asks for what is wanted when it is its turn: a step may be taken back while it is still written. */
-  async #save(pass: Pass, cells: readonly Changing[], write: (wanted: () => readonly Changing[]) => Promise<Saved | undefined>): Promise<void> {
+  async #save(
+    pass: Pass,
+    cells: readonly Changing[],
+    write: (wanted: () => readonly Changing[]) => Promise<Saved | undefined>,
+  ): Promise<void> {
     let wanted = cells;
     let saved: Saved | undefined;
     let failure: unknown;

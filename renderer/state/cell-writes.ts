@@ -3,7 +3,14 @@
  * once, they would be versions beside each other, and ask that person to merge their own steps.
  */
 import type { TableRow } from '../table/rows.ts';
-import { saveField, swapFields, type FieldChange, type FieldPorts, type FieldSwap, type Saved } from '../table/save-field.ts';
+import {
+  saveField,
+  swapFields,
+  type FieldChange,
+  type FieldPorts,
+  type FieldSwap,
+  type Saved,
+} from '../table/save-field.ts';
 import type { OpenText } from './moves.svelte.ts';
 
 export interface CellPorts extends FieldPorts {
@@ -40,13 +47,21 @@ export class CellWrites {
   }
 
   /** @param write Told what the write before it has written, if that was still on its way. */
-  #inTurn(key: string, write: (earlier: TableRow | undefined) => Promise<Saved | undefined>): Promise<Saved | undefined> {
+  #inTurn(
+    key: string,
+    write: (earlier: TableRow | undefined) => Promise<Saved | undefined>,
+  ): Promise<Saved | undefined> {
     const before = this.#last.get(key) ?? Promise.resolve(undefined);
     const written = before.then((earlier) => this.#inPlace(() => write(earlier)));
-    const isSaved = written.then(() => true, () => false);
+    const isSaved = written.then(
+      () => true,
+      () => false,
+    );
     const letGo = this.#ports.hold?.({ bucket: this.#bucket, key, settle: () => isSaved, abandon: () => undefined });
     void isSaved.then(() => letGo?.());
-    const last = Promise.all([before, written.catch(() => undefined)]).then(([earlier, saved]) => saved?.row ?? earlier);
+    const last = Promise.all([before, written.catch(() => undefined)]).then(
+      ([earlier, saved]) => saved?.row ?? earlier,
+    );
     this.#last.set(key, last);
     void last.then(() => this.#last.get(key) === last && this.#last.delete(key));
     return written;

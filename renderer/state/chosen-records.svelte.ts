@@ -52,7 +52,13 @@ export class ChosenRecords {
     const told = await telling;
     if (told === null) return;
     const { tone, text, step } = told;
-    notify(tone, text, step === undefined ? undefined : { label: 'Undo', onClick: () => void this.tell(this.#session.editing.takeBack(step)) });
+    notify(
+      tone,
+      text,
+      step === undefined
+        ? undefined
+        : { label: 'Undo', onClick: () => void this.tell(this.#session.editing.takeBack(step)) },
+    );
   }
 
   /** Back, or on again. False: the key means something else. */
@@ -71,13 +77,25 @@ export class ChosenRecords {
     const begun = editing.begin(typed);
     if (mark.row === undefined || begun === 'editing') return;
     // A letter that was typed leads nowhere else by surprise.
-    if (typed !== undefined) notify('info', begun === 'in-conflict' ? 'Two people changed this record. Enter leads to merging it.' : 'This is edited in the record itself. Enter opens it.');
-    else this.#app.router.go({ screen: begun === 'in-conflict' ? 'merge' : 'keys', bucket: this.#session.table.bucket, key: mark.row.key });
+    if (typed !== undefined)
+      notify(
+        'info',
+        begun === 'in-conflict'
+          ? 'Two people changed this record. Enter leads to merging it.'
+          : 'This is edited in the record itself. Enter opens it.',
+      );
+    else
+      this.#app.router.go({
+        screen: begun === 'in-conflict' ? 'merge' : 'keys',
+        bucket: this.#session.table.bucket,
+        key: mark.row.key,
+      });
   }
 
   open(): void {
     const { table, mark } = this.#session;
-    if (mark.row !== undefined) this.#app.router.go({ screen: mark.row.inConflict ? 'merge' : 'keys', bucket: table.bucket, key: mark.row.key });
+    if (mark.row !== undefined)
+      this.#app.router.go({ screen: mark.row.inConflict ? 'merge' : 'keys', bucket: table.bucket, key: mark.row.key });
   }
 
   /** One field of all. */
@@ -102,7 +120,12 @@ export class ChosenRecords {
   move(): void {
     const { keys } = this;
     const [only = ''] = keys;
-    this.#app.moves.ask({ bucket: this.#session.table.bucket, key: only, isFolder: false, ...(keys.length > 1 && { keys }) });
+    this.#app.moves.ask({
+      bucket: this.#session.table.bucket,
+      key: only,
+      isFolder: false,
+      ...(keys.length > 1 && { keys }),
+    });
   }
 
   /** Whole records; with their names, their cells may have been meant as well. */
@@ -112,15 +135,24 @@ export class ChosenRecords {
     const { bucket } = table;
     const { top } = mark.chosen;
     const { column } = mark;
-    this.#deletion.askAll(this.keys.map((key) => ({ bucket, key })), {
-      ...(mayMeanCells && { instead: { label: 'Only empty their cells', run: () => void this.tell(editing.clear()) } }),
-      // One goes on at what has taken their place, unless one is elsewhere by then.
-      onGone: (names) => void table.refresh(names.map(({ key }) => key)).then(() => mark.index < 0 && mark.set(top, column), () => undefined),
-      onDeleted: (step) => {
-        editing.add(step);
-        return () => void this.tell(editing.takeBack(step));
+    this.#deletion.askAll(
+      this.keys.map((key) => ({ bucket, key })),
+      {
+        ...(mayMeanCells && {
+          instead: { label: 'Only empty their cells', run: () => void this.tell(editing.clear()) },
+        }),
+        // One goes on at what has taken their place, unless one is elsewhere by then.
+        onGone: (names) =>
+          void table.refresh(names.map(({ key }) => key)).then(
+            () => mark.index < 0 && mark.set(top, column),
+            () => undefined,
+          ),
+        onDeleted: (step) => {
+          editing.add(step);
+          return () => void this.tell(editing.takeBack(step));
+        },
       },
-    });
+    );
   }
 
   /** With their names, whole records are chosen. */
@@ -135,8 +167,16 @@ export class ChosenRecords {
     const { left, right } = mark.chosen;
     if (data === null || mark.chosen.top < 0 || editing.typed !== null) return false;
     const columns = table.columns.slice(left, right + 1);
-    const cells = (valueOf: (field: RecordField | undefined) => string): string => writeBlock(this.rows.map((row) => columns.map(({ name }) => (name === NAME_COLUMN ? row.key : valueOf(row.fields.get(name))))));
-    data.setData('text/plain', cells((field) => (field?.kind === 'number' ? numberShown(field.written) : typedOf(field))));
+    const cells = (valueOf: (field: RecordField | undefined) => string): string =>
+      writeBlock(
+        this.rows.map((row) =>
+          columns.map(({ name }) => (name === NAME_COLUMN ? row.key : valueOf(row.fields.get(name)))),
+        ),
+      );
+    data.setData(
+      'text/plain',
+      cells((field) => (field?.kind === 'number' ? numberShown(field.written) : typedOf(field))),
+    );
     data.setData(OWN_CELLS, cells(typedOf));
     return true;
   }
@@ -165,7 +205,9 @@ export class ChosenRecords {
   }
 
   /** @param block A record each. @returns the first of them, and why one is not there. */
-  async add(block: readonly (readonly string[])[]): Promise<{ readonly first: TableRow | undefined; readonly fault: string | null }> {
+  async add(
+    block: readonly (readonly string[])[],
+  ): Promise<{ readonly first: TableRow | undefined; readonly fault: string | null }> {
     const { table, editing, saving } = this.#session;
     const { client } = this.#app;
     const ports: NewRecordPorts = { read: (wanted) => readKey(client, wanted), put: (params) => saving.put(params) };
@@ -175,7 +217,12 @@ export class ChosenRecords {
     if (first === undefined) return { first, fault };
     const step = new BegunRecords({ ...ports, client }, table, rows);
     editing.add(step);
-    if (block.length > 1) notify(fault === null ? 'success' : 'info', `${rows.length.toLocaleString()} ${rows.length === 1 ? 'record' : 'records'} added.${fault === null ? '' : ` ${faults.length.toLocaleString()} not: ${fault}`}`, { label: 'Undo', onClick: () => void this.tell(editing.takeBack(step)) });
+    if (block.length > 1)
+      notify(
+        fault === null ? 'success' : 'info',
+        `${rows.length.toLocaleString()} ${rows.length === 1 ? 'record' : 'records'} added.${fault === null ? '' : ` ${faults.length.toLocaleString()} not: ${fault}`}`,
+        { label: 'Undo', onClick: () => void this.tell(editing.takeBack(step)) },
+      );
     return { first, fault: null };
   }
 }

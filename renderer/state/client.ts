@@ -2,7 +2,17 @@
  * The contract's calls over a link: numbers each call, matches its answer, and rejects what is
  * pending the moment the engine is lost, so that nothing waits for an answer that cannot come.
  */
-import type { Api, ApiErrorBody, ApiEvent, CallName, ChangeEvent, ErrorCode, Params, Result, ServerFrame } from '../../main/api/contract.ts';
+import type {
+  Api,
+  ApiErrorBody,
+  ApiEvent,
+  CallName,
+  ChangeEvent,
+  ErrorCode,
+  Params,
+  Result,
+  ServerFrame,
+} from '../../main/api/contract.ts';
 import { withVisibleNames } from '../names/visible-answers.ts';
 import { visible } from '../names/visible.ts';
 import { lostWords } from './lost-words.ts';
@@ -82,7 +92,13 @@ export function connect(): Client {
     return (params) =>
       new Promise((resolve, reject) => {
         const call = nameOf(name, params);
-        if (isTooLong(call)) return void reject(new CallError('VALUE_TOO_LARGE', 'A text has at most 1 MB. Take it apart, or add it to the folder as a file.'));
+        if (isTooLong(call))
+          return void reject(
+            new CallError(
+              'VALUE_TOO_LARGE',
+              'A text has at most 1 MB. Take it apart, or add it to the folder as a file.',
+            ),
+          );
         const first = asked.get(call);
         asked.delete(call);
         const id = first ?? ++lastId;
@@ -107,7 +123,8 @@ export function connect(): Client {
   };
   // `Api` is the only list of calls. A client with `then` would be taken for a promise.
   return new Proxy(own as Client, {
-    get: (client, name) => Reflect.get(client, name) ?? (typeof name === 'string' && name !== 'then' ? call(name as CallName) : undefined),
+    get: (client, name) =>
+      Reflect.get(client, name) ?? (typeof name === 'string' && name !== 'then' ? call(name as CallName) : undefined),
   });
 }
 

@@ -44,19 +44,39 @@ function screens({ router }: CommandApp, open: string): readonly Command[] {
     // Only a screen that is about one bucket is opened for the one on the page.
     const route = routeTo(screen, takes === 'bucket' ? open : '');
     if (label === null || route === null) return [];
-    return [{ id: screen, label, detail: takes === 'bucket' ? visible(open) : 'Go to', kind: 'screen', run: () => router.go(route) }];
+    return [
+      {
+        id: screen,
+        label,
+        detail: takes === 'bucket' ? visible(open) : 'Go to',
+        kind: 'screen',
+        run: () => router.go(route),
+      },
+    ];
   });
 }
 
 function anywhere({ overlays, theme, status, router, lettingIn }: CommandApp, bucket: string): readonly Command[] {
   const isOut = status?.membership?.status === 'removed';
-  const action = (id: string, label: string, detail: string, run: () => void): Command => ({ id, label, detail, kind: 'action', run });
+  const action = (id: string, label: string, detail: string, run: () => void): Command => ({
+    id,
+    label,
+    detail,
+    kind: 'action',
+    run,
+  });
   return [
     action('new-key', 'New note', 'Write', () => overlays.showNewKey(bucket)),
-    ...TEMPLATES.map(({ kind, label }) => action(`new-${kind}`, `New ${kind === 'json' ? label : label.toLowerCase()}`, 'Write', () => overlays.showNewKey(bucket, kind))),
+    ...TEMPLATES.map(({ kind, label }) =>
+      action(`new-${kind}`, `New ${kind === 'json' ? label : label.toLowerCase()}`, 'Write', () =>
+        overlays.showNewKey(bucket, kind),
+      ),
+    ),
     action('new-folder', 'New folder', 'Write', () => overlays.show('new-folder')),
     action('export', 'Export to a file', 'Everything, or a folder', () => overlays.show('export')),
-    ...(bucket === '' ? [] : [action('go-back', 'Go back to a time', visible(bucket), () => overlays.showBack(bucket, null))]),
+    ...(bucket === ''
+      ? []
+      : [action('go-back', 'Go back to a time', visible(bucket), () => overlays.showBack(bucket, null))]),
     action('import', 'Import a file', 'From an export', () => overlays.show('import')),
     ...(isOut
       ? [action('rejoin', 'Join the team again', 'Team', () => overlays.show('rejoin'))]
@@ -68,7 +88,9 @@ function anywhere({ overlays, theme, status, router, lettingIn }: CommandApp, bu
           }),
           action('invitations', 'Open invitations', 'Team', () => overlays.show('invitations')),
         ]),
-    ...THEMES.filter(([choice]) => choice !== theme.choice).map(([choice, label]) => action(`theme-${choice}`, label, 'Look', () => theme.set(choice))),
+    ...THEMES.filter(([choice]) => choice !== theme.choice).map(([choice, label]) =>
+      action(`theme-${choice}`, label, 'Look', () => theme.set(choice)),
+    ),
     action('doctor', 'Connection help', 'Why do changes not arrive?', () => overlays.show('doctor')),
     action('guide', 'How do I …? The guide', 'Help', () => overlays.show('guide')),
     action('help', 'Keyboard shortcuts', 'Help', () => overlays.show('help')),
@@ -76,9 +98,21 @@ function anywhere({ overlays, theme, status, router, lettingIn }: CommandApp, bu
 }
 
 function folders({ buckets, router }: CommandApp): readonly Command[] {
-  return (buckets ?? []).map((bucket) => ({ id: `bucket:${bucket}`, label: visible(bucket), detail: 'Folder', kind: 'screen', run: () => router.go({ screen: 'keys', bucket }) }));
+  return (buckets ?? []).map((bucket) => ({
+    id: `bucket:${bucket}`,
+    label: visible(bucket),
+    detail: 'Folder',
+    kind: 'screen',
+    run: () => router.go({ screen: 'keys', bucket }),
+  }));
 }
 
 function folderSettings({ buckets, router }: CommandApp): readonly Command[] {
-  return (buckets ?? []).map((bucket) => ({ id: `settings:${bucket}`, label: `How ${visible(bucket)} is kept`, detail: 'Advanced', kind: 'screen', run: () => router.go({ screen: 'folder', bucket }) }));
+  return (buckets ?? []).map((bucket) => ({
+    id: `settings:${bucket}`,
+    label: `How ${visible(bucket)} is kept`,
+    detail: 'Advanced',
+    kind: 'screen',
+    run: () => router.go({ screen: 'folder', bucket }),
+  }));
 }

@@ -68,13 +68,22 @@ export class Merge {
 
   /** In the order of the dots: results are made from it. */
   readonly #made: MergeModel | null = $derived(this.read === null ? null : mergeModel(this.read));
-  readonly #madeById: ReadonlyMap<string, Decision> = $derived(new Map(this.#made?.decisions.map((decision) => [decision.id, decision])));
+  readonly #madeById: ReadonlyMap<string, Decision> = $derived(
+    new Map(this.#made?.decisions.map((decision) => [decision.id, decision])),
+  );
   /** The same in the order in which it is shown and numbered. */
-  readonly model: MergeModel | null = $derived.by(() => (this.#made === null ? null : inShownOrder(this.#made, this.#ports.self, this.#seen)));
+  readonly model: MergeModel | null = $derived.by(() =>
+    this.#made === null ? null : inShownOrder(this.#made, this.#ports.self, this.#seen),
+  );
   /** Names of the versions: the one before them, then each. */
-  readonly names: readonly string[] = $derived.by(() => [BEFORE, ...columnNames(this.model?.columns ?? [], this.#ports.self)]);
+  readonly names: readonly string[] = $derived.by(() => [
+    BEFORE,
+    ...columnNames(this.model?.columns ?? [], this.#ports.self),
+  ]);
   readonly outcome = $derived(this.#made === null ? null : outcomeOf(this.#made, this.resolution.choices));
-  readonly layout = $derived(this.#layout ?? ((this.model?.columns.length ?? 0) > Math.min(this.room, COLUMNS_MAX) ? 'variants' : 'columns'));
+  readonly layout = $derived(
+    this.#layout ?? ((this.model?.columns.length ?? 0) > Math.min(this.room, COLUMNS_MAX) ? 'variants' : 'columns'),
+  );
   readonly openCount = $derived(this.outcome?.ready === false ? this.outcome.open.length : 0);
   readonly canSave = $derived(this.phase === 'merging' && this.outcome?.ready === true);
   readonly touched = $derived(Object.keys(this.resolution.choices).length > 0);
@@ -149,7 +158,9 @@ export class Merge {
 
   cellOf(decision: Decision): Cell | undefined {
     const made = this.#madeById.get(decision.id);
-    return this.#made === null || made === undefined ? undefined : chosenCell(this.#made, made, this.resolution.choices);
+    return this.#made === null || made === undefined
+      ? undefined
+      : chosenCell(this.#made, made, this.resolution.choices);
   }
 
   choiceOf(decision: Decision): Choice | undefined {

@@ -42,7 +42,8 @@ export class CopiesLookup {
     this.#ports = ports;
     this.name = name;
     this.#unsubscribe = ports.onEvent((event) => {
-      const isOurs = (isChange(event) || event.type === 'copies') && event.bucket === name.bucket && event.key === name.key;
+      const isOurs =
+        (isChange(event) || event.type === 'copies') && event.bucket === name.bucket && event.key === name.key;
       if (isOurs || event.type === 'members' || event.type === 'missed') void this.refresh();
     });
     void this.refresh();

@@ -12,7 +12,8 @@ import { notify } from './notices.ts';
 import { readKey } from './reading.ts';
 import { deleteOrHere } from './writing.ts';
 
-const ELSEWHERE = 'It cannot be deleted now: the devices that have it are off or out of reach. Try again when one of them is back.';
+const ELSEWHERE =
+  'It cannot be deleted now: the devices that have it are off or out of reach. Try again when one of them is back.';
 const AT_ONCE = 8;
 
 export interface Deleted {
@@ -68,7 +69,11 @@ export class DeletedRecords implements RecordStep {
     // The notice offers another try at any time: others may have gone again meanwhile.
     this.#gone = [...this.#gone, ...failed];
     this.#back = [...this.#back, ...taking.filter((one) => !failed.includes(one))];
-    if (failed.length > 0) notify('error', `Could not bring ${countWords(failed)} back.`, { label: 'Try again', onClick: () => void this.undo() });
+    if (failed.length > 0)
+      notify('error', `Could not bring ${countWords(failed)} back.`, {
+        label: 'Try again',
+        onClick: () => void this.undo(),
+      });
     return null;
   }
 
@@ -86,9 +91,13 @@ export class DeletedRecords implements RecordStep {
     this.#gone = [...this.#gone, ...gone];
     if (gone.length > 0) this.#ports.onGone(gone.map(({ name }) => name));
     const [first, ...others] = stayed;
-    if (first === undefined) return gone.length === 0 ? null : { tone: 'success', text: deletedWords(gone), step: this };
-    const more = others.length === 0 ? '' : ` ${others.length.toLocaleString()} more ${others.length === 1 ? 'stays' : 'stay'}.`;
-    return gone.length === 0 ? { tone: 'info', text: first + more } : { tone: 'info', text: `${deletedWords(gone)}. ${first}${more}`, step: this };
+    if (first === undefined)
+      return gone.length === 0 ? null : { tone: 'success', text: deletedWords(gone), step: this };
+    const more =
+      others.length === 0 ? '' : ` ${others.length.toLocaleString()} more ${others.length === 1 ? 'stays' : 'stay'}.`;
+    return gone.length === 0
+      ? { tone: 'info', text: first + more }
+      : { tone: 'info', text: `${deletedWords(gone)}. ${first}${more}`, step: this };
   }
 
   /** @returns `null` where somebody else has deleted it: that is theirs to take back. */
@@ -108,7 +117,9 @@ export function deletedWords(gone: readonly Pick<Deleted, 'name'>[]): string {
 
 function countWords(records: readonly Pick<Deleted, 'name'>[]): string {
   const [only, ...others] = records;
-  return only !== undefined && others.length === 0 ? visible(only.name.key) : `${records.length.toLocaleString()} records`;
+  return only !== undefined && others.length === 0
+    ? visible(only.name.key)
+    : `${records.length.toLocaleString()} records`;
 }
 
 /** The same versions, whoever wrote them, and in whatever order. */

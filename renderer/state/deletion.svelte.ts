@@ -44,7 +44,14 @@ export class Deletion {
 
   askAll(names: readonly KeyName[], there: AskedThere = {}): void {
     if (this.busy || names.length === 0) return;
-    [this.error, this.done, this.asked, this.#there, this.instead, this.#isStopped] = [null, 0, names, there, there.instead, false];
+    [this.error, this.done, this.asked, this.#there, this.instead, this.#isStopped] = [
+      null,
+      0,
+      names,
+      there,
+      there.instead,
+      false,
+    ];
     this.#seen = this.#look(names);
   }
 
@@ -70,13 +77,21 @@ export class Deletion {
     const stayed: { readonly name: KeyName; readonly why: string }[] = [];
     await eachLimit(names, AT_ONCE, async (name) => {
       if (this.#isStopped) return;
-      await this.#delete(name, seen.get(name) ?? null).then((one) => deleted.set(name, one), (error: unknown) => stayed.push({ name, why: whyNotDeleted(error) }));
+      await this.#delete(name, seen.get(name) ?? null).then(
+        (one) => deleted.set(name, one),
+        (error: unknown) => stayed.push({ name, why: whyNotDeleted(error) }),
+      );
       this.done += 1;
     });
     const [first] = stayed;
     // Those that somebody has stopped are asked about no more.
     this.asked = first === undefined ? null : stayed.map(({ name }) => name);
-    this.error = first === undefined ? null : names.length === 1 ? first.why : `${stayed.length.toLocaleString()} of ${names.length.toLocaleString()} ${stayed.length === 1 ? 'is' : 'are'} still there. ${first.why}`;
+    this.error =
+      first === undefined
+        ? null
+        : names.length === 1
+          ? first.why
+          : `${stayed.length.toLocaleString()} of ${names.length.toLocaleString()} ${stayed.length === 1 ? 'is' : 'are'} still there. ${first.why}`;
     this.busy = false;
     if (deleted.size === 0) return;
     for (const name of names) if (deleted.has(name)) onDone(name);
@@ -86,7 +101,8 @@ export class Deletion {
   async #look(names: readonly KeyName[]): Promise<ReadonlyMap<KeyName, ReadResult | null>> {
     const seen = new Map<KeyName, ReadResult | null>();
     await eachLimit(names, AT_ONCE, async (name) => {
-      if (this.asked === names && !this.#isStopped) seen.set(name, await readKey(this.#app.client, name).catch(() => null));
+      if (this.asked === names && !this.#isStopped)
+        seen.set(name, await readKey(this.#app.client, name).catch(() => null));
     });
     return seen;
   }

@@ -22,7 +22,11 @@ export class Departure {
   busy = $state(false);
   error = $state<string | null>(null);
   /** Nobody else stays: what this device keeps goes to nobody. Before the members are known, nobody can say so. */
-  readonly alone = $derived.by(() => this.#app.members.length > 0 && !this.#app.members.some(({ self, status }) => !self && (status === 'up' || status === 'joining')));
+  readonly alone = $derived.by(
+    () =>
+      this.#app.members.length > 0 &&
+      !this.#app.members.some(({ self, status }) => !self && (status === 'up' || status === 'joining')),
+  );
 
   constructor(app: DeparturePorts, announce: Announce) {
     this.#app = app;
@@ -59,12 +63,18 @@ export class Departure {
     const { client } = this.#app;
     const { alone } = this;
     // Somebody may have joined whom this window does not know of yet: only the member can say that nobody stays.
-    const { status, setAside, waitingFor } = await client.leave({ timeoutMs: LEAVE_WAITS_MS }).catch((error: unknown) => {
-      if (!alone || !isCode(error, 'BAD_REQUEST')) throw error;
-      return client.leave({ force: true, timeoutMs: LEAVE_WAITS_MS });
-    });
-    if (status === 'left') this.#announce(`You left the team. What this device kept is in ${setAside ?? 'its data folder'}.`);
-    else this.#announce(`Leaving: handing over to ${waitingFor.map((id) => this.#app.nameOf(id)).join(', ') || 'the others'}, as soon as they are here and have room.`);
+    const { status, setAside, waitingFor } = await client
+      .leave({ timeoutMs: LEAVE_WAITS_MS })
+      .catch((error: unknown) => {
+        if (!alone || !isCode(error, 'BAD_REQUEST')) throw error;
+        return client.leave({ force: true, timeoutMs: LEAVE_WAITS_MS });
+      });
+    if (status === 'left')
+      this.#announce(`You left the team. What this device kept is in ${setAside ?? 'its data folder'}.`);
+    else
+      this.#announce(
+        `Leaving: handing over to ${waitingFor.map((id) => this.#app.nameOf(id)).join(', ') || 'the others'}, as soon as they are here and have room.`,
+      );
   }
 
   async #remove({ memberId, name }: MemberInfo): Promise<void> {

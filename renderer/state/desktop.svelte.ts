@@ -45,6 +45,11 @@ function run(command: DesktopCommand, overlays: Overlays, actions: Pick<Actions,
 }
 
 function isFromShell(data: unknown): data is { readonly type: string; readonly detail: unknown } {
-  return typeof data === 'object' && data !== null && 'detail' in data && 'type' in data &&
-    (data.type === 'ringleaf-desktop-state' || data.type === 'ringleaf-desktop-command');
+  return (
+    typeof data === 'object' &&
+    data !== null &&
+    'detail' in data &&
+    'type' in data &&
+    (data.type === 'ringleaf-desktop-state' || data.type === 'ringleaf-desktop-command')
+  );
 }

@@ -3,7 +3,10 @@ import type { DialResult, DoctorReport } from '../../main/api/contract.ts';
 import type { App } from './app.svelte.ts';
 import { messageOf } from './client.ts';
 
-export type DoctorPorts = { readonly client: Pick<App['client'], 'doctor' | 'dial' | 'forgetAddress'>; readonly refreshTeam: () => Promise<void> };
+export type DoctorPorts = {
+  readonly client: Pick<App['client'], 'doctor' | 'dial' | 'forgetAddress'>;
+  readonly refreshTeam: () => Promise<void>;
+};
 
 /** Dials end and others come without an event. */
 const ASK_EVERY_MS = 3_000;

@@ -56,7 +56,9 @@ export function draftsIn(storage: Storage, team: string): readonly StoredDraft[]
     const kind = [NAME, CELLS].find((one) => entry.startsWith(one));
     const stored = kind === undefined ? null : storage.getItem(entry);
     if (kind === undefined || stored === null) return [];
-    const [of, bucket = '', key = ''] = JSON.parse(entry.slice(kind.length, entry.lastIndexOf(']') + 1)) as readonly string[];
+    const [of, bucket = '', key = ''] = JSON.parse(
+      entry.slice(kind.length, entry.lastIndexOf(']') + 1),
+    ) as readonly string[];
     return of === team ? [{ entry, name: { bucket, key }, stored }] : [];
   });
 }
@@ -71,9 +73,16 @@ function isDraft(value: unknown): value is Draft {
   const held: unknown = Reflect.get(value, 'held') ?? [];
   if (!Array.isArray(held) || !held.every(isHeld)) return false;
   const isText = (name: string): boolean => typeof Reflect.get(value, name) === 'string';
-  return ['text', 'contentType', 'context'].every(isText) && ['saved', 'savedType', 'sent'].every((name) => Reflect.get(value, name) === undefined || isText(name));
+  return (
+    ['text', 'contentType', 'context'].every(isText) &&
+    ['saved', 'savedType', 'sent'].every((name) => Reflect.get(value, name) === undefined || isText(name))
+  );
 }
 
 function isHeld(value: unknown): boolean {
-  return typeof value === 'object' && value !== null && ['field', 'part', 'typed', 'why'].every((name) => typeof Reflect.get(value, name) === 'string');
+  return (
+    typeof value === 'object' &&
+    value !== null &&
+    ['field', 'part', 'typed', 'why'].every((name) => typeof Reflect.get(value, name) === 'string')
+  );
 }

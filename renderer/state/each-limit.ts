@@ -2,7 +2,11 @@
  * Works through many things, so many at a time, each begun in its turn.
  * @param work The first failure ends it: nothing more is begun.
  */
-export async function eachLimit<T>(things: Iterable<T>, limit: number, work: (thing: T) => Promise<void>): Promise<void> {
+export async function eachLimit<T>(
+  things: Iterable<T>,
+  limit: number,
+  work: (thing: T) => Promise<void>,
+): Promise<void> {
   const waiting = [...things].values();
   let isOver = false;
   const worker = async (): Promise<void> => {
@@ -21,7 +25,11 @@ export async function eachLimit<T>(things: Iterable<T>, limit: number, work: (th
 }
 
 /** @returns what came of each, in their order. */
-export async function mapLimit<T, R>(things: readonly T[], limit: number, work: (thing: T) => Promise<R>): Promise<readonly R[]> {
+export async function mapLimit<T, R>(
+  things: readonly T[],
+  limit: number,
+  work: (thing: T) => Promise<R>,
+): Promise<readonly R[]> {
   const results: R[] = [];
   await eachLimit(things.entries(), limit, async ([index, thing]) => {
     results[index] = await work(thing);

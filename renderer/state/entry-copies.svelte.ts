@@ -63,7 +63,8 @@ export class EntryCopies {
     if (context !== text.read?.context) return false;
     const confirmed = placement.holders.filter((holder) => holder.dots.includes(current.dot));
     // A primary stores its own writes, so it has a copy even while it cannot be asked.
-    const isAtSilentWriter = placement.silent.includes(current.writtenBy) && placement.primaries.includes(current.writtenBy);
+    const isAtSilentWriter =
+      placement.silent.includes(current.writtenBy) && placement.primaries.includes(current.writtenBy);
     const copies = isAtSilentWriter ? [...confirmed, { member: current.writtenBy, durable: true }] : confirmed;
     const isComplete = confirmed.length >= placement.primaries.length;
     const seemsHereOnly = !isComplete && copies.length === 1 && copies[0]?.member === selfId();

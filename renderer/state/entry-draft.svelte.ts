@@ -113,8 +113,13 @@ export class EntryDraft {
       return { draft: null, held: stored.held ?? [] };
     }
     const draft = this.#before?.draft.unsaved ?? stored;
-    const isSent = draft?.sent !== undefined && (await hasArrived(client, name(), { ...draft, text: draft.sent }, read).catch(() => false));
-    return { draft: isSent ? { ...draft, saved: draft.sent, savedType: draft.contentType } : draft, held: draft?.held ?? [] };
+    const isSent =
+      draft?.sent !== undefined &&
+      (await hasArrived(client, name(), { ...draft, text: draft.sent }, read).catch(() => false));
+    return {
+      draft: isSent ? { ...draft, saved: draft.sent, savedType: draft.contentType } : draft,
+      held: draft?.held ?? [],
+    };
   }
 
   restore({ draft, held }: LeftText, read: ReadResult): void {
@@ -149,7 +154,8 @@ export class EntryDraft {
     const isFromHere = this.#before !== undefined;
     this.#before = undefined;
     this.#text.heldTexts = draft.held ?? [];
-    if (draft.text === this.#text.text && draft.contentType === this.#text.contentType) return draft.held === undefined ? this.drop() : this.keepSoon();
+    if (draft.text === this.#text.text && draft.contentType === this.#text.contentType)
+      return draft.held === undefined ? this.drop() : this.keepSoon();
     this.#show(draft, read);
     if (!isFromHere || !this.#text.dirty) return;
     // Whoever typed it a moment ago was told that it saves itself.

@@ -58,13 +58,18 @@ export class EntryOpening {
       copies.now();
       if (this.isConfirming) await remote.look().finally(() => (this.isConfirming = false));
     } catch (error) {
-      this.away = (error instanceof CallError ? unreadWords(error.body, (member) => app.nameOf(member)) : undefined) ?? null;
+      this.away =
+        (error instanceof CallError ? unreadWords(error.body, (member) => app.nameOf(member)) : undefined) ?? null;
       this.error = this.away?.text ?? messageOf(error);
     }
   }
 
   async #read() {
-    const { app: { client, readAhead, overlays }, name, before } = this.#ports;
+    const {
+      app: { client, readAhead, overlays },
+      name,
+      before,
+    } = this.#ports;
     // A save that is under way is a part of what is read. What was asked for before it may lack it.
     if (before !== undefined) await before.saving.writing;
     const reader = before === undefined ? readAhead.reader(client, name(), performance.now()) : client;
@@ -73,7 +78,13 @@ export class EntryOpening {
 
   /** What was asked for as a checklist or record begins as one, and is there for the team at once if it is wanted; what is there already stays. */
   #begin(): void {
-    const { app: { overlays }, name, text, saving, draft } = this.#ports;
+    const {
+      app: { overlays },
+      name,
+      text,
+      saving,
+      draft,
+    } = this.#ports;
     const begun = overlays.takeKind(name());
     if (begun === null || text.current !== null || text.dirty) return;
     this.startedAs = begun.kind;

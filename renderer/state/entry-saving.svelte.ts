@@ -164,7 +164,8 @@ export class EntrySaving {
   async #writeOn(): Promise<void> {
     const asked = this.#text.elsewhere?.context;
     await this.#ports.look();
-    if (!this.isRunning && !this.#itself.isStopped && this.#text.elsewhere?.context === asked && this.#isUnsaved) await this.#write();
+    if (!this.isRunning && !this.#itself.isStopped && this.#text.elsewhere?.context === asked && this.#isUnsaved)
+      await this.#write();
   }
 
   async #write(): Promise<void> {

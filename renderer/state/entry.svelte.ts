@@ -47,13 +47,17 @@ export class Entry {
    * Too few of those who keep it could be asked for a later version. Who is away is said once for the folder
    * (`away-devices.svelte.ts`): of a larger team somebody always is, and each note would have a warning.
    */
-  readonly isMaybeOld = $derived.by(() => this.read?.maybeStale === true && !hasQuorum(this.read) && !this.#opening.isConfirming);
+  readonly isMaybeOld = $derived.by(
+    () => this.read?.maybeStale === true && !hasQuorum(this.read) && !this.#opening.isConfirming,
+  );
   readonly isNew = $derived.by(() => this.read !== null && this.current === null);
   /** In which encoding the text was found, where it is not UTF-8. */
   readonly readAs = $derived.by(() => (this.inConflict ? null : (this.current?.text ?? null)));
   /** What is typed while it gets another title would stay behind under the old one. */
   readonly readOnly = $derived.by(() => this.#text.isNoText || this.#app.moves.isMoving(this));
-  readonly canSave = $derived.by(() => !this.readOnly && !this.saving && this.heldBack === null && (this.dirty || this.isNew));
+  readonly canSave = $derived.by(
+    () => !this.readOnly && !this.saving && this.heldBack === null && (this.dirty || this.isNew),
+  );
   readonly copiesWanted = $derived.by(() => this.placement?.primaries.length ?? this.#app.copiesByDefault);
   readonly saved = $derived.by(() =>
     savedState({
@@ -79,12 +83,51 @@ export class Entry {
     const text = (this.#text = new KeyText(key));
     const before = app.closedEntries.take(this.#name);
     const copies = (this.#copies = new EntryCopies({ client, name, text, selfId: () => this.#selfId, look }));
-    const saving = (this.#saving = new EntrySaving({ client, beginBucket: (of) => app.beginBucket(of), name, text, isClosed, look, join, onSaved: (saved, result) => this.#onSaved(saved, result) }));
-    const draft = (this.draft = new EntryDraft({ client, name, slot: () => new DraftSlot(app.life, app.status?.team?.teamId ?? '', this.#name), text, saving, before, isClosed, join }));
-    const remote = (this.#remote = new RemoteChanges({ client, name, text, copies, saving, draft, isClosed, onNothingLeft: () => app.closedEntries.remove(this), onNews: () => this.#renamed.look() }));
-    this.#renamed = new RenamedElsewhere({ client, name, text, moves, isBusy: () => this.#isClosed || this.saving, onRenamed: ({ to, read }) => this.#goOnAs(to, read) });
+    const saving = (this.#saving = new EntrySaving({
+      client,
+      beginBucket: (of) => app.beginBucket(of),
+      name,
+      text,
+      isClosed,
+      look,
+      join,
+      onSaved: (saved, result) => this.#onSaved(saved, result),
+    }));
+    const draft = (this.draft = new EntryDraft({
+      client,
+      name,
+      slot: () => new DraftSlot(app.life, app.status?.team?.teamId ?? '', this.#name),
+      text,
+      saving,
+      before,
+      isClosed,
+      join,
+    }));
+    const remote = (this.#remote = new RemoteChanges({
+      client,
+      name,
+      text,
+      copies,
+      saving,
+      draft,
+      isClosed,
+      onNothingLeft: () => app.closedEntries.remove(this),
+      onNews: () => this.#renamed.look(),
+    }));
+    this.#renamed = new RenamedElsewhere({
+      client,
+      name,
+      text,
+      moves,
+      isBusy: () => this.#isClosed || this.saving,
+      onRenamed: ({ to, read }) => this.#goOnAs(to, read),
+    });
     this.#opening = new EntryOpening({ app, name, text, copies, saving, draft, remote, before, isClosed });
-    this.#unsubscribes = [app.onEvent((event) => this.#onEvent(event)), app.onReconnect(() => void this.lookAgain()), moves.hold(this)];
+    this.#unsubscribes = [
+      app.onEvent((event) => this.#onEvent(event)),
+      app.onReconnect(() => void this.lookAgain()),
+      moves.hold(this),
+    ];
     void this.load();
   }
 
@@ -95,7 +138,8 @@ export class Entry {
     this.#isClosed = true;
     this.leave();
     for (const unsubscribe of this.#unsubscribes) unsubscribe();
-    if (this.#saving.isOwed) this.#app.closedEntries.add({ entry: this, text: this.#text, draft: this.draft, saving: this.#saving });
+    if (this.#saving.isOwed)
+      this.#app.closedEntries.add({ entry: this, text: this.#text, draft: this.draft, saving: this.#saving });
     const { notTakenOver } = this.draft;
     if (notTakenOver !== undefined) this.#app.closedEntries.giveBack(notTakenOver);
     this.#copies.close();
@@ -367,7 +411,8 @@ export class Entry {
 
   #onEvent(event: ApiEvent): void {
     if (event.type !== 'copies' && !isChange(event)) return;
-    if (event.bucket !== this.bucket || event.key !== this.key) return event.type === 'put' ? this.#renamed.hear(event) : undefined;
+    if (event.bucket !== this.bucket || event.key !== this.key)
+      return event.type === 'put' ? this.#renamed.hear(event) : undefined;
     if (event.type === 'copies') {
       if (this.read !== null) this.#copies.onEvent(event, this.saving);
       // The answer that is awaited may be older.

@@ -17,7 +17,11 @@ export interface ExportPorts {
   readonly now: () => string;
 }
 
-const TYPES = { jsonl: 'application/x-ndjson', csv: 'text/csv', xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet' } as const;
+const TYPES = {
+  jsonl: 'application/x-ndjson',
+  csv: 'text/csv',
+  xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
+} as const;
 export type ExportFormat = keyof typeof TYPES;
 
 export class FileExport {
@@ -39,12 +43,29 @@ export class FileExport {
   }
 
   /** @param bucket `null`: all of them. Spreadsheets have the records of one. @param keys `null`: all of them. */
-  async run(bucket: string | null, format: ExportFormat = 'jsonl', keys: readonly string[] | null = null): Promise<void> {
+  async run(
+    bucket: string | null,
+    format: ExportFormat = 'jsonl',
+    keys: readonly string[] | null = null,
+  ): Promise<void> {
     if (this.isRunning) return;
-    [this.stage, this.keys, this.bytes, this.path, this.trouble, this.missed, this.#isStopping, this.#file] = ['exporting', 0, 0, '', null, {}, false, null];
+    [this.stage, this.keys, this.bytes, this.path, this.trouble, this.missed, this.#isStopping, this.#file] = [
+      'exporting',
+      0,
+      0,
+      '',
+      null,
+      {},
+      false,
+      null,
+    ];
     this.name = exportName(bucket, this.#ports.now(), format);
     try {
-      const { transferId } = await this.#ports.api.startExport({ ...(bucket !== null && { bucket }), ...(format === 'jsonl' ? { reachable: true } : { format }), ...(keys !== null && { keys }) });
+      const { transferId } = await this.#ports.api.startExport({
+        ...(bucket !== null && { bucket }),
+        ...(format === 'jsonl' ? { reachable: true } : { format }),
+        ...(keys !== null && { keys }),
+      });
       this.#file = await this.#fetch(transferId, TYPES[format]);
       if (this.#file === null) this.stage = 'stopped';
     } catch (error) {
@@ -75,13 +96,15 @@ export class FileExport {
 
   async #fetch(transferId: string, type: string): Promise<Blob | null> {
     const pieces: Blob[] = [];
-    for (let isDone = false; !isDone; ) {
+    for (let isDone = false; !isDone;) {
       if (this.#isStopping) {
         await this.#ports.api.stopExport({ transferId });
         return null;
       }
       const part = await this.#ports.api.nextExport({ transferId });
-      const piece = new Blob([part.isBase64 === true ? Uint8Array.from(atob(part.text), (byte) => byte.charCodeAt(0)) : part.text]);
+      const piece = new Blob([
+        part.isBase64 === true ? Uint8Array.from(atob(part.text), (byte) => byte.charCodeAt(0)) : part.text,
+      ]);
       pieces.push(piece);
       this.keys = part.keys;
       this.bytes += piece.size;
@@ -96,12 +119,21 @@ function troubleOf(error: unknown): Trouble {
   if (!(error instanceof CallError)) return { title: 'It did not work', text: messageOf(error) };
   switch (error.code) {
     case 'QUORUM_UNREACHABLE':
-      return { title: 'Too few devices are reachable', text: 'An export has everything or is none, and some records cannot be read whole now. Bring more devices on, or wait until they are back, and export again.' };
+      return {
+        title: 'Too few devices are reachable',
+        text: 'An export has everything or is none, and some records cannot be read whole now. Bring more devices on, or wait until they are back, and export again.',
+      };
     case 'ENGINE_UNREACHABLE':
     case 'ENGINE_SILENT':
-      return { title: 'Ringleaf stopped on this computer', text: 'Nothing was saved: half an export must not look like a whole one. Export again once it is back.' };
+      return {
+        title: 'Ringleaf stopped on this computer',
+        text: 'Nothing was saved: half an export must not look like a whole one. Export again once it is back.',
+      };
     case 'NOT_FOUND':
-      return { title: 'It was given up', text: 'Ringleaf has started anew, or was not asked for a minute. Export again.' };
+      return {
+        title: 'It was given up',
+        text: 'Ringleaf has started anew, or was not asked for a minute. Export again.',
+      };
     default:
       return codeTrouble(error.code) ?? { title: 'It did not work', text: error.message };
   }

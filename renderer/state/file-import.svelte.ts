@@ -69,7 +69,11 @@ export class FileImport {
     const file = 'folder' in source ? null : source;
     [this.stage, this.sent, this.report, this.trouble, this.#isStopping] = [during, 0, null, null, false];
     try {
-      const { transferId } = await this.#api.startImport({ dryRun: during === 'checking', ...(this.bringsBack && { bringBack: true }), ...('folder' in source && { from: source.folder }) });
+      const { transferId } = await this.#api.startImport({
+        dryRun: during === 'checking',
+        ...(this.bringsBack && { bringBack: true }),
+        ...('folder' in source && { from: source.folder }),
+      });
       const end = await this.#send(file, transferId);
       this.stage = end === 'whole' ? after : 'stopped';
     } catch (error) {
@@ -80,7 +84,7 @@ export class FileImport {
 
   /** @param file `null`: there is nothing to hand on. */
   async #send(file: File | null, transferId: string): Promise<'whole' | 'stopped'> {
-    for (let part: ImportPart | null = null; ; ) {
+    for (let part: ImportPart | null = null; ;) {
       if (this.#isStopping) {
         this.report = await this.#api.stopImport({ transferId });
         return 'stopped';
@@ -92,7 +96,10 @@ export class FileImport {
         throw new Error(this.trouble.title);
       }
       if (isWhole) return 'whole';
-      part = await this.#api.feedImport({ transferId, ...(file !== null && (part === null || part.hasRoom) ? await this.#piece(file, transferId) : {}) });
+      part = await this.#api.feedImport({
+        transferId,
+        ...(file !== null && (part === null || part.hasRoom) ? await this.#piece(file, transferId) : {}),
+      });
     }
   }
 
@@ -107,7 +114,10 @@ export class FileImport {
       this.sent += piece.length;
       return { bytes: toBase64(piece), isLast: this.sent >= file.size };
     } catch {
-      this.trouble = { title: 'The file cannot be read', text: 'It was moved, changed or locked meanwhile. Choose it again.' };
+      this.trouble = {
+        title: 'The file cannot be read',
+        text: 'It was moved, changed or locked meanwhile. Choose it again.',
+      };
       await this.#api.stopImport({ transferId }).catch(() => undefined);
       throw new Error(this.trouble.title);
     }

@@ -146,8 +146,15 @@ export class FileView {
     this.#isBroken = this.#fetching === undefined;
     this.url = '';
     [this.place, this.#part] = [place, part];
-    this.unseen = 'It cannot be shown here: it is damaged, of a kind that is not known here, or on devices that cannot be reached now. Save it, or open it with its program.';
-    if (this.#isBroken) this.isMissing = (place > 0 && isNewPlace) || (await this.#readSome().then(() => false, () => true));
+    this.unseen =
+      'It cannot be shown here: it is damaged, of a kind that is not known here, or on devices that cannot be reached now. Save it, or open it with its program.';
+    if (this.#isBroken)
+      this.isMissing =
+        (place > 0 && isNewPlace) ||
+        (await this.#readSome().then(
+          () => false,
+          () => true,
+        ));
   }
 
   /** Tells a film that is damaged from one that is away: the browser does not. @throws Error when it cannot be read at its beginning, its end, or where it broke off. */
@@ -179,7 +186,11 @@ export class FileView {
       await this.#attempt(async () => {
         const file = this.#fetching ?? (await this.#address()) ?? this.#whole();
         const given = await Promise.race([file, stopped(signal)]);
-        if (given !== null) this.#say(as, await give(this.title, given, { signal, onProgress: (bytes) => (this.giving = { as, bytes }) }));
+        if (given !== null)
+          this.#say(
+            as,
+            await give(this.title, given, { signal, onProgress: (bytes) => (this.giving = { as, bytes }) }),
+          );
       });
     } finally {
       this.giving = null;
@@ -191,9 +202,11 @@ export class FileView {
 
   #say(as: Giving['as'], saved: SaveOutcome): void {
     if (saved.outcome === 'given') {
-      if (this.size > WHOLE_BYTES_MAX) this.said = 'Your browser saves it now. Its list of downloads shows how far it is.';
+      if (this.size > WHOLE_BYTES_MAX)
+        this.said = 'Your browser saves it now. Its list of downloads shows how far it is.';
     } else if (saved.outcome === 'saved') this.said = `${DONE[as]} ${saved.path}`;
-    else if (saved.outcome === 'failed') this.trouble = saved.trouble ?? 'It could not be written there: the disk may be full, or the folder gone.';
+    else if (saved.outcome === 'failed')
+      this.trouble = saved.trouble ?? 'It could not be written there: the disk may be full, or the folder gone.';
   }
 
   #showAt(url: string): void {
@@ -232,8 +245,15 @@ export class FileView {
   #source(): ByteSource {
     const { size } = this;
     const { signal } = this.#left;
-    if (this.#version.file !== undefined) return { size, read: (start, end) => readRange(this.#ports.client, this.#name, this.#version, { start, end, signal }) };
-    return { size, read: async (start, end) => new Uint8Array(await (await this.#whole()).slice(start, end).arrayBuffer()) };
+    if (this.#version.file !== undefined)
+      return {
+        size,
+        read: (start, end) => readRange(this.#ports.client, this.#name, this.#version, { start, end, signal }),
+      };
+    return {
+      size,
+      read: async (start, end) => new Uint8Array(await (await this.#whole()).slice(start, end).arrayBuffer()),
+    };
   }
 
   async #attempt(work: () => Promise<void>): Promise<void> {
@@ -248,7 +268,9 @@ export class FileView {
 }
 
 function sizeOf({ value, encoding }: Sibling): number {
-  return encoding === 'utf8' ? new Blob([value ?? '']).size : Math.floor(((value ?? '').replace(/=+$/, '').length * 3) / 4);
+  return encoding === 'utf8'
+    ? new Blob([value ?? '']).size
+    : Math.floor(((value ?? '').replace(/=+$/, '').length * 3) / 4);
 }
 
 function stopped(signal: AbortSignal): Promise<null> {

@@ -58,7 +58,9 @@ export function dialFirst(): void {
   const asked = firstQuestions(window.location.hash || (localStorage.getItem(PLACE) ?? ''));
   const heard: string[] = [];
   const dialled: FirstDial = { socket, asked, heard, closedWith: undefined };
-  socket.addEventListener('open', () => asked.forEach((question) => socket.send(JSON.stringify(question))), { once: true });
+  socket.addEventListener('open', () => asked.forEach((question) => socket.send(JSON.stringify(question))), {
+    once: true,
+  });
   socket.onmessage = ({ data }: MessageEvent<string>) => void heard.push(data);
   socket.onclose = ({ code }) => void (dialled.closedWith = code);
   first = dialled;

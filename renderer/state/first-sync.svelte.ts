@@ -61,9 +61,22 @@ export class FirstSync {
 }
 
 /** "1,240 notes and records are here. The rest comes from 2 devices, in about 3 minutes." */
-export function firstSyncWords({ here, sources, minutesLeft }: Pick<FirstSync, 'here' | 'sources' | 'minutesLeft'>): string {
-  const come = here === 0 ? 'Nothing is here yet' : here === 1 ? 'One note is here' : `${here.toLocaleString()} notes and records are here`;
-  const from = sources === 0 ? 'Looking for the others' : `${here === 0 ? 'It' : 'The rest'} comes from ${sources === 1 ? 'one device' : `${sources} devices`}`;
-  const left = minutesLeft === null ? '' : minutesLeft <= 1 ? ', in about a minute' : `, in about ${minutesLeft} minutes`;
+export function firstSyncWords({
+  here,
+  sources,
+  minutesLeft,
+}: Pick<FirstSync, 'here' | 'sources' | 'minutesLeft'>): string {
+  const come =
+    here === 0
+      ? 'Nothing is here yet'
+      : here === 1
+        ? 'One note is here'
+        : `${here.toLocaleString()} notes and records are here`;
+  const from =
+    sources === 0
+      ? 'Looking for the others'
+      : `${here === 0 ? 'It' : 'The rest'} comes from ${sources === 1 ? 'one device' : `${sources} devices`}`;
+  const left =
+    minutesLeft === null ? '' : minutesLeft <= 1 ? ', in about a minute' : `, in about ${minutesLeft} minutes`;
   return `${come}. ${from}${left}.`;
 }

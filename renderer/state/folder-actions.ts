@@ -9,7 +9,10 @@ export interface FolderAction {
   readonly run: () => void;
 }
 
-export function folderActions({ moves, overlays, router }: Pick<App, 'moves' | 'overlays' | 'router'>, bucket: string): readonly FolderAction[] {
+export function folderActions(
+  { moves, overlays, router }: Pick<App, 'moves' | 'overlays' | 'router'>,
+  bucket: string,
+): readonly FolderAction[] {
   return [
     { id: 'rename-folder', label: 'Rename…', run: () => moves.ask({ bucket, key: '', isFolder: true }) },
     { id: 'open-back', label: 'Go back to a time…', run: () => overlays.showBack(bucket, null) },

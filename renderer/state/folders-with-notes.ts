@@ -33,15 +33,23 @@ export class FoldersWithNotes {
   /** Asks about those that are not known. True when one of them is empty. */
   async look(folders: readonly string[]): Promise<boolean> {
     let isNews = false;
-    await eachLimit(folders.filter((folder) => !this.#known.has(folder)), AT_ONCE, async (folder) => {
-      const page = await this.#api.keys({ bucket: folder, limit: 1 }).catch(() => null);
-      // Whoever could not be asked may have what is in it. So it stays, and is asked about again: a folder that was
-      // renamed alone goes once the others are back.
-      const isWhole = page !== null && (page.partial ?? []).length === 0 && page.maybeStale !== true && (page.away ?? []).length === 0;
-      const isEmpty = isWhole && page.keys.length === 0 && page.next === undefined;
-      if (page !== null && (isWhole || page.keys.length > 0)) this.#known.set(folder, !isEmpty);
-      isNews ||= isEmpty;
-    });
+    await eachLimit(
+      folders.filter((folder) => !this.#known.has(folder)),
+      AT_ONCE,
+      async (folder) => {
+        const page = await this.#api.keys({ bucket: folder, limit: 1 }).catch(() => null);
+        // Whoever could not be asked may have what is in it. So it stays, and is asked about again: a folder that was
+        // renamed alone goes once the others are back.
+        const isWhole =
+          page !== null &&
+          (page.partial ?? []).length === 0 &&
+          page.maybeStale !== true &&
+          (page.away ?? []).length === 0;
+        const isEmpty = isWhole && page.keys.length === 0 && page.next === undefined;
+        if (page !== null && (isWhole || page.keys.length > 0)) this.#known.set(folder, !isEmpty);
+        isNews ||= isEmpty;
+      },
+    );
     return isNews;
   }
 }

@@ -67,19 +67,26 @@ export async function followMoved(client: FollowClient, moved: readonly Moved[])
   });
   // The links of a moved note itself were written under its old name. Those to what moved with it are mostly right there as here.
   const files = moved.length > 1 ? moved : [];
-  for (const [index, { renamed }] of named.entries()) if (moved[index]?.carried === undefined) plan(renamed.to, { note: renamed.from, renamed: { ...renamed, files } });
+  for (const [index, { renamed }] of named.entries())
+    if (moved[index]?.carried === undefined) plan(renamed.to, { note: renamed.from, renamed: { ...renamed, files } });
   const own = new Set([...plans.keys(), ...moved.map(({ from }) => idOf(from))]);
   let isPartial = false;
   for (const { renamed, naming } of named) {
     isPartial ||= !naming.isWhole;
     for (const { contentType, ...name } of naming.names) {
       // Records name pictures and other files. A table may have thousands of records with the words of a note's title.
-      const mayLink = languageOf(contentType) === 'markdown' || (languageOf(contentType) === 'json' && isFileName(renamed.from.key));
+      const mayLink =
+        languageOf(contentType) === 'markdown' || (languageOf(contentType) === 'json' && isFileName(renamed.from.key));
       if (mayLink && !own.has(idOf(name)) && !isSameKey(name, renamed.to)) plan(name, { note: name, renamed });
     }
   }
-  const results = await mapLimit([...plans.values()], AT_ONCE, (one) => relink(client, one).catch(() => 'failed' as const));
-  return { notes: results.filter((result) => result === 'changed').length, isPartial: isPartial || results.includes('failed') };
+  const results = await mapLimit([...plans.values()], AT_ONCE, (one) =>
+    relink(client, one).catch(() => 'failed' as const),
+  );
+  return {
+    notes: results.filter((result) => result === 'changed').length,
+    isPartial: isPartial || results.includes('failed'),
+  };
 }
 
 function isFileName(key: string): boolean {
@@ -97,23 +104,34 @@ export async function hasTwin(client: Pick<Client, 'get'>, { bucket, key }: KeyN
 }
 
 async function relink(client: FollowClient, { name, steps }: Plan): Promise<'changed' | 'same' | 'failed'> {
-  const [{ relinked }, { recordMoved }] = await Promise.all([import('../note/relink.ts'), import('../note/record-pictures.ts')]);
+  const [{ relinked }, { recordMoved }] = await Promise.all([
+    import('../note/relink.ts'),
+    import('../note/record-pictures.ts'),
+  ]);
   const { siblings, context } = await readKey(client, name);
   const [only, ...others] = siblings;
   const text = only === undefined ? null : textOf(only);
   if (text === null) return 'same';
   if (others.length > 0) return 'failed';
   const isRecord = languageOf(text.contentType) === 'json';
-  const value = steps.reduce((now, { note, renamed }) => (isRecord ? recordMoved(now, note, renamed) : apply(now, changesOf(now, relinked(now, note, renamed)))), text.value);
+  const value = steps.reduce(
+    (now, { note, renamed }) =>
+      isRecord ? recordMoved(now, note, renamed) : apply(now, changesOf(now, relinked(now, note, renamed))),
+    text.value,
+  );
   if (value === text.value) return 'same';
   await putOrHere(client, { ...name, ...text, value, context });
   return 'changed';
 }
 
 /** The text of a note or record, which may have links in it; `null`: it is something else. */
-export function textOf(sibling: Sibling): { readonly value: string; readonly encoding: 'utf8'; readonly contentType: string } | null {
+export function textOf(
+  sibling: Sibling,
+): { readonly value: string; readonly encoding: 'utf8'; readonly contentType: string } | null {
   const { value, encoding, contentType, file } = asText(sibling);
-  return value === null || encoding !== 'utf8' || file !== undefined || languageOf(contentType) === 'text' ? null : { value, encoding, contentType };
+  return value === null || encoding !== 'utf8' || file !== undefined || languageOf(contentType) === 'text'
+    ? null
+    : { value, encoding, contentType };
 }
 
 interface Naming extends KeyName {
@@ -121,7 +139,10 @@ interface Naming extends KeyName {
 }
 
 /** Notes and records with the words of the name in them, as links and as addresses write it. */
-export async function notesNaming(client: Pick<Client, 'search'>, key: string): Promise<{ readonly names: readonly Naming[]; readonly isWhole: boolean }> {
+export async function notesNaming(
+  client: Pick<Client, 'search'>,
+  key: string,
+): Promise<{ readonly names: readonly Naming[]; readonly isWhole: boolean }> {
   const title = titleOf(key);
   // Other programs leave brackets in addresses as they are.
   const questions = new Set([title, encodeURIComponent(title), encodedPart(title)].map(questionOf));
@@ -130,8 +151,15 @@ export async function notesNaming(client: Pick<Client, 'search'>, key: string): 
   for (const q of questions) {
     let after: string | undefined;
     do {
-      const page = await client.search({ q, limit: PAGE_HITS, ...(after !== undefined && { after }) }).catch(() => null);
-      for (const hit of page?.hits ?? []) found.set(JSON.stringify([hit.bucket, hit.key]), { bucket: hit.bucket, key: hit.key, contentType: hit.contentType });
+      const page = await client
+        .search({ q, limit: PAGE_HITS, ...(after !== undefined && { after }) })
+        .catch(() => null);
+      for (const hit of page?.hits ?? [])
+        found.set(JSON.stringify([hit.bucket, hit.key]), {
+          bucket: hit.bucket,
+          key: hit.key,
+          contentType: hit.contentType,
+        });
       isWhole &&= page?.complete === true;
       after = page?.next;
     } while (after !== undefined && found.size < NOTES_MAX);

@@ -15,7 +15,25 @@ import { languageOf } from './content-type.ts';
 import type { HeldText } from './drafts.ts';
 import type { Entry } from './entry.svelte.ts';
 
-export type FormEntry = Pick<Entry, 'bucket' | 'key' | 'text' | 'contentType' | 'readOnly' | 'binary' | 'heldBack' | 'edit' | 'pause' | 'undo' | 'redo' | 'startedAs' | 'hurry' | 'setContentType' | 'heldTexts' | 'keepHeld'>;
+export type FormEntry = Pick<
+  Entry,
+  | 'bucket'
+  | 'key'
+  | 'text'
+  | 'contentType'
+  | 'readOnly'
+  | 'binary'
+  | 'heldBack'
+  | 'edit'
+  | 'pause'
+  | 'undo'
+  | 'redo'
+  | 'startedAs'
+  | 'hurry'
+  | 'setContentType'
+  | 'heldTexts'
+  | 'keepHeld'
+>;
 
 /** Text that is typed in a field while it is no value. */
 export interface Held {
@@ -80,7 +98,8 @@ export class Form {
   /** Others see where one is, also after items came in above. `null`: elsewhere. */
   stand(at: { readonly place: FormPlace; readonly caret: number } | null): void {
     if (this.#company === undefined) return;
-    this.#company.cursor = at === null || !this.#company.hasOthers ? null : (offsetOf(this.entry.text, at.place, at.caret) ?? null);
+    this.#company.cursor =
+      at === null || !this.#company.hasOthers ? null : (offsetOf(this.entry.text, at.place, at.caret) ?? null);
   }
 
   /** `null`: in none. Unlike `stand`, also while another window has the focus. */
@@ -132,7 +151,11 @@ export class Form {
     void this.#chosen;
     const shown = this.#memory.show(fields);
     const isThere = shown.some(({ name }) => name === this.#field);
-    this.#fieldRows = withStaying(this.#fieldRows, shown, isThere ? undefined : this.#fieldRows.find(({ name }) => name === this.#field)?.key);
+    this.#fieldRows = withStaying(
+      this.#fieldRows,
+      shown,
+      isThere ? undefined : this.#fieldRows.find(({ name }) => name === this.#field)?.key,
+    );
     return this.#fieldRows;
   }
 
@@ -192,14 +215,20 @@ export class Form {
       const place = `${part} of ${keys.get(field)}`;
       if (keys.has(field) && this.heldAt(place)?.typed !== typed) this.hold(place, typed, why, field);
     }
-    const lost = [...this.#held].flatMap(([place, { field }]) => (field === undefined || keys.has(field) ? [] : [place]));
+    const lost = [...this.#held].flatMap(([place, { field }]) =>
+      field === undefined || keys.has(field) ? [] : [place],
+    );
     if (this.entry.heldBack === null) this.entry.keepHeld([]);
     else if (lost.length > 0) this.release(...lost);
     return heldTexts.filter(({ field }) => !keys.has(field));
   }
 
   #keepHeld(): void {
-    this.entry.keepHeld([...this.#held].flatMap(([place, { typed, why, field }]) => (field === undefined ? [] : [{ field, part: place.slice(0, place.indexOf(' ')), typed, why }])));
+    this.entry.keepHeld(
+      [...this.#held].flatMap(([place, { typed, why, field }]) =>
+        field === undefined ? [] : [{ field, part: place.slice(0, place.indexOf(' ')), typed, why }],
+      ),
+    );
   }
 
   release(...places: readonly string[]): void {

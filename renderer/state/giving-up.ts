@@ -3,11 +3,17 @@ import type { Entry } from './entry.svelte.ts';
 import { messageOf } from './client.ts';
 import { notify } from './notices.ts';
 
-export function giveUp(entry: Pick<Entry, 'takeElsewhere' | 'discardDraft'>, by: 'takeElsewhere' | 'discardDraft'): void {
+export function giveUp(
+  entry: Pick<Entry, 'takeElsewhere' | 'discardDraft'>,
+  by: 'takeElsewhere' | 'discardDraft',
+): void {
   const haveBack = entry[by]();
   if (haveBack !== null) offer(haveBack, 'info', 'What you typed was dropped.');
 }
 
 function offer(haveBack: () => Promise<void>, kind: 'info' | 'error', words: string): void {
-  notify(kind, words, { label: 'Undo', onClick: () => void haveBack().catch((error: unknown) => offer(haveBack, 'error', messageOf(error))) });
+  notify(kind, words, {
+    label: 'Undo',
+    onClick: () => void haveBack().catch((error: unknown) => offer(haveBack, 'error', messageOf(error))),
+  });
 }

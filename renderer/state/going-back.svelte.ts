@@ -94,14 +94,18 @@ export class GoingBack {
     const rows: KeyRow[] = [];
     let isWhole = false;
     for (let after: string | undefined, isMore = true; isMore && rows.length < ROWS_MAX; isMore = after !== undefined) {
-      const page = await this.#api.keys({ bucket: this.bucket, deleted: true, limit: ROWS_A_PAGE, ...(after !== undefined && { after }) }).catch(() => undefined);
+      const page = await this.#api
+        .keys({ bucket: this.bucket, deleted: true, limit: ROWS_A_PAGE, ...(after !== undefined && { after }) })
+        .catch(() => undefined);
       rows.push(...(page?.keys ?? []));
       after = page?.next;
       isWhole = page !== undefined && after === undefined;
     }
     const wanted = this.keys === null ? undefined : new Set(this.keys);
     const some = wanted === undefined ? rows : rows.filter(({ key }) => wanted.has(key));
-    this.many = (isWhole ? await this.#worksIn(some) : null) ?? manyChanged(some).map((work) => ({ ...work, beforeMs: momentBefore(work, some) }));
+    this.many =
+      (isWhole ? await this.#worksIn(some) : null) ??
+      manyChanged(some).map((work) => ({ ...work, beforeMs: momentBefore(work, some) }));
   }
 
   /**
@@ -113,7 +117,10 @@ export class GoingBack {
     const asked = new Set<string>();
     while (!this.#isStopped) {
       const works = manyChanged(writes);
-      const more = works.length === 0 ? [] : writtenSince(rows, Math.min(...works.map(({ firstMs }) => firstMs))).filter(({ key }) => !asked.has(key));
+      const more =
+        works.length === 0
+          ? []
+          : writtenSince(rows, Math.min(...works.map(({ firstMs }) => firstMs))).filter(({ key }) => !asked.has(key));
       if (more.length === 0) return works.map((work) => ({ ...work, beforeMs: work.firstMs - 1 }));
       if (asked.size + more.length > HISTORIES_MAX) return null;
       for (const { key } of more) asked.add(key);
@@ -128,9 +135,15 @@ export class GoingBack {
     const found: KeyWrite[] = [];
     for (let from = 0; from < rows.length && !this.#isStopped; from += HISTORIES_AT_ONCE) {
       const some = rows.slice(from, from + HISTORIES_AT_ONCE);
-      const histories = await Promise.all(some.map(async ({ key }) => ({ key, ...(await readHistory(this.#api, { bucket: this.bucket, key })) }))).catch(() => null);
+      const histories = await Promise.all(
+        some.map(async ({ key }) => ({ key, ...(await readHistory(this.#api, { bucket: this.bucket, key })) })),
+      ).catch(() => null);
       if (histories === null) return null;
-      found.push(...histories.flatMap(({ key, versions }) => versions.map(({ writtenBy, writtenAt }) => ({ key, writtenBy, writtenAt }))));
+      found.push(
+        ...histories.flatMap(({ key, versions }) =>
+          versions.map(({ writtenBy, writtenAt }) => ({ key, writtenBy, writtenAt })),
+        ),
+      );
     }
     return found;
   }
@@ -141,7 +154,9 @@ export class GoingBack {
     for (const { key, becomes, then } of found) {
       if (becomes !== 'earlier' || then === undefined || this.words.has(key)) continue;
       const name = { bucket: this.bucket, key };
-      const [history, now] = await Promise.all([readHistory(this.#api, name), readKey(this.#api, name)]).catch(() => []);
+      const [history, now] = await Promise.all([readHistory(this.#api, name), readKey(this.#api, name)]).catch(
+        () => [],
+      );
       if (looks !== this.#looks) return;
       const version = history?.versions.find(({ dot }) => dot === then);
       if (version !== undefined) this.words.set(key, changeWords(version, now?.siblings[0] ?? null));
@@ -157,8 +172,13 @@ export class GoingBack {
     [this.found, this.unknown, this.away, this.unchanged] = [[], [], [], 0];
     this.words.clear();
     await this.#go('looking', 'review', async () => {
-      if (this.keys !== null) await this.#inSteps(this.keys, async (only) => this.#find(await this.#part({ dryRun: true, only })));
-      for (let after: string | undefined, isMore = this.keys === null; isMore && !this.#isStopped; isMore = after !== undefined) {
+      if (this.keys !== null)
+        await this.#inSteps(this.keys, async (only) => this.#find(await this.#part({ dryRun: true, only })));
+      for (
+        let after: string | undefined, isMore = this.keys === null;
+        isMore && !this.#isStopped;
+        isMore = after !== undefined
+      ) {
         const part = await this.#part({ dryRun: true, ...(after !== undefined && { after }) });
         this.#find(part);
         this.done += part.changed.length + part.unchanged + part.unknown.length;
@@ -185,13 +205,16 @@ export class GoingBack {
   }
 
   /** @returns what went back, and why the others did not. */
-  async #write(wanted: readonly RestoredKey[]): Promise<{ readonly changed: readonly RestoredKey[]; readonly trouble?: string | undefined }> {
+  async #write(
+    wanted: readonly RestoredKey[],
+  ): Promise<{ readonly changed: readonly RestoredKey[]; readonly trouble?: string | undefined }> {
     try {
       const { changed, fault } = await this.#part({ dryRun: false, only: wanted.map(({ key }) => key) });
       return { changed, trouble: fault?.message };
     } catch (error) {
       // Who has the question goes on with it, also if the answer is lost. The undo finds out which records went back.
-      if (isCode(error, 'ENGINE_UNREACHABLE') || isCode(error, 'ENGINE_SILENT')) return { changed: wanted, trouble: messageOf(error) };
+      if (isCode(error, 'ENGINE_UNREACHABLE') || isCode(error, 'ENGINE_SILENT'))
+        return { changed: wanted, trouble: messageOf(error) };
       throw error;
     }
   }
@@ -248,7 +271,11 @@ export class GoingBack {
     }
   }
 
-  #part(choice: { readonly dryRun: boolean; readonly after?: string; readonly only?: readonly string[] }): Promise<RestorePart> {
+  #part(choice: {
+    readonly dryRun: boolean;
+    readonly after?: string;
+    readonly only?: readonly string[];
+  }): Promise<RestorePart> {
     return this.#api.restorePart({ bucket: this.bucket, at: new Date(this.at).toISOString(), ...choice });
   }
 

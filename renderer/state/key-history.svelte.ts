@@ -1,5 +1,15 @@
 /** The history of one key: what is there now, what was there before, and bringing that back. */
-import type { Api, ApiEvent, BucketInfo, HistoryResult, KeyName, Params, ReadResult, Sibling, WriteResult } from '../../main/api/contract.ts';
+import type {
+  Api,
+  ApiEvent,
+  BucketInfo,
+  HistoryResult,
+  KeyName,
+  Params,
+  ReadResult,
+  Sibling,
+  WriteResult,
+} from '../../main/api/contract.ts';
 import { compare } from '../history/compare.ts';
 import { recordSaves } from '../history/record-saves.ts';
 import { momentWithin } from '../history/moments.ts';
@@ -66,13 +76,29 @@ export class KeyHistory {
   });
   readonly currentCount = $derived(this.loaded?.current.siblings.length ?? 0);
   readonly isDeleted = $derived(this.current?.deleted === true);
-  readonly index = $derived(Math.max(0, this.versions.findIndex(({ dot }) => dot === this.#chosen?.dot)));
+  readonly index = $derived(
+    Math.max(
+      0,
+      this.versions.findIndex(({ dot }) => dot === this.#chosen?.dot),
+    ),
+  );
   readonly chosen = $derived(this.versions[this.index] ?? null);
   readonly comparison = $derived(this.chosen === null ? null : compare(this.chosen, this.current));
   /** What each save changed in the fields of a record; of anything else nothing. */
-  readonly saves = $derived(recordSaves([...(this.current === null ? [] : [this.current]), ...this.versions], this.loaded?.kept?.historyVersions ?? 0));
+  readonly saves = $derived(
+    recordSaves(
+      [...(this.current === null ? [] : [this.current]), ...this.versions],
+      this.loaded?.kept?.historyVersions ?? 0,
+    ),
+  );
   readonly canRestore = $derived(
-    this.chosen !== null && !this.chosen.deleted && !this.restoring && (this.comparison?.difference.kind !== 'same' || this.comparison.type !== null || this.currentCount > 1 || this.isDeleted),
+    this.chosen !== null &&
+      !this.chosen.deleted &&
+      !this.restoring &&
+      (this.comparison?.difference.kind !== 'same' ||
+        this.comparison.type !== null ||
+        this.currentCount > 1 ||
+        this.isDeleted),
   );
 
   readonly refresh = oneAtATime(async () => {
@@ -138,7 +164,13 @@ export class KeyHistory {
     const merge = loaded?.history.merge;
     if (loaded === null || merge === undefined || current === null) return;
     const value = { ...current, value: current.value ?? '' };
-    await this.#bringBack(undoOf(this.name, { ...merge, siblings: merge.versions }, { context: loaded.current.context, newKeys: [], value }));
+    await this.#bringBack(
+      undoOf(
+        this.name,
+        { ...merge, siblings: merge.versions },
+        { context: loaded.current.context, newKeys: [], value },
+      ),
+    );
   }
 
   /** Writes what is left of versions that were being brought back. */
@@ -157,7 +189,10 @@ export class KeyHistory {
       // One that stays is listed in its folder.
       await takeAllBack(api, files).catch(() => undefined);
     } catch (error) {
-      announce('error', `${this.unfinished === null ? 'Nothing was brought back' : 'Not all versions are back'}: ${messageOf(error)}`);
+      announce(
+        'error',
+        `${this.unfinished === null ? 'Nothing was brought back' : 'Not all versions are back'}: ${messageOf(error)}`,
+      );
     } finally {
       this.restoring = false;
     }
@@ -173,9 +208,15 @@ export class KeyHistory {
     try {
       const { result, undo } = await restore(put, this.name, chosen, loaded.current);
       const files = await bringFilesBack(this.#ports, this.name, chosen);
-      announce('success', result.siblings > 1 ? `Restored ${visible(key)} beside a newer version: both are kept to be merged` : `Restored ${visible(key)} as of ${momentWithin(chosen.writtenAt, Date.now())}`, () => {
-        void this.#bringBack(undo, files);
-      });
+      announce(
+        'success',
+        result.siblings > 1
+          ? `Restored ${visible(key)} beside a newer version: both are kept to be merged`
+          : `Restored ${visible(key)} as of ${momentWithin(chosen.writtenAt, Date.now())}`,
+        () => {
+          void this.#bringBack(undo, files);
+        },
+      );
       onWritten();
       return true;
     } catch (error) {

@@ -4,7 +4,9 @@ import type { Protection } from './access-words.ts';
 import type { App } from './app.svelte.ts';
 import { messageOf } from './client.ts';
 
-export type KeyProtectionPorts = Pick<App, 'status' | 'refreshTeam'> & { readonly client: Pick<App['client'], 'protectKey'> };
+export type KeyProtectionPorts = Pick<App, 'status' | 'refreshTeam'> & {
+  readonly client: Pick<App['client'], 'protectKey'>;
+};
 
 const DONE: Readonly<Record<Protection, string>> = {
   nothing: 'The key is no longer encrypted. Ringleaf starts without asking.',
@@ -26,7 +28,13 @@ export class KeyProtection {
   readonly now: Protection = $derived.by(() => this.#ports.status?.access.key.protectedBy ?? 'nothing');
   readonly choice: Protection = $derived.by(() => this.#chosen ?? this.now);
   readonly differs = $derived(this.again !== '' && this.again !== this.passphrase);
-  readonly canChange = $derived.by(() => !this.isChanging && (this.choice === 'passphrase' ? this.passphrase !== '' && this.again === this.passphrase : this.choice !== this.now));
+  readonly canChange = $derived.by(
+    () =>
+      !this.isChanging &&
+      (this.choice === 'passphrase'
+        ? this.passphrase !== '' && this.again === this.passphrase
+        : this.choice !== this.now),
+  );
 
   constructor(ports: KeyProtectionPorts) {
     this.#ports = ports;

@@ -17,8 +17,18 @@ export interface Reading {
 export const NOTHING_LISTED: Reading = { rows: [], passed: new Set(), next: undefined, partial: [], isMaybeOld: false };
 
 /** @param folder That the list shows; `undefined` = every row, whatever folder it is in. */
-export function withPage({ rows, passed, partial, isMaybeOld }: Reading, page: KeyPage, folder: string | undefined): Reading {
-  const read = { rows: rows.concat(page.keys), passed, partial: [...new Set([...partial, ...(page.partial ?? [])])], next: page.next, isMaybeOld: isMaybeOld || page.maybeStale === true };
+export function withPage(
+  { rows, passed, partial, isMaybeOld }: Reading,
+  page: KeyPage,
+  folder: string | undefined,
+): Reading {
+  const read = {
+    rows: rows.concat(page.keys),
+    passed,
+    partial: [...new Set([...partial, ...(page.partial ?? [])])],
+    next: page.next,
+    isMaybeOld: isMaybeOld || page.maybeStale === true,
+  };
   const passes = page.next === undefined || folder === undefined ? undefined : folderToPass(read.rows, folder);
   // Once each: keys of the last characters themselves may come behind the last key that is passed.
   if (passes === undefined || passed.has(passes)) return read;

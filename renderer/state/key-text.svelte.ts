@@ -40,7 +40,9 @@ export class KeyText {
   readonly current = $derived(newest(this.#live));
   readonly inConflict = $derived((this.read?.siblings.length ?? 0) > 1);
   /** No text to write in. A PDF can be one to the byte, and is none to people. */
-  readonly binary = $derived(this.current !== null && (asText(this.current).encoding === 'base64' || isPdf(this.current)));
+  readonly binary = $derived(
+    this.current !== null && (asText(this.current).encoding === 'base64' || isPdf(this.current)),
+  );
   readonly isNoText = $derived(this.read === null || this.inConflict || this.binary);
 
   constructor(key: string) {
@@ -64,7 +66,12 @@ export class KeyText {
   unsaved(sent: string | undefined): Draft | null {
     const { text, contentType, heldTexts: held } = this;
     if (!this.dirty && held.length === 0) return null;
-    const madeOf = { context: this.read?.context ?? '', saved: this.savedText, savedType: this.savedType, ...(sent !== undefined && sent !== text && { sent }) };
+    const madeOf = {
+      context: this.read?.context ?? '',
+      saved: this.savedText,
+      savedType: this.savedType,
+      ...(sent !== undefined && sent !== text && { sent }),
+    };
     return { text, contentType, ...madeOf, ...(held.length > 0 && { held }) };
   }
 
@@ -98,7 +105,8 @@ export class KeyText {
   join(read: ReadResult, company: Company | null): boolean {
     const [only, ...others] = read.siblings;
     const theirs = only === undefined ? undefined : asText(only);
-    if (theirs === undefined || others.length > 0 || this.binary || theirs.value === null || theirs.encoding !== 'utf8') return false;
+    if (theirs === undefined || others.length > 0 || this.binary || theirs.value === null || theirs.encoding !== 'utf8')
+      return false;
     const [mark, text] = unmarked(theirs.value);
     const contentType = joinedChoice(this.savedType, this.contentType, theirs.contentType);
     if (contentType === undefined) return false;
@@ -121,7 +129,9 @@ export class KeyText {
 
   /** Somebody has to decide about it, unless they have. */
   ask(read: ReadResult): void {
-    const isDecided = read.siblings.every(({ dot, value }) => this.#beside.has(dot) || value === this.#mark + this.savedText);
+    const isDecided = read.siblings.every(
+      ({ dot, value }) => this.#beside.has(dot) || value === this.#mark + this.savedText,
+    );
     if (this.#beside.size === 0 || !isDecided) this.elsewhere = read;
   }
 
@@ -144,7 +154,11 @@ export class KeyText {
   /** @param read What the key holds after a save: normally that alone. @returns false where there is more to look at. */
   turnToSaved(read: ReadResult | null, context: string): boolean {
     const [only, ...others] = read?.siblings ?? [];
-    const isAlone = read !== null && others.length === 0 && only?.value === this.#mark + this.savedText && !this.#replaced.has(only.dot);
+    const isAlone =
+      read !== null &&
+      others.length === 0 &&
+      only?.value === this.#mark + this.savedText &&
+      !this.#replaced.has(only.dot);
     if (isAlone) this.#turnTo(read);
     else this.read = { ...(this.read ?? NOTHING_READ), context };
     this.elsewhere = null;

@@ -32,7 +32,12 @@ export function idOf(entry: ListEntry): string {
 }
 
 /** The entries directly in `folder`; while searching, every row. `passed` are folders that the list went on behind. */
-export function entriesIn(rows: readonly KeyRow[], folder: string, searching: boolean, passed: ReadonlySet<string> = new Set()): readonly ListEntry[] {
+export function entriesIn(
+  rows: readonly KeyRow[],
+  folder: string,
+  searching: boolean,
+  passed: ReadonlySet<string> = new Set(),
+): readonly ListEntry[] {
   if (searching) return rows;
   const folders = new Map<string, FolderEntry>();
   const keys: KeyRow[] = [];
@@ -40,7 +45,14 @@ export function entriesIn(rows: readonly KeyRow[], folder: string, searching: bo
     if (!row.key.startsWith(folder)) continue;
     const path = folderBelow(folder, row.key);
     if (path === undefined) keys.push(row);
-    else addTo(folders, { path, name: path.slice(folder.length), keys: 1, conflicts: Number(row.siblings > 1), isPassed: passed.has(path) });
+    else
+      addTo(folders, {
+        path,
+        name: path.slice(folder.length),
+        keys: 1,
+        conflicts: Number(row.siblings > 1),
+        isPassed: passed.has(path),
+      });
   }
   return [...folders.values(), ...keys];
 }
@@ -97,12 +109,22 @@ export function withoutKey(rows: readonly KeyRow[], key: string): readonly KeyRo
 
 function addTo(folders: Map<string, FolderEntry>, more: FolderEntry): void {
   const had = folders.get(more.path);
-  const sum = had && { ...had, keys: had.keys + more.keys, conflicts: had.conflicts + more.conflicts, isPassed: had.isPassed || more.isPassed };
+  const sum = had && {
+    ...had,
+    keys: had.keys + more.keys,
+    conflicts: had.conflicts + more.conflicts,
+    isPassed: had.isPassed || more.isPassed,
+  };
   folders.set(more.path, sum ?? more);
 }
 
 function foldersOf(entries: readonly ListEntry[]): readonly FolderEntry[] {
-  return entries.slice(0, indexOrEnd(entries, (entry) => !isFolder(entry))).filter(isFolder);
+  return entries
+    .slice(
+      0,
+      indexOrEnd(entries, (entry) => !isFolder(entry)),
+    )
+    .filter(isFolder);
 }
 
 function indexOrEnd<T>(list: readonly T[], is: (one: T) => boolean): number {

@@ -14,7 +14,9 @@ type NoteClient = Pick<Client, 'get' | 'put'>;
 
 /** Pictures that were added together arrive one by one: each goes behind those before it. */
 let queue: Promise<unknown> = Promise.resolve();
-let before: { readonly note: string; readonly left: string; readonly now: string; readonly put: readonly Left[] } | undefined;
+let before:
+  | { readonly note: string; readonly left: string; readonly now: string; readonly put: readonly Left[] }
+  | undefined;
 
 /** False: the note is gone, is no text, or has versions that wait to be merged. */
 export function putLate(client: NoteClient, note: KeyName, left: Left, markdown: string): Promise<boolean> {
@@ -23,16 +25,31 @@ export function putLate(client: NoteClient, note: KeyName, left: Left, markdown:
   return put;
 }
 
-async function putNext(client: NoteClient, { bucket, key }: KeyName, { text, at }: Left, markdown: string): Promise<boolean> {
+async function putNext(
+  client: NoteClient,
+  { bucket, key }: KeyName,
+  { text, at }: Left,
+  markdown: string,
+): Promise<boolean> {
   const note = JSON.stringify([bucket, key]);
   const known = before?.note === note && before.left === text ? before : { now: text, put: [] };
   const place = known.put.reduce((sum, one) => (one.at <= at ? sum + one.text.length : sum), at);
   if (!(await putNow(client, { bucket, key }, { text: known.now, at: place }, markdown))) return false;
-  before = { note, left: text, now: known.now.slice(0, place) + markdown + known.now.slice(place), put: [...known.put, { text: markdown, at }] };
+  before = {
+    note,
+    left: text,
+    now: known.now.slice(0, place) + markdown + known.now.slice(place),
+    put: [...known.put, { text: markdown, at }],
+  };
   return true;
 }
 
-async function putNow(client: NoteClient, { bucket, key }: KeyName, { text, at }: Left, markdown: string): Promise<boolean> {
+async function putNow(
+  client: NoteClient,
+  { bucket, key }: KeyName,
+  { text, at }: Left,
+  markdown: string,
+): Promise<boolean> {
   const { siblings, context } = await readKey(client, { bucket, key });
   const [only, ...others] = siblings;
   if (only === undefined || others.length > 0 || only.deleted) return false;

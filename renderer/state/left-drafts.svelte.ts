@@ -28,10 +28,15 @@ export class LeftDrafts {
     if (this.#isLookedThrough && this.all.length === 0) return;
     const drafts = draftsIn(localStorage, team);
     this.#first ??= { atMs: nowMs, drafts };
-    if (this.#isLookedThrough) this.all = this.all.filter((name) => drafts.some((draft) => isSameKey(draft.name, name)));
+    if (this.#isLookedThrough)
+      this.all = this.all.filter((name) => drafts.some((draft) => isSameKey(draft.name, name)));
     else if (nowMs - this.#first.atMs >= TYPED_MS) {
       this.#isLookedThrough = true;
-      void this.#find(this.#first.drafts.filter(({ entry, stored }) => drafts.some((now) => now.entry === entry && now.stored === stored)));
+      void this.#find(
+        this.#first.drafts.filter(({ entry, stored }) =>
+          drafts.some((now) => now.entry === entry && now.stored === stored),
+        ),
+      );
     }
   }
 
@@ -50,7 +55,8 @@ export class LeftDrafts {
     if (draft.held !== undefined) return false;
     const read = await readKey(this.#api, name, { here: true });
     const current = newest(read.siblings.filter(({ deleted }) => !deleted));
-    const isCurrent = current?.contentType === draft.contentType && unmarked(asText(current).value ?? '')[1] === draft.text;
+    const isCurrent =
+      current?.contentType === draft.contentType && unmarked(asText(current).value ?? '')[1] === draft.text;
     return isCurrent || wasSaved(this.#api, name, draft, read);
   }
 }

@@ -110,13 +110,12 @@ function socketLink({ onFrame, onState }: LinkHandlers): Link {
     if (code === null) return open();
     if (isGiving) return;
     isGiving = true;
-    void giveCode(code).then(
-      () => {
+    void giveCode(code)
+      .then(() => {
         code = null;
         open();
-      },
-      lose,
-    ).finally(() => (isGiving = false));
+      }, lose)
+      .finally(() => (isGiving = false));
   };
   const hear = (text: string): void => {
     heard += 1;

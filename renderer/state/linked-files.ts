@@ -16,7 +16,10 @@ export interface BringingPorts {
 
 /** All names to which the versions link. */
 export async function linksIn(versions: readonly Sibling[], name: KeyName): Promise<readonly KeyName[]> {
-  const [{ linkedNames }, { namesInRecord }] = await Promise.all([import('../note/relink.ts'), import('../note/record-pictures.ts')]);
+  const [{ linkedNames }, { namesInRecord }] = await Promise.all([
+    import('../note/relink.ts'),
+    import('../note/record-pictures.ts'),
+  ]);
   return versions.flatMap((version) => {
     const text = textOf(version);
     if (text === null) return [];
@@ -25,14 +28,20 @@ export async function linksIn(versions: readonly Sibling[], name: KeyName): Prom
 }
 
 export function isFile(contentType: string): boolean {
-  return languageOf(contentType) === 'text' && CONTENT_KINDS.every((kind) => kind.contentType !== essenceOf(contentType));
+  return (
+    languageOf(contentType) === 'text' && CONTENT_KINDS.every((kind) => kind.contentType !== essenceOf(contentType))
+  );
 }
 
 /**
  * An earlier version is there again: what it shows, and somebody deleted since, comes back too. One that cannot come stays in the
  * trash, and the note says that it is missing.
  */
-export async function bringFilesBack({ api, read, put }: BringingPorts, name: KeyName, version: Sibling): Promise<readonly Undo[]> {
+export async function bringFilesBack(
+  { api, read, put }: BringingPorts,
+  name: KeyName,
+  version: Sibling,
+): Promise<readonly Undo[]> {
   const undos: Undo[] = [];
   const bring = async (file: KeyName): Promise<void> => {
     const current = await read(file);
@@ -40,7 +49,9 @@ export async function bringFilesBack({ api, read, put }: BringingPorts, name: Ke
     const last = lastValue((await readHistory(api, file)).versions);
     if (last !== null && isFile(typeOf(last))) undos.push((await restore(put, file, last, current)).undo);
   };
-  const names = new Map((await linksIn([version], name)).map((file) => [JSON.stringify([file.bucket, file.key]), file]));
+  const names = new Map(
+    (await linksIn([version], name)).map((file) => [JSON.stringify([file.bucket, file.key]), file]),
+  );
   for (const file of names.values()) await bring(file).catch(() => undefined);
   return undos;
 }

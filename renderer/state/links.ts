@@ -28,7 +28,10 @@ export async function followLink(app: LinkApp, link: WrittenTarget, note: KeyNam
 async function existing({ client }: LinkApp, names: readonly KeyName[]): Promise<KeyName | undefined> {
   for (const name of names) {
     // What cannot be read now is there all the same: its page says where.
-    const isThere = await readKey(client, name).then(({ siblings }) => siblings.some(({ deleted }) => !deleted), () => true);
+    const isThere = await readKey(client, name).then(
+      ({ siblings }) => siblings.some(({ deleted }) => !deleted),
+      () => true,
+    );
     if (isThere) return name;
   }
   return undefined;
@@ -43,14 +46,32 @@ async function movedTo({ client }: LinkApp, { key }: KeyName): Promise<KeyName |
 }
 
 /** Notes by any word of their names and texts; without words, the first of the folder. */
-export async function notesFor({ client }: Pick<App, 'client'>, typed: string, { bucket, key }: KeyName): Promise<readonly KeyName[]> {
+export async function notesFor(
+  { client }: Pick<App, 'client'>,
+  typed: string,
+  { bucket, key }: KeyName,
+): Promise<readonly KeyName[]> {
   const words = typed.trim();
   const [hits, names] = await Promise.all([
-    /[\p{L}\p{N}]/u.test(words) ? client.search({ q: questionOf(words), limit: OFFERED_MAX }).then((page) => page.hits, () => []) : [],
-    client.keys({ bucket, prefix: words, limit: OFFERED_MAX }).then((page) => page.keys, () => []),
+    /[\p{L}\p{N}]/u.test(words)
+      ? client.search({ q: questionOf(words), limit: OFFERED_MAX }).then(
+          (page) => page.hits,
+          () => [],
+        )
+      : [],
+    client.keys({ bucket, prefix: words, limit: OFFERED_MAX }).then(
+      (page) => page.keys,
+      () => [],
+    ),
   ]);
-  const all = [...hits.filter(({ where }) => where === 'name'), ...names.map((row) => ({ bucket, key: row.key })), ...hits];
-  const found = new Map(all.map((name) => [JSON.stringify([name.bucket, name.key]), { bucket: name.bucket, key: name.key }]));
+  const all = [
+    ...hits.filter(({ where }) => where === 'name'),
+    ...names.map((row) => ({ bucket, key: row.key })),
+    ...hits,
+  ];
+  const found = new Map(
+    all.map((name) => [JSON.stringify([name.bucket, name.key]), { bucket: name.bucket, key: name.key }]),
+  );
   found.delete(JSON.stringify([bucket, key]));
   return [...found.values()].slice(0, OFFERED_MAX);
 }

@@ -108,7 +108,8 @@ export class ListCopies {
       const sum = known.get(key);
       // What was known may be old by now.
       this.#sums.delete(key);
-      if (sum !== undefined) this.#sums.set(key, { held: sum.held, wanted: sum.wanted, unknown: sum.unknown, zones: 0, isZoned: false });
+      if (sum !== undefined)
+        this.#sums.set(key, { held: sum.held, wanted: sum.wanted, unknown: sum.unknown, zones: 0, isZoned: false });
     }
     for (const old of [...this.#sums.keys()].slice(0, Math.max(0, this.#sums.size - KEPT_MAX))) this.#sums.delete(old);
   }

@@ -59,7 +59,9 @@ export class LiveTyping implements Company {
   /** Others have nothing to show over a text that contradicts theirs. */
   readonly marks = $derived.by((): readonly Mark[] => {
     const { text, elsewhere, readOnly } = this.#entry;
-    return elsewhere !== null || readOnly || this.#others.length === 0 ? [] : marksOf(text, this.#saved, this.#others, this.#window);
+    return elsewhere !== null || readOnly || this.#others.length === 0
+      ? []
+      : marksOf(text, this.#saved, this.#others, this.#window);
   });
 
   /** The same for a form. */
@@ -83,11 +85,23 @@ export class LiveTyping implements Company {
     const [last, next] = [this.#next, { text, savedText, savingText, cursor: this.cursor }];
     this.#next = next;
     this.#entry.company = this;
-    if (this.#saved.length > 0 && text === last.text && savedText === last.savedText && savingText === last.savingText && next.cursor === last.cursor) return;
+    if (
+      this.#saved.length > 0 &&
+      text === last.text &&
+      savedText === last.savedText &&
+      savingText === last.savingText &&
+      next.cursor === last.cursor
+    )
+      return;
     untrack(() => {
       if (savingText !== null) this.#ownSave = savingText;
       if (savedText !== this.#saved[0]?.text) {
-        const by = savedText === this.#ownSave ? this.#self : current === null || current.origin === 'merged' ? null : current.writtenBy;
+        const by =
+          savedText === this.#ownSave
+            ? this.#self
+            : current === null || current.origin === 'merged'
+              ? null
+              : current.writtenBy;
         this.#saved = withSaved(this.#saved, savedText, by);
         // A save that was under way then has only a part of it.
         if (savedText === this.#ownSave && savedText !== this.#unseen?.saving) this.#unseen = null;
@@ -116,13 +130,26 @@ export class LiveTyping implements Company {
   /** Of windows that write in one line, the one with the lowest name goes first. */
   get isFirst(): boolean {
     const { text, savedText, contentType } = this.#entry;
-    return this.#others.some(({ window, member, unsaved }) => window < this.#window && isShared({ common: savedText, mine: text, contentType }, typedOver(this.#saved, unsaved, member), this.#isJson));
+    return this.#others.some(
+      ({ window, member, unsaved }) =>
+        window < this.#window &&
+        isShared({ common: savedText, mine: text, contentType }, typedOver(this.#saved, unsaved, member), this.#isJson),
+    );
   }
 
   woven(by: string, common: string, mine: string, theirs: string): string | undefined {
-    const other = this.#others.find((one) => one.member === by && one.key === this.#entry.key && wasTold(theirs, this.#saved, this.#toldBy.get(idOf(one)) ?? []));
+    const other = this.#others.find(
+      (one) =>
+        one.member === by &&
+        one.key === this.#entry.key &&
+        wasTold(theirs, this.#saved, this.#toldBy.get(idOf(one)) ?? []),
+    );
     if (other === undefined || this.#unseen !== null || this.#entry.draftRestored) return undefined;
-    return woven({ common, mine, theirs, contentType: this.#entry.contentType }, this.#isJson, other.window < this.#window);
+    return woven(
+      { common, mine, theirs, contentType: this.#entry.contentType },
+      this.#isJson,
+      other.window < this.#window,
+    );
   }
 
   get #isJson(): boolean {
@@ -151,7 +178,10 @@ export class LiveTyping implements Company {
 
   #tell(isRepeated: boolean): void {
     const { text, savingText, cursor } = this.#next;
-    const saved = savingText === null || savingText === this.#saved[0]?.text ? this.#saved : withSaved(this.#saved, savingText, this.#self);
+    const saved =
+      savingText === null || savingText === this.#saved[0]?.text
+        ? this.#saved
+        : withSaved(this.#saved, savingText, this.#self);
     const unsaved = this.#others.length === 0 ? NOTHING_TYPED : unsavedOf(text, saved, this.#self, cursor);
     const told = JSON.stringify(unsaved);
     if (told === this.#told && !isRepeated) return;
@@ -163,7 +193,10 @@ export class LiveTyping implements Company {
   #say(unsaved: TypingWindow['unsaved'] | null): void {
     const { bucket, key } = this.#entry;
     // Without it others see what is typed here once it is saved.
-    this.#app.client.sayTyping({ bucket, key, window: this.#window, unsaved }).then((windows) => this.#meet(windows), () => undefined);
+    this.#app.client.sayTyping({ bucket, key, window: this.#window, unsaved }).then(
+      (windows) => this.#meet(windows),
+      () => undefined,
+    );
   }
 
   /** Events tell of windows that are known, and may have told more than this answer. */

@@ -32,6 +32,7 @@ export class Lone {
 }
 
 function isLone({ team, membership, counts, quarantine }: Status): boolean {
-  const hasPlace = team !== null && membership !== null && membership.status !== 'removed' && membership.status !== 'left';
+  const hasPlace =
+    team !== null && membership !== null && membership.status !== 'removed' && membership.status !== 'left';
   return hasPlace && quarantine === null && counts.members > 1 && counts.alive <= 1;
 }

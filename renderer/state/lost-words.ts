@@ -13,5 +13,7 @@ export function isElsewhere({ protocol, hostname }: Page): boolean {
 /** Why nothing is answered. A phone's member runs on another device, which may be well. */
 export function lostWords(status: Pick<Status, 'phone' | 'name'> | null, page?: Page): string {
   if (status?.phone !== undefined) return `${visible(status.name)} is not reached.`;
-  return page !== undefined && isElsewhere(page) ? 'The computer with your notes is not reached.' : 'Ringleaf has stopped on this computer.';
+  return page !== undefined && isElsewhere(page)
+    ? 'The computer with your notes is not reached.'
+    : 'Ringleaf has stopped on this computer.';
 }

@@ -36,7 +36,10 @@ export class MergingNow {
   say(name: KeyName): () => void {
     const { bucket, key } = name;
     const tell = (isOn: boolean): void => {
-      this.#api.sayMerging({ bucket, key, isOn }).then((answer) => this.#take(answer), () => undefined);
+      this.#api.sayMerging({ bucket, key, isOn }).then(
+        (answer) => this.#take(answer),
+        () => undefined,
+      );
     };
     tell(true);
     const timer = setInterval(() => tell(true), MERGING_SAY_MS);

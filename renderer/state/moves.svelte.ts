@@ -108,10 +108,15 @@ export class Moves {
       // It would else stay behind under the old title.
       await this.#settle();
       const keys = what.keys?.map((key) => ({ from: { bucket: what.bucket, key }, to: { bucket: to.bucket, key } }));
-      const moves = keys ?? (what.isFolder ? await this.#inFolder(what, to) : [{ from: { bucket: what.bucket, key: what.key }, to }]);
+      const moves =
+        keys ??
+        (what.isFolder ? await this.#inFolder(what, to) : [{ from: { bucket: what.bucket, key: what.key }, to }]);
       if (what.bucket !== to.bucket) await this.#prepare(what, to.bucket);
       const isWhole = what.isFolder && what.key === '';
-      const words = keys !== undefined ? `${keys.length.toLocaleString()} ${keys.length === 1 ? 'record is' : 'records are'} in ${visible(to.bucket)} now` : `${visible(isWhole ? what.bucket : what.key)} is now ${visible(isWhole ? to.bucket : to.key)}`;
+      const words =
+        keys !== undefined
+          ? `${keys.length.toLocaleString()} ${keys.length === 1 ? 'record is' : 'records are'} in ${visible(to.bucket)} now`
+          : `${visible(isWhole ? what.bucket : what.key)} is now ${visible(isWhole ? to.bucket : to.key)}`;
       // All files of a folder move with it anyway.
       const move = what.isFolder ? (one: Moved) => this.#move(one) : (one: Moved) => this.#carry(one);
       await this.#run(moves, move, { words, folder: isWhole ? { from: what.bucket, to: to.bucket } : null });
@@ -145,7 +150,8 @@ export class Moves {
 
   async #settle(): Promise<void> {
     for (const text of this.#texts) {
-      if (this.isMoving(text) && !(await text.settle())) throw new Error(`What is typed in ${visible(text.key)} is not saved yet, so it keeps its title for now.`);
+      if (this.isMoving(text) && !(await text.settle()))
+        throw new Error(`What is typed in ${visible(text.key)} is not saved yet, so it keeps its title for now.`);
     }
   }
 
@@ -153,12 +159,24 @@ export class Moves {
     if (bucket === to.bucket && to.key.startsWith(prefix)) throw new Error('A folder cannot go into itself.');
     const found: Moved[] = [];
     for (let after: string | undefined, isFirst = true; isFirst || after !== undefined; isFirst = false) {
-      const page = await this.#app.client.keys({ bucket, limit: PAGE_ROWS, ...(prefix !== '' && { prefix }), ...(after !== undefined && { after }) });
-      if ((page.partial ?? []).length > 0) throw new Error('Some of this folder is on devices that are away. Move it when they are back.');
-      found.push(...page.keys.map(({ key }) => ({ from: { bucket, key }, to: { bucket: to.bucket, key: to.key + key.slice(prefix.length) } })));
+      const page = await this.#app.client.keys({
+        bucket,
+        limit: PAGE_ROWS,
+        ...(prefix !== '' && { prefix }),
+        ...(after !== undefined && { after }),
+      });
+      if ((page.partial ?? []).length > 0)
+        throw new Error('Some of this folder is on devices that are away. Move it when they are back.');
+      found.push(
+        ...page.keys.map(({ key }) => ({
+          from: { bucket, key },
+          to: { bucket: to.bucket, key: to.key + key.slice(prefix.length) },
+        })),
+      );
       after = page.next;
     }
-    if (found.length === 0 && (prefix !== '' || !this.#app.made.all.includes(bucket))) throw new Error('There is nothing in this folder.');
+    if (found.length === 0 && (prefix !== '' || !this.#app.made.all.includes(bucket)))
+      throw new Error('There is nothing in this folder.');
     return found;
   }
 
@@ -168,8 +186,20 @@ export class Moves {
     if (!isFolder || key !== '') return this.#app.beginBucket(into);
     const { keys: there } = await this.#app.client.keys({ bucket: into, limit: 1 });
     if (there.length > 0) throw new Error('There is a folder of that name. Choose another one.');
-    const { n, r, w, sloppy, resolution, historyVersions, historyDays, merging } = await this.#app.client.getBucket({ bucket });
-    const settings: Params<'setBucket'> = { bucket: into, n, r, w, sloppy, resolution, historyVersions, historyDays, merging };
+    const { n, r, w, sloppy, resolution, historyVersions, historyDays, merging } = await this.#app.client.getBucket({
+      bucket,
+    });
+    const settings: Params<'setBucket'> = {
+      bucket: into,
+      n,
+      r,
+      w,
+      sloppy,
+      resolution,
+      historyVersions,
+      historyDays,
+      merging,
+    };
     await this.#app.client.setBucket(settings);
   }
 
@@ -193,19 +223,29 @@ export class Moves {
   }
 
   /** @param folder Of a whole folder: its names. */
-  async #run(moves: readonly Moved[], moveOne: (move: Moved) => Promise<Moved>, { words, folder }: { readonly words: string; readonly folder: FolderNames | null }): Promise<void> {
+  async #run(
+    moves: readonly Moved[],
+    moveOne: (move: Moved) => Promise<Moved>,
+    { words, folder }: { readonly words: string; readonly folder: FolderNames | null },
+  ): Promise<void> {
     if (moves.length > 1) this.#closeDialog();
     const { done, stayed, why } = await this.#each(moves, moveOne);
     if (done.length === 0 && why !== '') throw new Error(why);
     if (this.#moving?.keys === undefined) this.#leaveEmptied(done);
     if (folder !== null) await this.#renamed(folder, done.length);
     const links = await this.#follow(done);
-    const outcome = stayed.length === 0 ? `${words}.` : `${done.length.toLocaleString()} moved, ${stayed.length.toLocaleString()} stayed. ${why}`;
+    const outcome =
+      stayed.length === 0
+        ? `${words}.`
+        : `${done.length.toLocaleString()} moved, ${stayed.length.toLocaleString()} stayed. ${why}`;
     this.#announce(stayed.length === 0 ? 'success' : 'info', outcome + links, () => void this.#back(done, folder));
   }
 
   /** @returns of those that stayed, the first reason; empty where somebody stopped it. */
-  async #each(moves: readonly Moved[], moveOne: (move: Moved) => Promise<Moved>): Promise<{ readonly done: readonly Moved[]; readonly stayed: readonly Moved[]; readonly why: string }> {
+  async #each(
+    moves: readonly Moved[],
+    moveOne: (move: Moved) => Promise<Moved>,
+  ): Promise<{ readonly done: readonly Moved[]; readonly stayed: readonly Moved[]; readonly why: string }> {
     const done: Moved[] = [];
     const stayed: Moved[] = [];
     let why = '';
@@ -235,13 +275,18 @@ export class Moves {
       if (notes === 0) throw error;
     });
     const { route } = router;
-    if (route.screen === 'keys' && route.bucket === from && route.key === undefined) router.replace({ screen: 'keys', bucket: to });
+    if (route.screen === 'keys' && route.bucket === from && route.key === undefined)
+      router.replace({ screen: 'keys', bucket: to });
   }
 
   async #back(moved: readonly Moved[], folder: FolderNames | null): Promise<void> {
     const again = (rest: readonly Moved[]) => (): void => void this.#back(rest, folder);
     if (this.progress !== null) return this.#announce('info', BUSY, again(moved));
-    [this.#isStopped, this.progress, this.#returning] = [false, { done: 0, of: moved.length }, moved.map(({ to }) => to)];
+    [this.#isStopped, this.progress, this.#returning] = [
+      false,
+      { done: 0, of: moved.length },
+      moved.map(({ to }) => to),
+    ];
     try {
       // It would else stay behind under the new title.
       await this.#settle();
@@ -256,7 +301,10 @@ export class Moves {
         await this.#follow(back.filter(({ hadLike }) => hadLike !== true));
       }
       if (stayed.length === 0) return;
-      const words = back.length === 0 ? 'Could not take it back' : `${back.length.toLocaleString()} are back, ${stayed.length.toLocaleString()} are not`;
+      const words =
+        back.length === 0
+          ? 'Could not take it back'
+          : `${back.length.toLocaleString()} are back, ${stayed.length.toLocaleString()} are not`;
       this.#announce('error', `${words}${why === '' ? '' : `: ${why}`}`, again(stayed));
     } catch (error) {
       this.#announce('error', `Could not take it back: ${messageOf(error)}`, again(moved));
@@ -268,8 +316,12 @@ export class Moves {
 
   /** @returns what became of the links, in words. */
   async #follow(moved: readonly Moved[]): Promise<string> {
-    const { notes, isPartial } = await followMoved(this.#app.client, moved).catch(() => ({ notes: 0, isPartial: true }));
-    const links = notes === 0 ? '' : ` The links in ${notes === 1 ? 'one note' : `${notes.toLocaleString()} notes`} follow.`;
+    const { notes, isPartial } = await followMoved(this.#app.client, moved).catch(() => ({
+      notes: 0,
+      isPartial: true,
+    }));
+    const links =
+      notes === 0 ? '' : ` The links in ${notes === 1 ? 'one note' : `${notes.toLocaleString()} notes`} follow.`;
     return `${links}${isPartial ? ' Some links may still have the old name.' : ''}`;
   }
 
@@ -285,7 +337,10 @@ export class Moves {
     if (!this.#isOpen(from)) return false;
     this.#followed = { id: idOf(to), place: this.placeOf(from) };
     this.#app.router.replace({ screen: 'keys', ...to });
-    this.#announce('info', `${by} ${from.bucket === to.bucket ? 'renamed' : 'moved'} ${visible(from.key)}: it is ${visible(to.key)}${from.bucket === to.bucket ? '' : ` in ${visible(to.bucket)}`} now.`);
+    this.#announce(
+      'info',
+      `${by} ${from.bucket === to.bucket ? 'renamed' : 'moved'} ${visible(from.key)}: it is ${visible(to.key)}${from.bucket === to.bucket ? '' : ` in ${visible(to.bucket)}`} now.`,
+    );
     return true;
   }
 
@@ -297,14 +352,17 @@ export class Moves {
   /** What is open stays open, under its new title; whoever moves some records of a table goes on in it. */
   #stayOpen({ from, to }: Moved): void {
     if (!this.#isOpen(from)) return;
-    this.#app.router.replace(this.#moving?.keys === undefined ? { screen: 'keys', ...to } : { screen: 'keys', bucket: from.bucket });
+    this.#app.router.replace(
+      this.#moving?.keys === undefined ? { screen: 'keys', ...to } : { screen: 'keys', bucket: from.bucket },
+    );
   }
 
   /** The list that everything has left gives way to the one where it is. */
   #leaveEmptied(moved: readonly Moved[]): void {
     const { route } = this.#app.router;
     if (route.screen !== 'keys' || route.key !== undefined || moved[0] === undefined) return;
-    if (moved.every(({ from, to }) => from.bucket === route.bucket && to.bucket !== from.bucket)) this.#app.router.replace({ screen: 'keys', bucket: moved[0].to.bucket });
+    if (moved.every(({ from, to }) => from.bucket === route.bucket && to.bucket !== from.bucket))
+      this.#app.router.replace({ screen: 'keys', bucket: moved[0].to.bucket });
   }
 }
 

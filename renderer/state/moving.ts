@@ -31,7 +31,12 @@ export interface MoveOptions {
  * @returns whether its like was there before.
  * @throws Error in words for people: it is gone, its new title is taken, or the old title could not be deleted.
  */
-export async function moveRecord(client: MoveClient, from: KeyName, to: KeyName, options: MoveOptions = {}): Promise<boolean> {
+export async function moveRecord(
+  client: MoveClient,
+  from: KeyName,
+  to: KeyName,
+  options: MoveOptions = {},
+): Promise<boolean> {
   const copy = await copyRecord(client, from, to, options);
   const { read } = copy;
   const deletion = { ...from, context: read.context, writeId: newWriteId() };
@@ -44,14 +49,23 @@ export async function moveRecord(client: MoveClient, from: KeyName, to: KeyName,
 }
 
 /** Under both titles. @throws Error as `moveRecord`. */
-export async function copyRecord(client: MoveClient, from: KeyName, to: KeyName, { rewrite = (version) => version, isInFolder = false }: MoveOptions = {}): Promise<Copied> {
+export async function copyRecord(
+  client: MoveClient,
+  from: KeyName,
+  to: KeyName,
+  { rewrite = (version) => version, isInFolder = false }: MoveOptions = {},
+): Promise<Copied> {
   const [read, there] = await Promise.all([readKey(client, from), readTarget(client, to)]);
   if (!isThere(read)) throw new Error('It is not there any more: somebody deleted or renamed it.');
   const isTaken = isThere(there) && leftOver.get(idOf(to)) !== contentsOf(there);
   const hadLike = isTaken && isInFolder && contentsOf(read) === contentsOf(there);
   if (isTaken && !hadLike) throw new Error('That title is taken. Choose another one.');
   await refuseWhereLatestWins(client, read, to);
-  const written = { ...read, siblings: read.siblings.map(rewrite), ...(read.base !== undefined && { base: rewrite(read.base) }) };
+  const written = {
+    ...read,
+    siblings: read.siblings.map(rewrite),
+    ...(read.base !== undefined && { base: rewrite(read.base) }),
+  };
   const copies = await writeThere(client, to, written, there.context);
   return { from, to, read, written, hadLike, copies: hadLike ? [] : copies };
 }
@@ -75,13 +89,19 @@ export interface Copied {
 }
 
 /** Without its deletion a record would be there twice. The copy goes only while the record is known to be there. */
-async function takeBack(client: MoveClient, { from, to, written, hadLike, copies }: Copied, why: unknown): Promise<void> {
+async function takeBack(
+  client: MoveClient,
+  { from, to, written, hadLike, copies }: Copied,
+  why: unknown,
+): Promise<void> {
   try {
     if (!isThere(await readKey(client, from))) return;
     for (const context of copies) await deleteOrHere(client, { ...to, context });
   } catch {
     if (!hadLike) leftOver.set(idOf(to), contentsOf(written));
-    throw new Error(`It is there under both titles, because the old one could not be deleted. Try it again. ${messageOf(why)}`);
+    throw new Error(
+      `It is there under both titles, because the old one could not be deleted. Try it again. ${messageOf(why)}`,
+    );
   }
   throw why;
 }
@@ -95,7 +115,12 @@ function idOf({ bucket, key }: KeyName): string {
 }
 
 function contentsOf({ siblings }: ReadResult): string {
-  return JSON.stringify(siblings.filter(({ deleted }) => !deleted).map(({ value, contentType }) => [value, contentType]).toSorted());
+  return JSON.stringify(
+    siblings
+      .filter(({ deleted }) => !deleted)
+      .map(({ value, contentType }) => [value, contentType])
+      .toSorted(),
+  );
 }
 
 /**
@@ -103,7 +128,12 @@ function contentsOf({ siblings }: ReadResult): string {
  * themselves, or by a person.
  * @returns the context of each write.
  */
-async function writeThere(client: MoveClient, to: KeyName, read: ReadResult, context: string): Promise<readonly string[]> {
+async function writeThere(
+  client: MoveClient,
+  to: KeyName,
+  read: ReadResult,
+  context: string,
+): Promise<readonly string[]> {
   const { siblings } = read;
   const written: string[] = [];
   const write = async (sibling: Version, over: string): Promise<string> => {
@@ -116,12 +146,18 @@ async function writeThere(client: MoveClient, to: KeyName, read: ReadResult, con
   let ground = context;
   if (common !== undefined && !common.deleted) ground = await write(common, context);
   // A deletion among them needs something there that it can delete, and the others must not be an edit of that.
-  else if (living !== undefined && siblings.some(({ deleted }) => deleted)) ground = await write(DELETION, await write(living, context));
+  else if (living !== undefined && siblings.some(({ deleted }) => deleted))
+    ground = await write(DELETION, await write(living, context));
   for (const sibling of siblings) await write(sibling, ground);
   return written;
 }
 
-function writeOne(client: MoveClient, to: KeyName, { value, encoding, contentType, deleted, origin }: Version, context: string): Promise<{ readonly context: string }> {
+function writeOne(
+  client: MoveClient,
+  to: KeyName,
+  { value, encoding, contentType, deleted, origin }: Version,
+  context: string,
+): Promise<{ readonly context: string }> {
   // What a person took apart waits for a person there, too.
   const writeId = `${origin === 'apart' ? APART : ''}${newWriteId()}`;
   if (deleted || value === null) return deleteOrHere(client, { ...to, context, writeId });

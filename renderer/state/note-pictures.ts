@@ -83,11 +83,17 @@ export class NotePictures {
 
   readonly #ask = oneAtATime(async () => {
     const { api, bucket, onChange } = this.#init;
-    const unasked = (): readonly Row[] => this.#notes.filter(({ key, writtenAt }) => this.#shown.get(key)?.writtenAt !== writtenAt).slice(0, AT_ONCE_MAX);
+    const unasked = (): readonly Row[] =>
+      this.#notes.filter(({ key, writtenAt }) => this.#shown.get(key)?.writtenAt !== writtenAt).slice(0, AT_ONCE_MAX);
     for (let asked = unasked(); asked.length > 0; asked = unasked()) {
-      const { summaries } = await api.summaries({ bucket, keys: asked.map(({ key }) => key) }).catch(() => ({ summaries: [] }));
-      const found = new Map(summaries.map(({ key, pictures = [] }) => [key, pictures.flatMap((target) => keysAt(target, { bucket, key }))]));
-      for (const { key, writtenAt } of asked) this.#shown.set(key, { writtenAt, keys: found.get(key) ?? this.#shown.get(key)?.keys ?? [] });
+      const { summaries } = await api
+        .summaries({ bucket, keys: asked.map(({ key }) => key) })
+        .catch(() => ({ summaries: [] }));
+      const found = new Map(
+        summaries.map(({ key, pictures = [] }) => [key, pictures.flatMap((target) => keysAt(target, { bucket, key }))]),
+      );
+      for (const { key, writtenAt } of asked)
+        this.#shown.set(key, { writtenAt, keys: found.get(key) ?? this.#shown.get(key)?.keys ?? [] });
     }
     this.#known = this.#pictures;
     this.#settle();
@@ -108,7 +114,12 @@ export class NotePictures {
   }
 }
 
-function keysAt(target: Parameters<typeof destinationOf>[0], note: Parameters<typeof destinationOf>[1]): readonly string[] {
+function keysAt(
+  target: Parameters<typeof destinationOf>[0],
+  note: Parameters<typeof destinationOf>[1],
+): readonly string[] {
   const destination = destinationOf(target, note);
-  return destination?.to === 'note' ? destination.names.filter(({ bucket }) => bucket === note.bucket).map(({ key }) => key) : [];
+  return destination?.to === 'note'
+    ? destination.names.filter(({ bucket }) => bucket === note.bucket).map(({ key }) => key)
+    : [];
 }

@@ -7,11 +7,32 @@ import { SCREENS, type MenuLine, type Screen } from './screens.ts';
 const MENU_LINES: readonly MenuLine[] = ['keys', 'conflicts'];
 
 const COMMANDS: ReadonlySet<string> = new Set([
-  'keys', 'conflicts',
-  'new-key', 'new-note', 'new-checklist', 'new-record', 'new-json', 'add-files',
-  'theme-light', 'theme-dark', 'theme-system',
-  'history', 'delete', 'merge-key', 'rename', 'move', 'folder-above', 'copies',
-  'save', 'form-or-source', 'undo-form', 'discard-draft', 'keep-mine', 'take-theirs', 'find-in-text', 'save-file',
+  'keys',
+  'conflicts',
+  'new-key',
+  'new-note',
+  'new-checklist',
+  'new-record',
+  'new-json',
+  'add-files',
+  'theme-light',
+  'theme-dark',
+  'theme-system',
+  'history',
+  'delete',
+  'merge-key',
+  'rename',
+  'move',
+  'folder-above',
+  'copies',
+  'save',
+  'form-or-source',
+  'undo-form',
+  'discard-draft',
+  'keep-mine',
+  'take-theirs',
+  'find-in-text',
+  'save-file',
 ]);
 
 export function isLineOnPhone(line: MenuLine): boolean {

@@ -3,7 +3,19 @@ import type { KeyName, SetAsideStore } from '../../main/api/contract.ts';
 import type { KeyKind } from '../forms/templates.ts';
 import type { GoingBack } from './going-back.svelte.ts';
 
-export type Overlay = 'palette' | 'help' | 'guide' | 'invite' | 'invitations' | 'rejoin' | 'new-key' | 'new-folder' | 'export' | 'import' | 'doctor' | null;
+export type Overlay =
+  | 'palette'
+  | 'help'
+  | 'guide'
+  | 'invite'
+  | 'invitations'
+  | 'rejoin'
+  | 'new-key'
+  | 'new-folder'
+  | 'export'
+  | 'import'
+  | 'doctor'
+  | null;
 
 export interface Begun {
   readonly kind: KeyKind;
@@ -32,7 +44,11 @@ export class Overlays {
   /** Where a text that is opened is to be shown first: at one of these words, which a search has found in it. */
   sought = $state.raw<{ readonly name: KeyName; readonly words: string } | null>(null);
   /** What is to go back to a time; `keys` is `null` for the whole folder. With `gone`, it did, and may be taken back. */
-  back = $state.raw<{ readonly bucket: string; readonly keys: readonly string[] | null; readonly gone?: GoingBack } | null>(null);
+  back = $state.raw<{
+    readonly bucket: string;
+    readonly keys: readonly string[] | null;
+    readonly gone?: GoingBack;
+  } | null>(null);
   /** What an import is to look through at once, instead of a file. */
   setAside = $state.raw<SetAsideStore | null>(null);
   #holds = 0;

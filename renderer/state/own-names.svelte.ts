@@ -21,7 +21,10 @@ export class OwnNames {
   /** An empty name of the device is none; who works at it may be nobody. */
   readonly #change: Params<'rename'> = $derived.by(() => {
     const [name, person] = [this.name.trim(), this.person.trim()];
-    return { ...(name !== '' && name !== this.#known?.name && { name }), ...(person !== this.#known?.person && { person: person || null }) };
+    return {
+      ...(name !== '' && name !== this.#known?.name && { name }),
+      ...(person !== this.#known?.person && { person: person || null }),
+    };
   });
   readonly isChanged = $derived(this.#known !== null && Object.keys(this.#change).length > 0);
 

@@ -99,18 +99,29 @@ export class Palette {
   }
 
   async #lookBack(): Promise<void> {
-    const { client, recent, router: { route }, status } = this.#app;
-    const others = recent.of(status?.team?.teamId ?? '').filter(({ bucket, key }) => route.screen !== 'keys' || route.bucket !== bucket || route.key !== key);
+    const {
+      client,
+      recent,
+      router: { route },
+      status,
+    } = this.#app;
+    const others = recent
+      .of(status?.team?.teamId ?? '')
+      .filter(({ bucket, key }) => route.screen !== 'keys' || route.bucket !== bucket || route.key !== key);
     // At once, since Enter means the first of them.
     this.#recent = others.slice(0, RECENT_MAX).map((page) => this.#open(page, thingOf(page.contentType)));
-    const there = await this.#asCommands((await stillThere(client, others.slice(0, 2 * RECENT_MAX))).slice(0, RECENT_MAX));
+    const there = await this.#asCommands(
+      (await stillThere(client, others.slice(0, 2 * RECENT_MAX))).slice(0, RECENT_MAX),
+    );
     this.#keepingChosen(() => (this.#recent = there));
   }
 
   async #find(query: string): Promise<void> {
     const search = ++this.#search;
     const [{ hits, isMore, complete, trouble }, names] = await Promise.all([this.#hits(query), this.#names(query)]);
-    const all = new Map([...hits, ...names.hits].toReversed().map((hit) => [JSON.stringify([hit.bucket, hit.key]), hit]));
+    const all = new Map(
+      [...hits, ...names.hits].toReversed().map((hit) => [JSON.stringify([hit.bucket, hit.key]), hit]),
+    );
     const found = await this.#asCommands([...all.values()].toReversed());
     if (search !== this.#search) return;
     this.away = this.#app.away.among({ maybeStale: true, away: names.away });
@@ -123,14 +134,30 @@ export class Palette {
   #keepingChosen(change: () => void): void {
     const chosen = this.active === 0 ? undefined : this.items[this.active]?.id;
     change();
-    if (chosen !== undefined) this.active = Math.max(0, this.items.findIndex(({ id }) => id === chosen));
+    if (chosen !== undefined)
+      this.active = Math.max(
+        0,
+        this.items.findIndex(({ id }) => id === chosen),
+      );
   }
 
-  async #hits(q: string): Promise<{ readonly hits: readonly Hit[]; readonly isMore: boolean; readonly complete: boolean; readonly trouble: string }> {
+  async #hits(
+    q: string,
+  ): Promise<{
+    readonly hits: readonly Hit[];
+    readonly isMore: boolean;
+    readonly complete: boolean;
+    readonly trouble: string;
+  }> {
     if (!/[\p{L}\p{N}]/u.test(q)) return { hits: [], isMore: false, complete: true, trouble: '' };
     try {
       const { hits, next, complete } = await this.#app.client.search({ q: questionOf(q), limit: HITS_MAX });
-      return { hits: hits.map((hit) => ({ ...hit, line: lineOf(hit), ...(hit.where === 'text' && { words: q }) })), isMore: next !== undefined, complete, trouble: '' };
+      return {
+        hits: hits.map((hit) => ({ ...hit, line: lineOf(hit), ...(hit.where === 'text' && { words: q }) })),
+        isMore: next !== undefined,
+        complete,
+        trouble: '',
+      };
     } catch (error) {
       return { hits: [], isMore: false, complete: false, trouble: messageOf(error) };
     }
@@ -138,11 +165,15 @@ export class Palette {
 
   async #names(typed: string): Promise<{ readonly hits: readonly Hit[]; readonly away: readonly string[] }> {
     const buckets = typed === '' ? [] : (this.#app.buckets ?? []).slice(0, BUCKETS_MAX);
-    const found = await Promise.all(buckets.map(async (bucket) => {
-      const prefix = typed.startsWith(`${bucket}/`) ? typed.slice(bucket.length + 1) : typed;
-      const page = await this.#app.client.keys({ bucket, prefix, limit: KEYS_EACH_BUCKET }).catch((): KeyPage => ({ keys: [] }));
-      return { hits: page.keys.map(({ key, contentType }) => ({ bucket, key, contentType })), away: page.away ?? [] };
-    }));
+    const found = await Promise.all(
+      buckets.map(async (bucket) => {
+        const prefix = typed.startsWith(`${bucket}/`) ? typed.slice(bucket.length + 1) : typed;
+        const page = await this.#app.client
+          .keys({ bucket, prefix, limit: KEYS_EACH_BUCKET })
+          .catch((): KeyPage => ({ keys: [] }));
+        return { hits: page.keys.map(({ key, contentType }) => ({ bucket, key, contentType })), away: page.away ?? [] };
+      }),
+    );
     return { hits: found.flatMap(({ hits }) => hits), away: found.flatMap(({ away }) => away) };
   }
 
@@ -171,6 +202,9 @@ export class Palette {
 
 function lineOf({ field, snippet, contentType }: SearchHit): string {
   // What makes an item or a heading of a line of Markdown is no word of it.
-  const words = essenceOf(contentType) === 'text/markdown' ? snippet.replace(/^(?:#{1,6}\s+|>\s?|\|\s*|(?:[-*+]|\d+[.)])\s+)+(?:\[[ xX]\]\s+)?/, '') : snippet;
+  const words =
+    essenceOf(contentType) === 'text/markdown'
+      ? snippet.replace(/^(?:#{1,6}\s+|>\s?|\|\s*|(?:[-*+]|\d+[.)])\s+)+(?:\[[ xX]\]\s+)?/, '')
+      : snippet;
   return visible(field === undefined ? words : snippet);
 }

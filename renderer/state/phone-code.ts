@@ -26,7 +26,11 @@ export function onNextCode(handler: () => void): void {
 
 /** A code that was used or is too old changes nothing: the phone may have a key already. @throws when nobody answers. */
 export async function giveCode(code: string): Promise<void> {
-  await fetch('/v1/phone', { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify({ code }) });
+  await fetch('/v1/phone', {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ code }),
+  });
 }
 
 /** A page may stay open for months. Each answer with the page sets the key anew, so it is asked for once a day. */

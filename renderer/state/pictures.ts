@@ -38,8 +38,12 @@ export class Pictures {
     const loaded = this.#load(target, destination.names);
     const frame = document.createElement('span');
     const shown = (): readonly (HTMLImageElement | string)[] => {
-      const pictures = loaded.pictures.map((one) => (typeof one === 'string' ? one : Object.assign(new Image(), { alt: words, src: one.src })));
-      return pictures.length === 1 ? pictures : [`${pictures.length} different pictures have the name “${visible(target.target)}”:`, ...pictures];
+      const pictures = loaded.pictures.map((one) =>
+        typeof one === 'string' ? one : Object.assign(new Image(), { alt: words, src: one.src }),
+      );
+      return pictures.length === 1
+        ? pictures
+        : [`${pictures.length} different pictures have the name “${visible(target.target)}”:`, ...pictures];
     };
     // Browsers draw a picture that is on its way as a broken one.
     if (loaded.pictures.length > 0) frame.append(...shown());
@@ -63,18 +67,26 @@ export class Pictures {
   }
 
   close(): void {
-    for (const { pictures } of this.#loaded.values()) for (const one of pictures) if (typeof one !== 'string') URL.revokeObjectURL(one.src);
+    for (const { pictures } of this.#loaded.values())
+      for (const one of pictures) if (typeof one !== 'string') URL.revokeObjectURL(one.src);
     this.#loaded.clear();
   }
 
   #load({ target }: WrittenTarget, names: readonly KeyName[]): Loaded {
     const known = this.#loaded.get(target);
     if (known !== undefined) return known;
-    const unread = (error: unknown): string => `The picture “${visible(target)}” cannot be shown now. ${messageOf(error)}`;
+    const unread = (error: unknown): string =>
+      `The picture “${visible(target)}” cannot be shown now. ${messageOf(error)}`;
     const trouble = this.#fetch(names).then(async (found) => {
       if (found.length === 0) return `There is no picture “${visible(target)}”.`;
       if (found.every((one) => one instanceof Error)) return unread(found[0]);
-      loaded.pictures = await Promise.all(found.map(async (one) => (one instanceof Error ? unread(one) : previewUrl(one).then((src) => Object.assign(new Image(), { src }), unread))));
+      loaded.pictures = await Promise.all(
+        found.map(async (one) =>
+          one instanceof Error
+            ? unread(one)
+            : previewUrl(one).then((src) => Object.assign(new Image(), { src }), unread),
+        ),
+      );
       return null;
     }, unread);
     const loaded: Loaded = { pictures: [], trouble };
@@ -95,7 +107,8 @@ export class Pictures {
   /** To show a picture of the web would tell its host who reads the note, and when. */
   #elsewhere(url: string | undefined, target: WrittenTarget, words: string): HTMLElement {
     const link = document.createElement('span');
-    link.textContent = url === undefined ? words || visible(target.target) : `${words || 'Picture'} (on ${new URL(url).host})`;
+    link.textContent =
+      url === undefined ? words || visible(target.target) : `${words || 'Picture'} (on ${new URL(url).host})`;
     if (url === undefined) return link;
     link.className = 'note-link note-link-closed';
     link.title = url;

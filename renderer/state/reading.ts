@@ -12,18 +12,27 @@ export interface ReadChoice {
   readonly here?: true;
 }
 
-export async function readKey(client: Pick<Client, 'get'>, name: KeyName, choice: ReadChoice = {}): Promise<ReadResult> {
+export async function readKey(
+  client: Pick<Client, 'get'>,
+  name: KeyName,
+  choice: ReadChoice = {},
+): Promise<ReadResult> {
   try {
     return await client.get({ ...name, ...choice });
   } catch (error) {
     if (isCode(error, 'NOT_FOUND')) return NOTHING_READ;
-    if (choice.r === undefined && isCode(error, 'QUORUM_UNREACHABLE')) return readKey(client, name, { ...choice, r: 'one' });
+    if (choice.r === undefined && isCode(error, 'QUORUM_UNREACHABLE'))
+      return readKey(client, name, { ...choice, r: 'one' });
     throw error;
   }
 }
 
 /** The device where somebody has the key open merges first. */
-export async function merged(client: Pick<Client, 'get' | 'mergeItself'>, { bucket, key }: KeyName, read: ReadResult): Promise<ReadResult> {
+export async function merged(
+  client: Pick<Client, 'get' | 'mergeItself'>,
+  { bucket, key }: KeyName,
+  read: ReadResult,
+): Promise<ReadResult> {
   if (read.siblings.length < 2) return read;
   const { isOne } = await client.mergeItself({ bucket, key }).catch(() => ({ isOne: false }));
   return isOne ? readKey(client, { bucket, key }) : read;

@@ -33,7 +33,9 @@ export class RecentPages {
 
   /** As remembered: some of it may be deleted or renamed. */
   of(team: string): readonly RecentPage[] {
-    return this.#visits().filter((one) => one.team === team).map(({ bucket, key }) => ({ bucket, key, contentType: guessContentType(key) }));
+    return this.#visits()
+      .filter((one) => one.team === team)
+      .map(({ bucket, key }) => ({ bucket, key, contentType: guessContentType(key) }));
   }
 
   #visits(): readonly Visit[] {
@@ -47,19 +49,30 @@ export class RecentPages {
 }
 
 /** Those that are there, with their types. What cannot be asked about now is taken to be. */
-export async function stillThere(client: Pick<Api, 'keys'>, pages: readonly RecentPage[]): Promise<readonly RecentPage[]> {
-  const found = await Promise.all(pages.map(async (page): Promise<RecentPage | undefined> => {
-    const answer = await client.keys({ bucket: page.bucket, prefix: page.key, limit: 1, here: true }).catch(() => undefined);
-    // A key is the first of all that it is a prefix of.
-    const row = answer?.keys[0];
-    if (row?.key === page.key) return { ...page, contentType: row.contentType };
-    return answer === undefined || (answer.partial ?? []).length > 0 ? page : undefined;
-  }));
+export async function stillThere(
+  client: Pick<Api, 'keys'>,
+  pages: readonly RecentPage[],
+): Promise<readonly RecentPage[]> {
+  const found = await Promise.all(
+    pages.map(async (page): Promise<RecentPage | undefined> => {
+      const answer = await client
+        .keys({ bucket: page.bucket, prefix: page.key, limit: 1, here: true })
+        .catch(() => undefined);
+      // A key is the first of all that it is a prefix of.
+      const row = answer?.keys[0];
+      if (row?.key === page.key) return { ...page, contentType: row.contentType };
+      return answer === undefined || (answer.partial ?? []).length > 0 ? page : undefined;
+    }),
+  );
   return found.filter((page) => page !== undefined);
 }
 
 function isVisit(one: unknown): one is Visit {
-  return typeof one === 'object' && one !== null && ['team', 'bucket', 'key'].every((name) => typeof (one as Readonly<Record<string, unknown>>)[name] === 'string');
+  return (
+    typeof one === 'object' &&
+    one !== null &&
+    ['team', 'bucket', 'key'].every((name) => typeof (one as Readonly<Record<string, unknown>>)[name] === 'string')
+  );
 }
 
 function isSame(a: Visit, b: Visit): boolean {

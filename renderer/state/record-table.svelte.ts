@@ -4,10 +4,29 @@
  */
 import type { Api, ApiEvent, RecordPage } from '../../main/api/contract.ts';
 import { passes, type ColumnFilter } from '../table/column-filter.ts';
-import { bounded, COLUMNS_MAX, fittingWidth, grownColumns, inPlaces, placesAfter, widenedColumns, type Column } from '../table/columns.ts';
+import {
+  bounded,
+  COLUMNS_MAX,
+  fittingWidth,
+  grownColumns,
+  inPlaces,
+  placesAfter,
+  widenedColumns,
+  type Column,
+} from '../table/columns.ts';
 import type { FolderLook } from '../table/folder-memory.ts';
 import { withFields } from '../table/save-field.ts';
-import { BY_NAME, comparing, inserted, matcherOf, NAME_COLUMN, repeatsNames, rowOf, type Order, type TableRow } from '../table/rows.ts';
+import {
+  BY_NAME,
+  comparing,
+  inserted,
+  matcherOf,
+  NAME_COLUMN,
+  repeatsNames,
+  rowOf,
+  type Order,
+  type TableRow,
+} from '../table/rows.ts';
 import type { App } from './app.svelte.ts';
 import { isChange, messageOf, type Unsubscribe } from './client.ts';
 import { oneAtATime } from './one-at-a-time.ts';
@@ -117,9 +136,10 @@ export class RecordTable {
     const isFirst = this.rows.length === 0;
     const read = { rows: [] as TableRow[], others: 0, partial: new Set<number>() };
     this.loading = true;
-    const ask = (limit: number, after?: string): Promise<RecordPage> => this.#ports.client.rows({ bucket: this.bucket, limit, ...(after !== undefined && { after }) });
+    const ask = (limit: number, after?: string): Promise<RecordPage> =>
+      this.#ports.client.rows({ bucket: this.bucket, limit, ...(after !== undefined && { after }) });
     try {
-      for (let asked: Promise<RecordPage> | undefined = ask(FIRST_ROWS); asked !== undefined; ) {
+      for (let asked: Promise<RecordPage> | undefined = ask(FIRST_ROWS); asked !== undefined;) {
         const page: RecordPage = await asked;
         if (load !== this.#load) return;
         this.isCut = page.next !== undefined && read.rows.length + page.rows.length >= ROWS_MAX;
@@ -133,7 +153,8 @@ export class RecordTable {
         for (const partition of page.partial ?? []) read.partial.add(partition);
         // Twice as many each time: all rows are put in order a few times, not once a page.
         const added = read.rows.length - this.rows.length;
-        if (isFirst && (asked === undefined || added >= this.rows.length)) this.#show(read.rows.slice(-added), read.rows);
+        if (isFirst && (asked === undefined || added >= this.rows.length))
+          this.#show(read.rows.slice(-added), read.rows);
         else if (asked === undefined) this.#show(read.rows, read.rows);
       }
       [this.others, this.partial, this.error] = [read.others, [...read.partial], null];
@@ -194,7 +215,8 @@ export class RecordTable {
 
   /** Shows cells as they are about to be saved, until each is settled. @param seen A record that may be gone here by now. */
   lay(cells: readonly LaidCell[], seen?: TableRow): void {
-    for (const cell of cells) this.#laid.set(cell.key, new Map([...(this.#laid.get(cell.key) ?? []), [cell.column, cell]]));
+    for (const cell of cells)
+      this.#laid.set(cell.key, new Map([...(this.#laid.get(cell.key) ?? []), [cell.column, cell]]));
     const keys = new Set(cells.map(({ key }) => key));
     this.#keepInSight([...keys]);
     const rows = this.rows.filter(({ key }) => keys.has(key));
@@ -226,7 +248,9 @@ export class RecordTable {
   setWidth(name: string, widthPx = fittingWidth(name, this.shown)): number {
     const wanted = bounded(widthPx);
     this.#widths = { ...this.#widths, [name]: wanted };
-    this.#allColumns = this.#allColumns.map((column) => (column.name === name ? { ...column, widthPx: wanted } : column));
+    this.#allColumns = this.#allColumns.map((column) =>
+      column.name === name ? { ...column, widthPx: wanted } : column,
+    );
     return wanted;
   }
 
@@ -237,7 +261,10 @@ export class RecordTable {
       const only = keys.slice(from, from + ONLY_MAX);
       const { rows } = await this.#ports.client.rows({ bucket: this.bucket, only });
       if (load !== this.#load) return;
-      this.#replace(only, rows.map(rowOf).filter((row) => row !== undefined));
+      this.#replace(
+        only,
+        rows.map(rowOf).filter((row) => row !== undefined),
+      );
     }
   }
 
@@ -274,7 +301,8 @@ export class RecordTable {
   #passing(except?: string): (row: TableRow) => boolean {
     const tests = [matcherOf(this.#filter)];
     for (const [name, filter] of this.#columnFilters) {
-      if (name !== except) tests.push(passes(filter, this.#allColumns.find((column) => column.name === name) ?? { name }));
+      if (name !== except)
+        tests.push(passes(filter, this.#allColumns.find((column) => column.name === name) ?? { name }));
     }
     return (row) => tests.every((test) => test(row));
   }
@@ -295,7 +323,8 @@ export class RecordTable {
     for (const key of asked) this.#settled.delete(key);
     const read = new Map(rows.map((row) => [row.key, row]));
     const edited = this.#edited?.key;
-    if (edited !== undefined && (gone.delete(edited) || read.has(edited))) this.#edited = { key: edited, isGone: !read.has(edited) };
+    if (edited !== undefined && (gone.delete(edited) || read.has(edited)))
+      this.#edited = { key: edited, isGone: !read.has(edited) };
     let next: readonly TableRow[] = this.rows.flatMap((row) => {
       const now = read.get(row.key);
       if (now === undefined) return gone.has(row.key) ? [] : [row];
@@ -314,13 +343,18 @@ export class RecordTable {
 
   #grow(rows: readonly TableRow[]): void {
     this.#allColumns = grownColumns(this.#allColumns, rows, this.#widths);
-    const added = this.#allColumns.filter(({ name }) => !this.#telling.has(name) && (name === NAME_COLUMN || !repeatsNames(rows, name)));
+    const added = this.#allColumns.filter(
+      ({ name }) => !this.#telling.has(name) && (name === NAME_COLUMN || !repeatsNames(rows, name)),
+    );
     if (added.length > 0) this.#telling = new Set([...this.#telling, ...added.map(({ name }) => name)]);
   }
 
   #columnsInSight(): readonly Column[] {
     const inSight = new Set([...this.#telling].slice(0, COLUMNS_MAX));
-    return inPlaces(this.#allColumns.filter(({ name }) => inSight.has(name)), this.#places);
+    return inPlaces(
+      this.#allColumns.filter(({ name }) => inSight.has(name)),
+      this.#places,
+    );
   }
 
   #onEvent(event: ApiEvent): void {

@@ -39,10 +39,15 @@ export class RemoteChanges {
     saving.isMissed = saving.isRunning;
     if (saving.isRunning) return;
     const before = this.#text.read;
-    const read = await readKey(client, name()).then((found) => merged(client, name(), found)).catch(() => null);
+    const read = await readKey(client, name())
+      .then((found) => merged(client, name(), found))
+      .catch(() => null);
     const { sent } = saving;
     const madeOf = { context: before?.context ?? '', saved: this.#text.savedText };
-    const hasCome = read !== null && sent !== null && (await hasArrived(client, name(), { ...madeOf, text: sent.text }, read).catch(() => false));
+    const hasCome =
+      read !== null &&
+      sent !== null &&
+      (await hasArrived(client, name(), { ...madeOf, text: sent.text }, read).catch(() => false));
     // The text may have been given up meanwhile.
     const hasSent = hasCome && saving.sent === sent;
     if (read === null || (isClosed() && !hasSent)) return;

@@ -61,14 +61,23 @@ export class RenamedElsewhere {
 }
 
 /** @param among Written lately, by whomever. @param was What stood under the old title. */
-async function renamedTo(client: Pick<Client, 'get'>, among: readonly KeyName[], was: Sibling, gone: Sibling): Promise<Renamed | undefined> {
+async function renamedTo(
+  client: Pick<Client, 'get'>,
+  among: readonly KeyName[],
+  was: Sibling,
+  gone: Sibling,
+): Promise<Renamed | undefined> {
   for (const { bucket, key } of among) {
     const read = await readKey(client, { bucket, key }, { here: true }).catch(() => null);
     const [only, ...others] = read?.siblings ?? [];
     if (read === null || only === undefined || others.length > 0) continue;
     // The new title comes first. What is begun after a deletion is another record, if with the same contents.
     const apartMs = Date.parse(gone.writtenAt) - Date.parse(only.writtenAt);
-    const isSame = only.value !== '' && only.value === was.value && only.contentType === was.contentType && only.writtenBy === gone.writtenBy;
+    const isSame =
+      only.value !== '' &&
+      only.value === was.value &&
+      only.contentType === was.contentType &&
+      only.writtenBy === gone.writtenBy;
     if (isSame && apartMs >= 0 && apartMs <= APART_MS_MAX) return { to: { bucket, key }, read };
   }
   return undefined;

@@ -51,10 +51,7 @@ export class RingScreen {
 
   constructor(ports: RingPorts) {
     this.#ports = ports;
-    this.#closers = [
-      ports.onEvent((event) => this.#onEvent(event)),
-      ports.onReconnect(() => this.#renew()),
-    ];
+    this.#closers = [ports.onEvent((event) => this.#onEvent(event)), ports.onReconnect(() => this.#renew())];
     void this.refresh();
   }
 
@@ -66,7 +63,8 @@ export class RingScreen {
   lookUp(name: KeyName | null): Promise<void> {
     const known = this.lookup?.name;
     if (name === null) this.lookup = null;
-    else if (known?.bucket !== name.bucket || known.key !== name.key) this.lookup = { state: 'looking', name, placement: null };
+    else if (known?.bucket !== name.bucket || known.key !== name.key)
+      this.lookup = { state: 'looking', name, placement: null };
     return this.#ask();
   }
 
@@ -87,6 +85,7 @@ export class RingScreen {
 
   #onEvent(event: ApiEvent): void {
     if (event.type === 'members' || event.type === 'team') this.#renew();
-    else if ('key' in event && event.bucket === this.lookup?.name.bucket && event.key === this.lookup.name.key) void this.#ask();
+    else if ('key' in event && event.bucket === this.lookup?.name.bucket && event.key === this.lookup.name.key)
+      void this.#ask();
   }
 }

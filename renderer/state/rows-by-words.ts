@@ -20,12 +20,22 @@ export interface RowsFound {
   readonly complete: boolean;
 }
 
-export async function rowsByWords(client: Pick<Api, 'search' | 'keys'>, { bucket, folder, words }: Sought): Promise<RowsFound> {
+export async function rowsByWords(
+  client: Pick<Api, 'search' | 'keys'>,
+  { bucket, folder, words }: Sought,
+): Promise<RowsFound> {
   if (!/[\p{L}\p{N}]/u.test(words)) return { rows: [], isMore: false, complete: true };
   const found = await client.search({ q: questionOf(words), bucket, folder, limit: HITS_MAX }).catch(() => undefined);
   const keys = (found?.hits ?? []).map(({ key }) => key);
   // A key is the first of all that it is a prefix of.
-  const pages = await Promise.all(keys.map((key) => client.keys({ bucket, prefix: key, limit: 1, here: true }).then((page) => page.keys[0], () => null)));
+  const pages = await Promise.all(
+    keys.map((key) =>
+      client.keys({ bucket, prefix: key, limit: 1, here: true }).then(
+        (page) => page.keys[0],
+        () => null,
+      ),
+    ),
+  );
   const rows = pages.flatMap((row, at) => (row && row.key === keys[at] ? [row] : []));
   return { rows, isMore: found?.next !== undefined, complete: found?.complete === true && !pages.includes(null) };
 }

@@ -26,7 +26,8 @@ export interface SavedFacts {
 export function savedState(facts: SavedFacts): SavedState {
   if (facts.saving) return { kind: 'saving', words: 'Saving…' };
   if (facts.failed) return { kind: 'failed', words: 'Not saved' };
-  if (facts.dirty) return facts.isOwed ? { kind: 'saving', words: 'Saving…' } : { kind: 'unsaved', words: 'Not saved yet' };
+  if (facts.dirty)
+    return facts.isOwed ? { kind: 'saving', words: 'Saving…' } : { kind: 'unsaved', words: 'Not saved yet' };
   if (facts.isNew) return { kind: 'new', words: 'New' };
   if (facts.copies === null) return { kind: 'unknown', words: 'Saved' };
   return copiesState(facts.copies, facts.copiesWanted, facts.selfId);
@@ -36,6 +37,7 @@ function copiesState(copies: NonNullable<SavedFacts['copies']>, wanted: number, 
   const durable = new Set(copies.filter((copy) => copy.durable).map((copy) => copy.member));
   if (durable.size <= 1 && durable.has(selfId) && wanted > 1) return { kind: 'here', words: 'On this device' };
   const one = durable.has(selfId) ? 'On this device' : 'On one device';
-  if (isEnough(durable.size, wanted)) return { kind: 'safe', words: wanted === 1 ? one : `On ${Math.min(durable.size, wanted)} devices` };
+  if (isEnough(durable.size, wanted))
+    return { kind: 'safe', words: wanted === 1 ? one : `On ${Math.min(durable.size, wanted)} devices` };
   return { kind: 'spreading', words: `On ${durable.size} of ${wanted} devices` };
 }

@@ -46,10 +46,14 @@ export type Screen = keyof typeof SCREENS;
 export type Route = { readonly [S in Screen]: { readonly screen: S } & NamesOf[(typeof SCREENS)[S]['takes']] }[Screen];
 
 /** The entries in their order, for code that treats all screens alike. */
-export const ALL_SCREENS: readonly (ScreenEntry & { readonly screen: Screen })[] = (Object.keys(SCREENS) as Screen[]).map((screen) => ({ screen, ...SCREENS[screen] }));
+export const ALL_SCREENS: readonly (ScreenEntry & { readonly screen: Screen })[] = (
+  Object.keys(SCREENS) as Screen[]
+).map((screen) => ({ screen, ...SCREENS[screen] }));
 
 /** The lines of the menu. */
-export const MENU = ALL_SCREENS.flatMap(({ screen, menu, label }) => (menu === screen && label !== null ? [{ line: menu, label }] : []));
+export const MENU = ALL_SCREENS.flatMap(({ screen, menu, label }) =>
+  menu === screen && label !== null ? [{ line: menu, label }] : [],
+);
 
 const READ: { readonly [T in keyof NamesOf]: (bucket: string, key: string) => NamesOf[T] | null } = {
   nothing: () => ({}),

@@ -3,7 +3,15 @@
  * taken for, then imported. The file goes to the engine anew each time: it is small, and people think long.
  */
 import { toBase64 } from '../files/base64.ts';
-import type { Api, Params, RestoredKey, SheetColumnChoice, SheetColumnSeen, SheetPart, SheetReport } from '../../main/api/contract.ts';
+import type {
+  Api,
+  Params,
+  RestoredKey,
+  SheetColumnChoice,
+  SheetColumnSeen,
+  SheetPart,
+  SheetReport,
+} from '../../main/api/contract.ts';
 import { charsetChoices, type CharsetChoice } from '../text/charsets.ts';
 import { codeTrouble, type Trouble } from '../transfer/words.ts';
 import { CallError, messageOf } from './client.ts';
@@ -85,8 +93,18 @@ export class SheetImport {
     this.#file = file;
     this.name = file.name;
     // Rows of another file would go into the records of the first one.
-    if (this.folder === '' || this.folder === this.#folderOfFile) this.folder = this.#folderOfFile = folderOf(file.name);
-    [this.key, this.choices, this.columns, this.rows, this.charset, this.charsets, this.overwrites, this.respelled] = ['', new Map(), [], 0, '', [], false, true];
+    if (this.folder === '' || this.folder === this.#folderOfFile)
+      this.folder = this.#folderOfFile = folderOf(file.name);
+    [this.key, this.choices, this.columns, this.rows, this.charset, this.charsets, this.overwrites, this.respelled] = [
+      '',
+      new Map(),
+      [],
+      0,
+      '',
+      [],
+      false,
+      true,
+    ];
     this.#source = {};
     this.sheets = [];
     const choices = charsetChoices(new Uint8Array(await file.slice(0, TEXT_BYTES_MAX).arrayBuffer()));
@@ -185,8 +203,17 @@ export class SheetImport {
     // Whoever has chosen a column has seen whether headings name it.
     const key = this.key === '' ? {} : { key: this.key, headerRow: this.headerRow };
     const contentType = this.charset === '' ? file.type : `text/csv; charset=${this.charset}`;
-    const { transferId } = await this.#api.startSheet({ bucket: this.folder, dryRun, columns, overwrites: this.overwrites, respelled: this.respelled, ...this.#source, ...key, ...(contentType !== '' && { contentType }) });
-    for (let sent = 0, isLast = false; ; ) {
+    const { transferId } = await this.#api.startSheet({
+      bucket: this.folder,
+      dryRun,
+      columns,
+      overwrites: this.overwrites,
+      respelled: this.respelled,
+      ...this.#source,
+      ...key,
+      ...(contentType !== '' && { contentType }),
+    });
+    for (let sent = 0, isLast = false; ;) {
       if (run !== this.#run) {
         const rest = await this.#api.stopSheet({ transferId }).catch(() => undefined);
         written.push(...(rest?.written ?? []));
@@ -218,7 +245,10 @@ export class SheetImport {
 
 /** "Inventory 2026.xlsx" goes into the folder "Inventory 2026". */
 function folderOf(fileName: string): string {
-  return fileName.replace(/\.[^.]*$/, '').replaceAll('/', ' ').trim();
+  return fileName
+    .replace(/\.[^.]*$/, '')
+    .replaceAll('/', ' ')
+    .trim();
 }
 
 function choiceOf(name: string, word: ColumnWord): SheetColumnChoice {

@@ -29,7 +29,9 @@ export const SHORTCUTS: readonly ShortcutGroup[] = [
     rows: [
       row('Mod K', 'Search, commands'),
       row('Mod P', 'Print', 'print'),
-      ...ALL_SCREENS.flatMap(({ screen, label, letter }) => (label === null || letter === null ? [] : [row(`g ${letter}`, `Go to ${label}`, screen)])),
+      ...ALL_SCREENS.flatMap(({ screen, label, letter }) =>
+        label === null || letter === null ? [] : [row(`g ${letter}`, `Go to ${label}`, screen)],
+      ),
       row('?', 'This help', 'help'),
     ],
   },
@@ -192,6 +194,13 @@ export const SHORTCUTS: readonly ShortcutGroup[] = [
       row('Esc', 'Show none'),
     ],
   },
-  { title: 'Team', rows: [row('i', 'Invite', 'invite'), row('a', 'Open invitations', 'invitations'), row('d', 'Connection help', 'doctor')] },
+  {
+    title: 'Team',
+    rows: [
+      row('i', 'Invite', 'invite'),
+      row('a', 'Open invitations', 'invitations'),
+      row('d', 'Connection help', 'doctor'),
+    ],
+  },
   { title: 'Changes', rows: [row('f', 'Filter'), row('Esc', 'Filter by nothing')] },
 ];

@@ -8,11 +8,16 @@ export function asText(sibling: Sibling): Sibling {
   const { text, encoding } = sibling;
   if (text === undefined && encoding === 'base64') return sibling;
   const contentType = sibling.contentType.replace(OTHER_CHARSET, '');
-  return text === undefined ? { ...sibling, contentType } : { ...sibling, value: text.value, encoding: 'utf8', contentType };
+  return text === undefined
+    ? { ...sibling, contentType }
+    : { ...sibling, value: text.value, encoding: 'utf8', contentType };
 }
 
 /** Its bytes, and in which encoding they were saved: nothing is written anew but that. */
-export function declaredAs({ value, encoding, contentType }: Sibling, charset: string): Pick<Sibling, 'encoding' | 'contentType'> & { readonly value: string } {
+export function declaredAs(
+  { value, encoding, contentType }: Sibling,
+  charset: string,
+): Pick<Sibling, 'encoding' | 'contentType'> & { readonly value: string } {
   return { value: value ?? '', encoding, contentType: `${contentType.replace(OTHER_CHARSET, '')}; charset=${charset}` };
 }
 

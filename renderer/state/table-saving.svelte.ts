@@ -12,7 +12,12 @@ export class TableSaving {
   readonly #copiesWatch = new CopiesWatch(() => this.#look());
   #underWay = $state(0);
   /** Of the last write; `null`: nothing was changed here. */
-  #last = $state.raw<{ readonly name: KeyName; readonly context: string; readonly copies: readonly Pick<CopyInfo, 'member' | 'durable'>[]; readonly wanted: number } | null>(null);
+  #last = $state.raw<{
+    readonly name: KeyName;
+    readonly context: string;
+    readonly copies: readonly Pick<CopyInfo, 'member' | 'durable'>[];
+    readonly wanted: number;
+  } | null>(null);
 
   constructor(app: App) {
     this.#app = app;
@@ -45,7 +50,12 @@ export class TableSaving {
     try {
       const result = await putOrHere(this.#app.client, params);
       const { bucket, key } = params;
-      this.#last = { name: { bucket, key }, context: result.context, copies: result.copies, wanted: this.#last?.wanted ?? this.#app.copiesByDefault };
+      this.#last = {
+        name: { bucket, key },
+        context: result.context,
+        copies: result.copies,
+        wanted: this.#last?.wanted ?? this.#app.copiesByDefault,
+      };
       this.#copiesWatch.soon();
       return result;
     } finally {
@@ -55,7 +65,8 @@ export class TableSaving {
 
   #onEvent(event: ApiEvent): void {
     const last = this.#last;
-    if (event.type === 'copies' && last !== null && event.context === last.context && event.key === last.name.key) this.#last = { ...last, copies: event.copies };
+    if (event.type === 'copies' && last !== null && event.context === last.context && event.key === last.name.key)
+      this.#last = { ...last, copies: event.copies };
   }
 
   /** A write is answered when it has enough copies; the others come later. */

@@ -44,7 +44,11 @@ export class TableSession {
     this.mark = new CellMark(this.table);
     const saving = new TableSaving(app);
     this.saving = saving;
-    this.editing = new CellEditing(this.table, this.mark, { read: (name) => readKey(app.client, name), put: (params) => saving.put(params), hold: (text) => app.moves.hold(text) });
+    this.editing = new CellEditing(this.table, this.mark, {
+      read: (name) => readKey(app.client, name),
+      put: (params) => saving.put(params),
+      hold: (text) => app.moves.hold(text),
+    });
   }
 
   /** As it was left, or new. */
@@ -106,7 +110,13 @@ export class TableSession {
         });
       });
       $effect(() => {
-        if (isOwed) untrack(() => tell(`Not saved yet in ${visible(bucket)}: ${editing.failed.toLocaleString()} ${editing.failed === 1 ? 'change' : 'changes'}. ${editing.unsaved[0]?.trouble ?? ''}`, () => editing.tryAgain()));
+        if (isOwed)
+          untrack(() =>
+            tell(
+              `Not saved yet in ${visible(bucket)}: ${editing.failed.toLocaleString()} ${editing.failed === 1 ? 'change' : 'changes'}. ${editing.unsaved[0]?.trouble ?? ''}`,
+              () => editing.tryAgain(),
+            ),
+          );
       });
     });
     if (session === undefined) throw new Error('A root runs at once.');

@@ -16,7 +16,9 @@ import { ALL_KEYS, REPEAT_MS, TELL_MS } from './live-typing.svelte.ts';
 /** A cell that is left is shown until its save has come to the others, so that it does not turn back for a moment. */
 const SAVED_MS = 2_000;
 
-export type TableTypingPorts = Pick<App, 'onEvent' | 'onReconnect' | 'status'> & { readonly client: Pick<Api, 'sayTyping'> | App['client'] };
+export type TableTypingPorts = Pick<App, 'onEvent' | 'onReconnect' | 'status'> & {
+  readonly client: Pick<Api, 'sayTyping'> | App['client'];
+};
 
 export interface TypedCell {
   /** The record as it is saved. */
@@ -97,10 +99,13 @@ export class TableTyping {
     const now = textOf(key);
     if (now !== cell.text || now === cell.row.text) return this.#say(key, null);
     this.#say(key, unsavedOf(cell.text, this.#saved, this.#self, null));
-    this.#leaving.set(key, setTimeout(() => {
-      this.#leaving.delete(key);
-      this.#say(key, null);
-    }, SAVED_MS));
+    this.#leaving.set(
+      key,
+      setTimeout(() => {
+        this.#leaving.delete(key);
+        this.#say(key, null);
+      }, SAVED_MS),
+    );
   }
 
   get #self(): string {
@@ -126,7 +131,10 @@ export class TableTyping {
   #say(key: string, unsaved: TypingWindow['unsaved'] | null): void {
     const said = this.#ports.client.sayTyping({ bucket: this.#bucket, key, window: this.#window, unsaved });
     // Without it others see what is typed here once it is saved.
-    said.then((windows) => windows.forEach((one) => this.#isKnown(one) || this.#take(one)), () => undefined);
+    said.then(
+      (windows) => windows.forEach((one) => this.#isKnown(one) || this.#take(one)),
+      () => undefined,
+    );
   }
 
   #isKnown({ key, window }: TypingWindow): boolean {
@@ -139,7 +147,12 @@ export class TableTyping {
     this.#take({ key, member, window, unsaved });
   }
 
-  #take({ key, member, window, unsaved }: Omit<TypingWindow, 'unsaved'> & { readonly unsaved: TypingWindow['unsaved'] | null }): void {
+  #take({
+    key,
+    member,
+    window,
+    unsaved,
+  }: Omit<TypingWindow, 'unsaved'> & { readonly unsaved: TypingWindow['unsaved'] | null }): void {
     if (window === this.#window) return;
     const rest = (this.#others.get(key) ?? []).filter((other) => other.window !== window);
     const next = new Map(this.#others);

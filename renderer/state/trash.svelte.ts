@@ -2,7 +2,18 @@
  * The deleted keys of a bucket. A listing of them passes the living ones too, so it goes a bounded
  * number of pages at a time and says how far it has come.
  */
-import type { Api, ApiEvent, BucketInfo, HistoryResult, KeyName, KeyPage, KeyRow, Params, ReadResult, WriteResult } from '../../main/api/contract.ts';
+import type {
+  Api,
+  ApiEvent,
+  BucketInfo,
+  HistoryResult,
+  KeyName,
+  KeyPage,
+  KeyRow,
+  Params,
+  ReadResult,
+  WriteResult,
+} from '../../main/api/contract.ts';
 import { restore, takeAllBack, type RestoreApi } from '../history/restoring.ts';
 import { emptyWords, gapWords, historyNotes, lastValue } from '../history/words.ts';
 import { isChange, messageOf } from './client.ts';
@@ -88,7 +99,9 @@ export class Trash {
         this.rows = withoutKey(this.rows, key);
         const files = await bringFilesBack(this.#ports, name, last);
         this.#ports.announce('success', `Brought ${visible(key)} back${gapWords(history, this.#ports.nameOf)}`, () => {
-          takeAllBack(this.#ports.api, [undo, ...files]).catch((error: unknown) => this.#ports.announce('error', `Could not take it back: ${messageOf(error)}`));
+          takeAllBack(this.#ports.api, [undo, ...files]).catch((error: unknown) =>
+            this.#ports.announce('error', `Could not take it back: ${messageOf(error)}`),
+          );
         });
       }
     } catch (error) {

@@ -7,12 +7,18 @@ interface NewerRelease {
   readonly words: string;
 }
 
-export function newerRelease(members: readonly Pick<MemberInfo, 'release' | 'status'>[], own: string): NewerRelease | null {
+export function newerRelease(
+  members: readonly Pick<MemberInfo, 'release' | 'status'>[],
+  own: string,
+): NewerRelease | null {
   const team = members.filter(({ status }) => status !== 'left' && status !== 'removed');
   const newer = team.flatMap(({ release }) => (release !== null && compare(release, own) > 0 ? [release] : []));
   const [newest] = newer.toSorted((a, b) => compare(b, a));
   if (newest === undefined) return null;
-  return { release: newest, words: `${newer.length} of ${team.length} devices ${newer.length === 1 ? 'runs' : 'run'} a newer Ringleaf` };
+  return {
+    release: newest,
+    words: `${newer.length} of ${team.length} devices ${newer.length === 1 ? 'runs' : 'run'} a newer Ringleaf`,
+  };
 }
 
 /** By the numbers of a release; what stands behind a hyphen does not count. */

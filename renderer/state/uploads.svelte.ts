@@ -69,7 +69,9 @@ export class Uploads {
   /** The folder on the screen, or the one that a team's first file begins; `null`: there are folders, and none is open. */
   readonly place = $derived.by(() => this.#inSight ?? (this.#init.isWithoutFolders() ? FIRST_PLACE : null));
 
-  readonly isBusy = $derived(this.all.some(({ stage }) => stage === 'waiting' || stage === 'sending') || this.#attaching > 0);
+  readonly isBusy = $derived(
+    this.all.some(({ stage }) => stage === 'waiting' || stage === 'sending') || this.#attaching > 0,
+  );
 
   constructor(init: UploadsInit) {
     this.#init = init;
@@ -92,7 +94,10 @@ export class Uploads {
       if (again !== undefined) this.dismiss(again[0]);
       const id = ++this.#lastId;
       this.#jobs.set(id, { id, bucket, folder, dropped, writeId: newWriteId(), stop: new AbortController() });
-      this.all = [...this.all, { id, title: dropped.path, size: dropped.file.size, sent: 0, stage: 'waiting', name: null, trouble: '' }];
+      this.all = [
+        ...this.all,
+        { id, title: dropped.path, size: dropped.file.size, sent: 0, stage: 'waiting', name: null, trouble: '' },
+      ];
     }
     this.#keep();
     void this.#goOn();
@@ -187,10 +192,16 @@ export class Uploads {
     try {
       await onceReached(() => beginBucket(bucket), stop.signal).catch(() => undefined);
       const known = this.all.find((upload) => upload.id === id)?.name;
-      const name = known ?? { bucket, key: await onceReached(() => freeKey(client, bucket, folder + path), stop.signal) };
+      const name = known ?? {
+        bucket,
+        key: await onceReached(() => freeKey(client, bucket, folder + path), stop.signal),
+      };
       change({ name });
       const sending = { name, file, contentType: contentTypeOf(file), writeId };
-      await onceReached(() => sendFile(client, sending, { signal: stop.signal, onProgress: (sent) => change({ sent }) }), stop.signal);
+      await onceReached(
+        () => sendFile(client, sending, { signal: stop.signal, onProgress: (sent) => change({ sent }) }),
+        stop.signal,
+      );
       change({ stage: 'done', sent: file.size });
       this.#keep();
     } catch (error) {

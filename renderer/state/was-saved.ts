@@ -6,7 +6,12 @@ import { readHistory } from './reading.ts';
 
 type Made = Pick<Draft, 'text' | 'context' | 'saved'>;
 
-export async function wasSaved(api: Pick<Api, 'history'>, name: KeyName, draft: Made, read: Pick<ReadResult, 'context'>): Promise<boolean> {
+export async function wasSaved(
+  api: Pick<Api, 'history'>,
+  name: KeyName,
+  draft: Made,
+  read: Pick<ReadResult, 'context'>,
+): Promise<boolean> {
   if (draft.context === read.context) return false;
   const { versions } = await readHistory(api, name);
   const texts = versions.map(({ value }) => (value === null ? undefined : unmarked(value)[1]));
@@ -16,9 +21,17 @@ export async function wasSaved(api: Pick<Api, 'history'>, name: KeyName, draft: 
 }
 
 /** The same for a text that may be the current one. */
-export async function hasArrived(api: Pick<Api, 'history'>, name: KeyName, sent: Made, read: Pick<ReadResult, 'context' | 'siblings'>): Promise<boolean> {
+export async function hasArrived(
+  api: Pick<Api, 'history'>,
+  name: KeyName,
+  sent: Made,
+  read: Pick<ReadResult, 'context' | 'siblings'>,
+): Promise<boolean> {
   if (sent.context === read.context) return false;
-  return read.siblings.some(({ value }) => value !== null && unmarked(value)[1] === sent.text) || wasSaved(api, name, sent, read);
+  return (
+    read.siblings.some(({ value }) => value !== null && unmarked(value)[1] === sent.text) ||
+    wasSaved(api, name, sent, read)
+  );
 }
 
 /** The mark of an encoding, and the text behind it. */

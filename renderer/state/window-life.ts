@@ -16,6 +16,9 @@ export class WindowLife {
 
   async living(): Promise<ReadonlySet<string>> {
     const { held = [] } = (await this.#locks?.query().catch(() => undefined)) ?? {};
-    return new Set([this.id, ...held.flatMap(({ name }) => (name?.startsWith(NAME) === true ? [name.slice(NAME.length)] : []))]);
+    return new Set([
+      this.id,
+      ...held.flatMap(({ name }) => (name?.startsWith(NAME) === true ? [name.slice(NAME.length)] : [])),
+    ]);
   }
 }

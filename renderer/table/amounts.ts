@@ -17,7 +17,8 @@ const THOUSAND_DIGITS = 3;
  * @returns `undefined` where some text is no amount.
  */
 export function decimalMarkOf(texts: readonly string[]): DecimalMark | undefined {
-  const isWhole = (mark: DecimalMark): boolean => texts.every((text) => isMoney(text) && readAmount(text, mark)?.decimals === 0);
+  const isWhole = (mark: DecimalMark): boolean =>
+    texts.every((text) => isMoney(text) && readAmount(text, mark)?.decimals === 0);
   const mark = decimalMarkIn(texts) ?? (['.', ','] as const).find(isWhole);
   if (mark === undefined) return undefined;
   const decimals = new Set<number>();
@@ -53,7 +54,10 @@ const currencies = new Map<string, boolean>();
 function isCurrency(code: string): boolean {
   const known = currencies.get(code);
   if (known !== undefined) return known;
-  const { maximumFractionDigits = 0 } = new Intl.NumberFormat('en', { style: 'currency', currency: code }).resolvedOptions();
+  const { maximumFractionDigits = 0 } = new Intl.NumberFormat('en', {
+    style: 'currency',
+    currency: code,
+  }).resolvedOptions();
   const isOne = Intl.supportedValuesOf('currency').includes(code) && maximumFractionDigits < THOUSAND_DIGITS;
   currencies.set(code, isOne);
   return isOne;

@@ -10,11 +10,15 @@ const CELL = /(?:"((?:[^"]|"")*)"(?=[\t\r\n]|$)|([^\t\r\n]*))(\t|\r\n|\r|\n|$)/g
 
 /** `null`: no text was copied, such as with a picture. An empty text is one empty cell. */
 export function blockIn(data: Pick<DataTransfer, 'types' | 'getData'> | null): Block | null {
-  return data?.types.includes('text/plain') === true ? readBlock(data.getData(data.types.includes(OWN_CELLS) ? OWN_CELLS : 'text/plain')) : null;
+  return data?.types.includes('text/plain') === true
+    ? readBlock(data.getData(data.types.includes(OWN_CELLS) ? OWN_CELLS : 'text/plain'))
+    : null;
 }
 
 /** For a field that takes numbers as records have them: other programs get those of the reader's language. */
-export function pasteOwnCells(event: Pick<ClipboardEvent, 'clipboardData' | 'preventDefault'> & { readonly currentTarget: HTMLInputElement }): void {
+export function pasteOwnCells(
+  event: Pick<ClipboardEvent, 'clipboardData' | 'preventDefault'> & { readonly currentTarget: HTMLInputElement },
+): void {
   const cells = event.clipboardData?.getData(OWN_CELLS) ?? '';
   const { currentTarget: field } = event;
   // The field would drop the line ends between several cells, and make one number of their digits.

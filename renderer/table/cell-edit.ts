@@ -1,5 +1,14 @@
 /** Turns text that is typed into a cell into a value of a record. */
-import { addField, convert, dayFault, numberFault, removeField, setField, type FieldKind, type RecordField } from '../forms/record.ts';
+import {
+  addField,
+  convert,
+  dayFault,
+  numberFault,
+  removeField,
+  setField,
+  type FieldKind,
+  type RecordField,
+} from '../forms/record.ts';
 import { withoutControls } from '../forms/text-field.ts';
 
 export type TypedCell = { readonly written: string } | { readonly fault: string };
@@ -42,13 +51,16 @@ export function readCell(input: string, field: RecordField | undefined, ofColumn
   const words = typed.trim();
   if (words === '') return { written: kind === 'text' || field?.kind === 'text' ? '""' : 'null' };
   const text = JSON.stringify(typed);
-  const as = (wanted: FieldKind, said = words): string | undefined => convert({ name: '', written: JSON.stringify(said), kind: 'text', text: said }, wanted, '');
+  const as = (wanted: FieldKind, said = words): string | undefined =>
+    convert({ name: '', written: JSON.stringify(said), kind: 'text', text: said }, wanted, '');
   switch (kind) {
     case 'number':
     case 'date': {
       const { isNearly, faultOf } = KINDS_WITH_FAULTS[kind];
       const written = as(kind);
-      return written === undefined && isNearly.test(words) ? { fault: faultOf(words) ?? '' } : { written: written ?? text };
+      return written === undefined && isNearly.test(words)
+        ? { fault: faultOf(words) ?? '' }
+        : { written: written ?? text };
     }
     case 'yes-no': {
       const written = as('yes-no', SHORT_FLAGS[words.toLowerCase()] ?? words);
@@ -63,7 +75,12 @@ export function readCell(input: string, field: RecordField | undefined, ofColumn
 }
 
 /** The record with this value in this field, and all else as it is written. @param written `undefined`: without the field. */
-export function withField(text: string, { fields }: { readonly fields: ReadonlyMap<string, unknown> }, name: string, written: string | undefined): string {
+export function withField(
+  text: string,
+  { fields }: { readonly fields: ReadonlyMap<string, unknown> },
+  name: string,
+  written: string | undefined,
+): string {
   if (written === undefined) return removeField(text, name);
   return fields.has(name) ? setField(text, name, written) : addField(text, name, written);
 }

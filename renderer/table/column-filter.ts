@@ -23,7 +23,10 @@ const DAY = /^\d{4}-\d{2}-\d{2}(?![^T ])/;
 /** Values that a filter is named by; of more, their number. */
 const NAMED_MAX = 2;
 
-export function passes(filter: ColumnFilter, { name, decimalMark }: Pick<Column, 'name' | 'decimalMark'>): (row: TableRow) => boolean {
+export function passes(
+  filter: ColumnFilter,
+  { name, decimalMark }: Pick<Column, 'name' | 'decimalMark'>,
+): (row: TableRow) => boolean {
   switch (filter.kind) {
     case 'values':
       return (row) => filter.values.has(valueWords(valueIn(row, name)));
@@ -59,14 +62,18 @@ export function valueChoices(rows: readonly TableRow[], column: string): readonl
     const words = valueWords(valueIn(row, column));
     counts.set(words, (counts.get(words) ?? 0) + 1);
   }
-  return [...counts].map(([words, count]) => ({ words, count })).sort((a, b) => Number(a.words === '') - Number(b.words === '') || compareNames(a.words, b.words));
+  return [...counts]
+    .map(([words, count]) => ({ words, count }))
+    .sort((a, b) => Number(a.words === '') - Number(b.words === '') || compareNames(a.words, b.words));
 }
 
 /** "B12, C3", "until 21 Dec 2026", "100 to 200". */
 export function filterWords(filter: ColumnFilter): string {
   switch (filter.kind) {
     case 'values':
-      return filter.values.size > NAMED_MAX ? `${filter.values.size} values` : [...filter.values].map((words) => words || 'empty').join(', ');
+      return filter.values.size > NAMED_MAX
+        ? `${filter.values.size} values`
+        : [...filter.values].map((words) => words || 'empty').join(', ');
     case 'days':
       return rangeWords(filter.from && dayWords(filter.from), filter.to && dayWords(filter.to));
     case 'numbers':

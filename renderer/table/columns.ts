@@ -31,23 +31,42 @@ const DIGITS = 14;
 const SAMPLE_ROWS = 100;
 
 /** Adds what these rows have and the columns before them do not. @param widths As somebody made them, by name. @returns the same columns where there is nothing new. */
-export function grownColumns(columns: readonly Column[], rows: readonly TableRow[], widths: Readonly<Record<string, number>> = {}): readonly Column[] {
+export function grownColumns(
+  columns: readonly Column[],
+  rows: readonly TableRow[],
+  widths: Readonly<Record<string, number>> = {},
+): readonly Column[] {
   const known = new Set(columns.map(({ name }) => name));
   const names = new Set<string>();
   for (const row of rows) {
     // The order in which they are written: an object has names that are numbers, such as years, first.
-    if (Object.keys(row.values).some((name) => !known.has(name) && !names.has(name))) for (const name of row.fields.keys()) if (!known.has(name)) names.add(name);
+    if (Object.keys(row.values).some((name) => !known.has(name) && !names.has(name)))
+      for (const name of row.fields.keys()) if (!known.has(name)) names.add(name);
   }
   if (names.size === 0 && columns.length > 0) return columns;
   const sample = rows.slice(0, SAMPLE_ROWS);
   const first = [{ name: NAME_COLUMN, isNumeric: false, widthPx: firstWidth(NAME_COLUMN, rows) }];
   const added = [...names].map((name) => columnOf(name, sample, rows));
-  return [...columns, ...[...(columns.length > 0 ? [] : first), ...added].map((column) => ({ ...column, widthPx: bounded(widths[column.name] ?? column.widthPx) }))];
+  return [
+    ...columns,
+    ...[...(columns.length > 0 ? [] : first), ...added].map((column) => ({
+      ...column,
+      widthPx: bounded(widths[column.name] ?? column.widthPx),
+    })),
+  ];
 }
 
 /** As wide as these rows need it as well. @param made Widths that somebody made, by name: they stay. */
-export function widenedColumns(columns: readonly Column[], rows: readonly TableRow[], made: Readonly<Record<string, number>>): readonly Column[] {
-  return columns.map((column) => (Object.hasOwn(made, column.name) ? column : { ...column, widthPx: Math.max(column.widthPx, firstWidth(column.name, rows)) }));
+export function widenedColumns(
+  columns: readonly Column[],
+  rows: readonly TableRow[],
+  made: Readonly<Record<string, number>>,
+): readonly Column[] {
+  return columns.map((column) =>
+    Object.hasOwn(made, column.name)
+      ? column
+      : { ...column, widthPx: Math.max(column.widthPx, firstWidth(column.name, rows)) },
+  );
 }
 
 /** Of a column in which nothing of these rows is cut off. */
@@ -79,7 +98,8 @@ export function kindIn(rows: readonly TableRow[], name: string): FieldKind {
   const counts = new Map<FieldKind, number>();
   for (const { fields } of rows.slice(0, SAMPLE_ROWS)) {
     const field = fields.get(name);
-    if (field !== undefined && field.kind !== 'empty' && (field.kind !== 'text' || field.text !== '')) counts.set(field.kind, (counts.get(field.kind) ?? 0) + 1);
+    if (field !== undefined && field.kind !== 'empty' && (field.kind !== 'text' || field.text !== ''))
+      counts.set(field.kind, (counts.get(field.kind) ?? 0) + 1);
   }
   const [most] = [...counts].toSorted(([, a], [, b]) => b - a);
   return most?.[0] ?? 'text';
@@ -87,7 +107,9 @@ export function kindIn(rows: readonly TableRow[], name: string): FieldKind {
 
 /** What the numbers in these cells come to. @returns `null` where there is none. */
 export function sumOf(rows: readonly TableRow[], columns: readonly Column[]): number | null {
-  const amounts = columns.filter(({ isNumeric }) => isNumeric).flatMap(({ name, decimalMark }) => rows.flatMap((row) => amountOf(valueIn(row, name), decimalMark) ?? []));
+  const amounts = columns
+    .filter(({ isNumeric }) => isNumeric)
+    .flatMap(({ name, decimalMark }) => rows.flatMap((row) => amountOf(valueIn(row, name), decimalMark) ?? []));
   // Binary fractions leave a rest far behind the decimals that anybody wrote.
   return amounts.length === 0 ? null : Number(amounts.reduce((sum, amount) => sum + amount, 0).toPrecision(DIGITS));
 }
@@ -99,7 +121,12 @@ function columnOf(name: string, sample: readonly TableRow[], rows: readonly Tabl
   const kind = kindIn(sample, name);
   const texts = cells.flatMap((field) => (field.kind === 'text' && field.text !== '' ? [field.text] : []));
   const decimalMark = kind === 'text' && texts.length > 0 ? decimalMarkOf(texts) : undefined;
-  return { name, isNumeric: kind === 'number' || decimalMark !== undefined, widthPx, ...(decimalMark !== undefined && { decimalMark }) };
+  return {
+    name,
+    isNumeric: kind === 'number' || decimalMark !== undefined,
+    widthPx,
+    ...(decimalMark !== undefined && { decimalMark }),
+  };
 }
 
 function firstWidth(name: string, rows: readonly TableRow[]): number {

@@ -19,7 +19,12 @@ export function readLook(storage: LookStorage, team: string, folder: string): Fo
     const kept: unknown = JSON.parse(storage.getItem(nameOf(team, folder)) ?? '{}');
     if (!isObject(kept)) return {};
     const { view, widths, places, order } = kept;
-    return { ...(isView(view) && { view }), widths: widthsIn(widths), ...(isNames(places) && { places }), ...(isOrder(order) && { order }) };
+    return {
+      ...(isView(view) && { view }),
+      widths: widthsIn(widths),
+      ...(isNames(places) && { places }),
+      ...(isOrder(order) && { order }),
+    };
   } catch {
     return {};
   }
@@ -51,5 +56,7 @@ function isOrder(value: unknown): value is Order {
 
 function widthsIn(value: unknown): Readonly<Record<string, number>> {
   if (!isObject(value)) return {};
-  return Object.fromEntries(Object.entries(value).filter((entry): entry is [string, number] => typeof entry[1] === 'number'));
+  return Object.fromEntries(
+    Object.entries(value).filter((entry): entry is [string, number] => typeof entry[1] === 'number'),
+  );
 }

@@ -37,14 +37,23 @@ const OF_SPREADSHEET = /<table|data-sheets-/i;
 /** In English, German and French. */
 const FLAGS: Readonly<Record<string, string>> = { wahr: 'yes', falsch: 'no', vrai: 'yes', faux: 'no' };
 
-export function valuesFrom(data: Pick<DataTransfer, 'types' | 'getData'> | null, block: Block, writing = readersWriting()): Meant {
+export function valuesFrom(
+  data: Pick<DataTransfer, 'types' | 'getData'> | null,
+  block: Block,
+  writing = readersWriting(),
+): Meant {
   if (data === null || data.types.includes(OWN_CELLS)) return (cell) => cell;
   // Other text may come from a program, which writes numbers as records have them.
   const isFormatted = OF_SPREADSHEET.test(data.getData('text/html'));
   // Of one column alone: a version or a day such as 24.12 beside it says nothing of its numbers.
   const writings = new Map<number, ColumnWriting>();
   const writingAt = (at: number): ColumnWriting => {
-    const known = writings.get(at) ?? writingOf(block.map((cells) => cells[at] ?? ''), writing);
+    const known =
+      writings.get(at) ??
+      writingOf(
+        block.map((cells) => cells[at] ?? ''),
+        writing,
+      );
     writings.set(at, known);
     return known;
   };
@@ -52,7 +61,10 @@ export function valuesFrom(data: Pick<DataTransfer, 'types' | 'getData'> | null,
     const text = cell.trim();
     switch (kind) {
       case 'number': {
-        const amount = SHOWN.test(text) && (isFormatted || writingAt(at).hasThousands || !JSON_NUMBER.test(text)) ? readAmount(text, writingAt(at).decimalMark) : undefined;
+        const amount =
+          SHOWN.test(text) && (isFormatted || writingAt(at).hasThousands || !JSON_NUMBER.test(text))
+            ? readAmount(text, writingAt(at).decimalMark)
+            : undefined;
         return amount?.isExact === true ? amount.value.toFixed(amount.decimals) : cell;
       }
       case 'date':
@@ -66,7 +78,11 @@ export function valuesFrom(data: Pick<DataTransfer, 'types' | 'getData'> | null,
 }
 
 /** Rows that are to become records. */
-export function asRecords(block: Block, meant: Meant, { rows, columns }: { readonly rows: readonly TableRow[]; readonly columns: readonly { readonly name: string }[] }): Block {
+export function asRecords(
+  block: Block,
+  meant: Meant,
+  { rows, columns }: { readonly rows: readonly TableRow[]; readonly columns: readonly { readonly name: string }[] },
+): Block {
   const kinds = columns.map(({ name }) => kindIn(rows, name));
   return block.map((cells) => cells.map((cell, at) => (at === 0 ? cell : meant(cell, kinds[at] ?? 'text', at))));
 }
@@ -82,7 +98,11 @@ function writingOf(cells: readonly string[], reader: Writing): ColumnWriting {
   const isDay = (place: 1 | 3): boolean => dates.some((date) => Number(date[place]) > 12);
   const shown = decimalMarkIn(cells);
   const hasThousands = shown === ',' && cells.some((cell) => THOUSANDS_AND_COMMA.test(cell));
-  return { decimalMark: shown ?? reader.decimalMark, hasThousands, isMonthFirst: !isDay(1) && (isDay(3) || reader.isMonthFirst) };
+  return {
+    decimalMark: shown ?? reader.decimalMark,
+    hasThousands,
+    isMonthFirst: !isDay(1) && (isDay(3) || reader.isMonthFirst),
+  };
 }
 
 function dateIn(text: string, isMonthBefore: boolean): string | undefined {
@@ -102,6 +122,7 @@ function iso(year: string, month: string, day: string): string {
 let reader: Writing | undefined;
 
 function readersWriting(): Writing {
-  const hasComma = (): boolean => new Intl.NumberFormat().formatToParts(1.5).some(({ type, value }) => type === 'decimal' && value === ',');
+  const hasComma = (): boolean =>
+    new Intl.NumberFormat().formatToParts(1.5).some(({ type, value }) => type === 'decimal' && value === ',');
   return (reader ??= { decimalMark: hasComma() ? ',' : '.', isMonthFirst: isMonthFirst() });
 }

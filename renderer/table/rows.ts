@@ -43,8 +43,15 @@ export function rowOf({ key, text, context, siblings }: RecordRow): TableRow | u
   if (flat !== undefined) return new FlatRow({ ...plain, text }, flat);
   const fields = fieldsIn(text);
   if (fields === undefined) return undefined;
-  const words = [...fields.values()].map((field) => (field.kind === 'date' ? `${field.text} ${cellWords(field)}` : cellWords(field)));
-  return { ...plain, fields, values: JSON.parse(text.replace(BYTE_ORDER_MARK, '')) as Values, sought: folded([key, ...words].join('\n')) };
+  const words = [...fields.values()].map((field) =>
+    field.kind === 'date' ? `${field.text} ${cellWords(field)}` : cellWords(field),
+  );
+  return {
+    ...plain,
+    fields,
+    values: JSON.parse(text.replace(BYTE_ORDER_MARK, '')) as Values,
+    sought: folded([key, ...words].join('\n')),
+  };
 }
 
 /** What most records are: nothing nested, no name twice, no character escaped. */
@@ -64,7 +71,10 @@ class FlatRow implements TableRow {
   readonly sought: string;
   #fields: ReadonlyMap<string, RecordField> | undefined;
 
-  constructor({ key, text, context, inConflict }: Pick<TableRow, 'key' | 'context' | 'inConflict'> & { readonly text: string }, { values, words }: Flat) {
+  constructor(
+    { key, text, context, inConflict }: Pick<TableRow, 'key' | 'context' | 'inConflict'> & { readonly text: string },
+    { values, words }: Flat,
+  ) {
     [this.key, this.text, this.context, this.inConflict, this.values] = [key, text, context, inConflict, values];
     this.sought = folded([key, ...words].join('\n'));
   }
@@ -166,7 +176,9 @@ export function hasWords(text: string, words: string): boolean {
 }
 
 function wordMatcher(words: string): (sought: string) => boolean {
-  const all = folded(words).split(/\s+/).filter((word) => word !== '');
+  const all = folded(words)
+    .split(/\s+/)
+    .filter((word) => word !== '');
   return (sought) => all.every((word) => sought.includes(word));
 }
 
@@ -187,8 +199,14 @@ export function comparing({ column, isDown }: Order, decimalMark?: DecimalMark):
   };
   return (a, b) => {
     const [left, right] = [placeOf(a), placeOf(b)];
-    if (left.rank !== right.rank) return left.rank === EMPTY || right.rank === EMPTY ? left.rank - right.rank : sign * (left.rank - right.rank);
-    const by = left.rank === NUMBERS ? left.number - right.number : left.rank === DAYS ? Number(left.text > right.text) - Number(left.text < right.text) : compareNames(left.text, right.text);
+    if (left.rank !== right.rank)
+      return left.rank === EMPTY || right.rank === EMPTY ? left.rank - right.rank : sign * (left.rank - right.rank);
+    const by =
+      left.rank === NUMBERS
+        ? left.number - right.number
+        : left.rank === DAYS
+          ? Number(left.text > right.text) - Number(left.text < right.text)
+          : compareNames(left.text, right.text);
     return sign * by || byName(a, b);
   };
 }
@@ -207,7 +225,11 @@ export function valueIn({ values }: Pick<TableRow, 'values'>, column: string): u
 }
 
 /** The row in its place among rows in this order. */
-export function inserted(rows: readonly TableRow[], row: TableRow, compare: (a: TableRow, b: TableRow) => number): readonly TableRow[] {
+export function inserted(
+  rows: readonly TableRow[],
+  row: TableRow,
+  compare: (a: TableRow, b: TableRow) => number,
+): readonly TableRow[] {
   let [from, to] = [0, rows.length];
   while (from < to) {
     const middle = (from + to) >> 1;

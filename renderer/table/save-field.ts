@@ -50,25 +50,42 @@ interface Now {
 /**
  * @param earlier The record as the same person's write before this one left it, if it was seen before that was done.
  */
-export async function saveField(ports: FieldPorts, bucket: string, { seen, column, written }: FieldChange, earlier?: TableRow): Promise<Saved> {
+export async function saveField(
+  ports: FieldPorts,
+  bucket: string,
+  { seen, column, written }: FieldChange,
+  earlier?: TableRow,
+): Promise<Saved> {
   const now = await readNow(ports, bucket, seen.key);
   const before = writtenIn(seen, column);
   // The earlier write may have joined what others wrote in this very field, which nobody here has seen.
   const known = earlier !== undefined && writtenIn(earlier, column) === before ? earlier : seen;
   const isFree = now.row !== undefined && writtenIn(now.row, column) === before;
   const base = now.row ?? known;
-  return write(ports, bucket, { base, fields: [{ column, to: written }], contentType: now.contentType, context: isFree ? base.context : known.context });
+  return write(ports, bucket, {
+    base,
+    fields: [{ column, to: written }],
+    contentType: now.contentType,
+    context: isFree ? base.context : known.context,
+  });
 }
 
 /**
  * Fields of one record in one write, as a record keeps a number of earlier versions. Leaves a field in which
  * something else stands by now. @returns `undefined` where that is so in all of them.
  */
-export async function swapFields(ports: FieldPorts, bucket: string, key: string, swaps: readonly FieldSwap[]): Promise<Saved | undefined> {
+export async function swapFields(
+  ports: FieldPorts,
+  bucket: string,
+  key: string,
+  swaps: readonly FieldSwap[],
+): Promise<Saved | undefined> {
   const { row, contentType } = await readNow(ports, bucket, key);
   if (row === undefined) return undefined;
   const fields = swaps.filter(({ column, from, to }) => [...from, to].includes(writtenIn(row, column)));
-  return fields.length === 0 ? undefined : write(ports, bucket, { base: row, fields, contentType, context: row.context });
+  return fields.length === 0
+    ? undefined
+    : write(ports, bucket, { base: row, fields, contentType, context: row.context });
 }
 
 /** The record with other fields, and all else as it is. @param fields By name, as JSON; `undefined`: without the field. */
@@ -76,7 +93,12 @@ export function withFields(row: TableRow, fields: ReadonlyMap<string, string | u
   let now: TableRow | undefined = row;
   for (const [name, written] of fields) {
     if (now === undefined || writtenIn(now, name) === written) continue;
-    now = rowOf({ key: row.key, text: withField(now.text ?? '{}', now, name, written), context: row.context, siblings: 1 });
+    now = rowOf({
+      key: row.key,
+      text: withField(now.text ?? '{}', now, name, written),
+      context: row.context,
+      siblings: 1,
+    });
   }
   return now ?? row;
 }
@@ -96,7 +118,11 @@ interface Write {
   readonly context: string;
 }
 
-async function write({ put }: FieldPorts, bucket: string, { base, fields, contentType, context }: Write): Promise<Saved> {
+async function write(
+  { put }: FieldPorts,
+  bucket: string,
+  { base, fields, contentType, context }: Write,
+): Promise<Saved> {
   const { key } = base;
   const columns = fields.map(({ column }) => column);
   const changed = fields.filter(({ column, to }) => writtenIn(base, column) !== to);

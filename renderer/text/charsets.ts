@@ -5,8 +5,24 @@
 
 /** As the WHATWG names them, so that every browser and every member reads them. */
 const CHARSETS = [
-  'windows-1252', 'windows-1250', 'windows-1251', 'windows-1253', 'windows-1254', 'windows-1255', 'windows-1256', 'windows-1257', 'windows-1258', 'windows-874',
-  'macintosh', 'koi8-r', 'ibm866', 'shift_jis', 'euc-jp', 'euc-kr', 'gb18030', 'big5',
+  'windows-1252',
+  'windows-1250',
+  'windows-1251',
+  'windows-1253',
+  'windows-1254',
+  'windows-1255',
+  'windows-1256',
+  'windows-1257',
+  'windows-1258',
+  'windows-874',
+  'macintosh',
+  'koi8-r',
+  'ibm866',
+  'shift_jis',
+  'euc-jp',
+  'euc-kr',
+  'gb18030',
+  'big5',
 ] as const;
 const LINE_END = 0x0a;
 const BEFORE_BYTES = 16;
@@ -14,7 +30,11 @@ const SAMPLE_BYTES = 40;
 const SAMPLE_CHARS = 24;
 const CONTROL = /[\0-\x08\x0e-\x1f\x7f-\x9f]/;
 /** UTF-16 and archives, which say by themselves how they are read. */
-const MARKS: readonly (readonly number[])[] = [[0xff, 0xfe], [0xfe, 0xff], [0x50, 0x4b, 0x03, 0x04]];
+const MARKS: readonly (readonly number[])[] = [
+  [0xff, 0xfe],
+  [0xfe, 0xff],
+  [0x50, 0x4b, 0x03, 0x04],
+];
 
 export interface CharsetChoice {
   readonly charset: string;
@@ -46,5 +66,8 @@ function placeOf(bytes: Uint8Array): Uint8Array {
   const first = bytes.findIndex((byte) => byte >= 0x80);
   const line = bytes.lastIndexOf(LINE_END, first) + 1;
   const end = bytes.indexOf(LINE_END, first);
-  return bytes.subarray(Math.max(line, first - BEFORE_BYTES), Math.min(end < 0 ? bytes.length : end, first + SAMPLE_BYTES));
+  return bytes.subarray(
+    Math.max(line, first - BEFORE_BYTES),
+    Math.min(end < 0 ? bytes.length : end, first + SAMPLE_BYTES),
+  );
 }

@@ -10,9 +10,14 @@ const TYPED_AS: Readonly<Record<string, string>> = { ø: 'o', đ: 'd', ð: 'd', 
 /** Two letters that are also written as one. */
 const LIGATURES: Readonly<Record<string, string>> = { ss: 'ß', ae: 'æ', oe: 'œ', th: 'þ' };
 /** Signs that keyboards and word processors write in several ways. */
-const ALIKE = ['\'’‘‚ʼ', '"“”„«»', '-‐‑–—−', ' \t\u00a0\u2007\u2009\u202f\u3000'] as const;
+const ALIKE = ["'’‘‚ʼ", '"“”„«»', '-‐‑–—−', ' \t\u00a0\u2007\u2009\u202f\u3000'] as const;
 /** First and last code points of the alphabets with accents, and of letters in full width. */
-const BLOCKS = [[0xa1, 0x24f], [0x370, 0x4ff], [0x1e00, 0x1fff], [0xff01, 0xff5e]] as const;
+const BLOCKS = [
+  [0xa1, 0x24f],
+  [0x370, 0x4ff],
+  [0x1e00, 0x1fff],
+  [0xff01, 0xff5e],
+] as const;
 
 export interface FindOptions {
   /** Case, accents and signs have to be those that were typed. */
@@ -56,7 +61,8 @@ function variantsOfLetters(): ReadonlyMap<string, string> {
     for (let point = first; point <= last; point += 1) {
       const letter = String.fromCodePoint(point);
       const base = plain(letter);
-      if (base !== letter && Array.from(base).length === 1 && /[\p{L}\p{N}]/u.test(letter)) found.set(base, (found.get(base) ?? '') + letter);
+      if (base !== letter && Array.from(base).length === 1 && /[\p{L}\p{N}]/u.test(letter))
+        found.set(base, (found.get(base) ?? '') + letter);
     }
   }
   return found;
@@ -64,7 +70,9 @@ function variantsOfLetters(): ReadonlyMap<string, string> {
 
 function plain(text: string): string {
   const letters = text.normalize('NFKD').replace(ACCENTS, '').normalize('NFC').toLowerCase();
-  return letters.replace(/[øđðłı]/g, (letter) => TYPED_AS[letter] ?? letter).replace(/[ßæœþ]/g, (letter) => Object.entries(LIGATURES).find(([, one]) => one === letter)?.[0] ?? letter);
+  return letters
+    .replace(/[øđðłı]/g, (letter) => TYPED_AS[letter] ?? letter)
+    .replace(/[ßæœþ]/g, (letter) => Object.entries(LIGATURES).find(([, one]) => one === letter)?.[0] ?? letter);
 }
 
 function escaped(text: string): string {

@@ -17,7 +17,11 @@ export function toKept(kept: string, splices: readonly Splice[]): Changes {
   const moved = splices.map(({ from, to, insert }) => {
     const [start, end] = [at(from), at(to)];
     const typed = insert.includes('\n') ? insert.replaceAll('\n', breakNear(kept, start)) : insert;
-    return { from: start, to: end, insert: typed + keptApart(typed === '' ? kept.slice(0, start) : typed, kept.slice(end, end + 1)) };
+    return {
+      from: start,
+      to: end,
+      insert: typed + keptApart(typed === '' ? kept.slice(0, start) : typed, kept.slice(end, end + 1)),
+    };
   });
   return changesOf(kept, moved);
 }

@@ -11,7 +11,16 @@
  *
  * So undo never makes a value that nobody wrote. A step that contradicts what others wrote goes.
  */
-import { apply, changesOf, endOf, invert, isNothing, join, replacement, type Changes } from '../../p2p/merging/changes.ts';
+import {
+  apply,
+  changesOf,
+  endOf,
+  invert,
+  isNothing,
+  join,
+  replacement,
+  type Changes,
+} from '../../p2p/merging/changes.ts';
 import { joinedText, type Sides } from '../merge/joining.ts';
 
 /** One step away from the text that stands now: back in `past`, and forth in `future`. */
@@ -62,14 +71,23 @@ export function edited(edits: OwnEdits, changes: Changes, what: string, goesOn: 
   const last = past.at(-1);
   const isSame = goesOn && future.length === 0 && last?.what === what && isNothing(last.apart);
   const back = invert(changes);
-  const step = isSame ? { ...last, apart: changesOf(text, []), changes: join(back, last.changes), ...(last.saved && { saved: join(back, last.saved) }) } : stepFrom(text, what, back);
+  const step = isSame
+    ? {
+        ...last,
+        apart: changesOf(text, []),
+        changes: join(back, last.changes),
+        ...(last.saved && { saved: join(back, last.saved) }),
+      }
+    : stepFrom(text, what, back);
   return { ...edits, text, past: bounded([...(isSame ? past.slice(0, -1) : past), step]), future: [] };
 }
 
 /** The text is being saved as it is now. */
 export function kept(edits: OwnEdits): OwnEdits {
   const last = edits.past.at(-1);
-  return last === undefined || !isNothing(last.apart) ? edits : { ...edits, past: [...edits.past.slice(0, -1), { ...last, saved: last.apart }] };
+  return last === undefined || !isNothing(last.apart)
+    ? edits
+    : { ...edits, past: [...edits.past.slice(0, -1), { ...last, saved: last.apart }] };
 }
 
 export function undone(edits: OwnEdits): Turned | undefined {
@@ -88,7 +106,9 @@ export function redone(edits: OwnEdits): Turned | undefined {
  */
 export function received({ text, past, future }: OwnEdits, news: News, joined: string): OwnEdits {
   const { contentType } = news;
-  const [back, forth] = [past, future].map((steps) => lasting(joined, laidOver(news, text, steps, joined), contentType));
+  const [back, forth] = [past, future].map((steps) =>
+    lasting(joined, laidOver(news, text, steps, joined), contentType),
+  );
   return { text: joined, contentType, past: back ?? [], future: forth ?? [] };
 }
 
@@ -98,8 +118,15 @@ function taken({ text, contentType }: OwnEdits, ahead: readonly Step[], behind: 
   if (step === undefined || after === undefined) return undefined;
   const isExact = isNothing(step.apart);
   const changes = isExact ? step.changes : replacement(text, after);
-  const rest = isExact ? ahead.slice(0, -1) : movedFrom(ahead.slice(0, -1), join(invert(changes), join(step.apart, step.changes)));
-  return { text: after, ahead: lasting(after, rest, contentType), behind: [...behind, stepFrom(after, step.what, invert(changes))], at: endOf(changes) };
+  const rest = isExact
+    ? ahead.slice(0, -1)
+    : movedFrom(ahead.slice(0, -1), join(invert(changes), join(step.apart, step.changes)));
+  return {
+    text: after,
+    ahead: lasting(after, rest, contentType),
+    behind: [...behind, stepFrom(after, step.what, invert(changes))],
+    at: endOf(changes),
+  };
 }
 
 /** `undefined`: others changed the same. */
@@ -178,7 +205,10 @@ function bounded(past: readonly Step[]): readonly Step[] {
   if (first === undefined || second === undefined) return past;
   const characters = past.reduce((sum, { apart, changes }) => sum + sizeOf(apart) + sizeOf(changes), 0);
   if (past.length <= STEPS_MAX && characters <= CHARACTERS_MAX) return past;
-  return bounded([isNothing(first.apart) ? { ...second, changes: join(second.changes, first.changes) } : second, ...rest]);
+  return bounded([
+    isNothing(first.apart) ? { ...second, changes: join(second.changes, first.changes) } : second,
+    ...rest,
+  ]);
 }
 
 function sizeOf(changes: Changes): number {

@@ -5,16 +5,26 @@ import { listed } from '../history/words.ts';
 type NameOf = (member: string) => string;
 
 /** Of a backup; empty where it lacks nothing. */
-export function missedWords({ maybeStale, away = [], withoutContents = 0 }: Pick<ExportPart, 'maybeStale' | 'away' | 'withoutContents'>, nameOf: NameOf): string {
+export function missedWords(
+  { maybeStale, away = [], withoutContents = 0 }: Pick<ExportPart, 'maybeStale' | 'away' | 'withoutContents'>,
+  nameOf: NameOf,
+): string {
   const who = away.length === 0 ? 'devices that are off' : whoIsOff(away, nameOf);
   const work = maybeStale === true ? [`It may lack the latest work from ${who}.`] : [];
-  const files = withoutContents === 1 ? ['Of one file it has the name alone.'] : withoutContents > 1 ? [`Of ${withoutContents} files it has the names alone.`] : [];
+  const files =
+    withoutContents === 1
+      ? ['Of one file it has the name alone.']
+      : withoutContents > 1
+        ? [`Of ${withoutContents} files it has the names alone.`]
+        : [];
   return [...work, ...files].join(' ');
 }
 
 /** Of what was compared with the records that are there; empty where nobody was missing. */
 export function besideWords(away: readonly string[] = [], nameOf: NameOf): string {
-  return away.length === 0 ? '' : `The latest work from ${whoIsOff(away, nameOf)}, is not known here. It is kept, and may stand beside this.`;
+  return away.length === 0
+    ? ''
+    : `The latest work from ${whoIsOff(away, nameOf)}, is not known here. It is kept, and may stand beside this.`;
 }
 
 /** Why a line of a file was not imported. */

@@ -18,7 +18,10 @@
 {:then { default: view }}
   {@render children(view)}
 {:catch}
-  <EmptyState title="This screen could not be loaded" text="Its files may have changed since the window was opened. Close the window and open it again.">
+  <EmptyState
+    title="This screen could not be loaded"
+    text="Its files may have changed since the window was opened. Close the window and open it again."
+  >
     {#snippet icon()}<TriangleAlert />{/snippet}
   </EmptyState>
 {/await}

@@ -4,7 +4,22 @@
  * none is changed while another process has the store. One that the disk does not give whole is replaced
  * by what can be read of it: the disk would refuse to change a part of a sector that it cannot read.
  */
-import { closeSync, constants, copyFileSync, existsSync, fsyncSync, ftruncateSync, linkSync, mkdirSync, openSync, readdirSync, renameSync, statSync, writeFileSync, writeSync } from 'node:fs';
+import {
+  closeSync,
+  constants,
+  copyFileSync,
+  existsSync,
+  fsyncSync,
+  ftruncateSync,
+  linkSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  renameSync,
+  statSync,
+  writeFileSync,
+  writeSync,
+} from 'node:fs';
 import { basename, join } from 'node:path';
 import { setImmediate as turn, setTimeout as rest } from 'node:timers/promises';
 import { StoreUnavailableError, describeError } from '../errors.ts';
@@ -40,12 +55,20 @@ export function whileOpen(isOver: () => boolean = () => false): Access {
   const goOn = (): void => {
     if (isOver()) throw new StoreUnavailableError('the store is being closed');
   };
-  return { breathe: () => rest(REST_MS, undefined, { ref: false }).then(goOn), claim: () => Promise.resolve().then(goOn) };
+  return {
+    breathe: () => rest(REST_MS, undefined, { ref: false }).then(goOn),
+    claim: () => Promise.resolve().then(goOn),
+  };
 }
 export const WHILE_CLOSED: Access = { breathe: () => turn(), claim: refuseInUse };
 
 /** Mends or fences what is damaged, a byte each: LevelDB may read the files meanwhile. @throws StoreLockedError */
-export async function fenceTables(dir: string, tables: readonly LiveTable[], access: Access, read = readAt): Promise<Fenced> {
+export async function fenceTables(
+  dir: string,
+  tables: readonly LiveTable[],
+  access: Access,
+  read = readAt,
+): Promise<Fenced> {
   const lost: LiveTable[] = [];
   const lostRows: RowSpan[] = [];
   const warnings: string[] = [];
@@ -59,11 +82,16 @@ export async function fenceTables(dir: string, tables: readonly LiveTable[], acc
     const copy = keepCopy(dir, path, { bytes: file.length, hasGaps });
     try {
       if (hasGaps) replaceTable(path, file);
-      writePatches(path, fresh.map(({ mended, fence }) => mended ?? fence));
+      writePatches(
+        path,
+        fresh.map(({ mended, fence }) => mended ?? fence),
+      );
       warnings.push(inWords(basename(path), fresh, copy));
     } catch (error) {
       // A disk that takes no byte: what can be read still is, as long as that lasts.
-      warnings.push(`a damaged file of the store cannot be changed: ${basename(path)} (${describeError(error).message})`);
+      warnings.push(
+        `a damaged file of the store cannot be changed: ${basename(path)} (${describeError(error).message})`,
+      );
     }
   }
   return { lost, lostRows, warnings };
@@ -76,7 +104,11 @@ export async function hollowTables(dir: string, tables: readonly LiveTable[], re
     if (findings.length === 0) continue;
     await WHILE_CLOSED.claim(dir);
     // A file that is too short, or too long, gets the length that LevelDB looks for its end at.
-    writePatches(path, findings.map(({ mended, hollow, fence }) => mended ?? hollow ?? fence), table.size);
+    writePatches(
+      path,
+      findings.map(({ mended, hollow, fence }) => mended ?? hollow ?? fence),
+      table.size,
+    );
   }
 }
 
@@ -92,7 +124,11 @@ async function inspect(dir: string, { number, size }: LiveTable, { breathe }: Ac
 }
 
 /** Tables that the disk does not give whole. Nothing of them is checked. */
-export async function unreadable(dir: string, tables: readonly LiveTable[], read = readAt): Promise<readonly LiveTable[]> {
+export async function unreadable(
+  dir: string,
+  tables: readonly LiveTable[],
+  read = readAt,
+): Promise<readonly LiveTable[]> {
   const found: LiveTable[] = [];
   for (const table of tables) if ((await readTable(pathOf(dir, table.number), read))?.hasGaps) found.push(table);
   return found;
@@ -109,12 +145,20 @@ function inWords(name: string, findings: readonly Finding[], copy: string | unde
   if (gone.length === 0) return `put a wrong byte right in a file of the store: ${name}${kept}`;
   if (!isLoss(gone)) return `does without the damaged filter of a file of the store: ${name}${kept}`;
   const blocks = gone.filter(({ part }) => part === 'data').length;
-  const what = gone.some(({ part }) => part === 'table') ? 'a file' : blocks === 1 ? 'a part of a file' : `${blocks} parts of a file`;
+  const what = gone.some(({ part }) => part === 'table')
+    ? 'a file'
+    : blocks === 1
+      ? 'a part of a file'
+      : `${blocks} parts of a file`;
   return `${what} of the store cannot be read; what was in it is damaged: ${name}${kept}`;
 }
 
 /** @returns where it is; `undefined` when there is no room, or the disk takes none. */
-function keepCopy(dir: string, path: string, { bytes, hasGaps }: { readonly bytes: number; readonly hasGaps: boolean }): string | undefined {
+function keepCopy(
+  dir: string,
+  path: string,
+  { bytes, hasGaps }: { readonly bytes: number; readonly hasGaps: boolean },
+): string | undefined {
   const folder = `${dir}.damaged-tables`;
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 });

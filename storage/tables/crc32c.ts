@@ -10,7 +10,16 @@ const TABLES = Array.from({ length: STEP }, () => new Int32Array(256));
 /** The table's entries by their highest byte, which is another for each. */
 const BY_HIGHEST_BYTE = new Uint8Array(256);
 fillTables();
-const [T0, T1, T2, T3, T4, T5, T6, T7] = TABLES as [Int32Array, Int32Array, Int32Array, Int32Array, Int32Array, Int32Array, Int32Array, Int32Array];
+const [T0, T1, T2, T3, T4, T5, T6, T7] = TABLES as [
+  Int32Array,
+  Int32Array,
+  Int32Array,
+  Int32Array,
+  Int32Array,
+  Int32Array,
+  Int32Array,
+  Int32Array,
+];
 
 /** Checksum of `bytes[from..to)`. */
 export function crc32c(bytes: Uint8Array, from = 0, to = bytes.length): number {
@@ -20,8 +29,15 @@ export function crc32c(bytes: Uint8Array, from = 0, to = bytes.length): number {
   let index = from;
   for (; index + STEP <= to; index += STEP) {
     crc ^= at(index) | (at(index + 1) << 8) | (at(index + 2) << 16) | (at(index + 3) << 24);
-    crc = entry(T7, crc) ^ entry(T6, crc >>> 8) ^ entry(T5, crc >>> 16) ^ entry(T4, crc >>> 24)
-      ^ entry(T3, at(index + 4)) ^ entry(T2, at(index + 5)) ^ entry(T1, at(index + 6)) ^ entry(T0, at(index + 7));
+    crc =
+      entry(T7, crc) ^
+      entry(T6, crc >>> 8) ^
+      entry(T5, crc >>> 16) ^
+      entry(T4, crc >>> 24) ^
+      entry(T3, at(index + 4)) ^
+      entry(T2, at(index + 5)) ^
+      entry(T1, at(index + 6)) ^
+      entry(T0, at(index + 7));
   }
   for (; index < to; index += 1) crc = entry(T0, crc ^ at(index)) ^ (crc >>> 8);
   return ~crc >>> 0;
@@ -43,7 +59,11 @@ export function unmasked(stored: number): number {
  * step over a byte can be taken back: so the way back from the difference passes the wrong byte.
  * @returns every explanation: an offset and the bits that were turned over.
  */
-export function wrongBytes(actual: number, expected: number, length: number): readonly { readonly offset: number; readonly bits: number }[] {
+export function wrongBytes(
+  actual: number,
+  expected: number,
+  length: number,
+): readonly { readonly offset: number; readonly bits: number }[] {
   const found = [];
   let difference = (actual ^ expected) | 0;
   for (let offset = length - 1; offset >= 0; offset -= 1) {

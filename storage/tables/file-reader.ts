@@ -43,11 +43,15 @@ export class FileReader {
       const name = table.level === 0 ? `table ${table.number}` : `level ${table.level}`;
       runs.set(name, [...(runs.get(name) ?? []), table]);
     }
-    const logs = readdirSync(dir).filter((name) => /^\d+\.log$/.test(name) && Number.parseInt(name, 10) >= manifest.logNumber);
+    const logs = readdirSync(dir).filter(
+      (name) => /^\d+\.log$/.test(name) && Number.parseInt(name, 10) >= manifest.logNumber,
+    );
     const batches = logs.flatMap((name) => [...logRecords(readFileSync(join(dir, name)))]);
     this.#dir = dir;
     this.#runs = [...runs.values()];
-    this.#logged = batches.flatMap((batch) => (batch === undefined ? [] : rowsOfBatch(batch))).sort((a, b) => a.key.compare(b.key));
+    this.#logged = batches
+      .flatMap((batch) => (batch === undefined ? [] : rowsOfBatch(batch)))
+      .sort((a, b) => a.key.compare(b.key));
   }
 
   /** @throws `LEVEL_CORRUPTION` if a block that may hold the row is damaged. */
@@ -61,11 +65,14 @@ export class FileReader {
   }
 
   /** Skips damaged blocks, as LevelDB does. A chunk ends with the row that passes `highWaterMarkBytes`. */
-  iterator(range: KeyRange & { readonly highWaterMarkBytes: number }): { nextv(rows: number): Promise<[Buffer, Buffer][]>; close(): Promise<void> } {
+  iterator(range: KeyRange & { readonly highWaterMarkBytes: number }): {
+    nextv(rows: number): Promise<[Buffer, Buffer][]>;
+    close(): Promise<void>;
+  } {
     const rows = this.#rows(range, false);
     const nextChunk = (rowsMax: number): [Buffer, Buffer][] => {
       const chunk: [Buffer, Buffer][] = [];
-      for (let bytes = 0; chunk.length < rowsMax && bytes <= range.highWaterMarkBytes; ) {
+      for (let bytes = 0; chunk.length < rowsMax && bytes <= range.highWaterMarkBytes;) {
         const next = rows.next();
         if (next.done === true) break;
         chunk.push(next.value);
@@ -73,7 +80,10 @@ export class FileReader {
       }
       return chunk;
     };
-    return { nextv: (rowsMax) => new Promise((resolve) => setImmediate(resolve)).then(() => nextChunk(rowsMax)), close: () => Promise.resolve() };
+    return {
+      nextv: (rowsMax) => new Promise((resolve) => setImmediate(resolve)).then(() => nextChunk(rowsMax)),
+      close: () => Promise.resolve(),
+    };
   }
 
   close(): Promise<void> {
@@ -123,7 +133,10 @@ export class FileReader {
   #indexOf(table: LiveTable): readonly format.DataBlock[] {
     const cached = this.#indexes.get(table.number);
     if (cached !== undefined) return cached;
-    const footer = format.readFooter(this.#read(table, table.size - format.FOOTER_BYTES, format.FOOTER_BYTES), table.size);
+    const footer = format.readFooter(
+      this.#read(table, table.size - format.FOOTER_BYTES, format.FOOTER_BYTES),
+      table.size,
+    );
     const content = footer && this.#content(table, footer.index);
     const index = (content && format.readIndex(content)) ?? [];
     if (this.#indexes.size >= INDEXES_CACHED) this.#indexes.clear();
@@ -166,7 +179,11 @@ function rowsOfBlock(content: Buffer | undefined): readonly Row[] {
   if (entries.some(({ key }) => key.length < format.KEY_TRAILER_BYTES)) return [];
   return entries.map(({ key, value }) => {
     const end = key.length - format.KEY_TRAILER_BYTES;
-    return { key: key.subarray(0, end), sequence: key.readUIntLE(end + 1, SEQUENCE_BYTES), value: key[end] === VALUE ? value : undefined };
+    return {
+      key: key.subarray(0, end),
+      sequence: key.readUIntLE(end + 1, SEQUENCE_BYTES),
+      value: key[end] === VALUE ? value : undefined,
+    };
   });
 }
 
@@ -182,7 +199,11 @@ function rowsOfBatch(batch: Buffer): readonly Row[] {
   while (offset < batch.length) {
     const type = batch[offset];
     offset += 1;
-    rows.push({ key: field(), sequence: batch.readUIntLE(0, SEQUENCE_BYTES) + rows.length, value: type === VALUE ? field() : undefined });
+    rows.push({
+      key: field(),
+      sequence: batch.readUIntLE(0, SEQUENCE_BYTES) + rows.length,
+      value: type === VALUE ? field() : undefined,
+    });
   }
   return rows;
 }

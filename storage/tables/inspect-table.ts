@@ -87,7 +87,11 @@ interface Expected {
 }
 
 /** @returns what the block says, if it is good or could be put right. */
-function* inspectBlock(table: Buffer, handle: Handle, { part, isSense, hollow, rows }: Expected): Generator<Finding, Buffer | undefined> {
+function* inspectBlock(
+  table: Buffer,
+  handle: Handle,
+  { part, isSense, hollow, rows }: Expected,
+): Generator<Finding, Buffer | undefined> {
   const block = format.blockAt(table, handle);
   if (format.isWhole(block)) return format.contentOf(block);
   const mended = mendBlock(block, handle, isSense);
@@ -107,7 +111,13 @@ function* findFooter(table: Buffer): Generator<Finding, Footer | undefined> {
   const offset = table.length - format.FOOTER_BYTES;
   const bytes = table.subarray(offset);
   const fence: Patch = { offset: table.length - 1, bytes: Uint8Array.of(UNKNOWN_TYPE) };
-  const finding: Finding = { part: 'table', mended: undefined, fence, isFenced: bytes.at(-1) === UNKNOWN_TYPE, hollow: hollowTail(table.length) };
+  const finding: Finding = {
+    part: 'table',
+    mended: undefined,
+    fence,
+    isFenced: bytes.at(-1) === UNKNOWN_TYPE,
+    hollow: hollowTail(table.length),
+  };
   const asItIs = format.readFooter(bytes, table.length);
   if (asItIs !== undefined) return asItIs;
   for (let at = 0; at < bytes.length; at += 1) {
@@ -128,7 +138,9 @@ function* findFooter(table: Buffer): Generator<Finding, Footer | undefined> {
 /** An offset that is wrong by as much as a size is fits too, so both of the blocks have to be there. */
 function isRight(table: Buffer, { metaindex, index }: Footer): boolean {
   const names = format.blockAt(table, metaindex);
-  return format.isWhole(format.blockAt(table, index)) && (format.isWhole(names) || names[metaindex.size] === UNKNOWN_TYPE);
+  return (
+    format.isWhole(format.blockAt(table, index)) && (format.isWhole(names) || names[metaindex.size] === UNKNOWN_TYPE)
+  );
 }
 
 /** The one byte that explains the checksum, when what the block then says makes sense. */
@@ -142,7 +154,8 @@ function mendBlock(block: Buffer, { offset }: Handle, isSense: (content: Buffer)
   const right = Buffer.alloc(4);
   right.writeUInt32LE(masked(actual));
   const wrong = [0, 1, 2, 3].filter((at) => right[at] !== block[checked + at]);
-  if (wrong.length === 1 && makesSense(block)) return { offset: offset + checked + (wrong[0] ?? 0), bytes: right.subarray(wrong[0], (wrong[0] ?? 0) + 1) };
+  if (wrong.length === 1 && makesSense(block))
+    return { offset: offset + checked + (wrong[0] ?? 0), bytes: right.subarray(wrong[0], (wrong[0] ?? 0) + 1) };
   const patches = wrongBytes(actual, unmasked(block.readUInt32LE(checked)), checked).flatMap(({ offset: at, bits }) => {
     const candidate = Buffer.from(block);
     const byte = (block[at] ?? 0) ^ bits;
@@ -175,7 +188,8 @@ function typeFence({ offset, size }: Handle): Patch {
 function hollowBlock({ offset, size }: Handle): Patch {
   const block = Buffer.alloc(size + format.TRAILER_BYTES);
   const entriesEnd = size - HOLLOW_BYTES;
-  if (entriesEnd >= 0) [entriesEnd, entriesEnd, 2].forEach((value, index) => block.writeUInt32LE(value, entriesEnd + 4 * index));
+  if (entriesEnd >= 0)
+    [entriesEnd, entriesEnd, 2].forEach((value, index) => block.writeUInt32LE(value, entriesEnd + 4 * index));
   block[size] = format.PLAIN;
   block.writeUInt32LE(masked(crc32c(block, 0, size + 1)), size + 1);
   return { offset, bytes: block };
@@ -186,10 +200,16 @@ const NO_NAMES_BYTES = 4;
 
 /** The end of a table that has no filter and finds nothing: to a search all of it is corrupt. */
 function hollowTail(size: number): Patch {
-  const index: Handle = { offset: size - format.FOOTER_BYTES - format.TRAILER_BYTES - HOLLOW_BYTES, size: HOLLOW_BYTES };
+  const index: Handle = {
+    offset: size - format.FOOTER_BYTES - format.TRAILER_BYTES - HOLLOW_BYTES,
+    size: HOLLOW_BYTES,
+  };
   const metaindex: Handle = { offset: index.offset - format.TRAILER_BYTES - NO_NAMES_BYTES, size: NO_NAMES_BYTES };
   const footer = Buffer.alloc(format.FOOTER_BYTES);
   footer.set([metaindex, index].flatMap(({ offset, size: bytes }) => [...varint(offset), ...varint(bytes)]));
   footer.set(format.MAGIC, format.FOOTER_BYTES - format.MAGIC.length);
-  return { offset: metaindex.offset, bytes: Buffer.concat([hollowBlock(metaindex).bytes, hollowBlock(index).bytes, footer]) };
+  return {
+    offset: metaindex.offset,
+    bytes: Buffer.concat([hollowBlock(metaindex).bytes, hollowBlock(index).bytes, footer]),
+  };
 }

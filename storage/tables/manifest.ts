@@ -18,7 +18,16 @@ const FIRST = 2;
 const LAST = 4;
 
 /** How a change is written, by tag: `n` a number, `b` bytes behind their length. */
-const FIELDS: ReadonlyMap<number, string> = new Map([[1, 'b'], [2, 'n'], [3, 'n'], [4, 'n'], [5, 'nb'], [6, 'nn'], [7, 'nnnbb'], [9, 'n']]);
+const FIELDS: ReadonlyMap<number, string> = new Map([
+  [1, 'b'],
+  [2, 'n'],
+  [3, 'n'],
+  [4, 'n'],
+  [5, 'nb'],
+  [6, 'nn'],
+  [7, 'nnnbb'],
+  [9, 'n'],
+]);
 const LOG_NUMBER = 2;
 const DELETED = 6;
 const ADDED = 7;
@@ -38,7 +47,9 @@ export function liveTables(dir: string): readonly LiveTable[] | undefined {
 }
 
 /** `logNumber`: logs with a lower number are in the tables already. */
-export function readManifest(dir: string): { readonly tables: readonly LiveTable[]; readonly logNumber: number } | undefined {
+export function readManifest(
+  dir: string,
+): { readonly tables: readonly LiveTable[]; readonly logNumber: number } | undefined {
   let log: Buffer;
   try {
     const current = readFileSync(join(dir, 'CURRENT'), 'utf8').trimEnd();

@@ -22,7 +22,8 @@ export function snappyDecode(bytes: Uint8Array, bytesMax: number): Buffer | unde
     } else {
       if (element.back > to) return undefined;
       // Byte by byte: a copy may reach into what it writes itself.
-      for (let index = 0; index < element.length; index += 1) decoded[to + index] = decoded[to + index - element.back] ?? 0;
+      for (let index = 0; index < element.length; index += 1)
+        decoded[to + index] = decoded[to + index - element.back] ?? 0;
       from = element.end;
     }
     to += element.length;

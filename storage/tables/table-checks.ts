@@ -43,7 +43,15 @@ interface Remembered {
   readonly warnings: readonly string[];
 }
 
-const NOTHING: Remembered = { next: 0, uncleanEnds: 0, hasLost: false, hasGaps: false, lostRows: [], hasOneState: false, warnings: [] };
+const NOTHING: Remembered = {
+  next: 0,
+  uncleanEnds: 0,
+  hasLost: false,
+  hasGaps: false,
+  lostRows: [],
+  hasOneState: false,
+  warnings: [],
+};
 /** Every key begins with the letter of its family. */
 const ALL_ROWS: RowSpan = { from: Buffer.of(0), to: Buffer.of(0xff) };
 
@@ -99,8 +107,14 @@ export class TableChecks {
     const inTurn = isSuspect ? tables : takeTurns(tables, next, this.#openingBytes);
     const others = uncleanEnds === 0 ? [] : tables.filter((table) => !inTurn.includes(table));
     this.#isAllChecked = inTurn.length === tables.length;
-    this.#note({ next: (inTurn.at(-1)?.number ?? -1) + 1, uncleanEnds: uncleanEnds + 1, hasOneState: hasOneState || tables.length === 0 });
-    await this.#takeOut(await this.#fence([...inTurn, ...(await unreadable(this.#dir, others, this.#readAt))], WHILE_CLOSED));
+    this.#note({
+      next: (inTurn.at(-1)?.number ?? -1) + 1,
+      uncleanEnds: uncleanEnds + 1,
+      hasOneState: hasOneState || tables.length === 0,
+    });
+    await this.#takeOut(
+      await this.#fence([...inTurn, ...(await unreadable(this.#dir, others, this.#readAt))], WHILE_CLOSED),
+    );
   }
 
   /** While LevelDB is closed, because it stumbled over damage. */
@@ -116,7 +130,10 @@ export class TableChecks {
     const before = this.#running;
     const check = async (): Promise<void> => {
       await before.catch(() => undefined);
-      this.#fenced = await this.#fence(liveTables(this.#dir) ?? [], whileOpen(() => this.#isStopped));
+      this.#fenced = await this.#fence(
+        liveTables(this.#dir) ?? [],
+        whileOpen(() => this.#isStopped),
+      );
     };
     this.#running = check();
     await this.#running;
@@ -168,7 +185,13 @@ export class TableChecks {
   async #fence(tables: readonly LiveTable[], access: Access): Promise<readonly LiveTable[]> {
     const { lost, lostRows, warnings } = await fenceTables(this.#dir, tables, access, this.#readAt);
     this.warnings.push(...warnings.slice(0, Math.max(WARNINGS_MAX - this.warnings.length, 0)));
-    if (lost.length > 0 || warnings.length > 0) this.#note({ hasLost: this.hasLost || lost.length > 0, hasGaps: this.hasGaps || lostRows.some(mayHaveObjects), lostRows: [...this.lostRows, ...lostRows], warnings: this.warnings });
+    if (lost.length > 0 || warnings.length > 0)
+      this.#note({
+        hasLost: this.hasLost || lost.length > 0,
+        hasGaps: this.hasGaps || lostRows.some(mayHaveObjects),
+        lostRows: [...this.lostRows, ...lostRows],
+        warnings: this.warnings,
+      });
     return lost;
   }
 
@@ -220,7 +243,10 @@ function syncFolder(path: string): void {
 
 /** From `next` on and around, as many as are `bytesMax` together, and one at least. */
 function takeTurns(tables: readonly LiveTable[], next: number, bytesMax: number): readonly LiveTable[] {
-  const first = Math.max(tables.findIndex(({ number }) => number >= next), 0);
+  const first = Math.max(
+    tables.findIndex(({ number }) => number >= next),
+    0,
+  );
   let bytes = 0;
   const inTurn = [...tables.slice(first), ...tables.slice(0, first)];
   const end = inTurn.findIndex(({ size }, index) => {
@@ -231,7 +257,9 @@ function takeTurns(tables: readonly LiveTable[], next: number, bytesMax: number)
 }
 
 /** Keys are bytes: they are written in hex. */
-type Written = Omit<Remembered, 'lostRows'> & { readonly lostRows: readonly { readonly from: string; readonly to: string }[] };
+type Written = Omit<Remembered, 'lostRows'> & {
+  readonly lostRows: readonly { readonly from: string; readonly to: string }[];
+};
 
 function textOf(remembered: Remembered): string {
   const lostRows = remembered.lostRows.map(({ from, to }) => ({ from: from.toString('hex'), to: to.toString('hex') }));
@@ -240,14 +268,31 @@ function textOf(remembered: Remembered): string {
 
 function recall(file: string): Remembered {
   try {
-    const { next, uncleanEnds, hasLost, hasGaps, lostRows = [], hasOneState, warnings } = JSON.parse(readFileSync(file, 'utf8')) as Partial<Written>;
+    const {
+      next,
+      uncleanEnds,
+      hasLost,
+      hasGaps,
+      lostRows = [],
+      hasOneState,
+      warnings,
+    } = JSON.parse(readFileSync(file, 'utf8')) as Partial<Written>;
     const texts = (Array.isArray(warnings) ? warnings : []).filter((text) => typeof text === 'string');
     const rows = lostRows.map(({ from, to }) => ({ from: Buffer.from(from, 'hex'), to: Buffer.from(to, 'hex') }));
-    return { next: countIn(next), uncleanEnds: countIn(uncleanEnds), hasLost: hasLost === true, hasGaps: hasGaps === true, lostRows: rows, hasOneState: hasOneState === true, warnings: texts };
+    return {
+      next: countIn(next),
+      uncleanEnds: countIn(uncleanEnds),
+      hasLost: hasLost === true,
+      hasGaps: hasGaps === true,
+      lostRows: rows,
+      hasOneState: hasOneState === true,
+      warnings: texts,
+    };
   } catch {
     // None yet, or one that was cut short: every table has its turn all the same.
     return NOTHING;
   }
 }
 
-const countIn = (value: unknown): number => (typeof value === 'number' && Number.isSafeInteger(value) ? Math.max(value, 0) : 0);
+const countIn = (value: unknown): number =>
+  typeof value === 'number' && Number.isSafeInteger(value) ? Math.max(value, 0) : 0;

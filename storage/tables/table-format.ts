@@ -51,7 +51,10 @@ export function readFooter(footer: Buffer, size: number): Footer | undefined {
   return isInPlace ? { metaindex: metaindex.handle, index: index.handle } : undefined;
 }
 
-export function readHandle(bytes: Uint8Array, from: number): { readonly handle: Handle; readonly end: number } | undefined {
+export function readHandle(
+  bytes: Uint8Array,
+  from: number,
+): { readonly handle: Handle; readonly end: number } | undefined {
   const offset = readVarint(bytes, from);
   const size = offset && readVarint(bytes, offset.end);
   return offset && size && { handle: { offset: offset.value, size: size.value }, end: size.end };
@@ -117,7 +120,11 @@ export function readIndex(content: Buffer): readonly DataBlock[] | undefined {
   for (const { key, value } of entries) {
     const read = readHandle(value, 0);
     if (read === undefined || read.end !== value.length || read.handle.offset !== next) return undefined;
-    blocks.push({ ...read.handle, from: blocks.at(-1)?.to ?? Buffer.alloc(0), to: key.subarray(0, -KEY_TRAILER_BYTES) });
+    blocks.push({
+      ...read.handle,
+      from: blocks.at(-1)?.to ?? Buffer.alloc(0),
+      to: key.subarray(0, -KEY_TRAILER_BYTES),
+    });
     next = endOf(read.handle);
   }
   return blocks;

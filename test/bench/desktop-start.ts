@@ -51,9 +51,18 @@ const xvfb = await provideXvfb();
 try {
   const dataDir = join(dir, 'data');
   await fill(dataDir);
-  const floor = await makeApp('floor', `const { BrowserWindow } = await import('electron'); app.setPath('userData', process.env.RINGLEAF_DATA_DIR + '/window'); void app.whenReady().then(() => new BrowserWindow().loadURL('data:text/html,<p id=there>Ringleaf'));`);
-  const desktop = await makeApp('desktop', `await import(${JSON.stringify(pathToFileURL(join(DESKTOP_APP, 'index.js')).href)});`);
-  for (const [name, app, awaited] of [['an empty page', floor, '#there'], ['Ringleaf', desktop, '[data-testid=key-row]']] as const) {
+  const floor = await makeApp(
+    'floor',
+    `const { BrowserWindow } = await import('electron'); app.setPath('userData', process.env.RINGLEAF_DATA_DIR + '/window'); void app.whenReady().then(() => new BrowserWindow().loadURL('data:text/html,<p id=there>Ringleaf'));`,
+  );
+  const desktop = await makeApp(
+    'desktop',
+    `await import(${JSON.stringify(pathToFileURL(join(DESKTOP_APP, 'index.js')).href)});`,
+  );
+  for (const [name, app, awaited] of [
+    ['an empty page', floor, '#there'],
+    ['Ringleaf', desktop, '[data-testid=key-row]'],
+  ] as const) {
     const starts: Start[] = [];
     // The first one fills caches, as the first one after an installation does.
     for (let run = 0; run <= STARTS; run += 1) starts.push(await start(app, dataDir, awaited));
@@ -67,14 +76,21 @@ try {
 
 async function fill(dataDir: string): Promise<void> {
   const member = await startMember(dataDir, 'bench', ['--create-team', 'Bench']);
-  for (let note = 0; note < NOTES; note += 1) await member.ask('PUT', `/v1/buckets/Notes/keys/Note%20${note}.md`, { headers: { 'content-type': 'text/markdown' }, body: `# Note ${note}\n\nWhat was said.` });
+  for (let note = 0; note < NOTES; note += 1)
+    await member.ask('PUT', `/v1/buckets/Notes/keys/Note%20${note}.md`, {
+      headers: { 'content-type': 'text/markdown' },
+      body: `# Note ${note}\n\nWhat was said.`,
+    });
   await member.stop();
 }
 
 async function makeApp(name: string, code: string): Promise<string> {
   const folder = join(dir, name);
   await mkdir(folder);
-  await writeFile(join(folder, 'package.json'), JSON.stringify({ name, version: '1.0.0', type: 'module', main: 'index.js' }));
+  await writeFile(
+    join(folder, 'package.json'),
+    JSON.stringify({ name, version: '1.0.0', type: 'module', main: 'index.js' }),
+  );
   await writeFile(join(folder, 'index.js'), WATCHER + code);
   return folder;
 }
@@ -83,7 +99,15 @@ async function start(app: string, dataDir: string, awaited: string): Promise<Sta
   const rootArgs = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
   const startedAt = Date.now();
   const child = spawn(electron.executablePath, [...rootArgs, app], {
-    env: { ...process.env, DISPLAY: xvfb.display, RINGLEAF_DATA_DIR: dataDir, RINGLEAF_NO_MDNS: '1', RINGLEAF_MACHINE: 'bench', RINGLEAF_LISTEN: '/ip4/127.0.0.1/tcp/0', BENCH_AWAITED: awaited },
+    env: {
+      ...process.env,
+      DISPLAY: xvfb.display,
+      RINGLEAF_DATA_DIR: dataDir,
+      RINGLEAF_NO_MDNS: '1',
+      RINGLEAF_MACHINE: 'bench',
+      RINGLEAF_LISTEN: '/ip4/127.0.0.1/tcp/0',
+      BENCH_AWAITED: awaited,
+    },
     stdio: ['ignore', 'pipe', 'ignore'],
   });
   const steps = new Map<string, number>();
@@ -100,7 +124,9 @@ async function start(app: string, dataDir: string, awaited: string): Promise<Sta
   }
   clearTimeout(timer);
   child.stdout.resume();
-  await new Promise((resolve) => (child.exitCode === null && child.signalCode === null ? child.once('exit', resolve) : resolve(null)));
+  await new Promise((resolve) =>
+    child.exitCode === null && child.signalCode === null ? child.once('exit', resolve) : resolve(null),
+  );
   await orphansAfter(`RINGLEAF_DATA_DIR=${dataDir}`);
   return { steps, cpu };
 }
@@ -112,7 +138,12 @@ async function processorTimes(main: number, dataDir: string): Promise<ReadonlyMa
     const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => '');
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     const ms = ((Number(fields[11]) + Number(fields[12])) / TICKS_PER_S) * 1_000;
-    const kind = pid === main ? 'main' : (/--utility-sub-type=(\S+)/.exec(command)?.[1]?.replace(/.*\./, '') ?? /--type=(\S+)/.exec(command)?.[1] ?? 'other');
+    const kind =
+      pid === main
+        ? 'main'
+        : (/--utility-sub-type=(\S+)/.exec(command)?.[1]?.replace(/.*\./, '') ??
+          /--type=(\S+)/.exec(command)?.[1] ??
+          'other');
     times.set(kind, (times.get(kind) ?? 0) + (Number.isFinite(ms) ? ms : 0));
   }
   return times;
@@ -120,7 +151,11 @@ async function processorTimes(main: number, dataDir: string): Promise<ReadonlyMa
 
 function tell(name: string, starts: readonly Start[]): void {
   const medians = (of: (one: Start) => ReadonlyMap<string, number>): string =>
-    [...new Set(starts.flatMap((one) => [...of(one).keys()]))].map((key) => `${key} ${median(starts.map((one) => of(one).get(key) ?? NaN)).toFixed(0)}`).join(', ');
+    [...new Set(starts.flatMap((one) => [...of(one).keys()]))]
+      .map((key) => `${key} ${median(starts.map((one) => of(one).get(key) ?? NaN)).toFixed(0)}`)
+      .join(', ');
   const all = median(starts.map(({ cpu }) => [...cpu.values()].reduce((sum, ms) => sum + ms, 0)));
-  console.log(`${name}\n  ms from the start: ${medians(({ steps }) => steps)}\n  processor time, ms: ${all.toFixed(0)} in all; ${medians(({ cpu }) => cpu)}`);
+  console.log(
+    `${name}\n  ms from the start: ${medians(({ steps }) => steps)}\n  processor time, ms: ${all.toFixed(0)} in all; ${medians(({ cpu }) => cpu)}`,
+  );
 }

@@ -17,16 +17,39 @@ const GRPC_PREFIX_BYTES = 5;
 const SEVEN_BITS = 0x7f;
 
 export async function startEtcd(dir: string): Promise<PeerSystem> {
-  const ports = await Promise.all(Array.from({ length: MEMBERS }, async () => ({ client: await freePort(), peer: await freePort() })));
+  const ports = await Promise.all(
+    Array.from({ length: MEMBERS }, async () => ({ client: await freePort(), peer: await freePort() })),
+  );
   const cluster = ports.map(({ peer }, index) => `m${index}=https://127.0.0.1:${peer}`).join(',');
   const children = ports.map(({ client, peer }, index) => {
     const urls = { client: `http://127.0.0.1:${client}`, peer: `https://127.0.0.1:${peer}` };
-    return spawn('etcd', [
-      '--name', `m${index}`, '--data-dir', join(dir, `etcd${index}`), '--peer-auto-tls', '--logger', 'zap', '--log-level', 'error',
-      '--listen-client-urls', urls.client, '--advertise-client-urls', urls.client,
-      '--listen-peer-urls', urls.peer, '--initial-advertise-peer-urls', urls.peer,
-      '--initial-cluster', cluster, '--initial-cluster-state', 'new',
-    ], { stdio: ['ignore', 'ignore', 'inherit'] });
+    return spawn(
+      'etcd',
+      [
+        '--name',
+        `m${index}`,
+        '--data-dir',
+        join(dir, `etcd${index}`),
+        '--peer-auto-tls',
+        '--logger',
+        'zap',
+        '--log-level',
+        'error',
+        '--listen-client-urls',
+        urls.client,
+        '--advertise-client-urls',
+        urls.client,
+        '--listen-peer-urls',
+        urls.peer,
+        '--initial-advertise-peer-urls',
+        urls.peer,
+        '--initial-cluster',
+        cluster,
+        '--initial-cluster-state',
+        'new',
+      ],
+      { stdio: ['ignore', 'ignore', 'inherit'] },
+    );
   });
   await Promise.all(children.map(startedOrMissing));
   const sessions = await Promise.all(ports.map(({ client }) => connected(`http://127.0.0.1:${client}`)));
@@ -41,7 +64,8 @@ export async function startEtcd(dir: string): Promise<PeerSystem> {
   });
   return {
     pids: children.flatMap(({ pid }) => pid ?? []),
-    put: async (index, key, value) => void (await call(session(index), 'Put', Buffer.concat([message(KEY, key), message(VALUE, value)]))),
+    put: async (index, key, value) =>
+      void (await call(session(index), 'Put', Buffer.concat([message(KEY, key), message(VALUE, value)]))),
     get: async (index, key) => await call(session(index), 'Range', message(KEY, key)),
     async stop() {
       for (const one of sessions) one.destroy();
@@ -87,13 +111,20 @@ function missing(): never {
 /** One unary call. @returns How many bytes the answer has. @throws when its status is not 0. */
 function call(session: ClientHttp2Session, method: 'Put' | 'Range', body: Buffer): Promise<number> {
   return new Promise((resolve, reject) => {
-    const stream = session.request({ ':method': 'POST', ':path': `/etcdserverpb.KV/${method}`, 'content-type': 'application/grpc', te: 'trailers' });
+    const stream = session.request({
+      ':method': 'POST',
+      ':path': `/etcdserverpb.KV/${method}`,
+      'content-type': 'application/grpc',
+      te: 'trailers',
+    });
     let bytes = 0;
     let status = 'none';
     stream.on('response', (headers) => (status = String(headers['grpc-status'] ?? status)));
     stream.on('trailers', (headers) => (status = String(headers['grpc-status'] ?? status)));
     stream.on('data', (chunk: Buffer) => (bytes += chunk.length));
-    stream.on('end', () => (status === '0' ? resolve(bytes) : reject(new Error(`etcd answered ${method} with status ${status}`))));
+    stream.on('end', () =>
+      status === '0' ? resolve(bytes) : reject(new Error(`etcd answered ${method} with status ${status}`)),
+    );
     stream.on('error', reject);
     const prefix = Buffer.alloc(GRPC_PREFIX_BYTES);
     prefix.writeUInt32BE(body.length, 1);
@@ -104,6 +135,7 @@ function call(session: ClientHttp2Session, method: 'Put' | 'Range', body: Buffer
 function message(field: number, value: string | Uint8Array): Buffer {
   const bytes = Buffer.from(value);
   const length: number[] = [];
-  for (let rest = bytes.length; length.length === 0 || rest > 0; rest >>>= 7) length.push((rest & SEVEN_BITS) | (rest > SEVEN_BITS ? SEVEN_BITS + 1 : 0));
+  for (let rest = bytes.length; length.length === 0 || rest > 0; rest >>>= 7)
+    length.push((rest & SEVEN_BITS) | (rest > SEVEN_BITS ? SEVEN_BITS + 1 : 0));
   return Buffer.concat([Buffer.from([field, ...length]), bytes]);
 }

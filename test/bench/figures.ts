@@ -34,7 +34,12 @@ const SIBLINGS = 1_000;
 /** Unit of the times in `/proc/<pid>/stat` on Linux. */
 const TICKS_PER_SECOND = 100;
 
-const FIGURES: Readonly<Record<string, () => Promise<void>>> = { start: startToReady, search: prefixSearch, idle: idleCpu, siblings: siblingBytes };
+const FIGURES: Readonly<Record<string, () => Promise<void>>> = {
+  start: startToReady,
+  search: prefixSearch,
+  idle: idleCpu,
+  siblings: siblingBytes,
+};
 const [only] = process.argv.slice(2);
 for (const [name, measure] of Object.entries(FIGURES)) if (only === undefined || only === name) await measure();
 
@@ -73,14 +78,23 @@ async function prefixSearch(): Promise<void> {
       for (const { dataDir } of members) await fill(join(dataDir, 'store'), founder.memberId);
       const first = await startMember(founder.dataDir, 'm1');
       const peers = first.listen.flatMap((address) => ['--peer', address]);
-      members = [first, ...(await Promise.all(members.slice(1).map(({ dataDir }, index) => startMember(dataDir, `m${index + 2}`, peers))))];
+      members = [
+        first,
+        ...(await Promise.all(
+          members.slice(1).map(({ dataDir }, index) => startMember(dataDir, `m${index + 2}`, peers)),
+        )),
+      ];
       await untilUp(members);
       const asked = members[count - 1] ?? first;
       const beganMs = cpuMs(asked);
       const tookMs = await searchTimes(asked);
       const cpu = ((cpuMs(asked) - beganMs) / SEARCHES).toFixed(1);
-      const [median, p99, worst] = [0.5, 0.99, 1].map((share) => tookMs[Math.ceil(share * tookMs.length) - 1]?.toFixed(1));
-      console.log(`search by prefix in ${KEYS} keys, a page of ${SEARCH_LIMIT} over HTTP, ${count} members: median ${median} ms, p99 ${p99} ms, worst ${worst} ms (${cpu} ms of CPU each)`);
+      const [median, p99, worst] = [0.5, 0.99, 1].map((share) =>
+        tookMs[Math.ceil(share * tookMs.length) - 1]?.toFixed(1),
+      );
+      console.log(
+        `search by prefix in ${KEYS} keys, a page of ${SEARCH_LIMIT} over HTTP, ${count} members: median ${median} ms, p99 ${p99} ms, worst ${worst} ms (${cpu} ms of CPU each)`,
+      );
     } finally {
       await Promise.all(members.map((member) => member.kill()));
       await removeDir(dir);
@@ -97,8 +111,12 @@ async function searchTimes(member: RunningMember): Promise<readonly number[]> {
     const beganMs = performance.now();
     const answer = await member.ask('GET', `/v1/buckets/figures/keys?prefix=${prefix}&limit=${SEARCH_LIMIT}`);
     tookMs.push(performance.now() - beganMs);
-    const { keys, partial } = answer.json() as { readonly keys: readonly unknown[]; readonly partial?: readonly number[] };
-    if (keys.length !== (search % 2 === 0 ? SEARCH_LIMIT : 11) || partial !== undefined) throw new Error(`${prefix}: ${keys.length} keys`);
+    const { keys, partial } = answer.json() as {
+      readonly keys: readonly unknown[];
+      readonly partial?: readonly number[];
+    };
+    if (keys.length !== (search % 2 === 0 ? SEARCH_LIMIT : 11) || partial !== undefined)
+      throw new Error(`${prefix}: ${keys.length} keys`);
   }
   return tookMs.sort((a, b) => a - b);
 }
@@ -112,7 +130,14 @@ async function fill(dir: string, writtenBy: string): Promise<void> {
     const sibling = { dot, value, contentType: 'text/plain', writtenBy, writtenAt: WRITTEN_AT, writeId: `w${index}` };
     const { object } = write(EMPTY_OBJECT, EMPTY_CONTEXT, sibling);
     const hash = clockHash(ref, object);
-    return { kind: 'object', ref, object: encodeObject(object), summary: summarize(object, hash), leafDelta: hash, keysDelta: 1 };
+    return {
+      kind: 'object',
+      ref,
+      object: encodeObject(object),
+      summary: summarize(object, hash),
+      leafDelta: hash,
+      keysDelta: 1,
+    };
   };
   for (let from = 0; from < KEYS; from += KEYS_A_BATCH) {
     await store.commit(Array.from({ length: KEYS_A_BATCH }, (_, index) => mutation(from + index)));
@@ -129,7 +154,9 @@ async function idleCpu(): Promise<void> {
     const before = members.map(cpuMs);
     await delay(IDLE_MS);
     const shares = members.map((member, index) => ((cpuMs(member) - (before[index] ?? 0)) / IDLE_MS) * 100);
-    console.log(`CPU of an idle member in a team of ${TEAM}: ${shares.map((share) => share.toFixed(1)).join(', ')} % of a core`);
+    console.log(
+      `CPU of an idle member in a team of ${TEAM}: ${shares.map((share) => share.toFixed(1)).join(', ')} % of a core`,
+    );
   } finally {
     await Promise.all(members.map((member) => member.kill()));
     await removeDir(dir);
@@ -145,12 +172,19 @@ async function siblingBytes(): Promise<void> {
       const before = members.map(writtenBytes);
       const beganMs = performance.now();
       for (let written = 0; written < SIBLINGS; written += 1) {
-        const answer = await members[0]?.ask('PUT', '/v1/buckets/figures/keys/siblings', { headers: { 'content-type': 'text/plain' }, body: `${written} `.padEnd(VALUE_BYTES, 'a') });
+        const answer = await members[0]?.ask('PUT', '/v1/buckets/figures/keys/siblings', {
+          headers: { 'content-type': 'text/plain' },
+          body: `${written} `.padEnd(VALUE_BYTES, 'a'),
+        });
         if (answer?.status !== 200) throw new Error(`write ${written}: ${answer?.text}`);
       }
       const tookMs = (performance.now() - beganMs) / SIBLINGS;
-      const megabytes = members.map((member, index) => ((writtenBytes(member) - (before[index] ?? 0)) / 1e6).toFixed(1));
-      console.log(`${SIBLINGS} siblings of ${VALUE_BYTES} bytes, ${count} members: ${megabytes.join(', ')} MB written, ${tookMs.toFixed(1)} ms a write`);
+      const megabytes = members.map((member, index) =>
+        ((writtenBytes(member) - (before[index] ?? 0)) / 1e6).toFixed(1),
+      );
+      console.log(
+        `${SIBLINGS} siblings of ${VALUE_BYTES} bytes, ${count} members: ${megabytes.join(', ')} MB written, ${tookMs.toFixed(1)} ms a write`,
+      );
     } finally {
       await Promise.all(members.map((member) => member.kill()));
       await removeDir(dir);
@@ -165,7 +199,9 @@ function writtenBytes({ child }: RunningMember): number {
 
 /** Members of a new team, all up. */
 async function startTeam(dir: string, count: number): Promise<RunningMember[]> {
-  const members = [await startMember(join(dir, 'm1'), 'm1', ['--create-team', 'Figures', '--partitions', String(PARTITIONS)])];
+  const members = [
+    await startMember(join(dir, 'm1'), 'm1', ['--create-team', 'Figures', '--partitions', String(PARTITIONS)]),
+  ];
   for (let number = 2; number <= count; number += 1) {
     const { invite } = (await members[0]?.ask('POST', '/v1/invites'))?.json() ?? {};
     members.push(await startMember(join(dir, `m${number}`), `m${number}`, ['--join', invite]));

@@ -50,17 +50,26 @@ try {
   const scp = await timedScp();
   if (scp === undefined) console.log('scp: no sshd runs here');
   else row('scp', scp);
-  for (const [what, of] of [['own memory', 'own'], ['with files that are mapped', 'all']] as const) {
-    console.log(`${what} of the members, MiB (start, most): ${most.map(({ start, highest }) => `${inMebibytes(start[of])}, ${inMebibytes(highest[of])}`).join(' · ')}`);
+  for (const [what, of] of [
+    ['own memory', 'own'],
+    ['with files that are mapped', 'all'],
+  ] as const) {
+    console.log(
+      `${what} of the members, MiB (start, most): ${most.map(({ start, highest }) => `${inMebibytes(start[of])}, ${inMebibytes(highest[of])}`).join(' · ')}`,
+    );
   }
-  console.log(`people's requests (ms): quiet p50 ${quiet.p50}, p99 ${quiet.p99}; meanwhile p50 ${busy.p50}, p99 ${busy.p99}; failed ${busy.failed}`);
+  console.log(
+    `people's requests (ms): quiet p50 ${quiet.p50}, p99 ${quiet.p99}; meanwhile p50 ${busy.p50}, p99 ${busy.p99}; failed ${busy.failed}`,
+  );
 } finally {
   await Promise.all(members.map((member) => member.stop()));
   await rm(dir, { recursive: true, force: true });
 }
 
 function row(what: string, ms: number): void {
-  console.log(`${what.padEnd(34)}${(ms / 1_000).toFixed(1).padStart(6)}${((mebibytes * 1_000) / ms).toFixed(0).padStart(9)}`);
+  console.log(
+    `${what.padEnd(34)}${(ms / 1_000).toFixed(1).padStart(6)}${((mebibytes * 1_000) / ms).toFixed(0).padStart(9)}`,
+  );
 }
 
 async function timed(work: () => Promise<unknown>): Promise<number> {
@@ -77,7 +86,11 @@ async function writeRandom(path: string): Promise<void> {
   await file.close();
 }
 
-function talk({ port, token }: RunningMember, method: string, length?: number): { readonly sent: ReturnType<typeof request>; readonly answered: Promise<IncomingMessage> } {
+function talk(
+  { port, token }: RunningMember,
+  method: string,
+  length?: number,
+): { readonly sent: ReturnType<typeof request>; readonly answered: Promise<IncomingMessage> } {
   const headers = { authorization: `Bearer ${token}`, ...(length !== undefined && { 'content-length': length }) };
   const sent = request({ host: '127.0.0.1', port, method, path: FILE, headers });
   return { sent, answered: new Promise((resolve, reject) => sent.on('response', resolve).on('error', reject)) };
@@ -87,7 +100,8 @@ async function send(member: RunningMember): Promise<void> {
   const { sent, answered } = talk(member, 'PUT', mebibytes * MEBIBYTE);
   // A refusal comes before the end of the file, and says more than that the line was closed.
   const [answer] = await Promise.all([answered, pipeline(createReadStream(source), sent).catch(() => undefined)]);
-  if (answer.statusCode !== 200) throw new Error(`the file was refused: ${answer.statusCode ?? 0} ${await text(answer)}`);
+  if (answer.statusCode !== 200)
+    throw new Error(`the file was refused: ${answer.statusCode ?? 0} ${await text(answer)}`);
   answer.resume();
 }
 
@@ -99,7 +113,10 @@ async function fetchTo(member: RunningMember, path: string): Promise<void> {
 
 async function tcpCopy(): Promise<void> {
   const written = Promise.withResolvers<void>();
-  const server = createServer((socket) => void pipeline(socket, createWriteStream(join(dir, 'tcp'), { flush: true })).then(written.resolve, written.reject));
+  const server = createServer(
+    (socket) =>
+      void pipeline(socket, createWriteStream(join(dir, 'tcp'), { flush: true })).then(written.resolve, written.reject),
+  );
   const port = await freePort();
   await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
   await pipeline(createReadStream(source), connect(port, '127.0.0.1'));
@@ -110,18 +127,50 @@ async function tcpCopy(): Promise<void> {
 /** `undefined` where no sshd runs. */
 async function timedScp(): Promise<number | undefined> {
   const program = process.env['SSHD'] ?? '/usr/sbin/sshd';
-  if (!(await access(program).then(() => true, () => false))) return undefined;
+  if (
+    !(await access(program).then(
+      () => true,
+      () => false,
+    ))
+  )
+    return undefined;
   const [host, user, port] = [join(dir, 'host'), join(dir, 'user'), await freePort()];
   for (const key of [host, user]) await ended(spawn('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', key]));
   await writeFile(join(dir, 'authorized'), await readFile(`${user}.pub`), { mode: 0o600 });
-  await writeFile(join(dir, 'sshd'), `ListenAddress 127.0.0.1:${port}\nHostKey ${host}\nAuthorizedKeysFile ${join(dir, 'authorized')}\nStrictModes no\nUsePAM no\nPidFile none\nSubsystem sftp internal-sftp\n`);
+  await writeFile(
+    join(dir, 'sshd'),
+    `ListenAddress 127.0.0.1:${port}\nHostKey ${host}\nAuthorizedKeysFile ${join(dir, 'authorized')}\nStrictModes no\nUsePAM no\nPidFile none\nSubsystem sftp internal-sftp\n`,
+  );
   // Run by root, it wants an empty folder that the system's own service would have made.
-  const madeFolder = process.getuid?.() === 0 && (await mkdir(SSHD_EMPTY).then(() => true, () => false));
+  const madeFolder =
+    process.getuid?.() === 0 &&
+    (await mkdir(SSHD_EMPTY).then(
+      () => true,
+      () => false,
+    ));
   const server = spawn(program, ['-D', '-f', join(dir, 'sshd')], { stdio: 'inherit' });
-  const options = ['-q', '-F', 'none', '-P', String(port), '-i', user, '-o', 'StrictHostKeyChecking=no', '-o', `UserKnownHostsFile=${join(dir, 'known')}`];
+  const options = [
+    '-q',
+    '-F',
+    'none',
+    '-P',
+    String(port),
+    '-i',
+    user,
+    '-o',
+    'StrictHostKeyChecking=no',
+    '-o',
+    `UserKnownHostsFile=${join(dir, 'known')}`,
+  ];
   try {
-    const copy = (from: string): Promise<void> => ended(spawn('scp', [...options, from, `127.0.0.1:${join(dir, 'copied')}`], { stdio: 'ignore' }));
-    await until('sshd answers', () => copy(`${user}.pub`).then(() => true, () => server.exitCode !== null));
+    const copy = (from: string): Promise<void> =>
+      ended(spawn('scp', [...options, from, `127.0.0.1:${join(dir, 'copied')}`], { stdio: 'ignore' }));
+    await until('sshd answers', () =>
+      copy(`${user}.pub`).then(
+        () => true,
+        () => server.exitCode !== null,
+      ),
+    );
     return server.exitCode === null ? await timed(() => copy(source)) : undefined;
   } finally {
     server.kill();
@@ -131,7 +180,11 @@ async function timedScp(): Promise<number | undefined> {
 
 function ended(child: ChildProcess): Promise<void> {
   return new Promise((resolve, reject) => {
-    child.on('error', reject).on('exit', (code) => (code === 0 ? resolve() : reject(new Error(`${child.spawnfile} ended with ${code ?? 'a signal'}`))));
+    child
+      .on('error', reject)
+      .on('exit', (code) =>
+        code === 0 ? resolve() : reject(new Error(`${child.spawnfile} ended with ${code ?? 'a signal'}`)),
+      );
   });
 }
 
@@ -141,14 +194,20 @@ async function mustBeSame(path: string): Promise<void> {
 }
 
 /** One read and one write at each member in turn, as people who work meanwhile. */
-async function peopleWhile(all: readonly RunningMember[], work: () => Promise<unknown>): Promise<{ readonly p50: string; readonly p99: string; readonly failed: number }> {
+async function peopleWhile(
+  all: readonly RunningMember[],
+  work: () => Promise<unknown>,
+): Promise<{ readonly p50: string; readonly p99: string; readonly failed: number }> {
   const tookMs: number[] = [];
   let failed = 0;
   let isOver = false;
   const people = all.map(async (member) => {
     for (let turn = 0; !isOver; turn += 1) {
       const startMs = performance.now();
-      const answer = turn % 2 === 0 ? await member.ask('GET', '/v1/buckets/people/keys/note') : await member.ask('PUT', `/v1/buckets/people/keys/${member.memberId}-${turn}`, { body: 'x'.repeat(1_024) });
+      const answer =
+        turn % 2 === 0
+          ? await member.ask('GET', '/v1/buckets/people/keys/note')
+          : await member.ask('PUT', `/v1/buckets/people/keys/${member.memberId}-${turn}`, { body: 'x'.repeat(1_024) });
       tookMs.push(performance.now() - startMs);
       if (answer.status !== 200) failed += 1;
       await new Promise((resolve) => setTimeout(resolve, PEOPLE_EVERY_MS));
@@ -182,7 +241,8 @@ function watchMemory(all: readonly RunningMember[]): { readonly stop: () => read
   const look = async (): Promise<void> => {
     for (const [at, { child }] of all.entries()) {
       const text = await readFile(`/proc/${child.pid ?? 0}/status`, 'utf8').catch(() => '');
-      const bytesOf = (name: string): number => Number(new RegExp(`^${name}:\\s+(\\d+)`, 'm').exec(text)?.[1] ?? 0) * 1_024;
+      const bytesOf = (name: string): number =>
+        Number(new RegExp(`^${name}:\\s+(\\d+)`, 'm').exec(text)?.[1] ?? 0) * 1_024;
       const now = { own: bytesOf('RssAnon'), all: bytesOf('VmRSS') };
       const memory = seen[at];
       if (memory === undefined || now.all === 0) continue;

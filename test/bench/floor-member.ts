@@ -21,4 +21,9 @@ async function run(request: BenchRequest): Promise<BenchResult> {
   return { ...result, cpuMicros: cpuMicros() - cpuBefore };
 }
 
-serveBench({ port: String(port), connect: (addresses) => member.connect(addresses.map(Number)), run, stop: () => db.close() });
+serveBench({
+  port: String(port),
+  connect: (addresses) => member.connect(addresses.map(Number)),
+  run,
+  stop: () => db.close(),
+});

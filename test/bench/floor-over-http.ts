@@ -16,14 +16,19 @@ export async function startFloor(dir: string): Promise<PeerSystem> {
   const script = join(import.meta.dirname, 'floor-over-http-member.ts');
   const children = Array.from({ length: MEMBERS }, (_, index) => fork(script, [join(dir, `floor${index}`)]));
   const ports = await Promise.all(children.map(async (child) => (await once(child, 'message'))[0] as Ports));
-  await Promise.all(children.map(async (child, index) => {
-    const ready = once(child, 'message');
-    child.send(ports.filter((_, other) => other !== index).map(({ peer }) => peer));
-    await ready;
-  }));
+  await Promise.all(
+    children.map(async (child, index) => {
+      const ready = once(child, 'message');
+      child.send(ports.filter((_, other) => other !== index).map(({ peer }) => peer));
+      await ready;
+    }),
+  );
   const doors = ports.map(({ http }) => new KeptConnections(http));
   const call = async (index: number, method: string, key: string, body: Uint8Array): Promise<number> => {
-    const head = Buffer.from(`${method} /${key} HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: ${body.length}\r\n\r\n`, 'latin1');
+    const head = Buffer.from(
+      `${method} /${key} HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: ${body.length}\r\n\r\n`,
+      'latin1',
+    );
     const answer = await doors[index % MEMBERS]?.call(Buffer.concat([head, body]));
     return answer?.bodyBytes ?? 0;
   };

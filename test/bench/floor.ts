@@ -81,7 +81,10 @@ export class FloorMember {
     while (this.#batch.length > 0) {
       const batch = this.#batch;
       this.#batch = [];
-      await this.#db.batch(batch.map(({ key, value }) => ({ type: 'put' as const, key, value })), { sync: true });
+      await this.#db.batch(
+        batch.map(({ key, value }) => ({ type: 'put' as const, key, value })),
+        { sync: true },
+      );
       for (const { done } of batch) done();
     }
     this.#isSyncing = false;
@@ -102,7 +105,8 @@ export class FloorMember {
 
   #handle(socket: Socket, op: number, id: number, payload: Buffer): void {
     const key = payload.subarray(0, 16).toString();
-    if (op === PUT) void this.#commit(key, payload.subarray(16)).then(() => socket.write(frame(REPLY, id, Buffer.alloc(0))));
+    if (op === PUT)
+      void this.#commit(key, payload.subarray(16)).then(() => socket.write(frame(REPLY, id, Buffer.alloc(0))));
     if (op === GET) socket.write(frame(REPLY, id, Buffer.from(this.#db.getSync(key) ?? new Uint8Array())));
     if (op === REPLY) {
       this.#waiting.get(id)?.();

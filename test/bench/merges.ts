@@ -14,8 +14,12 @@ function gitMergeOf({ kind, base, versions }: Sample): string | undefined {
   const [first, ...others] = versions.map((doc) => textOf(kind, doc));
   let merged = first;
   for (const other of others) {
-    for (const [name, text] of Object.entries({ merged, base: textOf(kind, base), other })) writeFileSync(join(dir, name), text ?? '');
-    const { status, stdout, error } = spawnSync('git', ['merge-file', '-p', 'merged', 'base', 'other'], { cwd: dir, encoding: 'utf8' });
+    for (const [name, text] of Object.entries({ merged, base: textOf(kind, base), other }))
+      writeFileSync(join(dir, name), text ?? '');
+    const { status, stdout, error } = spawnSync('git', ['merge-file', '-p', 'merged', 'base', 'other'], {
+      cwd: dir,
+      encoding: 'utf8',
+    });
     if (error !== undefined) throw error;
     if (status !== 0) return undefined;
     merged = stdout;
@@ -23,22 +27,30 @@ function gitMergeOf({ kind, base, versions }: Sample): string | undefined {
   return merged;
 }
 
-const rows = KINDS.flatMap((kind) => [2, 3].map((people) => {
-  const samples = Array.from({ length: SEEDS }, (_, seed) => sampleOf(kind, people, seed + 1));
-  const merges = samples.map(mergeOf);
-  return {
-    name: `${kind}, ${people} versions`,
-    samples: SEEDS,
-    merged: merges.filter((merged) => merged !== undefined).length,
-    wrong: merges.filter((merged, index) => merged !== undefined && violationIn(samples[index]!, merged) !== undefined).length,
-    git: samples.filter((sample) => gitMergeOf(sample) !== undefined).length,
-  };
-}));
+const rows = KINDS.flatMap((kind) =>
+  [2, 3].map((people) => {
+    const samples = Array.from({ length: SEEDS }, (_, seed) => sampleOf(kind, people, seed + 1));
+    const merges = samples.map(mergeOf);
+    return {
+      name: `${kind}, ${people} versions`,
+      samples: SEEDS,
+      merged: merges.filter((merged) => merged !== undefined).length,
+      wrong: merges.filter(
+        (merged, index) => merged !== undefined && violationIn(samples[index]!, merged) !== undefined,
+      ).length,
+      git: samples.filter((sample) => gitMergeOf(sample) !== undefined).length,
+    };
+  }),
+);
 rmSync(dir, { recursive: true });
 
-const sum = (column: 'samples' | 'merged' | 'wrong' | 'git'): number => rows.reduce((total, row) => total + row[column], 0);
+const sum = (column: 'samples' | 'merged' | 'wrong' | 'git'): number =>
+  rows.reduce((total, row) => total + row[column], 0);
 console.log('| edits | merged | against the law | `git merge-file` |\n| --- | --- | --- | --- |');
-for (const { name, samples, merged, wrong, git } of [...rows, { name: 'all', samples: sum('samples'), merged: sum('merged'), wrong: sum('wrong'), git: sum('git') }]) {
+for (const { name, samples, merged, wrong, git } of [
+  ...rows,
+  { name: 'all', samples: sum('samples'), merged: sum('merged'), wrong: sum('wrong'), git: sum('git') },
+]) {
   const percent = (count: number): string => `${((100 * count) / samples).toFixed(1)} %`;
   console.log(`| ${name} | ${percent(merged)} | ${wrong} | ${percent(git)} |`);
 }

@@ -49,7 +49,11 @@ async function measure(name: Name): Promise<Map<string, Figure>> {
       await untilQuiet(() => system.pids);
       const [before, ownBefore] = [cpuMicros(system.pids), ownCpuMicros()];
       const result = await drive(inFlight, operations, operation);
-      measured.push({ ...result, cpuMicros: (cpuMicros(system.pids) - before) / operations, clientMicros: (ownCpuMicros() - ownBefore) / operations });
+      measured.push({
+        ...result,
+        cpuMicros: (cpuMicros(system.pids) - before) / operations,
+        clientMicros: (ownCpuMicros() - ownBefore) / operations,
+      });
     }
     return measured;
   };
@@ -71,7 +75,9 @@ const cells = ({ opsPerSecond, p50Ms, p99Ms, cpuMicros: cpu, clientMicros }: Fig
   `${opsPerSecond.toFixed(0).padStart(9)}${p50Ms.toFixed(2).padStart(8)}${p99Ms.toFixed(2).padStart(8)}${cpu.toFixed(0).padStart(8)}${clientMicros.toFixed(0).padStart(8)}`;
 
 async function main(): Promise<void> {
-  const { values: { rounds, only } } = parseArgs({ options: { rounds: { type: 'string', default: '5' }, only: { type: 'string' } } });
+  const {
+    values: { rounds, only },
+  } = parseArgs({ options: { rounds: { type: 'string', default: '5' }, only: { type: 'string' } } });
   const names = (Object.keys(SYSTEMS) as Name[]).filter((name) => only === undefined || name === only);
   const all: Partial<Record<Name, Figure>>[][] = [];
   let lines: readonly string[] = [];
@@ -79,16 +85,28 @@ async function main(): Promise<void> {
     const measured = new Map<Name, Map<string, Figure>>();
     for (const name of names) measured.set(name, await measure(name));
     lines = [...(measured.values().next().value?.keys() ?? [])];
-    all.push(lines.map((line) => Object.fromEntries([...measured].map(([name, figures]) => [name, figures.get(line)]))));
+    all.push(
+      lines.map((line) => Object.fromEntries([...measured].map(([name, figures]) => [name, figures.get(line)]))),
+    );
   }
-  console.log(`1 KiB, three members on loopback, ${rounds} rounds. CPU: µs of all three members an operation, and of the client.`);
-  console.log(`${''.padEnd(8)}${names.map((name) => `${name}: ops/s, p50, p99 ms, CPU, client`.padStart(41)).join('   ')}   ratio (all)`);
+  console.log(
+    `1 KiB, three members on loopback, ${rounds} rounds. CPU: µs of all three members an operation, and of the client.`,
+  );
+  console.log(
+    `${''.padEnd(8)}${names.map((name) => `${name}: ops/s, p50, p99 ms, CPU, client`.padStart(41)).join('   ')}   ratio (all)`,
+  );
   for (const [place, line] of lines.entries()) {
-    const ratio = ({ ringleaf, etcd }: Partial<Record<Name, Figure>>): number => (ringleaf?.opsPerSecond ?? 0) / (etcd?.opsPerSecond ?? 1);
+    const ratio = ({ ringleaf, etcd }: Partial<Record<Name, Figure>>): number =>
+      (ringleaf?.opsPerSecond ?? 0) / (etcd?.opsPerSecond ?? 1);
     const sorted = all.flatMap((round) => round[place] ?? []).sort((a, b) => ratio(a) - ratio(b));
     const median = sorted[sorted.length >> 1] ?? {};
-    const figures = names.flatMap((name) => median[name] ?? []).map(cells).join('   ');
-    console.log(`${line.padEnd(8)}${figures}   ${names.length < 2 ? '' : `${ratio(median).toFixed(2)} (${sorted.map((one) => ratio(one).toFixed(2)).join(' ')})`}`);
+    const figures = names
+      .flatMap((name) => median[name] ?? [])
+      .map(cells)
+      .join('   ');
+    console.log(
+      `${line.padEnd(8)}${figures}   ${names.length < 2 ? '' : `${ratio(median).toFixed(2)} (${sorted.map((one) => ratio(one).toFixed(2)).join(' ')})`}`,
+    );
   }
 }
 

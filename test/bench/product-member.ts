@@ -27,12 +27,22 @@ const identities = await Promise.all(
 );
 const own = at(self);
 const founder = at(0);
-const team = foundTeam({ name: 'bench', partitions: 1024, founder: founder.peerId, nonce: new Uint8Array(TEAM_NONCE_BYTES) });
+const team = foundTeam({
+  name: 'bench',
+  partitions: 1024,
+  founder: founder.peerId,
+  nonce: new Uint8Array(TEAM_NONCE_BYTES),
+});
 const store = await openStore({ dir });
 const driver = await Driver.start({
   team,
   profile: {
-    name: `m${self}`, machine: `m${self}`, zone: undefined, weight: 1, admission: admissionOf(own), firstStatus: 'up',
+    name: `m${self}`,
+    machine: `m${self}`,
+    zone: undefined,
+    weight: 1,
+    admission: admissionOf(own),
+    firstStatus: 'up',
     introduced: identities.map((identity, index) => recordOf(team, identity, index)),
   },
   store,
@@ -44,8 +54,16 @@ const driver = await Driver.start({
 });
 const quiet = { debug: () => undefined, info: () => undefined, warn: () => undefined };
 const host = await startHost({
-  identity: own, team, listen: ['/ip4/127.0.0.1/tcp/0'], peers: [], mdns: false, dht: false, gate: driver.gate,
-  join: { redeem: () => Promise.resolve(undefined) }, bootNonce: store.identity.bootNonce, log: quiet,
+  identity: own,
+  team,
+  listen: ['/ip4/127.0.0.1/tcp/0'],
+  peers: [],
+  mdns: false,
+  dht: false,
+  gate: driver.gate,
+  join: { redeem: () => Promise.resolve(undefined) },
+  bootNonce: store.identity.bootNonce,
+  log: quiet,
 });
 driver.attach(host.transport, host.addresses());
 
@@ -62,11 +80,26 @@ function admissionOf(identity: Identity): Admission {
 function recordOf(of: Team, identity: Identity, index: number): MemberRecord {
   const admission = admitMember(of, founder.signer, identity.peerId, 0);
   const { peerId: member, signer } = identity;
-  return signRecord({ member, incarnation: 1, status: 'up', name: `m${index}`, machine: `m${index}`, zone: undefined, weight: 1, addresses: [], admission }, signer);
+  return signRecord(
+    {
+      member,
+      incarnation: 1,
+      status: 'up',
+      name: `m${index}`,
+      machine: `m${index}`,
+      zone: undefined,
+      weight: 1,
+      addresses: [],
+      admission,
+    },
+    signer,
+  );
 }
 
 async function connect(addresses: readonly string[]): Promise<void> {
-  host.transport.introduce(addresses.map((address) => ({ member: address.split('/p2p/')[1] ?? '', addresses: [address] })));
+  host.transport.introduce(
+    addresses.map((address) => ({ member: address.split('/p2p/')[1] ?? '', addresses: [address] })),
+  );
   const deadlineMs = performance.now() + READY_WITHIN_MS;
   while (driver.members().filter(({ liveness }) => liveness === 'alive').length < MEMBERS) {
     if (performance.now() > deadlineMs) throw new Error('the members do not find each other');
@@ -85,7 +118,8 @@ async function run(request: BenchRequest): Promise<BenchResult> {
         : driver.execute({ kind: 'get', bucket: 'bench', key, r: 2 }),
     );
     if (outcome.kind !== 'written' && outcome.kind !== 'read') throw new Error(JSON.stringify(outcome));
-    if (outcome.kind === 'read' && outcome.siblings[0]?.value?.length !== request.valueBytes) throw new Error('a value is wrong');
+    if (outcome.kind === 'read' && outcome.siblings[0]?.value?.length !== request.valueBytes)
+      throw new Error('a value is wrong');
   });
   return { ...result, cpuMicros: cpuMicros() - before };
 }
@@ -103,7 +137,14 @@ async function accepted(ask: () => Promise<Outcome>): Promise<Outcome> {
 async function floodWith({ valueBytes, ...rate }: FloodRequest): Promise<FloodResult> {
   const value = new Uint8Array(valueBytes).fill(7);
   const put = (index: number): Promise<Outcome> =>
-    driver.execute({ kind: 'put', bucket: 'flood', key: `key${index % 1_000}`, value, contentType: 'application/octet-stream', w: 2 });
+    driver.execute({
+      kind: 'put',
+      bucket: 'flood',
+      key: `key${index % 1_000}`,
+      value,
+      contentType: 'application/octet-stream',
+      w: 2,
+    });
   await driver.execute({ kind: 'set-bucket', bucket: 'flood', settings: { resolution: 'lww' } });
   return flood(rate, async (index) => (await put(index)).kind);
 }

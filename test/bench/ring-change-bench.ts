@@ -46,7 +46,9 @@ async function measured(team: ChangingTeam): Promise<number> {
   const changes = await ringChanges(team, KEYS_AT_KILL);
   const carries = await load.capacity(LANES, CAPACITY_MS);
   const perSecond = Math.round(carries * SHARE);
-  console.log(`${MEMBERS} members, ${KEYS} keys, ${PARTITIONS} partitions. One carries ${carries.toFixed(0)} puts and gets a second; offered: ${perSecond}.\n`);
+  console.log(
+    `${MEMBERS} members, ${KEYS} keys, ${PARTITIONS} partitions. One carries ${carries.toFixed(0)} puts and gets a second; offered: ${perSecond}.\n`,
+  );
   load.start(perSecond);
   await delay(WARM_UP_MS);
   const quiet = load.next();
@@ -63,19 +65,25 @@ async function measured(team: ChangingTeam): Promise<number> {
   const lost = await load.lost(LANES);
   load.close();
   const all = joined(changing);
-  console.log('| | s | answered/s | refused | failed | get p50, p99 ms | put p50, p99 ms |\n| --- | --- | --- | --- | --- | --- | --- |');
+  console.log(
+    '| | s | answered/s | refused | failed | get p50, p99 ms | put p50, p99 ms |\n| --- | --- | --- | --- | --- | --- | --- |',
+  );
   print('quiet', quiet);
   for (const [index, stretch] of changing.entries()) print(CHANGES[index] ?? '', stretch);
   print('all changes', all);
   for (const { failures } of changing) for (const [words, times] of failures) console.log(`${times} × ${words}`);
   const ratios = (['get', 'put'] as const).map((kind) => p99(all, kind) / p99(quiet, kind));
-  console.log(`\np99 to quiet: get ${ratios[0]?.toFixed(1)}, put ${ratios[1]?.toFixed(1)} (at most ${RATIO_MAX}). Acknowledged keys ${load.acknowledged}, lost ${lost.length}.`);
+  console.log(
+    `\np99 to quiet: get ${ratios[0]?.toFixed(1)}, put ${ratios[1]?.toFixed(1)} (at most ${RATIO_MAX}). Acknowledged keys ${load.acknowledged}, lost ${lost.length}.`,
+  );
   for (const key of lost.slice(0, 10)) console.log(key);
   return lost.length > 0 || ratios.some((ratio) => ratio > RATIO_MAX) ? 1 : 0;
 }
 
 async function startTeam(): Promise<void> {
-  running.push(await startMember(join(dir, 'm1'), 'm1', ['--create-team', 'Ring change', '--partitions', String(PARTITIONS)]));
+  running.push(
+    await startMember(join(dir, 'm1'), 'm1', ['--create-team', 'Ring change', '--partitions', String(PARTITIONS)]),
+  );
   for (let number = 2; number <= MEMBERS; number += 1) {
     const { invite } = (await firstOf(running).ask('POST', '/v1/invites')).json();
     running.push(await startMember(join(dir, `m${number}`), `m${number}`, ['--join', invite]));
@@ -93,7 +101,8 @@ function firstOf(members: readonly RunningMember[]): RunningMember {
 }
 
 function joined(stretches: readonly Stretch[]): Stretch {
-  const sum = (of: (stretch: Stretch) => number): number => stretches.reduce((total, stretch) => total + of(stretch), 0);
+  const sum = (of: (stretch: Stretch) => number): number =>
+    stretches.reduce((total, stretch) => total + of(stretch), 0);
   return {
     startMs: stretches[0]?.startMs ?? 0,
     endMs: stretches.at(-1)?.endMs ?? 0,
@@ -105,7 +114,10 @@ function joined(stretches: readonly Stretch[]): Stretch {
 }
 
 function p99({ tookMs }: Stretch, kind: 'get' | 'put'): number {
-  return percentile(tookMs[kind].toSorted((a, b) => a - b), 0.99);
+  return percentile(
+    tookMs[kind].toSorted((a, b) => a - b),
+    0.99,
+  );
 }
 
 function print(name: string, { startMs, endMs, tookMs, refused, failed }: Stretch): void {
@@ -115,5 +127,7 @@ function print(name: string, { startMs, endMs, tookMs, refused, failed }: Stretc
     return `${percentile(sorted, 0.5).toFixed(1)}, ${percentile(sorted, 0.99).toFixed(1)}`;
   });
   const answered = (tookMs.get.length + tookMs.put.length) / seconds;
-  console.log(`| ${name} | ${seconds.toFixed(0)} | ${answered.toFixed(0)} | ${refused} | ${failed} | ${times.join(' | ')} |`);
+  console.log(
+    `| ${name} | ${seconds.toFixed(0)} | ${answered.toFixed(0)} | ${refused} | ${failed} | ${times.join(' | ')} |`,
+  );
 }

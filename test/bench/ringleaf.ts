@@ -8,11 +8,15 @@ const BUCKET = '/v1/buckets/bench/keys/';
 
 export async function startRingleaf(dir: string): Promise<PeerSystem> {
   const members = await startTeam(dir, MEMBERS);
-  const doors = members.map(({ port, token }) => ({ connections: new KeptConnections(port), headers: `Host: 127.0.0.1:${port}\r\nAuthorization: Bearer ${token}\r\n` }));
+  const doors = members.map(({ port, token }) => ({
+    connections: new KeptConnections(port),
+    headers: `Host: 127.0.0.1:${port}\r\nAuthorization: Bearer ${token}\r\n`,
+  }));
   const call = async (index: number, method: string, key: string, body?: Uint8Array): Promise<number> => {
     const door = doors[index % MEMBERS];
     if (door === undefined) throw new Error('there are no members');
-    const stored = body === undefined ? '' : `Content-Type: application/octet-stream\r\nContent-Length: ${body.length}\r\n`;
+    const stored =
+      body === undefined ? '' : `Content-Type: application/octet-stream\r\nContent-Length: ${body.length}\r\n`;
     const head = Buffer.from(`${method} ${BUCKET}${key} HTTP/1.1\r\n${door.headers}${stored}\r\n`, 'latin1');
     const { status, bodyBytes } = await door.connections.call(body === undefined ? head : Buffer.concat([head, body]));
     if (status !== 200) throw new Error(`${method} ${key}: ${status}`);

@@ -51,8 +51,19 @@ async function measure(keys: number): Promise<void> {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-search-bench-'));
   const store = await openStore({ dir: join(dir, 'store') });
   const handlers = new Set<(notice: Notice) => void>();
-  const engine: Pick<Engine, 'onNotice' | 'bucketSettings'> = { bucketSettings: () => DEFAULT_SETTINGS, onNotice: (handler) => (handlers.add(handler), () => handlers.delete(handler)) };
-  const open = (): Search => openSearch({ dataDir: dir, store, team: 'team', partitions: PARTITIONS, engine, log: (_, text, fields) => console.error(text, fields) });
+  const engine: Pick<Engine, 'onNotice' | 'bucketSettings'> = {
+    bucketSettings: () => DEFAULT_SETTINGS,
+    onNotice: (handler) => (handlers.add(handler), () => handlers.delete(handler)),
+  };
+  const open = (): Search =>
+    openSearch({
+      dataDir: dir,
+      store,
+      team: 'team',
+      partitions: PARTITIONS,
+      engine,
+      log: (_, text, fields) => console.error(text, fields),
+    });
   let dataBytes = 0;
   for (let from = 0; from < keys; from += KEYS_A_BATCH) {
     const texts = Array.from({ length: Math.min(KEYS_A_BATCH, keys - from) }, (_, at) => recordText(from + at));
@@ -65,7 +76,9 @@ async function measure(keys: number): Promise<void> {
   await untilWhole(search);
   const builtMs = performance.now() - beganMs;
 
-  const times: { readonly name: string; readonly rounds: (readonly number[])[] }[] = Object.keys(QUESTION).map((name) => ({ name, rounds: [] }));
+  const times: { readonly name: string; readonly rounds: (readonly number[])[] }[] = Object.keys(QUESTION).map(
+    (name) => ({ name, rounds: [] }),
+  );
   for (let round = 0; round < ROUNDS; round += 1) {
     for (const { name, rounds } of times) rounds.push(await ask(search, QUESTION[name as keyof typeof QUESTION]));
   }
@@ -75,7 +88,8 @@ async function measure(keys: number): Promise<void> {
     const [at, word] = [keys + change, `changed${change}`];
     await store.commit([mutation(at, JSON.stringify({ note: word }))]);
     const committedMs = performance.now();
-    for (const handler of handlers) handler({ kind: 'put', bucket: BUCKET, key: nameOf(at), context: () => '', by: 'ada', writtenAt: 0 });
+    for (const handler of handlers)
+      handler({ kind: 'put', bucket: BUCKET, key: nameOf(at), context: () => '', by: 'ada', writtenAt: 0 });
     while ((await search.find({ q: word, limit: 1, from: 0 })).hits.length === 0) await sleep(POLL_MS);
     foundMs.push(performance.now() - committedMs);
   }
@@ -93,8 +107,12 @@ async function measure(keys: number): Promise<void> {
 
   const mb = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`;
   console.log(`${keys.toLocaleString('en')} records, ${mb(dataBytes)}`);
-  console.log(`  built in ${(builtMs / 1e3).toFixed(1)} s beside other work; on disk ${mb(indexBytes)}, ${((100 * indexBytes) / dataBytes).toFixed(0)} % of the data; memory ${mb(memoryBytes)}`);
-  console.log(`  a change is found after ${median(foundMs).toFixed(0)} ms; opened again in ${openedMs.toFixed(0)} ms, compared in ${(comparedMs / 1e3).toFixed(1)} s`);
+  console.log(
+    `  built in ${(builtMs / 1e3).toFixed(1)} s beside other work; on disk ${mb(indexBytes)}, ${((100 * indexBytes) / dataBytes).toFixed(0)} % of the data; memory ${mb(memoryBytes)}`,
+  );
+  console.log(
+    `  a change is found after ${median(foundMs).toFixed(0)} ms; opened again in ${openedMs.toFixed(0)} ms, compared in ${(comparedMs / 1e3).toFixed(1)} s`,
+  );
   for (const { name, rounds } of times) {
     const best = (of: number): string => Math.min(...rounds.map((round) => quantile(round, of))).toFixed(1);
     console.log(`  ${name.padEnd(30)} median ${best(0.5)}, 95 of 100 ${best(0.95)} ms`);
@@ -124,15 +142,42 @@ function wordAt(n: number): string {
 
 /** Syllables, so that many words begin alike. */
 function spelt(rank: number): string {
-  const syllables = ['ka', 'lo', 'mi', 'tre', 'sun', 'ber', 'ti', 'no', 'ra', 'vel', 'do', 'pas', 'gi', 'hum', 'es', 'fro'];
+  const syllables = [
+    'ka',
+    'lo',
+    'mi',
+    'tre',
+    'sun',
+    'ber',
+    'ti',
+    'no',
+    'ra',
+    'vel',
+    'do',
+    'pas',
+    'gi',
+    'hum',
+    'es',
+    'fro',
+  ];
   let word = '';
-  for (let rest = Math.imul(rank + 1, 40_503) >>> 0; rest > 0 && word.length < 9; rest = Math.floor(rest / syllables.length)) word += syllables[rest % syllables.length] ?? '';
+  for (
+    let rest = Math.imul(rank + 1, 40_503) >>> 0;
+    rest > 0 && word.length < 9;
+    rest = Math.floor(rest / syllables.length)
+  )
+    word += syllables[rest % syllables.length] ?? '';
   return word;
 }
 
 function recordText(record: number): string {
   const words = Array.from({ length: WORDS_A_RECORD }, (_, at) => wordAt(record * WORDS_A_RECORD + at));
-  return JSON.stringify({ name: words.slice(0, 3).join(' '), room: `B${record % 90}`, number: record, description: words.slice(3).join(' ') });
+  return JSON.stringify({
+    name: words.slice(0, 3).join(' '),
+    room: `B${record % 90}`,
+    number: record,
+    description: words.slice(3).join(' '),
+  });
 }
 
 function nameOf(record: number): string {
@@ -141,10 +186,24 @@ function nameOf(record: number): string {
 
 function mutation(record: number, text: string): Mutation {
   const ref = keyRef(BUCKET, nameOf(record), PARTITIONS);
-  const sibling = { dot: { actor: 'AAAAAAAAAAA', counter: record + 1 }, value: Buffer.from(text), contentType: 'application/json', writtenBy: 'ada', writtenAt: record, writeId: `w${record}` };
+  const sibling = {
+    dot: { actor: 'AAAAAAAAAAA', counter: record + 1 },
+    value: Buffer.from(text),
+    contentType: 'application/json',
+    writtenBy: 'ada',
+    writtenAt: record,
+    writeId: `w${record}`,
+  };
   const { object } = write(EMPTY_OBJECT, EMPTY_CONTEXT, sibling);
   const hash = clockHash(ref, object);
-  return { kind: 'object', ref, object: encodeObject(object), summary: summarize(object, hash), leafDelta: hash, keysDelta: 1 };
+  return {
+    kind: 'object',
+    ref,
+    object: encodeObject(object),
+    summary: summarize(object, hash),
+    leafDelta: hash,
+    keysDelta: 1,
+  };
 }
 
 /** Without garbage, which is the store's and the questions' as well. */

@@ -27,7 +27,9 @@ for (const inFlight of [1, 16, 64]) await measure('commit', inFlight, (index) =>
 await measure('commit + version', 64, (index) => store.commit([put(index), version(pick(index), index)]));
 // The same few keys again and again, so that each has as many versions as are kept.
 const hot = (index: number) => pick(index % HOT_KEYS);
-await measure('commit + version of hot keys', 64, (index) => store.commit([put(index % HOT_KEYS), version(hot(index), index, { sibling: values[index % 64] })]));
+await measure('commit + version of hot keys', 64, (index) =>
+  store.commit([put(index % HOT_KEYS), version(hot(index), index, { sibling: values[index % 64] })]),
+);
 for (const inFlight of [1, 64]) await measure('read', inFlight, (index) => store.read(pick(index)));
 await store.close();
 await rm(root, { recursive: true });

@@ -16,11 +16,20 @@ import { cpuMicros, untilQuiet } from './processes.ts';
 
 const MEBIBYTE = 1024 * 1024;
 const BUCKET = 'customers';
-const WORDS = 'order delivery north invoice harbour blue garden winter paper window tariff march copper bread signal river'.split(' ');
+const WORDS =
+  'order delivery north invoice harbour blue garden winter paper window tariff march copper bread signal river'.split(
+    ' ',
+  );
 const LINES_AT_ONCE = 10_000;
 const CHANGES_AT_ONCE = 16;
 
-const { values: options } = parseArgs({ options: { records: { type: 'string', default: '100000' }, changes: { type: 'string', default: '10000' }, launcher: { type: 'string', default: LAUNCHER } } });
+const { values: options } = parseArgs({
+  options: {
+    records: { type: 'string', default: '100000' },
+    changes: { type: 'string', default: '10000' },
+    launcher: { type: 'string', default: LAUNCHER },
+  },
+});
 const [records, changes] = [Number(options.records), Number(options.changes)];
 const dir = await mkdtemp(join(tmpdir(), 'ringleaf-bench-sync-'));
 const members: RunningMember[] = [];
@@ -33,7 +42,10 @@ try {
   console.log(`${records} records, ${changes} changes     processor s     µs each   own memory, MiB`);
   await measure('import into a team of three', records, async () => {
     for (let from = 0; from < records; from += LINES_AT_ONCE) {
-      const answer = await mustBe(200, here.ask('POST', '/v1/import', { body: linesFrom(from, Math.min(records, from + LINES_AT_ONCE)) }));
+      const answer = await mustBe(
+        200,
+        here.ask('POST', '/v1/import', { body: linesFrom(from, Math.min(records, from + LINES_AT_ONCE)) }),
+      );
       if (answer.json().failures > 0) throw new Error(answer.text.slice(0, 1_000));
     }
   });
@@ -43,14 +55,18 @@ try {
   await changeAll(here);
   await untilQuiet(pids);
   const back = await start(laptop.dataDir, 'm3', []);
-  await measure('return to the changes', changes, () => until('the laptop has all changes', async () => {
-    const { hints } = (await here.ask('GET', '/v1/status')).json();
-    return (hints[laptop.memberId] ?? 0) === 0 && (await valueAt(back, changes - 1)).includes('changed');
-  }));
+  await measure('return to the changes', changes, () =>
+    until('the laptop has all changes', async () => {
+      const { hints } = (await here.ask('GET', '/v1/status')).json();
+      return (hints[laptop.memberId] ?? 0) === 0 && (await valueAt(back, changes - 1)).includes('changed');
+    }),
+  );
 
   const { invite } = (await here.ask('POST', '/v1/invites')).json();
   const newcomer = await start(join(dir, 'm4'), 'm4', ['--join', invite]);
-  await measure('first sync of a new device', records, () => until('the new device has everything', async () => (await keysOf(newcomer)) === records));
+  await measure('first sync of a new device', records, () =>
+    until('the new device has everything', async () => (await keysOf(newcomer)) === records),
+  );
 } finally {
   await Promise.all(members.map((member) => member.stop()));
   await rm(dir, { recursive: true, force: true });
@@ -68,7 +84,9 @@ async function measure(what: string, count: number, work: () => Promise<void>): 
   await untilQuiet(pids);
   const micros = usedMicros() - before;
   const memory = members.map(({ child }) => Math.round(ownBytes(child.pid ?? 0) / MEBIBYTE));
-  console.log(`${what.padEnd(32)}${(micros / 1_000_000).toFixed(1).padStart(15)}${(micros / count).toFixed(0).padStart(12)}   ${memory.join(', ')}`);
+  console.log(
+    `${what.padEnd(32)}${(micros / 1_000_000).toFixed(1).padStart(15)}${(micros / count).toFixed(0).padStart(12)}   ${memory.join(', ')}`,
+  );
 }
 
 function usedMicros(): number {
@@ -96,12 +114,19 @@ function keyAt(index: number): string {
 
 function recordAt(index: number, note = 'as imported'): string {
   const word = (nth: number): string => WORDS[(index * 7 + nth * nth * 3) % WORDS.length] ?? '';
-  const fields = Array.from({ length: 6 }, (_, nth) => [`field${nth}`, `${word(nth)} ${word(nth + 5)} ${index * (nth + 1)}`]);
+  const fields = Array.from({ length: 6 }, (_, nth) => [
+    `field${nth}`,
+    `${word(nth)} ${word(nth + 5)} ${index * (nth + 1)}`,
+  ]);
   return JSON.stringify({ name: `${word(1)} ${word(2)} ${index}`, note, ...Object.fromEntries(fields) });
 }
 
 function linesFrom(from: number, to: number): string {
-  return Array.from({ length: to - from }, (_, at) => `${JSON.stringify({ bucket: BUCKET, key: keyAt(from + at), value: recordAt(from + at), contentType: 'application/json' })}\n`).join('');
+  return Array.from(
+    { length: to - from },
+    (_, at) =>
+      `${JSON.stringify({ bucket: BUCKET, key: keyAt(from + at), value: recordAt(from + at), contentType: 'application/json' })}\n`,
+  ).join('');
 }
 
 async function valueAt(member: RunningMember, index: number): Promise<string> {
@@ -122,7 +147,13 @@ async function changeAll(member: RunningMember): Promise<void> {
       const path = `/v1/buckets/${BUCKET}/keys/${keyAt(index)}`;
       const { headers } = await mustBe(200, member.ask('GET', path));
       const context = headers['x-causal-context'];
-      await mustBe(200, member.ask('PUT', path, { headers: { 'x-causal-context': String(context), 'content-type': 'application/json' }, body: recordAt(index, 'changed since') }));
+      await mustBe(
+        200,
+        member.ask('PUT', path, {
+          headers: { 'x-causal-context': String(context), 'content-type': 'application/json' },
+          body: recordAt(index, 'changed since'),
+        }),
+      );
     }
   };
   await Promise.all(Array.from({ length: CHANGES_AT_ONCE }, lane));

@@ -21,7 +21,9 @@ export class System {
 
   static async start(script: string, dir: string): Promise<System> {
     const path = join(import.meta.dirname, script);
-    const children = Array.from({ length: MEMBERS }, (_, index) => fork(path, [join(dir, String(index)), String(index)], { stdio: ['ignore', 'inherit', 'inherit', 'ipc'] }));
+    const children = Array.from({ length: MEMBERS }, (_, index) =>
+      fork(path, [join(dir, String(index)), String(index)], { stdio: ['ignore', 'inherit', 'inherit', 'ipc'] }),
+    );
     const addresses: string[] = [];
     for (const child of children) addresses.push((await nextMessage(child)) as string);
     const system = new System(children);

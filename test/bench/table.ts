@@ -42,7 +42,14 @@ try {
 function sheet(): string {
   const rows = Array.from({ length: ROWS }, (_, at) => {
     const day = new Date(Date.UTC(2024, 0, 1 + ((at * 31) % 1_500))).toISOString().slice(0, 10);
-    return [`INV-${String(at + 1).padStart(5, '0')}`, `${THINGS[at % THINGS.length]} ${(at * 7_919) % ROWS}`, ROOMS[(at * 3) % ROOMS.length], day, ((at * 37) % 90_000) / 100, `Shelf ${at % 40}`].join(',');
+    return [
+      `INV-${String(at + 1).padStart(5, '0')}`,
+      `${THINGS[at % THINGS.length]} ${(at * 7_919) % ROWS}`,
+      ROOMS[(at * 3) % ROOMS.length],
+      day,
+      ((at * 37) % 90_000) / 100,
+      `Shelf ${at % 40}`,
+    ].join(',');
   });
   return ['Number,Item,Room,Next service,Price,Place', ...rows].join('\n');
 }
@@ -53,7 +60,10 @@ async function importing(page: Page): Promise<void> {
   await page.evaluate((text) => {
     const data = new DataTransfer();
     data.items.add(new File([text], 'Inventory.csv', { type: 'text/csv' }));
-    for (const type of ['dragover', 'drop']) document.querySelector('main')?.dispatchEvent(new DragEvent(type, { dataTransfer: data, bubbles: true, cancelable: true }));
+    for (const type of ['dragover', 'drop'])
+      document
+        .querySelector('main')
+        ?.dispatchEvent(new DragEvent(type, { dataTransfer: data, bubbles: true, cancelable: true }));
   }, sheet());
   const began = performance.now();
   await page.locator('[data-testid=sheet-columns]').waitFor({ timeout: MADE_MS_MAX });
@@ -63,7 +73,9 @@ async function importing(page: Page): Promise<void> {
   await page.getByText('records written').waitFor({ timeout: MADE_MS_MAX });
   const seconds = (from: number, to: number): string => `${((to - from) / 1_000).toFixed(1)} s`;
   const frames = await page.evaluate(framesSeen);
-  console.log(`import of ${ROWS.toLocaleString('en')} rows: columns after ${seconds(began, seen)}, compared after ${seconds(began, asked)}, written in ${seconds(asked, performance.now())}`);
+  console.log(
+    `import of ${ROWS.toLocaleString('en')} rows: columns after ${seconds(began, seen)}, compared after ${seconds(began, asked)}, written in ${seconds(asked, performance.now())}`,
+  );
   tell('a frame meanwhile', frames);
 }
 
@@ -83,7 +95,8 @@ async function opening(page: Page): Promise<void> {
 
 async function filtering(page: Page): Promise<void> {
   const times: number[] = [];
-  for (const words of ['micro', 'b12', 'micro b12', 'shelf 7', '2025-06', 'pump d207', 'inv-00017', 'o']) times.push(await page.evaluate(timeFilter, words));
+  for (const words of ['micro', 'b12', 'micro b12', 'shelf 7', '2025-06', 'pump d207', 'inv-00017', 'o'])
+    times.push(await page.evaluate(timeFilter, words));
   tell('a filter, from the keystroke to its rows', times);
   await page.getByTestId('table-filter').fill('');
   const sorts: number[] = [];
@@ -113,7 +126,9 @@ async function scrolling(page: Page): Promise<void> {
 }
 
 function tell(what: string, times: readonly number[]): void {
-  console.log(`  ${what.padEnd(42)} median ${median(times).toFixed(1)}, 95 of 100 ${quantile(times, 0.95).toFixed(1)}, most ${Math.max(...times).toFixed(0)} ms`);
+  console.log(
+    `  ${what.padEnd(42)} median ${median(times).toFixed(1)}, 95 of 100 ${quantile(times, 0.95).toFixed(1)}, most ${Math.max(...times).toFixed(0)} ms`,
+  );
 }
 
 /* The functions below run in the page. */
@@ -142,7 +157,9 @@ async function timeOpening(rows: number): Promise<{ readonly first: number; read
   const began = performance.now();
   window.location.hash = '#/keys/Inventory';
   const first = await until(() => document.querySelector('[data-testid=record]') !== null);
-  const all = await until(() => Number(document.querySelector('[data-testid=table-grid]')?.getAttribute('aria-rowcount')) > rows);
+  const all = await until(
+    () => Number(document.querySelector('[data-testid=table-grid]')?.getAttribute('aria-rowcount')) > rows,
+  );
   return { first, all };
 }
 

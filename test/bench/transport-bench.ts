@@ -67,7 +67,9 @@ async function measure(): Promise<void> {
     const cpu = process.cpuUsage(cpuBefore);
     const cpuPerRequestUs = (cpu.user + cpu.system) / answered;
     running = false;
-    console.log(`${inFlight} in flight: ${requestsPerSecond.toFixed(0)} req/s, ${cpuPerRequestUs.toFixed(1)} µs CPU/req`);
+    console.log(
+      `${inFlight} in flight: ${requestsPerSecond.toFixed(0)} req/s, ${cpuPerRequestUs.toFixed(1)} µs CPU/req`,
+    );
     await delay(200);
   }
 }

@@ -39,7 +39,12 @@ try {
   const pairs = [
     await relayed(browser, relay),
     await together(browser, { key: 'together.md', type: 'text/markdown', text: 'Notes: \n', field: note }),
-    await together(browser, { key: 'together.json', type: 'application/json', text: '{"items":[{"id":"a","text":"Notes: ","done":false}]}', field: item }),
+    await together(browser, {
+      key: 'together.json',
+      type: 'application/json',
+      text: '{"items":[{"id":"a","text":"Notes: ","done":false}]}',
+      field: item,
+    }),
   ] as const;
   const times: readonly [number[], number[], number[]] = [[], [], []];
   for (const { from, to, shown } of pairs) {
@@ -50,7 +55,9 @@ try {
     for (const [at, pair] of pairs.entries()) times[at]?.push(...(await type(pair)));
   }
   const [floor, typed, listed] = times;
-  console.log(`${(ROUNDS * KEYSTROKES_A_ROUND).toLocaleString('en')} letters each                                         relay    Ringleaf    ratio   wanted`);
+  console.log(
+    `${(ROUNDS * KEYSTROKES_A_ROUND).toLocaleString('en')} letters each                                         relay    Ringleaf    ratio   wanted`,
+  );
   line('a key to a teammate’s screen, ms, median', median(floor), median(typed), '< 300');
   line('the same, 99 of 100', quantile(floor, 0.99), quantile(typed, 0.99), '< 300');
   line('in an item of a checklist, median', median(floor), median(listed), '< 300');
@@ -64,7 +71,9 @@ try {
 
 /** Hands each message to the other page, and does nothing else. */
 async function startRelay(): Promise<Server> {
-  const server = createServer((_, answer) => answer.setHeader('Content-Type', 'text/html').end('<textarea></textarea><pre></pre>'));
+  const server = createServer((_, answer) =>
+    answer.setHeader('Content-Type', 'text/html').end('<textarea></textarea><pre></pre>'),
+  );
   const sockets = new WebSocketServer({ server });
   sockets.on('connection', (one) => {
     one.on('message', (data) => {
@@ -86,7 +95,7 @@ async function relayed(of: Browser, server: Server): Promise<Pair> {
         new Promise<void>((resolve) => {
           const socket = new WebSocket(`ws://${location.host}/`);
           socket.onmessage = ({ data }) => document.querySelector('pre')?.append(String(data));
-          document.querySelector('textarea')?.addEventListener('input', (event) => socket.send((event).data ?? ''));
+          document.querySelector('textarea')?.addEventListener('input', (event) => socket.send(event.data ?? ''));
           socket.onopen = () => resolve();
         }),
     );
@@ -104,8 +113,14 @@ interface Shared {
 async function together(of: Browser, { key, type: contentType, text, field }: Shared): Promise<Pair> {
   const [first, second] = members;
   if (first === undefined || second === undefined) throw new Error('a team of two has two members');
-  await first.ask('PUT', '/v1/buckets/notes', { headers: { 'content-type': 'application/json' }, body: '{"merging":"auto"}' });
-  await first.ask('PUT', `/v1/buckets/notes/keys/${key}?w=all`, { headers: { 'content-type': contentType }, body: text });
+  await first.ask('PUT', '/v1/buckets/notes', {
+    headers: { 'content-type': 'application/json' },
+    body: '{"merging":"auto"}',
+  });
+  await first.ask('PUT', `/v1/buckets/notes/keys/${key}?w=all`, {
+    headers: { 'content-type': contentType },
+    body: text,
+  });
   const pages = await Promise.all(
     [first, second].map(async ({ url, token }) => {
       const page = await (await of.newContext()).newPage();
@@ -146,7 +161,11 @@ interface Seen {
 function notePresses(): void {
   const pressed: number[] = [];
   Object.assign(window, { __pressed: pressed });
-  document.addEventListener('keydown', ({ key, timeStamp }) => void (key === 'x' && pressed.push(performance.timeOrigin + timeStamp)), { capture: true });
+  document.addEventListener(
+    'keydown',
+    ({ key, timeStamp }) => void (key === 'x' && pressed.push(performance.timeOrigin + timeStamp)),
+    { capture: true },
+  );
 }
 
 /** In the page: when each further letter was in a frame. What a field holds is no part of the document, so each frame is looked at. */

@@ -10,9 +10,19 @@ const KEYSTROKES = 60;
 const HELD_DOWN = 120;
 
 const PARAGRAPH = 'A line of a note that is as long as notes are.\n'.repeat(1_000);
-const SECTIONS = Array.from({ length: 250 }, (_, at) => `## Part ${at}\n\n${'A line of a note that is as long as notes are.\n'.repeat(4)}`).join('\n');
-const ITEMS = Array.from({ length: 500 }, (_, at) => ({ id: `i${at}`, text: `Item ${at} of a list that is long`, done: at % 3 === 0 }));
-const FIELDS = Array.from({ length: 20 }, (_, at) => [`field ${at}`, [`Words of field ${at}`, at, at % 2 === 0, '2026-11-20'][at % 4]]);
+const SECTIONS = Array.from(
+  { length: 250 },
+  (_, at) => `## Part ${at}\n\n${'A line of a note that is as long as notes are.\n'.repeat(4)}`,
+).join('\n');
+const ITEMS = Array.from({ length: 500 }, (_, at) => ({
+  id: `i${at}`,
+  text: `Item ${at} of a list that is long`,
+  done: at % 3 === 0,
+}));
+const FIELDS = Array.from({ length: 20 }, (_, at) => [
+  `field ${at}`,
+  [`Words of field ${at}`, at, at % 2 === 0, '2026-11-20'][at % 4],
+]);
 const ROWS = Array.from({ length: 700 }, (_, at) => [at, `Row ${at} of a table`, { tags: ['a', 'b'] }]);
 
 interface TypedRecord {
@@ -27,9 +37,27 @@ const TEXT = '[data-testid=editor-text]';
 export const RECORDS: readonly TypedRecord[] = [
   { key: 'long.md', body: PARAGRAPH, contentType: 'text/markdown', what: 'one paragraph of 1,000 lines', field: TEXT },
   { key: 'parts.md', body: SECTIONS, contentType: 'text/markdown', what: 'note of 250 parts', field: TEXT },
-  { key: 'rows.json', body: JSON.stringify(ROWS, null, 1), contentType: 'application/json', what: 'JSON of 6,300 lines', field: TEXT },
-  { key: 'list.json', body: JSON.stringify({ items: ITEMS }), contentType: 'application/json', what: 'checklist of 500', field: '[data-testid=item-text]' },
-  { key: 'form.json', body: JSON.stringify(Object.fromEntries(FIELDS)), contentType: 'application/json', what: 'record of 20 fields', field: 'textarea[data-testid=field-value]' },
+  {
+    key: 'rows.json',
+    body: JSON.stringify(ROWS, null, 1),
+    contentType: 'application/json',
+    what: 'JSON of 6,300 lines',
+    field: TEXT,
+  },
+  {
+    key: 'list.json',
+    body: JSON.stringify({ items: ITEMS }),
+    contentType: 'application/json',
+    what: 'checklist of 500',
+    field: '[data-testid=item-text]',
+  },
+  {
+    key: 'form.json',
+    body: JSON.stringify(Object.fromEntries(FIELDS)),
+    contentType: 'application/json',
+    what: 'record of 20 fields',
+    field: 'textarea[data-testid=field-value]',
+  },
 ];
 
 /** @param open The address of a key in the bucket that the records are in. */
@@ -71,7 +99,8 @@ async function type(page: Page, selector: string): Promise<Typed> {
   // Until what the page had to do for its opening is done.
   await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
   await page.evaluate(countFrames);
-  const shown = (count: number) => page.waitForFunction((wanted) => (window as unknown as { __typed: number[] }).__typed.length >= wanted, count);
+  const shown = (count: number) =>
+    page.waitForFunction((wanted) => (window as unknown as { __typed: number[] }).__typed.length >= wanted, count);
   for (let count = 1; count <= KEYSTROKES; count += 1) {
     await page.keyboard.press('x');
     await shown(count);
@@ -89,12 +118,17 @@ function countFrames(): void {
   const before = '__typed' in window;
   Object.assign(window, { __typed: times });
   if (before) return;
-  document.addEventListener('keydown', () => {
-    const pressed = performance.now();
-    requestAnimationFrame(() => {
-      const channel = new MessageChannel();
-      channel.port1.onmessage = () => (window as unknown as { __typed: number[] }).__typed.push(performance.now() - pressed);
-      channel.port2.postMessage(null);
-    });
-  }, { capture: true });
+  document.addEventListener(
+    'keydown',
+    () => {
+      const pressed = performance.now();
+      requestAnimationFrame(() => {
+        const channel = new MessageChannel();
+        channel.port1.onmessage = () =>
+          (window as unknown as { __typed: number[] }).__typed.push(performance.now() - pressed);
+        channel.port2.postMessage(null);
+      });
+    },
+    { capture: true },
+  );
 }

@@ -40,12 +40,17 @@ const addressOf = (hash: string): string => `${member.url}/?token=${member.token
 const browser = await chromium.launch({ executablePath, args: [...args] });
 try {
   await fill(member);
-  console.log(`${KEYS.toLocaleString('en')} keys in one bucket                                floor      window    ratio   wanted`);
+  console.log(
+    `${KEYS.toLocaleString('en')} keys in one bucket                                floor      window    ratio   wanted`,
+  );
   await opening(browser);
   await records(browser);
   await scrolling(browser);
   await searching(browser);
-  await typing(() => newPage(browser), (key) => addressOf(`#/keys/notes/${key}`));
+  await typing(
+    () => newPage(browser),
+    (key) => addressOf(`#/keys/notes/${key}`),
+  );
 } finally {
   await browser.close();
   await member.stop();
@@ -59,7 +64,9 @@ async function fill(of: RunningMember): Promise<void> {
       const headers = { authorization: `Bearer ${of.token}`, 'content-type': contentType };
       const path = `/v1/buckets/${bucket}/keys/${encodeURIComponent(key)}`;
       const sent = request({ host: '127.0.0.1', port: of.port, method: 'PUT', path, headers, agent }, (answer) => {
-        answer.resume().on('end', () => (answer.statusCode === 200 ? resolve() : reject(new Error(`status ${answer.statusCode}`))));
+        answer
+          .resume()
+          .on('end', () => (answer.statusCode === 200 ? resolve() : reject(new Error(`status ${answer.statusCode}`))));
       });
       sent.on('error', reject).end(body);
     });
@@ -99,7 +106,12 @@ async function opening(of: Browser): Promise<void> {
   line('first paint, ms (floor: a page of one word)', floor, median(opened.map(({ paint }) => paint)), '< 500');
   line('first rows of keys, ms; the first time', floor, median(opened.map(({ rows }) => rows)), '< 500');
   line('first rows of keys, ms; later', floor, median((await openLater()).map(({ rows }) => rows)), '< 300');
-  line(`the key behind a folder of ${KEYS_IN_FOLDER.toLocaleString('en')}, ms`, floor, median(folders.map(({ rows }) => rows)), '');
+  line(
+    `the key behind a folder of ${KEYS_IN_FOLDER.toLocaleString('en')}, ms`,
+    floor,
+    median(folders.map(({ rows }) => rows)),
+    '',
+  );
 }
 
 interface Opened {
@@ -109,11 +121,16 @@ interface Opened {
 
 /** In a browser that keeps its files and was here before, as on all days after the first. */
 async function openLater(): Promise<readonly Opened[]> {
-  const context = await chromium.launchPersistentContext(join(dir, 'browser'), { executablePath, args: [...args], viewport: VIEWPORT });
+  const context = await chromium.launchPersistentContext(join(dir, 'browser'), {
+    executablePath,
+    args: [...args],
+    viewport: VIEWPORT,
+  });
   // Without a page of its own the browser would end with the first.
   await context.newPage();
   const times: Opened[] = [];
-  for (let run = 0; run <= OPENINGS; run += 1) times.push(await openOnce(await context.newPage(), '#/keys/stock', '[data-testid=key-row]'));
+  for (let run = 0; run <= OPENINGS; run += 1)
+    times.push(await openOnce(await context.newPage(), '#/keys/stock', '[data-testid=key-row]'));
   await context.close();
   return times.slice(1);
 }
@@ -142,7 +159,11 @@ async function openOnce(page: Page, hash: string, awaited: string): Promise<Open
 async function records(of: Browser): Promise<void> {
   const bare = await newPage(of);
   await bare.setContent('<button>Open</button><div id="there"></div>');
-  await bare.evaluate(() => document.querySelector('button')?.addEventListener('click', () => document.querySelector('#there')?.append('A record.')));
+  await bare.evaluate(() =>
+    document
+      .querySelector('button')
+      ?.addEventListener('click', () => document.querySelector('#there')?.append('A record.')),
+  );
   const floors: number[] = [];
   for (let run = 0; run < OPENINGS; run += 1) {
     await bare.evaluate(() => document.querySelector('#there')?.replaceChildren());
@@ -155,9 +176,19 @@ async function records(of: Browser): Promise<void> {
     const page = await newPage(of);
     await page.goto(addressOf('#/keys/stock'));
     await page.getByTestId('key-row').first().waitFor();
-    await page.waitForFunction((names) => names.every((name) => performance.getEntriesByType('resource').some((file) => file.name.includes(`/${name}-`))), EDITORS);
+    await page.waitForFunction(
+      (names) =>
+        names.every((name) => performance.getEntriesByType('resource').some((file) => file.name.includes(`/${name}-`))),
+      EDITORS,
+    );
     for (const [index, times] of [firsts, laters, laters].entries()) {
-      times.push(await openByClick(page, `[data-testid=key-row] >> nth=${index}`, `[data-testid=editor-text][aria-label$="${nameAt(index)}"]`));
+      times.push(
+        await openByClick(
+          page,
+          `[data-testid=key-row] >> nth=${index}`,
+          `[data-testid=editor-text][aria-label$="${nameAt(index)}"]`,
+        ),
+      );
     }
     await page.context().close();
   }
@@ -170,14 +201,19 @@ async function openByClick(page: Page, target: string, place: string): Promise<n
   await page.evaluate((selector) => {
     const timed = Promise.withResolvers<number>();
     Object.assign(window, { __timed: timed.promise });
-    document.addEventListener('click', () => {
-      const startMs = performance.now();
-      const look = (): void => {
-        if (document.querySelector(selector)?.textContent.includes('A record.') === true) setTimeout(() => timed.resolve(performance.now() - startMs));
-        else requestAnimationFrame(look);
-      };
-      requestAnimationFrame(look);
-    }, { capture: true, once: true });
+    document.addEventListener(
+      'click',
+      () => {
+        const startMs = performance.now();
+        const look = (): void => {
+          if (document.querySelector(selector)?.textContent.includes('A record.') === true)
+            setTimeout(() => timed.resolve(performance.now() - startMs));
+          else requestAnimationFrame(look);
+        };
+        requestAnimationFrame(look);
+      },
+      { capture: true, once: true },
+    );
   }, place);
   await page.locator(target).click();
   return page.evaluate(() => (window as unknown as { __timed: Promise<number> }).__timed);
@@ -198,7 +234,9 @@ function firstPaint(page: Page): Promise<number> {
 /** A wheel spun over the list, from its top while pages come, and again when all is there. */
 async function scrolling(of: Browser): Promise<void> {
   const plain = await newPage(of);
-  await plain.setContent(`<div id="list" style="height:700px;overflow-y:auto">${Array.from({ length: KEYS }, (_, index) => `<div style="height:${ROW_PX}px">${nameOf(index)}</div>`).join('')}</div>`);
+  await plain.setContent(
+    `<div id="list" style="height:700px;overflow-y:auto">${Array.from({ length: KEYS }, (_, index) => `<div style="height:${ROW_PX}px">${nameOf(index)}</div>`).join('')}</div>`,
+  );
   const floor = await spin(plain, '#list');
   await plain.context().close();
 
@@ -211,10 +249,15 @@ async function scrolling(of: Browser): Promise<void> {
   const all = await page.evaluate(loadAll, KEYS);
   const seconds = (performance.now() - started) / 1_000;
   const grown = (await heapOf(page)) - before;
-  console.log(`  (all ${all.toLocaleString('en')} rows were there after ${seconds.toFixed(1)} s at the end of the list, in ${(grown / 1e6).toFixed(0)} MB)`);
+  console.log(
+    `  (all ${all.toLocaleString('en')} rows were there after ${seconds.toFixed(1)} s at the end of the list, in ${(grown / 1e6).toFixed(0)} MB)`,
+  );
   const loaded = await spin(page, '[data-testid=key-rows]', -WHEEL_PX);
   await page.context().close();
-  for (const [name, frames] of [['while pages come', coming], ['all rows there', loaded]] as const) {
+  for (const [name, frames] of [
+    ['while pages come', coming],
+    ['all rows there', loaded],
+  ] as const) {
     line(`frame of scrolling, ms, median; ${name}`, quantile(floor, 0.5), quantile(frames, 0.5), '16.7');
     line(`frame of scrolling, ms, 99 of 100; ${name}`, quantile(floor, 0.99), quantile(frames, 0.99), '16.7');
   }
@@ -269,12 +312,17 @@ async function searching(of: Browser): Promise<void> {
   const floors: number[] = [];
   const times: number[] = [];
   for (let run = 0; run < SEARCHES; run += 1) {
-    const prefix = `item-${String((run * 3_701) % KEYS).padStart(6, '0').slice(0, 2 + (run % 4))}`;
+    const prefix = `item-${String((run * 3_701) % KEYS)
+      .padStart(6, '0')
+      .slice(0, 2 + (run % 4))}`;
     const asked = performance.now();
     await member.ask('GET', `/v1/buckets/stock/keys?prefix=${prefix}&limit=200`);
     floors.push(performance.now() - asked);
     await page.getByTestId('key-search').fill(prefix.slice(0, -1));
-    await page.locator(`[data-testid=key-row][data-key^="${prefix.slice(0, -1)}"]`).first().waitFor();
+    await page
+      .locator(`[data-testid=key-row][data-key^="${prefix.slice(0, -1)}"]`)
+      .first()
+      .waitFor();
     times.push(await page.evaluate(timeSearch, prefix));
   }
   await page.context().close();

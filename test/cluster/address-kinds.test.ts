@@ -14,13 +14,18 @@ before(provideNamespaces, TIMEOUT);
 
 describe('kinds of address', () => {
   for (const kind of ['public IPv4', 'link-local IPv4', 'global IPv6'] as const) {
-    test(`MB-162 members with ${kind} addresses join and reconnect`, TIMEOUT, (t) => joinAndReconnect(t, ADDRESS_PLANS[kind]));
+    test(`MB-162 members with ${kind} addresses join and reconnect`, TIMEOUT, (t) =>
+      joinAndReconnect(t, ADDRESS_PLANS[kind]),
+    );
   }
 });
 
 async function joinAndReconnect(t: TestContext, plan: AddressPlan): Promise<void> {
   const dir = await temporaryDir();
-  const lab = new NamespaceLab(['m1', 'm2', 'm3'].map((name) => ({ name, subnet: 0 })), plan);
+  const lab = new NamespaceLab(
+    ['m1', 'm2', 'm3'].map((name) => ({ name, subnet: 0 })),
+    plan,
+  );
   const started: SeatedMember[] = [];
   t.after(async () => {
     await Promise.all(started.map((member) => member.kill()));
@@ -44,7 +49,13 @@ async function joinAndReconnect(t: TestContext, plan: AddressPlan): Promise<void
   await allSeeAll([m1, m2, m3]);
 
   await Promise.all([m1, m2, m3].map((member) => member.stop()));
-  await allSeeAll(await Promise.all([start('m1', '--no-mdns'), start('m2', '--no-mdns', ...listenOnOneAddress), start('m3', '--no-mdns')]));
+  await allSeeAll(
+    await Promise.all([
+      start('m1', '--no-mdns'),
+      start('m2', '--no-mdns', ...listenOnOneAddress),
+      start('m3', '--no-mdns'),
+    ]),
+  );
 }
 
 /** Makes an invite, whose first address must be at `host`. */
@@ -60,7 +71,11 @@ async function joinByWords(guest: SeatedMember, host: SeatedMember): Promise<voi
   await untilNearby(guest, host);
   const asked = await guest.ask('POST', `/v1/neighbours/${host.memberId}/ask`);
   assert.equal(asked.status, 200, asked.text);
-  await soon(async () => assert.deepEqual((await host.ask('GET', '/v1/door')).json().asking?.words, asked.json().asked.words));
-  const answered = await host.ask('POST', '/v1/door/answer', { body: JSON.stringify({ member: guest.memberId, isWelcome: true }) });
+  await soon(async () =>
+    assert.deepEqual((await host.ask('GET', '/v1/door')).json().asking?.words, asked.json().asked.words),
+  );
+  const answered = await host.ask('POST', '/v1/door/answer', {
+    body: JSON.stringify({ member: guest.memberId, isWelcome: true }),
+  });
   assert.equal(answered.status, 200, answered.text);
 }

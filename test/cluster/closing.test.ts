@@ -2,7 +2,15 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { TIMEOUT } from '../patience.ts';
-import { removeDir, samePlace, startMember, startTeam, temporaryDir, until, type RunningMember } from './member-harness.ts';
+import {
+  removeDir,
+  samePlace,
+  startMember,
+  startTeam,
+  temporaryDir,
+  until,
+  type RunningMember,
+} from './member-harness.ts';
 
 let dir: string;
 let members: RunningMember[] = [];
@@ -30,18 +38,23 @@ async function again(index: number): Promise<void> {
 }
 
 test('TS-3 TS-4 a write on this device alone is reported until copied', TIMEOUT, async () => {
-  const put = (key: string) => member(0).ask('PUT', `/v1/buckets/b/keys/${key}?w=any`, { headers: { 'content-type': 'text/plain' }, body: 'v' });
+  const put = (key: string) =>
+    member(0).ask('PUT', `/v1/buckets/b/keys/${key}?w=any`, { headers: { 'content-type': 'text/plain' }, body: 'v' });
   await put('first');
   await until('both have it', async () => (await verdict()) === 'safe');
   await member(1).kill();
   await put('second');
   await until('it is here only, and waits for the other', async () => {
-    const { closing: { verdict: said }, hints } = (await member(0).ask('GET', '/v1/status')).json();
+    const {
+      closing: { verdict: said },
+      hints,
+    } = (await member(0).ask('GET', '/v1/status')).json();
     return said === 'here-only' && hints[member(1).memberId] === 1;
   });
   const { closing } = (await member(0).ask('GET', '/v1/status')).json();
   assert.deepEqual([closing.isSafe, closing.hereOnly, closing.unconfirmed], [false, 1, 1]);
-  const isHereOnly = async (key: string): Promise<unknown> => (await member(0).ask('GET', `/v1/buckets/b/keys/${key}/placement`)).json().hereOnly;
+  const isHereOnly = async (key: string): Promise<unknown> =>
+    (await member(0).ask('GET', `/v1/buckets/b/keys/${key}/placement`)).json().hereOnly;
   assert.deepEqual([await isHereOnly('first'), await isHereOnly('second')], [undefined, true]);
   await member(0).stop();
   await again(0);

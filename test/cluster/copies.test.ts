@@ -4,7 +4,15 @@ import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
 import { TIMEOUT } from '../patience.ts';
-import { removeDir, samePlace, startMember, startTeam, temporaryDir, until, type RunningMember } from './member-harness.ts';
+import {
+  removeDir,
+  samePlace,
+  startMember,
+  startTeam,
+  temporaryDir,
+  until,
+  type RunningMember,
+} from './member-harness.ts';
 
 const KEYS = '/v1/buckets/b/keys';
 
@@ -29,7 +37,11 @@ describe('a copied data folder', TIMEOUT, () => {
       const [ada, ben, cleo] = (await startTeam(dir, 3)) as [RunningMember, RunningMember, RunningMember];
       for (const member of [ada, ben, cleo]) running.add(member);
       await ben.stop();
-      await cp(join(dir, 'm2'), join(dir, 'copy'), { recursive: true, preserveTimestamps: true, filter: (path) => !path.endsWith('.sock') });
+      await cp(join(dir, 'm2'), join(dir, 'copy'), {
+        recursive: true,
+        preserveTimestamps: true,
+        filter: (path) => !path.endsWith('.sock'),
+      });
 
       // The original writes alone; the copy, which its files tell, does not before it has met the team.
       await Promise.all([ada.stop(), cleo.stop()]);
@@ -43,12 +55,16 @@ describe('a copied data folder', TIMEOUT, () => {
       const [again, third] = await Promise.all([start('m1', 'm1', samePlace(ada)), start('m3', 'm3', samePlace(cleo))]);
       const copies = await Promise.all([start('m2', 'm2'), start('copy', 'm2')]);
       for (const copy of copies) {
-        await until('the copy knows', async () => /copy of this one's data folder.*--new-identity/.test((await quarantineOf(copy)) ?? ''));
+        await until('the copy knows', async () =>
+          /copy of this one's data folder.*--new-identity/.test((await quarantineOf(copy)) ?? ''),
+        );
         const refused = await copy.ask('PUT', `${KEYS}/late?w=any`, { body: 'x' });
         assert.deepEqual([refused.status, refused.json().code], [503, 'QUARANTINED']);
         assert.equal((await copy.ask('GET', '/healthz', { headers: { authorization: undefined } })).status, 503);
       }
-      await until('an observer says so', async () => /Two devices are running/.test(String((await again.ask('GET', '/v1/status')).json().warnings)));
+      await until('an observer says so', async () =>
+        /Two devices are running/.test(String((await again.ask('GET', '/v1/status')).json().warnings)),
+      );
 
       const [original, copy] = copies;
       await copy.stop();
@@ -62,8 +78,16 @@ describe('a copied data folder', TIMEOUT, () => {
         }
         return true;
       });
-      await until('the copy writes under its new name', async () => (await renewed.ask('PUT', `${KEYS}/only-copy`, { body: 'copy', headers: { 'idempotency-key': 'only-copy' } })).status < 300);
-      await until('and is read everywhere', async () => (await textOf(again, 'only-copy')) === 'copy' && (await textOf(original, 'only-copy')) === 'copy');
+      await until(
+        'the copy writes under its new name',
+        async () =>
+          (await renewed.ask('PUT', `${KEYS}/only-copy`, { body: 'copy', headers: { 'idempotency-key': 'only-copy' } }))
+            .status < 300,
+      );
+      await until(
+        'and is read everywhere',
+        async () => (await textOf(again, 'only-copy')) === 'copy' && (await textOf(original, 'only-copy')) === 'copy',
+      );
     } finally {
       await Promise.all([...running].map((member) => member.kill()));
       await removeDir(dir);

@@ -35,7 +35,10 @@ const READING = `
 
 /** In a process of its own, without a check. @returns whether reading the rows ended it. */
 function endsAReader(store: string, rows: readonly string[]): boolean {
-  const { signal } = spawnSync(process.execPath, ['--input-type=module', '-e', READING, store, JSON.stringify(rows)], { cwd: import.meta.dirname, timeout: PATIENCE_MS });
+  const { signal } = spawnSync(process.execPath, ['--input-type=module', '-e', READING, store, JSON.stringify(rows)], {
+    cwd: import.meta.dirname,
+    timeout: PATIENCE_MS,
+  });
   return signal === 'SIGABRT';
 }
 
@@ -54,41 +57,58 @@ function spoilUntilItAborts(store: string, rows: readonly string[], data: readon
 }
 
 describe('a damaged table', TIMEOUT, () => {
-  test('ST-12 a member with fatal tables starts and has all records', { skip: process.platform === 'win32' }, async () => {
-    const dir = await temporaryDir();
-    const members = await startTeam(dir, 3);
-    try {
-      const [first, , last] = members;
-      assert.ok(first !== undefined && last !== undefined);
-      const valueOf = (index: number) => `${index}: `.padEnd(VALUE_BYTES, `${index * 7919}-`);
-      await Promise.all(Array.from({ length: KEYS }, (_, index) => writeToAll(first, pathOf(index), { body: valueOf(index) })));
-      await last.stop();
-      const store = join(last.dataDir, 'store');
-      const rows = await compact(store);
-      const name = tablesOf(store)[0] ?? '';
-      const bytes = readFileSync(join(store, name));
-      const { data } = layoutOf(bytes);
-      const [wrongTwice] = data.slice(Math.floor(data.length / 2));
-      assert.ok(wrongTwice !== undefined);
-      const aborting = spoilUntilItAborts(store, rows, data.filter((handle) => handle !== wrongTwice));
-      writeFileSync(join(store, name), flipped(aborting, [[wrongTwice.offset + 30, 0x35], [wrongTwice.offset + 90, 0x53]]));
+  test(
+    'ST-12 a member with fatal tables starts and has all records',
+    { skip: process.platform === 'win32' },
+    async () => {
+      const dir = await temporaryDir();
+      const members = await startTeam(dir, 3);
+      try {
+        const [first, , last] = members;
+        assert.ok(first !== undefined && last !== undefined);
+        const valueOf = (index: number) => `${index}: `.padEnd(VALUE_BYTES, `${index * 7919}-`);
+        await Promise.all(
+          Array.from({ length: KEYS }, (_, index) => writeToAll(first, pathOf(index), { body: valueOf(index) })),
+        );
+        await last.stop();
+        const store = join(last.dataDir, 'store');
+        const rows = await compact(store);
+        const name = tablesOf(store)[0] ?? '';
+        const bytes = readFileSync(join(store, name));
+        const { data } = layoutOf(bytes);
+        const [wrongTwice] = data.slice(Math.floor(data.length / 2));
+        assert.ok(wrongTwice !== undefined);
+        const aborting = spoilUntilItAborts(
+          store,
+          rows,
+          data.filter((handle) => handle !== wrongTwice),
+        );
+        writeFileSync(
+          join(store, name),
+          flipped(aborting, [
+            [wrongTwice.offset + 30, 0x35],
+            [wrongTwice.offset + 90, 0x53],
+          ]),
+        );
 
-      const again = await startMember(last.dataDir, 'm3', samePlace(last));
-      members[2] = again;
-      const { warnings } = (await again.ask('GET', '/v1/status')).json() as { warnings: string[] };
-      assert.match(warnings.join('\n'), /a part of a file of the store cannot be read/);
-      await allSeeAll(members);
-      for (let index = 0; index < KEYS; index += 1) {
-        const read = await answered(() => again.ask('GET', pathOf(index)));
-        assert.deepEqual([read.status, read.text], [200, valueOf(index)]);
+        const again = await startMember(last.dataDir, 'm3', samePlace(last));
+        members[2] = again;
+        const { warnings } = (await again.ask('GET', '/v1/status')).json() as { warnings: string[] };
+        assert.match(warnings.join('\n'), /a part of a file of the store cannot be read/);
+        await allSeeAll(members);
+        for (let index = 0; index < KEYS; index += 1) {
+          const read = await answered(() => again.ask('GET', pathOf(index)));
+          assert.deepEqual([read.status, read.text], [200, valueOf(index)]);
+        }
+        await until('it has all records again', async () => {
+          for (let index = 0; index < KEYS; index += 1)
+            if ((await copyAt(first, again.memberId, pathOf(index))) !== 1) return false;
+          return true;
+        });
+      } finally {
+        await Promise.all(members.map((member) => member.kill()));
+        await removeDir(dir);
       }
-      await until('it has all records again', async () => {
-        for (let index = 0; index < KEYS; index += 1) if ((await copyAt(first, again.memberId, pathOf(index))) !== 1) return false;
-        return true;
-      });
-    } finally {
-      await Promise.all(members.map((member) => member.kill()));
-      await removeDir(dir);
-    }
-  });
+    },
+  );
 });

@@ -23,9 +23,13 @@ test('the demo shows three members and two conflicts, and stops', TIMEOUT, async
     }
     assert.equal(members.length, 3, trouble);
     for (const { url, token } of members) {
-      const ask = async (path: string) => (await fetch(url + path, { headers: { authorization: `Bearer ${token}` } })).json();
+      const ask = async (path: string) =>
+        (await fetch(url + path, { headers: { authorization: `Bearer ${token}` } })).json();
       const { conflicts } = (await ask('/v1/conflicts')) as { conflicts: { bucket: string; key: string }[] };
-      assert.deepEqual(conflicts.map(({ bucket, key }) => `${bucket}/${key}`), ['inventory/desk-lamp', 'notes/shopping.md']);
+      assert.deepEqual(
+        conflicts.map(({ bucket, key }) => `${bucket}/${key}`),
+        ['inventory/desk-lamp', 'notes/shopping.md'],
+      );
       const { keys } = (await ask('/v1/buckets/countries/keys?limit=1000')) as { keys: unknown[] };
       assert.equal(keys.length, 250);
       const { 'Area in km²': area } = (await ask('/v1/buckets/countries/keys/Austria')) as Record<string, unknown>;

@@ -7,7 +7,15 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { describe, test } from 'node:test';
 import { TIMEOUT } from '../patience.ts';
-import { LAUNCHER, removeDir, startMember, startTeam, temporaryDir, until, type RunningMember } from './member-harness.ts';
+import {
+  LAUNCHER,
+  removeDir,
+  startMember,
+  startTeam,
+  temporaryDir,
+  until,
+  type RunningMember,
+} from './member-harness.ts';
 import { copyAt, writeToAll } from './team-steps.ts';
 
 const KEYS = '/v1/buckets/b/keys';
@@ -33,15 +41,23 @@ async function withTeam(count: number, run: (members: RunningMember[], dir: stri
   }
 }
 
-async function cli(member: RunningMember, ...args: string[]): Promise<{ readonly code: number; readonly out: string; readonly err: string }> {
-  const child = spawn(process.execPath, [LAUNCHER, ...args], { env: { ...process.env, RINGLEAF_DATA_DIR: member.dataDir }, stdio: ['ignore', 'pipe', 'pipe'] });
+async function cli(
+  member: RunningMember,
+  ...args: string[]
+): Promise<{ readonly code: number; readonly out: string; readonly err: string }> {
+  const child = spawn(process.execPath, [LAUNCHER, ...args], {
+    env: { ...process.env, RINGLEAF_DATA_DIR: member.dataDir },
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
   const code = new Promise<number>((resolve) => child.once('close', (ended) => resolve(ended ?? -1)));
   const [out, err] = await Promise.all([text(child.stdout), text(child.stderr)]);
   return { code: await code, out, err };
 }
 
 async function fill(member: RunningMember): Promise<void> {
-  await Promise.all(Array.from({ length: COUNT }, (_, number) => writeToAll(member, `${KEYS}/k${number}`, { body: `${number}` })));
+  await Promise.all(
+    Array.from({ length: COUNT }, (_, number) => writeToAll(member, `${KEYS}/k${number}`, { body: `${number}` })),
+  );
 }
 
 async function listedAt(member: RunningMember, memberId: string): Promise<Listed | undefined> {
@@ -60,8 +76,14 @@ describe('leaving', TIMEOUT, () => {
       await fill(first);
       const left = await cli(fourth, 'leave');
       // On a busy machine the others need longer than the command waits, and the leaving goes on without it.
-      assert.match(`${left.code} ${left.out}${left.err}`, /^0 left; .*store\.left-1\n$|^4 leaving: .* goes on by itself\n$/);
-      await until('it has left', async () => existsSync(join(dir, 'm4', 'store.left-1')) && !existsSync(join(dir, 'm4', 'team.charter')));
+      assert.match(
+        `${left.code} ${left.out}${left.err}`,
+        /^0 left; .*store\.left-1\n$|^4 leaving: .* goes on by itself\n$/,
+      );
+      await until(
+        'it has left',
+        async () => existsSync(join(dir, 'm4', 'store.left-1')) && !existsSync(join(dir, 'm4', 'team.charter')),
+      );
       for (const member of [first, second, third]) {
         await isListed(member, fourth.memberId, 'left');
         for (let number = 0; number < COUNT; number += 1) {
@@ -121,7 +143,12 @@ describe('leaving', TIMEOUT, () => {
       const [first] = members as [RunningMember];
       assert.equal((await first.ask('PUT', `${KEYS}/k`, { body: 'v' })).status, 200);
       assert.equal((await cli(first, 'leave', '--force')).code, 0);
-      assert.deepEqual((await first.ask('GET', '/v1/status')).json().setAside?.map(({ folder }: { readonly folder: string }) => folder), ['store.left-1']);
+      assert.deepEqual(
+        (await first.ask('GET', '/v1/status'))
+          .json()
+          .setAside?.map(({ folder }: { readonly folder: string }) => folder),
+        ['store.left-1'],
+      );
     });
   });
 
@@ -132,13 +159,19 @@ describe('leaving', TIMEOUT, () => {
       // It closes no door, and the leaver waits for that.
       second.child.kill('SIGSTOP');
       const leave = first.ask('POST', '/v1/leave', { body: '{"force":true}' }).catch(() => undefined);
-      await until('it has left', async () => (await first.ask('GET', '/v1/status')).json().membership?.status === 'left');
+      await until(
+        'it has left',
+        async () => (await first.ask('GET', '/v1/status')).json().membership?.status === 'left',
+      );
       await first.kill();
       await leave;
       assert.equal(existsSync(join(dir, 'm1', 'store.left-1')), false, 'it was still in its store');
       const again = await startMember(join(dir, 'm1'), 'm1');
       members[0] = again;
-      await until('they are offered', async () => (await again.ask('GET', '/v1/status')).json().setAside?.[0]?.folder === 'store.left-1');
+      await until(
+        'they are offered',
+        async () => (await again.ask('GET', '/v1/status')).json().setAside?.[0]?.folder === 'store.left-1',
+      );
     });
   });
 });
@@ -152,19 +185,27 @@ describe('removal', TIMEOUT, () => {
       assert.deepEqual([(await cli(first, 'remove', 'nobody')).code, (await cli(first, 'remove')).code], [2, 1]);
       const { invite: pending } = (await third.ask('POST', '/v1/invites')).json();
       assert.equal((await cli(first, 'remove', 'm3')).code, 0);
-      assert.equal((await first.ask('POST', `/v1/members/${third.memberId}/remove`)).status, 200, 'again changes nothing');
+      assert.equal(
+        (await first.ask('POST', `/v1/members/${third.memberId}/remove`)).status,
+        200,
+        'again changes nothing',
+      );
       for (const member of [first, second, third]) await isListed(member, third.memberId, 'removed');
       assert.equal((await listedAt(second, third.memberId))?.removed?.byName, 'm1');
 
       const status = (await third.ask('GET', '/v1/status')).json();
-      assert.deepEqual([status.membership.status, status.membership.removed.byName, status.team.name], ['removed', 'm1', 'Test']);
+      assert.deepEqual(
+        [status.membership.status, status.membership.removed.byName, status.team.name],
+        ['removed', 'm1', 'Test'],
+      );
       assert.match(status.warnings.join(), /removed from the team by m1/);
       const health = await third.ask('GET', '/healthz');
       assert.deepEqual([health.status, health.json().message], [503, 'removed from the team by m1']);
       const refused = await third.ask('PUT', `${KEYS}/k1`, { body: 'x' });
       assert.deepEqual([refused.status, refused.json().code], [503, 'NO_TEAM'], refused.text);
       assert.equal((await third.ask('POST', '/v1/invites')).json().code, 'NO_TEAM');
-      for (let number = 0; number < COUNT; number += 1) assert.equal((await third.ask('GET', `${KEYS}/k${number}`)).text, `${number}`);
+      for (let number = 0; number < COUNT; number += 1)
+        assert.equal((await third.ask('GET', `${KEYS}/k${number}`)).text, `${number}`);
       assert.equal((await third.ask('GET', '/v1/export')).text.trim().split('\n').length >= COUNT, true);
       assert.equal((await writeToAll(first, `${KEYS}/after`, { body: 'v' })).json().acks, 2);
       await assert.rejects(startMember(join(dir, 'm9'), 'm9', ['--join', pending]), /ended with [15] /);
@@ -176,7 +217,11 @@ describe('removal', TIMEOUT, () => {
       const missing = await again.ask('GET', `${KEYS}/after`);
       assert.deepEqual([missing.status, missing.json().maybeStale], [404, true], 'others have it');
       const { invite } = (await second.ask('POST', '/v1/invites')).json();
-      assert.equal((await again.ask('POST', '/v1/join', { body: '{"invite":"ringleaf://join/AAAA"}' })).status, 400, 'a bad invite costs nothing');
+      assert.equal(
+        (await again.ask('POST', '/v1/join', { body: '{"invite":"ringleaf://join/AAAA"}' })).status,
+        400,
+        'a bad invite costs nothing',
+      );
       assert.equal((await again.ask('GET', `${KEYS}/k1`)).text, '1');
       assert.equal((await again.ask('POST', '/v1/join', { body: JSON.stringify({ invite }) })).status, 200);
       const now = (await again.ask('GET', '/v1/status')).json();
@@ -227,7 +272,11 @@ test('a device without its store returns by its charter file', TIMEOUT, async ()
     assert.ok(own?.status === 'joining' || (await copyAt(second, founder.memberId, `${KEYS}/k${COUNT - 1}`)) === 1);
     await isListed(again, founder.memberId, 'up');
     await isListed(second, founder.memberId, 'up');
-    for (let number = 0; number < COUNT; number += 1) await until(`k${number} is back`, async () => (await copyAt(second, founder.memberId, `${KEYS}/k${number}`)) === 1);
+    for (let number = 0; number < COUNT; number += 1)
+      await until(
+        `k${number} is back`,
+        async () => (await copyAt(second, founder.memberId, `${KEYS}/k${number}`)) === 1,
+      );
     const { invite } = (await again.ask('POST', '/v1/invites')).json();
     members.push(await startMember(join(dir, 'm3'), 'm3', ['--join', invite]));
     await isListed(second, members[2]?.memberId ?? '', 'up');

@@ -6,7 +6,18 @@ import { text } from 'node:stream/consumers';
 import { after, before, test } from 'node:test';
 import type { DialResult, DoctorFacts, DoctorReport, MemberInfo } from '../../main/api/contract.ts';
 import { TIMEOUT } from '../patience.ts';
-import { freePort, LAUNCHER, otherPlace, removeDir, soon, startMember, startTeam, temporaryDir, until, type RunningMember } from './member-harness.ts';
+import {
+  freePort,
+  LAUNCHER,
+  otherPlace,
+  removeDir,
+  soon,
+  startMember,
+  startTeam,
+  temporaryDir,
+  until,
+  type RunningMember,
+} from './member-harness.ts';
 
 let dir: string;
 let members: RunningMember[] = [];
@@ -33,7 +44,10 @@ async function doctor(of: RunningMember): Promise<DoctorReport> {
 const idsOf = ({ findings }: DoctorReport): readonly string[] => findings.map(({ id }) => id);
 
 async function dial(of: RunningMember, address: string): Promise<DialResult> {
-  const answer = await of.ask('POST', '/v1/dial', { headers: { 'content-type': 'application/json' }, body: JSON.stringify({ address }) });
+  const answer = await of.ask('POST', '/v1/dial', {
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ address }),
+  });
   assert.equal(answer.status, 200, answer.text);
   return answer.json() as DialResult;
 }
@@ -46,7 +60,8 @@ async function run(...args: string[]): Promise<{ code: number; out: string }> {
 }
 
 test('DR-4 DR-7 a healthy team shows round trips, clocks and releases', TIMEOUT, async () => {
-  const known = async (): Promise<MemberInfo> => ((await member(0).ask('GET', '/v1/members')).json() as MemberInfo[]).find(({ self }) => !self) ?? assert.fail();
+  const known = async (): Promise<MemberInfo> =>
+    ((await member(0).ask('GET', '/v1/members')).json() as MemberInfo[]).find(({ self }) => !self) ?? assert.fail();
   // An answer that takes long says little of the other clock, and the next one more.
   await soon(async () => {
     const { roundTripMs, clockOffsetMs, release } = await known();
@@ -54,7 +69,11 @@ test('DR-4 DR-7 a healthy team shows round trips, clocks and releases', TIMEOUT,
     assert.ok(Math.abs(clockOffsetMs ?? Number.NaN) < 1_000, String(clockOffsetMs));
     assert.match(release ?? '', /^\d+\.\d+\.\d+/);
     const report = await doctor(member(0));
-    assert.deepEqual([report.verdict, idsOf(report).includes('all-well')], ['ok', true], JSON.stringify(report.findings));
+    assert.deepEqual(
+      [report.verdict, idsOf(report).includes('all-well')],
+      ['ok', true],
+      JSON.stringify(report.findings),
+    );
     const cli = await run('doctor', '--data-dir', member(0).dataDir);
     assert.equal(cli.code, 0);
     assert.match(cli.out, /^ok +Nothing is wrong[^]*m2 +alive +\d+\.\d ms +same +\d+\.\d+\.\d+/m);
@@ -76,7 +95,12 @@ test('DR-6 DR-7 only the right address by hand reaches a member', TIMEOUT, async
   const nowhere = `127.0.0.1:${await freePort()}`;
   const refused = await dial(member(0), nowhere);
   assert.deepEqual([refused.outcome, refused.kept, refused.member], ['refused', true, null]);
-  const stranger = await startMember(join(dir, 'stranger'), 'stranger', ['--create-team', 'Other', '--partitions', '8']);
+  const stranger = await startMember(join(dir, 'stranger'), 'stranger', [
+    '--create-team',
+    'Other',
+    '--partitions',
+    '8',
+  ]);
   others.push(stranger);
   const turned = await dial(member(0), `127.0.0.1:${portOf(stranger)}`);
   assert.deepEqual([turned.outcome, turned.kept], ['turned-away', false]);
@@ -101,7 +125,11 @@ test('DR-6 DR-7 only the right address by hand reaches a member', TIMEOUT, async
   const dataDir = member(0).dataDir;
   await member(0).stop();
   members[0] = await startMember(dataDir, 'm1');
-  assert.deepEqual(((await doctor(member(0))).facts as DoctorFacts).keptAddresses, [plain(back.listen[0])], 'also after a start');
+  assert.deepEqual(
+    ((await doctor(member(0))).facts as DoctorFacts).keptAddresses,
+    [plain(back.listen[0])],
+    'also after a start',
+  );
   const cli = await run('dial', plain(back.listen[0]), '--data-dir', dataDir);
   assert.equal(cli.code, 0, cli.out);
   for (const address of ['', 'desk', '0.0.0.0:1', '/ip4/127.0.0.1/udp/1']) {
@@ -126,5 +154,8 @@ test('DR-8 without a member it describes the folder and exits 5', TIMEOUT, async
   others.push(without);
   const report = await doctor(without);
   assert.deepEqual([report.verdict, idsOf(report)], ['ok', ['all-well', 'no-team']]);
-  assert.equal((await without.ask('POST', '/v1/dial', { body: JSON.stringify({ address: '127.0.0.1:1' }) })).json().code, 'NO_TEAM');
+  assert.equal(
+    (await without.ask('POST', '/v1/dial', { body: JSON.stringify({ address: '127.0.0.1:1' }) })).json().code,
+    'NO_TEAM',
+  );
 });

@@ -29,13 +29,18 @@ const NOT_HERE: Readonly<Record<string, string>> = {
 
 const blocks = pages.flatMap(blocksOf).filter(({ language }) => language === 'sh');
 
-const reasonOf = (line: string): string | undefined => Object.keys(NOT_HERE).find((start) => line === start || line.startsWith(`${start} `));
+const reasonOf = (line: string): string | undefined =>
+  Object.keys(NOT_HERE).find((start) => line === start || line.startsWith(`${start} `));
 
 function scriptOf({ text: script }: Block): string {
-  return script.split('\n').filter((line) => reasonOf(line) === undefined).join('\n');
+  return script
+    .split('\n')
+    .filter((line) => reasonOf(line) === undefined)
+    .join('\n');
 }
 
-const hasCommands = (script: string): boolean => script.split('\n').some((line) => line.trim() !== '' && !line.startsWith('#'));
+const hasCommands = (script: string): boolean =>
+  script.split('\n').some((line) => line.trim() !== '' && !line.startsWith('#'));
 
 describe('commands in the documentation', () => {
   let dir: string;
@@ -57,19 +62,30 @@ describe('commands in the documentation', () => {
   for (const block of blocks) {
     const script = scriptOf(block);
     const [first = ''] = script.split('\n').filter((line) => line !== '' && !line.startsWith('#'));
-    if (hasCommands(script)) it(`${block.page}: ${first}`, { timeout: BLOCK_MAX_MS }, () => run(block.page === 'README.md' ? script : QUICK_NPX + script));
+    if (hasCommands(script))
+      it(`${block.page}: ${first}`, { timeout: BLOCK_MAX_MS }, () =>
+        run(block.page === 'README.md' ? script : QUICK_NPX + script),
+      );
   }
 
   it('leaves out no command without need', () => {
     const left = new Set(blocks.flatMap(({ text: script }) => script.split('\n').map(reasonOf)));
-    assert.deepEqual(Object.keys(NOT_HERE).filter((start) => !left.has(start)), []);
+    assert.deepEqual(
+      Object.keys(NOT_HERE).filter((start) => !left.has(start)),
+      [],
+    );
   });
 
   async function run(script: string): Promise<void> {
     const cwd = join(dir, 'project');
     const path = [dirname(process.execPath), join(cwd, 'node_modules/.bin'), process.env['PATH']].join(delimiter);
     const env = { ...process.env, PATH: path, RINGLEAF_DATA_DIR: member.dataDir, npm_config_update_notifier: 'false' };
-    const child = spawn('bash', ['-euo', 'pipefail', '-c', script], { cwd, env, stdio: ['ignore', 'pipe', 'pipe'], timeout: BLOCK_MAX_MS });
+    const child = spawn('bash', ['-euo', 'pipefail', '-c', script], {
+      cwd,
+      env,
+      stdio: ['ignore', 'pipe', 'pipe'],
+      timeout: BLOCK_MAX_MS,
+    });
     const code = new Promise<number | null>((resolve) => child.once('close', resolve));
     const [out, err] = await Promise.all([text(child.stdout), text(child.stderr)]);
     assert.equal(await code, 0, `${script}\n${out}\n${err}`);

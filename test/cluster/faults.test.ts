@@ -37,7 +37,9 @@ describe('faults of a process', TIMEOUT, () => {
     try {
       for (let round = 0; round < KILL_ROUNDS; round += 1) {
         const before = acknowledged.size;
-        const writing = Array.from({ length: WRITERS }, (_, writer) => writeUntilDead(member, `${KEYS}/${round}-${writer}`, acknowledged));
+        const writing = Array.from({ length: WRITERS }, (_, writer) =>
+          writeUntilDead(member, `${KEYS}/${round}-${writer}`, acknowledged),
+        );
         await until('enough writes', () => Promise.resolve(acknowledged.size >= before + WRITES_BEFORE_KILL));
         await member.kill();
         await Promise.all(writing);
@@ -63,7 +65,10 @@ describe('faults of a process', TIMEOUT, () => {
       }
       third.child.kill('SIGCONT');
       for (let round = 0; round < 4; round += 1) {
-        await until(`hung-${round} is there`, async () => (await copyAt(first, third.memberId, `${KEYS}/hung-${round}`)) === 1);
+        await until(
+          `hung-${round} is there`,
+          async () => (await copyAt(first, third.memberId, `${KEYS}/hung-${round}`)) === 1,
+        );
       }
       await allSeeAll(members);
     });
@@ -84,7 +89,10 @@ describe('faults of a process', TIMEOUT, () => {
       const kept = await copyAt(second, again.memberId, `${KEYS}/kept-11`);
       assert.ok(own.status === 'joining' || kept === 1, 'up only once it has what it is to answer for');
       for (let number = 0; number < 12; number += 1) {
-        await until(`kept-${number} is back`, async () => (await copyAt(second, again.memberId, `${KEYS}/kept-${number}`)) === 1);
+        await until(
+          `kept-${number} is back`,
+          async () => (await copyAt(second, again.memberId, `${KEYS}/kept-${number}`)) === 1,
+        );
       }
       await allSeeAll(members);
       // A dot used twice would make one of these two writes vanish in the merge.
@@ -92,7 +100,13 @@ describe('faults of a process', TIMEOUT, () => {
         await writeToAll(again, `${KEYS}/kept-${number}`, { body: `new ${number}` });
         const shown = await answered(() => second.ask('GET', `${KEYS}/kept-${number}`));
         assert.equal(shown.status, 300, shown.text);
-        assert.deepEqual(shown.json().siblings.map((one: { value: string }) => one.value).sort(), [`${number}`, `new ${number}`]);
+        assert.deepEqual(
+          shown
+            .json()
+            .siblings.map((one: { value: string }) => one.value)
+            .sort(),
+          [`${number}`, `new ${number}`],
+        );
       }
     });
   });

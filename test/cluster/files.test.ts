@@ -22,11 +22,21 @@ after(async () => {
 
 test('FI-3 an upload continues at another member', async () => {
   const [one, two] = members as [RunningMember, RunningMember];
-  const broken = await one.ask('PUT', FILE, { body: BYTES.subarray(0, 3 * PART_BYTES), headers: { ...UPLOAD, 'content-range': `bytes 0-${BYTES.length - 1}/${BYTES.length}`, 'transfer-encoding': 'chunked' } });
+  const broken = await one.ask('PUT', FILE, {
+    body: BYTES.subarray(0, 3 * PART_BYTES),
+    headers: {
+      ...UPLOAD,
+      'content-range': `bytes 0-${BYTES.length - 1}/${BYTES.length}`,
+      'transfer-encoding': 'chunked',
+    },
+  });
   assert.equal(broken.status, 400, broken.text);
   const { received } = (await two.ask('GET', `${FILE}/upload`, { headers: UPLOAD })).json();
   assert.equal(received, 3 * PART_BYTES);
-  const written = await two.ask('PUT', FILE, { body: BYTES.subarray(received), headers: { ...UPLOAD, 'content-range': `bytes ${received}-${BYTES.length - 1}/${BYTES.length}` } });
+  const written = await two.ask('PUT', FILE, {
+    body: BYTES.subarray(received),
+    headers: { ...UPLOAD, 'content-range': `bytes ${received}-${BYTES.length - 1}/${BYTES.length}` },
+  });
   assert.equal(written.status, 200, written.text);
   for (const member of members) {
     const read = await member.ask('GET', FILE);

@@ -56,6 +56,9 @@ describe('behind a firewall', { concurrency: true }, () => {
       causes = findings.filter(({ id }) => id.startsWith('dial-'));
       assert.notEqual(causes.length, 0);
     });
-    assert.deepEqual(causes.map(({ id, layer }) => [id, layer]), [['dial-timed-out', 'firewall']]);
+    assert.deepEqual(
+      causes.map(({ id, layer }) => [id, layer]),
+      [['dial-timed-out', 'firewall']],
+    );
   });
 });

@@ -48,7 +48,11 @@ class Hostile {
   readonly #connection: Connection;
   readonly #lanes: Readonly<Record<Lane, Stream>>;
 
-  private constructor(node: Awaited<ReturnType<typeof createLibp2p>>, connection: Connection, lanes: Record<Lane, Stream>) {
+  private constructor(
+    node: Awaited<ReturnType<typeof createLibp2p>>,
+    connection: Connection,
+    lanes: Record<Lane, Stream>,
+  ) {
     this.#node = node;
     this.#connection = connection;
     this.#lanes = lanes;
@@ -59,12 +63,18 @@ class Hostile {
     const { identity } = await DeviceKey.open(dataDir, answering());
     const { team, introduced } = decodeCharter(await readFile(join(dataDir, 'team.charter')));
     const node = await createLibp2p({
-      privateKey: identity.privateKey, addresses: { listen: [] }, transports: [tcp()], connectionEncrypters: [noise()],
-      streamMuxers: [yamux({ maxOutboundStreams: 10 * STREAMS })], connectionMonitor: { enabled: false }, logger: silentLogger(),
+      privateKey: identity.privateKey,
+      addresses: { listen: [] },
+      transports: [tcp()],
+      connectionEncrypters: [noise()],
+      streamMuxers: [yamux({ maxOutboundStreams: 10 * STREAMS })],
+      connectionMonitor: { enabled: false },
+      logger: silentLogger(),
     });
     const connection = await node.dial(multiaddr(address));
     const hello = encodeHello({ version: HELLO_VERSION, bootNonce: 'hostile', credentials: encodeRecords(introduced) });
-    const open = async (lane: Lane): Promise<Stream> => openLane(await openRawLane(connection, lane, identity.peerId, teamSecret(team)), hello);
+    const open = async (lane: Lane): Promise<Stream> =>
+      openLane(await openRawLane(connection, lane, identity.peerId, teamSecret(team)), hello);
     return new Hostile(node, connection, { quorum: await open('quorum'), bulk: await open('bulk') });
   }
 
@@ -74,7 +84,9 @@ class Hostile {
     let sent = 0;
     for (; sent < requests && stream.status === 'open'; sent += REQUESTS_A_SEND) {
       const from = sent;
-      const frames = Array.from({ length: REQUESTS_A_SEND }, (_, index) => framed(encodeMessage(requestOf(from + index + 1))));
+      const frames = Array.from({ length: REQUESTS_A_SEND }, (_, index) =>
+        framed(encodeMessage(requestOf(from + index + 1))),
+      );
       if (!stream.send(Buffer.concat(frames))) await drainedOrOver(stream);
     }
     return sent;
@@ -82,10 +94,12 @@ class Hostile {
 
   async openStreams(count: number): Promise<void> {
     const open = async (index: number): Promise<void> => {
-      const protocol = [LANE_PROTOCOLS.quorum, LANE_PROTOCOLS.bulk, '/ipfs/ping/1.0.0', '/nobody/speaks/this'][index % 4] ?? '';
+      const protocol =
+        [LANE_PROTOCOLS.quorum, LANE_PROTOCOLS.bulk, '/ipfs/ping/1.0.0', '/nobody/speaks/this'][index % 4] ?? '';
       await this.#connection.newStream(protocol, { signal: AbortSignal.timeout(5_000) }).catch(() => undefined);
     };
-    for (let from = 0; from < count; from += 50) await Promise.all(Array.from({ length: 50 }, (_, index) => open(from + index)));
+    for (let from = 0; from < count; from += 50)
+      await Promise.all(Array.from({ length: 50 }, (_, index) => open(from + index)));
   }
 
   /** Sends the first bytes of the largest frame that is allowed, one by one. */
@@ -122,14 +136,32 @@ function framed(payload: Uint8Array): Uint8Array {
 
 /** Reads of what is there, writes, and the longest lists. */
 function requestOf(id: number): Message {
-  if (id % 4 === 0) return { kind: 'list', id, bucket: 'b', prefix: '', after: undefined, limit: 10_000, view: new Uint8Array(8) };
-  if (id % 4 === 1) return { kind: 'replicate', id, bucket: 'flood', key: `k${id % 1_000}`, object: objectOf(id), standsFor: undefined, asPrimary: true, readEpoch: 0 };
+  if (id % 4 === 0)
+    return { kind: 'list', id, bucket: 'b', prefix: '', after: undefined, limit: 10_000, view: new Uint8Array(8) };
+  if (id % 4 === 1)
+    return {
+      kind: 'replicate',
+      id,
+      bucket: 'flood',
+      key: `k${id % 1_000}`,
+      object: objectOf(id),
+      standsFor: undefined,
+      asPrimary: true,
+      readEpoch: 0,
+    };
   return { kind: 'read', id, bucket: 'b', key: `k${id % 24}`, digest: false, asPrimary: true };
 }
 
 function objectOf(id: number): Uint8Array {
   const value = new Uint8Array(256).fill(id % 251);
-  const sibling = { dot: { actor: 'hostile', counter: id }, value, contentType: 'text/plain', writtenBy: 'hostile', writtenAt: id, writeId: `w${id}` };
+  const sibling = {
+    dot: { actor: 'hostile', counter: id },
+    value,
+    contentType: 'text/plain',
+    writtenBy: 'hostile',
+    writtenAt: id,
+    writeId: `w${id}`,
+  };
   return encodeObject(write(EMPTY_OBJECT, EMPTY_CONTEXT, sibling).object);
 }
 
@@ -162,7 +194,8 @@ test('SC-10 a flooding member takes only its own room', TIMEOUT, async () => {
   try {
     members.push(...(await startTeam(dir, 3)));
     const [victim, other, third] = members as [RunningMember, RunningMember, RunningMember];
-    for (let number = 0; number < 24; number += 1) assert.equal((await victim.ask('PUT', `${KEYS}/k${number}`, { body: `${number}` })).status, 200);
+    for (let number = 0; number < 24; number += 1)
+      assert.equal((await victim.ask('PUT', `${KEYS}/k${number}`, { body: `${number}` })).status, 200);
     await third.stop();
     const memory = (): Promise<number> => metric(victim, 'process_resident_memory_bytes');
     const before = await memory();

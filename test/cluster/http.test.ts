@@ -20,7 +20,8 @@ after(async () => {
 
 const K = '/v1/buckets/b/keys';
 const JSON_ACCEPT = { accept: 'application/json' };
-const put = (path: string, body: string | Uint8Array, headers: Record<string, string> = {}) => member.ask('PUT', path, { body, headers });
+const put = (path: string, body: string | Uint8Array, headers: Record<string, string> = {}) =>
+  member.ask('PUT', path, { body, headers });
 
 describe('values', () => {
   test('CL-194 a compressed body is stored as it was sent', async () => {
@@ -28,7 +29,10 @@ describe('values', () => {
     const path = '/v1/buckets/compressed/keys/k';
     assert.equal((await put(path, body, headers)).status, 200);
     const read = await member.ask('GET', path, { headers });
-    assert.deepEqual([read.status, read.bytes, read.headers['content-type'], read.headers['content-encoding']], [200, body, 'text/plain', undefined]);
+    assert.deepEqual(
+      [read.status, read.bytes, read.headers['content-type'], read.headers['content-encoding']],
+      [200, body, 'text/plain', undefined],
+    );
   });
 
   test('bytes come back with type, context, ETag and author', async () => {
@@ -108,9 +112,16 @@ describe('values', () => {
 
   test('FI-1 a value over 1 MiB becomes a file', async () => {
     assert.equal((await put(`${K}/large`, Buffer.alloc(1024 * 1024, 1))).status, 200);
-    for (const headers of [{}, { 'transfer-encoding': 'chunked' }]) assert.equal((await put(`${K}/larger`, Buffer.alloc(1024 * 1024 + 1, 1), headers)).status, 200);
+    for (const headers of [{}, { 'transfer-encoding': 'chunked' }])
+      assert.equal((await put(`${K}/larger`, Buffer.alloc(1024 * 1024 + 1, 1), headers)).status, 200);
     const { keys } = (await member.ask('GET', `${K}?prefix=large`)).json();
-    assert.deepEqual(keys.map(({ key, isFile = false }: { key: string; isFile?: boolean }) => [key, isFile]), [['large', false], ['larger', true]]);
+    assert.deepEqual(
+      keys.map(({ key, isFile = false }: { key: string; isFile?: boolean }) => [key, isFile]),
+      [
+        ['large', false],
+        ['larger', true],
+      ],
+    );
   });
 });
 
@@ -143,7 +154,14 @@ describe('bad input', () => {
     ['unknown field', 'POST', '/v1/invites', 400, 'BAD_REQUEST', { 'x-body': '{"__proto__x":1}' }],
     ['partitions=3', 'POST', '/v1/team', 400, 'BAD_REQUEST', { 'x-body': '{"name":"T","partitions":3}' }],
     ['a second team', 'POST', '/v1/team', 409, 'ALREADY_IN_TEAM', { 'x-body': '{"name":"T"}' }],
-    ...['{"n":0}', '{"historyVersions":101}', '{"historyDays":0}'].map((body): (typeof bad)[number] => [body, 'PUT', '/v1/buckets/b', 400, 'BAD_REQUEST', { 'x-body': body }]),
+    ...['{"n":0}', '{"historyVersions":101}', '{"historyDays":0}'].map((body): (typeof bad)[number] => [
+      body,
+      'PUT',
+      '/v1/buckets/b',
+      400,
+      'BAD_REQUEST',
+      { 'x-body': body },
+    ]),
     ['the last member leaving without force', 'POST', '/v1/leave', 400, 'BAD_REQUEST'],
     ['removing whom nobody knows', 'POST', '/v1/members/x/remove', 404, 'NOT_FOUND'],
     ['history of what was never written', 'GET', `${K}/never-there/history`, 404, 'NOT_FOUND'],
@@ -168,7 +186,10 @@ describe('bad input', () => {
   test('what is no HTTP gets a 400 and the end', async () => {
     const answer = await raw(member.port, 'GET nonsense\r\n\r\n');
     assert.match(answer, /^HTTP\/1\.1 400 /);
-    assert.match(await raw(member.port, `GET / HTTP/1.1\r\nHost: x\r\nA: ${'a'.repeat(90_000)}\r\n\r\n`), /^HTTP\/1\.1 431 /);
+    assert.match(
+      await raw(member.port, `GET / HTTP/1.1\r\nHost: x\r\nA: ${'a'.repeat(90_000)}\r\n\r\n`),
+      /^HTTP\/1\.1 431 /,
+    );
   });
 });
 
@@ -190,7 +211,14 @@ describe('metrics', () => {
     const { status, headers, text } = await member.ask('GET', '/metrics');
     assert.equal(status, 200);
     assert.match(String(headers['content-type']), /^text\/plain; version=0\.0\.4/);
-    const value = (name: string): number => Number(text.split('\n').find((line) => line.startsWith(`${name} `))?.split(' ').at(-1));
+    const value = (name: string): number =>
+      Number(
+        text
+          .split('\n')
+          .find((line) => line.startsWith(`${name} `))
+          ?.split(' ')
+          .at(-1),
+      );
     assert.ok(value('ringleaf_call_seconds_count{call="put",code="OK"}') >= 1);
     assert.ok(value('ringleaf_keys') >= 1);
     assert.equal(value('ringleaf_members{liveness="alive"}'), 1);
@@ -212,7 +240,12 @@ describe('guard', () => {
     for (const host of ['evil.example', `evil.example:${member.port}`, '127.0.0.1', `127.0.0.1:${member.port + 1}`]) {
       assert.equal((await ask(member.port, 'GET', status, { headers: { ...good(), host } })).status, 403, host);
     }
-    for (const origin of ['null', 'http://evil.example', `https://127.0.0.1:${member.port}`, `http://127.0.0.1:${member.port}.evil.example`]) {
+    for (const origin of [
+      'null',
+      'http://evil.example',
+      `https://127.0.0.1:${member.port}`,
+      `http://127.0.0.1:${member.port}.evil.example`,
+    ]) {
       assert.equal((await ask(member.port, 'GET', status, { headers: { ...good(), origin } })).status, 403, origin);
     }
     for (const origin of [`http://127.0.0.1:${member.port}`, `http://localhost:${member.port}`]) {
@@ -223,7 +256,12 @@ describe('guard', () => {
     assert.equal((await ask(member.port, 'GET', '/healthz')).status, 200);
     const page = await ask(member.port, 'GET', '/');
     assert.ok(page.status === 200 || /npm run build/.test(page.text));
-    for (const path of ['/../package.json', '/%2e%2e/package.json', '/..%2fpackage.json', '/assets/..%2f..%2f..%2fpackage.json']) {
+    for (const path of [
+      '/../package.json',
+      '/%2e%2e/package.json',
+      '/..%2fpackage.json',
+      '/assets/..%2f..%2f..%2fpackage.json',
+    ]) {
       assert.equal((await ask(member.port, 'GET', path)).status, 404, path);
     }
     assert.equal((await ask(member.port, 'POST', '/')).status, 405);
@@ -235,7 +273,10 @@ describe('the rest of the table', () => {
     const status = (await member.ask('GET', '/v1/status')).json();
     assert.deepEqual([status.memberId, status.team.name, status.counts.members], [member.memberId, 'Test', 1]);
     const [self] = (await member.ask('GET', '/v1/members')).json();
-    assert.deepEqual([self.memberId, self.status, self.liveness, self.machine, self.self], [member.memberId, 'up', 'alive', 'm1', true]);
+    assert.deepEqual(
+      [self.memberId, self.status, self.liveness, self.machine, self.self],
+      [member.memberId, 'up', 'alive', 'm1', true],
+    );
     const ring = (await member.ask('GET', '/v1/ring')).json();
     assert.deepEqual([ring.partitions, ring.owners.length, ring.owners[0]], [64, 64, [member.memberId]]);
     await put('/v1/buckets/set/keys/k', 'v');
@@ -263,12 +304,16 @@ describe('the rest of the table', () => {
     for (const value of ['one', 'two', 'three']) {
       context = (await put(path, value, context === undefined ? {} : { 'x-causal-context': context })).json().context;
     }
-    const values = async (): Promise<string[]> => (await member.ask('GET', `${path}/history`)).json().versions.map((version: { value: string }) => version.value);
+    const values = async (): Promise<string[]> =>
+      (await member.ask('GET', `${path}/history`)).json().versions.map((version: { value: string }) => version.value);
     assert.deepEqual(await values(), ['two', 'one']);
     await member.ask('DELETE', path, { headers: { 'x-causal-context': context } });
     const kept = (await member.ask('GET', `${path}/history`)).json();
     const [latest] = kept.versions;
-    assert.deepEqual([latest.value, latest.writtenBy, latest.writtenByName, latest.deleted, 'partial' in kept], ['three', member.memberId, 'm1', false, false]);
+    assert.deepEqual(
+      [latest.value, latest.writtenBy, latest.writtenByName, latest.deleted, 'partial' in kept],
+      ['three', member.memberId, 'm1', false, false],
+    );
     assert.match(latest.dot, /^[\w-]{11}:\d+$/);
     assert.equal((await put(path, latest.value, { 'x-causal-context': kept.context })).json().siblings, 1);
     assert.equal((await member.ask('GET', path)).text, 'three');
@@ -279,12 +324,21 @@ describe('the rest of the table', () => {
     const path = '/v1/buckets/few/keys/k';
     const set = await member.ask('PUT', '/v1/buckets/few', { body: '{"historyVersions":1,"historyDays":7}' });
     assert.deepEqual([set.json().historyVersions, set.json().historyDays], [1, 7]);
-    assert.deepEqual([(await member.ask('GET', '/v1/buckets/b')).json().historyVersions, (await member.ask('GET', '/v1/buckets/b')).json().historyDays], [10, 30]);
+    assert.deepEqual(
+      [
+        (await member.ask('GET', '/v1/buckets/b')).json().historyVersions,
+        (await member.ask('GET', '/v1/buckets/b')).json().historyDays,
+      ],
+      [10, 30],
+    );
     let context: string | undefined;
     for (const value of ['one', 'two', 'three']) {
       context = (await put(path, value, context === undefined ? {} : { 'x-causal-context': context })).json().context;
     }
-    assert.deepEqual((await member.ask('GET', `${path}/history`)).json().versions.map((version: { value: string }) => version.value), ['two']);
+    assert.deepEqual(
+      (await member.ask('GET', `${path}/history`)).json().versions.map((version: { value: string }) => version.value),
+      ['two'],
+    );
   });
 
   test('keys come sorted by bytes, in pages, each once', async () => {
@@ -298,9 +352,15 @@ describe('the rest of the table', () => {
       seen.push(...page.keys.map((row: { key: string }) => row.key));
       after = page.next;
     } while (after !== undefined && seen.length < 50);
-    assert.deepEqual(seen, [...keys].sort((a, b) => Buffer.compare(Buffer.from(a), Buffer.from(b))));
+    assert.deepEqual(
+      seen,
+      [...keys].sort((a, b) => Buffer.compare(Buffer.from(a), Buffer.from(b))),
+    );
     const under = (await member.ask('GET', '/v1/buckets/pages/keys?prefix=b')).json();
-    assert.deepEqual(under.keys.map((row: { key: string }) => row.key), ['b', 'ba']);
+    assert.deepEqual(
+      under.keys.map((row: { key: string }) => row.key),
+      ['b', 'ba'],
+    );
   });
 
   test('BK-1 an export imported again writes nothing', async () => {
@@ -310,12 +370,28 @@ describe('the rest of the table', () => {
     const [line = ''] = exported.split('\n');
     assert.equal(JSON.parse(line).siblings.length, 2);
     const settings = { written: 0, kept: 0 };
-    const nothing = { dryRun: false, lines: 1, written: 0, present: 2, superseded: 0, changed: 0, failures: 0, settings, failed: [] };
+    const nothing = {
+      dryRun: false,
+      lines: 1,
+      written: 0,
+      present: 2,
+      superseded: 0,
+      changed: 0,
+      failures: 0,
+      settings,
+      failed: [],
+    };
     assert.deepEqual((await member.ask('POST', '/v1/import', { body: exported })).json(), nothing);
     const moved = line.replace('"key":"k"', '"key":"k2"');
     const report = (await member.ask('POST', '/v1/import', { body: `${moved}\nnot json\n${line}\n` })).json();
     assert.deepEqual([report.lines, report.failures, report.present], [3, 2, 2]);
-    assert.deepEqual(report.failed.map((one: { line: number; error: { code: string } }) => [one.line, one.error.code]), [[1, 'CONTEXT_MISMATCH'], [2, 'BAD_REQUEST']]);
+    assert.deepEqual(
+      report.failed.map((one: { line: number; error: { code: string } }) => [one.line, one.error.code]),
+      [
+        [1, 'CONTEXT_MISMATCH'],
+        [2, 'BAD_REQUEST'],
+      ],
+    );
     assert.equal((await member.ask('GET', '/v1/buckets/out/keys/k2')).status, 404);
   });
 
@@ -337,9 +413,19 @@ describe('the rest of the table', () => {
     await put(`${folder}/two`, 'two');
     const { context } = (await put(`${folder}/gone`, 'x')).json();
     await member.ask('DELETE', `${folder}/gone`, { headers: { 'x-causal-context': context } });
-    assert.deepEqual((await member.ask('GET', folder)).json().keys.map((row: { key: string }) => row.key), ['bytes', 'two']);
+    assert.deepEqual(
+      (await member.ask('GET', folder)).json().keys.map((row: { key: string }) => row.key),
+      ['bytes', 'two'],
+    );
     const rows = (await member.ask('GET', `${folder}?deleted=true`)).json().keys;
-    assert.deepEqual(rows.map((row: { key: string; deleted?: true }) => [row.key, row.deleted]), [['bytes', undefined], ['gone', true], ['two', undefined]]);
+    assert.deepEqual(
+      rows.map((row: { key: string; deleted?: true }) => [row.key, row.deleted]),
+      [
+        ['bytes', undefined],
+        ['gone', true],
+        ['two', undefined],
+      ],
+    );
     const backup = (await member.ask('GET', '/v1/export?bucket=whole')).text;
 
     const elsewhere = await temporaryDir();
@@ -358,31 +444,48 @@ describe('the rest of the table', () => {
     assert.deepEqual([again.written, again.present, again.settings.kept], [0, 4, 1]);
     assert.deepEqual(valuesOf((await other.ask('GET', '/v1/export')).text), valuesOf(backup));
     const raw = await other.ask('GET', `${folder}/bytes`);
-    assert.deepEqual([[...raw.bytes], raw.headers['content-type'], raw.headers['x-written-by']], [[0, 255, 10, 13], 'image/x-test', member.memberId]);
+    assert.deepEqual(
+      [[...raw.bytes], raw.headers['content-type'], raw.headers['x-written-by']],
+      [[0, 255, 10, 13], 'image/x-test', member.memberId],
+    );
     assert.ok((await other.ask('GET', `${folder}/gone`)).json().context, 'a deletion is known');
   });
 
   test('BK-11 a hostile file harms nothing', async () => {
     const nested = '['.repeat(5 * 1024 * 1024);
-    const report = (await member.ask('POST', '/v1/import', { body: `${nested}\n{"__proto__":{"settings":{}}}\n{"settings":null}\n` })).json();
+    const report = (
+      await member.ask('POST', '/v1/import', { body: `${nested}\n{"__proto__":{"settings":{}}}\n{"settings":null}\n` })
+    ).json();
     assert.deepEqual([report.lines, report.failures, report.written], [3, 3, 0]);
     assert.equal((await member.ask('GET', '/healthz')).status, 200);
   });
 
   test('SC-151 HEAD and HTTP/1.0 end like any request', async () => {
     await put(`${K}/head`, 'x');
-    for (const path of ['/v1/watch', '/v1/export', '/v1/export?reachable=true', '/v1/buckets/b/export', `${K}/head/history`]) {
+    for (const path of [
+      '/v1/watch',
+      '/v1/export',
+      '/v1/export?reachable=true',
+      '/v1/buckets/b/export',
+      `${K}/head/history`,
+    ]) {
       const head = await member.ask('HEAD', path);
       assert.deepEqual([head.status, head.text], [200, ''], path);
     }
-    const old = await raw(member.port, `GET /v1/export?reachable=true HTTP/1.0\r\nHost: 127.0.0.1:${member.port}\r\nAuthorization: Bearer ${member.token}\r\n\r\n`);
+    const old = await raw(
+      member.port,
+      `GET /v1/export?reachable=true HTTP/1.0\r\nHost: 127.0.0.1:${member.port}\r\nAuthorization: Bearer ${member.token}\r\n\r\n`,
+    );
     assert.match(old, /^HTTP\/1\.1 200 [^]*"key":"head"/);
     assert.equal((await member.ask('GET', '/healthz')).status, 200);
   });
 
   test('watch tells of writes under a prefix', async () => {
     const stop = new AbortController();
-    const answer = await fetch(`${member.url}/v1/watch?bucket=w&prefix=in`, { headers: { authorization: `Bearer ${member.token}` }, signal: stop.signal });
+    const answer = await fetch(`${member.url}/v1/watch?bucket=w&prefix=in`, {
+      headers: { authorization: `Bearer ${member.token}` },
+      signal: stop.signal,
+    });
     assert.match(answer.headers.get('content-type') ?? '', /^text\/event-stream/);
     await put('/v1/buckets/w/keys/out', 'x');
     await put('/v1/buckets/w/keys/in', 'x');
@@ -397,9 +500,17 @@ describe('the rest of the table', () => {
   });
 
   test('the socket speaks the calls, and refuses who may not', async () => {
-    const open = (query: string, headers = {}) => new WebSocket(`ws://127.0.0.1:${member.port}/v1/socket${query}`, { headers });
-    for (const [socket, status] of [[open(''), 401], [open('?token=0'), 401], [open(`?token=${member.token}`, { origin: 'null' }), 403]] as const) {
-      assert.equal(await new Promise((resolve) => socket.once('unexpected-response', (_, answer) => resolve(answer.statusCode))), status);
+    const open = (query: string, headers = {}) =>
+      new WebSocket(`ws://127.0.0.1:${member.port}/v1/socket${query}`, { headers });
+    for (const [socket, status] of [
+      [open(''), 401],
+      [open('?token=0'), 401],
+      [open(`?token=${member.token}`, { origin: 'null' }), 403],
+    ] as const) {
+      assert.equal(
+        await new Promise((resolve) => socket.once('unexpected-response', (_, answer) => resolve(answer.statusCode))),
+        status,
+      );
       socket.on('error', () => undefined).terminate();
     }
     const socket = open(`?token=${member.token}`);
@@ -422,9 +533,14 @@ describe('the rest of the table', () => {
 
 /** The lines of an export without what is new at each place: contexts and dots. */
 function valuesOf(text: string): unknown[] {
-  return text.trim().split('\n').map((line) => {
-    const { context: _, siblings, ...rest } = JSON.parse(line);
-    const values = siblings?.map(({ dot: __, seen: ___, ...sibling }: Record<string, string>) => JSON.stringify(sibling)).sort();
-    return { ...rest, ...(values !== undefined && { values }) };
-  });
+  return text
+    .trim()
+    .split('\n')
+    .map((line) => {
+      const { context: _, siblings, ...rest } = JSON.parse(line);
+      const values = siblings
+        ?.map(({ dot: __, seen: ___, ...sibling }: Record<string, string>) => JSON.stringify(sibling))
+        .sort();
+      return { ...rest, ...(values !== undefined && { values }) };
+    });
 }

@@ -19,11 +19,20 @@ const [neighbour] = search.all;
 search.stop();
 if (neighbour === undefined) throw new Error('there was one a moment ago');
 const host = await startHost({
-  identity, log: quiet,
+  identity,
+  log: quiet,
   team: { id: 'another', nonce: randomBytes(16) },
   listen: ['/ip4/0.0.0.0/tcp/0'],
-  peers: [], mdns: true, dht: false,
-  gate: { credentials: () => new Uint8Array(), admit: () => false, isMember: () => false, verdict: () => new Uint8Array(), refused: () => undefined },
+  peers: [],
+  mdns: true,
+  dht: false,
+  gate: {
+    credentials: () => new Uint8Array(),
+    admit: () => false,
+    isMember: () => false,
+    verdict: () => new Uint8Array(),
+    refused: () => undefined,
+  },
   join: { redeem: async () => undefined },
   bootNonce: 'impostor',
 });

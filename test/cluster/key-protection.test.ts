@@ -26,9 +26,17 @@ async function started(dir: string, args: readonly string[] = []): Promise<Runni
 }
 
 /** A start that is to fail. */
-function failing(dir: string, env: Readonly<Record<string, string>> = {}): { readonly code: number | null; readonly said: string } {
+function failing(
+  dir: string,
+  env: Readonly<Record<string, string>> = {},
+): { readonly code: number | null; readonly said: string } {
   const args = [LAUNCHER, 'start', '--data-dir', dir, '--no-mdns', '--no-dht', '--listen', '/ip4/127.0.0.1/tcp/0'];
-  const { status, stderr, stdout } = spawnSync(process.execPath, args, { env: { ...process.env, ...env }, encoding: 'utf8', timeout: START_TIMEOUT_MS, stdio: ['ignore', 'pipe', 'pipe'] });
+  const { status, stderr, stdout } = spawnSync(process.execPath, args, {
+    env: { ...process.env, ...env },
+    encoding: 'utf8',
+    timeout: START_TIMEOUT_MS,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
   assert.equal(stdout, '');
   return { code: status, said: stderr };
 }
@@ -39,13 +47,18 @@ async function intoKeychain(dir: string): Promise<void> {
   await key.protect(protectionOf(KEYCHAIN));
 }
 
-const protect = async (member: RunningMember, passphrase: unknown) => member.ask('PUT', '/v1/key-protection', { body: JSON.stringify({ passphrase }) });
+const protect = async (member: RunningMember, passphrase: unknown) =>
+  member.ask('PUT', '/v1/key-protection', { body: JSON.stringify({ passphrase }) });
 
 test('SC-15 an encrypted key opens with its passphrase only', TIMEOUT, async () => {
   const dir = await temporaryDir();
   const first = await started(dir, ['--create-team', 'Keys', '--partitions', '8']);
   assert.equal((await first.ask('GET', '/v1/status')).json().access.key.isProtected, false);
-  for (const [passphrase, never] of [['seven77', 'seven77'], [12_345_678, '12345678'], [`${'x'.repeat(1_024)}y`, 'xxy']] as const) {
+  for (const [passphrase, never] of [
+    ['seven77', 'seven77'],
+    [12_345_678, '12345678'],
+    [`${'x'.repeat(1_024)}y`, 'xxy'],
+  ] as const) {
     const refused = await protect(first, passphrase);
     assert.equal(refused.status, 400);
     assert.equal(refused.text.includes(never), false, 'what was given is not said again');
@@ -58,9 +71,15 @@ test('SC-15 an encrypted key opens with its passphrase only', TIMEOUT, async () 
   const file = await readFile(join(dir, 'identity.key'));
   const without = failing(dir);
   assert.deepEqual([without.code, without.said.trim().split('\n').length], [5, 1]);
-  assert.match(without.said, /^ringleaf: This device's key is encrypted: give its passphrase in RINGLEAF_PASSPHRASE, or start in a terminal\.\n$/);
+  assert.match(
+    without.said,
+    /^ringleaf: This device's key is encrypted: give its passphrase in RINGLEAF_PASSPHRASE, or start in a terminal\.\n$/,
+  );
   const wrong = failing(dir, { RINGLEAF_PASSPHRASE: 'incorrect horse' });
-  assert.deepEqual([wrong.code, wrong.said], [5, "ringleaf: RINGLEAF_PASSPHRASE is not the passphrase of this device's key.\n"]);
+  assert.deepEqual(
+    [wrong.code, wrong.said],
+    [5, "ringleaf: RINGLEAF_PASSPHRASE is not the passphrase of this device's key.\n"],
+  );
   assert.deepEqual(await readFile(join(dir, 'identity.key')), file, 'a failed start writes nothing into the key');
 
   process.env['RINGLEAF_PASSPHRASE'] = PASSPHRASE;
@@ -89,10 +108,20 @@ test('SC-18 start and doctor explain a key in the keychain', TIMEOUT, async () =
   for (const env of [{}, { RINGLEAF_PASSPHRASE: PASSPHRASE }]) {
     const { code, said } = failing(dir, env);
     assert.deepEqual([code, said.trim().split('\n').length], [5, 1], said);
-    assert.match(said, /^ringleaf: This device's key is protected by this computer's keychain, which only the desktop app can ask\. Start the desktop app on /);
+    assert.match(
+      said,
+      /^ringleaf: This device's key is protected by this computer's keychain, which only the desktop app can ask\. Start the desktop app on /,
+    );
   }
-  const doctor = spawnSync(process.execPath, [LAUNCHER, 'doctor', '--data-dir', dir], { encoding: 'utf8', timeout: START_TIMEOUT_MS });
-  assert.deepEqual([doctor.status, /Start the desktop app: the key is protected by this computer’s keychain/.test(doctor.stdout)], [5, true], doctor.stdout);
+  const doctor = spawnSync(process.execPath, [LAUNCHER, 'doctor', '--data-dir', dir], {
+    encoding: 'utf8',
+    timeout: START_TIMEOUT_MS,
+  });
+  assert.deepEqual(
+    [doctor.status, /Start the desktop app: the key is protected by this computer’s keychain/.test(doctor.stdout)],
+    [5, true],
+    doctor.stdout,
+  );
   assert.deepEqual(await readFile(join(dir, 'identity.key')), file);
   await removeDir(dir);
 });
@@ -105,7 +134,10 @@ for (const lostBy of ['passphrase', 'keychain'] as const) {
     const lost = await startMember(dir, 'm2', ['--join', await inviteOf()]);
     running.add(lost);
     if (lostBy === 'passphrase') await protect(lost, PASSPHRASE);
-    await until('it has met its team', async () => (await lost.ask('PUT', '/v1/buckets/notes/keys/a', { body: 'everywhere' })).status === 200);
+    await until(
+      'it has met its team',
+      async () => (await lost.ask('PUT', '/v1/buckets/notes/keys/a', { body: 'everywhere' })).status === 200,
+    );
     await mate.stop();
     assert.equal((await lost.ask('PUT', '/v1/buckets/notes/keys/b?w=any', { body: 'only here' })).status, 202);
     await lost.stop();
@@ -120,7 +152,10 @@ for (const lostBy of ['passphrase', 'keychain'] as const) {
     assert.equal((await anew.ask('GET', '/v1/status')).json().access.key.isProtected, false);
     assert.deepEqual(await readFile(join(dir, 'identity.key.former-1')), former, 'for whoever remembers it');
     await mate.ask('POST', `/v1/members/${lost.memberId}/remove`);
-    await until('the others have what only this device had', async () => (await mate.ask('GET', '/v1/buckets/notes/keys/b')).text === 'only here');
+    await until(
+      'the others have what only this device had',
+      async () => (await mate.ask('GET', '/v1/buckets/notes/keys/b')).text === 'only here',
+    );
     for (const member of [anew, mate]) await member.stop();
     for (const each of [dir, mateDir]) await removeDir(each);
   });

@@ -7,7 +7,15 @@ import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { provideNamespaces } from '../provide/index.ts';
 import { TIMEOUT } from '../patience.ts';
-import { removeDir, soon, startMemberIn, temporaryDir, until, type Answer, type SeatedMember } from './member-harness.ts';
+import {
+  removeDir,
+  soon,
+  startMemberIn,
+  temporaryDir,
+  until,
+  type Answer,
+  type SeatedMember,
+} from './member-harness.ts';
 import { NamespaceLab } from './namespace-lab.ts';
 import { allSeeAll, answered, copyAt, joinTeamIn, writeToAll } from './team-steps.ts';
 
@@ -29,7 +37,8 @@ before(async () => {
   dir = await temporaryDir();
   lab = new NamespaceLab(NAMES.map((name) => ({ name, subnet: 0 })));
   const seats = NAMES.map((name) => ({ name, prefix: lab?.prefix(name) ?? [] }));
-  for (const [index, member] of (await joinTeamIn(dir, seats, ['--no-dht'])).entries()) members.set(NAMES[index] ?? 'm1', member);
+  for (const [index, member] of (await joinTeamIn(dir, seats, ['--no-dht'])).entries())
+    members.set(NAMES[index] ?? 'm1', member);
 }, TIMEOUT);
 after(async () => {
   await Promise.all([...members.values()].map((member) => member.kill()));
@@ -39,16 +48,22 @@ after(async () => {
 
 describe('a team on a LAN', TIMEOUT, () => {
   test('restarted members at new addresses find each other by mDNS', async () => {
-    const outward = ({ listen }: SeatedMember): readonly string[] => listen.filter((address) => !address.startsWith('/ip4/127.'));
+    const outward = ({ listen }: SeatedMember): readonly string[] =>
+      listen.filter((address) => !address.startsWith('/ip4/127.'));
     const old = all().flatMap(outward);
     assert.deepEqual(await Promise.all(all().map((member) => member.stop())), [0, 0, 0]);
     for (const name of NAMES) lab?.readdress(name);
     await Promise.all(NAMES.map(begin));
-    assert.ok(all().map(outward).every((listen) => listen.length > 0 && listen.every((address) => !old.includes(address))));
+    assert.ok(
+      all()
+        .map(outward)
+        .every((listen) => listen.length > 0 && listen.every((address) => !old.includes(address))),
+    );
     await allSeeAll(all());
     const written = await writeToAll(of('m1'), `${KEYS}/found`, { body: 'by mDNS' });
     assert.equal(written.json().acks, 3, written.text);
-    for (const member of all()) assert.equal((await answered(() => member.ask('GET', `${KEYS}/found`))).text, 'by mDNS');
+    for (const member of all())
+      assert.equal((await answered(() => member.ask('GET', `${KEYS}/found`))).text, 'by mDNS');
   });
 
   test('a killed member gets missed writes without a read', async () => {
@@ -60,7 +75,10 @@ describe('a team on a LAN', TIMEOUT, () => {
     }
     await begin('m3');
     for (let round = 0; round < 5; round += 1) {
-      await until(`m3 keeps away-${round}`, async () => (await copyAt(of('m1'), of('m3').memberId, `${KEYS}/away-${round}`)) === 1);
+      await until(
+        `m3 keeps away-${round}`,
+        async () => (await copyAt(of('m1'), of('m3').memberId, `${KEYS}/away-${round}`)) === 1,
+      );
     }
     await allSeeAll(all());
   });
@@ -103,9 +121,13 @@ describe('a team on a LAN', TIMEOUT, () => {
     assert.equal(merged.json().siblings, 1, merged.text);
     await soon(async () => {
       const answers = await Promise.all(all().map((member) => member.ask('GET', `${KEYS}/plan`)));
-      assert.deepEqual(answers.map(essence), answers.map(() => essence(answers[0] as Answer)));
+      assert.deepEqual(
+        answers.map(essence),
+        answers.map(() => essence(answers[0] as Answer)),
+      );
       assert.equal(answers[0]?.text, 'both');
-      for (const member of all()) assert.deepEqual((await member.ask('GET', '/v1/conflicts?bucket=b')).json().conflicts, []);
+      for (const member of all())
+        assert.deepEqual((await member.ask('GET', '/v1/conflicts?bucket=b')).json().conflicts, []);
     });
   });
 });
@@ -121,5 +143,12 @@ async function silenceOf(asked: SeatedMember, about: SeatedMember): Promise<numb
 
 /** The part of an answer that has to be the same wherever it is asked for. */
 function essence({ status, headers, text }: Answer): object {
-  return { status, text, context: headers['x-causal-context'], etag: headers.etag, type: headers['content-type'], by: headers['x-written-by'] };
+  return {
+    status,
+    text,
+    context: headers['x-causal-context'],
+    etag: headers.etag,
+    type: headers['content-type'],
+    by: headers['x-written-by'],
+  };
 }

@@ -22,7 +22,10 @@ export interface LargeTeamFigures {
 }
 
 /** @param resting Is done with all of them between settling and the kill. */
-export async function proveLargeTeam(count: number, resting: (members: readonly RunningMember[]) => Promise<void> = () => Promise.resolve()): Promise<LargeTeamFigures> {
+export async function proveLargeTeam(
+  count: number,
+  resting: (members: readonly RunningMember[]) => Promise<void> = () => Promise.resolve(),
+): Promise<LargeTeamFigures> {
   const dir = await temporaryDir();
   const members: RunningMember[] = [];
   const beganMs = performance.now();
@@ -47,10 +50,12 @@ async function startAll(dir: string, count: number, members: RunningMember[]): P
   while (members.length < count) {
     const [first, peer] = [members.length + 1, members.at(-1)?.listen[0] ?? ''];
     const numbers = Array.from({ length: Math.min(BATCH, count - members.length) }, (_, index) => first + index);
-    const started = await Promise.allSettled(numbers.map(async (number) => {
-      const { invite } = (await founder.ask('POST', '/v1/invites')).json();
-      return startMember(join(dir, `m${number}`), `m${number}`, ['--join', invite, '--peer', peer]);
-    }));
+    const started = await Promise.allSettled(
+      numbers.map(async (number) => {
+        const { invite } = (await founder.ask('POST', '/v1/invites')).json();
+        return startMember(join(dir, `m${number}`), `m${number}`, ['--join', invite, '--peer', peer]);
+      }),
+    );
     for (const result of started) if (result.status === 'fulfilled') members.push(result.value);
     for (const result of started) if (result.status === 'rejected') throw result.reason;
   }
@@ -95,12 +100,18 @@ interface Row {
   readonly lastHeardMs: number | null;
 }
 
-async function livenessOf(member: RunningMember, victim: string): Promise<{ readonly ofVictim: string | undefined; readonly othersAlive: number }> {
+async function livenessOf(
+  member: RunningMember,
+  victim: string,
+): Promise<{ readonly ofVictim: string | undefined; readonly othersAlive: number }> {
   const rows: readonly Row[] = (await member.ask('GET', '/v1/members')).json();
   const others = rows.filter(({ memberId }) => memberId !== victim);
   for (const { self, heartbeat, lastHeardMs } of others) {
     assert.ok(heartbeat > 0, 'everybody’s heart beats');
-    assert.ok(self || (typeof lastHeardMs === 'number' && lastHeardMs >= 0), `last heard ${String(lastHeardMs)} ms ago`);
+    assert.ok(
+      self || (typeof lastHeardMs === 'number' && lastHeardMs >= 0),
+      `last heard ${String(lastHeardMs)} ms ago`,
+    );
   }
   return {
     ofVictim: rows.find(({ memberId }) => memberId === victim)?.liveness,

@@ -13,7 +13,8 @@ import { keptPort } from '../../main/member/listen-ports.ts';
 import { PATIENCE_MS } from '../patience.ts';
 
 /** `npm test` has them run as built, which starts with half the work; one test file alone runs the sources as they are. */
-export const LAUNCHER = process.env['TEST_LAUNCHER'] ?? fileURLToPath(new URL('../../main/ringleaf.js', import.meta.url));
+export const LAUNCHER =
+  process.env['TEST_LAUNCHER'] ?? fileURLToPath(new URL('../../main/ringleaf.js', import.meta.url));
 const LOG_CHARS_MAX = 65_536;
 
 export interface Answer {
@@ -63,16 +64,33 @@ export async function removeDir(dir: string): Promise<void> {
 }
 
 /** On 127.0.0.1. @throws with the member's stderr when it does not get ready. */
-export async function startMember(dataDir: string, machine: string, args: readonly string[] = [], launcher = LAUNCHER): Promise<RunningMember> {
+export async function startMember(
+  dataDir: string,
+  machine: string,
+  args: readonly string[] = [],
+  launcher = LAUNCHER,
+): Promise<RunningMember> {
   const listen = args.includes('--listen') ? [] : ['--listen', '/ip4/127.0.0.1/tcp/0'];
-  const started = start([], dataDir, machine, ['--no-mdns', '--no-dht', '--http', '127.0.0.1:0', '--phones', '127.0.0.1:0', ...listen, ...args], launcher);
+  const started = start(
+    [],
+    dataDir,
+    machine,
+    ['--no-mdns', '--no-dht', '--http', '127.0.0.1:0', '--phones', '127.0.0.1:0', ...listen, ...args],
+    launcher,
+  );
   const ready = await started.ready;
   const token = (await readFile(join(dataDir, 'http-token'), 'utf8')).trim();
   const port = Number(new URL(ready.http ?? '').port);
   return {
-    ...handleOf(started, ready, dataDir), port, token, url: ready.http ?? '',
+    ...handleOf(started, ready, dataDir),
+    port,
+    token,
+    url: ready.http ?? '',
     ask: (method, path, { headers = {}, body } = {}) =>
-      ask(port, method, path, { headers: { authorization: `Bearer ${token}`, ...headers }, ...(body === undefined ? {} : { body }) }),
+      ask(port, method, path, {
+        headers: { authorization: `Bearer ${token}`, ...headers },
+        ...(body === undefined ? {} : { body }),
+      }),
   };
 }
 
@@ -81,14 +99,28 @@ export async function startMember(dataDir: string, machine: string, args: readon
  * @param prefix The command that runs another one there (`NamespaceLab.prefix`).
  * @throws with the member's stderr when it does not get ready.
  */
-export async function startMemberIn(prefix: readonly string[], dataDir: string, machine: string, args: readonly string[] = []): Promise<SeatedMember> {
+export async function startMemberIn(
+  prefix: readonly string[],
+  dataDir: string,
+  machine: string,
+  args: readonly string[] = [],
+): Promise<SeatedMember> {
   const started = start(prefix, dataDir, machine, args);
   const ready = await started.ready;
   const socketPath = join(dataDir, 'ringleaf.sock');
-  return { ...handleOf(started, ready, dataDir), ask: (method, path, options) => ask(socketPath, method, path, options) };
+  return {
+    ...handleOf(started, ready, dataDir),
+    ask: (method, path, options) => ask(socketPath, method, path, options),
+  };
 }
 
-function start(prefix: readonly string[], dataDir: string, machine: string, args: readonly string[], launcher = LAUNCHER): Started {
+function start(
+  prefix: readonly string[],
+  dataDir: string,
+  machine: string,
+  args: readonly string[],
+  launcher = LAUNCHER,
+): Started {
   const name = args.includes('--name') ? [] : ['--name', machine];
   const fixed = ['--data-dir', dataDir, '--machine', machine, ...name];
   const [command = '', ...rest] = [...prefix, process.execPath, launcher, 'start', ...fixed, ...args];
@@ -101,7 +133,12 @@ function start(prefix: readonly string[], dataDir: string, machine: string, args
 
 function handleOf({ child, exited, log }: Started, ready: Ready, dataDir: string): Omit<SeatedMember, 'ask'> {
   return {
-    child, dataDir, log, memberId: ready.memberId, teamId: ready.teamId, listen: ready.listen,
+    child,
+    dataDir,
+    log,
+    memberId: ready.memberId,
+    teamId: ready.teamId,
+    listen: ready.listen,
     async stop() {
       child.kill('SIGTERM');
       const killer = setTimeout(() => child.kill('SIGKILL'), PATIENCE_MS);
@@ -121,25 +158,47 @@ export function ask(door: number | string, method: string, path: string, options
   const headers = Object.fromEntries(Object.entries(options.headers ?? {}).filter(([, value]) => value !== undefined));
   const to = typeof door === 'string' ? { socketPath: door } : { host: '127.0.0.1', port: door };
   return new Promise((resolve, reject) => {
-    const sent = request({ ...to, method, path, headers: headers as Record<string, string>, agent: false }, (answer) => {
-      buffer(answer).then((bytes) => {
-        const text = bytes.toString('utf8');
-        resolve({ status: answer.statusCode ?? 0, headers: answer.headers, bytes, text, json: () => JSON.parse(text) });
-      }, reject);
-    });
+    const sent = request(
+      { ...to, method, path, headers: headers as Record<string, string>, agent: false },
+      (answer) => {
+        buffer(answer).then((bytes) => {
+          const text = bytes.toString('utf8');
+          resolve({
+            status: answer.statusCode ?? 0,
+            headers: answer.headers,
+            bytes,
+            text,
+            json: () => JSON.parse(text),
+          });
+        }, reject);
+      },
+    );
     sent.on('error', reject);
     sent.end(options.body);
   });
 }
 
 /** A team of `count` members, the first its founder. All are stopped again when one fails. */
-export async function startTeam(dir: string, count: number, team = 'Test', argsOf: (index: number) => readonly string[] = () => [], launcher = LAUNCHER): Promise<RunningMember[]> {
-  const founder = await startMember(join(dir, 'm1'), 'm1', ['--create-team', team, '--partitions', '64', ...argsOf(0)], launcher);
+export async function startTeam(
+  dir: string,
+  count: number,
+  team = 'Test',
+  argsOf: (index: number) => readonly string[] = () => [],
+  launcher = LAUNCHER,
+): Promise<RunningMember[]> {
+  const founder = await startMember(
+    join(dir, 'm1'),
+    'm1',
+    ['--create-team', team, '--partitions', '64', ...argsOf(0)],
+    launcher,
+  );
   const members = [founder];
   try {
     for (let number = 2; number <= count; number += 1) {
       const { invite } = (await founder.ask('POST', '/v1/invites')).json();
-      members.push(await startMember(join(dir, `m${number}`), `m${number}`, ['--join', invite, ...argsOf(number - 1)], launcher));
+      members.push(
+        await startMember(join(dir, `m${number}`), `m${number}`, ['--join', invite, ...argsOf(number - 1)], launcher),
+      );
     }
     await until('all members are up', async () => {
       for (const member of members) {

@@ -28,7 +28,9 @@ const first = (): RunningMember => members[0] ?? assert.fail();
 async function changeApart(path: string, edits = EDITS): Promise<void> {
   const base = await writeToAll(first(), path, { headers: JSON_TYPE, body: JSON.stringify(BASE) });
   const headers = { ...JSON_TYPE, 'x-causal-context': String(base.headers['x-causal-context']) };
-  await Promise.all(members.map((member, at) => writeToAll(member, path, { headers, body: JSON.stringify({ ...BASE, ...edits[at] }) })));
+  await Promise.all(
+    members.map((member, at) => writeToAll(member, path, { headers, body: JSON.stringify({ ...BASE, ...edits[at] }) })),
+  );
 }
 
 async function mergeAt({ url, token }: RunningMember, bucket: string, key: string): Promise<void> {
@@ -77,5 +79,6 @@ test('LV-22 a bucket that no window made leaves conflicts to people', TIMEOUT, a
   assert.equal((await first().ask('GET', '/v1/buckets/plain')).json().merging, 'people');
   await changeApart('/v1/buckets/plain/keys/van');
   await Promise.all(members.map((member) => mergeAt(member, 'plain', 'van')));
-  for (const member of members) assert.equal((await answered(() => member.ask('GET', '/v1/buckets/plain/keys/van'))).status, 300);
+  for (const member of members)
+    assert.equal((await answered(() => member.ask('GET', '/v1/buckets/plain/keys/van'))).status, 300);
 });

@@ -21,8 +21,16 @@ async function calledAt(at: RunningMember, member: RunningMember): Promise<reado
   return [found?.name, found?.person];
 }
 
-async function untilCalled(at: RunningMember, member: RunningMember, name: string, person: string | null): Promise<void> {
-  await until(`${name}, ${person ?? 'nobody'}`, async () => JSON.stringify(await calledAt(at, member)) === JSON.stringify([name, person]));
+async function untilCalled(
+  at: RunningMember,
+  member: RunningMember,
+  name: string,
+  person: string | null,
+): Promise<void> {
+  await until(
+    `${name}, ${person ?? 'nobody'}`,
+    async () => JSON.stringify(await calledAt(at, member)) === JSON.stringify([name, person]),
+  );
 }
 
 async function writerAt(at: RunningMember): Promise<readonly unknown[]> {
@@ -39,7 +47,16 @@ test('MB-36 names of people reach other members and survive restarts', TIMEOUT, 
   const dir = await temporaryDir();
   const members: RunningMember[] = [];
   try {
-    const founder = await startMember(join(dir, 'a'), 'a', ['--name', 'Front desk', '--person', 'Anna Berg', '--create-team', 'Orchard', '--partitions', '64']);
+    const founder = await startMember(join(dir, 'a'), 'a', [
+      '--name',
+      'Front desk',
+      '--person',
+      'Anna Berg',
+      '--create-team',
+      'Orchard',
+      '--partitions',
+      '64',
+    ]);
     members.push(founder);
     const other = await startMember(join(dir, 'b'), 'b');
     members.push(other);
@@ -63,7 +80,15 @@ test('MB-36 names of people reach other members and survive restarts', TIMEOUT, 
     await untilCalled(founder, other, 'Hall', 'Ben Smith');
     assert.deepEqual(await writerAt(founder), ['Hall', 'Ben Smith'], 'who wrote is who it is now');
     assert.deepEqual(await rename(other, {}), { name: 'Hall', person: 'Ben Smith' }, 'asks, changes nothing');
-    for (const wrong of [{ person: '' }, { person: 'a\u0000' }, { person: '\u202eneB' }, { name: '' }, { name: null }, { person: 7 }, { persons: 'x' }]) {
+    for (const wrong of [
+      { person: '' },
+      { person: 'a\u0000' },
+      { person: '\u202eneB' },
+      { name: '' },
+      { name: null },
+      { person: 7 },
+      { persons: 'x' },
+    ]) {
       assert.equal(await rename(other, wrong), 'BAD_REQUEST', JSON.stringify(wrong));
     }
     const { listen } = (await other.ask('GET', '/v1/status')).json();
@@ -84,9 +109,13 @@ test('MB-35 a founder’s name counts, a refused entry changes none', TIMEOUT, a
   const dir = await temporaryDir();
   const member = await startMember(join(dir, 'a'), 'a');
   try {
-    const found = (body: object): ReturnType<RunningMember['ask']> => member.ask('POST', '/v1/team', { body: JSON.stringify(body) });
+    const found = (body: object): ReturnType<RunningMember['ask']> =>
+      member.ask('POST', '/v1/team', { body: JSON.stringify(body) });
     assert.equal((await found({ name: 'Orchard', person: 'a\u2028b' })).json().code, 'BAD_REQUEST');
-    assert.equal((await member.ask('POST', '/v1/join', { body: JSON.stringify({ invite: 'nonsense', person: 'Eve' }) })).status, 400);
+    assert.equal(
+      (await member.ask('POST', '/v1/join', { body: JSON.stringify({ invite: 'nonsense', person: 'Eve' }) })).status,
+      400,
+    );
     assert.equal((await member.ask('GET', '/v1/status')).json().person, null);
     assert.equal((await found({ name: 'Orchard', partitions: 64, person: 'Anna' })).status, 200);
     assert.equal((await found({ name: 'Orchard', person: 'Eve' })).status, 409);

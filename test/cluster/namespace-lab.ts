@@ -47,7 +47,7 @@ export class NamespaceLab {
     try {
       ip('netns', 'add', this.#hub);
     } catch (error) {
-      throw new Error('network namespaces are needed: run as root with Debian\'s iproute2', { cause: error });
+      throw new Error("network namespaces are needed: run as root with Debian's iproute2", { cause: error });
     }
     ip('netns', 'exec', this.#hub, 'sh', '-c', 'echo 1 > /proc/sys/net/ipv4/ip_forward');
     for (const subnet of new Set(seats.map((seat) => seat.subnet))) this.#addBridge(subnet);
@@ -95,7 +95,8 @@ export class NamespaceLab {
 
   /** Turns on a firewall that drops incoming TCP connections and lets mDNS pass. */
   dropConnections(name: string): void {
-    const rules = 'table inet firewall { chain input { type filter hook input priority 0; iifname "eth0" tcp flags & (syn | ack) == syn drop; }; }';
+    const rules =
+      'table inet firewall { chain input { type filter hook input priority 0; iifname "eth0" tcp flags & (syn | ack) == syn drop; }; }';
     ip('netns', 'exec', this.#space(name), 'nft', rules);
   }
 
@@ -150,7 +151,16 @@ export class NamespaceLab {
 
   /** With `nodad`, an IPv6 address is usable at once. */
   #addAddress(space: string, device: string, address: string): void {
-    ip('-n', space, 'addr', 'add', `${address}/${this.#plan.prefixBits}`, 'dev', device, ...(isIPv6(address) ? ['nodad'] : []));
+    ip(
+      '-n',
+      space,
+      'addr',
+      'add',
+      `${address}/${this.#plan.prefixBits}`,
+      'dev',
+      device,
+      ...(isIPv6(address) ? ['nodad'] : []),
+    );
   }
 
   #addRoutes(name: string, subnet: number): void {

@@ -28,8 +28,12 @@ before(async () => {
   await provideNamespaces();
   dir = await temporaryDir();
   lab = new NamespaceLab(['m1', 'm2', 'm3'].map((name) => ({ name, subnet: 0 })));
-  const start = (name: string, args: readonly string[]) => startMemberIn(lab.prefix(name), join(dir, name), name, ['--no-dht', ...args]);
-  [anna, ben] = await Promise.all([start('m1', ['--create-team', NAMES.team, '--partitions', '8', '--person', NAMES.person]), start('m2', ['--person', 'Ben Ito'])]);
+  const start = (name: string, args: readonly string[]) =>
+    startMemberIn(lab.prefix(name), join(dir, name), name, ['--no-dht', ...args]);
+  [anna, ben] = await Promise.all([
+    start('m1', ['--create-team', NAMES.team, '--partitions', '8', '--person', NAMES.person]),
+    start('m2', ['--person', 'Ben Ito']),
+  ]);
 }, TIMEOUT);
 after(async () => {
   impostor?.kill('SIGKILL');
@@ -61,7 +65,9 @@ async function askFor(id: string): Promise<readonly string[]> {
 
 async function answer(isWelcome: boolean): Promise<void> {
   const { asking } = await doorOf();
-  const answered = await anna.ask('POST', '/v1/door/answer', { body: JSON.stringify({ member: asking?.memberId, isWelcome }) });
+  const answered = await anna.ask('POST', '/v1/door/answer', {
+    body: JSON.stringify({ member: asking?.memberId, isWelcome }),
+  });
   assert.equal(answered.status, 200, answered.text);
 }
 
@@ -73,7 +79,11 @@ test('MB-161 SC-161 a device that looks like the neighbour has other words', TIM
   impostor = spawn(command, args, { stdio: ['ignore', 'pipe', 'inherit'] });
   const [line] = (await once(impostor.stdout ?? assert.fail('no output'), 'data')) as [Buffer];
   const id = String(line).trim();
-  assert.deepEqual((await found(id)).map(({ team, person }) => ({ team, person })), [NAMES, NAMES], 'nothing tells them apart but the words');
+  assert.deepEqual(
+    (await found(id)).map(({ team, person }) => ({ team, person })),
+    [NAMES, NAMES],
+    'nothing tells them apart but the words',
+  );
 
   const words = await askFor(id);
   await soon(async () => assert.notEqual((await doorOf()).asking, null));
@@ -88,11 +98,16 @@ test('MB-161 SC-161 a device that looks like the neighbour has other words', TIM
 test('MB-161 SC-160 a neighbour that is asked and says yes lets a device in', TIMEOUT, async () => {
   await found(anna.memberId);
   const words = await askFor(anna.memberId);
-  await soon(async () => assert.deepEqual((await doorOf()).asking, { memberId: ben.memberId, name: 'm2', person: 'Ben Ito', words }));
+  await soon(async () =>
+    assert.deepEqual((await doorOf()).asking, { memberId: ben.memberId, name: 'm2', person: 'Ben Ito', words }),
+  );
   await answer(true);
   await allSeeAll([anna, ben]);
   assert.equal((await ben.ask('GET', '/v1/neighbours')).status, 409);
   const invites: { used: { by: string } | null }[] = (await anna.ask('GET', '/v1/invites')).json();
-  assert.deepEqual(invites.map(({ used }) => used?.by), [ben.memberId]);
+  assert.deepEqual(
+    invites.map(({ used }) => used?.by),
+    [ben.memberId],
+  );
   assert.equal((await anna.ask('DELETE', '/v1/door')).json().openUntil, null);
 });

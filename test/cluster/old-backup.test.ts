@@ -78,7 +78,9 @@ test('RP-6 an old data folder is refilled and revives nothing', TIMEOUT, async (
     other = await restart();
     await until('it says what became of its store', async () => {
       const { warnings } = (await other.ask('GET', '/v1/status')).json() as { readonly warnings: readonly string[] };
-      return warnings.some((warning) => /from before deletions that the team has forgotten since.*What it held is in .*store\.behind-/.test(warning));
+      return warnings.some((warning) =>
+        /from before deletions that the team has forgotten since.*What it held is in .*store\.behind-/.test(warning),
+      );
     });
     const aside = (await readdir(join(dir, 'm3'))).filter((name) => name.startsWith('store.behind-'));
     assert.equal(aside.length, 1);
@@ -87,7 +89,12 @@ test('RP-6 an old data folder is refilled and revives nothing', TIMEOUT, async (
       // Null while the member begins anew with an empty store.
       const { transfers, quarantine, membership } = (await other.ask('GET', '/v1/status')).json();
       const has = await Promise.all(['kept', 'later'].map((key) => copyAt(first, other.memberId, `${KEYS}/${key}`)));
-      return transfers.owed === 0 && quarantine === null && membership?.status === 'up' && has.every((copies) => copies === 1);
+      return (
+        transfers.owed === 0 &&
+        quarantine === null &&
+        membership?.status === 'up' &&
+        has.every((copies) => copies === 1)
+      );
     });
     assert.equal(other.memberId, third.memberId);
     await allSeeAll([first, second, other]);
@@ -103,7 +110,14 @@ test('RP-6 an old data folder is refilled and revives nothing', TIMEOUT, async (
     const store = await openStore({ dir: join(dir, 'm3', aside[0] ?? '') });
     const rows = await store.list({ bucket: 'b', prefix: '', after: undefined, limit: 10, conflictsOnly: false });
     await store.close();
-    assert.deepEqual(rows.map(({ key, live }) => [key, live]), [['gone', 1], ['kept', 1]], 'what was put beside is unharmed');
+    assert.deepEqual(
+      rows.map(({ key, live }) => [key, live]),
+      [
+        ['gone', 1],
+        ['kept', 1],
+      ],
+      'what was put beside is unharmed',
+    );
   } finally {
     await Promise.all([...running].map((member) => member.stop()));
     await removeDir(dir);
@@ -122,7 +136,9 @@ test('RP-13 what two machines wrote after they were put back is offered', TIMEOU
     for (const name of names) await running.get(name)?.stop();
   };
   const offers = async (member: RunningMember): Promise<readonly string[]> => {
-    const { setAside = [] } = (await member.ask('GET', '/v1/status')).json() as { readonly setAside?: readonly { readonly folder: string }[] };
+    const { setAside = [] } = (await member.ask('GET', '/v1/status')).json() as {
+      readonly setAside?: readonly { readonly folder: string }[];
+    };
     return setAside.map(({ folder }) => folder);
   };
   try {
@@ -134,13 +150,21 @@ test('RP-13 what two machines wrote after they were put back is offered', TIMEOU
     const before = [first, await start('m2'), await start('m3')];
     await allSeeAll(before);
     const shown = await first.ask('GET', `${KEYS}/gone`);
-    await writeToAll(first, `${KEYS}/gone`, { headers: { 'x-causal-context': String(shown.headers['x-causal-context']) } }, 'DELETE');
+    await writeToAll(
+      first,
+      `${KEYS}/gone`,
+      { headers: { 'x-causal-context': String(shown.headers['x-causal-context']) } },
+      'DELETE',
+    );
     await until('the deletion is forgotten', () => isForgotten(before, 'gone'));
     await stop(...NAMES);
 
     for (const name of ['m2', 'm3']) await putBack(join(dir, `${name}-snapshot`), join(dir, name));
     const [second, third] = [await start('m2'), await start('m3')];
-    await until('two of three take it', async () => (await second.ask('PUT', `${KEYS}/a%20day%20of%20work`, { body: 'kept' })).status === 200);
+    await until(
+      'two of three take it',
+      async () => (await second.ask('PUT', `${KEYS}/a%20day%20of%20work`, { body: 'kept' })).status === 200,
+    );
     await start('m1');
     await until('somebody is offered it', async () => (await offers(second)).length + (await offers(third)).length > 0);
     const folders = { m2: await offers(second), m3: await offers(third) };
@@ -183,7 +207,13 @@ test('QP-102 BK-101 a lone old data folder is read, with a mark', TIMEOUT, async
     }
     const file = await alone.ask('GET', '/v1/export');
     assert.deepEqual([file.status, file.headers['x-maybe-stale']], [200, 'true']);
-    assert.deepEqual(file.text.trim().split('\n').map((line) => (JSON.parse(line) as { readonly key: string }).key), ['a', 'b', 'c']);
+    assert.deepEqual(
+      file.text
+        .trim()
+        .split('\n')
+        .map((line) => (JSON.parse(line) as { readonly key: string }).key),
+      ['a', 'b', 'c'],
+    );
     const missing = await alone.ask('GET', `${KEYS}/nobody%20knows`);
     assert.deepEqual([missing.status, missing.json().code], [503, 'QUORUM_UNREACHABLE']);
   } finally {

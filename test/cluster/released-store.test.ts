@@ -27,12 +27,22 @@ test('ST-129 a data folder of an earlier release opens whole', async () => {
     const member = await startMember(join(dir, 'member'), 'depot');
     try {
       const lines = (await member.ask('GET', '/v1/export')).text.trimEnd().split('\n');
-      assert.deepEqual(lines.map((line) => JSON.parse(line) as object), expected.export);
+      assert.deepEqual(
+        lines.map((line) => JSON.parse(line) as object),
+        expected.export,
+      );
       for (const [key, values] of Object.entries(expected.history)) {
-        const { versions } = (await member.ask('GET', `/v1/buckets/notes/keys/${key}/history`)).json() as { versions: { value: string }[] };
-        assert.deepEqual(versions.map(({ value }) => value), values);
+        const { versions } = (await member.ask('GET', `/v1/buckets/notes/keys/${key}/history`)).json() as {
+          versions: { value: string }[];
+        };
+        assert.deepEqual(
+          versions.map(({ value }) => value),
+          values,
+        );
       }
-      const conflict = (await member.ask('GET', '/v1/buckets/notes/keys/depot-apart-3', { headers: { accept: 'application/json' } })).json() as { base: { value: string }; context: string };
+      const conflict = (
+        await member.ask('GET', '/v1/buckets/notes/keys/depot-apart-3', { headers: { accept: 'application/json' } })
+      ).json() as { base: { value: string }; context: string };
       assert.deepEqual([conflict.base.value, conflict.context], [expected.base, expected.context]);
     } finally {
       await member.stop();

@@ -22,7 +22,10 @@ after(async () => {
 test('MB-150 two members that both stopped meet again, without mDNS', TIMEOUT, async () => {
   const before = members.map(({ listen, url }) => ({ listen, url }));
   await restart();
-  assert.deepEqual(members.map(({ listen, url }) => ({ listen, url })), before);
+  assert.deepEqual(
+    members.map(({ listen, url }) => ({ listen, url })),
+    before,
+  );
   await allSeeAll(members);
   const written = await writeToAll(members[0]!, '/v1/buckets/b/keys/met', { body: 'again' });
   assert.equal(written.json().acks, 2, written.text);
@@ -37,7 +40,10 @@ test('MB-150 ports that were taken meanwhile are left, and said', TIMEOUT, async
   });
   try {
     const [now] = members as [RunningMember];
-    assert.equal(now.listen.some((address) => address.includes(`/tcp/${ports[0]}/`)), false);
+    assert.equal(
+      now.listen.some((address) => address.includes(`/tcp/${ports[0]}/`)),
+      false,
+    );
     assert.notEqual(now.port, ports[1]);
     await allSeeAll(members);
     const report = (await now.ask('GET', '/v1/doctor')).json();
@@ -48,7 +54,11 @@ test('MB-150 ports that were taken meanwhile are left, and said', TIMEOUT, async
   }
   const moved = members.map(({ listen, url }) => ({ listen, url }));
   await restart();
-  assert.deepEqual(members.map(({ listen, url }) => ({ listen, url })), moved, 'others know the latest address');
+  assert.deepEqual(
+    members.map(({ listen, url }) => ({ listen, url })),
+    moved,
+    'others know the latest address',
+  );
   await until('nothing is wrong any more', async () => {
     const { findings } = (await members[0]!.ask('GET', '/v1/doctor')).json();
     return !findings.some(({ id }: { id: string }) => id === 'port-taken');

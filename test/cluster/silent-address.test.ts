@@ -28,8 +28,16 @@ after(async () => {
 
 test('MB-151 an address that drops packets hides no other address', TIMEOUT, async () => {
   const silent = NAMES.map((name) => lab.addSilentAddress(name));
-  members = await joinTeamIn(dir, NAMES.map((name) => ({ name, prefix: lab.prefix(name) })), ARGS);
-  for (const [index, { listen }] of members.entries()) assert.ok(listen[0]?.includes(`/${silent[index]}/`) === true || listen[1]?.includes(`/${silent[index]}/`) === true, listen.join());
+  members = await joinTeamIn(
+    dir,
+    NAMES.map((name) => ({ name, prefix: lab.prefix(name) })),
+    ARGS,
+  );
+  for (const [index, { listen }] of members.entries())
+    assert.ok(
+      listen[0]?.includes(`/${silent[index]}/`) === true || listen[1]?.includes(`/${silent[index]}/`) === true,
+      listen.join(),
+    );
   assert.deepEqual(await Promise.all(members.map((member) => member.stop())), [0, 0]);
   members = await Promise.all(NAMES.map((name) => startMemberIn(lab.prefix(name), join(dir, name), name, ARGS)));
   await allSeeAll(members);

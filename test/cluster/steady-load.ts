@@ -57,7 +57,13 @@ export class SteadyLoad {
   constructor(member: RunningMember, { keys, valueBytes }: { readonly keys: number; readonly valueBytes: number }) {
     this.#member = member;
     this.#valueBytes = valueBytes;
-    this.#keys = Array.from({ length: keys }, (_, index) => ({ name: `k${index}`, parents: [], acknowledged: -1, context: undefined, isBusy: false }));
+    this.#keys = Array.from({ length: keys }, (_, index) => ({
+      name: `k${index}`,
+      parents: [],
+      acknowledged: -1,
+      context: undefined,
+      isBusy: false,
+    }));
   }
 
   get acknowledged(): number {
@@ -78,9 +84,11 @@ export class SteadyLoad {
   async capacity(inFlight: number, forMs: number): Promise<number> {
     const stretch = this.next();
     const untilMs = performance.now() + forMs;
-    await Promise.all(Array.from({ length: inFlight }, async () => {
-      while (performance.now() < untilMs) await this.#one();
-    }));
+    await Promise.all(
+      Array.from({ length: inFlight }, async () => {
+        while (performance.now() < untilMs) await this.#one();
+      }),
+    );
     this.next();
     return (stretch.tookMs.get.length + stretch.tookMs.put.length) / (forMs / 1_000);
   }
@@ -115,7 +123,8 @@ export class SteadyLoad {
         reply = await this.#ask('GET', key);
       }
       const attempts = attemptsIn(reply);
-      if (!attempts.some((attempt) => descends(key, attempt))) lost.push(`${key.name}: ${key.acknowledged} is gone, there is ${attempts.join()} (${reply.status})`);
+      if (!attempts.some((attempt) => descends(key, attempt)))
+        lost.push(`${key.name}: ${key.acknowledged} is gone, there is ${attempts.join()} (${reply.status})`);
     });
     return lost;
   }
@@ -185,7 +194,14 @@ export function percentile(sorted: readonly number[], part: number): number {
 }
 
 function newStretch(): Stretch {
-  return { startMs: performance.now(), endMs: Number.NaN, tookMs: { get: [], put: [] }, refused: 0, failed: 0, failures: new Map() };
+  return {
+    startMs: performance.now(),
+    endMs: Number.NaN,
+    tookMs: { get: [], put: [] },
+    refused: 0,
+    failed: 0,
+    failures: new Map(),
+  };
 }
 
 function attemptsIn({ status, body }: Reply): readonly number[] {
@@ -203,7 +219,9 @@ function descends({ parents, acknowledged }: Key, attempt: number): boolean {
 
 async function inLanes<T>(items: readonly T[], lanes: number, run: (item: T) => Promise<void>): Promise<void> {
   const left = [...items].reverse();
-  await Promise.all(Array.from({ length: lanes }, async () => {
-    for (let item = left.pop(); item !== undefined; item = left.pop()) await run(item);
-  }));
+  await Promise.all(
+    Array.from({ length: lanes }, async () => {
+      for (let item = left.pop(); item !== undefined; item = left.pop()) await run(item);
+    }),
+  );
 }

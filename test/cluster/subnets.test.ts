@@ -26,7 +26,11 @@ before(async () => {
   await provideNamespaces();
   dir = await temporaryDir();
   lab = new NamespaceLab(NAMES.map((name) => ({ name, subnet: name === 'm3' ? 1 : 0 })));
-  members = await joinTeamIn(dir, NAMES.map((name) => ({ name, prefix: lab.prefix(name) })), LISTEN);
+  members = await joinTeamIn(
+    dir,
+    NAMES.map((name) => ({ name, prefix: lab.prefix(name) })),
+    LISTEN,
+  );
 }, TIMEOUT);
 after(async () => {
   await Promise.all(members.map((member) => member.kill()));
@@ -46,8 +50,11 @@ describe('a team over two subnets', TIMEOUT, () => {
     lab.readdress('m2');
     lab.readdress('m3');
     const listen = [...LISTEN, '--no-dht'];
-    members = await Promise.all(NAMES.map((name) =>
-      startMemberIn(lab.prefix(name), join(dir, name), name, name === 'm1' ? listen : [...listen, ...peer])));
+    members = await Promise.all(
+      NAMES.map((name) =>
+        startMemberIn(lab.prefix(name), join(dir, name), name, name === 'm1' ? listen : [...listen, ...peer]),
+      ),
+    );
     await allSeeAll(members);
     await allTake('restarted');
   });
@@ -60,11 +67,21 @@ describe('a team over two subnets', TIMEOUT, () => {
 /** Both at the same time, and both are seen where they are now. */
 async function moveBoth(key: string): Promise<void> {
   const [first, second, third] = members as [SeatedMember, SeatedMember, SeatedMember];
-  const moved = new Map([[second.memberId, lab.readdress('m2')], [third.memberId, lab.readdress('m3')]]);
+  const moved = new Map([
+    [second.memberId, lab.readdress('m2')],
+    [third.memberId, lab.readdress('m3')],
+  ]);
   await until('all are seen at their new addresses', async () => {
     for (const member of [first, second, third]) {
-      const known: { memberId: string; self: boolean; address: string | null }[] = (await member.ask('GET', '/v1/members')).json();
-      if (!known.every(({ memberId, self, address }) => self || (address ?? '').includes(`/${moved.get(memberId) ?? 'ip4'}/`))) return false;
+      const known: { memberId: string; self: boolean; address: string | null }[] = (
+        await member.ask('GET', '/v1/members')
+      ).json();
+      if (
+        !known.every(
+          ({ memberId, self, address }) => self || (address ?? '').includes(`/${moved.get(memberId) ?? 'ip4'}/`),
+        )
+      )
+        return false;
     }
     return true;
   });

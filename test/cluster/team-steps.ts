@@ -15,14 +15,19 @@ export interface Seat {
 }
 
 /** The first founds a team, the others join it by invite. All are stopped again when one fails. */
-export async function joinTeamIn(dir: string, seats: readonly Seat[], args: readonly string[]): Promise<SeatedMember[]> {
+export async function joinTeamIn(
+  dir: string,
+  seats: readonly Seat[],
+  args: readonly string[],
+): Promise<SeatedMember[]> {
   const members: SeatedMember[] = [];
   try {
     for (const { name, prefix } of seats) {
       const founder = members[0];
-      const entry = founder === undefined
-        ? ['--create-team', 'Test', '--partitions', '64']
-        : ['--join', (await founder.ask('POST', '/v1/invites')).json().invite];
+      const entry =
+        founder === undefined
+          ? ['--create-team', 'Test', '--partitions', '64']
+          : ['--join', (await founder.ask('POST', '/v1/invites')).json().invite];
       members.push(await startMemberIn(prefix, join(dir, name), name, [...args, ...entry]));
     }
     await allSeeAll(members);
@@ -38,7 +43,8 @@ export async function allSeeAll(members: readonly Asked[]): Promise<void> {
   await until('all see all alive', async () => {
     for (const member of members) {
       const known: { status: string; liveness: string }[] = (await member.ask('GET', '/v1/members')).json();
-      if (known.filter(({ status, liveness }) => status === 'up' && liveness === 'alive').length !== members.length) return false;
+      if (known.filter(({ status, liveness }) => status === 'up' && liveness === 'alive').length !== members.length)
+        return false;
     }
     return true;
   });
@@ -69,7 +75,12 @@ export async function answered(ask: () => Promise<Answer>): Promise<Answer> {
 }
 
 /** A write that all who keep the key have taken, however often it had to be sent: it is one write. */
-export async function writeToAll(member: Asked, path: string, options: AskOptions, method: 'PUT' | 'DELETE' = 'PUT'): Promise<Answer> {
+export async function writeToAll(
+  member: Asked,
+  path: string,
+  options: AskOptions,
+  method: 'PUT' | 'DELETE' = 'PUT',
+): Promise<Answer> {
   const headers = { 'idempotency-key': randomUUID(), ...options.headers };
   const answer = await answered(() => member.ask(method, `${path}?w=all`, { ...options, headers }));
   assert.equal(answer.status, 200, answer.text);
@@ -80,7 +91,10 @@ export async function writeToAll(member: Asked, path: string, options: AskOption
 export async function copyAt(asked: Asked, holder: string, path: string): Promise<number> {
   let dots: readonly string[] = [];
   await until('the holder says what it has', async () => {
-    const { holders, silent } = (await asked.ask('GET', `${path}/placement`)).json() as { holders: { member: string; dots: string[] }[]; silent: string[] };
+    const { holders, silent } = (await asked.ask('GET', `${path}/placement`)).json() as {
+      holders: { member: string; dots: string[] }[];
+      silent: string[];
+    };
     dots = holders.find(({ member }) => member === holder)?.dots ?? [];
     return !silent.includes(holder);
   });

@@ -15,10 +15,20 @@ export interface ScannedStore {
   cleanup(): Promise<void>;
 }
 
-const PLACES = [[0, 3], [0, 3], [0, 60], [5, 0], [5, 1], [5, 1], [5, 1], [200, 63]] as const;
+const PLACES = [
+  [0, 3],
+  [0, 3],
+  [0, 60],
+  [5, 0],
+  [5, 1],
+  [5, 1],
+  [5, 1],
+  [200, 63],
+] as const;
 const REFS = PLACES.map(([partition, leaf], index) => keyRef('scan', `k${index}`, { partition, leaf, first: index }));
 const hashOf = (index: number) => new Uint8Array(8).fill(index + 1);
-const put = (index: number, leafDelta = hashOf(index)): Mutation => objectMutation(REFS[index]!, encodeObject(EMPTY_OBJECT), { hash: hashOf(index) }, { leafDelta });
+const put = (index: number, leafDelta = hashOf(index)): Mutation =>
+  objectMutation(REFS[index]!, encodeObject(EMPTY_OBJECT), { hash: hashOf(index) }, { leafDelta });
 const placeOf = ({ partition, leaf }: KeyRef): LeafPlace => ({ partition, leaf });
 
 export function scanContract(name: string, factory: () => Promise<ScannedStore>): void {
@@ -32,7 +42,7 @@ export function scanContract(name: string, factory: () => Promise<ScannedStore>)
 
     const pages = async (recordsMax: number): Promise<readonly ScanPage[]> => {
       const all: ScanPage[] = [];
-      for (let from: LeafPlace | undefined; all.length === 0 || from !== undefined; ) {
+      for (let from: LeafPlace | undefined; all.length === 0 || from !== undefined;) {
         const page = await store.scan(from, recordsMax);
         all.push(page);
         from = page.next;
@@ -50,8 +60,12 @@ export function scanContract(name: string, factory: () => Promise<ScannedStore>)
 
     it('ST-10 looks at every record once, whole leaves at a time', async () => {
       assert.deepEqual(found([await store.scan(undefined, 1_000)]), SOUND);
-      for (const recordsMax of [1, 2, 3, 8]) assert.deepEqual(found(await pages(recordsMax)), SOUND, `${recordsMax} at a time`);
-      assert.deepEqual((await pages(1)).map(({ records }) => records).filter((records) => records > 0), [2, 1, 1, 3, 1]);
+      for (const recordsMax of [1, 2, 3, 8])
+        assert.deepEqual(found(await pages(recordsMax)), SOUND, `${recordsMax} at a time`);
+      assert.deepEqual(
+        (await pages(1)).map(({ records }) => records).filter((records) => records > 0),
+        [2, 1, 1, 3, 1],
+      );
     });
 
     it('ST-10 reports a damaged record and its leaf, and continues', async () => {
@@ -59,7 +73,11 @@ export function scanContract(name: string, factory: () => Promise<ScannedStore>)
       const expected = { ...SOUND, damaged: ['k4'], miscounted: [placeOf(REFS[4]!)] };
       for (const recordsMax of [1, 1_000]) assert.deepEqual(found(await pages(recordsMax)), expected);
       await store.commit([{ kind: 'recount', ...placeOf(REFS[4]!) }]);
-      assert.deepEqual(found(await pages(2)), { ...SOUND, damaged: ['k4'] }, 'counted anew it lacks what cannot be read');
+      assert.deepEqual(
+        found(await pages(2)),
+        { ...SOUND, damaged: ['k4'] },
+        'counted anew it lacks what cannot be read',
+      );
       await store.commit([{ kind: 'recount', ...placeOf(REFS[4]!) }, put(4)]);
       assert.deepEqual(found(await pages(2)), SOUND, 'written anew it is whole');
     });
@@ -68,7 +86,8 @@ export function scanContract(name: string, factory: () => Promise<ScannedStore>)
       await store.commit([put(2, new Uint8Array(8).fill(200))]);
       await store.commit([{ kind: 'drop', ref: REFS[7]!, leafDelta: new Uint8Array(8), keysDelta: -1 }]);
       const miscounted = [placeOf(REFS[2]!), placeOf(REFS[7]!)];
-      for (const recordsMax of [1, 3, 1_000]) assert.deepEqual(found(await pages(recordsMax)), { ...SOUND, records: 7, miscounted });
+      for (const recordsMax of [1, 3, 1_000])
+        assert.deepEqual(found(await pages(recordsMax)), { ...SOUND, records: 7, miscounted });
       await store.commit(miscounted.map((place): Mutation => ({ kind: 'recount', ...place })));
       assert.deepEqual(found(await pages(3)), { ...SOUND, records: 7 });
     });

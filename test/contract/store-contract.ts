@@ -73,7 +73,10 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
               .sort(compareText)
               .slice(0, limit);
             const rows = await store.list({ bucket, prefix, after: afterKey, limit, conflictsOnly: false });
-            assert.deepEqual(rows.map((row) => row.key), expected);
+            assert.deepEqual(
+              rows.map((row) => row.key),
+              expected,
+            );
           },
         ),
         { numRuns: 100, seed: 20_261_221 },
@@ -82,7 +85,10 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
 
     it('keeps buckets with similar names apart', async () => {
       await store.commit([objectMutation(keyRef('ab', 'x'), '1'), objectMutation(keyRef('abc', 'y'), '2')]);
-      assert.deepEqual((await store.list({ ...ALL, bucket: 'ab' })).map((row) => row.key), ['x']);
+      assert.deepEqual(
+        (await store.list({ ...ALL, bucket: 'ab' })).map((row) => row.key),
+        ['x'],
+      );
       const names = await store.buckets();
       assert.deepEqual([...new Set(names)].sort(compareText), names);
       assert.ok(names.includes('ab') && names.includes('abc'));
@@ -101,15 +107,27 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       const before = store.counts().conflicts;
       await store.commit([objectMutation(ref, 'v', { siblings: 2 })]);
       assert.deepEqual(store.counts().conflicts, new Map([...before, ['conflict', 1]]));
-      assert.deepEqual((await store.list({ ...ALL, bucket: 'conflict', conflictsOnly: true })).map((row) => row.key), ['k']);
-      assert.ok((await store.conflicts({ bucket: undefined, after: undefined, limit: 100 })).some(({ bucket, entry }) => bucket === 'conflict' && entry.key === 'k'));
+      assert.deepEqual(
+        (await store.list({ ...ALL, bucket: 'conflict', conflictsOnly: true })).map((row) => row.key),
+        ['k'],
+      );
+      assert.ok(
+        (await store.conflicts({ bucket: undefined, after: undefined, limit: 100 })).some(
+          ({ bucket, entry }) => bucket === 'conflict' && entry.key === 'k',
+        ),
+      );
       await store.commit([objectMutation(ref, 'w', { siblings: 1 }, { keysDelta: 0 })]);
       assert.deepEqual(await store.list({ ...ALL, bucket: 'conflict', conflictsOnly: true }), []);
       assert.deepEqual(store.counts().conflicts, before);
     });
 
     it('ST-9 answers conflicts of one or all buckets in pages', async () => {
-      const names = [['conflict', 'x'], ['conflict', 'y'], ['conflicts', 'a'], ['e', 'z']] as const;
+      const names = [
+        ['conflict', 'x'],
+        ['conflict', 'y'],
+        ['conflicts', 'a'],
+        ['e', 'z'],
+      ] as const;
       for (const [bucket, key] of names) {
         await store.commit([objectMutation(keyRef(bucket, key), 'v', { siblings: 2 })]);
       }
@@ -125,15 +143,29 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
     });
 
     it('AE-1 folds leaves by XOR, bucket by bucket, and keeps them', async () => {
-      const [ref, other] = ['leaf', 'leaf2'].map((bucket) => keyRef(bucket, 'k', { partition: 7, leaf: 63 })) as [KeyRef, KeyRef];
-      await Promise.all([1, 2, 4].map((bit) => store.commit([objectMutation(ref, 'v', {}, { leafDelta: new Uint8Array(8).fill(bit) })])));
+      const [ref, other] = ['leaf', 'leaf2'].map((bucket) => keyRef(bucket, 'k', { partition: 7, leaf: 63 })) as [
+        KeyRef,
+        KeyRef,
+      ];
+      await Promise.all(
+        [1, 2, 4].map((bit) =>
+          store.commit([objectMutation(ref, 'v', {}, { leafDelta: new Uint8Array(8).fill(bit) })]),
+        ),
+      );
       await store.commit([objectMutation(other, 'v', {}, { leafDelta: new Uint8Array(8).fill(3) })]);
       const leavesOf = (byte: number): Uint8Array => new Uint8Array(LEAVES_PER_PARTITION * 8).fill(byte, 63 * 8);
-      assert.deepEqual(byBucket(await store.leaves(7)), [['leaf', leavesOf(7)], ['leaf2', leavesOf(3)]]);
+      assert.deepEqual(byBucket(await store.leaves(7)), [
+        ['leaf', leavesOf(7)],
+        ['leaf2', leavesOf(3)],
+      ]);
       store = await subject.reopen();
       await store.commit([objectMutation(ref, 'v', {}, { leafDelta: new Uint8Array(8).fill(8) })]);
       await store.commit([objectMutation(other, 'v', {}, { leafDelta: new Uint8Array(8).fill(3) })]);
-      assert.deepEqual(byBucket(await store.leaves(7)), [['leaf', leavesOf(15)]], 'a bucket with no key left is left out');
+      assert.deepEqual(
+        byBucket(await store.leaves(7)),
+        [['leaf', leavesOf(15)]],
+        'a bucket with no key left is left out',
+      );
       store = await subject.reopen();
       assert.deepEqual(byBucket(await store.leaves(7)), [['leaf', leavesOf(15)]]);
     });
@@ -142,7 +174,12 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       const [a, b] = ['a', 'b'].map((key) => keyRef('recount', key, { partition: 9, leaf: 5 })) as [KeyRef, KeyRef];
       const wrong = { leafDelta: new Uint8Array(8).fill(77) };
       await store.commit([objectMutation(a, 'v', { hash: new Uint8Array(8).fill(1) }, wrong)]);
-      const fresh = objectMutation(b, 'v', { hash: new Uint8Array(8).fill(2) }, { leafDelta: new Uint8Array(8).fill(2) });
+      const fresh = objectMutation(
+        b,
+        'v',
+        { hash: new Uint8Array(8).fill(2) },
+        { leafDelta: new Uint8Array(8).fill(2) },
+      );
       await Promise.all([store.commit([{ kind: 'recount', partition: 9, leaf: 5 }]), store.commit([fresh])]);
       const expected = new Uint8Array(LEAVES_PER_PARTITION * 8).fill(3, 5 * 8, 6 * 8);
       assert.deepEqual(byBucket(await store.leaves(9)), [['recount', expected]]);
@@ -152,7 +189,10 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       const [ref, other] = ['k', 'k2'].map((key) => keyRef('drop', key, { partition: 11 })) as [KeyRef, KeyRef];
       const leafDelta = new Uint8Array(8).fill(5);
       const { keys, conflicts } = store.counts();
-      await store.commit([objectMutation(other, 'stays', {}, { leafDelta: new Uint8Array(8).fill(1) }), version(other, 1)]);
+      await store.commit([
+        objectMutation(other, 'stays', {}, { leafDelta: new Uint8Array(8).fill(1) }),
+        version(other, 1),
+      ]);
       await store.commit([objectMutation(ref, 'v', { siblings: 2 }, { leafDelta }), version(ref, 1), version(ref, 2)]);
       const drop: Mutation = { kind: 'drop', ref, leafDelta, keysDelta: -1 };
       await Promise.all([store.commit([version(ref, 3)]), store.commit([drop])]);
@@ -160,10 +200,18 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
         store = await look();
         assert.equal(await store.read(ref), undefined);
         assert.deepEqual((await store.history(ref, Infinity)).versions, []);
-        assert.deepEqual((await store.list({ ...ALL, bucket: 'drop' })).map(({ key }) => key), ['k2']);
+        assert.deepEqual(
+          (await store.list({ ...ALL, bucket: 'drop' })).map(({ key }) => key),
+          ['k2'],
+        );
         assert.deepEqual(await store.list({ ...ALL, bucket: 'drop', conflictsOnly: true }), []);
-        assert.deepEqual((await store.leafEntries(11, { first: ref.leaf, last: ref.leaf })).map((entry) => entry.ref.key), ['k2']);
-        assert.deepEqual(byBucket(await store.leaves(11)), [['drop', new Uint8Array(LEAVES_PER_PARTITION * 8).fill(1, ref.leaf * 8, ref.leaf * 8 + 8)]]);
+        assert.deepEqual(
+          (await store.leafEntries(11, { first: ref.leaf, last: ref.leaf })).map((entry) => entry.ref.key),
+          ['k2'],
+        );
+        assert.deepEqual(byBucket(await store.leaves(11)), [
+          ['drop', new Uint8Array(LEAVES_PER_PARTITION * 8).fill(1, ref.leaf * 8, ref.leaf * 8 + 8)],
+        ]);
         assert.equal((await store.history(other, Infinity)).versions.length, 1);
         assert.equal(store.counts().keys, keys + 1);
         assert.deepEqual(store.counts().conflicts, conflicts);
@@ -173,13 +221,23 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
     it('RP-1 pages through keys of which only deletions are left', async () => {
       const [a, b, c] = ['a', 'b', 'c'].map((key) => keyRef('deleted', key)) as [KeyRef, KeyRef, KeyRef];
       const note = (ref: KeyRef, notedAt: number | undefined): Mutation => ({ kind: 'deletion', ref, notedAt });
-      for (const [index, ref] of [a, b, c].entries()) await store.commit([objectMutation(ref, 'v', { live: 0 }, { keysDelta: 0 }), note(ref, index + 0.5)]);
-      assert.deepEqual(await store.deletions(undefined, 2), [{ bucket: 'deleted', key: 'a', notedAt: 0.5 }, { bucket: 'deleted', key: 'b', notedAt: 1.5 }]);
+      for (const [index, ref] of [a, b, c].entries())
+        await store.commit([objectMutation(ref, 'v', { live: 0 }, { keysDelta: 0 }), note(ref, index + 0.5)]);
+      assert.deepEqual(await store.deletions(undefined, 2), [
+        { bucket: 'deleted', key: 'a', notedAt: 0.5 },
+        { bucket: 'deleted', key: 'b', notedAt: 1.5 },
+      ]);
       await store.commit([note(a, undefined), note(b, 7)]);
-      assert.deepEqual(await store.deletions(a.id, 9), [{ bucket: 'deleted', key: 'b', notedAt: 7 }, { bucket: 'deleted', key: 'c', notedAt: 2.5 }]);
+      assert.deepEqual(await store.deletions(a.id, 9), [
+        { bucket: 'deleted', key: 'b', notedAt: 7 },
+        { bucket: 'deleted', key: 'c', notedAt: 2.5 },
+      ]);
       await store.commit([{ kind: 'drop', ref: b, leafDelta: new Uint8Array(8), keysDelta: 0 }]);
       store = await subject.reopen();
-      assert.deepEqual((await store.deletions(undefined, 9)).map(({ key }) => key), ['c']);
+      assert.deepEqual(
+        (await store.deletions(undefined, 9)).map(({ key }) => key),
+        ['c'],
+      );
     });
 
     it('RP-3 tells whether a key is hinted, for whomever', async () => {
@@ -194,20 +252,35 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       const refs = [9, 3, 5, 1].map((n) => keyRef('scan', `k${n}`, { partition: 0xffff, leaf: n >> 2, first: n }));
       await store.commit(refs.map((ref) => objectMutation(ref, ref.key)));
       const inOrder = [...refs].sort((a, b) => (a.position[0] ?? 0) - (b.position[0] ?? 0));
-      const under = async (first: number, last: number): Promise<readonly KeyRef[]> => (await store.leafEntries(0xffff, { first, last })).map(({ ref }) => ref);
-      assert.deepEqual(await under(0, 0), inOrder.filter((ref) => ref.leaf === 0));
-      assert.deepEqual(await under(1, 2), inOrder.filter((ref) => ref.leaf > 0));
+      const under = async (first: number, last: number): Promise<readonly KeyRef[]> =>
+        (await store.leafEntries(0xffff, { first, last })).map(({ ref }) => ref);
+      assert.deepEqual(
+        await under(0, 0),
+        inOrder.filter((ref) => ref.leaf === 0),
+      );
+      assert.deepEqual(
+        await under(1, 2),
+        inOrder.filter((ref) => ref.leaf > 0),
+      );
       assert.deepEqual(await under(0, LEAVES_PER_PARTITION - 1), inOrder);
       const first = await store.scanPartition(0xffff, undefined, 3);
       const rest = await store.scanPartition(0xffff, first.at(-1)?.ref, 3);
-      assert.deepEqual([...first, ...rest].map(({ ref }) => ref), inOrder);
+      assert.deepEqual(
+        [...first, ...rest].map(({ ref }) => ref),
+        inOrder,
+      );
       assert.deepEqual(rest.at(-1)?.object, bytesOf('k9'));
     });
 
-    const hintsFor = (target: string, afterId?: string, bytesMax = Infinity) => store.hints({ target, afterId, limit: 10, bytesMax });
+    const hintsFor = (target: string, afterId?: string, bytesMax = Infinity) =>
+      store.hints({ target, afterId, limit: 10, bytesMax });
 
     it('HH-7 reads hints up to a size, and always one', async () => {
-      const [small, large, last] = ['a', 'b', 'c'].map((key) => keyRef('hint', `bounded-${key}`)) as [KeyRef, KeyRef, KeyRef];
+      const [small, large, last] = ['a', 'b', 'c'].map((key) => keyRef('hint', `bounded-${key}`)) as [
+        KeyRef,
+        KeyRef,
+        KeyRef,
+      ];
       await store.commit([hint('peer4', small, '12'), hint('peer4', large, '1234567'), hint('peer4', last, '1')]);
       const bytes = async (afterId: string | undefined, bytesMax: number): Promise<number[]> =>
         (await hintsFor('peer4', afterId, bytesMax)).map(({ object }) => object.length);
@@ -216,7 +289,14 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       assert.deepEqual(await bytes(small.id, 3), [7], 'larger than the bound, and alone');
       assert.deepEqual(await bytes(small.id, 8), [7, 1]);
       assert.deepEqual(await bytes(undefined, Infinity), [2, 7, 1]);
-      await store.commit([small, large, last].map((ref, index) => ({ kind: 'hint-done', target: 'peer4', ref, object: bytesOf(['12', '1234567', '1'][index] ?? '') })));
+      await store.commit(
+        [small, large, last].map((ref, index) => ({
+          kind: 'hint-done',
+          target: 'peer4',
+          ref,
+          object: bytesOf(['12', '1234567', '1'][index] ?? ''),
+        })),
+      );
     });
 
     it('HH-4 counts a replaced hint once, and removes only equal bytes', async () => {
@@ -247,7 +327,12 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       assert.equal(bytesFor('peer5'), 5, 'a newer hint stays, and counts');
       store = await subject.reopen();
       assert.deepEqual([bytesFor('peer5'), bytesFor('peer6')], [5, 1]);
-      const done = (target: string, key: KeyRef, text: string): Mutation => ({ kind: 'hint-done', target, ref: key, object: bytesOf(text) });
+      const done = (target: string, key: KeyRef, text: string): Mutation => ({
+        kind: 'hint-done',
+        target,
+        ref: key,
+        object: bytesOf(text),
+      });
       await store.commit([done('peer5', ref, '123'), done('peer5', other, '12'), done('peer6', ref, '1')]);
       assert.deepEqual([bytesFor('peer5'), bytesFor('peer6')], [undefined, undefined]);
     });
@@ -260,7 +345,9 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
     });
 
     const kept = async (ref: KeyRef): Promise<string[]> =>
-      (await store.history(ref, Infinity)).versions.map((bytes) => new TextDecoder().decode(bytes).replace('version ', ''));
+      (await store.history(ref, Infinity)).versions.map((bytes) =>
+        new TextDecoder().decode(bytes).replace('version ', ''),
+      );
     const DROP = { versions: 0, keptSince: Infinity, siblings: [], parted: [] };
 
     it('keeps the newest versions and a landmark, newest first', async () => {
@@ -271,7 +358,11 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       assert.deepEqual(await kept(ref), [...numbers.slice(-10).reverse(), 1].map(String));
       assert.deepEqual(await kept(keyRef('history', 'k2')), []);
       await store.commit([version(ref, 20)]);
-      assert.deepEqual(await kept(ref), [...numbers.slice(-10).reverse(), 1].map(String), 'a version that is kept already stays in its place');
+      assert.deepEqual(
+        await kept(ref),
+        [...numbers.slice(-10).reverse(), 1].map(String),
+        'a version that is kept already stays in its place',
+      );
       await store.commit([version(ref, 24, { versions: 3 })]);
       assert.deepEqual(await kept(ref), ['24', '23', '22', '1']);
       await store.commit([version(ref, 25, { versions: 0 })]);
@@ -286,11 +377,21 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       for (const number of [1, 2, 3, 4]) await store.commit([version(ref, number, { keptAt: number * 100 })]);
       await store.commit([version(ref, 5, { keptAt: 500, keptSince: 200 })]);
       assert.deepEqual(await kept(ref), ['5', '4', '3', '2']);
-      await store.commit([{ kind: 'history', ref, added: [], keptAt: 900, retention: { versions: 10, keptSince: 400, siblings: [], parted: [] } }]);
+      await store.commit([
+        {
+          kind: 'history',
+          ref,
+          added: [],
+          keptAt: 900,
+          retention: { versions: 10, keptSince: 400, siblings: [], parted: [] },
+        },
+      ]);
       assert.deepEqual(await kept(ref), ['5', '4']);
       await store.commit([{ kind: 'history', ref, added: [], keptAt: 900, retention: DROP }]);
       assert.deepEqual(await kept(ref), []);
-      assert.ok(!(await store.histories(undefined, 1000)).some(({ bucket, key }) => bucket === 'history' && key === 'old'));
+      assert.ok(
+        !(await store.histories(undefined, 1000)).some(({ bucket, key }) => bucket === 'history' && key === 'old'),
+      );
     });
 
     it('places versions that another device saw replaced by their time', async () => {
@@ -306,7 +407,8 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       const ref = keyRef('history', 'base');
       const seen = { upper: new Map([['AAAAAAAAAAA', 3]]), except: [] };
       for (const number of [1, 2, 3]) await store.commit([version(ref, number)]);
-      for (const number of [4, 5, 6]) await store.commit([version(ref, number, { versions: 1, keptSince: 4, siblings: [seen, seen] })]);
+      for (const number of [4, 5, 6])
+        await store.commit([version(ref, number, { versions: 1, keptSince: 4, siblings: [seen, seen] })]);
       assert.deepEqual(await kept(ref), ['6', '4', '3']);
       await store.commit([version(ref, 7, { versions: 1 })]);
       assert.deepEqual(await kept(ref), ['7', '3']);
@@ -324,19 +426,29 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
     });
 
     it('pages through keys with earlier versions', async () => {
-      for (const key of ['a', 'b', 'c']) await store.commit([version(keyRef('histories', key), 7), version(keyRef('histories', key), 9)]);
+      for (const key of ['a', 'b', 'c'])
+        await store.commit([version(keyRef('histories', key), 7), version(keyRef('histories', key), 9)]);
       const all = await store.histories(undefined, 1000);
       const first = await store.histories('histories', 2);
       const rest = await store.histories(`histories\0${first.at(-1)?.key}`, 1);
-      assert.deepEqual([...first, ...rest], ['a', 'b', 'c'].map((key) => ({ bucket: 'histories', key, versions: 2, oldestKeptAt: 7 })));
-      assert.deepEqual(all.filter(({ bucket }) => bucket === 'histories'), [...first, ...rest]);
+      assert.deepEqual(
+        [...first, ...rest],
+        ['a', 'b', 'c'].map((key) => ({ bucket: 'histories', key, versions: 2, oldestKeptAt: 7 })),
+      );
+      assert.deepEqual(
+        all.filter(({ bucket }) => bucket === 'histories'),
+        [...first, ...rest],
+      );
     });
 
     it('names the writes of earlier versions', async () => {
       const [ref, other] = [keyRef('dots', 'k'), keyRef('dots', 'none')];
       const batches = [version(ref, 7), version(ref, 9)];
       for (const batch of batches) await store.commit([batch]);
-      assert.deepEqual(await store.versionDots([other, ref]), [[], batches.flatMap(({ added }) => added.map(({ dot }) => dot))]);
+      assert.deepEqual(await store.versionDots([other, ref]), [
+        [],
+        batches.flatMap(({ added }) => added.map(({ dot }) => dot)),
+      ]);
     });
 
     it('keeps named facts', async () => {

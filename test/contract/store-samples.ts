@@ -5,11 +5,7 @@ import type { KeyRef } from '../../p2p/types.ts';
 
 export const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-export function keyRef(
-  bucket: string,
-  key: string,
-  { partition = 1, leaf = 2, first = 0 } = {},
-): KeyRef {
+export function keyRef(bucket: string, key: string, { partition = 1, leaf = 2, first = 0 } = {}): KeyRef {
   const position = new Uint8Array(16);
   position[0] = first;
   return { bucket, key, position, partition, leaf, id: `${bucket}\0${key}` };

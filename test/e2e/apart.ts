@@ -26,13 +26,15 @@ export function pathOf(bucket: string, key: string): string {
 export async function writeApart(members: readonly RunningMember[], apart: Apart): Promise<void> {
   const { base, versions } = apart;
   const seen = base === undefined ? undefined : await writeVersion(members, 0, { ...apart, version: base });
-  for (const [index, version] of versions.entries()) await writeVersion(members, index + 1, { ...apart, version, seen });
+  for (const [index, version] of versions.entries())
+    await writeVersion(members, index + 1, { ...apart, version, seen });
 }
 
 /** Each version by the next member, which had seen the one before. @returns the context of the last. */
 export async function writeInTurn(members: readonly RunningMember[], written: Written): Promise<string> {
   let seen: string | undefined;
-  for (const [index, version] of written.versions.entries()) seen = await writeVersion(members, index, { ...written, version, seen });
+  for (const [index, version] of written.versions.entries())
+    seen = await writeVersion(members, index, { ...written, version, seen });
   return seen ?? assert.fail('nothing was to be written');
 }
 
@@ -41,15 +43,28 @@ interface Writing extends Omit<Written, 'versions'> {
   readonly seen?: string | undefined;
 }
 
-async function writeVersion(members: readonly RunningMember[], index: number, { bucket, key, contentType, version, seen }: Writing): Promise<string> {
+async function writeVersion(
+  members: readonly RunningMember[],
+  index: number,
+  { bucket, key, contentType, version, seen }: Writing,
+): Promise<string> {
   const member = members[index % members.length] ?? assert.fail('nobody is there to write');
   const headers = { 'content-type': contentType, 'x-causal-context': seen };
-  const written = version === null ? writeToAll(member, pathOf(bucket, key), { headers }, 'DELETE') : writeToAll(member, pathOf(bucket, key), { headers, body: version });
+  const written =
+    version === null
+      ? writeToAll(member, pathOf(bucket, key), { headers }, 'DELETE')
+      : writeToAll(member, pathOf(bucket, key), { headers, body: version });
   return String((await written).headers['x-causal-context']);
 }
 
 /** Values of the siblings, deletions as `null`. */
-export async function siblingsOf(member: RunningMember, bucket: string, key: string): Promise<readonly (string | null)[]> {
-  const answer = await answered(() => member.ask('GET', pathOf(bucket, key), { headers: { accept: 'application/json' } }));
+export async function siblingsOf(
+  member: RunningMember,
+  bucket: string,
+  key: string,
+): Promise<readonly (string | null)[]> {
+  const answer = await answered(() =>
+    member.ask('GET', pathOf(bucket, key), { headers: { accept: 'application/json' } }),
+  );
   return ((answer.json().siblings ?? []) as { value: string | null }[]).map(({ value }) => value);
 }

@@ -55,7 +55,10 @@ export async function runCommand(page: Page, words: string): Promise<void> {
   await page.keyboard.press('Control+k');
   await page.getByTestId('palette-input').fill(words);
   await page.locator('#palette-list[aria-busy=false]').waitFor();
-  const command = page.locator('[data-testid=palette-item]:not([data-kind=key])').filter({ hasText: new RegExp(words, 'i') }).first();
+  const command = page
+    .locator('[data-testid=palette-item]:not([data-kind=key])')
+    .filter({ hasText: new RegExp(words, 'i') })
+    .first();
   const place = Number((await command.getAttribute('id'))?.replace('palette-', ''));
   for (let at = 0; at < place; at += 1) await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
@@ -64,7 +67,10 @@ export async function runCommand(page: Page, words: string): Promise<void> {
 
 /** No violation that axe knows, light and dark: there only colours differ. */
 export async function assertAccessible(page: Page, screen: string): Promise<void> {
-  for (const [colorScheme, rules] of [['light', {}], ['dark', { runOnly: ['color-contrast', 'link-in-text-block'] }]] as const) {
+  for (const [colorScheme, rules] of [
+    ['light', {}],
+    ['dark', { runOnly: ['color-contrast', 'link-in-text-block'] }],
+  ] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     await settled(page);
     assert.deepEqual(await violationsOn(page, rules), [], `${screen}, ${colorScheme}`);
@@ -90,7 +96,9 @@ export async function assertUsable(page: Page, screen: string): Promise<void> {
 async function violationsOn(page: Page, rules: { readonly runOnly?: readonly string[] }): Promise<readonly string[]> {
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source);
   return await page.evaluate(async ({ runOnly }) => {
-    const { violations } = await (window as unknown as { axe: typeof axe }).axe.run(runOnly === undefined ? {} : { runOnly: [...runOnly] });
+    const { violations } = await (window as unknown as { axe: typeof axe }).axe.run(
+      runOnly === undefined ? {} : { runOnly: [...runOnly] },
+    );
     return violations.map(({ id, nodes: [node] }) => `${id} at ${node?.html ?? ''}: ${node?.any[0]?.message ?? ''}`);
   }, rules);
 }
@@ -102,7 +110,9 @@ export async function settled(page: Page): Promise<void> {
     await document.fonts.ready;
     await frame();
     await frame();
-    const ending = document.getAnimations().filter((animation) => Number.isFinite(animation.effect?.getComputedTiming().endTime));
+    const ending = document
+      .getAnimations()
+      .filter((animation) => Number.isFinite(animation.effect?.getComputedTiming().endTime));
     await Promise.allSettled(ending.map(({ finished }) => finished));
     await frame();
   });

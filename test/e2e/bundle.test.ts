@@ -19,18 +19,39 @@ function firstFiles(): Set<string> {
   const files = new Set(named(readFileSync(join(DIST, 'index.html'), 'utf8'), /(?:src|href)="\.\/(assets\/[^"]+)"/g));
   for (const file of files) {
     if (!file.endsWith('.js')) continue;
-    for (const other of named(readFileSync(join(DIST, file), 'utf8'), /(?:from|import)\s*["']\.\/([^"']+\.js)["']/g)) files.add(`assets/${other}`);
+    for (const other of named(readFileSync(join(DIST, file), 'utf8'), /(?:from|import)\s*["']\.\/([^"']+\.js)["']/g))
+      files.add(`assets/${other}`);
   }
   return files;
 }
 
 test('the first bundle is below 250 kB; screens load later', () => {
   const files = firstFiles();
-  assert.ok([...files].some((file) => file.endsWith('.js')), 'the page names a script');
+  assert.ok(
+    [...files].some((file) => file.endsWith('.js')),
+    'the page names a script',
+  );
   const bytes = [...files].reduce((sum, file) => sum + gzipSync(readFileSync(join(DIST, file))).length, 0);
   assert.ok(bytes < FIRST_BYTES_MAX, `${bytes} bytes gzip`);
   const later = readdirSync(join(DIST, 'assets')).filter((file) => !files.has(`assets/${file}`));
-  for (const chunk of ['codemirror', 'MergeView', 'ConflictsView', 'RingView', 'SettingsView', 'ActivityView', 'FormArea', 'HistoryDrawer', 'TrashView', 'QrCode', 'read-picture', 'ExportDialog', 'ImportDialog']) {
-    assert.ok(later.some((file) => file.startsWith(`${chunk}-`) && file.endsWith('.js')), `${chunk} is a chunk of its own`);
+  for (const chunk of [
+    'codemirror',
+    'MergeView',
+    'ConflictsView',
+    'RingView',
+    'SettingsView',
+    'ActivityView',
+    'FormArea',
+    'HistoryDrawer',
+    'TrashView',
+    'QrCode',
+    'read-picture',
+    'ExportDialog',
+    'ImportDialog',
+  ]) {
+    assert.ok(
+      later.some((file) => file.startsWith(`${chunk}-`) && file.endsWith('.js')),
+      `${chunk} is a chunk of its own`,
+    );
   }
 });

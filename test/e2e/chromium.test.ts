@@ -71,6 +71,14 @@ test('a device with no team is welcomed, and makes one', TIMEOUT, async () => {
   await page.getByTestId('welcome-submit').click();
   await page.getByTestId('nav-team').click();
   await page.getByTestId('invite').click();
-  await soon(async () => assert.match(await page.getByTestId('invite-link').innerText().catch(() => '') || await page.getByTestId('invite-link').inputValue(), /^ringleaf:\/\/join\//));
+  await soon(async () =>
+    assert.match(
+      (await page
+        .getByTestId('invite-link')
+        .innerText()
+        .catch(() => '')) || (await page.getByTestId('invite-link').inputValue()),
+      /^ringleaf:\/\/join\//,
+    ),
+  );
   await close(opened);
 });

@@ -103,7 +103,10 @@ test('DR-11 a cut-off first sync says why and accepts an address', TIMEOUT, asyn
   const opened = await openWindow(stage.browser, member(1));
   const { page } = opened;
   await page.getByTestId('first-sync').waitFor();
-  await page.getByTestId('first-sync-words').filter({ hasText: /^Nothing is here yet. Looking for the others/ }).waitFor();
+  await page
+    .getByTestId('first-sync-words')
+    .filter({ hasText: /^Nothing is here yet. Looking for the others/ })
+    .waitFor();
   await screenshotThemes(page, 'first-sync');
   await assertAccessible(page, 'first sync');
   await finding(page, 'nobody-reached').waitFor(AWAY);
@@ -114,6 +117,9 @@ test('DR-11 a cut-off first sync says why and accepts an address', TIMEOUT, asyn
   await page.getByTestId('doctor-address').fill(hostPort(member(0)));
   await page.keyboard.press('Enter');
   await page.getByTestId('nav-keys').waitFor(AWAY);
-  await until('what it keeps is here', async () => (await member(1).ask('GET', '/v1/buckets/notes/keys/kept?r=1')).text === 'a');
+  await until(
+    'what it keeps is here',
+    async () => (await member(1).ask('GET', '/v1/buckets/notes/keys/kept?r=1')).text === 'a',
+  );
   await close(opened);
 });

@@ -13,8 +13,15 @@ const NOTE = '# Rounds\r\n\r\nMon: boiler\r\nTue: shutters\r\nWed: first-aid box
 
 const stage = setStage(2);
 
-async function write(key: string, body: string, options: { readonly by?: number; readonly type?: string; readonly context?: string } = {}): Promise<string> {
-  const headers = { 'content-type': options.type ?? 'text/markdown', ...(options.context === undefined ? {} : { 'x-causal-context': options.context }) };
+async function write(
+  key: string,
+  body: string,
+  options: { readonly by?: number; readonly type?: string; readonly context?: string } = {},
+): Promise<string> {
+  const headers = {
+    'content-type': options.type ?? 'text/markdown',
+    ...(options.context === undefined ? {} : { 'x-causal-context': options.context }),
+  };
   const answer = await writeToAll(stage.member(options.by ?? 0), `/v1/buckets/desk/keys/${key}`, { headers, body });
   return String(answer.headers['x-causal-context']);
 }
@@ -54,7 +61,10 @@ test('WN-131 one undo after opening a note takes nothing away', TIMEOUT, async (
 test('CL-175 a note is read in the chosen encoding', TIMEOUT, async () => {
   // "Привет" in Windows-1251.
   const bytes = Uint8Array.of(0xcf, 0xf0, 0xe8, 0xe2, 0xe5, 0xf2);
-  await writeToAll(stage.member(), '/v1/buckets/desk/keys/ansi.txt', { headers: { 'content-type': 'text/plain' }, body: bytes });
+  await writeToAll(stage.member(), '/v1/buckets/desk/keys/ansi.txt', {
+    headers: { 'content-type': 'text/plain' },
+    body: bytes,
+  });
   const opened = await openKey('ansi.txt');
   const { page } = opened;
   await page.getByTestId('editor-text').getByText('Ïðèâåò').waitFor();
@@ -63,7 +73,10 @@ test('CL-175 a note is read in the chosen encoding', TIMEOUT, async () => {
   await page.getByTestId('editor-text').getByText('Привет').waitFor();
   await page.getByTestId('read-as').filter({ hasText: 'This is windows-1251' }).waitFor();
   const read = await answered(() => stage.member(1).ask('GET', '/v1/buckets/desk/keys/ansi.txt?r=all'));
-  assert.deepEqual([new Uint8Array(read.bytes), read.headers['content-type']], [bytes, 'text/plain; charset=windows-1251']);
+  assert.deepEqual(
+    [new Uint8Array(read.bytes), read.headers['content-type']],
+    [bytes, 'text/plain; charset=windows-1251'],
+  );
   await close(opened);
 });
 
@@ -76,7 +89,7 @@ test('WN-131 undo leaves a teammate’s change in the open note', TIMEOUT, async
   await page.keyboard.press('End');
   await write('shared', 'one, theirs\nnew\ntwo\nthree\n', { by: 1, context });
   await text.getByText('one, theirs').waitFor();
-  assert.equal(await page.getByTestId('saved-state').getAttribute('data-state') === 'unsaved', false);
+  assert.equal((await page.getByTestId('saved-state').getAttribute('data-state')) === 'unsaved', false);
   await page.keyboard.press('Control+z');
   // At once: letters that come slowly are several steps.
   await page.keyboard.insertText(', mine');
@@ -98,7 +111,9 @@ test('WN-233 who writes in a note that a teammate renames writes on', TIMEOUT, a
   await page.getByTestId('editor-text').getByText('one').click();
   await page.keyboard.press('End');
   await write('Plan-2027', 'one\ntwo\n', { by: 1 });
-  const { status } = await answered(() => stage.member(1).ask('DELETE', '/v1/buckets/desk/keys/Plan', { headers: { 'x-causal-context': context } }));
+  const { status } = await answered(() =>
+    stage.member(1).ask('DELETE', '/v1/buckets/desk/keys/Plan', { headers: { 'x-causal-context': context } }),
+  );
   assert.equal(status, 200);
   await page.getByTestId('title').filter({ hasText: 'Plan-2027' }).waitFor();
   await page.keyboard.type(', mine');
@@ -115,7 +130,15 @@ test('WN-233 who writes in a note that a teammate renames writes on', TIMEOUT, a
   await page.getByTestId('title-edit').fill('taken');
   await page.keyboard.press('Enter');
   await page.getByText('That title is taken').waitFor();
-  await soon(async () => assert.equal(await page.getByTestId('title-edit').evaluate((field) => field === document.activeElement && (field as HTMLInputElement).value), 'taken', 'it is corrected, not written anew'));
+  await soon(async () =>
+    assert.equal(
+      await page
+        .getByTestId('title-edit')
+        .evaluate((field) => field === document.activeElement && (field as HTMLInputElement).value),
+      'taken',
+      'it is corrected, not written anew',
+    ),
+  );
   await close(opened);
 });
 
@@ -142,7 +165,9 @@ test('WN-133 1,200 pasted lines are 1,200 items, and one undo away', TIMEOUT, as
   await page.evaluate(() => {
     const data = new DataTransfer();
     data.setData('text/plain', Array.from({ length: 1_200 }, (_, index) => `${24 + index}. box`).join('\r\n'));
-    document.activeElement?.dispatchEvent(new ClipboardEvent('paste', { clipboardData: data, bubbles: true, cancelable: true }));
+    document.activeElement?.dispatchEvent(
+      new ClipboardEvent('paste', { clipboardData: data, bubbles: true, cancelable: true }),
+    );
   });
   await page.getByTestId('checklist-count').filter({ hasText: '0 of 1200 done' }).waitFor();
   assert.equal(await items.last().inputValue(), '1223. box');
@@ -194,7 +219,9 @@ test('WN-136 an unsaved draft outlives a restart of the member', TIMEOUT, async 
 test('WN-137 a print has the whole note or checklist, nothing else', TIMEOUT, async () => {
   const lines = Array.from({ length: 300 }, (_, index) => `line ${index}`);
   await write('long-note', lines.join('\n'));
-  await write('long-list', JSON.stringify({ items: lines.map((text, id) => ({ id, text, done: id === 0 })) }), { type: 'application/json' });
+  await write('long-list', JSON.stringify({ items: lines.map((text, id) => ({ id, text, done: id === 0 })) }), {
+    type: 'application/json',
+  });
   const opened = await openKey('long-note');
   const { page } = opened;
   const printed = async (): Promise<readonly string[]> => {
@@ -215,7 +242,9 @@ test('WN-137 a print has the whole note or checklist, nothing else', TIMEOUT, as
 });
 
 test('WN-142 Ctrl+F finds and replaces in a note of 3,000 lines', TIMEOUT, async () => {
-  const lines = Array.from({ length: 3_000 }, (_, index) => (index % 1_000 === 500 ? `${index}: Müllabfuhr, $1` : `${index}: nothing`));
+  const lines = Array.from({ length: 3_000 }, (_, index) =>
+    index % 1_000 === 500 ? `${index}: Müllabfuhr, $1` : `${index}: nothing`,
+  );
   await write('rounds', lines.join('\r\n'));
   const opened = await openKey('rounds');
   const { page } = opened;
@@ -240,6 +269,9 @@ test('WN-142 Ctrl+F finds and replaces in a note of 3,000 lines', TIMEOUT, async
   await page.keyboard.press('Escape');
   await page.getByTestId('find-bar').waitFor({ state: 'hidden' });
   await save(page);
-  assert.equal(await valueOf('rounds'), lines.join('\r\n').replaceAll('Müll', () => '$&'));
+  assert.equal(
+    await valueOf('rounds'),
+    lines.join('\r\n').replaceAll('Müll', () => '$&'),
+  );
   await close(opened);
 });

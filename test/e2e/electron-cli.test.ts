@@ -25,8 +25,16 @@ before(async () => {
   electron = (await provideElectron()).executablePath;
   dir = await temporaryDir();
   member = await startMember(join(dir, 'member'), 'desk', ['--create-team', 'Lab', '--partitions', '8']);
-  for (const [key, body] of [['one', VALUE], ['two', VALUE], ['two', 'sibling']] as const) {
-    assert.equal((await member.ask('PUT', `/v1/buckets/notes/keys/${key}`, { headers: { 'content-type': 'text/plain' }, body })).status, 200);
+  for (const [key, body] of [
+    ['one', VALUE],
+    ['two', VALUE],
+    ['two', 'sibling'],
+  ] as const) {
+    assert.equal(
+      (await member.ask('PUT', `/v1/buckets/notes/keys/${key}`, { headers: { 'content-type': 'text/plain' }, body }))
+        .status,
+      200,
+    );
   }
 });
 after(async () => {
@@ -57,7 +65,9 @@ test('DM-25 a reader that leaves early is no error', TIMEOUT, async () => {
 });
 
 test('DM-25 output to a full disk is an error', TIMEOUT, async () => {
-  const child = spawn('sh', ['-c', 'exec "$@" > /dev/full', 'sh', electron, ...argsOf(['get', 'notes', 'one'])], { env: environment() });
+  const child = spawn('sh', ['-c', 'exec "$@" > /dev/full', 'sh', electron, ...argsOf(['get', 'notes', 'one'])], {
+    env: environment(),
+  });
   const { code, stderr } = await readSlowly(child);
   assert.equal(code, 1);
   assert.match(stderr, /the output is not complete: ENOSPC/);
@@ -82,7 +92,9 @@ function environment(): NodeJS.ProcessEnv {
   return { ...process.env, ELECTRON_RUN_AS_NODE: undefined, RINGLEAF_DATA_DIR: member.dataDir, TMPDIR: dir };
 }
 
-async function readSlowly(child: ChildProcessWithoutNullStreams): Promise<{ code: number | null; stdout: string; stderr: string }> {
+async function readSlowly(
+  child: ChildProcessWithoutNullStreams,
+): Promise<{ code: number | null; stdout: string; stderr: string }> {
   const [stdout, stderr] = await Promise.all([slowText(child.stdout), slowText(child.stderr), once(child, 'exit')]);
   return { code: child.exitCode, stdout, stderr };
 }

@@ -26,7 +26,17 @@ const STATUS = {
   closing: { verdict: 'safe', isSafe: true, words: 'Safe to close', detail: 'All is well.', underWay: 0 },
 };
 /** Two copies wait for a member that is here. */
-const WAITING = { ...STATUS, hints: { ben: 2 }, closing: { verdict: 'here-only', isSafe: false, words: '2 only here', detail: 'On no other device yet.', underWay: 0 } };
+const WAITING = {
+  ...STATUS,
+  hints: { ben: 2 },
+  closing: {
+    verdict: 'here-only',
+    isSafe: false,
+    words: '2 only here',
+    detail: 'On no other device yet.',
+    underWay: 0,
+  },
+};
 const BEN = [{ memberId: 'ben', liveness: 'alive', self: false }];
 
 type FixtureCall = (call: string, params?: object) => Promise<unknown>;
@@ -47,7 +57,10 @@ describe('the desktop beside its window', { concurrency: false }, () => {
   before(async () => {
     fixture = await makeFixtureApp();
     home = mkdtempSync(join(tmpdir(), 'ringleaf-home-'));
-    for (const [name, has] of [['tray', true], ['no-tray', false]] as const) {
+    for (const [name, has] of [
+      ['tray', true],
+      ['no-tray', false],
+    ] as const) {
       mkdirSync(join(home, name));
       const program = join(home, name, 'dbus-send');
       writeFileSync(program, `#!/bin/sh\necho "   boolean ${String(has)}"\n`);
@@ -66,7 +79,9 @@ describe('the desktop beside its window', { concurrency: false }, () => {
       FIXTURE_ANSWERS: JSON.stringify(answers),
     };
     const desktop = await launchDesktop({ appDir: fixture.appDir, env });
-    await desktop.page.waitForFunction(() => Number(document.querySelector('#ports')?.textContent) >= 1, undefined, { timeout: WAIT_MS });
+    await desktop.page.waitForFunction(() => Number(document.querySelector('#ports')?.textContent) >= 1, undefined, {
+      timeout: WAIT_MS,
+    });
     return desktop;
   };
 
@@ -91,8 +106,18 @@ describe('the desktop beside its window', { concurrency: false }, () => {
   });
 
   test('DM-3 DM-4 DM-5 DM-30 others’ conflicts give one notification, own none', async () => {
-    const own = { siblings: [{ writtenBy: 'me', writtenAt: new Date(Date.now() + 3_600_000).toISOString() }, { writtenBy: 'me', writtenAt: '2026-01-01T00:00:00Z' }] };
-    const others = { siblings: [{ writtenBy: 'ben', writtenAt: '2026-01-01T00:00:00Z' }, { writtenBy: 'cleo', writtenAt: '2026-01-01T00:00:00Z' }] };
+    const own = {
+      siblings: [
+        { writtenBy: 'me', writtenAt: new Date(Date.now() + 3_600_000).toISOString() },
+        { writtenBy: 'me', writtenAt: '2026-01-01T00:00:00Z' },
+      ],
+    };
+    const others = {
+      siblings: [
+        { writtenBy: 'ben', writtenAt: '2026-01-01T00:00:00Z' },
+        { writtenBy: 'cleo', writtenAt: '2026-01-01T00:00:00Z' },
+      ],
+    };
     const desktop = await launch('no-tray', { status: STATUS, conflicts: { conflicts: [{}] }, get: own });
     const { app, page } = desktop;
     await catchNotifications(app);
@@ -112,7 +137,10 @@ describe('the desktop beside its window', { concurrency: false }, () => {
   });
 
   test('DM-1 paused notifications tell of no conflict', async () => {
-    const desktop = await launch('no-tray', { status: STATUS, get: { siblings: [{ writtenBy: 'ben', writtenAt: '2026-01-01T00:00:00Z' }] } });
+    const desktop = await launch('no-tray', {
+      status: STATUS,
+      get: { siblings: [{ writtenBy: 'ben', writtenAt: '2026-01-01T00:00:00Z' }] },
+    });
     const { app, page } = desktop;
     await catchNotifications(app);
     await ask(page, { type: 'change', change: { notifications: false } });
@@ -128,8 +156,16 @@ describe('the desktop beside its window', { concurrency: false }, () => {
     const desktop = await launch('no-tray', { status: WAITING, members: BEN });
     const { app, page } = desktop;
     await app.evaluate(({ app: electron }) => electron.quit());
-    await untilIn(app, ({ BrowserWindow }) => BrowserWindow.getAllWindows().some((one) => one.getTitle() === 'Quitting Ringleaf' && one.webContents.getURL() === 'app://ringleaf/quitting'));
-    assert.equal(existsSync(join(desktop.dataDir, 'journal.txt')) && readFileSync(join(desktop.dataDir, 'journal.txt'), 'utf8').includes('stop'), false);
+    await untilIn(app, ({ BrowserWindow }) =>
+      BrowserWindow.getAllWindows().some(
+        (one) => one.getTitle() === 'Quitting Ringleaf' && one.webContents.getURL() === 'app://ringleaf/quitting',
+      ),
+    );
+    assert.equal(
+      existsSync(join(desktop.dataDir, 'journal.txt')) &&
+        readFileSync(join(desktop.dataDir, 'journal.txt'), 'utf8').includes('stop'),
+      false,
+    );
     await call(page, 'answers', { status: STATUS });
     await desktop.ended();
   });
@@ -140,7 +176,9 @@ describe('the desktop beside its window', { concurrency: false }, () => {
     await untilState(page, { tray: false });
     await ask(page, { type: 'adding', isAdding: true });
     await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
-    await untilIn(app, ({ BrowserWindow }) => BrowserWindow.getAllWindows().some((one) => one.webContents.getURL() === 'app://ringleaf/quitting'));
+    await untilIn(app, ({ BrowserWindow }) =>
+      BrowserWindow.getAllWindows().some((one) => one.webContents.getURL() === 'app://ringleaf/quitting'),
+    );
     await ask(page, { type: 'adding', isAdding: false });
     await desktop.ended();
   });
@@ -148,11 +186,18 @@ describe('the desktop beside its window', { concurrency: false }, () => {
   test('DM-24 whoever opens the app again while it quits keeps it', async () => {
     const desktop = await launch('no-tray', { status: WAITING, members: BEN });
     const { app } = desktop;
-    const isQuitting = ({ BrowserWindow }: typeof Electron): boolean => BrowserWindow.getAllWindows().some((one) => one.webContents.getURL() === 'app://ringleaf/quitting');
+    const isQuitting = ({ BrowserWindow }: typeof Electron): boolean =>
+      BrowserWindow.getAllWindows().some((one) => one.webContents.getURL() === 'app://ringleaf/quitting');
     await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
     await untilIn(app, isQuitting);
     await app.evaluate(({ app: electron }) => void electron.emit('second-instance', {}, []));
-    await untilIn(app, ({ BrowserWindow }) => BrowserWindow.getAllWindows().map((one) => one.webContents.getURL()).join() === 'app://ringleaf/');
+    await untilIn(
+      app,
+      ({ BrowserWindow }) =>
+        BrowserWindow.getAllWindows()
+          .map((one) => one.webContents.getURL())
+          .join() === 'app://ringleaf/',
+    );
     await app.evaluate(({ app: electron }) => electron.quit());
     await untilIn(app, isQuitting);
     desktop.app.process().kill('SIGTERM');
@@ -163,11 +208,17 @@ describe('the desktop beside its window', { concurrency: false }, () => {
     const desktop = await launch('no-tray', { status: WAITING, members: BEN });
     const { app } = desktop;
     await app.evaluate(({ app: electron }) => electron.quit());
-    await untilIn(app, ({ BrowserWindow }) => BrowserWindow.getAllWindows().some((one) => one.webContents.getURL() === 'app://ringleaf/quitting' && !one.webContents.isLoading()));
+    await untilIn(app, ({ BrowserWindow }) =>
+      BrowserWindow.getAllWindows().some(
+        (one) => one.webContents.getURL() === 'app://ringleaf/quitting' && !one.webContents.isLoading(),
+      ),
+    );
     // The page has no script to ask: by keyboard, "Quit anyway" is its second link.
     await app
       .evaluate(({ BrowserWindow }) => {
-        const contents = BrowserWindow.getAllWindows().find((one) => one.webContents.getURL() === 'app://ringleaf/quitting')?.webContents;
+        const contents = BrowserWindow.getAllWindows().find(
+          (one) => one.webContents.getURL() === 'app://ringleaf/quitting',
+        )?.webContents;
         contents?.focus();
         for (const keyCode of ['Tab', 'Tab', 'Enter']) {
           for (const type of ['keyDown', 'keyUp'] as const) contents?.sendInputEvent({ type, keyCode });
@@ -189,7 +240,9 @@ describe('the desktop beside its window', { concurrency: false }, () => {
     const { app, page, dataDir } = desktop;
     const entry = join(home, 'config/autostart/ringleaf.desktop');
     await ask(page, { type: 'change', change: { startAtLogin: true } });
-    await soon(async () => assert.match(await readFile(entry, 'utf8'), /^Exec=".*electron" ".*" "--data-dir" ".*" "--hidden"$/m));
+    await soon(async () =>
+      assert.match(await readFile(entry, 'utf8'), /^Exec=".*electron" ".*" "--data-dir" ".*" "--hidden"$/m),
+    );
     await ask(page, { type: 'change', change: { startAtLogin: false } });
     await untilShown(() => !existsSync(entry));
     const file = join(dataDir, 'saved.json');
@@ -207,7 +260,10 @@ describe('the desktop beside its window', { concurrency: false }, () => {
 });
 
 async function call(page: Page, name: string, params: object): Promise<void> {
-  await page.evaluate(async ([calls, given]) => void (await (window.fixtureCall as unknown as FixtureCall)(calls, given)), [name, params] as const);
+  await page.evaluate(
+    async ([calls, given]) => void (await (window.fixtureCall as unknown as FixtureCall)(calls, given)),
+    [name, params] as const,
+  );
 }
 
 /** The shell has asked its member this, and what it is told from here on comes behind the answer. */
@@ -221,20 +277,29 @@ async function ask(page: Page, request: object): Promise<void> {
 
 /** Asks the shell until its state holds what is wanted: the tray is looked for after the start. */
 async function untilState(page: Page, wanted: Readonly<Record<string, unknown>>): Promise<void> {
-  await page.evaluate(async ([expected, waitMs]) => {
-    const seen = await new Promise<boolean>((resolve) => {
-      window.addEventListener('message', ({ data }: MessageEvent<{ type?: string; detail?: Record<string, unknown> }>) => {
-        if (data.type !== 'ringleaf-desktop-state') return;
-        if (Object.entries(expected).every(([name, value]) => data.detail?.[name] === value)) resolve(true);
+  await page.evaluate(
+    async ([expected, waitMs]) => {
+      const seen = await new Promise<boolean>((resolve) => {
+        window.addEventListener(
+          'message',
+          ({ data }: MessageEvent<{ type?: string; detail?: Record<string, unknown> }>) => {
+            if (data.type !== 'ringleaf-desktop-state') return;
+            if (Object.entries(expected).every(([name, value]) => data.detail?.[name] === value)) resolve(true);
+          },
+        );
+        const timer = setInterval(
+          () => window.postMessage({ type: 'ringleaf-desktop-ask', request: { type: 'state' } }, '/'),
+          100,
+        );
+        setTimeout(() => {
+          clearInterval(timer);
+          resolve(false);
+        }, waitMs);
       });
-      const timer = setInterval(() => window.postMessage({ type: 'ringleaf-desktop-ask', request: { type: 'state' } }, '/'), 100);
-      setTimeout(() => {
-        clearInterval(timer);
-        resolve(false);
-      }, waitMs);
-    });
-    if (!seen) throw new Error('the shell never said so');
-  }, [wanted, WAIT_MS] as const);
+      if (!seen) throw new Error('the shell never said so');
+    },
+    [wanted, WAIT_MS] as const,
+  );
 }
 
 async function answerMessageBox(app: ElectronApplication, response: number): Promise<void> {
@@ -248,7 +313,12 @@ async function catchNotifications(app: ElectronApplication): Promise<void> {
     globalThis.shownNotifications = [];
     Notification.isSupported = () => true;
     Notification.prototype.show = function show(this: Electron.Notification): void {
-      globalThis.shownNotifications.push({ title: this.title, body: this.body, click: () => void this.emit('click'), fail: (reason) => void this.emit('failed', {}, reason) });
+      globalThis.shownNotifications.push({
+        title: this.title,
+        body: this.body,
+        click: () => void this.emit('click'),
+        fail: (reason) => void this.emit('failed', {}, reason),
+      });
     };
   });
 }

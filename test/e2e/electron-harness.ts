@@ -76,7 +76,10 @@ export async function launchDesktop(options: DesktopOptions = {}): Promise<Deskt
 }
 
 /** For the length of `check`. What that throws counts; else, that something was left running does. */
-export async function withDesktop(options: DesktopOptions, check: (desktop: DesktopUnderTest) => Promise<void>): Promise<void> {
+export async function withDesktop(
+  options: DesktopOptions,
+  check: (desktop: DesktopUnderTest) => Promise<void>,
+): Promise<void> {
   const desktop = await launchDesktop(options);
   let failed = true;
   try {

@@ -38,7 +38,8 @@ async function putKeychain(app: ElectronApplication, keyring: string): Promise<v
       },
       decryptString: (sealed: Buffer) => {
         const [by = '', text = ''] = sealed.toString().slice(3).split('|');
-        if (by !== secret) throw new Error('Error while decrypting the ciphertext provided to safeStorage.decryptString.');
+        if (by !== secret)
+          throw new Error('Error while decrypting the ciphertext provided to safeStorage.decryptString.');
         return turned(text);
       },
     });
@@ -56,16 +57,38 @@ const keyFileIn = (dataDir: string): Buffer => readFileSync(join(dataDir, 'ident
 test('SC-18 without a keychain Settings says so and offers a passphrase', TIMEOUT, async () => {
   await withDesktop({ env: ENV, args: [...FALLBACK, '--http', '127.0.0.1:0'] }, async ({ app, page, dataDir }) => {
     await makeTeam(page);
-    await soon(async () => assert.equal(await app.evaluate(({ safeStorage }) => safeStorage.getSelectedStorageBackend()), 'basic_text'));
+    await soon(async () =>
+      assert.equal(await app.evaluate(({ safeStorage }) => safeStorage.getSelectedStorageBackend()), 'basic_text'),
+    );
     await goTo(page, '#/advanced');
     const section = page.getByTestId('settings-key');
-    await section.filter({ hasText: 'No keychain was found in this desktop session. What could stand in for it is no protection: take a passphrase' }).waitFor(WAIT);
-    await soon(async () => assert.deepEqual([await page.getByTestId('key-by-keychain').isDisabled(), await page.getByTestId('key-by-passphrase').isEnabled()], [true, true]));
+    await section
+      .filter({
+        hasText:
+          'No keychain was found in this desktop session. What could stand in for it is no protection: take a passphrase',
+      })
+      .waitFor(WAIT);
+    await soon(async () =>
+      assert.deepEqual(
+        [
+          await page.getByTestId('key-by-keychain').isDisabled(),
+          await page.getByTestId('key-by-passphrase').isEnabled(),
+        ],
+        [true, true],
+      ),
+    );
     await screenshotThemes(page, 'settings-no-keychain');
     await assertAccessible(page, 'settings without a keychain');
-    const address = /http:\/\/127\.0\.0\.1:\d+/.exec(await page.getByTestId('settings-device').filter({ hasText: 'http://127' }).innerText(WAIT))?.[0] ?? assert.fail('HTTP is not served');
+    const address =
+      /http:\/\/127\.0\.0\.1:\d+/.exec(
+        await page.getByTestId('settings-device').filter({ hasText: 'http://127' }).innerText(WAIT),
+      )?.[0] ?? assert.fail('HTTP is not served');
     const token = readFileSync(join(dataDir, 'http-token'), 'utf8').trim();
-    const refused = await fetch(`${address}/v1/key-protection`, { method: 'PUT', headers: { authorization: `Bearer ${token}` }, body: '{"keychain":true}' });
+    const refused = await fetch(`${address}/v1/key-protection`, {
+      method: 'PUT',
+      headers: { authorization: `Bearer ${token}` },
+      body: '{"keychain":true}',
+    });
     assert.equal(refused.status, 503);
     assert.match(await refused.text(), /KEYCHAIN_UNAVAILABLE.*No keychain was found/);
     assert.notEqual(keyFileIn(dataDir).subarray(0, 7).toString('latin1'), 'RINGKEY');
@@ -85,7 +108,10 @@ test('SC-17 SC-18 a keychain opens the key unasked; a loss is explained', TIMEOU
       await screenshotThemes(page, 'settings-keychain');
       await assertAccessible(page, 'settings with a keychain');
       await page.getByTestId('key-protect').click();
-      await page.getByTestId('key-state').filter({ hasText: 'this computer’s keychain opens it at each start' }).waitFor(WAIT);
+      await page
+        .getByTestId('key-state')
+        .filter({ hasText: 'this computer’s keychain opens it at each start' })
+        .waitFor(WAIT);
       sealed = await app.evaluate(() => globalThis.secretsSealed ?? []);
       assert.equal(keyFileIn(dataDir)[8], BY_KEYCHAIN);
 
@@ -102,7 +128,12 @@ test('SC-17 SC-18 a keychain opens the key unasked; a loss is explained', TIMEOU
     await withDesktop({ env: ENV, dataDir, args: FALLBACK }, async ({ app, page }) => {
       const reason = page.getByRole('alert');
       await reason.filter({ hasText: 'No keychain was found' }).waitFor(WAIT);
-      await soon(async () => assert.match(await reason.innerText(), /Nothing was changed[^]*ringleaf start --new-identity --data-dir .* --join INVITE/));
+      await soon(async () =>
+        assert.match(
+          await reason.innerText(),
+          /Nothing was changed[^]*ringleaf start --new-identity --data-dir .* --join INVITE/,
+        ),
+      );
       await screenshotThemes(page, 'keychain-lost');
       await assertAccessible(page, 'the page of a lost keychain');
       await putKeychain(app, 'ada-2');

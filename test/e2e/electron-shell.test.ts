@@ -27,8 +27,11 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
   });
   after(() => fixture.remove());
 
-  const withFixture = (env: Record<string, string>, args: readonly string[], check: (desktop: DesktopUnderTest) => Promise<void>): Promise<void> =>
-    withDesktop({ appDir: fixture.appDir, env, args }, check);
+  const withFixture = (
+    env: Record<string, string>,
+    args: readonly string[],
+    check: (desktop: DesktopUnderTest) => Promise<void>,
+  ): Promise<void> => withDesktop({ appDir: fixture.appDir, env, args }, check);
 
   test('a page without Node reaches the member by its port', async () => {
     await withFixture({}, ['--zone', 'attic'], async ({ page, dataDir, app }) => {
@@ -67,7 +70,10 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
           upMain: await statusOf('app://ringleaf/..%2Fmain%2Findex.js'),
           host: await statusOf('app://other/page.js'),
           web: await statusOf('http://127.0.0.1:9/'),
-          camera: await navigator.mediaDevices.getUserMedia({ video: true }).then(() => 'given', () => 'refused'),
+          camera: await navigator.mediaDevices.getUserMedia({ video: true }).then(
+            () => 'given',
+            () => 'refused',
+          ),
           notification: await Notification.requestPermission(),
           opened: window.open('app://ringleaf/') === null,
         };
@@ -134,10 +140,19 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
       await callMember(page, 'status');
       await app.evaluate(({ app: electron, BrowserWindow }) => {
         electron.removeAllListeners('window-all-closed').on('window-all-closed', () => undefined);
-        electron.once('browser-window-created', (_event, window) => setImmediate(() => window.removeAllListeners('ready-to-show')));
-        BrowserWindow.getAllWindows()[0]?.once('closed', () => setImmediate(() => electron.emit('activate'))).destroy();
+        electron.once('browser-window-created', (_event, window) =>
+          setImmediate(() => window.removeAllListeners('ready-to-show')),
+        );
+        BrowserWindow.getAllWindows()[0]
+          ?.once('closed', () => setImmediate(() => electron.emit('activate')))
+          .destroy();
       });
-      await soon(async () => assert.deepEqual(await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows().map((window) => window.isVisible())), [true]));
+      await soon(async () =>
+        assert.deepEqual(
+          await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows().map((window) => window.isVisible())),
+          [true],
+        ),
+      );
     });
   });
 
@@ -184,7 +199,9 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
   test('a lasting failure shows at once and can be retried', async () => {
     await withFixture({ FIXTURE_MODE: 'locked' }, [], async ({ page, dataDir }) => {
       await page.getByRole('heading', { name: 'cannot start' }).waitFor();
-      await soon(async () => assert.equal(await page.getByRole('alert').innerText(), 'another <process> holds the data folder'));
+      await soon(async () =>
+        assert.equal(await page.getByRole('alert').innerText(), 'another <process> holds the data folder'),
+      );
       assert.equal(startsIn(dataDir), 1);
       await page.getByRole('link', { name: 'Try again' }).click();
       await untilShown(() => startsIn(dataDir) === 2);
@@ -247,21 +264,32 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     const journal = join(desktop.dataDir, 'journal.txt');
     await desktop.app.evaluate(({ app }) => app.quit());
     await untilShown(() => textOf(journal).includes('stop'));
-    assert.equal(textOf(journal).split('\n').filter((line) => line === 'stop').length, 1);
+    assert.equal(
+      textOf(journal)
+        .split('\n')
+        .filter((line) => line === 'stop').length,
+      1,
+    );
     await desktop.ended();
   });
 
   test('a member that hangs is killed after the deadline', async () => {
     const desktop = await launchDesktop({ appDir: fixture.appDir, env: { FIXTURE_MODE: 'hang' } });
     const { pid } = await callMember(desktop.page, 'status');
-    assert.ok(desktop.processes().some((one) => one.pid === pid), 'the check sees the member');
+    assert.ok(
+      desktop.processes().some((one) => one.pid === pid),
+      'the check sees the member',
+    );
     await desktop.stop();
   });
 
   test('when the shell is killed, its member ends too', async () => {
     const desktop = await launchDesktop({ appDir: fixture.appDir });
     const { pid } = await callMember(desktop.page, 'status');
-    assert.ok(desktop.processes().some((one) => one.pid === pid), 'the check sees the member');
+    assert.ok(
+      desktop.processes().some((one) => one.pid === pid),
+      'the check sees the member',
+    );
     desktop.app.process().kill('SIGKILL');
     await desktop.ended();
   });
@@ -279,8 +307,14 @@ async function openCopy({ app, page }: DesktopUnderTest): Promise<string> {
     return paths;
   });
   await page.evaluate(() => {
-    const link = Object.assign(document.createElement('a'), { href: URL.createObjectURL(new Blob(['Plan'])), download: 'Plan.txt' });
-    window.addEventListener('message', ({ data }: MessageEvent<{ type?: string }>) => data.type === 'ringleaf-desktop-state' && link.click());
+    const link = Object.assign(document.createElement('a'), {
+      href: URL.createObjectURL(new Blob(['Plan'])),
+      download: 'Plan.txt',
+    });
+    window.addEventListener(
+      'message',
+      ({ data }: MessageEvent<{ type?: string }>) => data.type === 'ringleaf-desktop-state' && link.click(),
+    );
     window.postMessage({ type: 'ringleaf-desktop-ask', request: { type: 'open-file', url: link.href } }, '/');
   });
   await soon(async () => assert.equal((await opened.jsonValue()).length, 1));
@@ -292,8 +326,20 @@ async function requestsOfOneRun({ appDir }: FixtureApp, dataDir: string): Promis
   const [{ executablePath }, xvfb] = await Promise.all([provideElectron(), provideXvfb()]);
   const [journal, netLog] = [join(dataDir, 'journal.txt'), join(dataDir, 'net-log.json')];
   writeFileSync(journal, '');
-  const args = ['--net', executablePath, '--no-sandbox', '--host-resolver-rules=MAP * ~NOTFOUND', `--log-net-log=${netLog}`, appDir, '--data-dir', dataDir];
-  const desktop = spawn('unshare', args, { env: { ...process.env, ELECTRON_RUN_AS_NODE: undefined, DISPLAY: xvfb.display }, stdio: 'ignore' });
+  const args = [
+    '--net',
+    executablePath,
+    '--no-sandbox',
+    '--host-resolver-rules=MAP * ~NOTFOUND',
+    `--log-net-log=${netLog}`,
+    appDir,
+    '--data-dir',
+    dataDir,
+  ];
+  const desktop = spawn('unshare', args, {
+    env: { ...process.env, ELECTRON_RUN_AS_NODE: undefined, DISPLAY: xvfb.display },
+    stdio: 'ignore',
+  });
   const exited = once(desktop, 'exit');
   try {
     // The shell and the page are the member's two clients.
@@ -307,7 +353,11 @@ async function requestsOfOneRun({ appDir }: FixtureApp, dataDir: string): Promis
 }
 
 /** The same Electron once more, on the same display. */
-async function startAgain(app: ElectronApplication, args: readonly string[], stdio: 'inherit' | 'pipe'): Promise<ChildProcess> {
+async function startAgain(
+  app: ElectronApplication,
+  args: readonly string[],
+  stdio: 'inherit' | 'pipe',
+): Promise<ChildProcess> {
   const { file, env } = await app.evaluate(() => ({ file: process.execPath, env: process.env }));
   const switches = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
   return spawn(file, [...switches, ...args], { env, stdio, timeout: WAIT_MS });
@@ -331,7 +381,9 @@ async function portsReach(page: Page, count: number): Promise<void> {
 }
 
 function startsIn(dataDir: string): number {
-  return textOf(join(dataDir, 'journal.txt')).split('\n').filter((line) => line.startsWith('start ')).length;
+  return textOf(join(dataDir, 'journal.txt'))
+    .split('\n')
+    .filter((line) => line.startsWith('start ')).length;
 }
 
 function textOf(file: string): string {

@@ -17,7 +17,10 @@ declare global {
 }
 
 const WAIT = { timeout: PATIENCE_MS };
-const DESKTOP = { env: { RINGLEAF_NAME: 'Front desk', RINGLEAF_MACHINE: 'desktop', RINGLEAF_NO_DHT: '1' }, args: ['--http', '127.0.0.1:0'] };
+const DESKTOP = {
+  env: { RINGLEAF_NAME: 'Front desk', RINGLEAF_MACHINE: 'desktop', RINGLEAF_NO_DHT: '1' },
+  args: ['--http', '127.0.0.1:0'],
+};
 const NOTES = ['freezer.md', 'opening.md', 'plan.md'];
 
 let dir: string;
@@ -57,15 +60,34 @@ async function makeTeam(page: Page, name: string): Promise<void> {
 /** Writes as a program does: this is about files. */
 async function writeRecords({ page, dataDir }: DesktopUnderTest): Promise<void> {
   await goTo(page, '#/advanced');
-  const url = /http:\/\/127\.0\.0\.1:\d+/.exec(await page.getByTestId('settings-device').filter({ hasText: 'http://127' }).innerText(WAIT))?.[0] ?? assert.fail('HTTP is not served');
-  const headers = { authorization: `Bearer ${readFileSync(join(dataDir, 'http-token'), 'utf8').trim()}`, 'content-type': 'text/markdown' };
-  for (const [key, body] of [...NOTES.map((name) => [name, `# ${name}`]), ['conflict.md', 'ours'], ['conflict.md', 'theirs']]) {
-    assert.equal((await fetch(`${url}/v1/buckets/notes/keys/${key}`, { method: 'PUT', headers, body: body ?? '' })).status, 200);
+  const url =
+    /http:\/\/127\.0\.0\.1:\d+/.exec(
+      await page.getByTestId('settings-device').filter({ hasText: 'http://127' }).innerText(WAIT),
+    )?.[0] ?? assert.fail('HTTP is not served');
+  const headers = {
+    authorization: `Bearer ${readFileSync(join(dataDir, 'http-token'), 'utf8').trim()}`,
+    'content-type': 'text/markdown',
+  };
+  for (const [key, body] of [
+    ...NOTES.map((name) => [name, `# ${name}`]),
+    ['conflict.md', 'ours'],
+    ['conflict.md', 'theirs'],
+  ]) {
+    assert.equal(
+      (await fetch(`${url}/v1/buckets/notes/keys/${key}`, { method: 'PUT', headers, body: body ?? '' })).status,
+      200,
+    );
   }
 }
 
 const figures = async (page: Page): Promise<Readonly<Record<string, number>>> =>
-  Object.fromEntries(await page.getByTestId('import-figure').evaluateAll((rows) => rows.map((row) => [row.getAttribute('data-figure') ?? '', Number(row.querySelector('.count')?.textContent)])));
+  Object.fromEntries(
+    await page
+      .getByTestId('import-figure')
+      .evaluateAll((rows) =>
+        rows.map((row) => [row.getAttribute('data-figure') ?? '', Number(row.querySelector('.count')?.textContent)]),
+      ),
+  );
 
 async function choose(page: Page, button: string, path: string): Promise<void> {
   const dialog = page.waitForEvent('filechooser', WAIT);
@@ -79,7 +101,13 @@ test('WN-35 an export lands where somebody said, or says why not', TIMEOUT, asyn
     await page.getByTestId('team-name').waitFor(WAIT);
     await menu(app, 'Export Records…');
     await makeTeam(page, 'Lab');
-    await soon(async () => assert.equal(await page.getByTestId('export-dialog').count(), 0, 'what was asked for without a team is not asked for with one'));
+    await soon(async () =>
+      assert.equal(
+        await page.getByTestId('export-dialog').count(),
+        0,
+        'what was asked for without a team is not asked for with one',
+      ),
+    );
     await writeRecords(desktop);
     await goTo(page, '#/keys/notes');
     await page.getByTestId('key-row').filter({ hasText: 'plan.md' }).waitFor(WAIT);
@@ -93,8 +121,14 @@ test('WN-35 an export lands where somebody said, or says why not', TIMEOUT, asyn
     await page.getByTestId('export-done').filter({ hasText: '4 records' }).waitFor(WAIT);
     await soon(async () => assert.equal(await page.getByTestId('export-place').innerText(), file));
     await assertAccessible(page, 'exported in the desktop');
-    const lines = readFileSync(file, 'utf8').trimEnd().split('\n').map((line) => JSON.parse(line) as { readonly key: string; readonly siblings: readonly object[] });
-    assert.deepEqual(lines.map(({ key, siblings }) => [key, siblings.length]), [['conflict.md', 2], ...NOTES.map((key) => [key, 1])]);
+    const lines = readFileSync(file, 'utf8')
+      .trimEnd()
+      .split('\n')
+      .map((line) => JSON.parse(line) as { readonly key: string; readonly siblings: readonly object[] });
+    assert.deepEqual(
+      lines.map(({ key, siblings }) => [key, siblings.length]),
+      [['conflict.md', 2], ...NOTES.map((key) => [key, 1])],
+    );
     const [began] = (await app.evaluate(() => globalThis.dialogsShown)) ?? [];
     assert.match(began ?? '', /\/ringleaf-notes-\d{4}-\d\d-\d\d\.jsonl$/);
     await page.getByTestId('export-close').click();
@@ -111,7 +145,11 @@ test('WN-35 an export lands where somebody said, or says why not', TIMEOUT, asyn
     // Below a file there is no folder to write into, not even for root.
     await answerSaving(app, join(file, 'team.jsonl'));
     await page.getByTestId('export-save-again').click();
-    await page.getByTestId('export-trouble').filter({ hasText: 'could not be written' }).filter({ hasText: join(file, 'team.jsonl') }).waitFor(WAIT);
+    await page
+      .getByTestId('export-trouble')
+      .filter({ hasText: 'could not be written' })
+      .filter({ hasText: join(file, 'team.jsonl') })
+      .waitFor(WAIT);
     await screenshotThemes(page, 'export-unwritable');
     await assertAccessible(page, 'an export that could not be written');
     assert.deepEqual(readdirSync(dir), before, 'nothing of either is left');
@@ -152,13 +190,16 @@ test('WN-35 menu and window import an exported file after a preview', TIMEOUT, a
     await choose(page, 'import-other', file);
     await page.getByTestId('import-now').waitFor(WAIT);
     await soon(async () => assert.deepEqual(await figures(page), { written: 5, present: 0 }));
-    await soon(async () => assert.equal(await page.getByTestId('bucket').count(), 0, 'nothing is written before somebody says so'));
+    await soon(async () =>
+      assert.equal(await page.getByTestId('bucket').count(), 0, 'nothing is written before somebody says so'),
+    );
     await page.getByTestId('import-now').click();
     await page.locator('[data-testid=import-report][data-dry=false]').waitFor(WAIT);
     await soon(async () => assert.deepEqual(await figures(page), { written: 5, present: 0 }));
     await page.getByTestId('import-close').click();
     await goTo(page, '#/keys/notes');
-    for (const key of [...NOTES, 'conflict.md']) await page.getByTestId('key-row').filter({ hasText: key }).waitFor(WAIT);
+    for (const key of [...NOTES, 'conflict.md'])
+      await page.getByTestId('key-row').filter({ hasText: key }).waitFor(WAIT);
     await page.getByTestId('nav-conflicts-count').filter({ hasText: '1' }).waitFor(WAIT);
 
     await page.getByTestId('bucket-menu').click();

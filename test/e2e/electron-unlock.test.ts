@@ -24,7 +24,11 @@ const unlock = async (page: Page, passphrase: string): Promise<void> => {
 };
 
 const historyOf = (app: ElectronApplication): Promise<readonly string[]> =>
-  app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows().flatMap(({ webContents }) => webContents.navigationHistory.getAllEntries().map(({ url }) => url)));
+  app.evaluate(({ BrowserWindow }) =>
+    BrowserWindow.getAllWindows().flatMap(({ webContents }) =>
+      webContents.navigationHistory.getAllEntries().map(({ url }) => url),
+    ),
+  );
 
 test('SC-16 a start asks for the passphrase, a crash does not', TIMEOUT, async () => {
   const dataDir = await temporaryDir();
@@ -69,7 +73,8 @@ test('SC-16 a start asks for the passphrase, a crash does not', TIMEOUT, async (
     });
     const log = join(dataDir, 'logs', 'ringleaf.log');
     assert.ok(existsSync(log));
-    for (const secret of [PASSPHRASE, encodeURIComponent(PASSPHRASE), 'incorrect horse']) assert.equal(readFileSync(log, 'utf8').includes(secret), false);
+    for (const secret of [PASSPHRASE, encodeURIComponent(PASSPHRASE), 'incorrect horse'])
+      assert.equal(readFileSync(log, 'utf8').includes(secret), false);
     await withDesktop({ env: ENV, dataDir }, async ({ page }) => {
       await page.getByTestId('nav-team').waitFor(WAIT);
     });

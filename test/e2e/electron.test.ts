@@ -73,7 +73,15 @@ test('a desktop makes a team and merges a teammate’s conflict', TIMEOUT, async
 test('WN-22 a desktop opened by a link joins only when told', TIMEOUT, async () => {
   const mate = await startMate('inviter', ['--create-team', 'Orchard', '--partitions', '16']);
   assert.equal((await mate.ask('PUT', WELCOME, { headers: TEXT, body: 'Written before you came.' })).status, 200);
-  assert.equal((await mate.ask('PUT', '/v1/buckets/notes/keys/Plan.pdf', { headers: { 'content-type': 'application/pdf' }, body: HOSTILE_PDF })).status, 200);
+  assert.equal(
+    (
+      await mate.ask('PUT', '/v1/buckets/notes/keys/Plan.pdf', {
+        headers: { 'content-type': 'application/pdf' },
+        body: HOSTILE_PDF,
+      })
+    ).status,
+    200,
+  );
   const { invite } = (await mate.ask('POST', '/v1/invites')).json() as { invite: string };
   assert.match(invite, /^ringleaf:\/\/join\//);
   await withDesktop({ env: ENV, args: [invite] }, async (desktop) => {
@@ -82,7 +90,9 @@ test('WN-22 a desktop opened by a link joins only when told', TIMEOUT, async () 
     const dialog = page.getByTestId('join-link-dialog');
     await dialog.getByTestId('invite-team').filter({ hasText: 'Orchard' }).waitFor(WAIT);
     const { words } = ((await mate.ask('GET', '/v1/members')).json() as { words: string[] }[])[0] ?? assert.fail();
-    await soon(async () => assert.deepEqual(await dialog.getByTestId('invite-words').locator('li').allInnerTexts(), words));
+    await soon(async () =>
+      assert.deepEqual(await dialog.getByTestId('invite-words').locator('li').allInnerTexts(), words),
+    );
     assert.equal((await here.ask('GET', '/v1/status')).json().team, null, 'nothing happens before somebody says so');
     await screenshot(page, 'electron-join-link');
     await page.getByTestId('join-link-submit').click();
@@ -122,14 +132,19 @@ test('DM-17 a killed engine returns, and the window loses nothing', TIMEOUT, asy
     // A quorum of two needs them both.
     await allSeeAll([here, mate]);
     await allKept(here, acknowledged);
-    await until('the teammate has it', async () => (await mate.ask('GET', WELCOME)).text === 'Written in the window. Not saved yet.');
+    await until(
+      'the teammate has it',
+      async () => (await mate.ask('GET', WELCOME)).text === 'Written in the window. Not saved yet.',
+    );
     await allKept(mate, acknowledged);
   });
 });
 
 /** Id of the one process in which its member runs. */
 async function memberPid({ app }: DesktopUnderTest): Promise<number> {
-  const members = await app.evaluate(({ app: electron }) => electron.getAppMetrics().filter(({ name, serviceName }) => [name, serviceName].includes('Ringleaf member')));
+  const members = await app.evaluate(({ app: electron }) =>
+    electron.getAppMetrics().filter(({ name, serviceName }) => [name, serviceName].includes('Ringleaf member')),
+  );
   assert.equal(members.length, 1, JSON.stringify(members));
   return members[0]?.pid ?? assert.fail();
 }

@@ -47,11 +47,16 @@ test('WN-150 WN-152 a note changes without the others and reaches them later', T
   await page.keyboard.press('End');
   await page.keyboard.type(', hotel');
   await page.getByTestId('here-only').waitFor();
-  await page.getByTestId('may-have-newer').filter({ hasText: 'Office and Workshop are away and may have newer changes.' }).waitFor();
+  await page
+    .getByTestId('may-have-newer')
+    .filter({ hasText: 'Office and Workshop are away and may have newer changes.' })
+    .waitFor();
   assert.equal(await page.getByTestId('maybe-stale').count(), 0, 'it is said once, not on the note as well');
   await screenshotThemes(page, 'away');
   await assertAccessible(page, 'a folder while others are away');
   await stage.startAgain(1);
-  await soon(async () => assert.equal((await stage.member(1).ask('GET', '/v1/buckets/trips/keys/Berlin.md')).text, 'Tickets, hotel'));
+  await soon(async () =>
+    assert.equal((await stage.member(1).ask('GET', '/v1/buckets/trips/keys/Berlin.md')).text, 'Tickets, hotel'),
+  );
   await close(alone);
 });

@@ -18,9 +18,15 @@ test('WN-140 any word finds a record and shows its line', TIMEOUT, async () => {
   for (let at = 0; at < 14; at += 1) await write(`folder-${at}/keys/first`, 'Nothing to see');
   await write('folder-last/keys/M%C3%BCllabfuhr.md', '# Bins\nYellow bin: 24 December, number KD-5521\n');
   await write('tools/keys/INV-006', '{"Name": "Stereo microscope", "Room": "B12"}', 'application/json');
-  const sought = [['mull', 'Müllabfuhr.md', 'Bins'], ['5521', 'Müllabfuhr.md', 'Yellow bin'], ['micro b12', 'INV-006', 'Name: Stereo microscope']] as const;
+  const sought = [
+    ['mull', 'Müllabfuhr.md', 'Bins'],
+    ['5521', 'Müllabfuhr.md', 'Yellow bin'],
+    ['micro b12', 'INV-006', 'Name: Stereo microscope'],
+  ] as const;
   for (const [words, key] of sought) {
-    await soon(async () => assert.ok((await stage.member().ask('GET', `/v1/search?q=${encodeURIComponent(words)}`)).text.includes(key)));
+    await soon(async () =>
+      assert.ok((await stage.member().ask('GET', `/v1/search?q=${encodeURIComponent(words)}`)).text.includes(key)),
+    );
   }
   const opened = await stage.open();
   const { page } = opened;
@@ -32,7 +38,12 @@ test('WN-140 any word finds a record and shows its line', TIMEOUT, async () => {
   await screenshotThemes(page, 'found');
   await assertAccessible(page, 'what was found');
   await page.keyboard.press('Enter');
-  await page.getByTestId('editor').getByText('Stereo microscope').or(page.locator('[data-field="Name"]')).first().waitFor();
+  await page
+    .getByTestId('editor')
+    .getByText('Stereo microscope')
+    .or(page.locator('[data-field="Name"]'))
+    .first()
+    .waitFor();
   await page.keyboard.press('Control+k');
   await page.getByTestId('palette-input').fill('5521');
   await page.getByTestId('palette-item').first().filter({ hasText: 'Yellow bin' }).click();
@@ -45,14 +56,21 @@ test('WN-141 an unavailable record names its device and opens with it', TIMEOUT,
   assert.equal((await here.ask('PUT', '/v1/buckets/solo', { body: '{"n": 1}' })).status, 200);
   const keys = Array.from({ length: 12 }, (_, at) => `note-${at}`);
   for (const key of keys) await write(`solo/keys/${key}`, `This is ${key}`);
-  const placements = await Promise.all(keys.map(async (key) => (await here.ask('GET', `/v1/buckets/solo/keys/${key}/placement`)).json()));
-  const isThereAlone = ({ holders }: { readonly holders: readonly { readonly member: string }[] }): boolean => holders.length === 1 && holders[0]?.member === other.memberId;
+  const placements = await Promise.all(
+    keys.map(async (key) => (await here.ask('GET', `/v1/buckets/solo/keys/${key}/placement`)).json()),
+  );
+  const isThereAlone = ({ holders }: { readonly holders: readonly { readonly member: string }[] }): boolean =>
+    holders.length === 1 && holders[0]?.member === other.memberId;
   const key = keys.find((_, at) => isThereAlone(placements[at])) ?? assert.fail('the other keeps none alone');
   await other.kill();
   const opened = await stage.open(`#/keys/solo/${key}`);
   const { page } = opened;
   await page.getByText(`It is kept on ${PEOPLE[1].device}, which is off or out of reach.`).waitFor();
-  assert.equal(await page.getByRole('textbox', { name: /value|text/i }).count(), 0, 'no empty page that invites to write');
+  assert.equal(
+    await page.getByRole('textbox', { name: /value|text/i }).count(),
+    0,
+    'no empty page that invites to write',
+  );
   await screenshotThemes(page, 'elsewhere');
   await stage.startAgain(1);
   await page.getByTestId('editor-text').getByText(`This is ${key}`).waitFor();

@@ -13,7 +13,11 @@ const JSON_TYPE = { 'content-type': 'application/json' };
 
 const stage = setStage(2);
 
-async function write(key: string, body: string, options: { readonly by?: number; readonly context?: string } = {}): Promise<string> {
+async function write(
+  key: string,
+  body: string,
+  options: { readonly by?: number; readonly context?: string } = {},
+): Promise<string> {
   const headers = options.context === undefined ? JSON_TYPE : { ...JSON_TYPE, 'x-causal-context': options.context };
   const answer = await writeToAll(stage.member(options.by ?? 0), `/v1/buckets/desk/keys/${key}`, { headers, body });
   return String(answer.headers['x-causal-context']);
@@ -50,7 +54,9 @@ function focused(page: Page): Promise<string> {
 }
 
 async function texts(page: Page): Promise<string[]> {
-  return page.getByTestId('item-text').evaluateAll((fields) => fields.map((field) => (field as HTMLTextAreaElement).value));
+  return page
+    .getByTestId('item-text')
+    .evaluateAll((fields) => fields.map((field) => (field as HTMLTextAreaElement).value));
 }
 
 function field(page: Page, name: string): Locator {
@@ -61,7 +67,9 @@ async function paste(page: Page, text: string): Promise<void> {
   await page.evaluate((words) => {
     const data = new DataTransfer();
     data.setData('text/plain', words);
-    document.activeElement?.dispatchEvent(new ClipboardEvent('paste', { clipboardData: data, bubbles: true, cancelable: true }));
+    document.activeElement?.dispatchEvent(
+      new ClipboardEvent('paste', { clipboardData: data, bubbles: true, cancelable: true }),
+    );
   }, text);
 }
 
@@ -103,11 +111,22 @@ test('the keyboard alone writes, changes and saves a checklist', TIMEOUT, async 
   await page.keyboard.press('End');
   await page.keyboard.press('Enter');
   await paste(page, '- [x] Freezer log\n- [ ] Windows shut\n\n- [ ] Gas off');
-  await soon(async () => assert.deepEqual(await texts(page), ['Fume hood', 'Lights on', 'Freezer log', 'Windows shut', 'Gas off']));
+  await soon(async () =>
+    assert.deepEqual(await texts(page), ['Fume hood', 'Lights on', 'Freezer log', 'Windows shut', 'Gas off']),
+  );
   await soon(async () => assert.equal(await page.getByTestId('checklist-count').innerText(), '2 of 5 done'));
   await save(page);
   const saved = JSON.parse(await valueOf('opening')) as { items: { id: string; text: string; done: boolean }[] };
-  assert.deepEqual(saved.items.map(({ text, done }) => [text, done]), [['Fume hood', true], ['Lights on', false], ['Freezer log', true], ['Windows shut', false], ['Gas off', false]]);
+  assert.deepEqual(
+    saved.items.map(({ text, done }) => [text, done]),
+    [
+      ['Fume hood', true],
+      ['Lights on', false],
+      ['Freezer log', true],
+      ['Windows shut', false],
+      ['Gas off', false],
+    ],
+  );
   assert.equal(new Set(saved.items.map(({ id }) => id)).size, 5);
   await screenshotThemes(page, 'checklist');
   await assertAccessible(page, 'checklist');
@@ -127,38 +146,61 @@ test('the keyboard alone writes, changes and saves a checklist', TIMEOUT, async 
   await soon(async () => assert.deepEqual(await texts(page), ['Gas off']));
   await page.getByTestId('item-text').first().dragTo(page.getByTestId('checklist-count'), { trial: true });
   await page.keyboard.press('Escape');
-  await soon(async () => assert.equal(await page.evaluate(() => document.activeElement?.getAttribute('data-testid')), 'key-rows'));
+  await soon(async () =>
+    assert.equal(await page.evaluate(() => document.activeElement?.getAttribute('data-testid')), 'key-rows'),
+  );
   await close(opened);
 });
 
 test('an item that is dragged stands where it was dropped', TIMEOUT, async () => {
-  await write('drag', '{"items":[{"id":1,"text":"a","done":false},{"id":2,"text":"b"},{"id":3,"text":"c","due":"2026-12-01"}]}');
+  await write(
+    'drag',
+    '{"items":[{"id":1,"text":"a","done":false},{"id":2,"text":"b"},{"id":3,"text":"c","due":"2026-12-01"}]}',
+  );
   const opened = await openKey('drag');
   const { page } = opened;
   await page.getByTestId('checklist-item').nth(2).hover();
   await page.getByTestId('checklist-item').nth(2).locator('.grip').dragTo(page.getByTestId('checklist-item').first());
   await soon(async () => assert.deepEqual(await texts(page), ['c', 'a', 'b']));
   await save(page);
-  await soon(async () => assert.equal(await valueOf('drag'), '{"items":[{"id":3,"text":"c","due":"2026-12-01"},{"id":1,"text":"a","done":false},{"id":2,"text":"b"}]}'));
+  await soon(async () =>
+    assert.equal(
+      await valueOf('drag'),
+      '{"items":[{"id":3,"text":"c","due":"2026-12-01"},{"id":1,"text":"a","done":false},{"id":2,"text":"b"}]}',
+    ),
+  );
   await close(opened);
 });
 
 test('the keyboard edits a record, and faults hold back saving', TIMEOUT, async () => {
-  const source = '{\n  "name": "Microscope 3",\n  "lenses": 4.0,\n  "serial": 12345678901234567890,\n  "serviced": "2026-03-02",\n  "loaned": false,\n  "place": { "room": "B12",  "shelf": 1e0 },\n  "note": null\n}';
+  const source =
+    '{\n  "name": "Microscope 3",\n  "lenses": 4.0,\n  "serial": 12345678901234567890,\n  "serviced": "2026-03-02",\n  "loaned": false,\n  "place": { "room": "B12",  "shelf": 1e0 },\n  "note": null\n}';
   await write('microscope', source);
   const opened = await openKey('microscope');
   const { page } = opened;
   await page.getByTestId('record').waitFor();
-  await soon(async () => assert.deepEqual(await page.getByTestId('field').evaluateAll((rows) => rows.map((row) => row.getAttribute('data-kind'))), ['text', 'number', 'number', 'date', 'yes-no', 'json', 'empty']));
+  await soon(async () =>
+    assert.deepEqual(
+      await page.getByTestId('field').evaluateAll((rows) => rows.map((row) => row.getAttribute('data-kind'))),
+      ['text', 'number', 'number', 'date', 'yes-no', 'json', 'empty'],
+    ),
+  );
   await screenshotThemes(page, 'record');
   await assertAccessible(page, 'record');
   await page.setViewportSize({ width: 560, height: 800 });
   await screenshotThemes(page, 'record-narrow');
   await assertAccessible(page, 'record, narrow');
-  await soon(async () => assert.ok(await page.getByTestId('form').evaluate((area) => area.scrollWidth <= area.clientWidth), 'nothing stands out of the page'));
+  await soon(async () =>
+    assert.ok(
+      await page.getByTestId('form').evaluate((area) => area.scrollWidth <= area.clientWidth),
+      'nothing stands out of the page',
+    ),
+  );
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.getByTestId('view-source').click();
-  await soon(async () => assert.equal(await page.getByTestId('saved-state').getAttribute('data-state'), 'safe', 'to look changes nothing'));
+  await soon(async () =>
+    assert.equal(await page.getByTestId('saved-state').getAttribute('data-state'), 'safe', 'to look changes nothing'),
+  );
   await page.keyboard.press('Control+e');
   await page.getByTestId('record').waitFor();
 
@@ -168,11 +210,23 @@ test('the keyboard edits a record, and faults hold back saving', TIMEOUT, async 
   await page.keyboard.press('Control+s');
   await soon(async () => assert.equal(await focused(page), 'lenses'));
   await page.getByTestId('view-source').click();
-  await soon(async () => assert.equal(await page.getByTestId('record').isVisible(), true, 'what is typed is not lost by a look at the source'));
+  await soon(async () =>
+    assert.equal(
+      await page.getByTestId('record').isVisible(),
+      true,
+      'what is typed is not lost by a look at the source',
+    ),
+  );
   await screenshotThemes(page, 'record-fault');
   await assertAccessible(page, 'record with a fault');
   await page.keyboard.press('Control+z');
-  await soon(async () => assert.equal(await field(page, 'lenses').getByTestId('field-value').inputValue(), '4.0', 'the first step back is what was no value'));
+  await soon(async () =>
+    assert.equal(
+      await field(page, 'lenses').getByTestId('field-value').inputValue(),
+      '4.0',
+      'the first step back is what was no value',
+    ),
+  );
   await field(page, 'lenses').getByTestId('field-value').fill('5');
   await field(page, 'loaned').getByTestId('field-value').press('Space');
   await field(page, 'place').getByTestId('field-value').fill('{ "room": ');
@@ -181,7 +235,14 @@ test('the keyboard edits a record, and faults hold back saving', TIMEOUT, async 
   await field(page, 'name').getByTestId('field-name').fill('lenses');
   await page.getByRole('alert').filter({ hasText: 'Another field' }).waitFor();
   await field(page, 'name').getByTestId('field-name').fill('title');
-  await soon(async () => assert.equal(await field(page, 'title').getByTestId('field-name').evaluate((input) => input === document.activeElement), true));
+  await soon(async () =>
+    assert.equal(
+      await field(page, 'title')
+        .getByTestId('field-name')
+        .evaluate((input) => input === document.activeElement),
+      true,
+    ),
+  );
   await field(page, 'note').getByTestId('field-kind').selectOption('text');
   await page.keyboard.type('2026-01-02, on loan');
   await page.getByTestId('add-field-name').fill('title');
@@ -193,7 +254,12 @@ test('the keyboard edits a record, and faults hold back saving', TIMEOUT, async 
   await page.keyboard.type('Ada');
   await field(page, 'serviced').getByTestId('field-remove').click();
   await save(page);
-  await soon(async () => assert.equal(await valueOf('microscope'), '{\n  "title": "Microscope 3",\n  "lenses": 5,\n  "serial": 12345678901234567890,\n  "loaned": true,\n  "place": { "room": "B14",  "shelf": 1e0 },\n  "note": "2026-01-02, on loan",\n  "owner": "Ada"\n}'));
+  await soon(async () =>
+    assert.equal(
+      await valueOf('microscope'),
+      '{\n  "title": "Microscope 3",\n  "lenses": 5,\n  "serial": 12345678901234567890,\n  "loaned": true,\n  "place": { "room": "B14",  "shelf": 1e0 },\n  "note": "2026-01-02, on loan",\n  "owner": "Ada"\n}',
+    ),
+  );
   await close(opened);
 });
 
@@ -222,7 +288,9 @@ test('invalid JSON says where it fails, and regains its form', TIMEOUT, async ()
   await page.getByTestId('json-fault-go').click();
   await page.keyboard.press('Delete');
   await page.getByTestId('json-fault').waitFor({ state: 'hidden' });
-  await soon(async () => assert.equal(await page.getByTestId('editor-text').isVisible(), true, 'nobody is torn out of the source'));
+  await soon(async () =>
+    assert.equal(await page.getByTestId('editor-text').isVisible(), true, 'nobody is torn out of the source'),
+  );
   await page.keyboard.press('Control+e');
   await field(page, 'a').waitFor();
   await write('list', '[1, 2]');
@@ -232,10 +300,22 @@ test('invalid JSON says where it fails, and regains its form', TIMEOUT, async ()
   await begin(page, 'list', 'checklist');
   await page.getByTestId('new-key-taken').getByRole('link').click();
   await page.getByTestId('form-why').filter({ hasText: 'another shape' }).waitFor();
-  await soon(async () => assert.equal(await page.getByTestId('saved-state').getAttribute('data-state'), 'safe', 'a key that is there is opened, not begun'));
+  await soon(async () =>
+    assert.equal(
+      await page.getByTestId('saved-state').getAttribute('data-state'),
+      'safe',
+      'a key that is there is opened, not begun',
+    ),
+  );
   await begin(page, 'later.json', 'json');
   await page.getByTestId('editor-text').waitFor();
-  await soon(async () => assert.equal((await stage.member(0).ask('GET', '/v1/buckets/desk/keys/later.json')).status, 200, 'what has a title is there'));
+  await soon(async () =>
+    assert.equal(
+      (await stage.member(0).ask('GET', '/v1/buckets/desk/keys/later.json')).status,
+      200,
+      'what has a title is there',
+    ),
+  );
   await goTo(page, '#/keys/desk/blank.json');
   await page.getByTestId('begin-record').waitFor();
   await assertAccessible(page, 'nothing written yet');
@@ -264,12 +344,19 @@ test('forms handle others’ versions and conflicts as text does', TIMEOUT, asyn
   await page.getByTestId('merge-save').click();
   await page.getByTestId('merge-saved').waitFor();
   const merged = JSON.parse(await valueOf('shared')) as { items: { text: string }[] };
-  assert.deepEqual(merged.items.map(({ text }) => text), ['one, mine', 'two, theirs'], 'distinct items merge by themselves');
+  assert.deepEqual(
+    merged.items.map(({ text }) => text),
+    ['one, mine', 'two, theirs'],
+    'distinct items merge by themselves',
+  );
 
   await openKey('shared', opened);
   await page.getByTestId('item-done').first().check();
   await save(page);
-  await write('shared', '{"items": []}', { by: 1, context: String((await stage.member(1).ask('GET', '/v1/buckets/desk/keys/shared')).headers['x-causal-context']) });
+  await write('shared', '{"items": []}', {
+    by: 1,
+    context: String((await stage.member(1).ask('GET', '/v1/buckets/desk/keys/shared')).headers['x-causal-context']),
+  });
   await page.getByTestId('checklist-count').filter({ hasText: 'Nothing to do yet' }).waitFor();
   await page.getByTestId('add-item').focus();
   await page.keyboard.press('Control+z');
@@ -289,7 +376,10 @@ test('the palette runs page commands, and help lists every key', TIMEOUT, async 
   await run('form or source');
   await field(page, 'a').getByTestId('field-value').fill('2');
   await page.keyboard.press('Control+k');
-  await page.getByTestId('palette-item').filter({ hasText: /^\s*Save\s*Editor\s*$/ }).waitFor();
+  await page
+    .getByTestId('palette-item')
+    .filter({ hasText: /^\s*Save\s*Editor\s*$/ })
+    .waitFor();
   await screenshotThemes(page, 'palette');
   await assertAccessible(page, 'palette');
   await page.keyboard.press('Escape');
@@ -333,6 +423,8 @@ test('a checklist of the greatest length takes each letter', TIMEOUT, async (con
     return times.sort((a, b) => a - b)[10] ?? Infinity;
   });
   context.diagnostic(`a letter takes ${Math.round(took)} ms`);
-  await soon(async () => assert.equal(await page.getByTestId('item-text').nth(2_999).inputValue(), `Item number 2999${'x'.repeat(20)}`));
+  await soon(async () =>
+    assert.equal(await page.getByTestId('item-text').nth(2_999).inputValue(), `Item number 2999${'x'.repeat(20)}`),
+  );
   await close(opened);
 });

@@ -30,7 +30,14 @@ const { members } = stage;
 const member = (index = 0): RunningMember => stage.member(index);
 
 async function makeTeam(): Promise<void> {
-  const named = (index: number): readonly string[] => ['--name', NAMES[index] ?? '', '--person', PERSONS[index] ?? '', '--zone', `<i>${TURNED}</i>`];
+  const named = (index: number): readonly string[] => [
+    '--name',
+    NAMES[index] ?? '',
+    '--person',
+    PERSONS[index] ?? '',
+    '--zone',
+    `<i>${TURNED}</i>`,
+  ];
   members.push(await stage.start('m1', ['--create-team', TEAM, '--partitions', '16', ...named(0)], MACHINES[0]));
   for (const index of [1, 2]) {
     const { invite } = (await member().ask('POST', '/v1/invites')).json();
@@ -44,31 +51,77 @@ async function write(bucket: string, key: string, contentType: string, versions:
   await writeInTurn(members, { bucket, key, contentType, versions });
 }
 
-const TYPES = ['text/plain', 'text/markdown', 'text/html', 'image/svg+xml', JSON_TYPE, 'application/xhtml+xml'] as const;
+const TYPES = [
+  'text/plain',
+  'text/markdown',
+  'text/html',
+  'image/svg+xml',
+  JSON_TYPE,
+  'application/xhtml+xml',
+] as const;
 /** A record whose names and values are payloads, in every place that JSON has; one name reads like a path. */
-const recordOf = (value: string): string => JSON.stringify({ [value]: value, name: value, due: '2026-11-26', list: [value], rows: [{ id: value, text: value }], nested: { [value]: { value } }, [`nested › ${value}`]: value });
-const checklistOf = (value: string): string => JSON.stringify([{ id: '1', text: value, done: false }, { id: value, text: 'x', done: true }]);
+const recordOf = (value: string): string =>
+  JSON.stringify({
+    [value]: value,
+    name: value,
+    due: '2026-11-26',
+    list: [value],
+    rows: [{ id: value, text: value }],
+    nested: { [value]: { value } },
+    [`nested › ${value}`]: value,
+  });
+const checklistOf = (value: string): string =>
+  JSON.stringify([
+    { id: '1', text: value, done: false },
+    { id: value, text: 'x', done: true },
+  ]);
 
 async function fill(): Promise<void> {
   for (const [index, payload] of [...PAYLOADS, TURNED, LONG_KEY, `${FOLDER}/${TURNED}`].entries()) {
     const type = TYPES[index % TYPES.length] ?? '';
     await write(BUCKET, payload, type, [type === JSON_TYPE ? recordOf(payload) : payload]);
   }
-  for (const [index, value] of HOSTILE_VALUES.entries()) await write('values', `v${index}`, index % 3 === 0 ? JSON_TYPE : 'text/markdown', [index % 3 === 0 ? recordOf(value) : value]);
+  for (const [index, value] of HOSTILE_VALUES.entries())
+    await write('values', `v${index}`, index % 3 === 0 ? JSON_TYPE : 'text/markdown', [
+      index % 3 === 0 ? recordOf(value) : value,
+    ]);
   await write('values', 'list', JSON_TYPE, [checklistOf(PAYLOADS[2] ?? '')]);
-  await write('values', 'picture.svg', 'image/svg+xml', [new TextEncoder().encode('<svg xmlns="http://www.w3.org/2000/svg" onload="parent.__ran=1"/>'), new Uint8Array([0xff, 0xfe, 0x3c])]);
+  await write('values', 'picture.svg', 'image/svg+xml', [
+    new TextEncoder().encode('<svg xmlns="http://www.w3.org/2000/svg" onload="parent.__ran=1"/>'),
+    new Uint8Array([0xff, 0xfe, 0x3c]),
+  ]);
   await write(BUCKET, `told ${TURNED}`, 'text/markdown', [...PAYLOADS.slice(0, 6), 'the end']);
   await write(BUCKET, `record ${TURNED}`, JSON_TYPE, PAYLOADS.slice(0, 4).map(recordOf));
   await write(BUCKET, `gone ${TURNED}`, 'text/html', [PAYLOADS[0] ?? '', null]);
-  await apart(`fields ${TURNED}`, JSON_TYPE, recordOf('x'), [recordOf(PAYLOADS[0] ?? ''), recordOf(PAYLOADS[2] ?? ''), recordOf('\u2067turned')]);
-  await apart(`safe ${TURNED}`, JSON_TYPE, '{"a":1,"b":1}', [`{"a":${JSON.stringify(PAYLOADS[2])},"b":1}`, '{"a":1,"b":3}']);
-  await apart(`text ${TURNED}`, 'text/markdown', 'one\n\ntwo\n', [`${PAYLOADS[0]}\n\ntwo\n`, `${PAYLOADS[2]}\n\ntwo ${PAYLOADS[8]}\n`]);
+  await apart(`fields ${TURNED}`, JSON_TYPE, recordOf('x'), [
+    recordOf(PAYLOADS[0] ?? ''),
+    recordOf(PAYLOADS[2] ?? ''),
+    recordOf('\u2067turned'),
+  ]);
+  await apart(`safe ${TURNED}`, JSON_TYPE, '{"a":1,"b":1}', [
+    `{"a":${JSON.stringify(PAYLOADS[2])},"b":1}`,
+    '{"a":1,"b":3}',
+  ]);
+  await apart(`text ${TURNED}`, 'text/markdown', 'one\n\ntwo\n', [
+    `${PAYLOADS[0]}\n\ntwo\n`,
+    `${PAYLOADS[2]}\n\ntwo ${PAYLOADS[8]}\n`,
+  ]);
   await apart(`deleted ${TURNED}`, 'text/html', PAYLOADS[0] ?? '', [PAYLOADS[2] ?? '', null]);
   await apart(`bytes ${TURNED}`, 'image/svg+xml', undefined, [new Uint8Array([0xff, 1]), new Uint8Array([0xff, 2])]);
-  await apart(`unread ${TURNED}`, JSON_TYPE, undefined, PAYLOADS.slice(0, 7).map((payload) => JSON.stringify(payload)));
+  await apart(
+    `unread ${TURNED}`,
+    JSON_TYPE,
+    undefined,
+    PAYLOADS.slice(0, 7).map((payload) => JSON.stringify(payload)),
+  );
 }
 
-async function apart(key: string, contentType: string, base: string | undefined, versions: readonly Version[]): Promise<void> {
+async function apart(
+  key: string,
+  contentType: string,
+  base: string | undefined,
+  versions: readonly Version[],
+): Promise<void> {
   await writeApart(members, { bucket: BUCKET, key, contentType, versions, ...(base === undefined ? {} : { base }) });
 }
 
@@ -103,13 +156,23 @@ test('WN-10 hostile keys and values stay text in every view', TIMEOUT, async () 
   await calm('a folder, and nothing found in it');
   for (const key of [...PAYLOADS, TURNED, LONG_KEY]) {
     await go(page, 'keys', BUCKET, key);
-    await page.locator('[data-testid=editor]').filter({ has: page.locator('h2') }).locator('.cm-content, [data-testid=form], [data-testid=empty-state]').first().waitFor();
+    await page
+      .locator('[data-testid=editor]')
+      .filter({ has: page.locator('h2') })
+      .locator('.cm-content, [data-testid=form], [data-testid=empty-state]')
+      .first()
+      .waitFor();
     await calm(`the editor of ${key.slice(0, 60)}`);
   }
   for (const index of HOSTILE_VALUES.keys()) {
     await go(page, 'keys', 'values', `v${index}`);
-    await page.locator(`[data-testid=editor][aria-label=v${index}]`).locator('.cm-content, [data-testid=form]').first().waitFor();
-    if (index % 3 === 0 && (await page.getByTestId('view-source').isEnabled())) await page.getByTestId('view-source').click({ force: true });
+    await page
+      .locator(`[data-testid=editor][aria-label=v${index}]`)
+      .locator('.cm-content, [data-testid=form]')
+      .first()
+      .waitFor();
+    if (index % 3 === 0 && (await page.getByTestId('view-source').isEnabled()))
+      await page.getByTestId('view-source').click({ force: true });
     await calm(`value ${index}`);
   }
   await go(page, 'keys', 'values', 'list');
@@ -182,7 +245,11 @@ test('WN-10 conflicts: the inbox, every kind of merge, applying all safe', TIMEO
   const { page, calm, close } = await open();
   await page.getByTestId('nav-conflicts').click();
   await page.getByTestId('conflict-row').nth(5).waitFor();
-  await page.getByTestId('conflict-row').filter({ hasText: 'safe exe.⟨U+202E⟩fdp' }).getByTestId('conflict-safe').waitFor();
+  await page
+    .getByTestId('conflict-row')
+    .filter({ hasText: 'safe exe.⟨U+202E⟩fdp' })
+    .getByTestId('conflict-safe')
+    .waitFor();
   await screenshotThemes(page, 'hostile-conflicts');
   await calm('the inbox');
   await page.keyboard.press('a');
@@ -191,7 +258,10 @@ test('WN-10 conflicts: the inbox, every kind of merge, applying all safe', TIMEO
   await page.keyboard.press('Escape');
   for (const kind of ['fields', 'text', 'deleted', 'bytes', 'unread', 'safe']) {
     await go(page, 'conflicts', BUCKET, `${kind} ${TURNED}`);
-    await page.getByTestId('merge-key').filter({ hasText: `${kind} exe.⟨U+202E⟩fdp` }).waitFor();
+    await page
+      .getByTestId('merge-key')
+      .filter({ hasText: `${kind} exe.⟨U+202E⟩fdp` })
+      .waitFor();
     await page.getByTestId('merge-preview').waitFor();
     if (kind === 'fields') await screenshotThemes(page, 'hostile-merge');
     await calm(`merging ${kind}`);
@@ -212,7 +282,10 @@ test('WN-10 conflicts: the inbox, every kind of merge, applying all safe', TIMEO
   await go(page, 'conflicts', BUCKET, `bytes ${TURNED}`);
   await page.getByTestId('take-all').first().click();
   await page.locator('[data-testid=merge-save]:enabled').click();
-  await page.getByTestId('merge-saved').filter({ hasText: /Kept as well: bytes exe \(.+\)\.⟨U\+202E⟩fdp/ }).waitFor();
+  await page
+    .getByTestId('merge-saved')
+    .filter({ hasText: /Kept as well: bytes exe \(.+\)\.⟨U\+202E⟩fdp/ })
+    .waitFor();
   await calm('versions kept under keys of their own');
   await close();
 });
@@ -229,11 +302,17 @@ test('WN-10 WN-11 names in team, ring, activity, settings and palette stay disti
   await calm('an invitation');
   await page.keyboard.press('Escape');
   await page.getByTestId('remove-member').first().click();
-  await page.getByTestId('departure-dialog').filter({ hasText: /Remove/ }).waitFor();
+  await page
+    .getByTestId('departure-dialog')
+    .filter({ hasText: /Remove/ })
+    .waitFor();
   await calm('the question before a removal');
   await page.keyboard.press('Escape');
   await page.getByTestId('leave-team').click();
-  await page.getByTestId('departure-dialog').filter({ hasText: /Leave <img/ }).waitFor();
+  await page
+    .getByTestId('departure-dialog')
+    .filter({ hasText: /Leave <img/ })
+    .waitFor();
   await calm('the question before leaving');
   await page.keyboard.press('Escape');
 
@@ -259,7 +338,10 @@ test('WN-10 WN-11 names in team, ring, activity, settings and palette stay disti
   await calm('the activity, filtered');
 
   await go(page, 'settings');
-  await page.getByTestId('own-names-shown').filter({ hasText: '<img src=x onerror=window.__ran=1> on <svg/onload' }).waitFor();
+  await page
+    .getByTestId('own-names-shown')
+    .filter({ hasText: '<img src=x onerror=window.__ran=1> on <svg/onload' })
+    .waitFor();
   await page.locator('[data-testid=own-person]:enabled').waitFor();
   await soon(async () => assert.equal(await page.getByTestId('own-person').inputValue(), PERSONS[0]));
   await calm('the settings');
@@ -297,7 +379,13 @@ test('WN-10 addresses and links that others give: screens, names and invitations
   await page.getByTestId('invite-input').fill('ringleaf://join/<img src=x onerror=window.__ran=1>');
   await page.getByRole('alert').waitFor();
   await calm('an invitation that is none');
-  for (const hash of ['#/welcome?invite=javascript:window.__ran=1', '#/welcome?invite=AAAA', '#javascript:window.__ran=1', '#/keys/%E0%A4%A/%', '#/<script>window.__ran=1</script>']) {
+  for (const hash of [
+    '#/welcome?invite=javascript:window.__ran=1',
+    '#/welcome?invite=AAAA',
+    '#javascript:window.__ran=1',
+    '#/keys/%E0%A4%A/%',
+    '#/<script>window.__ran=1</script>',
+  ]) {
     await goTo(page, hash);
     await calm(`the address ${hash}`);
   }
@@ -327,7 +415,8 @@ test('WN-10 WN-11 invitations show hostile names as distinct, plain text', TIMEO
   await page.keyboard.press('Escape');
   await page.getByTestId('invite-dialog').waitFor({ state: 'detached' });
   await page.keyboard.press('a');
-  for (const name of ['A⟨U+200B⟩da', 'exe.⟨U+202E⟩fdp <b>', 'exe.⟨U+202E⟩fdp<img src=x']) await page.locator('[data-testid=invitation][data-state=used]').filter({ hasText: name }).waitFor();
+  for (const name of ['A⟨U+200B⟩da', 'exe.⟨U+202E⟩fdp <b>', 'exe.⟨U+202E⟩fdp<img src=x'])
+    await page.locator('[data-testid=invitation][data-state=used]').filter({ hasText: name }).waitFor();
   await screenshotThemes(page, 'hostile-invitations');
   await calm('the invitations');
   await page.getByTestId('withdraw-invite').first().click();
@@ -344,10 +433,15 @@ test('WN-10 no value or error is ever served as a page', TIMEOUT, async () => {
     assert.equal(headers['x-content-type-options'], 'nosniff');
   }
   const refusals = [
-    await member().ask('POST', '/v1/import', { body: `{"bucket":${JSON.stringify(PAYLOADS[0])},"key":1}\n${PAYLOADS[2]}\n` }),
+    await member().ask('POST', '/v1/import', {
+      body: `{"bucket":${JSON.stringify(PAYLOADS[0])},"key":1}\n${PAYLOADS[2]}\n`,
+    }),
     await member().ask('GET', `/v1/buckets/x/keys/${encodeURIComponent(`${PAYLOADS[0]}\u0007`)}`),
     await member().ask('GET', `/v1/${encodeURIComponent(PAYLOADS[0] ?? '')}`),
-    await member().ask('PUT', '/v1/buckets/x/keys/y', { headers: { 'content-type': `text/html;${'x'.repeat(300)}` }, body: 'x' }),
+    await member().ask('PUT', '/v1/buckets/x/keys/y', {
+      headers: { 'content-type': `text/html;${'x'.repeat(300)}` },
+      body: 'x',
+    }),
   ];
   for (const { headers, text } of refusals) {
     assert.match(String(headers['content-type']), /^application\/(json|x-ndjson)/, text);
@@ -373,14 +467,25 @@ test('WN-10 WN-11 the network doctor shows hostile names and addresses as text',
   // A hostile member takes the name of another, mark and all.
   await member(2).stop();
   members[2] = await stage.start('m3', ['--name', IMPOSTOR], MACHINES[2]);
-  await until('both have the name', async () => ((await member().ask('GET', '/v1/members')).json() as { name: string }[]).filter(({ name }) => name === IMPOSTOR).length === 2);
+  await until(
+    'both have the name',
+    async () =>
+      ((await member().ask('GET', '/v1/members')).json() as { name: string }[]).filter(({ name }) => name === IMPOSTOR)
+        .length === 2,
+  );
   await Promise.all(members.map((one) => one.stop()));
   members[0] = await stage.start('m1', [], MACHINES[0]);
   const again = await open();
   await again.page.getByTestId('nobody-reached').waitFor(AWAY);
   await again.page.getByTestId('find-out-why').click();
   await finding(again.page, 'dial-refused').filter({ hasText: 'A⟨U+200B⟩da' }).waitFor(AWAY);
-  await soon(async () => assert.equal(await finding(again.page, 'nobody-reached').getByText('A⟨U+200B⟩da: ').count(), 2, 'each of the two stands there'));
+  await soon(async () =>
+    assert.equal(
+      await finding(again.page, 'nobody-reached').getByText('A⟨U+200B⟩da: ').count(),
+      2,
+      'each of the two stands there',
+    ),
+  );
   await screenshotThemes(again.page, 'hostile-doctor');
   await again.calm('the doctor with nobody reached');
   await again.close();

@@ -53,7 +53,14 @@ export const IMPOSTOR = 'A\u200bda';
 export const TURNED = 'exe.\u202efdp';
 
 /** Values only: what no name may be. */
-export const HOSTILE_VALUES: readonly string[] = [...PAYLOADS, '\u2067turned\u2066 round', 'bell\u0007 and escape\u001b[31m', 'x'.repeat(60_000), '\u{1f468}\u200d\u{1f469}'.repeat(50), '\u2028\u2029'];
+export const HOSTILE_VALUES: readonly string[] = [
+  ...PAYLOADS,
+  '\u2067turned\u2066 round',
+  'bell\u0007 and escape\u001b[31m',
+  'x'.repeat(60_000),
+  '\u{1f468}\u200d\u{1f469}'.repeat(50),
+  '\u2028\u2029',
+];
 
 /** The longest key there may be, with no place to break it. */
 export const LONG_KEY = `long/${'W'.repeat(1_019)}`;
@@ -69,7 +76,9 @@ export async function watch(context: BrowserContext, page: Page, origin: string)
   await context.addInitScript(() => {
     const breaches: string[] = [];
     Object.assign(window, { __breaches: breaches });
-    document.addEventListener('securitypolicyviolation', (event) => breaches.push(`${event.violatedDirective}: ${event.blockedURI} ${event.sample}`));
+    document.addEventListener('securitypolicyviolation', (event) =>
+      breaches.push(`${event.violatedDirective}: ${event.blockedURI} ${event.sample}`),
+    );
   });
   page.on('dialog', (dialog) => {
     seen.push(`dialog: ${dialog.message()}`);
@@ -79,7 +88,8 @@ export async function watch(context: BrowserContext, page: Page, origin: string)
   context.on('request', (request) => {
     // A picture is shown out of the page's own memory, under an address of its own.
     const url = request.url().replace(/^blob:/, '');
-    if (!url.startsWith(`${origin}/`) && !url.startsWith(`ws${origin.slice(4)}/`) && !url.startsWith('data:')) seen.push(`request: ${url}`);
+    if (!url.startsWith(`${origin}/`) && !url.startsWith(`ws${origin.slice(4)}/`) && !url.startsWith('data:'))
+      seen.push(`request: ${url}`);
   });
   page.on('framenavigated', (frame) => {
     if (frame !== page.mainFrame() || new URL(frame.url()).pathname !== '/') seen.push(`navigation: ${frame.url()}`);
@@ -102,11 +112,17 @@ function findings(unseen: readonly string[]): string[] {
   if (__ran !== undefined) found.push('a script ran');
   const all = [...document.querySelectorAll('*')];
   for (const element of all) {
-    if (element.matches('iframe, object, embed, base, form[action], meta[http-equiv=refresh], a[href^="javascript:" i], math, animate, noscript p')) found.push(`made of a string: ${element.outerHTML.slice(0, 120)}`);
+    if (
+      element.matches(
+        'iframe, object, embed, base, form[action], meta[http-equiv=refresh], a[href^="javascript:" i], math, animate, noscript p',
+      )
+    )
+      found.push(`made of a string: ${element.outerHTML.slice(0, 120)}`);
     for (const { name, value } of element.attributes) {
       if (name.startsWith('on')) found.push(`handler: ${element.outerHTML.slice(0, 120)}`);
       const isShown = ['title', 'aria-label', 'alt', 'placeholder', 'aria-valuetext'].includes(name);
-      if (isShown && unseen.some((mark) => value.includes(mark))) found.push(`unseen in ${name}: ${JSON.stringify(value)}`);
+      if (isShown && unseen.some((mark) => value.includes(mark)))
+        found.push(`unseen in ${name}: ${JSON.stringify(value)}`);
     }
   }
   const texts = document.createTreeWalker(document.documentElement, NodeFilter.SHOW_TEXT);
@@ -115,7 +131,9 @@ function findings(unseen: readonly string[]): string[] {
     if (unseen.some((mark) => text.includes(mark))) found.push(`unseen in text: ${JSON.stringify(text.slice(0, 120))}`);
   }
   if (document.documentElement.scrollWidth > window.innerWidth) {
-    const widest = all.toSorted((a, b) => b.getBoundingClientRect().right - a.getBoundingClientRect().right).slice(0, 3);
+    const widest = all
+      .toSorted((a, b) => b.getBoundingClientRect().right - a.getBoundingClientRect().right)
+      .slice(0, 3);
     found.push(`wider than the window: ${widest.map((one) => one.outerHTML.slice(0, 200)).join(' | ')}`);
   }
   return [...new Set(found)];

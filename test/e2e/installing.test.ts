@@ -35,45 +35,68 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
   let packed: Packed;
 
   before(() => {
-    cpSync(PROJECT_ROOT, checkout, { recursive: true, filter: (path) => !NOT_CLONED.includes(relative(PROJECT_ROOT, path)) });
+    cpSync(PROJECT_ROOT, checkout, {
+      recursive: true,
+      filter: (path) => !NOT_CLONED.includes(relative(PROJECT_ROOT, path)),
+    });
   });
   after(() => rmSync(folder, { recursive: true, force: true }));
 
   test('DM-141 a checkout whose path has a blank installs and runs', async () => {
     const env = await surroundings(oldest);
-    const { stdout, stderr } = await run('npm', ['ci', '--no-audit', '--no-fund'], { cwd: checkout, env, timeout: INSTALL_TIMEOUT_MS });
+    const { stdout, stderr } = await run('npm', ['ci', '--no-audit', '--no-fund'], {
+      cwd: checkout,
+      env,
+      timeout: INSTALL_TIMEOUT_MS,
+    });
     assert.doesNotMatch(stdout + stderr, /EBADENGINE|Unsupported engine/);
     assert.ok(readdirSync(join(checkout, 'node_modules/.bin')).includes('ringleaf'));
     await teamOfOne(checkout, env);
   });
 
   test('DM-142 the package holds what it runs and nothing else', async () => {
-    const { stdout } = await run('npm', ['pack', '--json', '--ignore-scripts', '--pack-destination', folder], { cwd: checkout, env: await surroundings(oldest) });
+    const { stdout } = await run('npm', ['pack', '--json', '--ignore-scripts', '--pack-destination', folder], {
+      cwd: checkout,
+      env: await surroundings(oldest),
+    });
     packed = (JSON.parse(stdout) as [Packed])[0];
-    const known = /^(package\.json|LICENSE|README\.md|main\/ringleaf\.js|dist\/main\/([\w-]+\.js|THIRD-PARTY\.txt)|dist\/renderer\/(index\.html|THIRD-PARTY\.txt|assets\/[\w.-]+\.\w+|pdf\/((cmaps|fonts)\/)?[\w-]+(\.(js|bcmap|pfb))?))$/;
-    assert.deepEqual(packed.files.filter(({ path }) => !known.test(path)), []);
+    const known =
+      /^(package\.json|LICENSE|README\.md|main\/ringleaf\.js|dist\/main\/([\w-]+\.js|THIRD-PARTY\.txt)|dist\/renderer\/(index\.html|THIRD-PARTY\.txt|assets\/[\w.-]+\.\w+|pdf\/((cmaps|fonts)\/)?[\w-]+(\.(js|bcmap|pfb))?))$/;
+    assert.deepEqual(
+      packed.files.filter(({ path }) => !known.test(path)),
+      [],
+    );
     assert.ok(packed.unpackedSize < PACKAGE_BYTES_MAX, `${packed.unpackedSize} bytes`);
   });
 
   test('CL-141 the packed file installs elsewhere and runs with each Node', async (t) => {
     const elsewhere = await installed('from a file', join(folder, packed.filename));
-    for (const major of NODES) await t.test(`Node ${major}`, async (one) => await withNode(one, major, (env) => teamOfOne(elsewhere, env)));
+    for (const major of NODES)
+      await t.test(`Node ${major}`, async (one) => await withNode(one, major, (env) => teamOfOne(elsewhere, env)));
   });
 
   test('CL-141 installed elsewhere from a git address it runs', async () => {
-    const git = async (...args: string[]): Promise<unknown> => await run('git', ['-c', 'user.name=Test', '-c', 'user.email=test@localhost', ...args], { cwd: checkout });
+    const git = async (...args: string[]): Promise<unknown> =>
+      await run('git', ['-c', 'user.name=Test', '-c', 'user.email=test@localhost', ...args], { cwd: checkout });
     await git('init', '--quiet');
     await git('add', '--all');
     await git('commit', '--quiet', '--message=All');
     // npm installs what the build needs into a clone, most of it from its cache by now.
-    await teamOfOne(await installed('from git', `git+${pathToFileURL(checkout).href}`, '--prefer-offline'), await surroundings(oldest));
+    await teamOfOne(
+      await installed('from git', `git+${pathToFileURL(checkout).href}`, '--prefer-offline'),
+      await surroundings(oldest),
+    );
   });
 
   async function installed(name: string, address: string, ...options: string[]): Promise<string> {
     const elsewhere = join(folder, name);
     mkdirSync(elsewhere);
     writeFileSync(join(elsewhere, 'package.json'), JSON.stringify({ name: 'elsewhere', version: '1.0.0' }));
-    await run('npm', ['install', '--no-audit', '--no-fund', ...options, address], { cwd: elsewhere, env: await surroundings(oldest), timeout: INSTALL_TIMEOUT_MS });
+    await run('npm', ['install', '--no-audit', '--no-fund', ...options, address], {
+      cwd: elsewhere,
+      env: await surroundings(oldest),
+      timeout: INSTALL_TIMEOUT_MS,
+    });
     return elsewhere;
   }
 });
@@ -92,16 +115,36 @@ async function withNode(t: TestContext, major: number, work: (env: NodeJS.Proces
 /** A shell of somebody who has this Node and is in no npm script. */
 async function surroundings(major: number): Promise<NodeJS.ProcessEnv> {
   const path = (process.env['PATH'] ?? '').split(delimiter).filter((one) => !one.includes('node_modules'));
-  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(npm_(package|lifecycle)_|INIT_CWD$|NODE_(OPTIONS|TEST_CONTEXT)$)/.test(name)));
+  const env = Object.fromEntries(
+    Object.entries(process.env).filter(
+      ([name]) => !/^(npm_(package|lifecycle)_|INIT_CWD$|NODE_(OPTIONS|TEST_CONTEXT)$)/.test(name),
+    ),
+  );
   return { ...env, PATH: [await provideNode(major), ...path].join(delimiter) };
 }
 
 /** Starts a team, looks at its window, puts a value and gets it back. */
 async function teamOfOne(folder: string, env: NodeJS.ProcessEnv): Promise<void> {
   const dataDir = mkdtempSync(join(tmpdir(), 'ringleaf-one-'));
-  const ringleaf = async (...args: string[]): Promise<string> => (await run('npx', ['--no', 'ringleaf', ...args, '--data-dir', dataDir], { cwd: folder, env })).stdout.trim();
-  const options = ['--create-team', 'Lab', '--no-mdns', '--no-dht', '--listen', '/ip4/127.0.0.1/tcp/0', '--http', '127.0.0.1:0', '--data-dir', dataDir];
-  const npx = spawn('npx', ['--no', 'ringleaf', 'start', ...options], { cwd: folder, env, stdio: ['ignore', 'pipe', 'inherit'] });
+  const ringleaf = async (...args: string[]): Promise<string> =>
+    (await run('npx', ['--no', 'ringleaf', ...args, '--data-dir', dataDir], { cwd: folder, env })).stdout.trim();
+  const options = [
+    '--create-team',
+    'Lab',
+    '--no-mdns',
+    '--no-dht',
+    '--listen',
+    '/ip4/127.0.0.1/tcp/0',
+    '--http',
+    '127.0.0.1:0',
+    '--data-dir',
+    dataDir,
+  ];
+  const npx = spawn('npx', ['--no', 'ringleaf', 'start', ...options], {
+    cwd: folder,
+    env,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   const exited = once(npx, 'exit');
   try {
     const { pid, ui } = await readyLine(npx);

@@ -26,7 +26,8 @@ async function openTeam(): Promise<OpenWindow> {
   return opened;
 }
 
-const wordsIn = async (page: Page, testid: string): Promise<readonly string[]> => page.getByTestId(testid).first().locator('li').allInnerTexts();
+const wordsIn = async (page: Page, testid: string): Promise<readonly string[]> =>
+  page.getByTestId(testid).first().locator('li').allInnerTexts();
 
 test('WN-20 WN-22 a teammate joins by a picture after comparing words', TIMEOUT, async () => {
   const team = await openTeam();
@@ -43,14 +44,24 @@ test('WN-20 WN-22 a teammate joins by a picture after comparing words', TIMEOUT,
   const { opened } = await stranger('ben');
   const { page } = opened;
   await page.getByTestId('welcome-join').check({ force: true });
-  await page.getByTestId('invite-picture-file').setInputFiles({ name: 'code.png', mimeType: 'image/png', buffer: picture });
+  await page
+    .getByTestId('invite-picture-file')
+    .setInputFiles({ name: 'code.png', mimeType: 'image/png', buffer: picture });
   await page.getByTestId('invite-saying').waitFor();
-  await soon(async () => assert.equal(await page.getByTestId('invite-input').inputValue(), await team.page.getByTestId('invite-link').inputValue()));
+  await soon(async () =>
+    assert.equal(
+      await page.getByTestId('invite-input').inputValue(),
+      await team.page.getByTestId('invite-link').inputValue(),
+    ),
+  );
   await soon(async () => assert.equal(await page.getByTestId('invite-team').innerText(), TEAM_NAME));
   await soon(async () => assert.deepEqual(await wordsIn(page, 'invite-words'), ownWords));
   const submit = await page.getByTestId('welcome-submit').boundingBox();
   const viewport = page.viewportSize();
-  assert.ok(submit !== null && viewport !== null && submit.y + submit.height <= viewport.height, 'all that is to be read and pressed is in sight');
+  assert.ok(
+    submit !== null && viewport !== null && submit.y + submit.height <= viewport.height,
+    'all that is to be read and pressed is in sight',
+  );
   await screenshotThemes(page, 'welcome-join');
   await assertAccessible(page, 'welcome with an invitation');
   await page.getByTestId('welcome-submit').click();
@@ -64,7 +75,9 @@ test('WN-20 WN-22 a teammate joins by a picture after comparing words', TIMEOUT,
 test('WN-22 codes in broken lines or pictures work, others are explained', TIMEOUT, async () => {
   const { opened } = await stranger('cleo');
   const { page } = opened;
-  const { invite } = (await founder().ask('POST', '/v1/invites', { body: '{"expiresInS":2}' })).json() as { invite: string };
+  const { invite } = (await founder().ask('POST', '/v1/invites', { body: '{"expiresInS":2}' })).json() as {
+    invite: string;
+  };
   await page.getByTestId('welcome-join').check({ force: true });
   const input = page.getByTestId('invite-input');
   await input.fill('hello');
@@ -97,7 +110,9 @@ test('WN-22 a followed link says what it is before use', TIMEOUT, async () => {
   await goTo(page, `#/welcome?invite=${code}`);
   const dialog = page.getByTestId('join-link-dialog');
   await dialog.getByTestId('invite-saying').waitFor();
-  const self = (await founder().ask('GET', '/v1/members')).json().find((one: { self: boolean }) => one.self) as { words: string[] };
+  const self = (await founder().ask('GET', '/v1/members')).json().find((one: { self: boolean }) => one.self) as {
+    words: string[];
+  };
   await soon(async () => assert.deepEqual(await wordsIn(page, 'invite-words'), self.words));
   await screenshotThemes(page, 'join-link');
   await assertAccessible(page, 'a link that was followed');
@@ -110,15 +125,25 @@ test('WN-22 a followed link says what it is before use', TIMEOUT, async () => {
 });
 
 test('WN-23 the Team screen shows words and founder, and withdraws invitations', TIMEOUT, async () => {
-  await until('all names are known', async () => (await founder().ask('GET', '/v1/invites')).json().every((one: { used: { byName: string } | null }) => one.used?.byName !== ''));
+  await until('all names are known', async () =>
+    (await founder().ask('GET', '/v1/invites'))
+      .json()
+      .every((one: { used: { byName: string } | null }) => one.used?.byName !== ''),
+  );
   const { invite } = (await founder().ask('POST', '/v1/invites')).json() as { invite: string };
   const team = await openTeam();
   const { page } = team;
   await page.getByTestId('member').nth(2).waitFor();
-  const known = (await founder().ask('GET', '/v1/members')).json() as { memberId: string; words: string[]; role: string }[];
+  const known = (await founder().ask('GET', '/v1/members')).json() as {
+    memberId: string;
+    words: string[];
+    role: string;
+  }[];
   for (const { memberId, words, role } of known) {
     const row = page.locator(`[data-testid=member][data-member="${memberId}"]`);
-    await soon(async () => assert.match(await row.getByTestId('member-words').innerText(), new RegExp(words.join(' '))));
+    await soon(async () =>
+      assert.match(await row.getByTestId('member-words').innerText(), new RegExp(words.join(' '))),
+    );
     await soon(async () => assert.equal(await row.getByText('Founder').count(), role === 'founder' ? 1 : 0));
   }
   assert.deepEqual(known.map(({ role }) => role).sort(), ['founder', 'member', 'member']);

@@ -11,8 +11,20 @@ import { soon } from '../cluster/member-harness.ts';
 const stage = setStage(2, async () => {
   const [first] = stage.members;
   const written = { bucket: 'notes', contentType: 'text/plain' };
-  for (const [key, versions] of [['one', ['a']], ['two', ['a', 'b']], ['three', ['a', null]]] as const) await writeInTurn([first ?? assert.fail()], { ...written, key, versions });
-  for (const key of ['apart 1', 'apart 2']) await writeApart(stage.members, { bucket: 'apart', key, contentType: 'application/json', base: '{"a":1}', versions: ['{"a":2}', '{"a":3}'] });
+  for (const [key, versions] of [
+    ['one', ['a']],
+    ['two', ['a', 'b']],
+    ['three', ['a', null]],
+  ] as const)
+    await writeInTurn([first ?? assert.fail()], { ...written, key, versions });
+  for (const key of ['apart 1', 'apart 2'])
+    await writeApart(stage.members, {
+      bucket: 'apart',
+      key,
+      contentType: 'application/json',
+      base: '{"a":1}',
+      versions: ['{"a":2}', '{"a":3}'],
+    });
 });
 
 async function openAt(hash: string, ready: string): Promise<Page> {
@@ -37,15 +49,26 @@ async function assertOwnsKeyboard(page: Page, { open, testid, keys }: Layer): Pr
   await open();
   await layer.waitFor();
   await layer.evaluate((node) => (node.querySelector<HTMLElement>('button') ?? (node as HTMLElement)).focus());
-  for (const key of [...keys, 'g', 'k', 'g', 't', '?', 'Control+k', 'Control+s', 'Control+h']) await page.keyboard.press(key);
-  await soon(async () => assert.deepEqual(await page.locator('[role=dialog]').evaluateAll((all) => all.map((one) => one.getAttribute('data-testid'))), [testid], `${testid} alone has the keyboard`));
+  for (const key of [...keys, 'g', 'k', 'g', 't', '?', 'Control+k', 'Control+s', 'Control+h'])
+    await page.keyboard.press(key);
+  await soon(async () =>
+    assert.deepEqual(
+      await page.locator('[role=dialog]').evaluateAll((all) => all.map((one) => one.getAttribute('data-testid'))),
+      [testid],
+      `${testid} alone has the keyboard`,
+    ),
+  );
   assert.equal(page.url(), url, `${testid}: the screen stays`);
   await page.keyboard.press('Escape');
   await layer.waitFor({ state: 'detached' });
   assert.equal(page.url(), url, `Esc closes ${testid} and nothing below it`);
-  await page.waitForFunction((node) => node === document.activeElement, before).catch(async () => {
-    assert.fail(`${testid}: the focus is at ${await page.evaluate(() => document.activeElement?.outerHTML.slice(0, 200))}`);
-  });
+  await page
+    .waitForFunction((node) => node === document.activeElement, before)
+    .catch(async () => {
+      assert.fail(
+        `${testid}: the focus is at ${await page.evaluate(() => document.activeElement?.outerHTML.slice(0, 200))}`,
+      );
+    });
 }
 
 const press = (page: Page, key: string) => () => page.keyboard.press(key);
@@ -60,12 +83,20 @@ test('WN-12 dialogs over the notes keep the keyboard and return focus', TIMEOUT,
   await page.keyboard.press('n');
   await page.locator('[data-testid=new-key-name]:focus').waitFor();
   await page.keyboard.type('jnd');
-  await soon(async () => assert.equal(await page.getByTestId('new-key-name').inputValue(), 'jnd', 'letters are its title'));
+  await soon(async () =>
+    assert.equal(await page.getByTestId('new-key-name').inputValue(), 'jnd', 'letters are its title'),
+  );
   await page.keyboard.press('Escape');
   await page.getByTestId('new-page').waitFor({ state: 'detached' });
   await assertOwnsKeyboard(page, { open: press(page, 'Delete'), testid: 'delete-dialog', keys });
   await assertOwnsKeyboard(page, { open: press(page, 'c'), testid: 'copies-popover', keys });
-  await soon(async () => assert.equal(await page.locator('[data-testid=key-row][aria-selected=true]').getAttribute('data-key'), 'one', 'the same row is chosen'));
+  await soon(async () =>
+    assert.equal(
+      await page.locator('[data-testid=key-row][aria-selected=true]').getAttribute('data-key'),
+      'one',
+      'the same row is chosen',
+    ),
+  );
   await page.context().close();
 });
 
@@ -79,12 +110,27 @@ test('WN-12 bucket menus and dialogs keep the keyboard and return focus', TIMEOU
   await page.keyboard.press('Enter');
   await menu.waitFor();
   for (const key of ['j', 'k', 'n', 'c', 'Delete', '/', 'g', 'r', '?']) await page.keyboard.press(key);
-  await soon(async () => assert.deepEqual([await page.locator('[role=dialog]').count(), await menu.count(), page.url()], [0, 1, url], 'the menu alone has the keyboard'));
-  await soon(async () => assert.equal(await page.locator('[data-testid=key-row][aria-selected=true]').getAttribute('data-key'), 'one', 'the same row is chosen'));
+  await soon(async () =>
+    assert.deepEqual(
+      [await page.locator('[role=dialog]').count(), await menu.count(), page.url()],
+      [0, 1, url],
+      'the menu alone has the keyboard',
+    ),
+  );
+  await soon(async () =>
+    assert.equal(
+      await page.locator('[data-testid=key-row][aria-selected=true]').getAttribute('data-key'),
+      'one',
+      'the same row is chosen',
+    ),
+  );
   await page.keyboard.press('Escape');
   await menu.waitFor({ state: 'detached' });
   const keys = ['j', 'k', 'n', 'c', 'd', 'Delete', 'Backspace', '/'];
-  for (const [item, testid] of [['open-export', 'export-dialog'], ['open-import', 'import-dialog']] as const) {
+  for (const [item, testid] of [
+    ['open-export', 'export-dialog'],
+    ['open-import', 'import-dialog'],
+  ] as const) {
     const open = async (): Promise<void> => {
       await page.keyboard.press('Enter');
       await page.getByTestId(item).press('Enter');
@@ -119,7 +165,8 @@ test('WN-12 over the trash, the inbox and a merge', TIMEOUT, async () => {
   await goTo(page, '#/conflicts/apart/apart%201');
   await page.getByTestId('merge-take').first().focus();
   await page.keyboard.press('1');
-  const taken = () => page.getByTestId('merge-take').evaluateAll((all) => all.map((one) => one.getAttribute('aria-pressed')));
+  const taken = () =>
+    page.getByTestId('merge-take').evaluateAll((all) => all.map((one) => one.getAttribute('aria-pressed')));
   await soon(async () => assert.ok((await taken()).includes('true')));
   const chosen = await taken();
   await page.keyboard.press('?');
@@ -138,7 +185,11 @@ test('WN-12 dialogs over other screens keep the keyboard and return focus', TIME
   await assertOwnsKeyboard(page, { open: press(page, 'Enter'), testid: 'departure-dialog', keys: ['i'] });
   await page.getByTestId('invite').focus();
   await assertOwnsKeyboard(page, { open: press(page, 'i'), testid: 'invite-dialog', keys: ['i'] });
-  for (const [hash, ready, keys] of [['#/ring', 'ring-drawing', ['t', '/']], ['#/activity', 'activity-line', ['f']], ['#/settings', 'settings', []]] as const) {
+  for (const [hash, ready, keys] of [
+    ['#/ring', 'ring-drawing', ['t', '/']],
+    ['#/activity', 'activity-line', ['f']],
+    ['#/settings', 'settings', []],
+  ] as const) {
     await goTo(page, hash);
     await page.getByTestId(ready).first().waitFor();
     await page.getByTestId('status-footer').focus();
@@ -160,7 +211,13 @@ test('WN-12 the palette takes every letter, and Esc closes the topmost', TIMEOUT
   await page.keyboard.press('Escape');
   await page.getByTestId('palette').waitFor({ state: 'detached' });
   await page.getByTestId('ring-drawing').waitFor();
-  await soon(async () => assert.equal(await page.getByTestId('ring-table-toggle').evaluate((node) => node === document.activeElement), true, 'the focus is back'));
+  await soon(async () =>
+    assert.equal(
+      await page.getByTestId('ring-table-toggle').evaluate((node) => node === document.activeElement),
+      true,
+      'the focus is back',
+    ),
+  );
 
   await page.keyboard.press('?');
   await page.getByTestId('help').waitFor();

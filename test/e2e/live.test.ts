@@ -10,10 +10,13 @@ import { setStage } from './stage.ts';
 import { screenshotThemes } from './story.ts';
 
 const NOTE = '# Rounds\n\nMon: boiler\n\nTue: shutters\n\nWed: van\n';
-const LIST = '{"items":[{"id":"a","text":"Milk","done":false},{"id":"b","text":"Bread","done":false},{"id":"c","text":"Eggs","done":false},{"id":"d","text":"Salt","done":false}]}';
+const LIST =
+  '{"items":[{"id":"a","text":"Milk","done":false},{"id":"b","text":"Bread","done":false},{"id":"c","text":"Eggs","done":false},{"id":"d","text":"Salt","done":false}]}';
 
 const stage = setStage(2, async () => {
-  const answer = await stage.member().ask('PUT', '/v1/buckets/desk', { headers: { 'content-type': 'application/json' }, body: '{"merging":"auto"}' });
+  const answer = await stage
+    .member()
+    .ask('PUT', '/v1/buckets/desk', { headers: { 'content-type': 'application/json' }, body: '{"merging":"auto"}' });
   assert.equal(answer.status, 200, answer.text);
 });
 
@@ -23,13 +26,16 @@ async function write(key: string, body: string, type = 'text/markdown'): Promise
 
 /** The same at every member, and one version. */
 async function valueOf(key: string): Promise<string> {
-  const answers = await Promise.all(stage.members.map((member) => answered(() => member.ask('GET', `/v1/buckets/desk/keys/${key}?r=all`))));
+  const answers = await Promise.all(
+    stage.members.map((member) => answered(() => member.ask('GET', `/v1/buckets/desk/keys/${key}?r=all`))),
+  );
   for (const answer of answers) assert.equal(answer.status, 200, answer.text);
   assert.equal(new Set(answers.map(({ text }) => text)).size, 1);
   return answers[0]?.text ?? '';
 }
 
-const openBoth = (key: string): Promise<readonly OpenWindow[]> => Promise.all(stage.members.map((member) => stage.open(`#/keys/desk/${key}`, member)));
+const openBoth = (key: string): Promise<readonly OpenWindow[]> =>
+  Promise.all(stage.members.map((member) => stage.open(`#/keys/desk/${key}`, member)));
 
 async function typeAfter(page: Page, line: string, words: string): Promise<void> {
   await page.getByTestId('editor-text').getByText(line).click();
@@ -41,7 +47,10 @@ test('LV-1 a note saves itself and says where it is', TIMEOUT, async () => {
   await write('alone', NOTE);
   const opened = await stage.open('#/keys/desk/alone');
   const { page } = opened;
-  await Promise.all([page.locator('[data-testid=saved-state][data-state=saving]').waitFor(), typeAfter(page, 'Mon: boiler', ', valves')]);
+  await Promise.all([
+    page.locator('[data-testid=saved-state][data-state=saving]').waitFor(),
+    typeAfter(page, 'Mon: boiler', ', valves'),
+  ]);
   await page.getByTestId('saved-state').filter({ hasText: 'On 2 devices' }).waitFor();
   assert.equal(await valueOf('alone'), NOTE.replace('boiler', 'boiler, valves'));
   await screenshotThemes(page, 'saved-itself');
@@ -53,12 +62,30 @@ test('LV-2 two people write in one note and both see everything', TIMEOUT, async
   await write('rounds', NOTE);
   const windows = await openBoth('rounds');
   const [anna, ben] = windows.map(({ page }) => page) as [Page, Page];
-  await Promise.all([typeAfter(anna, 'Mon: boiler', ', then the valves of both tanks'), typeAfter(ben, 'Wed: van', ', fetch the parts on the way')]);
-  const whole = NOTE.replace('boiler', 'boiler, then the valves of both tanks').replace('van', 'van, fetch the parts on the way');
+  await Promise.all([
+    typeAfter(anna, 'Mon: boiler', ', then the valves of both tanks'),
+    typeAfter(ben, 'Wed: van', ', fetch the parts on the way'),
+  ]);
+  const whole = NOTE.replace('boiler', 'boiler, then the valves of both tanks').replace(
+    'van',
+    'van, fetch the parts on the way',
+  );
   await soon(async () => assert.equal(await valueOf('rounds'), whole));
   for (const page of [anna, ben]) {
-    await soon(async () => assert.equal((await page.getByTestId('editor-text').locator('.cm-line').allInnerTexts()).map((line) => line.trimEnd()).join('\n'), whole.replace('# ', '')));
-    await soon(async () => assert.equal(await page.getByTestId('changed-elsewhere').count() + await page.getByTestId('conflict-banner').count(), 0));
+    await soon(async () =>
+      assert.equal(
+        (await page.getByTestId('editor-text').locator('.cm-line').allInnerTexts())
+          .map((line) => line.trimEnd())
+          .join('\n'),
+        whole.replace('# ', ''),
+      ),
+    );
+    await soon(async () =>
+      assert.equal(
+        (await page.getByTestId('changed-elsewhere').count()) + (await page.getByTestId('conflict-banner').count()),
+        0,
+      ),
+    );
   }
   await ben.keyboard.type('!');
   await soon(async () => assert.equal(await valueOf('rounds'), whole.replace('way', 'way!'), 'the cursor has stayed'));
@@ -95,14 +122,25 @@ test('LV-2 two people tick one checklist, and nobody is asked', TIMEOUT, async (
   const windows = await openBoth('shopping');
   const [anna, ben] = windows.map(({ page }) => page) as [Page, Page];
   await Promise.all([anna.getByTestId('item-done').nth(0).check(), ben.getByTestId('item-done').nth(2).check()]);
-  for (const page of [anna, ben]) await page.getByTestId('checklist-count').filter({ hasText: '2 of 4 done' }).waitFor();
-  await Promise.all([anna.getByTestId('item-text').nth(1).fill('Rye bread'), ben.getByTestId('item-done').nth(3).check()]);
+  for (const page of [anna, ben])
+    await page.getByTestId('checklist-count').filter({ hasText: '2 of 4 done' }).waitFor();
+  await Promise.all([
+    anna.getByTestId('item-text').nth(1).fill('Rye bread'),
+    ben.getByTestId('item-done').nth(3).check(),
+  ]);
   for (const page of [anna, ben]) {
     await page.getByTestId('checklist-count').filter({ hasText: '3 of 4 done' }).waitFor();
     await soon(async () => assert.equal(await page.getByTestId('item-text').nth(1).inputValue(), 'Rye bread'));
     await soon(async () => assert.equal(await page.getByTestId('conflict-banner').count(), 0));
   }
-  await soon(async () => assert.equal(await valueOf('shopping'), LIST.replace('Milk","done":false', 'Milk","done":true').replace('Bread', 'Rye bread').replaceAll(/(Eggs|Salt)","done":false/g, '$1","done":true')));
+  await soon(async () =>
+    assert.equal(
+      await valueOf('shopping'),
+      LIST.replace('Milk","done":false', 'Milk","done":true')
+        .replace('Bread', 'Rye bread')
+        .replaceAll(/(Eggs|Salt)","done":false/g, '$1","done":true'),
+    ),
+  );
 
   // LV-48: `n` would begin a note.
   await anna.getByTestId('item-text').nth(2).click();
@@ -123,7 +161,10 @@ test('LV-44 each sees what the other types in a list, record and table', TIMEOUT
   await write('room', '{"room":"4","seats":12,"beamer":false}', 'application/json');
   const lists = await openBoth('trip');
   const [anna, ben] = lists.map(({ page }) => page) as [Page, Page];
-  const [annasText, bensText] = [anna, ben].map((page) => page.getByTestId('item-text')) as [ReturnType<Page['getByTestId']>, ReturnType<Page['getByTestId']>];
+  const [annasText, bensText] = [anna, ben].map((page) => page.getByTestId('item-text')) as [
+    ReturnType<Page['getByTestId']>,
+    ReturnType<Page['getByTestId']>,
+  ];
   await annasText.nth(0).click();
   await anna.keyboard.press('Home');
   await bensText.nth(1).click();
@@ -131,18 +172,30 @@ test('LV-44 each sees what the other types in a list, record and table', TIMEOUT
   // Words that go on are not saved yet.
   const typing = ben.keyboard.type(', two loaves of rye and one of wheat', { delay: 60 });
   await soon(async () => assert.match(await annasText.nth(1).inputValue(), /^Bread, two/));
-  await anna.getByTestId('checklist-item').nth(1).getByTestId('people-here').filter({ hasText: 'Ben Ito is here' }).waitFor();
+  await anna
+    .getByTestId('checklist-item')
+    .nth(1)
+    .getByTestId('people-here')
+    .filter({ hasText: 'Ben Ito is here' })
+    .waitFor();
   await anna.keyboard.type('Oat ');
   await screenshotThemes(anna, 'two-at-one-list');
   await assertAccessible(anna, 'a checklist in which somebody types');
   await typing;
   await soon(async () => assert.match(await valueOf('trip'), /Oat Milk.*wheat/));
-  assert.equal(await annasText.nth(0).evaluate((field: HTMLTextAreaElement) => field === document.activeElement && field.selectionStart === 4), true, 'the cursor has stayed');
+  assert.equal(
+    await annasText
+      .nth(0)
+      .evaluate((field: HTMLTextAreaElement) => field === document.activeElement && field.selectionStart === 4),
+    true,
+    'the cursor has stayed',
+  );
   await anna.keyboard.press('Control+z');
   await soon(async () => assert.match(await valueOf('trip'), /"Milk".*wheat/, 'undo takes back one’s own work'));
 
   for (const page of [anna, ben]) await goTo(page, '#/keys/desk/room');
-  const field = (page: Page, name: string): ReturnType<Page['getByTestId']> => page.locator(`[data-field="${name}"]`).getByTestId('field-value');
+  const field = (page: Page, name: string): ReturnType<Page['getByTestId']> =>
+    page.locator(`[data-field="${name}"]`).getByTestId('field-value');
   await field(ben, 'room').fill('5');
   await soon(async () => assert.equal(await field(anna, 'room').inputValue(), '5'));
   await field(ben, 'beamer').check();
@@ -168,25 +221,45 @@ test('LV-28 every letter stays when two people extend a new note', TIMEOUT, asyn
   await anna.getByTestId('editor-text').click();
   await anna.keyboard.type('Agenda\n');
   await anna.locator('[data-testid=saved-state][data-state=safe]').waitFor();
-  assert.equal((await stage.member().ask('GET', '/v1/buckets/meetings')).json().merging, 'auto', 'as every folder that a window begins');
+  assert.equal(
+    (await stage.member().ask('GET', '/v1/buckets/meetings')).json().merging,
+    'auto',
+    'as every folder that a window begins',
+  );
   const other = await stage.open('#/keys/meetings/monday.md', stage.member(1));
   const { page: ben } = other;
   await ben.getByTestId('editor-text').getByText('Agenda').click();
   await ben.keyboard.press('Control+End');
-  const lines = (name: string): readonly string[] => Array.from({ length: 6 }, (_, at) => `${name} says ${'abcdef'[at]}${at}`);
+  const lines = (name: string): readonly string[] =>
+    Array.from({ length: 6 }, (_, at) => `${name} says ${'abcdef'[at]}${at}`);
   const write = async (page: Page, name: string): Promise<void> => {
     for (const line of lines(name)) await page.keyboard.type(`${line}\n`, { delay: 60 });
   };
   await Promise.all([write(anna, 'Anna'), write(ben, 'Ben')]);
-  const shown = async (page: Page): Promise<readonly string[]> => (await page.getByTestId('editor-text').locator('.cm-line').allInnerTexts()).map((line) => line.trim()).filter((line) => line !== '');
+  const shown = async (page: Page): Promise<readonly string[]> =>
+    (await page.getByTestId('editor-text').locator('.cm-line').allInnerTexts())
+      .map((line) => line.trim())
+      .filter((line) => line !== '');
   await soon(async () => {
     const all = await shown(anna);
     assert.deepEqual([...all].sort(), ['Agenda', ...lines('Anna'), ...lines('Ben')].sort());
     assert.deepEqual(await shown(ben), all);
-    const read = await Promise.all(stage.members.map((member) => member.ask('GET', '/v1/buckets/meetings/keys/monday.md?r=all')));
-    for (const { text } of read) assert.deepEqual(text.split('\n').filter((line) => line !== ''), all);
+    const read = await Promise.all(
+      stage.members.map((member) => member.ask('GET', '/v1/buckets/meetings/keys/monday.md?r=all')),
+    );
+    for (const { text } of read)
+      assert.deepEqual(
+        text.split('\n').filter((line) => line !== ''),
+        all,
+      );
   });
-  for (const page of [anna, ben]) await soon(async () => assert.equal(await page.getByTestId('changed-elsewhere').count() + await page.getByTestId('conflict-banner').count(), 0));
+  for (const page of [anna, ben])
+    await soon(async () =>
+      assert.equal(
+        (await page.getByTestId('changed-elsewhere').count()) + (await page.getByTestId('conflict-banner').count()),
+        0,
+      ),
+    );
   await screenshotThemes(ben, 'two-at-one-note');
   await close(opened);
   await close(other);

@@ -43,7 +43,12 @@ async function only(bucket: string, key: string): Promise<Record<string, unknown
 
 test('the keyboard alone merges two versions and undoes it', TIMEOUT, async () => {
   const name = { bucket: 'two', key: 'lamp' };
-  await writeApart(stage.members, { ...name, contentType: JSON_TYPE, base: '{"room":1,"count":4}', versions: ['{"room":2,"count":5}', '{"room":1,"count":3}'] });
+  await writeApart(stage.members, {
+    ...name,
+    contentType: JSON_TYPE,
+    base: '{"room":1,"count":4}',
+    versions: ['{"room":2,"count":5}', '{"room":1,"count":3}'],
+  });
   const opened = await stage.open();
   const { page } = opened;
   await page.getByTestId('nav-conflicts-count').waitFor();
@@ -61,7 +66,12 @@ test('the keyboard alone merges two versions and undoes it', TIMEOUT, async () =
   await page.keyboard.press('u');
   await page.getByTestId('merge-save').waitFor();
   await until('the siblings are back', async () => (await siblingsOf(first(), 'two', 'lamp')).length === 2);
-  await soon(async () => assert.deepEqual([...(await siblingsOf(first(), 'two', 'lamp'))].sort(), ['{"room":1,"count":3}', '{"room":2,"count":5}']));
+  await soon(async () =>
+    assert.deepEqual([...(await siblingsOf(first(), 'two', 'lamp'))].sort(), [
+      '{"room":1,"count":3}',
+      '{"room":2,"count":5}',
+    ]),
+  );
   await page.getByTestId('merge-progress').filter({ hasText: 'Everything is decided' }).waitFor();
   await screenshotThemes(page, 'merge-undone');
   await page.keyboard.press('x');
@@ -71,7 +81,13 @@ test('the keyboard alone merges two versions and undoes it', TIMEOUT, async () =
 });
 
 test('MG-11 others see who merges a key until that is done', TIMEOUT, async () => {
-  const opened = await openMerge({ bucket: 'both', key: 'rota', contentType: 'text/plain', base: 'one', versions: ['two', 'three'] });
+  const opened = await openMerge({
+    bucket: 'both',
+    key: 'rota',
+    contentType: 'text/plain',
+    base: 'one',
+    versions: ['two', 'three'],
+  });
   const second = await stage.open('#/conflicts', stage.member(1));
   await second.page.getByTestId('conflict-row').filter({ hasText: 'rota' }).getByTestId('conflict-merging').waitFor();
   await screenshotThemes(second.page, 'conflicts-merged-elsewhere');
@@ -92,8 +108,19 @@ test('MG-11 others see who merges a key until that is done', TIMEOUT, async () =
 
 test('five versions of twenty fields by keyboard alone', TIMEOUT, async () => {
   const fields = Array.from({ length: 20 }, (_, index) => `field ${index}`);
-  const version = (number: number): string => JSON.stringify(Object.fromEntries(fields.map((field, index) => [field, index % 4 === 3 && number !== 2 ? 'old' : `${field} by ${number}`])));
-  const opened = await openMerge({ bucket: 'five', key: 'form', contentType: JSON_TYPE, base: JSON.stringify(Object.fromEntries(fields.map((field) => [field, 'old']))), versions: [1, 2, 3, 4, 5].map(version) });
+  const version = (number: number): string =>
+    JSON.stringify(
+      Object.fromEntries(
+        fields.map((field, index) => [field, index % 4 === 3 && number !== 2 ? 'old' : `${field} by ${number}`]),
+      ),
+    );
+  const opened = await openMerge({
+    bucket: 'five',
+    key: 'form',
+    contentType: JSON_TYPE,
+    base: JSON.stringify(Object.fromEntries(fields.map((field) => [field, 'old']))),
+    versions: [1, 2, 3, 4, 5].map(version),
+  });
   const { page } = opened;
   await soon(async () => assert.equal(await page.getByTestId('merge-column').count(), 6));
   await screenshotThemes(page, 'merge-five');
@@ -110,23 +137,43 @@ test('five versions of twenty fields by keyboard alone', TIMEOUT, async () => {
   await saved(page);
   const result = await only('five', 'form');
   assert.equal(Object.values(result).filter((value) => value === 'typed').length, 1);
-  assert.equal(Object.entries(result).filter(([field, value]) => value === `${field} by 2` && Number(field.slice(6)) % 4 === 3).length, 5, 'what only one changed is taken');
+  assert.equal(
+    Object.entries(result).filter(([field, value]) => value === `${field} by 2` && Number(field.slice(6)) % 4 === 3)
+      .length,
+    5,
+    'what only one changed is taken',
+  );
   await close(opened);
 });
 
 test('a merge of twenty-five versions shows each variant once', TIMEOUT, async () => {
-  const versions = Array.from({ length: 25 }, (_, index) => JSON.stringify({ count: 101 + index, shelf: index % 3 === 0 ? 'B' : 'A', by: `row ${index}` }));
-  const opened = await openMerge({ bucket: 'many', key: 'stock', contentType: JSON_TYPE, base: '{"count":100,"shelf":"A","by":""}', versions });
+  const versions = Array.from({ length: 25 }, (_, index) =>
+    JSON.stringify({ count: 101 + index, shelf: index % 3 === 0 ? 'B' : 'A', by: `row ${index}` }),
+  );
+  const opened = await openMerge({
+    bucket: 'many',
+    key: 'stock',
+    contentType: JSON_TYPE,
+    base: '{"count":100,"shelf":"A","by":""}',
+    versions,
+  });
   const { page } = opened;
   const row = (label: string) => page.locator(`[data-testid=merge-row][data-label="${label}"]`);
   await soon(async () => assert.equal(await row('shelf').getByTestId('merge-variant').count(), 2));
   await soon(async () => assert.equal(await row('count').getByTestId('merge-variant').count(), 26));
-  await soon(async () => assert.equal(await row('shelf').getByTestId('merge-state').getAttribute('data-state'), 'auto'));
+  await soon(async () =>
+    assert.equal(await row('shelf').getByTestId('merge-state').getAttribute('data-state'), 'auto'),
+  );
   await screenshotThemes(page, 'merge-many');
   await assertUsable(page, 'merge of twenty-five');
   await row('by').locator('[data-decision]').focus();
   for (const key of ['1', '2']) await page.keyboard.press(key);
-  await soon(async () => assert.equal(await row('by').getByTestId('merge-take').and(page.locator('[aria-pressed=true]')).getAttribute('data-number'), '12'));
+  await soon(async () =>
+    assert.equal(
+      await row('by').getByTestId('merge-take').and(page.locator('[aria-pressed=true]')).getAttribute('data-number'),
+      '12',
+    ),
+  );
   await row('count').locator('[data-decision]').focus();
   await page.keyboard.press('s');
   await page.keyboard.press('v');
@@ -138,13 +185,25 @@ test('a merge of twenty-five versions shows each variant once', TIMEOUT, async (
 });
 
 test('a deletion has its column and never wins by itself', TIMEOUT, async () => {
-  const opened = await openMerge({ bucket: 'gone', key: 'chair', contentType: JSON_TYPE, base: '{"legs":4}', versions: ['{"legs":3}', null] });
+  const opened = await openMerge({
+    bucket: 'gone',
+    key: 'chair',
+    contentType: JSON_TYPE,
+    base: '{"legs":4}',
+    versions: ['{"legs":3}', null],
+  });
   const { page } = opened;
-  await page.getByTestId('merge-column').filter({ hasText: new RegExp(`deleted by ${writer(2)}`) }).waitFor();
+  await page
+    .getByTestId('merge-column')
+    .filter({ hasText: new RegExp(`deleted by ${writer(2)}`) })
+    .waitFor();
   await soon(async () => assert.equal(await page.getByTestId('merge-save').isDisabled(), true));
   await screenshotThemes(page, 'merge-deleted');
   await assertUsable(page, 'merge with a deletion');
-  const keep = page.locator('[data-testid=merge-row][data-label="keep or delete"]').getByTestId('merge-take').filter({ hasText: 'keep it' });
+  const keep = page
+    .locator('[data-testid=merge-row][data-label="keep or delete"]')
+    .getByTestId('merge-take')
+    .filter({ hasText: 'keep it' });
   await keep.click();
   await saved(page);
   await soon(async () => assert.deepEqual(await only('gone', 'chair'), { legs: 3 }));
@@ -152,16 +211,28 @@ test('a deletion has its column and never wins by itself', TIMEOUT, async () => 
 });
 
 test('merging shows files and can keep all, under separate keys', TIMEOUT, async () => {
-  const pictures = ['iVBORw0KGgoAAAANSUhEUgAAAAoAAAAKCAIAAAACUFjqAAAAEklEQVR4nGP4z8CAB+GTG8HSALfKY52fTcuYAAAAAElFTkSuQmCC', 'R0lGODlhAQABAIAAAP8AAAAAACH5BAAAAAAALAAAAAABAAEAAAICRAEAOw=='];
-  const opened = await openMerge({ bucket: 'files', key: 'logo.png', contentType: 'image/png', versions: pictures.map((picture) => Buffer.from(picture, 'base64')) });
+  const pictures = [
+    'iVBORw0KGgoAAAANSUhEUgAAAAoAAAAKCAIAAAACUFjqAAAAEklEQVR4nGP4z8CAB+GTG8HSALfKY52fTcuYAAAAAElFTkSuQmCC',
+    'R0lGODlhAQABAIAAAP8AAAAAACH5BAAAAAAALAAAAAABAAEAAAICRAEAOw==',
+  ];
+  const opened = await openMerge({
+    bucket: 'files',
+    key: 'logo.png',
+    contentType: 'image/png',
+    versions: pictures.map((picture) => Buffer.from(picture, 'base64')),
+  });
   const { page } = opened;
   await page.locator('[data-testid=merge-take] img').nth(1).waitFor();
-  await soon(async () => assert.match(await page.getByTestId('merge-people').innerText(), /We cannot tell what it was before/));
+  await soon(async () =>
+    assert.match(await page.getByTestId('merge-people').innerText(), /We cannot tell what it was before/),
+  );
   await screenshotThemes(page, 'merge-file');
   await assertUsable(page, 'merge of files');
   await page.keyboard.press('b');
   await saved(page);
-  const keys = ((await first().ask('GET', '/v1/buckets/files/keys')).json().keys as { key: string }[]).map(({ key }) => key);
+  const keys = ((await first().ask('GET', '/v1/buckets/files/keys')).json().keys as { key: string }[]).map(
+    ({ key }) => key,
+  );
   assert.equal(keys.length, 2, keys.join());
   const kept = await Promise.all(keys.map((key) => siblingsOf(first(), 'files', key)));
   assert.deepEqual(kept.flat().sort(), [...pictures].sort());
@@ -171,7 +242,12 @@ test('merging shows files and can keep all, under separate keys', TIMEOUT, async
 test('a draft survives a closed window and a newer version', TIMEOUT, async () => {
   const name = { bucket: 'draft', key: 'sheet' };
   const base = '{"a":1,"b":1}';
-  const opened = await openMerge({ ...name, contentType: JSON_TYPE, base, versions: ['{"a":2,"b":2}', '{"a":3,"b":3}'] });
+  const opened = await openMerge({
+    ...name,
+    contentType: JSON_TYPE,
+    base,
+    versions: ['{"a":2,"b":2}', '{"a":3,"b":3}'],
+  });
   const { page, context } = opened;
   const row = (label: string) => page.locator(`[data-testid=merge-row][data-label="${label}"]`);
   await row('a').locator('[data-decision]').focus();
@@ -184,7 +260,10 @@ test('a draft survives a closed window and a newer version', TIMEOUT, async () =
   await page.getByTestId('merge-draft').waitFor();
   await soon(async () => assert.match(await row('b').getByTestId('merge-result-cell').innerText(), /77/));
   await page.close();
-  await writeToAll(first(), '/v1/buckets/draft/keys/sheet', { headers: { 'content-type': JSON_TYPE }, body: '{"a":9,"b":1}' });
+  await writeToAll(first(), '/v1/buckets/draft/keys/sheet', {
+    headers: { 'content-type': JSON_TYPE },
+    body: '{"a":9,"b":1}',
+  });
   const again = await context.newPage();
   await again.goto(`${first().url}/?token=${first().token}`);
   await again.getByTestId('nav-keys').waitFor();
@@ -195,8 +274,21 @@ test('a draft survives a closed window and a newer version', TIMEOUT, async () =
 
 test('safe merges are previewed, applied together and undone together', TIMEOUT, async () => {
   const base = '{"a":1,"b":1}';
-  for (const key of ['safe 1', 'safe 2', 'safe 3']) await writeApart(stage.members, { bucket: 'bulk', key, contentType: JSON_TYPE, base, versions: ['{"a":2,"b":1}', '{"a":1,"b":3}'] });
-  await writeApart(stage.members, { bucket: 'bulk', key: 'clash', contentType: JSON_TYPE, base, versions: ['{"a":2,"b":1}', '{"a":5,"b":1}'] });
+  for (const key of ['safe 1', 'safe 2', 'safe 3'])
+    await writeApart(stage.members, {
+      bucket: 'bulk',
+      key,
+      contentType: JSON_TYPE,
+      base,
+      versions: ['{"a":2,"b":1}', '{"a":1,"b":3}'],
+    });
+  await writeApart(stage.members, {
+    bucket: 'bulk',
+    key: 'clash',
+    contentType: JSON_TYPE,
+    base,
+    versions: ['{"a":2,"b":1}', '{"a":5,"b":1}'],
+  });
   const opened = await stage.open();
   const { page } = opened;
   await page.getByTestId('nav-conflicts').click();
@@ -204,7 +296,9 @@ test('safe merges are previewed, applied together and undone together', TIMEOUT,
   await page.keyboard.press('a');
   await page.getByTestId('safe-item').filter({ hasText: 'safe 3' }).waitFor();
   await soon(async () => assert.equal(await page.getByTestId('safe-item').filter({ hasText: 'clash' }).count(), 0));
-  await soon(async () => assert.equal((await siblingsOf(first(), 'bulk', 'safe 1')).length, 2, 'a preview saves nothing'));
+  await soon(async () =>
+    assert.equal((await siblingsOf(first(), 'bulk', 'safe 1')).length, 2, 'a preview saves nothing'),
+  );
   await screenshotThemes(page, 'safe-preview');
   await assertUsable(page, 'preview of the bulk merge');
   await page.getByTestId('safe-item').filter({ hasText: 'safe 2' }).getByRole('checkbox').uncheck();
@@ -216,13 +310,18 @@ test('safe merges are previewed, applied together and undone together', TIMEOUT,
   await page.getByTestId('safe-undo').click();
   await page.getByTestId('safe-close').waitFor();
   await page.getByTestId('safe-done').waitFor();
-  await soon(async () => assert.deepEqual([...(await siblingsOf(first(), 'bulk', 'safe 1'))].sort(), ['{"a":1,"b":3}', '{"a":2,"b":1}']));
+  await soon(async () =>
+    assert.deepEqual([...(await siblingsOf(first(), 'bulk', 'safe 1'))].sort(), ['{"a":1,"b":3}', '{"a":2,"b":1}']),
+  );
   await page.getByTestId('safe-close').click();
   await page.getByTestId('conflict-safe').nth(2).waitFor();
   await page.getByTestId('apply-all-safe').click();
   await page.locator('[data-testid=safe-apply]:enabled').click();
   await page.getByTestId('safe-done').waitFor();
-  for (const key of ['safe 1', 'safe 2', 'safe 3']) await soon(async () => assert.deepEqual(await only('bulk', key), { a: 2, b: 3 }, 'what was undone merges as before'));
+  for (const key of ['safe 1', 'safe 2', 'safe 3'])
+    await soon(async () =>
+      assert.deepEqual(await only('bulk', key), { a: 2, b: 3 }, 'what was undone merges as before'),
+    );
   await page.getByTestId('safe-close').click();
   await close(opened);
 });
@@ -230,7 +329,13 @@ test('safe merges are previewed, applied together and undone together', TIMEOUT,
 test('a long inbox loads pages and renders only visible rows', TIMEOUT, async () => {
   const keys = Array.from({ length: 230 }, (_, index) => `k${String(index).padStart(3, '0')}`);
   for (let from = 0; from < keys.length; from += 10) {
-    await Promise.all(keys.slice(from, from + 10).map((key) => writeApart(stage.members, { bucket: 'zz', key, contentType: 'text/plain', versions: ['one', 'two'] })));
+    await Promise.all(
+      keys
+        .slice(from, from + 10)
+        .map((key) =>
+          writeApart(stage.members, { bucket: 'zz', key, contentType: 'text/plain', versions: ['one', 'two'] }),
+        ),
+    );
   }
   const listed: string[] = [];
   for (let next: string | undefined = '', page; next !== undefined; next = page.next as string | undefined) {

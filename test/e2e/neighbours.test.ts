@@ -40,7 +40,13 @@ after(async () => {
 /** A fresh computer, with its window open. */
 async function sitAt(seat: string, name: string): Promise<OpenWindow> {
   const prefix = lab.prefix(seat);
-  const member = await startMemberIn(prefix, join(dir, seat), seat, ['--no-dht', '--name', name, '--http', `127.0.0.1:${PORT}`]);
+  const member = await startMemberIn(prefix, join(dir, seat), seat, [
+    '--no-dht',
+    '--name',
+    name,
+    '--http',
+    `127.0.0.1:${PORT}`,
+  ]);
   const token = (await readFile(join(dir, seat, 'http-token'), 'utf8')).trim();
   const running = { ...member, url: `http://127.0.0.1:${PORT}`, port: PORT, token };
   members.push(running);

@@ -18,9 +18,17 @@ test('DM-144 a start without a window explains and offers the browser', TIMEOUT,
   const dir = mkdtempSync(join(tmpdir(), 'ringleaf-no-window-'));
   writeFileSync(join(dir, 'electron'), ELECTRON, { mode: 0o755 });
   writeFileSync(join(dir, 'xdg-open'), '#!/bin/sh\nexit 3\n', { mode: 0o755 });
-  const env = { ...process.env, DISPLAY: ':0', ELECTRON_OVERRIDE_DIST_PATH: dir, PATH: `${dir}${delimiter}${process.env['PATH'] ?? ''}` };
+  const env = {
+    ...process.env,
+    DISPLAY: ':0',
+    ELECTRON_OVERRIDE_DIST_PATH: dir,
+    PATH: `${dir}${delimiter}${process.env['PATH'] ?? ''}`,
+  };
   const args = ['--data-dir', join(dir, 'data'), '--no-mdns', '--no-dht', '--listen', '/ip4/127.0.0.1/tcp/0'];
-  const child = spawn(process.execPath, [join(PROJECT_ROOT, 'main/start.ts'), ...args], { env, stdio: ['ignore', 'ignore', 'pipe'] });
+  const child = spawn(process.execPath, [join(PROJECT_ROOT, 'main/start.ts'), ...args], {
+    env,
+    stdio: ['ignore', 'ignore', 'pipe'],
+  });
   const exited = once(child, 'exit');
   try {
     let said = '';
@@ -28,7 +36,10 @@ test('DM-144 a start without a window explains and offers the browser', TIMEOUT,
       said += String(chunk);
       if (/go to http:\/\/127\.0\.0\.1:\d+\/\?token=\w+\n/.test(said)) break;
     }
-    assert.match(said, /instead of a window: this system lets programs make no user namespaces.*run: sudo chown root:root '.*chrome-sandbox'/);
+    assert.match(
+      said,
+      /instead of a window: this system lets programs make no user namespaces.*run: sudo chown root:root '.*chrome-sandbox'/,
+    );
     assert.match(said, /no browser could be opened; go to http/);
   } finally {
     // It hands this on to the member, which a SIGKILL would leave behind.

@@ -9,16 +9,23 @@ import { setStage } from './stage.ts';
 import { screenshotThemes } from './story.ts';
 
 const PIXEL = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==';
-const MEETING = 'Weekly\r\n======\r\n\r\n* Call **Ben**, see [[plan]]\r\n* [ ] Order oil\r\n\r\n| Item  | Count |\r\n|-------|------:|\r\n| Lamp  |    12 |\r\n\r\n![A dot](dot.png)\r\n\r\nEnd.\r\n';
+const MEETING =
+  'Weekly\r\n======\r\n\r\n* Call **Ben**, see [[plan]]\r\n* [ ] Order oil\r\n\r\n| Item  | Count |\r\n|-------|------:|\r\n| Lamp  |    12 |\r\n\r\n![A dot](dot.png)\r\n\r\nEnd.\r\n';
 
 const stage = setStage(1);
 
 async function write(key: string, body: string | Buffer, type = 'text/markdown'): Promise<void> {
-  const answer = await stage.member().ask('PUT', `/v1/buckets/notes/keys/${encodeURIComponent(key)}`, { headers: { 'content-type': type }, body: body as string });
+  const answer = await stage
+    .member()
+    .ask('PUT', `/v1/buckets/notes/keys/${encodeURIComponent(key)}`, {
+      headers: { 'content-type': type },
+      body: body as string,
+    });
   assert.equal(answer.status, 200, answer.text);
 }
 
-const valueOf = async (key: string): Promise<string> => (await stage.member().ask('GET', `/v1/buckets/notes/keys/${encodeURIComponent(key)}`)).text;
+const valueOf = async (key: string): Promise<string> =>
+  (await stage.member().ask('GET', `/v1/buckets/notes/keys/${encodeURIComponent(key)}`)).text;
 const becomes = (key: string, text: string): Promise<void> => soon(async () => assert.equal(await valueOf(key), text));
 
 async function paste(page: Page, data: Readonly<Record<string, string>>): Promise<void> {
@@ -56,7 +63,8 @@ test('NT-1 ticking and filling in a note change nothing else', TIMEOUT, async ()
   await soon(async () => assert.match(await valueOf('meeting.md'), /\| Cable \| 3\\\|4 +\|\r\n\r\n!/));
   assert.equal((await valueOf('meeting.md')).replace(/\| Cable.*\|/, ''), filled.replace(/\| Cable.*\|/, ''));
   // How many steps it takes hangs on how fast the letters came.
-  for (let step = 0; step < 12 && (await text.locator('.note-frame tr').count()) > 2; step += 1) await page.keyboard.press('Control+z');
+  for (let step = 0; step < 12 && (await text.locator('.note-frame tr').count()) > 2; step += 1)
+    await page.keyboard.press('Control+z');
   await becomes('meeting.md', MEETING.replace('[ ]', '[x]'));
   await close(opened);
 });
@@ -87,15 +95,23 @@ test('NT-9 what is pasted is formatted, or stays to the byte', TIMEOUT, async ()
   const opened = await stage.open('#/keys/notes/pasted.md');
   const { page } = opened;
   await page.getByTestId('editor-text').click();
-  await paste(page, { 'text/html': '<h2>Rounds</h2><ul><li>call <b>Ben</b></li></ul>', 'text/plain': 'Rounds call Ben' });
+  await paste(page, {
+    'text/html': '<h2>Rounds</h2><ul><li>call <b>Ben</b></li></ul>',
+    'text/plain': 'Rounds call Ben',
+  });
   await becomes('pasted.md', '## Rounds\n\n- call **Ben**');
   await page.keyboard.press('Control+a');
   await paste(page, { 'text/html': '<span>a * b_c</span>', 'text/plain': 'a * b_c  <x>\t1' });
   await becomes('pasted.md', 'a * b_c  <x>\t1');
   await page.keyboard.press('Control+a');
   const picture = Buffer.concat([Buffer.from(PIXEL, 'base64'), Buffer.alloc(200, 7)]).toString('base64');
-  await paste(page, { 'text/html': `<p>Wiring: <img src="data:image/png;base64,${picture}"></p>`, 'text/plain': 'Wiring:' });
-  await soon(async () => assert.match(await valueOf('pasted.md'), /^Wiring: !\[Picture [\d .-]+ [a-z]{4}\]\(Picture[\w.%-]+\.png\)$/));
+  await paste(page, {
+    'text/html': `<p>Wiring: <img src="data:image/png;base64,${picture}"></p>`,
+    'text/plain': 'Wiring:',
+  });
+  await soon(async () =>
+    assert.match(await valueOf('pasted.md'), /^Wiring: !\[Picture [\d .-]+ [a-z]{4}\]\(Picture[\w.%-]+\.png\)$/),
+  );
   await close(opened);
 });
 
@@ -120,7 +136,9 @@ test('WN-168 NT-13 writing goes on before a page or picture is there', TIMEOUT, 
   await becomes('Rounds', '- boiler\n- new valves\n\nPhoto:');
   await page.getByTestId('editor-text').evaluate((element, base64) => {
     const clipboardData = new DataTransfer();
-    clipboardData.items.add(new File([Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0))], 'valve.png', { type: 'image/png' }));
+    clipboardData.items.add(
+      new File([Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0))], 'valve.png', { type: 'image/png' }),
+    );
     element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
   }, PIXEL);
   await page.keyboard.type('Done.');
@@ -149,7 +167,12 @@ test('WN-168 NT-13 writing goes on before a page or picture is there', TIMEOUT, 
 
 test('WN-162 WN-168 a new page moves to another folder with its words', TIMEOUT, async () => {
   for (const key of ['Saw', 'File']) {
-    const answer = await stage.member().ask('PUT', `/v1/buckets/tools/keys/${key}`, { headers: { 'content-type': 'application/json' }, body: '{"Bought": 2020, "For": "wood"}' });
+    const answer = await stage
+      .member()
+      .ask('PUT', `/v1/buckets/tools/keys/${key}`, {
+        headers: { 'content-type': 'application/json' },
+        body: '{"Bought": 2020, "For": "wood"}',
+      });
     assert.equal(answer.status, 200, answer.text);
   }
   const opened = await stage.open('#/keys/notes');

@@ -18,7 +18,10 @@ export function processesMarked(mark: string): readonly ProcessInfo[] {
   const dataDir = mark.slice(mark.indexOf('=') + 1);
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name) && Number(name) !== process.pid)
-    .filter((pid) => textOf(`/proc/${pid}/environ`).split('\0').includes(mark) || textOf(`/proc/${pid}/cmdline`).includes(dataDir))
+    .filter(
+      (pid) =>
+        textOf(`/proc/${pid}/environ`).split('\0').includes(mark) || textOf(`/proc/${pid}/cmdline`).includes(dataDir),
+    )
     .map((pid) => ({ pid: Number(pid), command: textOf(`/proc/${pid}/cmdline`).replaceAll('\0', ' ') }));
 }
 

@@ -54,26 +54,57 @@ describe('the packed app', { concurrency: false }, () => {
   test('holds what runs, for this platform, and nothing else', () => {
     const files = listPackage(join(appDir, 'resources/app.asar'), { isPack: false });
     const outside = files.filter((file) => !file.startsWith('/node_modules'));
-    const known = /^\/dist(\/(main|renderer))?$|^\/dist\/main\/tray(\/\w+(@2x)?\.png)?$|^\/dist\/renderer\/(assets|index\.html)$|^\/dist\/renderer\/assets\/[\w.-]+\.\w+$|^\/dist\/renderer\/pdf(\/(cmaps|fonts))?(\/[\w-]+(\.(js|bcmap|pfb))?)?$|^\/dist\/main\/[\w-]+\.c?js$|^\/package\.json$/;
-    assert.deepEqual(outside.filter((file) => !known.test(file)), []);
-    for (const file of ['index.js', 'member.js', 'preload.cjs', 'cli.js', 'search-worker.js', 'tray/fine.png', 'tray/problem@2x.png']) assert.ok(files.includes(`/dist/main/${file}`), file);
+    const known =
+      /^\/dist(\/(main|renderer))?$|^\/dist\/main\/tray(\/\w+(@2x)?\.png)?$|^\/dist\/renderer\/(assets|index\.html)$|^\/dist\/renderer\/assets\/[\w.-]+\.\w+$|^\/dist\/renderer\/pdf(\/(cmaps|fonts))?(\/[\w-]+(\.(js|bcmap|pfb))?)?$|^\/dist\/main\/[\w-]+\.c?js$|^\/package\.json$/;
+    assert.deepEqual(
+      outside.filter((file) => !known.test(file)),
+      [],
+    );
+    for (const file of [
+      'index.js',
+      'member.js',
+      'preload.cjs',
+      'cli.js',
+      'search-worker.js',
+      'tray/fine.png',
+      'tray/problem@2x.png',
+    ])
+      assert.ok(files.includes(`/dist/main/${file}`), file);
 
-    assert.deepEqual(files.filter((file) => /^\/node_modules\/[^/]+$/.test(file)).map((file) => file.slice(14)).sort(), PACKAGES);
-    assert.deepEqual(files.filter((file) => file.endsWith('.node')), [PREBUILD]);
-    assert.deepEqual(files.filter((file) => /\.(ts|map|cc|h|gyp|md|svelte)$|\/test\//.test(file) && !file.endsWith('/LICENSE.md')), []);
+    assert.deepEqual(
+      files
+        .filter((file) => /^\/node_modules\/[^/]+$/.test(file))
+        .map((file) => file.slice(14))
+        .sort(),
+      PACKAGES,
+    );
+    assert.deepEqual(
+      files.filter((file) => file.endsWith('.node')),
+      [PREBUILD],
+    );
+    assert.deepEqual(
+      files.filter((file) => /\.(ts|map|cc|h|gyp|md|svelte)$|\/test\//.test(file) && !file.endsWith('/LICENSE.md')),
+      [],
+    );
     assert.ok(existsSync(join(appDir, 'resources/app.asar.unpacked', PREBUILD)));
     assert.equal(existsSync(join(appDir, 'resources/app')), false);
   });
 
   test('DM-14 ships the licences of everything in it', () => {
-    for (const file of ['LICENSE.electron.txt', 'LICENSES.chromium.html', 'LICENSE.ringleaf.txt']) assert.ok(existsSync(join(appDir, file)), file);
+    for (const file of ['LICENSE.electron.txt', 'LICENSES.chromium.html', 'LICENSE.ringleaf.txt'])
+      assert.ok(existsSync(join(appDir, file)), file);
     const main = readFileSync(join(appDir, 'THIRD-PARTY.txt'), 'utf8');
-    for (const name of ['libp2p', '@libp2p/noise', 'pino', 'ws', 'valibot', 'prom-client']) assert.match(main, new RegExp(`^${name} \\d`, 'm'), name);
+    for (const name of ['libp2p', '@libp2p/noise', 'pino', 'ws', 'valibot', 'prom-client'])
+      assert.match(main, new RegExp(`^${name} \\d`, 'm'), name);
     const window = readFileSync(join(appDir, 'THIRD-PARTY-window.txt'), 'utf8');
-    for (const name of ['svelte', 'bits-ui', '@codemirror/view', '@lucide/svelte', 'virtua']) assert.match(window, new RegExp(`^${name} \\d`, 'm'), name);
+    for (const name of ['svelte', 'bits-ui', '@codemirror/view', '@lucide/svelte', 'virtua'])
+      assert.match(window, new RegExp(`^${name} \\d`, 'm'), name);
     const asar = join(appDir, 'resources/app.asar');
     for (const name of ['classic-level', 'abstract-level', 'node-sqlite3-wasm']) {
-      assert.ok(listPackage(asar, { isPack: false }).some((file) => file.startsWith(`/node_modules/${name}/LICENSE`)), name);
+      assert.ok(
+        listPackage(asar, { isPack: false }).some((file) => file.startsWith(`/node_modules/${name}/LICENSE`)),
+        name,
+      );
     }
   });
 
@@ -91,7 +122,10 @@ describe('the packed app', { concurrency: false }, () => {
     for (const [fuse, state] of Object.entries(wanted)) {
       assert.equal(Number(wire[Number(fuse) as FuseV1Options]), state, FuseV1Options[Number(fuse)]);
     }
-    assert.match(await readFile(join(PROJECT_ROOT, 'electron-builder.yml'), 'utf8'), /^ {2}enableNodeCliInspectArguments: false$/m);
+    assert.match(
+      await readFile(join(PROJECT_ROOT, 'electron-builder.yml'), 'utf8'),
+      /^ {2}enableNodeCliInspectArguments: false$/m,
+    );
   });
 
   test('makes a team, copies an invite and ends without leftovers', async () => {
@@ -106,19 +140,40 @@ describe('the packed app', { concurrency: false }, () => {
 
   test('DM-16 the Debian package writes only to its own places', async () => {
     const deb = debIn(outDir);
-    const field = async (name: string): Promise<string> => (await run('dpkg-deb', ['--field', deb, name])).stdout.trim();
-    assert.deepEqual([await field('Package'), await field('Architecture')], ['ringleaf', process.arch === 'arm64' ? 'arm64' : 'amd64']);
-    assert.equal(await field('Version'), (JSON.parse(readFileSync(join(PROJECT_ROOT, 'package.json'), 'utf8')) as { version: string }).version);
+    const field = async (name: string): Promise<string> =>
+      (await run('dpkg-deb', ['--field', deb, name])).stdout.trim();
+    assert.deepEqual(
+      [await field('Package'), await field('Architecture')],
+      ['ringleaf', process.arch === 'arm64' ? 'arm64' : 'amd64'],
+    );
+    assert.equal(
+      await field('Version'),
+      (JSON.parse(readFileSync(join(PROJECT_ROOT, 'package.json'), 'utf8')) as { version: string }).version,
+    );
     assert.ok(Number(await field('Installed-Size')) > 100_000);
-    const listing = (await run('dpkg-deb', ['--contents', deb], { maxBuffer: 1 << 24 })).stdout.trim().split('\n').map((line) => line.split(/\s+/));
-    const modes = new Map(listing.map(([mode = '', owner = '', , , , path = '']) => [path.replace(/^\./, ''), `${mode} ${owner}`]));
+    const listing = (await run('dpkg-deb', ['--contents', deb], { maxBuffer: 1 << 24 })).stdout
+      .trim()
+      .split('\n')
+      .map((line) => line.split(/\s+/));
+    const modes = new Map(
+      listing.map(([mode = '', owner = '', , , , path = '']) => [path.replace(/^\./, ''), `${mode} ${owner}`]),
+    );
     for (const [path, mode] of modes) {
-      assert.match(path, /^\/(opt\/(Ringleaf\/.*)?|usr\/(bin\/(ringleaf)?|share\/((applications|doc|icons)\/.*)?)?)?$/, path);
+      assert.match(
+        path,
+        /^\/(opt\/(Ringleaf\/.*)?|usr\/(bin\/(ringleaf)?|share\/((applications|doc|icons)\/.*)?)?)?$/,
+        path,
+      );
       assert.match(mode, /^(drwxr-xr-x|-rw-r--r--|-rwxr-xr-x|-rwsr-xr-x) root\/root$/, path);
     }
     const setuid = [...modes].filter(([, mode]) => mode.startsWith('-rws')).map(([path]) => path);
     assert.deepEqual(setuid, ['/opt/Ringleaf/chrome-sandbox']);
-    for (const path of ['/usr/bin/ringleaf', '/usr/share/applications/ringleaf.desktop', '/usr/share/doc/ringleaf/copyright', '/usr/share/icons/hicolor/256x256/apps/ringleaf.png']) {
+    for (const path of [
+      '/usr/bin/ringleaf',
+      '/usr/share/applications/ringleaf.desktop',
+      '/usr/share/doc/ringleaf/copyright',
+      '/usr/share/icons/hicolor/256x256/apps/ringleaf.png',
+    ]) {
       assert.ok(modes.has(path), path);
     }
   });
@@ -166,7 +221,9 @@ async function copyInvite({ app, page }: DesktopUnderTest): Promise<void> {
 async function findNote({ page, dataDir }: DesktopUnderTest): Promise<void> {
   await page.getByTestId('nav-keys').click();
   await writeNote(page);
-  await soon(async () => assert.match((await ask(join(dataDir, 'ringleaf.sock'), 'GET', '/v1/search?q=written')).text, /welcome\.md/));
+  await soon(async () =>
+    assert.match((await ask(join(dataDir, 'ringleaf.sock'), 'GET', '/v1/search?q=written')).text, /welcome\.md/),
+  );
   await page.keyboard.press('Control+k');
   await page.getByTestId('palette-input').fill('written');
   await page.getByTestId('palette-line').filter({ hasText: 'Written in the window' }).waitFor();
@@ -183,9 +240,19 @@ async function commandLineWorks(program: string): Promise<void> {
   const env: NodeJS.ProcessEnv = { ...process.env };
   for (const name of ['DISPLAY', 'WAYLAND_DISPLAY', 'ELECTRON_RUN_AS_NODE']) delete env[name];
   const dataDir = mkdtempSync(join(tmpdir(), 'ringleaf-installed-'));
-  const said = (...args: string[]): Promise<{ stdout: string }> => run(program, [...args, '--data-dir', dataDir], { env, timeout: WAIT_MS });
+  const said = (...args: string[]): Promise<{ stdout: string }> =>
+    run(program, [...args, '--data-dir', dataDir], { env, timeout: WAIT_MS });
   assert.match((await run(program, ['--help'], { env, timeout: WAIT_MS })).stdout, /^ringleaf start/);
-  const options = ['--create-team', 'Lab', '--no-mdns', '--no-dht', '--listen', '/ip4/127.0.0.1/tcp/0', '--data-dir', dataDir];
+  const options = [
+    '--create-team',
+    'Lab',
+    '--no-mdns',
+    '--no-dht',
+    '--listen',
+    '/ip4/127.0.0.1/tcp/0',
+    '--data-dir',
+    dataDir,
+  ];
   const member = spawn(program, ['start', ...options], { env, stdio: ['ignore', 'pipe', 'ignore'] });
   try {
     const [line] = (await once(createInterface({ input: member.stdout }), 'line')) as [string];

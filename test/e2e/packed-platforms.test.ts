@@ -13,8 +13,18 @@ const TARGETS = [
   { platform: Platform.LINUX, arch: Arch.x64, program: 'electron', binary: 'linux-x64/classic-level.node' },
   { platform: Platform.LINUX, arch: Arch.arm64, program: 'electron', binary: 'linux-arm64/classic-level.armv8.node' },
   { platform: Platform.WINDOWS, arch: Arch.x64, program: 'electron.exe', binary: 'win32-x64/classic-level.node' },
-  { platform: Platform.MAC, arch: Arch.x64, program: 'Electron.app/Contents/MacOS/Electron', binary: 'darwin-x64+arm64/classic-level.node' },
-  { platform: Platform.MAC, arch: Arch.arm64, program: 'Electron.app/Contents/MacOS/Electron', binary: 'darwin-x64+arm64/classic-level.node' },
+  {
+    platform: Platform.MAC,
+    arch: Arch.x64,
+    program: 'Electron.app/Contents/MacOS/Electron',
+    binary: 'darwin-x64+arm64/classic-level.node',
+  },
+  {
+    platform: Platform.MAC,
+    arch: Arch.arm64,
+    program: 'Electron.app/Contents/MacOS/Electron',
+    binary: 'darwin-x64+arm64/classic-level.node',
+  },
 ];
 
 const folder = mkdtempSync(join(tmpdir(), 'ringleaf-platforms-'));
@@ -32,8 +42,15 @@ for (const { platform, arch, program, binary } of TARGETS) {
     const output = join(folder, name, 'out');
     const config = { electronDist, electronVersion: '45.4.1', electronFuses: null, directories: { output } };
     // The files are packed first. Then Windows and macOS want to change their program, which is none here.
-    const failure = await runBuilder({ projectDir: PROJECT_ROOT, targets: platform.createTarget(DIR_TARGET, arch), publish: 'never', config }).then(() => null, String);
-    const archive = readdirSync(output, { recursive: true, encoding: 'utf8' }).find((file) => file.endsWith('app.asar')) ?? assert.fail(`nothing was packed: ${failure}`);
+    const failure = await runBuilder({
+      projectDir: PROJECT_ROOT,
+      targets: platform.createTarget(DIR_TARGET, arch),
+      publish: 'never',
+      config,
+    }).then(() => null, String);
+    const archive =
+      readdirSync(output, { recursive: true, encoding: 'utf8' }).find((file) => file.endsWith('app.asar')) ??
+      assert.fail(`nothing was packed: ${failure}`);
     const natives = listPackage(join(output, archive), { isPack: false }).filter((file) => file.endsWith('.node'));
     assert.deepEqual(natives, [`${PREBUILDS}/${binary}`]);
   });

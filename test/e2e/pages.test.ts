@@ -7,13 +7,16 @@ import { assertAccessible, close } from './browser.ts';
 import { setStage } from './stage.ts';
 
 /** Twice as high as a window. */
-const TALL = '<svg xmlns="http://www.w3.org/2000/svg" width="300" height="1600"><rect width="300" height="1600" fill="teal"/></svg>';
+const TALL =
+  '<svg xmlns="http://www.w3.org/2000/svg" width="300" height="1600"><rect width="300" height="1600" fill="teal"/></svg>';
 
 const stage = setStage(1);
 
 async function write(path: string, body: string, type = 'text/markdown'): Promise<void> {
   const [bucket = '', key = ''] = path.split('/');
-  const answer = await stage.member().ask('PUT', `/v1/buckets/${bucket}/keys/${encodeURIComponent(key)}`, { headers: { 'content-type': type }, body });
+  const answer = await stage
+    .member()
+    .ask('PUT', `/v1/buckets/${bucket}/keys/${encodeURIComponent(key)}`, { headers: { 'content-type': type }, body });
   assert.equal(answer.status, 200, answer.text);
 }
 
@@ -48,7 +51,10 @@ test('WN-167 an empty folder is there at once, and stays', TIMEOUT, async () => 
 
 test('WN-228 WN-140 WN-227 pictures stay with notes, and words in sight', TIMEOUT, async () => {
   await write('notes/Boiler.svg', TALL, 'image/svg+xml');
-  await write('notes/Rounds', `![Boiler](Boiler.svg)\n\n${'Nothing here.\n\n'.repeat(5)}The zeppelin has landed.\n\n${'Nothing there.\n\n'.repeat(60)}`);
+  await write(
+    'notes/Rounds',
+    `![Boiler](Boiler.svg)\n\n${'Nothing here.\n\n'.repeat(5)}The zeppelin has landed.\n\n${'Nothing there.\n\n'.repeat(60)}`,
+  );
   await write('notes/Week', 'All is well.');
   const opened = await stage.open('#/keys/notes/Week');
   const { page } = opened;

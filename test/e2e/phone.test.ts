@@ -13,8 +13,16 @@ const stage = setStage(2);
 
 const JSON_TYPE = { 'content-type': 'application/json' };
 const LIST = '/v1/buckets/Garden/keys/Shopping';
-const ITEMS = { items: [{ id: 'a', text: 'Compost, three bags', done: false }, { id: 'b', text: 'Tomato seedlings from the market on Saturday', done: false }] };
-const PIXEL = Buffer.from('iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==', 'base64');
+const ITEMS = {
+  items: [
+    { id: 'a', text: 'Compost, three bags', done: false },
+    { id: 'b', text: 'Tomato seedlings from the market on Saturday', done: false },
+  ],
+};
+const PIXEL = Buffer.from(
+  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
+  'base64',
+);
 const THUMB_PX = 40;
 
 /** Over plain HTTP from another computer a browser has none of these; from 127.0.0.1 it has. */
@@ -25,7 +33,11 @@ function withoutHttps(): void {
 }
 
 async function phoneContext(): Promise<BrowserContext> {
-  const context = await stage.browser.newContext({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  const context = await stage.browser.newContext({
+    viewport: { width: 390, height: 844 },
+    hasTouch: true,
+    isMobile: true,
+  });
   context.setDefaultTimeout(PATIENCE_MS);
   await context.addInitScript(withoutHttps);
   return context;
@@ -36,17 +48,29 @@ function unusable(page: Page): Promise<readonly string[]> {
   return page.evaluate((thumbPx) => {
     const width = document.documentElement.clientWidth;
     const found = document.documentElement.scrollWidth > width ? ['the page scrolls sideways'] : [];
-    const scrolls = (element: Element | null): boolean => element !== null && ((element.scrollWidth > element.clientWidth && /auto|scroll/.test(getComputedStyle(element).overflowX)) || scrolls(element.parentElement));
-    for (const element of document.querySelectorAll<HTMLElement>('a[href], button, select, textarea, input:not([type=file]), [role=option], [role=menuitem]')) {
+    const scrolls = (element: Element | null): boolean =>
+      element !== null &&
+      ((element.scrollWidth > element.clientWidth && /auto|scroll/.test(getComputedStyle(element).overflowX)) ||
+        scrolls(element.parentElement));
+    for (const element of document.querySelectorAll<HTMLElement>(
+      'a[href], button, select, textarea, input:not([type=file]), [role=option], [role=menuitem]',
+    )) {
       // A checkbox reaches as far as its ::before.
       const reach = Math.max(0, -2 * Number.parseFloat(getComputedStyle(element, '::before').top) || 0);
       const box = (element.closest('label') ?? element).getBoundingClientRect();
-      if (box.width < 2 || !element.checkVisibility({ visibilityProperty: true }) || element.closest('.note-tick, .note-frame') !== null) continue;
+      if (
+        box.width < 2 ||
+        !element.checkVisibility({ visibilityProperty: true }) ||
+        element.closest('.note-tick, .note-frame') !== null
+      )
+        continue;
       const name = `${element.tagName} ${element.dataset['testid'] ?? element.textContent}`;
-      if (Math.min(box.width, box.height) + reach < thumbPx - 0.5) found.push(`${name} is ${box.width} x ${box.height}`);
+      if (Math.min(box.width, box.height) + reach < thumbPx - 0.5)
+        found.push(`${name} is ${box.width} x ${box.height}`);
       if ((box.left < -1 || box.right > width + 1) && !scrolls(element)) found.push(`${name} is cut off`);
       const isField = element.matches('select, textarea, input:not([type=checkbox], [type=radio])');
-      if (isField && Number.parseFloat(getComputedStyle(element).fontSize) < 16) found.push(`${name} makes the browser zoom in`);
+      if (isField && Number.parseFloat(getComputedStyle(element).fontSize) < 16)
+        found.push(`${name} makes the browser zoom in`);
     }
     return found;
   }, THUMB_PX);
@@ -85,7 +109,10 @@ test('PH-3 PH-4 PH-8 a phone ticks a list, adds a photo, and is out at once', TI
   await soon(async () => assert.equal((await other.ask('GET', LIST)).json().items[0].done, true));
   const seen = await answered(() => other.ask('GET', LIST));
   const changed = { items: [...seen.json().items, { id: 'c', text: 'String', done: false }] };
-  await writeToAll(other, LIST, { headers: { ...JSON_TYPE, 'x-causal-context': String(seen.headers['x-causal-context']) }, body: JSON.stringify(changed) });
+  await writeToAll(other, LIST, {
+    headers: { ...JSON_TYPE, 'x-causal-context': String(seen.headers['x-causal-context']) },
+    body: JSON.stringify(changed),
+  });
   await page.getByTestId('checklist-item').nth(2).waitFor();
 
   await page.getByRole('link', { name: 'Back to the list' }).tap();

@@ -17,7 +17,8 @@ type Platform = (typeof PLATFORMS)[number];
 /** Fewer variants than this are an extra of one system, such as `fsevents`, and not a binary for each. */
 const VARIANTS_MIN = 3;
 const ASK_TIMEOUT_MS = 300_000;
-const UNREACHABLE = /\b(E429|E5\d\d|ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ECONNRESET|ETIMEDOUT|ENETUNREACH|EHOSTUNREACH|ERR_SOCKET_TIMEOUT)\b/;
+const UNREACHABLE =
+  /\b(E429|E5\d\d|ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ECONNRESET|ETIMEDOUT|ENETUNREACH|EHOSTUNREACH|ERR_SOCKET_TIMEOUT)\b/;
 
 interface Locked {
   readonly version: string;
@@ -33,7 +34,8 @@ interface Variant extends Locked {
   readonly name: string;
 }
 
-const lockIn = (folder: string): Lock => (JSON.parse(readFileSync(join(folder, 'package-lock.json'), 'utf8')) as { packages: Lock }).packages;
+const lockIn = (folder: string): Lock =>
+  (JSON.parse(readFileSync(join(folder, 'package-lock.json'), 'utf8')) as { packages: Lock }).packages;
 const lock = lockIn(PROJECT_ROOT);
 
 /** Node looks for a package like this: beside its user, then further out. */
@@ -66,7 +68,11 @@ function fits({ os = [], cpu = [], libc = ['glibc'] }: Variant, platform: Platfo
 test('DM-140 the lock file has every binary for every platform', () => {
   const found = families();
   for (const name of ['build/node', 'node_modules/rolldown']) assert.ok(found.has(name), `${name} was looked at`);
-  const lacking = [...found].flatMap(([user, variants]) => PLATFORMS.filter((platform) => !variants.some((one) => fits(one, platform))).map((platform) => `${user}: ${platform}`));
+  const lacking = [...found].flatMap(([user, variants]) =>
+    PLATFORMS.filter((platform) => !variants.some((one) => fits(one, platform))).map(
+      (platform) => `${user}: ${platform}`,
+    ),
+  );
   assert.deepEqual(lacking, []);
 });
 
@@ -79,7 +85,10 @@ test('DM-140 the database brings its binary for every platform', () => {
     'darwin-x64': 'darwin-x64+arm64/classic-level.node',
     'darwin-arm64': 'darwin-x64+arm64/classic-level.node',
   };
-  assert.deepEqual(PLATFORMS.filter((platform) => !existsSync(join(prebuilds, files[platform]))), []);
+  assert.deepEqual(
+    PLATFORMS.filter((platform) => !existsSync(join(prebuilds, files[platform]))),
+    [],
+  );
 });
 
 test('DM-140 the npm registry has every platform’s binaries', { timeout: ASK_TIMEOUT_MS }, async (t) => {
@@ -88,16 +97,22 @@ test('DM-140 the npm registry has every platform’s binaries', { timeout: ASK_T
   const folder = mkdtempSync(join(tmpdir(), 'ringleaf-platforms-'));
   try {
     // Under names of their own, so that two versions of one package stand side by side.
-    const dependencies = Object.fromEntries([...wanted.keys()].map((spec, index) => [`binary-${index}`, `npm:${spec}`]));
+    const dependencies = Object.fromEntries(
+      [...wanted.keys()].map((spec, index) => [`binary-${index}`, `npm:${spec}`]),
+    );
     writeFileSync(join(folder, 'package.json'), JSON.stringify({ name: 'platforms', version: '1.0.0', dependencies }));
     const failure = await resolveAll(folder);
     if (failure !== null && UNREACHABLE.test(failure)) {
-      t.skip(`the npm registry cannot be reached: nobody knows whether it has the binaries for ${PLATFORMS.join(', ')}`);
+      t.skip(
+        `the npm registry cannot be reached: nobody knows whether it has the binaries for ${PLATFORMS.join(', ')}`,
+      );
       return;
     }
     assert.equal(failure, null);
     const there = lockIn(folder);
-    const others = [...wanted].filter(([, { integrity }], index) => there[`node_modules/binary-${index}`]?.integrity !== integrity).map(([spec]) => spec);
+    const others = [...wanted]
+      .filter(([, { integrity }], index) => there[`node_modules/binary-${index}`]?.integrity !== integrity)
+      .map(([spec]) => spec);
     assert.deepEqual(others, [], 'the registry has another content than the lock file');
   } finally {
     rmSync(folder, { recursive: true });
@@ -106,7 +121,15 @@ test('DM-140 the npm registry has every platform’s binaries', { timeout: ASK_T
 
 /** One question for all, downloading none of them. @returns what npm said when it failed. */
 async function resolveAll(folder: string): Promise<string | null> {
-  const args = ['install', '--package-lock-only', '--force', '--ignore-scripts', '--no-audit', '--no-fund', '--fetch-retries=1'];
+  const args = [
+    'install',
+    '--package-lock-only',
+    '--force',
+    '--ignore-scripts',
+    '--no-audit',
+    '--no-fund',
+    '--fetch-retries=1',
+  ];
   try {
     await promisify(execFile)('npm', args, { cwd: folder, timeout: ASK_TIMEOUT_MS });
     return null;

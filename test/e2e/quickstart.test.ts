@@ -32,18 +32,35 @@ interface Machine {
 /** The numbered steps under the words that begin them. */
 function stepsOfReadme(): readonly string[] {
   const readme = readFileSync(join(PROJECT_ROOT, 'README.md'), 'utf8');
-  const block = /From nothing to a shared note:\n\n((?:\d\. [^]*?\n)+?)\n/.exec(readme)?.[1] ?? assert.fail('the README has no such steps');
-  return block.split(/^\d\. /m).slice(1).map((step) => step.replaceAll(/\s+/g, ' ').trim());
+  const block =
+    /From nothing to a shared note:\n\n((?:\d\. [^]*?\n)+?)\n/.exec(readme)?.[1] ??
+    assert.fail('the README has no such steps');
+  return block
+    .split(/^\d\. /m)
+    .slice(1)
+    .map((step) => step.replaceAll(/\s+/g, ' ').trim());
 }
 
 /** Things to press stand between asterisks, keys and commands in backquotes, what shows in quotes. */
 function wordsOf(step: string): readonly string[] {
-  return [...step.matchAll(/`[^`]+`|\*[^*]+\*|"[^"]+"|\b(?:name the team|enter your name|copy the link|paste the link|name it|write it there)\b/g)].map(([word]) => word);
+  return [
+    ...step.matchAll(
+      /`[^`]+`|\*[^*]+\*|"[^"]+"|\b(?:name the team|enter your name|copy the link|paste the link|name it|write it there)\b/g,
+    ),
+  ].map(([word]) => word);
 }
 
 /** `npm start` as on a machine of its own, without a display; everything is installed here already. */
 async function startMachine(number: number): Promise<Machine> {
-  const env: NodeJS.ProcessEnv = { ...process.env, RINGLEAF_DATA_DIR: join(stage.dir, `machine-${number}`), RINGLEAF_NAME: `Machine ${number}`, RINGLEAF_MACHINE: `machine-${number}`, RINGLEAF_LISTEN: '/ip4/127.0.0.1/tcp/0', RINGLEAF_NO_MDNS: '1', RINGLEAF_NO_DHT: '1' };
+  const env: NodeJS.ProcessEnv = {
+    ...process.env,
+    RINGLEAF_DATA_DIR: join(stage.dir, `machine-${number}`),
+    RINGLEAF_NAME: `Machine ${number}`,
+    RINGLEAF_MACHINE: `machine-${number}`,
+    RINGLEAF_LISTEN: '/ip4/127.0.0.1/tcp/0',
+    RINGLEAF_NO_MDNS: '1',
+    RINGLEAF_NO_DHT: '1',
+  };
   delete env['DISPLAY'];
   delete env['WAYLAND_DISPLAY'];
   const child = spawn('npm', ['start', '--silent'], { cwd: PROJECT_ROOT, env, stdio: ['ignore', 'pipe', 'inherit'] });
@@ -71,7 +88,8 @@ async function follow(word: string, { page }: Machine, carried: { link: string }
   const text = word.slice(1, -1);
   if (word === 'name the team') await page.getByLabel('Name of the team').fill('Orchard');
   else if (word === 'enter your name') await page.getByLabel('Your name').fill('Anna Berg');
-  else if (word === 'copy the link') carried.link = await page.getByLabel('Invitation link', { exact: true }).inputValue();
+  else if (word === 'copy the link')
+    carried.link = await page.getByLabel('Invitation link', { exact: true }).inputValue();
   else if (word === 'paste the link') await page.getByLabel('Invitation link or code').fill(carried.link);
   else if (word === 'name it') await nameKey(page);
   else if (word === 'write it there') await page.getByTestId('editor-text').pressSequentially(NOTE);
@@ -87,7 +105,8 @@ async function nameKey(page: Page): Promise<void> {
 
 /** Whatever is called so: a button, a link, or one of several ways. */
 async function press(page: Page, name: string): Promise<void> {
-  const named = (role: 'button' | 'link' | 'radio') => page.getByRole(role, { name: role === 'radio' ? new RegExp(`^${name}`) : name, exact: true });
+  const named = (role: 'button' | 'link' | 'radio') =>
+    page.getByRole(role, { name: role === 'radio' ? new RegExp(`^${name}`) : name, exact: true });
   const found = page.locator('main, nav, [role=dialog]').locator(named('button').or(named('link')).or(named('radio')));
   await found.first().waitFor();
   const one = found.first();

@@ -29,7 +29,10 @@ export function bilevelPdf(pictures: readonly BilevelPicture[]): Buffer {
   const objectOf = ({ width, height, filter = 'FlateDecode', mask }: BilevelPicture, add: AddObject): PdfObject => {
     const row = Buffer.alloc(Math.ceil(width / 8)).fill(0xff, Math.floor(width / 16));
     const masked = mask === undefined ? '' : ` /SMask ${add(objectOf(mask, add))}`;
-    return { dictionary: `${grayImage(width, height, 1)} /Filter /${filter}${masked}`, stream: deflateSync(Buffer.alloc(row.length * height, row)) };
+    return {
+      dictionary: `${grayImage(width, height, 1)} /Filter /${filter}${masked}`,
+      stream: deflateSync(Buffer.alloc(row.length * height, row)),
+    };
   };
   return pdfOf(pictures.length, (page, add) => objectOf(pictures[page]!, add));
 }
@@ -44,7 +47,9 @@ function pdfOf(pages: number, imageOf: (page: number, add: AddObject) => PdfObje
   const kids = Array.from({ length: pages }, (_, page) => {
     const image = add(imageOf(page, add));
     const contents = add({ dictionary: '', stream: Buffer.from(`${WIDTH} 0 0 ${HEIGHT} 0 0 cm /P Do`) });
-    return add({ dictionary: `/Type /Page /Parent 2 0 R /MediaBox [0 0 ${WIDTH} ${HEIGHT}] /Contents ${contents} /Resources <</XObject <</P ${image}>> >>` });
+    return add({
+      dictionary: `/Type /Page /Parent 2 0 R /MediaBox [0 0 ${WIDTH} ${HEIGHT}] /Contents ${contents} /Resources <</XObject <</P ${image}>> >>`,
+    });
   });
   objects[1] = { dictionary: `/Type /Pages /Kids [${kids.join(' ')}] /Count ${pages}` };
 
@@ -52,7 +57,10 @@ function pdfOf(pages: number, imageOf: (page: number, add: AddObject) => PdfObje
   let table = '';
   for (const [index, { dictionary, stream }] of objects.entries()) {
     table += `${String(text.length).padStart(10, '0')} 00000 n \n`;
-    const body = stream === undefined ? `<<${dictionary}>>` : `<<${dictionary} /Length ${stream.length}>> stream\n${stream.toString('latin1')}\nendstream`;
+    const body =
+      stream === undefined
+        ? `<<${dictionary}>>`
+        : `<<${dictionary} /Length ${stream.length}>> stream\n${stream.toString('latin1')}\nendstream`;
     text += `${index + 1} 0 obj ${body} endobj\n`;
   }
   const end = `xref\n0 ${objects.length + 1}\n0000000000 65535 f \n${table}trailer <</Size ${objects.length + 1} /Root 1 0 R>>\nstartxref\n${text.length}\n%%EOF\n`;

@@ -26,7 +26,9 @@ async function countFrames(page: Page): Promise<(name: string) => number> {
   const names: (string | undefined)[] = [];
   page.on('websocket', (socket) => {
     socket.on('framesent', ({ payload }) => names.push((JSON.parse(String(payload)) as { call: string }).call));
-    socket.on('framereceived', ({ payload }) => names.push((JSON.parse(String(payload)) as { event?: { type: string } }).event?.type));
+    socket.on('framereceived', ({ payload }) =>
+      names.push((JSON.parse(String(payload)) as { event?: { type: string } }).event?.type),
+    );
   });
   await page.reload();
   await page.getByTestId('ring-drawing').waitFor();
@@ -42,13 +44,20 @@ test('the ring shows who keeps what, by keyboard and tables', TIMEOUT, async () 
   const opened = await stage.openByKey('r');
   const { page } = opened;
   await page.getByTestId('ring-drawing').waitFor();
-  await soon(async () => assert.match(await page.getByTestId('ring-coverage').innerText(), /Every partition has all 3 copies at hand/));
+  await soon(async () =>
+    assert.match(await page.getByTestId('ring-coverage').innerText(), /Every partition has all 3 copies at hand/),
+  );
   await soon(async () => assert.equal(await page.getByTestId('ring-seat').count(), 3));
   await soon(async () => assert.equal(await page.getByTestId('ring-arcs').count(), 9, 'three tracks of three members'));
 
   await page.getByTestId('ring-dial').focus();
   await page.keyboard.press('Home');
-  await soon(async () => assert.match(await dialWords(page), /^Partition 0 of 64: (Front desk|Workshop|Office), then ((Front desk|Workshop|Office)(, |$)){2}$/));
+  await soon(async () =>
+    assert.match(
+      await dialWords(page),
+      /^Partition 0 of 64: (Front desk|Workshop|Office), then ((Front desk|Workshop|Office)(, |$)){2}$/,
+    ),
+  );
   await page.keyboard.press('ArrowLeft');
   await soon(async () => assert.match(await dialWords(page), /^Partition 63 of 64/));
   await page.keyboard.press('Escape');
@@ -63,9 +72,19 @@ test('the ring shows who keeps what, by keyboard and tables', TIMEOUT, async () 
   const before = counted('status');
   await until('the window has looked for news once more', async () => counted('status') > before);
   const reasons = 2 + counted('members') + counted('team');
-  assert.ok(counted('placement') <= reasons, `a key is asked for when it is looked up and when the team changes, not ${counted('placement')} times`);
+  assert.ok(
+    counted('placement') <= reasons,
+    `a key is asked for when it is looked up and when the team changes, not ${counted('placement')} times`,
+  );
   await soon(async () => assert.equal(await page.getByTestId('ring-pin').count(), 1));
-  await soon(async () => assert.deepEqual((await page.getByTestId('ring-seat').evaluateAll((seats) => seats.map((seat) => seat.getAttribute('data-rank')))).sort(), ['1', '2', '3']));
+  await soon(async () =>
+    assert.deepEqual(
+      (
+        await page.getByTestId('ring-seat').evaluateAll((seats) => seats.map((seat) => seat.getAttribute('data-rank')))
+      ).sort(),
+      ['1', '2', '3'],
+    ),
+  );
   await page.waitForURL(/#\/ring\/notes\/on-the-ring$/);
   await screenshotThemes(page, 'ring');
   await assertAccessible(page, 'ring');
@@ -77,7 +96,10 @@ test('the ring shows who keeps what, by keyboard and tables', TIMEOUT, async () 
   await soon(async () => assert.equal(await page.getByTestId('ring-table-member').count(), 3));
   await soon(async () => {
     const kept = await page.getByTestId('ring-table-group').locator('td:nth-child(2)').allInnerTexts();
-    assert.equal(kept.reduce((sum, count) => sum + Number(count), 0), 64);
+    assert.equal(
+      kept.reduce((sum, count) => sum + Number(count), 0),
+      64,
+    );
   });
   await screenshotThemes(page, 'ring-table');
   await assertAccessible(page, 'ring as tables');
@@ -95,8 +117,14 @@ test('the ring follows its members, and stays without an engine', TIMEOUT, async
   await gone.kill();
   await page.locator(`[data-testid=ring-member][data-member="${gone.memberId}"][data-liveness=down]`).waitFor();
   for (let count = 0; count < 12; count += 1) await write(member(0), `notes/while-away-${count}`, 'x');
-  await page.locator(`[data-testid=ring-hints][data-member="${gone.memberId}"]`).or(page.getByTestId('ring-traffic').filter({ hasText: 'here for' })).first().waitFor();
-  await soon(async () => assert.match(await page.getByTestId('ring-coverage').innerText(), /^All 64 partitions have 2 of 3 copies at hand/));
+  await page
+    .locator(`[data-testid=ring-hints][data-member="${gone.memberId}"]`)
+    .or(page.getByTestId('ring-traffic').filter({ hasText: 'here for' }))
+    .first()
+    .waitFor();
+  await soon(async () =>
+    assert.match(await page.getByTestId('ring-coverage').innerText(), /^All 64 partitions have 2 of 3 copies at hand/),
+  );
   await screenshotThemes(page, 'ring-away');
   await assertAccessible(page, 'ring with a member away');
   await stage.startAgain(2, samePlace(gone));
@@ -169,12 +197,27 @@ test('settings change the theme and how the team keeps records', TIMEOUT, async 
 test('WN-24 settings set and remove a passphrase for the device’s key', TIMEOUT, async () => {
   const opened = await stage.openByKey('v');
   const { page } = opened;
-  const [first, again, button] = [page.getByTestId('key-passphrase'), page.getByTestId('key-again'), page.getByTestId('key-protect')];
-  const isEncrypted = async (): Promise<boolean> => (await member(0).ask('GET', '/v1/status')).json().access.key.isProtected;
+  const [first, again, button] = [
+    page.getByTestId('key-passphrase'),
+    page.getByTestId('key-again'),
+    page.getByTestId('key-protect'),
+  ];
+  const isEncrypted = async (): Promise<boolean> =>
+    (await member(0).ask('GET', '/v1/status')).json().access.key.isProtected;
   await page.getByTestId('key-state').filter({ hasText: 'is not encrypted' }).waitFor();
-  await soon(async () => assert.deepEqual([await page.getByTestId('key-by-nothing').isChecked(), await first.count(), await button.count()], [true, 0, 0]));
+  await soon(async () =>
+    assert.deepEqual(
+      [await page.getByTestId('key-by-nothing').isChecked(), await first.count(), await button.count()],
+      [true, 0, 0],
+    ),
+  );
   await soon(async () => assert.equal(await page.getByTestId('key-by-keychain').isDisabled(), true));
-  await soon(async () => assert.match(await page.getByTestId('settings-key').innerText(), /This computer’s keychain\s+Only the desktop app can use it/));
+  await soon(async () =>
+    assert.match(
+      await page.getByTestId('settings-key').innerText(),
+      /This computer’s keychain\s+Only the desktop app can use it/,
+    ),
+  );
   await page.getByTestId('key-by-passphrase').check();
   await first.fill('correct horse');
   await again.fill('correct house');
@@ -191,7 +234,9 @@ test('WN-24 settings set and remove a passphrase for the device’s key', TIMEOU
   await page.getByTestId('key-said').filter({ hasText: 'asks for the passphrase at its next start' }).waitFor();
   await soon(async () => assert.equal(await isEncrypted(), true));
   await soon(async () => assert.deepEqual([await first.inputValue(), await again.inputValue()], ['', '']));
-  await soon(async () => assert.match(await page.getByTestId('settings-device').innerText(), /mode 0600[^]*It is encrypted by a passphrase/));
+  await soon(async () =>
+    assert.match(await page.getByTestId('settings-device').innerText(), /mode 0600[^]*It is encrypted by a passphrase/),
+  );
   await assertAccessible(page, 'settings with an encrypted key');
   await soon(async () => assert.equal(await page.getByTestId('key-by-passphrase').isChecked(), true));
   await soon(async () => assert.equal(await button.innerText(), 'Change the passphrase'));
@@ -243,7 +288,14 @@ test('activity: what happened, as it happens, filtered and exported', TIMEOUT, a
   await page.getByTestId('activity-more').first().click();
   await page.keyboard.press('f');
   await page.keyboard.type('went away');
-  await soon(async () => assert.deepEqual(await page.getByTestId('activity-line').evaluateAll((lines) => [...new Set(lines.map((one) => one.getAttribute('data-kind')))]), ['away']));
+  await soon(async () =>
+    assert.deepEqual(
+      await page
+        .getByTestId('activity-line')
+        .evaluateAll((lines) => [...new Set(lines.map((one) => one.getAttribute('data-kind')))]),
+      ['away'],
+    ),
+  );
   await page.keyboard.press('Escape');
   await page.locator('[data-testid=activity-topic][data-topic=conflicts]').click();
   await soon(async () => assert.equal(await page.getByTestId('activity-line').count(), 1));
@@ -256,8 +308,12 @@ test('activity: what happened, as it happens, filtered and exported', TIMEOUT, a
   const download = page.waitForEvent('download');
   await page.getByTestId('activity-export').click();
   const path = await (await download).path();
-  const kinds = (await readFile(path, 'utf8')).trimEnd().split('\n').map((text) => (JSON.parse(text) as { kind: string }).kind);
-  for (const kind of ['put', 'conflict', 'away', 'back', 'hints']) assert.ok(kinds.includes(kind), `${kind} in ${kinds.join()}`);
+  const kinds = (await readFile(path, 'utf8'))
+    .trimEnd()
+    .split('\n')
+    .map((text) => (JSON.parse(text) as { kind: string }).kind);
+  for (const kind of ['put', 'conflict', 'away', 'back', 'hints'])
+    assert.ok(kinds.includes(kind), `${kind} in ${kinds.join()}`);
   // Something may happen at any moment, such as a comparison with another member.
   await soon(async () => {
     const news = (await member(0).ask('GET', '/v1/activity?limit=1')).json();

@@ -49,7 +49,9 @@ export class Stage {
 
   /** One of the team once more, after it was stopped. */
   async startAgain(index: number, args: readonly string[] = []): Promise<RunningMember> {
-    const again = this.#keep(await startMember(this.member(index).dataDir, `m${index + 1}`, [...named(index), ...args]));
+    const again = this.#keep(
+      await startMember(this.member(index).dataDir, `m${index + 1}`, [...named(index), ...args]),
+    );
     this.members[index] = again;
     return again;
   }
@@ -75,7 +77,8 @@ export class Stage {
     this.#dir = await temporaryDir();
     const { executablePath, args } = await provideChromium();
     this.#browser = await chromium.launch({ executablePath, args: [...args], timeout: PATIENCE_MS });
-    if (teamOf > 0) this.members.push(...(await startTeam(this.dir, teamOf, TEAM_NAME, named)).map((member) => this.#keep(member)));
+    if (teamOf > 0)
+      this.members.push(...(await startTeam(this.dir, teamOf, TEAM_NAME, named)).map((member) => this.#keep(member)));
   }
 
   async clear(): Promise<void> {

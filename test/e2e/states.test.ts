@@ -17,8 +17,18 @@ const REFUSAL = { code: 'INTERNAL', message: 'The disk of this device did not an
 const stage = setStage(2, async () => {
   const [first] = stage.members;
   const text = '# Autumn plan\n\nOrder new lenses.\n';
-  for (const [key, versions] of [['plan.md', [text]], ['gone', [text, null]]] as const) await writeInTurn([first ?? assert.fail()], { bucket: 'notes', key, contentType: TEXT['content-type'], versions });
-  await writeApart(stage.members, { bucket: 'notes', key: 'apart', contentType: 'application/json', base: '{"a":1}', versions: ['{"a":2}', '{"a":3}'] });
+  for (const [key, versions] of [
+    ['plan.md', [text]],
+    ['gone', [text, null]],
+  ] as const)
+    await writeInTurn([first ?? assert.fail()], { bucket: 'notes', key, contentType: TEXT['content-type'], versions });
+  await writeApart(stage.members, {
+    bucket: 'notes',
+    key: 'apart',
+    contentType: 'application/json',
+    base: '{"a":1}',
+    versions: ['{"a":2}', '{"a":3}'],
+  });
 });
 
 interface Screen {
@@ -35,16 +45,87 @@ interface Screen {
 }
 
 const SCREENS: readonly Screen[] = [
-  { name: 'keys', hash: '#/keys/notes', call: 'keys', waiting: 'Reading the notes…', failed: 'The notes could not be read', ready: 'key-row' },
-  { name: 'buckets', hash: '#/keys', call: 'buckets', waiting: 'Reading the folders…', failed: 'The folders could not be read', ready: 'key-row' },
-  { name: 'editor', hash: '#/keys/notes/plan.md', call: 'get', waiting: 'Reading…', failed: 'This could not be read', ready: 'editor-text' },
-  { name: 'trash', hash: '#/trash/notes', call: 'keys', waiting: 'Looking for what was deleted…', failed: 'The trash could not be read', ready: 'trash-row' },
-  { name: 'conflicts', hash: '#/conflicts', call: 'conflicts', waiting: 'Asking the team…', failed: 'What is to merge is not known', ready: 'conflict-row' },
-  { name: 'merge', hash: '#/conflicts/notes/apart', call: 'get', waiting: 'Reading every version from the team…', failed: 'The versions could not be read', ready: 'merge-grid' },
-  { name: 'team', hash: '#/team', call: 'members', waiting: 'Reading who is in the team…', failed: 'Who is in the team is not known', ready: 'member', asksByItself: true },
-  { name: 'ring', hash: '#/ring', call: 'ring', waiting: 'Asking for the ring…', failed: 'The ring is not known', ready: 'ring-drawing' },
-  { name: 'activity', hash: '#/activity', call: 'activity', waiting: 'Asking what happened…', failed: 'What happened is not known', ready: 'activity-line' },
-  { name: 'settings', hash: '#/settings/notes', call: 'getBucket', waiting: 'Asking for the settings…', failed: 'The settings are not known', ready: 'settings-meaning' },
+  {
+    name: 'keys',
+    hash: '#/keys/notes',
+    call: 'keys',
+    waiting: 'Reading the notes…',
+    failed: 'The notes could not be read',
+    ready: 'key-row',
+  },
+  {
+    name: 'buckets',
+    hash: '#/keys',
+    call: 'buckets',
+    waiting: 'Reading the folders…',
+    failed: 'The folders could not be read',
+    ready: 'key-row',
+  },
+  {
+    name: 'editor',
+    hash: '#/keys/notes/plan.md',
+    call: 'get',
+    waiting: 'Reading…',
+    failed: 'This could not be read',
+    ready: 'editor-text',
+  },
+  {
+    name: 'trash',
+    hash: '#/trash/notes',
+    call: 'keys',
+    waiting: 'Looking for what was deleted…',
+    failed: 'The trash could not be read',
+    ready: 'trash-row',
+  },
+  {
+    name: 'conflicts',
+    hash: '#/conflicts',
+    call: 'conflicts',
+    waiting: 'Asking the team…',
+    failed: 'What is to merge is not known',
+    ready: 'conflict-row',
+  },
+  {
+    name: 'merge',
+    hash: '#/conflicts/notes/apart',
+    call: 'get',
+    waiting: 'Reading every version from the team…',
+    failed: 'The versions could not be read',
+    ready: 'merge-grid',
+  },
+  {
+    name: 'team',
+    hash: '#/team',
+    call: 'members',
+    waiting: 'Reading who is in the team…',
+    failed: 'Who is in the team is not known',
+    ready: 'member',
+    asksByItself: true,
+  },
+  {
+    name: 'ring',
+    hash: '#/ring',
+    call: 'ring',
+    waiting: 'Asking for the ring…',
+    failed: 'The ring is not known',
+    ready: 'ring-drawing',
+  },
+  {
+    name: 'activity',
+    hash: '#/activity',
+    call: 'activity',
+    waiting: 'Asking what happened…',
+    failed: 'What happened is not known',
+    ready: 'activity-line',
+  },
+  {
+    name: 'settings',
+    hash: '#/settings/notes',
+    call: 'getBucket',
+    waiting: 'Asking for the settings…',
+    failed: 'The settings are not known',
+    ready: 'settings-meaning',
+  },
 ];
 
 interface Gated {
@@ -53,7 +134,11 @@ interface Gated {
 }
 
 /** A window at an address, behind a gate that was set up before it asked anything. */
-async function openGated(hash: string, setUp: (gate: LinkGate) => void = () => undefined, of = stage.member()): Promise<Gated> {
+async function openGated(
+  hash: string,
+  setUp: (gate: LinkGate) => void = () => undefined,
+  of = stage.member(),
+): Promise<Gated> {
   const context = await newContext(stage.browser);
   const page = await context.newPage();
   const gate = await LinkGate.before(page);
@@ -66,7 +151,9 @@ const stateOf = (page: Page, title: string) => page.getByTestId('empty-state').f
 
 /** The window asks again by itself as well, and may be quicker than who presses. */
 async function press(button: Locator): Promise<void> {
-  await button.evaluate((element: HTMLElement) => element.click(), undefined, { timeout: 5_000 }).catch(() => undefined);
+  await button
+    .evaluate((element: HTMLElement) => element.click(), undefined, { timeout: 5_000 })
+    .catch(() => undefined);
 }
 
 for (const { name, hash, call, waiting, failed, ready, asksByItself } of SCREENS) {
@@ -75,7 +162,11 @@ for (const { name, hash, call, waiting, failed, ready, asksByItself } of SCREENS
     await page.getByTestId('waiting').filter({ hasText: waiting }).first().waitFor();
     await screenshotThemes(page, `state-${name}-loading`);
     await assertAccessible(page, `${name}, awaited`);
-    await page.getByTestId('seconds').filter({ hasText: /^[1-9]\d* s$/ }).first().waitFor();
+    await page
+      .getByTestId('seconds')
+      .filter({ hasText: /^[1-9]\d* s$/ })
+      .first()
+      .waitFor();
     gate.release();
     await page.getByTestId(ready).first().waitFor();
     await gate.cut();
@@ -134,13 +225,18 @@ test('WN-13 the welcome: busy with numbers, refused, without the engine', TIMEOU
   const { page, gate } = await openGated('', (held) => held.hold('createTeam'), alone);
   await page.getByTestId('team-name').fill('Workshop');
   await page.getByTestId('welcome-submit').click();
-  await page.locator('[data-testid=welcome-submit][aria-busy=true], [data-testid=welcome-submit]:disabled').first().waitFor();
+  await page
+    .locator('[data-testid=welcome-submit][aria-busy=true], [data-testid=welcome-submit]:disabled')
+    .first()
+    .waitFor();
   await screenshotThemes(page, 'state-welcome-loading');
   await assertAccessible(page, 'welcome, busy');
   await gate.cut();
   await page.getByTestId('engine-lost').waitFor();
   await page.getByTestId('welcome').getByRole('alert').waitFor();
-  await soon(async () => assert.equal(await page.getByTestId('team-name').inputValue(), 'Workshop', 'what was typed stays'));
+  await soon(async () =>
+    assert.equal(await page.getByTestId('team-name').inputValue(), 'Workshop', 'what was typed stays'),
+  );
   await screenshotThemes(page, 'state-welcome-offline');
   await assertAccessible(page, 'welcome, offline');
   gate.mend();
@@ -159,9 +255,20 @@ test('WN-13 the welcome: busy with numbers, refused, without the engine', TIMEOU
 test('WN-13 a broken listing keeps what it had and can continue', TIMEOUT, async () => {
   const alone = await stage.start('many', ALONE);
   for (let from = 0; from < 260; from += 20) {
-    await Promise.all(Array.from({ length: 20 }, (_, index) => alone.ask('PUT', `/v1/buckets/many/keys/k${String(from + index).padStart(3, '0')}`, { headers: TEXT, body: 'x' })));
+    await Promise.all(
+      Array.from({ length: 20 }, (_, index) =>
+        alone.ask('PUT', `/v1/buckets/many/keys/k${String(from + index).padStart(3, '0')}`, {
+          headers: TEXT,
+          body: 'x',
+        }),
+      ),
+    );
   }
-  const { page, gate } = await openGated('#/keys/many', (refusing) => refusing.refuse('keys', REFUSAL, (params) => 'after' in params), alone);
+  const { page, gate } = await openGated(
+    '#/keys/many',
+    (refusing) => refusing.refuse('keys', REFUSAL, (params) => 'after' in params),
+    alone,
+  );
   await page.getByTestId('keys-stale').filter({ hasText: REFUSAL.message }).waitFor();
   await soon(async () => assert.ok((await page.getByTestId('key-row').count()) > 0));
   await assertAccessible(page, 'keys that break off');
@@ -172,7 +279,7 @@ test('WN-13 a broken listing keeps what it had and can continue', TIMEOUT, async
 });
 
 const EMPTY: readonly (readonly [string, string])[] = [
-  ['#/keys', 'Write your team\'s first note'],
+  ['#/keys', "Write your team's first note"],
   ['#/keys/nothing', 'Nothing here yet'],
   ['#/trash/nothing', 'The trash is empty'],
   ['#/conflicts', 'Nothing to merge'],

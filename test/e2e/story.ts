@@ -82,7 +82,9 @@ export async function mergeRecord(page: Page): Promise<void> {
   await openConflict(page, 'microscope-3');
   const open = page.locator('[data-testid=merge-row][data-label=lenses]');
   await open.waitFor();
-  await soon(async () => assert.equal(await page.getByTestId('merge-clock').count(), 0, 'clocks that agree are not spoken of'));
+  await soon(async () =>
+    assert.equal(await page.getByTestId('merge-clock').count(), 0, 'clocks that agree are not spoken of'),
+  );
   await screenshotThemes(page, 'merge-record');
   await open.getByTestId('merge-take').first().focus();
   await page.keyboard.press('2');
@@ -104,7 +106,13 @@ export async function mergeNote(page: Page): Promise<void> {
 
 async function openConflict(page: Page, key: string): Promise<void> {
   await page.getByTestId('nav-conflicts').click();
-  if (key === 'microscope-3') await page.getByTestId('conflict-row').filter({ hasText: key }).getByTestId('conflict-settled').filter({ hasText: '2 merge by themselves' }).waitFor();
+  if (key === 'microscope-3')
+    await page
+      .getByTestId('conflict-row')
+      .filter({ hasText: key })
+      .getByTestId('conflict-settled')
+      .filter({ hasText: '2 merge by themselves' })
+      .waitFor();
   await page.getByTestId('conflict-row').filter({ hasText: key }).click();
 }
 

@@ -13,7 +13,12 @@ const JSON_TYPE = { 'content-type': 'application/json' };
 
 const stage = setStage(2, async () => {
   const rows = Array.from({ length: 60 }, (_, at) => `Lamp ${at + 1},${at % 2 === 0 ? 'Küche' : 'Shelf 2'},${60 - at}`);
-  const answer = await stage.member().ask('POST', '/v1/buckets/inventory/import?key=Item', { headers: { 'content-type': 'text/csv' }, body: ['Item,Place,Count', ...rows].join('\n') });
+  const answer = await stage
+    .member()
+    .ask('POST', '/v1/buckets/inventory/import?key=Item', {
+      headers: { 'content-type': 'text/csv' },
+      body: ['Item,Place,Count', ...rows].join('\n'),
+    });
   assert.equal(answer.status, 200, answer.text);
 });
 
@@ -41,7 +46,12 @@ test('TB-1 records open as a table that can sort and filter', TIMEOUT, async () 
 
 test('TB-14 names leave room for other columns in a narrow window', TIMEOUT, async () => {
   const rows = Array.from({ length: 12 }, (_, at) => `Desk lamp with a long arm and shade number ${at + 1},Shelf 2`);
-  const answer = await stage.member().ask('POST', '/v1/buckets/lamps/import?key=Item', { headers: { 'content-type': 'text/csv' }, body: ['Item,Place', ...rows].join('\n') });
+  const answer = await stage
+    .member()
+    .ask('POST', '/v1/buckets/lamps/import?key=Item', {
+      headers: { 'content-type': 'text/csv' },
+      body: ['Item,Place', ...rows].join('\n'),
+    });
   assert.equal(answer.status, 200, answer.text);
   const opened = await stage.open('#/keys/lamps');
   const { page } = opened;
@@ -110,9 +120,11 @@ test('TB-1 list or table is remembered on the device', TIMEOUT, async () => {
   await page.getByTestId('show-table').click();
   await page.getByTestId('record').first().waitFor();
 
-  const columns = (): Promise<string[]> => page.getByTestId('column').evaluateAll((all) => all.map((one) => one.getAttribute('data-name') ?? ''));
+  const columns = (): Promise<string[]> =>
+    page.getByTestId('column').evaluateAll((all) => all.map((one) => one.getAttribute('data-name') ?? ''));
   const [, second = '', third = ''] = await columns();
-  const headOf = (name: string) => page.locator(`[data-testid=column][data-name="${name}"]`).getByRole('button').first();
+  const headOf = (name: string) =>
+    page.locator(`[data-testid=column][data-name="${name}"]`).getByRole('button').first();
   await headOf(third).dragTo(headOf(second));
   await soon(async () => assert.deepEqual((await columns()).slice(1, 3), [third, second]));
   await headOf(third).press('Alt+Shift+ArrowRight');
@@ -134,7 +146,13 @@ test('TB-5 others’ changes appear in their row, and conflicts open merging', T
   await row.waitFor();
   const path = '/v1/buckets/inventory/keys/Lamp%203';
   const seen = String((await stage.member(1).ask('GET', path)).headers['x-causal-context']);
-  const put = (member: number, place: string) => stage.member(member).ask('PUT', path, { headers: { ...JSON_TYPE, 'x-causal-context': seen }, body: JSON.stringify({ Item: 'Lamp 3', Place: place, Count: 1 }) });
+  const put = (member: number, place: string) =>
+    stage
+      .member(member)
+      .ask('PUT', path, {
+        headers: { ...JSON_TYPE, 'x-causal-context': seen },
+        body: JSON.stringify({ Item: 'Lamp 3', Place: place, Count: 1 }),
+      });
   await put(1, 'Attic');
   await row.getByText('Attic').waitFor();
   await put(0, 'Cellar');
@@ -144,7 +162,7 @@ test('TB-5 others’ changes appear in their row, and conflicts open merging', T
   await close(opened);
 });
 
-test('TB-5 two people in one table see each other\'s cells change', TIMEOUT, async () => {
+test("TB-5 two people in one table see each other's cells change", TIMEOUT, async () => {
   const [anna, ben] = [await stage.open('#/keys/inventory'), await stage.open('#/keys/inventory', stage.member(1))];
   const row = ({ page }: typeof anna) => page.locator('[data-testid=record][data-key="Lamp 5"]');
   const edit = async (by: typeof anna, column: number, typed: string): Promise<void> => {
@@ -180,7 +198,10 @@ test('TB-6 the keyboard alone edits cells and saves them everywhere', TIMEOUT, a
   await page.keyboard.type('8');
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+z');
-  const valueOf = async (key: string) => (await answered(() => stage.member(1).ask('GET', `/v1/buckets/inventory/keys/${encodeURIComponent(key)}?r=all`))).json();
+  const valueOf = async (key: string) =>
+    (
+      await answered(() => stage.member(1).ask('GET', `/v1/buckets/inventory/keys/${encodeURIComponent(key)}?r=all`))
+    ).json();
   await soon(async () => assert.deepEqual(await valueOf('Lamp 1'), { Item: 'Lamp 1', Place: 'Attic', Count: 60 }));
   assert.deepEqual(await valueOf('Lamp 2'), { Item: 'Lamp 2', Place: 'Shelf 2', Count: 59 });
   await close(opened);
@@ -192,11 +213,25 @@ test('TB-9 a spreadsheet is checked, imported and opened as a table', TIMEOUT, a
   await page.getByTestId('record').first().waitFor();
   await page.evaluate(() => {
     const data = new DataTransfer();
-    data.items.add(new File(['Tool;Weight;Bought;Room;Owner;Colour\nHammer;1,5;03/04/2026;B12;Ada;red\nSaw;0,8;05/06/2026;C3;Ben;blue\n'], 'Tools 2026.csv', { type: 'text/csv' }));
-    for (const type of ['dragover', 'drop']) document.querySelector('main')?.dispatchEvent(new DragEvent(type, { dataTransfer: data, bubbles: true, cancelable: true }));
+    data.items.add(
+      new File(
+        ['Tool;Weight;Bought;Room;Owner;Colour\nHammer;1,5;03/04/2026;B12;Ada;red\nSaw;0,8;05/06/2026;C3;Ben;blue\n'],
+        'Tools 2026.csv',
+        { type: 'text/csv' },
+      ),
+    );
+    for (const type of ['dragover', 'drop'])
+      document
+        .querySelector('main')
+        ?.dispatchEvent(new DragEvent(type, { dataTransfer: data, bubbles: true, cancelable: true }));
   });
   await page.getByTestId('sheet-outcome').getByText('2 records to write').waitFor();
-  const isInSight = await page.getByTestId('sheet-import').evaluate((button) => button.getBoundingClientRect().bottom <= (button.closest('[role=dialog]')?.getBoundingClientRect().bottom ?? 0));
+  const isInSight = await page
+    .getByTestId('sheet-import')
+    .evaluate(
+      (button) =>
+        button.getBoundingClientRect().bottom <= (button.closest('[role=dialog]')?.getBoundingClientRect().bottom ?? 0),
+    );
   assert.ok(isInSight, 'many columns leave the buttons in sight');
   await assertAccessible(page, 'spreadsheet that is looked through');
   await screenshotThemes(page, 'table-import');
@@ -206,7 +241,14 @@ test('TB-9 a spreadsheet is checked, imported and opened as a table', TIMEOUT, a
   await soon(async () => assert.deepEqual(await names(page), ['Hammer', 'Saw']));
   await page.locator('[data-testid=table-grid]:focus').waitFor();
   const hammer = (await answered(() => stage.member(1).ask('GET', '/v1/buckets/Tools%202026/keys/Hammer'))).json();
-  assert.deepEqual(hammer, { Tool: 'Hammer', Weight: 1.5, Bought: '2026-04-03', Room: 'B12', Owner: 'Ada', Colour: 'red' });
+  assert.deepEqual(hammer, {
+    Tool: 'Hammer',
+    Weight: 1.5,
+    Bought: '2026-04-03',
+    Room: 'B12',
+    Owner: 'Ada',
+    Colour: 'red',
+  });
   await page.getByTestId('bucket-menu').click();
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('save-csv').click()]);
   assert.match(download.suggestedFilename(), /^ringleaf-Tools-2026-.*\.csv$/);
@@ -217,7 +259,9 @@ test('TB-9 a spreadsheet is checked, imported and opened as a table', TIMEOUT, a
   await page.evaluate(() => {
     const data = new DataTransfer();
     data.items.add(new File(['Tool;Weight\nHammer;1,5\n'], 'Tools.csv', { type: 'text/csv' }));
-    document.querySelector('main')?.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }));
+    document
+      .querySelector('main')
+      ?.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }));
   });
   await page.getByText('Close what is open first').waitFor();
   await page.getByTestId('back-close').click();
@@ -233,7 +277,9 @@ test('TB-9 a second pasted table spares the records of the first', TIMEOUT, asyn
     page.evaluate((cells) => {
       const clipboardData = new DataTransfer();
       clipboardData.setData('text/plain', cells);
-      document.activeElement?.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+      document.activeElement?.dispatchEvent(
+        new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }),
+      );
     }, text);
   await paste('Lamp\tHall\nSaw\tCellar\n');
   await page.getByTestId('sheet-outcome').getByText('1 record to write').waitFor();
@@ -254,14 +300,24 @@ test('TB-9 a second pasted table spares the records of the first', TIMEOUT, asyn
 });
 
 test('SH-15 the preview says which names a spreadsheet has changed', TIMEOUT, async () => {
-  await answered(() => stage.member().ask('POST', '/v1/buckets/codes/import', { headers: { 'content-type': 'text/csv' }, body: 'Number,Tool\n007,Saw\n012,Axe' }));
+  await answered(() =>
+    stage
+      .member()
+      .ask('POST', '/v1/buckets/codes/import', {
+        headers: { 'content-type': 'text/csv' },
+        body: 'Number,Tool\n007,Saw\n012,Axe',
+      }),
+  );
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   await page.getByTestId('record').first().waitFor();
   await page.evaluate(() => {
     const data = new DataTransfer();
     data.items.add(new File(['Number;Tool\n7;Saw\n12;Large axe\n13;"3 in nail\n'], 'codes.csv', { type: 'text/csv' }));
-    for (const type of ['dragover', 'drop']) document.querySelector('main')?.dispatchEvent(new DragEvent(type, { dataTransfer: data, bubbles: true, cancelable: true }));
+    for (const type of ['dragover', 'drop'])
+      document
+        .querySelector('main')
+        ?.dispatchEvent(new DragEvent(type, { dataTransfer: data, bubbles: true, cancelable: true }));
   });
   await page.getByTestId('sheet-outcome').getByText('2 records to write').waitFor();
   await page.getByTestId('sheet-respelled').getByText('such as 7 for 007').waitFor();
@@ -277,7 +333,8 @@ test('TB-15 what is typed fills the cells that one has dragged over', TIMEOUT, a
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   const cell = (key: string) => page.locator(`[data-testid=record][data-key="${key}"] [data-column="1"]`);
-  const places = (): Promise<string[]> => Promise.all(['Lamp 10', 'Lamp 11', 'Lamp 12'].map((key) => cell(key).innerText()));
+  const places = (): Promise<string[]> =>
+    Promise.all(['Lamp 10', 'Lamp 11', 'Lamp 12'].map((key) => cell(key).innerText()));
   await cell('Lamp 12').waitFor();
   const before = await places();
   await cell('Lamp 10').hover();
@@ -324,7 +381,12 @@ test('TB-16 chosen records are deleted, brought back and followed by a new one',
   await page.locator('[data-testid=table-grid]:focus').waitFor();
   await page.keyboard.type('Roof');
   await page.keyboard.press('Tab');
-  await soon(async () => assert.match((await stage.member().ask('GET', '/v1/buckets/inventory/keys/Lamp%2099')).text, /"Item": "Lamp 99",\s+"Place": "Roof"/));
+  await soon(async () =>
+    assert.match(
+      (await stage.member().ask('GET', '/v1/buckets/inventory/keys/Lamp%2099')).text,
+      /"Item": "Lamp 99",\s+"Place": "Roof"/,
+    ),
+  );
   await close(opened);
 });
 
@@ -361,9 +423,13 @@ test('TB-11 a picture that is pasted goes into the folder, and the cells stay', 
   await page.evaluate(() => {
     const clipboardData = new DataTransfer();
     clipboardData.items.add(new File([new Uint8Array(8)], 'lamp.png', { type: 'image/png' }));
-    document.activeElement?.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+    document.activeElement?.dispatchEvent(
+      new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }),
+    );
   });
-  await soon(async () => assert.equal((await stage.member().ask('GET', '/v1/buckets/inventory/keys/lamp.png')).status, 200));
+  await soon(async () =>
+    assert.equal((await stage.member().ask('GET', '/v1/buckets/inventory/keys/lamp.png')).status, 200),
+  );
   assert.deepEqual([before === '', await cell.innerText()], [false, before]);
   await close(opened);
 });

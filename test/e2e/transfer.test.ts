@@ -22,7 +22,12 @@ const stage = setStage(3, async () => {
   other = await stage.start('other', ['--create-team', 'Other', '--partitions', '8']);
   for (const key of NOTES) await write(key, `# ${key}`);
   for (const body of ['ours', 'theirs']) await write('conflict.md', body);
-  await writeInTurn(stage.members, { bucket: 'drafts', key: 'letter.md', contentType: 'text/markdown', versions: ['Dear all', 'Dear Ben', null] });
+  await writeInTurn(stage.members, {
+    bucket: 'drafts',
+    key: 'letter.md',
+    contentType: 'text/markdown',
+    versions: ['Dear all', 'Dear Ben', null],
+  });
 });
 const member = (index: number): RunningMember => stage.member(index);
 const open = (of: RunningMember, hash = '#/keys'): Promise<OpenWindow> => stage.open(hash, of);
@@ -37,10 +42,19 @@ async function command(page: Page, words: string, testid: string): Promise<void>
 }
 
 const figures = async (page: Page): Promise<Readonly<Record<string, number>>> =>
-  Object.fromEntries(await page.getByTestId('import-figure').evaluateAll((rows) =>
-    rows.map((row) => [row.getAttribute('data-figure') ?? '', Number((row.querySelector('.count')?.textContent ?? '').replaceAll(',', ''))])));
+  Object.fromEntries(
+    await page
+      .getByTestId('import-figure')
+      .evaluateAll((rows) =>
+        rows.map((row) => [
+          row.getAttribute('data-figure') ?? '',
+          Number((row.querySelector('.count')?.textContent ?? '').replaceAll(',', '')),
+        ]),
+      ),
+  );
 
-const focused = (page: Page): Promise<string | null> => page.evaluate(() => document.activeElement?.getAttribute('data-testid') ?? null);
+const focused = (page: Page): Promise<string | null> =>
+  page.evaluate(() => document.activeElement?.getAttribute('data-testid') ?? null);
 
 /** Chooses the file as the system's dialog would hand it on. */
 async function choose(page: Page, button: string, path: string): Promise<void> {
@@ -74,8 +88,19 @@ test('WN-30 WN-31 a bucket reaches another team by file, after a preview', TIMEO
   await out.page.keyboard.press('Escape');
   await out.page.getByTestId('export-dialog').waitFor({ state: 'detached' });
   await close(out);
-  const lines = (await readFile(file, 'utf8')).trimEnd().split('\n').map((line) => JSON.parse(line) as { readonly key: string; readonly siblings: readonly object[] });
-  assert.deepEqual(lines.map(({ key, siblings }) => [key, siblings.length]), [['conflict.md', 2], ['freezer.md', 1], ['opening.md', 1], ['plan.md', 1]]);
+  const lines = (await readFile(file, 'utf8'))
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line) as { readonly key: string; readonly siblings: readonly object[] });
+  assert.deepEqual(
+    lines.map(({ key, siblings }) => [key, siblings.length]),
+    [
+      ['conflict.md', 2],
+      ['freezer.md', 1],
+      ['opening.md', 1],
+      ['plan.md', 1],
+    ],
+  );
 
   const faulty = join(stage.dir, 'with-faults.jsonl');
   await writeFile(faulty, `${await readFile(file, 'utf8')}not json\n{"bucket":"notes"}\n`);
@@ -88,12 +113,33 @@ test('WN-30 WN-31 a bucket reaches another team by file, after a preview', TIMEO
   await choose(page, 'import-choose', faulty);
   await page.getByTestId('import-now').waitFor(STEP);
   await soon(async () => assert.deepEqual(await figures(page), { written: 5, present: 0, failures: 2 }));
-  await soon(async () => assert.match(await page.getByTestId('import-faults').innerText(), /Line 5\s+The line is not JSON[^]*Line 6\s+key is missing/));
-  await soon(async () => assert.deepEqual((await other.ask('GET', '/v1/buckets')).json().buckets, [], 'nothing is written before somebody says so'));
+  await soon(async () =>
+    assert.match(
+      await page.getByTestId('import-faults').innerText(),
+      /Line 5\s+The line is not JSON[^]*Line 6\s+key is missing/,
+    ),
+  );
+  await soon(async () =>
+    assert.deepEqual(
+      (await other.ask('GET', '/v1/buckets')).json().buckets,
+      [],
+      'nothing is written before somebody says so',
+    ),
+  );
   await screenshotThemes(page, 'import-preview');
   await assertAccessible(page, 'import preview');
   await soon(async () => assert.equal(await focused(page), 'import-now'));
-  await soon(async () => assert.match(await page.getByTestId('import-now').evaluate((button) => document.getElementById(button.getAttribute('aria-describedby') ?? '')?.textContent ?? ''), /5\s*would be written/, 'the button says to ears what it is about'));
+  await soon(async () =>
+    assert.match(
+      await page
+        .getByTestId('import-now')
+        .evaluate(
+          (button) => document.getElementById(button.getAttribute('aria-describedby') ?? '')?.textContent ?? '',
+        ),
+      /5\s*would be written/,
+      'the button says to ears what it is about',
+    ),
+  );
   await page.keyboard.press('Enter');
   await page.locator('[data-testid=import-report][data-dry=false]').waitFor(STEP);
   await soon(async () => assert.deepEqual(await figures(page), { written: 5, present: 0, failures: 2 }));
@@ -108,13 +154,18 @@ test('WN-30 WN-31 a bucket reaches another team by file, after a preview', TIMEO
   await command(page, 'import a file', 'import-dialog');
   await choose(page, 'import-choose', file);
   await page.getByTestId('import-nothing').waitFor(STEP);
-  await soon(async () => assert.deepEqual(await figures(page), { written: 0, present: 5 }, 'a second import finds nothing to do'));
+  await soon(async () =>
+    assert.deepEqual(await figures(page), { written: 0, present: 5 }, 'a second import finds nothing to do'),
+  );
   await close(into);
 });
 
 test('WN-32 a wrong, empty or incomparable file is refused in words', TIMEOUT, async () => {
   const picture = join(stage.dir, 'picture.jsonl');
-  await writeFile(picture, Buffer.from(Array.from({ length: 400_000 }, (_, index) => (index % 97 === 0 ? 10 : (index * 7) % 256))));
+  await writeFile(
+    picture,
+    Buffer.from(Array.from({ length: 400_000 }, (_, index) => (index % 97 === 0 ? 10 : (index * 7) % 256))),
+  );
   const empty = join(stage.dir, 'empty.jsonl');
   await writeFile(empty, '\n');
   const opened = await open(member(0), '#/keys/notes');
@@ -141,13 +192,19 @@ test('WN-31 WN-32 a stopped import continues, and reports a lost engine', TIMEOU
   const { page, context } = await open(member(1), '#/keys/notes');
   await command(page, 'import a file', 'import-dialog');
   await choose(page, 'import-choose', file);
-  await page.getByTestId('import-progress').filter({ hasText: /[1-9][\d,]* lines/ }).waitFor(STEP);
+  await page
+    .getByTestId('import-progress')
+    .filter({ hasText: /[1-9][\d,]* lines/ })
+    .waitFor(STEP);
   await soon(async () => assert.equal(await focused(page), 'import-stop'));
   await assertAccessible(page, 'import under way');
   await page.keyboard.press('Escape');
   await page.getByTestId('import-report').filter({ hasText: 'until it was stopped' }).waitFor(STEP);
   await page.getByTestId('import-again').press('Enter');
-  await page.getByTestId('import-progress').filter({ hasText: /[1-9][\d,]* lines/ }).waitFor(STEP);
+  await page
+    .getByTestId('import-progress')
+    .filter({ hasText: /[1-9][\d,]* lines/ })
+    .waitFor(STEP);
   await member(1).kill();
   await page.getByTestId('import-trouble').filter({ hasText: 'Ringleaf stopped on this computer' }).waitFor(STEP);
   await assertAccessible(page, 'import without the engine');
@@ -158,7 +215,10 @@ test('WN-31 WN-32 a stopped import continues, and reports a lost engine', TIMEOU
 
 test('BK-16 TS-125 TS-126 a device alone imports, exports and brings back', TIMEOUT, async () => {
   const file = join(stage.dir, 'backup.jsonl');
-  await writeFile(file, `${(await answered(() => member(0).ask('GET', '/v1/export?bucket=notes'))).text}{"bucket":"notes","key":"stick.md","value":"From the stick"}\n`);
+  await writeFile(
+    file,
+    `${(await answered(() => member(0).ask('GET', '/v1/export?bucket=notes'))).text}{"bucket":"notes","key":"stick.md","value":"From the stick"}\n`,
+  );
   for (const gone of stage.members.slice(1)) await gone.kill();
   await until('both others are known to be away', async () => {
     const known = (await member(0).ask('GET', '/v1/members')).json() as { liveness: string }[];
@@ -195,6 +255,8 @@ test('BK-16 TS-125 TS-126 a device alone imports, exports and brings back', TIME
   await page.getByTestId('history').waitFor({ state: 'detached' });
   await page.getByTestId('trash-undelete').click();
   await page.getByText('Brought letter.md back').waitFor(STEP);
-  await soon(async () => assert.equal((await member(0).ask('GET', '/v1/buckets/drafts/keys/letter.md?r=one')).text, 'Dear Ben'));
+  await soon(async () =>
+    assert.equal((await member(0).ask('GET', '/v1/buckets/drafts/keys/letter.md?r=one')).text, 'Dear Ben'),
+  );
   await close(opened);
 });

@@ -28,15 +28,31 @@ async function replace(path: string, version: string | null): Promise<void> {
   const [bucket = '', key = ''] = path.split('/');
   const read = await answered(() => member(0).ask('GET', pathOf(bucket, key)));
   const headers = { 'x-causal-context': String(read.headers['x-causal-context']), 'content-type': 'text/plain' };
-  await (version === null ? writeToAll(member(0), pathOf(bucket, key), { headers }, 'DELETE') : writeToAll(member(0), pathOf(bucket, key), { headers, body: version }));
+  await (version === null
+    ? writeToAll(member(0), pathOf(bucket, key), { headers }, 'DELETE')
+    : writeToAll(member(0), pathOf(bucket, key), { headers, body: version }));
 }
 
 /** The selected versions by their authors, and which one is selected. */
 const versions = (page: Page) => page.getByTestId('history-version');
 const comparison = (page: Page, kind: string) => page.locator(`[data-testid=history-comparison][data-kind=${kind}]`);
 
-const PLAN = ['# Autumn plan', '', 'Order new lenses.', 'Ask Ben about the freezer.', '', ...Array.from({ length: 12 }, (_, at) => `Week ${at + 1}: as usual.`), '', 'Signed: Ada', ''];
-const PLANS = [PLAN, PLAN.with(3, 'Ask Ben and Cleo about the freezer.'), PLAN.with(3, 'Ask Cleo about the freezer.').with(18, 'Signed: Ada and Ben').toSpliced(3, 0, 'Clean the hoods.')].map((lines) => lines.join('\n'));
+const PLAN = [
+  '# Autumn plan',
+  '',
+  'Order new lenses.',
+  'Ask Ben about the freezer.',
+  '',
+  ...Array.from({ length: 12 }, (_, at) => `Week ${at + 1}: as usual.`),
+  '',
+  'Signed: Ada',
+  '',
+];
+const PLANS = [
+  PLAN,
+  PLAN.with(3, 'Ask Ben and Cleo about the freezer.'),
+  PLAN.with(3, 'Ask Cleo about the freezer.').with(18, 'Signed: Ada and Ben').toSpliced(3, 0, 'Clean the hoods.'),
+].map((lines) => lines.join('\n'));
 
 test('TS-5 TS-6 history compares a note’s lines, restores versions and undoes that', TIMEOUT, async () => {
   await writeInTurn('notes/plan.md', 'text/markdown', PLANS, [0, 1, 2]);
@@ -54,12 +70,26 @@ test('TS-5 TS-6 history compares a note’s lines, restores versions and undoes 
   await comparison(page, 'text').waitFor();
   const was = page.getByTestId('history-page');
   await was.getByRole('heading', { name: 'Autumn plan' }).waitFor();
-  await soon(async () => assert.deepEqual(await was.locator('[data-change=new]').allTextContents(), ['Clean the hoods.\n', 'Cleo', ' and Ben']));
+  await soon(async () =>
+    assert.deepEqual(await was.locator('[data-change=new]').allTextContents(), [
+      'Clean the hoods.\n',
+      'Cleo',
+      ' and Ben',
+    ]),
+  );
   await screenshotThemes(page, 'history-page');
   await assertAccessible(page, 'history of a page');
   await page.keyboard.press('e');
   const lines = page.getByTestId('history-lines');
-  await soon(async () => assert.deepEqual(await lines.locator('[data-kind=removed] .text').allInnerTexts().then((texts) => texts.map((text) => text.replace(/^gone:\s*/, ''))), ['Ask Ben about the freezer.', 'Signed: Ada']));
+  await soon(async () =>
+    assert.deepEqual(
+      await lines
+        .locator('[data-kind=removed] .text')
+        .allInnerTexts()
+        .then((texts) => texts.map((text) => text.replace(/^gone:\s*/, ''))),
+      ['Ask Ben about the freezer.', 'Signed: Ada'],
+    ),
+  );
   await soon(async () => assert.match(await lines.innerText(), /equal lines/));
   await screenshotThemes(page, 'history');
   await assertAccessible(page, 'history of a note');
@@ -67,11 +97,19 @@ test('TS-5 TS-6 history compares a note’s lines, restores versions and undoes 
   await page.keyboard.press('r');
   await keepNotice(page, 'Restored plan.md');
   await page.getByTestId('history').waitFor({ state: 'detached' });
-  await until('the first version is everywhere', async () => (await member(2).ask('GET', '/v1/buckets/notes/keys/plan.md')).text === PLANS[0]);
+  await until(
+    'the first version is everywhere',
+    async () => (await member(2).ask('GET', '/v1/buckets/notes/keys/plan.md')).text === PLANS[0],
+  );
   await page.getByTestId('editor-text').filter({ hasText: 'Ask Ben about the freezer.' }).waitFor();
-  await soon(async () => assert.equal(await page.getByTestId('changed-elsewhere').count(), 0, 'what was restored is shown at once'));
+  await soon(async () =>
+    assert.equal(await page.getByTestId('changed-elsewhere').count(), 0, 'what was restored is shown at once'),
+  );
   await page.getByRole('button', { name: 'Undo' }).click();
-  await until('what was there is back', async () => (await member(1).ask('GET', '/v1/buckets/notes/keys/plan.md')).text === PLANS[2]);
+  await until(
+    'what was there is back',
+    async () => (await member(1).ask('GET', '/v1/buckets/notes/keys/plan.md')).text === PLANS[2],
+  );
   await page.getByTestId('open-history').click();
   await page.getByTestId('history').waitFor();
   await page.keyboard.press('Escape');
@@ -88,14 +126,23 @@ test('TS-121 a folder goes back in time and returns by undo', TIMEOUT, async () 
   await replace('shelf/deleted', null);
   await writeInTurn('shelf/later', 'text/plain', ['now']);
   const shelf = (): Promise<readonly string[]> =>
-    Promise.all(['changed', 'deleted', 'later'].map(async (key) => { const { status, text } = await answered(() => member(1).ask('GET', `/v1/buckets/shelf/keys/${key}`)); return status === 200 ? text : String(status); }));
+    Promise.all(
+      ['changed', 'deleted', 'later'].map(async (key) => {
+        const { status, text } = await answered(() => member(1).ask('GET', `/v1/buckets/shelf/keys/${key}`));
+        return status === 200 ? text : String(status);
+      }),
+    );
   const opened = await open('#/keys/shelf');
   const { page } = opened;
   await page.getByTestId('bucket-menu').click();
   await page.getByTestId('open-back').click();
   const then = new Date(thenMs);
   const two = (number: number): string => String(number).padStart(2, '0');
-  await page.getByTestId('back-time').fill(`${then.getFullYear()}-${two(then.getMonth() + 1)}-${two(then.getDate())} ${two(then.getHours())}:${two(then.getMinutes())}:${two(then.getSeconds())}`);
+  await page
+    .getByTestId('back-time')
+    .fill(
+      `${then.getFullYear()}-${two(then.getMonth() + 1)}-${two(then.getDate())} ${two(then.getHours())}:${two(then.getMinutes())}:${two(then.getSeconds())}`,
+    );
   await page.getByTestId('back-look').click();
   await page.getByTestId('back-preview').filter({ hasText: '3 records would change' }).waitFor();
   await screenshotThemes(page, 'go-back');
@@ -106,7 +153,11 @@ test('TS-121 a folder goes back in time and returns by undo', TIMEOUT, async () 
   await until('all is as it was then', async () => String(await shelf()) === 'then,then,404');
   await page.getByTestId('back-close').click();
   await goTo(page, '#/activity');
-  await page.getByTestId('went-back').filter({ hasText: '3 records of shelf went back to' }).getByTestId('went-back-undo').click();
+  await page
+    .getByTestId('went-back')
+    .filter({ hasText: '3 records of shelf went back to' })
+    .getByTestId('went-back-undo')
+    .click();
   await page.getByTestId('back-undo').click();
   await page.getByTestId('back-done').filter({ hasText: '3 records as before' }).waitFor();
   await until('all is as it was before', async () => String(await shelf()) === 'now,404,now');
@@ -118,12 +169,20 @@ test('TS-5 records are compared by field, bytes by size and fingerprint', TIMEOU
   const record = { name: 'Microscope 3', room: 'B12', lenses: 4, service: { by: 'Ada', on: '2026-03-02' } };
   const now = { name: 'Microscope 3', room: 'B14', service: { by: 'Ben', on: '2026-03-02' }, note: 'New stand' };
   await writeInTurn('inventory/microscope', 'application/json', [JSON.stringify(record), JSON.stringify(now, null, 2)]);
-  await writeInTurn('inventory/picture.bin', 'application/octet-stream', [new Uint8Array([255, 1, 2]), new Uint8Array([255, 1, 2, 3, 4])]);
+  await writeInTurn('inventory/picture.bin', 'application/octet-stream', [
+    new Uint8Array([255, 1, 2]),
+    new Uint8Array([255, 1, 2, 3, 4]),
+  ]);
   const opened = await open('#/keys/inventory/microscope');
   const { page } = opened;
   await page.getByTestId('open-history').click();
   await comparison(page, 'fields').waitFor();
-  await soon(async () => assert.deepEqual(await page.getByTestId('history-field').evaluateAll((rows) => rows.map((row) => row.getAttribute('data-path'))), ['room', 'lenses', 'service › by', 'note']));
+  await soon(async () =>
+    assert.deepEqual(
+      await page.getByTestId('history-field').evaluateAll((rows) => rows.map((row) => row.getAttribute('data-path'))),
+      ['room', 'lenses', 'service › by', 'note'],
+    ),
+  );
   await screenshotThemes(page, 'history-record');
   await assertAccessible(page, 'history of a record');
   await page.keyboard.press('Escape');
@@ -137,10 +196,18 @@ test('TS-5 records are compared by field, bytes by size and fingerprint', TIMEOU
 });
 
 test('TS-5 a history says if it is limited, off or empty', TIMEOUT, async () => {
-  await member(0).ask('PUT', '/v1/buckets/short', { headers: { 'content-type': 'application/json' }, body: JSON.stringify({ historyVersions: 2 }) });
-  await member(0).ask('PUT', '/v1/buckets/none', { headers: { 'content-type': 'application/json' }, body: JSON.stringify({ historyVersions: 0 }) });
+  await member(0).ask('PUT', '/v1/buckets/short', {
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ historyVersions: 2 }),
+  });
+  await member(0).ask('PUT', '/v1/buckets/none', {
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ historyVersions: 0 }),
+  });
   await until('all know the settings', async () => {
-    const kept = await Promise.all(stage.members.map(async (one) => (await one.ask('GET', '/v1/buckets/none')).json().historyVersions as number));
+    const kept = await Promise.all(
+      stage.members.map(async (one) => (await one.ask('GET', '/v1/buckets/none')).json().historyVersions as number),
+    );
     return kept.every((count) => count === 0);
   });
   await writeInTurn('short/k', 'text/plain', ['a', 'b', 'c', 'd']);
@@ -151,11 +218,18 @@ test('TS-5 a history says if it is limited, off or empty', TIMEOUT, async () => 
   await page.getByTestId('open-history').click();
   await page.getByTestId('history-bounded').filter({ hasText: 'the last 2 versions' }).waitFor();
   await page.keyboard.press('Escape');
-  for (const [route, words] of [['#/keys/none/k', 'keeps no earlier versions'], ['#/keys/notes/once', 'Nothing was replaced yet']]) {
+  for (const [route, words] of [
+    ['#/keys/none/k', 'keeps no earlier versions'],
+    ['#/keys/notes/once', 'Nothing was replaced yet'],
+  ]) {
     await goTo(page, route ?? '');
     await page.locator(`[data-testid=editor][aria-label="${route?.split('/').at(-1)}"]`).waitFor();
     await page.getByTestId('open-history').click();
-    await page.getByTestId('history').getByTestId('empty-state').filter({ hasText: words ?? '' }).waitFor();
+    await page
+      .getByTestId('history')
+      .getByTestId('empty-state')
+      .filter({ hasText: words ?? '' })
+      .waitFor();
     await assertAccessible(page, `empty history, ${words}`);
     await page.keyboard.press('Escape');
     await page.getByTestId('history').waitFor({ state: 'detached' });
@@ -173,8 +247,16 @@ test('TS-8 TS-9 the trash shows who deleted what, and undeletes or explains', TI
   await page.getByTestId('key-row').filter({ hasText: 'stays.md' }).waitFor();
   await page.keyboard.press('d');
   await page.getByTestId('trash-row').nth(1).waitFor();
-  await soon(async () => assert.deepEqual(await page.getByTestId('trash-row').evaluateAll((rows) => rows.map((row) => row.getAttribute('data-key'))), ['old.md', 'letter.md'], 'the newest deletion first'));
-  await soon(async () => assert.match(await page.getByTestId('trash-row').nth(0).innerText(), new RegExp(`Deleted by ${writer(2)}`)));
+  await soon(async () =>
+    assert.deepEqual(
+      await page.getByTestId('trash-row').evaluateAll((rows) => rows.map((row) => row.getAttribute('data-key'))),
+      ['old.md', 'letter.md'],
+      'the newest deletion first',
+    ),
+  );
+  await soon(async () =>
+    assert.match(await page.getByTestId('trash-row').nth(0).innerText(), new RegExp(`Deleted by ${writer(2)}`)),
+  );
   await screenshotThemes(page, 'trash');
   await assertAccessible(page, 'trash');
   await page.keyboard.press('j');
@@ -220,7 +302,12 @@ test('TS-7 TS-11 TS-12 badge and list show where the copies are', TIMEOUT, async
   await page.getByTestId('editor').waitFor({ state: 'detached' });
   await page.locator('body').click({ position: { x: 900, y: 700 } });
   for (const key of ['copied', 'large']) {
-    await page.getByTestId('key-row').filter({ hasText: key }).locator('[data-testid=copies-mark][data-kind=whole]').filter({ hasText: '3 of 3' }).waitFor();
+    await page
+      .getByTestId('key-row')
+      .filter({ hasText: key })
+      .locator('[data-testid=copies-mark][data-kind=whole]')
+      .filter({ hasText: '3 of 3' })
+      .waitFor();
   }
   await page.keyboard.press('j');
   await page.keyboard.press('c');
@@ -251,7 +338,12 @@ test('TS-4 TS-5 TS-7 the window says what waits and who could not answer', TIMEO
   await page.keyboard.press('Control+s');
   await page.getByTestId('saved-state').filter({ hasText: 'On 2 of 3 devices' }).waitFor();
   await safety('waiting').waitFor(AWAY);
-  await page.getByTestId('key-row').filter({ hasText: 'away' }).locator('[data-testid=copies-mark][data-kind=some]').filter({ hasText: '2 of 3' }).waitFor();
+  await page
+    .getByTestId('key-row')
+    .filter({ hasText: 'away' })
+    .locator('[data-testid=copies-mark][data-kind=some]')
+    .filter({ hasText: '2 of 3' })
+    .waitFor();
   await page.getByTestId('toggle-copies').click();
   await page.locator('[data-testid=copy][data-state=unknown]').filter({ hasText: 'When it returns' }).waitFor();
   await screenshotThemes(page, 'copies-away');
@@ -278,7 +370,8 @@ test('TS-4 TS-5 TS-7 the window says what waits and who could not answer', TIMEO
 
 test('TS-4 TS-10 a device alone closes safely and shows 200+ conflicts', TIMEOUT, async () => {
   const alone = await stage.start('alone', ALONE);
-  for (const body of ['a', 'b']) await alone.ask('PUT', '/v1/buckets/notes/keys/k', { headers: { 'content-type': 'text/plain' }, body });
+  for (const body of ['a', 'b'])
+    await alone.ask('PUT', '/v1/buckets/notes/keys/k', { headers: { 'content-type': 'text/plain' }, body });
   const { page, context } = await open('#/trash/notes', alone);
   await page.getByTestId('empty-state').waitFor();
   await goTo(page, '#/keys/notes/k');
@@ -286,10 +379,19 @@ test('TS-4 TS-10 a device alone closes safely and shows 200+ conflicts', TIMEOUT
   await page.getByTestId('closing-popover').filter({ hasText: 'Closing changes nothing' }).waitFor();
   await page.keyboard.press('Escape');
   await page.getByTestId('open-history').click();
-  await page.getByTestId('history').getByTestId('empty-state').or(page.getByTestId('history-conflict')).first().waitFor();
+  await page
+    .getByTestId('history')
+    .getByTestId('empty-state')
+    .or(page.getByTestId('history-conflict'))
+    .first()
+    .waitFor();
   await page.keyboard.press('Escape');
   for (const body of ['a', 'b']) {
-    await Promise.all(Array.from({ length: 201 }, (_, number) => writeToAll(alone, `/v1/buckets/clashes/keys/k${number}`, { headers: { 'content-type': 'text/plain' }, body })));
+    await Promise.all(
+      Array.from({ length: 201 }, (_, number) =>
+        writeToAll(alone, `/v1/buckets/clashes/keys/k${number}`, { headers: { 'content-type': 'text/plain' }, body }),
+      ),
+    );
   }
   await page.getByTestId('nav-conflicts-count').filter({ hasText: '200+' }).waitFor();
   await soon(async () => assert.match(await page.title(), /^\(200\+\) Alone/));

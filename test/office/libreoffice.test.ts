@@ -33,14 +33,19 @@ async function savedAs(format: 'csv' | 'xlsx', name: string): Promise<Buffer> {
   const target = format === 'csv' ? `csv:Text - txt - csv (StarCalc):${CSV}` : format;
   const reading = name.endsWith('.csv') ? [`--infilter=Text - txt - csv (StarCalc):${CSV}`] : [];
   const profile = `-env:UserInstallation=${pathToFileURL(join(dir, 'profile')).href}`;
-  await promisify(execFile)(program, ['--headless', '--norestore', profile, ...reading, '--convert-to', target, '--outdir', out, join(dir, name)], { timeout: PATIENCE_MS });
+  await promisify(execFile)(
+    program,
+    ['--headless', '--norestore', profile, ...reading, '--convert-to', target, '--outdir', out, join(dir, name)],
+    { timeout: PATIENCE_MS },
+  );
   return readFile(join(out, name.replace(/\.\w+$/, `.${format}`)));
 }
 
 test('SH-7 LibreOffice shows every text, number and date as it is', TIMEOUT, async () => {
   const text = String(await savedAs('csv', 'workbook.xlsx'));
   const cells = text.split(/[,\r\n]/);
-  for (const cell of ['=1+1', '007', '+49 30 123', '1.10', '12345678901234567890', '12/03', '-5', '@home']) assert.ok(cells.includes(cell), `${cell} in ${text}`);
+  for (const cell of ['=1+1', '007', '+49 30 123', '1.10', '12345678901234567890', '12/03', '-5', '@home'])
+    assert.ok(cells.includes(cell), `${cell} in ${text}`);
   assert.match(text, /2026-03-02,1249\.5,TRUE/);
 });
 

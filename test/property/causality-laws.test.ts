@@ -4,7 +4,18 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { fromBase64url } from '../../p2p/bytes/base64url.ts';
 import type { CausalContext } from '../../p2p/causality/causal-context.ts';
-import { contextsEqual, covers, difference, EMPTY_CONTEXT, only, seenTwice, union, unionOf, upTo, withWrite } from '../../p2p/causality/causal-context.ts';
+import {
+  contextsEqual,
+  covers,
+  difference,
+  EMPTY_CONTEXT,
+  only,
+  seenTwice,
+  union,
+  unionOf,
+  upTo,
+  withWrite,
+} from '../../p2p/causality/causal-context.ts';
 import { contextToken, readToken, sealOf } from '../../p2p/causality/context-token.ts';
 import { dotName } from '../../p2p/causality/dot.ts';
 import type { KeyObject, NewSibling } from '../../p2p/causality/sibling.ts';
@@ -52,7 +63,12 @@ test('CV-2 differences and single writes are those of sets', () => {
       const [less, each, first, more] = [difference(a, b), only(one), upTo(a, one), withWrite(a, one)];
       assert.deepEqual(setOf(less), new Set([...setOf(a)].filter((name) => !setOf(b).has(name))));
       assert.deepEqual(setOf(each), new Set([dotName(one)]));
-      assert.deepEqual(setOf(first), new Set(UNIVERSE.filter((at) => covers(a, at) && at.actor === one.actor && at.counter <= one.counter).map(dotName)));
+      assert.deepEqual(
+        setOf(first),
+        new Set(
+          UNIVERSE.filter((at) => covers(a, at) && at.actor === one.actor && at.counter <= one.counter).map(dotName),
+        ),
+      );
       assert.ok(covers(more, one) && [...setOf(a)].every((name) => setOf(more).has(name)));
       for (const made of [less, each, first, more]) assert.deepEqual(decodeObject(encoded(made)).context, made);
       assert.deepEqual(encoded(union(less, a)), encoded(a), 'what was taken away and put back leaves no trace');
@@ -65,7 +81,10 @@ test('CV-3 a write never covers what its context left out', () => {
   fc.assert(
     fc.property(context, dot, (seen, made) => {
       const after = withWrite(seen, made);
-      const below = UNIVERSE.filter(({ actor, counter }) => actor === made.actor && counter > (seen.upper.get(actor) ?? 0) && counter <= made.counter);
+      const below = UNIVERSE.filter(
+        ({ actor, counter }) =>
+          actor === made.actor && counter > (seen.upper.get(actor) ?? 0) && counter <= made.counter,
+      );
       assert.deepEqual(setOf(after), new Set([...setOf(seen), dotName(made), ...below.map(dotName)]));
     }),
     { numRuns: 1_000 },
@@ -95,7 +114,10 @@ test('CV-5 after all replicas met, siblings are the unreplaced writes', () => {
       const { replicas, writes } = run(script);
       const all = order.map((at) => replicas[at] ?? EMPTY_OBJECT).reduce(merge);
       assert.deepEqual(all.siblings.map(({ dot: each }) => dotName(each)).sort(), survivors(writes));
-      assert.ok(writes.every(({ dot: each }) => covers(all.context, each)), 'every write was seen');
+      assert.ok(
+        writes.every(({ dot: each }) => covers(all.context, each)),
+        'every write was seen',
+      );
     }),
     { numRuns: 1_000 },
   );
@@ -139,7 +161,10 @@ test('CV-3 everything else that an answer covers was replaced', () => {
           const isGiven = dotName(each) === dotName(made) || covers(handedIn, each);
           return !isGiven && !claimed.some(({ seen }) => seen.has(dotName(each)));
         });
-        assert.deepEqual(unexplained.map(({ dot: each }) => dotName(each)), []);
+        assert.deepEqual(
+          unexplained.map(({ dot: each }) => dotName(each)),
+          [],
+        );
       }
     }),
     { numRuns: 1_000 },
@@ -147,10 +172,18 @@ test('CV-3 everything else that an answer covers was replaced', () => {
 });
 
 test('CV-17 a thousand chained writes beside a sibling cost nothing', () => {
-  const at = (counter: number): NewSibling => ({ dot: { actor: 'x', counter }, value: new Uint8Array([1]), contentType: '', writtenBy: '', writtenAt: 0, writeId: String(counter) });
+  const at = (counter: number): NewSibling => ({
+    dot: { actor: 'x', counter },
+    value: new Uint8Array([1]),
+    contentType: '',
+    writtenBy: '',
+    writtenAt: 0,
+    writeId: String(counter),
+  });
   let { object } = write(EMPTY_OBJECT, EMPTY_CONTEXT, at(7));
   let seen = EMPTY_CONTEXT;
-  for (let counter = 10; counter < 10_000; counter += 10) ({ object, context: seen } = write(object, seen, at(counter)));
+  for (let counter = 10; counter < 10_000; counter += 10)
+    ({ object, context: seen } = write(object, seen, at(counter)));
   assert.equal(object.siblings.length, 2);
   assert.ok(seen.upper.size === 1 && seen.except.length <= 1);
 });
@@ -177,19 +210,32 @@ test('CV-5 a hundred writes of two stale clients leave two siblings', () => {
   const clients = [EMPTY_CONTEXT, EMPTY_CONTEXT];
   for (let counter = 1; counter <= 100; counter += 1) {
     const client = counter % 2;
-    const sibling = { dot: { actor: 'x', counter }, value: new Uint8Array([counter]), contentType: '', writtenBy: '', writtenAt: 0, writeId: String(counter) };
+    const sibling = {
+      dot: { actor: 'x', counter },
+      value: new Uint8Array([counter]),
+      contentType: '',
+      writtenBy: '',
+      writtenAt: 0,
+      writeId: String(counter),
+    };
     const written = write(object, clients[client] ?? EMPTY_CONTEXT, sibling);
     object = written.object;
     clients[client] = written.context;
   }
-  assert.deepEqual(object.siblings.map(({ dot: each }) => each.counter), [99, 100]);
+  assert.deepEqual(
+    object.siblings.map(({ dot: each }) => each.counter),
+    [99, 100],
+  );
 });
 
 test('CV-6 superseded names exactly what is gone', () => {
   fc.assert(
     fc.property(keyObject, keyObject, (before, after) => {
       const names = new Set(after.siblings.map(({ dot: each }) => dotName(each)));
-      assert.deepEqual(superseded(before, after), before.siblings.filter(({ dot: each }) => !names.has(dotName(each))));
+      assert.deepEqual(
+        superseded(before, after),
+        before.siblings.filter(({ dot: each }) => !names.has(dotName(each))),
+      );
     }),
   );
 });
@@ -204,7 +250,11 @@ test('CV-8 a token gives its context back for its key only', () => {
       const reading = readToken(ref, token, SEAL);
       assert.ok(reading.kind === 'context' && reading.isSealed && contextsEqual(reading.context, seen));
       assert.deepEqual(readToken(other, token, SEAL), { kind: 'mismatch' });
-      assert.deepEqual(readToken(keyRef('b', 'k', 4096), token, SEAL), reading, 'the number of partitions does not matter');
+      assert.deepEqual(
+        readToken(keyRef('b', 'k', 4096), token, SEAL),
+        reading,
+        'the number of partitions does not matter',
+      );
     }),
   );
 });
@@ -218,7 +268,11 @@ test('CV-8 a cut, changed or invented token is malformed', () => {
       const at = where % token.length;
       const mangled = cut ? token.slice(0, at) : token.slice(0, at) + letter + token.slice(at + 1);
       const reading = readToken(ref, mangled, SEAL);
-      if (mangled !== token) assert.ok(reading.kind === 'malformed' || (reading.kind === 'context' && !reading.isSealed && contextsEqual(reading.context, seen)));
+      if (mangled !== token)
+        assert.ok(
+          reading.kind === 'malformed' ||
+            (reading.kind === 'context' && !reading.isSealed && contextsEqual(reading.context, seen)),
+        );
     }),
     { numRuns: 1_000 },
   );
@@ -232,9 +286,16 @@ test('CV-18 a seal belongs to one team and one token', () => {
     fc.property(context, context, (seen, more) => {
       const token = contextToken(ref, seen, other);
       const reading = readToken(ref, token, SEAL);
-      assert.ok(reading.kind === 'context' && !reading.isSealed && contextsEqual(reading.context, seen), 'read, for files of other teams');
+      assert.ok(
+        reading.kind === 'context' && !reading.isSealed && contextsEqual(reading.context, seen),
+        'read, for files of other teams',
+      );
       const [mine, forged] = [contextToken(ref, seen, SEAL), contextToken(ref, more, () => SEAL(new Uint8Array()))];
-      const moved = readToken(ref, contextToken(ref, more, () => fromBase64url(mine)?.slice(-8) ?? new Uint8Array(8)), SEAL);
+      const moved = readToken(
+        ref,
+        contextToken(ref, more, () => fromBase64url(mine)?.slice(-8) ?? new Uint8Array(8)),
+        SEAL,
+      );
       assert.ok(contextsEqual(seen, more) || (moved.kind === 'context' && !moved.isSealed));
       const made = readToken(ref, forged, SEAL);
       assert.ok(made.kind === 'context' && !made.isSealed);

@@ -16,7 +16,17 @@ import { decodeRecord, encodeRecord } from '../../p2p/membership/member-record.t
 import { decodeRecords, encodeRecords } from '../../p2p/membership/roster.ts';
 import { decodeTeam, encodeTeam } from '../../p2p/membership/team.ts';
 import { decodeMessage, encodeMessage } from '../../p2p/wire/codec.ts';
-import { bucketRecord, dot, keyObject, memberRecord, message, messageKinds, mutated, sibling, team } from './arbitraries.ts';
+import {
+  bucketRecord,
+  dot,
+  keyObject,
+  memberRecord,
+  message,
+  messageKinds,
+  mutated,
+  sibling,
+  team,
+} from './arbitraries.ts';
 
 interface Codec {
   readonly name: string;
@@ -29,10 +39,20 @@ const codecs: readonly Codec[] = [
   { name: 'object', value: keyObject, encode: encodeObject, decode: decodeObject },
   { name: 'sibling', value: dot.chain(sibling), encode: encodeSibling, decode: decodeSibling },
   { name: 'member record', value: memberRecord, encode: encodeRecord, decode: decodeRecord },
-  { name: 'credentials', value: fc.array(memberRecord, { maxLength: 3 }), encode: encodeRecords, decode: (bytes) => decodeRecords(bytes) },
+  {
+    name: 'credentials',
+    value: fc.array(memberRecord, { maxLength: 3 }),
+    encode: encodeRecords,
+    decode: (bytes) => decodeRecords(bytes),
+  },
   { name: 'team', value: team, encode: encodeTeam, decode: decodeTeam },
   { name: 'bucket record', value: bucketRecord, encode: encodeBucketRecord, decode: decodeBucketRecord },
-  ...messageKinds.map((kind): Codec => ({ name: `message ${kind}`, value: message(kind), encode: encodeMessage, decode: decodeMessage })),
+  ...messageKinds.map((kind): Codec => ({
+    name: `message ${kind}`,
+    value: message(kind),
+    encode: encodeMessage,
+    decode: decodeMessage,
+  })),
 ];
 
 /** The value of the bytes, or that they have none; any other end is a failure of the decoder. */
@@ -87,14 +107,21 @@ const FIXED = new Set(['kind', 'said', 'nonce']);
 /** Makes one part of a value too large, whichever it meets. */
 function overgrown(value: unknown, dice: () => number): unknown {
   if (typeof value === 'number') return dice() < 2 ? [2 ** 52, -1, 0.5, Number.NaN, 1e9, 65_537][dice()] : value;
-  if (typeof value === 'string') return dice() < 2 ? value.padEnd([129, 33, 1_025, 65_537, 256, 64][dice()] ?? 0, 'é') : value;
-  if (value instanceof Uint8Array) return dice() < 2 ? new Uint8Array([9, 129, 33_000, 0, 257, 70_000][dice()] ?? 0) : value;
+  if (typeof value === 'string')
+    return dice() < 2 ? value.padEnd([129, 33, 1_025, 65_537, 256, 64][dice()] ?? 0, 'é') : value;
+  if (value instanceof Uint8Array)
+    return dice() < 2 ? new Uint8Array([9, 129, 33_000, 0, 257, 70_000][dice()] ?? 0) : value;
   if (Array.isArray(value)) {
-    const more = dice() < 2 && value.length > 0 ? Array.from({ length: [17, 33, 257, 1_025, 513, 10_001][dice()] ?? 0 }, () => value[0] as unknown) : value;
+    const more =
+      dice() < 2 && value.length > 0
+        ? Array.from({ length: [17, 33, 257, 1_025, 513, 10_001][dice()] ?? 0 }, () => value[0] as unknown)
+        : value;
     return more.map((one) => (more.length > 99 ? (one as unknown) : overgrown(one, dice)));
   }
   if (typeof value !== 'object' || value === null || value instanceof Map) return value;
-  return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, FIXED.has(name) ? (one as unknown) : overgrown(one, dice)]));
+  return Object.fromEntries(
+    Object.entries(value).map(([name, one]) => [name, FIXED.has(name) ? (one as unknown) : overgrown(one, dice)]),
+  );
 }
 
 for (const codec of codecs.filter(({ name }) => !['object', 'sibling', 'credentials'].includes(name))) {
@@ -122,7 +149,12 @@ test('WR-3 a claimed length takes no memory', () => {
   for (let round = 0; round < 1_000; round += 1) {
     for (const codec of codecs) assert.equal(decodes(codec, claim(2 ** 30)), undefined);
     for (let kind = 0; kind < 32; kind += 1) {
-      const frame = new ByteWriter().u8(1).u8(kind).varint(1).varint(2 ** 30).finish();
+      const frame = new ByteWriter()
+        .u8(1)
+        .u8(kind)
+        .varint(1)
+        .varint(2 ** 30)
+        .finish();
       assert.throws(() => decodeMessage(frame), MalformedError);
     }
   }
@@ -152,10 +184,35 @@ test('WR-5 unknown versions and kinds are refused', () => {
 });
 
 test('WR-6 decoded values are plain objects with declared fields', () => {
-  const decoded = decodeMessage(encodeMessage({ kind: 'list', id: 1, view: new Uint8Array(8), bucket: '__proto__', prefix: 'constructor', after: undefined, limit: 1 }));
+  const decoded = decodeMessage(
+    encodeMessage({
+      kind: 'list',
+      id: 1,
+      view: new Uint8Array(8),
+      bucket: '__proto__',
+      prefix: 'constructor',
+      after: undefined,
+      limit: 1,
+    }),
+  );
   assert.equal(Object.getPrototypeOf(decoded), Object.prototype);
-  const settings = new ByteWriter().text('b').varint(1).text('m').text('{"n":3,"r":1,"w":1,"sloppy":true,"resolution":"lww","historyVersions":1,"historyDays":2,"__proto__":{"x":1},"more":1}').finish();
-  assert.deepEqual(Object.keys(decodeBucketRecord(settings).settings), ['n', 'r', 'w', 'sloppy', 'resolution', 'historyVersions', 'historyDays']);
+  const settings = new ByteWriter()
+    .text('b')
+    .varint(1)
+    .text('m')
+    .text(
+      '{"n":3,"r":1,"w":1,"sloppy":true,"resolution":"lww","historyVersions":1,"historyDays":2,"__proto__":{"x":1},"more":1}',
+    )
+    .finish();
+  assert.deepEqual(Object.keys(decodeBucketRecord(settings).settings), [
+    'n',
+    'r',
+    'w',
+    'sloppy',
+    'resolution',
+    'historyVersions',
+    'historyDays',
+  ]);
 });
 
 test('WR-7 base64url is Node’s, in its canonical form only', () => {
@@ -176,7 +233,10 @@ test('WR-7 base64url is Node’s, in its canonical form only', () => {
 });
 
 test('WR-1 text is length and UTF-8, whichever way it is written', () => {
-  const texts = fc.oneof(fc.string({ unit: 'binary', maxLength: 600 }), fc.string({ unit: 'binary-ascii', maxLength: 600 }));
+  const texts = fc.oneof(
+    fc.string({ unit: 'binary', maxLength: 600 }),
+    fc.string({ unit: 'binary-ascii', maxLength: 600 }),
+  );
   fc.assert(
     fc.property(texts, (text) => {
       const utf8 = Buffer.from(text, 'utf8');
@@ -188,22 +248,26 @@ test('WR-1 text is length and UTF-8, whichever way it is written', () => {
 });
 
 test('WR-1 short copies share buffers, and nothing else', () => {
-  fc.assert(fc.property(fc.array(fc.uint8Array({ maxLength: 6_000 }), { maxLength: 12 }), (all) => {
-    const copies = all.map(sharedCopy);
-    const before = all.map((bytes) => Uint8Array.from(bytes));
-    for (const bytes of all) bytes.fill(0);
-    assert.deepEqual(copies, before);
-  }));
+  fc.assert(
+    fc.property(fc.array(fc.uint8Array({ maxLength: 6_000 }), { maxLength: 12 }), (all) => {
+      const copies = all.map(sharedCopy);
+      const before = all.map((bytes) => Uint8Array.from(bytes));
+      for (const bytes of all) bytes.fill(0);
+      assert.deepEqual(copies, before);
+    }),
+  );
 });
 
 test('WR-1 short hashes and seals are SHA-256, one after another', () => {
   const nonce = new Uint8Array(32).fill(5);
   const seal = sealOf({ nonce });
   const key = createHmac('sha256', nonce).update('ringleaf context').digest();
-  fc.assert(fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
-    assert.deepEqual(Buffer.from(shortHash(bytes, 32)), createHash('sha256').update(bytes).digest());
-    assert.deepEqual(Buffer.from(seal(bytes)), createHmac('sha256', key).update(bytes).digest().subarray(0, 8));
-  }));
+  fc.assert(
+    fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
+      assert.deepEqual(Buffer.from(shortHash(bytes, 32)), createHash('sha256').update(bytes).digest());
+      assert.deepEqual(Buffer.from(seal(bytes)), createHmac('sha256', key).update(bytes).digest().subarray(0, 8));
+    }),
+  );
 });
 
 test('WR-10 a known admission of another length is not encoded', () => {

@@ -2,9 +2,28 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { appendItems, insertItems, moveItem, readChecklist, removeDone, removeItem, setItemDone, setItemText, type ChecklistItem } from '../../renderer/forms/checklist.ts';
+import {
+  appendItems,
+  insertItems,
+  moveItem,
+  readChecklist,
+  removeDone,
+  removeItem,
+  setItemDone,
+  setItemText,
+  type ChecklistItem,
+} from '../../renderer/forms/checklist.ts';
 import { parseSource, type SourceNode } from '../../p2p/merging/json-source.ts';
-import { addField, convert, readRecord, removeField, renameField, setField, type FieldKind, type RecordField } from '../../renderer/forms/record.ts';
+import {
+  addField,
+  convert,
+  readRecord,
+  removeField,
+  renameField,
+  setField,
+  type FieldKind,
+  type RecordField,
+} from '../../renderer/forms/record.ts';
 import { fitsField, fromField } from '../../renderer/forms/text-field.ts';
 import { mergesByItself } from '../../p2p/merging/merge-model.ts';
 import { mergeModel } from '../../renderer/merge/merge-model.ts';
@@ -13,8 +32,14 @@ import { reading, sibling } from '../unit/renderer/merge/support.ts';
 
 /** Spellings that a reader and writer of JSON would not keep. */
 const number = fc.constantFrom('0', '-0', '1.0', '12345678901234567890', '1e3', '0.10', '-7');
-const string = fc.string({ unit: fc.constantFrom('a', 'é', '"', '\\', '\n', '\u2028', '😀', ' ', '\ud800'), maxLength: 5 });
-const quoted = fc.oneof(string.map((text) => JSON.stringify(text)), fc.constantFrom('"\\u00e9"', '"\\/"', '"\\u0041b"'));
+const string = fc.string({
+  unit: fc.constantFrom('a', 'é', '"', '\\', '\n', '\u2028', '😀', ' ', '\ud800'),
+  maxLength: 5,
+});
+const quoted = fc.oneof(
+  string.map((text) => JSON.stringify(text)),
+  fc.constantFrom('"\\u00e9"', '"\\/"', '"\\u0041b"'),
+);
 /** Node 24's own JSON.parse can take an escaped name for another that it has met: no oracle there. */
 const ESCAPED_NAME = /\\[^"]*"\s*:/;
 const named = quoted.filter((written) => !written.includes('\\'));
@@ -30,28 +55,67 @@ const { value } = fc.letrec<{ value: string }>((tie) => ({
     { maxDepth: 3 },
     plain,
     fc.tuple(fc.array(tie('value'), { maxLength: 3 }), blank).map(([parts, gap]) => between('[', parts, ']', gap)),
-    fc
-      .tuple(fc.array(fc.tuple(named, blank, tie('value')), { maxLength: 3 }), blank)
-      .map(([members, gap]) => between('{', members.map(([name, space, of]) => `${name}${space}:${space}${of}`), '}', gap)),
+    fc.tuple(fc.array(fc.tuple(named, blank, tie('value')), { maxLength: 3 }), blank).map(([members, gap]) =>
+      between(
+        '{',
+        members.map(([name, space, of]) => `${name}${space}:${space}${of}`),
+        '}',
+        gap,
+      ),
+    ),
   ),
 }));
 
 const name = fc.oneof(fc.constantFrom('a', 'b', '__proto__', 'constructor', '', '0', 'título'), string);
 const record = fc
-  .tuple(fc.uniqueArray(fc.tuple(name, value), { selector: ([key]) => key, maxLength: 5 }), blank, fc.constantFrom(':', ': ', ' : '))
-  .map(([members, gap, colon]) => between('{', members.map(([key, of]) => `${JSON.stringify(key)}${colon}${of}`), '}', gap));
+  .tuple(
+    fc.uniqueArray(fc.tuple(name, value), { selector: ([key]) => key, maxLength: 5 }),
+    blank,
+    fc.constantFrom(':', ': ', ' : '),
+  )
+  .map(([members, gap, colon]) =>
+    between(
+      '{',
+      members.map(([key, of]) => `${JSON.stringify(key)}${colon}${of}`),
+      '}',
+      gap,
+    ),
+  );
 
 const words = string.filter(fitsField);
 const row = fc
-  .tuple(words, fc.constantFrom('true', 'false', undefined), fc.array(fc.constantFrom('"due": 1.0', '"by" :null', '"tags":[ ]'), { maxLength: 1 }))
+  .tuple(
+    words,
+    fc.constantFrom('true', 'false', undefined),
+    fc.array(fc.constantFrom('"due": 1.0', '"by" :null', '"tags":[ ]'), { maxLength: 1 }),
+  )
   .map(([text, done, more]) => (id: string) => {
-    const members = [`"id": ${id}`, ...more, `"text":${JSON.stringify(text)}`, ...(done === undefined ? [] : [`"done": ${done}`])];
+    const members = [
+      `"id": ${id}`,
+      ...more,
+      `"text":${JSON.stringify(text)}`,
+      ...(done === undefined ? [] : [`"done": ${done}`]),
+    ];
     return `{${members.join(', ')}}`;
   });
 const rows = fc
-  .tuple(fc.uniqueArray(fc.constantFrom('"a"', '"b"', '"c"', '1', '2.0', '"1"'), { minLength: 1, maxLength: 6 }), fc.infiniteStream(row), blank)
-  .map(([ids, stream, gap]) => between('[', ids.map((id) => stream.next().value!(id)), ']', gap));
-const checklist = fc.oneof(rows, fc.tuple(rows, number).map(([items, n]) => `{"title": ${n}, "items" : ${items},"owner":"Ada" }`));
+  .tuple(
+    fc.uniqueArray(fc.constantFrom('"a"', '"b"', '"c"', '1', '2.0', '"1"'), { minLength: 1, maxLength: 6 }),
+    fc.infiniteStream(row),
+    blank,
+  )
+  .map(([ids, stream, gap]) =>
+    between(
+      '[',
+      ids.map((id) => stream.next().value!(id)),
+      ']',
+      gap,
+    ),
+  );
+const checklist = fc.oneof(
+  rows,
+  fc.tuple(rows, number).map(([items, n]) => `{"title": ${n}, "items" : ${items},"owner":"Ada" }`),
+);
 
 function rootOf(source: string): SourceNode {
   const parsed = parseSource(source);
@@ -97,10 +161,12 @@ function parsed(text: string): unknown {
 }
 
 test('FM-1 the reader accepts what JSON.parse accepts, and reads the same', () => {
-  const broken = fc.tuple(value, fc.nat(), fc.constantFrom('', ',', '"', '}', ']', ':', '01', "'", '\\', '.', 'e', ' ', '\u0000')).map(([text, at, what]) => {
-    const place = at % (text.length + 1);
-    return text.slice(0, place) + what + text.slice(place + (at % 2));
-  });
+  const broken = fc
+    .tuple(value, fc.nat(), fc.constantFrom('', ',', '"', '}', ']', ':', '01', "'", '\\', '.', 'e', ' ', '\u0000'))
+    .map(([text, at, what]) => {
+      const place = at % (text.length + 1);
+      return text.slice(0, place) + what + text.slice(place + (at % 2));
+    });
   fc.assert(
     fc.property(fc.oneof(value, broken), (text) => {
       fc.pre(!ESCAPED_NAME.test(text));
@@ -133,7 +199,10 @@ test('FM-1 the reader accepts what JSON.parse accepts, and reads the same', () =
 test('FM-1 escaped names are read as what they say', () => {
   const root = rootOf(String.raw`{"\u0041b": 1, "\/": 2, "\u00e9": 3, "\\": 4}`);
   assert.ok(root.kind === 'object');
-  assert.deepEqual(root.parts.map((part) => part.name), ['Ab', '/', 'é', '\\']);
+  assert.deepEqual(
+    root.parts.map((part) => part.name),
+    ['Ab', '/', 'é', '\\'],
+  );
 });
 
 test('FM-2 FM-3 an edited item reads back, and others stay', () => {
@@ -147,15 +216,25 @@ test('FM-2 FM-3 an edited item reads back, and others stay', () => {
       };
 
       const worded = setItemText(source, item.key, text);
-      assert.deepEqual(itemsOf(worded), items.map((one) => (one.key === item.key ? { ...one, text } : one)));
+      assert.deepEqual(
+        itemsOf(worded),
+        items.map((one) => (one.key === item.key ? { ...one, text } : one)),
+      );
       onlyChanged(source, worded, (path) => under(path) && path.endsWith('"text"'));
 
       const ticked = setItemDone(source, item.key, done);
-      assert.deepEqual(itemsOf(ticked), items.map((one) => (one.key === item.key ? { ...one, done } : one)));
+      assert.deepEqual(
+        itemsOf(ticked),
+        items.map((one) => (one.key === item.key ? { ...one, done } : one)),
+      );
       onlyChanged(source, ticked, (path) => under(path) && path.endsWith('"done"'));
 
       const removed = removeItem(source, item.key);
-      if (items.length > 1) assert.deepEqual(itemsOf(removed), items.filter((one) => one.key !== item.key));
+      if (items.length > 1)
+        assert.deepEqual(
+          itemsOf(removed),
+          items.filter((one) => one.key !== item.key),
+        );
       onlyChanged(source, removed, under);
 
       const place = pick % (items.length + 1);
@@ -172,18 +251,23 @@ test('FM-2 FM-3 an edited item reads back, and others stay', () => {
 
 test('FM-2 FM-3 new items keep their place, done ones go alone', () => {
   fc.assert(
-    fc.property(checklist, fc.nat(), fc.array(fc.tuple(words, fc.boolean()), { minLength: 1, maxLength: 3 }), (source, pick, made) => {
-      const items = itemsOf(source);
-      const fresh = made.map(([text, done], index) => ({ id: idOf(index), text, done }));
-      const shown = fresh.map(({ id, text, done }) => ({ key: JSON.stringify(id), text, done, more: [] }));
-      const after = pick % (items.length + 1);
-      const more = insertItems(source, after === 0 ? null : items[after - 1]!.key, fresh);
-      assert.deepEqual(itemsOf(more), [...items.slice(0, after), ...shown, ...items.slice(after)]);
-      onlyChanged(source, more, (path) => path.includes('#"new-'));
-      assert.deepEqual(itemsOf(appendItems(source, fresh)), [...items, ...shown]);
-      const left = items.filter(({ done }) => !done);
-      if (left.length > 0) assert.deepEqual(itemsOf(removeDone(source)), left);
-    }),
+    fc.property(
+      checklist,
+      fc.nat(),
+      fc.array(fc.tuple(words, fc.boolean()), { minLength: 1, maxLength: 3 }),
+      (source, pick, made) => {
+        const items = itemsOf(source);
+        const fresh = made.map(([text, done], index) => ({ id: idOf(index), text, done }));
+        const shown = fresh.map(({ id, text, done }) => ({ key: JSON.stringify(id), text, done, more: [] }));
+        const after = pick % (items.length + 1);
+        const more = insertItems(source, after === 0 ? null : items[after - 1]!.key, fresh);
+        assert.deepEqual(itemsOf(more), [...items.slice(0, after), ...shown, ...items.slice(after)]);
+        onlyChanged(source, more, (path) => path.includes('#"new-'));
+        assert.deepEqual(itemsOf(appendItems(source, fresh)), [...items, ...shown]);
+        const left = items.filter(({ done }) => !done);
+        if (left.length > 0) assert.deepEqual(itemsOf(removeDone(source)), left);
+      },
+    ),
     { numRuns: 300 },
   );
 });
@@ -200,7 +284,8 @@ test('FM-2 FM-3 an edited field reads back, and others stay', () => {
       }
       const field = fields[pick % Math.max(1, fields.length)];
       if (field === undefined) return;
-      const others = (list: readonly RecordField[]): readonly RecordField[] => list.filter((one) => one.name !== field.name);
+      const others = (list: readonly RecordField[]): readonly RecordField[] =>
+        list.filter((one) => one.name !== field.name);
       const set = setField(source, field.name, written);
       assert.deepEqual(others(fieldsOf(set)), others(fields));
       assert.equal(fieldsOf(set).find((one) => one.name === field.name)?.written, written);
@@ -208,7 +293,10 @@ test('FM-2 FM-3 an edited field reads back, and others stay', () => {
       assert.equal(setField(set, field.name, field.written), source, 'and back to the character');
       if (named.has(other)) return;
       const renamed = fieldsOf(renameField(source, field.name, other));
-      assert.deepEqual(renamed, fields.map((one) => (one.name === field.name ? { ...one, name: other } : one)));
+      assert.deepEqual(
+        renamed,
+        fields.map((one) => (one.name === field.name ? { ...one, name: other } : one)),
+      );
     }),
     { numRuns: 500 },
   );
@@ -222,7 +310,8 @@ test('FM-6 a field changes its kind only without loss', () => {
         const written = convert(field, kind, '2026-11-20');
         if (written === undefined) continue;
         const [changed] = fieldsOf(`{"x":${written}}`);
-        const wordsOf = (one: RecordField): string => (['text', 'date'].includes(one.kind) ? one.text : one.written).trim().toLowerCase();
+        const wordsOf = (one: RecordField): string =>
+          (['text', 'date'].includes(one.kind) ? one.text : one.written).trim().toLowerCase();
         const isNothing = ['', 'null'].includes(wordsOf(field)) || /^[[{]\s*[\]}]$/.test(field.written);
         if (isNothing || (kind === 'yes-no' && field.kind !== 'yes-no')) continue;
         assert.equal(wordsOf(changed!), wordsOf(field));
@@ -250,10 +339,14 @@ test('FM-4 edits and additions of different items merge by themselves', () => {
       const items = itemsOf(base);
       const mine = items[pick % items.length]!;
       const theirs = items[(pick + 1) % items.length]!;
-      const left = insertItems(setItemText(base, mine.key, `${one}!`), mine.key, [{ id: 'left', text: one, done: false }]);
+      const left = insertItems(setItemText(base, mine.key, `${one}!`), mine.key, [
+        { id: 'left', text: one, done: false },
+      ]);
       const changed = items.length > 1 ? setItemText(base, theirs.key, `${other}?`) : base;
       const right = appendItems(changed, [{ id: 'right', text: other, done: true }]);
-      const model = mergeModel(reading([sibling('ada:1', left, type), sibling('bo:1', right, type)], sibling('root:1', base, type)));
+      const model = mergeModel(
+        reading([sibling('ada:1', left, type), sibling('bo:1', right, type)], sibling('root:1', base, type)),
+      );
       assert.equal(model.kind, 'json');
       assert.ok(mergesByItself(model), JSON.stringify([base, left, right]));
       const outcome = outcomeOf(model, {});

@@ -39,7 +39,11 @@ class Pair {
   constructor(knownToA: readonly MemberRecord[], knownToB: readonly MemberRecord[]) {
     this.a = this.#member('m0', knownToA);
     this.b = this.#member('m1', knownToB);
-    for (const [one, other] of [[this.a, this.b], [this.b, this.a]] as const) one.core.team.detector.connected(other.member, 0);
+    for (const [one, other] of [
+      [this.a, this.b],
+      [this.b, this.a],
+    ] as const)
+      one.core.team.detector.connected(other.member, 0);
   }
 
   /** One exchange, until nothing is on the wire. */
@@ -63,7 +67,9 @@ class Pair {
   #member(member: MemberId, known: readonly MemberRecord[]): GossipMember {
     const both = [recordOf(0), recordOf(1)];
     return new GossipMember({
-      team, member, random: new SeededRandom(1, member),
+      team,
+      member,
+      random: new SeededRandom(1, member),
       records: new Map([...both, ...known].map((record) => [record.member, record])),
       send: (to, message) => {
         const sent = { from: member, to, message, bytes: encodeMessage(message).length };
@@ -76,15 +82,22 @@ class Pair {
 }
 
 function stateOf({ core }: GossipMember): ReadonlyMap<MemberId, string> {
-  return new Map(core.team.roster.all().map((record) => [record.member, Buffer.from(encodeRecord(record)).toString('hex')]));
+  return new Map(
+    core.team.roster.all().map((record) => [record.member, Buffer.from(encodeRecord(record)).toString('hex')]),
+  );
 }
 
-const known = fc.uniqueArray(fc.tuple(fc.integer({ min: 2, max: 90 }), fc.integer({ min: 1, max: 3 })), { selector: ([index]) => index, maxLength: 80 });
+const known = fc.uniqueArray(fc.tuple(fc.integer({ min: 2, max: 90 }), fc.integer({ min: 1, max: 3 })), {
+  selector: ([index]) => index,
+  maxLength: 80,
+});
 
 test('MB-21 an exchange gives both the later of every record', () => {
   fc.assert(
     fc.property(known, known, (first, second) => {
-      const [ours, theirs] = [first, second].map((some) => some.map(([index, incarnation]) => recordOf(index, incarnation)));
+      const [ours, theirs] = [first, second].map((some) =>
+        some.map(([index, incarnation]) => recordOf(index, incarnation)),
+      );
       const pair = new Pair(ours ?? [], theirs ?? []);
       pair.exchange();
       assert.deepEqual(stateOf(pair.a), stateOf(pair.b));
@@ -102,10 +115,21 @@ test('MB-21 an exchange gives both the later of every record', () => {
 test('MB-21 bucket settings travel the same way', () => {
   const pair = new Pair([], []);
   pair.a.core.team.buckets.merge({ bucket: 'birds', version: 1, by: 'm0', settings: { ...DEFAULT_SETTINGS, n: 5 } });
-  pair.b.core.team.buckets.merge({ bucket: 'trees', version: 1, by: 'm1', settings: { ...DEFAULT_SETTINGS, sloppy: false } });
+  pair.b.core.team.buckets.merge({
+    bucket: 'trees',
+    version: 1,
+    by: 'm1',
+    settings: { ...DEFAULT_SETTINGS, sloppy: false },
+  });
   pair.exchange();
   for (const { core } of [pair.a, pair.b]) {
-    assert.deepEqual([core.team.buckets.settings('birds'), core.team.buckets.settings('trees')], [{ ...DEFAULT_SETTINGS, n: 5 }, { ...DEFAULT_SETTINGS, sloppy: false }]);
+    assert.deepEqual(
+      [core.team.buckets.settings('birds'), core.team.buckets.settings('trees')],
+      [
+        { ...DEFAULT_SETTINGS, n: 5 },
+        { ...DEFAULT_SETTINGS, sloppy: false },
+      ],
+    );
   }
 });
 
@@ -122,7 +146,10 @@ test('MB-21 equal facts cost two hashes, even among a thousand members', () => {
 });
 
 test('MB-21 a newcomer learns a large team in bounded messages', () => {
-  const pair = new Pair([], Array.from({ length: 2_000 }, (_, index) => recordOf(index + 2)));
+  const pair = new Pair(
+    [],
+    Array.from({ length: 2_000 }, (_, index) => recordOf(index + 2)),
+  );
   pair.exchange();
   assert.equal(pair.a.core.team.roster.size, 2_002);
   assert.ok(pair.sent.every(({ bytes }) => bytes < 300_000));
@@ -139,14 +166,31 @@ test('MB-21 a record that nobody believes is asked for once', () => {
 test('MB-21 whatever differs in a record makes another root', () => {
   const rootOf = (record: MemberRecord): string => {
     const records = new Map([[record.member, record]]);
-    return Buffer.from(new FactTree(new Roster(team, fakeSigner('m0'), records), new BucketRegistry()).root()).toString('hex');
+    return Buffer.from(new FactTree(new Roster(team, fakeSigner('m0'), records), new BucketRegistry()).root()).toString(
+      'hex',
+    );
   };
   fc.assert(
-    fc.property(memberRecord, memberRecord, fc.constantFrom<keyof MemberRecord>('incarnation', 'status', 'name', 'machine', 'zone', 'weight', 'addresses', 'admission', 'signature'), (one, other, field) => {
-      const changed = { ...one, [field]: other[field] };
-      const same = Buffer.compare(encodeRecord(one), encodeRecord(changed)) === 0;
-      assert.equal(rootOf(one) === rootOf(changed), same);
-    }),
+    fc.property(
+      memberRecord,
+      memberRecord,
+      fc.constantFrom<keyof MemberRecord>(
+        'incarnation',
+        'status',
+        'name',
+        'machine',
+        'zone',
+        'weight',
+        'addresses',
+        'admission',
+        'signature',
+      ),
+      (one, other, field) => {
+        const changed = { ...one, [field]: other[field] };
+        const same = Buffer.compare(encodeRecord(one), encodeRecord(changed)) === 0;
+        assert.equal(rootOf(one) === rootOf(changed), same);
+      },
+    ),
   );
 });
 
@@ -157,9 +201,14 @@ test('MB-21 ranges differ exactly where a fact does', () => {
       const changed = records[which % records.length];
       assert.ok(changed !== undefined);
       const treeOf = (some: readonly MemberRecord[]): FactTree =>
-        new FactTree(new Roster(team, fakeSigner('m0'), new Map(some.map((record) => [record.member, record]))), new BucketRegistry());
+        new FactTree(
+          new Roster(team, fakeSigner('m0'), new Map(some.map((record) => [record.member, record]))),
+          new BucketRegistry(),
+        );
       const before = treeOf(records);
-      const after = treeOf(records.map((record) => (record === changed ? gossipRecord(team, record.member, 2) : record)));
+      const after = treeOf(
+        records.map((record) => (record === changed ? gossipRecord(team, record.member, 2) : record)),
+      );
       assert.deepEqual(before.differing(after.ranges()), [rangeOf('m', changed.member)]);
       assert.deepEqual(before.differing(before.ranges()), []);
       assert.equal(before.ranges().length, FACT_RANGES * FACT_HASH_BYTES);
@@ -168,10 +217,18 @@ test('MB-21 ranges differ exactly where a fact does', () => {
 });
 
 test('MB-21 the root follows from the facts alone', () => {
-  const rumoured = fc.record({ member: fc.integer({ min: 0, max: 12 }), incarnation: fc.integer({ min: 1, max: 4 }), isLooked: fc.boolean(), isRemoved: fc.boolean() });
+  const rumoured = fc.record({
+    member: fc.integer({ min: 0, max: 12 }),
+    incarnation: fc.integer({ min: 1, max: 4 }),
+    isLooked: fc.boolean(),
+    isRemoved: fc.boolean(),
+  });
   fc.assert(
     fc.property(fc.array(rumoured, { maxLength: 40 }), (steps) => {
-      const [roster, buckets] = [new Roster(team, fakeSigner('m0'), new Map([['m0', recordOf(0)]])), new BucketRegistry()];
+      const [roster, buckets] = [
+        new Roster(team, fakeSigner('m0'), new Map([['m0', recordOf(0)]])),
+        new BucketRegistry(),
+      ];
       const tree = new FactTree(roster, buckets);
       for (const { member, incarnation, isLooked, isRemoved } of steps) {
         if (isLooked) tree.root();
@@ -180,7 +237,10 @@ test('MB-21 the root follows from the facts alone', () => {
         const change = incarnation === 4 ? buckets.next(`b${member}`, { n: 5 }, 'm0') : undefined;
         if (change !== undefined) buckets.merge(change);
       }
-      const afresh = new FactTree(new Roster(team, fakeSigner('m0'), new Map(roster.all().map((record) => [record.member, record]))), buckets);
+      const afresh = new FactTree(
+        new Roster(team, fakeSigner('m0'), new Map(roster.all().map((record) => [record.member, record]))),
+        buckets,
+      );
       assert.deepEqual([tree.root(), tree.ranges()], [afresh.root(), afresh.ranges()]);
     }),
   );
@@ -190,11 +250,15 @@ test('MB-23 all peers have their turn, the longest waiting first', () => {
   const asked: MemberId[] = [];
   const peers = Array.from({ length: 20 }, (_, index) => recordOf(index + 1));
   const member = new GossipMember({
-    team, member: 'm0', random: new SeededRandom(3, 'turns'), records: new Map([recordOf(0), ...peers].map((record) => [record.member, record])),
+    team,
+    member: 'm0',
+    random: new SeededRandom(3, 'turns'),
+    records: new Map([recordOf(0), ...peers].map((record) => [record.member, record])),
     send: (to, message) => {
       asked.push(to);
       // Answered at once: nobody owes anything.
-      if (message.kind === 'gossip-beat') member.receive(to, { ...message, kind: 'gossip-beat-reply', news: [] }, member.core.kernel.now.nowMs);
+      if (message.kind === 'gossip-beat')
+        member.receive(to, { ...message, kind: 'gossip-beat-reply', news: [] }, member.core.kernel.now.nowMs);
     },
     broadcast: () => undefined,
   });
@@ -214,10 +278,14 @@ test('MB-23 peers that owe an answer take at most half', () => {
   const peers = Array.from({ length: 20 }, (_, index) => recordOf(index + 1));
   const silent = new Set(['m1', 'm2', 'm3', 'm4', 'm5', 'm6']);
   const member = new GossipMember({
-    team, member: 'm0', random: new SeededRandom(3, 'turns'), records: new Map([recordOf(0), ...peers].map((record) => [record.member, record])),
+    team,
+    member: 'm0',
+    random: new SeededRandom(3, 'turns'),
+    records: new Map([recordOf(0), ...peers].map((record) => [record.member, record])),
     send: (to, message) => {
       asked.push(to);
-      if (!silent.has(to) && message.kind === 'gossip-beat') member.receive(to, { ...message, kind: 'gossip-beat-reply', news: [] }, member.core.kernel.now.nowMs);
+      if (!silent.has(to) && message.kind === 'gossip-beat')
+        member.receive(to, { ...message, kind: 'gossip-beat-reply', news: [] }, member.core.kernel.now.nowMs);
     },
     broadcast: () => undefined,
   });

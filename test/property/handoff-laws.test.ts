@@ -17,11 +17,16 @@ const BUCKETS = ['a', 'b', 'c'];
 const DEFAULT_N = 3;
 
 const ring = fc.subarray(NAMES, { minLength: 1 }).map(ringOf);
-const classes = fc.dictionary(fc.constantFrom(...BUCKETS), fc.constantFrom(1, 2, 3, 'all' as const)).map((of) => new Map(Object.entries(of).map(([bucket, n]) => [bucket, classOf(n)])));
+const classes = fc
+  .dictionary(fc.constantFrom(...BUCKETS), fc.constantFrom(1, 2, 3, 'all' as const))
+  .map((of) => new Map(Object.entries(of).map(([bucket, n]) => [bucket, classOf(n)])));
 const stand: fc.Arbitrary<PlacementSnapshot> = fc.record({ current: ring, pending: ring, classes });
 
 function ringOf(names: readonly string[]): Placement {
-  return new Placement(names.map((member) => ({ member, machine: member, zone: undefined, weight: 1 })), Q);
+  return new Placement(
+    names.map((member) => ({ member, machine: member, zone: undefined, weight: 1 })),
+    Q,
+  );
 }
 
 function classIn({ classes: known }: PlacementSnapshot, bucket: string): number {
@@ -30,7 +35,10 @@ function classIn({ classes: known }: PlacementSnapshot, bucket: string): number 
 
 function owes(debts: readonly PendingTransfer[], at: PlacementSnapshot, bucket: string, partition: number): boolean {
   const n = classIn(at, bucket);
-  return debts.some(({ scope, partitions }) => scope.n === n && (scope.bucket === undefined || scope.bucket === bucket) && partitions.has(partition));
+  return debts.some(
+    ({ scope, partitions }) =>
+      scope.n === n && (scope.bucket === undefined || scope.bucket === bucket) && partitions.has(partition),
+  );
 }
 
 /** The true lacks of this member, key by key: a bucket's partition is complete from payment until it is lost. */
@@ -38,13 +46,15 @@ class Model {
   readonly #complete = new Set<string>();
 
   pay(at: PlacementSnapshot, partition: number): void {
-    for (const bucket of BUCKETS) if (owned(at, SELF, classIn(at, bucket)).has(partition)) this.#complete.add(`${bucket} ${partition}`);
+    for (const bucket of BUCKETS)
+      if (owned(at, SELF, classIn(at, bucket)).has(partition)) this.#complete.add(`${bucket} ${partition}`);
   }
 
   move(after: PlacementSnapshot): void {
     for (const bucket of BUCKETS) {
       const mine = owned(after, SELF, classIn(after, bucket));
-      for (let partition = 0; partition < Q; partition += 1) if (!mine.has(partition)) this.#complete.delete(`${bucket} ${partition}`);
+      for (let partition = 0; partition < Q; partition += 1)
+        if (!mine.has(partition)) this.#complete.delete(`${bucket} ${partition}`);
     }
   }
 
@@ -60,7 +70,10 @@ function payPartition(debts: readonly PendingTransfer[], partition: number): rea
   }, debts);
 }
 
-const step = fc.oneof(stand.map((to) => ({ to, pay: undefined })), fc.nat(Q - 1).map((pay) => ({ to: undefined, pay })));
+const step = fc.oneof(
+  stand.map((to) => ({ to, pay: undefined })),
+  fc.nat(Q - 1).map((pay) => ({ to: undefined, pay })),
+);
 
 test('TR-1 what is lacking is owed, and only what is owned', () => {
   fc.assert(
@@ -78,10 +91,12 @@ test('TR-1 what is lacking is owed, and only what is owned', () => {
         }
         for (const bucket of BUCKETS) {
           for (let partition = 0; partition < Q; partition += 1) {
-            if (model.lacks(at, bucket, partition)) assert.ok(owes(debts, at, bucket, partition), `${bucket}/${partition} is lacking and not owed`);
+            if (model.lacks(at, bucket, partition))
+              assert.ok(owes(debts, at, bucket, partition), `${bucket}/${partition} is lacking and not owed`);
           }
         }
-        for (const { scope, partitions } of debts) for (const partition of partitions) assert.ok(owned(at, SELF, scope.n).has(partition));
+        for (const { scope, partitions } of debts)
+          for (const partition of partitions) assert.ok(owned(at, SELF, scope.n).has(partition));
       }
     }),
     { numRuns: 300 },
@@ -105,7 +120,8 @@ test('TR-1 while no bucket moves, nothing present is owed', () => {
           at = to;
         }
         for (const bucket of BUCKETS) {
-          for (let partition = 0; partition < Q; partition += 1) assert.equal(owes(debts, at, bucket, partition), model.lacks(at, bucket, partition));
+          for (let partition = 0; partition < Q; partition += 1)
+            assert.equal(owes(debts, at, bucket, partition), model.lacks(at, bucket, partition));
         }
       }
     }),
@@ -113,10 +129,17 @@ test('TR-1 while no bucket moves, nothing present is owed', () => {
 });
 
 test('TR-1 a debt keeps the ring that it began with', () => {
-  const [r0, r1, r2] = [ringOf(['ben', 'cleo', 'dan']), ringOf(['ada', 'ben', 'cleo', 'dan']), ringOf(['ada', 'ben', 'cleo', 'dan', 'eve'])];
+  const [r0, r1, r2] = [
+    ringOf(['ben', 'cleo', 'dan']),
+    ringOf(['ada', 'ben', 'cleo', 'dan']),
+    ringOf(['ada', 'ben', 'cleo', 'dan', 'eve']),
+  ];
   const at = (current: Placement, pending: Placement): PlacementSnapshot => ({ current, pending, classes: new Map() });
   const joining = grow([], at(r0, r0), at(r0, r1), SELF);
-  assert.deepEqual(joining.map(({ source }) => source), [r0]);
+  assert.deepEqual(
+    joining.map(({ source }) => source),
+    [r0],
+  );
   const later = grow(joining, at(r0, r1), at(r1, r2), SELF);
   assert.ok(later.every(({ source }) => source === r0 || source === r1));
   assert.ok(later.some(({ source }) => source === r0));
@@ -126,7 +149,12 @@ test('TR-6 a paid partition has met every acknowledged write', () => {
   const subset = fc.subarray(NAMES);
   fc.assert(
     fc.property(ring, fc.nat(Q - 1), subset, subset, (source, partition, whole, writers) => {
-      const debt: PendingTransfer = { scope: { n: 3, bucket: undefined }, source, sourceClass: 3, partitions: new Set([partition]) };
+      const debt: PendingTransfer = {
+        scope: { n: 3, bucket: undefined },
+        source,
+        sourceClass: 3,
+        partitions: new Set([partition]),
+      };
       const { primaries } = source.preferenceList(partition, 3);
       const sources = sourcesOf(debt, partition, SELF, () => true);
       const heard = { whole: new Set(whole.filter((member) => sources.includes(member))), partial: new Set<string>() };
@@ -140,7 +168,12 @@ test('TR-6 a paid partition has met every acknowledged write', () => {
 
 test('TR-6 sources with debts count only when nobody else is left', () => {
   const source = ringOf(['ada', 'ben', 'cleo']);
-  const debt: PendingTransfer = { scope: { n: 3, bucket: undefined }, source, sourceClass: 3, partitions: new Set([0]) };
+  const debt: PendingTransfer = {
+    scope: { n: 3, bucket: undefined },
+    source,
+    sourceClass: 3,
+    partitions: new Set([0]),
+  };
   const none = new Set<string>();
   const all = (): boolean => true;
   const sources = sourcesOf(debt, 0, SELF, all);
@@ -149,7 +182,16 @@ test('TR-6 sources with debts count only when nobody else is left', () => {
   assert.equal(isPaid(debt, 0, sources, { whole: new Set(['ben']), partial: none }), false);
   assert.equal(isPaid(debt, 0, sources, { whole: none, partial: new Set(['ben', 'cleo']) }), true);
   assert.equal(isPaid(debt, 0, sources, { whole: new Set(['ben']), partial: new Set(['cleo']) }), true);
-  assert.equal(isPaid(debt, 0, sourcesOf(debt, 0, SELF, () => false), { whole: none, partial: none }), true, 'nobody left to ask');
+  assert.equal(
+    isPaid(
+      debt,
+      0,
+      sourcesOf(debt, 0, SELF, () => false),
+      { whole: none, partial: none },
+    ),
+    true,
+    'nobody left to ask',
+  );
 });
 
 test('TR-6 when all are joining, each asks all others', () => {
@@ -171,9 +213,25 @@ test('TR-6 the ledger reads back, and other bytes are harmless', () => {
   const ledger = fc.tuple(stand, stand, fc.boolean()).map(([before, after, isNew]) => {
     return { stand: after, debts: grow(debtsOfNothing(before, SELF), before, after, SELF), isNew };
   });
-  const plain = ({ stand: at, debts, isNew }: { readonly stand: PlacementSnapshot; readonly debts: readonly PendingTransfer[]; readonly isNew: boolean }): unknown => [
-    at.current.version, at.pending.version, [...at.classes], isNew,
-    debts.map(({ scope, source, sourceClass, partitions }) => [scope, source.version, sourceClass, [...partitions].sort((a, b) => a - b)]),
+  const plain = ({
+    stand: at,
+    debts,
+    isNew,
+  }: {
+    readonly stand: PlacementSnapshot;
+    readonly debts: readonly PendingTransfer[];
+    readonly isNew: boolean;
+  }): unknown => [
+    at.current.version,
+    at.pending.version,
+    [...at.classes],
+    isNew,
+    debts.map(({ scope, source, sourceClass, partitions }) => [
+      scope,
+      source.version,
+      sourceClass,
+      [...partitions].sort((a, b) => a - b),
+    ]),
   ];
   fc.assert(
     fc.property(ledger, (one) => {

@@ -19,7 +19,9 @@ const NOON_MS = Date.UTC(2026, 5, 1, 12);
 const DAYS_30_MS = 30 * 86_400_000;
 const replica = fc.nat(2);
 /** Near the truth, or off by up to a month either way. */
-const wallMs = fc.oneof(fc.integer({ min: 0, max: 20 }), fc.integer({ min: -DAYS_30_MS, max: DAYS_30_MS })).map((offset) => NOON_MS + offset);
+const wallMs = fc
+  .oneof(fc.integer({ min: 0, max: 20 }), fc.integer({ min: -DAYS_30_MS, max: DAYS_30_MS }))
+  .map((offset) => NOON_MS + offset);
 const action = fc.oneof(
   fc.record({ kind: fc.constant('write' as const), at: replica, seen: fc.nat() }),
   fc.record({ kind: fc.constant('read' as const), at: replica }),
@@ -41,7 +43,11 @@ class Machine {
 
   #boot(): HybridClock {
     const machine = this;
-    return new HybridClock({ get now() { return machine.now; } });
+    return new HybridClock({
+      get now() {
+        return machine.now;
+      },
+    });
   }
 }
 
@@ -77,7 +83,15 @@ function run(actions: readonly Step[]): Run {
       const seen = shown[step.seen % shown.length]!;
       const stamp = machine.stamps.stamp(Math.max(seen.stamp, latestStamp(before.siblings)));
       const dot = { actor: ACTORS[step.at]!, counter: index + 1 };
-      const result = (machine.isLatestOnly ? writeLatest : write)(before, seen.context, { dot, value: new Uint8Array([index]), contentType: '', writtenBy: '', writtenAt: machine.now.wallMs, writeId: '', stamp });
+      const result = (machine.isLatestOnly ? writeLatest : write)(before, seen.context, {
+        dot,
+        value: new Uint8Array([index]),
+        contentType: '',
+        writtenBy: '',
+        writtenAt: machine.now.wallMs,
+        writeId: '',
+        stamp,
+      });
       replicas[step.at] = result.object;
       written.push(result.object.siblings.find((sibling) => sameDot(sibling.dot, dot))!);
       shown.push({ context: result.context, stamp });
@@ -125,7 +139,11 @@ test('CV-10 LW-1 a write is later than all that it saw', () => {
       for (const after of written) {
         for (const before of written) {
           const hasSeen = covers(after.seen, before.dot);
-          if (hasSeen) assert.ok(stampOf(after) > stampOf(before), `${dotName(after.dot)} has seen ${dotName(before.dot)} and loses to it`);
+          if (hasSeen)
+            assert.ok(
+              stampOf(after) > stampOf(before),
+              `${dotName(after.dot)} has seen ${dotName(before.dot)} and loses to it`,
+            );
         }
       }
     }),
@@ -138,7 +156,15 @@ test('CV-10 the time that is shown is what the clock said', () => {
   machine.stamps.observe(stampOfWall(NOON_MS + SKEW_MAX_MS));
   const stamp = machine.stamps.stamp(0);
   assert.ok(stamp > stampOfWall(NOON_MS + SKEW_MAX_MS));
-  const { object } = writeLatest(EMPTY_OBJECT, EMPTY_CONTEXT, { dot: { actor: 'x', counter: 1 }, value: undefined, contentType: '', writtenBy: '', writtenAt: NOON_MS, writeId: '', stamp });
+  const { object } = writeLatest(EMPTY_OBJECT, EMPTY_CONTEXT, {
+    dot: { actor: 'x', counter: 1 },
+    value: undefined,
+    contentType: '',
+    writtenBy: '',
+    writtenAt: NOON_MS,
+    writeId: '',
+    stamp,
+  });
   assert.equal(decodeObject(encodeObject(object)).siblings[0]?.writtenAt, NOON_MS);
 });
 
@@ -168,34 +194,88 @@ test('LW-2 no merge drops a write that nothing replaced', () => {
 
 test('LW-2 a bucket that showed only the latest lost no siblings', () => {
   const at = (actor: string, stamp: number): KeyObject =>
-    write(EMPTY_OBJECT, EMPTY_CONTEXT, { dot: { actor, counter: 1 }, value: new Uint8Array(1), contentType: '', writtenBy: '', writtenAt: 0, writeId: actor, stamp }).object;
+    write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+      dot: { actor, counter: 1 },
+      value: new Uint8Array(1),
+      contentType: '',
+      writtenBy: '',
+      writtenAt: 0,
+      writeId: actor,
+      stamp,
+    }).object;
   const both = merge(at('x', 2), at('y', 1));
-  assert.deepEqual(latestOnly(both).siblings.map(({ dot }) => dot.actor), ['x']);
+  assert.deepEqual(
+    latestOnly(both).siblings.map(({ dot }) => dot.actor),
+    ['x'],
+  );
   assert.equal(merge(both, at('y', 1)).siblings.length, 2);
 });
 
 test('LW-3 a late retry counts by its own stamp', () => {
   const made = { value: new Uint8Array(1), contentType: '', writtenBy: '', writtenAt: 0 };
-  const first = write(EMPTY_OBJECT, EMPTY_CONTEXT, { ...made, dot: { actor: 'x', counter: 1 }, stamp: 1, writeId: 'of a client' });
-  const next = writeLatest(first.object, first.context, { ...made, dot: { actor: 'x', counter: 2 }, stamp: 2, writeId: '~' });
-  const later = writeLatest(EMPTY_OBJECT, EMPTY_CONTEXT, { ...made, dot: { actor: 'y', counter: 1 }, stamp: 3, writeId: 'other' });
-  const retry = writeLatest(later.object, EMPTY_CONTEXT, { ...made, dot: { actor: 'y', counter: 2 }, stamp: 4, writeId: 'of a client' });
-  assert.deepEqual(latestOnly(merge(next.object, retry.object)).siblings.map(({ stamp }) => stamp), [4]);
+  const first = write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+    ...made,
+    dot: { actor: 'x', counter: 1 },
+    stamp: 1,
+    writeId: 'of a client',
+  });
+  const next = writeLatest(first.object, first.context, {
+    ...made,
+    dot: { actor: 'x', counter: 2 },
+    stamp: 2,
+    writeId: '~',
+  });
+  const later = writeLatest(EMPTY_OBJECT, EMPTY_CONTEXT, {
+    ...made,
+    dot: { actor: 'y', counter: 1 },
+    stamp: 3,
+    writeId: 'other',
+  });
+  const retry = writeLatest(later.object, EMPTY_CONTEXT, {
+    ...made,
+    dot: { actor: 'y', counter: 2 },
+    stamp: 4,
+    writeId: 'of a client',
+  });
+  assert.deepEqual(
+    latestOnly(merge(next.object, retry.object)).siblings.map(({ stamp }) => stamp),
+    [4],
+  );
 });
 
 test('LW-6 states of early development versions lose nothing', () => {
   const one = (actor: string, writtenAt: number): KeyObject => ({
-    ...write(EMPTY_OBJECT, EMPTY_CONTEXT, { dot: { actor, counter: 1 }, value: new Uint8Array(1), contentType: '', writtenBy: '', writtenAt, writeId: actor }).object,
-    context: { upper: new Map([['x', 1], ['y', 1]]), except: [] },
+    ...write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+      dot: { actor, counter: 1 },
+      value: new Uint8Array(1),
+      contentType: '',
+      writtenBy: '',
+      writtenAt,
+      writeId: actor,
+    }).object,
+    context: {
+      upper: new Map([
+        ['x', 1],
+        ['y', 1],
+      ]),
+      except: [],
+    },
   });
   const [x, y] = [one('x', NOON_MS), one('y', NOON_MS + 1)];
-  assert.deepEqual(merge(x, y).siblings.map(({ dot }) => dot.actor), ['y']);
+  assert.deepEqual(
+    merge(x, y).siblings.map(({ dot }) => dot.actor),
+    ['y'],
+  );
   assert.deepEqual(encodeObject(merge(x, y)), encodeObject(merge(y, x)));
   assert.deepEqual(merge(x, { context: x.context, siblings: [] }), x);
 });
 
 test('CV-16 stamps rise while the clock is set back briefly', () => {
-  const step = fc.record({ byMs: fc.integer({ min: 1 - SKEW_MAX_MS, max: DAYS_30_MS }), writes: fc.nat(20), hearsMs: fc.nat(SKEW_MAX_MS) });
+  const step = fc.record({
+    byMs: fc.integer({ min: 1 - SKEW_MAX_MS, max: DAYS_30_MS }),
+    writes: fc.nat(20),
+    hearsMs: fc.nat(SKEW_MAX_MS),
+  });
   fc.assert(
     fc.property(fc.array(step, { minLength: 2, maxLength: 30 }), (steps) => {
       const machine = new Machine();
@@ -242,8 +322,18 @@ test('LW-5 a clock set back keeps promises about deletions', () => {
 
 test('CV-10 writes without stamps are ordered by wall time', () => {
   const at = (actor: string, writtenAt: number): KeyObject =>
-    write(EMPTY_OBJECT, EMPTY_CONTEXT, { dot: { actor, counter: 1 }, value: new Uint8Array(1), contentType: '', writtenBy: '', writtenAt, writeId: actor }).object;
+    write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+      dot: { actor, counter: 1 },
+      value: new Uint8Array(1),
+      contentType: '',
+      writtenBy: '',
+      writtenAt,
+      writeId: actor,
+    }).object;
   const [x, y] = [at('x', NOON_MS + 5), at('y', NOON_MS + 3)];
   assert.deepEqual(latestOnly(merge(x, y)), latestOnly(merge(y, x)));
-  assert.deepEqual(latestOnly(merge(x, y)).siblings.map(({ dot }) => dot.actor), ['x']);
+  assert.deepEqual(
+    latestOnly(merge(x, y)).siblings.map(({ dot }) => dot.actor),
+    ['x'],
+  );
 });

@@ -22,7 +22,10 @@ const START = 'Mon\n\nTue\n';
 const QUIET_MS = 60_000;
 const LAN_MS = 5;
 
-Object.defineProperty(globalThis, 'localStorage', { value: { getItem: () => null, setItem: () => undefined, removeItem: () => undefined }, configurable: true });
+Object.defineProperty(globalThis, 'localStorage', {
+  value: { getItem: () => null, setItem: () => undefined, removeItem: () => undefined },
+  configurable: true,
+});
 Object.defineProperty(globalThis, 'document', { value: { hidden: true }, configurable: true });
 
 interface Written extends Sibling {
@@ -62,31 +65,55 @@ class Team {
     await new Promise((resolve) => setTimeout(resolve, LAN_MS));
     if (unsaved === null) this.#typing.delete(window);
     else this.#typing.set(window, { key: NAME.key, member, window, unsaved });
-    for (const handler of this.#handlers) setTimeout(() => handler({ type: 'typing', ...NAME, member, window, unsaved }), LAN_MS);
+    for (const handler of this.#handlers)
+      setTimeout(() => handler({ type: 'typing', ...NAME, member, window, unsaved }), LAN_MS);
     return [...this.#typing.values()].filter((one) => one.window !== window);
   };
 
-  mergeItself = (): Promise<{ isOne: boolean }> => this.#late(() => {
-    const { siblings, base, context } = this.#read();
-    const merged = mergedByItself(siblings, base);
-    if (merged !== undefined) this.#write({ ...NAME, ...merged, encoding: 'utf8', context, writeId: `merged-${context}` }, 'a member');
-    return { isOne: this.siblings.length === 1 };
-  });
+  mergeItself = (): Promise<{ isOne: boolean }> =>
+    this.#late(() => {
+      const { siblings, base, context } = this.#read();
+      const merged = mergedByItself(siblings, base);
+      if (merged !== undefined)
+        this.#write({ ...NAME, ...merged, encoding: 'utf8', context, writeId: `merged-${context}` }, 'a member');
+      return { isOne: this.siblings.length === 1 };
+    });
 
   #read(): ReadResult {
     const { siblings } = this;
     const common = this.#versions.filter(({ dot }) => siblings.every(({ seen }) => seen.has(dot)));
     const base = common.findLast(({ dot }) => !common.some(({ seen }) => seen.has(dot)));
     const seen = new Set(siblings.flatMap((one) => [one.dot, ...one.seen]));
-    return { context: [...seen].sort().join('-'), siblings, replies: [], needed: 1, acks: 1, ...(siblings.length > 1 && base && { base }) };
+    return {
+      context: [...seen].sort().join('-'),
+      siblings,
+      replies: [],
+      needed: 1,
+      acks: 1,
+      ...(siblings.length > 1 && base && { base }),
+    };
   }
 
   #write({ value, context = '', writeId = '' }: Params<'put'>, by: string): WriteResult {
     const seen = new Set(context.split('-').filter((dot) => dot !== ''));
     const made = version(this.#versions.length, value, this.#type);
-    this.#versions.push({ ...made, writtenBy: by, seen, writeId, ...(writeId.startsWith('merged') && { origin: 'merged' }) });
-    for (const handler of this.#handlers) setTimeout(() => handler({ type: 'put', ...NAME, context: this.#read().context }), this.#delay());
-    return { context: [...seen, made.dot].sort().join('-'), acks: 1, needed: 1, copies: [], siblings: this.siblings.length, hereOnly: false };
+    this.#versions.push({
+      ...made,
+      writtenBy: by,
+      seen,
+      writeId,
+      ...(writeId.startsWith('merged') && { origin: 'merged' }),
+    });
+    for (const handler of this.#handlers)
+      setTimeout(() => handler({ type: 'put', ...NAME, context: this.#read().context }), this.#delay());
+    return {
+      context: [...seen, made.dot].sort().join('-'),
+      acks: 1,
+      needed: 1,
+      copies: [],
+      siblings: this.siblings.length,
+      hereOnly: false,
+    };
   }
 
   async #late<T>(act: () => T): Promise<T> {
@@ -111,9 +138,23 @@ function open(team: Team, person: string): Entry {
 
 function appOf(team: Team, person: string): App {
   const moves = { isMoving: () => false, hold: () => () => undefined };
-  const placement = { partition: 0, position: '', primaries: [person], fallbacks: [], holders: [], dots: [], silent: [] };
+  const placement = {
+    partition: 0,
+    position: '',
+    primaries: [person],
+    fallbacks: [],
+    holders: [],
+    dots: [],
+    silent: [],
+  };
   return {
-    client: { get: team.get, put: (params: Params<'put'>) => team.put(params, person), mergeItself: team.mergeItself, sayTyping: (params: Params<'sayTyping'>) => team.sayTyping(params, person), placement: () => Promise.resolve(placement) },
+    client: {
+      get: team.get,
+      put: (params: Params<'put'>) => team.put(params, person),
+      mergeItself: team.mergeItself,
+      sayTyping: (params: Params<'sayTyping'>) => team.sayTyping(params, person),
+      placement: () => Promise.resolve(placement),
+    },
     status: { memberId: person, team: { teamId: person } },
     life: { id: person, living: () => Promise.resolve(new Set([person])) },
     copiesByDefault: 1,
@@ -131,7 +172,10 @@ function appOf(team: Team, person: string): App {
 function typeWord(entry: Entry, person: string, word: string): void {
   const lines = entry.text.split('\n');
   const own = lines.findIndex((line) => line.startsWith(person));
-  const next = own < 0 ? lines.toSpliced(lines.length - 1, 0, `${person} ${word}`) : lines.with(own, `${lines[own] ?? ''} ${word}`);
+  const next =
+    own < 0
+      ? lines.toSpliced(lines.length - 1, 0, `${person} ${word}`)
+      : lines.with(own, `${lines[own] ?? ''} ${word}`);
   entry.edit(next.join('\n'), 'source', true);
 }
 
@@ -144,24 +188,34 @@ test('LV-28 people who write at once get every word', async (context) => {
     }
   };
   const step = fc.record({ who: fc.nat(2), waitMs: fc.constantFrom(0, 40, 200, 900, 1_000, 1_100, 2_500) });
-  await fc.assert(fc.asyncProperty(fc.array(step, { minLength: 2, maxLength: 12 }), fc.array(fc.nat(120), { minLength: 3, maxLength: 9 }), async (steps, delays) => {
-    const team = new Team(delays);
-    const people = ['Anna', 'Ben', 'Cleo'].map((name) => ({ name, entry: open(team, name) }));
-    await pass(1_000);
-    const words = new Map<string, string[]>(people.map(({ name }) => [name, []]));
-    for (const [at, { who, waitMs }] of steps.entries()) {
-      const { name, entry } = people[who] ?? assert.fail();
-      typeWord(entry, name, `word${at}`);
-      words.get(name)?.push(`word${at}`);
-      await pass(waitMs);
-    }
-    await pass(QUIET_MS);
-    const [text] = team.siblings.map(({ value }) => value ?? '');
-    assert.equal(team.siblings.length, 1);
-    for (const { entry } of people) assert.deepEqual([entry.text, entry.elsewhere, entry.dirty], [text, null, false]);
-    for (const [name, typed] of words) if (typed.length > 0) assert.ok(text?.includes([name, ...typed].join(' ')), `${name}: ${typed.join(' ')} in\n${text}`);
-    for (const { entry } of people) entry.close();
-  }), { seed: 20_261_221, numRuns: 40 });
+  await fc.assert(
+    fc.asyncProperty(
+      fc.array(step, { minLength: 2, maxLength: 12 }),
+      fc.array(fc.nat(120), { minLength: 3, maxLength: 9 }),
+      async (steps, delays) => {
+        const team = new Team(delays);
+        const people = ['Anna', 'Ben', 'Cleo'].map((name) => ({ name, entry: open(team, name) }));
+        await pass(1_000);
+        const words = new Map<string, string[]>(people.map(({ name }) => [name, []]));
+        for (const [at, { who, waitMs }] of steps.entries()) {
+          const { name, entry } = people[who] ?? assert.fail();
+          typeWord(entry, name, `word${at}`);
+          words.get(name)?.push(`word${at}`);
+          await pass(waitMs);
+        }
+        await pass(QUIET_MS);
+        const [text] = team.siblings.map(({ value }) => value ?? '');
+        assert.equal(team.siblings.length, 1);
+        for (const { entry } of people)
+          assert.deepEqual([entry.text, entry.elsewhere, entry.dirty], [text, null, false]);
+        for (const [name, typed] of words)
+          if (typed.length > 0)
+            assert.ok(text?.includes([name, ...typed].join(' ')), `${name}: ${typed.join(' ')} in\n${text}`);
+        for (const { entry } of people) entry.close();
+      },
+    ),
+    { seed: 20_261_221, numRuns: 40 },
+  );
 });
 
 /** The text with what others type drawn into it. */
@@ -184,7 +238,22 @@ interface Writer {
  * Letters at the pace of people, with pauses in which saves come in between.
  * @param seenAfterMs Then each letter is on the other's screen, at any time.
  */
-async function writeTogether(context: TestContext, { text, writers, ms, seenAfterMs, type = 'text/markdown' }: { readonly text: string; readonly writers: readonly Writer[]; readonly ms: number; readonly seenAfterMs: number; readonly type?: string }) {
+async function writeTogether(
+  context: TestContext,
+  {
+    text,
+    writers,
+    ms,
+    seenAfterMs,
+    type = 'text/markdown',
+  }: {
+    readonly text: string;
+    readonly writers: readonly Writer[];
+    readonly ms: number;
+    readonly seenAfterMs: number;
+    readonly type?: string;
+  },
+) {
   const [tickMs, letters] = [20, 'abcdefghijklmnopqrstuvwxyz'];
   let nowMs = 0;
   context.mock.timers.enable({ apis: ['setTimeout', 'setInterval'] });
@@ -194,7 +263,15 @@ async function writeTogether(context: TestContext, { text, writers, ms, seenAfte
   const team = new Team([1, 4, 12, 2, 7], text, type);
   const people = writers.map(({ name, mark }) => {
     const entry = open(team, name);
-    return { name, mark, entry, live: new LiveTyping(appOf(team, name), entry), typed: '', history: [] as { readonly ms: number; readonly typed: string }[], nextMs: 500 };
+    return {
+      name,
+      mark,
+      entry,
+      live: new LiveTyping(appOf(team, name), entry),
+      typed: '',
+      history: [] as { readonly ms: number; readonly typed: string }[],
+      nextMs: 500,
+    };
   });
   const look = (): void => people.forEach(({ live }) => live.look());
   const pass = async (forMs: number): Promise<void> => {
@@ -206,7 +283,7 @@ async function writeTogether(context: TestContext, { text, writers, ms, seenAfte
   };
   await pass(400);
   const random = new SeededRandom(7, 'typing');
-  for (const end = nowMs + ms; nowMs < end; ) {
+  for (const end = nowMs + ms; nowMs < end;) {
     for (const person of people) {
       if (nowMs < person.nextMs) continue;
       const isPause = random.uint32() % 40 === 0;
@@ -222,14 +299,20 @@ async function writeTogether(context: TestContext, { text, writers, ms, seenAfte
     for (const [index, { name, entry, live }] of people.entries()) {
       const other = people[1 - index] ?? assert.fail();
       const due = other.history.findLast((one) => one.ms <= nowMs - seenAfterMs)?.typed ?? '';
-      assert.ok(onScreen(entry, live).includes(`${other.mark}${due}`), `${name} at ${nowMs} ms lacks ${due.slice(-20)}: ${JSON.stringify(onScreen(entry, live).slice(-60))}`);
+      assert.ok(
+        onScreen(entry, live).includes(`${other.mark}${due}`),
+        `${name} at ${nowMs} ms lacks ${due.slice(-20)}: ${JSON.stringify(onScreen(entry, live).slice(-60))}`,
+      );
       assert.equal(entry.elsewhere, null, `${name} at ${nowMs} ms is asked`);
     }
   }
   await pass(QUIET_MS);
   const values = team.siblings.map(({ value }) => value);
   for (const { entry, live } of people) {
-    assert.deepEqual([entry.text, live.marks.filter(({ insert, from, to }) => insert !== '' || from < to)], [values[0], []]);
+    assert.deepEqual(
+      [entry.text, live.marks.filter(({ insert, from, to }) => insert !== '' || from < to)],
+      [values[0], []],
+    );
     entry.close();
     live.close();
   }
@@ -237,19 +320,43 @@ async function writeTogether(context: TestContext, { text, writers, ms, seenAfte
 }
 
 test('LV-40 two people write for minutes and see each letter', async (context) => {
-  const writers = [{ name: 'Anna', mark: 'Mon' }, { name: 'Ben', mark: 'Tue' }];
-  const { values, typed: [anna, ben] } = await writeTogether(context, { text: START, writers, ms: 600_000, seenAfterMs: 300 });
+  const writers = [
+    { name: 'Anna', mark: 'Mon' },
+    { name: 'Ben', mark: 'Tue' },
+  ];
+  const {
+    values,
+    typed: [anna, ben],
+  } = await writeTogether(context, { text: START, writers, ms: 600_000, seenAfterMs: 300 });
   assert.deepEqual(values, [`Mon${anna}\n\nTue${ben}\n`]);
 });
 
 test('LV-43 two people share a line, and nobody is asked', async (context) => {
-  const writers = [{ name: 'Anna', mark: 'Mon:' }, { name: 'Ben', mark: 'Tue:' }];
-  const { values, typed: [anna, ben] } = await writeTogether(context, { text: 'Mon: Tue:\nWed:\n', writers, ms: 120_000, seenAfterMs: 400 });
+  const writers = [
+    { name: 'Anna', mark: 'Mon:' },
+    { name: 'Ben', mark: 'Tue:' },
+  ];
+  const {
+    values,
+    typed: [anna, ben],
+  } = await writeTogether(context, { text: 'Mon: Tue:\nWed:\n', writers, ms: 120_000, seenAfterMs: 400 });
   assert.deepEqual(values, [`Mon:${anna} Tue:${ben}\nWed:\n`]);
 });
 
 test('LV-43 two people share a field of a record, and nobody is asked', async (context) => {
-  const writers = [{ name: 'Anna', mark: 'Mon:' }, { name: 'Ben', mark: 'Tue:' }];
-  const { values, typed: [anna, ben] } = await writeTogether(context, { text: '{"rota":"Mon: and on the next day Tue:"}', writers, ms: 120_000, seenAfterMs: 400, type: 'application/json' });
+  const writers = [
+    { name: 'Anna', mark: 'Mon:' },
+    { name: 'Ben', mark: 'Tue:' },
+  ];
+  const {
+    values,
+    typed: [anna, ben],
+  } = await writeTogether(context, {
+    text: '{"rota":"Mon: and on the next day Tue:"}',
+    writers,
+    ms: 120_000,
+    seenAfterMs: 400,
+    type: 'application/json',
+  });
   assert.deepEqual(values, [`{"rota":"Mon:${anna} and on the next day Tue:${ben}"}`]);
 });

@@ -10,7 +10,18 @@ import { mergeRecords, recordBody, saysAll } from '../../p2p/membership/member-r
 import { decodeRecords, encodeRecords, Roster } from '../../p2p/membership/roster.ts';
 import type { MemberRecord, OwnStatus } from '../../p2p/types.ts';
 import { bucketRecord, memberRecord } from './arbitraries.ts';
-import { knownTo, learn, NAMES, recordOf, remove, removed, resigned, signerOf, stateOf, team } from './signed-members.ts';
+import {
+  knownTo,
+  learn,
+  NAMES,
+  recordOf,
+  remove,
+  removed,
+  resigned,
+  signerOf,
+  stateOf,
+  team,
+} from './signed-members.ts';
 
 const STATUSES: readonly OwnStatus[] = ['joining', 'up', 'leaving', 'left'];
 
@@ -24,13 +35,26 @@ const authentic = fc
   .map(([record, out]) => {
     if (out === null || out[0] === record.member) return record;
     const [by, at, letIn] = out;
-    return removed(record, by, at, letIn === null ? undefined : knownTo(by, record.member, letIn.filter((name) => name !== record.member)));
+    return removed(
+      record,
+      by,
+      at,
+      letIn === null
+        ? undefined
+        : knownTo(
+            by,
+            record.member,
+            letIn.filter((name) => name !== record.member),
+          ),
+    );
   });
 
 /** The core signs like this: the signature follows from the content. */
 const oneMembersRecord = memberRecord.map((record) => {
   const mine = { ...record, member: 'ada', incarnation: record.incarnation % 3 };
-  const removal = record.removal && removeMember(team, signerOf(record.removal.by), 'ada', record.removal.at % 3, record.removal.known);
+  const removal =
+    record.removal &&
+    removeMember(team, signerOf(record.removal.by), 'ada', record.removal.at % 3, record.removal.known);
   return { ...mine, removal, signature: signerOf('ada').sign(recordBody(mine)) };
 });
 
@@ -65,15 +89,23 @@ test('MB-2 removal beats incarnation, which beats status', () => {
 });
 
 test('MB-3 the roster is the same in any order and batches', () => {
-  const run = fc.array(authentic, { maxLength: 14 }).chain((records) =>
-    fc.tuple(fc.constant(records), fc.shuffledSubarray(records, { minLength: records.length }), fc.integer({ min: 1, max: 5 })),
-  );
+  const run = fc
+    .array(authentic, { maxLength: 14 })
+    .chain((records) =>
+      fc.tuple(
+        fc.constant(records),
+        fc.shuffledSubarray(records, { minLength: records.length }),
+        fc.integer({ min: 1, max: 5 }),
+      ),
+    );
   fc.assert(
     fc.property(run, ([records, shuffled, batch]) => {
       const whole = stateOf(learn(records, 99));
       assert.deepEqual(stateOf(learn(shuffled, batch)), whole);
       for (const [member, kept] of whole) {
-        const mine = records.filter((record) => record.member === member).map((record) => withKnownRemoval(record, whole));
+        const mine = records
+          .filter((record) => record.member === member)
+          .map((record) => withKnownRemoval(record, whole));
         assert.deepEqual({ ...kept, status: 'up' }, { ...mine.reduce((a, b) => mergeRecords(a, b)), status: 'up' });
         assert.equal(kept.status, isOut(member, whole) ? 'removed' : kept.said);
       }
@@ -99,7 +131,9 @@ function isLetInByNobody(member: string, records: ReadonlyMap<string, MemberReco
   const record = records.get(member);
   if (record === undefined || record.admission.by === member) return false;
   const { admission } = record;
-  return !outlivesRemoval(member, admission, records.get(admission.by)?.removal) || isLetInByNobody(admission.by, records);
+  return (
+    !outlivesRemoval(member, admission, records.get(admission.by)?.removal) || isLetInByNobody(admission.by, records)
+  );
 }
 
 test('MB-3 in one batch members may precede their inviters', () => {
@@ -110,7 +144,10 @@ test('MB-3 in one batch members may precede their inviters', () => {
 
 test('MB-3 an older record in a batch is no news', () => {
   const [older, newer] = [recordOf(0, 1, 'up'), recordOf(0, 2, 'up')];
-  for (const batch of [[older, newer], [newer, older]]) {
+  for (const batch of [
+    [older, newer],
+    [newer, older],
+  ]) {
     const roster = new Roster(team, signerOf('ada'));
     const news = roster.offer(batch);
     assert.equal(roster.get('founder'), newer);
@@ -129,16 +166,25 @@ test('MB-4 nothing that was changed, or that nobody admitted, enters', () => {
     (record) => resigned({ ...record, admission: { ...record.admission, by: record.member } }),
     (record) => resigned({ ...record, member: 'eve' }),
     (record) => resigned({ ...record, member: 'eve', admission: admitMember(team, signerOf('eve'), 'eve', 7) }),
-    (record) => resigned({ ...record, admission: admitMember({ ...team, id: 'another' }, signerOf(record.admission.by), record.member, 7) }),
+    (record) =>
+      resigned({
+        ...record,
+        admission: admitMember({ ...team, id: 'another' }, signerOf(record.admission.by), record.member, 7),
+      }),
   ];
   fc.assert(
-    fc.property(fc.array(authentic, { maxLength: 6 }), authentic, fc.constantFrom(...changes), (records, victim, change) => {
-      fc.pre(victim.member !== 'founder');
-      const roster = learn([recordOf(0, 1, 'up'), ...records], 99);
-      const before = stateOf(roster);
-      assert.deepEqual(roster.offer([change(victim)]), []);
-      assert.deepEqual(stateOf(roster), before);
-    }),
+    fc.property(
+      fc.array(authentic, { maxLength: 6 }),
+      authentic,
+      fc.constantFrom(...changes),
+      (records, victim, change) => {
+        fc.pre(victim.member !== 'founder');
+        const roster = learn([recordOf(0, 1, 'up'), ...records], 99);
+        const before = stateOf(roster);
+        assert.deepEqual(roster.offer([change(victim)]), []);
+        assert.deepEqual(stateOf(roster), before);
+      },
+    ),
     { numRuns: 400 },
   );
 });
@@ -147,11 +193,24 @@ test('MB-4 a removal needs the signature of another member', () => {
   const forgeries: readonly ((record: MemberRecord) => MemberRecord)[] = [
     (record) => removed(record, 'eve'),
     (record) => removed(record, record.member),
-    (record) => ({ ...removed(record, 'founder', 9), removal: { by: 'founder', at: 10, signature: removeMember(team, signerOf('founder'), record.member, 9).signature } }),
+    (record) => ({
+      ...removed(record, 'founder', 9),
+      removal: {
+        by: 'founder',
+        at: 10,
+        signature: removeMember(team, signerOf('founder'), record.member, 9).signature,
+      },
+    }),
     (record) => ({ ...record, removal: removeMember(team, signerOf('founder'), 'zoe', 99) }),
-    (record) => ({ ...record, removal: removeMember({ ...team, id: 'another' }, signerOf('founder'), record.member, 99) }),
+    (record) => ({
+      ...record,
+      removal: removeMember({ ...team, id: 'another' }, signerOf('founder'), record.member, 99),
+    }),
   ];
-  const roster = learn([0, 1, 2, 3, 4].map((index) => recordOf(index, 1, 'up')), 99);
+  const roster = learn(
+    [0, 1, 2, 3, 4].map((index) => recordOf(index, 1, 'up')),
+    99,
+  );
   for (const victim of roster.all()) {
     for (const forge of forgeries) assert.deepEqual(roster.offer([forge(victim)]), []);
     assert.ok(roster.isMember(victim.member));
@@ -173,7 +232,10 @@ test('MB-4 only the founder of the team id admits itself', () => {
 });
 
 test('MB-5 credentials convince anybody who knows the team’s id', () => {
-  const roster = learn([0, 1, 2, 3, 4].map((index) => recordOf(index, 1, 'up')), 99);
+  const roster = learn(
+    [0, 1, 2, 3, 4].map((index) => recordOf(index, 1, 'up')),
+    99,
+  );
   for (const member of NAMES) {
     const stranger = new Roster(team, signerOf('zoe'));
     stranger.offer(decodeRecords(roster.credentials(member)));
@@ -195,16 +257,24 @@ test('MB-6 joining, up and leaving devices are members, others not', () => {
 test('MB-13 members that remove each other are both out', () => {
   const all = [recordOf(0, 1, 'up'), recordOf(1, 1, 'up'), recordOf(2, 1, 'up')];
   const [byAda, byBen] = [removed(recordOf(2, 1, 'up'), 'ada'), removed(recordOf(1, 1, 'up'), 'ben')];
-  for (const orders of [[byAda, byBen], [byBen, byAda]]) {
+  for (const orders of [
+    [byAda, byBen],
+    [byBen, byAda],
+  ]) {
     const roster = learn([...all, ...orders], 1);
-    assert.deepEqual(NAMES.map((name) => roster.isMember(name)), [true, false, false, false, false]);
+    assert.deepEqual(
+      NAMES.map((name) => roster.isMember(name)),
+      [true, false, false, false, false],
+    );
   }
 });
 
 test('MB-13 nothing brings a removed member back', () => {
   const roster = learn([recordOf(0, 1, 'up'), removed(recordOf(1, 1, 'up'), 'founder')], 99);
   roster.offer([recordOf(1, 50, 'up')]);
-  roster.offer([resigned({ ...recordOf(1, 60, 'joining'), admission: admitMember(team, signerOf('founder'), 'ada', 1_000) })]);
+  roster.offer([
+    resigned({ ...recordOf(1, 60, 'joining'), admission: admitMember(team, signerOf('founder'), 'ada', 1_000) }),
+  ]);
   assert.equal(roster.get('ada')?.status, 'removed');
   assert.equal(roster.isMember('ada'), false);
 });
@@ -227,8 +297,14 @@ test('MB-14 a removal is later than all known admissions', () => {
   const roster = new Roster(team, signerOf('founder'));
   roster.offer([0, 1, 2, 3, 4].map((index) => recordOf(index, 1, 'up')));
   const news = remove(roster, 'ada', wrongClock);
-  assert.deepEqual(news.map(({ member, status }) => [member, status]), [['ada', 'removed']]);
-  assert.ok(NAMES.every((name) => name === 'ada' || roster.isMember(name)), 'nobody else goes with it');
+  assert.deepEqual(
+    news.map(({ member, status }) => [member, status]),
+    [['ada', 'removed']],
+  );
+  assert.ok(
+    NAMES.every((name) => name === 'ada' || roster.isMember(name)),
+    'nobody else goes with it',
+  );
   assert.deepEqual(remove(roster, 'ada', 99), [], 'once');
   assert.deepEqual(remove(roster, 'zoe', 99), []);
 });
@@ -244,21 +320,33 @@ test('MB-15 the verdict convinces the removed member, and only it', () => {
   told.offer(decodeRecords(encodeRecords(roster.verdict('cleo'))));
   assert.equal(told.get('cleo')?.status, 'removed');
   assert.equal(told.get('cleo')?.removal?.by, 'dan');
-  assert.deepEqual(['dan', 'founder', 'zoe'].map((name) => roster.verdict(name).length), [0, 0, 0]);
+  assert.deepEqual(
+    ['dan', 'founder', 'zoe'].map((name) => roster.verdict(name).length),
+    [0, 0, 0],
+  );
 });
 
 test('MB-7 bucket settings are the same in whatever order they came', () => {
-  const changes = fc.array(bucketRecord.map((record) => ({ ...record, bucket: 'b', version: record.version % 3, by: record.by.slice(0, 1) })), { maxLength: 8 });
+  const changes = fc.array(
+    bucketRecord.map((record) => ({ ...record, bucket: 'b', version: record.version % 3, by: record.by.slice(0, 1) })),
+    { maxLength: 8 },
+  );
   fc.assert(
-    fc.property(changes.chain((all) => fc.tuple(fc.constant(all), fc.shuffledSubarray(all, { minLength: all.length }))), ([all, shuffled]) => {
-      const settled = [all, shuffled].map((some) => {
-        const registry = new BucketRegistry();
-        for (const record of some) registry.merge(record);
-        assert.ok(some.every((record) => !registry.merge(record)), 'known is no news');
-        return registry.get('b');
-      });
-      assert.deepEqual(settled[0], settled[1]);
-    }),
+    fc.property(
+      changes.chain((all) => fc.tuple(fc.constant(all), fc.shuffledSubarray(all, { minLength: all.length }))),
+      ([all, shuffled]) => {
+        const settled = [all, shuffled].map((some) => {
+          const registry = new BucketRegistry();
+          for (const record of some) registry.merge(record);
+          assert.ok(
+            some.every((record) => !registry.merge(record)),
+            'known is no news',
+          );
+          return registry.get('b');
+        });
+        assert.deepEqual(settled[0], settled[1]);
+      },
+    ),
   );
 });
 
@@ -268,8 +356,21 @@ test('MB-8 heartbeats: {42,39,35} with {43,40,36} is {43,40,36}, in any order', 
     for (const table of tables) table.forEach((beat, index) => heartbeats.merge(NAMES[index] ?? '', beat));
     return [0, 1, 2].map((index) => heartbeats.of(NAMES[index] ?? ''));
   };
-  assert.deepEqual(merged([[42, 39, 35], [43, 40, 36]]), [43, 40, 36]);
-  assert.deepEqual(merged([[43, 40, 36], [42, 39, 35], [43, 40, 36]]), [43, 40, 36]);
+  assert.deepEqual(
+    merged([
+      [42, 39, 35],
+      [43, 40, 36],
+    ]),
+    [43, 40, 36],
+  );
+  assert.deepEqual(
+    merged([
+      [43, 40, 36],
+      [42, 39, 35],
+      [43, 40, 36],
+    ]),
+    [43, 40, 36],
+  );
   fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(9), fc.nat(9), fc.nat(9)), { minLength: 1 }), (tables) => {
       const expected = [0, 1, 2].map((index) => Math.max(...tables.map((table) => table[index] ?? 0)));

@@ -21,7 +21,9 @@ for (const kind of KINDS) {
 }
 
 test('LV-54 more than three quarters of random edits merge without a question', () => {
-  const samples = KINDS.flatMap((kind) => [2, 3].flatMap((people) => SEEDS.map((seed) => sampleOf(kind, people, seed))));
+  const samples = KINDS.flatMap((kind) =>
+    [2, 3].flatMap((people) => SEEDS.map((seed) => sampleOf(kind, people, seed))),
+  );
   const share = samples.filter((sample) => mergeOf(sample) !== undefined).length / samples.length;
   assert.ok(share > 0.75, `${share}`);
 });

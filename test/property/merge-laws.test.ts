@@ -14,7 +14,12 @@ import { variantsOf } from '../../renderer/merge/variants.ts';
 import { jsonReading, reading, sibling, textReading } from '../unit/renderer/merge/support.ts';
 
 const key = fc.constantFrom('a', 'b', 'c', '__proto__', 'constructor', '0', '');
-const leaf = fc.oneof(fc.integer({ min: -3, max: 3 }), fc.constantFrom('x', 'y', 'x y'), fc.boolean(), fc.constant(null));
+const leaf = fc.oneof(
+  fc.integer({ min: -3, max: 3 }),
+  fc.constantFrom('x', 'y', 'x y'),
+  fc.boolean(),
+  fc.constant(null),
+);
 const row = fc.record({ id: fc.integer({ min: 1, max: 4 }), v: leaf });
 const rows = fc.uniqueArray(row, { selector: (item) => item.id, maxLength: 4 });
 const inner = fc.oneof(leaf, rows, fc.array(leaf, { maxLength: 2 }), fc.dictionary(key, leaf, { maxKeys: 3 }));
@@ -22,7 +27,9 @@ const record = fc
   .uniqueArray(fc.tuple(key, inner), { selector: ([name]) => name, maxLength: 5 })
   .map((entries): Json => Object.fromEntries(entries) as Json);
 const records = fc.array(record, { minLength: 2, maxLength: 5 });
-const text = fc.array(fc.constantFrom('one\n', 'two\n', 'three\n', '\n', 'four\n'), { maxLength: 8 }).map((l) => l.join(''));
+const text = fc
+  .array(fc.constantFrom('one\n', 'two\n', 'three\n', '\n', 'four\n'), { maxLength: 8 })
+  .map((l) => l.join(''));
 const texts = fc.array(text, { minLength: 2, maxLength: 5 });
 
 /** Every decision answered by one column, or where that one is silent by the first that speaks. */
@@ -72,7 +79,9 @@ test('MG-2 nothing disappears without a rule or a choice', () => {
       const model = mergeModel(jsonReading(base, values));
       for (const { verdict, cells, base: from } of model.decisions) {
         if (verdict.state === 'choose' || from === undefined) continue;
-        const lost = cells.filter((cell) => cell.is !== 'deleted' && ![cellKey(verdict.take), cellKey(from)].includes(cellKey(cell)));
+        const lost = cells.filter(
+          (cell) => cell.is !== 'deleted' && ![cellKey(verdict.take), cellKey(from)].includes(cellKey(cell)),
+        );
         const reordered = cells.some((cell: Cell) => cell.is === 'value' && Array.isArray(cell.value));
         assert.ok(lost.length === 0 || reordered, 'a rule dropped a variant');
       }
@@ -82,7 +91,11 @@ test('MG-2 nothing disappears without a rule or a choice', () => {
 
 test('MG-3 without a base, or with an old one, nothing is preselected', () => {
   const old = (read: ReadResult): ReadResult => ({ ...read, baseIsOld: true });
-  const readings = [records.map((v) => jsonReading(undefined, v)), texts.map((v) => textReading(undefined, v)), texts.map((v) => old(textReading('old', v)))];
+  const readings = [
+    records.map((v) => jsonReading(undefined, v)),
+    texts.map((v) => textReading(undefined, v)),
+    texts.map((v) => old(textReading('old', v))),
+  ];
   fc.assert(
     fc.property(fc.oneof(...readings), (read) => {
       const model = mergeModel(read);
@@ -104,7 +117,12 @@ test('MG-3 a deletion is never taken or dropped by itself', () => {
 test('MG-4 merging equal siblings is the identity', () => {
   fc.assert(
     fc.property(fc.option(record, { nil: undefined }), record, fc.integer({ min: 2, max: 5 }), (base, value, n) => {
-      const model = mergeModel(jsonReading(base, Array.from({ length: n }, () => value)));
+      const model = mergeModel(
+        jsonReading(
+          base,
+          Array.from({ length: n }, () => value),
+        ),
+      );
       assert.equal(model.columns.length, 1);
       assert.equal(model.columns[0]?.authors.length, n);
       assert.equal(valueOf(outcomeOf(model, {})), JSON.stringify(value));
@@ -118,7 +136,9 @@ test('MG-5 the order in which siblings arrive changes nothing', () => {
     fc.tuple(fc.option(text, { nil: undefined }), texts).map(([b, v]) => textReading(b, v)),
   );
   const shuffled = both.chain((read) =>
-    fc.shuffledSubarray([...read.siblings], { minLength: read.siblings.length }).map((siblings) => [read, { ...read, siblings }] as const),
+    fc
+      .shuffledSubarray([...read.siblings], { minLength: read.siblings.length })
+      .map((siblings) => [read, { ...read, siblings }] as const),
   );
   fc.assert(
     fc.property(shuffled, ([read, other]) => {
@@ -155,7 +175,11 @@ test('MG-5 safe merges commute: who wrote which version does not matter', () => 
       const one = outcomeOf(mergeModel(jsonReading(base, values)), {});
       const two = outcomeOf(mergeModel(jsonReading(base, turned)), {});
       assert.equal(one.ready, two.ready);
-      if (one.ready) assert.equal(canonical(unordered(parseLossless(valueOf(one)))), canonical(unordered(parseLossless(valueOf(two)))));
+      if (one.ready)
+        assert.equal(
+          canonical(unordered(parseLossless(valueOf(one)))),
+          canonical(unordered(parseLossless(valueOf(two)))),
+        );
     }),
     { numRuns: 500 },
   );
@@ -179,7 +203,10 @@ test('variants hold every column once, in any order', () => {
     fc.property(fc.option(record, { nil: undefined }), records, (base, values) => {
       for (const decision of mergeModel(jsonReading(base, values)).decisions) {
         const variants = variantsOf(decision);
-        assert.deepEqual(variants.flatMap(({ columns }) => columns).toSorted((a, b) => a - b), decision.cells.map((_, index) => index));
+        assert.deepEqual(
+          variants.flatMap(({ columns }) => columns).toSorted((a, b) => a - b),
+          decision.cells.map((_, index) => index),
+        );
         for (const { cell, columns } of variants) {
           assert.ok(columns.every((column) => cellKey(decision.cells[column] ?? cell) === cellKey(cell)));
         }
@@ -193,16 +220,25 @@ test('binary values are taken whole or all kept', () => {
   const bytes = fc.uint8Array({ maxLength: 4 }).map((value) => Buffer.from(value).toString('base64'));
   const over = { encoding: 'base64', contentType: 'application/x' } as const;
   fc.assert(
-    fc.property(fc.option(bytes, { nil: undefined }), fc.array(bytes, { minLength: 2, maxLength: 25 }), (base, values) => {
-      const siblings = values.map((value, index) => sibling(`m${index}:1`, value, over));
-      const model = mergeModel(reading(siblings, base === undefined ? undefined : sibling('r:1', base, over)));
-      assert.deepEqual(new Set(model.columns.map(({ value }) => value)), new Set(values));
-      model.columns.forEach((column, index) => assert.equal(valueOf(outcomeOf(model, allFrom(model, index))), column.value));
-      if (model.columns.length < 2) return;
-      const all = outcomeOf(model, { whole: { take: 'all' } });
-      assert.ok(all.ready && all.plan.do === 'split');
-      assert.deepEqual(all.plan.columns.map(({ value }) => value), model.columns.map(({ value }) => value));
-    }),
+    fc.property(
+      fc.option(bytes, { nil: undefined }),
+      fc.array(bytes, { minLength: 2, maxLength: 25 }),
+      (base, values) => {
+        const siblings = values.map((value, index) => sibling(`m${index}:1`, value, over));
+        const model = mergeModel(reading(siblings, base === undefined ? undefined : sibling('r:1', base, over)));
+        assert.deepEqual(new Set(model.columns.map(({ value }) => value)), new Set(values));
+        model.columns.forEach((column, index) =>
+          assert.equal(valueOf(outcomeOf(model, allFrom(model, index))), column.value),
+        );
+        if (model.columns.length < 2) return;
+        const all = outcomeOf(model, { whole: { take: 'all' } });
+        assert.ok(all.ready && all.plan.do === 'split');
+        assert.deepEqual(
+          all.plan.columns.map(({ value }) => value),
+          model.columns.map(({ value }) => value),
+        );
+      },
+    ),
   );
 });
 
@@ -233,7 +269,8 @@ test('prototypes stay as they are', () => {
       assert.ok(typeof built === 'object' && built !== null);
       assert.equal(Object.getPrototypeOf(built), Object.prototype);
       assert.equal(Object.getOwnPropertyNames(Object.prototype).includes('a'), false);
-      for (const decision of model.decisions) chosenCell(model, decision, JSON.parse('{"__proto__":{"take":"base"}}') as Choices);
+      for (const decision of model.decisions)
+        chosenCell(model, decision, JSON.parse('{"__proto__":{"take":"base"}}') as Choices);
     }),
   );
 });

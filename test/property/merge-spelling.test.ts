@@ -17,7 +17,9 @@ const { value } = fc.letrec<{ value: Json }>((tie) => ({
     fc.dictionary(fc.constantFrom('a', 'b', 'id', '2', '1', '__proto__'), tie('value'), { maxKeys: 4 }),
   ),
 }));
-const written = fc.tuple(value, fc.constantFrom('', ' ', '\t'), fc.constantFrom('', '\n', '\r\n')).map(([json, indent, end]) => JSON.stringify(json, null, indent).replaceAll('\n', end === '' ? '\n' : end) + end);
+const written = fc
+  .tuple(value, fc.constantFrom('', ' ', '\t'), fc.constantFrom('', '\n', '\r\n'))
+  .map(([json, indent, end]) => JSON.stringify(json, null, indent).replaceAll('\n', end === '' ? '\n' : end) + end);
 
 test('WN-135 whatever is merged is written as that value', () => {
   fc.assert(
@@ -35,10 +37,23 @@ test('WN-135 whatever is merged is written as that value', () => {
 
 test('WN-135 a merged record keeps its members’ order and spelling', () => {
   const type = { contentType: 'application/json' };
-  const base = '\uFEFF{\r\n  "room" : "B12",\r\n  "10": 4.0,\r\n  "rows": [ {"id":1, "n":1e0}, {"id":2, "n":2} ],\r\n  "a": "x"\r\n}\r\n';
-  const siblings = [base.replace('B12', 'B14').replace('"n":2}', '"n":2.50}'), base.replace('"x"', '"y",\r\n  "price": 1.10').replace('1e0', '7.0')];
-  const outcome = outcomeOf(mergeModel(reading(siblings.map((text, index) => sibling(`s${index}:1`, text, type)), sibling('root:1', base, type))), {});
-  const merged = '\uFEFF{\r\n  "room" : "B14",\r\n  "10": 4.0,\r\n  "rows": [ {"id":1, "n":7.0}, {"id":2, "n":2.50} ],\r\n  "a": "y",\r\n  "price": 1.10\r\n}\r\n';
+  const base =
+    '\uFEFF{\r\n  "room" : "B12",\r\n  "10": 4.0,\r\n  "rows": [ {"id":1, "n":1e0}, {"id":2, "n":2} ],\r\n  "a": "x"\r\n}\r\n';
+  const siblings = [
+    base.replace('B12', 'B14').replace('"n":2}', '"n":2.50}'),
+    base.replace('"x"', '"y",\r\n  "price": 1.10').replace('1e0', '7.0'),
+  ];
+  const outcome = outcomeOf(
+    mergeModel(
+      reading(
+        siblings.map((text, index) => sibling(`s${index}:1`, text, type)),
+        sibling('root:1', base, type),
+      ),
+    ),
+    {},
+  );
+  const merged =
+    '\uFEFF{\r\n  "room" : "B14",\r\n  "10": 4.0,\r\n  "rows": [ {"id":1, "n":7.0}, {"id":2, "n":2.50} ],\r\n  "a": "y",\r\n  "price": 1.10\r\n}\r\n';
   assert.equal(outcome.ready && outcome.plan.do === 'put' ? outcome.plan.value : null, merged);
 });
 
@@ -49,17 +64,29 @@ const spelt = (base: string, siblings: readonly string[], choices: Choices = {})
 };
 
 test('WN-135 a number is saved as it is typed or chosen', () => {
-  const [base, siblings] = ['{"name":"Lamp","price":12.50}', ['{"name":"Lamp","price":13.00}', '{"name":"Lamp","price":14}']] as const;
+  const [base, siblings] = [
+    '{"name":"Lamp","price":12.50}',
+    ['{"name":"Lamp","price":13.00}', '{"name":"Lamp","price":14}'],
+  ] as const;
   const price = (choice: Choice): string | null => spelt(base, siblings, { 'field["price"]': choice });
   assert.equal(price({ take: 'base' }), base);
   assert.equal(price({ take: 'sibling', dot: 's0:1' }), siblings[0]);
-  for (const text of ['15.00', '1e3', '"\\u00001"']) assert.equal(price({ take: 'edit', text }), `{"name":"Lamp","price":${text}}`);
+  for (const text of ['15.00', '1e3', '"\\u00001"'])
+    assert.equal(price({ take: 'edit', text }), `{"name":"Lamp","price":${text}}`);
 });
 
 test('WN-135 who only spells a number another way is heard', () => {
   const base = '{"rows":[{"id":1,"price":12.5},{"id":2,"price":4}],"n":1}';
   const one = base.replace('12.5', '12.50');
   const other = base.replace('"n":1', '"n":2');
-  for (const siblings of [[one, other], [other, one]]) assert.equal(spelt(base, siblings), one.replace('"n":1', '"n":2'));
-  for (const siblings of [[one, base], [base, one]]) assert.equal(spelt(base, siblings), one);
+  for (const siblings of [
+    [one, other],
+    [other, one],
+  ])
+    assert.equal(spelt(base, siblings), one.replace('"n":1', '"n":2'));
+  for (const siblings of [
+    [one, base],
+    [base, one],
+  ])
+    assert.equal(spelt(base, siblings), one);
 });

@@ -10,52 +10,93 @@ import { reading, sibling } from '../unit/renderer/merge/support.ts';
 
 const RUNS = { seed: 20_261_221, numRuns: 300 };
 
-const version = (dot: string, value: string | null, contentType: string): Version => ({ dot, value, deleted: value === null, encoding: 'utf8', contentType });
+const version = (dot: string, value: string | null, contentType: string): Version => ({
+  dot,
+  value,
+  deleted: value === null,
+  encoding: 'utf8',
+  contentType,
+});
 
 /** Values of which many edits touch each other, and many do not. */
-const note = fc.array(fc.constantFrom('a\n', 'b\n', 'c\n', 'd\r\n', '\n'), { maxLength: 7 }).map((lines) => lines.join(''));
-const record = fc.dictionary(fc.constantFrom('a', 'b', 'c', 'd'), fc.constantFrom<unknown>(1, 2.5, 'x', 'y', [1], { e: 1 }, null)).map((value) => JSON.stringify(value));
-const apart = fc.constantFrom(['text/markdown', note] as const, ['application/json', record] as const).chain(([type, value]) =>
-  fc.tuple(value, fc.array(value, { minLength: 2, maxLength: 4 })).map(([base, values]) => ({
-    base: version('z:1', base, type),
-    versions: values.map((one, at) => version(`${'abcd'[at] ?? 'e'}:${at + 9}`, one, type)),
-  })));
+const note = fc
+  .array(fc.constantFrom('a\n', 'b\n', 'c\n', 'd\r\n', '\n'), { maxLength: 7 })
+  .map((lines) => lines.join(''));
+const record = fc
+  .dictionary(fc.constantFrom('a', 'b', 'c', 'd'), fc.constantFrom<unknown>(1, 2.5, 'x', 'y', [1], { e: 1 }, null))
+  .map((value) => JSON.stringify(value));
+const apart = fc
+  .constantFrom(['text/markdown', note] as const, ['application/json', record] as const)
+  .chain(([type, value]) =>
+    fc
+      .tuple(value, fc.array(value, { minLength: 2, maxLength: 4 }))
+      .map(([base, values]) => ({
+        base: version('z:1', base, type),
+        versions: values.map((one, at) => version(`${'abcd'[at] ?? 'e'}:${at + 9}`, one, type)),
+      })),
+  );
 
 test('LV-23 the result does not depend on the versions’ order', () => {
-  fc.assert(fc.property(apart, ({ base, versions }) => {
-    assert.deepEqual(mergedByItself(versions.toReversed(), base), mergedByItself(versions, base));
-  }), RUNS);
+  fc.assert(
+    fc.property(apart, ({ base, versions }) => {
+      assert.deepEqual(mergedByItself(versions.toReversed(), base), mergedByItself(versions, base));
+    }),
+    RUNS,
+  );
 });
 
 test('LV-23 members merge what windows would save without asking', () => {
-  fc.assert(fc.property(apart, ({ base, versions }) => {
-    const shown = ({ dot, value, contentType }: Version) => sibling(dot, value, { contentType });
-    const outcome = outcomeOf(mergeModel(reading(versions.map(shown), shown(base))), {});
-    if (outcome.ready && outcome.plan.do === 'put') assert.deepEqual(mergedByItself(versions, base), { value: outcome.plan.value, contentType: outcome.plan.contentType });
-  }), RUNS);
+  fc.assert(
+    fc.property(apart, ({ base, versions }) => {
+      const shown = ({ dot, value, contentType }: Version) => sibling(dot, value, { contentType });
+      const outcome = outcomeOf(mergeModel(reading(versions.map(shown), shown(base))), {});
+      if (outcome.ready && outcome.plan.do === 'put')
+        assert.deepEqual(mergedByItself(versions, base), {
+          value: outcome.plan.value,
+          contentType: outcome.plan.contentType,
+        });
+    }),
+    RUNS,
+  );
 });
 
 test('LV-23 what one side alone changed stands in the result', () => {
   const words = (text: string | undefined): string | undefined => text?.replaceAll('\r\n', '\n');
-  fc.assert(fc.property(apart, ({ base, versions: [one] }) => {
-    const same = { ...base, dot: 'y:1' };
-    assert.equal(words(one && mergedByItself([one, same], base)?.value), words(one?.value ?? undefined));
-  }), RUNS);
+  fc.assert(
+    fc.property(apart, ({ base, versions: [one] }) => {
+      const same = { ...base, dot: 'y:1' };
+      assert.equal(words(one && mergedByItself([one, same], base)?.value), words(one?.value ?? undefined));
+    }),
+    RUNS,
+  );
 });
 
 test('LV-21 of two merges of the same versions all releases take the same', () => {
   // The base is one of them then. The spelling of the result is that of releases from before this law.
-  fc.assert(fc.property(apart, ({ versions: [one, other] }) => {
-    if (one === undefined || other === undefined) return;
-    const words = (text: string | null | undefined): string | undefined => text?.replaceAll('\r\n', '\n');
-    for (const [base, changed] of [[one, other], [other, one]] as const) assert.equal(words(mergedByItself([one, other], base)?.value), words(changed.value));
-  }), RUNS);
-  const [plain, spelt] = ['{"price":12.5}', '{"price":12.50}'].map((value, at) => version(`a:${at}`, value, 'application/json')) as [Version, Version];
-  for (const base of [plain, spelt]) assert.equal(mergedByItself([spelt, plain], base)?.value, plain.value, 'the first where both say the same');
+  fc.assert(
+    fc.property(apart, ({ versions: [one, other] }) => {
+      if (one === undefined || other === undefined) return;
+      const words = (text: string | null | undefined): string | undefined => text?.replaceAll('\r\n', '\n');
+      for (const [base, changed] of [
+        [one, other],
+        [other, one],
+      ] as const)
+        assert.equal(words(mergedByItself([one, other], base)?.value), words(changed.value));
+    }),
+    RUNS,
+  );
+  const [plain, spelt] = ['{"price":12.5}', '{"price":12.50}'].map((value, at) =>
+    version(`a:${at}`, value, 'application/json'),
+  ) as [Version, Version];
+  for (const base of [plain, spelt])
+    assert.equal(mergedByItself([spelt, plain], base)?.value, plain.value, 'the first where both say the same');
 });
 
 const together = (base: string, ...texts: readonly string[]): string | undefined =>
-  mergedByItself(texts.map((text, at) => version(`${'abc'[at] ?? 'd'}:1`, text, 'text/markdown')), version('z:1', base, 'text/markdown'))?.value;
+  mergedByItself(
+    texts.map((text, at) => version(`${'abc'[at] ?? 'd'}:1`, text, 'text/markdown')),
+    version('z:1', base, 'text/markdown'),
+  )?.value;
 
 test('LV-28 lines of several people stand below each other', () => {
   const cases: readonly (readonly [string, readonly string[], string | undefined])[] = [
@@ -77,17 +118,29 @@ test('LV-28 lines of several people stand below each other', () => {
     ['milk\n', ['milk\neggs\n', 'milk'], 'milk\neggs'],
     ['Mon', ['Mon\nanna\n', 'Mon\nben\n'], 'Mon\nanna\nben\n'],
   ];
-  for (const [base, texts, result] of cases) assert.equal(together(base, ...texts), result, JSON.stringify([base, texts]));
+  for (const [base, texts, result] of cases)
+    assert.equal(together(base, ...texts), result, JSON.stringify([base, texts]));
 });
 
 test('LV-28 a row and other columns of one table wait for a person', () => {
-  const table = (rows: readonly (readonly string[])[]): string => rows.map((cells) => `| ${cells.join(' | ')} |\n`).join('');
+  const table = (rows: readonly (readonly string[])[]): string =>
+    rows.map((cells) => `| ${cells.join(' | ')} |\n`).join('');
   const note = (rows: readonly (readonly string[])[]): string => `# Stock\n\n${table(rows)}\nCall Ben.\n`;
-  const [names, dashes, rows] = [['Item', 'Room'], ['---', '---'], [['Desk', 'Hall'], ['Sofa', 'Lab'], ['x', 'x']]];
+  const [names, dashes, rows] = [
+    ['Item', 'Room'],
+    ['---', '---'],
+    [
+      ['Desk', 'Hall'],
+      ['Sofa', 'Lab'],
+      ['x', 'x'],
+    ],
+  ];
   const base = note([names, dashes, ...rows]);
   const lamp = note([names, dashes, ...rows, ['Lamp', 'Attic']]);
   const columns = {
-    'one more': note([names, dashes, ...rows].map(([first = '', last = '']) => [first, first === '---' ? '---' : '2', last])),
+    'one more': note(
+      [names, dashes, ...rows].map(([first = '', last = '']) => [first, first === '---' ? '---' : '2', last]),
+    ),
     'one more at the end': note([names, dashes, ...rows].map((row) => [...row, row[0] === '---' ? '---' : ''])),
     'one fewer': note([names, dashes, ...rows].map(([first = '']) => [first])),
     'in another order': note([names, dashes, ...rows].map((row) => row.toReversed())),
@@ -96,12 +149,20 @@ test('LV-28 a row and other columns of one table wait for a person', () => {
   for (const [what, changed] of Object.entries(columns)) {
     assert.equal(together(base, changed, lamp), undefined, what);
     assert.equal(together(base, lamp, changed), undefined, what);
-    assert.equal(together(base, changed, base.replace('Call Ben', 'Call Ann')), changed.replace('Call Ben', 'Call Ann'), what);
+    assert.equal(
+      together(base, changed, base.replace('Call Ben', 'Call Ann')),
+      changed.replace('Call Ben', 'Call Ann'),
+      what,
+    );
   }
   assert.equal(together(base, base.replace('Room', 'Place'), lamp), undefined, 'another name');
   const padded = (text: string): string => text.replace('| Item |', '| Item   |');
   assert.equal(together(base, padded(base), lamp), padded(lamp), 'a wider column');
-  assert.equal(together(base, note([names, dashes, ...rows, ['Bed', 'Loft']]), lamp), note([names, dashes, ...rows, ['Bed', 'Loft'], ['Lamp', 'Attic']]), 'two rows');
+  assert.equal(
+    together(base, note([names, dashes, ...rows, ['Bed', 'Loft']]), lamp),
+    note([names, dashes, ...rows, ['Bed', 'Loft'], ['Lamp', 'Attic']]),
+    'two rows',
+  );
 });
 
 test('WN-130 merged notes end their lines as their common version', () => {
@@ -109,42 +170,91 @@ test('WN-130 merged notes end their lines as their common version', () => {
   assert.equal(together(unix, `${windows}anna\r\n`, `${unix}ben\n`), 'Mon\nTue\nanna\nben\n');
   assert.equal(together(windows, `${unix}anna\n`, `${windows}ben\r\n`), 'Mon\r\nTue\r\nanna\r\nben\r\n');
   assert.equal(together('Mon\nTue\nWed\n', 'MON\r\nTue\r\nWed\r\n', 'Mon\nTue\nWED\n'), 'MON\nTue\nWED\n');
-  assert.equal(together('Mon', 'Mon\r\nanna\r\n', 'Mon\nben\n'), 'Mon\r\nanna\r\nben\r\n', 'where it has none, those of the first version');
+  assert.equal(
+    together('Mon', 'Mon\r\nanna\r\n', 'Mon\nben\n'),
+    'Mon\r\nanna\r\nben\r\n',
+    'where it has none, those of the first version',
+  );
 });
 
 test('LV-28 no written text is lost in a merge', () => {
-  const own = (name: string) => fc.array(fc.tuple(fc.nat(4), fc.constantFrom(`${name}1`, `${name}2`)), { maxLength: 3 });
-  fc.assert(fc.property(fc.array(fc.constantFrom('Mon', 'Tue', ''), { maxLength: 4 }), own('anna'), own('ben'), (lines, ...people) => {
-    const texts = people.map((added) => added.reduce<readonly string[]>((text, [at, line]) => text.toSpliced(at, 0, line), lines).join('\n'));
-    const merged = together(lines.join('\n'), ...texts);
-    const words = (text: string): readonly string[] => text.split('\n').filter((line) => line !== '').sort();
-    if (merged !== undefined) assert.deepEqual(words(merged), [...lines, ...people.flat().map(([, line]) => line)].filter((line) => line !== '').sort());
-  }), RUNS);
+  const own = (name: string) =>
+    fc.array(fc.tuple(fc.nat(4), fc.constantFrom(`${name}1`, `${name}2`)), { maxLength: 3 });
+  fc.assert(
+    fc.property(
+      fc.array(fc.constantFrom('Mon', 'Tue', ''), { maxLength: 4 }),
+      own('anna'),
+      own('ben'),
+      (lines, ...people) => {
+        const texts = people.map((added) =>
+          added.reduce<readonly string[]>((text, [at, line]) => text.toSpliced(at, 0, line), lines).join('\n'),
+        );
+        const merged = together(lines.join('\n'), ...texts);
+        const words = (text: string): readonly string[] =>
+          text
+            .split('\n')
+            .filter((line) => line !== '')
+            .sort();
+        if (merged !== undefined)
+          assert.deepEqual(
+            words(merged),
+            [...lines, ...people.flat().map(([, line]) => line)].filter((line) => line !== '').sort(),
+          );
+      },
+    ),
+    RUNS,
+  );
 });
 
 test('LV-28 a merge has only whole lines, each as often as people left it', () => {
   const names = ['milk', 'eggs', 'bread', '', ''];
   const step = fc.record({ do: fc.constantFrom('add', 'change', 'remove', 'space'), at: fc.nat(6) });
-  const list = fc.uniqueArray(fc.nat(8), { maxLength: 6 }).map((all) => all.map((one) => (names[one] === undefined ? `item ${one}` : names[one])));
-  const edited = (lines: readonly string[], name: string, steps: readonly { readonly do: string; readonly at: number }[]): readonly string[] =>
+  const list = fc
+    .uniqueArray(fc.nat(8), { maxLength: 6 })
+    .map((all) => all.map((one) => (names[one] === undefined ? `item ${one}` : names[one])));
+  const edited = (
+    lines: readonly string[],
+    name: string,
+    steps: readonly { readonly do: string; readonly at: number }[],
+  ): readonly string[] =>
     steps.reduce((text, { do: what, at }, index) => {
-      if (what === 'add' || what === 'space') return text.toSpliced(at, 0, ...(what === 'add' ? [] : ['']), `${name}${index}`);
-      return at >= text.length ? text : text.toSpliced(at, 1, ...(what === 'remove' ? [] : [`${name}${index} ${text[at] ?? ''}`]));
+      if (what === 'add' || what === 'space')
+        return text.toSpliced(at, 0, ...(what === 'add' ? [] : ['']), `${name}${index}`);
+      return at >= text.length
+        ? text
+        : text.toSpliced(at, 1, ...(what === 'remove' ? [] : [`${name}${index} ${text[at] ?? ''}`]));
     }, lines);
-  fc.assert(fc.property(list, fc.array(step, { maxLength: 4 }), fc.array(step, { maxLength: 4 }), fc.boolean(), (lines, one, other, isEnded) => {
-    const sides = [edited(lines, 'anna', one), edited(lines, 'ben', other)];
-    const textOf = (text: readonly string[]): string => text.join('\n') + (isEnded && text.length > 0 ? '\n' : '');
-    const merged = together(textOf(lines), ...sides.map(textOf))?.split('\n').filter((line) => line !== '');
-    for (const line of new Set(merged)) {
-      assert.ok(lines.includes(line) || sides.some((side) => side.includes(line)), `torn: ${line}`);
-      assert.equal(merged?.filter((each) => each === line).length, 1, `stands twice: ${line}`);
-      if (lines.includes(line)) assert.ok(sides.every((side) => side.includes(line)), `came back: ${line}`);
-    }
-  }), { ...RUNS, numRuns: 3_000 });
+  fc.assert(
+    fc.property(
+      list,
+      fc.array(step, { maxLength: 4 }),
+      fc.array(step, { maxLength: 4 }),
+      fc.boolean(),
+      (lines, one, other, isEnded) => {
+        const sides = [edited(lines, 'anna', one), edited(lines, 'ben', other)];
+        const textOf = (text: readonly string[]): string => text.join('\n') + (isEnded && text.length > 0 ? '\n' : '');
+        const merged = together(textOf(lines), ...sides.map(textOf))
+          ?.split('\n')
+          .filter((line) => line !== '');
+        for (const line of new Set(merged)) {
+          assert.ok(lines.includes(line) || sides.some((side) => side.includes(line)), `torn: ${line}`);
+          assert.equal(merged?.filter((each) => each === line).length, 1, `stands twice: ${line}`);
+          if (lines.includes(line))
+            assert.ok(
+              sides.every((side) => side.includes(line)),
+              `came back: ${line}`,
+            );
+        }
+      },
+    ),
+    { ...RUNS, numRuns: 3_000 },
+  );
 });
 
 test('LV-24 deletions, bytes and versions without a base wait for people', () => {
-  const [base, one, two] = ['a\nb\nc\n', 'A\nb\nc\n', 'a\nb\nC\n'].map((value, at) => version(`a:${at}`, value, 'text/plain')) as [Version, Version, Version];
+  const [base, one, two] = ['a\nb\nc\n', 'A\nb\nc\n', 'a\nb\nC\n'].map((value, at) =>
+    version(`a:${at}`, value, 'text/plain'),
+  ) as [Version, Version, Version];
   assert.deepEqual(mergedByItself([one, two], base), { value: 'A\nb\nC\n', contentType: 'text/plain' });
   assert.equal(mergedByItself([one, two], undefined), undefined);
   assert.equal(mergedByItself([one, version('b:1', null, '')], base), undefined);

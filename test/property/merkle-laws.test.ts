@@ -2,11 +2,28 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { differingLeaves, EMPTY_ROOT, GROUPS_MAX, groupsOf, LEAF_BYTES, rootOf, sumLeaves } from '../../p2p/repair/merkle-hash.ts';
+import {
+  differingLeaves,
+  EMPTY_ROOT,
+  GROUPS_MAX,
+  groupsOf,
+  LEAF_BYTES,
+  rootOf,
+  sumLeaves,
+} from '../../p2p/repair/merkle-hash.ts';
 import { xorBytes } from '../../p2p/bytes/bytes.ts';
 import { clockHash } from '../../p2p/causality/object-codec.ts';
 import type { KeyObject } from '../../p2p/causality/sibling.ts';
-import { decodeEntries, differingParts, encodeEntries, isListed, isWithin, partHashes, runsOf, WHOLE_LEAF } from '../../p2p/repair/leaf-range.ts';
+import {
+  decodeEntries,
+  differingParts,
+  encodeEntries,
+  isListed,
+  isWithin,
+  partHashes,
+  runsOf,
+  WHOLE_LEAF,
+} from '../../p2p/repair/leaf-range.ts';
 import type { Entry, LeafRange } from '../../p2p/repair/leaf-range.ts';
 import { LEAVES_PER_PARTITION } from '../../p2p/ports.ts';
 import { hashPosition, keyRef } from '../../p2p/ring/position.ts';
@@ -30,7 +47,10 @@ function fromScratch(objects: Objects): Uint8Array {
   return leaves;
 }
 
-function incremental(puts: readonly { readonly key: string; readonly object: KeyObject }[]): { readonly leaves: Uint8Array; readonly objects: Objects } {
+function incremental(puts: readonly { readonly key: string; readonly object: KeyObject }[]): {
+  readonly leaves: Uint8Array;
+  readonly objects: Objects;
+} {
   const leaves = new Uint8Array(LEAVES_PER_PARTITION * LEAF_BYTES);
   const objects: Objects = new Map();
   for (const { key, object } of puts) {
@@ -59,10 +79,15 @@ test('AE-2 roots differ exactly when a key does', () => {
       const differing = new Set<number>();
       for (const key of new Set([...a.objects.keys(), ...b.objects.keys()])) {
         const ref = keyRef('bucket', key, 1);
-        const [left, right] = [a.objects.get(key), b.objects.get(key)].map((object) => object && clockHash(ref, object));
+        const [left, right] = [a.objects.get(key), b.objects.get(key)].map(
+          (object) => object && clockHash(ref, object),
+        );
         if (Buffer.compare(left ?? NO_HASH, right ?? NO_HASH) !== 0) differing.add(ref.leaf);
       }
-      assert.deepEqual(differingLeaves(a.leaves, b.leaves), [...differing].sort((x, y) => x - y));
+      assert.deepEqual(
+        differingLeaves(a.leaves, b.leaves),
+        [...differing].sort((x, y) => x - y),
+      );
       assert.equal(Buffer.compare(rootOf(a.leaves), rootOf(b.leaves)) !== 0, differing.size > 0);
     }),
   );
@@ -71,7 +96,10 @@ test('AE-2 roots differ exactly when a key does', () => {
 test('AE-3 an empty partition has the empty root', () => {
   const empty = new Uint8Array(LEAVES_PER_PARTITION * LEAF_BYTES);
   assert.deepEqual(rootOf(empty), EMPTY_ROOT);
-  assert.deepEqual(differingLeaves(empty, new Uint8Array(0)), Array.from({ length: LEAVES_PER_PARTITION }, (_, leaf) => leaf));
+  assert.deepEqual(
+    differingLeaves(empty, new Uint8Array(0)),
+    Array.from({ length: LEAVES_PER_PARTITION }, (_, leaf) => leaf),
+  );
   assert.deepEqual(differingLeaves(empty, new Uint8Array(LEAF_BYTES * 62)), [62, 63]);
 });
 
@@ -95,41 +123,72 @@ test('AE-1 the tree of several buckets is the XOR of theirs', () => {
 });
 
 /** Walks down as an exchange does. @returns what both sides list where they differ, and how much was sent. */
-function walkDown(range: LeafRange, ours: readonly Entry[], theirs: readonly Entry[]): { readonly listed: Set<string>; readonly bytes: number } {
-  const within = (entries: readonly Entry[]): readonly Entry[] => entries.filter(({ ref }) => isWithin(ref.position, range.path));
+function walkDown(
+  range: LeafRange,
+  ours: readonly Entry[],
+  theirs: readonly Entry[],
+): { readonly listed: Set<string>; readonly bytes: number } {
+  const within = (entries: readonly Entry[]): readonly Entry[] =>
+    entries.filter(({ ref }) => isWithin(ref.position, range.path));
   const [mine, other] = [within(ours), within(theirs)];
   if (isListed(other, range.path)) {
-    const named = new Set(decodeEntries(encodeEntries(other)).map(({ brief, hash }) => Buffer.concat([brief, hash]).toString('hex')));
-    const here = decodeEntries(encodeEntries(mine)).map(({ brief, hash }) => Buffer.concat([brief, hash]).toString('hex'));
+    const named = new Set(
+      decodeEntries(encodeEntries(other)).map(({ brief, hash }) => Buffer.concat([brief, hash]).toString('hex')),
+    );
+    const here = decodeEntries(encodeEntries(mine)).map(({ brief, hash }) =>
+      Buffer.concat([brief, hash]).toString('hex'),
+    );
     const listed = new Set([...named].filter((name) => !here.includes(name)));
     for (const name of here) if (!named.has(name)) listed.add(name);
     return { listed, bytes: other.length * 16 };
   }
-  const parts = differingParts(range, partHashes(mine, range.path), partHashes(other, range.path)).map((part) => walkDown(part, ours, theirs));
-  return { listed: new Set(parts.flatMap(({ listed }) => [...listed])), bytes: 128 + parts.reduce((sum, { bytes }) => sum + bytes, 0) };
+  const parts = differingParts(range, partHashes(mine, range.path), partHashes(other, range.path)).map((part) =>
+    walkDown(part, ours, theirs),
+  );
+  return {
+    listed: new Set(parts.flatMap(({ listed }) => [...listed])),
+    bytes: 128 + parts.reduce((sum, { bytes }) => sum + bytes, 0),
+  };
 }
 
 test('AE-6 under a large leaf only differing parts are listed', () => {
   const range: LeafRange = { partition: 0, leaf: 0, path: new Uint8Array() };
   const hashOf = (index: number, version: number): Uint8Array => hashPosition(`${index} ${version}`).slice(0, 8);
-  const everything = Array.from({ length: 600 }, (_, index): Entry => ({ ref: keyRef('bucket', `k${index}`, 1), hash: hashOf(index, 1) }));
+  const everything = Array.from({ length: 600 }, (_, index): Entry => ({
+    ref: keyRef('bucket', `k${index}`, 1),
+    hash: hashOf(index, 1),
+  }));
   fc.assert(
-    fc.property(fc.uniqueArray(fc.nat(599), { maxLength: 6 }), fc.uniqueArray(fc.nat(599), { maxLength: 6 }), (changed, lacking) => {
-      const theirs = everything.map((entry, index) => (changed.includes(index) ? { ...entry, hash: hashOf(index, 2) } : entry)).filter((_, index) => !lacking.includes(index));
-      const { listed, bytes } = walkDown(range, everything, theirs);
-      const names = (entries: readonly Entry[]): string[] => decodeEntries(encodeEntries(entries)).map(({ brief, hash }) => Buffer.concat([brief, hash]).toString('hex'));
-      const [mine, other] = [names(everything), names(theirs)];
-      const expected = [...mine.filter((name) => !other.includes(name)), ...other.filter((name) => !mine.includes(name))];
-      assert.deepEqual([...listed].sort(), expected.sort());
-      assert.ok(bytes <= 128 + (changed.length + lacking.length) * (128 + 33 * 16), `${bytes} bytes`);
-    }),
+    fc.property(
+      fc.uniqueArray(fc.nat(599), { maxLength: 6 }),
+      fc.uniqueArray(fc.nat(599), { maxLength: 6 }),
+      (changed, lacking) => {
+        const theirs = everything
+          .map((entry, index) => (changed.includes(index) ? { ...entry, hash: hashOf(index, 2) } : entry))
+          .filter((_, index) => !lacking.includes(index));
+        const { listed, bytes } = walkDown(range, everything, theirs);
+        const names = (entries: readonly Entry[]): string[] =>
+          decodeEntries(encodeEntries(entries)).map(({ brief, hash }) => Buffer.concat([brief, hash]).toString('hex'));
+        const [mine, other] = [names(everything), names(theirs)];
+        const expected = [
+          ...mine.filter((name) => !other.includes(name)),
+          ...other.filter((name) => !mine.includes(name)),
+        ];
+        assert.deepEqual([...listed].sort(), expected.sort());
+        assert.ok(bytes <= 128 + (changed.length + lacking.length) * (128 + 33 * 16), `${bytes} bytes`);
+      },
+    ),
     { numRuns: 50 },
   );
 });
 
 test('AE-6 runs hold every range once, in short stretches', () => {
-  const range = fc.record({ partition: fc.nat(2), leaf: fc.nat(63) }).map((place): LeafRange => ({ ...place, path: WHOLE_LEAF }));
-  const sorted = fc.array(range, { maxLength: 80 }).map((ranges) => ranges.toSorted((a, b) => a.partition - b.partition || a.leaf - b.leaf));
+  const range = fc
+    .record({ partition: fc.nat(2), leaf: fc.nat(63) })
+    .map((place): LeafRange => ({ ...place, path: WHOLE_LEAF }));
+  const sorted = fc
+    .array(range, { maxLength: 80 })
+    .map((ranges) => ranges.toSorted((a, b) => a.partition - b.partition || a.leaf - b.leaf));
   fc.assert(
     fc.property(fc.oneof(sorted, fc.array(range)), (ranges) => {
       const runs = runsOf(ranges);

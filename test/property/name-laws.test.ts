@@ -4,12 +4,37 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { visible } from '../../renderer/names/visible.ts';
 
-const tricky = fc.constantFrom('\u202e', '\u200d', '\u200b', '\ufe0f', '\u0000', ' ', '  ', '\u00a0', '⟨', '⟩', '⟨U+202E⟩', '\ud83d', '\ude00', '👩', '💻', 'א', 'U+202E', 'a', '1');
-const name = fc.array(fc.oneof(tricky, fc.string({ unit: 'binary', maxLength: 2 })), { maxLength: 8 }).map((parts) => parts.join(''));
+const tricky = fc.constantFrom(
+  '\u202e',
+  '\u200d',
+  '\u200b',
+  '\ufe0f',
+  '\u0000',
+  ' ',
+  '  ',
+  '\u00a0',
+  '⟨',
+  '⟩',
+  '⟨U+202E⟩',
+  '\ud83d',
+  '\ude00',
+  '👩',
+  '💻',
+  'א',
+  'U+202E',
+  'a',
+  '1',
+);
+const name = fc
+  .array(fc.oneof(tricky, fc.string({ unit: 'binary', maxLength: 2 })), { maxLength: 8 })
+  .map((parts) => parts.join(''));
 const UNSEEN = /[\p{Cc}\p{Zl}\p{Zp}\p{Cs}\u200b\u200e\u200f\u061c\u00ad\u2060\ufeff\u202a-\u202e\u2066\u2067]/u;
 
 test('WN-11 law: two names that differ are shown differently', () => {
-  fc.assert(fc.property(name, name, (a, b) => assert.equal(visible(a) === visible(b), a === b)), { numRuns: 3_000 });
+  fc.assert(
+    fc.property(name, name, (a, b) => assert.equal(visible(a) === visible(b), a === b)),
+    { numRuns: 3_000 },
+  );
 });
 
 test('WN-11 law: a shown name never looks like another name', () => {

@@ -13,7 +13,11 @@ const text = fc.string({ unit: fc.constantFrom('a', 'b', ' ', '\n', '\r\n', '�
 const place = fc.nat({ max: 40 });
 
 /** A change of whatever text is there: a stretch is replaced. */
-const splice = fc.record({ at: place, length: fc.nat({ max: 4 }), insert: fc.string({ unit: fc.constantFrom('x', 'y', '\n'), maxLength: 3 }) });
+const splice = fc.record({
+  at: place,
+  length: fc.nat({ max: 4 }),
+  insert: fc.string({ unit: fc.constantFrom('x', 'y', '\n'), maxLength: 3 }),
+});
 type AnySplice = typeof splice extends fc.Arbitrary<infer T> ? T : never;
 
 function changing(source: string, { at, length, insert }: AnySplice): Changes {
@@ -36,7 +40,11 @@ test('WN-131 changes of one text, laid over each other, meet', () => {
   );
 });
 
-type Event = { readonly is: 'type'; readonly what: AnySplice; readonly goesOn: boolean } | { readonly is: 'undo' } | { readonly is: 'redo' } | { readonly is: 'theirs'; readonly what: AnySplice };
+type Event =
+  | { readonly is: 'type'; readonly what: AnySplice; readonly goesOn: boolean }
+  | { readonly is: 'undo' }
+  | { readonly is: 'redo' }
+  | { readonly is: 'theirs'; readonly what: AnySplice };
 const event: fc.Arbitrary<Event> = fc.oneof(
   { weight: 4, arbitrary: fc.record({ is: fc.constant('type' as const), what: splice, goesOn: fc.boolean() }) },
   { weight: 2, arbitrary: fc.constantFrom<Event>({ is: 'undo' }, { is: 'redo' }) },
@@ -58,7 +66,11 @@ test('WN-131 undo ends at the latest text from outside', () => {
         else if (one.is === 'undo') edits = undone(edits)?.edits ?? edits;
         else if (one.is === 'redo') edits = redone(edits)?.edits ?? edits;
         else {
-          const news = { common: outside, theirs: apply(outside, changing(outside, one.what)), contentType: 'text/plain' };
+          const news = {
+            common: outside,
+            theirs: apply(outside, changing(outside, one.what)),
+            contentType: 'text/plain',
+          };
           const joined = joinedText({ ...news, mine: edits.text });
           if (joined === undefined) continue;
           edits = received(edits, news, joined);
@@ -86,16 +98,22 @@ test('WN-132 others’ text is shown, and undo leaves it', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
       let [edits, common, count] = [opened('A\nB\nC\n'), 'A\nB\nC\n', 0];
-      const withLine = (source: string, at: number, added: string): string => source.split('\n').toSpliced(at % source.split('\n').length, 0, added).join('\n');
+      const withLine = (source: string, at: number, added: string): string =>
+        source
+          .split('\n')
+          .toSpliced(at % source.split('\n').length, 0, added)
+          .join('\n');
       for (const { is, line: at } of steps) {
         count += 1;
-        if (is === 'type') edits = edited(edits, replacement(edits.text, withLine(edits.text, at, `own ${count}`)), 'text', false);
+        if (is === 'type')
+          edits = edited(edits, replacement(edits.text, withLine(edits.text, at, `own ${count}`)), 'text', false);
         else if (is === 'undo') edits = undone(edits)?.edits ?? edits;
         else if (is === 'save') [edits, common] = [kept(edits), edits.text];
         else {
           const isSaved = edits.text === common;
           const news = { common, theirs: withLine(common, at, `THEIRS ${count}`), contentType: 'text/markdown' };
-          const joined = joinedText({ ...news, mine: edits.text }) ?? assert.fail('two new lines contradict each other');
+          const joined =
+            joinedText({ ...news, mine: edits.text }) ?? assert.fail('two new lines contradict each other');
           edits = received(edits, news, joined);
           common = news.theirs;
           if (isSaved) assert.equal(edits.text, common);
@@ -104,7 +122,10 @@ test('WN-132 others’ text is shown, and undo leaves it', () => {
       const back = turnedAll(edits, undone).edits.text;
       assert.doesNotMatch(back, /own/);
       const others = common.split('\n').filter((one) => /^[A-Z]/.test(one));
-      assert.deepEqual(back.split('\n').filter((one) => one !== ''), others);
+      assert.deepEqual(
+        back.split('\n').filter((one) => one !== ''),
+        others,
+      );
     }),
     { ...SEED, numRuns: 2_000 },
   );
@@ -112,7 +133,10 @@ test('WN-132 others’ text is shown, and undo leaves it', () => {
 
 test('WN-131 undo and redo make no value that nobody wrote', () => {
   type Fields = Readonly<Record<string, string>>;
-  const step = fc.record({ is: fc.constantFrom('type', 'type', 'undo', 'redo', 'save', 'theirs'), field: fc.constantFrom('a', 'b', 'c') });
+  const step = fc.record({
+    is: fc.constantFrom('type', 'type', 'undo', 'redo', 'save', 'theirs'),
+    field: fc.constantFrom('a', 'b', 'c'),
+  });
   fc.assert(
     fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
       const textOf = (fields: Fields): string => JSON.stringify(fields, null, 1);
@@ -126,11 +150,20 @@ test('WN-131 undo and redo make no value that nobody wrote', () => {
         count += 1;
         const value = `${count}`;
         if (is === 'type') {
-          edits = edited(edits, replacement(edits.text, textOf({ ...fieldsOf(edits.text), [field]: value })), field, false);
+          edits = edited(
+            edits,
+            replacement(edits.text, textOf({ ...fieldsOf(edits.text), [field]: value })),
+            field,
+            false,
+          );
           others.delete(field);
         } else if (is === 'save') [edits, common] = [kept(edits), edits.text];
         else if (is === 'theirs') {
-          const news = { common, theirs: textOf({ ...fieldsOf(common), [field]: value }), contentType: 'application/json' };
+          const news = {
+            common,
+            theirs: textOf({ ...fieldsOf(common), [field]: value }),
+            contentType: 'application/json',
+          };
           const joined = joinedText({ ...news, mine: edits.text });
           if (joined === undefined) continue;
           edits = received(edits, news, joined);
@@ -149,20 +182,29 @@ test('WN-131 undo and redo make no value that nobody wrote', () => {
 
 test('WN-130 typing leaves all other line ends alone', () => {
   fc.assert(
-    fc.property(fc.string({ unit: fc.constantFrom('a', '\n', '\r\n', '\r', '😀'), maxLength: 12 }), place, fc.nat({ max: 3 }), fc.constantFrom('', 'x', 'x\ny'), (kept, at, length, insert) => {
-      const shown = toShown(kept);
-      const from = at % (shown.length + 1);
-      const to = Math.min(shown.length, from + length);
-      const changes = toKept(kept, [{ from, to, insert }]);
-      const after = apply(kept, changes);
-      assert.equal(toShown(after), shown.slice(0, from) + insert + shown.slice(to));
-      if (/\r(?!\n)/.test(kept)) return;
-      const breaks = (source: string): readonly string[] => source.match(/\r\n?|\n/g) ?? [];
-      const untouched = (source: string, end: number): number => breaks(source.slice(0, end)).length;
-      assert.deepEqual(breaks(after).slice(0, untouched(shown, from)), breaks(kept).slice(0, untouched(shown, from)));
-      const behind = breaks(shown.slice(to)).length;
-      assert.deepEqual(behind === 0 ? [] : breaks(after).slice(-behind), behind === 0 ? [] : breaks(kept).slice(-behind));
-    }),
+    fc.property(
+      fc.string({ unit: fc.constantFrom('a', '\n', '\r\n', '\r', '😀'), maxLength: 12 }),
+      place,
+      fc.nat({ max: 3 }),
+      fc.constantFrom('', 'x', 'x\ny'),
+      (kept, at, length, insert) => {
+        const shown = toShown(kept);
+        const from = at % (shown.length + 1);
+        const to = Math.min(shown.length, from + length);
+        const changes = toKept(kept, [{ from, to, insert }]);
+        const after = apply(kept, changes);
+        assert.equal(toShown(after), shown.slice(0, from) + insert + shown.slice(to));
+        if (/\r(?!\n)/.test(kept)) return;
+        const breaks = (source: string): readonly string[] => source.match(/\r\n?|\n/g) ?? [];
+        const untouched = (source: string, end: number): number => breaks(source.slice(0, end)).length;
+        assert.deepEqual(breaks(after).slice(0, untouched(shown, from)), breaks(kept).slice(0, untouched(shown, from)));
+        const behind = breaks(shown.slice(to)).length;
+        assert.deepEqual(
+          behind === 0 ? [] : breaks(after).slice(-behind),
+          behind === 0 ? [] : breaks(kept).slice(-behind),
+        );
+      },
+    ),
     { ...SEED, numRuns: 3_000 },
   );
 });

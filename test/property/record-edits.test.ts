@@ -5,10 +5,19 @@ import fc from 'fast-check';
 import { mergedByItself } from '../../p2p/merging/by-itself.ts';
 import type { Version } from '../../p2p/merging/versions.ts';
 
-const version = (dot: string, value: string): Version => ({ dot, value, deleted: false, encoding: 'utf8', contentType: 'application/json' });
+const version = (dot: string, value: string): Version => ({
+  dot,
+  value,
+  deleted: false,
+  encoding: 'utf8',
+  contentType: 'application/json',
+});
 
 const together = (base: string, ...texts: readonly string[]): string | undefined =>
-  mergedByItself(texts.map((text, at) => version(`${'abc'[at] ?? 'd'}:1`, text)), version('z:1', base))?.value;
+  mergedByItself(
+    texts.map((text, at) => version(`${'abc'[at] ?? 'd'}:1`, text)),
+    version('z:1', base),
+  )?.value;
 
 const merged = (base: unknown, ...values: readonly unknown[]): unknown => {
   const text = together(JSON.stringify({ it: base }), ...values.map((value) => JSON.stringify({ it: value })));
@@ -33,37 +42,88 @@ test('LV-52 the entries of a list merge, and two edits of a text are a question'
     ['a middle and a last name', ['Ann', 'Smith'], ['Ann', 'M.', 'Smith'], ['Ann', 'Jones'], undefined],
     ['one tag to two others', ['blue', 'large'], ['large', 'red'], ['large', 'white'], undefined],
     ['a tag that both add', ['a'], ['a', 'urgent'], ['a', 'home', 'urgent'], ['a', 'home', 'urgent']],
-    ['a tag that both add between others', ['a'], ['a', 'urgent', 'b'], ['a', 'urgent', 'c'], ['a', 'urgent', 'b', 'c']],
+    [
+      'a tag that both add between others',
+      ['a'],
+      ['a', 'urgent', 'b'],
+      ['a', 'urgent', 'c'],
+      ['a', 'urgent', 'b', 'c'],
+    ],
     ['tags that both add in another order', ['a'], ['a', 'b', 'c'], ['a', 'c', 'b'], undefined],
     ['entries that differ in blanks', ['a'], ['a', 'x|y'], ['a', 'x | y'], ['a', 'x|y', 'x | y']],
     ['places', [1, 2], [1, 3], [2, 2], undefined],
-    ['rows without ids', [lamp, desk], [{ ...lamp, room: 'Lab' }, desk], [lamp, desk, sofa], [{ ...lamp, room: 'Lab' }, desk, sofa]],
+    [
+      'rows without ids',
+      [lamp, desk],
+      [{ ...lamp, room: 'Lab' }, desk],
+      [lamp, desk, sofa],
+      [{ ...lamp, room: 'Lab' }, desk, sofa],
+    ],
     ['a row that both add', [lamp], [lamp, desk], [lamp, sofa, desk], [lamp, sofa, desk]],
-    ['a row that both add, which one has twice', [lamp], [lamp, desk, desk], [lamp, sofa, desk], [lamp, sofa, desk, desk]],
+    [
+      'a row that both add, which one has twice',
+      [lamp],
+      [lamp, desk, desk],
+      [lamp, sofa, desk],
+      [lamp, sofa, desk, desk],
+    ],
     ['two edits of such a row', [lamp], [{ ...lamp, room: 'Lab' }], [{ ...lamp, name: 'Light' }], undefined],
   ];
-  for (const [what, ...values] of cases) assert.deepEqual(merged(...(values.slice(0, 3) as [unknown, unknown, unknown])), values[3], what);
+  for (const [what, ...values] of cases)
+    assert.deepEqual(merged(...(values.slice(0, 3) as [unknown, unknown, unknown])), values[3], what);
 });
 
 test('LV-53 a checklist item merges only if one person made all of its changes', () => {
   const item = (text: string, done: boolean, id = 'a') => ({ id, text, done });
-  assert.equal(merged([item('Pay invoice 12', false)], [item('Pay invoice 12', true)], [item('Pay invoice 13', false)]), undefined);
-  assert.deepEqual(merged([item('Pay', false)], [item('Pay', true)], [item('Pay rent', true)]), [item('Pay rent', true)]);
-  assert.deepEqual(merged([{ id: 1, qty: 1, room: 'A' }], [{ id: 1, qty: 2, room: 'A' }], [{ id: 1, qty: 1, room: 'B' }]), [{ id: 1, qty: 2, room: 'B' }], 'other rows');
-  assert.equal(merged([], [item('eggs', false, 'b')], [item('eggs', false, 'c')]), undefined, 'the same text under two ids');
+  assert.equal(
+    merged([item('Pay invoice 12', false)], [item('Pay invoice 12', true)], [item('Pay invoice 13', false)]),
+    undefined,
+  );
+  assert.deepEqual(merged([item('Pay', false)], [item('Pay', true)], [item('Pay rent', true)]), [
+    item('Pay rent', true),
+  ]);
+  assert.deepEqual(
+    merged([{ id: 1, qty: 1, room: 'A' }], [{ id: 1, qty: 2, room: 'A' }], [{ id: 1, qty: 1, room: 'B' }]),
+    [{ id: 1, qty: 2, room: 'B' }],
+    'other rows',
+  );
+  assert.equal(
+    merged([], [item('eggs', false, 'b')], [item('eggs', false, 'c')]),
+    undefined,
+    'the same text under two ids',
+  );
 });
 
 test('LV-55 a number that two people changed alike is a question', () => {
-  const cases: readonly (readonly [unknown, unknown])[] = [[10, 9], [null, 1], ['10 boxes', '9 boxes'], [{ qty: 10 }, { qty: 9 }], [[{ name: 'Gloves', qty: 10 }], [{ name: 'Gloves', qty: 9 }]]];
+  const cases: readonly (readonly [unknown, unknown])[] = [
+    [10, 9],
+    [null, 1],
+    ['10 boxes', '9 boxes'],
+    [{ qty: 10 }, { qty: 9 }],
+    [[{ name: 'Gloves', qty: 10 }], [{ name: 'Gloves', qty: 9 }]],
+  ];
   for (const [before, qty] of cases) {
-    assert.equal(merged({ qty: before, log: [] }, { qty, log: ['Ann'] }, { qty, log: ['Ben'] }), undefined, JSON.stringify(qty));
-    assert.deepEqual(merged({ qty: before, log: [] }, { qty, log: [] }, { qty, log: [] }), { qty, log: [] }, 'equal versions');
+    assert.equal(
+      merged({ qty: before, log: [] }, { qty, log: ['Ann'] }, { qty, log: ['Ben'] }),
+      undefined,
+      JSON.stringify(qty),
+    );
+    assert.deepEqual(
+      merged({ qty: before, log: [] }, { qty, log: [] }, { qty, log: [] }),
+      { qty, log: [] },
+      'equal versions',
+    );
   }
 });
 
 test('LV-49 an entry that one person moved to another list and another moved or removed is a question', () => {
   for (const card of ['toner', { id: 1, title: 'toner' }]) {
-    const board = (list?: string): unknown => ({ open: [], done: [], later: [], ...(list !== undefined && { [list]: [card] }) });
+    const board = (list?: string): unknown => ({
+      open: [],
+      done: [],
+      later: [],
+      ...(list !== undefined && { [list]: [card] }),
+    });
     assert.equal(merged(board('open'), board('done'), board('later')), undefined);
     assert.equal(merged(board('open'), board('done'), board()), undefined);
     assert.deepEqual(merged(board('open'), board('done'), board('open')), board('done'));
@@ -72,11 +132,15 @@ test('LV-49 an entry that one person moved to another list and another moved or 
 
 test('LV-52 no tag stands in a merge more often than somebody wrote it', () => {
   const tags = fc.array(fc.constantFrom(...'abcd'), { maxLength: 5 });
-  fc.assert(fc.property(tags, fc.array(tags, { minLength: 2, maxLength: 3 }), (base, lists) => {
-    const result = merged(base, ...lists) as readonly string[] | undefined;
-    const countIn = (list: readonly string[], tag: string): number => list.filter((one) => one === tag).length;
-    for (const tag of result ?? []) assert.ok(countIn(result ?? [], tag) <= Math.max(...[base, ...lists].map((list) => countIn(list, tag))), tag);
-  }), { seed: 20_261_222, numRuns: 2_000 });
+  fc.assert(
+    fc.property(tags, fc.array(tags, { minLength: 2, maxLength: 3 }), (base, lists) => {
+      const result = merged(base, ...lists) as readonly string[] | undefined;
+      const countIn = (list: readonly string[], tag: string): number => list.filter((one) => one === tag).length;
+      for (const tag of result ?? [])
+        assert.ok(countIn(result ?? [], tag) <= Math.max(...[base, ...lists].map((list) => countIn(list, tag))), tag);
+    }),
+    { seed: 20_261_222, numRuns: 2_000 },
+  );
 });
 
 test('LV-52 rows without ids keep their spelling in another place', () => {
@@ -94,26 +158,39 @@ type Items = readonly Item[];
 type Step = readonly [kind: keyof typeof EDITS, at: number, to: number];
 
 const EDITS = {
-  change: (items: Items, at: number, _to: number, name: string): Items => items.map((item, index) => (index === at ? { ...item, text: `${item.text} ${name}` } : item)),
+  change: (items: Items, at: number, _to: number, name: string): Items =>
+    items.map((item, index) => (index === at ? { ...item, text: `${item.text} ${name}` } : item)),
   add: (items: Items, at: number, _to: number, name: string): Items => items.toSpliced(at, 0, { id: name, text: name }),
   remove: (items: Items, at: number): Items => items.toSpliced(at, 1),
-  move: (items: Items, at: number, to: number): Items => items.toSpliced(at, 1).toSpliced(to, 0, ...items.slice(at, at + 1)),
+  move: (items: Items, at: number, to: number): Items =>
+    items.toSpliced(at, 1).toSpliced(to, 0, ...items.slice(at, at + 1)),
 };
-const edited = (items: Items, who: string, steps: readonly Step[]): Items => steps.reduce((list, [kind, at, to], index) => EDITS[kind](list, at, to, who + String(index)), items);
-const steps = fc.array(fc.tuple(fc.constantFrom(...(Object.keys(EDITS) as Step[0][])), fc.nat(7), fc.nat(7)), { minLength: 1, maxLength: 3 });
+const edited = (items: Items, who: string, steps: readonly Step[]): Items =>
+  steps.reduce((list, [kind, at, to], index) => EDITS[kind](list, at, to, who + String(index)), items);
+const steps = fc.array(fc.tuple(fc.constantFrom(...(Object.keys(EDITS) as Step[0][])), fc.nat(7), fc.nat(7)), {
+  minLength: 1,
+  maxLength: 3,
+});
 
 test('FM-4 a merged list has every item once, as it was changed, and none that somebody took out', () => {
-  fc.assert(fc.property(fc.integer({ min: 2, max: 7 }), steps, steps, fc.boolean(), (length, one, other, hasIds) => {
-    const base = Array.from({ length }, (_, index): Item => ({ id: `i${index}`, text: `item ${index}` }));
-    const sides = [edited(base, 'ann', one), edited(base, 'ben', other)];
-    const written = (items: Items): unknown => (hasIds ? items : items.map(({ text }) => ({ text })));
-    const result = merged(written(base), ...sides.map(written)) as Items | undefined;
-    if (result === undefined) return;
-    const old = new Map(base.map(({ id, text }) => [id, text]));
-    const ids = [...new Set([...base, ...sides.flat()].map(({ id }) => id))].filter((id) => !old.has(id) || sides.every((side) => side.some((item) => item.id === id)));
-    const wanted = ids.map((id) => sides.flat().find((item) => item.id === id && item.text !== old.get(id))?.text ?? old.get(id));
-    assert.deepEqual(result.map(({ text }) => text).sort(), wanted.sort());
-  }), { seed: 20_261_222, numRuns: 2_000 });
+  fc.assert(
+    fc.property(fc.integer({ min: 2, max: 7 }), steps, steps, fc.boolean(), (length, one, other, hasIds) => {
+      const base = Array.from({ length }, (_, index): Item => ({ id: `i${index}`, text: `item ${index}` }));
+      const sides = [edited(base, 'ann', one), edited(base, 'ben', other)];
+      const written = (items: Items): unknown => (hasIds ? items : items.map(({ text }) => ({ text })));
+      const result = merged(written(base), ...sides.map(written)) as Items | undefined;
+      if (result === undefined) return;
+      const old = new Map(base.map(({ id, text }) => [id, text]));
+      const ids = [...new Set([...base, ...sides.flat()].map(({ id }) => id))].filter(
+        (id) => !old.has(id) || sides.every((side) => side.some((item) => item.id === id)),
+      );
+      const wanted = ids.map(
+        (id) => sides.flat().find((item) => item.id === id && item.text !== old.get(id))?.text ?? old.get(id),
+      );
+      assert.deepEqual(result.map(({ text }) => text).sort(), wanted.sort());
+    }),
+    { seed: 20_261_222, numRuns: 2_000 },
+  );
 });
 
 test('FM-4 two people move two items of a list', () => {

@@ -21,7 +21,10 @@ function withoutAda(): readonly MemberRecord[] {
 
 test('MB-37 a backdated admission of a removed member fails', () => {
   const back = letIn('thief', 'ada', 5);
-  for (const order of [[...withoutAda(), back], [back, ...withoutAda()]]) {
+  for (const order of [
+    [...withoutAda(), back],
+    [back, ...withoutAda()],
+  ]) {
     const roster = learn(order, 1);
     assert.deepEqual(idsOf(roster), ['ben', 'cleo', 'founder']);
     assert.equal(roster.get('thief')?.status, 'removed');
@@ -40,13 +43,18 @@ interface Forged {
 function forge(devices: readonly Forged[]): readonly MemberRecord[] {
   const names = ['ada', ...devices.map((_, index) => `thief${index}`)];
   const ada = recordOf(1, 1, 'up');
-  const records = [ada, ...devices.map(({ by, at }, index) => letIn(names[index + 1] ?? '', names[Math.min(by, index)] ?? '', at))];
+  const records = [
+    ada,
+    ...devices.map(({ by, at }, index) => letIn(names[index + 1] ?? '', names[Math.min(by, index)] ?? '', at)),
+  ];
   const byName = new Map(records.map((record) => [record.member, record]));
   const pathOf = (member: string): readonly Admission[] => {
     const { admission } = byName.get(member) ?? ada;
     return admission.by === 'founder' ? [admission] : [admission, ...pathOf(admission.by)];
   };
-  const admitted = knownAdmissions(new Map(names.slice(1).map((name) => [name, letIn(name, 'ada', 1)])), 'founder', 'founder', 'ada')?.admitted ?? [];
+  const admitted =
+    knownAdmissions(new Map(names.slice(1).map((name) => [name, letIn(name, 'ada', 1)])), 'founder', 'founder', 'ada')
+      ?.admitted ?? [];
   const removals = devices.flatMap(({ removesAt }, index) => {
     const by = names[index + 1] ?? '';
     if (removesAt === null) return [];
@@ -56,12 +64,16 @@ function forge(devices: readonly Forged[]): readonly MemberRecord[] {
   return [...records, ...removals];
 }
 
-const forged = fc.array(fc.record({ by: fc.nat(4), at: fc.nat(9), removesAt: fc.option(fc.nat(99)) }), { minLength: 1, maxLength: 5 }).map(forge);
+const forged = fc
+  .array(fc.record({ by: fc.nat(4), at: fc.nat(9), removesAt: fc.option(fc.nat(99)) }), { minLength: 1, maxLength: 5 })
+  .map(forge);
 
 test('MB-37 a removed member’s key lets nobody in, in any order', () => {
   const run = forged
     .map((records) => [...withoutAda(), ...records])
-    .chain((all) => fc.tuple(fc.constant(all), fc.shuffledSubarray(all, { minLength: all.length }), fc.integer({ min: 1, max: 5 })));
+    .chain((all) =>
+      fc.tuple(fc.constant(all), fc.shuffledSubarray(all, { minLength: all.length }), fc.integer({ min: 1, max: 5 })),
+    );
   fc.assert(
     fc.property(run, ([all, shuffled, batch]) => {
       const [whole, pieces] = [learn(all, 99), learn(shuffled, batch)];
@@ -75,7 +87,10 @@ test('MB-37 a removed member’s key lets nobody in, in any order', () => {
 
 test('MB-37 an admission unknown to the remover needs another one', () => {
   const unheard = letIn('zoe', 'ada', 8);
-  for (const order of [[...withoutAda(), unheard], [unheard, ...withoutAda()]]) {
+  for (const order of [
+    [...withoutAda(), unheard],
+    [unheard, ...withoutAda()],
+  ]) {
     const roster = learn(order, 1);
     assert.equal(roster.get('zoe')?.status, 'removed');
     roster.offer([letIn('zoe', 'ben', 20, 2)]);
@@ -91,14 +106,20 @@ test('MB-38 a member removes its own inviter by dates', () => {
   assert.equal(ben.get('ada')?.removal?.known, undefined);
   cleo.offer([...ben.all(), letIn('thief', 'ada', 5)]);
   assert.ok(cleo.isMember('thief'), 'as its date says');
-  assert.deepEqual(remove(cleo, 'ada', 10).map(({ member }) => member), ['ada']);
+  assert.deepEqual(
+    remove(cleo, 'ada', 10).map(({ member }) => member),
+    ['ada'],
+  );
   assert.equal(cleo.get('ada')?.removal?.by, 'cleo');
   assert.deepEqual(remove(cleo, 'ada', 11), [], 'once');
 });
 
 test('MB-38 a removal that does not fit goes by dates', () => {
   const many = Array.from({ length: ADMITTED_MAX }, (_, index) => letIn(`m${index}`, 'ada', 7));
-  for (const [letInMore, says] of [[[], true], [[letIn('one more', 'ada', 7)], false]] as const) {
+  for (const [letInMore, says] of [
+    [[], true],
+    [[letIn('one more', 'ada', 7)], false],
+  ] as const) {
     const roster = new Roster(team, signerOf('founder'));
     roster.offer([recordOf(0, 1, 'up'), recordOf(1, 1, 'up'), ...many, ...letInMore]);
     remove(roster, 'ada', 9);
@@ -106,8 +127,13 @@ test('MB-38 a removal that does not fit goes by dates', () => {
     assert.equal(record.removal?.known !== undefined, says);
     assert.deepEqual(decodeTeamRecords(encodeRecords([record])), [record]);
   }
-  const chain = Array.from({ length: PATH_MAX + 1 }, (_, index) => letIn(`c${index}`, index === 0 ? 'founder' : `c${index - 1}`, 7));
-  for (const [signer, says] of [[PATH_MAX - 1, true], [PATH_MAX, false]] as const) {
+  const chain = Array.from({ length: PATH_MAX + 1 }, (_, index) =>
+    letIn(`c${index}`, index === 0 ? 'founder' : `c${index - 1}`, 7),
+  );
+  for (const [signer, says] of [
+    [PATH_MAX - 1, true],
+    [PATH_MAX, false],
+  ] as const) {
     const roster = new Roster(team, signerOf(`c${signer}`));
     roster.offer([recordOf(0, 1, 'up'), recordOf(1, 1, 'up'), ...chain]);
     remove(roster, 'ada', 9);

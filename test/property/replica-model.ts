@@ -71,7 +71,14 @@ export function run(script: readonly Action[]): Run {
       counters[at] = counters[at]! + 1 + action.gap;
       const dot = { actor: ACTORS[at]!, counter: counters[at] };
       const before = replicas[at]!;
-      const written = write(before, handedIn, { dot, value: new Uint8Array([writes.length]), contentType: 't', writtenBy: 'm', writtenAt: writes.length, writeId: dotName(dot) });
+      const written = write(before, handedIn, {
+        dot,
+        value: new Uint8Array([writes.length]),
+        contentType: 't',
+        writtenBy: 'm',
+        writtenAt: writes.length,
+        writeId: dotName(dot),
+      });
       writes.push({ dot, seen, before, handedIn, answered: written.context });
       keep(at, written.object, new Set([...histories[at]!, ...seen, dotName(dot)]));
       contexts.push({ real: written.context, seen: new Set([...seen, dotName(dot)]) });

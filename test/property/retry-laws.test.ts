@@ -41,7 +41,8 @@ class Team {
   write(at: number, by: number, blind: boolean): void {
     const before = this.replicas[at]!;
     const over = new Set<string>();
-    if (!blind) for (const { writeId } of before.siblings) for (const id of [writeId, ...this.#over(writeId)]) over.add(id);
+    if (!blind)
+      for (const { writeId } of before.siblings) for (const id of [writeId, ...this.#over(writeId)]) over.add(id);
     const told = blind ? [] : (replacedBy(before.siblings) ?? []);
     const attempt = { id: `w${this.attempts.length}`, seen: blind ? EMPTY_CONTEXT : before.context, told, over };
     this.attempts.push(attempt);
@@ -71,11 +72,17 @@ class Team {
     if (dotOfWrite(before, attemptOf(id)) !== undefined) return;
     const known = new Set(before.siblings.flatMap(({ writeId }) => [writeId, ...this.#over(writeId)]));
     // A dot made in ignorance carries no list of what the same write has replaced elsewhere.
-    if (!this.hasRetried && known.size <= REPLACED_MAX) assert.ok(!known.has(id), `${id} is known to be replaced, and made again`);
+    if (!this.hasRetried && known.size <= REPLACED_MAX)
+      assert.ok(!known.has(id), `${id} is known to be replaced, and made again`);
     this.#counter += 1;
     const dot = { actor: `a${at}`, counter: this.#counter };
     this.hasRetried ||= this.replicas.some((replica) => dotOfWrite(replica, attemptOf(id)) !== undefined);
-    this.replicas[at] = write(before, seen, { dot, value: new Uint8Array([1]), contentType: '', writtenBy: '', writtenAt: 0, writeId: id }, { told }).object;
+    this.replicas[at] = write(
+      before,
+      seen,
+      { dot, value: new Uint8Array([1]), contentType: '', writtenBy: '', writtenAt: 0, writeId: id },
+      { told },
+    ).object;
   }
 }
 
@@ -96,7 +103,11 @@ test('CV-11 any number of retries shows one sibling at most', () => {
       const shown = team.shown().map(({ writeId }) => writeId);
       assert.deepEqual(shown, [...new Set(shown)], 'a write is shown twice');
       const replaced = new Set(team.attempts.filter(({ id }) => shown.includes(id)).flatMap(({ over }) => [...over]));
-      assert.deepEqual(shown.filter((id) => replaced.has(id)), [], 'a write came back beside what replaced it');
+      assert.deepEqual(
+        shown.filter((id) => replaced.has(id)),
+        [],
+        'a write came back beside what replaced it',
+      );
     }),
     { numRuns: 3_000 },
   );
@@ -137,35 +148,80 @@ test('CV-110 common memories of siblings are stored once', () => {
     const merged = mergeOfMany('over', idOf);
     assert.notEqual(dotOfWrite(merged, attemptOf('over')), undefined);
     assert.notEqual(dotOfWrite(merged, attemptOf('blind')), undefined);
-    const late = write(EMPTY_OBJECT, EMPTY_CONTEXT, { ...attemptOf('over'), dot: { actor: 'z', counter: 1 }, writtenBy: '', writtenAt: 0 }).object;
-    assert.deepEqual(distinctWrites(merge(merged, late).siblings).map(({ writeId }) => writeId), ['merge']);
+    const late = write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+      ...attemptOf('over'),
+      dot: { actor: 'z', counter: 1 },
+      writtenBy: '',
+      writtenAt: 0,
+    }).object;
+    assert.deepEqual(
+      distinctWrites(merge(merged, late).siblings).map(({ writeId }) => writeId),
+      ['merge'],
+    );
   }
 });
 
 test('CV-110 a write that was made at many coordinators takes one place', () => {
-  const made = (actor: string, writeId: string): KeyObject => write(EMPTY_OBJECT, EMPTY_CONTEXT, { ...attemptOf(writeId), dot: { actor, counter: 1 }, writtenBy: '', writtenAt: 0 }).object;
+  const made = (actor: string, writeId: string): KeyObject =>
+    write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+      ...attemptOf(writeId),
+      dot: { actor, counter: 1 },
+      writtenBy: '',
+      writtenAt: 0,
+    }).object;
   const retried = Array.from({ length: REPLACED_MAX }, (_, index) => made(`b${index}`, 'retried'));
   const all = retried.reduce(merge, made('a', 'first'));
-  const { object } = write(all, all.context, { ...attemptOf('merge'), dot: { actor: 'c', counter: 1 }, writtenBy: '', writtenAt: 0 });
+  const { object } = write(all, all.context, {
+    ...attemptOf('merge'),
+    dot: { actor: 'c', counter: 1 },
+    writtenBy: '',
+    writtenAt: 0,
+  });
   for (const id of ['first', 'retried']) assert.notEqual(dotOfWrite(object, attemptOf(id)), undefined, id);
 });
 
 test('CV-11 a write without retries costs its successors nothing', () => {
-  const of = (counter: number, writeId: string): Parameters<typeof write>[2] => ({ dot: { actor: 'a', counter }, value: undefined, contentType: '', writtenBy: '', writtenAt: 0, writeId });
+  const of = (counter: number, writeId: string): Parameters<typeof write>[2] => ({
+    dot: { actor: 'a', counter },
+    value: undefined,
+    contentType: '',
+    writtenBy: '',
+    writtenAt: 0,
+    writeId,
+  });
   const once = write(EMPTY_OBJECT, EMPTY_CONTEXT, of(1, '~own')).object;
   assert.equal(write(once, once.context, of(2, 'given')).object.siblings[0]?.replaced, undefined);
 });
 
 test('CV-11 a write without an id is never taken for another', () => {
-  const one = write(EMPTY_OBJECT, EMPTY_CONTEXT, { dot: { actor: 'a', counter: 1 }, value: undefined, contentType: '', writtenBy: '', writtenAt: 0, writeId: '' });
-  const two = write(one.object, EMPTY_CONTEXT, { dot: { actor: 'a', counter: 2 }, value: undefined, contentType: '', writtenBy: '', writtenAt: 0, writeId: '' });
+  const one = write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+    dot: { actor: 'a', counter: 1 },
+    value: undefined,
+    contentType: '',
+    writtenBy: '',
+    writtenAt: 0,
+    writeId: '',
+  });
+  const two = write(one.object, EMPTY_CONTEXT, {
+    dot: { actor: 'a', counter: 2 },
+    value: undefined,
+    contentType: '',
+    writtenBy: '',
+    writtenAt: 0,
+    writeId: '',
+  });
   assert.equal(distinctWrites(two.object.siblings).length, 2);
   assert.equal(dotOfWrite(two.object, attemptOf('')), undefined);
 });
 
 test('QP-42 an id with another value is another write', () => {
   const attempt = (text: string) => ({ writeId: 'nightly', value: new TextEncoder().encode(text), contentType: 't/p' });
-  const of = (actor: string, text: string): Parameters<typeof write>[2] => ({ ...attempt(text), dot: { actor, counter: 1 }, writtenBy: '', writtenAt: 0 });
+  const of = (actor: string, text: string): Parameters<typeof write>[2] => ({
+    ...attempt(text),
+    dot: { actor, counter: 1 },
+    writtenBy: '',
+    writtenAt: 0,
+  });
   const one = write(EMPTY_OBJECT, EMPTY_CONTEXT, of('a', 'one')).object;
   const replaced = write(one, one.context, { ...of('b', 'new'), writeId: 'other' }).object;
   for (const object of [one, replaced]) {
@@ -178,13 +234,26 @@ test('QP-42 an id with another value is another write', () => {
   const apart = write(EMPTY_OBJECT, EMPTY_CONTEXT, of('c', 'two')).object;
   assert.equal(distinctWrites(merge(one, apart).siblings).length, 2, 'two clients with one id lose nothing');
   assert.equal(distinctWrites(merge(replaced, apart).siblings).length, 2);
-  assert.equal(distinctWrites(merge(replaced, { ...one, context: { upper: new Map([['a', 1]]), except: [] } }).siblings).length, 1);
+  assert.equal(
+    distinctWrites(merge(replaced, { ...one, context: { upper: new Map([['a', 1]]), except: [] } }).siblings).length,
+    1,
+  );
 });
 
 test('CV-11 older stores remember a write by its id alone', () => {
-  const object = write(EMPTY_OBJECT, EMPTY_CONTEXT, { dot: { actor: 'b', counter: 1 }, value: new Uint8Array(), contentType: '', writtenBy: '', writtenAt: 0, writeId: 'later' }).object;
+  const object = write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+    dot: { actor: 'b', counter: 1 },
+    value: new Uint8Array(),
+    contentType: '',
+    writtenBy: '',
+    writtenAt: 0,
+    writeId: 'later',
+  }).object;
   const tag = sha256(new TextEncoder().encode('earlier')).slice(0, 8);
-  const before = { ...object, siblings: object.siblings.map((sibling) => ({ ...sibling, replaced: [{ tag, dot: { actor: 'a', counter: 7 } }] })) };
+  const before = {
+    ...object,
+    siblings: object.siblings.map((sibling) => ({ ...sibling, replaced: [{ tag, dot: { actor: 'a', counter: 7 } }] })),
+  };
   assert.deepEqual(dotOfWrite(before, attemptOf('earlier')), { actor: 'a', counter: 7 });
   assert.equal(dotOfWrite(before, attemptOf('other')), undefined);
 });

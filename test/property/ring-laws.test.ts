@@ -18,15 +18,28 @@ import { slowLists } from './slow-placement.ts';
 const RING_SIZE = 1n << 128n;
 
 const node = fc.record({ token: fc.bigInt(0n, 60n), member: fc.constantFrom('A', 'B', 'C', 'D', 'E', 'F') });
-const seat = fc.record({ machine: fc.constantFrom('m1', 'm2', 'm3', 'm4'), zone: fc.constantFrom(undefined, 'z1', 'z2') });
+const seat = fc.record({
+  machine: fc.constantFrom('m1', 'm2', 'm3', 'm4'),
+  zone: fc.constantFrom(undefined, 'z1', 'z2'),
+});
 const seats = fc
   .tuple(seat, seat, seat, seat, seat, seat)
   .map((all): ReadonlyMap<string, Seat> => new Map(all.map((value, index) => ['ABCDEF'[index] ?? '', value])));
 
 /** Looks at every virtual node from the nearest clockwise one on; no search, no wrap arithmetic. */
-function dumbWalk(nodes: readonly VirtualNode[], position: bigint, where: ReadonlyMap<string, Seat>, limit: number): string[] {
-  const inOrder = [...nodes].sort((a, b) => (a.token === b.token ? (a.member < b.member ? -1 : 1) : a.token < b.token ? -1 : 1));
-  const clockwise = [...inOrder.filter(({ token }) => token >= position), ...inOrder.filter(({ token }) => token < position)];
+function dumbWalk(
+  nodes: readonly VirtualNode[],
+  position: bigint,
+  where: ReadonlyMap<string, Seat>,
+  limit: number,
+): string[] {
+  const inOrder = [...nodes].sort((a, b) =>
+    a.token === b.token ? (a.member < b.member ? -1 : 1) : a.token < b.token ? -1 : 1,
+  );
+  const clockwise = [
+    ...inOrder.filter(({ token }) => token >= position),
+    ...inOrder.filter(({ token }) => token < position),
+  ];
   const found: string[] = [];
   for (const { member } of clockwise) {
     const taken = found.map((other) => where.get(other)?.machine);
@@ -37,11 +50,17 @@ function dumbWalk(nodes: readonly VirtualNode[], position: bigint, where: Readon
 
 test('RG-4 a walk agrees with a naive one', () => {
   fc.assert(
-    fc.property(fc.array(node, { maxLength: 12 }), seats, fc.bigInt(0n, 70n), fc.nat(5), (nodes, where, position, limit) => {
-      const members = walk(createRing(nodes), position, where, limit).map(({ member }) => member);
-      assert.deepEqual(members, dumbWalk(nodes, position, where, limit));
-      assert.equal(new Set(members.map((member) => where.get(member)?.machine)).size, members.length);
-    }),
+    fc.property(
+      fc.array(node, { maxLength: 12 }),
+      seats,
+      fc.bigInt(0n, 70n),
+      fc.nat(5),
+      (nodes, where, position, limit) => {
+        const members = walk(createRing(nodes), position, where, limit).map(({ member }) => member);
+        assert.deepEqual(members, dumbWalk(nodes, position, where, limit));
+        assert.equal(new Set(members.map((member) => where.get(member)?.machine)).size, members.length);
+      },
+    ),
   );
 });
 
@@ -57,14 +76,24 @@ test('RG-3 the first token from a position onwards owns it', () => {
 
 test('RG-5 a zone’s second copy comes after every zone’s first', () => {
   fc.assert(
-    fc.property(fc.array(node, { minLength: 1, maxLength: 12 }), seats, fc.integer({ min: 1, max: 4 }), (nodes, where, n) => {
-      const all = walk(createRing(nodes), 0n, where, 99);
-      const ordered = preferZones(all, where, n);
-      assert.deepEqual(new Set(ordered), new Set(all), 'nobody is lost');
-      const chosen = ordered.slice(0, n).map(({ member }) => where.get(member)?.zone);
-      const zonesOf = (some: readonly VirtualNode[]): Set<string> => new Set(some.map(({ member }) => where.get(member)?.zone ?? member));
-      assert.equal(zonesOf(ordered.slice(0, n)).size, Math.min(zonesOf(all).size, n, ordered.length), chosen.join(' '));
-    }),
+    fc.property(
+      fc.array(node, { minLength: 1, maxLength: 12 }),
+      seats,
+      fc.integer({ min: 1, max: 4 }),
+      (nodes, where, n) => {
+        const all = walk(createRing(nodes), 0n, where, 99);
+        const ordered = preferZones(all, where, n);
+        assert.deepEqual(new Set(ordered), new Set(all), 'nobody is lost');
+        const chosen = ordered.slice(0, n).map(({ member }) => where.get(member)?.zone);
+        const zonesOf = (some: readonly VirtualNode[]): Set<string> =>
+          new Set(some.map(({ member }) => where.get(member)?.zone ?? member));
+        assert.equal(
+          zonesOf(ordered.slice(0, n)).size,
+          Math.min(zonesOf(all).size, n, ordered.length),
+          chosen.join(' '),
+        );
+      },
+    ),
   );
 });
 
@@ -78,33 +107,51 @@ const team = fc.uniqueArray(ringMember, { selector: ({ member }) => member, maxL
 
 test('RG-6 placement follows from the records alone, in any order', () => {
   fc.assert(
-    fc.property(team.chain((members) => fc.tuple(fc.constant(members), fc.shuffledSubarray(members, { minLength: members.length }))), ([members, shuffled]) => {
-      const dressed = shuffled.map((member, incarnation) => ({ ...member, incarnation, addresses: [String(incarnation)] }));
-      const [one, other] = [new Placement(members, 8), new Placement(dressed, 8)];
-      assert.equal(one.version, other.version);
-      for (let partition = 0; partition < 8; partition += 1) {
-        assert.deepEqual(one.preferenceList(partition, 3), other.preferenceList(partition, 3));
-      }
-    }),
+    fc.property(
+      team.chain((members) =>
+        fc.tuple(fc.constant(members), fc.shuffledSubarray(members, { minLength: members.length })),
+      ),
+      ([members, shuffled]) => {
+        const dressed = shuffled.map((member, incarnation) => ({
+          ...member,
+          incarnation,
+          addresses: [String(incarnation)],
+        }));
+        const [one, other] = [new Placement(members, 8), new Placement(dressed, 8)];
+        assert.equal(one.version, other.version);
+        for (let partition = 0; partition < 8; partition += 1) {
+          assert.deepEqual(one.preferenceList(partition, 3), other.preferenceList(partition, 3));
+        }
+      },
+    ),
     { numRuns: 40 },
   );
 });
 
 test('RG-7 a preference list has min(n, machines) primaries, then fallbacks', () => {
   fc.assert(
-    fc.property(team, fc.oneof(fc.constant('all' as const), fc.integer({ min: 1, max: 6 })), fc.nat(7), (members, n, partition) => {
-      const placement = new Placement(members, 8);
-      const machines = new Map(members.map(({ member, machine }) => [member, machine]));
-      const holders = members.filter(({ weight }) => weight > 0);
-      const machineCount = new Set(holders.map(({ machine }) => machine)).size;
-      const { primaries, fallbacks } = placement.preferenceList(partition, n);
-      const all = [...primaries, ...fallbacks];
-      assert.equal(primaries.length, n === 'all' ? machineCount : Math.min(n, machineCount));
-      assert.equal(all.length, machineCount, 'every machine stands in the list of a small team');
-      assert.equal(new Set(all.map((member) => machines.get(member))).size, all.length);
-      assert.ok(all.every((member) => holders.some((holder) => holder.member === member)), 'weight 0 holds nothing');
-      for (const { member } of members) assert.equal(placement.isPrimary(member, partition, n), primaries.includes(member));
-    }),
+    fc.property(
+      team,
+      fc.oneof(fc.constant('all' as const), fc.integer({ min: 1, max: 6 })),
+      fc.nat(7),
+      (members, n, partition) => {
+        const placement = new Placement(members, 8);
+        const machines = new Map(members.map(({ member, machine }) => [member, machine]));
+        const holders = members.filter(({ weight }) => weight > 0);
+        const machineCount = new Set(holders.map(({ machine }) => machine)).size;
+        const { primaries, fallbacks } = placement.preferenceList(partition, n);
+        const all = [...primaries, ...fallbacks];
+        assert.equal(primaries.length, n === 'all' ? machineCount : Math.min(n, machineCount));
+        assert.equal(all.length, machineCount, 'every machine stands in the list of a small team');
+        assert.equal(new Set(all.map((member) => machines.get(member))).size, all.length);
+        assert.ok(
+          all.every((member) => holders.some((holder) => holder.member === member)),
+          'weight 0 holds nothing',
+        );
+        for (const { member } of members)
+          assert.equal(placement.isPrimary(member, partition, n), primaries.includes(member));
+      },
+    ),
     { numRuns: 60 },
   );
 });
@@ -116,7 +163,10 @@ const place = fc.nat(16).chain((bits) => {
   const boundary = fc
     .tuple(fc.bigInt(0n, arcs - 1n), fc.constantFrom(-1n, 0n, 1n))
     .map(([arc, off]) => ((arc * RING_SIZE) / arcs + off + RING_SIZE) % RING_SIZE);
-  return fc.record({ partitions: fc.constant(partitions), position: fc.oneof(boundary, fc.bigInt(0n, RING_SIZE - 1n)) });
+  return fc.record({
+    partitions: fc.constant(partitions),
+    position: fc.oneof(boundary, fc.bigInt(0n, RING_SIZE - 1n)),
+  });
 });
 
 function toPosition(value: bigint): Uint8Array {
@@ -130,7 +180,10 @@ test('RG-2 arcs are (previous, end], by exact arithmetic', () => {
       // ceil(position · leaves / 2^128) - 1, where position 0 ends the last arc.
       const end = position === 0n ? RING_SIZE : position;
       const arc = (end * leaves + RING_SIZE - 1n) / RING_SIZE - 1n;
-      const expected = { partition: Number(arc / BigInt(LEAVES_PER_PARTITION)), leaf: Number(arc % BigInt(LEAVES_PER_PARTITION)) };
+      const expected = {
+        partition: Number(arc / BigInt(LEAVES_PER_PARTITION)),
+        leaf: Number(arc % BigInt(LEAVES_PER_PARTITION)),
+      };
       assert.deepEqual(arcOf(toPosition(position), partitions), expected);
       assert.equal(positionToBigint(toPosition(position)), position);
     }),
@@ -163,11 +216,13 @@ test('RG-1 a key’s place is its hash, and ids are unique', () => {
 });
 
 test('RG-1 teams of other partition counts place a key by themselves', () => {
-  fc.assert(fc.property(fc.string({ maxLength: 3 }), fc.constantFrom(1, 64, 1_024), (key, partitions) => {
-    const { position, partition, leaf } = keyRef('b', key, partitions);
-    assert.deepEqual({ partition, leaf }, arcOf(position, partitions));
-    assert.deepEqual(position, hashPosition(`b\0${key}`));
-  }));
+  fc.assert(
+    fc.property(fc.string({ maxLength: 3 }), fc.constantFrom(1, 64, 1_024), (key, partitions) => {
+      const { position, partition, leaf } = keyRef('b', key, partitions);
+      assert.deepEqual({ partition, leaf }, arcOf(position, partitions));
+      assert.deepEqual(position, hashPosition(`b\0${key}`));
+    }),
+  );
 });
 
 test('RG-8 keys are ordered by their UTF-8 bytes', () => {
@@ -181,7 +236,12 @@ test('RG-8 keys are ordered by their UTF-8 bytes', () => {
   assert.ok(compareText('\u{ffff}', '\u{10000}') < 0, 'JavaScript would say the opposite');
 });
 
-const equal = (index: number): RingMember => ({ member: `member-${index}`, machine: `machine-${index}`, zone: undefined, weight: 1 });
+const equal = (index: number): RingMember => ({
+  member: `member-${index}`,
+  machine: `machine-${index}`,
+  zone: undefined,
+  weight: 1,
+});
 
 function listsOf(members: readonly RingMember[], partitions: number, n: number): readonly (readonly string[])[] {
   const placement = new Placement(members, partitions);
@@ -192,7 +252,10 @@ test('RG-9 a join takes partitions only for the joiner', () => {
   const [before, after] = [listsOf(grownTeam(6), 1_024, 3), listsOf(grownTeam(7), 1_024, 3)];
   for (const [partition, was] of before.entries()) {
     const gained = (after[partition] ?? []).filter((member) => !was.includes(member));
-    assert.ok(gained.every((member) => member === 'member 6'), `partition ${partition} moved to ${gained.join(' ')}`);
+    assert.ok(
+      gained.every((member) => member === 'member 6'),
+      `partition ${partition} moved to ${gained.join(' ')}`,
+    );
   }
 });
 
@@ -200,7 +263,11 @@ test('RG-10 nobody keeps a tenth more than its share', () => {
   const sized = fc.array(fc.constantFrom(0.5, 1, 2), { minLength: 4, maxLength: 24 });
   fc.assert(
     fc.property(sized, fc.integer({ min: 1, max: 4 }), fc.nat(), (weights, n, salt) => {
-      const members = weights.map((weight, index): RingMember => ({ ...equal(index), member: `${salt} ${index}`, weight }));
+      const members = weights.map((weight, index): RingMember => ({
+        ...equal(index),
+        member: `${salt} ${index}`,
+        weight,
+      }));
       const loads = new Map(members.map(({ member }) => [member, 0]));
       for (const member of listsOf(members, 256, n).flat()) loads.set(member, (loads.get(member) ?? 0) + 1);
       for (const [member, share] of fairShares(members, n)) {
@@ -229,23 +296,25 @@ test('RG-10 bounds never double a zone while another is empty', () => {
 });
 
 /** Teams of all kinds: machines with several members, zones of uneven size, weights far apart. */
-const variedTeam = fc.integer({ min: 2, max: 24 }).chain((count) =>
-  fc.record({
-    salt: fc.nat(),
-    members: fc.array(
-      fc.record({
-        machine: fc.nat(count),
-        zone: fc.constantFrom('attic', 'cellar', 'yard', undefined),
-        weight: fc.constantFrom(0, 0.25, 0.5, 1, 1, 2, 4),
-        seed: fc.nat(3),
-      }),
-      { minLength: count, maxLength: count },
-    ),
-    isZoned: fc.boolean(),
-    partitions: fc.constantFrom(1, 8, 64, 256),
-    n: fc.integer({ min: 1, max: 8 }),
-  }),
-);
+const variedTeam = fc
+  .integer({ min: 2, max: 24 })
+  .chain((count) =>
+    fc.record({
+      salt: fc.nat(),
+      members: fc.array(
+        fc.record({
+          machine: fc.nat(count),
+          zone: fc.constantFrom('attic', 'cellar', 'yard', undefined),
+          weight: fc.constantFrom(0, 0.25, 0.5, 1, 1, 2, 4),
+          seed: fc.nat(3),
+        }),
+        { minLength: count, maxLength: count },
+      ),
+      isZoned: fc.boolean(),
+      partitions: fc.constantFrom(1, 8, 64, 256),
+      n: fc.integer({ min: 1, max: 8 }),
+    }),
+  );
 
 function assertSame(members: readonly RingMember[], partitions: number, n: number): void {
   const placement = new Placement(members, partitions);
@@ -256,17 +325,29 @@ function assertSame(members: readonly RingMember[], partitions: number, n: numbe
 test('RG-30 placement agrees with a slow search', () => {
   fc.assert(
     fc.property(variedTeam, ({ salt, members, isZoned, partitions, n }) => {
-      const all = members.map(
-        ({ machine, zone, weight, seed }, index): RingMember => ({ member: `${salt} ${index}`, machine: `machine ${machine}`, zone: isZoned ? zone : undefined, weight, seed }),
-      );
+      const all = members.map(({ machine, zone, weight, seed }, index): RingMember => ({
+        member: `${salt} ${index}`,
+        machine: `machine ${machine}`,
+        zone: isZoned ? zone : undefined,
+        weight,
+        seed,
+      }));
       assertSame(all, partitions, n);
     }),
     { numRuns: 60 },
   );
   // Several copies in a zone: who gives one away there decides for the others what they may give away.
-  for (const [size, partitions, n] of [[12, 64, 5], [16, 64, 7], [40, 512, 4]] as const) {
+  for (const [size, partitions, n] of [
+    [12, 64, 5],
+    [16, 64, 7],
+    [40, 512, 4],
+  ] as const) {
     const weights = [1, 0.5, 4, 16, 2, 0.25, 1];
-    const uneven = Array.from({ length: size }, (_, index): RingMember => ({ ...equal(index), zone: `zone ${index % 3}`, weight: weights[index % 7] ?? 1 }));
+    const uneven = Array.from({ length: size }, (_, index): RingMember => ({
+      ...equal(index),
+      zone: `zone ${index % 3}`,
+      weight: weights[index % 7] ?? 1,
+    }));
     assertSame(uneven, partitions, n);
   }
 });

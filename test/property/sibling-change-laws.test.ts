@@ -22,26 +22,45 @@ test('ST-130 the pieces of an object join to the same bytes', () => {
 });
 
 /** Few dots and few bodies, so that siblings come back, change their place, or have other bytes than before. */
-const piece: fc.Arbitrary<SiblingPiece> = fc.record({ dot: fc.uint8Array({ minLength: 1, maxLength: 1, max: 12 }), body: fc.uint8Array({ maxLength: 2, max: 3 }) }, { noNullPrototype: true });
+const piece: fc.Arbitrary<SiblingPiece> = fc.record(
+  { dot: fc.uint8Array({ minLength: 1, maxLength: 1, max: 12 }), body: fc.uint8Array({ maxLength: 2, max: 3 }) },
+  { noNullPrototype: true },
+);
 const siblings = fc.array(piece, { maxLength: 12 });
 
 test('ST-130 a change leads from any siblings to any others', () => {
-  fc.assert(fc.property(siblings, siblings, (before, after) => assert.deepEqual(applyChange(before, encodeChange(before, after)), after)), { numRuns: 500 });
+  fc.assert(
+    fc.property(siblings, siblings, (before, after) =>
+      assert.deepEqual(applyChange(before, encodeChange(before, after)), after),
+    ),
+    { numRuns: 500 },
+  );
 });
 
 test('ST-130 each change has at least twice the next one’s size', () => {
   fc.assert(
-    fc.property(fc.array(siblings, { minLength: 1, maxLength: 40 }), fc.integer({ min: 40, max: 400 }), (states, bytesMax) => {
-      let changes: readonly ChangedTo[] = [];
-      for (const after of states) {
-        const { kept, change } = nextChange(changes, after, bytesMax);
-        const last = changes[kept - 1];
-        changes = [...changes.slice(0, kept), { siblings: applyChange(last?.siblings ?? [], change), bytes: change.length }];
-        assert.deepEqual(changes.at(-1)?.siblings, after);
-        if (last !== undefined) assert.ok(last.bytes >= 2 * change.length);
-        if (kept > 0) assert.ok(changes.reduce((sum, { bytes }) => sum + bytes, 0) <= bytesMax, 'what is gone takes no more room than what is there');
-      }
-    }),
+    fc.property(
+      fc.array(siblings, { minLength: 1, maxLength: 40 }),
+      fc.integer({ min: 40, max: 400 }),
+      (states, bytesMax) => {
+        let changes: readonly ChangedTo[] = [];
+        for (const after of states) {
+          const { kept, change } = nextChange(changes, after, bytesMax);
+          const last = changes[kept - 1];
+          changes = [
+            ...changes.slice(0, kept),
+            { siblings: applyChange(last?.siblings ?? [], change), bytes: change.length },
+          ];
+          assert.deepEqual(changes.at(-1)?.siblings, after);
+          if (last !== undefined) assert.ok(last.bytes >= 2 * change.length);
+          if (kept > 0)
+            assert.ok(
+              changes.reduce((sum, { bytes }) => sum + bytes, 0) <= bytesMax,
+              'what is gone takes no more room than what is there',
+            );
+        }
+      },
+    ),
     { numRuns: 200 },
   );
 });

@@ -12,8 +12,13 @@ export const NAMES = ['founder', 'ada', 'ben', 'cleo', 'dan'];
 
 /** A signature is a hash that only code with the member's name makes: enough to be forged wrongly. */
 export function signerOf(member: string): Signer {
-  const sign = (by: string, body: Uint8Array): Uint8Array => new Uint8Array(createHash('sha256').update(`${by}'s secret`).update(body).digest());
-  return { member, sign: (body) => sign(member, body), verify: (by, body, signature) => Buffer.compare(sign(by, body), signature) === 0 };
+  const sign = (by: string, body: Uint8Array): Uint8Array =>
+    new Uint8Array(createHash('sha256').update(`${by}'s secret`).update(body).digest());
+  return {
+    member,
+    sign: (body) => sign(member, body),
+    verify: (by, body, signature) => Buffer.compare(sign(by, body), signature) === 0,
+  };
 }
 
 export const team = foundTeam({ name: 'team', partitions: 8, founder: 'founder', nonce: new Uint8Array(16) });
@@ -23,7 +28,17 @@ export function recordOf(index: number, incarnation: number, status: OwnStatus, 
   const member = NAMES[index] ?? '';
   const by = NAMES[Math.max(0, index - (index % 2) - 1)] ?? '';
   const admission = admitMember(team, signerOf(by), member, 7);
-  const record: UnsignedRecord = { member, incarnation, status, name, machine: member, zone: undefined, weight: 1, addresses: [], admission };
+  const record: UnsignedRecord = {
+    member,
+    incarnation,
+    status,
+    name,
+    machine: member,
+    zone: undefined,
+    weight: 1,
+    addresses: [],
+    admission,
+  };
   return signRecord(record, signerOf(member));
 }
 
@@ -34,8 +49,17 @@ export function removed(record: MemberRecord, by: string, at = 8, known?: KnownA
 /** The knowledge that `by` may claim: `letIn` is whom it knew the member to have let in. */
 export function knownTo(by: string, member: string, letIn: readonly string[]): KnownAdmissions | undefined {
   const own = [0, 1, 2, 3, 4].map((index) => recordOf(index, 1, 'up'));
-  const admitted = letIn.map((name) => resigned({ ...recordOf(1, 1, 'up'), member: name, admission: admitMember(team, signerOf(member), name, 7) }));
-  return knownAdmissions(new Map([...own.filter(({ admission }) => admission.by !== member), ...admitted].map((record) => [record.member, record])), 'founder', by, member);
+  const admitted = letIn.map((name) =>
+    resigned({ ...recordOf(1, 1, 'up'), member: name, admission: admitMember(team, signerOf(member), name, 7) }),
+  );
+  return knownAdmissions(
+    new Map(
+      [...own.filter(({ admission }) => admission.by !== member), ...admitted].map((record) => [record.member, record]),
+    ),
+    'founder',
+    by,
+    member,
+  );
 }
 
 /** Signs anew what a test has changed. */
@@ -45,7 +69,12 @@ export function resigned(record: MemberRecord, by = record.member): MemberRecord
 
 /** Let in by `by`, whatever the names say. */
 export function letIn(member: string, by: string, at: number, incarnation = 1): MemberRecord {
-  return resigned({ ...recordOf(1, incarnation, 'up'), member, machine: member, admission: admitMember(team, signerOf(by), member, at) });
+  return resigned({
+    ...recordOf(1, incarnation, 'up'),
+    member,
+    machine: member,
+    admission: admitMember(team, signerOf(by), member, at),
+  });
 }
 
 export function stateOf(roster: Roster): ReadonlyMap<string, MemberRecord> {

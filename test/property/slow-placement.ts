@@ -49,7 +49,10 @@ export function slowLists(all: readonly RingMember[], partitions: number, n: num
     const kept = new Set(holders[partition]);
     return {
       primaries: met.filter((_, rank) => kept.has(rank)).map(({ member }) => member),
-      fallbacks: met.filter((_, rank) => !kept.has(rank)).slice(0, 16).map(({ member }) => member),
+      fallbacks: met
+        .filter((_, rank) => !kept.has(rank))
+        .slice(0, 16)
+        .map(({ member }) => member),
     };
   });
 }
@@ -67,8 +70,14 @@ function boundLoads(
   bounds: readonly Bounds[],
 ): readonly Holders[] {
   const loads = new BoundedLoads(walks, first, bounds);
-  loads.shift((load, { most }) => load > most, (load, { most }) => load < most);
-  loads.shift((load, { least }) => load > least, (load, { least }) => load < least);
+  loads.shift(
+    (load, { most }) => load > most,
+    (load, { most }) => load < most,
+  );
+  loads.shift(
+    (load, { least }) => load > least,
+    (load, { least }) => load < least,
+  );
   return loads.holders;
 }
 

@@ -13,6 +13,8 @@ export async function provideNamespaces(): Promise<void> {
     await run(ip, ['netns', 'add', probe]);
     await run(ip, ['netns', 'del', probe]);
   } catch (error) {
-    throw new Error('network namespaces are needed by test/cluster: run as root (ip netns add is refused)', { cause: error });
+    throw new Error('network namespaces are needed by test/cluster: run as root (ip netns add is refused)', {
+      cause: error,
+    });
   }
 }

@@ -24,17 +24,27 @@ export async function provideNode(major: number): Promise<string> {
 
 /** The packages that bring a checkout its own Node, in another version: npm takes the fitting one. */
 async function download(major: number, folder: string): Promise<void> {
-  const { optionalDependencies } = JSON.parse(readFileSync(join(ROOT, 'build/node/package.json'), 'utf8')) as Record<string, Record<string, string>>;
+  const { optionalDependencies } = JSON.parse(readFileSync(join(ROOT, 'build/node/package.json'), 'utf8')) as Record<
+    string,
+    Record<string, string>
+  >;
   const wanted = Object.fromEntries(Object.keys(optionalDependencies ?? {}).map((name) => [name, String(major)]));
   const fresh = `${folder}.new`;
   await rm(fresh, { recursive: true, force: true });
   await mkdir(fresh);
-  await writeFile(join(fresh, 'package.json'), JSON.stringify({ name: `node-${major}`, version: '1.0.0', optionalDependencies: wanted }));
+  await writeFile(
+    join(fresh, 'package.json'),
+    JSON.stringify({ name: `node-${major}`, version: '1.0.0', optionalDependencies: wanted }),
+  );
   try {
-    await promisify(execFile)('npm', ['install', '--no-audit', '--no-fund'], { cwd: fresh, timeout: DOWNLOAD_TIMEOUT_MS });
+    await promisify(execFile)('npm', ['install', '--no-audit', '--no-fund'], {
+      cwd: fresh,
+      timeout: DOWNLOAD_TIMEOUT_MS,
+    });
   } catch (error) {
     throw new Error(`npm could not fetch Node ${major}: ${String(error).slice(0, 300)}`, { cause: error });
   }
-  if (!existsSync(join(fresh, 'node_modules/.bin/node'))) throw new Error(`the npm registry has no Node ${major} for ${process.platform}-${process.arch}`);
+  if (!existsSync(join(fresh, 'node_modules/.bin/node')))
+    throw new Error(`the npm registry has no Node ${major} for ${process.platform}-${process.arch}`);
   await rename(fresh, folder);
 }

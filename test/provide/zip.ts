@@ -56,7 +56,7 @@ async function listEntries(zip: FileHandle): Promise<readonly Entry[]> {
   if (end < 0) throw new Error('no ZIP file');
   const directory = await bytesAt(zip, tail.readUInt32LE(end + 16), tail.readUInt32LE(end + 12));
   const entries: Entry[] = [];
-  for (let at = 0; at < directory.length; ) {
+  for (let at = 0; at < directory.length;) {
     const nameBytes = directory.readUInt16LE(at + 28);
     entries.push({
       name: directory.toString('utf8', at + CENTRAL_BYTES, at + CENTRAL_BYTES + nameBytes),

@@ -165,14 +165,17 @@ class Player {
     }
     const outcome = this.#ask(step);
     const isBaseWanted = outcome?.kind === 'read' && words.plain.includes('base');
-    const base = isBaseWanted ? `, from ${outcome.base === undefined ? 'nothing known' : siblingsText([outcome.base])}` : '';
+    const base = isBaseWanted
+      ? `, from ${outcome.base === undefined ? 'nothing known' : siblingsText([outcome.base])}`
+      : '';
     return outcomeText(outcome) + base;
   }
 
   #history({ plain: [, member = '', key = ''], named }: Words): string {
     const outcome = this.#execute(member, { kind: 'history', bucket: BUCKET, key });
     const name = named.get('as');
-    if (name !== undefined && outcome?.kind === 'history') this.#team.clients.keep(name, this.#refOf(key), outcome.context);
+    if (name !== undefined && outcome?.kind === 'history')
+      this.#team.clients.keep(name, this.#refOf(key), outcome.context);
     return outcomeText(outcome);
   }
 
@@ -189,8 +192,20 @@ class Player {
     if (backup === undefined) throw new Error(`no backup was kept as ${named.get('from')}`);
     const edit = named.get('edit');
     this.#team.history.knowsAll = false;
-    const siblings = edit === undefined ? backup.siblings : backup.siblings.map((one) => ({ ...one, value: new TextEncoder().encode(edit) }));
-    return outcomeText(this.#execute(member, { kind: 'import', bucket: BUCKET, key, context: backup.context, siblings, dryRun: plain.includes('dry') }));
+    const siblings =
+      edit === undefined
+        ? backup.siblings
+        : backup.siblings.map((one) => ({ ...one, value: new TextEncoder().encode(edit) }));
+    return outcomeText(
+      this.#execute(member, {
+        kind: 'import',
+        bucket: BUCKET,
+        key,
+        context: backup.context,
+        siblings,
+        dryRun: plain.includes('dry'),
+      }),
+    );
   }
 
   #interleave([count = '', a = '', b = '', key = '']: readonly string[]): string {
@@ -208,21 +223,35 @@ class Player {
     const { id } = this.#refOf(key);
     return this.#eachDisk(key, (bytes, { hints }) => {
       const held = bytes === undefined ? 'nothing' : siblingsText(decodeObject(bytes).siblings);
-      return `${held}${[...hints].filter(([, kept]) => kept.has(id)).map(([target]) => `, a hint for ${target}`).join('')}`;
+      return `${held}${[...hints]
+        .filter(([, kept]) => kept.has(id))
+        .map(([target]) => `, a hint for ${target}`)
+        .join('')}`;
     });
   }
 
   #members(name: string): string {
     const known = this.#team.sim.member(name).node?.members.snapshot() ?? [];
-    return known.map(({ record: { member, status, removal } }) => `${member} ${status}${removal === undefined ? '' : ` by ${removal.by}`}`).join(', ');
+    return known
+      .map(
+        ({ record: { member, status, removal } }) =>
+          `${member} ${status}${removal === undefined ? '' : ` by ${removal.by}`}`,
+      )
+      .join(', ');
   }
 
   #clocks(key: string): string {
     return this.#eachDisk(key, (bytes) => {
       if (bytes === undefined) return 'nothing';
       const { context, siblings } = decodeObject(bytes);
-      const held = siblings.map(({ dot, value }) => `${value === undefined ? '(deleted)' : new TextDecoder().decode(value)}@${dot.actor}:${dot.counter}`);
-      return `[${[...context.upper].sort().map(([actor, counter]) => `${actor}:${counter}`).join(' ')}] ${held.join(' | ')}`;
+      const held = siblings.map(
+        ({ dot, value }) =>
+          `${value === undefined ? '(deleted)' : new TextDecoder().decode(value)}@${dot.actor}:${dot.counter}`,
+      );
+      return `[${[...context.upper]
+        .sort()
+        .map(([actor, counter]) => `${actor}:${counter}`)
+        .join(' ')}] ${held.join(' | ')}`;
     });
   }
 
@@ -242,7 +271,8 @@ class Player {
   #ask(operation: Operation): Outcome | undefined {
     const run = this.#team;
     const ref = keyRef(operation.bucket, operation.key, run.sim.options.partitions);
-    if (operation.seen !== undefined && operation.verb === 'delete' && !run.clients.hasKept(operation.seen, ref)) throw new Error(`no context was kept as ${operation.seen}`);
+    if (operation.seen !== undefined && operation.verb === 'delete' && !run.clients.hasKept(operation.seen, ref))
+      throw new Error(`no context was kept as ${operation.seen}`);
     this.#writes += 1;
     const id = operation.verb === 'get' ? '' : operation.value === '' ? `#${this.#writes}` : operation.value;
     return this.#answerTo((answer) => run.clients.perform({ ...operation, value: id }, answer));

@@ -38,16 +38,27 @@ export class Tables {
     const [verb, ...rest] = plain;
     switch (verb) {
       case 'ring':
-        this.#ring = createRing([...named].flatMap(([member, tokens]) => tokens.split(',').map((token) => ({ member, token: BigInt(token) }))));
+        this.#ring = createRing(
+          [...named].flatMap(([member, tokens]) =>
+            tokens.split(',').map((token) => ({ member, token: BigInt(token) })),
+          ),
+        );
         return '';
       case 'list':
-        return this.#ring.length === 0 ? undefined : rest.map((position) => this.#list(position, Number(named.get('n') ?? COPIES))).join('\n');
+        return this.#ring.length === 0
+          ? undefined
+          : rest.map((position) => this.#list(position, Number(named.get('n') ?? COPIES))).join('\n');
       case 'heartbeats':
       case 'hear':
         for (const [member, count] of named) this.#heartbeats.merge(member, Number(count));
-        return verb === 'hear' ? [...named.keys()].map((member) => `${member}=${this.#heartbeats.of(member)}`).join(' ') : '';
+        return verb === 'hear'
+          ? [...named.keys()].map((member) => `${member}=${this.#heartbeats.of(member)}`).join(' ')
+          : '';
       case 'tree':
-        this.#trees.set(rest[0] ?? '', [...named].map(([key, version]) => treeRow(key, Number(version))));
+        this.#trees.set(
+          rest[0] ?? '',
+          [...named].map(([key, version]) => treeRow(key, Number(version))),
+        );
         return '';
       case 'compare':
         return this.#compare(this.#trees.get(rest[0] ?? '') ?? [], this.#trees.get(rest[1] ?? '') ?? []);

@@ -25,13 +25,18 @@ export class BringingBack {
   }
 
   offered(process: string, records: readonly Offered[]): void {
-    for (const { bucket, key, backup } of records) this.#history.imported(keyRef(bucket, key, this.#sim.options.partitions), backup.siblings);
+    for (const { bucket, key, backup } of records)
+      this.#history.imported(keyRef(bucket, key, this.#sim.options.partitions), backup.siblings);
     this.#left += records.length;
     for (const record of records) this.#bring(identityOf(process), record);
   }
 
   #bring(name: string, record: Offered): void {
-    const { bucket, key, backup: { context, siblings } } = record;
+    const {
+      bucket,
+      key,
+      backup: { context, siblings },
+    } = record;
     this.#sim.queue.after(AGAIN_MS, () => {
       const member = this.#sim.members.get(name) ?? this.#sim.running()[0];
       if (member?.isRunning !== true || member.isFrozen) return this.#bring(name, record);

@@ -62,7 +62,8 @@ export class Clients {
         return this.#write(operation, ref, this.#knownOf(operation.seen, ref), done);
       case 'merge':
         return this.#get(operation, ref, (outcome) => {
-          if (outcome?.kind === 'read' && !this.isStopped) this.#write(operation, ref, this.#knownOf(operation.as, ref), done);
+          if (outcome?.kind === 'read' && !this.isStopped)
+            this.#write(operation, ref, this.#knownOf(operation.as, ref), done);
           else done(outcome);
         });
       case 'edit':
@@ -87,9 +88,19 @@ export class Clients {
   }
 
   #get(operation: Operation, ref: KeyRef, done: Done): void {
-    const command: Command = { kind: 'get', bucket: ref.bucket, key: ref.key, ...(operation.r !== undefined && { r: operation.r }), ...limitsOf(operation) };
+    const command: Command = {
+      kind: 'get',
+      bucket: ref.bucket,
+      key: ref.key,
+      ...(operation.r !== undefined && { r: operation.r }),
+      ...limitsOf(operation),
+    };
     this.#ask(operation, command, (outcome) => {
-      demand(isRefused(outcome) || outcome?.kind === 'read', 'replies', () => `a read was answered with ${outcome?.kind}`);
+      demand(
+        isRefused(outcome) || outcome?.kind === 'read',
+        'replies',
+        () => `a read was answered with ${outcome?.kind}`,
+      );
       if (outcome?.kind === 'read') this.#keep(operation.as, ref, outcome);
       done(outcome);
     });
@@ -111,14 +122,23 @@ export class Clients {
       return;
     }
     const known = this.#knownOf(operation.as, ref);
-    this.#attempt(operation, this.#history.begin(operation.value, ref, edited(text, operation.value), known.seen), known, done);
+    this.#attempt(
+      operation,
+      this.#history.begin(operation.value, ref, edited(text, operation.value), known.seen),
+      known,
+      done,
+    );
   }
 
   #attempt(operation: Operation, write: WriteRecord, known: Known, done: Done): void {
     write.attempts += 1;
     const { ref, id } = write;
     const command: Command = {
-      kind: 'put', bucket: ref.bucket, key: ref.key, contentType: 'text/plain', writeId: operation.hasId ? id : `${NO_RETRY}${id}`,
+      kind: 'put',
+      bucket: ref.bucket,
+      key: ref.key,
+      contentType: 'text/plain',
+      writeId: operation.hasId ? id : `${NO_RETRY}${id}`,
       value: write.value === undefined ? undefined : new TextEncoder().encode(write.value),
       ...(operation.w !== undefined && { w: operation.w }),
       ...(known.context !== '' && { context: known.context }),
@@ -126,14 +146,19 @@ export class Clients {
     };
     const asked = { w: operation.w, wasMoving: isRingMoving(this.#sim) };
     this.#ask(operation, command, (outcome) => {
-      demand(isRefused(outcome) || outcome?.kind === 'written' || outcome?.kind === 'read-only', 'replies', () => `a write was answered with ${JSON.stringify(outcome)}`);
+      demand(
+        isRefused(outcome) || outcome?.kind === 'written' || outcome?.kind === 'read-only',
+        'replies',
+        () => `a write was answered with ${JSON.stringify(outcome)}`,
+      );
       if (outcome?.kind === 'written') {
         write.isAcknowledged = true;
         write.owners = outcome.copies.filter(({ role }) => role === 'primary').map(({ member }) => member);
         checkCopies(this.#sim, this.#history, write, asked, outcome);
         this.#set(operation.as, ref, { context: outcome.context, seen: this.#history.closure([write]) });
       }
-      const isOver = outcome?.kind === 'written' || write.attempts > operation.retries || !operation.hasId || this.isStopped;
+      const isOver =
+        outcome?.kind === 'written' || write.attempts > operation.retries || !operation.hasId || this.isStopped;
       if (isOver) done(outcome);
       else this.#sim.queue.after(RETRY_MS, () => this.#attempt(operation, write, known, done));
     });
@@ -147,11 +172,18 @@ export class Clients {
       return;
     }
     this.#ask(operation, command, (outcome) => {
-      const wanted = { buckets: 'buckets', where: 'placed', history: 'history', 'set-bucket': 'settings' }[operation.verb as 'where'];
+      const wanted = { buckets: 'buckets', where: 'placed', history: 'history', 'set-bucket': 'settings' }[
+        operation.verb as 'where'
+      ];
       // Settings that the disk does not take are answered so (MB-50).
       const isUnsaved = operation.verb === 'set-bucket' && outcome?.kind === 'read-only';
-      demand(isRefused(outcome) || isUnsaved || outcome?.kind === wanted, 'replies', () => `${operation.verb} was answered with ${JSON.stringify(outcome)}`);
-      if (outcome?.kind === 'placed' && this.#history.knowsAll) checkHolders(this.#history, keyRef(operation.bucket, operation.key, this.#sim.options.partitions), outcome);
+      demand(
+        isRefused(outcome) || isUnsaved || outcome?.kind === wanted,
+        'replies',
+        () => `${operation.verb} was answered with ${JSON.stringify(outcome)}`,
+      );
+      if (outcome?.kind === 'placed' && this.#history.knowsAll)
+        checkHolders(this.#history, keyRef(operation.bucket, operation.key, this.#sim.options.partitions), outcome);
       done(outcome);
     });
   }
@@ -182,9 +214,22 @@ export class Clients {
       if (backup?.kind !== 'exported') return done(backup);
       const { context, siblings } = backup;
       return this.#sim.queue.after(BACKUP_AGE_MS, () => {
-        const member = this.isStopped ? undefined : this.#sim.running().find(({ name }) => name > operation.member) ?? this.#near(operation.member);
+        const member = this.isStopped
+          ? undefined
+          : (this.#sim.running().find(({ name }) => name > operation.member) ?? this.#near(operation.member));
         if (member !== undefined) this.#history.imported(ref, siblings);
-        member?.execute({ kind: 'import', bucket, key, context, siblings, dryRun: false, ...(operation.sloppy === true && { acceptsStale: true }) }, done);
+        member?.execute(
+          {
+            kind: 'import',
+            bucket,
+            key,
+            context,
+            siblings,
+            dryRun: false,
+            ...(operation.sloppy === true && { acceptsStale: true }),
+          },
+          done,
+        );
       });
     });
   }
@@ -197,21 +242,29 @@ export class Clients {
     const missing = new Set<number>();
     let mayLack = false;
     pageThrough(command, {
-      ask: (page, answer) => this.#ask(operation, page, (outcome) => {
-        mayLack ||= outcome?.kind === 'listed' && (outcome.isMaybeStale === true || outcome.away !== undefined);
-        answer(outcome);
-      }),
+      ask: (page, answer) =>
+        this.#ask(operation, page, (outcome) => {
+          mayLack ||= outcome?.kind === 'listed' && (outcome.isMaybeStale === true || outcome.away !== undefined);
+          answer(outcome);
+        }),
       onPage: ({ rows, partial }) => {
         for (const partition of partial) missing.add(partition);
-        const unknown = rows.find(({ bucket, key }) => !this.#history.keys.has(keyRef(bucket, key, this.#sim.options.partitions).id));
+        const unknown = rows.find(
+          ({ bucket, key }) => !this.#history.keys.has(keyRef(bucket, key, this.#sim.options.partitions).id),
+        );
         demand(unknown === undefined, 'I6', () => `${command.kind} names ${unknown?.key}, which nobody wrote`);
       },
       done: (rows, outcome) => {
-        demand(rows !== undefined || isRefused(outcome), 'replies', () => `${operation.verb} was answered with ${JSON.stringify(outcome)}`);
+        demand(
+          rows !== undefined || isRefused(outcome),
+          'replies',
+          () => `${operation.verb} was answered with ${JSON.stringify(outcome)}`,
+        );
         if (rows !== undefined && !mayLack) {
           const listed = new Set(rows.filter(({ entry }) => entry.live > 0).map(({ key }) => key));
           judge?.(listed, missing);
-          for (const ref of refs) if (!listed.has(ref.key) && !missing.has(ref.partition)) judgeDenied?.(ref, new Set());
+          for (const ref of refs)
+            if (!listed.has(ref.key) && !missing.has(ref.partition)) judgeDenied?.(ref, new Set());
         }
         done(outcome);
       },
@@ -225,22 +278,42 @@ export class Clients {
       return;
     }
     const judge = this.#progress.begin(operation);
-    const judgeFound = command.kind === 'get' ? watchFound(this.#sim, this.#history, member, [keyRef(command.bucket, command.key, this.#sim.options.partitions)]) : undefined;
-    const judgeOverlooked = command.kind === 'get' ? watchOverlooked(this.#sim, this.#history, member, command) : undefined;
+    const judgeFound =
+      command.kind === 'get'
+        ? watchFound(this.#sim, this.#history, member, [
+            keyRef(command.bucket, command.key, this.#sim.options.partitions),
+          ])
+        : undefined;
+    const judgeOverlooked =
+      command.kind === 'get' ? watchOverlooked(this.#sim, this.#history, member, command) : undefined;
     const ref = command.kind === 'get' ? keyRef(command.bucket, command.key, this.#sim.options.partitions) : undefined;
     const judgeDenied = ref && watchDenied(this.#sim, this.#history, member, [ref], operation.r);
-    const judgeVersions = command.kind === 'history' ? watchVersions(this.#sim, this.#history, member, keyRef(command.bucket, command.key, this.#sim.options.partitions)) : undefined;
+    const judgeVersions =
+      command.kind === 'history'
+        ? watchVersions(
+            this.#sim,
+            this.#history,
+            member,
+            keyRef(command.bucket, command.key, this.#sim.options.partitions),
+          )
+        : undefined;
     const judgePartial = watchPartial(this.#sim, member, command.kind === 'list' ? command.bucket : undefined);
     member.execute(command, (outcome) => {
       const mayRefuse = this.#sim.hadClones || member.node?.core.fencing.epoch.isSure === false;
-      demand(outcome?.kind !== 'quarantined' || mayRefuse, 'replies', () => `${member.name} takes itself for one of two, and nobody runs twice`);
+      demand(
+        outcome?.kind !== 'quarantined' || mayRefuse,
+        'replies',
+        () => `${member.name} takes itself for one of two, and nobody runs twice`,
+      );
       judge(outcome);
       judgeOverlooked?.(outcome);
-      if (ref !== undefined && this.#history.knowsAll && outcome?.kind === 'read' && !outcome.isMaybeStale) judgeDenied?.(ref, new Set(outcome.siblings.map(({ dot }) => this.#history.writeOf(ref, dot).id)));
+      if (ref !== undefined && this.#history.knowsAll && outcome?.kind === 'read' && !outcome.isMaybeStale)
+        judgeDenied?.(ref, new Set(outcome.siblings.map(({ dot }) => this.#history.writeOf(ref, dot).id)));
       judgeVersions?.(outcome);
       if (outcome?.kind === 'listed') judgePartial(outcome.partial);
       const isMissing = outcome?.kind === 'read' && outcome.siblings.every(({ value }) => value === undefined);
-      if (isMissing && command.kind === 'get') judgeFound?.(keyRef(command.bucket, command.key, this.#sim.options.partitions));
+      if (isMissing && command.kind === 'get')
+        judgeFound?.(keyRef(command.bucket, command.key, this.#sim.options.partitions));
       done(outcome);
     });
   }

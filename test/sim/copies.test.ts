@@ -77,14 +77,34 @@ class Lab {
     const [name = ''] = id.split('#');
     const records = NAMES.map((member) => this.#record(member));
     const member = new SimMember({
-      name, disk, queue: this.queue, random: this.#random.fork(id), trace: new Trace(this.queue, 'off'), tamper: {}, wallOffsetMs: 0,
+      name,
+      disk,
+      queue: this.queue,
+      random: this.#random.fork(id),
+      trace: new Trace(this.queue, 'off'),
+      tamper: {},
+      wallOffsetMs: 0,
       nodeInit: {
-        team: this.#team, signer: fakeSigner(name), config: { ...DEFAULT_CONFIG, exchangeIntervalMs: 2_000 },
-        profile: { name, machine: name, zone: undefined, weight: 1, admission: admitMember(this.#team, fakeSigner('ada'), name, 0), firstStatus: 'up', introduced: records },
+        team: this.#team,
+        signer: fakeSigner(name),
+        config: { ...DEFAULT_CONFIG, exchangeIntervalMs: 2_000 },
+        profile: {
+          name,
+          machine: name,
+          zone: undefined,
+          weight: 1,
+          admission: admitMember(this.#team, fakeSigner('ada'), name, 0),
+          firstStatus: 'up',
+          introduced: records,
+        },
       },
       remembered: [],
       send: (to, frame) => this.#send(id, to, frame),
-      broadcast: () => undefined, drop: () => undefined, stopped: () => undefined, stepped: () => undefined, notice: () => undefined,
+      broadcast: () => undefined,
+      drop: () => undefined,
+      stopped: () => undefined,
+      stepped: () => undefined,
+      notice: () => undefined,
     });
     this.members.set(id, member);
     member.start();
@@ -120,18 +140,36 @@ class Lab {
   }
 
   put(id: string, text: string, context?: string, key = 'k'): Outcome | undefined {
-    return this.ask(id, { kind: 'put', bucket: 'b', key, value: new TextEncoder().encode(text), contentType: 't', w: 'any', writeId: text, ...(context !== undefined && { context }) });
+    return this.ask(id, {
+      kind: 'put',
+      bucket: 'b',
+      key,
+      value: new TextEncoder().encode(text),
+      contentType: 't',
+      w: 'any',
+      writeId: text,
+      ...(context !== undefined && { context }),
+    });
   }
 
   held(disk: Disk): string[] {
     const bytes = disk.objects.get(KEY.id)?.bytes;
-    return bytes === undefined ? [] : decodeObject(bytes).siblings.map(({ value }) => new TextDecoder().decode(value)).sort();
+    return bytes === undefined
+      ? []
+      : decodeObject(bytes)
+          .siblings.map(({ value }) => new TextDecoder().decode(value))
+          .sort();
   }
 
   #tell(a: string, b: string, kind: 'connected' | 'disconnected'): void {
-    for (const [side, other] of [[a, b], [b, a]] as const) {
+    for (const [side, other] of [
+      [a, b],
+      [b, a],
+    ] as const) {
       const member = other.split('#')[0] ?? '';
-      this.members.get(side)?.feed({ kind: 'peer', event: kind === 'connected' ? { kind, member, address: '' } : { kind, member } });
+      this.members
+        .get(side)
+        ?.feed({ kind: 'peer', event: kind === 'connected' ? { kind, member, address: '' } : { kind, member } });
     }
   }
 
@@ -149,7 +187,20 @@ class Lab {
 
   #record(member: string) {
     const admission = admitMember(this.#team, fakeSigner('ada'), member, 0);
-    return signRecord({ member, incarnation: 1, status: 'up', name: member, machine: member, zone: undefined, weight: 1, addresses: [], admission }, fakeSigner(member));
+    return signRecord(
+      {
+        member,
+        incarnation: 1,
+        status: 'up',
+        name: member,
+        machine: member,
+        zone: undefined,
+        weight: 1,
+        addresses: [],
+        admission,
+      },
+      fakeSigner(member),
+    );
   }
 }
 
@@ -179,7 +230,10 @@ function clonedTeam(flaws: DiskFlaws = {}, seed = 1): { lab: Lab; held: string[]
 
 test('MB-28 both copies of a folder stop, and keep their writes', () => {
   const { lab, held } = clonedTeam();
-  assert.deepEqual(held, [['by ada#1', 'by ada#2'], ['by ada#1', 'by ada#2']]);
+  assert.deepEqual(held, [
+    ['by ada#1', 'by ada#2'],
+    ['by ada#1', 'by ada#2'],
+  ]);
   for (const id of ['ada#1', 'ada#2']) {
     assert.equal(lab.members.get(id)?.node?.core.fencing.clones.isCloned, true, `${id} knows`);
     assert.equal(lab.put(id, 'again')?.kind, 'quarantined');
@@ -194,7 +248,11 @@ test('MB-28 both copies of a folder stop, and keep their writes', () => {
 test('MB-28 both copies know, whoever has met the other', () => {
   for (const seed of [2, 3, 13]) {
     const { lab } = clonedTeam({}, seed);
-    assert.deepEqual(['ada#1', 'ada#2'].map((id) => lab.members.get(id)?.node?.core.fencing.clones.isCloned), [true, true], `seed ${seed}`);
+    assert.deepEqual(
+      ['ada#1', 'ada#2'].map((id) => lab.members.get(id)?.node?.core.fencing.clones.isCloned),
+      [true, true],
+      `seed ${seed}`,
+    );
   }
 });
 
@@ -222,7 +280,10 @@ test('MB-27 a restored backup catches up before it hands on', () => {
   lab.start('ada#1', alone);
   lab.put('ada#1', 'reaped', undefined, 'gone');
   lab.stop('ada#1');
-  const backup: Kept = { ...ada, batches: [...ada.batches, ...alone.batches.map((batch) => batch.filter(({ kind }) => kind === 'object'))] };
+  const backup: Kept = {
+    ...ada,
+    batches: [...ada.batches, ...alone.batches.map((batch) => batch.filter(({ kind }) => kind === 'object'))],
+  };
   for (const opening of [1, 2, 3]) {
     lab.start('ada#1', ada);
     meet();
@@ -244,7 +305,8 @@ test('MB-27 a restored backup catches up before it hands on', () => {
     lab.run(10);
     const isStale = member.node?.core.fencing.clones.isStale === true;
     wasStale ||= isStale;
-    if (isStale) handedOn = lab.sent.slice(sentBefore).filter(({ from, kind }) => from === 'ada#1' && kind === 'replicate').length;
+    if (isStale)
+      handedOn = lab.sent.slice(sentBefore).filter(({ from, kind }) => from === 'ada#1' && kind === 'replicate').length;
   }
   assert.deepEqual([wasStale, member.node?.core.fencing.clones.isStale, handedOn], [true, false, 0]);
   assert.deepEqual(lab.held(restored.disk), ['new']);

@@ -31,7 +31,9 @@ export function printCoverageReport(counts: readonly number[], teams: readonly n
     for (const members of teams) {
       for (const cost of pageCosts(rows, members)) {
         const { name, shown, rows: read, rowsMost, asked, frames, bytes, tookMs } = cost;
-        console.log(`| ${[count, members, name, shown, `${read} (${rowsMost})`, asked, frames, bytes, Math.ceil(tookMs / 2)].join(' | ')} |`);
+        console.log(
+          `| ${[count, members, name, shown, `${read} (${rowsMost})`, asked, frames, bytes, Math.ceil(tookMs / 2)].join(' | ')} |`,
+        );
       }
     }
   }
@@ -66,7 +68,8 @@ export function pageCosts(rows: readonly Row[], members: number): readonly PageC
 }
 
 function shownIn(outcome: Outcome): number {
-  if (outcome.kind !== 'listed' && outcome.kind !== 'conflicts') throw new Error(`a page was answered with ${outcome.kind}`);
+  if (outcome.kind !== 'listed' && outcome.kind !== 'conflicts')
+    throw new Error(`a page was answered with ${outcome.kind}`);
   if (outcome.partial.length > 0) throw new Error(`${outcome.partial.length} partitions were not reached`);
   return outcome.entries.length;
 }

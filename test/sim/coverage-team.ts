@@ -25,10 +25,25 @@ const HOP_MS = 1;
 const FOUNDER = 'm1';
 /** Messages that a coverage query sends, its reads included. */
 const COUNTED: ReadonlySet<MessageKind> = new Set([
-  'list', 'list-reply', 'conflicts', 'conflicts-reply', 'buckets', 'buckets-reply', 'read', 'read-reply',
+  'list',
+  'list-reply',
+  'conflicts',
+  'conflicts-reply',
+  'buckets',
+  'buckets-reply',
+  'read',
+  'read-reply',
 ]);
 const ANSWER_WITHIN_MS = 10_000;
-const DEFAULT_SETTINGS: BucketSettings = { n: 3, r: 'quorum', w: 'quorum', sloppy: true, resolution: 'siblings', historyVersions: 0, historyDays: 30 };
+const DEFAULT_SETTINGS: BucketSettings = {
+  n: 3,
+  r: 'quorum',
+  w: 'quorum',
+  sloppy: true,
+  resolution: 'siblings',
+  historyVersions: 0,
+  historyDays: 30,
+};
 
 export interface TeamInit {
   readonly members: number;
@@ -74,27 +89,63 @@ export class CoverageTeam {
     const team = foundTeam({ name: 'T', partitions, founder: FOUNDER, nonce: new Uint8Array(16) });
     const records = this.names.map((name): MemberRecord => {
       const admission = admitMember(team, fakeSigner(FOUNDER), name, 0);
-      return signRecord({ member: name, incarnation: 1, status: 'up', name, machine: name, zone: undefined, weight: 1, addresses: [], admission }, fakeSigner(name));
+      return signRecord(
+        {
+          member: name,
+          incarnation: 1,
+          status: 'up',
+          name,
+          machine: name,
+          zone: undefined,
+          weight: 1,
+          addresses: [],
+          admission,
+        },
+        fakeSigner(name),
+      );
     });
     this.placement = new Placement(records, partitions);
-    const classes = new Map(Object.entries(settings).flatMap(([bucket, { n }]) => (n === undefined ? [] : [[bucket, n === 'all' ? 0 : n] as const])));
-    const ledger = encodeLedger({ stand: { current: this.placement, pending: this.placement, classes }, debts: [], isNew: false });
+    const classes = new Map(
+      Object.entries(settings).flatMap(([bucket, { n }]) =>
+        n === undefined ? [] : [[bucket, n === 'all' ? 0 : n] as const],
+      ),
+    );
+    const ledger = encodeLedger({
+      stand: { current: this.placement, pending: this.placement, classes },
+      debts: [],
+      isNew: false,
+    });
     const buckets = Object.entries(settings).map(([bucket, changed]) => ({
       name: `${BUCKET_ROW}${bucket}`,
       bytes: encodeBucketRecord({ bucket, version: 1, by: FOUNDER, settings: { ...DEFAULT_SETTINGS, ...changed } }),
     }));
     for (const [index, name] of this.names.entries()) {
       this.stores.set(name, new RowStore());
-      this.#nodes.set(name, new Node({
-        team, signer: fakeSigner(name), random: { uint32: () => 7 },
-        config: { ...DEFAULT_CONFIG, exchangeIntervalMs: 3_600_000, historySweepIntervalMs: 3_600_000 },
-        identity: { actor: name, nextCounter: 1, boots: 1, bootNonce: name, restoredAt: 0, warnings: [] },
-        profile: { name, machine: name, zone: undefined, weight: 1, admission: records[index]!.admission, firstStatus: 'up', introduced: records },
-        remembered: [...buckets, { name: OWNERSHIP_ROW, bytes: ledger }],
-      }));
+      this.#nodes.set(
+        name,
+        new Node({
+          team,
+          signer: fakeSigner(name),
+          random: { uint32: () => 7 },
+          config: { ...DEFAULT_CONFIG, exchangeIntervalMs: 3_600_000, historySweepIntervalMs: 3_600_000 },
+          identity: { actor: name, nextCounter: 1, boots: 1, bootNonce: name, restoredAt: 0, warnings: [] },
+          profile: {
+            name,
+            machine: name,
+            zone: undefined,
+            weight: 1,
+            admission: records[index]!.admission,
+            firstStatus: 'up',
+            introduced: records,
+          },
+          remembered: [...buckets, { name: OWNERSHIP_ROW, bytes: ledger }],
+        }),
+      );
     }
     for (const name of this.names) this.#perform(name, this.node(name).start(this.#now()));
-    for (const name of this.names) for (const other of this.names) if (other !== name) this.node(name).core.team.detector.connected(other, this.#queue.nowMs);
+    for (const name of this.names)
+      for (const other of this.names)
+        if (other !== name) this.node(name).core.team.detector.connected(other, this.#queue.nowMs);
   }
 
   node(name: string): Node {
@@ -110,7 +161,8 @@ export class CoverageTeam {
   }
 
   ownersOf({ ref }: Row): readonly string[] {
-    return this.placement.preferenceList(ref.partition, this.node(FOUNDER).core.team.buckets.settings(ref.bucket).n).primaries;
+    return this.placement.preferenceList(ref.partition, this.node(FOUNDER).core.team.buckets.settings(ref.bucket).n)
+      .primaries;
   }
 
   /** On every disk that it belongs on. */
@@ -140,14 +192,18 @@ export class CoverageTeam {
     this.#token += 1;
     const [token, startMs] = [this.#token, this.#queue.nowMs];
     this.#feed(name, { kind: 'client', token, command });
-    while (!this.#replies.has(token) && this.#queue.nowMs - startMs < ANSWER_WITHIN_MS) this.#queue.runUntil(this.#queue.nowMs + HOP_MS);
+    while (!this.#replies.has(token) && this.#queue.nowMs - startMs < ANSWER_WITHIN_MS)
+      this.#queue.runUntil(this.#queue.nowMs + HOP_MS);
     const outcome = this.#replies.get(token);
     if (outcome === undefined) throw new Error(`${command.kind} was not answered`);
     const rows = [...this.stores.values()].map(({ rowsRead }) => rowsRead);
     const cost = {
       rows: rows.reduce((sum, count) => sum + count, 0),
       rowsMost: Math.max(...rows),
-      frames: this.#frames, bytes: this.#bytes, asked: this.#asked.size, tookMs: this.#queue.nowMs - startMs,
+      frames: this.#frames,
+      bytes: this.#bytes,
+      asked: this.#asked.size,
+      tookMs: this.#queue.nowMs - startMs,
     };
     return { outcome, cost };
   }

@@ -33,7 +33,10 @@ export function answerFrom(disk: DiskContent, query: AnsweredQuery): StoreAnswer
       return { kind: 'conflicts', entries: conflictsOf(all(), query) };
     case 'leaf-entries': {
       const { first, last } = query.leaves;
-      const under = all().filter(({ ref }) => ref.partition === query.partition && ref.leaf >= first && ref.leaf <= last && !disk.damaged.has(ref.id));
+      const under = all().filter(
+        ({ ref }) =>
+          ref.partition === query.partition && ref.leaf >= first && ref.leaf <= last && !disk.damaged.has(ref.id),
+      );
       return { kind: 'leaf-entries', entries: under.map(({ ref, summary }) => ({ ref, hash: summary.hash })) };
     }
     case 'scan':
@@ -45,19 +48,33 @@ export function answerFrom(disk: DiskContent, query: AnsweredQuery): StoreAnswer
       return { kind: 'hints', hints: hints.slice(0, query.limit) };
     }
     case 'hint-targets':
-      return { kind: 'hint-targets', members: [...disk.hints].flatMap(([target, kept]) => (kept.size > 0 ? [target] : [])) };
+      return {
+        kind: 'hint-targets',
+        members: [...disk.hints].flatMap(([target, kept]) => (kept.size > 0 ? [target] : [])),
+      };
     case 'hint-bytes':
       return { kind: 'hint-bytes', bytes: hintBytesOf(disk.hints) };
     case 'history':
       return historyOf(disk.versions.get(query.ref.id)?.versions ?? [], query);
     case 'version-dots':
-      return { kind: 'version-dots', dots: query.refs.map(({ id }) => (disk.versions.get(id)?.versions ?? []).map(({ dot }) => dot)) };
+      return {
+        kind: 'version-dots',
+        dots: query.refs.map(({ id }) => (disk.versions.get(id)?.versions ?? []).map(({ dot }) => dot)),
+      };
     case 'histories': {
-      const rowOfHistory = ({ ref: { bucket, key }, versions }: KeptHistory) => ({ bucket, key, versions: versions.length, oldestKeptAt: Math.min(...versions.map(({ keptAt }) => keptAt)) });
+      const rowOfHistory = ({ ref: { bucket, key }, versions }: KeptHistory) => ({
+        bucket,
+        key,
+        versions: versions.length,
+        oldestKeptAt: Math.min(...versions.map(({ keptAt }) => keptAt)),
+      });
       return { kind: 'histories', rows: pageOf(disk.versions, query).map(rowOfHistory) };
     }
     case 'deletions':
-      return { kind: 'deletions', notes: pageOf(disk.deletions, query).map(({ ref: { bucket, key }, notedAt }) => ({ bucket, key, notedAt })) };
+      return {
+        kind: 'deletions',
+        notes: pageOf(disk.deletions, query).map(({ ref: { bucket, key }, notedAt }) => ({ bucket, key, notedAt })),
+      };
     case 'is-hinted':
       return { kind: 'is-hinted', isHinted: [...disk.hints.values()].some((kept) => kept.has(query.ref.id)) };
     case 'purge':
@@ -66,12 +83,20 @@ export function answerFrom(disk: DiskContent, query: AnsweredQuery): StoreAnswer
 }
 
 /** Newest first, up to the first that has no room. */
-function historyOf(kept: KeptHistory['versions'], { bytesMax, except = [] }: Extract<StoreQuery, { readonly kind: 'history' }>): StoreAnswer {
+function historyOf(
+  kept: KeptHistory['versions'],
+  { bytesMax, except = [] }: Extract<StoreQuery, { readonly kind: 'history' }>,
+): StoreAnswer {
   let bytes = 0;
   const newest = kept.filter(({ dot }) => !except.some((one) => sameDot(one, dot))).toReversed();
   const end = newest.findIndex((version) => (bytes += version.bytes.length) > bytesMax);
   const shown = end < 0 ? newest : newest.slice(0, end);
-  return { kind: 'history', versions: shown.map((version) => version.bytes), keptAt: shown.map(({ keptAt }) => keptAt), isWhole: end < 0 };
+  return {
+    kind: 'history',
+    versions: shown.map((version) => version.bytes),
+    keptAt: shown.map(({ keptAt }) => keptAt),
+    isWhole: end < 0,
+  };
 }
 
 export function hintBytesOf(hints: HintsOfAll): number {

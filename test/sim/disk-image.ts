@@ -49,7 +49,12 @@ export function refill<K, V>(map: Map<K, V>, values: ReadonlyMap<K, V> | undefin
 }
 
 /** Rows after an id, in the order of their ids. */
-export function pageOf<T>(rows: ReadonlyMap<string, T>, { afterId, limit }: { readonly afterId: string | undefined; readonly limit: number }): readonly T[] {
-  const after = [...rows].filter(([id]) => afterId === undefined || compareText(id, afterId) > 0).sort(([a], [b]) => compareText(a, b));
+export function pageOf<T>(
+  rows: ReadonlyMap<string, T>,
+  { afterId, limit }: { readonly afterId: string | undefined; readonly limit: number },
+): readonly T[] {
+  const after = [...rows]
+    .filter(([id]) => afterId === undefined || compareText(id, afterId) > 0)
+    .sort(([a], [b]) => compareText(a, b));
   return after.slice(0, limit).map(([, row]) => row);
 }

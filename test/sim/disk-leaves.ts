@@ -28,14 +28,18 @@ export class DiskLeaves {
   /** One leaf of every bucket. */
   clear(partition: number, leaf: number): void {
     const [from, to] = [leaf * LEAF_BYTES, (leaf + 1) * LEAF_BYTES];
-    const emptied = [...(this.#leaves.get(partition) ?? [])].map(([bucket, leaves]) => [bucket, leaves.slice().fill(0, from, to)] as const);
+    const emptied = [...(this.#leaves.get(partition) ?? [])].map(
+      ([bucket, leaves]) => [bucket, leaves.slice().fill(0, from, to)] as const,
+    );
     this.#leaves.set(partition, new Map(emptied));
   }
 
   /** Leaves that count something. */
   places(): readonly LeafPlace[] {
     return [...this.#leaves].flatMap(([partition, buckets]) =>
-      Array.from({ length: LEAVES_PER_PARTITION }, (_, leaf) => ({ partition, leaf })).filter(({ leaf }) => [...buckets.values()].some((leaves) => !isZero(at(leaves, leaf)))),
+      Array.from({ length: LEAVES_PER_PARTITION }, (_, leaf) => ({ partition, leaf })).filter(({ leaf }) =>
+        [...buckets.values()].some((leaves) => !isZero(at(leaves, leaf))),
+      ),
     );
   }
 

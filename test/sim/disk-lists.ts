@@ -8,9 +8,15 @@ type ListQuery = Extract<StoreQuery, { readonly kind: 'list' }>;
 type ConflictsQuery = Extract<StoreQuery, { readonly kind: 'conflicts' }>;
 type Conflicts = Extract<StoreAnswer, { readonly kind: 'conflicts' }>['entries'];
 
-export function listOf(objects: readonly StoredObject[], { bucket, prefix, after, limit, conflictsOnly }: ListQuery): readonly IndexEntry[] {
+export function listOf(
+  objects: readonly StoredObject[],
+  { bucket, prefix, after, limit, conflictsOnly }: ListQuery,
+): readonly IndexEntry[] {
   return objects
-    .filter(({ ref, summary }) => ref.bucket === bucket && ref.key.startsWith(prefix) && (!conflictsOnly || summary.siblings > 1))
+    .filter(
+      ({ ref, summary }) =>
+        ref.bucket === bucket && ref.key.startsWith(prefix) && (!conflictsOnly || summary.siblings > 1),
+    )
     .map(rowOf)
     .filter(({ key }) => after === undefined || compareText(key, after) > 0)
     .sort((a, b) => compareText(a.key, b.key))
@@ -20,7 +26,10 @@ export function listOf(objects: readonly StoredObject[], { bucket, prefix, after
 export function conflictsOf(objects: readonly StoredObject[], { bucket, after, limit }: ConflictsQuery): Conflicts {
   return objects
     .filter(({ ref, summary }) => summary.siblings > 1 && (bucket === undefined || ref.bucket === bucket))
-    .filter(({ ref }) => after === undefined || (compareText(ref.bucket, after.bucket) || compareText(ref.key, after.key)) > 0)
+    .filter(
+      ({ ref }) =>
+        after === undefined || (compareText(ref.bucket, after.bucket) || compareText(ref.key, after.key)) > 0,
+    )
     .sort((a, b) => compareText(a.ref.bucket, b.ref.bucket) || compareText(a.ref.key, b.ref.key))
     .map((object) => ({ bucket: object.ref.bucket, entry: rowOf(object) }))
     .slice(0, limit);

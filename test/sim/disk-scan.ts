@@ -12,12 +12,17 @@ interface Scanned {
   readonly leaves: DiskLeaves;
 }
 
-export function scanDisk({ objects, damaged, leaves }: Scanned, { from, recordsMax }: Extract<StoreQuery, { readonly kind: 'scan' }>): ScanPage {
+export function scanDisk(
+  { objects, damaged, leaves }: Scanned,
+  { from, recordsMax }: Extract<StoreQuery, { readonly kind: 'scan' }>,
+): ScanPage {
   const found: KeyRef[] = [];
   const miscounted: LeafPlace[] = [];
   const places = underPlaces([...objects.values()], leaves);
   let records = 0;
-  for (const number of [...places.keys()].filter((one) => from === undefined || one >= numberOf(from)).sort((a, b) => a - b)) {
+  for (const number of [...places.keys()]
+    .filter((one) => from === undefined || one >= numberOf(from))
+    .sort((a, b) => a - b)) {
     const place = { partition: Math.floor(number / LEAVES_PER_PARTITION), leaf: number % LEAVES_PER_PARTITION };
     if (records >= recordsMax) return { records, damaged: found, unlisted: [], miscounted, next: place };
     const under = places.get(number) ?? [];
@@ -33,7 +38,10 @@ export function scanDisk({ objects, damaged, leaves }: Scanned, { from, recordsM
 }
 
 /** Leaves with keys, and leaves that count something, by number. */
-function underPlaces(objects: readonly StoredObject[], leaves: DiskLeaves): ReadonlyMap<number, readonly StoredObject[]> {
+function underPlaces(
+  objects: readonly StoredObject[],
+  leaves: DiskLeaves,
+): ReadonlyMap<number, readonly StoredObject[]> {
   const places = new Map<number, StoredObject[]>(leaves.places().map((place) => [numberOf(place), []]));
   for (const object of objects) {
     const under = places.get(numberOf(object.ref));

@@ -91,7 +91,13 @@ export class Disk {
   /** Rows were, and no scan has begun since. */
   #hasLost = false;
 
-  constructor(name: string, queue: EventQueue, random: SeededRandom, options: Pick<SimOptions, 'readMs' | 'syncMs'>, flaws: DiskFlaws) {
+  constructor(
+    name: string,
+    queue: EventQueue,
+    random: SeededRandom,
+    options: Pick<SimOptions, 'readMs' | 'syncMs'>,
+    flaws: DiskFlaws,
+  ) {
     this.#name = name;
     this.#queue = queue;
     this.#random = random;
@@ -113,7 +119,15 @@ export class Disk {
     this.#isSticky = false;
     this.#firstLeaves.clear();
     if (this.#flaws.losesHintsAtStart === true) this.hints.clear();
-    return { actor: this.#actor, nextCounter: 1, boots: this.#boots, bootNonce: `${this.#name}-${this.#epoch}`, restoredAt: this.#restoredAt, hasLost: this.#hasLost, warnings: [] };
+    return {
+      actor: this.#actor,
+      nextCounter: 1,
+      boots: this.#boots,
+      bootNonce: `${this.#name}-${this.#epoch}`,
+      restoredAt: this.#restoredAt,
+      hasLost: this.#hasLost,
+      warnings: [],
+    };
   }
 
   /** All that waits is written. */
@@ -172,7 +186,9 @@ export class Disk {
 
   /** Objects, under their keys and as hints. @param keyId Of this key alone. */
   copies(keyId?: string): readonly { readonly ref: KeyRef; readonly bytes: Uint8Array }[] {
-    const hints = [...this.hints.values()].flatMap((kept) => [...kept.values()]).map(({ ref, object }) => ({ ref, bytes: object }));
+    const hints = [...this.hints.values()]
+      .flatMap((kept) => [...kept.values()])
+      .map(({ ref, object }) => ({ ref, bytes: object }));
     return [...this.objects.values(), ...hints].filter(({ ref }) => keyId === undefined || ref.id === keyId);
   }
 
@@ -252,7 +268,10 @@ export class Disk {
     const apply = (): void => {
       for (const mutation of batch) this.#apply(mutation);
     };
-    this.#write({ apply, refusal: this.#refuses() ? 'read-only' : this.#failsToRead() ? 'transient' : undefined }, answer);
+    this.#write(
+      { apply, refusal: this.#refuses() ? 'read-only' : this.#failsToRead() ? 'transient' : undefined },
+      answer,
+    );
   }
 
   lease(through: number, answer: Written): void {
@@ -311,7 +330,8 @@ export class Disk {
   #write(waiting: Waiting, answer: Written): void {
     const opening = this.#opening;
     this.#waiting.push(waiting);
-    if (this.#flaws.answersBeforeDurable === true) this.#queue.after(0, () => this.#opening === opening && answer(undefined));
+    if (this.#flaws.answersBeforeDurable === true)
+      this.#queue.after(0, () => this.#opening === opening && answer(undefined));
     const syncMs = this.#queue.nowMs + this.#random.exponential(this.#options.syncMs * this.slowness);
     this.#lastSyncMs = Math.max(syncMs, this.#lastSyncMs);
     this.#queue.at(this.#lastSyncMs, () => {
@@ -376,8 +396,17 @@ export class Disk {
       case 'history': {
         const { ref, added, keptAt, retention } = mutation;
         const before = this.#versions.get(ref.id)?.versions ?? [];
-        const versions = retained(withAdded(before, added.map(({ sibling, ...version }) => ({ ...version, bytes: sibling })), keptAt), retention, keptAt);
-        if (before.some(({ dot }) => !versions.some((version) => sameDot(version.dot, dot)))) this.#thinned.set(ref.id, this.timesThinned(ref.id) + 1);
+        const versions = retained(
+          withAdded(
+            before,
+            added.map(({ sibling, ...version }) => ({ ...version, bytes: sibling })),
+            keptAt,
+          ),
+          retention,
+          keptAt,
+        );
+        if (before.some(({ dot }) => !versions.some((version) => sameDot(version.dot, dot))))
+          this.#thinned.set(ref.id, this.timesThinned(ref.id) + 1);
         if (versions.length === 0) this.#versions.delete(ref.id);
         else this.#versions.set(ref.id, { ref, versions });
         return;
@@ -404,7 +433,11 @@ export class Disk {
   #recount(partition: number, leaf: number): void {
     this.#leaves.clear(partition, leaf);
     for (const { ref, bytes, summary } of this.objects.values()) {
-      const counts = ref.partition === partition && ref.leaf === leaf && !this.damaged.has(ref.id) && decodeStored(bytes) !== undefined;
+      const counts =
+        ref.partition === partition &&
+        ref.leaf === leaf &&
+        !this.damaged.has(ref.id) &&
+        decodeStored(bytes) !== undefined;
       if (counts) this.#leaves.fold(ref, summary.hash);
     }
   }
@@ -421,6 +454,16 @@ export class Disk {
     if (query.kind === 'purge' && this.#flaws.purgesNothing !== true) this.#earlier.purge();
     if (query.kind === 'scan' && query.from === undefined) this.#hasLost = false;
     if (query.kind === 'leaves') return { kind: 'leaves', leaves: this.#answeredLeaves(query.partition) };
-    return answerFrom({ objects: this.objects, hints: this.hints, damaged: this.damaged, leaves: this.#leaves, versions: this.#versions, deletions: this.#deletions }, query);
+    return answerFrom(
+      {
+        objects: this.objects,
+        hints: this.hints,
+        damaged: this.damaged,
+        leaves: this.#leaves,
+        versions: this.#versions,
+        deletions: this.#deletions,
+      },
+      query,
+    );
   }
 }

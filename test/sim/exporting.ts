@@ -22,13 +22,20 @@ export function exportBucket({ bucket, ask, done }: Exporting): void {
       return;
     }
     pageThrough(list, {
-      ask: (page, answer) => ask(page, (outcome) => {
-        if (outcome?.kind === 'listed') isShort ||= outcome.isMaybeStale === true || outcome.partial.length > 0;
-        answer(outcome);
-      }),
+      ask: (page, answer) =>
+        ask(page, (outcome) => {
+          if (outcome?.kind === 'listed') isShort ||= outcome.isMaybeStale === true || outcome.partial.length > 0;
+          answer(outcome);
+        }),
       done: (rows, outcome) => {
         if (rows === undefined || isShort) done(undefined, outcome);
-        else exportKeys(bucket, rows.map(({ key }) => key), ask, done);
+        else
+          exportKeys(
+            bucket,
+            rows.map(({ key }) => key),
+            ask,
+            done,
+          );
       },
     });
   });

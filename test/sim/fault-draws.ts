@@ -20,7 +20,11 @@ const DRAWS: Readonly<Record<FaultKind, Draw>> = {
   stop: one,
   wipe: one,
   clone: one,
-  backup: (random, names) => ({ ...one(random, names), amount: random.between(500, 6_000), forMs: random.between(6_500, 10_000) }),
+  backup: (random, names) => ({
+    ...one(random, names),
+    amount: random.between(500, 6_000),
+    forMs: random.between(6_500, 10_000),
+  }),
   partition: (random, names) => {
     const order = shuffled(random, names);
     const cut = random.between(1, order.length - 1);
@@ -48,7 +52,18 @@ const DRAWS: Readonly<Record<FaultKind, Draw>> = {
 
 /** Kinds that need at least so many members. */
 const MEMBERS_MIN: Partial<Readonly<Record<FaultKind, number>>> = {
-  partition: 2, cut: 2, clog: 2, flap: 2, wipe: 2, clone: 2, backup: 2, flip: 2, 'lost-block': 2, bridge: 3, majorities: 5, absence: 5,
+  partition: 2,
+  cut: 2,
+  clog: 2,
+  flap: 2,
+  wipe: 2,
+  clone: 2,
+  backup: 2,
+  flip: 2,
+  'lost-block': 2,
+  bridge: 3,
+  majorities: 5,
+  absence: 5,
 };
 
 /** Every kind from a generator of its own: switching one off leaves the others as they were. */

@@ -27,9 +27,10 @@ const CAUSES: Readonly<Record<FaultKind, Cause>> = {
     for (const member of members) member.crash();
     return () => members.forEach((member) => member.start());
   },
-  wipe: (sim, step) => down(sim, step, (member) => {
-    if (isHeldElsewhere(sim, member)) member.restore(undefined);
-  }),
+  wipe: (sim, step) =>
+    down(sim, step, (member) => {
+      if (isHeldElsewhere(sim, member)) member.restore(undefined);
+    }),
   backup: oldBackup,
   clone: (sim, { who: [name = ''] }) => {
     sim.startClone(name);

@@ -14,10 +14,19 @@ export function asReleased({ settings, ...record }: BucketRecord): BucketRecord 
 export function releasedTamper(tamper: Tamper): Tamper {
   return {
     ...tamper,
-    effects: (effects) => (tamper.effects?.(effects) ?? effects).filter((effect) => effect.kind !== 'send' || !UNKNOWN.has(effect.message.kind)),
+    effects: (effects) =>
+      (tamper.effects?.(effects) ?? effects).filter(
+        (effect) => effect.kind !== 'send' || !UNKNOWN.has(effect.message.kind),
+      ),
     message: (message) => {
       if (UNKNOWN.has(message.kind)) return undefined;
-      const told = message.kind === 'gossip-delta' ? { ...message, buckets: message.buckets.map((bytes) => encodeBucketRecord(asReleased(decodeBucketRecord(bytes)))) } : message;
+      const told =
+        message.kind === 'gossip-delta'
+          ? {
+              ...message,
+              buckets: message.buckets.map((bytes) => encodeBucketRecord(asReleased(decodeBucketRecord(bytes)))),
+            }
+          : message;
       return tamper.message === undefined ? told : tamper.message(told);
     },
   };

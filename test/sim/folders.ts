@@ -29,7 +29,10 @@ export function drawLoss(seed: number, members: number): Partial<Swarm> {
   return { losesWriter: true, faults: {}, joiners: 0, ringChanges: 0, weights: {}, safetyMs: LASTS_MS };
 }
 
-export function drawLostWriter({ seed, safetyMs, buckets: [folder], losesWriter }: Swarm, names: readonly string[]): readonly Step[] {
+export function drawLostWriter(
+  { seed, safetyMs, buckets: [folder], losesWriter }: Swarm,
+  names: readonly string[],
+): readonly Step[] {
   if (!losesWriter || folder === undefined) return [];
   const random = new SeededRandom(seed, 'lost writer');
   const others = [...names];
@@ -38,14 +41,37 @@ export function drawLostWriter({ seed, safetyMs, buckets: [folder], losesWriter 
   const writtenMs = fromMs + ALONE_MS + random.between(0, 500);
   const lostMs = writtenMs + random.between(100, 1_500);
   const asked = (verb: Operation['verb'], atMs: number, member: string, value = ''): Operation => ({
-    type: 'operation', atMs, verb, member, bucket: folder.name, key: 'of-two', value,
-    as: undefined, seen: undefined, w: undefined, r: undefined, timeoutMs: undefined, sloppy: undefined, retries: 0, hasId: true, settings: undefined,
+    type: 'operation',
+    atMs,
+    verb,
+    member,
+    bucket: folder.name,
+    key: 'of-two',
+    value,
+    as: undefined,
+    seen: undefined,
+    w: undefined,
+    r: undefined,
+    timeoutMs: undefined,
+    sloppy: undefined,
+    retries: 0,
+    hasId: true,
+    settings: undefined,
   });
   return [
-    { type: 'fault', atMs: fromMs, kind: 'partition', who: [lost, shut, '/', ...others], forMs: lostMs + 10 - fromMs, amount: undefined },
+    {
+      type: 'fault',
+      atMs: fromMs,
+      kind: 'partition',
+      who: [lost, shut, '/', ...others],
+      forMs: lostMs + 10 - fromMs,
+      amount: undefined,
+    },
     asked('put', writtenMs, lost, 'of-two'),
     { type: 'churn', atMs: lostMs, kind: 'lose', member: lost, amount: undefined },
     { type: 'fault', atMs: lostMs, kind: 'stop', who: [shut], forMs: safetyMs, amount: undefined },
-    ...Array.from({ length: LOOKS }, (_, index) => asked(random.pick(['get', 'list', 'export'] as const), lostMs + (index + 1) * LOOK_EVERY_MS, random.pick(others))),
+    ...Array.from({ length: LOOKS }, (_, index) =>
+      asked(random.pick(['get', 'list', 'export'] as const), lostMs + (index + 1) * LOOK_EVERY_MS, random.pick(others)),
+    ),
   ];
 }

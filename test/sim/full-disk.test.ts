@@ -13,7 +13,10 @@ test('QP-10 a device that was started with a full disk can be read however often
   ada.start();
   const answers: string[] = [];
   for (let attempt = 0; attempt < DEFAULT_CONFIG.requestsMax; attempt += 1) {
-    ada.execute({ kind: 'put', bucket: 'notes', key: 'new', value: new Uint8Array(1), contentType: 't', timeoutMs: 100 }, (outcome) => answers.push(outcome?.kind ?? 'none'));
+    ada.execute(
+      { kind: 'put', bucket: 'notes', key: 'new', value: new Uint8Array(1), contentType: 't', timeoutMs: 100 },
+      (outcome) => answers.push(outcome?.kind ?? 'none'),
+    );
     lab.run(1);
   }
   lab.until('all attempts are over', () => answers.length === DEFAULT_CONFIG.requestsMax);
@@ -29,7 +32,8 @@ function setFree(lab: Lab, name: string, mebibytes: number): void {
   lab.run(100);
 }
 
-const keysAt = (lab: Lab, name: string): string[] => [...lab.member(name).disk.objects.values()].map(({ ref }) => ref.key).sort();
+const keysAt = (lab: Lab, name: string): string[] =>
+  [...lab.member(name).disk.objects.values()].map(({ ref }) => ref.key).sort();
 
 test('ST-140 a low disk refuses large values, stores notes, and catches up', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
@@ -52,12 +56,26 @@ test('ST-140 a critical disk stores deletions and its own writes only', () => {
   for (const name of ['ben', 'cleo', 'dan']) setFree(lab, name, 50);
   lab.fill('notes', 20);
   lab.run(30_000);
-  assert.deepEqual(['ben', 'cleo', 'dan'].flatMap((name) => keysAt(lab, name)), [], 'not replicated, forwarded or hinted');
-  const { key } = [...lab.keys.values()].find((ref) => ['ben', 'cleo'].every((name) => lab.primaries(ref).includes(name)))!;
+  assert.deepEqual(
+    ['ben', 'cleo', 'dan'].flatMap((name) => keysAt(lab, name)),
+    [],
+    'not replicated, forwarded or hinted',
+  );
+  const { key } = [...lab.keys.values()].find((ref) =>
+    ['ben', 'cleo'].every((name) => lab.primaries(ref).includes(name)),
+  )!;
   assert.equal(lab.put('notes', key, 'mine', 'ben', { w: 'any' })?.kind, 'written');
   const read = lab.ask('cleo', { kind: 'get', bucket: 'notes', key, r: 'all' });
   assert.ok(read?.kind === 'read');
-  lab.ask('cleo', { kind: 'put', bucket: 'notes', key, value: undefined, contentType: '', context: read.context, w: 'any' });
+  lab.ask('cleo', {
+    kind: 'put',
+    bucket: 'notes',
+    key,
+    value: undefined,
+    contentType: '',
+    context: read.context,
+    w: 'any',
+  });
   lab.until('ben has the deletion', () => lab.member('ben').disk.objects.get(`notes\0${key}`)?.summary.live === 0);
 });
 
@@ -80,7 +98,8 @@ test('ST-140 a write with w=any stays on its device when every owner refuses it'
   for (const name of ['ben', 'cleo', 'dan']) setFree(lab, name, 200);
   assert.equal(lab.put('notes', key, LARGE, 'ada', { w: 'any' })?.kind, 'written');
   lab.run(120_000);
-  const hasLarge = (name: string): boolean => (lab.member(name).disk.objects.get(`notes\0${key}`)?.summary.size ?? 0) >= LARGE.length;
+  const hasLarge = (name: string): boolean =>
+    (lab.member(name).disk.objects.get(`notes\0${key}`)?.summary.size ?? 0) >= LARGE.length;
   assert.deepEqual(['ada', 'ben'].map(hasLarge), [true, false]);
   for (const name of ['ben', 'cleo', 'dan']) setFree(lab, name, 1_000);
   lab.until('the owners have it', () => ['ben', 'cleo', 'dan'].every(hasLarge));

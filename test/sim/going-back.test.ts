@@ -18,9 +18,14 @@ class Life {
 
   constructor(settings: Partial<BucketSettings> = {}, lab = new Lab({ up: ['ada', 'ben', 'cleo'] })) {
     this.lab = lab;
-    if (Object.keys(settings).length > 0) assert.equal(this.lab.ask('ada', { kind: 'set-bucket', bucket: NAME.bucket, settings })?.kind, 'settings');
+    if (Object.keys(settings).length > 0)
+      assert.equal(this.lab.ask('ada', { kind: 'set-bucket', bucket: NAME.bucket, settings })?.kind, 'settings');
     this.lab.run(5_000);
-    const engine = { execute: (command: Command) => Promise.resolve(this.lab.ask('ada', command)), bucketSettings: () => ({ ...DEFAULT_SETTINGS, ...settings }), earliestMs: () => this.lab.core('ada').kernel.calendar.earliestMs };
+    const engine = {
+      execute: (command: Command) => Promise.resolve(this.lab.ask('ada', command)),
+      bucketSettings: () => ({ ...DEFAULT_SETTINGS, ...settings }),
+      earliestMs: () => this.lab.core('ada').kernel.calendar.earliestMs,
+    };
     this.restorer = new KeyRestorer(engine as unknown as Engine, true);
   }
 
@@ -127,9 +132,16 @@ test('TS-120 programs that never read leave gaps that show', async () => {
     life.lab.run(1_000);
     return life.lab.member('ada').now().wallMs;
   });
-  assert.deepEqual([await life.restorer.restore(NAME, times[4] ?? 0, false), life.text], [{ is: 'unknown' }, `v${SAVES + 1}`]);
+  assert.deepEqual(
+    [await life.restorer.restore(NAME, times[4] ?? 0, false), life.text],
+    [{ is: 'unknown' }, `v${SAVES + 1}`],
+  );
   assert.deepEqual([(await life.restorer.restore(NAME, first, false)).is, life.text], ['changed', 'v1']);
-  assert.deepEqual([(await life.restorer.restore(NAME, before, false)).is, life.text], ['changed', undefined], 'a new record goes');
+  assert.deepEqual(
+    [(await life.restorer.restore(NAME, before, false)).is, life.text],
+    ['changed', undefined],
+    'a new record goes',
+  );
 });
 
 test('TS-120 a deletion by a program that never reads is no gap', async () => {

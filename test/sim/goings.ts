@@ -75,7 +75,9 @@ export class Goings {
 
   #isKnownToAll(name: string): boolean {
     // Who has left as well hears no more news.
-    const others = [...this.#sim.members.values()].filter((other) => other.name !== name && other.node?.core.team.departed === undefined);
+    const others = [...this.#sim.members.values()].filter(
+      (other) => other.name !== name && other.node?.core.team.departed === undefined,
+    );
     return others.length > 0 && others.every((other) => saysGone(other, name));
   }
 }

@@ -41,14 +41,24 @@ export class GossipMember {
     this.#init = init;
     this.member = member;
     this.core = new Core({
-      team, signer, random,
+      team,
+      signer,
+      random,
       identity: { actor: member, nextCounter: 1, boots: 1, bootNonce: nonceOf(member), restoredAt: 0, warnings: [] },
       config: { ...DEFAULT_CONFIG, ...config },
       roster: new Roster(team, signer, records),
       ...(slots && { slots }),
     });
     const admission = admitMember(team, signer, member, 0);
-    const profile = { name: member, machine: member, zone: undefined, weight: 1, admission, firstStatus: 'up', introduced: [] } as const;
+    const profile = {
+      name: member,
+      machine: member,
+      zone: undefined,
+      weight: 1,
+      admission,
+      firstStatus: 'up',
+      introduced: [],
+    } as const;
     this.desk = new LocalMember(this.core.kernel, this.core.team, profile, {
       peerStats: this.core.peerStats,
       firstIncarnation: () => this.core.fencing.clones.firstIncarnation,
@@ -75,7 +85,8 @@ export class GossipMember {
 
   wake(nowMs: number): void {
     this.at(nowMs, () => {
-      for (let run = this.core.kernel.timers.due(nowMs); run !== undefined; run = this.core.kernel.timers.due(nowMs)) run();
+      for (let run = this.core.kernel.timers.due(nowMs); run !== undefined; run = this.core.kernel.timers.due(nowMs))
+        run();
     });
   }
 
@@ -129,7 +140,17 @@ export function gossipRecord(team: Team, member: MemberId, incarnation = 1, stat
   const admission = admitMember(team, fakeSigner(team.founder), member, 0);
   return signRecord(
     // Weight 0: nothing is placed, only known.
-    { member, incarnation, status, name: `Device ${member.slice(-4)}`, machine: member.slice(-16), zone: undefined, weight: 0, addresses: ['/ip4/192.168.17.42/tcp/40871'], admission },
+    {
+      member,
+      incarnation,
+      status,
+      name: `Device ${member.slice(-4)}`,
+      machine: member.slice(-16),
+      zone: undefined,
+      weight: 0,
+      addresses: ['/ip4/192.168.17.42/tcp/40871'],
+      admission,
+    },
     fakeSigner(member),
   );
 }

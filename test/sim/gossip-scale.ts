@@ -64,7 +64,11 @@ const IDLE_LOOKS = 8;
 const ROUNDS_MAX = 120;
 const LOOK_AT_PAIRS = 1_000_000;
 
-export function measureGossip(options: { readonly members: number; readonly loss: number; readonly seed: number }): GossipFigures {
+export function measureGossip(options: {
+  readonly members: number;
+  readonly loss: number;
+  readonly seed: number;
+}): GossipFigures {
   const startedMs = performance.now();
   const { members, loss } = options;
   const opens = Math.min(OPENS, members - 1);
@@ -72,7 +76,8 @@ export function measureGossip(options: { readonly members: number; readonly loss
   const restBeats = beatsUntilRest(team);
 
   const { contacts, distantBeats } = paceOf(members, 2 * opens);
-  const idleBeats = members > WATCHED_MEMBERS_MAX ? IDLE_BEATS_MIN : Math.max(IDLE_BEATS_MIN, IDLE_SILENCES * distantBeats);
+  const idleBeats =
+    members > WATCHED_MEMBERS_MAX ? IDLE_BEATS_MIN : Math.max(IDLE_BEATS_MIN, IDLE_SILENCES * distantBeats);
   const alarms = new Alarms(team);
   const idle = measureIdle(team, { members, loss, beats: idleBeats }, alarms);
 
@@ -89,7 +94,17 @@ export function measureGossip(options: { readonly members: number; readonly loss
   alarms.look();
   const { looks, wrong: falseAlarms } = alarms;
   return {
-    members, loss, restBeats, idleBeats, silenceBeats: distantBeats, joinRounds, deathRounds, ...idle, newsGap, falseAlarms, looks,
+    members,
+    loss,
+    restBeats,
+    idleBeats,
+    silenceBeats: distantBeats,
+    joinRounds,
+    deathRounds,
+    ...idle,
+    newsGap,
+    falseAlarms,
+    looks,
     seconds: (performance.now() - startedMs) / 1_000,
   };
 }
@@ -106,7 +121,11 @@ function beatsUntilRest(team: GossipTeam): number {
   return Number.POSITIVE_INFINITY;
 }
 
-function measureIdle(team: GossipTeam, { members, loss, beats }: { readonly members: number; readonly loss: number; readonly beats: number }, alarms: Alarms): Idle {
+function measureIdle(
+  team: GossipTeam,
+  { members, loss, beats }: { readonly members: number; readonly loss: number; readonly beats: number },
+  alarms: Alarms,
+): Idle {
   team.resetTraffic();
   for (let look = 0; look < IDLE_LOOKS; look += 1) {
     team.runBeats(beats / IDLE_LOOKS);
@@ -119,7 +138,8 @@ function measureIdle(team: GossipTeam, { members, loss, beats }: { readonly memb
     sentMessages: team.sent.messages / members / seconds + broadcasts,
     sentBytes: team.sent.bytes / members / seconds + broadcasts * team.broadcastBytes(),
     receivedBytes: team.received.bytes / members / seconds + heardBytes,
-    receivedBytesMax: [...team.receivedBy.values()].reduce((most, bytes) => Math.max(most, bytes), 0) / seconds + heardBytes,
+    receivedBytesMax:
+      [...team.receivedBy.values()].reduce((most, bytes) => Math.max(most, bytes), 0) / seconds + heardBytes,
   };
 }
 

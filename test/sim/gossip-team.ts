@@ -70,7 +70,8 @@ export class GossipTeam {
     for (const member of this.members.values()) this.#acquaint(member, lives);
     for (const name of names) this.#connect(name, names);
     // Somewhere in a beat: nobody beats in step.
-    for (const member of this.members.values()) this.#queue.after(this.#random.unit() * this.beatMs, () => this.#start(member));
+    for (const member of this.members.values())
+      this.#queue.after(this.#random.unit() * this.beatMs, () => this.#start(member));
   }
 
   get nowMs(): number {
@@ -92,7 +93,13 @@ export class GossipTeam {
     const [member] = this.members.values();
     if (member === undefined) throw new Error('nobody broadcasts');
     const { self, heartbeats } = member.core.team;
-    return encodeMessage({ kind: 'heartbeat', member: self, heartbeat: heartbeats.of(self), boot: heartbeats.lifeOf(self), record: undefined }).length;
+    return encodeMessage({
+      kind: 'heartbeat',
+      member: self,
+      heartbeat: heartbeats.of(self),
+      boot: heartbeats.lifeOf(self),
+      record: undefined,
+    }).length;
   }
 
   /** Beats until it is so, looked at four times a beat. */
@@ -126,7 +133,9 @@ export class GossipTeam {
   kill(name: MemberId): void {
     this.members.delete(name);
     for (const peer of this.#peers.get(name) ?? []) {
-      this.#queue.after(this.#random.unit() * CLOSED_WITHIN_MS, () => this.members.get(peer)?.disconnected(name, this.nowMs));
+      this.#queue.after(this.#random.unit() * CLOSED_WITHIN_MS, () =>
+        this.members.get(peer)?.disconnected(name, this.nowMs),
+      );
     }
   }
 
@@ -138,7 +147,11 @@ export class GossipTeam {
 
   #add(name: MemberId): GossipMember {
     const member = new GossipMember({
-      team: this.team, member: name, records: new LayeredMap(this.#base), slots: this.#slots, config: CONFIG,
+      team: this.team,
+      member: name,
+      records: new LayeredMap(this.#base),
+      slots: this.#slots,
+      config: CONFIG,
       random: this.#random.fork(name),
       send: (to, message) => this.#send(name, to, message),
       broadcast: (message) => this.#broadcast(name, message),
@@ -150,7 +163,11 @@ export class GossipTeam {
   }
 
   #lives(): readonly Life[] {
-    return [...this.members].map(([member, { core }]) => ({ member, heartbeat: core.team.heartbeats.of(member), boot: core.kernel.identity.bootNonce }));
+    return [...this.members].map(([member, { core }]) => ({
+      member,
+      heartbeat: core.team.heartbeats.of(member),
+      boot: core.kernel.identity.bootNonce,
+    }));
   }
 
   /** It has just heard of everybody. */

@@ -42,7 +42,11 @@ test('QP-13 so does one that was started again meanwhile', () => {
 });
 
 test('TR-8 a key is not dropped where it is needed again', () => {
-  const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'], buckets: { notes: 2 }, config: { requestTimeoutMs: 500, requestTimeoutMaxMs: 500 } });
+  const lab = new Lab({
+    up: ['ada', 'ben', 'cleo', 'dan'],
+    buckets: { notes: 2 },
+    config: { requestTimeoutMs: 500, requestTimeoutMaxMs: 500 },
+  });
   lab.fill('notes', 300);
   lab.join('eve');
   let first: { readonly by: string; readonly after: string[] } | undefined;
@@ -59,7 +63,10 @@ test('TR-8 a key is not dropped where it is needed again', () => {
   lab.until('somebody drops what moved', () => first !== undefined);
   lab.run(100);
   // Requests under way together with the first are gone with it, and owed; none that the window had not begun.
-  assert.ok((first?.after.length ?? 0) < 32, `${first?.after.length} keys were dropped after it had become their owner`);
+  assert.ok(
+    (first?.after.length ?? 0) < 32,
+    `${first?.after.length} keys were dropped after it had become their owner`,
+  );
   lab.until('every key is at all of its primaries', () => lab.difference() === undefined);
 });
 
@@ -86,9 +93,13 @@ test('TR-8 a copy shown before a restart does not count later', () => {
 /** Ada has two keys of one partition that belong to ben, who has lost one of them. */
 function standIn(): { readonly lab: Lab; readonly shown: KeyRef; readonly lacked: KeyRef } {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'], buckets: { notes: 1 } });
-  const owned = Array.from({ length: 400 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).filter((ref) => lab.primaries(ref)[0] === 'ben');
+  const owned = Array.from({ length: 400 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).filter(
+    (ref) => lab.primaries(ref)[0] === 'ben',
+  );
   const [shown, lacked] = owned.flatMap((ref) => {
-    const other = owned.find(({ id, partition, leaf }) => id !== ref.id && partition === ref.partition && leaf !== ref.leaf);
+    const other = owned.find(
+      ({ id, partition, leaf }) => id !== ref.id && partition === ref.partition && leaf !== ref.leaf,
+    );
     return other === undefined ? [] : [ref, other];
   });
   assert.ok(shown !== undefined && lacked !== undefined);
@@ -98,7 +109,10 @@ function standIn(): { readonly lab: Lab; readonly shown: KeyRef; readonly lacked
   isolated();
   lab.until('ben has what is its', () => [shown, lacked].every((ref) => lab.holders(ref).includes('ben')));
   lab.run(4_000);
-  assert.ok([shown, lacked].every((ref) => lab.holders(ref).includes('ada')), 'no longer than ada keeps its copies');
+  assert.ok(
+    [shown, lacked].every((ref) => lab.holders(ref).includes('ada')),
+    'no longer than ada keeps its copies',
+  );
   lab.member('ben').feed({ kind: 'rows-lost' });
   lab.member('ben').disk.lose(lacked.id, new SeededRandom(1, 'lost'));
   return { lab, shown, lacked };
@@ -107,12 +121,15 @@ function standIn(): { readonly lab: Lab; readonly shown: KeyRef; readonly lacked
 test('TR-8 a key stays if its owner may have lost it', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'], buckets: { notes: 1 } });
   const keyOf = (owner: string, from: number): KeyRef =>
-    Array.from({ length: 200 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).find((ref) => lab.primaries(ref)[0] === owner && ref.partition >= from) ??
-    assert.fail(`${owner} owns nothing`);
+    Array.from({ length: 200 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).find(
+      (ref) => lab.primaries(ref)[0] === owner && ref.partition >= from,
+    ) ?? assert.fail(`${owner} owns nothing`);
   const first = keyOf('ben', 0);
   const second = keyOf('cleo', first.partition + 1);
   const others = ['ben', 'cleo'].map((name) => lab.isolate(name));
-  lab.until('both are known to be away', () => ['ben', 'cleo'].every((name) => lab.core('ada').team.liveness(name) !== 'alive'));
+  lab.until('both are known to be away', () =>
+    ['ben', 'cleo'].every((name) => lab.core('ada').team.liveness(name) !== 'alive'),
+  );
   for (const { key } of [first, second]) lab.put('notes', key, 'x', 'ada', { w: 'any' });
   for (const undo of others) undo();
   lab.until('both have what was theirs', () => [first, second].every((ref) => lab.holders(ref).length === 2));
@@ -136,7 +153,11 @@ test('TR-8 a key stays if its owner may have lost it', () => {
 });
 
 test('AE-31 a copy stays while its owner’s is damaged', () => {
-  const lab = new Lab({ up: ['ada', 'ben', 'cleo'], buckets: { notes: 1 }, config: { requestTimeoutMs: 500, requestTimeoutMaxMs: 500, scrubIntervalMs: 3_600_000 } });
+  const lab = new Lab({
+    up: ['ada', 'ben', 'cleo'],
+    buckets: { notes: 1 },
+    config: { requestTimeoutMs: 500, requestTimeoutMaxMs: 500, scrubIntervalMs: 3_600_000 },
+  });
   const [owner = ''] = lab.primaries(REF);
   const [standIn = ''] = [...lab.members.keys()].filter((name) => name !== owner);
   lab.member(owner).crash();

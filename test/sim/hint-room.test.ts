@@ -12,9 +12,15 @@ const BYTES_MAX = 4_000;
 const VALUE = new Uint8Array(1_000).fill(7);
 
 /** Ada and two others own the key; `away` is one of these, and gone. */
-function withOneAway(bytesMax = BYTES_MAX): { readonly lab: Lab; readonly keys: readonly KeyRef[]; readonly away: string } {
+function withOneAway(bytesMax = BYTES_MAX): {
+  readonly lab: Lab;
+  readonly keys: readonly KeyRef[];
+  readonly away: string;
+} {
   const lab = new Lab({ up: TEAM, config: { hintBytesMax: bytesMax } });
-  const owned = Array.from({ length: 400 }, (_, index) => keyRef(NOTES, `k${index}`, PARTITIONS)).filter((one) => lab.primaries(one).includes('ada'));
+  const owned = Array.from({ length: 400 }, (_, index) => keyRef(NOTES, `k${index}`, PARTITIONS)).filter((one) =>
+    lab.primaries(one).includes('ada'),
+  );
   const away = lab.primaries(owned[0] as KeyRef).find((name) => name !== 'ada') ?? '';
   const keys = owned.filter((ref) => lab.primaries(ref).includes(away)).slice(0, 40);
   assert.ok(keys.length >= 30);
@@ -45,12 +51,23 @@ test('HH-6 hints stop at their bound, and writes go on', () => {
   for (const { ref, outcome } of outcomes) {
     assert.ok(outcome?.kind === 'written' || outcome?.kind === 'unreachable', JSON.stringify(outcome));
     if (outcome.kind === 'written') assert.deepEqual(missing(lab, ref, outcome.copies), []);
-    else assert.ok(outcome.needed === 3 && outcome.acks <= 2, 'the two owners that are there may have it, and nobody else');
+    else
+      assert.ok(
+        outcome.needed === 3 && outcome.acks <= 2,
+        'the two owners that are there may have it, and nobody else',
+      );
   }
   const others = TEAM.filter((name) => name !== 'ada' && name !== away);
-  for (const name of others) assert.ok(hintBytes(lab, name) <= BYTES_MAX, `${name} keeps ${hintBytes(lab, name)} bytes`);
-  assert.ok(outcomes.some(({ outcome }) => outcome?.kind === 'written'), 'at first there was room');
-  assert.ok(outcomes.some(({ outcome }) => outcome?.kind === 'unreachable'), 'in the end all stand-ins were full, and it was said');
+  for (const name of others)
+    assert.ok(hintBytes(lab, name) <= BYTES_MAX, `${name} keeps ${hintBytes(lab, name)} bytes`);
+  assert.ok(
+    outcomes.some(({ outcome }) => outcome?.kind === 'written'),
+    'at first there was room',
+  );
+  assert.ok(
+    outcomes.some(({ outcome }) => outcome?.kind === 'unreachable'),
+    'in the end all stand-ins were full, and it was said',
+  );
   assert.ok(refusals.size >= 2, 'one was full, and the next was asked');
   const { hintQuota } = lab.member([...refusals][0] ?? '').node ?? assert.fail();
   assert.equal(hintQuota.snapshot(hintBytes(lab, [...refusals][0] ?? '')).isFull, true);
@@ -66,17 +83,23 @@ test('HH-6 many at once do not go over the bound together', () => {
   const { lab, keys, away } = withOneAway();
   for (const ref of keys) {
     lab.keys.set(ref.id, ref);
-    lab.member('ada').execute({ kind: 'put', bucket: NOTES, key: ref.key, value: VALUE, contentType: 'x', w: 'all' }, () => undefined);
+    lab
+      .member('ada')
+      .execute({ kind: 'put', bucket: NOTES, key: ref.key, value: VALUE, contentType: 'x', w: 'all' }, () => undefined);
   }
   lab.run(10_000);
-  for (const name of TEAM) if (name !== 'ada' && name !== away) assert.ok(hintBytes(lab, name) <= BYTES_MAX, `${name} keeps ${hintBytes(lab, name)} bytes`);
+  for (const name of TEAM)
+    if (name !== 'ada' && name !== away)
+      assert.ok(hintBytes(lab, name) <= BYTES_MAX, `${name} keeps ${hintBytes(lab, name)} bytes`);
 });
 
 test('HH-6 a device alone writes on beyond the bound', () => {
   const { lab, keys, away } = withOneAway(100);
   lab.member(away).start();
   const undo = lab.isolate('ada');
-  lab.until('ada is alone', () => TEAM.every((name) => name === 'ada' || lab.core('ada').team.liveness(name) === 'down'));
+  lab.until('ada is alone', () =>
+    TEAM.every((name) => name === 'ada' || lab.core('ada').team.liveness(name) === 'down'),
+  );
   for (const ref of keys.slice(0, 10)) {
     const outcome = put(lab, ref, 'any');
     assert.ok(outcome?.kind === 'written' && outcome.hereOnly, JSON.stringify(outcome));
@@ -89,7 +112,16 @@ test('HH-6 a device alone writes on beyond the bound', () => {
 test('HH-6 an invalid hint keeps no room', () => {
   const { lab, away } = withOneAway();
   const standIn = TEAM.find((name) => name !== 'ada' && name !== away) ?? '';
-  const malformed = { kind: 'replicate', id: 9, bucket: NOTES, key: 'k', object: new Uint8Array(3_000).fill(255), standsFor: away, asPrimary: false, readEpoch: 0 } as const;
+  const malformed = {
+    kind: 'replicate',
+    id: 9,
+    bucket: NOTES,
+    key: 'k',
+    object: new Uint8Array(3_000).fill(255),
+    standsFor: away,
+    asPrimary: false,
+    readEpoch: 0,
+  } as const;
   for (let times = 0; times < 5; times += 1) {
     lab.member(standIn).feed({ kind: 'message', from: 'ada', message: { ...malformed, id: times + 1 } });
     lab.run(100);

@@ -76,7 +76,9 @@ export class History {
   /** A deletion that was reaped: it may be shown by nobody. */
   isReaped({ ref, value, dots }: WriteRecord, byMs?: number): boolean {
     const lasting = lastingDots(dots);
-    return value === undefined && lasting.length > 0 && lasting.every(({ dot }) => this.#isForgotten(ref.id, dot, byMs));
+    return (
+      value === undefined && lasting.length > 0 && lasting.every(({ dot }) => this.#isForgotten(ref.id, dot, byMs))
+    );
   }
 
   /**
@@ -108,7 +110,18 @@ export class History {
     const known = this.writes.get(id);
     // A story that puts the same again under the same id tells of a client that tries again.
     if (known?.ref.id === ref.id && known.value === value) return known;
-    const write: WriteRecord = { id, ref, value, seen, dots: new Map(), hasId: false, isKept: false, isAcknowledged: false, owners: [], attempts: 0 };
+    const write: WriteRecord = {
+      id,
+      ref,
+      value,
+      seen,
+      dots: new Map(),
+      hasId: false,
+      isKept: false,
+      isAcknowledged: false,
+      owners: [],
+      attempts: 0,
+    };
     if (known !== undefined) this.#writesOfKey.get(known.ref.id)?.delete(known);
     this.writes.set(id, write);
     this.keys.set(ref.id, ref);
@@ -128,7 +141,9 @@ export class History {
   changeBucket(bucket: string, change: Partial<BucketSettings>): void {
     const all = this.settings.get(bucket) ?? [];
     const known = new Set(all.map((settings) => JSON.stringify(settings)));
-    const added = all.map((settings) => ({ ...settings, ...change })).filter((settings) => !known.has(JSON.stringify(settings)));
+    const added = all
+      .map((settings) => ({ ...settings, ...change }))
+      .filter((settings) => !known.has(JSON.stringify(settings)));
     all.push(...new Map(added.map((settings) => [JSON.stringify(settings), settings])).values());
   }
 
@@ -156,7 +171,11 @@ export class History {
       const isOnce = writeId.startsWith(NO_RETRY);
       // An import names what had no id, and nobody who replaced it knows that name.
       write.hasId ||= !isOnce && write.isImported !== true;
-      demand(!isOnce || write.isImported === true || write.dots.size === 0 || write.dots.has(name), 'I4', () => `${writeId}, which nobody can retry, was made again as ${name}`);
+      demand(
+        !isOnce || write.isImported === true || write.dots.size === 0 || write.dots.has(name),
+        'I4',
+        () => `${writeId}, which nobody can retry, was made again as ${name}`,
+      );
       const known = write.dots.get(name) ?? this.#learn(write, dot, stampOf(sibling));
       known.isWithMember ||= identityOf(process) === process;
       const text = value === undefined ? undefined : new TextDecoder().decode(value);
@@ -167,7 +186,8 @@ export class History {
   /** With a folder that went away, writes of the key that it had, and those that they had replaced there. */
   takenAway(keyId: string, known: CausalContext, isElsewhere: (dot: Dot) => boolean): void {
     for (const { dots } of this.#writesOfKey.get(keyId) ?? []) {
-      for (const written of dots.values()) if (covers(known, written.dot) && !isElsewhere(written.dot)) written.isWithMember = false;
+      for (const written of dots.values())
+        if (covers(known, written.dot) && !isElsewhere(written.dot)) written.isWithMember = false;
     }
   }
 

@@ -13,7 +13,14 @@ export interface Caught {
 export function huntMutant({ tamper, more, suits }: Mutant, first: number, count: number): Caught | undefined {
   for (let seed = first; seed < first + count; seed += 1) {
     // Faults without a part in most failures would only put off the seed at which these show.
-    const swarm = drawSwarm(seed, { exports: false, joinerCrashes: false, crowds: false, papers: false, without: ['absence'], ...more });
+    const swarm = drawSwarm(seed, {
+      exports: false,
+      joinerCrashes: false,
+      crowds: false,
+      papers: false,
+      without: ['absence'],
+      ...more,
+    });
     if (suits?.(swarm) === false) continue;
     const { violation } = runPlan(drawPlan(swarm), tamper);
     if (violation !== undefined) return { seed, violation };

@@ -13,7 +13,10 @@ test('TR-110 members that crash right after joining answer without their founder
     lab.run(afterMs);
     for (const name of ['ada', 'ben', 'cleo']) lab.member(name).crash();
     for (const name of ['ben', 'cleo']) lab.member(name).start();
-    lab.until('they meet', () => lab.core('ben').team.liveness('cleo') === 'alive' && lab.core('cleo').team.liveness('ben') === 'alive');
+    lab.until(
+      'they meet',
+      () => lab.core('ben').team.liveness('cleo') === 'alive' && lab.core('cleo').team.liveness('ben') === 'alive',
+    );
     lab.run(5_000);
     for (const name of ['ben', 'cleo']) {
       assert.equal(lab.member(name).node?.partitionFetcher.owed, 0, `${name} owes nothing ${afterMs} ms later`);

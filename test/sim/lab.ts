@@ -64,7 +64,15 @@ export class Lab {
   readonly #isFounding: boolean;
   readonly #weights: Readonly<Record<string, number>>;
 
-  constructor({ seed = 1, up, buckets = { notes: 3 }, isFounding = false, config = {}, partitions = PARTITIONS, weights = {} }: LabOptions) {
+  constructor({
+    seed = 1,
+    up,
+    buckets = { notes: 3 },
+    isFounding = false,
+    config = {},
+    partitions = PARTITIONS,
+    weights = {},
+  }: LabOptions) {
     this.partitions = partitions;
     this.#weights = weights;
     this.#isFounding = isFounding;
@@ -167,7 +175,14 @@ export class Lab {
   put(bucket: string, key: string, text: string, by = 'ada', how: PutOptions = {}): Outcome | undefined {
     const ref = keyRef(bucket, key, this.partitions);
     this.keys.set(ref.id, ref);
-    return this.ask(by, { kind: 'put', bucket, key, value: new TextEncoder().encode(text), contentType: 'text/plain', ...how });
+    return this.ask(by, {
+      kind: 'put',
+      bucket,
+      key,
+      value: new TextEncoder().encode(text),
+      contentType: 'text/plain',
+      ...how,
+    });
   }
 
   primaries(ref: KeyRef): readonly string[] {
@@ -182,7 +197,9 @@ export class Lab {
   /** The first difference between primaries, which should hold equal bytes. */
   difference(): string | undefined {
     for (const ref of this.keys.values()) {
-      const copies = this.primaries(ref).map((name) => [name, this.member(name).disk.objects.get(ref.id)?.bytes] as const);
+      const copies = this.primaries(ref).map(
+        (name) => [name, this.member(name).disk.objects.get(ref.id)?.bytes] as const,
+      );
       const [, first] = copies[0] ?? [];
       const other = copies.find(([, bytes]) => first === undefined || bytes === undefined || !bytesEqual(first, bytes));
       if (other !== undefined) return `${ref.id.replace('\0', '/')} is not the same at ${other[0]}`;
@@ -204,12 +221,31 @@ export class Lab {
     const disk = new Disk(name, this.queue, random.fork('disk'), DISK, {});
     const { admission } = this.#record(name);
     const member = new SimMember({
-      name, queue: this.queue, random, disk, trace: this.#trace, tamper: {}, wallOffsetMs: Date.UTC(2026, 0, 1),
+      name,
+      queue: this.queue,
+      random,
+      disk,
+      trace: this.#trace,
+      tamper: {},
+      wallOffsetMs: Date.UTC(2026, 0, 1),
       nodeInit: {
         team: this.#team,
         signer: fakeSigner(name),
-        config: { ...DEFAULT_CONFIG, exchangeIntervalMs: 3_000, requestTimeoutMaxMs: DEFAULT_CONFIG.requestTimeoutMs, ...this.#config },
-        profile: { name, machine: `pc-${name}`, zone: undefined, weight: this.#weightOf(name), admission, firstStatus, introduced },
+        config: {
+          ...DEFAULT_CONFIG,
+          exchangeIntervalMs: 3_000,
+          requestTimeoutMaxMs: DEFAULT_CONFIG.requestTimeoutMs,
+          ...this.#config,
+        },
+        profile: {
+          name,
+          machine: `pc-${name}`,
+          zone: undefined,
+          weight: this.#weightOf(name),
+          admission,
+          firstStatus,
+          introduced,
+        },
       },
       remembered: firstStatus === 'up' && !this.#isFounding ? this.#remembered() : [],
       send: (to, frame) => this.network.send(name, to, frame),
@@ -232,13 +268,29 @@ export class Lab {
       name: `${BUCKET_ROW}${bucket}`,
       bytes: encodeBucketRecord({ bucket, version: 1, by: 'ada', settings: { ...DEFAULT_SETTINGS, n } }),
     }));
-    return [...settings, { name: OWNERSHIP_ROW, bytes: encodeLedger({ stand: { current, pending: current, classes }, debts: [], isNew: false }) }];
+    return [
+      ...settings,
+      {
+        name: OWNERSHIP_ROW,
+        bytes: encodeLedger({ stand: { current, pending: current, classes }, debts: [], isNew: false }),
+      },
+    ];
   }
 
   #record(name: string): MemberRecord {
     const admission = admitMember(this.#team, fakeSigner('ada'), name, 0);
     return signRecord(
-      { member: name, incarnation: 1, status: 'up', name, machine: `pc-${name}`, zone: undefined, weight: this.#weightOf(name), addresses: [], admission },
+      {
+        member: name,
+        incarnation: 1,
+        status: 'up',
+        name,
+        machine: `pc-${name}`,
+        zone: undefined,
+        weight: this.#weightOf(name),
+        addresses: [],
+        admission,
+      },
       fakeSigner(name),
     );
   }

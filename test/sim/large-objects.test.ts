@@ -24,15 +24,22 @@ function writeApart(lab: Lab, parts: readonly string[]): void {
   }
 }
 
-for (const parts of [['ada', 'ben'], ['ada', 'ben', 'cleo']]) {
+for (const parts of [
+  ['ada', 'ben'],
+  ['ada', 'ben', 'cleo'],
+]) {
   test(`WR-8 ${parts.length} separated parts join with large siblings`, () => {
     const lab = new Lab({ up: NAMES });
     writeApart(lab, parts);
     const all = parts.length * SIBLINGS;
     const [ref] = lab.keys.values();
     assert.ok(ref !== undefined);
-    const sizes = (): readonly number[] => lab.primaries(ref).map((name) => lab.member(name).disk.objects.get(ref.id)?.bytes.length ?? 0);
-    lab.until('all have all', () => lab.difference() === undefined && sizes().every((size) => size > all * VALUE_BYTES));
+    const sizes = (): readonly number[] =>
+      lab.primaries(ref).map((name) => lab.member(name).disk.objects.get(ref.id)?.bytes.length ?? 0);
+    lab.until(
+      'all have all',
+      () => lab.difference() === undefined && sizes().every((size) => size > all * VALUE_BYTES),
+    );
     for (const name of NAMES) {
       const outcome = lab.ask(name, { kind: 'get', bucket: 'notes', key: 'large', r: 'all' });
       assert.equal(outcome?.kind === 'read' ? outcome.siblings.length : outcome?.kind, all);

@@ -8,24 +8,37 @@ for (const resolution of ['lww', 'siblings'] as const) {
   test(`LW-3 a device that wakes brings back nothing that was deleted meanwhile: ${resolution}`, () => {
     const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'], buckets: { notes: 2 } });
     lab.ask('ada', { kind: 'set-bucket', bucket: 'notes', settings: { resolution } });
-    const { key } = Array.from({ length: 200 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).find((one) => !lab.primaries(one).includes('dan')) ?? assert.fail('dan keeps all');
+    const { key } =
+      Array.from({ length: 200 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).find(
+        (one) => !lab.primaries(one).includes('dan'),
+      ) ?? assert.fail('dan keeps all');
     const [first = ''] = lab.primaries(keyRef('notes', key, PARTITIONS));
     lab.member(first).freeze();
     const written = lab.put('notes', key, 'milk', 'dan');
     assert.equal(written?.kind, 'written');
     lab.until('others know that it is away', () => lab.core('dan').team.liveness(first) !== 'alive');
-    assert.equal(lab.ask('dan', { kind: 'put', bucket: 'notes', key, value: undefined, contentType: '', context: written.context })?.kind, 'written');
+    assert.equal(
+      lab.ask('dan', { kind: 'put', bucket: 'notes', key, value: undefined, contentType: '', context: written.context })
+        ?.kind,
+      'written',
+    );
     lab.member(first).thaw(false);
     lab.run(20_000);
     const read = lab.ask('dan', { kind: 'get', bucket: 'notes', key, r: 'all' });
     assert.equal(read?.kind, 'read');
-    assert.deepEqual(read.siblings.map(({ value }) => value), [undefined]);
+    assert.deepEqual(
+      read.siblings.map(({ value }) => value),
+      [undefined],
+    );
   });
 }
 
 test('CV-11 a device that wakes makes no write that was given up on', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'], buckets: { notes: 2 } });
-  const { key } = Array.from({ length: 200 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).find((one) => !lab.primaries(one).includes('dan')) ?? assert.fail('dan keeps all');
+  const { key } =
+    Array.from({ length: 200 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).find(
+      (one) => !lab.primaries(one).includes('dan'),
+    ) ?? assert.fail('dan keeps all');
   const [first = ''] = lab.primaries(keyRef('notes', key, PARTITIONS));
   lab.member(first).freeze();
   let last = lab.put('notes', key, '0', 'dan');
@@ -39,5 +52,8 @@ test('CV-11 a device that wakes makes no write that was given up on', () => {
   lab.run(20_000);
   const read = lab.ask('dan', { kind: 'get', bucket: 'notes', key, r: 'all' });
   assert.equal(read?.kind, 'read');
-  assert.deepEqual(read.siblings.map(({ value }) => new TextDecoder().decode(value)), ['12']);
+  assert.deepEqual(
+    read.siblings.map(({ value }) => new TextDecoder().decode(value)),
+    ['12'],
+  );
 });

@@ -19,7 +19,13 @@ test('HH-2 a late hint holds the present object', () => {
   lab.network.mute('ada', 'cleo');
   const put = (text: string, context?: string): (() => Outcome | undefined) => {
     let answer: Outcome | undefined;
-    const command = { kind: 'put', ...KEY, value: new TextEncoder().encode(text), contentType: 't', timeoutMs: TIMEOUT_MS } as const;
+    const command = {
+      kind: 'put',
+      ...KEY,
+      value: new TextEncoder().encode(text),
+      contentType: 't',
+      timeoutMs: TIMEOUT_MS,
+    } as const;
     lab.member('ada').execute(context === undefined ? command : { ...command, context }, (outcome) => {
       answer = outcome;
     });
@@ -42,10 +48,19 @@ test('HH-24 a write that is here alone has its hints at once', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'], config: { exchangeIntervalMs: 600_000 } });
   for (const name of ['ben', 'cleo']) lab.network.mute('ada', name);
   let answer: Outcome | undefined;
-  lab.member('ada').execute({ kind: 'put', ...KEY, value: new Uint8Array([1]), contentType: 't', timeoutMs: TIMEOUT_MS, w: 'any' }, (outcome) => {
-    answer = outcome;
-  });
+  lab
+    .member('ada')
+    .execute(
+      { kind: 'put', ...KEY, value: new Uint8Array([1]), contentType: 't', timeoutMs: TIMEOUT_MS, w: 'any' },
+      (outcome) => {
+        answer = outcome;
+      },
+    );
   lab.run(1_000);
   assert.ok(answer?.kind === 'written' && answer.hereOnly);
-  assert.deepEqual([...lab.member('ada').disk.hints.keys()].toSorted(), ['ben', 'cleo'], 'a process that ends now still knows of it');
+  assert.deepEqual(
+    [...lab.member('ada').disk.hints.keys()].toSorted(),
+    ['ben', 'cleo'],
+    'a process that ends now still knows of it',
+  );
 });

@@ -12,9 +12,17 @@ const TEXT = 'precious';
 /** Dan owns a key alone, and who is to own it after him is away, with nothing else to take over. */
 function leaver(slowness = 1): { readonly lab: Lab; readonly ref: KeyRef; readonly back: () => void } {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'], buckets: { notes: 1 }, seed: 5 });
-  const next = new Placement(lab.core('ada').team.roster.all().filter(({ member }) => member !== 'dan'), PARTITIONS);
+  const next = new Placement(
+    lab
+      .core('ada')
+      .team.roster.all()
+      .filter(({ member }) => member !== 'dan'),
+    PARTITIONS,
+  );
   const heirOf = ({ partition }: KeyRef): string => next.preferenceList(partition, 1).primaries[0] ?? '';
-  const owned = Array.from({ length: 400 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).filter((one) => lab.primaries(one)[0] === 'dan');
+  const owned = Array.from({ length: 400 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).filter(
+    (one) => lab.primaries(one)[0] === 'dan',
+  );
   const [ref] = owned;
   assert.ok(ref !== undefined);
   const heir = heirOf(ref);
@@ -51,9 +59,14 @@ test('TR-30 writes that a leaver acknowledges survive its leaving', () => {
     lab.run(endMs - beforeMs);
     if (lab.core('dan').team.departed === 'left') break;
     let outcome: Outcome | undefined;
-    lab.member('dan').execute({ kind: 'put', bucket: 'notes', key: ref.key, value: new TextEncoder().encode(TEXT), contentType: 't/p' }, (answer) => {
-      outcome = answer;
-    });
+    lab
+      .member('dan')
+      .execute(
+        { kind: 'put', bucket: 'notes', key: ref.key, value: new TextEncoder().encode(TEXT), contentType: 't/p' },
+        (answer) => {
+          outcome = answer;
+        },
+      );
     lab.run(8_000);
     back();
     lab.until('dan has left', () => lab.core('dan').team.departed === 'left');
@@ -68,11 +81,21 @@ test('TR-30 writes that a leaver acknowledges survive its leaving', () => {
 for (const sloppy of [true, false]) {
   test(`TR-31 a departing leaver takes no ${sloppy ? 'sloppy' : 'strict'} write`, () => {
     const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'], buckets: { notes: 2 } });
-    const ref = Array.from({ length: 200 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).find((one) => lab.primaries(one).join() === 'dan,ada');
+    const ref = Array.from({ length: 200 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).find(
+      (one) => lab.primaries(one).join() === 'dan,ada',
+    );
     assert.ok(ref !== undefined);
     lab.member('dan').node?.members.departures.close();
     const put = (by: string): Outcome | undefined =>
-      lab.ask(by, { kind: 'put', bucket: 'notes', key: ref.key, value: new TextEncoder().encode(TEXT), contentType: 't/p', w: 2, sloppy });
+      lab.ask(by, {
+        kind: 'put',
+        bucket: 'notes',
+        key: ref.key,
+        value: new TextEncoder().encode(TEXT),
+        contentType: 't/p',
+        w: 2,
+        sloppy,
+      });
     assert.equal(put('dan')?.kind, 'no-team');
     for (const by of ['ben', 'ada']) {
       const outcome = put(by);
@@ -97,12 +120,18 @@ test('TR-32 a leaver that loses power has left or goes on', () => {
     lab.member('dan').start();
     const hasLeft = lab.core('dan').team.departed === 'left';
     ends.add(`${isHeard ? 'heard' : 'unheard'}, ${hasLeft ? 'left' : 'leaving'}`);
-    assert.ok(hasLeft || !isHeard, `power lost ${beforeMs} ms before it left: others take it for gone, and it does not`);
+    assert.ok(
+      hasLeft || !isHeard,
+      `power lost ${beforeMs} ms before it left: others take it for gone, and it does not`,
+    );
     const outcome = hasLeft ? undefined : lab.put('notes', ref.key, TEXT, 'dan');
     back();
-    lab.until('all know that it has left', () => ['ada', 'ben', 'cleo'].every((name) => lab.core(name).team.roster.get('dan')?.said === 'left'));
+    lab.until('all know that it has left', () =>
+      ['ada', 'ben', 'cleo'].every((name) => lab.core(name).team.roster.get('dan')?.said === 'left'),
+    );
     lab.run(20_000);
-    if (outcome?.kind === 'written') assert.deepEqual(shown(lab, 'ada', ref), [TEXT], `power lost ${beforeMs} ms before it left`);
+    if (outcome?.kind === 'written')
+      assert.deepEqual(shown(lab, 'ada', ref), [TEXT], `power lost ${beforeMs} ms before it left`);
   }
   assert.deepEqual([...ends].sort(), ['heard, left', 'unheard, leaving', 'unheard, left']);
 });
@@ -128,7 +157,14 @@ test('MB-17 who waits for the one that stays names it, and takes writes', () => 
   const lab = new Lab({ up: ['ada', 'ben'] });
   lab.leave('ada');
   lab.leave('ben');
-  lab.until('both know', () => ['ada', 'ben'].every((name) => lab.core(name).team.roster.all().every(({ status }) => status === 'leaving')));
+  lab.until('both know', () =>
+    ['ada', 'ben'].every((name) =>
+      lab
+        .core(name)
+        .team.roster.all()
+        .every(({ status }) => status === 'leaving'),
+    ),
+  );
   lab.member('ada').crash();
   lab.until('ada is known to be away', () => lab.core('ben').team.liveness('ada') === 'down');
   assert.deepEqual(lab.member('ben').node?.members.departures.waitingFor(), ['ada']);

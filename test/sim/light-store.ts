@@ -54,7 +54,10 @@ export class ManyKeys {
   }
 
   under(leaf: number): readonly { readonly ref: KeyRef; readonly hash: Uint8Array }[] {
-    return [...this.#order.subarray(this.#starts[leaf], this.#starts[leaf + 1])].map((number) => ({ ref: this.ref(number), hash: this.hash(number) }));
+    return [...this.#order.subarray(this.#starts[leaf], this.#starts[leaf + 1])].map((number) => ({
+      ref: this.ref(number),
+      hash: this.hash(number),
+    }));
   }
 
   hash(number: number): Uint8Array {
@@ -96,13 +99,22 @@ export class LightStore {
     switch (query.kind) {
       case 'leaves': {
         const from = query.partition * LEAVES_PER_PARTITION * HASH_BYTES;
-        return { kind: 'leaves', leaves: [{ bucket: BUCKET, leaves: this.#leaves.slice(from, from + LEAVES_PER_PARTITION * HASH_BYTES) }] };
+        return {
+          kind: 'leaves',
+          leaves: [{ bucket: BUCKET, leaves: this.#leaves.slice(from, from + LEAVES_PER_PARTITION * HASH_BYTES) }],
+        };
       }
       case 'leaf-entries': {
         const { first, last } = query.leaves;
-        const leaves = Array.from({ length: last - first + 1 }, (_, index) => query.partition * LEAVES_PER_PARTITION + first + index);
+        const leaves = Array.from(
+          { length: last - first + 1 },
+          (_, index) => query.partition * LEAVES_PER_PARTITION + first + index,
+        );
         const entries = leaves.flatMap((leaf) => this.#keys.under(leaf));
-        return { kind: 'leaf-entries', entries: entries.map(({ ref, hash }) => ({ ref, hash: this.#written.get(ref.id)?.hash ?? hash })) };
+        return {
+          kind: 'leaf-entries',
+          entries: entries.map(({ ref, hash }) => ({ ref, hash: this.#written.get(ref.id)?.hash ?? hash })),
+        };
       }
       case 'hints':
         return { kind: 'hints', hints: [] };
@@ -124,10 +136,18 @@ export class LightStore {
 
 /** Version 2 was written by somebody who had seen version 1. */
 function objectOf(number: number, version: 1 | 2): Uint8Array {
-  const sibling = { contentType: 'text/plain', writtenBy: 'ada', writtenAt: 0, writeId: 'w', value: new Uint8Array(VALUE_BYTES) };
+  const sibling = {
+    contentType: 'text/plain',
+    writtenBy: 'ada',
+    writtenAt: 0,
+    writeId: 'w',
+    value: new Uint8Array(VALUE_BYTES),
+  };
   const first = write(EMPTY_OBJECT, EMPTY_CONTEXT, { ...sibling, dot: { actor: 'AAAAAAAAAAA', counter: number + 1 } });
   if (version === 1) return encodeObject(first.object);
-  return encodeObject(write(first.object, first.context, { ...sibling, dot: { actor: 'BBBBBBBBBBB', counter: number + 1 } }).object);
+  return encodeObject(
+    write(first.object, first.context, { ...sibling, dot: { actor: 'BBBBBBBBBBB', counter: number + 1 } }).object,
+  );
 }
 
 function xorInto(leaves: Uint8Array, leaf: number, hash: Uint8Array): void {

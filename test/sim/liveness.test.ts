@@ -34,7 +34,12 @@ class Team {
   writing(member: string, ms: number): void {
     for (let at = 0; at < ms; at += 500) {
       const value = new TextEncoder().encode(`${member} ${at}`);
-      this.sim.member(member).execute({ kind: 'put', bucket: 'notes', key: `${member}-${at % 7}`, value, contentType: 'text/plain' }, (outcome) => this.outcomes.push(outcome));
+      this.sim
+        .member(member)
+        .execute(
+          { kind: 'put', bucket: 'notes', key: `${member}-${at % 7}`, value, contentType: 'text/plain' },
+          (outcome) => this.outcomes.push(outcome),
+        );
       this.sim.run(500);
     }
     this.sim.run(6_000);
@@ -51,7 +56,9 @@ class Team {
   }
 
   of(by: string, of: string): readonly Liveness[] {
-    return this.changes().filter((change) => change.by === by && change.of === of).map(({ to }) => to);
+    return this.changes()
+      .filter((change) => change.by === by && change.of === of)
+      .map(({ to }) => to);
   }
 }
 
@@ -63,11 +70,17 @@ test('MB-9 nobody is doubted in a team that works', () => {
 
 test('MB-9 a hung peer is suspected, then down, then wakes', () => {
   const team = new Team({});
-  const undo = ['ada', 'ben'].flatMap((other) => [team.sim.network.mute('cleo', other), team.sim.network.mute(other, 'cleo')]);
+  const undo = ['ada', 'ben'].flatMap((other) => [
+    team.sim.network.mute('cleo', other),
+    team.sim.network.mute(other, 'cleo'),
+  ]);
   team.sim.run(45_000);
   for (const by of ['ada', 'ben']) {
     const seen = team.changes().filter((change) => change.by === by && change.of === 'cleo');
-    assert.deepEqual(seen.map(({ to }) => to), ['suspect', 'down']);
+    assert.deepEqual(
+      seen.map(({ to }) => to),
+      ['suspect', 'down'],
+    );
     assert.ok((seen[0]?.atMs ?? 0) > 3_000 && (seen[0]?.atMs ?? 0) < 8_000, `suspected after ${seen[0]?.atMs} ms`);
     assert.ok((seen[1]?.atMs ?? 0) < 34_000, `down after ${seen[1]?.atMs} ms`);
     assert.deepEqual(team.of(by, by === 'ada' ? 'ben' : 'ada'), [], 'the others are not');
@@ -111,7 +124,16 @@ test('MB-9 one-way and idle: the cut is noticed without any request', () => {
   assert.deepEqual([team.of('ada', 'ben'), team.of('ben', 'ada')], [['suspect'], ['suspect']]);
 });
 
-for (const [name, directions] of [['one way', [['cleo', 'ada']]], ['both ways', [['cleo', 'ada'], ['ada', 'cleo']]]] as const) {
+for (const [name, directions] of [
+  ['one way', [['cleo', 'ada']]],
+  [
+    'both ways',
+    [
+      ['cleo', 'ada'],
+      ['ada', 'cleo'],
+    ],
+  ],
+] as const) {
   test(`MB-25 the deaf side drops a connection cut ${name}`, () => {
     const team = new Team({});
     for (const [from, to] of directions) team.sim.network.mute(from, to);

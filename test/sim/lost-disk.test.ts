@@ -45,7 +45,13 @@ test('a lost disk held its records, except those handed over', () => {
   const history = new History();
   history.durable('ada', REF, OBJECT);
   history.durable('ada', REF, { ...OBJECT, context: { upper: new Map([['b', 1]]), except: [] } });
-  assert.deepEqual(history.seenBy('ada', REF).upper, new Map([['a', 7], ['b', 1]]));
+  assert.deepEqual(
+    history.seenBy('ada', REF).upper,
+    new Map([
+      ['a', 7],
+      ['b', 1],
+    ]),
+  );
   history.gaveUp('ada', REF.id);
   assert.equal(history.seenBy('ada', REF).upper.size, 0);
 });

@@ -118,13 +118,20 @@ export class SimMember {
     this.#boot += 1;
     const identity = disk.open();
     trace.add(this.name, `starts as ${identity.actor} from ${identity.nextCounter}`);
-    const profile = { ...nodeInit.profile, ...(this.#isAfresh && { firstStatus: 'joining' as const }), ...(this.weight !== undefined && { weight: this.weight }) };
+    const profile = {
+      ...nodeInit.profile,
+      ...(this.#isAfresh && { firstStatus: 'joining' as const }),
+      ...(this.weight !== undefined && { weight: this.weight }),
+    };
     const node = new Node({
       ...nodeInit,
       profile,
       identity,
       random: random.fork(`boot ${this.#boot}`),
-      remembered: [...disk.meta(...REMEMBERED_ROWS), ...remembered.filter(({ name }) => !this.#isAfresh || name !== OWNERSHIP_ROW)],
+      remembered: [
+        ...disk.meta(...REMEMBERED_ROWS),
+        ...remembered.filter(({ name }) => !this.#isAfresh || name !== OWNERSHIP_ROW),
+      ],
     });
     this.node = node;
     node.core.kernel.isWatched = true;
@@ -219,7 +226,10 @@ export class SimMember {
     try {
       effects = node.step(changed, this.now());
     } catch (error) {
-      throw new Violation('no step throws', `${this.name} at ${changed.kind}: ${error instanceof Error ? error.stack : String(error)}`);
+      throw new Violation(
+        'no step throws',
+        `${this.name} at ${changed.kind}: ${error instanceof Error ? error.stack : String(error)}`,
+      );
     }
     this.#init.stepped(effects.length);
     this.#perform(effects);
@@ -280,13 +290,31 @@ export class SimMember {
       case 'broadcast':
         return this.#init.broadcast(encodeMessage(effect.message));
       case 'read':
-        return disk.read(effect.ref, (object) => this.feed(typeof object === 'string' ? storeFailed(effect.token, object) : { kind: 'read', token: effect.token, object }));
+        return disk.read(effect.ref, (object) =>
+          this.feed(
+            typeof object === 'string'
+              ? storeFailed(effect.token, object)
+              : { kind: 'read', token: effect.token, object },
+          ),
+        );
       case 'query':
-        return disk.query(effect.query, (answer) => this.feed(answer === 'transient' ? storeFailed(effect.token, answer) : { kind: 'answered', token: effect.token, answer }));
+        return disk.query(effect.query, (answer) =>
+          this.feed(
+            answer === 'transient'
+              ? storeFailed(effect.token, answer)
+              : { kind: 'answered', token: effect.token, answer },
+          ),
+        );
       case 'commit':
-        return disk.commit(effect.batch, (refusal) => this.feed(refusal === undefined ? { kind: 'committed', token: effect.token } : storeFailed(effect.token, refusal)));
+        return disk.commit(effect.batch, (refusal) =>
+          this.feed(
+            refusal === undefined ? { kind: 'committed', token: effect.token } : storeFailed(effect.token, refusal),
+          ),
+        );
       case 'lease':
-        return disk.lease(effect.through, (refusal) => this.feed(refusal === undefined ? { kind: 'leased', through: effect.through } : { kind: 'lease-failed' }));
+        return disk.lease(effect.through, (refusal) =>
+          this.feed(refusal === undefined ? { kind: 'leased', through: effect.through } : { kind: 'lease-failed' }),
+        );
       case 'reply':
         return this.#reply(effect.token, effect.outcome);
       case 'notify':
@@ -342,7 +370,11 @@ export class SimMember {
   }
 }
 
-const FAILURES: Readonly<Record<StoreFailure, string>> = { 'read-only': 'the disk is full', damaged: 'a record is damaged', transient: 'too many open files' };
+const FAILURES: Readonly<Record<StoreFailure, string>> = {
+  'read-only': 'the disk is full',
+  damaged: 'a record is damaged',
+  transient: 'too many open files',
+};
 
 function storeFailed(token: number, failure: StoreFailure): Event {
   return { kind: 'store-failed', token, failure, message: FAILURES[failure] };

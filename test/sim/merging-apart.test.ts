@@ -24,13 +24,22 @@ function read(lab: Lab, name: string): ReadOutcome {
 function type(lab: Lab, name: string, texts: readonly string[]): void {
   for (const text of texts) {
     const { context } = read(lab, name);
-    const written = lab.ask(name, { kind: 'put', bucket: 'notes', key: 'plan', value: bytes(text), contentType: 'text/plain', w: 'any', ...(context !== '' && { context }) });
+    const written = lab.ask(name, {
+      kind: 'put',
+      bucket: 'notes',
+      key: 'plan',
+      value: bytes(text),
+      contentType: 'text/plain',
+      w: 'any',
+      ...(context !== '' && { context }),
+    });
     assert.equal(written?.kind, 'written');
     lab.run(1_000);
   }
 }
 
-const letters = (text: string): readonly string[] => Array.from({ length: SAVES }, (_, index) => text + 'x'.repeat(index));
+const letters = (text: string): readonly string[] =>
+  Array.from({ length: SAVES }, (_, index) => text + 'x'.repeat(index));
 
 for (const restarts of [false, true]) {
   test(`CV-20 two who part keep what both had${restarts ? ', over a restart' : ''}`, () => {
@@ -82,7 +91,10 @@ test('CV-9 a base that is not the latest common version says so', () => {
   const lab = new Lab({ up: ['ada', 'ben'] });
   type(lab, 'ada', ['open', 'done']);
   const { context } = read(lab, 'ada');
-  assert.equal(lab.ask('ada', { kind: 'put', bucket: 'notes', key: 'plan', value: undefined, contentType: '', context })?.kind, 'written');
+  assert.equal(
+    lab.ask('ada', { kind: 'put', bucket: 'notes', key: 'plan', value: undefined, contentType: '', context })?.kind,
+    'written',
+  );
   lab.run(1_000);
   const meet = lab.isolate('ben');
   type(lab, 'ada', ['done']);
@@ -90,7 +102,11 @@ test('CV-9 a base that is not the latest common version says so', () => {
   meet();
   lab.until('both versions are met', () => read(lab, 'ada').siblings.length === 2);
   const { base, isBaseOld } = read(lab, 'ada');
-  assert.deepEqual([textOf(base?.value), isBaseOld], ['done', true], 'both come from the deletion, which is no version');
+  assert.deepEqual(
+    [textOf(base?.value), isBaseOld],
+    ['done', true],
+    'both come from the deletion, which is no version',
+  );
 });
 
 test('CV-9 a merge of all that siblings have in common is their base', () => {
@@ -98,7 +114,16 @@ test('CV-9 a merge of all that siblings have in common is their base', () => {
   type(lab, 'ada', ['one two three']);
   const start = read(lab, 'ada').context;
   const put = (by: string, text: string, context: string, writeId: string): void => {
-    const written = lab.ask(by, { kind: 'put', bucket: 'notes', key: 'plan', value: bytes(text), contentType: 'text/plain', w: 'any', context, writeId });
+    const written = lab.ask(by, {
+      kind: 'put',
+      bucket: 'notes',
+      key: 'plan',
+      value: bytes(text),
+      contentType: 'text/plain',
+      w: 'any',
+      context,
+      writeId,
+    });
     assert.equal(written?.kind, 'written');
   };
   put('ada', 'ONE two three', start, 'a');
@@ -108,7 +133,10 @@ test('CV-9 a merge of all that siblings have in common is their base', () => {
   put('ada', 'ONE TWO three', read(lab, 'ada').context, `${MERGED}ab`);
   put('ben', 'ONE TWO THREE', read(lab, 'ben').context, 'c');
   meet();
-  lab.until('both versions are met', () => read(lab, 'ada').siblings.length === 2 && read(lab, 'ben').siblings.length === 2);
+  lab.until(
+    'both versions are met',
+    () => read(lab, 'ada').siblings.length === 2 && read(lab, 'ben').siblings.length === 2,
+  );
   for (const name of ['ada', 'ben']) {
     const { base, isBaseOld } = read(lab, name);
     assert.deepEqual([textOf(base?.value), isBaseOld], ['ONE TWO three', undefined], name);
@@ -119,8 +147,13 @@ test('LV-29 a merge of three brings back nothing that one of them took out', () 
   const names = ['ada', 'ben', 'cleo'];
   const lab = new Lab({ up: names });
   const merges = new AutomaticMerges({
-    self: 'ada', execute: (command, done) => lab.member('ada').execute(command, done), bucketSettings: () => ({ ...DEFAULT_SETTINGS, merging: 'auto' }),
-    ownersOf: () => names, after: () => () => undefined, nowMs: () => lab.queue.nowMs, failed: (error) => assert.fail(String(error)),
+    self: 'ada',
+    execute: (command, done) => lab.member('ada').execute(command, done),
+    bucketSettings: () => ({ ...DEFAULT_SETTINGS, merging: 'auto' }),
+    ownersOf: () => names,
+    after: () => () => undefined,
+    nowMs: () => lab.queue.nowMs,
+    failed: (error) => assert.fail(String(error)),
   });
   type(lab, 'ada', ['Mon\n\nTue\n\nWed\n']);
   const cleoIsBack = lab.isolate('cleo');
@@ -137,22 +170,42 @@ test('LV-29 a merge of three brings back nothing that one of them took out', () 
   let isOne: boolean | undefined;
   merges.merge({ bucket: 'notes', key: 'plan' }, (answer) => (isOne = answer));
   lab.until('they are merged', () => isOne !== undefined);
-  assert.deepEqual(read(lab, 'ada').siblings.map(({ value }) => textOf(value)), ['Mon, early\n\nTue\n\nWed, late\n']);
+  assert.deepEqual(
+    read(lab, 'ada').siblings.map(({ value }) => textOf(value)),
+    ['Mon, early\n\nTue\n\nWed, late\n'],
+  );
 });
 
 test('LV-21 what two members merged at once is a base for the next merge', () => {
   const names = ['ada', 'ben'];
   const lab = new Lab({ up: names });
-  const merges = names.map((self) => new AutomaticMerges({
-    self, execute: (command, done) => lab.member(self).execute(command, done), bucketSettings: () => ({ ...DEFAULT_SETTINGS, merging: 'auto' }),
-    ownersOf: () => names, after: () => () => undefined, nowMs: () => lab.queue.nowMs, failed: (error) => assert.fail(String(error)),
-  }));
+  const merges = names.map(
+    (self) =>
+      new AutomaticMerges({
+        self,
+        execute: (command, done) => lab.member(self).execute(command, done),
+        bucketSettings: () => ({ ...DEFAULT_SETTINGS, merging: 'auto' }),
+        ownersOf: () => names,
+        after: () => () => undefined,
+        nowMs: () => lab.queue.nowMs,
+        failed: (error) => assert.fail(String(error)),
+      }),
+  );
   type(lab, 'ada', ['one\n\ntwo']);
   for (let round = 0; round < 3; round += 1) {
-    const shown = names.map((name) => ({ name, context: read(lab, name).context, text: textOf(read(lab, name).siblings[0]?.value) ?? '' }));
+    const shown = names.map((name) => ({
+      name,
+      context: read(lab, name).context,
+      text: textOf(read(lab, name).siblings[0]?.value) ?? '',
+    }));
     for (const { name, context, text } of shown) {
       const value = bytes(name === 'ada' ? text.replace('one', 'one a') : `${text} b`);
-      lab.member(name).execute({ kind: 'put', bucket: 'notes', key: 'plan', value, contentType: 'text/plain', context }, () => undefined);
+      lab
+        .member(name)
+        .execute(
+          { kind: 'put', bucket: 'notes', key: 'plan', value, contentType: 'text/plain', context },
+          () => undefined,
+        );
     }
     lab.run(1_000);
     assert.equal(read(lab, 'ada').siblings.length, 2);
@@ -168,23 +221,43 @@ test('LV-21 two releases that merge at once, each in its own way, agree', () => 
   for (const older of names) {
     const lab = new Lab({ up: names });
     let isFirst = true;
-    const merges = names.map((self) => new AutomaticMerges({
-      self, bucketSettings: () => ({ ...DEFAULT_SETTINGS, merging: 'auto' }),
-      execute: (command, done) => {
-        const isOther = command.kind === 'put' && self === older && isFirst;
-        if (isOther) isFirst = false;
-        lab.member(self).execute(isOther ? { ...command, value: bytes('Mon\nben\nanna\n'), writeId: `${MERGED}older` } : command, done);
-      },
-      ownersOf: () => names, after: () => () => undefined, nowMs: () => lab.queue.nowMs, failed: (error) => assert.fail(String(error)),
-    }));
+    const merges = names.map(
+      (self) =>
+        new AutomaticMerges({
+          self,
+          bucketSettings: () => ({ ...DEFAULT_SETTINGS, merging: 'auto' }),
+          execute: (command, done) => {
+            const isOther = command.kind === 'put' && self === older && isFirst;
+            if (isOther) isFirst = false;
+            lab
+              .member(self)
+              .execute(
+                isOther ? { ...command, value: bytes('Mon\nben\nanna\n'), writeId: `${MERGED}older` } : command,
+                done,
+              );
+          },
+          ownersOf: () => names,
+          after: () => () => undefined,
+          nowMs: () => lab.queue.nowMs,
+          failed: (error) => assert.fail(String(error)),
+        }),
+    );
     const mergeAtOnce = (): void => {
       for (const each of merges) each.merge({ bucket: 'notes', key: 'plan' }, () => undefined);
       lab.run(3_000);
     };
     type(lab, 'ada', ['Mon\n']);
     const { context } = read(lab, 'ada');
-    for (const [name, text] of [['ada', 'Mon\nanna\n'], ['ben', 'Mon\nben\n']] as const) {
-      lab.member(name).execute({ kind: 'put', bucket: 'notes', key: 'plan', value: bytes(text), contentType: 'text/plain', context }, () => undefined);
+    for (const [name, text] of [
+      ['ada', 'Mon\nanna\n'],
+      ['ben', 'Mon\nben\n'],
+    ] as const) {
+      lab
+        .member(name)
+        .execute(
+          { kind: 'put', bucket: 'notes', key: 'plan', value: bytes(text), contentType: 'text/plain', context },
+          () => undefined,
+        );
     }
     lab.run(1_000);
     mergeAtOnce();
@@ -206,11 +279,30 @@ function windowOn(lab: Lab, name: string): WriteApi {
   return {
     get: () => {
       const { siblings, base, isBaseOld, context } = read(lab, name);
-      return Promise.resolve({ context, siblings: siblings.map(shown), ...(base && { base: shown(base) }), ...(isBaseOld && { baseIsOld: true }), replies: [], needed: 1, acks: 1 });
+      return Promise.resolve({
+        context,
+        siblings: siblings.map(shown),
+        ...(base && { base: shown(base) }),
+        ...(isBaseOld && { baseIsOld: true }),
+        replies: [],
+        needed: 1,
+        acks: 1,
+      });
     },
     put: ({ value, contentType, context = '', writeId = '' }) =>
-      written(lab.ask(name, { kind: 'put', bucket: 'notes', key: 'plan', value: bytes(value), contentType, writeId, ...(context !== '' && { context }) })),
-    delete: ({ context }) => written(lab.ask(name, { kind: 'put', bucket: 'notes', key: 'plan', value: undefined, contentType: '', context })),
+      written(
+        lab.ask(name, {
+          kind: 'put',
+          bucket: 'notes',
+          key: 'plan',
+          value: bytes(value),
+          contentType,
+          writeId,
+          ...(context !== '' && { context }),
+        }),
+      ),
+    delete: ({ context }) =>
+      written(lab.ask(name, { kind: 'put', bucket: 'notes', key: 'plan', value: undefined, contentType: '', context })),
   };
 }
 
@@ -219,28 +311,59 @@ test('LV-26 a merge that is taken apart stands until its versions are back on th
   const lab = new Lab({ up: names });
   type(lab, 'ada', ['one\n\ntwo']);
   const { context } = read(lab, 'ada');
-  for (const [name, text] of [['ada', 'ONE\n\ntwo'], ['ben', 'one\n\nTWO']] as const) {
-    lab.member(name).execute({ kind: 'put', bucket: 'notes', key: 'plan', value: bytes(text), contentType: 'text/plain', context }, () => undefined);
+  for (const [name, text] of [
+    ['ada', 'ONE\n\ntwo'],
+    ['ben', 'one\n\nTWO'],
+  ] as const) {
+    lab
+      .member(name)
+      .execute(
+        { kind: 'put', bucket: 'notes', key: 'plan', value: bytes(text), contentType: 'text/plain', context },
+        () => undefined,
+      );
   }
   lab.run(1_000);
   const both = read(lab, 'ada');
   const merged = { value: 'ONE\n\nTWO', encoding: 'utf8', contentType: 'text/plain' } as const;
-  lab.ask('ada', { kind: 'put', bucket: 'notes', key: 'plan', ...merged, value: bytes(merged.value), context: both.context, writeId: `${MERGED}ab` });
+  lab.ask('ada', {
+    kind: 'put',
+    bucket: 'notes',
+    key: 'plan',
+    ...merged,
+    value: bytes(merged.value),
+    context: both.context,
+    writeId: `${MERGED}ab`,
+  });
   lab.run(1_000);
   const history = lab.ask('ben', { kind: 'history', bucket: 'notes', key: 'plan', withOlder: true });
   assert.ok(history?.kind === 'history' && history.merge !== undefined);
   const { versions, base, context: former } = history.merge;
-  let left = undoOf({ bucket: 'notes', key: 'plan' }, { siblings: versions.map(shown), base: shown(base), context: former }, { context: read(lab, 'ben').context, newKeys: [], value: merged });
+  let left = undoOf(
+    { bucket: 'notes', key: 'plan' },
+    { siblings: versions.map(shown), base: shown(base), context: former },
+    { context: read(lab, 'ben').context, newKeys: [], value: merged },
+  );
   while (!isUndone(left)) {
     assert.ok(read(lab, 'ben').siblings.some(({ value }) => textOf(value) === merged.value));
     const { siblings, ...rest } = await windowOn(lab, 'cleo').get({ bucket: 'notes', key: 'plan' });
-    assert.equal(mergedByItself(siblings, commonOf(rest)), undefined, 'if it breaks off here, nobody is offered a merge that drops an edit');
+    assert.equal(
+      mergedByItself(siblings, commonOf(rest)),
+      undefined,
+      'if it breaks off here, nobody is offered a merge that drops an edit',
+    );
     left = await undoStep(windowOn(lab, 'ben'), left);
     lab.run(1_000);
   }
   for (const name of names) {
     const now = read(lab, name);
-    assert.deepEqual(now.siblings.map(({ value, origin }) => [textOf(value), origin]).sort(), [['ONE\n\ntwo', 'apart'], ['one\n\nTWO', 'apart']], name);
+    assert.deepEqual(
+      now.siblings.map(({ value, origin }) => [textOf(value), origin]).sort(),
+      [
+        ['ONE\n\ntwo', 'apart'],
+        ['one\n\nTWO', 'apart'],
+      ],
+      name,
+    );
     assert.deepEqual([textOf(now.base?.value), now.isBaseOld], ['one\n\ntwo', undefined], name);
   }
 });

@@ -38,7 +38,12 @@ export class Merging {
   /** A process has begun: what its predecessor had planned is forgotten. */
   started(process: string): void {
     const { buckets, released } = this.#sim.options;
-    if (!buckets.some(({ settings }) => settings.merging === 'auto') || released.includes(process) || identityOf(process) !== process) return;
+    if (
+      !buckets.some(({ settings }) => settings.merging === 'auto') ||
+      released.includes(process) ||
+      identityOf(process) !== process
+    )
+      return;
     this.#merges.get(process)?.stop();
     this.#merges.set(process, new AutomaticMerges(this.#portsOf(this.#sim.member(process))));
   }
@@ -62,18 +67,24 @@ export class Merging {
         if (!member.isRunning) return done(undefined);
         const command = asked.kind === 'put' ? (this.#tamper.merge?.(asked, member.name) ?? asked) : asked;
         const ref = 'key' in command ? keyRef(command.bucket, command.key, options.partitions) : undefined;
-        const write = ref !== undefined && command.kind === 'put' ? this.#begin(ref, command, shown.get(ref.id)) : undefined;
+        const write =
+          ref !== undefined && command.kind === 'put' ? this.#begin(ref, command, shown.get(ref.id)) : undefined;
         member.execute(command, (outcome: Outcome | undefined) => {
-          if (ref !== undefined && outcome?.kind === 'read') shown.set(ref.id, { siblings: checkReading(this.#history, ref, outcome), rounds: roundsIn(outcome) });
+          if (ref !== undefined && outcome?.kind === 'read')
+            shown.set(ref.id, { siblings: checkReading(this.#history, ref, outcome), rounds: roundsIn(outcome) });
           if (write !== undefined && outcome?.kind === 'written') write.isAcknowledged = true;
           done(outcome);
         });
       },
       // A crash ends no queue here: what waits in it is wanted no more.
-      bucketSettings: (bucket) => (member.node === undefined ? DEFAULT_SETTINGS : this.#team(member).buckets.settings(bucket)),
+      bucketSettings: (bucket) =>
+        member.node === undefined ? DEFAULT_SETTINGS : this.#team(member).buckets.settings(bucket),
       ownersOf: (bucket, key) => {
         const team = this.#team(member);
-        const { primaries } = team.placement.preferenceList(team.keyRef(bucket, key).partition, team.buckets.settings(bucket).n);
+        const { primaries } = team.placement.preferenceList(
+          team.keyRef(bucket, key).partition,
+          team.buckets.settings(bucket).n,
+        );
         return primaries.filter((owner) => team.liveness(owner) === 'alive');
       },
       after: (ms, run) => {
@@ -92,7 +103,11 @@ export class Merging {
   }
 
   /** Members that merge the same at once make one write. */
-  #begin(ref: KeyRef, { writeId = '', value }: { readonly writeId?: string; readonly value: Uint8Array | undefined }, { siblings: seen, rounds }: Shown = { siblings: [], rounds: [] }): WriteRecord {
+  #begin(
+    ref: KeyRef,
+    { writeId = '', value }: { readonly writeId?: string; readonly value: Uint8Array | undefined },
+    { siblings: seen, rounds }: Shown = { siblings: [], rounds: [] },
+  ): WriteRecord {
     if (this.#history.knowsAll) this.#check(ref, rounds);
     const write = this.#history.begin(writeId, ref, new TextDecoder().decode(value), this.#history.closure(seen));
     write.attempts += 1;

@@ -21,7 +21,10 @@ test('AE-6 traffic follows the difference and the logarithm of the keys', () => 
     assert.equal(a.repaired, k);
     assert.equal(b.repaired, k);
     assert.ok(a.isSameAfter && b.isSameAfter);
-    assert.ok(b.treeBytes < a.treeBytes + k * 1_200 + 1_000, `${k} of 64 times as many keys: ${a.treeBytes} and ${b.treeBytes} bytes`);
+    assert.ok(
+      b.treeBytes < a.treeBytes + k * 1_200 + 1_000,
+      `${k} of 64 times as many keys: ${a.treeBytes} and ${b.treeBytes} bytes`,
+    );
     assert.ok(b.objectBytes < 1.1 * a.objectBytes, 'objects: only those that differ');
   }
 });

@@ -43,7 +43,16 @@ export function printMerkleReport(counts: readonly number[]): void {
     const keys = new ManyKeys(n, PARTITIONS);
     for (const k of DIFFERING) {
       const cost = exchangeCost(keys, k);
-      console.log([String(n).padEnd(10), String(k).padStart(8), String(cost.treeBytes).padStart(16), String(cost.objectBytes).padStart(15), String(cost.frames).padStart(7), String(cost.roundTrips).padStart(12)].join(' '));
+      console.log(
+        [
+          String(n).padEnd(10),
+          String(k).padStart(8),
+          String(cost.treeBytes).padStart(16),
+          String(cost.objectBytes).padStart(15),
+          String(cost.frames).padStart(7),
+          String(cost.roundTrips).padStart(12),
+        ].join(' '),
+      );
       if (cost.repaired !== k || !cost.isSameAfter) throw new Error(`${cost.repaired} of ${k} keys were repaired`);
     }
   }
@@ -57,7 +66,16 @@ export function exchangeCost(keys: ManyKeys, k: number): ExchangeCost {
   const first = pair.repair();
   const { treeBytes, objectBytes, frames, tookMs } = pair;
   const again = pair.repair();
-  return { n: keys.count, k, treeBytes, objectBytes, frames, roundTrips: tookMs / (2 * HOP_MS), repaired: first, isSameAfter: again === 0 };
+  return {
+    n: keys.count,
+    k,
+    treeBytes,
+    objectBytes,
+    frames,
+    roundTrips: tookMs / (2 * HOP_MS),
+    repaired: first,
+    isSameAfter: again === 0,
+  };
 }
 
 class Pair {
@@ -75,7 +93,20 @@ class Pair {
     const team = foundTeam({ name: 'T', partitions: keys.partitions, founder: 'ada', nonce: new Uint8Array(16) });
     const records = NAMES.map((name): MemberRecord => {
       const admission = admitMember(team, fakeSigner('ada'), name, 0);
-      return signRecord({ member: name, incarnation: 1, status: 'up', name, machine: name, zone: undefined, weight: 1, addresses: [], admission }, fakeSigner(name));
+      return signRecord(
+        {
+          member: name,
+          incarnation: 1,
+          status: 'up',
+          name,
+          machine: name,
+          zone: undefined,
+          weight: 1,
+          addresses: [],
+          admission,
+        },
+        fakeSigner(name),
+      );
     });
     const current = new Placement(records, keys.partitions);
     const ledger = encodeLedger({ stand: { current, pending: current, classes: new Map() }, debts: [], isNew: false });
@@ -83,9 +114,20 @@ class Pair {
       NAMES.map((name, index) => [
         name,
         new Node({
-          team, signer: fakeSigner(name), config: DEFAULT_CONFIG, random: { uint32: () => 7 },
+          team,
+          signer: fakeSigner(name),
+          config: DEFAULT_CONFIG,
+          random: { uint32: () => 7 },
           identity: { actor: name, nextCounter: 1, boots: 1, bootNonce: name, restoredAt: 0, warnings: [] },
-          profile: { name, machine: name, zone: undefined, weight: 1, admission: records[index]!.admission, firstStatus: 'up', introduced: records },
+          profile: {
+            name,
+            machine: name,
+            zone: undefined,
+            weight: 1,
+            admission: records[index]!.admission,
+            firstStatus: 'up',
+            introduced: records,
+          },
           remembered: [{ name: OWNERSHIP_ROW, bytes: ledger }],
         }),
       ]),
@@ -95,7 +137,8 @@ class Pair {
 
   /** Without telling the nodes by an event: they would begin an exchange of their own. */
   connect(): void {
-    for (const name of NAMES) this.#node(name).core.team.detector.connected(name === 'ada' ? 'ben' : 'ada', this.#queue.nowMs);
+    for (const name of NAMES)
+      this.#node(name).core.team.detector.connected(name === 'ada' ? 'ben' : 'ada', this.#queue.nowMs);
   }
 
   /** @returns keys repaired. */
@@ -122,12 +165,15 @@ class Pair {
     const store = name === 'ada' ? this.stores.ada : this.stores.ben;
     for (const effect of effects) {
       if (effect.kind === 'send') this.#send(name, effect);
-      else if (effect.kind === 'read') this.#soon(name, { kind: 'read', token: effect.token, object: store.read(effect.ref) });
-      else if (effect.kind === 'query') this.#soon(name, { kind: 'answered', token: effect.token, answer: store.answer(effect.query) });
+      else if (effect.kind === 'read')
+        this.#soon(name, { kind: 'read', token: effect.token, object: store.read(effect.ref) });
+      else if (effect.kind === 'query')
+        this.#soon(name, { kind: 'answered', token: effect.token, answer: store.answer(effect.query) });
       else if (effect.kind === 'commit') {
         store.commit(effect.batch);
         this.#soon(name, { kind: 'committed', token: effect.token });
-      } else if (effect.kind === 'reply' && effect.outcome.kind === 'repaired') this.#repaired = effect.outcome.repaired;
+      } else if (effect.kind === 'reply' && effect.outcome.kind === 'repaired')
+        this.#repaired = effect.outcome.repaired;
     }
   }
 

@@ -20,7 +20,18 @@ for (const others of [[], ['ben'], ['ben', 'cleo', 'dan'], ['ben', 'cleo', 'dan'
         const page = lab.ask(name, { kind: 'list', bucket: 'notes', prefix: '', limit: 100 });
         assert.ok(page?.kind === 'listed');
         assert.deepEqual([page.entries.length, page.partial], [KEYS, []], name);
-        for (let key = 0; key < KEYS; key += 1) assert.equal(lab.ask(name, { kind: 'get', bucket: 'notes', key: `k${key}`, r: key % 2 === 0 ? 'quorum' : 'all', sloppy: false })?.kind, 'read', `${name} k${key}`);
+        for (let key = 0; key < KEYS; key += 1)
+          assert.equal(
+            lab.ask(name, {
+              kind: 'get',
+              bucket: 'notes',
+              key: `k${key}`,
+              r: key % 2 === 0 ? 'quorum' : 'all',
+              sloppy: false,
+            })?.kind,
+            'read',
+            `${name} k${key}`,
+          );
       }
       lab.until('all have all', () => lab.difference() === undefined);
     }

@@ -10,12 +10,16 @@ for (const mutant of MUTANTS) {
   test(`caught: ${mutant.name}`, () => {
     const caught = huntMutant(mutant, mutant.atSeed, 1) ?? huntMutant(mutant, 1, SEEDS_MAX);
     assert.ok(caught !== undefined, `not noticed in ${SEEDS_MAX} seeds`);
-    assert.ok(mutant.caughtBy.includes(caught.violation.invariant), `seed ${caught.seed}: noticed as ${caught.violation.message}`);
+    assert.ok(
+      mutant.caughtBy.includes(caught.violation.invariant),
+      `seed ${caught.seed}: noticed as ${caught.violation.message}`,
+    );
   });
 }
 
 test('every invariant has a mutant of its own', () => {
   assert.ok(MUTANTS.length >= 25);
   const meant = new Set(MUTANTS.flatMap(({ caughtBy }) => caughtBy));
-  for (const invariant of ['I1', 'I2', 'I3', 'I4', 'I5', 'I6', 'I7', 'I8', 'I9']) assert.ok(meant.has(invariant), invariant);
+  for (const invariant of ['I1', 'I2', 'I3', 'I4', 'I5', 'I6', 'I7', 'I8', 'I9'])
+    assert.ok(meant.has(invariant), invariant);
 });

@@ -14,7 +14,9 @@ const TEAM = ['ada', 'ben', 'cleo'];
 
 function changeObjects(effect: Effect, change: (object: KeyObject) => KeyObject): Effect {
   if (effect.kind !== 'commit') return effect;
-  const batch = effect.batch.map((mutation) => (mutation.kind === 'object' ? { ...mutation, object: changed(mutation.object, change) } : mutation));
+  const batch = effect.batch.map((mutation) =>
+    mutation.kind === 'object' ? { ...mutation, object: changed(mutation.object, change) } : mutation,
+  );
   return { ...effect, batch };
 }
 
@@ -38,7 +40,11 @@ export function replacesNothing({ context: _context, ...put }: PutCommand): PutC
 
 /** By an id of its own, each member's merge is another write. */
 export function namesItsMerge(put: PutCommand, member: string): PutCommand {
-  return { ...put, writeId: `merged-${member}-${put.writeId?.slice(-20)}`, value: new TextEncoder().encode(`${new TextDecoder().decode(put.value)}\n\nmerged by ${member}`) };
+  return {
+    ...put,
+    writeId: `merged-${member}-${put.writeId?.slice(-20)}`,
+    value: new TextEncoder().encode(`${new TextDecoder().decode(put.value)}\n\nmerged by ${member}`),
+  };
 }
 
 export function keepOwnSibling(effect: Effect): Effect {
@@ -51,13 +57,18 @@ export function onlyLastObject(message: Message): Message {
 
 /** Defect: a write remembers only one of the writes with ids that it replaced. */
 export function remembersOne(effect: Effect): Effect {
-  const cut = ({ replaced, ...sibling }: KeyObject['siblings'][number]) => ({ ...sibling, ...(replaced && { replaced: replaced.slice(-1) }) });
+  const cut = ({ replaced, ...sibling }: KeyObject['siblings'][number]) => ({
+    ...sibling,
+    ...(replaced && { replaced: replaced.slice(-1) }),
+  });
   return changeObjects(effect, (object) => ({ ...object, siblings: object.siblings.map(cut) }));
 }
 
 /** A key whose siblings are all deletions is kept as one that never was. */
 export function dropDeletions(effect: Effect): Effect {
-  return changeObjects(effect, (object) => (object.siblings.every(({ value }) => value === undefined) ? EMPTY_OBJECT : object));
+  return changeObjects(effect, (object) =>
+    object.siblings.every(({ value }) => value === undefined) ? EMPTY_OBJECT : object,
+  );
 }
 
 export function pruneContext(message: Message): Message {
@@ -89,7 +100,10 @@ export function arrivalTimes(): (message: Message) => Message {
   return (message) => {
     if (message.kind !== 'replicate') return message;
     arrivals += 1;
-    const retime = (object: KeyObject): KeyObject => ({ ...object, siblings: object.siblings.map((sibling) => ({ ...sibling, stamp: 2 ** 50 + arrivals })) });
+    const retime = (object: KeyObject): KeyObject => ({
+      ...object,
+      siblings: object.siblings.map((sibling) => ({ ...sibling, stamp: 2 ** 50 + arrivals })),
+    });
     return { ...message, object: changed(message.object, retime) };
   };
 }
@@ -120,11 +134,16 @@ export function asPrimaries(effect: Effect): Effect {
 /** Defect: partitions that a member still has to fetch are never on its disk, and count as written. */
 export function keepsNoLedger(effect: Effect): Effect {
   if (effect.kind !== 'commit') return effect;
-  return { ...effect, batch: effect.batch.filter((mutation) => mutation.kind !== 'meta' || mutation.name !== OWNERSHIP_ROW) };
+  return {
+    ...effect,
+    batch: effect.batch.filter((mutation) => mutation.kind !== 'meta' || mutation.name !== OWNERSHIP_ROW),
+  };
 }
 
 export function refuseAsDone(event: Event): Event {
-  return event.kind === 'store-failed' && event.failure === 'read-only' ? { kind: 'committed', token: event.token } : event;
+  return event.kind === 'store-failed' && event.failure === 'read-only'
+    ? { kind: 'committed', token: event.token }
+    : event;
 }
 
 export function isUnaware(event: Event): Event | undefined {
@@ -228,7 +247,13 @@ export function neverHedges({ core }: Node): void {
 }
 
 export function neverTimesOut({ core }: Node): void {
-  skipTimers(core, (delayMs) => delayMs >= 200 && delayMs <= core.kernel.config.requestTimeoutMs && delayMs !== core.kernel.config.gossipIntervalMs);
+  skipTimers(
+    core,
+    (delayMs) =>
+      delayMs >= 200 &&
+      delayMs <= core.kernel.config.requestTimeoutMs &&
+      delayMs !== core.kernel.config.gossipIntervalMs,
+  );
 }
 
 function skipTimers(core: Node['core'], skips: (delayMs: number) => boolean): void {
@@ -255,7 +280,8 @@ export function asksOnlyThoseWhoAreHere({ core, tombstoneCollector }: Node): voi
 export function sealsNothing({ core, tombstoneCollector, votes }: Node): void {
   Object.assign(core.kernel.config, { reapQuietMs: 0 });
   const askAll = tombstoneCollector.askAll.bind(tombstoneCollector);
-  tombstoneCollector.askAll = (phase, epoch, keys, done) => (phase === 'seal' ? done(keys) : askAll(phase, epoch, keys, done));
+  tombstoneCollector.askAll = (phase, epoch, keys, done) =>
+    phase === 'seal' ? done(keys) : askAll(phase, epoch, keys, done);
   votes.mayGo = ({ isHeld }) => isHeld;
 }
 
@@ -268,13 +294,20 @@ export function dropsWhatever(node: Node): void {
     core.kernel.read(ref, (bytes) => {
       const object = bytes === undefined ? EMPTY_OBJECT : decodeObject(bytes);
       if (bytes === undefined) done(false, true);
-      else core.kernel.commit([{ kind: 'drop', ref, leafDelta: clockHash(ref, object), keysDelta: 0 }], ({ ok }) => done(ok, ok));
+      else
+        core.kernel.commit([{ kind: 'drop', ref, leafDelta: clockHash(ref, object), keysDelta: 0 }], ({ ok }) =>
+          done(ok, ok),
+        );
     });
   };
 }
 
 /** A store is taken for the newest of itself, however old it is, and what it says is believed. */
-export function ignoresHorizons({ core: { fencing: { epoch } } }: Node): void {
+export function ignoresHorizons({
+  core: {
+    fencing: { epoch },
+  },
+}: Node): void {
   const heard = epoch.heard.bind(epoch);
   epoch.heard = (from, told) => heard(from, { ...told, minEpoch: 0, isSure: true });
   epoch.isBefore = () => false;
@@ -282,7 +315,20 @@ export function ignoresHorizons({ core: { fencing: { epoch } } }: Node): void {
 
 /** A refused read passes for one that found nothing. */
 export function denies(effect: Effect): Effect {
-  if (effect.kind !== 'reply' || effect.outcome.kind !== 'unreachable' || effect.outcome.silent === undefined) return effect;
+  if (effect.kind !== 'reply' || effect.outcome.kind !== 'unreachable' || effect.outcome.silent === undefined)
+    return effect;
   const { needed, acks } = effect.outcome;
-  return { ...effect, outcome: { kind: 'read', context: '', siblings: [], base: undefined, replies: [], needed, acks, isMaybeStale: false } };
+  return {
+    ...effect,
+    outcome: {
+      kind: 'read',
+      context: '',
+      siblings: [],
+      base: undefined,
+      replies: [],
+      needed,
+      acks,
+      isMaybeStale: false,
+    },
+  };
 }

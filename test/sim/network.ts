@@ -179,14 +179,20 @@ export class Network {
 
   /** Everybody is connected, and nobody believes in a connection that is gone. */
   get isWhole(): boolean {
-    return [...this.#connections.values()].every(({ isOpen, told, lanes }) => (isOpen && told.size === 2) || !lanes.every(({ from }) => this.#processes.includes(from)));
+    return [...this.#connections.values()].every(
+      ({ isOpen, told, lanes }) =>
+        (isOpen && told.size === 2) || !lanes.every(({ from }) => this.#processes.includes(from)),
+    );
   }
 
   /** Are frames carried at once, both ways? */
   isOpen(a: string, b: string): boolean {
     const connection = this.#connections.get(pairOf(a, b));
-    const isHeld = [a, b].some((from) => this.#clogged.has(`${from} ${from === a ? b : a}`)) || this.#rateOf(a, b) !== undefined;
-    return connection !== undefined && connection.isOpen && connection.told.size === 2 && !isHeld && !this.#isMuted(a, b);
+    const isHeld =
+      [a, b].some((from) => this.#clogged.has(`${from} ${from === a ? b : a}`)) || this.#rateOf(a, b) !== undefined;
+    return (
+      connection !== undefined && connection.isOpen && connection.told.size === 2 && !isHeld && !this.#isMuted(a, b)
+    );
   }
 
   inFlight(from: string): number {
@@ -221,7 +227,8 @@ export class Network {
     const copies = this.#duplication > 0 && this.#random.chance(this.#duplication) ? 2 : 1;
     for (let copy = 0; copy < copies; copy += 1) {
       this.#inFlight.add(from);
-      if (frame.length >= LARGE_BYTES && this.#rateOf(from, lane.to) !== undefined) this.#holdLarge(connection, lane, frame);
+      if (frame.length >= LARGE_BYTES && this.#rateOf(from, lane.to) !== undefined)
+        this.#holdLarge(connection, lane, frame);
       else if (lane.held.length > 0 || this.#isHeld(lane)) this.#hold(connection, lane, frame);
       else this.#deliver(connection, lane, frame);
     }
@@ -259,7 +266,8 @@ export class Network {
   }
 
   #pumpAll(): void {
-    for (const connection of this.#connections.values()) for (const lane of connection.lanes) this.#pump(connection, lane);
+    for (const connection of this.#connections.values())
+      for (const lane of connection.lanes) this.#pump(connection, lane);
   }
 
   #pump(connection: Connection, lane: Lane): void {
@@ -309,7 +317,10 @@ export class Network {
   }
 
   #tellOfMoving(connection: Connection, lane: Lane): void {
-    for (const [to, member] of [[lane.from, lane.to], [lane.to, lane.from]] as const) {
+    for (const [to, member] of [
+      [lane.from, lane.to],
+      [lane.to, lane.from],
+    ] as const) {
       if (connection.told.has(to)) this.#ports.peer(to, { kind: 'moving', member: identityOf(member) });
     }
   }
@@ -356,7 +367,8 @@ export class Network {
       for (const _ of [...lane.held.splice(0), ...lane.large.splice(0)]) this.#inFlight.drop(lane.from);
       if (!connection.told.has(lane.to)) continue;
       this.#queue.after(this.#random.exponential(meanMs), () => {
-        if (connection.told.delete(lane.to) && !this.#hasOther(lane)) this.#ports.peer(lane.to, { kind: 'disconnected', member: identityOf(lane.from) });
+        if (connection.told.delete(lane.to) && !this.#hasOther(lane))
+          this.#ports.peer(lane.to, { kind: 'disconnected', member: identityOf(lane.from) });
       });
     }
   }

@@ -19,10 +19,17 @@ function writeAndLose(w: WriteQuorumSpec, survivor: string | undefined, isAlone:
   for (const name of lost) lab.wipe(name);
   undo?.();
   for (const name of lost) lab.member(name).start();
-  lab.until('all have it again', () => lab.holders(lab.keys.values().next().value ?? assert.fail()).length === TEAM.length);
+  lab.until(
+    'all have it again',
+    () => lab.holders(lab.keys.values().next().value ?? assert.fail()).length === TEAM.length,
+  );
   for (const name of TEAM) {
     const read = lab.ask(name, { kind: 'get', bucket: 'notes', key: 'k', r: 'all' });
-    assert.deepEqual(read?.kind === 'read' && read.siblings.map(({ value }) => new TextDecoder().decode(value)), ['kept'], `at ${name}, from ${kept}`);
+    assert.deepEqual(
+      read?.kind === 'read' && read.siblings.map(({ value }) => new TextDecoder().decode(value)),
+      ['kept'],
+      `at ${name}, from ${kept}`,
+    );
   }
   return acknowledged;
 }

@@ -33,7 +33,12 @@ function suffer(sim: Simulator, kind: FaultKind, who: string): void {
 test('a copy due to be dropped does not permit damage', () => {
   const sim = quietTeam(1);
   sim.join('dan');
-  for (let turn = 0; turn < 1_000 && KEYS.every((ref) => ownerOf(sim, ref) === ownerOf(sim, ref, 'pendingPlacement')); turn += 1) sim.run(10);
+  for (
+    let turn = 0;
+    turn < 1_000 && KEYS.every((ref) => ownerOf(sim, ref) === ownerOf(sim, ref, 'pendingPlacement'));
+    turn += 1
+  )
+    sim.run(10);
   const moving = KEYS.find((ref) => ownerOf(sim, ref, 'pendingPlacement') === 'dan' && ownerOf(sim, ref) !== 'dan');
   assert.ok(moving !== undefined, 'dan is to have something');
   const owner = ownerOf(sim, moving);

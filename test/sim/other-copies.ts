@@ -16,7 +16,9 @@ const GONE: readonly MemberStatus[] = ['left', 'removed'];
  */
 export function isHeldElsewhere(sim: Simulator, member: SimMember): boolean {
   return [...member.disk.objects].every(([keyId, { ref }]) => {
-    const keeping = [...sim.members.values()].filter((other) => staysOwner(sim, other, ref) || !isConnected(other, member));
+    const keeping = [...sim.members.values()].filter(
+      (other) => staysOwner(sim, other, ref) || !isConnected(other, member),
+    );
     return isCopied(sim, member, keyId, keeping);
   });
 }
@@ -25,7 +27,12 @@ export function isHeldElsewhere(sim: Simulator, member: SimMember): boolean {
 export function isOwnedElsewhere(sim: Simulator, member: SimMember, keyId: string): boolean {
   const ref = member.disk.objects.get(keyId)?.ref;
   if (ref === undefined) return false;
-  return isCopied(sim, member, keyId, [...sim.members.values()].filter((other) => staysOwner(sim, other, ref)));
+  return isCopied(
+    sim,
+    member,
+    keyId,
+    [...sim.members.values()].filter((other) => staysOwner(sim, other, ref)),
+  );
 }
 
 /** Writes that no other disk has, as `versionName` names them: a stand-in may have replaced what it never had. */
@@ -44,8 +51,12 @@ export function versionName(keyId: string, dot: Dot): string {
 }
 
 function versionsOn({ disk }: SimMember): readonly string[] {
-  const current = disk.copies().flatMap(({ ref, bytes }) => decoded(bytes).siblings.map(({ dot }) => versionName(ref.id, dot)));
-  const earlier = [...disk.objects.keys()].flatMap((keyId) => disk.versionsOf(keyId).map(({ dot }) => versionName(keyId, dot)));
+  const current = disk
+    .copies()
+    .flatMap(({ ref, bytes }) => decoded(bytes).siblings.map(({ dot }) => versionName(ref.id, dot)));
+  const earlier = [...disk.objects.keys()].flatMap((keyId) =>
+    disk.versionsOf(keyId).map(({ dot }) => versionName(keyId, dot)),
+  );
   return [...current, ...earlier];
 }
 
@@ -60,14 +71,24 @@ function isCopied(sim: Simulator, member: SimMember, keyId: string, among: reado
   const others = among.filter((other) => other !== member && !sim.mayFallBehind(other) && !saysGone(other, other.name));
   const stored = member.disk.objects.get(keyId);
   if (member.disk.damaged.has(keyId) || stored === undefined) return true;
-  const copies = others.filter(({ disk }) => !disk.damaged.has(keyId)).flatMap(({ disk }) => disk.objects.get(keyId)?.bytes ?? []).map(decoded);
-  return decoded(stored.bytes).siblings.every(({ dot }) => sim.isForgotten(keyId, dot) || copies.some(({ context }) => covers(context, dot)));
+  const copies = others
+    .filter(({ disk }) => !disk.damaged.has(keyId))
+    .flatMap(({ disk }) => disk.objects.get(keyId)?.bytes ?? [])
+    .map(decoded);
+  return decoded(stored.bytes).siblings.every(
+    ({ dot }) => sim.isForgotten(keyId, dot) || copies.some(({ context }) => covers(context, dot)),
+  );
 }
 
 /** By the ring that is to come, whoever is asked: who owns a key until a change is through gives it away then. */
 function staysOwner(sim: Simulator, { name }: SimMember, { bucket, partition }: KeyRef): boolean {
   const teams = sim.running().flatMap(({ node }) => node?.core.team ?? []);
-  return teams.length > 0 && teams.every(({ buckets, pendingPlacement }) => pendingPlacement.isPrimary(name, partition, buckets.settings(bucket).n));
+  return (
+    teams.length > 0 &&
+    teams.every(({ buckets, pendingPlacement }) =>
+      pendingPlacement.isPrimary(name, partition, buckets.settings(bucket).n),
+    )
+  );
 }
 
 function isConnected(a: SimMember, b: SimMember): boolean {

@@ -17,11 +17,19 @@ for (const sloppy of [true, false]) {
     lab.member('cleo').freeze();
     lab.run(100);
     const answers: (Outcome | undefined)[] = [];
-    lab.member('dan').execute({ kind: 'put', bucket: 'notes', key, value: new Uint8Array([1]), contentType: 't/p', sloppy }, (outcome) => answers.push(outcome));
+    lab
+      .member('dan')
+      .execute(
+        { kind: 'put', bucket: 'notes', key, value: new Uint8Array([1]), contentType: 't/p', sloppy },
+        (outcome) => answers.push(outcome),
+      );
     lab.run(500);
     lab.ask('ada', { kind: 'remove-member', member: 'dan' });
     lab.run(10_000);
     assert.equal(lab.core('dan').team.departed, 'removed');
-    assert.deepEqual(answers.map((outcome) => outcome?.kind), ['unreachable']);
+    assert.deepEqual(
+      answers.map((outcome) => outcome?.kind),
+      ['unreachable'],
+    );
   });
 }

@@ -31,42 +31,54 @@ export function pageThrough(command: PagedCommand, paging: Paging): void {
   const shown: PagedRow[] = [];
   let at: RowName | undefined;
   let pages = 0;
-  const next = (): void => paging.ask(from(command, at), (outcome) => {
-    if (outcome?.kind !== 'listed' && outcome?.kind !== 'conflicts') {
-      paging.done(undefined, outcome);
-      return;
-    }
-    pages += 1;
-    const rows = rowsOf(command, outcome);
-    demand(rows.length <= command.limit, 'I8', () => `${rows.length} rows in a page of ${command.limit}`);
-    for (const row of rows) {
+  const next = (): void =>
+    paging.ask(from(command, at), (outcome) => {
+      if (outcome?.kind !== 'listed' && outcome?.kind !== 'conflicts') {
+        paging.done(undefined, outcome);
+        return;
+      }
+      pages += 1;
+      const rows = rowsOf(command, outcome);
+      demand(rows.length <= command.limit, 'I8', () => `${rows.length} rows in a page of ${command.limit}`);
+      for (const row of rows) {
+        const last = at;
+        demand(
+          last === undefined || compareNames(last, row) < 0,
+          'I4',
+          () => `${command.kind} shows ${nameText(row)} after ${last && nameText(last)}`,
+        );
+        at = row;
+        shown.push(row);
+      }
+      paging.onPage?.({ rows, partial: outcome.partial });
+      const end = endOf(command, outcome);
+      if (end === undefined) {
+        paging.done(shown, outcome);
+        return;
+      }
       const last = at;
-      demand(last === undefined || compareNames(last, row) < 0, 'I4', () => `${command.kind} shows ${nameText(row)} after ${last && nameText(last)}`);
-      at = row;
-      shown.push(row);
-    }
-    paging.onPage?.({ rows, partial: outcome.partial });
-    const end = endOf(command, outcome);
-    if (end === undefined) {
-      paging.done(shown, outcome);
-      return;
-    }
-    const last = at;
-    demand(last === undefined || compareNames(last, end) <= 0, 'I4', () => `${command.kind} goes on at ${nameText(end)}, before ${last && nameText(last)}`);
-    demand(pages < PAGES_MAX, 'replies', () => `${command.kind} has no end`);
-    at = end;
-    next();
-  });
+      demand(
+        last === undefined || compareNames(last, end) <= 0,
+        'I4',
+        () => `${command.kind} goes on at ${nameText(end)}, before ${last && nameText(last)}`,
+      );
+      demand(pages < PAGES_MAX, 'replies', () => `${command.kind} has no end`);
+      at = end;
+      next();
+    });
   next();
 }
 
 function from(command: PagedCommand, after: RowName | undefined): PagedCommand {
   if (after === undefined) return command;
-  return command.kind === 'list' ? { ...command, after: after.key } : { ...command, after: { bucket: after.bucket, key: after.key } };
+  return command.kind === 'list'
+    ? { ...command, after: after.key }
+    : { ...command, after: { bucket: after.bucket, key: after.key } };
 }
 
 function rowsOf(command: PagedCommand, outcome: ListOutcome | ConflictsOutcome): readonly PagedRow[] {
-  if (outcome.kind === 'conflicts') return outcome.entries.map(({ bucket, entry }) => ({ bucket, key: entry.key, entry }));
+  if (outcome.kind === 'conflicts')
+    return outcome.entries.map(({ bucket, entry }) => ({ bucket, key: entry.key, entry }));
   return outcome.entries.map((entry) => ({ bucket: command.bucket ?? '', key: entry.key, entry }));
 }
 

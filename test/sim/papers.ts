@@ -18,7 +18,15 @@ const EDITS_MAX = 9;
 const TOGETHER_MS = 30;
 const FIRST_TEXT = Array.from({ length: EDITS_MAX }, (_, index) => `paragraph ${index + 1}`).join('\n\n');
 /** These take earlier versions away, and without a common one people decide. */
-const LOSES_HISTORY: readonly FaultKind[] = ['wipe', 'clone', 'backup', 'flip', 'lost-block', 'disk-full', 'read-errors'];
+const LOSES_HISTORY: readonly FaultKind[] = [
+  'wipe',
+  'clone',
+  'backup',
+  'flip',
+  'lost-block',
+  'disk-full',
+  'read-errors',
+];
 
 export function drawPapers(seed: number, members: number, isOn: boolean | undefined): Papers | undefined {
   const random = new SeededRandom(seed, 'papers');
@@ -29,8 +37,14 @@ export function drawPapers(seed: number, members: number, isOn: boolean | undefi
     keys: random.between(1, 2),
     edits: random.between(2, EDITS_MAX),
     settings: {
-      n: random.pick(['all', 'all', 3] as const), r: 'quorum', w: random.pick(['any', 2, 'quorum'] as const), sloppy: true, resolution: 'siblings',
-      historyVersions: random.pick([MANY_VERSIONS, MANY_VERSIONS, 1]), historyDays: 30, merging: 'auto',
+      n: random.pick(['all', 'all', 3] as const),
+      r: 'quorum',
+      w: random.pick(['any', 2, 'quorum'] as const),
+      sloppy: true,
+      resolution: 'siblings',
+      historyVersions: random.pick([MANY_VERSIONS, MANY_VERSIONS, 1]),
+      historyDays: 30,
+      merging: 'auto',
     },
     released: released.length === members ? released.slice(1) : released,
   };
@@ -51,10 +65,22 @@ export function drawEdits({ seed, safetyMs, papers }: Swarm, names: readonly str
   const moments = Array.from({ length: random.between(1, 3) }, () => random.between(1_000, safetyMs - TOGETHER_MS));
   return Array.from({ length: papers.keys }, (_, index) => `p${index + 1}`).flatMap((key) =>
     Array.from({ length: papers.edits + 1 }, (_, edit): Operation => ({
-      type: 'operation', verb: 'edit', bucket: BUCKET, key, value: `${key}-${edit}`,
+      type: 'operation',
+      verb: 'edit',
+      bucket: BUCKET,
+      key,
+      value: `${key}-${edit}`,
       atMs: edit === 0 ? 100 : random.pick(moments) + random.between(0, TOGETHER_MS),
       member: edit === 0 ? NAMES[0] : random.pick(names),
-      as: `${key}-${edit}`, seen: undefined, w: undefined, r: undefined, timeoutMs: undefined, sloppy: undefined, retries: random.pick([0, 1, 3]), hasId: true, settings: undefined,
+      as: `${key}-${edit}`,
+      seen: undefined,
+      w: undefined,
+      r: undefined,
+      timeoutMs: undefined,
+      sloppy: undefined,
+      retries: random.pick([0, 1, 3]),
+      hasId: true,
+      settings: undefined,
     })),
   );
 }
@@ -72,7 +98,12 @@ export function editOf(value: string): number {
 /** The text after an edit. */
 export function edited(text: string | undefined, value: string): string {
   const number = editOf(value);
-  return number === 0 ? FIRST_TEXT : (text ?? '').split('\n\n').map((paragraph) => (paragraph === `paragraph ${number}` ? markOf(value) : paragraph)).join('\n\n');
+  return number === 0
+    ? FIRST_TEXT
+    : (text ?? '')
+        .split('\n\n')
+        .map((paragraph) => (paragraph === `paragraph ${number}` ? markOf(value) : paragraph))
+        .join('\n\n');
 }
 
 /** The mark that an edit leaves in the text. */

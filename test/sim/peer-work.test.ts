@@ -11,14 +11,22 @@ const TEAM = ['ada', 'ben', 'cleo', 'dan', 'eve'];
 /** A member that has no room for ada: its disk hangs, and what she asked fills it. */
 function withFullPeer(): { readonly lab: Lab; readonly ref: KeyRef; readonly full: string } {
   const lab = new Lab({ up: TEAM, config: { peerRequestsMax: 2 } });
-  const ref = Array.from({ length: 50 }, (_, index) => keyRef(NOTES, `k${index}`, PARTITIONS)).find((one) => lab.primaries(one).includes('ada'));
+  const ref = Array.from({ length: 50 }, (_, index) => keyRef(NOTES, `k${index}`, PARTITIONS)).find((one) =>
+    lab.primaries(one).includes('ada'),
+  );
   assert.ok(ref !== undefined);
   lab.put(NOTES, ref.key, 'x');
   lab.run(1_000);
   const full = lab.primaries(ref).find((name) => name !== 'ada') ?? '';
   lab.member(full).disk.slowness = 100_000;
   for (const id of [1, 2]) {
-    lab.member(full).feed({ kind: 'message', from: 'ada', message: { kind: 'read', id, bucket: NOTES, key: `other${id}`, digest: false, asPrimary: false } });
+    lab
+      .member(full)
+      .feed({
+        kind: 'message',
+        from: 'ada',
+        message: { kind: 'read', id, bucket: NOTES, key: `other${id}`, digest: false, asPrimary: false },
+      });
   }
   return { lab, ref, full };
 }
@@ -26,7 +34,14 @@ function withFullPeer(): { readonly lab: Lab; readonly ref: KeyRef; readonly ful
 test('QP-15 an overloaded replica is replaced at once, with a hint', () => {
   const { lab, ref, full } = withFullPeer();
   const askedMs = lab.queue.nowMs;
-  const written = lab.ask('ada', { kind: 'put', bucket: NOTES, key: ref.key, value: new Uint8Array([1]), contentType: 'text/plain', w: 'all' });
+  const written = lab.ask('ada', {
+    kind: 'put',
+    bucket: NOTES,
+    key: ref.key,
+    value: new Uint8Array([1]),
+    contentType: 'text/plain',
+    w: 'all',
+  });
   assert.ok(written?.kind === 'written', JSON.stringify(written));
   assert.ok(written.copies.some(({ role, member }) => role === 'fallback' && member !== full));
   assert.ok(written.copies.every(({ member }) => member !== full));
@@ -57,7 +72,11 @@ test('QP-16 a member with little room is still repaired', () => {
   lab.run(40_000);
   for (let index = 0; index < 20; index += 1) lab.put(NOTES, `away${index}`, 'x');
   undo();
-  lab.until('no hint is left', () => ['ada', 'cleo'].every((name) => (lab.member(name).disk.hints.get('ben')?.size ?? 0) === 0), 180_000);
+  lab.until(
+    'no hint is left',
+    () => ['ada', 'cleo'].every((name) => (lab.member(name).disk.hints.get('ben')?.size ?? 0) === 0),
+    180_000,
+  );
   lab.until('hints and exchanges made ben whole', () => lab.difference() === undefined, 180_000);
   assert.ok(refused > 0, 'it was refused now and then');
   lab.wipe('ben');

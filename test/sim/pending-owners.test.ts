@@ -35,7 +35,9 @@ function joining(): Change {
   }
   const core = lab.core('ada');
   const names = ['ada', 'ben', 'cleo', 'dan'];
-  const agrees = (name: string): boolean => lab.core(name).team.pendingPlacement.version === core.team.pendingPlacement.version && [...names, 'eve'].every((other) => lab.core(name).team.liveness(other) === 'alive');
+  const agrees = (name: string): boolean =>
+    lab.core(name).team.pendingPlacement.version === core.team.pendingPlacement.version &&
+    [...names, 'eve'].every((other) => lab.core(name).team.liveness(other) === 'alive');
   lab.until('everybody knows of eve, and lives', () => names.every(agrees));
   for (let index = 0; index < 500; index += 1) {
     const ref = keyRef('notes', `k${index}`, PARTITIONS);
@@ -45,16 +47,31 @@ function joining(): Change {
     const stays = staying.find((name) => name === 'ada' || name === 'dan');
     const other = staying.find((name) => name !== stays);
     const goes = now.find((name) => !next.includes(name));
-    if (next.includes('eve') && stays !== undefined && other !== undefined && goes !== undefined) return { lab, ref, stays, other, goes };
+    if (next.includes('eve') && stays !== undefined && other !== undefined && goes !== undefined)
+      return { lab, ref, stays, other, goes };
   }
   throw new Error('eve takes no key over');
 }
 
 function put({ lab, ref, stays }: Change, sloppy: boolean, w: 1 | 2 | 3 = 2): () => Outcome | undefined {
   let outcome: Outcome | undefined;
-  lab.member(stays).execute({ kind: 'put', bucket: 'notes', key: ref.key, value: new Uint8Array([1]), contentType: '', w, sloppy, timeoutMs: TIMEOUT_MS }, (answer) => {
-    outcome = answer;
-  });
+  lab
+    .member(stays)
+    .execute(
+      {
+        kind: 'put',
+        bucket: 'notes',
+        key: ref.key,
+        value: new Uint8Array([1]),
+        contentType: '',
+        w,
+        sloppy,
+        timeoutMs: TIMEOUT_MS,
+      },
+      (answer) => {
+        outcome = answer;
+      },
+    );
   return () => outcome;
 }
 
@@ -79,7 +96,11 @@ test('TR-12 the member that joins stands for one of them', () => {
   lab.until('it is answered', () => outcome() !== undefined, 300);
   const written = outcome();
   assert.ok(written?.kind === 'written');
-  assert.deepEqual(written.copies.map(({ member }) => member).toSorted(), [stays, goes].toSorted(), 'who joins is no copy yet');
+  assert.deepEqual(
+    written.copies.map(({ member }) => member).toSorted(),
+    [stays, goes].toSorted(),
+    'who joins is no copy yet',
+  );
 });
 
 test('TR-12 a write to all includes the joining member', () => {
@@ -95,7 +116,10 @@ test('TR-12 a write to all includes the joining member', () => {
 });
 
 test('TR-12 a dead joiner delays only writes to all', () => {
-  for (const [w, withinMs] of [[2, 300], [3, 6_000]] as const) {
+  for (const [w, withinMs] of [
+    [2, 300],
+    [3, 6_000],
+  ] as const) {
     const change = joining();
     const { lab } = change;
     lab.member('eve').crash();
@@ -115,7 +139,11 @@ test('TR-12 a strict write waits until silent owners are doubted', () => {
   assert.equal(outcome(), undefined);
   lab.until('it is answered', () => outcome() !== undefined, 6_000);
   assert.equal(outcome()?.kind, 'written');
-  lab.until('there is a hint for eve', () => lab.member(stays).disk.hints.get('eve')?.has(ref.id) === true, TIMEOUT_MS + 10_000);
+  lab.until(
+    'there is a hint for eve',
+    () => lab.member(stays).disk.hints.get('eve')?.has(ref.id) === true,
+    TIMEOUT_MS + 10_000,
+  );
 });
 
 test('TR-12 a sloppy write waits only for the hedging time', () => {
@@ -151,8 +179,13 @@ test('TR-12 an unkept write delays reads of its key', () => {
   const lab = new Lab({ up: team });
   // Dan has all that he is to keep, and is about to be up: so the others see it, and he does.
   const full = lab.core('ada').team.placement;
-  const without = new Placement(full.members.filter(({ member }) => member !== 'dan'), PARTITIONS);
-  const ref = Array.from({ length: 50 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).find(({ partition }) => full.isPrimary('dan', partition, 3) && full.isPrimary('ada', partition, 3));
+  const without = new Placement(
+    full.members.filter(({ member }) => member !== 'dan'),
+    PARTITIONS,
+  );
+  const ref = Array.from({ length: 50 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).find(
+    ({ partition }) => full.isPrimary('dan', partition, 3) && full.isPrimary('ada', partition, 3),
+  );
   assert.ok(ref !== undefined);
   for (const name of team) lab.core(name).team.placement = without;
   const { disk } = lab.member('dan');
@@ -168,7 +201,13 @@ test('TR-12 an unkept write delays reads of its key', () => {
   lab.onMessage = (from, _to, message) => {
     if (from === 'dan' && message.kind === 'read-reply') reply = message;
   };
-  lab.member('dan').feed({ kind: 'message', from: reader, message: { kind: 'read', id: 7, bucket: 'notes', key: ref.key, digest: false, asPrimary: true } });
+  lab
+    .member('dan')
+    .feed({
+      kind: 'message',
+      from: reader,
+      message: { kind: 'read', id: 7, bucket: 'notes', key: ref.key, digest: false, asPrimary: true },
+    });
   lab.until('he answers', () => reply !== undefined, 20_000);
   assert.ok(reply?.kind === 'read-reply' && reply.object !== undefined, 'with the write');
 });
@@ -182,9 +221,13 @@ test('TR-2 a next owner without room for hints keeps its copy', () => {
   const core = lab.core('ada');
   const found = Array.from({ length: 400 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).flatMap((ref) => {
     const { primaries, fallbacks } = core.team.placement.preferenceList(ref.partition, 3);
-    const gains = core.team.pendingPlacement.preferenceList(ref.partition, 3).primaries.find((name) => !primaries.includes(name));
+    const gains = core.team.pendingPlacement
+      .preferenceList(ref.partition, 3)
+      .primaries.find((name) => !primaries.includes(name));
     const away = primaries.find((name) => name !== 'ada' && name !== 'eve');
-    return primaries.includes('ada') && away !== undefined && gains !== undefined && fallbacks[0] === gains ? [{ ref, gains, away }] : [];
+    return primaries.includes('ada') && away !== undefined && gains !== undefined && fallbacks[0] === gains
+      ? [{ ref, gains, away }]
+      : [];
   })[0];
   assert.ok(found !== undefined);
   const { ref, gains, away } = found;

@@ -43,7 +43,9 @@ export function printPlacementReport(sizes: readonly number[]): void {
 }
 
 function print(size: number, method: string, { most, least, joinMoves, leaveMoves }: Evenness): void {
-  const cells = [most, least, joinMoves, leaveMoves].map((value, at) => value.toFixed(2).padStart([9, 10, 10, 11][at] ?? 9));
+  const cells = [most, least, joinMoves, leaveMoves].map((value, at) =>
+    value.toFixed(2).padStart([9, 10, 10, 11][at] ?? 9),
+  );
   console.log(`${String(size).padStart(7)}  ${method.padEnd(12)}  ${cells.join('  ')}`);
 }
 
@@ -95,7 +97,16 @@ function arcs(size: number, tokens: number): Evenness {
   const fair = copies / size;
   const joinFair = Math.min(COPIES, size + 1) / (size + 1);
   const joinMoves = before.movedTo(new TokenRing(upTo(size + 1), tokens), COPIES) / joinFair;
-  const leaves = leaversOf(size).map((index) => before.movedTo(new TokenRing(everybody.filter((member) => member !== index), tokens), COPIES) / fair);
+  const leaves = leaversOf(size).map(
+    (index) =>
+      before.movedTo(
+        new TokenRing(
+          everybody.filter((member) => member !== index),
+          tokens,
+        ),
+        COPIES,
+      ) / fair,
+  );
   return { ...extremes(loads, fair), joinMoves, leaveMoves: Math.max(0, ...leaves) };
 }
 
@@ -106,10 +117,16 @@ function equalShares(size: number): Evenness {
     const other = random.between(0, at);
     [slots[at], slots[other]] = [slots[other] ?? 0, slots[at] ?? 0];
   }
-  const lists = (owners: readonly number[]): readonly (readonly number[])[] => owners.map((_, partition) => clockwise(owners, partition));
+  const lists = (owners: readonly number[]): readonly (readonly number[])[] =>
+    owners.map((_, partition) => clockwise(owners, partition));
   const joined = [...slots];
-  for (let left = Math.floor(PARTITIONS / (size + 1)); left > 0; left -= 1) joined[random.between(0, PARTITIONS - 1)] = size;
-  const leavers = leaversOf(size).map((index) => lists(slots.map((owner) => (owner === index ? (index + 1 + random.between(0, Math.max(0, size - 2))) % size : owner))));
+  for (let left = Math.floor(PARTITIONS / (size + 1)); left > 0; left -= 1)
+    joined[random.between(0, PARTITIONS - 1)] = size;
+  const leavers = leaversOf(size).map((index) =>
+    lists(
+      slots.map((owner) => (owner === index ? (index + 1 + random.between(0, Math.max(0, size - 2))) % size : owner)),
+    ),
+  );
   return evenness(size, lists(slots), lists(joined), leavers);
 }
 
@@ -122,7 +139,12 @@ function clockwise(owners: readonly number[], from: number): readonly number[] {
   return met;
 }
 
-function evenness<M>(size: number, before: readonly (readonly M[])[], after: readonly (readonly M[])[], leavers: readonly (readonly (readonly M[])[])[]): Evenness {
+function evenness<M>(
+  size: number,
+  before: readonly (readonly M[])[],
+  after: readonly (readonly M[])[],
+  leavers: readonly (readonly (readonly M[])[])[],
+): Evenness {
   const loads = new Map<M, number>();
   for (const member of before.flat()) loads.set(member, (loads.get(member) ?? 0) + 1);
   const fair = before.flat().length / size;
@@ -142,13 +164,16 @@ function extremes<M>(loads: ReadonlyMap<M, number>, fair: number): { readonly mo
 }
 
 function moved<M>(before: readonly (readonly M[])[], after: readonly (readonly M[])[]): number {
-  return after.reduce((sum, list, partition) => sum + list.filter((member) => before[partition]?.includes(member) !== true).length, 0);
+  return after.reduce(
+    (sum, list, partition) => sum + list.filter((member) => before[partition]?.includes(member) !== true).length,
+    0,
+  );
 }
 
 /** Nobody can leave a team of N: its copies have nowhere to go. */
 function leaversOf(size: number): readonly number[] {
   if (size <= COPIES) return [];
-  return Array.from({ length: LEAVERS_TRIED }, (_, at) => (hashPosition(`leaver ${at}`)[0] ?? 0) * size >> 8);
+  return Array.from({ length: LEAVERS_TRIED }, (_, at) => ((hashPosition(`leaver ${at}`)[0] ?? 0) * size) >> 8);
 }
 
 function upTo(count: number): readonly number[] {

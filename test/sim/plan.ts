@@ -22,7 +22,16 @@ export function drawPlan(swarm: Swarm): Plan {
   const names = NAMES.slice(0, swarm.members + swarm.joiners);
   const ids = { next: 0 };
   const joins = drawJoins(swarm);
-  const steps: Step[] = [...drawFaults(swarm), ...joins, ...drawJoinerCrashes(swarm, joins), ...drawExports(swarm, names), ...drawHistories(swarm, names), ...drawEdits(swarm, names), ...drawRingChanges(swarm, names), ...drawLostWriter(swarm, names)];
+  const steps: Step[] = [
+    ...drawFaults(swarm),
+    ...joins,
+    ...drawJoinerCrashes(swarm, joins),
+    ...drawExports(swarm, names),
+    ...drawHistories(swarm, names),
+    ...drawEdits(swarm, names),
+    ...drawRingChanges(swarm, names),
+    ...drawLostWriter(swarm, names),
+  ];
   for (let client = 1; client <= swarm.clients; client += 1) {
     const random = new SeededRandom(swarm.seed, `client ${client}`);
     const namings = new SeededRandom(swarm.seed, `ids of client ${client}`);
@@ -32,7 +41,13 @@ export function drawPlan(swarm: Swarm): Plan {
       atMs += random.exponential(swarm.thinkMs);
       if (atMs >= swarm.safetyMs) break;
       ids.next += 1;
-      const operation = drawOperation(swarm, random, { atMs: Math.floor(atMs), names, client: `c${client}`, value: `w${ids.next}`, hasId: namings.chance(swarm.idShare) });
+      const operation = drawOperation(swarm, random, {
+        atMs: Math.floor(atMs),
+        names,
+        client: `c${client}`,
+        value: `w${ids.next}`,
+        hasId: namings.chance(swarm.idShare),
+      });
       steps.push(...(swarm.isCrowded ? crowded(operation, names, namings) : [operation]));
     }
   }
@@ -57,7 +72,13 @@ function drawOperation(swarm: Swarm, random: SeededRandom, { atMs, names, client
   const w = random.chance(0.6) ? bucket.settings.w : random.chance(0.3) ? 'any' : quorum;
   const keepsKey = isWrite || verb === 'get';
   return {
-    type: 'operation', atMs, verb, key, member: random.pick(names), bucket: bucket.name, value: isWrite ? value : '',
+    type: 'operation',
+    atMs,
+    verb,
+    key,
+    member: random.pick(names),
+    bucket: bucket.name,
+    value: isWrite ? value : '',
     as: keepsKey ? client : undefined,
     seen: kind === 'informed' || kind === 'delete' ? client : undefined,
     w: isWrite ? w : undefined,
@@ -75,7 +96,12 @@ function crowded(operation: Operation, names: readonly string[], random: SeededR
   const { verb, seen, hasId, atMs } = operation;
   if (verb !== 'put') return [operation];
   if (seen !== undefined) return [random.chance(0.7) ? { ...operation, as: undefined } : operation];
-  const again = { ...operation, atMs: atMs + random.between(1, RETRIED_WITHIN_MS), member: random.pick(names), as: undefined };
+  const again = {
+    ...operation,
+    atMs: atMs + random.between(1, RETRIED_WITHIN_MS),
+    member: random.pick(names),
+    as: undefined,
+  };
   return hasId && random.chance(0.8) ? [operation, again] : [operation];
 }
 
@@ -102,7 +128,11 @@ function drawChange(random: SeededRandom): Partial<BucketSettings> {
 function drawJoins(swarm: Swarm): readonly ChurnStep[] {
   const random = new SeededRandom(swarm.seed, 'joins');
   return NAMES.slice(swarm.members, swarm.members + swarm.joiners).map((member) => ({
-    type: 'churn', atMs: random.between(500, swarm.safetyMs), kind: 'join', member, amount: undefined,
+    type: 'churn',
+    atMs: random.between(500, swarm.safetyMs),
+    kind: 'join',
+    member,
+    amount: undefined,
   }));
 }
 
@@ -111,15 +141,34 @@ function drawJoinerCrashes({ seed, crashesJoiners }: Swarm, joins: readonly Chur
   if (!crashesJoiners) return [];
   const random = new SeededRandom(seed, 'crashes of joiners');
   return joins.map(({ atMs, member }) => ({
-    type: 'fault', atMs: atMs + random.pick([0, JOINING_MS]) + random.between(1, 1_000), kind: 'crash', who: [member], forMs: random.between(1, 3_000), amount: undefined,
+    type: 'fault',
+    atMs: atMs + random.pick([0, JOINING_MS]) + random.between(1, 1_000),
+    kind: 'crash',
+    who: [member],
+    forMs: random.between(1, 3_000),
+    amount: undefined,
   }));
 }
 
 function drawExports(swarm: Swarm, names: readonly string[]): readonly Operation[] {
   const random = new SeededRandom(swarm.seed, 'times of exports');
   return Array.from({ length: swarm.exports }, () => ({
-    type: 'operation', atMs: random.between(500, swarm.safetyMs), verb: 'export', key: '', member: random.pick(names), bucket: random.pick(swarm.buckets).name, value: '',
-    as: undefined, seen: undefined, w: undefined, r: undefined, timeoutMs: undefined, sloppy: undefined, retries: 0, hasId: true, settings: undefined,
+    type: 'operation',
+    atMs: random.between(500, swarm.safetyMs),
+    verb: 'export',
+    key: '',
+    member: random.pick(names),
+    bucket: random.pick(swarm.buckets).name,
+    value: '',
+    as: undefined,
+    seen: undefined,
+    w: undefined,
+    r: undefined,
+    timeoutMs: undefined,
+    sloppy: undefined,
+    retries: 0,
+    hasId: true,
+    settings: undefined,
   }));
 }
 
@@ -127,8 +176,22 @@ function drawExports(swarm: Swarm, names: readonly string[]): readonly Operation
 function drawHistories(swarm: Swarm, names: readonly string[]): readonly Operation[] {
   const random = new SeededRandom(swarm.seed, 'times of histories');
   return Array.from({ length: swarm.histories }, () => ({
-    type: 'operation', atMs: random.between(500, swarm.safetyMs), verb: random.pick(['history', 'history', 'import'] as const), key: `k${random.between(1, swarm.keys)}`, member: random.pick(names), bucket: random.pick(swarm.buckets).name, value: '',
-    as: undefined, seen: undefined, w: undefined, r: undefined, timeoutMs: undefined, sloppy: random.chance(0.5), retries: 0, hasId: true, settings: undefined,
+    type: 'operation',
+    atMs: random.between(500, swarm.safetyMs),
+    verb: random.pick(['history', 'history', 'import'] as const),
+    key: `k${random.between(1, swarm.keys)}`,
+    member: random.pick(names),
+    bucket: random.pick(swarm.buckets).name,
+    value: '',
+    as: undefined,
+    seen: undefined,
+    w: undefined,
+    r: undefined,
+    timeoutMs: undefined,
+    sloppy: random.chance(0.5),
+    retries: 0,
+    hasId: true,
+    settings: undefined,
   }));
 }
 
@@ -139,6 +202,22 @@ function pickWeighted(random: SeededRandom, mix: Mix): keyof Mix {
 }
 
 function optionsOf(swarm: Swarm): Plan['options'] {
-  const { keys: _keys, clients: _clients, thinkMs: _think, heat: _heat, mix: _mix, faults: _faults, exports: _exports, histories: _histories, idShare: _idShare, isCrowded: _isCrowded, crashesJoiners: _crashes, ringChanges: _changes, losesWriter: _loses, papers, ...options } = swarm;
+  const {
+    keys: _keys,
+    clients: _clients,
+    thinkMs: _think,
+    heat: _heat,
+    mix: _mix,
+    faults: _faults,
+    exports: _exports,
+    histories: _histories,
+    idShare: _idShare,
+    isCrowded: _isCrowded,
+    crashesJoiners: _crashes,
+    ringChanges: _changes,
+    losesWriter: _loses,
+    papers,
+    ...options
+  } = swarm;
   return papers === undefined ? options : { ...options, buckets: [...options.buckets, bucketOf(papers)] };
 }

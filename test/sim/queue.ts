@@ -37,7 +37,7 @@ export class EventQueue {
   }
 
   #up(from: number): void {
-    for (let index = from; index > 0; ) {
+    for (let index = from; index > 0;) {
       const parent = (index - 1) >> 1;
       if (!this.#swapIfEarlier(index, parent)) return;
       index = parent;
@@ -45,7 +45,7 @@ export class EventQueue {
   }
 
   #down(): void {
-    for (let index = 0; ; ) {
+    for (let index = 0; ;) {
       const [left, right] = [2 * index + 1, 2 * index + 2];
       const child = this.#isEarlier(right, left) ? right : left;
       if (!this.#swapIfEarlier(child, index)) return;

@@ -4,7 +4,10 @@ import { QUIET } from './options.ts';
 import { Simulator, UNWATCHED } from './simulator.ts';
 
 export function quietTeam(joiners = 0): Simulator {
-  const sim = new Simulator({ ...QUIET, joiners, buckets: [{ name: 'notes', settings: { ...DEFAULT_SETTINGS, n: 1, r: 1, w: 1 } }] }, UNWATCHED);
+  const sim = new Simulator(
+    { ...QUIET, joiners, buckets: [{ name: 'notes', settings: { ...DEFAULT_SETTINGS, n: 1, r: 1, w: 1 } }] },
+    UNWATCHED,
+  );
   sim.startAll();
   sim.run(5_000);
   return sim;

@@ -14,7 +14,10 @@ test('SC-31 an agreement counts only with the member’s own signature', () => {
   const { core, epoch, ask } = lab.proposal('ben', 'k');
   assert.deepEqual(ask('hold'), [0]);
   const { proofs } = core.fencing.epoch;
-  proofs.take([signEpoch(core.team, fakeSigner('ada'), epoch), { ...signEpoch(core.team, fakeSigner('ada'), epoch), member: 'cleo' }]);
+  proofs.take([
+    signEpoch(core.team, fakeSigner('ada'), epoch),
+    { ...signEpoch(core.team, fakeSigner('ada'), epoch), member: 'cleo' },
+  ]);
   lab.run(11_000);
   assert.deepEqual([ask('seal'), core.fencing.epoch.minEpoch], [[], 0]);
   proofs.take([signEpoch(core.team, fakeSigner('cleo'), epoch)]);
@@ -29,14 +32,24 @@ test('SC-30 an invented epoch sets nobody aside', () => {
   const before = held();
   const { core } = lab.member('dan').node!;
   const forged = {
-    kind: 'gossip-beat', id: 7, heartbeat: core.team.heartbeats.of('dan') + 1, boot: core.kernel.identity.bootNonce, root: core.team.facts.root(),
-    raised: EPOCH_MAX, minEpoch: EPOCH_MAX, isSure: true, news: [],
+    kind: 'gossip-beat',
+    id: 7,
+    heartbeat: core.team.heartbeats.of('dan') + 1,
+    boot: core.kernel.identity.bootNonce,
+    root: core.team.facts.root(),
+    raised: EPOCH_MAX,
+    minEpoch: EPOCH_MAX,
+    isSure: true,
+    news: [],
   } as const;
   for (const name of ALL) lab.member(name).feed({ kind: 'message', from: 'dan', message: forged });
   lab.isolate('dan');
   lab.run(60_000);
   assert.deepEqual(held(), before);
-  assert.deepEqual(ALL.map((name) => lab.core(name).fencing.epoch.state), ['sure', 'sure', 'sure']);
+  assert.deepEqual(
+    ALL.map((name) => lab.core(name).fencing.epoch.state),
+    ['sure', 'sure', 'sure'],
+  );
   assert.equal(lab.put('notes', 'k1', 'x')?.kind, 'written');
 });
 
@@ -46,13 +59,32 @@ test('SC-34 invented boots of others stop nobody', () => {
   for (let second = 0; second < 60; second += 1) {
     const { core } = lab.member('dan').node!;
     for (const name of ALL) {
-      const news = [{ member: name, heartbeat: lab.core(name).team.heartbeats.of(name) + 1_000, boot: 'made-up', isLost: second % 2 === 0 }];
-      const beat = { heartbeat: core.team.heartbeats.of('dan'), boot: core.kernel.identity.bootNonce, root: core.team.facts.root(), raised: 0, minEpoch: 0, isSure: false, news };
+      const news = [
+        {
+          member: name,
+          heartbeat: lab.core(name).team.heartbeats.of(name) + 1_000,
+          boot: 'made-up',
+          isLost: second % 2 === 0,
+        },
+      ];
+      const beat = {
+        heartbeat: core.team.heartbeats.of('dan'),
+        boot: core.kernel.identity.bootNonce,
+        root: core.team.facts.root(),
+        raised: 0,
+        minEpoch: 0,
+        isSure: false,
+        news,
+      };
       lab.member(name).feed({ kind: 'message', from: 'dan', message: { kind: 'gossip-beat', id: 7, ...beat } });
     }
     lab.run(1_000);
     for (const name of ALL) {
-      assert.deepEqual([lab.core(name).fencing.clones.isCloned, lab.core(name).fencing.clones.isStale], [false, false], name);
+      assert.deepEqual(
+        [lab.core(name).fencing.clones.isCloned, lab.core(name).fencing.clones.isStale],
+        [false, false],
+        name,
+      );
       assert.equal(lab.put('notes', 'k', `${second}`, name)?.kind, 'written');
     }
   }
@@ -71,8 +103,12 @@ test('SC-32 one older member convinces a restored store', () => {
   lab.member('cleo').disk.isRestored = false;
   for (const name of ['ben', 'cleo']) lab.member(name).start();
   lab.until('it was set aside', () => lab.on('k').includes('cleo nothing'));
-  lab.until('it is sure again', () => lab.core('cleo').fencing.epoch.isSure && lab.core('cleo').fencing.epoch.minEpoch > 0);
+  lab.until(
+    'it is sure again',
+    () => lab.core('cleo').fencing.epoch.isSure && lab.core('cleo').fencing.epoch.minEpoch > 0,
+  );
   // From then on it can show the same to others, though its store was empty.
   lab.run(5_000);
-  for (const name of ALL) assert.ok(lab.core('cleo').fencing.epoch.proofs.epochOf(name) >= lab.core('ben').fencing.epoch.minEpoch, name);
+  for (const name of ALL)
+    assert.ok(lab.core('cleo').fencing.epoch.proofs.epochOf(name) >= lab.core('ben').fencing.epoch.minEpoch, name);
 });

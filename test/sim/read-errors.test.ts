@@ -13,24 +13,39 @@ const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text);
 
 function on(lab: Lab, name: string): readonly string[] {
   const stored = lab.member(name).disk.objects.get(REF.id);
-  return stored === undefined ? [] : decodeObject(stored.bytes).siblings.map(({ value }) => new TextDecoder().decode(value));
+  return stored === undefined
+    ? []
+    : decodeObject(stored.bytes).siblings.map(({ value }) => new TextDecoder().decode(value));
 }
 
 /** Ada alone has the second version on hand, Ben is away with it, and Cleo has the first. */
 function onlyAdaHasIt(): Lab {
-  const lab = new Lab({ up: ['ada', 'ben', 'cleo'], config: { exchangeIntervalMs: 600_000, scrubIntervalMs: 600_000 } });
+  const lab = new Lab({
+    up: ['ada', 'ben', 'cleo'],
+    config: { exchangeIntervalMs: 600_000, scrubIntervalMs: 600_000 },
+  });
   const first = lab.put(NOTES, KEY, 'v1');
   assert.ok(first?.kind === 'written');
   lab.run(1_000);
   lab.member('cleo').crash();
   lab.run(40_000);
-  const second = lab.ask('ada', { kind: 'put', bucket: NOTES, key: KEY, value: bytesOf('v2'), contentType: 't', context: first.context });
+  const second = lab.ask('ada', {
+    kind: 'put',
+    bucket: NOTES,
+    key: KEY,
+    value: bytesOf('v2'),
+    contentType: 't',
+    context: first.context,
+  });
   assert.ok(second?.kind === 'written' && second.acks === 2);
   lab.member('ben').crash();
   lab.member('ada').disk.hints.clear();
   lab.member('ada').disk.readErrors = 1;
   lab.member('cleo').start();
-  lab.until('they meet', () => lab.core('ada').team.liveness('cleo') === 'alive' && lab.core('cleo').team.liveness('ada') === 'alive');
+  lab.until(
+    'they meet',
+    () => lab.core('ada').team.liveness('cleo') === 'alive' && lab.core('cleo').team.liveness('ada') === 'alive',
+  );
   return lab;
 }
 
@@ -43,7 +58,9 @@ test('AE-8 a temporary read error loses no acknowledged write', () => {
   assert.deepEqual([on(lab, 'ada'), on(lab, 'cleo')], [['v2'], ['v1']]);
   assert.deepEqual(lab.member('ada').node?.corruptionRepair.counts, { found: 0, mended: 0, refused: 0 });
   const after = lab.ask('ada', { kind: 'get', bucket: NOTES, key: KEY, r: 2 });
-  assert.deepEqual(after?.kind === 'read' && after.siblings.map(({ value }) => new TextDecoder().decode(value)), ['v2']);
+  assert.deepEqual(after?.kind === 'read' && after.siblings.map(({ value }) => new TextDecoder().decode(value)), [
+    'v2',
+  ]);
 });
 
 test('RP-4 an unreadable deletion does not count as gone', () => {
@@ -67,7 +84,16 @@ test('AE-32 the only device takes no record for damaged that it cannot read for 
   const { node } = lab.member('ada');
   assert.ok(node !== undefined);
   const step = node.step.bind(node);
-  node.step = (event, now) => step(event.kind === 'read' ? { kind: 'store-failed', token: event.token, failure: 'transient', message: 'too many open files' } : event, now);
-  assert.equal(lab.ask('ada', { kind: 'import', ...name, context: backup.context, siblings: backup.siblings, dryRun: true })?.kind, 'unreachable');
+  node.step = (event, now) =>
+    step(
+      event.kind === 'read'
+        ? { kind: 'store-failed', token: event.token, failure: 'transient', message: 'too many open files' }
+        : event,
+      now,
+    );
+  assert.equal(
+    lab.ask('ada', { kind: 'import', ...name, context: backup.context, siblings: backup.siblings, dryRun: true })?.kind,
+    'unreachable',
+  );
   assert.equal(lab.ask('ada', { kind: 'history', ...name })?.kind, 'unreachable');
 });

@@ -32,14 +32,21 @@ function behind(count: number): Behind {
     refused += Number(message.kind === 'overloaded-reply' && from === 'ben');
   };
   let makeRoom: Answer | undefined;
-  lab.member('ben').node?.peerLimiter.take('ada', { kind: 'tree-top', id: 1, scope: { n: 3, bucket: undefined }, view: new Uint8Array(8), top: new Uint8Array(8) }, (answer) => {
-    makeRoom = answer;
-  });
+  lab
+    .member('ben')
+    .node?.peerLimiter.take(
+      'ada',
+      { kind: 'tree-top', id: 1, scope: { n: 3, bucket: undefined }, view: new Uint8Array(8), top: new Uint8Array(8) },
+      (answer) => {
+        makeRoom = answer;
+      },
+    );
   assert.ok(makeRoom !== undefined);
   return { lab, keys, makeRoom, offered, refused: () => refused };
 }
 
-const lacks = (lab: Lab, keys: readonly KeyRef[]): number => keys.filter(({ id }) => !lab.member('ben').disk.objects.has(id)).length;
+const lacks = (lab: Lab, keys: readonly KeyRef[]): number =>
+  keys.filter(({ id }) => !lab.member('ben').disk.objects.has(id)).length;
 
 test('QP-16 a refused read repair returns, later each time', () => {
   const { lab, keys, makeRoom, offered, refused } = behind(1);

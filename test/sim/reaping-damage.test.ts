@@ -5,7 +5,11 @@ import type { LabOptions } from './lab.ts';
 import { ALL, CONFIG, everywhere, ReapingLab, refOf } from './reaping-lab.ts';
 
 /** A lab with a deletion that is old enough, and who proposes to forget it. */
-function labWithDeletion(config: LabOptions['config'] = {}): { readonly lab: ReapingLab; readonly proposer: string; readonly others: readonly string[] } {
+function labWithDeletion(config: LabOptions['config'] = {}): {
+  readonly lab: ReapingLab;
+  readonly proposer: string;
+  readonly others: readonly string[];
+} {
   const lab = new ReapingLab({ config: { ...CONFIG, ...config } });
   lab.put('notes', 'k', 'milk');
   lab.delete('k');
@@ -36,29 +40,53 @@ for (const role of ['proposer', 'other'] as const) {
       const { leaves } = lab.member(name).disk.image();
       assert.equal(lab.member(name).node?.corruptionRepair.counts.refused, 0, name);
       const sums = [...leaves.values()].flatMap((buckets) => [...buckets.values()]);
-      assert.ok(sums.every((sum) => sum.every((byte) => byte === 0)), `${name} counts nothing`);
+      assert.ok(
+        sums.every((sum) => sum.every((byte) => byte === 0)),
+        `${name} counts nothing`,
+      );
     }
   });
 }
 
 test('AE-30 a damaged newer record is repaired, not dropped', () => {
-  const { lab, others: [other = ''] } = labWithDeletion();
+  const {
+    lab,
+    others: [other = ''],
+  } = labWithDeletion();
   const { disk } = lab.member(other);
   let isWritten = false;
   let dropped = 0;
   disk.onDrop = () => (dropped += 1);
-  beforeDrop(lab, () => {
-    lab.member(other).execute({ kind: 'put', bucket: 'notes', key: 'k', value: new TextEncoder().encode('eggs'), contentType: 't' }, () => (isWritten = true));
-    lab.until('it is on disk there', () => lab.on('k').some((held) => held.startsWith(other) && held.includes('eggs')));
-    disk.flip(refOf('k').id);
-  }, other);
+  beforeDrop(
+    lab,
+    () => {
+      lab
+        .member(other)
+        .execute(
+          { kind: 'put', bucket: 'notes', key: 'k', value: new TextEncoder().encode('eggs'), contentType: 't' },
+          () => (isWritten = true),
+        );
+      lab.until('it is on disk there', () =>
+        lab.on('k').some((held) => held.startsWith(other) && held.includes('eggs')),
+      );
+      disk.flip(refOf('k').id);
+    },
+    other,
+  );
   lab.days(3);
   assert.deepEqual([isWritten, dropped], [true, 0]);
-  assert.ok(lab.on('k').every((held) => held.includes('eggs')), lab.on('k').join());
+  assert.ok(
+    lab.on('k').every((held) => held.includes('eggs')),
+    lab.on('k').join(),
+  );
 });
 
 test('RP-4 a deletion that somebody could not read goes later', () => {
-  const { lab, proposer, others: [other = ''] } = labWithDeletion();
+  const {
+    lab,
+    proposer,
+    others: [other = ''],
+  } = labWithDeletion();
   const { disk } = lab.member(other);
   let kept: readonly string[] = [];
   beforeDrop(lab, () => {
@@ -75,7 +103,11 @@ test('RP-4 a deletion that somebody could not read goes later', () => {
 
 test('RP-4 a drop whose answer was lost is confirmed again', () => {
   // No exchange brings it back before the second question.
-  const { lab, proposer, others: [other = ''] } = labWithDeletion({ exchangeIntervalMs: 30_000 });
+  const {
+    lab,
+    proposer,
+    others: [other = ''],
+  } = labWithDeletion({ exchangeIntervalMs: 30_000 });
   const member = lab.member(proposer);
   const receive = member.receive.bind(member);
   let drops = 0;

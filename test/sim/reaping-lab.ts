@@ -30,14 +30,22 @@ export class ReapingLab extends Lab {
     const read = this.ask(by, { kind: 'get', bucket: 'notes', key });
     assert.ok(read?.kind === 'read');
     const context = read.context === '' ? {} : { context: read.context };
-    assert.equal(this.ask(by, { kind: 'put', bucket: 'notes', key, value: undefined, contentType: '', ...context })?.kind, 'written');
+    assert.equal(
+      this.ask(by, { kind: 'put', bucket: 'notes', key, value: undefined, contentType: '', ...context })?.kind,
+      'written',
+    );
   }
 
   /** The state of a key on each disk. */
   on(key: string): readonly string[] {
     return [...this.members.values()].map(({ name, disk }) => {
       const bytes = disk.objects.get(refOf(key).id)?.bytes;
-      const values = bytes === undefined ? [] : decodeObject(bytes).siblings.map(({ value }) => (value === undefined ? '(deleted)' : new TextDecoder().decode(value)));
+      const values =
+        bytes === undefined
+          ? []
+          : decodeObject(bytes).siblings.map(({ value }) =>
+              value === undefined ? '(deleted)' : new TextDecoder().decode(value),
+            );
       return `${name} ${values.sort().join('|') || 'nothing'}`;
     });
   }
@@ -52,7 +60,11 @@ export class ReapingLab extends Lab {
     const ask = (phase: 'hold' | 'seal'): readonly number[] | undefined => {
       let consent: readonly number[] | undefined;
       const { readEpoch, minEpoch } = core.fencing.epoch;
-      votes.answer('ada', { phase, epoch, keys, readEpoch, minEpoch, team: teamOf(core.team) }, (numbers) => (consent = numbers));
+      votes.answer(
+        'ada',
+        { phase, epoch, keys, readEpoch, minEpoch, team: teamOf(core.team) },
+        (numbers) => (consent = numbers),
+      );
       this.run(1_000);
       return consent;
     };
@@ -61,8 +73,12 @@ export class ReapingLab extends Lab {
 
   reaping() {
     const all = [...this.members.values()].flatMap(({ node }) => node?.tombstoneCollector.snapshot() ?? []);
-    return { waiting: all.reduce((sum, { waiting }) => sum + waiting, 0), blockedBy: [...new Set(all.flatMap(({ blockedBy }) => blockedBy))] };
+    return {
+      waiting: all.reduce((sum, { waiting }) => sum + waiting, 0),
+      blockedBy: [...new Set(all.flatMap(({ blockedBy }) => blockedBy))],
+    };
   }
 }
 
-export const everywhere = (what: string, names: readonly string[] = ALL): readonly string[] => names.map((name) => `${name} ${what}`);
+export const everywhere = (what: string, names: readonly string[] = ALL): readonly string[] =>
+  names.map((name) => `${name} ${what}`);

@@ -45,7 +45,9 @@ test('RP-10 nothing is purged for released keys', () => {
   lab.delete('k');
   lab.days(29);
   for (const member of lab.members.values()) member.jump(2 * DAY_MS);
-  lab.until('it is held', () => [...lab.members.values()].every(({ node }) => (node?.core.fencing.epoch.highest ?? 0) > 0));
+  lab.until('it is held', () =>
+    [...lab.members.values()].every(({ node }) => (node?.core.fencing.epoch.highest ?? 0) > 0),
+  );
   assert.equal(purges, 0);
   lab.put('notes', 'k', 'again');
   lab.run(60_000);
@@ -54,7 +56,10 @@ test('RP-10 nothing is purged for released keys', () => {
 
 test('RP-2 a longer history keeps deletions as long', () => {
   const lab = new ReapingLab();
-  assert.equal(lab.ask('ada', { kind: 'set-bucket', bucket: 'notes', settings: { historyDays: 60 } })?.kind, 'settings');
+  assert.equal(
+    lab.ask('ada', { kind: 'set-bucket', bucket: 'notes', settings: { historyDays: 60 } })?.kind,
+    'settings',
+  );
   lab.put('notes', 'k', 'milk');
   lab.delete('k');
   lab.days(58);
@@ -70,7 +75,10 @@ test('RP-1 a revived key counts anew when deleted again', () => {
   lab.days(20);
   lab.put('notes', 'k', 'eggs');
   lab.days(20);
-  assert.ok(lab.on('k').every((held) => held.includes('eggs')), lab.on('k').join());
+  assert.ok(
+    lab.on('k').every((held) => held.includes('eggs')),
+    lab.on('k').join(),
+  );
   lab.delete('k');
   lab.days(20);
   assert.deepEqual(lab.on('k'), everywhere('(deleted)'));
@@ -107,7 +115,10 @@ test('RP-9 one member counts each waiting deletion and its reasons', () => {
   const lab = new ReapingLab();
   const keys = Array.from({ length: 12 }, (_, index) => `k${index}`);
   const mine = (name: string): number => keys.filter((key) => lab.primaries(refOf(key))[0] === name).length;
-  assert.ok(ALL.every((name) => mine(name) > 0), 'each has some to see to');
+  assert.ok(
+    ALL.every((name) => mine(name) > 0),
+    'each has some to see to',
+  );
   const status = (name: string) => lab.member(name).node?.tombstoneCollector.snapshot();
   const nothing = { waiting: 0, reaped: 0, blockedBy: [] };
   for (const key of keys) lab.put('notes', key, 'milk');
@@ -127,13 +138,19 @@ test('RP-9 one member counts each waiting deletion and its reasons', () => {
 
 test('RP-9 a member that disagrees is named', () => {
   const lab = new ReapingLab();
-  const key = Array.from({ length: 50 }, (_, index) => `k${index}`).find((one) => lab.primaries(refOf(one))[0] === 'ada') ?? assert.fail();
+  const key =
+    Array.from({ length: 50 }, (_, index) => `k${index}`).find((one) => lab.primaries(refOf(one))[0] === 'ada') ??
+    assert.fail();
   lab.put('notes', key, 'milk');
   const object = lab.member('ben').disk.objects.get(refOf(key).id)?.bytes ?? new Uint8Array();
   lab.delete(key);
   lab.member('ben').disk.hints.set('nobody', new Map([[refOf(key).id, { target: 'nobody', ref: refOf(key), object }]]));
   lab.days(32);
-  assert.deepEqual(lab.member('ada').node?.tombstoneCollector.snapshot(), { waiting: 1, reaped: 0, blockedBy: ['ben'] });
+  assert.deepEqual(lab.member('ada').node?.tombstoneCollector.snapshot(), {
+    waiting: 1,
+    reaped: 0,
+    blockedBy: ['ben'],
+  });
   lab.put('notes', key, 'eggs');
   lab.run(20_000);
   assert.deepEqual(lab.member('ada').node?.tombstoneCollector.snapshot(), { waiting: 0, reaped: 0, blockedBy: [] });
@@ -162,12 +179,23 @@ test('RP-3 RP-4 a write between the consents cancels them', () => {
   lab.onMessage = (_, to, message) => {
     if (message.kind !== 'reap') return;
     phases += message.phase[0];
-    if (phases === 'hh') lab.queue.after(2_000, () => lab.member(to).execute({ kind: 'put', bucket: 'notes', key: 'k', value: new TextEncoder().encode('eggs'), contentType: 't' }, () => undefined));
+    if (phases === 'hh')
+      lab.queue.after(2_000, () =>
+        lab
+          .member(to)
+          .execute(
+            { kind: 'put', bucket: 'notes', key: 'k', value: new TextEncoder().encode('eggs'), contentType: 't' },
+            () => undefined,
+          ),
+      );
   };
   lab.days(32);
   assert.match(phases, /^hhss/, 'everybody was asked twice');
   assert.ok(!phases.startsWith('hhssd'), 'and nobody to drop it');
-  assert.ok(lab.on('k').every((held) => held.includes('eggs')), lab.on('k').join());
+  assert.ok(
+    lab.on('k').every((held) => held.includes('eggs')),
+    lab.on('k').join(),
+  );
 });
 
 test('RP-4 a write after the last consent survives', () => {
@@ -178,11 +206,19 @@ test('RP-4 a write after the last consent survives', () => {
   lab.onMessage = (_, to, message) => {
     if (message.kind !== 'reap' || message.phase !== 'drop' || isWritten) return;
     isWritten = true;
-    lab.member(to).execute({ kind: 'put', bucket: 'notes', key: 'k', value: new TextEncoder().encode('eggs'), contentType: 't' }, () => undefined);
+    lab
+      .member(to)
+      .execute(
+        { kind: 'put', bucket: 'notes', key: 'k', value: new TextEncoder().encode('eggs'), contentType: 't' },
+        () => undefined,
+      );
   };
   lab.days(32);
   assert.ok(isWritten);
-  assert.ok(lab.on('k').every((held) => held.includes('eggs')), lab.on('k').join());
+  assert.ok(
+    lab.on('k').every((held) => held.includes('eggs')),
+    lab.on('k').join(),
+  );
 });
 
 test('RP-5 readings from before a consent are refused for ever', () => {
@@ -195,7 +231,22 @@ test('RP-5 readings from before a consent are refused for ever', () => {
   const readEpoch = lab.core('ben').fencing.epoch.readEpoch;
   assert.ok(readEpoch > 0);
   const late = (read: number): void => {
-    lab.member('ada').feed({ kind: 'message', from: 'ben', message: { kind: 'replicate', id: 0, bucket: 'notes', key: 'k', object, standsFor: undefined, asPrimary: false, readEpoch: read } });
+    lab
+      .member('ada')
+      .feed({
+        kind: 'message',
+        from: 'ben',
+        message: {
+          kind: 'replicate',
+          id: 0,
+          bucket: 'notes',
+          key: 'k',
+          object,
+          standsFor: undefined,
+          asPrimary: false,
+          readEpoch: read,
+        },
+      });
     lab.run(20_000);
   };
   late(readEpoch - 1);
@@ -233,7 +284,9 @@ test('RP-7 a restored store waits until it met the team', () => {
   const image = lab.member('cleo').disk.image();
   const connect = lab.isolate('cleo');
   lab.member('cleo').restore(image);
-  const put = (): string | undefined => lab.ask('cleo', { kind: 'put', bucket: 'notes', key: 'new', value: new Uint8Array(1), contentType: 't', w: 'any' })?.kind;
+  const put = (): string | undefined =>
+    lab.ask('cleo', { kind: 'put', bucket: 'notes', key: 'new', value: new Uint8Array(1), contentType: 't', w: 'any' })
+      ?.kind;
   lab.member('cleo').start();
   assert.equal(put(), 'quarantined');
   lab.member('cleo').losePower();
@@ -300,7 +353,10 @@ for (const days of [31, -31]) {
     const wrong = lab.member('ben');
     if (days < 0) wrong.jump(days * DAY_MS);
     for (const key of keys) {
-      assert.equal(lab.ask('ben', { kind: 'put', bucket: 'notes', key, value: new Uint8Array(1), contentType: '' })?.kind, 'written');
+      assert.equal(
+        lab.ask('ben', { kind: 'put', bucket: 'notes', key, value: new Uint8Array(1), contentType: '' })?.kind,
+        'written',
+      );
       lab.delete(key, 'ben');
     }
     if (days > 0) wrong.jump(days * DAY_MS);

@@ -9,9 +9,15 @@ test('MB-34 a person’s name is known, changed and removed everywhere', () => {
     const record = lab.core(at).team.roster.get('ada');
     return [record?.name, record?.person];
   };
-  for (const [name, person] of [['Front desk', 'Anna Berg'], ['Front desk', 'Anna Ōtani'], ['Hall', undefined]] as const) {
+  for (const [name, person] of [
+    ['Front desk', 'Anna Berg'],
+    ['Front desk', 'Anna Ōtani'],
+    ['Hall', undefined],
+  ] as const) {
     assert.equal(lab.ask('ada', { kind: 'rename', name, person })?.kind, 'renamed');
-    lab.until('ben and cleo have heard', () => ['ben', 'cleo'].every((at) => JSON.stringify(called(at)) === JSON.stringify([name, person])));
+    lab.until('ben and cleo have heard', () =>
+      ['ben', 'cleo'].every((at) => JSON.stringify(called(at)) === JSON.stringify([name, person])),
+    );
   }
   assert.deepEqual(lab.core('ben').team.roster.get('ada'), lab.core('ada').team.roster.get('ada'));
 });

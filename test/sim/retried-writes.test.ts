@@ -14,9 +14,14 @@ const MILK = new TextEncoder().encode('milk');
 function triedAgain(meanwhile: (lab: Lab) => void): Lab {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'], buckets: { notes: 3, other: 3 } });
   let outcome: Outcome | undefined;
-  lab.member('ada').execute({ kind: 'put', bucket: 'notes', key: 'cart', value: MILK, contentType: 'text/plain', w: 'all', sloppy: false }, (answer) => {
-    outcome = answer;
-  });
+  lab
+    .member('ada')
+    .execute(
+      { kind: 'put', bucket: 'notes', key: 'cart', value: MILK, contentType: 'text/plain', w: 'all', sloppy: false },
+      (answer) => {
+        outcome = answer;
+      },
+    );
   lab.member('ben').crash();
   lab.run(1);
   lab.member('ada').execute({ kind: 'set-bucket', bucket: 'other', settings: { n: 2, r: 1, w: 1 } }, () => undefined);
@@ -45,7 +50,15 @@ function dotsAt(lab: Lab): readonly (readonly string[])[] {
 function replace(lab: Lab, value: Uint8Array | undefined): void {
   const reading = lab.ask('cleo', { kind: 'get', bucket: 'notes', key: 'cart', r: 1 });
   assert.ok(reading?.kind === 'read' && reading.siblings.length > 0);
-  const written = lab.ask('cleo', { kind: 'put', bucket: 'notes', key: 'cart', value, contentType: 'text/plain', context: reading.context, w: 2 });
+  const written = lab.ask('cleo', {
+    kind: 'put',
+    bucket: 'notes',
+    key: 'cart',
+    value,
+    contentType: 'text/plain',
+    context: reading.context,
+    w: 2,
+  });
   assert.equal(written?.kind, 'written');
 }
 
@@ -62,13 +75,23 @@ test('CV-11 nor what was overwritten', () => {
 test('CV-11 it has one dot, and is there', () => {
   const lab = triedAgain(() => undefined);
   assert.deepEqual(shown(lab), ['milk']);
-  assert.deepEqual(dotsAt(lab).map(({ length }) => length), [1, 1]);
+  assert.deepEqual(
+    dotsAt(lab).map(({ length }) => length),
+    [1, 1],
+  );
   assert.equal(new Set(dotsAt(lab).flat()).size, 1);
 });
 
 /** Under the id of the first, of the very same key. */
 function writes(lab: Lab, by: string, text: string, writeId = 'nightly-2026-11-30'): Outcome | undefined {
-  return lab.ask(by, { kind: 'put', bucket: 'notes', key: 'cart', value: new TextEncoder().encode(text), contentType: 'text/plain', writeId });
+  return lab.ask(by, {
+    kind: 'put',
+    bucket: 'notes',
+    key: 'cart',
+    value: new TextEncoder().encode(text),
+    contentType: 'text/plain',
+    writeId,
+  });
 }
 
 test('QP-42 an id of another value is refused by every coordinator', () => {
@@ -78,7 +101,10 @@ test('QP-42 an id of another value is refused by every coordinator', () => {
   for (const by of everybody) {
     assert.equal(writes(lab, by, 'report')?.kind, 'written', `${by} tries the same again`);
     const outcome = writes(lab, by, 'another report');
-    assert.ok(outcome?.kind === 'bad-request' && outcome.code === 'BAD_REQUEST' && outcome.message.includes('Idempotency-Key'), `${by} reuses the id`);
+    assert.ok(
+      outcome?.kind === 'bad-request' && outcome.code === 'BAD_REQUEST' && outcome.message.includes('Idempotency-Key'),
+      `${by} reuses the id`,
+    );
   }
   assert.deepEqual(shown(lab), ['report']);
   replace(lab, new TextEncoder().encode('newer'));
@@ -94,7 +120,10 @@ test('QP-42 an id of another value is refused by every coordinator', () => {
 test('QP-42 two values with one id both survive', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   const back = lab.isolate('ada');
-  lab.until('they know that they are apart', () => lab.core('ada').team.liveness('ben') === 'down' && lab.core('ben').team.liveness('ada') === 'down');
+  lab.until(
+    'they know that they are apart',
+    () => lab.core('ada').team.liveness('ben') === 'down' && lab.core('ben').team.liveness('ada') === 'down',
+  );
   assert.equal(writes(lab, 'ada', 'from ada')?.kind, 'unreachable');
   assert.equal(writes(lab, 'ben', 'from ben')?.kind, 'written');
   back();
@@ -103,14 +132,24 @@ test('QP-42 two values with one id both survive', () => {
   replace(lab, MILK);
   const history = lab.ask('ada', { kind: 'history', bucket: 'notes', key: 'cart' });
   assert.ok(history?.kind === 'history');
-  assert.deepEqual(history.versions.map(({ value }) => new TextDecoder().decode(value)).sort(), ['from ada', 'from ben']);
+  assert.deepEqual(history.versions.map(({ value }) => new TextDecoder().decode(value)).sort(), [
+    'from ada',
+    'from ben',
+  ]);
 });
 
 test('QP-40 an answer names its write, also if replaced', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   const ref = keyRef('notes', 'cart', PARTITIONS);
   const put = (by: string, text: string, context?: string): WriteOutcome => {
-    const command = { kind: 'put', bucket: 'notes', key: 'cart', value: new TextEncoder().encode(text), contentType: 't/p', writeId: text } as const;
+    const command = {
+      kind: 'put',
+      bucket: 'notes',
+      key: 'cart',
+      value: new TextEncoder().encode(text),
+      contentType: 't/p',
+      writeId: text,
+    } as const;
     const outcome = lab.ask(by, context === undefined ? command : { ...command, context });
     assert.ok(outcome?.kind === 'written');
     return outcome;
@@ -130,5 +169,8 @@ test('QP-40 an answer names its write, also if replaced', () => {
   const reading = lab.ask('ada', { kind: 'get', bucket: 'notes', key: 'cart' });
   assert.ok(reading?.kind === 'read');
   const shownWrites = readToken(ref, reading.context, lab.core('ada').team.seal);
-  assert.deepEqual(shownWrites.kind === 'context' && shownWrites.writes.map(({ dot }) => dotName(dot)).slice(0, 2), told(two));
+  assert.deepEqual(
+    shownWrites.kind === 'context' && shownWrites.writes.map(({ dot }) => dotName(dot)).slice(0, 2),
+    told(two),
+  );
 });

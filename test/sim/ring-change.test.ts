@@ -91,7 +91,9 @@ test('TR-4 a changed n changes only its own bucket', () => {
   lab.fill('other', 20);
   for (const n of [3, 'all', 2] as readonly BucketSettings['n'][]) {
     assert.equal(lab.ask('ben', { kind: 'set-bucket', bucket: NOTES, settings: { n } })?.kind, 'settings');
-    lab.until('everybody knows', () => [...lab.members.keys()].every((name) => lab.core(name).team.buckets.settings(NOTES).n === n));
+    lab.until('everybody knows', () =>
+      [...lab.members.keys()].every((name) => lab.core(name).team.buckets.settings(NOTES).n === n),
+    );
     settled(lab);
     for (const ref of lab.keys.values()) {
       const copies = ref.bucket === NOTES ? (n === 'all' ? 5 : n) : 3;
@@ -118,7 +120,13 @@ test('TR-5 an emptied member refuses reads until it is refilled', () => {
   assert.ok(owes(lab, 'ben') > 0);
   let reads = 0;
   lab.until('ben is up', () => {
-    const outcome = lab.ask('cleo', { kind: 'get', bucket: NOTES, key: `k${reads % KEYS}`, r: 'quorum', timeoutMs: 400 });
+    const outcome = lab.ask('cleo', {
+      kind: 'get',
+      bucket: NOTES,
+      key: `k${reads % KEYS}`,
+      r: 'quorum',
+      timeoutMs: 400,
+    });
     reads += 1;
     if (outcome?.kind === 'read') assert.equal(outcome.siblings.length, 1, `k${(reads - 1) % KEYS}`);
     return lab.status('ben') === 'up' && owes(lab, 'ben') === 0;
@@ -148,7 +156,10 @@ test('TR-5 an incomplete store refuses reads and takes writes', () => {
   const read = lab.ask('ada', { kind: 'get', bucket: NOTES, key: 'k0', r: 2, sloppy: false, timeoutMs: 1_000 });
   assert.equal(read?.kind, 'unreachable');
   const written = lab.put(NOTES, 'k9', 'x');
-  assert.ok(written?.kind === 'written' && written.copies.some(({ member }) => member === 'ben'), JSON.stringify(written));
+  assert.ok(
+    written?.kind === 'written' && written.copies.some(({ member }) => member === 'ben'),
+    JSON.stringify(written),
+  );
   lab.member('cleo').start();
   lab.until('ben has paid', () => owes(lab, 'ben') === 0);
   const again = lab.ask('ada', { kind: 'get', bucket: NOTES, key: 'k0', r: 'all', sloppy: false });
@@ -232,9 +243,19 @@ test('TR-6 two emptied joiners do not wait for each other', () => {
   lab.wipe('ben');
   lab.wipe('ada');
   for (const name of ['ada', 'ben']) lab.member(name).start();
-  lab.until('both are up again', () => ['ada', 'ben'].every((name) => lab.core('ada').team.roster.get(name)?.status === 'up' && lab.core('ben').team.roster.get(name)?.status === 'up'), 30_000);
+  lab.until(
+    'both are up again',
+    () =>
+      ['ada', 'ben'].every(
+        (name) =>
+          lab.core('ada').team.roster.get(name)?.status === 'up' &&
+          lab.core('ben').team.roster.get(name)?.status === 'up',
+      ),
+    30_000,
+  );
   assert.equal(lab.put(NOTES, 'after', 'x')?.kind, 'written');
-  for (const name of ['ada', 'ben']) assert.equal(lab.ask(name, { kind: 'get', bucket: NOTES, key: 'after', r: 'all' })?.kind, 'read');
+  for (const name of ['ada', 'ben'])
+    assert.equal(lab.ask(name, { kind: 'get', bucket: NOTES, key: 'after', r: 'all' })?.kind, 'read');
 });
 
 test('TR-8 nothing is dropped while an owner is away', () => {
@@ -260,7 +281,14 @@ test('TR-8 a copy that its owners could not store stays', () => {
   const reconnect = lab.isolate(outside);
   lab.run(5_000);
   lab.keys.set(ref.id, ref);
-  lab.ask(outside, { kind: 'put', bucket: NOTES, key: ref.key, value: new Uint8Array([1]), contentType: 'text/plain', w: 'any' });
+  lab.ask(outside, {
+    kind: 'put',
+    bucket: NOTES,
+    key: ref.key,
+    value: new Uint8Array([1]),
+    contentType: 'text/plain',
+    w: 'any',
+  });
   for (const name of others) lab.member(name).disk.isFull = true;
   reconnect();
   lab.run(60_000);
@@ -280,14 +308,32 @@ test('TR-9 a wrongly asked primary says so and shows its view', () => {
   lab.onMessage = (from, to, message) => {
     if (from === 'ben' && to === 'ada') heard.push(message);
   };
-  lab.member('ben').feed({ kind: 'message', from: 'ada', message: { kind: 'read', id: 77, bucket, key, digest: false, asPrimary: true } });
+  lab
+    .member('ben')
+    .feed({
+      kind: 'message',
+      from: 'ada',
+      message: { kind: 'read', id: 77, bucket, key, digest: false, asPrimary: true },
+    });
   lab.run(40);
   const reply = heard.find((message) => message.kind === 'read-reply' && message.id === 77);
   assert.ok(reply?.kind === 'read-reply' && reply.refused && reply.hash === undefined);
-  assert.ok(heard.some((message) => message.kind === 'gossip-beat'), 'so that the two views meet');
+  assert.ok(
+    heard.some((message) => message.kind === 'gossip-beat'),
+    'so that the two views meet',
+  );
   const object = lab.member(lab.primaries(ref)[0] ?? '').disk.objects.get(ref.id)?.bytes;
   assert.ok(object !== undefined);
-  const write = { kind: 'replicate', id: 78, bucket, key, object, standsFor: undefined, asPrimary: true, readEpoch: 0 } as const;
+  const write = {
+    kind: 'replicate',
+    id: 78,
+    bucket,
+    key,
+    object,
+    standsFor: undefined,
+    asPrimary: true,
+    readEpoch: 0,
+  } as const;
   lab.member('ben').feed({ kind: 'message', from: 'ada', message: write });
   lab.run(100);
   const kept = heard.find((message) => message.kind === 'replicate-reply' && message.id === 78);
@@ -296,7 +342,9 @@ test('TR-9 a wrongly asked primary says so and shows its view', () => {
 
 test('TR-9 a request with an old view is tried again', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan', 'eve'] });
-  const ref = Array.from({ length: 50 }, (_, index) => keyRef(NOTES, `k${index}`, PARTITIONS)).find((one) => lab.primaries(one).includes('ben'));
+  const ref = Array.from({ length: 50 }, (_, index) => keyRef(NOTES, `k${index}`, PARTITIONS)).find((one) =>
+    lab.primaries(one).includes('ben'),
+  );
   assert.ok(ref !== undefined);
   const others = lab.primaries(ref).filter((name) => name !== 'ben');
   lab.put(NOTES, ref.key, 'x', 'ben');
@@ -304,9 +352,20 @@ test('TR-9 a request with an old view is tried again', () => {
   const [placement, pending] = [core.team.placement, core.team.pendingPlacement];
   for (const strict of [
     { kind: 'get', bucket: NOTES, key: ref.key, r: 'all', sloppy: false } as const,
-    { kind: 'put', bucket: NOTES, key: ref.key, value: new Uint8Array([1]), contentType: 'text/plain', w: 'all', sloppy: false } as const,
+    {
+      kind: 'put',
+      bucket: NOTES,
+      key: ref.key,
+      value: new Uint8Array([1]),
+      contentType: 'text/plain',
+      w: 'all',
+      sloppy: false,
+    } as const,
   ]) {
-    core.team.placement = core.team.pendingPlacement = new Placement(placement.members.filter(({ member }) => !others.includes(member)), PARTITIONS);
+    core.team.placement = core.team.pendingPlacement = new Placement(
+      placement.members.filter(({ member }) => !others.includes(member)),
+      PARTITIONS,
+    );
     lab.queue.after(60, () => {
       core.team.placement = placement;
       core.team.pendingPlacement = pending;
@@ -318,11 +377,24 @@ test('TR-9 a request with an old view is tried again', () => {
 
 test('TR-9 a copy at a non-owner is not counted', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan', 'eve'] });
-  const ref = Array.from({ length: 50 }, (_, index) => keyRef(NOTES, `k${index}`, PARTITIONS)).find((one) => !lab.primaries(one).includes('cleo'));
+  const ref = Array.from({ length: 50 }, (_, index) => keyRef(NOTES, `k${index}`, PARTITIONS)).find(
+    (one) => !lab.primaries(one).includes('cleo'),
+  );
   assert.ok(ref !== undefined);
   const core = lab.core('ada');
-  core.team.placement = core.team.pendingPlacement = new Placement(core.team.placement.members.filter(({ member }) => ['ada', 'ben', 'cleo'].includes(member)), PARTITIONS);
-  const put = { kind: 'put', bucket: NOTES, key: ref.key, value: new Uint8Array([1]), contentType: 'text/plain', w: 'all', sloppy: false } as const;
+  core.team.placement = core.team.pendingPlacement = new Placement(
+    core.team.placement.members.filter(({ member }) => ['ada', 'ben', 'cleo'].includes(member)),
+    PARTITIONS,
+  );
+  const put = {
+    kind: 'put',
+    bucket: NOTES,
+    key: ref.key,
+    value: new Uint8Array([1]),
+    contentType: 'text/plain',
+    w: 'all',
+    sloppy: false,
+  } as const;
   assert.equal(lab.ask('ada', put)?.kind, 'unreachable');
   assert.ok(lab.holders(ref).includes('cleo'), 'it is merged all the same');
 });
@@ -356,7 +428,9 @@ test('TR-9 a member with an old view is corrected and served', () => {
 });
 
 function settledWithout(lab: Lab, away: string): void {
-  lab.until('the others have what they keep', () => [...lab.members.keys()].every((name) => name === away || owes(lab, name) === 0));
+  lab.until('the others have what they keep', () =>
+    [...lab.members.keys()].every((name) => name === away || owes(lab, name) === 0),
+  );
 }
 
 test('AE-7 one repair refills a wiped replica', () => {
@@ -365,14 +439,24 @@ test('AE-7 one repair refills a wiped replica', () => {
   lab.fill('all', 10);
   lab.wipe('cleo');
   lab.member('cleo').start();
-  const views = (): Set<string> => new Set(['ada', 'ben', 'cleo'].map((name) => JSON.stringify(lab.core(name).team.placementHash())));
+  const views = (): Set<string> =>
+    new Set(['ada', 'ben', 'cleo'].map((name) => JSON.stringify(lab.core(name).team.placementHash())));
   lab.until('all see the same team', () => lab.core('cleo').team.alivePeers().length === 2 && views().size === 1);
   const outcome = lab.ask('cleo', { kind: 'repair' });
-  assert.ok(outcome?.kind === 'repaired' && outcome.partitions > 0 && outcome.repaired === outcome.differing, JSON.stringify(outcome));
+  assert.ok(
+    outcome?.kind === 'repaired' && outcome.partitions > 0 && outcome.repaired === outcome.differing,
+    JSON.stringify(outcome),
+  );
   assert.equal(lab.difference(), undefined);
   lab.until('cleo is up, and all see it', () => lab.status('cleo') === 'up' && views().size === 1);
   const again = lab.ask('cleo', { kind: 'repair', bucket: NOTES });
-  assert.deepEqual(again, { kind: 'repaired', partitions: PARTITIONS, exchanged: 2 * PARTITIONS, differing: 0, repaired: 0 });
+  assert.deepEqual(again, {
+    kind: 'repaired',
+    partitions: PARTITIONS,
+    exchanged: 2 * PARTITIONS,
+    differing: 0,
+    repaired: 0,
+  });
 });
 
 test('AE-8 a damaged record is refused and replaced by others', () => {

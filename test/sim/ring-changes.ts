@@ -29,10 +29,17 @@ export function drawDevices(seed: number, { mayChange, isOn }: How): Devices {
   const [weighted, zoned] = [random.pick([0, 0.3, 0.7]), random.pick([0, 0, 0.8])];
   const some = <Value>(share: number, values: readonly Value[]): Readonly<Record<string, Value>> =>
     Object.fromEntries(NAMES.flatMap((name) => (random.chance(share) ? [[name, random.pick(values)] as const] : [])));
-  return { weights: some(weighted, WEIGHTS), zones: some(zoned, ZONES), ringChanges: mayChange ? random.between(0, CHANGES_MAX) : 0 };
+  return {
+    weights: some(weighted, WEIGHTS),
+    zones: some(zoned, ZONES),
+    ringChanges: mayChange ? random.between(0, CHANGES_MAX) : 0,
+  };
 }
 
-export function drawRingChanges({ seed, safetyMs, ringChanges }: Swarm, names: readonly string[]): readonly ChurnStep[] {
+export function drawRingChanges(
+  { seed, safetyMs, ringChanges }: Swarm,
+  names: readonly string[],
+): readonly ChurnStep[] {
   const random = new SeededRandom(seed, 'ring changes');
   return Array.from({ length: ringChanges }, (): readonly ChurnStep[] => {
     const kind = random.pick(['leave', 'leave', 'lose', 'weigh'] as const);

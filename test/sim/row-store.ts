@@ -50,7 +50,8 @@ export class RowStore {
   commit(batch: readonly Mutation[]): void {
     for (const mutation of batch) {
       const { kind } = mutation;
-      if (kind === 'object') this.put({ ref: mutation.ref, object: mutation.object, entry: { key: mutation.ref.key, ...mutation.summary } });
+      if (kind === 'object')
+        this.put({ ref: mutation.ref, object: mutation.object, entry: { key: mutation.ref.key, ...mutation.summary } });
       else if (kind === 'drop') this.remove(mutation.ref);
     }
   }
@@ -59,15 +60,22 @@ export class RowStore {
     switch (query.kind) {
       case 'list': {
         const { bucket, prefix, after, limit } = query;
-        const from = after === undefined || compareText(after, prefix) < 0 ? { key: prefix, isAfter: false } : { key: after, isAfter: true };
+        const from =
+          after === undefined || compareText(after, prefix) < 0
+            ? { key: prefix, isAfter: false }
+            : { key: after, isAfter: true };
         const isMine = ({ ref }: Row): boolean => ref.bucket === bucket && ref.key.startsWith(prefix);
-        return { kind: 'list', entries: this.#page(this.#sorted(), { bucket, ...from, limit, isMine }).map(({ entry }) => entry) };
+        return {
+          kind: 'list',
+          entries: this.#page(this.#sorted(), { bucket, ...from, limit, isMine }).map(({ entry }) => entry),
+        };
       }
       case 'conflicts': {
         const { bucket, after, limit } = query;
         const isMine = ({ ref }: Row): boolean => bucket === undefined || ref.bucket === bucket;
         const first = { bucket: bucket ?? '', key: '', isAfter: false };
-        const from = after === undefined || compareText(after.bucket, first.bucket) < 0 ? first : { ...after, isAfter: true };
+        const from =
+          after === undefined || compareText(after.bucket, first.bucket) < 0 ? first : { ...after, isAfter: true };
         this.#sorted();
         return { kind: 'conflicts', entries: this.#page(this.#conflicts, { ...from, limit, isMine }).map(named) };
       }
@@ -113,7 +121,9 @@ export class RowStore {
 
   #sorted(): readonly Row[] {
     if (!this.#isSorted) {
-      this.#index = [...this.#rows.values()].sort((a, b) => compareText(a.ref.bucket, b.ref.bucket) || compareText(a.ref.key, b.ref.key));
+      this.#index = [...this.#rows.values()].sort(
+        (a, b) => compareText(a.ref.bucket, b.ref.bucket) || compareText(a.ref.key, b.ref.key),
+      );
       this.#conflicts = this.#index.filter(({ entry }) => entry.siblings > 1);
       this.#isSorted = true;
     }
@@ -157,7 +167,13 @@ export function writtenOver({ ref, object, entry }: Row, live = 1): Row {
 }
 
 function rowOf(ref: KeyRef, before: KeyObject, version: number, live: number): Row {
-  const sibling = { contentType: 'text/plain', writtenBy: 'm1', writtenAt: -version, writeId: '', value: live === 0 ? undefined : new Uint8Array(20) };
+  const sibling = {
+    contentType: 'text/plain',
+    writtenBy: 'm1',
+    writtenAt: -version,
+    writeId: '',
+    value: live === 0 ? undefined : new Uint8Array(20),
+  };
   let object = before;
   for (let value = 0; value < Math.max(1, live); value += 1) {
     const dot = { actor: `BBBBBBBBBB${String.fromCharCode(65 + value)}`, counter: version };

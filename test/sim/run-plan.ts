@@ -108,7 +108,8 @@ export class Run {
         aside: (process, records) => this.#bringingBack.offered(process, records),
         notice: (process, notice) => {
           this.merging.noticed(process, notice);
-          if (notice.kind === 'copies') checkNotice(history, keyRef(notice.bucket, notice.key, options.partitions), notice);
+          if (notice.kind === 'copies')
+            checkNotice(history, keyRef(notice.bucket, notice.key, options.partitions), notice);
         },
         started: (process) => {
           this.merging.started(process);
@@ -167,7 +168,11 @@ export class Run {
   /** Versions that nobody disputes become one, and everybody gets it. */
   #merge(): void {
     const sinceMs = this.sim.queue.nowMs;
-    for (let left = findUnmerged(this.sim, this.history); left !== undefined; left = findUnmerged(this.sim, this.history)) {
+    for (
+      let left = findUnmerged(this.sim, this.history);
+      left !== undefined;
+      left = findUnmerged(this.sim, this.history)
+    ) {
       const complaint = left;
       demand(this.sim.queue.nowMs - sinceMs < MERGED_WITHIN_MS, 'I9', () => complaint);
       this.sim.run(LOOK_EVERY_MS);
@@ -179,7 +184,10 @@ export class Run {
   /** Versions may come after their keys. */
   #remember(all: readonly Shown[]): void {
     const sinceMs = this.sim.queue.nowMs;
-    const find = (): string | undefined => (this.faults.hadLosses ? undefined : all.map((shown) => findForgotten(this.sim, this.history, shown)).find((lost) => lost !== undefined));
+    const find = (): string | undefined =>
+      this.faults.hadLosses
+        ? undefined
+        : all.map((shown) => findForgotten(this.sim, this.history, shown)).find((lost) => lost !== undefined);
     for (let lost = find(); lost !== undefined; lost = find()) {
       const complaint = lost;
       demand(this.sim.queue.nowMs - sinceMs < CONVERGED_WITHIN_MS, 'I5', () => complaint);
@@ -189,7 +197,8 @@ export class Run {
 
   #agree(sinceMs: number, how: string): void {
     for (;;) {
-      const difference = findDifference(this.sim, this.history) ?? findUnconfirmed(this.sim) ?? this.#bringingBack.findLeft;
+      const difference =
+        findDifference(this.sim, this.history) ?? findUnconfirmed(this.sim) ?? this.#bringingBack.findLeft;
       if (difference === undefined) return;
       const tookMs = this.sim.queue.nowMs - sinceMs;
       demand(tookMs < CONVERGED_WITHIN_MS, 'I2', () => `after ${tookMs} ms ${how}${difference}`);
@@ -221,11 +230,17 @@ export class Run {
       const shown = new Map<string, readonly WriteRecord[]>();
       for (const ref of history.keys.values()) {
         left += 1;
-        sim.member(name).execute({ kind: 'get', bucket: ref.bucket, key: ref.key, r: 'all', sloppy: false }, (outcome) => {
-          left -= 1;
-          demand(outcome?.kind === 'read', 'I7', () => `${name} cannot read ${ref.key} with all healed: ${outcome?.kind}`);
-          shown.set(ref.id, checkReading(history, ref, outcome));
-        });
+        sim
+          .member(name)
+          .execute({ kind: 'get', bucket: ref.bucket, key: ref.key, r: 'all', sloppy: false }, (outcome) => {
+            left -= 1;
+            demand(
+              outcome?.kind === 'read',
+              'I7',
+              () => `${name} cannot read ${ref.key} with all healed: ${outcome?.kind}`,
+            );
+            shown.set(ref.id, checkReading(history, ref, outcome));
+          });
       }
       return shown;
     });
@@ -238,7 +253,11 @@ export class Run {
 
 /** What members show alike, as they should, is judged once. */
 function withoutRepeats(all: readonly Shown[]): readonly Shown[] {
-  const textOf = (shown: Shown): string => [...shown].map(([key, writes]) => JSON.stringify([key, ...writes.map(({ id }) => id)])).sort().join();
+  const textOf = (shown: Shown): string =>
+    [...shown]
+      .map(([key, writes]) => JSON.stringify([key, ...writes.map(({ id }) => id)]))
+      .sort()
+      .join();
   return [...new Map(all.map((shown) => [textOf(shown), shown])).values()];
 }
 
@@ -256,7 +275,8 @@ export function runPlan({ options, steps }: Plan, tamper: Tamper = {}, mode: Tra
   }
   const { sim, history, bounds, progress, convergedMs } = run;
   return {
-    violation, convergedMs,
+    violation,
+    convergedMs,
     hash: sim.trace.hash,
     steps: sim.trace.count,
     writes: history.writes.size,

@@ -18,7 +18,21 @@ export interface Shrunk {
 }
 
 /** Options that make a run noisy, each tried without. */
-const NOISE: readonly (keyof SimOptions)[] = ['loss', 'duplication', 'reordering', 'clockSkewMs', 'latencyMs', 'readMs', 'syncMs', 'dotLease', 'sharedMachine', 'joiners', 'lastingCut', 'weights', 'zones'];
+const NOISE: readonly (keyof SimOptions)[] = [
+  'loss',
+  'duplication',
+  'reordering',
+  'clockSkewMs',
+  'latencyMs',
+  'readMs',
+  'syncMs',
+  'dotLease',
+  'sharedMachine',
+  'joiners',
+  'lastingCut',
+  'weights',
+  'zones',
+];
 
 /** @param withinMs real time. */
 export function shrink(plan: Plan, tamper: () => Tamper, withinMs: number): Shrunk {
@@ -32,7 +46,7 @@ export function shrink(plan: Plan, tamper: () => Tamper, withinMs: number): Shru
     best = isSame ? { plan: candidate, result, runs: best.runs + 1 } : { ...best, runs: best.runs + 1 };
     return isSame;
   };
-  for (let size = 0; size !== best.plan.steps.length; ) {
+  for (let size = 0; size !== best.plan.steps.length;) {
     size = best.plan.steps.length;
     dropSteps(() => best.plan, attempt);
     calm(() => best.plan, attempt);
@@ -41,7 +55,11 @@ export function shrink(plan: Plan, tamper: () => Tamper, withinMs: number): Shru
 }
 
 function dropSteps(current: () => Plan, attempt: (candidate: Plan) => boolean): void {
-  for (let length = Math.ceil(current().steps.length / 2); length >= 1; length = length === 1 ? 0 : Math.ceil(length / 2)) {
+  for (
+    let length = Math.ceil(current().steps.length / 2);
+    length >= 1;
+    length = length === 1 ? 0 : Math.ceil(length / 2)
+  ) {
     for (let from = current().steps.length - length; from > -length; from -= length) {
       const { options, steps } = current();
       const left = without(steps, Math.max(0, from), from + length);
@@ -59,7 +77,9 @@ function calm(current: () => Plan, attempt: (candidate: Plan) => boolean): void 
   const { options, steps } = current();
   const lastMs = Math.max(0, ...steps.map(({ atMs }) => atMs));
   if (lastMs + 1_000 < options.safetyMs) change({ safetyMs: lastMs + 1_000 });
-  const buckets = options.buckets.filter(({ name }) => steps.some((step) => step.type === 'operation' && step.bucket === name));
+  const buckets = options.buckets.filter(({ name }) =>
+    steps.some((step) => step.type === 'operation' && step.bucket === name),
+  );
   if (buckets.length < options.buckets.length) change({ buckets });
   while (current().options.members > 1) {
     const { members, released } = current().options;

@@ -17,7 +17,10 @@ test(`seeds 1 to ${SEEDS} keep every invariant`, async () => {
   const { failures, seeds, demanded } = await sweepInParallel({ first: 1, count: SEEDS, workers: WORKERS, more: {} });
   assert.equal(seeds, SEEDS);
   assert.ok(demanded > SEEDS, 'requests are made while all is well');
-  assert.deepEqual(failures.map(({ seed, message }) => `seed ${seed}: ${message}`), []);
+  assert.deepEqual(
+    failures.map(({ seed, message }) => `seed ${seed}: ${message}`),
+    [],
+  );
 });
 
 for (const { seed, more, found } of REGRESSIONS) {
@@ -42,11 +45,16 @@ test('a plan is read from its text as it was', () => {
     const plan = drawPlan(drawSwarm(seed));
     const [team = '', ...lines] = planText(plan).split('\n');
     assert.deepEqual({ ...parseTeam(wordsOf(team)), buckets: plan.options.buckets }, plan.options);
-    const steps = lines.filter((line) => line.startsWith('at ')).map((line) => {
-      const { plain, named } = wordsOf(line);
-      return parseStep(Math.round(Number(plain[1]) * 1_000), { plain: plain.slice(2), named });
-    });
-    assert.deepEqual(steps.map((step) => step && stepText(step)), plan.steps.map(stepText));
+    const steps = lines
+      .filter((line) => line.startsWith('at '))
+      .map((line) => {
+        const { plain, named } = wordsOf(line);
+        return parseStep(Math.round(Number(plain[1]) * 1_000), { plain: plain.slice(2), named });
+      });
+    assert.deepEqual(
+      steps.map((step) => step && stepText(step)),
+      plan.steps.map(stepText),
+    );
     assert.deepEqual(steps, plan.steps);
   }
 });

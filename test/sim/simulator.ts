@@ -66,7 +66,14 @@ export interface Watch {
 
 /** For those who look at the team themselves. */
 export const UNWATCHED: Watch = {
-  object: () => undefined, loss: () => undefined, drop: () => undefined, takenAway: () => undefined, aside: () => undefined, notice: () => undefined, started: () => undefined, stepped: () => undefined,
+  object: () => undefined,
+  loss: () => undefined,
+  drop: () => undefined,
+  takenAway: () => undefined,
+  aside: () => undefined,
+  notice: () => undefined,
+  started: () => undefined,
+  stepped: () => undefined,
 };
 
 export class Simulator {
@@ -100,7 +107,12 @@ export class Simulator {
     this.#tamper = tamper;
     this.random = new SeededRandom(options.seed, 'simulator');
     this.trace = new Trace(this.queue, mode);
-    this.team = foundTeam({ name: 'sim', partitions: options.partitions, founder: NAMES[0], nonce: new Uint8Array(16).fill(options.team ?? 0) });
+    this.team = foundTeam({
+      name: 'sim',
+      partitions: options.partitions,
+      founder: NAMES[0],
+      nonce: new Uint8Array(16).fill(options.team ?? 0),
+    });
     this.network = new Network(this.queue, this.random.fork('network'), options, {
       isReachable: (process) => this.#isReachable(process),
       introduce: (to, from) => this.#introduce(to, from),
@@ -108,7 +120,8 @@ export class Simulator {
       frame: (to, from, frame) => this.process(to)?.receive(from, frame),
     });
     const names = NAMES.slice(0, options.members);
-    for (const [index, name] of NAMES.entries()) this.machines.set(name, options.sharedMachine && index === 1 ? `pc-${NAMES[0]}` : `pc-${name}`);
+    for (const [index, name] of NAMES.entries())
+      this.machines.set(name, options.sharedMachine && index === 1 ? `pc-${NAMES[0]}` : `pc-${name}`);
     this.#founders = names.map((name) => this.#record(name));
     for (const name of names) this.members.set(name, this.#make(name, 'up'));
   }
@@ -141,7 +154,12 @@ export class Simulator {
     const introduced = this.gone.size === 0 ? this.#founders : this.running()[0]?.node?.core.team.roster.all();
     if (introduced === undefined) return;
     // It has another disk then.
-    const member = this.#make(name, 'joining', this.gone.delete(name) ? `${name}.${Math.floor(this.queue.nowMs)}.` : name, introduced);
+    const member = this.#make(
+      name,
+      'joining',
+      this.gone.delete(name) ? `${name}.${Math.floor(this.queue.nowMs)}.` : name,
+      introduced,
+    );
     this.members.set(name, member);
     member.start();
   }
@@ -210,10 +228,14 @@ export class Simulator {
 
   /** Keys that only this disk has. Nobody has to have those that the team has forgotten. */
   #takeAway(taken: Disk, inItsPlace: readonly Disk[]): void {
-    const others = [...inItsPlace, ...[...this.members.values()].map(({ disk }) => disk).filter((disk) => disk !== taken)];
+    const others = [
+      ...inItsPlace,
+      ...[...this.members.values()].map(({ disk }) => disk).filter((disk) => disk !== taken),
+    ];
     for (const { ref, bytes } of taken.copies()) {
       const copies = others.flatMap((disk) => disk.copies(ref.id)).map((copy) => decoded(copy.bytes));
-      const isElsewhere = (dot: Dot): boolean => this.isForgotten(ref.id, dot) || copies.some(({ context }) => covers(context, dot));
+      const isElsewhere = (dot: Dot): boolean =>
+        this.isForgotten(ref.id, dot) || copies.some(({ context }) => covers(context, dot));
       this.#watch.takenAway(ref.id, decoded(bytes).context, isElsewhere);
     }
   }
@@ -242,7 +264,11 @@ export class Simulator {
 
   #dropped(process: string, keyId: string, object: KeyObject): void {
     const isReaped = this.process(process)?.forgetting.has(keyId) === true && liveSiblings(object).length === 0;
-    if (isReaped) this.forgotten.set(keyId, [...(this.forgotten.get(keyId) ?? []), { atMs: this.queue.nowMs, context: object.context }]);
+    if (isReaped)
+      this.forgotten.set(keyId, [
+        ...(this.forgotten.get(keyId) ?? []),
+        { atMs: this.queue.nowMs, context: object.context },
+      ]);
     this.#watch.drop(process, keyId, object);
   }
 
@@ -255,11 +281,17 @@ export class Simulator {
   #introduce(to: string, from: string): void {
     const roster = this.process(from)?.node?.core.team.roster;
     const identity = identityOf(from);
-    if (roster !== undefined) this.process(to)?.feed({ kind: 'credentials', from: identity, bytes: roster.credentials(identity) });
+    if (roster !== undefined)
+      this.process(to)?.feed({ kind: 'credentials', from: identity, bytes: roster.credentials(identity) });
   }
 
   /** @param diskName No two disks share one: actors and lives are named after it. */
-  #make(process: string, firstStatus: OwnStatus, diskName = process, introduced: readonly MemberRecord[] = this.#founders): SimMember {
+  #make(
+    process: string,
+    firstStatus: OwnStatus,
+    diskName = process,
+    introduced: readonly MemberRecord[] = this.#founders,
+  ): SimMember {
     const { options } = this;
     const name = identityOf(process);
     const random = this.random.fork(diskName);
@@ -281,8 +313,24 @@ export class Simulator {
       nodeInit: {
         team: this.team,
         signer: fakeSigner(name),
-        config: { ...DEFAULT_CONFIG, dotLease: options.dotLease, exchangeIntervalMs: options.exchangeIntervalMs, hintBytesMax: options.hintBytesMax, requestTimeoutMaxMs: DEFAULT_CONFIG.requestTimeoutMs, ...SCRUB, ...reapingOf(options) },
-        profile: { name, machine, zone: options.zones[name], weight: options.weights[name] ?? 1, admission, firstStatus, introduced },
+        config: {
+          ...DEFAULT_CONFIG,
+          dotLease: options.dotLease,
+          exchangeIntervalMs: options.exchangeIntervalMs,
+          hintBytesMax: options.hintBytesMax,
+          requestTimeoutMaxMs: DEFAULT_CONFIG.requestTimeoutMs,
+          ...SCRUB,
+          ...reapingOf(options),
+        },
+        profile: {
+          name,
+          machine,
+          zone: options.zones[name],
+          weight: options.weights[name] ?? 1,
+          admission,
+          firstStatus,
+          introduced,
+        },
       },
       remembered: [...this.#settings(isReleased), ...(firstStatus === 'up' ? [this.#wholeLedger()] : [])],
       send: (to, frame) => this.network.send(process, to, frame),
@@ -311,7 +359,10 @@ export class Simulator {
   #wholeLedger(): MetaRow {
     const current = new Placement(this.#founders, this.options.partitions);
     const classes = new Map(this.options.buckets.map(({ name, settings }) => [name, classOf(settings.n)]));
-    return { name: OWNERSHIP_ROW, bytes: encodeLedger({ stand: { current, pending: current, classes }, debts: [], isNew: false }) };
+    return {
+      name: OWNERSHIP_ROW,
+      bytes: encodeLedger({ stand: { current, pending: current, classes }, debts: [], isNew: false }),
+    };
   }
 
   #record(name: string): MemberRecord {
@@ -319,7 +370,17 @@ export class Simulator {
     const machine = this.machines.get(name) ?? name;
     const { zones, weights } = this.options;
     return signRecord(
-      { member: name, incarnation: 1, status: 'up', name, machine, zone: zones[name], weight: weights[name] ?? 1, addresses: [], admission },
+      {
+        member: name,
+        incarnation: 1,
+        status: 'up',
+        name,
+        machine,
+        zone: zones[name],
+        weight: weights[name] ?? 1,
+        addresses: [],
+        admission,
+      },
       fakeSigner(name),
     );
   }

@@ -32,7 +32,11 @@ test('WR-8 a slow link delivers each missed object once', () => {
 });
 
 test('TR-11 a slow large transfer is no standstill', () => {
-  const lab = new Lab({ up: ['ada', 'ben', 'cleo'], buckets: { everywhere: 'all' }, config: { valueBytesMax: 2 * BYTES, objectBytesMax: 2 * BYTES } });
+  const lab = new Lab({
+    up: ['ada', 'ben', 'cleo'],
+    buckets: { everywhere: 'all' },
+    config: { valueBytesMax: 2 * BYTES, objectBytesMax: 2 * BYTES },
+  });
   assert.equal(lab.put('everywhere', 'large', 'x'.repeat(BYTES))?.kind, 'written');
   const came: string[] = [];
   lab.onMessage = (from, to, message) => {

@@ -10,7 +10,9 @@ const TEAM = ['ada', 'ben', 'cleo', 'dan', 'eve'];
 
 /** A key that ada keeps, and the members that its list names after her. */
 function keyOfAda(lab: Lab): { readonly ref: KeyRef; readonly silent: string; readonly standIns: readonly string[] } {
-  const ref = Array.from({ length: 50 }, (_, index) => keyRef(NOTES, `k${index}`, PARTITIONS)).find((one) => lab.primaries(one).includes('ada'));
+  const ref = Array.from({ length: 50 }, (_, index) => keyRef(NOTES, `k${index}`, PARTITIONS)).find((one) =>
+    lab.primaries(one).includes('ada'),
+  );
   assert.ok(ref !== undefined);
   const silent = lab.primaries(ref).find((name) => name !== 'ada') ?? '';
   return { ref, silent, standIns: lab.core('ada').team.placement.preferenceList(ref.partition, 3).fallbacks };
@@ -24,19 +26,27 @@ for (const kind of ['get', 'put'] as const) {
     lab.run(1_000);
     const [first = '', second = ''] = standIns;
     for (const name of [silent, first]) lab.network.mute('ada', name);
-    const outcome = lab.ask('ada', kind === 'get'
-      ? { kind, bucket: NOTES, key: ref.key, r: 'all' }
-      : { kind, bucket: NOTES, key: ref.key, value: new Uint8Array([1]), contentType: 'text/plain', w: 'all' });
+    const outcome = lab.ask(
+      'ada',
+      kind === 'get'
+        ? { kind, bucket: NOTES, key: ref.key, r: 'all' }
+        : { kind, bucket: NOTES, key: ref.key, value: new Uint8Array([1]), contentType: 'text/plain', w: 'all' },
+    );
     assert.ok(outcome?.kind === 'read' || outcome?.kind === 'written', JSON.stringify(outcome));
     const counted = outcome.kind === 'read' ? outcome.replies : outcome.copies;
-    assert.ok(counted.some(({ member, role }) => member === second && role === 'fallback'), JSON.stringify(counted));
+    assert.ok(
+      counted.some(({ member, role }) => member === second && role === 'fallback'),
+      JSON.stringify(counted),
+    );
     assert.ok(counted.every(({ member }) => member !== silent && member !== first));
   });
 }
 
 test('QP-3 two empty stand-ins of one primary are one answer', () => {
   const lab = new Lab({ up: TEAM });
-  const ref = Array.from({ length: 50 }, (_, index) => keyRef(NOTES, `k${index}`, PARTITIONS)).find((one) => lab.core('ada').team.placement.preferenceList(one.partition, 3).fallbacks[1] === 'ada');
+  const ref = Array.from({ length: 50 }, (_, index) => keyRef(NOTES, `k${index}`, PARTITIONS)).find(
+    (one) => lab.core('ada').team.placement.preferenceList(one.partition, 3).fallbacks[1] === 'ada',
+  );
   assert.ok(ref !== undefined);
   const [away = '', ...present] = lab.primaries(ref);
   lab.put(NOTES, ref.key, 'x', away);
@@ -64,7 +74,14 @@ test('QP-11 a base behind a hung disk is sought in time', () => {
   const first = lab.put(NOTES, ref.key, 'base');
   assert.ok(first?.kind === 'written');
   for (const text of ['a', 'b']) {
-    lab.ask('ada', { kind: 'put', bucket: NOTES, key: ref.key, value: new TextEncoder().encode(text), contentType: 'text/plain', context: first.context });
+    lab.ask('ada', {
+      kind: 'put',
+      bucket: NOTES,
+      key: ref.key,
+      value: new TextEncoder().encode(text),
+      contentType: 'text/plain',
+      context: first.context,
+    });
   }
   const read = { kind: 'get', bucket: NOTES, key: ref.key, r: 'quorum', timeoutMs: 1_000 } as const;
   const quick = lab.ask('ada', read);
@@ -76,9 +93,13 @@ test('QP-11 a base behind a hung disk is sought in time', () => {
   assert.ok(lab.queue.nowMs - askedMs < 1_100);
   lab.onMessage = (_from, to, message) => {
     // The others fall silent as soon as the values are there.
-    if (to === 'ada' && message.kind === 'read-reply' && message.object !== undefined) for (const name of ['ben', 'cleo']) lab.network.mute('ada', name);
+    if (to === 'ada' && message.kind === 'read-reply' && message.object !== undefined)
+      for (const name of ['ben', 'cleo']) lab.network.mute('ada', name);
   };
   const silent = lab.ask('ada', read);
-  assert.ok(silent?.kind === 'read' && silent.siblings.length === 2 && silent.base === undefined, JSON.stringify(silent));
+  assert.ok(
+    silent?.kind === 'read' && silent.siblings.length === 2 && silent.base === undefined,
+    JSON.stringify(silent),
+  );
   assert.ok(lab.queue.nowMs - askedMs < 2_300);
 });

@@ -34,16 +34,31 @@ test('TR-13 an unpaid debt does not stop other transfers', () => {
   assert.equal(lab.status('eve'), 'joining', 'a majority of the old owners is away');
   const undo = lab.network.block([['ada', 'eve']]);
   lab.run(10);
-  for (let index = 0; index < 8; index += 1) lab.ask('ada', { kind: 'put', bucket: 'notes', key: `k${index}`, value: new Uint8Array([1]), contentType: '', w: 1 });
+  for (let index = 0; index < 8; index += 1)
+    lab.ask('ada', {
+      kind: 'put',
+      bucket: 'notes',
+      key: `k${index}`,
+      value: new Uint8Array([1]),
+      contentType: '',
+      w: 1,
+    });
   // Before it has left a hint for eve.
   lab.member('ada').crash();
   lab.run(500);
   undo();
   lab.member('ada').start();
-  const lacks = (): readonly string[] => [...lab.keys.values()].filter((ref) => lab.core('ada').team.ownersOf(ref.partition, 3).includes('eve') && !lab.holders(ref).includes('eve')).map(({ key }) => key);
+  const lacks = (): readonly string[] =>
+    [...lab.keys.values()]
+      .filter(
+        (ref) => lab.core('ada').team.ownersOf(ref.partition, 3).includes('eve') && !lab.holders(ref).includes('eve'),
+      )
+      .map(({ key }) => key);
   const differs = (): boolean =>
     [...lab.keys.values()].some((ref) => {
-      const [ours, theirs] = ['ada', 'eve'].map((name) => lab.member(name).disk.objects.get(ref.id)?.summary.hash.join());
+      const [ours, theirs] = ['ada', 'eve'].map((name) =>
+        lab.member(name).disk.objects.get(ref.id)?.summary.hash.join(),
+      );
       return lab.core('ada').team.ownersOf(ref.partition, 3).includes('eve') && ours !== theirs;
     });
   lab.until(`eve has what ada has: ${lacks().join()}`, () => !differs(), 120_000);

@@ -23,23 +23,66 @@ export interface Words {
 }
 
 const DEFAULT_BUCKET = 'notes';
-const VERBS: readonly Verb[] = ['put', 'delete', 'merge', 'edit', 'get', 'list', 'conflicts', 'buckets', 'where', 'set-bucket', 'export', 'import', 'history'];
-const SETTINGS: BucketSettings = { n: 3, r: 'quorum', w: 'quorum', sloppy: true, resolution: 'siblings', historyVersions: 10, historyDays: 30 };
+const VERBS: readonly Verb[] = [
+  'put',
+  'delete',
+  'merge',
+  'edit',
+  'get',
+  'list',
+  'conflicts',
+  'buckets',
+  'where',
+  'set-bucket',
+  'export',
+  'import',
+  'history',
+];
+const SETTINGS: BucketSettings = {
+  n: 3,
+  r: 'quorum',
+  w: 'quorum',
+  sloppy: true,
+  resolution: 'siblings',
+  historyVersions: 10,
+  historyDays: 30,
+};
 
 /** Options that are numbers, by their word. */
 const NUMBERS = {
-  seed: 'seed', joiners: 'joiners', partitions: 'partitions', lease: 'dotLease', exchange: 'exchangeIntervalMs', latency: 'latencyMs', loss: 'loss',
-  duplication: 'duplication', reordering: 'reordering', read: 'readMs', sync: 'syncMs', skew: 'clockSkewMs', until: 'safetyMs', 'reap-day': 'reapDayMs', 'reap-quiet': 'reapQuietMs', 'hint-room': 'hintBytesMax',
+  seed: 'seed',
+  joiners: 'joiners',
+  partitions: 'partitions',
+  lease: 'dotLease',
+  exchange: 'exchangeIntervalMs',
+  latency: 'latencyMs',
+  loss: 'loss',
+  duplication: 'duplication',
+  reordering: 'reordering',
+  read: 'readMs',
+  sync: 'syncMs',
+  skew: 'clockSkewMs',
+  until: 'safetyMs',
+  'reap-day': 'reapDayMs',
+  'reap-quiet': 'reapQuietMs',
+  'hint-room': 'hintBytesMax',
 } as const;
 
 export function wordsOf(line: string): Words {
   const words = line.trim().split(/\s+/);
-  const named = words.filter((word) => word.includes('=')).map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)] as const);
+  const named = words
+    .filter((word) => word.includes('='))
+    .map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)] as const);
   return { plain: words.filter((word) => !word.includes('=')), named: new Map(named) };
 }
 
 export function planText({ options, steps }: Plan): string {
-  return [teamText(options), ...options.buckets.map(bucketText), ...steps.map((step) => `at ${step.atMs / 1_000} ${stepText(step)}`), 'judge'].join('\n');
+  return [
+    teamText(options),
+    ...options.buckets.map(bucketText),
+    ...steps.map((step) => `at ${step.atMs / 1_000} ${stepText(step)}`),
+    'judge',
+  ].join('\n');
 }
 
 /** Without its time. */
@@ -48,7 +91,12 @@ export function stepText(step: Step): string {
     case 'churn':
       return join(step.kind, step.member, option('amount', step.amount));
     case 'fault':
-      return join(step.kind, ...step.who, option('for', step.forMs === undefined ? undefined : step.forMs / 1_000), option('amount', step.amount));
+      return join(
+        step.kind,
+        ...step.who,
+        option('for', step.forMs === undefined ? undefined : step.forMs / 1_000),
+        option('amount', step.amount),
+      );
     case 'operation':
       return operationText(step);
   }
@@ -57,10 +105,18 @@ export function stepText(step: Step): string {
 /** @returns `undefined` when the line is no step. */
 export function parseStep(atMs: number, { plain, named }: Words): Step | undefined {
   const [kind = '', ...who] = plain;
-  if (CHURN_KINDS.includes(kind as ChurnKind)) return { type: 'churn', atMs, kind: kind as ChurnKind, member: who[0] ?? '', amount: numberOf(named, 'amount') };
+  if (CHURN_KINDS.includes(kind as ChurnKind))
+    return { type: 'churn', atMs, kind: kind as ChurnKind, member: who[0] ?? '', amount: numberOf(named, 'amount') };
   if (FAULT_KINDS.includes(kind as FaultKind)) {
     const [forSeconds, amount] = [numberOf(named, 'for'), numberOf(named, 'amount')];
-    return { type: 'fault', atMs, kind: kind as FaultKind, who, amount, forMs: forSeconds === undefined ? undefined : forSeconds * 1_000 };
+    return {
+      type: 'fault',
+      atMs,
+      kind: kind as FaultKind,
+      who,
+      amount,
+      forMs: forSeconds === undefined ? undefined : forSeconds * 1_000,
+    };
   }
   return VERBS.includes(kind as Verb) ? parseOperation(atMs, { plain, named }) : undefined;
 }
@@ -88,7 +144,9 @@ export function parseBucket(words: Words): SimBucket {
 /** `team 5 …`. Without bucket lines there is one bucket, of the settings that the line names. */
 export function parseTeam(words: Words): SimOptions {
   const { plain, named } = words;
-  const numbers = Object.entries(NUMBERS).flatMap(([word, name]) => (named.has(word) ? [[name, Number(named.get(word))] as const] : []));
+  const numbers = Object.entries(NUMBERS).flatMap(([word, name]) =>
+    named.has(word) ? [[name, Number(named.get(word))] as const] : [],
+  );
   return {
     ...QUIET,
     members: Number(plain[1]),
@@ -103,14 +161,29 @@ export function parseTeam(words: Words): SimOptions {
 }
 
 function teamText(options: SimOptions): string {
-  const numbers = Object.entries(NUMBERS).map(([word, name]) => (options[name] === QUIET[name] && name !== 'seed' ? '' : `${word}=${options[name]}`));
-  const lists = [['released', options.released], ['weights', textsOf(options.weights)], ['zones', textsOf(options.zones)]].map(([word, list = []]) => (list.length === 0 ? '' : `${word}=${list}`));
-  return join('team', String(options.members), options.sharedMachine ? 'shared-machine' : '', ...numbers, option('cut', options.lastingCut?.replace(' ', '>')), ...lists);
+  const numbers = Object.entries(NUMBERS).map(([word, name]) =>
+    options[name] === QUIET[name] && name !== 'seed' ? '' : `${word}=${options[name]}`,
+  );
+  const lists = [
+    ['released', options.released],
+    ['weights', textsOf(options.weights)],
+    ['zones', textsOf(options.zones)],
+  ].map(([word, list = []]) => (list.length === 0 ? '' : `${word}=${list}`));
+  return join(
+    'team',
+    String(options.members),
+    options.sharedMachine ? 'shared-machine' : '',
+    ...numbers,
+    option('cut', options.lastingCut?.replace(' ', '>')),
+    ...lists,
+  );
 }
 
 /** `ada:2,ben:0` */
 function pairsOf(text: string | undefined): readonly (readonly [string, string])[] {
-  return text?.split(',').map((pair) => [pair.slice(0, pair.indexOf(':')), pair.slice(pair.indexOf(':') + 1)] as const) ?? [];
+  return (
+    text?.split(',').map((pair) => [pair.slice(0, pair.indexOf(':')), pair.slice(pair.indexOf(':') + 1)] as const) ?? []
+  );
 }
 
 function textsOf(pairs: Readonly<Record<string, string | number>>): readonly string[] {
@@ -122,15 +195,32 @@ function bucketText({ name, settings }: SimBucket): string {
 }
 
 function settingsText({ n, r, w, sloppy, resolution, merging }: Partial<BucketSettings>): string {
-  return join(option('n', n), option('r', r), option('w', w), sloppy === false ? 'strict' : '', resolution ?? '', merging === 'auto' ? 'merging' : '');
+  return join(
+    option('n', n),
+    option('r', r),
+    option('w', w),
+    sloppy === false ? 'strict' : '',
+    resolution ?? '',
+    merging === 'auto' ? 'merging' : '',
+  );
 }
 
 function operationText(operation: Operation): string {
   const { verb, member, bucket, key, value, as, seen, w, r, timeoutMs, sloppy, retries, hasId, settings } = operation;
   const place = key === '' ? bucket : `${bucket}/${key}`;
   return join(
-    verb, member, place, verb === 'put' ? value : verb === 'get' ? '' : option('id', value === '' ? undefined : value), option('as', as), option('seen', seen), option('w', w), option('r', r),
-    option('timeout', timeoutMs), option('retries', retries === 0 ? undefined : retries), hasId ? '' : 'no-id', sloppy === undefined ? '' : sloppy ? 'sloppy' : 'strict',
+    verb,
+    member,
+    place,
+    verb === 'put' ? value : verb === 'get' ? '' : option('id', value === '' ? undefined : value),
+    option('as', as),
+    option('seen', seen),
+    option('w', w),
+    option('r', r),
+    option('timeout', timeoutMs),
+    option('retries', retries === 0 ? undefined : retries),
+    hasId ? '' : 'no-id',
+    sloppy === undefined ? '' : sloppy ? 'sloppy' : 'strict',
     settings === undefined ? '' : settingsText(settings),
   );
 }
@@ -144,12 +234,20 @@ function parseOperation(atMs: number, words: Words): Operation {
   const w = isSetting ? undefined : quorumOf(named.get('w'));
   const r = isSetting ? undefined : quorumOf(named.get('r'));
   return {
-    type: 'operation', atMs, verb: verb as Verb, member,
+    type: 'operation',
+    atMs,
+    verb: verb as Verb,
+    member,
     bucket: slash < 0 ? (hasKey ? DEFAULT_BUCKET : place || DEFAULT_BUCKET) : place.slice(0, slash),
     key: slash < 0 ? (hasKey ? place : '') : place.slice(slash + 1),
     value: verb === 'put' ? (text ?? '') : (named.get('id') ?? ''),
-    as: named.get('as'), seen: named.get('seen'), w, r: r as QuorumSpec | undefined,
-    timeoutMs: numberOf(named, 'timeout'), retries: numberOf(named, 'retries') ?? 0, hasId: !plain.includes('no-id'),
+    as: named.get('as'),
+    seen: named.get('seen'),
+    w,
+    r: r as QuorumSpec | undefined,
+    timeoutMs: numberOf(named, 'timeout'),
+    retries: numberOf(named, 'retries') ?? 0,
+    hasId: !plain.includes('no-id'),
     sloppy: isSetting || !(plain.includes('strict') || plain.includes('sloppy')) ? undefined : plain.includes('sloppy'),
     settings: isSetting ? parseSettings(words) : undefined,
   };

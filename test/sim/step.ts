@@ -15,7 +15,20 @@ export interface FaultStep {
   readonly amount: number | undefined;
 }
 
-export type Verb = 'put' | 'delete' | 'merge' | 'edit' | 'get' | 'list' | 'conflicts' | 'buckets' | 'where' | 'set-bucket' | 'export' | 'import' | 'history';
+export type Verb =
+  | 'put'
+  | 'delete'
+  | 'merge'
+  | 'edit'
+  | 'get'
+  | 'list'
+  | 'conflicts'
+  | 'buckets'
+  | 'where'
+  | 'set-bucket'
+  | 'export'
+  | 'import'
+  | 'history';
 
 export interface Operation {
   readonly type: 'operation';

@@ -77,7 +77,9 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
     joiners: drawJoiners(new SeededRandom(seed, 'joiners'), members, more.joins !== false),
     sharedMachine: members > 1 && random.chance(0.15),
     partitions: random.pick([8, 8, 16, 32]),
-    buckets: ['notes', 'other'].map((name) => ({ name, settings: drawSettings(random) })).map((bucket, index) => (hasFolder && index === 0 ? asFolder(bucket) : bucket)),
+    buckets: ['notes', 'other']
+      .map((name) => ({ name, settings: drawSettings(random) }))
+      .map((bucket, index) => (hasFolder && index === 0 ? asFolder(bucket) : bucket)),
     keys: random.between(1, 5) * (isReaping ? 3 : 1),
     heat: random.pick([0, 0, 0.5, 0.9]),
     clients: random.between(2, 5),
@@ -106,7 +108,10 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
     isCrowded: false,
     crashesJoiners: more.joinerCrashes !== false,
     losesWriter: false,
-    ...drawDevices(seed, { mayChange: lastingCut === undefined && faults.clone === undefined, isOn: papers === undefined ? more.devices : false }),
+    ...drawDevices(seed, {
+      mayChange: lastingCut === undefined && faults.clone === undefined,
+      isOn: papers === undefined ? more.devices : false,
+    }),
     ...drawCrowd(new SeededRandom(seed, 'crowd'), more.crowds),
     ...(hasFolder && lastingCut === undefined && papers === undefined && drawLoss(seed, members)),
   };
@@ -114,7 +119,13 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
 
 function drawRates(seed: number, without: readonly FaultKind[] = []): Swarm['faults'] {
   const rates: Partial<Record<FaultKind, number>> = {};
-  for (const [kind, { chance, everyMs: [least, most] }] of Object.entries(LIKELY) as [FaultKind, (typeof LIKELY)[FaultKind]][]) {
+  for (const [
+    kind,
+    {
+      chance,
+      everyMs: [least, most],
+    },
+  ] of Object.entries(LIKELY) as [FaultKind, (typeof LIKELY)[FaultKind]][]) {
     const random = new SeededRandom(seed, `rate ${kind}`);
     if (random.chance(chance) && !without.includes(kind)) rates[kind] = random.between(least, most);
   }
@@ -151,7 +162,15 @@ function drawHistories(random: SeededRandom): number {
 function drawCrowd(random: SeededRandom, isOn: boolean | undefined): Partial<Swarm> {
   const isDrawn = random.chance(0.06);
   if (isOn === false || !(isDrawn || isOn === true)) return {};
-  const mix: Mix = { get: random.pick([1, 2]), informed: random.pick([0, 2, 4]), blind: 5, delete: 0, merge: random.pick([0, 0.2, 0.5]), look: 0, settings: 0 };
+  const mix: Mix = {
+    get: random.pick([1, 2]),
+    informed: random.pick([0, 2, 4]),
+    blind: 5,
+    delete: 0,
+    merge: random.pick([0, 0.2, 0.5]),
+    look: 0,
+    settings: 0,
+  };
   return { isCrowded: true, heat: 1, thinkMs: random.pick([100, 300]), idShare: random.pick([0.05, 0.1, 1]), mix };
 }
 

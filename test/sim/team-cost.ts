@@ -43,19 +43,33 @@ export interface TeamCost {
 
 export function teamCost(members: number, changes: number): TeamCost {
   const names = Array.from({ length: members }, (_, index) => `m${String(index).padStart(2, '0')}`);
-  const lab = new Lab({ up: ['ada', ...names.slice(1)], buckets: { notes: 'all' }, partitions: PARTITIONS, config: { exchangeIntervalMs: 15_000 } });
+  const lab = new Lab({
+    up: ['ada', ...names.slice(1)],
+    buckets: { notes: 'all' },
+    partitions: PARTITIONS,
+    config: { exchangeIntervalMs: 15_000 },
+  });
   const all = [...lab.members.keys()];
   const save = perSave(lab);
   const idle = measure(lab, true, () => lab.run(MINUTE_MS));
   const away = all.slice(1, 1 + Math.floor((members * 2) / 5));
   for (const name of away) lab.member(name).crash();
-  lab.until('who is away is known to be', () => lab.core('ada').team.alivePeers().length === members - 1 - away.length, 2 * MINUTE_MS);
+  lab.until(
+    'who is away is known to be',
+    () => lab.core('ada').team.alivePeers().length === members - 1 - away.length,
+    2 * MINUTE_MS,
+  );
   const underAbsence = perSave(lab, 'away');
   const hints = [...lab.member('ada').disk.hints.values()].reduce((sum, { size }) => sum + size, 0) / SAVES;
   return {
-    members, save,
+    members,
+    save,
     saveUnderAbsence: { ...underAbsence, hints },
-    idleMinute: { messages: idle.messages / members, bytes: idle.bytes / members, processorMs: idle.processorMs / members },
+    idleMinute: {
+      messages: idle.messages / members,
+      bytes: idle.bytes / members,
+      processorMs: idle.processorMs / members,
+    },
     back: returnAfter(lab, all, changes),
   };
 }
@@ -93,11 +107,24 @@ function returnAfter(lab: Lab, all: readonly string[], changes: number): TeamCos
 function changeOf(index: number): Mutation {
   const ref = keyRef('notes', `change-${index}`, PARTITIONS);
   const sibling = {
-    dot: { actor: 'week', counter: index + 1 }, value: new Uint8Array(VALUE_BYTES).fill(index), contentType: 'text/plain', writtenBy: 'ada', writtenAt: index, writeId: '', stamp: index + 1,
+    dot: { actor: 'week', counter: index + 1 },
+    value: new Uint8Array(VALUE_BYTES).fill(index),
+    contentType: 'text/plain',
+    writtenBy: 'ada',
+    writtenAt: index,
+    writeId: '',
+    stamp: index + 1,
   };
   const { object } = write(EMPTY_OBJECT, EMPTY_CONTEXT, sibling);
   const hash = clockHash(ref, object);
-  return { kind: 'object', ref, object: encodeObject(object), summary: summarize(object, hash), leafDelta: hash, keysDelta: 1 };
+  return {
+    kind: 'object',
+    ref,
+    object: encodeObject(object),
+    summary: summarize(object, hash),
+    leafDelta: hash,
+    keysDelta: 1,
+  };
 }
 
 /** @param withGossip What members say at rest as well. */
@@ -116,12 +143,45 @@ function measure(lab: Lab, withGossip: boolean, act: () => void): Traffic {
 }
 
 export function printTeamCosts(counts: readonly number[], changes: number): void {
-  const columns = ['members', 'a save: messages', 'bytes', 'cpu ms', '2/5 away: messages', 'bytes', 'hints', 'idle minute of one: messages', 'bytes', 'cpu ms', `back after ${changes}: messages`, 'bytes', 'seconds', 'cpu ms'];
+  const columns = [
+    'members',
+    'a save: messages',
+    'bytes',
+    'cpu ms',
+    '2/5 away: messages',
+    'bytes',
+    'hints',
+    'idle minute of one: messages',
+    'bytes',
+    'cpu ms',
+    `back after ${changes}: messages`,
+    'bytes',
+    'seconds',
+    'cpu ms',
+  ];
   console.log(columns.join(' | '));
   for (const count of counts) {
     const startMs = performance.now();
     const { members, save, saveUnderAbsence: away, idleMinute: idle, back } = teamCost(count, changes);
-    const figures = [members, save.messages, save.bytes, save.processorMs, away.messages, away.bytes, away.hints, idle.messages, idle.bytes, idle.processorMs, back.messages, back.bytes, back.tookMs / 1_000, back.processorMs];
-    console.log(figures.map((figure) => String(Math.round(figure * 10) / 10)).join(' | '), `(${Math.round((performance.now() - startMs) / 1_000)} s)`);
+    const figures = [
+      members,
+      save.messages,
+      save.bytes,
+      save.processorMs,
+      away.messages,
+      away.bytes,
+      away.hints,
+      idle.messages,
+      idle.bytes,
+      idle.processorMs,
+      back.messages,
+      back.bytes,
+      back.tookMs / 1_000,
+      back.processorMs,
+    ];
+    console.log(
+      figures.map((figure) => String(Math.round(figure * 10) / 10)).join(' | '),
+      `(${Math.round((performance.now() - startMs) / 1_000)} s)`,
+    );
   }
 }

@@ -19,7 +19,8 @@ export class TokenRing {
     let at = 0;
     for (const member of members) {
       const random = new SeededRandom(member, 'tokens');
-      for (let left = tokensPerMember; left > 0; left -= 1) this.#tokens[at++] = Math.floor(random.unit() * POSITIONS) * MEMBERS_MAX + member;
+      for (let left = tokensPerMember; left > 0; left -= 1)
+        this.#tokens[at++] = Math.floor(random.unit() * POSITIONS) * MEMBERS_MAX + member;
     }
     this.#tokens.sort();
   }

@@ -40,7 +40,10 @@ export class Trace {
     if (this.#mode === 'off') return;
     if (effect.kind === 'trace') this.#line(member, `· ${JSON.stringify(effect.event)}`);
     if (effect.kind === 'commit' && effect.batch.some(({ kind }) => kind !== 'meta')) {
-      this.#line(member, `· commit ${effect.token}: ${effect.batch.map((m) => ('ref' in m ? `${m.kind} ${m.ref.bucket}/${m.ref.key}` : m.kind)).join(', ')}`);
+      this.#line(
+        member,
+        `· commit ${effect.token}: ${effect.batch.map((m) => ('ref' in m ? `${m.kind} ${m.ref.bucket}/${m.ref.key}` : m.kind)).join(', ')}`,
+      );
     }
   }
 
@@ -65,7 +68,10 @@ export class Trace {
   /** The end of the story, without what keeps a team idle. */
   tail(lines: number): string {
     const quiet = /heartbeat|gossip-|tree-roots|"exchange"/;
-    return this.lines.filter((line) => !quiet.test(line)).slice(-lines).join('\n');
+    return this.lines
+      .filter((line) => !quiet.test(line))
+      .slice(-lines)
+      .join('\n');
   }
 }
 
@@ -73,7 +79,8 @@ function eventText(event: Event): string | undefined {
   switch (event.kind) {
     case 'client': {
       const { command } = event;
-      if (command.kind === 'put') return `? put ${command.bucket}/${command.key}=${textOf(command.value)} id=${command.writeId ?? ''} w=${command.w ?? ''} ${command.context === undefined ? 'blind' : 'ctx'}`;
+      if (command.kind === 'put')
+        return `? put ${command.bucket}/${command.key}=${textOf(command.value)} id=${command.writeId ?? ''} w=${command.w ?? ''} ${command.context === undefined ? 'blind' : 'ctx'}`;
       return `? ${command.kind} ${'key' in command ? `${command.bucket}/${command.key}` : ''}`;
     }
     case 'message':

@@ -70,7 +70,10 @@ test('CV-21 no earlier version is lost where three devices become six', () => {
 
 test('CV-21 a newcomer gets what either of two devices alone saw replaced', () => {
   const lab = new Lab({ up: ['ada', 'ben'], buckets: { notes: 'all' } });
-  for (const [here, away] of [['ada', 'ben'], ['ben', 'ada']] as const) {
+  for (const [here, away] of [
+    ['ada', 'ben'],
+    ['ben', 'ada'],
+  ] as const) {
     writeOver(lab, here, ['first'], here);
     lab.until('both have it', () => lab.difference() === undefined);
     lab.member(away).crash();
@@ -121,7 +124,10 @@ test('CV-21 a device gets the past of a key later from one that went right after
 test('CV-21 a device that lost its power before it asked for the past of a key gets it from who gives the key up', () => {
   for (const [others, giveUp] of [
     [['ada'], (lab: Lab) => leave(lab, 'ada', 'ben')],
-    [['ada', 'cleo'], (lab: Lab) => lab.until('each key is where it belongs', () => lab.stray() === undefined, 600_000)],
+    [
+      ['ada', 'cleo'],
+      (lab: Lab) => lab.until('each key is where it belongs', () => lab.stray() === undefined, 600_000),
+    ],
   ] as const) {
     const lab = new Lab({ up: others, buckets: { notes: 1 } });
     const keys = Array.from({ length: KEYS }, (_, key) => `k${key}`);
@@ -133,7 +139,8 @@ test('CV-21 a device that lost its power before it asked for the past of a key g
     lab.member('ben').start();
     lab.until('ben is up', () => lab.status('ben') === 'up');
     giveUp(lab);
-    for (const key of keys) assert.deepEqual(earlierAt(lab, 'ben', key), ['second', 'first'], `${others.length} ${key}`);
+    for (const key of keys)
+      assert.deepEqual(earlierAt(lab, 'ben', key), ['second', 'first'], `${others.length} ${key}`);
   }
 });
 
@@ -164,15 +171,17 @@ test('CV-21 a device that first seems to be of a release without versions is ask
   assert.ok(node !== undefined);
   const step = node.step.bind(node);
   let lost = 0;
-  node.step = (event, now) => step(event, now).filter((effect) => {
-    const isLost = effect.kind === 'send' && effect.message.kind === 'versions-reply' && lost === 0;
-    lost += Number(isLost);
-    return !isLost;
-  });
+  node.step = (event, now) =>
+    step(event, now).filter((effect) => {
+      const isLost = effect.kind === 'send' && effect.message.kind === 'versions-reply' && lost === 0;
+      lost += Number(isLost);
+      return !isLost;
+    });
   lab.join('ben');
   lab.until('ben is up', () => lab.status('ben') === 'up');
   assert.equal(lost, 1);
-  const lacking = (): readonly string[] => keys.filter((key) => lab.member('ben').disk.versionsOf(keyRef('notes', key, lab.partitions).id).length === 0);
+  const lacking = (): readonly string[] =>
+    keys.filter((key) => lab.member('ben').disk.versionsOf(keyRef('notes', key, lab.partitions).id).length === 0);
   assert.notDeepEqual(lacking(), []);
   lab.until('ben has all versions', () => lacking().length === 0, 120_000);
 });
@@ -190,7 +199,10 @@ test('CV-21 large versions come in several answers', () => {
   assert.ok(answers > 1, `${answers} answers`);
   leave(lab, 'ada', 'ben');
   lab.member('ada').crash();
-  assert.deepEqual(earlierAt(lab, 'ben', 'k').map((text) => text[0]), ['3', '2', '1', '0']);
+  assert.deepEqual(
+    earlierAt(lab, 'ben', 'k').map((text) => text[0]),
+    ['3', '2', '1', '0'],
+  );
 });
 
 test('CV-21 more versions come than one look at the disk brings', () => {
@@ -200,7 +212,14 @@ test('CV-21 more versions come than one look at the disk brings', () => {
   writeOver(lab, 'k', texts);
   let most = 0;
   lab.onMessage = (_from, to, message) => {
-    if (to === 'ada' && message.kind === 'versions') most = Math.max(most, ...message.keys.map(({ known }) => known.length - lab.member('ben').disk.versionsOf(keyRef('notes', 'k', lab.partitions).id).length));
+    if (to === 'ada' && message.kind === 'versions')
+      most = Math.max(
+        most,
+        ...message.keys.map(
+          ({ known }) =>
+            known.length - lab.member('ben').disk.versionsOf(keyRef('notes', 'k', lab.partitions).id).length,
+        ),
+      );
   };
   lab.join('ben');
   lab.until('ben is up', () => lab.status('ben') === 'up');
@@ -215,15 +234,24 @@ test('CV-21 a device that worked alone gives all versions before it leaves, howe
   lab.until('both are there', () => lab.core('ada').team.liveness('ben') === 'alive');
   assert.equal(lab.ask('ada', { kind: 'leave', force: false })?.kind, 'departing');
   lab.until('ada has left', () => lab.core('ben').team.roster.get('ada')?.status === 'left', 300_000);
-  for (const key of keys) assert.equal(lab.member('ben').disk.versionsOf(keyRef('notes', key, lab.partitions).id).length, texts.length - 1, key);
+  for (const key of keys)
+    assert.equal(
+      lab.member('ben').disk.versionsOf(keyRef('notes', key, lab.partitions).id).length,
+      texts.length - 1,
+      key,
+    );
 });
 
 test('CV-21 a device that ends while versions are on their way asks for the rest at its next start', () => {
   const { lab, keys, texts } = workedAlone();
   const ben = lab.member('ben');
-  const isWhole = (key: string): boolean => ben.disk.versionsOf(keyRef('notes', key, lab.partitions).id).length === texts.length - 1;
+  const isWhole = (key: string): boolean =>
+    ben.disk.versionsOf(keyRef('notes', key, lab.partitions).id).length === texts.length - 1;
   ben.start();
-  lab.until('no key is to be given any more', () => lab.difference() === undefined && lab.member('ada').disk.hintBytes === 0);
+  lab.until(
+    'no key is to be given any more',
+    () => lab.difference() === undefined && lab.member('ada').disk.hintBytes === 0,
+  );
   assert.ok(!keys.every(isWhole));
   ben.crash();
   ben.start();
@@ -252,7 +280,12 @@ test('CV-21 a device that works alone while it leaves gives the versions of that
   lab.network.slow('ada', 1_000_000);
   lab.member('ben').start();
   lab.until('ada has left', () => lab.core('ben').team.roster.get('ada')?.status === 'left', 300_000);
-  for (const key of keys) assert.equal(lab.member('ben').disk.versionsOf(keyRef('notes', key, lab.partitions).id).length, texts.length - 1, key);
+  for (const key of keys)
+    assert.equal(
+      lab.member('ben').disk.versionsOf(keyRef('notes', key, lab.partitions).id).length,
+      texts.length - 1,
+      key,
+    );
 });
 
 test('CV-21 a device does not leave before a full disk has room for the versions that it alone keeps', () => {
@@ -266,7 +299,10 @@ test('CV-21 a device does not leave before a full disk has room for the versions
   assert.equal(lab.ask('ada', { kind: 'leave', force: false })?.kind, 'departing');
   lab.run(60_000);
   for (let second = 0; second < 20; second += 1) {
-    assert.deepEqual([lab.status('ada'), lab.member('ada').node?.members.departures.waitingFor()], ['leaving', ['ben']]);
+    assert.deepEqual(
+      [lab.status('ada'), lab.member('ada').node?.members.departures.waitingFor()],
+      ['leaving', ['ben']],
+    );
     lab.run(1_000);
   }
   assert.equal(sent, 0, 'versions that had no room');
@@ -280,12 +316,13 @@ test('CV-21 a device that is busy for some seconds gets the versions of one that
   const { node } = joinWithoutPast(lab, 'ben');
   assert.ok(node !== undefined);
   const step = node.step.bind(node);
-  node.step = (event, now) => step(event, now).filter((effect) => {
-    if (effect.kind !== 'send' || effect.message.kind !== 'versions-offer-reply') return true;
-    const frame = encodeMessage(effect.message);
-    lab.queue.after(3_000, () => lab.network.send('ben', 'ada', frame));
-    return false;
-  });
+  node.step = (event, now) =>
+    step(event, now).filter((effect) => {
+      if (effect.kind !== 'send' || effect.message.kind !== 'versions-offer-reply') return true;
+      const frame = encodeMessage(effect.message);
+      lab.queue.after(3_000, () => lab.network.send('ben', 'ada', frame));
+      return false;
+    });
   leave(lab, 'ada', 'ben');
   lab.member('ada').crash();
   assert.deepEqual(earlierAt(lab, 'ben', 'k'), ['second', 'first']);
@@ -297,7 +334,8 @@ test('CV-21 a device that misses one question is not taken for an earlier releas
   assert.ok(node !== undefined);
   const step = node.step.bind(node);
   let offers = 0;
-  node.step = (event, now) => (event.kind === 'message' && event.message.kind === 'versions-offer' && (offers += 1) === 1 ? [] : step(event, now));
+  node.step = (event, now) =>
+    event.kind === 'message' && event.message.kind === 'versions-offer' && (offers += 1) === 1 ? [] : step(event, now);
   leave(lab, 'ada', 'ben');
   lab.member('ada').crash();
   assert.deepEqual(earlierAt(lab, 'ben', 'k'), ['second', 'first']);
@@ -331,7 +369,13 @@ test('CV-21 while one full disk holds up a leaver, the others are offered nothin
   assert.ok(node !== undefined);
   const step = node.step.bind(node);
   // She lacks the versions, and has no room for them.
-  node.step = (event, now) => step(event.kind === 'answered' && event.answer.kind === 'version-dots' ? { ...event, answer: { ...event.answer, dots: [] } } : event, now);
+  node.step = (event, now) =>
+    step(
+      event.kind === 'answered' && event.answer.kind === 'version-dots'
+        ? { ...event, answer: { ...event.answer, dots: [] } }
+        : event,
+      now,
+    );
   cleo.disk.isFull = true;
   const offered: string[] = [];
   lab.onMessage = (_from, to, message) => {
@@ -354,7 +398,10 @@ test('CV-21 a leaver whose disk cannot be read for a moment does not say that it
   node.step = (event, now) => {
     if (event.kind !== 'answered' || event.answer.kind !== 'history' || failures > 0) return step(event, now);
     failures += 1;
-    return step({ kind: 'store-failed', token: event.token, failure: 'transient', message: 'too many open files' }, now);
+    return step(
+      { kind: 'store-failed', token: event.token, failure: 'transient', message: 'too many open files' },
+      now,
+    );
   };
   leave(lab, 'ada', 'ben');
   lab.member('ada').crash();
@@ -377,9 +424,26 @@ test('CV-21 a hint that comes between an offer of versions and their fetching co
   };
   // He fetches those of one key after the other.
   disk.slowness = 20;
-  say({ kind: 'versions-offer', id: 1, keys: [{ bucket: 'notes', key: 'other', kept: [{ actor: 'ada', counter: 99 }] }] });
-  say({ kind: 'versions-offer', id: 2, keys: [{ bucket: 'notes', key: 'k', kept: ada.disk.versionsOf(id).map(({ dot }) => dot) }] });
-  say({ kind: 'replicate', id: 3, bucket: 'notes', key: 'k', object, standsFor: undefined, asPrimary: false, readEpoch: 0 });
+  say({
+    kind: 'versions-offer',
+    id: 1,
+    keys: [{ bucket: 'notes', key: 'other', kept: [{ actor: 'ada', counter: 99 }] }],
+  });
+  say({
+    kind: 'versions-offer',
+    id: 2,
+    keys: [{ bucket: 'notes', key: 'k', kept: ada.disk.versionsOf(id).map(({ dot }) => dot) }],
+  });
+  say({
+    kind: 'replicate',
+    id: 3,
+    bucket: 'notes',
+    key: 'k',
+    object,
+    standsFor: undefined,
+    asPrimary: false,
+    readEpoch: 0,
+  });
   lab.run(5_000);
   assert.equal(disk.versionsOf(id).length, 3);
 });
@@ -408,7 +472,18 @@ test('CV-21 versions of deleted records are read about once, and not all in memo
     writeOver(lab, `k${key}`, texts);
     const read = lab.ask('ada', { kind: 'get', bucket: 'notes', key: `k${key}`, r: 'one' });
     assert.ok(read?.kind === 'read');
-    assert.equal(lab.ask('ada', { kind: 'put', bucket: 'notes', key: `k${key}`, value: undefined, contentType: '', context: read.context, w: 'one' })?.kind, 'written');
+    assert.equal(
+      lab.ask('ada', {
+        kind: 'put',
+        bucket: 'notes',
+        key: `k${key}`,
+        value: undefined,
+        contentType: '',
+        context: read.context,
+        w: 'one',
+      })?.kind,
+      'written',
+    );
   }
   let [looks, unwritten, most] = [0, 0, 0];
   const { node } = lab.member('ada');
@@ -418,7 +493,11 @@ test('CV-21 versions of deleted records are read about once, and not all in memo
     looks += Number(event.kind === 'answered' && event.answer.kind === 'history');
     return step(event, now);
   };
-  const written = (): number => Array.from({ length: keys }, (_, key) => lab.member('ben').disk.versionsOf(keyRef('notes', `k${key}`, lab.partitions).id).length).reduce((sum, count) => sum + count, 0);
+  const written = (): number =>
+    Array.from(
+      { length: keys },
+      (_, key) => lab.member('ben').disk.versionsOf(keyRef('notes', `k${key}`, lab.partitions).id).length,
+    ).reduce((sum, count) => sum + count, 0);
   lab.onMessage = (_from, _to, message) => {
     if (message.kind !== 'versions-reply') return;
     unwritten += message.versions.length;
@@ -457,7 +536,8 @@ test('CV-21 a device of the first release that comes back costs no look at each 
   const [{ node: ada }, { node: ben }] = [lab.member('ada'), (lab.join('ben'), lab.member('ben'))];
   assert.ok(ada !== undefined && ben !== undefined);
   const [stepOfAda, stepOfBen] = [ada.step.bind(ada), ben.step.bind(ben)];
-  ada.step = (event, now) => (event.kind === 'message' && event.message.kind === 'versions' ? [] : stepOfAda(event, now));
+  ada.step = (event, now) =>
+    event.kind === 'message' && event.message.kind === 'versions' ? [] : stepOfAda(event, now);
   let looks = 0;
   ben.step = (event, now) => {
     looks += Number(event.kind === 'answered' && event.answer.kind === 'history');

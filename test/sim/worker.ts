@@ -17,7 +17,8 @@ process.on('message', ({ first, count, more }: Pick<Job, 'first' | 'count' | 'mo
     slowestMs = Math.max(slowestMs, result.convergedMs);
     for (const [name, peak] of Object.entries(result.peaks)) peaks[name] = Math.max(peak, peaks[name] ?? 0);
     const { violation } = result;
-    if (violation !== undefined) failures.push({ seed, invariant: violation.invariant, message: violation.message.split('\n')[0] ?? '' });
+    if (violation !== undefined)
+      failures.push({ seed, invariant: violation.invariant, message: violation.message.split('\n')[0] ?? '' });
   }
   const turn: Turn = { seeds: count, virtualMs, steps, demanded, slowestMs, peaks, failures };
   // Whoever asked may be gone by now: then there is nobody to tell, and the process ends by itself.

@@ -59,7 +59,8 @@ export async function sweepInParallel({ first, count, workers, more, onTurn }: J
 
 function turnOf(child: ReturnType<typeof fork>, order: Pick<Job, 'first' | 'count' | 'more'>): Promise<Turn> {
   return new Promise((resolve, reject) => {
-    const ended = (code: number | null): void => reject(new Error(`a worker ended with ${code} at seeds ${order.first} to ${order.first + order.count - 1}`));
+    const ended = (code: number | null): void =>
+      reject(new Error(`a worker ended with ${code} at seeds ${order.first} to ${order.first + order.count - 1}`));
     child.once('exit', ended);
     child.once('message', (turn) => {
       child.off('exit', ended);

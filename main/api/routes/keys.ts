@@ -28,7 +28,13 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
       method: 'GET',
       path: '/v1/buckets/:bucket/keys',
       async handle({ query, response }, args) {
-        const page = pick(query, { prefix: 'text', after: 'text', limit: 'number', deleted: 'boolean', here: 'boolean' });
+        const page = pick(query, {
+          prefix: 'text',
+          after: 'text',
+          limit: 'number',
+          deleted: 'boolean',
+          here: 'boolean',
+        });
         sendJson(response, 200, await dispatch.call('keys', { ...args, ...page }));
       },
     },
@@ -38,7 +44,8 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
       async handle(exchange, args) {
         const { version, ...options } = pick(exchange.query, { ...READ_QUERY, version: 'text' });
         const read = await dispatch.read({ ...args, ...options });
-        if (typeof version === 'string') await transfers.sendVersion(exchange, { name: args, result: read.result(), dot: version });
+        if (typeof version === 'string')
+          await transfers.sendVersion(exchange, { name: args, result: read.result(), dot: version });
         else if (!sendPlain(exchange, read.outcome)) await sendRead(exchange, read.result(), transfers);
       },
     },
@@ -54,7 +61,9 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
         const body = await readStart(request, VALUE_BYTES_MAX);
         const isValue = Buffer.isBuffer(body) && request.headers['content-range'] === undefined;
         const contentType = valueType(said, args['key'] ?? '', isValue ? body : UNSEEN);
-        const { value, ...stored } = isValue ? { value: body, contentType } : await transfers.receive(request, body, { ...options, contentType, upload });
+        const { value, ...stored } = isValue
+          ? { value: body, contentType }
+          : await transfers.receive(request, body, { ...options, contentType, upload });
         sendWritten(response, await dispatch.write({ ...options, ...stored }, value));
       },
     },
@@ -63,7 +72,8 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
       path: `${KEY}/upload`,
       async handle({ request, query, response }, args) {
         const { upload = headersOf(request).writeId } = pick(query, { upload: 'text' });
-        if (typeof upload !== 'string') throw new ApiError('BAD_REQUEST', 'upload or Idempotency-Key is missing: it says which upload.');
+        if (typeof upload !== 'string')
+          throw new ApiError('BAD_REQUEST', 'upload or Idempotency-Key is missing: it says which upload.');
         sendJson(response, 200, await transfers.received(args, checkWriteId(upload, 'upload')));
       },
     },
@@ -71,14 +81,20 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
       method: 'DELETE',
       path: KEY,
       async handle({ request, query, response }, args) {
-        sendWritten(response, await dispatch.call('delete', { ...args, ...pick(query, WRITE_QUERY), ...headersOf(request) }));
+        sendWritten(
+          response,
+          await dispatch.call('delete', { ...args, ...pick(query, WRITE_QUERY), ...headersOf(request) }),
+        );
       },
     },
     {
       method: 'GET',
       path: `${KEY}/history`,
       async handle({ query, response }, args) {
-        const result = await dispatch.call('history', { ...args, ...pick(query, { r: READ_QUERY.r, timeoutMs: 'number', withOlder: 'boolean' }) });
+        const result = await dispatch.call('history', {
+          ...args,
+          ...pick(query, { r: READ_QUERY.r, timeoutMs: 'number', withOlder: 'boolean' }),
+        });
         if (result.context === '' && result.versions.length === 0) throw notFound(response, result);
         sendJson(response, 200, result);
       },
@@ -109,24 +125,44 @@ function sendWritten(response: ServerResponse, result: WriteResult): void {
 }
 
 /** Nearly every `GET`: one value, all of it, as it is stored. False: nothing was sent, and `sendRead` answers it. */
-function sendPlain({ request: { headers }, response, method }: Exchange, { context, siblings, isMaybeStale, away }: ReadOutcome): boolean {
+function sendPlain(
+  { request: { headers }, response, method }: Exchange,
+  { context, siblings, isMaybeStale, away }: ReadOutcome,
+): boolean {
   const [only, ...others] = siblings;
-  const isAsked = method === 'GET' && headers.range === undefined && headers['if-none-match'] === undefined && !wantsJson(headers.accept);
+  const isAsked =
+    method === 'GET' &&
+    headers.range === undefined &&
+    headers['if-none-match'] === undefined &&
+    !wantsJson(headers.accept);
   if (!isAsked || only?.value === undefined || others.length > 0 || isFileType(only.contentType)) return false;
-  sendWhole(response, 200, [
-    'X-Causal-Context', context,
-    'Vary', 'Accept',
-    ...(isMaybeStale ? staleHeaders({ away }) : []),
-    ...versionHeaders({ ...only, writtenAt: toIso(only.writtenAt) }),
-    'Content-Type', only.contentType,
-  ], only.value);
+  sendWhole(
+    response,
+    200,
+    [
+      'X-Causal-Context',
+      context,
+      'Vary',
+      'Accept',
+      ...(isMaybeStale ? staleHeaders({ away }) : []),
+      ...versionHeaders({ ...only, writtenAt: toIso(only.writtenAt) }),
+      'Content-Type',
+      only.contentType,
+    ],
+    only.value,
+  );
   return true;
 }
 
 /** @param facts Of a key that was deleted, the context with which it can be written anew. */
-function notFound(response: ServerResponse, { maybeStale, away }: Pick<ReadResult, 'maybeStale' | 'away'>, facts: { readonly context?: string } = {}): ApiError {
+function notFound(
+  response: ServerResponse,
+  { maybeStale, away }: Pick<ReadResult, 'maybeStale' | 'away'>,
+  facts: { readonly context?: string } = {},
+): ApiError {
   if (maybeStale === true) markStale(response, { away });
-  const message = maybeStale === true ? 'There is no such key on the devices that can be reached.' : 'There is no such key.';
+  const message =
+    maybeStale === true ? 'There is no such key on the devices that can be reached.' : 'There is no such key.';
   return new ApiError('NOT_FOUND', message, { ...facts, ...(maybeStale && { maybeStale }), ...(away && { away }) });
 }
 
@@ -148,5 +184,8 @@ async function sendRead(exchange: Exchange, result: ReadResult, transfers: FileT
 const REFUSED = /;\s*q=0(?:\.0*)?\s*$/i;
 
 function wantsJson(accept = ''): boolean {
-  return accept !== '' && accept.split(',').some((part) => /^\s*application\/json\s*(?:;|$)/i.test(part) && !REFUSED.test(part));
+  return (
+    accept !== '' &&
+    accept.split(',').some((part) => /^\s*application\/json\s*(?:;|$)/i.test(part) && !REFUSED.test(part))
+  );
 }

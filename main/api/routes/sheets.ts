@@ -18,7 +18,13 @@ export function sheetRoutes(dispatch: Dispatch): readonly Route[] {
       path: '/v1/buckets/:bucket/import',
       async handle({ request, query, response }, { bucket = '' }) {
         const { importSheet, SHEET_BYTES_MAX } = await sheets();
-        const { key, sheet, headerRow, dryRun, respelled } = pick(query, { key: 'text', sheet: 'text', headerRow: 'number', dryRun: 'boolean', respelled: 'boolean' });
+        const { key, sheet, headerRow, dryRun, respelled } = pick(query, {
+          key: 'text',
+          sheet: 'text',
+          headerRow: 'number',
+          dryRun: 'boolean',
+          respelled: 'boolean',
+        });
         const options = {
           bucket: toBucket(bucket),
           contentType: request.headers['content-type'] ?? '',

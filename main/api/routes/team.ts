@@ -28,7 +28,14 @@ export function teamRoutes(dispatch: Dispatch): readonly Route[] {
       method: 'POST',
       path: '/v1/buckets/:bucket/restore',
       async handle({ query, response }, args) {
-        sendJson(response, 200, await dispatch.call('restoreBucket', { ...args, ...pick(query, { at: 'text', prefix: 'text', dryRun: 'boolean' }) }));
+        sendJson(
+          response,
+          200,
+          await dispatch.call('restoreBucket', {
+            ...args,
+            ...pick(query, { at: 'text', prefix: 'text', dryRun: 'boolean' }),
+          }),
+        );
       },
     },
     writes('PUT', '/v1/buckets/:bucket/keys/:key/typing', 'sayTyping'),

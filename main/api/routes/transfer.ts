@@ -43,34 +43,43 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers): readonly
     {
       method: 'GET',
       path: '/v1/export',
-      handle: ({ request, method, query, response }) => inTurn(async () => {
-        const { bucket, reachable } = pick(query, { bucket: 'text', reachable: 'boolean' });
-        const isReachable = reachable === true;
-        const lines = exportLines(dispatch.engine(), typeof bucket === 'string' ? toBucket(bucket) : undefined, { isReachable, onStale: (missed) => markStale(response, missed) });
-        let next = await lines.next();
-        let withoutContents = 0;
-        const hasTrailer = isReachable && method !== 'HEAD' && request.httpVersion !== '1.0';
-        if (hasTrailer) response.setHeader('Trailer', WITHOUT_CONTENTS);
-        response.setHeader('Content-Type', 'application/x-ndjson; charset=utf-8');
-        setSafeHeaders(response);
-        while (next.done !== true && !response.destroyed) {
-          if (next.value.isWithoutContents === true) withoutContents += 1;
-          if (!response.write(next.value.text)) await drained(response);
-          next = await lines.next();
-        }
-        if (hasTrailer) response.addTrailers({ [WITHOUT_CONTENTS]: String(withoutContents) });
-        response.end();
-      }),
+      handle: ({ request, method, query, response }) =>
+        inTurn(async () => {
+          const { bucket, reachable } = pick(query, { bucket: 'text', reachable: 'boolean' });
+          const isReachable = reachable === true;
+          const lines = exportLines(dispatch.engine(), typeof bucket === 'string' ? toBucket(bucket) : undefined, {
+            isReachable,
+            onStale: (missed) => markStale(response, missed),
+          });
+          let next = await lines.next();
+          let withoutContents = 0;
+          const hasTrailer = isReachable && method !== 'HEAD' && request.httpVersion !== '1.0';
+          if (hasTrailer) response.setHeader('Trailer', WITHOUT_CONTENTS);
+          response.setHeader('Content-Type', 'application/x-ndjson; charset=utf-8');
+          setSafeHeaders(response);
+          while (next.done !== true && !response.destroyed) {
+            if (next.value.isWithoutContents === true) withoutContents += 1;
+            if (!response.write(next.value.text)) await drained(response);
+            next = await lines.next();
+          }
+          if (hasTrailer) response.addTrailers({ [WITHOUT_CONTENTS]: String(withoutContents) });
+          response.end();
+        }),
     },
     {
       method: 'POST',
       path: '/v1/import',
-      handle: ({ request, query, response }) => inTurn(async () => {
-        const { dryRun, bringBack } = pick(query, { dryRun: 'boolean', bringBack: 'boolean' });
-        const choice = { dryRun: dryRun === true, bringBack: bringBack === true, contentType: request.headers['content-type'] };
-        refuseForm(choice.contentType);
-        sendJson(response, 200, await importLines(dispatch.engine(), request, choice));
-      }),
+      handle: ({ request, query, response }) =>
+        inTurn(async () => {
+          const { dryRun, bringBack } = pick(query, { dryRun: 'boolean', bringBack: 'boolean' });
+          const choice = {
+            dryRun: dryRun === true,
+            bringBack: bringBack === true,
+            contentType: request.headers['content-type'],
+          };
+          refuseForm(choice.contentType);
+          sendJson(response, 200, await importLines(dispatch.engine(), request, choice));
+        }),
     },
   ];
 }

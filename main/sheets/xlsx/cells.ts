@@ -76,13 +76,20 @@ export class CellReader implements XmlVisitor {
     const isCode = type === 'n' && format?.kind === 'code' && /^\d+$/.test(stored);
     const value = isCode ? formatCode(stored, format) : this.#value(type, stored, format);
     if (value === null || value === '') return;
-    this.#onCell({ row: this.#row, column: this.#column, value, unpadded: isCode ? stored : undefined, formula: this.#formula });
+    this.#onCell({
+      row: this.#row,
+      column: this.#column,
+      value,
+      unpadded: isCode ? stored : undefined,
+      formula: this.#formula,
+    });
   }
 
   #value(type: string, stored: string, format: NumberFormat): Cell {
     const inline = this.#inline.take();
     if (inline !== '') return unguarded(inline);
-    if ((type === 'str' || type === 'inlineStr') && this.#stored !== undefined) return unguarded(decodeText(this.#stored));
+    if ((type === 'str' || type === 'inlineStr') && this.#stored !== undefined)
+      return unguarded(decodeText(this.#stored));
     if (stored === '') return this.#formula === undefined ? null : NOT_CALCULATED;
     const timeFormat = format?.kind === 'code' ? undefined : format;
     switch (type) {
@@ -105,7 +112,8 @@ export class CellReader implements XmlVisitor {
 
   #sharedString(index: string): string {
     const text = this.#context.strings[Number(index)];
-    if (text === undefined) throw damaged(`the text of cell ${referenceOf({ row: this.#row, column: this.#column })} is missing`);
+    if (text === undefined)
+      throw damaged(`the text of cell ${referenceOf({ row: this.#row, column: this.#column })} is missing`);
     return text;
   }
 }

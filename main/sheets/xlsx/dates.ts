@@ -28,7 +28,8 @@ export function fromSerial(serial: number, format: TimeFormat, is1904: boolean):
 /** @returns the text itself if it is not ISO 8601. */
 export function fromIso(text: string, format: TimeFormat = { kind: 'date', showsFractions: true }): Cell {
   const [duration, sign, days = 0, ...parts] = ISO_DURATION.exec(text) ?? [];
-  if (duration !== undefined) return clockText(rounded(Number(days) * DAY_MS + msOf(parts), format) * (sign === undefined ? 1 : -1));
+  if (duration !== undefined)
+    return clockText(rounded(Number(days) * DAY_MS + msOf(parts), format) * (sign === undefined ? 1 : -1));
   const [match, date, ...clock] = ISO_DATE_TIME.exec(text) ?? [];
   if (match === undefined) return text;
   const timeMs = rounded(msOf(clock), format);
@@ -60,6 +61,10 @@ function withTime(date: string, timeMs: number): string {
 function clockText(ms: number): string {
   const size = Math.abs(ms);
   const hours = String(Math.floor(size / 3_600_000)).padStart(2, '0');
-  const rest = new Date(size % 3_600_000).toISOString().slice(14, 23).replace(/\.?0{1,3}$/, '').replace(/:00$/, '');
+  const rest = new Date(size % 3_600_000)
+    .toISOString()
+    .slice(14, 23)
+    .replace(/\.?0{1,3}$/, '')
+    .replace(/:00$/, '');
   return `${ms < 0 ? '-' : ''}${hours}:${rest}`;
 }

@@ -18,7 +18,9 @@ export interface CodeFormat {
 export type NumberFormat = TimeFormat | CodeFormat | undefined;
 
 /** Built-in formats of East Asian and Thai locales, whose codes depend on the locale. */
-const LOCALE_DATES: readonly number[] = [27, 28, 29, 30, 31, 34, 35, 36, 50, 51, 52, 53, 54, 55, 56, 57, 58, 71, 72, 73, 74, 77, 81];
+const LOCALE_DATES: readonly number[] = [
+  27, 28, 29, 30, 31, 34, 35, 36, 50, 51, 52, 53, 54, 55, 56, 57, 58, 71, 72, 73, 74, 77, 81,
+];
 const LOCALE_TIMES: readonly number[] = [32, 33, 75, 76, 78, 80];
 /** LibreOffice's codes for the week, the quarter and the weekday. */
 const LIBREOFFICE_DATE_CODES = /WW|QQ?|N{2,4}/g;
@@ -26,7 +28,16 @@ const LIBREOFFICE_DATE_CODES = /WW|QQ?|N{2,4}/g;
 const LIBREOFFICE_MODIFIERS = /\[(?:NatNum|~)[^[\]]*\]/gi;
 /** Excel allows 255. */
 const CODE_CHARS_MAX = 2_048;
-const LITERALS: readonly string[] = [numfmt.TOKEN_STRING, numfmt.TOKEN_ESCAPED, numfmt.TOKEN_SPACE, numfmt.TOKEN_MINUS, numfmt.TOKEN_PLUS, numfmt.TOKEN_SLASH, numfmt.TOKEN_PAREN, numfmt.TOKEN_CHAR];
+const LITERALS: readonly string[] = [
+  numfmt.TOKEN_STRING,
+  numfmt.TOKEN_ESCAPED,
+  numfmt.TOKEN_SPACE,
+  numfmt.TOKEN_MINUS,
+  numfmt.TOKEN_PLUS,
+  numfmt.TOKEN_SLASH,
+  numfmt.TOKEN_PAREN,
+  numfmt.TOKEN_CHAR,
+];
 
 /** The format of each cell style, by the index that cells name in `s`. */
 export async function readNumberFormats(archive: Package, part: string): Promise<readonly NumberFormat[]> {
@@ -61,7 +72,10 @@ function formatOf(id: number, customCode: string | undefined): NumberFormat {
   const tokens = numfmt.tokenize(code);
   const has = (wanted: string): boolean => tokens.some((token) => token.type === wanted);
   if (type !== 'date' && type !== 'datetime' && type !== 'time') return codeFormat(tokens);
-  return { kind: has(numfmt.TOKEN_DURATION) ? 'duration' : type === 'time' ? 'time' : 'date', showsFractions: has(numfmt.TOKEN_ZERO) };
+  return {
+    kind: has(numfmt.TOKEN_DURATION) ? 'duration' : type === 'time' ? 'time' : 'date',
+    showsFractions: has(numfmt.TOKEN_ZERO),
+  };
 }
 
 /** A format is a code if its first section has only literals and at least two zeros, unless it is a quantity such as `00" kg"`. */

@@ -78,7 +78,8 @@ export class Package {
     await this.parse(source, {
       open(name, { Id = '', Type = '', Target = '', TargetMode }) {
         if (name !== 'Relationship') return;
-        const target = TargetMode === 'External' ? Target : posix.resolve('/', dir, Target.replaceAll('\\', '/')).slice(1);
+        const target =
+          TargetMode === 'External' ? Target : posix.resolve('/', dir, Target.replaceAll('\\', '/')).slice(1);
         found.set(Id, { type: posix.basename(Type), target });
       },
     });
@@ -98,12 +99,17 @@ export class Package {
   async *#inflate(part: string): AsyncGenerator<Buffer, void> {
     const entry = this.#entries.get(normalized(part));
     if (entry === undefined) throw damaged(`${part} is missing`);
-    if (entry.isEncrypted()) throw new ApiError('BAD_REQUEST', 'This workbook is protected by a password: save it without one.');
+    if (entry.isEncrypted())
+      throw new ApiError('BAD_REQUEST', 'This workbook is protected by a password: save it without one.');
     const { compressedSize, uncompressedSize } = entry;
     if (uncompressedSize > BOMB.bytes && uncompressedSize > BOMB.ratio * compressedSize) {
-      throw new ApiError('VALUE_TOO_LARGE', `${part} of this workbook unpacks to ${Math.round(uncompressedSize / MIB)} MiB, more than ${BOMB.ratio} times its size in the file.`);
+      throw new ApiError(
+        'VALUE_TOO_LARGE',
+        `${part} of this workbook unpacks to ${Math.round(uncompressedSize / MIB)} MiB, more than ${BOMB.ratio} times its size in the file.`,
+      );
     }
-    if (this.#inflatedBytes + uncompressedSize > INFLATED_BYTES_MAX) throw new ApiError('VALUE_TOO_LARGE', `Unpacked, this workbook is larger than ${INFLATED_BYTES_MAX / MIB} MiB.`);
+    if (this.#inflatedBytes + uncompressedSize > INFLATED_BYTES_MAX)
+      throw new ApiError('VALUE_TOO_LARGE', `Unpacked, this workbook is larger than ${INFLATED_BYTES_MAX / MIB} MiB.`);
     let checksum = 0;
     try {
       // The stream fails as soon as it exceeds the declared size.
@@ -159,7 +165,8 @@ class XmlStream {
 
   write(chunk: Buffer): void {
     this.#tokenBytes += chunk.length;
-    if (this.#tokenBytes > TOKEN_BYTES_MAX) throw damaged(`${this.#part} has a tag or a text of more than ${TOKEN_BYTES_MAX / MIB} MiB`);
+    if (this.#tokenBytes > TOKEN_BYTES_MAX)
+      throw damaged(`${this.#part} has a tag or a text of more than ${TOKEN_BYTES_MAX / MIB} MiB`);
     this.#decoder ??= new TextDecoder(encodingOf(chunk));
     const text = this.#pending + this.#decoder.decode(chunk, { stream: true });
     this.#pending = text.endsWith('\r') ? '\r' : '';
@@ -192,7 +199,9 @@ function normalized(part: string): string {
 /** Web applications often append a line break or a page to a download. */
 function withoutTrailingBytes(archive: Buffer): Buffer {
   const at = archive.lastIndexOf(END_RECORD.signature);
-  return at === -1 ? archive : archive.subarray(0, at + END_RECORD.bytes + archive.readUInt16LE(at + END_RECORD.commentLengthAt));
+  return at === -1
+    ? archive
+    : archive.subarray(0, at + END_RECORD.bytes + archive.readUInt16LE(at + END_RECORD.commentLengthAt));
 }
 
 /** The `r:id` of an element, whatever prefix the part gives to that namespace. */

@@ -29,14 +29,29 @@ export async function readWorkbook(bytes: Uint8Array, wanted?: string): Promise<
     if (content !== 'nothing') filled.push({ ...entry, content });
   }
   const lists = filled.filter(({ content }) => content === 'list');
-  const chosen = wanted === undefined ? (lists.find(({ isHidden }) => !isHidden) ?? lists[0] ?? filled[0]) : sheetNamed(wanted, entries);
+  const chosen =
+    wanted === undefined
+      ? (lists.find(({ isHidden }) => !isHidden) ?? lists[0] ?? filled[0])
+      : sheetNamed(wanted, entries);
   if (chosen === undefined) return { rows: [], isTyped: true };
-  return { ...(await readWorksheet(archive, chosen.part, context)), isTyped: true, workbook: { sheet: chosen.name, sheets: filled.map(({ name }) => name) } };
+  return {
+    ...(await readWorksheet(archive, chosen.part, context)),
+    isTyped: true,
+    workbook: { sheet: chosen.name, sheets: filled.map(({ name }) => name) },
+  };
 }
 
-async function readWorkbookPart(archive: Package): Promise<{ readonly entries: readonly SheetEntry[]; readonly context: CellContext }> {
-  const partOf = (relationships: ReadonlyMap<string, Relationship>, type: string, usualName: string): string | undefined =>
-    [[...relationships.values()].find((relationship) => relationship.type === type)?.target, usualName].find((part) => part !== undefined && archive.has(part));
+async function readWorkbookPart(
+  archive: Package,
+): Promise<{ readonly entries: readonly SheetEntry[]; readonly context: CellContext }> {
+  const partOf = (
+    relationships: ReadonlyMap<string, Relationship>,
+    type: string,
+    usualName: string,
+  ): string | undefined =>
+    [[...relationships.values()].find((relationship) => relationship.type === type)?.target, usualName].find(
+      (part) => part !== undefined && archive.has(part),
+    );
   const part = partOf(await archive.relationships(''), 'officeDocument', 'xl/workbook.xml');
   if (part === undefined && archive.has('xl/_rels/workbook.xml.rels')) throw damaged('xl/workbook.xml is missing');
   if (part === undefined) throw notXlsx('one of LibreOffice (ODS) or Numbers');
@@ -54,7 +69,8 @@ async function readWorkbookPart(archive: Package): Promise<{ readonly entries: r
       const relationship = relationships.get(id);
       // Macro modules are listed as sheets without an id.
       if (relationship === undefined && id !== '') throw damaged(`the sheet "${name}" is missing`);
-      if (relationship?.type === 'worksheet') entries.push({ name, part: relationship.target, isHidden: /hidden/i.test(attributes.state ?? '') });
+      if (relationship?.type === 'worksheet')
+        entries.push({ name, part: relationship.target, isHidden: /hidden/i.test(attributes.state ?? '') });
     },
   });
   const stringsPart = partOf(relationships, 'sharedStrings', 'xl/sharedStrings.xml');
@@ -83,7 +99,11 @@ async function contentOf(archive: Package, part: string, context: CellContext): 
 /** Sheet names are case-insensitive. */
 function sheetNamed(wanted: string, entries: readonly SheetEntry[]): SheetEntry {
   const folded = (name: string): string => name.normalize('NFC').toLowerCase();
-  const entry = entries.find(({ name }) => name === wanted) ?? entries.find(({ name }) => folded(name) === folded(wanted));
+  const entry =
+    entries.find(({ name }) => name === wanted) ?? entries.find(({ name }) => folded(name) === folded(wanted));
   if (entry !== undefined) return entry;
-  throw new ApiError('BAD_REQUEST', `There is no sheet "${wanted}"; there are ${entries.map(({ name }) => `"${name}"`).join(', ') || 'none'}.`);
+  throw new ApiError(
+    'BAD_REQUEST',
+    `There is no sheet "${wanted}"; there are ${entries.map(({ name }) => `"${name}"`).join(', ') || 'none'}.`,
+  );
 }

@@ -21,7 +21,12 @@ export async function readWorksheet(archive: Package, part: string, context: Cel
   const comments = new Set<string>();
   const cells = new CellReader(context, (cell) => {
     grid.add(cell);
-    if (cell.formula !== undefined && LINK_FORMULA.test(cell.formula) && !cell.formula.includes(`("${spell(cell.value)}"`)) report(links, referenceOf(cell));
+    if (
+      cell.formula !== undefined &&
+      LINK_FORMULA.test(cell.formula) &&
+      !cell.formula.includes(`("${spell(cell.value)}"`)
+    )
+      report(links, referenceOf(cell));
   });
   await archive.parse(part, {
     open(name, attributes, parent) {
@@ -30,13 +35,23 @@ export async function readWorksheet(archive: Package, part: string, context: Cel
       if (ref === undefined) return;
       if (name === 'mergeCell') merges.push(ref);
       const address = name === 'hyperlink' ? relationships.get(relationshipId(attributes))?.target : undefined;
-      if (address !== undefined && bareAddress(address) !== bareAddress(spell(grid.valueAt(positionOf(ref))))) report(links, ref);
+      if (address !== undefined && bareAddress(address) !== bareAddress(spell(grid.valueAt(positionOf(ref)))))
+        report(links, ref);
     },
     close: (name, text, parent) => cells.close(name, text, parent),
   });
-  const commentsPart = [...relationships.values()].find(({ type, target }) => type === 'comments' && archive.has(target));
-  if (commentsPart !== undefined) await archive.parse(commentsPart.target, { open: (name, { ref }) => name === 'comment' && ref !== undefined && report(comments, ref) });
-  return { ...grid.finish(merges), ...(links.size > 0 && { links: [...links] }), ...(comments.size > 0 && { comments: [...comments] }) };
+  const commentsPart = [...relationships.values()].find(
+    ({ type, target }) => type === 'comments' && archive.has(target),
+  );
+  if (commentsPart !== undefined)
+    await archive.parse(commentsPart.target, {
+      open: (name, { ref }) => name === 'comment' && ref !== undefined && report(comments, ref),
+    });
+  return {
+    ...grid.finish(merges),
+    ...(links.size > 0 && { links: [...links] }),
+    ...(comments.size > 0 && { comments: [...comments] }),
+  };
 }
 
 function report(references: Set<string>, reference: string): void {
@@ -69,7 +84,10 @@ class Grid {
     this.#slots.set(column, slot);
     this.#rows.set(number, row);
     if (this.#rows.size * this.#slots.size > CELLS_MAX) {
-      throw new ApiError('VALUE_TOO_LARGE', `This sheet has more than ${CELLS_MAX.toLocaleString('en')} cells: at least ${this.#rows.size} rows of ${this.#slots.size} columns.`);
+      throw new ApiError(
+        'VALUE_TOO_LARGE',
+        `This sheet has more than ${CELLS_MAX.toLocaleString('en')} cells: at least ${this.#rows.size} rows of ${this.#slots.size} columns.`,
+      );
     }
     this.#set(row, slot, value);
     if (unpadded !== undefined) (row.unpadded ??= new Map()).set(slot, unpadded);
@@ -81,7 +99,9 @@ class Grid {
 
   /** @param merges Ranges such as `A2:A4`. */
   finish(merges: readonly string[]): Pick<Sheet, 'rows' | 'columns'> {
-    const rows = [...this.#rows.values()].filter(({ cells }) => !cells.every(isEmpty)).sort((a, b) => a.number - b.number);
+    const rows = [...this.#rows.values()]
+      .filter(({ cells }) => !cells.every(isEmpty))
+      .sort((a, b) => a.number - b.number);
     this.#repeatMerged(rows, merges);
     const sorted = [...this.#slots].sort(([a], [b]) => a - b);
     const indexes = new Map(sorted.map(([, slot], index) => [slot, index]));
@@ -89,7 +109,8 @@ class Grid {
     for (const row of rows) {
       row.cells = sorted.map(([, slot]) => row.cells[slot] ?? null);
       if (row.repeated !== undefined) row.repeated = row.repeated.map(indexOf);
-      if (row.unpadded !== undefined) row.unpadded = new Map([...row.unpadded].map(([slot, number]) => [indexOf(slot), number]));
+      if (row.unpadded !== undefined)
+        row.unpadded = new Map([...row.unpadded].map(([slot, number]) => [indexOf(slot), number]));
     }
     return { rows, columns: sorted.map(([column]) => column) };
   }
@@ -118,7 +139,11 @@ class Grid {
 
   #set(row: GridRow, slot: number, value: Cell): void {
     if (typeof value === 'string') this.#chars += value.length;
-    if (this.#chars > CHARS_MAX) throw new ApiError('VALUE_TOO_LARGE', `The cells of this sheet have more than ${CHARS_MAX.toLocaleString('en')} characters.`);
+    if (this.#chars > CHARS_MAX)
+      throw new ApiError(
+        'VALUE_TOO_LARGE',
+        `The cells of this sheet have more than ${CHARS_MAX.toLocaleString('en')} characters.`,
+      );
     row.cells[slot] = value;
   }
 }

@@ -53,7 +53,8 @@ const FIXED_PARTS = {
     '</styleSheet>',
 };
 
-const FROZEN_HEADING = '<sheetViews><sheetView workbookViewId="0"><pane ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"/></sheetView></sheetViews>';
+const FROZEN_HEADING =
+  '<sheetViews><sheetView workbookViewId="0"><pane ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"/></sheetView></sheetViews>';
 
 /** @throws ApiError `VALUE_TOO_LARGE`, before the first chunk. */
 export async function* writeWorkbook(rows: Rows): AsyncGenerator<Uint8Array, void> {
@@ -84,12 +85,18 @@ class DeflatedPart extends ZipPassThrough {
   override compression = ZIP_DEFLATE;
 
   protected override process(chunk: Uint8Array, isLast: boolean): void {
-    this.ondata(null, deflateRawSync(chunk, { finishFlush: isLast ? constants.Z_FINISH : constants.Z_SYNC_FLUSH }), isLast);
+    this.ondata(
+      null,
+      deflateRawSync(chunk, { finishFlush: isLast ? constants.Z_FINISH : constants.Z_SYNC_FLUSH }),
+      isLast,
+    );
   }
 }
 
 function relationships(targets: Readonly<Record<string, string>>): string {
-  const entries = Object.entries(targets).map(([type, target], at) => `<Relationship Id="rId${at + 1}" Type="${RELATIONSHIPS}/${type}" Target="${target}"/>`);
+  const entries = Object.entries(targets).map(
+    ([type, target], at) => `<Relationship Id="rId${at + 1}" Type="${RELATIONSHIPS}/${type}" Target="${target}"/>`,
+  );
   return `<Relationships xmlns="${SCHEMAS}/package/2006/relationships">${entries.join('')}</Relationships>`;
 }
 
@@ -104,7 +111,11 @@ async function checkedRange(rows: Rows): Promise<string> {
     width = Math.max(width, row.length);
     for (const cell of row) {
       const chars = typeof cell === 'string' ? guardedInWorkbook(cell).length : 0;
-      if (chars > CELL_CHARS_MAX) throw new ApiError('VALUE_TOO_LARGE', `A cell of a workbook holds ${CELL_CHARS_MAX} characters, and one has ${chars}: export as CSV.`);
+      if (chars > CELL_CHARS_MAX)
+        throw new ApiError(
+          'VALUE_TOO_LARGE',
+          `A cell of a workbook holds ${CELL_CHARS_MAX} characters, and one has ${chars}: export as CSV.`,
+        );
     }
   }
   return `A1:${columnLetters(width - 1)}${height}`;
@@ -138,7 +149,10 @@ function cellXml(cell: NonNullable<Cell>, reference: string): string {
  */
 function escaped(text: string): string {
   return text
-    .replace(/_(?=x[0-9A-Fa-f]{4}_)|[\0-\x08\x0b-\x1f\ufffe\uffff\p{Surrogate}]/gu, (character) => `_x${character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}_`)
+    .replace(
+      /_(?=x[0-9A-Fa-f]{4}_)|[\0-\x08\x0b-\x1f\ufffe\uffff\p{Surrogate}]/gu,
+      (character) => `_x${character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}_`,
+    )
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')
     .replaceAll('>', '&gt;');

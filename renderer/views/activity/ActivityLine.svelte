@@ -1,5 +1,18 @@
 <script lang="ts">
-  import { ArrowRightLeft, CircleCheck, CircleOff, Eraser, GitFork, GitMerge, HandHelping, PenLine, Trash2, TriangleAlert, UserRound, Wrench } from '@lucide/svelte';
+  import {
+    ArrowRightLeft,
+    CircleCheck,
+    CircleOff,
+    Eraser,
+    GitFork,
+    GitMerge,
+    HandHelping,
+    PenLine,
+    Trash2,
+    TriangleAlert,
+    UserRound,
+    Wrench,
+  } from '@lucide/svelte';
   import type { Line } from '../../activity/lines.ts';
   import RelativeTime from '../../components/RelativeTime.svelte';
   import { visible } from '../../names/visible.ts';
@@ -49,7 +62,9 @@
       <p class="keys">
         {#each shown as link, index (index)}<a href={linkOf(link)}>{visible(link.key)}</a>{/each}
         {#if shown.length < line.keys.length}
-          <button type="button" data-testid="activity-more" onclick={() => (showsAll = true)}>and {line.keys.length - shown.length} more</button>
+          <button type="button" data-testid="activity-more" onclick={() => (showsAll = true)}>
+            and {line.keys.length - shown.length} more
+          </button>
         {/if}
       </p>
     {/if}

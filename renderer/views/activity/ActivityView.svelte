@@ -21,10 +21,18 @@
   import Unanswered from '../Unanswered.svelte';
 
   const app = getApp();
-  const screen = new ActivityScreen({ api: app.client, onEvent: (handler) => app.onEvent(handler), onReconnect: (handler) => app.onReconnect(handler) });
+  const screen = new ActivityScreen({
+    api: app.client,
+    onEvent: (handler) => app.onEvent(handler),
+    onReconnect: (handler) => app.onReconnect(handler),
+  });
   onDestroy(() => screen.close());
 
-  const names = $derived({ nameOf: (member: string) => app.nameOf(member), writerOf: (member: string) => writerWords(app.writerOf(member)), self: app.status?.memberId ?? '' });
+  const names = $derived({
+    nameOf: (member: string) => app.nameOf(member),
+    writerOf: (member: string) => writerWords(app.writerOf(member)),
+    self: app.status?.memberId ?? '',
+  });
   const lines = $derived(linesOf(screen.entries ?? [], names, screen.topics, screen.sought));
   const days = $derived(daysOf(lines, app.clock.nowMs));
   let field = $state<HTMLInputElement>();
@@ -45,13 +53,26 @@
 
   /** Everything that is known, whatever is shown. */
   async function download(): Promise<void> {
-    const saved = await saveFile('ringleaf-activity.jsonl', new Blob([toJsonLines(screen.entries ?? [])], { type: 'application/x-ndjson' }));
+    const saved = await saveFile(
+      'ringleaf-activity.jsonl',
+      new Blob([toJsonLines(screen.entries ?? [])], { type: 'application/x-ndjson' }),
+    );
     if (saved.outcome !== 'failed') return;
     const { title, text } = notWritten(saved.path);
     notify('error', `${title}. ${text}`);
   }
 
-  $effect(() => app.actions.offer([{ id: 'activity-export', label: 'Export the changes', detail: 'Changes', can: () => (screen.entries?.length ?? 0) > 0, run: () => void download() }]));
+  $effect(() =>
+    app.actions.offer([
+      {
+        id: 'activity-export',
+        label: 'Export the changes',
+        detail: 'Changes',
+        can: () => (screen.entries?.length ?? 0) > 0,
+        run: () => void download(),
+      },
+    ]),
+  );
 </script>
 
 <svelte:window {onkeydown} />
@@ -61,18 +82,46 @@
     <div class="words">
       <h1>Changes</h1>
       <p>
-        What this device has seen{#if screen.since !== null}&nbsp;since it started: {momentWithin(screen.since, app.clock.nowMs)}{/if}. Older changes are in the history of each note.
+        What this device has seen{#if screen.since !== null}&nbsp;since it started: {momentWithin(
+            screen.since,
+            app.clock.nowMs,
+          )}{/if}. Older changes are in the history of each note.
       </p>
     </div>
-    <Button variant="ghost" disabled={(screen.entries?.length ?? 0) === 0} title="All that is known, as a text file with a line each" data-testid="activity-export" onclick={download}><Download aria-hidden="true" />Export</Button>
+    <Button
+      variant="ghost"
+      disabled={(screen.entries?.length ?? 0) === 0}
+      title="All that is known, as a text file with a line each"
+      data-testid="activity-export"
+      onclick={download}
+    >
+      <Download aria-hidden="true" />Export
+    </Button>
   </header>
   <div class="tools" role="search" aria-label="Filter the changes">
     <div class="field">
-      <SearchField label="Words to find" bind:field bind:value={screen.sought} onkeydown={onfieldkey} placeholder="Filter" data-testid="activity-search"><Kbd keys={['f']} /></SearchField>
+      <SearchField
+        label="Words to find"
+        bind:field
+        bind:value={screen.sought}
+        onkeydown={onfieldkey}
+        placeholder="Filter"
+        data-testid="activity-search"
+      >
+        <Kbd keys={['f']} />
+      </SearchField>
     </div>
     <div class="topics" role="group" aria-label="Show only">
       {#each TOPICS as { topic, words } (topic)}
-        <button type="button" aria-pressed={screen.topics.has(topic)} data-testid="activity-topic" data-topic={topic} onclick={() => screen.toggle(topic)}>{words}</button>
+        <button
+          type="button"
+          aria-pressed={screen.topics.has(topic)}
+          data-testid="activity-topic"
+          data-topic={topic}
+          onclick={() => screen.toggle(topic)}
+        >
+          {words}
+        </button>
       {/each}
     </div>
   </div>
@@ -85,21 +134,38 @@
   {#each app.wentBack.open as back (back)}
     <Banner tone="info" testid="went-back">
       {#snippet icon()}<History />{/snippet}
-      {back.written.toLocaleString('en')} {back.written === 1 ? 'record' : 'records'}
-      {back.file === null ? `of ${visible(back.bucket)} went back to` : `came into ${visible(back.bucket)} from ${visible(back.file)},`} {momentWithin(new Date(back.at).toISOString(), app.clock.nowMs)}.
-      {#snippet actions()}<Button data-testid="went-back-undo" onclick={() => app.overlays.showGone(back)}>Undo…</Button>{/snippet}
+      {back.written.toLocaleString('en')}
+      {back.written === 1 ? 'record' : 'records'}
+      {back.file === null
+        ? `of ${visible(back.bucket)} went back to`
+        : `came into ${visible(back.bucket)} from ${visible(back.file)},`}
+      {momentWithin(new Date(back.at).toISOString(), app.clock.nowMs)}.
+      {#snippet actions()}<Button data-testid="went-back-undo" onclick={() => app.overlays.showGone(back)}>
+          Undo…
+        </Button>{/snippet}
     </Banner>
   {/each}
   <div class="list">
     {#if screen.entries === null}
-      <Unanswered waiting="Asking what happened…" title="What happened is not known" trouble={screen.trouble} onRetry={() => void screen.refresh()} testid="activity-retry" />
+      <Unanswered
+        waiting="Asking what happened…"
+        title="What happened is not known"
+        trouble={screen.trouble}
+        onRetry={() => void screen.refresh()}
+        testid="activity-retry"
+      />
     {:else if lines.length === 0 && screen.isFiltered}
       <EmptyState title="Nothing like that" text="Nothing that happened lately is like what you look for.">
         {#snippet icon()}<SearchX />{/snippet}
-        {#snippet action()}<Button data-testid="activity-show-all" onclick={() => screen.showAll()}>Show all</Button>{/snippet}
+        {#snippet action()}<Button data-testid="activity-show-all" onclick={() => screen.showAll()}>
+            Show all
+          </Button>{/snippet}
       </EmptyState>
     {:else if lines.length === 0}
-      <EmptyState title="Quiet so far" text="What your team writes, merges and deletes is told here as it happens, and who comes and goes.">
+      <EmptyState
+        title="Quiet so far"
+        text="What your team writes, merges and deletes is told here as it happens, and who comes and goes."
+      >
         {#snippet icon()}<History />{/snippet}
       </EmptyState>
     {:else}

@@ -32,20 +32,45 @@
 <h2>{titles[closing.verdict]}</h2>
 <p class="detail" data-testid="closing-detail">{closing.detail}</p>
 {#if closing.verdict !== 'alone'}
-<dl>
-  <div><dt>Being copied now</dt><dd data-testid="closing-under-way">{closing.underWay}</dd></div>
-  <div><dt>Records on too few other devices</dt><dd data-testid="closing-unconfirmed">{closing.unconfirmed}</dd></div>
-  <div><dt>Records on no other device</dt><dd data-testid="closing-here-only">{closing.hereOnly}</dd></div>
-  {#if closing.inherited > 0}<div><dt>Copies from before the last start, at most</dt><dd>{closing.inherited}</dd></div>{/if}
-  {#each hints as [member, count] (member)}
-    <div data-testid="closing-hint"><dt>Waiting here for {app.nameOf(member)}, {liveness(member)}</dt><dd>{count}</dd></div>
-  {/each}
-  {#each out as transfer (transfer.peer)}
-    <div><dt>Being handed over to {app.nameOf(transfer.peer)}</dt><dd>{transfer.partitions} {transfer.partitions === 1 ? 'part' : 'parts'} of the records</dd></div>
-  {/each}
-  {#if owed > 0}<div><dt>Parts of the records that this device still fetches</dt><dd>{owed}</dd></div>{/if}
-</dl>
-<p class="fine">This counts what was written on this device since it started. <a href={hrefOf({ screen: 'activity' })}>What happened lately</a></p>
+  <dl>
+    <div>
+      <dt>Being copied now</dt>
+      <dd data-testid="closing-under-way">{closing.underWay}</dd>
+    </div>
+    <div>
+      <dt>Records on too few other devices</dt>
+      <dd data-testid="closing-unconfirmed">{closing.unconfirmed}</dd>
+    </div>
+    <div>
+      <dt>Records on no other device</dt>
+      <dd data-testid="closing-here-only">{closing.hereOnly}</dd>
+    </div>
+    {#if closing.inherited > 0}<div>
+        <dt>Copies from before the last start, at most</dt>
+        <dd>{closing.inherited}</dd>
+      </div>{/if}
+    {#each hints as [member, count] (member)}
+      <div data-testid="closing-hint">
+        <dt>Waiting here for {app.nameOf(member)}, {liveness(member)}</dt>
+        <dd>{count}</dd>
+      </div>
+    {/each}
+    {#each out as transfer (transfer.peer)}
+      <div>
+        <dt>Being handed over to {app.nameOf(transfer.peer)}</dt>
+        <dd>{transfer.partitions} {transfer.partitions === 1 ? 'part' : 'parts'} of the records</dd>
+      </div>
+    {/each}
+    {#if owed > 0}<div>
+        <dt>Parts of the records that this device still fetches</dt>
+        <dd>{owed}</dd>
+      </div>{/if}
+  </dl>
+  <p class="fine">
+    This counts what was written on this device since it started. <a href={hrefOf({ screen: 'activity' })}>
+      What happened lately
+    </a>
+  </p>
 {/if}
 
 <style>

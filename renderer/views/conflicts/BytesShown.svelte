@@ -20,7 +20,9 @@
   const PICTURE_CHARS_MAX = 12_000_000;
   const LINES = 4;
   const merge = getMerge();
-  const picture = $derived(column.encoding === 'base64' && PICTURES.test(column.contentType) && column.value.length <= PICTURE_CHARS_MAX);
+  const picture = $derived(
+    column.encoding === 'base64' && PICTURES.test(column.contentType) && column.value.length <= PICTURE_CHARS_MAX,
+  );
   const bytes = $derived(column.encoding === 'base64' ? bytesOf(column.value) : new TextEncoder().encode(column.value));
   const other = $derived(against?.encoding === 'base64' ? bytesOf(against.value) : undefined);
   const lines = $derived(picture ? [] : excerpt(bytes, other, LINES));
@@ -35,15 +37,23 @@
     <img
       src={`data:${column.contentType.split(';')[0]};base64,${column.value}`}
       alt={`The picture: ${name}`}
-      onload={(event) => (size = `${(event.currentTarget as HTMLImageElement).naturalWidth} × ${(event.currentTarget as HTMLImageElement).naturalHeight}`)}
+      onload={(event) =>
+        (size = `${(event.currentTarget as HTMLImageElement).naturalWidth} × ${(event.currentTarget as HTMLImageElement).naturalHeight}`)}
       onerror={() => (broken = true)}
     />
   {:else}
     {#each lines as { offset, hex, text } (offset)}
-      <span class="line"><span class="offset">{offset.toString(16).padStart(4, '0')}</span>{hex.join(' ')} <span class="text">{text}</span></span>
+      <span class="line">
+        <span class="offset">{offset.toString(16).padStart(4, '0')}</span>{hex.join(' ')}
+        <span class="text">{text}</span>
+      </span>
     {/each}
   {/if}
-  {#if column.file === undefined}<span class="about">{kindWords(column.contentType) ?? column.contentType} · {sizeWords(bytes.length)}{size === null ? '' : ` · ${size}`}</span>{/if}
+  {#if column.file === undefined}<span class="about">
+      {kindWords(column.contentType) ?? column.contentType} · {sizeWords(bytes.length)}{size === null
+        ? ''
+        : ` · ${size}`}
+    </span>{/if}
 </span>
 
 <style>

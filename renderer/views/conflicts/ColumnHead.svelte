@@ -31,10 +31,17 @@
   const name = $derived(merge.names[number] ?? '');
   /** Taking all is a shortcut only where there is more than one thing to take. */
   const canTakeAll = $derived(merge.phase === 'merging' && (merge.model?.decisions.length ?? 0) > 1);
-  const clock = $derived(clockEvidence(first, number === 0 ? undefined : merge.model?.base?.authors[0], app.clock.nowMs));
-  const about = (memberId: string): MemberInfo | undefined => app.members.find((member) => member.memberId === memberId);
+  const clock = $derived(
+    clockEvidence(first, number === 0 ? undefined : merge.model?.base?.authors[0], app.clock.nowMs),
+  );
+  const about = (memberId: string): MemberInfo | undefined =>
+    app.members.find((member) => member.memberId === memberId);
   const ownClock = $derived(ownClockWords(about(first.memberId)));
-  const title = $derived(column.authors.map((author) => `${writerWords(author)}, ${exactTime(author.at)}, ${ownClockWords(about(author.memberId))}`).join('\n'));
+  const title = $derived(
+    column.authors
+      .map((author) => `${writerWords(author)}, ${exactTime(author.at)}, ${ownClockWords(about(author.memberId))}`)
+      .join('\n'),
+  );
 </script>
 
 <div class="head" data-testid="merge-column" {title}>
@@ -42,16 +49,31 @@
   {#if roomy && number > 0}<Avatar name={writerShort(first)} size="small" />{/if}
   <span class="who">
     <span class="names">
-      {#if column.deleted}<span class="deletion"><Trash2 size={12} aria-hidden="true" /> deleted</span> by {isMine ? 'you' : name}{:else if number === 0}{writerShort(first)}{:else}{name}{/if}
+      {#if column.deleted}<span class="deletion"><Trash2 size={12} aria-hidden="true" /> deleted</span> by {isMine
+          ? 'you'
+          : name}{:else if number === 0}{writerShort(first)}{:else}{name}{/if}
     </span>
     {#if device !== ''}<span class="device">{device}</span>{/if}
-    <span class="when"><time datetime={first.at}>{momentWords(first.at, app.clock.nowMs)}</time>{#if column.authors.length > 1}<span>· {column.authors.length} alike</span>{/if}</span>
+    <span class="when">
+      <time datetime={first.at}>{momentWords(first.at, app.clock.nowMs)}</time>{#if column.authors.length > 1}<span>
+          · {column.authors.length} alike
+        </span>{/if}
+    </span>
     {#if clock !== undefined || isOff(about(first.memberId))}
-      <span class="clock" data-testid="merge-clock"><ClockAlert size={12} aria-hidden="true" />{clock === undefined ? ownClock : clockWords(clock)}</span>
+      <span class="clock" data-testid="merge-clock">
+        <ClockAlert size={12} aria-hidden="true" />{clock === undefined ? ownClock : clockWords(clock)}
+      </span>
     {/if}
     {#if canTakeAll}
-      <button type="button" data-testid="merge-take-all" title={number > 9 ? undefined : `Take all of it (Shift ${number})`} onclick={() => merge.takeAll(number)}>
-        Take all<span class="visually-hidden">{number === 0 ? ' as it was before' : name === YOURS ? ' of yours' : ` of ${name}`}</span>
+      <button
+        type="button"
+        data-testid="merge-take-all"
+        title={number > 9 ? undefined : `Take all of it (Shift ${number})`}
+        onclick={() => merge.takeAll(number)}
+      >
+        Take all<span class="visually-hidden">
+          {number === 0 ? ' as it was before' : name === YOURS ? ' of yours' : ` of ${name}`}
+        </span>
       </button>
     {/if}
   </span>

@@ -24,9 +24,19 @@
     line-height: 1.125rem;
     white-space: nowrap;
   }
-  .label[data-column='1'] { --ink: var(--sibling-1); }
-  .label[data-column='2'] { --ink: var(--sibling-2); }
-  .label[data-column='3'] { --ink: var(--sibling-3); }
-  .label[data-column='4'] { --ink: var(--sibling-4); }
-  .label[data-column='5'] { --ink: var(--sibling-5); }
+  .label[data-column='1'] {
+    --ink: var(--sibling-1);
+  }
+  .label[data-column='2'] {
+    --ink: var(--sibling-2);
+  }
+  .label[data-column='3'] {
+    --ink: var(--sibling-3);
+  }
+  .label[data-column='4'] {
+    --ink: var(--sibling-4);
+  }
+  .label[data-column='5'] {
+    --ink: var(--sibling-5);
+  }
 </style>

@@ -16,7 +16,12 @@
 <details open={hasRoom && columns.length <= OPEN_MAX} data-testid="merge-legend">
   <summary>Who wrote what: {columns.length} {columns.length === 1 ? 'version' : 'different versions'}</summary>
   <ul>
-    <li>{#if base === undefined}<span class="unknown">We cannot tell what it was before</span>{:else}<ColumnHead column={base} number={0} />{/if}</li>
+    <li>
+      {#if base === undefined}<span class="unknown">We cannot tell what it was before</span>{:else}<ColumnHead
+          column={base}
+          number={0}
+        />{/if}
+    </li>
     {#each columns as column, index (index)}<li><ColumnHead {column} number={index + 1} /></li>{/each}
   </ul>
 </details>

@@ -30,11 +30,25 @@
   });
 </script>
 
-<a href={hrefOf({ screen: 'merge', bucket: row.bucket, key: row.key })} data-index={index} data-testid="conflict-row" onfocus={() => (inbox.selected = index)}>
-  <span class="name"><span class="key">{visible(row.key)}</span><span class="bucket">{visible(row.bucket)}{#if merging.length > 0} · <span class="merging" data-testid="conflict-merging">{writersShort(merging, 2)} merging it</span>{/if}</span></span>
+<a
+  href={hrefOf({ screen: 'merge', bucket: row.bucket, key: row.key })}
+  data-index={index}
+  data-testid="conflict-row"
+  onfocus={() => (inbox.selected = index)}
+>
+  <span class="name">
+    <span class="key">{visible(row.key)}</span><span class="bucket">
+      {visible(row.bucket)}{#if merging.length > 0}
+        · <span class="merging" data-testid="conflict-merging">{writersShort(merging, 2)} merging it</span>{/if}
+    </span>
+  </span>
   <span class="what">
-    {#if known !== null && known.asked.length > 0}<span class="asked" data-testid="conflict-asked">{visibleText(known.asked.join(' · '))}</span>{/if}
-    <span class="who" title={known?.authorsFull ?? writerWords(app.writerOf(row.writtenBy))}>{known?.authors ?? writerShort(app.writerOf(row.writtenBy))}{#if row.siblings > 2}, {row.siblings} versions{/if}</span>
+    {#if known !== null && known.asked.length > 0}<span class="asked" data-testid="conflict-asked">
+        {visibleText(known.asked.join(' · '))}
+      </span>{/if}
+    <span class="who" title={known?.authorsFull ?? writerWords(app.writerOf(row.writtenBy))}>
+      {known?.authors ?? writerShort(app.writerOf(row.writtenBy))}{#if row.siblings > 2}, {row.siblings} versions{/if}
+    </span>
   </span>
   <span class="verdict">
     {#if look === 'unknown'}
@@ -47,7 +61,10 @@
       <Badge>merged just now</Badge>
     {:else}
       <Badge tone="conflict"><CircleHelp aria-hidden="true" />{known.questions} to choose</Badge>
-      {#if known.settled > 0}<span class="settled" data-testid="conflict-settled">{known.settled} {known.settled === 1 ? 'merges by itself' : 'merge by themselves'}</span>{/if}
+      {#if known.settled > 0}<span class="settled" data-testid="conflict-settled">
+          {known.settled}
+          {known.settled === 1 ? 'merges by itself' : 'merge by themselves'}
+        </span>{/if}
     {/if}
   </span>
   <span class="age"><RelativeTime at={known?.newestAt ?? row.writtenAt} /></span>

@@ -18,7 +18,16 @@
   const app = getApp();
 
   const NEAR_END_PX = 600;
-  const STEPS: Readonly<Record<string, number>> = { j: 1, ArrowDown: 1, k: -1, ArrowUp: -1, PageDown: 8, PageUp: -8, Home: -Infinity, End: Infinity };
+  const STEPS: Readonly<Record<string, number>> = {
+    j: 1,
+    ArrowDown: 1,
+    k: -1,
+    ArrowUp: -1,
+    PageDown: 8,
+    PageUp: -8,
+    Home: -Infinity,
+    End: Infinity,
+  };
   let list = $state<Virtualizer<ConflictRow>>();
   let box = $state<HTMLElement>();
 
@@ -50,7 +59,15 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
 <div class="frame" bind:this={box} tabindex="0" role="region" aria-label="To merge" data-testid="conflict-list">
-  <Virtualizer bind:this={list} data={inbox.rows} getKey={rowId} as="ul" item="li" keepMounted={[Math.min(inbox.selected, inbox.rows.length - 1)]} onscroll={() => void loadNearEnd()}>
+  <Virtualizer
+    bind:this={list}
+    data={inbox.rows}
+    getKey={rowId}
+    as="ul"
+    item="li"
+    keepMounted={[Math.min(inbox.selected, inbox.rows.length - 1)]}
+    onscroll={() => void loadNearEnd()}
+  >
     {#snippet children(row: ConflictRow, index: number)}
       <ConflictItem {row} {index} {inbox} />
     {/snippet}

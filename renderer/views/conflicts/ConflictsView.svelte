@@ -36,7 +36,17 @@
     applyAllSafe();
   }
 
-  $effect(() => app.actions.offer([{ id: 'apply-all-safe', label: 'Merge what has no question…', detail: 'To merge', can: () => count > 0 && bulk === null, run: applyAllSafe }]));
+  $effect(() =>
+    app.actions.offer([
+      {
+        id: 'apply-all-safe',
+        label: 'Merge what has no question…',
+        detail: 'To merge',
+        can: () => count > 0 && bulk === null,
+        run: applyAllSafe,
+      },
+    ]),
+  );
 </script>
 
 <svelte:window {onkeydown} />
@@ -47,25 +57,43 @@
       <h1>To merge</h1>
       {#if count > 0}
         <p>
-          <strong>{count}{inbox.next === undefined ? '' : ' or more'} {count === 1 ? 'was' : 'were'} changed by two people at once.</strong>
+          <strong>
+            {count}{inbox.next === undefined ? '' : ' or more'}
+            {count === 1 ? 'was' : 'were'} changed by two people at once.
+          </strong>
           Every version is kept until somebody decides.
         </p>
       {/if}
       {#if !app.isPhone}<MergedLately />{/if}
     </div>
     {#if inbox.safeCount > 0}
-      <Button variant="primary" data-testid="apply-all-safe" title="After a look at what would be saved (a)" onclick={applyAllSafe}>
+      <Button
+        variant="primary"
+        data-testid="apply-all-safe"
+        title="After a look at what would be saved (a)"
+        onclick={applyAllSafe}
+      >
         <Sparkles aria-hidden="true" />Merge what has no question… <Kbd keys={['a']} />
       </Button>
     {/if}
   </header>
   {#if unseen > 0}
-    <Banner tone="warn" testid="conflicts-partial">Some devices that keep the team's records are away. More may be waiting than is listed here.</Banner>
+    <Banner tone="warn" testid="conflicts-partial">
+      Some devices that keep the team's records are away. More may be waiting than is listed here.
+    </Banner>
   {/if}
   {#if page === null}
-    <Unanswered waiting="Asking the team…" title="What is to merge is not known" trouble={app.troubles.conflicts ?? null} onRetry={() => void app.refreshConflicts()} />
+    <Unanswered
+      waiting="Asking the team…"
+      title="What is to merge is not known"
+      trouble={app.troubles.conflicts ?? null}
+      onRetry={() => void app.refreshConflicts()}
+    />
   {:else if count === 0}
-    <EmptyState title="Nothing to merge" text="When two people change the same words at once, both versions are kept and wait here for somebody to decide.">
+    <EmptyState
+      title="Nothing to merge"
+      text="When two people change the same words at once, both versions are kept and wait here for somebody to decide."
+    >
       {#snippet icon()}<CircleCheck />{/snippet}
     </EmptyState>
   {:else}

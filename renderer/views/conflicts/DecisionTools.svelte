@@ -16,30 +16,62 @@
   const columns = $derived(merge.model?.columns ?? []);
   const both = $derived(bothOf(decision) !== undefined);
   /** Offered where no version leaves it out; those that do are columns to take. */
-  const removable = $derived(decision.kind === 'field' && merge.focused === decision.id && ![decision.base, ...decision.cells].some((cell) => cell?.is === 'absent'));
+  const removable = $derived(
+    decision.kind === 'field' &&
+      merge.focused === decision.id &&
+      ![decision.base, ...decision.cells].some((cell) => cell?.is === 'absent'),
+  );
   const splits = $derived(decision.kind === 'whole');
 </script>
 
-<p class="why">{choice === undefined ? verdictWords(decision.verdict, columns, merge.names) : choiceWords(choice, columns, merge.names)}</p>
+<p class="why">
+  {choice === undefined
+    ? verdictWords(decision.verdict, columns, merge.names)
+    : choiceWords(choice, columns, merge.names)}
+</p>
 {#if merge.phase === 'merging'}
   <div class="tools">
     {#if decision.sum !== undefined}
-      <button type="button" {tabindex} data-testid="take-sum" aria-pressed={choice?.take === 'sum'} onclick={() => merge.choose(decision.id, { take: 'sum' })}>
+      <button
+        type="button"
+        {tabindex}
+        data-testid="take-sum"
+        aria-pressed={choice?.take === 'sum'}
+        onclick={() => merge.choose(decision.id, { take: 'sum' })}
+      >
         <Sigma aria-hidden="true" />{sumWords(decision)}
       </button>
     {/if}
     {#if both}
-      <button type="button" {tabindex} data-testid="take-both" aria-pressed={choice?.take === 'both'} onclick={() => merge.choose(decision.id, { take: 'both' })}>
+      <button
+        type="button"
+        {tabindex}
+        data-testid="take-both"
+        aria-pressed={choice?.take === 'both'}
+        onclick={() => merge.choose(decision.id, { take: 'both' })}
+      >
         <Combine aria-hidden="true" />keep {columns.length > 2 ? 'all' : 'both'}
       </button>
     {/if}
     {#if splits}
-      <button type="button" {tabindex} data-testid="take-all" aria-pressed={choice?.take === 'all'} onclick={() => merge.choose(decision.id, { take: 'all' })}>
+      <button
+        type="button"
+        {tabindex}
+        data-testid="take-all"
+        aria-pressed={choice?.take === 'all'}
+        onclick={() => merge.choose(decision.id, { take: 'all' })}
+      >
         <Combine aria-hidden="true" />keep all, under titles of their own
       </button>
     {/if}
     {#if removable}
-      <button type="button" {tabindex} data-testid="take-absent" aria-pressed={choice?.take === 'absent'} onclick={() => merge.choose(decision.id, { take: 'absent' })}>
+      <button
+        type="button"
+        {tabindex}
+        data-testid="take-absent"
+        aria-pressed={choice?.take === 'absent'}
+        onclick={() => merge.choose(decision.id, { take: 'absent' })}
+      >
         <Minus aria-hidden="true" />leave out
       </button>
     {/if}

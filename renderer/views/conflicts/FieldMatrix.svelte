@@ -25,13 +25,25 @@
 {#if model !== null}
   {#if merge.layout === 'variants'}<ColumnLegend />{/if}
   {#if crowded}
-    <button type="button" class="layout" data-testid="merge-layout" title="Columns or variants (v)" onclick={() => merge.switchLayout()}>
+    <button
+      type="button"
+      class="layout"
+      data-testid="merge-layout"
+      title="Columns or variants (v)"
+      onclick={() => merge.switchLayout()}
+    >
       {merge.layout === 'variants' ? 'A column for each version' : 'Each variant once'}
     </button>
   {/if}
   <!-- svelte-ignore a11y_no_redundant_roles (a table that is laid out as cards has no roles of its own) -->
   <div class={['scroller', { narrow: model.columns.length > FEW }]} style:--versions={model.columns.length + 1}>
-    <table class={merge.layout} role="grid" aria-label="What differs" aria-rowcount={decisions.length + 1} data-testid="merge-grid">
+    <table
+      class={merge.layout}
+      role="grid"
+      aria-label="What differs"
+      aria-rowcount={decisions.length + 1}
+      data-testid="merge-grid"
+    >
       <thead role="rowgroup">
         <tr role="row">
           <th role="columnheader" scope="col" class="field">Field</th>
@@ -39,7 +51,9 @@
             <th role="columnheader" scope="col">Versions</th>
           {:else}
             <th role="columnheader" scope="col">
-              {#if model.base === undefined}<span class="unknown">We cannot tell what it was before</span>{:else}<ColumnHead column={model.base} number={0} {roomy} />{/if}
+              {#if model.base === undefined}<span class="unknown">
+                  We cannot tell what it was before
+                </span>{:else}<ColumnHead column={model.base} number={0} {roomy} />{/if}
             </th>
             {#each model.columns as column, index (index)}
               <th role="columnheader" scope="col"><ColumnHead {column} number={index + 1} {roomy} /></th>

@@ -23,10 +23,23 @@
 </script>
 
 <!-- svelte-ignore a11y_no_redundant_roles (as in FieldMatrix) -->
-<tr role="row" class={[mark, merge.layout, { focused }]} data-testid="merge-row" data-label={decision.label} data-place={decision.id} onfocusin={() => (merge.focused = decision.id)}>
+<tr
+  role="row"
+  class={[mark, merge.layout, { focused }]}
+  data-testid="merge-row"
+  data-label={decision.label}
+  data-place={decision.id}
+  onfocusin={() => (merge.focused = decision.id)}
+>
   <th role="rowheader" scope="row" {tabindex} data-decision={decision.id}>
     <span class="top">
-      <span class="path">{#each parts as part, index (index)}{#if index > 0}<span class="sep">›</span>{/if}<span class={{ last: index === parts.length - 1 }}>{part}</span>{/each}</span>
+      <span class="path">
+        {#each parts as part, index (index)}{#if index > 0}<span class="sep">›</span>{/if}<span
+            class={{ last: index === parts.length - 1 }}
+          >
+            {part}
+          </span>{/each}
+      </span>
       <StateMark {mark} />
     </span>
     <DecisionTools {decision} {tabindex} />
@@ -37,12 +50,17 @@
       <VariantList {decision} {tabindex} dense />
     </td>
   {:else}
-  <td role="gridcell" data-testid="merge-cell">
-    {#if decision.base === undefined}<span class="unknown">unknown</span>{:else}<TakeButton {decision} cell={decision.base} number={0} {tabindex} />{/if}
-  </td>
-  {#each decision.cells as cell, index (index)}
-    <td role="gridcell" data-testid="merge-cell"><TakeButton {decision} {cell} number={index + 1} {tabindex} /></td>
-  {/each}
+    <td role="gridcell" data-testid="merge-cell">
+      {#if decision.base === undefined}<span class="unknown">unknown</span>{:else}<TakeButton
+          {decision}
+          cell={decision.base}
+          number={0}
+          {tabindex}
+        />{/if}
+    </td>
+    {#each decision.cells as cell, index (index)}
+      <td role="gridcell" data-testid="merge-cell"><TakeButton {decision} {cell} number={index + 1} {tabindex} /></td>
+    {/each}
   {/if}
   <td role="gridcell" class="result" data-testid="merge-result-cell">
     <span class="caption" aria-hidden="true">Result</span>

@@ -19,7 +19,9 @@
 {#if others.length > 0 && merge.phase === 'merging'}
   <Banner tone="info" testid="merge-others">
     {#snippet icon()}<UsersRound />{/snippet}
-    {writersWords(others.map((member) => app.writerOf(member)))} {others.length === 1 ? 'is' : 'are'} merging this too. If both of you save, and not alike, both results stay for somebody to merge.
+    {writersWords(others.map((member) => app.writerOf(member)))}
+    {others.length === 1 ? 'is' : 'are'} merging this too. If both of you save, and not alike, both results stay for somebody
+    to merge.
   </Banner>
 {/if}
 {#if merge.newer !== null && merge.phase === 'merging' && !merge.newerKept}
@@ -31,19 +33,25 @@
     {/if}
     {#snippet actions()}
       <Button data-testid="merge-load-newer" onclick={() => merge.loadNewer()}>Load it</Button>
-      <Button variant="ghost" data-testid="merge-keep-newer" onclick={() => (merge.newerKept = true)}>Go on, keep it</Button>
+      <Button variant="ghost" data-testid="merge-keep-newer" onclick={() => (merge.newerKept = true)}>
+        Go on, keep it
+      </Button>
     {/snippet}
   </Banner>
 {/if}
 {#if merge.draftRestored && merge.phase === 'merging'}
   <Banner tone="info" testid="merge-draft">
     {#if merge.draftLost > 0}
-      Your draft was kept. The versions changed since, so {merge.draftLost} of your answers {merge.draftLost === 1 ? 'is' : 'are'} asked again.
+      Your draft was kept. The versions changed since, so {merge.draftLost} of your answers {merge.draftLost === 1
+        ? 'is'
+        : 'are'} asked again.
     {:else}
       Your draft of this merge was kept; it goes on where you stopped.
     {/if}
     {#snippet actions()}
-      {#if merge.touched}<Button data-testid="merge-start-over" onclick={() => merge.startOver()}>Start over</Button>{/if}
+      {#if merge.touched}<Button data-testid="merge-start-over" onclick={() => merge.startOver()}>
+          Start over
+        </Button>{/if}
       <Button variant="ghost" onclick={() => (merge.draftRestored = false)}>Fine</Button>
     {/snippet}
   </Banner>

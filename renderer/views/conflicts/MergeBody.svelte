@@ -11,9 +11,7 @@
 
 {#if model !== null}
   {#if model.decisions.length === 0}
-    <p class="alike" data-testid="merge-alike">
-      All versions say the same. Saving makes them one again.
-    </p>
+    <p class="alike" data-testid="merge-alike">All versions say the same. Saving makes them one again.</p>
   {/if}
   {#if inGrid.length > 0}<FieldMatrix decisions={inGrid} />{/if}
   {#if model.body.kind === 'text'}

@@ -27,8 +27,13 @@
 </script>
 
 <footer>
-  <progress max={Math.max(1, decisions.length)} value={decisions.length === 0 ? 1 : done} aria-label="Decided"></progress>
-  <span class="words" role="status" data-testid="merge-progress">{words}{#if safe.length > 0}<span class="settled">, {safe.length} merged by {safe.length === 1 ? 'itself' : 'themselves'}</span>{/if}</span>
+  <progress max={Math.max(1, decisions.length)} value={decisions.length === 0 ? 1 : done} aria-label="Decided"
+  ></progress>
+  <span class="words" role="status" data-testid="merge-progress">
+    {words}{#if safe.length > 0}<span class="settled">
+        , {safe.length} merged by {safe.length === 1 ? 'itself' : 'themselves'}
+      </span>{/if}
+  </span>
   <span class="keys" aria-hidden="true">
     <span><Kbd keys={['1']} />–<Kbd keys={[String(Math.max(2, merge.model?.columns.length ?? 2))]} /> take</span>
     <span><Kbd keys={['0']} /> before</span>
@@ -37,18 +42,41 @@
   </span>
   <span class="space"></span>
   {#if overruled}
-    <Button variant="ghost" data-testid="merge-apply-safe" onclick={() => merge.applySafe()}><Sparkles aria-hidden="true" /><span class="label">The rest as Ringleaf would</span></Button>
+    <Button variant="ghost" data-testid="merge-apply-safe" onclick={() => merge.applySafe()}>
+      <Sparkles aria-hidden="true" /><span class="label">The rest as Ringleaf would</span>
+    </Button>
   {/if}
-  <Button variant="ghost" data-testid="merge-undo" title="Undo (u)" disabled={merge.resolution.past.length === 0} onclick={() => merge.undoChoice()}>
+  <Button
+    variant="ghost"
+    data-testid="merge-undo"
+    title="Undo (u)"
+    disabled={merge.resolution.past.length === 0}
+    onclick={() => merge.undoChoice()}
+  >
     <Undo2 aria-hidden="true" /><span class="label">Undo</span>
   </Button>
   {#if merge.openCount > 0}
-    <Button variant="ghost" data-testid="merge-question" title="Next question (n)" disabled={merge.phase !== 'merging'} onclick={onQuestion}>
+    <Button
+      variant="ghost"
+      data-testid="merge-question"
+      title="Next question (n)"
+      disabled={merge.phase !== 'merging'}
+      onclick={onQuestion}
+    >
       <ArrowDown aria-hidden="true" /><span class="label">Next question</span>
     </Button>
   {/if}
-  <Button variant="ghost" data-testid="merge-leave" title="Leave, keeping the draft (Esc)" onclick={onLeave}>Later</Button>
-  <Button variant="primary" data-testid="merge-save" title="Save (Ctrl+Enter)" disabled={!merge.canSave} busy={merge.phase === 'saving'} onclick={() => merge.save()}>
+  <Button variant="ghost" data-testid="merge-leave" title="Leave, keeping the draft (Esc)" onclick={onLeave}>
+    Later
+  </Button>
+  <Button
+    variant="primary"
+    data-testid="merge-save"
+    title="Save (Ctrl+Enter)"
+    disabled={!merge.canSave}
+    busy={merge.phase === 'saving'}
+    onclick={() => merge.save()}
+  >
     <Check aria-hidden="true" />Save
   </Button>
 </footer>

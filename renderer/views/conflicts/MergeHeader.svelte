@@ -36,15 +36,25 @@
     <span class="space"></span>
     {#if count > 1}
       <span class="place">{place > 0 ? `${place} of ${count}` : `${count} to merge`}</span>
-      <IconButton label="The one before ( [ )" data-testid="merge-previous" onclick={() => onNext(-1)}><ChevronLeft aria-hidden="true" /></IconButton>
-      <IconButton label="The next one ( ] )" data-testid="merge-next" onclick={() => onNext(1)}><ChevronRight aria-hidden="true" /></IconButton>
+      <IconButton label="The one before ( [ )" data-testid="merge-previous" onclick={() => onNext(-1)}>
+        <ChevronLeft aria-hidden="true" />
+      </IconButton>
+      <IconButton label="The next one ( ] )" data-testid="merge-next" onclick={() => onNext(1)}>
+        <ChevronRight aria-hidden="true" />
+      </IconButton>
     {/if}
   </div>
   {#if model !== null && merge.phase !== 'calm'}
     <p class="people" data-testid="merge-people" title={writersWords(authors, 5)}>
-      <span class="faces" aria-hidden="true">{#each names.slice(0, 5) as name (name)}<Avatar {name} size="small" />{/each}</span>
-      {names.length === 1 ? `${names[0] ?? ''} wrote each version without having seen the other.` : `${writersShort(authors, 5)} changed this without seeing each other's version.`}
-      {#if model.base === undefined}<strong class="unknown">We cannot tell what it was before, so nothing is chosen for you.</strong>{/if}
+      <span class="faces" aria-hidden="true">
+        {#each names.slice(0, 5) as name (name)}<Avatar {name} size="small" />{/each}
+      </span>
+      {names.length === 1
+        ? `${names[0] ?? ''} wrote each version without having seen the other.`
+        : `${writersShort(authors, 5)} changed this without seeing each other's version.`}
+      {#if model.base === undefined}<strong class="unknown">
+          We cannot tell what it was before, so nothing is chosen for you.
+        </strong>{/if}
     </p>
   {/if}
 </header>

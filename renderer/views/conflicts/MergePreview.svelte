@@ -14,7 +14,11 @@
 
   const outcome = $derived(merge.outcome);
   const plan = $derived(outcome?.ready === true ? outcome.plan : null);
-  const chosen = $derived(plan?.do === 'put' ? merge.model?.columns.find(({ value, encoding }) => value === plan.value && encoding === plan.encoding) : undefined);
+  const chosen = $derived(
+    plan?.do === 'put'
+      ? merge.model?.columns.find(({ value, encoding }) => value === plan.value && encoding === plan.encoding)
+      : undefined,
+  );
   const text = $derived(visibleText(pretty(outcome?.preview ?? '')));
   const parts = $derived(text.slice(0, CHARS_MAX).split(UNDECIDED));
 
@@ -22,18 +26,22 @@
   $effect(() => {
     void merge.openCount;
     const mark = paper?.querySelector('mark');
-    if (paper !== undefined && mark instanceof HTMLElement) paper.scrollTop = mark.offsetTop - paper.offsetTop - paper.clientHeight / 2;
+    if (paper !== undefined && mark instanceof HTMLElement)
+      paper.scrollTop = mark.offsetTop - paper.offsetTop - paper.clientHeight / 2;
   });
 
   /** A record as one reads it, field by field; anything else as it is written. */
   function fieldLines(value: Json): string {
     if (typeof value !== 'object' || value === null || Array.isArray(value)) return JSON.stringify(value, null, 2);
-    return Object.entries(value).map(([name, field]) => `${name}: ${typeof field === 'string' ? field : JSON.stringify(field, null, 2)}`).join('\n');
+    return Object.entries(value)
+      .map(([name, field]) => `${name}: ${typeof field === 'string' ? field : JSON.stringify(field, null, 2)}`)
+      .join('\n');
   }
 
   /** Which of the versions keeps the title. */
   function firstWords([first]: readonly Column[]): string {
-    const name = first === undefined ? '' : (merge.names[columnByDot(merge.model?.columns ?? [], first.authors[0].dot) + 1] ?? '');
+    const name =
+      first === undefined ? '' : (merge.names[columnByDot(merge.model?.columns ?? [], first.authors[0].dot) + 1] ?? '');
     return name === YOURS ? name : `That of ${name}`;
   }
 
@@ -46,18 +54,31 @@
 
 <section aria-labelledby="merge-preview-title" data-testid="merge-preview">
   <h2 id="merge-preview-title">
-    Result <span class="hint">{merge.openCount > 0 ? `${merge.openCount} still to choose` : merge.saved === null ? 'as it will be saved' : 'as it was saved'}</span>
+    Result <span class="hint">
+      {merge.openCount > 0
+        ? `${merge.openCount} still to choose`
+        : merge.saved === null
+          ? 'as it will be saved'
+          : 'as it was saved'}
+    </span>
   </h2>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long result scrolls by keyboard) -->
   <div class="paper" bind:this={paper} tabindex="0" role="region" aria-label="Preview of the result">
     {#if plan?.do === 'delete'}
       <p>It will be deleted. That can be undone after saving.</p>
     {:else if plan?.do === 'split'}
-      <p>{firstWords(plan.columns)} stays under this title. {plan.columns.length === 2 ? 'The other gets a title of its own, named after who wrote it' : `The other ${plan.columns.length - 1} get titles of their own, named after who wrote them`}.</p>
+      <p>
+        {firstWords(plan.columns)} stays under this title. {plan.columns.length === 2
+          ? 'The other gets a title of its own, named after who wrote it'
+          : `The other ${plan.columns.length - 1} get titles of their own, named after who wrote them`}.
+      </p>
     {:else if merge.model?.kind === 'binary'}
-      {#if chosen !== undefined}<BytesShown column={chosen} name="Result" against={undefined} />{:else}<p>Choose one, or keep all.</p>{/if}
+      {#if chosen !== undefined}<BytesShown column={chosen} name="Result" against={undefined} />{:else}<p>
+          Choose one, or keep all.
+        </p>{/if}
     {:else}
-      <pre>{#each parts as part, index (index)}{#if index > 0}<mark>{UNDECIDED}</mark>{/if}{part}{/each}{#if text.length > CHARS_MAX}…{/if}</pre>
+      <pre>{#each parts as part, index (index)}{#if index > 0}<mark>{UNDECIDED}</mark
+            >{/if}{part}{/each}{#if text.length > CHARS_MAX}…{/if}</pre>
     {/if}
   </div>
 </section>

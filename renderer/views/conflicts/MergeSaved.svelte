@@ -28,13 +28,17 @@
     <strong>Saved{saved?.hereOnly === true ? ', on this device only' : ''}.</strong>
     {#if saved?.hereOnly === true}The others get it when they can be reached.{/if}
     {#if saved !== null && saved.others > 0}A version that came while you were merging waits to be merged.{/if}
-    {#if saved !== null && saved.newKeys.length > 0}Kept as well: {saved.newKeys.map(({ key }) => visible(key)).join(', ')}.{/if}
+    {#if saved !== null && saved.newKeys.length > 0}Kept as well: {saved.newKeys
+        .map(({ key }) => visible(key))
+        .join(', ')}.{/if}
   </p>
   <Button data-testid="merge-undo-save" busy={merge.phase === 'undoing'} onclick={() => merge.undoSave()}>
     <Undo2 aria-hidden="true" />Undo <Kbd keys={['u']} />
   </Button>
   {#if merge.outcome?.ready === true && merge.outcome.plan.do !== 'delete'}
-    <a href={hrefOf({ screen: 'keys', ...merge.name })} data-testid="merge-open"><ArrowUpRight size={16} aria-hidden="true" />Open it</a>
+    <a href={hrefOf({ screen: 'keys', ...merge.name })} data-testid="merge-open">
+      <ArrowUpRight size={16} aria-hidden="true" />Open it
+    </a>
   {/if}
   {#if saved !== null && saved.others > 0}
     <Button variant="primary" data-testid="merge-again" onclick={() => void merge.load()}>Merge it now</Button>

@@ -101,12 +101,48 @@
 
   $effect(() =>
     app.actions.offer([
-      { id: 'merge-save', label: 'Save the merge', detail: 'Merging', can: () => merge.canSave, run: () => void merge.save() },
-      { id: 'merge-safe', label: 'The rest as Ringleaf would', detail: 'Merging', can: () => merge.phase === 'merging', run: () => merge.applySafe() },
-      { id: 'merge-question', label: 'Next question', detail: 'Merging', can: () => merge.openCount > 0, run: () => void nextOpen(merge, moves) },
-      { id: 'merge-undo', label: 'Undo', detail: 'Merging', can: () => open, run: () => void (merge.phase === 'saved' ? merge.undoSave() : merge.undoChoice()) },
-      { id: 'merge-layout', label: 'Columns or variants', detail: 'Merging', can: () => open, run: () => merge.switchLayout() },
-      { id: 'merge-previous', label: 'The one before', detail: 'Merging', can: () => rows.length > 1, run: () => next(-1) },
+      {
+        id: 'merge-save',
+        label: 'Save the merge',
+        detail: 'Merging',
+        can: () => merge.canSave,
+        run: () => void merge.save(),
+      },
+      {
+        id: 'merge-safe',
+        label: 'The rest as Ringleaf would',
+        detail: 'Merging',
+        can: () => merge.phase === 'merging',
+        run: () => merge.applySafe(),
+      },
+      {
+        id: 'merge-question',
+        label: 'Next question',
+        detail: 'Merging',
+        can: () => merge.openCount > 0,
+        run: () => void nextOpen(merge, moves),
+      },
+      {
+        id: 'merge-undo',
+        label: 'Undo',
+        detail: 'Merging',
+        can: () => open,
+        run: () => void (merge.phase === 'saved' ? merge.undoSave() : merge.undoChoice()),
+      },
+      {
+        id: 'merge-layout',
+        label: 'Columns or variants',
+        detail: 'Merging',
+        can: () => open,
+        run: () => merge.switchLayout(),
+      },
+      {
+        id: 'merge-previous',
+        label: 'The one before',
+        detail: 'Merging',
+        can: () => rows.length > 1,
+        run: () => next(-1),
+      },
       { id: 'merge-next', label: 'The next one', detail: 'Merging', can: () => waiting > 0, run: () => next(1) },
     ]),
   );
@@ -130,13 +166,21 @@
     {/if}
   {:else if merge.phase === 'calm'}
     <MergeHeader place={place + 1} count={rows.length} onNext={next} />
-    <EmptyState title="Nothing to merge here" text="There is one version. If there were more, somebody has merged them already.">
+    <EmptyState
+      title="Nothing to merge here"
+      text="There is one version. If there were more, somebody has merged them already."
+    >
       {#snippet icon()}<CircleCheck />{/snippet}
       {#snippet action()}<Button variant="primary" onclick={leave}>Back to the list</Button>{/snippet}
     </EmptyState>
   {:else}
     <MergeHeader place={place + 1} count={rows.length} onNext={next} />
-    <Unanswered waiting="Reading every version from the team…" title="The versions could not be read" trouble={merge.error} onRetry={() => void merge.load()} />
+    <Unanswered
+      waiting="Reading every version from the team…"
+      title="The versions could not be read"
+      trouble={merge.error}
+      onRetry={() => void merge.load()}
+    />
   {/if}
 </div>
 

@@ -7,14 +7,19 @@
   import { hrefOf } from '../../state/router.svelte.ts';
 
   const app = getApp();
-  const lately = new ActivityScreen({ api: app.client, onEvent: (handler) => app.onEvent(handler), onReconnect: (handler) => app.onReconnect(handler) });
+  const lately = new ActivityScreen({
+    api: app.client,
+    onEvent: (handler) => app.onEvent(handler),
+    onReconnect: (handler) => app.onReconnect(handler),
+  });
   onDestroy(() => lately.close());
   const count = $derived(mergedByItself(lately.entries ?? []));
 </script>
 
 {#if count > 0}
   <p data-testid="conflicts-settled">
-    {count === 1 ? 'One was merged by itself' : `${count.toLocaleString('en')} were merged by themselves`}, as people had changed different places. <a href={hrefOf({ screen: 'activity' })}>{count === 1 ? 'See it' : 'See them'}</a>
+    {count === 1 ? 'One was merged by itself' : `${count.toLocaleString('en')} were merged by themselves`}, as people
+    had changed different places. <a href={hrefOf({ screen: 'activity' })}>{count === 1 ? 'See it' : 'See them'}</a>
   </p>
 {/if}
 

@@ -32,7 +32,8 @@
   data-decision={decision.id}
   data-place={decision.id}
   onkeydown={(event) => {
-    if (event.key === 'Enter' && event.target === event.currentTarget && !event.ctrlKey && !event.metaKey) unfolded = !unfolded;
+    if (event.key === 'Enter' && event.target === event.currentTarget && !event.ctrlKey && !event.metaKey)
+      unfolded = !unfolded;
   }}
   onfocusin={() => (merge.focused = decision.id)}
 >
@@ -41,7 +42,15 @@
     <StateMark {mark} />
     <DecisionTools {decision} />
     {#if mark === 'auto'}
-      <button type="button" class="unfold" aria-expanded={expanded} data-testid="card-versions" onclick={() => (unfolded = !unfolded)}>{unfolded ? 'hide versions' : 'show versions'}</button>
+      <button
+        type="button"
+        class="unfold"
+        aria-expanded={expanded}
+        data-testid="card-versions"
+        onclick={() => (unfolded = !unfolded)}
+      >
+        {unfolded ? 'hide versions' : 'show versions'}
+      </button>
     {/if}
   </header>
   {#if expanded}

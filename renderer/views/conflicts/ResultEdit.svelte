@@ -76,8 +76,7 @@
     oninput={(event) => type(event.currentTarget.value)}
     onkeydown={turn}
     onbeforeinput={turn}
-    onblur={() => (editing = invalid)}
-  ></textarea>
+    onblur={() => (editing = invalid)}></textarea>
   {#if invalid}<p {id} role="alert">Not valid JSON yet. Text needs "quotes".</p>{/if}
 {:else}
   <button {tabindex} type="button" data-testid="result-cell" onclick={start}>

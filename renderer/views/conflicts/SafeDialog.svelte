@@ -21,7 +21,8 @@
       case 'looking':
         return `Looking for what merges without a question: ${bulk.looked} looked at, ${bulk.safe.length} found.`;
       case 'review':
-        if (bulk.safe.length === 0) return 'Nothing merges without a question. Each of these has something that only a person can choose.';
+        if (bulk.safe.length === 0)
+          return 'Nothing merges without a question. Each of these has something that only a person can choose.';
         return `In ${keys(bulk.safe.length)} nobody's edit stands against another's. This is what would be saved.${bulk.full ? ' More are left for a second round.' : ''}`;
       case 'saving':
         return 'Saving. Exactly the versions shown here are replaced.';
@@ -30,19 +31,31 @@
       case 'undoing':
         return 'Writing the former versions again.';
       case 'undone':
-        return bulk.unfinished === 0 ? 'Taken back: the former versions wait to be merged again.' : `${keys(bulk.unfinished)} could not be taken back yet.`;
+        return bulk.unfinished === 0
+          ? 'Taken back: the former versions wait to be merged again.'
+          : `${keys(bulk.unfinished)} could not be taken back yet.`;
     }
   });
 </script>
 
-<Dialog open title="Merge what has no question" {description} testid="safe-dialog" onClose={() => (busy ? undefined : onClose())}>
+<Dialog
+  open
+  title="Merge what has no question"
+  {description}
+  testid="safe-dialog"
+  onClose={() => (busy ? undefined : onClose())}
+>
   {#if busy}
     <progress max={Math.max(1, total)} value={bulk.progress} aria-label="Done"></progress>
     <p role="status">{bulk.progress} of {total}</p>
   {:else if bulk.phase === 'done' || bulk.phase === 'undone'}
     <div class="ends" role="status" data-testid="safe-done">
-      {#if bulk.hereOnly > 0}<p>{keys(bulk.hereOnly)} so far on this device only; the others get them when they can be reached.</p>{/if}
-      {#if bulk.late > 0}<p>{keys(bulk.late)} got another version meanwhile: it was kept, and waits to be merged.</p>{/if}
+      {#if bulk.hereOnly > 0}<p>
+          {keys(bulk.hereOnly)} so far on this device only; the others get them when they can be reached.
+        </p>{/if}
+      {#if bulk.late > 0}<p>
+          {keys(bulk.late)} got another version meanwhile: it was kept, and waits to be merged.
+        </p>{/if}
       {#if bulk.failed.length > 0}<p class="failed">Failed: {bulk.failed.join(', ')}. Nothing was lost there.</p>{/if}
       <p>Every version that was replaced can be brought back.</p>
     </div>
@@ -54,14 +67,24 @@
   {/if}
   {#snippet footer()}
     {#if bulk.phase === 'done'}
-      <Button data-testid="safe-undo" disabled={bulk.saved === 0} onclick={() => void bulk.undo()}><Undo2 aria-hidden="true" />Undo all</Button>
+      <Button data-testid="safe-undo" disabled={bulk.saved === 0} onclick={() => void bulk.undo()}>
+        <Undo2 aria-hidden="true" />Undo all
+      </Button>
       <Button variant="primary" data-testid="safe-close" onclick={onClose}>Done</Button>
     {:else if bulk.phase === 'undone'}
-      {#if bulk.unfinished > 0}<Button data-testid="safe-undo" onclick={() => void bulk.undo()}><Undo2 aria-hidden="true" />Try again</Button>{/if}
+      {#if bulk.unfinished > 0}<Button data-testid="safe-undo" onclick={() => void bulk.undo()}>
+          <Undo2 aria-hidden="true" />Try again
+        </Button>{/if}
       <Button variant="primary" data-testid="safe-close" onclick={onClose}>Done</Button>
     {:else}
       <Button variant="ghost" disabled={busy} onclick={onClose}>Not now</Button>
-      <Button variant="primary" data-testid="safe-apply" busy={busy || bulk.phase === 'looking'} disabled={bulk.chosen.length === 0 || bulk.phase === 'looking'} onclick={() => void bulk.save()}>
+      <Button
+        variant="primary"
+        data-testid="safe-apply"
+        busy={busy || bulk.phase === 'looking'}
+        disabled={bulk.chosen.length === 0 || bulk.phase === 'looking'}
+        onclick={() => void bulk.save()}
+      >
         Merge {keys(bulk.chosen.length)}
       </Button>
     {/if}

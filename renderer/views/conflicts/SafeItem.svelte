@@ -21,7 +21,9 @@
   <label>
     <input type="checkbox" checked={bulk.isChosen(look)} onchange={() => bulk.toggle(look)} />
     <span class="key">{visible(look.row.key)}</span>
-    <span class="quiet" title={look.authorsFull}>{visible(look.row.bucket)} · {look.row.siblings} versions by {look.authors}</span>
+    <span class="quiet" title={look.authorsFull}>
+      {visible(look.row.bucket)} · {look.row.siblings} versions by {look.authors}
+    </span>
   </label>
   {#if look.plan?.do === 'delete'}
     <p class="quiet">Stays deleted: all of them deleted it.</p>

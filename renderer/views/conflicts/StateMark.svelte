@@ -14,6 +14,8 @@
 </script>
 
 <Badge tone={TONES[mark]} data-testid="merge-state" data-state={mark}>
-  {#if mark === 'auto'}<Sparkles aria-hidden="true" />{:else if mark === 'chosen'}<Hand aria-hidden="true" />{:else if mark === 'open'}<CircleHelp aria-hidden="true" />{:else}<CircleAlert aria-hidden="true" />{/if}
+  {#if mark === 'auto'}<Sparkles aria-hidden="true" />{:else if mark === 'chosen'}<Hand
+      aria-hidden="true"
+    />{:else if mark === 'open'}<CircleHelp aria-hidden="true" />{:else}<CircleAlert aria-hidden="true" />{/if}
   {WORDS[mark]}
 </Badge>

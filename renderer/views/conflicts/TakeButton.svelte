@@ -52,11 +52,19 @@
     <span class="visually-hidden">Take {label}{unchanged ? ', unchanged' : ''}:</span>
     <span class="shown">
       {#if decision.kind === 'whole'}
-        {#if column !== undefined}<BytesShown {column} name={label} against={number === 1 ? merge.model?.columns[1] : merge.model?.columns[0]} />{/if}
+        {#if column !== undefined}<BytesShown
+            {column}
+            name={label}
+            against={number === 1 ? merge.model?.columns[1] : merge.model?.columns[0]}
+          />{/if}
       {:else if decision.kind === 'existence'}
         {cell.is === 'deleted' ? 'delete it' : number === 0 ? 'was there' : 'keep it'}
       {:else}
-        <ValueText {cell} against={number === 0 ? undefined : decision.base} absentWords={decision.base?.is === 'value' && number > 0 ? 'removed' : 'no such field'} />
+        <ValueText
+          {cell}
+          against={number === 0 ? undefined : decision.base}
+          absentWords={decision.base?.is === 'value' && number > 0 ? 'removed' : 'no such field'}
+        />
       {/if}
     </span>
     {#if taken}<span class="tick" aria-hidden="true"><Check size={12} strokeWidth={3} /></span>{/if}
@@ -80,11 +88,21 @@
     cursor: pointer;
     transition: background-color var(--fast);
   }
-  button[data-column='1'] { --ink: var(--sibling-1); }
-  button[data-column='2'] { --ink: var(--sibling-2); }
-  button[data-column='3'] { --ink: var(--sibling-3); }
-  button[data-column='4'] { --ink: var(--sibling-4); }
-  button[data-column='5'] { --ink: var(--sibling-5); }
+  button[data-column='1'] {
+    --ink: var(--sibling-1);
+  }
+  button[data-column='2'] {
+    --ink: var(--sibling-2);
+  }
+  button[data-column='3'] {
+    --ink: var(--sibling-3);
+  }
+  button[data-column='4'] {
+    --ink: var(--sibling-4);
+  }
+  button[data-column='5'] {
+    --ink: var(--sibling-5);
+  }
   button:hover:not(:disabled) {
     background: var(--surface-hover);
   }

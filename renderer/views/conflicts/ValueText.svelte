@@ -33,7 +33,11 @@
 {:else if whole === ''}
   <span class="none">empty</span>
 {:else}
-  <span class={['value', typeof cell.value]}>{#each parts as part, index (index)}{#if part.changed}<ins>{visibleText(part.text)}</ins>{:else}{visibleText(part.text)}{/if}{/each}{#if whole.length > CHARS_MAX}…{/if}</span>
+  <span class={['value', typeof cell.value]}>
+    {#each parts as part, index (index)}{#if part.changed}<ins>{visibleText(part.text)}</ins>{:else}{visibleText(
+          part.text,
+        )}{/if}{/each}{#if whole.length > CHARS_MAX}…{/if}
+  </span>
 {/if}
 
 <style>

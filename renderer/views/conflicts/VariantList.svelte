@@ -20,7 +20,12 @@
 
   function whoOf({ columns, unchanged }: Variant): string {
     const [first = '', ...others] = columns.map((column) => merge.names[column + 1] ?? '');
-    const names = others.length === 0 ? first : others.length === 1 ? `${first} and ${others[0] ?? ''}` : `${first} and ${others.length} more`;
+    const names =
+      others.length === 0
+        ? first
+        : others.length === 1
+          ? `${first} and ${others[0] ?? ''}`
+          : `${first} and ${others.length} more`;
     if (!unchanged) return names;
     return columns.length === 0 ? `${decision.cells.length === 2 ? 'both' : 'all'} changed it` : `${names}: as it was`;
   }
@@ -38,7 +43,9 @@
       <div class="by">
         {#if variant.unchanged}<ColumnLabel number={0} />{/if}
         {#each labels as column (column)}<ColumnLabel number={column + 1} />{/each}
-        {#if variant.columns.length > labels.length}<span class="more">+{variant.columns.length - labels.length}</span>{/if}
+        {#if variant.columns.length > labels.length}<span class="more">
+            +{variant.columns.length - labels.length}
+          </span>{/if}
         <span class="who">{whoOf(variant)}</span>
       </div>
       <TakeButton {decision} cell={variant.cell} number={numberOf(variant)} {tabindex} />

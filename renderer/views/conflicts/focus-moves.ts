@@ -9,7 +9,8 @@ export function placeOf(root: HTMLElement | undefined, id: string): HTMLElement 
 
 export function focusPlace(root: HTMLElement | undefined, id: string): void {
   const place = placeOf(root, id);
-  const stop = place?.matches('[data-decision]') === true ? place : place?.querySelector<HTMLElement>('[data-decision]');
+  const stop =
+    place?.matches('[data-decision]') === true ? place : place?.querySelector<HTMLElement>('[data-decision]');
   stop?.focus({ preventScroll: true });
   place?.scrollIntoView({ block: 'nearest' });
 }
@@ -17,7 +18,10 @@ export function focusPlace(root: HTMLElement | undefined, id: string): void {
 /** To the neighbour of what has the focus, within its row or card. True when there is one. */
 export function focusBeside(root: HTMLElement | undefined, id: string, step: 1 | -1): boolean {
   const place = placeOf(root, id);
-  const stops = place === null ? [] : [...(place.matches('[data-decision]') ? [place] : []), ...place.querySelectorAll<HTMLElement>(STOPS)];
+  const stops =
+    place === null
+      ? []
+      : [...(place.matches('[data-decision]') ? [place] : []), ...place.querySelectorAll<HTMLElement>(STOPS)];
   const at = stops.findIndex((stop) => stop === document.activeElement);
   const next = at < 0 ? undefined : stops[at + step];
   next?.focus();

@@ -18,7 +18,9 @@ export function verdictWords(verdict: Verdict, columns: readonly Column[], names
     if (verdict.rule === 'one-changed') return `only ${isOwnAlone ? 'you' : writersShort(authors)} changed it`;
     if (verdict.rule === 'parts-changed') return `${writersShort(authors)} changed different parts`;
     const alone = new Set(authors.map((author) => author.memberId)).size === 1;
-    return alone ? `${writersShort(authors)} changed it, ${verdict.by.length} times alike` : `${writersShort(authors)} changed it alike`;
+    return alone
+      ? `${writersShort(authors)} changed it, ${verdict.by.length} times alike`
+      : `${writersShort(authors)} changed it alike`;
   }
   switch (verdict.why) {
     case 'changed-differently':
@@ -59,8 +61,12 @@ export function choiceWords(choice: Choice, columns: readonly Column[], names: r
 /** `10 + 2 + 5`: the changes as they are added up. */
 export function sumWords({ base, cells, sum }: Decision): string {
   const from = base?.is === 'value' && typeof base.value === 'number' ? base.value : 0;
-  const changes = cells.flatMap((cell) => (cell.is === 'value' && typeof cell.value === 'number' ? [cell.value - from] : []));
-  const terms = changes.filter((change) => change !== 0).map((change) => `${change < 0 ? '−' : '+'} ${round(Math.abs(change))}`);
+  const changes = cells.flatMap((cell) =>
+    cell.is === 'value' && typeof cell.value === 'number' ? [cell.value - from] : [],
+  );
+  const terms = changes
+    .filter((change) => change !== 0)
+    .map((change) => `${change < 0 ? '−' : '+'} ${round(Math.abs(change))}`);
   const added = terms.length > 3 ? `with ${terms.length} changes` : terms.join(' ');
   return `${from} ${added} = ${sum ?? ''}`;
 }

@@ -16,7 +16,14 @@
     <SavedBadge saved={entry.saved} /><span class="visually-hidden">Where the copies are</span>
   </Popover.Trigger>
   <Popover.Portal>
-    <Popover.Content class="popover" role="dialog" aria-label="Where the copies are" sideOffset={6} collisionPadding={12} data-testid="copies-popover">
+    <Popover.Content
+      class="popover"
+      role="dialog"
+      aria-label="Where the copies are"
+      sideOffset={6}
+      collisionPadding={12}
+      data-testid="copies-popover"
+    >
       <CopiesCard bucket={entry.bucket} entryKey={entry.key} />
     </Popover.Content>
   </Popover.Portal>

@@ -22,19 +22,35 @@
   const app = getApp();
   const lookup = untrack(() => new CopiesLookup(trustPorts(app), { bucket, key: entryKey }));
   onDestroy(() => lookup.close());
-  const rows = $derived(lookup.found === null ? [] : copyRows({ ...lookup.found, members: app.members, hints: app.status?.hints ?? {} }));
+  const rows = $derived(
+    lookup.found === null ? [] : copyRows({ ...lookup.found, members: app.members, hints: app.status?.hints ?? {} }),
+  );
   const nameOf = (member: string): string => (member === app.status?.memberId ? 'this device' : app.nameOf(member));
   const icons = { held: HardDrive, older: HardDriveDownload, missing: Hourglass, unknown: CircleHelp };
 
   function about(row: CopyRow): string {
-    const away = row.liveness === 'down' && row.lastHeardMs !== null ? `away for ${spanWords(row.lastHeardMs)}` : row.liveness === 'suspect' ? 'in doubt' : '';
-    return [row.isSelf ? 'this device' : '', row.zone === null ? '' : `zone ${row.zone}`, away].filter((part) => part !== '').join(' · ');
+    const away =
+      row.liveness === 'down' && row.lastHeardMs !== null
+        ? `away for ${spanWords(row.lastHeardMs)}`
+        : row.liveness === 'suspect'
+          ? 'in doubt'
+          : '';
+    return [row.isSelf ? 'this device' : '', row.zone === null ? '' : `zone ${row.zone}`, away]
+      .filter((part) => part !== '')
+      .join(' · ');
   }
 </script>
 
 <header>
   <h2>Where the copies are</h2>
-  <IconButton label="Ask again" disabled={lookup.asking} data-testid="copies-refresh" onclick={() => void lookup.refresh()}><RefreshCw /></IconButton>
+  <IconButton
+    label="Ask again"
+    disabled={lookup.asking}
+    data-testid="copies-refresh"
+    onclick={() => void lookup.refresh()}
+  >
+    <RefreshCw />
+  </IconButton>
 </header>
 {#if lookup.found === null && lookup.error === null}
   <p class="quiet"><Spinner /> Asking those who keep it…</p>
@@ -50,14 +66,20 @@
       <li data-state={row.state} data-member={row.member} data-testid="copy">
         <Avatar name={app.nameOf(row.member)} />
         <div>
-          <p class="name">{app.nameOf(row.member)}{#if about(row) !== ''}<span class="about">{about(row)}</span>{/if}</p>
-          <p class={['state', row.state]}><Icon size={14} aria-hidden="true" /><span>{stateWords(row, nameOf)}</span></p>
+          <p class="name">
+            {app.nameOf(row.member)}{#if about(row) !== ''}<span class="about">{about(row)}</span>{/if}
+          </p>
+          <p class={['state', row.state]}>
+            <Icon size={14} aria-hidden="true" /><span>{stateWords(row, nameOf)}</span>
+          </p>
         </div>
       </li>
     {/each}
   </ul>
   <p class="fine">
-    {#if !app.isPhone}<a href={hrefOf({ screen: 'ring', bucket, key: entryKey })} data-testid="show-on-ring">Why on these devices</a>{/if}
+    {#if !app.isPhone}<a href={hrefOf({ screen: 'ring', bucket, key: entryKey })} data-testid="show-on-ring">
+        Why on these devices
+      </a>{/if}
   </p>
 {/if}
 

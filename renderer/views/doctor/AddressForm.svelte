@@ -29,14 +29,23 @@
       disabled={doctor.dialling}
       data-testid="doctor-address"
     />
-    <Button type="submit" busy={doctor.dialling} disabled={doctor.address.trim() === ''} data-testid="doctor-dial">Connect</Button>
+    <Button type="submit" busy={doctor.dialling} disabled={doctor.address.trim() === ''} data-testid="doctor-dial">
+      Connect
+    </Button>
   </form>
-  <p class={['result', reached ? 'reached' : 'failed']} role="status" data-testid="doctor-result" data-outcome={doctor.result?.outcome}>
+  <p
+    class={['result', reached ? 'reached' : 'failed']}
+    role="status"
+    data-testid="doctor-result"
+    data-outcome={doctor.result?.outcome}
+  >
     {#if doctor.dialling}
       Connecting…
     {:else if doctor.result !== null}
       {#if reached}<CircleCheck size={16} aria-hidden="true" />{:else}<CircleX size={16} aria-hidden="true" />{/if}
-      <span>{reached && doctor.result.memberName !== null ? `${doctor.result.memberName} is reached.` : doctor.result.words}</span>
+      <span>
+        {reached && doctor.result.memberName !== null ? `${doctor.result.memberName} is reached.` : doctor.result.words}
+      </span>
     {/if}
   </p>
   {#if doctor.keptAddresses.length > 0}

@@ -10,7 +10,9 @@
   const app = getApp();
   const doctor = new Doctor(app);
   onDestroy(() => doctor.close());
-  const description = $derived(doctor.report === null ? 'Looks at this device, its network and its team.' : `${doctor.report.summary}.`);
+  const description = $derived(
+    doctor.report === null ? 'Looks at this device, its network and its team.' : `${doctor.report.summary}.`,
+  );
 </script>
 
 <Drawer title="Connection help" {description} width="narrow" testid="doctor" onClose={() => app.overlays.close()}>

@@ -19,7 +19,11 @@
   let { entry }: Props = $props();
   const app = getApp();
   const other = $derived(entry.elsewhere?.siblings.at(-1));
-  const charsets = $derived(entry.readAs !== null && entry.current?.encoding === 'base64' ? charsetChoices(fromBase64(entry.current.value ?? '')) : []);
+  const charsets = $derived(
+    entry.readAs !== null && entry.current?.encoding === 'base64'
+      ? charsetChoices(fromBase64(entry.current.value ?? ''))
+      : [],
+  );
 
   function choose(charset: string): void {
     entry.chooseCharset(charset).catch((error: unknown) => notify('error', messageOf(error)));
@@ -28,22 +32,31 @@
 
 {#if entry.readAs !== null}
   <Banner tone="info" testid="read-as">
-    {entry.readAs.isGuess ? 'This was read as' : 'This is'} {entry.readAs.charset}{entry.readAs.isGuess ? ', which is a guess' : ''}. {entry.readAs.value.includes('\uFFFD') ? 'What could not be read is shown as \uFFFD. ' : ''}Once you change and save it, it is UTF-8.
+    {entry.readAs.isGuess ? 'This was read as' : 'This is'}
+    {entry.readAs.charset}{entry.readAs.isGuess ? ', which is a guess' : ''}. {entry.readAs.value.includes('\uFFFD')
+      ? 'What could not be read is shown as \uFFFD. '
+      : ''}Once you change and save it, it is UTF-8.
     {#snippet actions()}
-      {#if charsets.length > 0 && !entry.dirty}<CharsetSelect choices={charsets} chosen={entry.readAs?.charset ?? ''} onChoose={choose} />{/if}
+      {#if charsets.length > 0 && !entry.dirty}<CharsetSelect
+          choices={charsets}
+          chosen={entry.readAs?.charset ?? ''}
+          onChoose={choose}
+        />{/if}
     {/snippet}
   </Banner>
 {/if}
 <!-- Who is away is said once, below the folder. -->
 {#if entry.isMaybeOld && app.away.mayHaveNewer.length === 0}
   <Banner tone="info" testid="maybe-stale">
-    <strong>This may be an older version.</strong> Too few of the devices that keep it can be asked. You can go on writing: nothing that others wrote is lost.
+    <strong>This may be an older version.</strong> Too few of the devices that keep it can be asked. You can go on writing:
+    nothing that others wrote is lost.
   </Banner>
 {/if}
 {#if entry.inConflict}
   <Banner tone="conflict" testid="conflict-banner">
     {#snippet icon()}<GitMerge />{/snippet}
-    <strong>{entry.read?.siblings.length} versions were written at the same time.</strong> All are kept; merge them to go on writing.
+    <strong>{entry.read?.siblings.length} versions were written at the same time.</strong> All are kept; merge them to
+    go on writing.
     {#snippet actions()}
       <a href={hrefOf({ screen: 'merge', bucket: entry.bucket, key: entry.key })} data-testid="open-conflict">Merge</a>
     {/snippet}
@@ -51,8 +64,11 @@
 {/if}
 {#if entry.saveError !== null}
   <Banner tone="danger" testid="save-error">
-    <strong>Not saved.</strong> {entry.saveError}
-    {entry.draft.isBehind ? 'There is no room for a draft either: leave this window open, or copy your text. Saving is tried again.' : 'Your text is kept on this device as a draft, and saving is tried again.'}
+    <strong>Not saved.</strong>
+    {entry.saveError}
+    {entry.draft.isBehind
+      ? 'There is no room for a draft either: leave this window open, or copy your text. Saving is tried again.'
+      : 'Your text is kept on this device as a draft, and saving is tried again.'}
     {#snippet actions()}<Button onclick={() => void entry.save()}>Try now</Button>{/snippet}
   </Banner>
 {/if}
@@ -64,11 +80,18 @@
 {/if}
 {#if entry.elsewhere !== null}
   <Banner tone="warn" testid="changed-elsewhere">
-    <strong>{other === undefined ? 'Somebody' : writerWords(writerOf(other))} {other?.deleted ? 'deleted this' : 'changed this'} elsewhere.</strong>
-    {entry.dirty ? 'You both changed the same place. Keep yours, and both versions wait to be merged.' : 'What you see is the version before.'}
+    <strong>
+      {other === undefined ? 'Somebody' : writerWords(writerOf(other))}
+      {other?.deleted ? 'deleted this' : 'changed this'} elsewhere.
+    </strong>
+    {entry.dirty
+      ? 'You both changed the same place. Keep yours, and both versions wait to be merged.'
+      : 'What you see is the version before.'}
     {#snippet actions()}
       {#if entry.dirty}<Button data-testid="keep-mine" onclick={() => entry.keepMine()}>Keep mine</Button>{/if}
-      <Button data-testid="take-theirs" onclick={() => giveUp(entry, 'takeElsewhere')}>{entry.dirty ? 'Drop mine, show theirs' : 'Show it'}</Button>
+      <Button data-testid="take-theirs" onclick={() => giveUp(entry, 'takeElsewhere')}>
+        {entry.dirty ? 'Drop mine, show theirs' : 'Show it'}
+      </Button>
     {/snippet}
   </Banner>
 {:else if entry.draftRestored}

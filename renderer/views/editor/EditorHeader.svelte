@@ -25,13 +25,17 @@
 </script>
 
 <header>
-  <a class="back" href={hrefOf({ screen: 'keys', bucket: entry.bucket })} aria-label="Back to the list"><ArrowLeft size={16} /></a>
+  <a class="back" href={hrefOf({ screen: 'keys', bucket: entry.bucket })} aria-label="Back to the list">
+    <ArrowLeft size={16} />
+  </a>
   <div class="title">
     <TitleField {entry} />
     <p class="by" data-testid="last-editor">
       {#if version !== null && writer !== null}
         {#if entry.current !== null}<Avatar name={writerShort(writer)} size="small" />{/if}
-        <span title={writerWords(writer)}>{entry.current === null ? 'Deleted by ' : ''}{writerWords(writer)} · <RelativeTime at={version.writtenAt} /></span>
+        <span title={writerWords(writer)}>
+          {entry.current === null ? 'Deleted by ' : ''}{writerWords(writer)} · <RelativeTime at={version.writtenAt} />
+        </span>
       {:else if entry.read !== null}
         <span>Not saved for the team yet</span>
       {/if}
@@ -43,10 +47,23 @@
       <!-- Pages and forms say it beside their source. -->
       {#if !entry.binary && languageOf(entry.contentType) === 'text'}<ContentTypeSelect {entry} />{/if}
     {/if}
-    <IconButton label="History" title="History (Ctrl+H)" disabled={entry.isNew && entry.tombstone === null} data-testid="open-history" onclick={onHistory}>
+    <IconButton
+      label="History"
+      title="History (Ctrl+H)"
+      disabled={entry.isNew && entry.tombstone === null}
+      data-testid="open-history"
+      onclick={onHistory}
+    >
       <History />
     </IconButton>
-    <IconButton label="Move…" disabled={entry.current === null} data-testid="move-key" onclick={() => app.moves.ask({ bucket: entry.bucket, key: entry.key, isFolder: false })}><FolderInput /></IconButton>
+    <IconButton
+      label="Move…"
+      disabled={entry.current === null}
+      data-testid="move-key"
+      onclick={() => app.moves.ask({ bucket: entry.bucket, key: entry.key, isFolder: false })}
+    >
+      <FolderInput />
+    </IconButton>
     <IconButton
       label="Delete"
       disabled={entry.current === null}

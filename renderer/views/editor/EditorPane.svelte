@@ -47,10 +47,33 @@
 
   $effect(() =>
     app.actions.offer([
-      { id: 'history', label: 'History', detail: 'Editor', can: () => !entry.isNew || entry.tombstone !== null, run: () => (showHistory = true) },
-      { id: 'delete', label: 'Delete this note', detail: 'Editor', can: () => entry.current !== null, run: () => deletion.ask({ bucket, key: entryKey }) },
-      { id: 'key-on-ring', label: 'Where its copies are, in detail', detail: 'Editor', run: () => app.router.go({ screen: 'ring', bucket, key: entryKey }) },
-      { id: 'merge-key', label: 'Merge this note', detail: 'Editor', can: () => entry.inConflict, run: () => app.router.go({ screen: 'merge', bucket, key: entryKey }) },
+      {
+        id: 'history',
+        label: 'History',
+        detail: 'Editor',
+        can: () => !entry.isNew || entry.tombstone !== null,
+        run: () => (showHistory = true),
+      },
+      {
+        id: 'delete',
+        label: 'Delete this note',
+        detail: 'Editor',
+        can: () => entry.current !== null,
+        run: () => deletion.ask({ bucket, key: entryKey }),
+      },
+      {
+        id: 'key-on-ring',
+        label: 'Where its copies are, in detail',
+        detail: 'Editor',
+        run: () => app.router.go({ screen: 'ring', bucket, key: entryKey }),
+      },
+      {
+        id: 'merge-key',
+        label: 'Merge this note',
+        detail: 'Editor',
+        can: () => entry.inConflict,
+        run: () => app.router.go({ screen: 'merge', bucket, key: entryKey }),
+      },
     ]),
   );
 
@@ -75,7 +98,13 @@
   <EditorHeader {entry} {deletion} onHistory={() => (showHistory = true)} />
   <EditorBanners {entry} />
   {#if entry.read === null}
-    <Unanswered waiting="Reading…" title={entry.away?.title ?? 'This could not be read'} trouble={entry.loadError} isCalm={entry.away !== null} onRetry={() => void entry.load()} />
+    <Unanswered
+      waiting="Reading…"
+      title={entry.away?.title ?? 'This could not be read'}
+      trouble={entry.loadError}
+      isCalm={entry.away !== null}
+      onRetry={() => void entry.load()}
+    />
   {:else}
     <div class="body">
       {#if entry.binary}
@@ -96,7 +125,12 @@
 <InvalidJsonDialog {entry} />
 {#if showHistory}
   {#await historyDrawer() then drawer}
-    {#if drawer !== null}<drawer.default {bucket} {entryKey} onWritten={() => void entry.showRestored()} onClose={() => (showHistory = false)} />{/if}
+    {#if drawer !== null}<drawer.default
+        {bucket}
+        {entryKey}
+        onWritten={() => void entry.showRestored()}
+        onClose={() => (showHistory = false)}
+      />{/if}
   {/await}
 {/if}
 

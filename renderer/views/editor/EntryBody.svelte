@@ -35,7 +35,14 @@
 
   function onkeydown(event: KeyboardEvent): void {
     const letter = event.key.toLowerCase();
-    if (!(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey || event.defaultPrevented || app.layers.cover(event)) return;
+    if (
+      !(event.ctrlKey || event.metaKey) ||
+      event.altKey ||
+      event.shiftKey ||
+      event.defaultPrevented ||
+      app.layers.cover(event)
+    )
+      return;
     if (letter !== 'e' || !(form.isJson || isNote)) return;
     event.preventDefault();
     turn();
@@ -52,9 +59,27 @@
       { id: 'form-or-source', label: 'Form or source', detail: 'Editor', can: () => form.hasForm || isNote, run: turn },
       { id: 'print', label: 'Print', detail: 'Editor', can: () => !entry.binary, run: () => void print() },
       { id: 'undo-form', label: 'Undo', detail: 'Editor', can: () => entry.canUndo, run: () => void form.undo() },
-      { id: 'discard-draft', label: 'Discard the draft', detail: 'Editor', can: () => entry.draftRestored, run: () => giveUp(entry, 'discardDraft') },
-      { id: 'keep-mine', label: 'Keep mine beside theirs', detail: 'Editor', can: () => entry.elsewhere !== null && entry.dirty, run: () => entry.keepMine() },
-      { id: 'take-theirs', label: 'Show what changed elsewhere', detail: 'Editor', can: () => entry.elsewhere !== null, run: () => giveUp(entry, 'takeElsewhere') },
+      {
+        id: 'discard-draft',
+        label: 'Discard the draft',
+        detail: 'Editor',
+        can: () => entry.draftRestored,
+        run: () => giveUp(entry, 'discardDraft'),
+      },
+      {
+        id: 'keep-mine',
+        label: 'Keep mine beside theirs',
+        detail: 'Editor',
+        can: () => entry.elsewhere !== null && entry.dirty,
+        run: () => entry.keepMine(),
+      },
+      {
+        id: 'take-theirs',
+        label: 'Show what changed elsewhere',
+        detail: 'Editor',
+        can: () => entry.elsewhere !== null,
+        run: () => giveUp(entry, 'takeElsewhere'),
+      },
     ]),
   );
 
@@ -111,7 +136,12 @@
   {#if form.isJson}<FormBar {form} onHeld={focusHeld} />{/if}
   {#if isNote}
     <div class="note-bar">
-      {#await noteBar() then { default: NoteBar }}<NoteBar {entry} {note} readOnly={entry.readOnly} onDo={(command) => editor?.run(command)} />{/await}
+      {#await noteBar() then { default: NoteBar }}<NoteBar
+          {entry}
+          {note}
+          readOnly={entry.readOnly}
+          onDo={(command) => editor?.run(command)}
+        />{/await}
     </div>
   {/if}
   {#if form.view === 'form'}
@@ -119,7 +149,17 @@
       {#snippet children(FormArea)}<FormArea {form} />{/snippet}
     </Later>
   {:else}
-    <TextArea {entry} {live} {note} {pictures} onFollow={follow} focus={entry.isNew} faultAt={fault?.at ?? null} onTyped={() => form.keepSource()} onReady={(ready) => (editor = ready)} />
+    <TextArea
+      {entry}
+      {live}
+      {note}
+      {pictures}
+      onFollow={follow}
+      focus={entry.isNew}
+      faultAt={fault?.at ?? null}
+      onTyped={() => form.keepSource()}
+      onReady={(ready) => (editor = ready)}
+    />
     {#if fault !== null}<FaultBar text={entry.text} {fault} onGo={() => editor?.goTo(fault.at)} />{/if}
   {/if}
 </div>

@@ -12,9 +12,12 @@
   /** By which CodeMirror knows the field that has the words. */
   const MAIN_FIELD = { 'main-field': 'true' };
 
-  const counted = $derived(find.count < PLACES_MAX ? find.count.toLocaleString('en') : `more than ${(PLACES_MAX - 1).toLocaleString('en')}`);
+  const counted = $derived(
+    find.count < PLACES_MAX ? find.count.toLocaleString('en') : `more than ${(PLACES_MAX - 1).toLocaleString('en')}`,
+  );
   const said = $derived.by(() => {
-    if (find.replaced + find.left > 0) return `${find.replaced.toLocaleString('en')} replaced${find.left > 0 ? `, ${find.left.toLocaleString('en')} left` : ''}`;
+    if (find.replaced + find.left > 0)
+      return `${find.replaced.toLocaleString('en')} replaced${find.left > 0 ? `, ${find.left.toLocaleString('en')} left` : ''}`;
     if (find.sought.words === '') return '';
     if (find.count === 0) return 'Not found';
     return find.number === 0 ? counted : `${find.number.toLocaleString('en')} of ${counted}`;
@@ -45,12 +48,28 @@
         data-testid="find-words"
         bind:value={() => find.sought.words, (words) => find.seek({ words })}
       />
-      <span class={['said', { none: find.count === 0 && find.replaced === 0 }]} role="status" data-testid="find-said">{said}</span>
+      <span class={['said', { none: find.count === 0 && find.replaced === 0 }]} role="status" data-testid="find-said">
+        {said}
+      </span>
     </label>
-    <IconButton label="Place before" title="Place before (Shift+Enter)" onclick={() => find.next(true)}><ArrowUp /></IconButton>
+    <IconButton label="Place before" title="Place before (Shift+Enter)" onclick={() => find.next(true)}>
+      <ArrowUp />
+    </IconButton>
     <IconButton label="Next place" title="Next place (Enter)" onclick={() => find.next()}><ArrowDown /></IconButton>
-    <IconButton label="Exactly as typed, with case and accents" aria-pressed={find.sought.isExact} onclick={() => find.seek({ isExact: !find.sought.isExact })}><CaseSensitive /></IconButton>
-    <IconButton label="Whole words only" aria-pressed={find.sought.isWhole} onclick={() => find.seek({ isWhole: !find.sought.isWhole })}><WholeWord /></IconButton>
+    <IconButton
+      label="Exactly as typed, with case and accents"
+      aria-pressed={find.sought.isExact}
+      onclick={() => find.seek({ isExact: !find.sought.isExact })}
+    >
+      <CaseSensitive />
+    </IconButton>
+    <IconButton
+      label="Whole words only"
+      aria-pressed={find.sought.isWhole}
+      onclick={() => find.seek({ isWhole: !find.sought.isWhole })}
+    >
+      <WholeWord />
+    </IconButton>
   </div>
   {#if !find.isReadOnly}
     <div class="row">

@@ -11,7 +11,13 @@
 </script>
 
 {#if entry.jsonFault !== null}
-  <Dialog open title="This is not valid JSON" description="Go on editing, or save it as plain text for now." testid="invalid-json" onClose={close}>
+  <Dialog
+    open
+    title="This is not valid JSON"
+    description="Go on editing, or save it as plain text for now."
+    testid="invalid-json"
+    onClose={close}
+  >
     <p class="fault">{entry.jsonFault}</p>
     {#snippet footer()}
       <Button data-testid="save-as-text" onclick={() => void entry.saveAsText()}>Save as plain text</Button>

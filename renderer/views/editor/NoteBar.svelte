@@ -1,9 +1,31 @@
 <script lang="ts">
   /** Shows the formats at the cursor, and changes them; and leads to the source. */
-  import { Bold, Code, CodeXml, ImagePlus, Italic, Link, List, ListChecks, ListOrdered, Quote, SquareCode, Strikethrough, Table2 } from '@lucide/svelte';
+  import {
+    Bold,
+    Code,
+    CodeXml,
+    ImagePlus,
+    Italic,
+    Link,
+    List,
+    ListChecks,
+    ListOrdered,
+    Quote,
+    SquareCode,
+    Strikethrough,
+    Table2,
+  } from '@lucide/svelte';
   import type { Command } from '@codemirror/view';
   import IconButton from '../../components/IconButton.svelte';
-  import { insertCode, insertLink, insertTable, setLines, toggleSpan, type LineKind, type SpanKind } from '../../note/commands.ts';
+  import {
+    insertCode,
+    insertLink,
+    insertTable,
+    setLines,
+    toggleSpan,
+    type LineKind,
+    type SpanKind,
+  } from '../../note/commands.ts';
   import { chosenFiles } from '../../note/attaching.ts';
   import PhotoButton from '../phone/PhotoButton.svelte';
   import { getApp } from '../../state/app.svelte.ts';
@@ -73,24 +95,85 @@
         {#each lines as [kind, words] (kind)}<option value={kind}>{words}</option>{/each}
       </select>
       {#each spans as [kind, words, Icon] (kind)}
-        <IconButton label={labelOf(words)} title={words} aria-pressed={chosen.has(kind)} disabled={readOnly} data-testid="note-{kind}" onmousedown={keepFocus} onclick={() => onDo(toggleSpan(kind))}><Icon /></IconButton>
+        <IconButton
+          label={labelOf(words)}
+          title={words}
+          aria-pressed={chosen.has(kind)}
+          disabled={readOnly}
+          data-testid="note-{kind}"
+          onmousedown={keepFocus}
+          onclick={() => onDo(toggleSpan(kind))}
+        >
+          <Icon />
+        </IconButton>
       {/each}
       <span class="gap"></span>
       {#each blocks as [kind, words, Icon] (kind)}
-        <IconButton label={labelOf(words)} title={words} aria-pressed={line === kind} disabled={readOnly} data-testid="note-{kind}" onmousedown={keepFocus} onclick={() => onDo(setLines(kind))}><Icon /></IconButton>
+        <IconButton
+          label={labelOf(words)}
+          title={words}
+          aria-pressed={line === kind}
+          disabled={readOnly}
+          data-testid="note-{kind}"
+          onmousedown={keepFocus}
+          onclick={() => onDo(setLines(kind))}
+        >
+          <Icon />
+        </IconButton>
       {/each}
       <span class="gap"></span>
-      <IconButton label="Link" title="Link (Ctrl+Shift+K)" disabled={readOnly} data-testid="note-link" onmousedown={keepFocus} onclick={() => onDo(insertLink)}><Link /></IconButton>
-      <IconButton label="Table" disabled={readOnly} data-testid="note-table" onmousedown={keepFocus} onclick={() => onDo(insertTable)}><Table2 /></IconButton>
-      <IconButton label="Picture or file" disabled={readOnly} data-testid="note-file" onmousedown={keepFocus} onclick={() => chooser?.click()}><ImagePlus /></IconButton>
+      <IconButton
+        label="Link"
+        title="Link (Ctrl+Shift+K)"
+        disabled={readOnly}
+        data-testid="note-link"
+        onmousedown={keepFocus}
+        onclick={() => onDo(insertLink)}
+      >
+        <Link />
+      </IconButton>
+      <IconButton
+        label="Table"
+        disabled={readOnly}
+        data-testid="note-table"
+        onmousedown={keepFocus}
+        onclick={() => onDo(insertTable)}
+      >
+        <Table2 />
+      </IconButton>
+      <IconButton
+        label="Picture or file"
+        disabled={readOnly}
+        data-testid="note-file"
+        onmousedown={keepFocus}
+        onclick={() => chooser?.click()}
+      >
+        <ImagePlus />
+      </IconButton>
       <input bind:this={chooser} type="file" multiple hidden {onchange} />
-      <IconButton label="Lines of code" disabled={readOnly} data-testid="note-lines-of-code" onmousedown={keepFocus} onclick={() => onDo(insertCode)}><SquareCode /></IconButton>
+      <IconButton
+        label="Lines of code"
+        disabled={readOnly}
+        data-testid="note-lines-of-code"
+        onmousedown={keepFocus}
+        onclick={() => onDo(insertCode)}
+      >
+        <SquareCode />
+      </IconButton>
     </div>
   {:else}
     <p>This is the Markdown that is kept.</p>
     {#if !app.isPhone}<ContentTypeSelect {entry} />{/if}
   {/if}
-  <button type="button" aria-pressed={!note.isPage} aria-label="Source" title="Markdown, or formatted (Ctrl+E)" data-testid="note-source" onmousedown={keepFocus} onclick={() => note.show(!note.isPage)}>
+  <button
+    type="button"
+    aria-pressed={!note.isPage}
+    aria-label="Source"
+    title="Markdown, or formatted (Ctrl+E)"
+    data-testid="note-source"
+    onmousedown={keepFocus}
+    onclick={() => note.show(!note.isPage)}
+  >
     <CodeXml size={16} aria-hidden="true" /><span>Source</span>
   </button>
 </div>

@@ -1,5 +1,14 @@
 <script lang="ts">
-  import { Check, CheckCheck, CircleAlert, CircleDashed, HardDrive, LoaderCircle, Pencil, ShieldCheck } from '@lucide/svelte';
+  import {
+    Check,
+    CheckCheck,
+    CircleAlert,
+    CircleDashed,
+    HardDrive,
+    LoaderCircle,
+    Pencil,
+    ShieldCheck,
+  } from '@lucide/svelte';
   import Badge from '../../components/Badge.svelte';
   import type { SavedKind, SavedState } from '../../state/saved-state.ts';
 

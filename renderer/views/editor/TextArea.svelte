@@ -56,7 +56,17 @@
     editor.find();
   }
 
-  $effect(() => app.actions.offer([{ id: 'find-in-text', label: 'Find and replace in this text', detail: 'Editor', can: () => editor !== null, run: () => editor?.find() }]));
+  $effect(() =>
+    app.actions.offer([
+      {
+        id: 'find-in-text',
+        label: 'Find and replace in this text',
+        detail: 'Editor',
+        can: () => editor !== null,
+        run: () => editor?.find(),
+      },
+    ]),
+  );
 
   function turned(at: number | undefined): Turn | undefined {
     return at === undefined ? undefined : { text: entry.text, at };
@@ -64,10 +74,12 @@
 
   const attach: Attach = {
     keep: (file) => keepBeside({ client: app.client, uploads: app.uploads, notify }, home, file),
-    putLate: (left, markdown) => void putLate(app.client, home, left, markdown).then(
-      (isThere) => !isThere && notify('info', `What you added is in the folder, but not in ${visible(home.key)}.`),
-      (error: unknown) => notify('error', `What you added is in the folder, but not in ${visible(home.key)}. ${messageOf(error)}`),
-    ),
+    putLate: (left, markdown) =>
+      void putLate(app.client, home, left, markdown).then(
+        (isThere) => !isThere && notify('info', `What you added is in the folder, but not in ${visible(home.key)}.`),
+        (error: unknown) =>
+          notify('error', `What you added is in the folder, but not in ${visible(home.key)}. ${messageOf(error)}`),
+      ),
   };
 
   /** Outside edge: CodeMirror owns its DOM, and comes as a chunk of its own. */
@@ -110,10 +122,24 @@
     else untrack(() => begin(code));
     $effect(() => {
       const language = languageOf(entry.contentType);
-      editor?.show({ text: entry.text, language, readOnly: entry.readOnly, page: language === 'markdown' && note.isPage ? page : null });
+      editor?.show({
+        text: entry.text,
+        language,
+        readOnly: entry.readOnly,
+        page: language === 'markdown' && note.isPage ? page : null,
+      });
     });
     $effect(() => editor?.mark(faultAt));
-    $effect(() => others?.show(live.marks.map((mark) => ({ ...mark, from: shownOffset(entry.text, mark.from), to: shownOffset(entry.text, mark.to), name: writerShort(app.writerOf(mark.member)) }))));
+    $effect(() =>
+      others?.show(
+        live.marks.map((mark) => ({
+          ...mark,
+          from: shownOffset(entry.text, mark.from),
+          to: shownOffset(entry.text, mark.to),
+          name: writerShort(app.writerOf(mark.member)),
+        })),
+      ),
+    );
     return () => {
       gone = true;
       editor?.destroy();

@@ -41,7 +41,9 @@
   /** @returns why not; `null`: it has that title. */
   async function moved(title: string): Promise<string | null> {
     const { bucket, key } = entry;
-    return (await app.moves.go({ bucket, key, isFolder: false }, { bucket, key: title })) ? null : (app.moves.error ?? 'It could not be renamed.');
+    return (await app.moves.go({ bucket, key, isFolder: false }, { bucket, key: title }))
+      ? null
+      : (app.moves.error ?? 'It could not be renamed.');
   }
 
   /** Who looks into another window comes back to a half-written title. */
@@ -65,17 +67,32 @@
     void begin();
   }
 
-  $effect(() => app.actions.offer([{ id: 'rename', label: 'Rename', detail: 'Editor', can: () => canRename, run: () => void begin() }]));
+  $effect(() =>
+    app.actions.offer([
+      { id: 'rename', label: 'Rename', detail: 'Editor', can: () => canRename, run: () => void begin() },
+    ]),
+  );
 </script>
 
 <svelte:window onkeydown={onscreenkey} />
 
 {#if typed === null}
   <h2 title={visible(entry.key)}>
-    {#if canRename}<button type="button" title="Rename (F2)" data-testid="title" onclick={() => void begin()}>{visible(entry.key)}</button>{:else}{visible(entry.key)}{/if}
+    {#if canRename}<button type="button" title="Rename (F2)" data-testid="title" onclick={() => void begin()}>
+        {visible(entry.key)}
+      </button>{:else}{visible(entry.key)}{/if}
   </h2>
 {:else}
-  <input bind:this={field} bind:value={typed} {onkeydown} {onblur} aria-label="Title" autocomplete="off" spellcheck="false" data-testid="title-edit" />
+  <input
+    bind:this={field}
+    bind:value={typed}
+    {onkeydown}
+    {onblur}
+    aria-label="Title"
+    autocomplete="off"
+    spellcheck="false"
+    data-testid="title-edit"
+  />
 {/if}
 
 <style>

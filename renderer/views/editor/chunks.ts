@@ -4,7 +4,11 @@ import { chunk } from '../later.ts';
 export const formArea = chunk(() => import('./forms/FormArea.svelte'));
 export const noteBar = chunk(() => import('./NoteBar.svelte'));
 export const textEditor = chunk(async () => {
-  const [{ TextEditor }, { notePage }, { othersTyping }] = await Promise.all([import('./codemirror.ts'), import('../../note/page.ts'), import('./others-typing.ts')]);
+  const [{ TextEditor }, { notePage }, { othersTyping }] = await Promise.all([
+    import('./codemirror.ts'),
+    import('../../note/page.ts'),
+    import('./others-typing.ts'),
+  ]);
   return { TextEditor, notePage, othersTyping };
 });
 

@@ -4,8 +4,32 @@ import { defaultKeymap, indentWithTab } from '@codemirror/commands';
 import { json } from '@codemirror/lang-json';
 import { markdownKeymap } from '@codemirror/lang-markdown';
 import { bracketMatching, forceParsing, HighlightStyle, indentOnInput, syntaxHighlighting } from '@codemirror/language';
-import { Compartment, EditorSelection, EditorState, StateEffect, StateField, Transaction, type ChangeSet, type Extension, type Text } from '@codemirror/state';
-import { Decoration, drawSelection, EditorView, highlightActiveLine, highlightSpecialChars, keymap, lineNumbers, placeholder, runScopeHandlers, type DecorationSet, type Command, type KeyBinding, type ViewUpdate } from '@codemirror/view';
+import {
+  Compartment,
+  EditorSelection,
+  EditorState,
+  StateEffect,
+  StateField,
+  Transaction,
+  type ChangeSet,
+  type Extension,
+  type Text,
+} from '@codemirror/state';
+import {
+  Decoration,
+  drawSelection,
+  EditorView,
+  highlightActiveLine,
+  highlightSpecialChars,
+  keymap,
+  lineNumbers,
+  placeholder,
+  runScopeHandlers,
+  type DecorationSet,
+  type Command,
+  type KeyBinding,
+  type ViewUpdate,
+} from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { markdownSupport } from '../../note/markdown.ts';
 import { mount, unmount } from 'svelte';
@@ -71,7 +95,9 @@ export class TextEditor {
   constructor(options: TextEditorOptions) {
     this.#view = new EditorView({
       parent: options.parent,
-      state: EditorState.create({ extensions: [this.#language.of(source), this.#fixed(options), this.#readOnly.of([])] }),
+      state: EditorState.create({
+        extensions: [this.#language.of(source), this.#fixed(options), this.#readOnly.of([])],
+      }),
     });
   }
 
@@ -79,7 +105,9 @@ export class TextEditor {
     if (next.language !== this.#shown.language || next.page !== this.#shown.page) {
       // What a page is about to offer would look for a page that is gone.
       closeCompletion(this.#view);
-      this.#view.dispatch({ effects: this.#language.reconfigure([next.page ?? source, languageExtension(next.language)]) });
+      this.#view.dispatch({
+        effects: this.#language.reconfigure([next.page ?? source, languageExtension(next.language)]),
+      });
     }
     if (next.readOnly !== this.#shown.readOnly) {
       const extension = next.readOnly ? EditorState.readOnly.of(true) : [];
@@ -106,7 +134,8 @@ export class TextEditor {
     this.#view.dispatch({ selection: { anchor: this.#view.state.doc.length } });
     for (const [index, line] of words.split('\n').entries()) {
       if (index > 0) runScopeHandlers(this.#view, new KeyboardEvent('keydown', { key: 'Enter' }), 'editor');
-      if (line !== '') this.#view.dispatch(this.#view.state.replaceSelection(line), { userEvent: 'input.type', scrollIntoView: true });
+      if (line !== '')
+        this.#view.dispatch(this.#view.state.replaceSelection(line), { userEvent: 'input.type', scrollIntoView: true });
     }
   }
 
@@ -120,7 +149,10 @@ export class TextEditor {
   reveal(words: string): void {
     const place = firstPlaceOf(this.#view.state, words);
     if (place === undefined) return;
-    this.#view.dispatch({ selection: { anchor: place.from, head: place.to }, effects: EditorView.scrollIntoView(place.from, { y: 'center' }) });
+    this.#view.dispatch({
+      selection: { anchor: place.from, head: place.to },
+      effects: EditorView.scrollIntoView(place.from, { y: 'center' }),
+    });
     keepInSight(this.#view);
   }
 
@@ -147,7 +179,9 @@ export class TextEditor {
   /** Tells what a person did, as changes of the text as it was given. */
   #tell(update: ViewUpdate, onEdit: TextEditorOptions['onEdit']): void {
     const splices: Splice[] = [];
-    update.changes.iterChanges((from, to, _from, _to, inserted) => void splices.push({ from, to, insert: inserted.toString() }));
+    update.changes.iterChanges(
+      (from, to, _from, _to, inserted) => void splices.push({ from, to, insert: inserted.toString() }),
+    );
     const changes = toKept(this.#shown.text, splices);
     const typing = this.#goesOn(update, splices);
     this.#shown = { ...this.#shown, text: apply(this.#shown.text, changes) };
@@ -217,17 +251,24 @@ function keepInSight(view: EditorView): void {
   const end = new AbortController();
   const options = { capture: true, passive: true, signal: end.signal };
   // The height that a picture takes is known when it is drawn.
-  const again = (): void => void requestAnimationFrame(() => {
-    if (!end.signal.aborted) view.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.from, { y: 'center' }) });
-  });
+  const again = (): void =>
+    void requestAnimationFrame(() => {
+      if (!end.signal.aborted)
+        view.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.from, { y: 'center' }) });
+    });
   view.dom.addEventListener('load', again, options);
-  for (const type of ['wheel', 'pointerdown', 'touchstart', 'keydown']) view.dom.addEventListener(type, () => end.abort(), options);
+  for (const type of ['wheel', 'pointerdown', 'touchstart', 'keydown'])
+    view.dom.addEventListener(type, () => end.abort(), options);
 }
 
 /** The selection where it was in its line, also when a line comes in right above. */
 function laidOver({ doc, selection }: EditorState, changes: ChangeSet): EditorSelection {
-  const at = (place: number): number => changes.mapPos(place, place < doc.length && place === doc.lineAt(place).from ? 1 : -1);
-  return EditorSelection.create(selection.ranges.map(({ anchor, head }) => EditorSelection.range(at(anchor), at(head))), selection.mainIndex);
+  const at = (place: number): number =>
+    changes.mapPos(place, place < doc.length && place === doc.lineAt(place).from ? 1 : -1);
+  return EditorSelection.create(
+    selection.ranges.map(({ anchor, head }) => EditorSelection.range(at(anchor), at(head))),
+    selection.mainIndex,
+  );
 }
 
 function turningKeys(undo: () => boolean, redo: () => boolean): readonly KeyBinding[] {
@@ -284,7 +325,12 @@ const highlight = HighlightStyle.define([
 ]);
 
 /** Extensions that only source needs. */
-const source: Extension = [lineNumbers(), highlightActiveLine(), syntaxHighlighting(highlight), keymap.of(markdownKeymap)];
+const source: Extension = [
+  lineNumbers(),
+  highlightActiveLine(),
+  syntaxHighlighting(highlight),
+  keymap.of(markdownKeymap),
+];
 
 const theme = EditorView.theme({
   '&': { height: '100%', fontSize: '0.9375rem', color: 'var(--text)', background: 'var(--bg)' },
@@ -299,7 +345,10 @@ const theme = EditorView.theme({
   '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground': {
     background: 'color-mix(in oklab, var(--accent) 26%, transparent)',
   },
-  '.cm-matchingBracket, &.cm-focused .cm-matchingBracket': { background: 'var(--accent-soft)', outline: '1px solid var(--accent)' },
+  '.cm-matchingBracket, &.cm-focused .cm-matchingBracket': {
+    background: 'var(--accent-soft)',
+    outline: '1px solid var(--accent)',
+  },
   '.cm-fault': { background: 'var(--danger-soft)', borderBottom: '2px solid var(--danger)' },
   '.cm-placeholder': { color: 'var(--text-faint)' },
 });

@@ -23,12 +23,14 @@ export function othersTyping(onCursor: (at: number | null) => void): OthersTypin
     return { destroy: () => (view = undefined) };
   });
   const cursor = EditorView.updateListener.of(({ view, state, docChanged, selectionSet, focusChanged }) => {
-    if (docChanged || selectionSet || focusChanged) onCursor(view.hasFocus ? state.selection.main.head : placeInTable(view));
+    if (docChanged || selectionSet || focusChanged)
+      onCursor(view.hasFocus ? state.selection.main.head : placeInTable(view));
   });
   return {
     extension: [held, drawn, cursor, theme],
     show(marks) {
-      if (view !== undefined && (marks.length > 0 || view.state.field(drawn).size > 0)) view.dispatch({ effects: drawTheirs.of(marks) });
+      if (view !== undefined && (marks.length > 0 || view.state.field(drawn).size > 0))
+        view.dispatch({ effects: drawTheirs.of(marks) });
     },
   };
 }
@@ -41,10 +43,18 @@ const drawn = StateField.define<DecorationSet>({
     const ranges = effect.value.flatMap(({ from, to, ...mark }): readonly Range<Decoration>[] => {
       const [start, end] = [Math.min(from, doc.length), Math.min(to, doc.length)];
       const hue = hueOf(mark.name);
-      if (start < end) return [Decoration.mark({ class: 'cm-theirs cm-theirs-gone', attributes: { 'data-hue': String(hue) } }).range(start, end)];
+      if (start < end)
+        return [
+          Decoration.mark({ class: 'cm-theirs cm-theirs-gone', attributes: { 'data-hue': String(hue) } }).range(
+            start,
+            end,
+          ),
+        ];
       // A cursor here stays in its line when a line comes in above it, and else before what comes in.
       const side = start < doc.length && doc.lineAt(start).from === start ? -1 : 1;
-      return mark.insert === '' && mark.cursor === null ? [] : [Decoration.widget({ widget: new Typed({ ...mark, insert: toShown(mark.insert) }), side }).range(start)];
+      return mark.insert === '' && mark.cursor === null
+        ? []
+        : [Decoration.widget({ widget: new Typed({ ...mark, insert: toShown(mark.insert) }), side }).range(start)];
     });
     return Decoration.set(ranges, true);
   },
@@ -97,13 +107,23 @@ function cursorOf(name: string): HTMLElement {
 }
 
 const theme = EditorView.theme({
-  '.cm-theirs': { '--ink': 'var(--sibling-1)', textDecoration: 'underline dotted var(--ink) 1px', textUnderlineOffset: '0.25em', unicodeBidi: 'isolate' },
+  '.cm-theirs': {
+    '--ink': 'var(--sibling-1)',
+    textDecoration: 'underline dotted var(--ink) 1px',
+    textUnderlineOffset: '0.25em',
+    unicodeBidi: 'isolate',
+  },
   '.cm-theirs-gone': { textDecoration: 'line-through var(--ink)' },
   '.cm-theirs[data-hue="2"]': { '--ink': 'var(--sibling-2)' },
   '.cm-theirs[data-hue="3"]': { '--ink': 'var(--sibling-3)' },
   '.cm-theirs[data-hue="4"]': { '--ink': 'var(--sibling-4)' },
   '.cm-theirs[data-hue="5"]': { '--ink': 'var(--sibling-5)' },
-  '.cm-their-cursor': { position: 'relative', display: 'inline', marginRight: '-2px', borderLeft: '2px solid var(--ink)' },
+  '.cm-their-cursor': {
+    position: 'relative',
+    display: 'inline',
+    marginRight: '-2px',
+    borderLeft: '2px solid var(--ink)',
+  },
   // The name is no text of the page, so that the note reads the same with and without it. It goes when the cursor rests.
   '.cm-their-name::before': { content: 'attr(data-name)' },
   '.cm-their-name': {

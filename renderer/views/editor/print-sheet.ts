@@ -9,7 +9,8 @@ import { visible } from '../../names/visible.ts';
 export function printSheet(key: string, body: readonly (HTMLElement | string)[]): HTMLElement {
   const sheet = element('article', '', element('header', visible(key)), ...body);
   sheet.dataset['printSheet'] = '';
-  for (const cell of sheet.querySelectorAll<HTMLElement>('td, th')) cell.toggleAttribute('data-whole', hasShortWords(cell.textContent));
+  for (const cell of sheet.querySelectorAll<HTMLElement>('td, th'))
+    cell.toggleAttribute('data-whole', hasShortWords(cell.textContent));
   return sheet;
 }
 

@@ -2,7 +2,17 @@
  * Find and replace in the open text: CodeMirror looks and marks, the bar above the text is the
  * window's own. What was looked for stays for the next time that the bar is opened.
  */
-import { closeSearchPanel, findNext, findPrevious, openSearchPanel, replaceNext, search, SearchQuery, searchPanelOpen, setSearchQuery } from '@codemirror/search';
+import {
+  closeSearchPanel,
+  findNext,
+  findPrevious,
+  openSearchPanel,
+  replaceNext,
+  search,
+  SearchQuery,
+  searchPanelOpen,
+  setSearchQuery,
+} from '@codemirror/search';
 import { Prec, type EditorState, type Extension } from '@codemirror/state';
 import { EditorView, keymap, runScopeHandlers, type Panel, type ViewUpdate } from '@codemirror/view';
 import { findPattern, replacementOf } from '../../text/find-pattern.ts';
@@ -38,15 +48,27 @@ export class TextFind {
 
   constructor(showBar: ShowBar) {
     this.#showBar = showBar;
-    const next = { run: this.#while(findNext), shift: this.#while(findPrevious), scope: 'editor search-panel', preventDefault: true };
+    const next = {
+      run: this.#while(findNext),
+      shift: this.#while(findPrevious),
+      scope: 'editor search-panel',
+      preventDefault: true,
+    };
     this.extension = [
-      search({ top: true, literal: true, createPanel: (view) => this.#panel(view), scrollToMatch: (place) => EditorView.scrollIntoView(place, { y: 'center' }) }),
-      Prec.high(keymap.of([
-        { key: 'Mod-f', run: (view) => this.open(view), scope: 'editor search-panel' },
-        { key: 'F3', ...next },
-        { key: 'Mod-g', ...next },
-        { key: 'Escape', run: closeSearchPanel, scope: 'editor search-panel' },
-      ])),
+      search({
+        top: true,
+        literal: true,
+        createPanel: (view) => this.#panel(view),
+        scrollToMatch: (place) => EditorView.scrollIntoView(place, { y: 'center' }),
+      }),
+      Prec.high(
+        keymap.of([
+          { key: 'Mod-f', run: (view) => this.open(view), scope: 'editor search-panel' },
+          { key: 'F3', ...next },
+          { key: 'Mod-g', ...next },
+          { key: 'Escape', run: closeSearchPanel, scope: 'editor search-panel' },
+        ]),
+      ),
       theme,
     ];
   }
@@ -86,7 +108,11 @@ export class TextFind {
   replaceAll(): void {
     if (this.#view === undefined || this.#view.state.readOnly) return;
     const { places, left } = replacedIn(this.#view.state, this.sought);
-    if (places.length > 0) this.#view.dispatch({ changes: places.map(({ from, to }) => ({ from, to, insert: this.sought.replacement })), userEvent: 'input.replace.all' });
+    if (places.length > 0)
+      this.#view.dispatch({
+        changes: places.map(({ from, to }) => ({ from, to, insert: this.sought.replacement })),
+        userEvent: 'input.replace.all',
+      });
     [this.replaced, this.left] = [places.length, left];
   }
 
@@ -116,7 +142,11 @@ export class TextFind {
     const after = query.getCursor(state, from).next();
     const place = after.done === true ? query.getCursor(state).next() : after;
     if (place.done === true) return;
-    view.dispatch({ selection: { anchor: place.value.from, head: place.value.to }, effects: EditorView.scrollIntoView(place.value.from, { y: 'center' }), userEvent: 'select.search' });
+    view.dispatch({
+      selection: { anchor: place.value.from, head: place.value.to },
+      effects: EditorView.scrollIntoView(place.value.from, { y: 'center' }),
+      userEvent: 'select.search',
+    });
   }
 
   #panel(view: EditorView): Panel {
@@ -124,12 +154,7 @@ export class TextFind {
     this.#view = view;
     const destroy = this.#showBar(dom, this);
     this.#look(view.state);
-    return {
-      dom,
-      top: true,
-      update: (update) => this.#follow(update),
-      destroy,
-    };
+    return { dom, top: true, update: (update) => this.#follow(update), destroy };
   }
 
   #follow({ state, docChanged, selectionSet, transactions }: ViewUpdate): void {
@@ -160,7 +185,10 @@ function isReadIn(state: EditorState): (place: Place) => boolean {
  * The places that are replaced together: those that are spelt as typed, whatever their case. Who replaces `schon` does not mean
  * `schön`, which is found as well. Only where no place is spelt so, all are meant that one can read.
  */
-export function replacedIn(state: EditorState, sought: Sought): { readonly places: readonly Place[]; readonly left: number } {
+export function replacedIn(
+  state: EditorState,
+  sought: Sought,
+): { readonly places: readonly Place[]; readonly left: number } {
   const found = placesIn(state, sought, state.doc.length + 1);
   const read = found.length === 0 ? [] : found.filter(isReadIn(state));
   const plain = (text: string): string => text.normalize('NFC').toLowerCase();
@@ -180,7 +208,14 @@ export function firstPlaceOf(state: EditorState, words: string): Place | undefin
 }
 
 function queryOf({ words, replacement, isExact, isWhole }: Sought): SearchQuery {
-  return new SearchQuery({ search: findPattern(words, { isExact }), replace: replacementOf(replacement), regexp: true, literal: true, caseSensitive: isExact, wholeWord: isWhole });
+  return new SearchQuery({
+    search: findPattern(words, { isExact }),
+    replace: replacementOf(replacement),
+    regexp: true,
+    literal: true,
+    caseSensitive: isExact,
+    wholeWord: isWhole,
+  });
 }
 
 function placesIn(state: EditorState, sought: Sought, max: number): readonly Place[] {
@@ -188,7 +223,8 @@ function placesIn(state: EditorState, sought: Sought, max: number): readonly Pla
   if (!query.valid) return [];
   const cursor = query.getCursor(state);
   const places: Place[] = [];
-  for (let next = cursor.next(); next.done !== true && places.length < max; next = cursor.next()) places.push({ from: next.value.from, to: next.value.to });
+  for (let next = cursor.next(); next.done !== true && places.length < max; next = cursor.next())
+    places.push({ from: next.value.from, to: next.value.to });
   return places;
 }
 
@@ -198,7 +234,11 @@ function pickedWords({ selection: { main }, doc }: EditorState): string {
 }
 
 const theme = EditorView.theme({
-  '.cm-panels, .cm-panels-top': { background: 'var(--surface)', color: 'var(--text)', borderBottom: '1px solid var(--line)' },
+  '.cm-panels, .cm-panels-top': {
+    background: 'var(--surface)',
+    color: 'var(--text)',
+    borderBottom: '1px solid var(--line)',
+  },
   '.cm-searchMatch': { background: 'var(--warn-soft)', boxShadow: 'inset 0 -2px 0 var(--warn)' },
   '.cm-searchMatch-selected': { background: 'var(--accent-soft)', boxShadow: 'inset 0 0 0 2px var(--accent)' },
 });

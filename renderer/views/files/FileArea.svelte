@@ -34,13 +34,18 @@
   onDestroy(() => file.close());
   /** What is being done with the file, and how much of it is done. */
   const under = $derived.by(() => {
-    if (file.giving !== null) return { words: file.giving.as === 'save' ? 'Saving' : 'Opening', bytes: Math.max(file.giving.bytes, file.isFetching ? file.fetched : 0) };
+    if (file.giving !== null)
+      return {
+        words: file.giving.as === 'save' ? 'Saving' : 'Opening',
+        bytes: Math.max(file.giving.bytes, file.isFetching ? file.fetched : 0),
+      };
     return file.isFetching ? { words: 'Reading', bytes: file.fetched } : null;
   });
   const kind = $derived(kindWords(file.contentType) ?? visible(file.contentType));
 
   function brokeOff({ currentTarget: film }: Event): void {
-    if (film instanceof HTMLMediaElement) void file.onPreviewError(film.currentTime, film.currentTime / film.duration || 0);
+    if (film instanceof HTMLMediaElement)
+      void file.onPreviewError(film.currentTime, film.currentTime / film.duration || 0);
   }
 
   function goOn({ currentTarget: film }: Event): void {
@@ -56,7 +61,13 @@
   $effect(() =>
     app.actions.offer([
       { id: 'save-file', label: 'Save this file elsewhere', detail: 'File', run: () => void file.save() },
-      { id: 'open-file', label: 'Open this file with its program', detail: 'File', can: () => file.canOpen, run: () => void file.open() },
+      {
+        id: 'open-file',
+        label: 'Open this file with its program',
+        detail: 'File',
+        can: () => file.canOpen,
+        run: () => void file.open(),
+      },
     ]),
   );
 </script>
@@ -64,14 +75,22 @@
 <div class="file" data-testid="file">
   <div class="bar">
     {#if under === null || file.size === 0}
-      <p data-testid="file-kind">{kind} · {sizeWords(file.size)}{file.guessed === '' ? '' : ` · read as ${file.guessed}, which is a guess`}</p>
+      <p data-testid="file-kind">
+        {kind} · {sizeWords(file.size)}{file.guessed === '' ? '' : ` · read as ${file.guessed}, which is a guess`}
+      </p>
     {:else}
       <p data-testid="file-under-way">{under.words} · {sizeWords(under.bytes)} of {sizeWords(file.size)}</p>
       <progress max={file.size} value={under.bytes} aria-label={under.words}></progress>
     {/if}
-    {#if file.giving !== null}<Button data-testid="stop-file" onclick={() => file.stop()}><X size={16} aria-hidden="true" />Stop</Button>{/if}
-    {#if file.canOpen}<Button data-testid="open-file" disabled={file.giving !== null} onclick={() => void file.open()}><ExternalLink size={16} aria-hidden="true" />Open</Button>{/if}
-    <Button variant="primary" data-testid="save-file" disabled={file.giving !== null} onclick={() => void file.save()}><Download size={16} aria-hidden="true" />Save elsewhere…</Button>
+    {#if file.giving !== null}<Button data-testid="stop-file" onclick={() => file.stop()}>
+        <X size={16} aria-hidden="true" />Stop
+      </Button>{/if}
+    {#if file.canOpen}<Button data-testid="open-file" disabled={file.giving !== null} onclick={() => void file.open()}>
+        <ExternalLink size={16} aria-hidden="true" />Open
+      </Button>{/if}
+    <Button variant="primary" data-testid="save-file" disabled={file.giving !== null} onclick={() => void file.save()}>
+      <Download size={16} aria-hidden="true" />Save elsewhere…
+    </Button>
   </div>
   {#if file.trouble !== ''}<p class="trouble" role="alert">{file.trouble}</p>{/if}
   {#if file.unseen !== ''}<p class="trouble" role="alert" data-testid="file-unseen">{file.unseen}</p>{/if}
@@ -92,7 +111,11 @@
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <pre tabindex="0" aria-label={`Text of ${visible(file.title)}`}>{file.text}{file.isCut ? '\n…' : ''}</pre>
     {:else if file.waitsForWord}
-      <span class="none">To show it, {sizeWords(file.size)} have to come here first.<Button onclick={() => void file.show()}>Show it here</Button></span>
+      <span class="none">
+        To show it, {sizeWords(file.size)} have to come here first.<Button onclick={() => void file.show()}>
+          Show it here
+        </Button>
+      </span>
     {:else if file.preview === null}
       <span class="none"><File size={48} aria-hidden="true" />There is no preview of it.</span>
     {/if}

@@ -45,7 +45,8 @@
   }
 
   function onpaste(event: ClipboardEvent): void {
-    const isTyping = event.target instanceof Element && event.target.closest('input, textarea, [contenteditable="true"]') !== null;
+    const isTyping =
+      event.target instanceof Element && event.target.closest('input, textarea, [contenteditable="true"]') !== null;
     // The dialog of a spreadsheet takes a better one, also where the name of its folder has the focus.
     const asked = app.overlays.sheet;
     if (event.defaultPrevented || event.clipboardData === null || isTaken() || (asked === null && isTyping)) return;
@@ -67,7 +68,8 @@
     try {
       const files = await dropped;
       const [first, ...others] = files;
-      if (first !== undefined && others.length === 0 && !app.isPhone && isSpreadsheet(first.path)) app.overlays.showSheet('', first.file);
+      if (first !== undefined && others.length === 0 && !app.isPhone && isSpreadsheet(first.path))
+        app.overlays.showSheet('', first.file);
       else if (place !== null) app.uploads.add(place, files);
       else notify('info', 'Open the folder that the files are to go to, and drop them there.');
     } catch (error) {
@@ -78,17 +80,42 @@
   app.uploads.choose = () => input?.click();
   $effect(() =>
     app.actions.offer([
-      { id: 'add-files', label: 'Add files', detail: 'Pictures, PDFs, any others', can: () => place !== null, run: () => app.uploads.choose() },
-      { id: 'import-sheet', label: 'Import a spreadsheet', detail: 'CSV, Excel', run: () => app.overlays.showSheet('') },
+      {
+        id: 'add-files',
+        label: 'Add files',
+        detail: 'Pictures, PDFs, any others',
+        can: () => place !== null,
+        run: () => app.uploads.choose(),
+      },
+      {
+        id: 'import-sheet',
+        label: 'Import a spreadsheet',
+        detail: 'CSV, Excel',
+        run: () => app.overlays.showSheet(''),
+      },
     ]),
   );
 </script>
 
 <svelte:window {ondragover} {ondragleave} {ondrop} {onpaste} />
-<input bind:this={input} type="file" multiple tabindex="-1" aria-hidden="true" data-testid="add-files" onchange={choose} />
+<input
+  bind:this={input}
+  type="file"
+  multiple
+  tabindex="-1"
+  aria-hidden="true"
+  data-testid="add-files"
+  onchange={choose}
+/>
 {#if isOver}
   <div class="over" data-testid="file-drop">
-    <p><FilePlus2 size={20} aria-hidden="true" />{isClosed ? CLOSE_FIRST : place === null ? 'Drop a spreadsheet to import it' : `Drop it to keep it in ${visible(place.bucket)}`}</p>
+    <p>
+      <FilePlus2 size={20} aria-hidden="true" />{isClosed
+        ? CLOSE_FIRST
+        : place === null
+          ? 'Drop a spreadsheet to import it'
+          : `Drop it to keep it in ${visible(place.bucket)}`}
+    </p>
   </div>
 {/if}
 

@@ -125,7 +125,10 @@
   }
 
   async function goTo(input: HTMLInputElement): Promise<void> {
-    const number = Math.min(pdf?.count ?? 1, Math.max(1, Math.round(input.value === '' ? current : Number(input.value))));
+    const number = Math.min(
+      pdf?.count ?? 1,
+      Math.max(1, Math.round(input.value === '' ? current : Number(input.value))),
+    );
     input.closest('[data-testid=pdf-pages]')?.querySelector(`[data-page="${number}"]`)?.scrollIntoView();
     await tick();
     input.value = String(number);
@@ -134,26 +137,59 @@
 
 <!-- A keyboard scrolls what has the focus. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="pages" role="group" aria-label={`Pages of ${title}`} tabindex="0" bind:clientWidth={width} data-testid="pdf-pages" data-read={read}>
+<div
+  class="pages"
+  role="group"
+  aria-label={`Pages of ${title}`}
+  tabindex="0"
+  bind:clientWidth={width}
+  data-testid="pdf-pages"
+  data-read={read}
+>
   {#if missing !== '' && !isDamaged}
-    <div class="missing" role="alert" data-testid="pdf-missing"><span>Some of it cannot be read now. {missing}</span><Button onclick={() => parts?.again()}>Try again</Button></div>
+    <div class="missing" role="alert" data-testid="pdf-missing">
+      <span>Some of it cannot be read now. {missing}</span><Button onclick={() => parts?.again()}>Try again</Button>
+    </div>
   {/if}
   {#if isDamaged}
-    <p role="alert">Its pages cannot be shown here: it is damaged, or asks for a password. Save it, or open it with its program.</p>
+    <p role="alert">
+      Its pages cannot be shown here: it is damaged, or asks for a password. Save it, or open it with its program.
+    </p>
     <Button onclick={() => void open()}>Try again</Button>
   {:else if pdf === null}
     <p role="status">Reading its first page…</p>
   {:else if width > 0}
     {#if pdf.count > 1}
-      <label class="place">Page <input type="number" min="1" max={pdf.count} value={current} onchange={({ currentTarget }) => void goTo(currentTarget)} data-testid="pdf-page" /> of {pdf.count}</label>
+      <label class="place">
+        Page <input
+          type="number"
+          min="1"
+          max={pdf.count}
+          value={current}
+          onchange={({ currentTarget }) => void goTo(currentTarget)}
+          data-testid="pdf-page"
+        />
+        of {pdf.count}
+      </label>
     {/if}
     <div class="list" {@attach watched}>
       {#each { length: pdf.count }, index (index)}
-        <figure data-page={index + 1} aria-label={`${title}, page ${index + 1} of ${pdf.count}`} style:aspect-ratio={near.has(index + 1) ? 'auto' : `1 / ${pdf.shape}`}>
+        <figure
+          data-page={index + 1}
+          aria-label={`${title}, page ${index + 1} of ${pdf.count}`}
+          style:aspect-ratio={near.has(index + 1) ? 'auto' : `1 / ${pdf.shape}`}
+        >
           {#if incomplete.has(index + 1)}
-            <figcaption>A picture on page {index + 1} is left out: it is damaged, or too large (over {IMAGE_MEGAPIXELS_MAX} megapixels, or {PAGE_MEGAPIXELS_MAX} on one page). Save the file, or open it with its program.</figcaption>
+            <figcaption>
+              A picture on page {index + 1} is left out: it is damaged, or too large (over {IMAGE_MEGAPIXELS_MAX} megapixels,
+              or {PAGE_MEGAPIXELS_MAX} on one page). Save the file, or open it with its program.
+            </figcaption>
           {/if}
-          {#if failed.has(index + 1)}<p>Page {index + 1} cannot be shown here.</p>{:else if near.has(index + 1)}<canvas width={BLANK_WIDTH} height={Math.ceil(BLANK_WIDTH * pdf.shape)} {@attach page(index + 1)}></canvas>{/if}
+          {#if failed.has(index + 1)}<p>Page {index + 1} cannot be shown here.</p>{:else if near.has(index + 1)}<canvas
+              width={BLANK_WIDTH}
+              height={Math.ceil(BLANK_WIDTH * pdf.shape)}
+              {@attach page(index + 1)}
+            ></canvas>{/if}
         </figure>
       {/each}
     </div>

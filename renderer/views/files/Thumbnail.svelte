@@ -27,14 +27,16 @@
   $effect(() => {
     if (!isPicture(file.contentType) || file.size > BYTES_MAX) return undefined;
     const left = new AbortController();
-    fetchFile(client, of, { dot, file }, essenceOf(file.contentType), { signal: left.signal }).then(previewUrl).then(
-      (shown) => {
-        if (left.signal.aborted) URL.revokeObjectURL(shown);
-        else url = shown;
-      },
-      // Its kind and size are there all the same.
-      () => undefined,
-    );
+    fetchFile(client, of, { dot, file }, essenceOf(file.contentType), { signal: left.signal })
+      .then(previewUrl)
+      .then(
+        (shown) => {
+          if (left.signal.aborted) URL.revokeObjectURL(shown);
+          else url = shown;
+        },
+        // Its kind and size are there all the same.
+        () => undefined,
+      );
     return () => {
       left.abort();
       URL.revokeObjectURL(url);

@@ -32,8 +32,20 @@
 {#if uploads.all.length > 0}
   <section aria-label="Files on their way" data-testid="uploads">
     <header>
-      <p role="status">{left === 0 ? (lost === 0 ? 'All files are here' : lost === 1 ? '1 file was not added' : `${lost} files were not added`) : left === 1 ? '1 file on its way' : `${left} files on their way`}</p>
-      {#if left + lost < uploads.all.length}<button type="button" onclick={() => uploads.dismissDone()}>Clear</button>{/if}
+      <p role="status">
+        {left === 0
+          ? lost === 0
+            ? 'All files are here'
+            : lost === 1
+              ? '1 file was not added'
+              : `${lost} files were not added`
+          : left === 1
+            ? '1 file on its way'
+            : `${left} files on their way`}
+      </p>
+      {#if left + lost < uploads.all.length}<button type="button" onclick={() => uploads.dismissDone()}>
+          Clear
+        </button>{/if}
     </header>
     <ul>
       {#each uploads.all as upload (upload.id)}
@@ -47,15 +59,35 @@
           {#if upload.stage === 'done'}
             <span class="end"><Check size={16} aria-hidden="true" /></span>
           {:else if upload.stage === 'lost'}
-            <IconButton label={`Take ${visible(upload.title)} off the list`} onclick={() => uploads.dismiss(upload.id)}><X /></IconButton>
+            <IconButton label={`Take ${visible(upload.title)} off the list`} onclick={() => uploads.dismiss(upload.id)}>
+              <X />
+            </IconButton>
           {:else}
-            <progress max={Math.max(1, upload.size)} value={upload.sent} aria-label={`How much of ${visible(upload.title)} is there`}></progress>
+            <progress
+              max={Math.max(1, upload.size)}
+              value={upload.sent}
+              aria-label={`How much of ${visible(upload.title)} is there`}
+            ></progress>
             {#if upload.stage === 'stopped' || upload.stage === 'failed'}
-              <IconButton label={`Go on with ${visible(upload.title)}`} data-testid="upload-resume" onclick={() => uploads.resume(upload.id)}><Play /></IconButton>
+              <IconButton
+                label={`Go on with ${visible(upload.title)}`}
+                data-testid="upload-resume"
+                onclick={() => uploads.resume(upload.id)}
+              >
+                <Play />
+              </IconButton>
             {:else}
-              <IconButton label={`Stop ${visible(upload.title)}`} data-testid="upload-stop" onclick={() => uploads.stop(upload.id)}><Pause /></IconButton>
+              <IconButton
+                label={`Stop ${visible(upload.title)}`}
+                data-testid="upload-stop"
+                onclick={() => uploads.stop(upload.id)}
+              >
+                <Pause />
+              </IconButton>
             {/if}
-            <IconButton label={`Give up ${visible(upload.title)}`} onclick={() => uploads.dismiss(upload.id)}><X /></IconButton>
+            <IconButton label={`Give up ${visible(upload.title)}`} onclick={() => uploads.dismiss(upload.id)}>
+              <X />
+            </IconButton>
           {/if}
         </li>
       {/each}

@@ -9,7 +9,9 @@
   import { CONTENTS, pageOf, pagesByName, titled } from './pages.ts';
 
   const app = getApp();
-  const pages = pagesByName(import.meta.glob<string>('../../../docs/guide/*.md', { query: '?raw', import: 'default', eager: true }));
+  const pages = pagesByName(
+    import.meta.glob<string>('../../../docs/guide/*.md', { query: '?raw', import: 'default', eager: true }),
+  );
   let name = $state(CONTENTS);
   const page = $derived(titled(pages.get(name) ?? ''));
 
@@ -33,15 +35,25 @@
   }
 </script>
 
-<Drawer title={name === CONTENTS ? 'How do I …?' : page.title} description="The guide. It is here without a network, too." width="narrow" testid="guide" onClose={() => app.overlays.close()}>
+<Drawer
+  title={name === CONTENTS ? 'How do I …?' : page.title}
+  description="The guide. It is here without a network, too."
+  width="narrow"
+  testid="guide"
+  onClose={() => app.overlays.close()}
+>
   <!-- It scrolls, so the keyboard has to reach it. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <article tabindex="0" aria-label={page.title} data-testid="guide-page" data-page={name} {@attach show}></article>
   <footer>
     {#if name === CONTENTS}
-      <Button variant="ghost" data-testid="guide-keys" onclick={() => app.overlays.show('help')}><Keyboard aria-hidden="true" />Keyboard shortcuts</Button>
+      <Button variant="ghost" data-testid="guide-keys" onclick={() => app.overlays.show('help')}>
+        <Keyboard aria-hidden="true" />Keyboard shortcuts
+      </Button>
     {:else}
-      <Button variant="ghost" data-testid="guide-back" onclick={() => (name = CONTENTS)}><ChevronLeft aria-hidden="true" />All questions</Button>
+      <Button variant="ghost" data-testid="guide-back" onclick={() => (name = CONTENTS)}>
+        <ChevronLeft aria-hidden="true" />All questions
+      </Button>
     {/if}
   </footer>
 </Drawer>

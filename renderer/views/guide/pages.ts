@@ -10,7 +10,9 @@ export function pageOf(target: string): string | null {
 
 /** `../../../docs/guide/joining.md` → `joining` */
 export function pagesByName(files: Readonly<Record<string, string>>): ReadonlyMap<string, string> {
-  return new Map(Object.entries(files).map(([path, text]) => [path.slice(path.lastIndexOf('/') + 1, -'.md'.length), text]));
+  return new Map(
+    Object.entries(files).map(([path, text]) => [path.slice(path.lastIndexOf('/') + 1, -'.md'.length), text]),
+  );
 }
 
 /** The heading, and what stands below it. Pictures of the window are left out: it is there itself. */

@@ -18,7 +18,11 @@
   const app = getApp();
   const difference = $derived(history.comparison?.difference);
   const page = $derived(history.chosen === null ? null : pageThen(history.chosen, history.current));
-  const then = $derived(history.chosen === null ? '' : `${writerWords(writerOf(history.chosen))}, ${momentWords(history.chosen.writtenAt, app.clock.nowMs)}`);
+  const then = $derived(
+    history.chosen === null
+      ? ''
+      : `${writerWords(writerOf(history.chosen))}, ${momentWords(history.chosen.writtenAt, app.clock.nowMs)}`,
+  );
 
   const heading = $derived.by(() => {
     const { comparison } = history;
@@ -40,12 +44,28 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
-<div class="comparison" role="region" tabindex="0" aria-label="What changed since this version" data-scrolls data-testid="history-comparison" data-kind={difference?.kind}>
+<div
+  class="comparison"
+  role="region"
+  tabindex="0"
+  aria-label="What changed since this version"
+  data-scrolls
+  data-testid="history-comparison"
+  data-kind={difference?.kind}
+>
   <div class="head">
     <div class="title">
       <h3 aria-live="polite">{heading}</h3>
       {#if page !== null}
-        <button type="button" class="look" aria-pressed={!history.isPage} data-testid="history-source" onclick={() => (history.isPage = !history.isPage)}>Source <Kbd keys={['e']} /></button>
+        <button
+          type="button"
+          class="look"
+          aria-pressed={!history.isPage}
+          data-testid="history-source"
+          onclick={() => (history.isPage = !history.isPage)}
+        >
+          Source <Kbd keys={['e']} />
+        </button>
       {/if}
     </div>
     <p class="legend">

@@ -27,22 +27,35 @@
   let { bucket, entryKey, onClose, onWritten = () => undefined }: Props = $props();
 
   const app = getApp();
-  const history = untrack(() => new KeyHistory({ ...trustPorts(app), onWritten: () => onWritten() }, { bucket, key: entryKey }));
+  const history = untrack(
+    () => new KeyHistory({ ...trustPorts(app), onWritten: () => onWritten() }, { bucket, key: entryKey }),
+  );
   onDestroy(() => history.close());
 
   const { loaded } = $derived(history);
-  const notes = $derived(loaded === null ? [] : historyNotes(loaded.history, loaded.kept, (member) => app.nameOf(member)));
+  const notes = $derived(
+    loaded === null ? [] : historyNotes(loaded.history, loaded.kept, (member) => app.nameOf(member)),
+  );
   const empty = $derived(loaded === null ? null : emptyWords(loaded.history, loaded.kept, history.isDeleted));
   const count = $derived(history.versions.length);
   const description = $derived(
-    loaded === null || count === 0 ? `In ${visible(bucket)}` : `${count === 1 ? 'One earlier version' : `${count} earlier versions`} in ${visible(bucket)}. Each was there from its time until the next change.`,
+    loaded === null || count === 0
+      ? `In ${visible(bucket)}`
+      : `${count === 1 ? 'One earlier version' : `${count} earlier versions`} in ${visible(bucket)}. Each was there from its time until the next change.`,
   );
 
   async function restore(): Promise<void> {
     if (await history.restore()) onClose();
   }
 
-  const STEPS: Readonly<Record<string, number>> = { j: 1, ArrowDown: 1, k: -1, ArrowUp: -1, Home: -Infinity, End: Infinity };
+  const STEPS: Readonly<Record<string, number>> = {
+    j: 1,
+    ArrowDown: 1,
+    k: -1,
+    ArrowUp: -1,
+    Home: -Infinity,
+    End: Infinity,
+  };
 
   function onkeydown(event: KeyboardEvent): void {
     // With and without Ctrl, as it is in the editor.
@@ -68,22 +81,44 @@
   {#if history.unfinished !== null}
     <Banner tone="warn" testid="history-unfinished">
       <strong>Not all versions are back.</strong> What was there before is still there, beside those that are.
-      {#snippet actions()}<Button busy={history.restoring} data-testid="history-go-on" onclick={() => void history.goOn()}>Go on</Button>{/snippet}
+      {#snippet actions()}<Button
+          busy={history.restoring}
+          data-testid="history-go-on"
+          onclick={() => void history.goOn()}
+        >
+          Go on
+        </Button>{/snippet}
     </Banner>
   {:else if loaded?.history.merge !== undefined}
     <Banner tone="info" testid="history-merged">
       {#snippet icon()}<GitMerge />{/snippet}
-      <strong>Merged by itself.</strong> {listed([...new Set(loaded.history.merge.versions.map((version) => writerShort(writerOf(version))))])} changed different places at the same time.
-      {#snippet actions()}<Button busy={history.restoring} data-testid="history-apart" onclick={() => void history.takeApart()}>Take it apart</Button>{/snippet}
+      <strong>Merged by itself.</strong>
+      {listed([...new Set(loaded.history.merge.versions.map((version) => writerShort(writerOf(version))))])} changed different
+      places at the same time.
+      {#snippet actions()}<Button
+          busy={history.restoring}
+          data-testid="history-apart"
+          onclick={() => void history.takeApart()}
+        >
+          Take it apart
+        </Button>{/snippet}
     </Banner>
   {/if}
   {#if history.currentCount > 1}
-    <Banner tone="conflict" testid="history-conflict">{history.currentCount} versions are there at once now. The newest is compared here; restoring replaces all {history.currentCount}.</Banner>
+    <Banner tone="conflict" testid="history-conflict">
+      {history.currentCount} versions are there at once now. The newest is compared here; restoring replaces all {history.currentCount}.
+    </Banner>
   {/if}
   {#if loaded === null && history.error !== null}
     <EmptyState title="The history cannot be read now" text={history.error}>
       {#snippet icon()}<TriangleAlert />{/snippet}
-      {#snippet action()}<Button busy={history.loading} data-testid="history-retry" onclick={() => void history.refresh()}>Try again</Button>{/snippet}
+      {#snippet action()}<Button
+          busy={history.loading}
+          data-testid="history-retry"
+          onclick={() => void history.refresh()}
+        >
+          Try again
+        </Button>{/snippet}
     </EmptyState>
   {:else if loaded === null}
     <div class="loading"><Spinner label="Asking those who keep it" /></div>
@@ -98,7 +133,13 @@
     </div>
     <footer>
       <p class="keys"><Kbd keys={['j']} /> <Kbd keys={['k']} /> to choose, <Kbd keys={['r']} /> to go back</p>
-      <Button variant="primary" busy={history.restoring} disabled={!history.canRestore} data-testid="history-restore" onclick={() => void restore()}>
+      <Button
+        variant="primary"
+        busy={history.restoring}
+        disabled={!history.canRestore}
+        data-testid="history-restore"
+        onclick={() => void restore()}
+      >
         <RotateCcw aria-hidden="true" />Go back to this
       </Button>
     </footer>

@@ -20,7 +20,13 @@
       <div class={['line', row.kind]} data-kind={row.kind}>
         <span class="number">{row.line}</span>
         <span class="sign" aria-hidden="true">{SIGNS[row.kind]}</span>
-        <span class="text"><span class="visually-hidden">{WORDS[row.kind]}</span>{#each row.parts as part, at (at)}{#if part.changed}<mark>{visibleText(part.text)}</mark>{:else}{visibleText(part.text)}{/if}{/each}</span>
+        <span class="text">
+          <span class="visually-hidden">
+            {WORDS[row.kind]}
+          </span>{#each row.parts as part, at (at)}{#if part.changed}<mark>
+                {visibleText(part.text)}
+              </mark>{:else}{visibleText(part.text)}{/if}{/each}
+        </span>
       </div>
     {/if}
   {/each}

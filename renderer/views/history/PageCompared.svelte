@@ -34,7 +34,8 @@
       return child;
     });
     for (const gone of [...before.values()].flat()) gone.remove();
-    for (const [at, child] of now.entries()) if (node.childNodes[at] !== child) node.insertBefore(child, node.childNodes[at] ?? null);
+    for (const [at, child] of now.entries())
+      if (node.childNodes[at] !== child) node.insertBefore(child, node.childNodes[at] ?? null);
     if (isFirst) node.querySelector('[data-change]')?.scrollIntoView({ block: 'nearest' });
   };
 </script>

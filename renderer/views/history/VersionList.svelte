@@ -20,7 +20,10 @@
   {#if history.current !== null}
     <div class="now" data-testid="history-now">
       <strong>Now</strong>
-      <span>{history.isDeleted ? 'deleted by' : ''} {writerWords(writerOf(history.current))}, {momentWords(history.current.writtenAt, app.clock.nowMs)}</span>
+      <span>
+        {history.isDeleted ? 'deleted by' : ''}
+        {writerWords(writerOf(history.current))}, {momentWords(history.current.writtenAt, app.clock.nowMs)}
+      </span>
       {#if saveNow !== undefined}<ChangedFields save={saveNow} />{/if}
     </div>
   {/if}
@@ -33,30 +36,32 @@
     data-testid="history-versions"
     {@attach (node) => node.focus({ preventScroll: true })}
   >
-  {#each history.versions as version, index (version.dot)}
-    {@const save = history.saves.get(version.dot)}
-    <!-- The keyboard way is in the drawer, which hears the keys. -->
-    <!-- svelte-ignore a11y_click_events_have_key_events -->
-    <div
-      class={['version', { chosen: index === history.index }]}
-      id={`version-${index}`}
-      role="option"
-      tabindex="-1"
-      aria-selected={index === history.index}
-      data-testid="history-version"
-      onclick={() => history.choose(index)}
-      {@attach (node) => {
-        if (index === history.index) node.scrollIntoView({ block: 'nearest' });
-      }}
-    >
-      <Avatar name={writerShort(writerOf(version))} size="small" />
-      <span class="when">{momentWords(version.writtenAt, app.clock.nowMs)}</span>
-      <span class="who" title={writerWords(writerOf(version))}>{writerWords(writerOf(version))}</span>
-      {#if version.origin === 'merged'}<span class="merged"><GitMerge size={13} aria-hidden="true" />Merged by itself</span>{/if}
-      {#if version.deleted}<span class="deleted"><Trash2 size={13} aria-hidden="true" />Deletion</span>{/if}
-      {#if save !== undefined}<ChangedFields {save} />{/if}
-    </div>
-  {/each}
+    {#each history.versions as version, index (version.dot)}
+      {@const save = history.saves.get(version.dot)}
+      <!-- The keyboard way is in the drawer, which hears the keys. -->
+      <!-- svelte-ignore a11y_click_events_have_key_events -->
+      <div
+        class={['version', { chosen: index === history.index }]}
+        id={`version-${index}`}
+        role="option"
+        tabindex="-1"
+        aria-selected={index === history.index}
+        data-testid="history-version"
+        onclick={() => history.choose(index)}
+        {@attach (node) => {
+          if (index === history.index) node.scrollIntoView({ block: 'nearest' });
+        }}
+      >
+        <Avatar name={writerShort(writerOf(version))} size="small" />
+        <span class="when">{momentWords(version.writtenAt, app.clock.nowMs)}</span>
+        <span class="who" title={writerWords(writerOf(version))}>{writerWords(writerOf(version))}</span>
+        {#if version.origin === 'merged'}<span class="merged">
+            <GitMerge size={13} aria-hidden="true" />Merged by itself
+          </span>{/if}
+        {#if version.deleted}<span class="deleted"><Trash2 size={13} aria-hidden="true" />Deletion</span>{/if}
+        {#if save !== undefined}<ChangedFields {save} />{/if}
+      </div>
+    {/each}
   </div>
 </div>
 

@@ -13,7 +13,12 @@
   const Icon = $derived(icons[kind]);
 </script>
 
-<span class={['mark', kind]} title={`${summaryWords(sum)} Where they are: c`} data-testid="copies-mark" data-kind={kind}>
+<span
+  class={['mark', kind]}
+  title={`${summaryWords(sum)} Where they are: c`}
+  data-testid="copies-mark"
+  data-kind={kind}
+>
   <Icon size={12} aria-hidden="true" /><span class="visually-hidden">, {summaryWords(sum)}</span>
 </span>
 

@@ -27,16 +27,30 @@
     onClose={() => deletion.cancel()}
   >
     {#if !isOne}
-      <p class="names">{names.slice(0, NAMED_MAX).map(({ key }) => visible(key)).join(', ')}{names.length > NAMED_MAX ? ` and ${(names.length - NAMED_MAX).toLocaleString()} more` : ''}</p>
+      <p class="names">
+        {names
+          .slice(0, NAMED_MAX)
+          .map(({ key }) => visible(key))
+          .join(', ')}{names.length > NAMED_MAX ? ` and ${(names.length - NAMED_MAX).toLocaleString()} more` : ''}
+      </p>
       {#if deletion.busy}<Progress label="Deleting" done={deletion.done} of={names.length} />{/if}
     {/if}
     {#if deletion.error !== null}<p class="error" role="alert">{deletion.error}</p>{/if}
     {#snippet footer()}
       {#if deletion.instead !== undefined && !deletion.busy}
-        <Button variant="ghost" data-testid="delete-instead" onclick={() => deletion.doInstead()}>{deletion.instead.label}</Button>
+        <Button variant="ghost" data-testid="delete-instead" onclick={() => deletion.doInstead()}>
+          {deletion.instead.label}
+        </Button>
       {/if}
       <Button onclick={() => deletion.cancel()}>{deletion.busy && !isOne ? 'Stop' : 'Cancel'}</Button>
-      <Button variant="danger" busy={deletion.busy} data-testid="confirm-delete" onclick={() => void deletion.confirm(onDone)}>Delete</Button>
+      <Button
+        variant="danger"
+        busy={deletion.busy}
+        data-testid="confirm-delete"
+        onclick={() => void deletion.confirm(onDone)}
+      >
+        Delete
+      </Button>
     {/snippet}
   </Dialog>
 {/if}

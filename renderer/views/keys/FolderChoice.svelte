@@ -12,8 +12,14 @@
 
 <label>
   <span class="visually-hidden">Folder</span>
-  <select value={bucket} onchange={({ currentTarget }) => app.router.go({ screen: 'keys', bucket: currentTarget.value })} data-testid="folder-choice">
-    {#each [...new Set([...(app.buckets ?? []), bucket])] as name (name)}<option value={name}>{visible(name)}</option>{/each}
+  <select
+    value={bucket}
+    onchange={({ currentTarget }) => app.router.go({ screen: 'keys', bucket: currentTarget.value })}
+    data-testid="folder-choice"
+  >
+    {#each [...new Set([...(app.buckets ?? []), bucket])] as name (name)}<option value={name}>
+        {visible(name)}
+      </option>{/each}
   </select>
 </label>
 

@@ -31,7 +31,13 @@
   onDestroy(() => browser.close());
   const lines = untrack(() => new ListLines(app.client, bucket));
   onDestroy(() => lines.close());
-  const copies = untrack(() => new ListCopies({ api: app.client, onEvent: (handler) => app.onEvent(handler), isHidden: () => document.hidden }, bucket));
+  const copies = untrack(
+    () =>
+      new ListCopies(
+        { api: app.client, onEvent: (handler) => app.onEvent(handler), isHidden: () => document.hidden },
+        bucket,
+      ),
+  );
   onDestroy(() => copies.close());
   let searchField = $state<HTMLInputElement>();
   /** The key whose copies are looked at. */
@@ -90,7 +96,9 @@
 
   function pick(target: Element): boolean {
     const row = target.closest<HTMLElement>('[role=option]');
-    const index = browser.entries.findIndex((entry) => (isFolder(entry) ? entry.path : entry.key) === row?.dataset['key']);
+    const index = browser.entries.findIndex(
+      (entry) => (isFolder(entry) ? entry.path : entry.key) === row?.dataset['key'],
+    );
     if (index >= 0) browser.select(index);
     return index >= 0;
   }
@@ -109,7 +117,8 @@
   $effect(() => app.uploads.look({ bucket, folder: browser.folder }));
   function move(): void {
     const { selected } = browser;
-    if (selected !== null) app.moves.ask({ bucket, key: isFolder(selected) ? selected.path : selected.key, isFolder: isFolder(selected) });
+    if (selected !== null)
+      app.moves.ask({ bucket, key: isFolder(selected) ? selected.path : selected.key, isFolder: isFolder(selected) });
   }
 
   /** Outside edge: the first answer says what the folder is. A record that is open already was asked for beside its list. */
@@ -125,9 +134,27 @@
   });
   $effect(() =>
     app.actions.offer([
-      { id: 'copies', label: 'Where the copies of the chosen note are', detail: 'Notes & lists', can: () => selectedKey !== null, run: () => (copiesOf = selectedKey) },
-      { id: 'move', label: 'Rename or move what is chosen', detail: 'Notes & lists', can: () => browser.selected !== null, run: move },
-      { id: 'folder-above', label: 'Folder above', detail: 'Notes & lists', can: () => browser.folder !== '', run: () => browser.leave() },
+      {
+        id: 'copies',
+        label: 'Where the copies of the chosen note are',
+        detail: 'Notes & lists',
+        can: () => selectedKey !== null,
+        run: () => (copiesOf = selectedKey),
+      },
+      {
+        id: 'move',
+        label: 'Rename or move what is chosen',
+        detail: 'Notes & lists',
+        can: () => browser.selected !== null,
+        run: move,
+      },
+      {
+        id: 'folder-above',
+        label: 'Folder above',
+        detail: 'Notes & lists',
+        can: () => browser.folder !== '',
+        run: () => browser.leave(),
+      },
     ]),
   );
 </script>
@@ -141,7 +168,12 @@
   </KeyMenu>
   {#if copiesOf !== null}
     {@const key = copiesOf}
-    <CopiesPopover {bucket} entryKey={key} anchor={`[data-testid=key-row][data-key=${CSS.escape(key)}]`} onClose={() => (copiesOf = null)} />
+    <CopiesPopover
+      {bucket}
+      entryKey={key}
+      anchor={`[data-testid=key-row][data-key=${CSS.escape(key)}]`}
+      onClose={() => (copiesOf = null)}
+    />
   {/if}
 </section>
 

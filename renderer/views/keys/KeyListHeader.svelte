@@ -34,12 +34,31 @@
 <header>
   <div class="top">
     {#if browser.folder !== ''}
-      <IconButton label="Folder above" data-testid="folder-up" onclick={() => browser.leave()}><ChevronLeft /></IconButton>
+      <IconButton label="Folder above" data-testid="folder-up" onclick={() => browser.leave()}>
+        <ChevronLeft />
+      </IconButton>
     {/if}
     <FolderChoice bucket={browser.bucket} />
-    <h2>{visible(browser.bucket)}{#if browser.folder !== ''}<span class="folder" data-testid="folder">/{visible(browser.folder)}</span>{/if}</h2>
-    {#if app.isPhone}<PhotoButton onPhoto={(photos) => app.uploads.add({ bucket: browser.bucket, folder: browser.folder }, photos.map((file) => ({ file, path: titleOf(file) })))} />{/if}
-    <IconButton label="New note" title="New note (n)" data-testid="new-key" onclick={() => app.overlays.showNewKey(browser.bucket, null, browser.folder)}><Plus /></IconButton>
+    <h2>
+      {visible(browser.bucket)}{#if browser.folder !== ''}<span class="folder" data-testid="folder">
+          /{visible(browser.folder)}
+        </span>{/if}
+    </h2>
+    {#if app.isPhone}<PhotoButton
+        onPhoto={(photos) =>
+          app.uploads.add(
+            { bucket: browser.bucket, folder: browser.folder },
+            photos.map((file) => ({ file, path: titleOf(file) })),
+          )}
+      />{/if}
+    <IconButton
+      label="New note"
+      title="New note (n)"
+      data-testid="new-key"
+      onclick={() => app.overlays.showNewKey(browser.bucket, null, browser.folder)}
+    >
+      <Plus />
+    </IconButton>
     <ViewSwitch {folder} />
     <BucketMenu bucket={browser.bucket} />
   </div>

@@ -35,13 +35,24 @@
   const kind = $derived(thing ?? 'Folder');
   const name = $derived(folder?.name ?? browser.nameOf(row?.key ?? ''));
   /** A file has no words: its size says more than nothing. */
-  const line = $derived(row === null ? undefined : thing === 'Picture' || thing === 'File' ? `${kindWords(row.contentType) ?? kind}, ${sizeWords(row.size)}` : lines.of(row));
+  const line = $derived(
+    row === null
+      ? undefined
+      : thing === 'Picture' || thing === 'File'
+        ? `${kindWords(row.contentType) ?? kind}, ${sizeWords(row.size)}`
+        : lines.of(row),
+  );
   const sum = $derived(row === null ? undefined : copies.of(row.key));
-  const inConflict = $derived(folder === null ? (row?.siblings ?? 0) > 1 : folder.conflicts > 0 || (folder.isPassed && app.hasConflictIn(browser.bucket, folder.path)));
+  const inConflict = $derived(
+    folder === null
+      ? (row?.siblings ?? 0) > 1
+      : folder.conflicts > 0 || (folder.isPassed && app.hasConflictIn(browser.bucket, folder.path)),
+  );
 
   /** A finger goes down to scroll, too. */
   function readAhead({ button, pointerType }: PointerEvent): void {
-    if (row !== null && !open && button === 0 && pointerType === 'mouse') app.readAhead.begin(app.client, { bucket: browser.bucket, key: row.key }, performance.now());
+    if (row !== null && !open && button === 0 && pointerType === 'mouse')
+      app.readAhead.begin(app.client, { bucket: browser.bucket, key: row.key }, performance.now());
   }
 
   /** Outside edge: while it is in sight its holders are asked, and what stands in it. */
@@ -75,10 +86,17 @@
     </span>
   {/if}
   {#if folder !== null}
-    <span class="end">{folder.keys}{folder.isPassed ? '+' : ''}<span class="visually-hidden"> notes</span><ChevronRight size={14} aria-hidden="true" /></span>
+    <span class="end">
+      {folder.keys}{folder.isPassed ? '+' : ''}<span class="visually-hidden"> notes</span><ChevronRight
+        size={14}
+        aria-hidden="true"
+      />
+    </span>
   {:else if row !== null}
     <span class="end"><RelativeTime at={row.writtenAt} /></span>
-    <span class="detail" title={`Written by ${writerWords(app.writerOf(row.writtenBy))}`} data-testid="key-line">{line ?? ''}</span>
+    <span class="detail" title={`Written by ${writerWords(app.writerOf(row.writtenBy))}`} data-testid="key-line">
+      {line ?? ''}
+    </span>
     <!-- For pointers: on the keyboard it is c. A button within an option would be heard as part of its name. -->
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
     <span

@@ -38,9 +38,17 @@
     {/snippet}
   </ContextMenu.Trigger>
   <ContextMenu.Portal disabled>
-    <ContextMenu.Content class="menu" collisionPadding={12} strategy="fixed" data-testid="key-menu" onCloseAutoFocus={leave}>
+    <ContextMenu.Content
+      class="menu"
+      collisionPadding={12}
+      strategy="fixed"
+      data-testid="key-menu"
+      onCloseAutoFocus={leave}
+    >
       {#each items as { id, label, key, run } (id)}
-        <ContextMenu.Item class="menu-item" data-testid="menu-{id}" onSelect={run}>{label}{#if key !== undefined}<span class="key"><Kbd keys={[key]} /></span>{/if}</ContextMenu.Item>
+        <ContextMenu.Item class="menu-item" data-testid="menu-{id}" onSelect={run}>
+          {label}{#if key !== undefined}<span class="key"><Kbd keys={[key]} /></span>{/if}
+        </ContextMenu.Item>
       {/each}
     </ContextMenu.Content>
   </ContextMenu.Portal>

@@ -75,11 +75,19 @@
     </Virtualizer>
   </div>
 {:else if browser.loading || browser.finding || browser.error !== null}
-  <Unanswered waiting="Reading the notes…" title="The notes could not be read" trouble={browser.error} onRetry={() => void browser.reload()} busy={browser.loading || browser.finding} />
+  <Unanswered
+    waiting="Reading the notes…"
+    title="The notes could not be read"
+    trouble={browser.error}
+    onRetry={() => void browser.reload()}
+    busy={browser.loading || browser.finding}
+  />
 {:else if browser.search !== ''}
   <EmptyState
     title={browser.isSearched ? 'Nothing found' : 'Nothing found yet'}
-    text={browser.isSearched ? `No title in this folder has “${visible(browser.search)}” in it, and none of its texts on this device.` : `No title begins with “${visible(browser.search)}”. Not all texts can be searched yet: try again in a minute.`}
+    text={browser.isSearched
+      ? `No title in this folder has “${visible(browser.search)}” in it, and none of its texts on this device.`
+      : `No title begins with “${visible(browser.search)}”. Not all texts can be searched yet: try again in a minute.`}
   >
     {#snippet icon()}<SearchX />{/snippet}
     {#snippet action()}<Button onclick={() => browser.setSearch('')}>Show all notes</Button>{/snippet}
@@ -88,19 +96,29 @@
   <EmptyState title="Nothing here yet" text="What you write here is on your teammates' devices a moment later.">
     {#snippet icon()}<FilePlus />{/snippet}
     {#snippet action()}
-      <Button variant="primary" onclick={() => app.overlays.showNewKey(browser.bucket, null, browser.folder)}>New note</Button>
+      <Button variant="primary" onclick={() => app.overlays.showNewKey(browser.bucket, null, browser.folder)}>
+        New note
+      </Button>
       {#if browser.folder === ''}<RemoveFolder bucket={browser.bucket} />{/if}
     {/snippet}
   </EmptyState>
 {/if}
 {#if browser.search !== '' && browser.entries.length > 0 && (browser.isMoreFound || !browser.isSearched)}
-  <p class="partial in-notes" role="status" data-testid="keys-more-found">{browser.isMoreFound ? 'More notes have these words than are listed: one more word finds them.' : 'Not all texts can be searched yet: there may be more in a minute.'}</p>
+  <p class="partial in-notes" role="status" data-testid="keys-more-found">
+    {browser.isMoreFound
+      ? 'More notes have these words than are listed: one more word finds them.'
+      : 'Not all texts can be searched yet: there may be more in a minute.'}
+  </p>
 {/if}
 {#if browser.inNotes > 0}
   <p class="partial in-notes" data-testid="keys-in-notes">
     <Image size={14} aria-hidden="true" />
-    <span>{browser.inNotes === 1 ? 'One picture is' : `${browser.inNotes.toLocaleString('en')} pictures are`} in notes</span>
-    <Button variant="ghost" data-testid="keys-pictures" onclick={() => (browser.withPictures = !browser.withPictures)}>{browser.withPictures ? 'Leave out' : 'List'}</Button>
+    <span>
+      {browser.inNotes === 1 ? 'One picture is' : `${browser.inNotes.toLocaleString('en')} pictures are`} in notes
+    </span>
+    <Button variant="ghost" data-testid="keys-pictures" onclick={() => (browser.withPictures = !browser.withPictures)}>
+      {browser.withPictures ? 'Leave out' : 'List'}
+    </Button>
   </p>
 {/if}
 {#if browser.error !== null && browser.entries.length > 0 && app.link === 'open'}

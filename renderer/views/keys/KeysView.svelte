@@ -49,7 +49,12 @@
 <h1 class="visually-hidden">Notes & lists</h1>
 {#if shown === undefined && !isNew}
   {#if app.buckets === null}
-    <Unanswered waiting="Reading the folders…" title="The folders could not be read" trouble={app.troubles.buckets ?? null} onRetry={() => void app.refreshBuckets()} />
+    <Unanswered
+      waiting="Reading the folders…"
+      title="The folders could not be read"
+      trouble={app.troubles.buckets ?? null}
+      onRetry={() => void app.refreshBuckets()}
+    />
   {:else}
     <EmptyState
       title="Write your team's first note"
@@ -57,8 +62,16 @@
     >
       {#snippet icon()}<FilePlus />{/snippet}
       {#snippet action()}
-        <Button variant="primary" data-testid="new-key" onclick={() => app.overlays.showNewKey('')}>Write a note</Button>
-        {#if !app.isPhone}<Button variant="ghost" data-testid="import-first" onclick={() => app.overlays.show('import')}>Import a file…</Button>{/if}
+        <Button variant="primary" data-testid="new-key" onclick={() => app.overlays.showNewKey('')}>
+          Write a note
+        </Button>
+        {#if !app.isPhone}<Button
+            variant="ghost"
+            data-testid="import-first"
+            onclick={() => app.overlays.show('import')}
+          >
+            Import a file…
+          </Button>{/if}
       {/snippet}
     </EmptyState>
   {/if}
@@ -69,7 +82,12 @@
         {#key shown}
           {#if isTable}
             <Later load={table}>
-              {#snippet children(TableView)}<TableView bucket={shown} openKey={entryKey} {folder} {deletion} />{/snippet}
+              {#snippet children(TableView)}<TableView
+                  bucket={shown}
+                  openKey={entryKey}
+                  {folder}
+                  {deletion}
+                />{/snippet}
             </Later>
           {:else}
             <KeyList bucket={shown} openKey={entryKey} {folder} {deletion} />
@@ -80,13 +98,20 @@
       {#if isNew}
         <NewPage />
       {:else if shown !== undefined && entryKey !== undefined}
-        {#key app.moves.placeOf({ bucket: shown, key: entryKey })}<EditorPane bucket={shown} {entryKey} {deletion} />{/key}
+        {#key app.moves.placeOf({ bucket: shown, key: entryKey })}<EditorPane
+            bucket={shown}
+            {entryKey}
+            {deletion}
+          />{/key}
       {:else if !isTable}
         <div class="rest">
           <EmptyState title="Nothing is open" text="Choose a note from the list, or begin a new one.">
             {#snippet icon()}<FileText />{/snippet}
             {#snippet action()}
-              <p class="hints"><Kbd keys={['j']} /> <Kbd keys={['k']} /> to choose, <Kbd keys={['Enter']} /> to open, <Kbd keys={['n']} /> for a new one</p>
+              <p class="hints">
+                <Kbd keys={['j']} />
+                <Kbd keys={['k']} /> to choose, <Kbd keys={['Enter']} /> to open, <Kbd keys={['n']} /> for a new one
+              </p>
             {/snippet}
           </EmptyState>
         </div>

@@ -23,7 +23,13 @@
   let tried = $state(false);
   let isGoing = $state(false);
   const isMany = $derived(what.keys !== undefined);
-  const fault = $derived(isMany && bucket === what.bucket ? 'They are in this folder. Choose another one.' : isMany || isWhole ? nameFault('bucket', bucket) : nameFault('key', title));
+  const fault = $derived(
+    isMany && bucket === what.bucket
+      ? 'They are in this folder. Choose another one.'
+      : isMany || isWhole
+        ? nameFault('bucket', bucket)
+        : nameFault('key', title),
+  );
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
@@ -42,19 +48,47 @@
 
 <Dialog
   open
-  title={what.keys !== undefined ? `Move ${what.keys.length.toLocaleString()} ${what.keys.length === 1 ? 'record' : 'records'}` : isWhole ? `Rename ${visible(what.bucket)}` : 'Rename or move'}
-  description={isMany ? 'They keep their names, and links to them follow. A folder that is not there yet is made.' : what.isFolder ? 'All that is in it goes along, and links to it follow.' : 'Links to it follow. A / in the title puts it into a folder within this one.'}
+  title={what.keys !== undefined
+    ? `Move ${what.keys.length.toLocaleString()} ${what.keys.length === 1 ? 'record' : 'records'}`
+    : isWhole
+      ? `Rename ${visible(what.bucket)}`
+      : 'Rename or move'}
+  description={isMany
+    ? 'They keep their names, and links to them follow. A folder that is not there yet is made.'
+    : what.isFolder
+      ? 'All that is in it goes along, and links to it follow.'
+      : 'Links to it follow. A / in the title puts it into a folder within this one.'}
   testid="rename-dialog"
   onClose={close}
 >
   <form id="move" onsubmit={submit}>
     {#if isMany}
-      <Field label="To the folder" bind:value={bucket} list={`${uid}-folders`} autocomplete="off" error={moves.error ?? (tried ? fault : null)} data-testid="move-to" />
-      <datalist id={`${uid}-folders`}>{#each (app.buckets ?? []).filter((name) => name !== what.bucket) as name (name)}<option value={name}></option>{/each}</datalist>
+      <Field
+        label="To the folder"
+        bind:value={bucket}
+        list={`${uid}-folders`}
+        autocomplete="off"
+        error={moves.error ?? (tried ? fault : null)}
+        data-testid="move-to"
+      />
+      <datalist id={`${uid}-folders`}>
+        {#each (app.buckets ?? []).filter((name) => name !== what.bucket) as name (name)}<option value={name}
+          ></option>{/each}
+      </datalist>
     {:else if isWhole}
-      <Field label="Folder" bind:value={bucket} error={moves.error ?? (tried ? fault : null)} data-testid="move-folder" />
+      <Field
+        label="Folder"
+        bind:value={bucket}
+        error={moves.error ?? (tried ? fault : null)}
+        data-testid="move-folder"
+      />
     {:else}
-      <Field label={what.isFolder ? 'Folder' : 'Title'} bind:value={title} error={moves.error ?? (tried ? fault : null)} data-testid="rename-key" />
+      <Field
+        label={what.isFolder ? 'Folder' : 'Title'}
+        bind:value={title}
+        error={moves.error ?? (tried ? fault : null)}
+        data-testid="rename-key"
+      />
       <label>
         In
         <select bind:value={bucket} data-testid="rename-bucket">
@@ -65,7 +99,9 @@
   </form>
   {#snippet footer()}
     <Button onclick={close}>{isGoing ? 'Stop' : 'Cancel'}</Button>
-    <Button variant="primary" type="submit" form="move" busy={isGoing} data-testid="confirm-rename">{isWhole ? 'Rename' : 'Move'}</Button>
+    <Button variant="primary" type="submit" form="move" busy={isGoing} data-testid="confirm-rename">
+      {isWhole ? 'Rename' : 'Move'}
+    </Button>
   {/snippet}
 </Dialog>
 

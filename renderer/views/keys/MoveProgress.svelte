@@ -10,7 +10,9 @@
 {#if moves.progress !== null && moves.progress.of > 1}
   {@const { done, of } = moves.progress}
   <section aria-label="Moving" data-testid="move-progress">
-    <p role="status">{done < of ? `Moving: ${done.toLocaleString()} of ${of.toLocaleString()}` : 'Moved. Links to it follow…'}</p>
+    <p role="status">
+      {done < of ? `Moving: ${done.toLocaleString()} of ${of.toLocaleString()}` : 'Moved. Links to it follow…'}
+    </p>
     <div><Progress label="Moved" {done} {of} /></div>
     {#if done < of}<Button onclick={() => moves.stop()}>Stop</Button>{/if}
   </section>

@@ -35,10 +35,19 @@
 
 <Dialog open title="New folder" testid="new-folder" onClose={() => app.overlays.close()}>
   <form id="new-folder" onsubmit={make}>
-    <Field label="Name" bind:value={name} error={trouble ?? (tried ? fault : null)} hint="Everybody in the team sees it" oninput={() => (trouble = null)} data-testid="new-folder-name" />
+    <Field
+      label="Name"
+      bind:value={name}
+      error={trouble ?? (tried ? fault : null)}
+      hint="Everybody in the team sees it"
+      oninput={() => (trouble = null)}
+      data-testid="new-folder-name"
+    />
   </form>
   {#snippet footer()}
     <Button onclick={() => app.overlays.close()}>Cancel</Button>
-    <Button variant="primary" type="submit" form="new-folder" busy={isMaking} data-testid="new-folder-make">Make folder</Button>
+    <Button variant="primary" type="submit" form="new-folder" busy={isMaking} data-testid="new-folder-make">
+      Make folder
+    </Button>
   {/snippet}
 </Dialog>

@@ -42,10 +42,17 @@
   const kind = $derived(chosen ?? (neighbours.areRecords ? 'record' : kindOfName(title)));
 
   /** Source is for those who know its name: a title or a command asks for it. */
-  const offered = $derived(TEMPLATES.filter((template) => template.kind !== 'json' || [kind, kindOfName(title), overlays.newKeyKind].includes('json')));
+  const offered = $derived(
+    TEMPLATES.filter(
+      (template) => template.kind !== 'json' || [kind, kindOfName(title), overlays.newKeyKind].includes('json'),
+    ),
+  );
   const fields = $derived(kind === 'record' ? fieldsIn(neighbours.record) : []);
 
-  const icons = { note: FileText, checklist: ListChecks, record: Rows3, json: Braces } as const satisfies Record<KeyKind, unknown>;
+  const icons = { note: FileText, checklist: ListChecks, record: Rows3, json: Braces } as const satisfies Record<
+    KeyKind,
+    unknown
+  >;
   const bucketFault = $derived(nameFault('bucket', bucket));
   const titleFault = $derived(title === '' ? null : nameFault('key', title));
 
@@ -57,7 +64,9 @@
   async function look(of: string, prefix: string): Promise<void> {
     neighbours = ALONE;
     if (of === '') return;
-    const page = await app.client.rows({ bucket: of, limit: NEIGHBOURS, ...(prefix !== '' && { prefix }) }).catch(() => null);
+    const page = await app.client
+      .rows({ bucket: of, limit: NEIGHBOURS, ...(prefix !== '' && { prefix }) })
+      .catch(() => null);
     if (page === null || of !== overlays.newKeyBucket || prefix !== overlays.newKeyPath) return;
     neighbours = { record: recordLike(page.rows), areRecords: isAmongRecords(page.rows, page.others) };
   }
@@ -74,7 +83,11 @@
     const wanted = title === '' ? { ...asked, key: asked.key + UNTITLED } : asked;
     isBeginning = true;
     app.typedAhead.begin(wanted);
-    const key = await freeKey({ keys: (params) => app.client.keys({ ...params, here: true }) }, wanted.bucket, wanted.key).catch(() => wanted.key);
+    const key = await freeKey(
+      { keys: (params) => app.client.keys({ ...params, here: true }) },
+      wanted.bucket,
+      wanted.key,
+    ).catch(() => wanted.key);
     const isRefused = title !== '' && key !== wanted.key && !(await isWritten(wanted, key));
     isBeginning = false;
     if (overlays.open !== 'new-key' || isRefused) return app.typedAhead.end();
@@ -137,30 +150,66 @@
   {#if inBucket === ''}
     <label class="folder">
       <span>Folder</span>
-      <input bind:value={bucket} onkeydown={onfolderkey} autocomplete="off" spellcheck="false" placeholder="Name of the folder" aria-invalid={tried && bucketFault !== null} data-testid="new-key-bucket" {@attach (field) => (isFirst ? undefined : focusFirst(field))} />
+      <input
+        bind:value={bucket}
+        onkeydown={onfolderkey}
+        autocomplete="off"
+        spellcheck="false"
+        placeholder="Name of the folder"
+        aria-invalid={tried && bucketFault !== null}
+        data-testid="new-key-bucket"
+        {@attach (field) => (isFirst ? undefined : focusFirst(field))}
+      />
     </label>
     {#if tried && bucketFault !== null}<p class="error" role="alert">{bucketFault}</p>{/if}
   {:else}
-    <p class="folder">{visible(inBucket)}{#if overlays.newKeyPath !== ''}/{visible(overlays.newKeyPath)}{/if}</p>
+    <p class="folder">
+      {visible(inBucket)}{#if overlays.newKeyPath !== ''}/{visible(overlays.newKeyPath)}{/if}
+    </p>
   {/if}
-  <input class="title" bind:this={titleField} bind:value={title} autocomplete="off" placeholder="Title" aria-label="Title" aria-invalid={titleFault !== null || isTaken} data-testid="new-key-name" {@attach (field) => (inBucket === '' && !isFirst ? undefined : focusFirst(field))} />
+  <input
+    class="title"
+    bind:this={titleField}
+    bind:value={title}
+    autocomplete="off"
+    placeholder="Title"
+    aria-label="Title"
+    aria-invalid={titleFault !== null || isTaken}
+    data-testid="new-key-name"
+    {@attach (field) => (inBucket === '' && !isFirst ? undefined : focusFirst(field))}
+  />
   {#if titleFault !== null}<p class="error" role="alert">{titleFault}</p>{/if}
   {#if taken !== null && isTaken}
-    <p class="error" role="alert" data-testid="new-key-taken">There is a “{visible(title)}” here already. <a href={hrefOf({ screen: 'keys', ...taken })} onclick={() => overlays.close()}>Open it</a>, or give this one another title.</p>
+    <p class="error" role="alert" data-testid="new-key-taken">
+      There is a “{visible(title)}” here already.
+      <a href={hrefOf({ screen: 'keys', ...taken })} onclick={() => overlays.close()}>Open it</a>, or give this one
+      another title.
+    </p>
   {/if}
   <fieldset>
     <legend class="visually-hidden">What is it?</legend>
     {#each offered as template (template.kind)}
       {@const Icon = icons[template.kind]}
       <label title={template.words}>
-        <input type="radio" name="kind" value={template.kind} checked={kind === template.kind} onchange={() => (chosen = template.kind)} data-testid={`new-key-kind-${template.kind}`} />
+        <input
+          type="radio"
+          name="kind"
+          value={template.kind}
+          checked={kind === template.kind}
+          onchange={() => (chosen = template.kind)}
+          data-testid={`new-key-kind-${template.kind}`}
+        />
         <Icon size={15} aria-hidden="true" />{template.label}
       </label>
     {/each}
   </fieldset>
-  {#if fields.length > 0}<p class="fields" data-testid="new-key-fields">With the fields of its neighbours: {fields.map(visible).join(', ')}</p>{/if}
+  {#if fields.length > 0}<p class="fields" data-testid="new-key-fields">
+      With the fields of its neighbours: {fields.map(visible).join(', ')}
+    </p>{/if}
   <div class="go">
-    <Button variant="primary" type="submit" data-testid="new-key-submit">Write <CornerDownLeft aria-hidden="true" /></Button>
+    <Button variant="primary" type="submit" data-testid="new-key-submit">
+      Write <CornerDownLeft aria-hidden="true" />
+    </Button>
     <Button variant="ghost" onclick={cancel}>Cancel</Button>
   </div>
 </form>

@@ -33,4 +33,10 @@
   }
 </script>
 
-{#if !app.isPhone && app.made.all.includes(bucket)}<Button variant="ghost" data-testid="remove-folder" onclick={() => void remove()}>Remove this folder</Button>{/if}
+{#if !app.isPhone && app.made.all.includes(bucket)}<Button
+    variant="ghost"
+    data-testid="remove-folder"
+    onclick={() => void remove()}
+  >
+    Remove this folder
+  </Button>{/if}

@@ -8,7 +8,14 @@
     size?: number;
   }
   let { thing, size = 16 }: Props = $props();
-  const ICONS: Readonly<Record<Thing | 'Folder', typeof File>> = { Note: FileText, Checklist: ListChecks, Record: Rows3, Picture: Image, File, Folder };
+  const ICONS: Readonly<Record<Thing | 'Folder', typeof File>> = {
+    Note: FileText,
+    Checklist: ListChecks,
+    Record: Rows3,
+    Picture: Image,
+    File,
+    Folder,
+  };
   const Icon = $derived(ICONS[thing]);
 </script>
 

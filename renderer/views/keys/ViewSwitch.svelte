@@ -12,5 +12,7 @@
 {#if folder.view === 'table'}
   <IconButton label="Show as a list" data-testid="show-list" onclick={() => folder.choose('list')}><List /></IconButton>
 {:else}
-  <IconButton label="Show as a table" data-testid="show-table" onclick={() => folder.choose('table')}><Table2 /></IconButton>
+  <IconButton label="Show as a table" data-testid="show-table" onclick={() => folder.choose('table')}>
+    <Table2 />
+  </IconButton>
 {/if}

@@ -32,34 +32,70 @@
 <Dialog open title="Use a phone" {step} testid="phone-dialog" {onClose}>
   {#if adding.made === null}
     <form onsubmit={submit}>
-      <p>Its browser opens your notes and lists. It can read, write, merge and add photos, under the name of this device. It cannot change the team or any settings.</p>
+      <p>
+        Its browser opens your notes and lists. It can read, write, merge and add photos, under the name of this device.
+        It cannot change the team or any settings.
+      </p>
       <p class="open-air" data-testid="phone-warning">
         <TriangleAlert size={16} aria-hidden="true" />
-        <span><strong>Only in a network that you trust.</strong> Between phone and computer nothing is encrypted: others in the same Wi-Fi could read along, and use its key.</span>
+        <span>
+          <strong>Only in a network that you trust.</strong> Between phone and computer nothing is encrypted: others in the
+          same Wi-Fi could read along, and use its key.
+        </span>
       </p>
       <Field label="Name of the phone" bind:value={adding.name} data-testid="phone-name" />
       {#if hosts.length > 1}
         <label>
           This computer in the phone’s network
           <select bind:value={adding.host} data-testid="phone-host">
-            {#each hosts as host, index (host)}<option value={index === 0 ? '' : host}>{host}{index === 0 ? ' (likely)' : ''}</option>{/each}
+            {#each hosts as host, index (host)}<option value={index === 0 ? '' : host}>
+                {host}{index === 0 ? ' (likely)' : ''}
+              </option>{/each}
           </select>
         </label>
       {/if}
       {#if adding.error !== null}<p class="error" role="alert">{adding.error}</p>{/if}
-      <div class="end"><Button type="submit" variant="primary" busy={adding.busy} disabled={adding.name.trim() === ''} data-testid="show-phone-code">Show the code</Button></div>
+      <div class="end">
+        <Button
+          type="submit"
+          variant="primary"
+          busy={adding.busy}
+          disabled={adding.name.trim() === ''}
+          data-testid="show-phone-code"
+        >
+          Show the code
+        </Button>
+      </div>
     </form>
   {:else if came === undefined}
-    <p>Point the phone’s camera at this picture, and open the address that it finds. The phone has to be in the same network.</p>
+    <p>
+      Point the phone’s camera at this picture, and open the address that it finds. The phone has to be in the same
+      network.
+    </p>
     <div class="code">
       <Later load={qrCode}>
-        {#snippet children(QrCode)}<QrCode text={adding.made?.url ?? ''} label="QR code with the address for the phone" />{/snippet}
+        {#snippet children(QrCode)}<QrCode
+            text={adding.made?.url ?? ''}
+            label="QR code with the address for the phone"
+          />{/snippet}
       </Later>
     </div>
-    <input readonly value={adding.made.url} aria-label="Address for the phone" data-testid="phone-address" onfocus={(event) => event.currentTarget.select()} />
-    <p class="fine" role="status">It lets one phone in, and stops working <RelativeTime at={adding.made.expiresAt} />.</p>
+    <input
+      readonly
+      value={adding.made.url}
+      aria-label="Address for the phone"
+      data-testid="phone-address"
+      onfocus={(event) => event.currentTarget.select()}
+    />
+    <p class="fine" role="status">
+      It lets one phone in, and stops working <RelativeTime at={adding.made.expiresAt} />.
+    </p>
   {:else}
-    <p class="came" role="status" data-testid="phone-came"><Check size={16} aria-hidden="true" /><span><strong>{visible(came.name)}</strong> is in. Its key is listed under Team, where you can take it back.</span></p>
+    <p class="came" role="status" data-testid="phone-came">
+      <Check size={16} aria-hidden="true" /><span>
+        <strong>{visible(came.name)}</strong> is in. Its key is listed under Team, where you can take it back.
+      </span>
+    </p>
     <div class="end"><Button variant="primary" onclick={onClose}>Done</Button></div>
   {/if}
 </Dialog>

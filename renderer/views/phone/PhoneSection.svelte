@@ -18,16 +18,24 @@
   let isAdding = $state(false);
   const phones = $derived(list.all?.phones ?? []);
 
-  $effect(() => app.actions.offer([{ id: 'use-phone', label: 'Use a phone…', detail: 'Team', run: () => (isAdding = true) }]));
+  $effect(() =>
+    app.actions.offer([{ id: 'use-phone', label: 'Use a phone…', detail: 'Team', run: () => (isAdding = true) }]),
+  );
 </script>
 
 <section aria-labelledby="phones" data-testid="phones">
   <header>
     <div>
       <h2 id="phones">Phones</h2>
-      <p>{phones.length === 0 ? 'A phone in this network can tick a list and add a photo, in its browser.' : 'They come in through this device while it is on.'}</p>
+      <p>
+        {phones.length === 0
+          ? 'A phone in this network can tick a list and add a photo, in its browser.'
+          : 'They come in through this device while it is on.'}
+      </p>
     </div>
-    <Button data-testid="use-phone" onclick={() => (isAdding = true)}><Smartphone aria-hidden="true" />Use a phone…</Button>
+    <Button data-testid="use-phone" onclick={() => (isAdding = true)}>
+      <Smartphone aria-hidden="true" />Use a phone…
+    </Button>
   </header>
   {#if list.all?.trouble}<p class="trouble" role="status">{list.all.trouble}</p>{/if}
   {#if list.error !== null}<p class="error" role="alert">{list.error}</p>{/if}
@@ -41,7 +49,15 @@
             {:else if phone.seenAt === null}Its code has not been scanned yet
             {:else}Last there <RelativeTime at={phone.seenAt} />{/if}
           </span>
-          <Button variant="ghost" busy={list.busy === phone.phoneId} data-testid="take-phone-back" aria-label={`Take back the key of ${visible(phone.name)}`} onclick={() => void list.takeBack(phone)}>Take back its key</Button>
+          <Button
+            variant="ghost"
+            busy={list.busy === phone.phoneId}
+            data-testid="take-phone-back"
+            aria-label={`Take back the key of ${visible(phone.name)}`}
+            onclick={() => void list.takeBack(phone)}
+          >
+            Take back its key
+          </Button>
         </li>
       {/each}
     </ul>

@@ -18,5 +18,7 @@
   }
 </script>
 
-<IconButton label="Take a photo" {disabled} data-testid="take-photo" {onmousedown} onclick={() => input?.click()}><Camera /></IconButton>
+<IconButton label="Take a photo" {disabled} data-testid="take-photo" {onmousedown} onclick={() => input?.click()}>
+  <Camera />
+</IconButton>
 <input bind:this={input} type="file" accept="image/*" capture="environment" hidden {onchange} />

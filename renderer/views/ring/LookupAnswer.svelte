@@ -20,7 +20,9 @@
   const app = getApp();
   const lookup = $derived(screen.lookup);
   const placement = $derived(lookup?.placement ?? null);
-  const rows = $derived(placement === null ? [] : keepersOf(placement, (id) => members.find(({ memberId }) => memberId === id)?.liveness));
+  const rows = $derived(
+    placement === null ? [] : keepersOf(placement, (id) => members.find(({ memberId }) => memberId === id)?.liveness),
+  );
   const kept = $derived(rows.filter(({ state }) => state === 'kept').length);
   const states = {
     kept: { icon: HardDrive, words: 'Has it on disk' },
@@ -33,8 +35,12 @@
 {#if lookup !== null}
   <section aria-labelledby="looked-up" aria-live="polite" data-testid="ring-answer" data-state={lookup.state}>
     <header>
-      <h2 id="looked-up"><a href={hrefOf({ screen: 'keys', ...lookup.name })}>{visibleKey(lookup.name.bucket, lookup.name.key)}</a></h2>
-      <IconButton label="Show no key" data-testid="ring-lookup-clear" onclick={() => app.router.go({ screen: 'ring' })}><X /></IconButton>
+      <h2 id="looked-up">
+        <a href={hrefOf({ screen: 'keys', ...lookup.name })}>{visibleKey(lookup.name.bucket, lookup.name.key)}</a>
+      </h2>
+      <IconButton label="Show no key" data-testid="ring-lookup-clear" onclick={() => app.router.go({ screen: 'ring' })}>
+        <X />
+      </IconButton>
     </header>
     {#if lookup.state === 'failed'}
       <p class="failed" role="alert">{lookup.message}</p>
@@ -42,17 +48,30 @@
       <p><Spinner /> Asking who has it…</p>
     {:else}
       <p>
-        Partition {placement.partition}, position <code title={placement.position}>{placement.position.slice(0, 8)}</code>.
-        {#if kept === 0 && !rows.some(({ state }) => state === 'unreachable')}Nobody has it: it was never written, or long ago deleted.{:else}{kept}
+        Partition {placement.partition}, position
+        <code title={placement.position}>{placement.position.slice(0, 8)}</code>.
+        {#if kept === 0 && !rows.some(({ state }) => state === 'unreachable')}Nobody has it: it was never written, or
+          long ago deleted.{:else}{kept}
           {kept === 1 ? 'copy' : 'copies'} on disk.{/if}
       </p>
       <ol>
         {#each rows as row (row.member)}
           {@const state = states[row.state]}
-          <li data-testid="ring-keeper" data-member={row.member} data-state={row.state} style:--ink={colourOf(members, row.member)}>
+          <li
+            data-testid="ring-keeper"
+            data-member={row.member}
+            data-state={row.state}
+            style:--ink={colourOf(members, row.member)}
+          >
             <span class="rank" aria-hidden="true">{row.rank ?? '+'}</span>
-            <span class="name">{app.nameOf(row.member)}<span class="visually-hidden">{row.rank === null ? ', stands in' : `, copy ${row.rank}`}</span></span>
-            <span class={['state', row.state]}><state.icon size={13} aria-hidden="true" />{state.words}{row.rank === null ? ', standing in' : ''}</span>
+            <span class="name">
+              {app.nameOf(row.member)}<span class="visually-hidden">
+                {row.rank === null ? ', stands in' : `, copy ${row.rank}`}
+              </span>
+            </span>
+            <span class={['state', row.state]}>
+              <state.icon size={13} aria-hidden="true" />{state.words}{row.rank === null ? ', standing in' : ''}
+            </span>
           </li>
         {/each}
       </ol>

@@ -19,7 +19,9 @@
 
   /** The bucket ends at the first slash, unless a longer one is known that the text begins with. */
   function nameOf(text: string): { bucket: string; key: string } | null {
-    const known = (app.buckets ?? []).filter((one) => text.startsWith(`${one}/`)).sort((a, b) => b.length - a.length)[0];
+    const known = (app.buckets ?? [])
+      .filter((one) => text.startsWith(`${one}/`))
+      .sort((a, b) => b.length - a.length)[0];
     const end = known?.length ?? text.indexOf('/');
     const name = { bucket: text.slice(0, Math.max(0, end)), key: text.slice(end + 1) };
     return name.bucket === '' || name.key === '' ? null : name;
@@ -27,7 +29,10 @@
 
   function onsubmit(event: SubmitEvent): void {
     event.preventDefault();
-    const name = typed === shown && bucket !== undefined && entryKey !== undefined ? { bucket, key: entryKey } : nameOf(typed.trim());
+    const name =
+      typed === shown && bucket !== undefined && entryKey !== undefined
+        ? { bucket, key: entryKey }
+        : nameOf(typed.trim());
     error = name === null && typed.trim() !== '' ? 'Type a bucket, a slash and a key.' : null;
     if (name !== null) app.router.go({ screen: 'ring', ...name });
     else if (error === null) app.router.go({ screen: 'ring' });

@@ -40,9 +40,13 @@
         >
           <span class={['swatch', member.liveness]} aria-hidden="true"></span>
           <span class="name">{member.name}{member.self ? ' (this device)' : ''}</span>
-          <span class={['liveness', member.liveness]}><look.icon size={13} aria-hidden="true" />{look.words}{stages[member.status]}</span>
+          <span class={['liveness', member.liveness]}>
+            <look.icon size={13} aria-hidden="true" />{look.words}{stages[member.status]}
+          </span>
           <span class="share">
-            {Math.round(((share?.first ?? 0) / ring.partitions) * 100)} % of first copies, {(share?.any ?? 0).toLocaleString()} partitions in all
+            {Math.round(((share?.first ?? 0) / ring.partitions) * 100)} % of first copies, {(
+              share?.any ?? 0
+            ).toLocaleString()} partitions in all
           </span>
         </button>
       </li>

@@ -26,7 +26,12 @@
   const placement = $derived(screen.lookup?.placement ?? null);
   /** Pointer and keyboard go before the key that was looked up. */
   const spot = $derived.by(() => {
-    if (screen.probed !== null) return { partition: screen.probed, turn: (screen.probed + 0.5) / ring.partitions, owners: ring.owners[screen.probed] ?? [] };
+    if (screen.probed !== null)
+      return {
+        partition: screen.probed,
+        turn: (screen.probed + 0.5) / ring.partitions,
+        owners: ring.owners[screen.probed] ?? [],
+      };
     if (placement === null) return null;
     return { partition: placement.partition, turn: turnOf(placement.position), owners: placement.primaries };
   });
@@ -98,9 +103,19 @@
       {#each paths as { member, track, d } (`${track} ${member}`)}
         {@const liveness = livenessOf.get(member)}
         {@const dim = screen.selected !== null && screen.selected !== member}
-        <g class={['arcs', { dim }]} data-testid="ring-arcs" data-member={member} data-track={track} data-liveness={liveness}>
+        <g
+          class={['arcs', { dim }]}
+          data-testid="ring-arcs"
+          data-member={member}
+          data-track={track}
+          data-liveness={liveness}
+        >
           <path {d} class={`track-${track}`} stroke={colourOf(members, member)} stroke-width={TRACKS[track]?.width} />
-          {#if liveness === 'down' || liveness === 'suspect'}<path {d} stroke="url(#ring-{liveness})" stroke-width={TRACKS[track]?.width} />{/if}
+          {#if liveness === 'down' || liveness === 'suspect'}<path
+              {d}
+              stroke="url(#ring-{liveness})"
+              stroke-width={TRACKS[track]?.width}
+            />{/if}
         </g>
       {/each}
       <RingLines {members} {seats} {spot} {placement} />

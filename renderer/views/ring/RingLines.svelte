@@ -21,7 +21,9 @@
   const standIns = $derived(
     spot === null || placement === null || spot.owners !== placement.primaries
       ? []
-      : placement.holders.filter(({ member, dots }) => dots.length > 0 && !placement.primaries.includes(member)).map(({ member }) => member),
+      : placement.holders
+          .filter(({ member, dots }) => dots.length > 0 && !placement.primaries.includes(member))
+          .map(({ member }) => member),
   );
 </script>
 
@@ -53,11 +55,19 @@
   {@const from = pointAt(spot.turn, 147)}
   {#each spot.owners as member (member)}
     {@const to = seats.get(member)}
-    {#if to !== undefined}<path class="copy" d="M{from.x} {from.y}L{to.x} {to.y}" stroke={colourOf(members, member)} />{/if}
+    {#if to !== undefined}<path
+        class="copy"
+        d="M{from.x} {from.y}L{to.x} {to.y}"
+        stroke={colourOf(members, member)}
+      />{/if}
   {/each}
   {#each standIns as member (member)}
     {@const to = seats.get(member)}
-    {#if to !== undefined}<path class="copy stand-in" d="M{from.x} {from.y}L{to.x} {to.y}" stroke={colourOf(members, member)} />{/if}
+    {#if to !== undefined}<path
+        class="copy stand-in"
+        d="M{from.x} {from.y}L{to.x} {to.y}"
+        stroke={colourOf(members, member)}
+      />{/if}
   {/each}
 {/if}
 

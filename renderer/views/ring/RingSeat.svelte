@@ -20,7 +20,14 @@
 
 <!-- A short way for the pointer; the keyboard has the legend. -->
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
-<g class={['seat', member.liveness, { dim }]} style:--ink={colour} {onclick} data-testid="ring-seat" data-member={member.memberId} data-rank={rank}>
+<g
+  class={['seat', member.liveness, { dim }]}
+  style:--ink={colour}
+  {onclick}
+  data-testid="ring-seat"
+  data-member={member.memberId}
+  data-rank={rank}
+>
   <circle class="disc" cx={at.x} cy={at.y} r={radius} />
   <text class={['initials', { small }]} x={at.x} y={at.y}>{initialsOf(member.name)}</text>
   {#if member.liveness !== 'alive'}

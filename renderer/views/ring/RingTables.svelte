@@ -20,7 +20,9 @@
   const stages = { joining: ', joining', up: '', leaving: ', leaving', left: '', removed: '' };
 
   function movingWith(member: string): string {
-    const moving = underWay.filter(({ peer }) => peer === member).map(({ direction, partitions }) => `${partitions} ${direction}`);
+    const moving = underWay
+      .filter(({ peer }) => peer === member)
+      .map(({ direction, partitions }) => `${partitions} ${direction}`);
     return moving.length === 0 ? '–' : moving.join(', ');
   }
 </script>
@@ -31,7 +33,12 @@
     <thead>
       <tr>
         <th scope="col">Member</th><th scope="col">State</th><th scope="col" class="number">First copies</th>
-        <th scope="col" class="number">All copies</th><th scope="col" class="number">Writes kept for it</th><th scope="col" class="number">Partitions moving</th>
+        <th scope="col" class="number">All copies</th><th scope="col" class="number">Writes kept for it</th><th
+          scope="col"
+          class="number"
+        >
+          Partitions moving
+        </th>
       </tr>
     </thead>
     <tbody>
@@ -51,20 +58,34 @@
   <table>
     <caption>Partitions by who keeps them, fewest copies at hand first</caption>
     <thead>
-      <tr><th scope="col">Kept by, first copy first</th><th scope="col" class="number">Partitions</th><th scope="col" class="number">Copies at hand</th></tr>
+      <tr>
+        <th scope="col">Kept by, first copy first</th><th scope="col" class="number">Partitions</th><th
+          scope="col"
+          class="number"
+        >
+          Copies at hand
+        </th>
+      </tr>
     </thead>
     <tbody>
       {#each groups.slice(0, GROUPS_SHOWN) as group (group.owners.join(' '))}
         <tr data-testid="ring-table-group">
           <th scope="row">{ownerWords(group.owners, (member) => app.nameOf(member))}</th>
           <td class="number">{group.partitions}</td>
-          <td class={['number', { lacking: group.atHand < group.owners.length }]}>{group.atHand} of {group.owners.length}</td>
+          <td class={['number', { lacking: group.atHand < group.owners.length }]}>
+            {group.atHand} of {group.owners.length}
+          </td>
         </tr>
       {/each}
     </tbody>
   </table>
-  {#if groups.length > GROUPS_SHOWN}<p>And {groups.length - GROUPS_SHOWN} more combinations, with no fewer copies at hand than these.</p>{/if}
-  <p>{ring.partitions.toLocaleString()} partitions, {ring.tokensPerMember} virtual nodes for each unit of weight, version <code>{ring.version}</code>.</p>
+  {#if groups.length > GROUPS_SHOWN}<p>
+      And {groups.length - GROUPS_SHOWN} more combinations, with no fewer copies at hand than these.
+    </p>{/if}
+  <p>
+    {ring.partitions.toLocaleString()} partitions, {ring.tokensPerMember} virtual nodes for each unit of weight, version
+    <code>{ring.version}</code>.
+  </p>
 </div>
 
 <style>

@@ -24,7 +24,11 @@
   let { bucket, entryKey }: Props = $props();
 
   const app = getApp();
-  const screen = new RingScreen({ api: app.client, onEvent: (handler) => app.onEvent(handler), onReconnect: (handler) => app.onReconnect(handler) });
+  const screen = new RingScreen({
+    api: app.client,
+    onEvent: (handler) => app.onEvent(handler),
+    onReconnect: (handler) => app.onReconnect(handler),
+  });
   onDestroy(() => screen.close());
   // The address says which key is shown, and nothing else does: an answer is no reason to ask again.
   $effect(() => {
@@ -33,7 +37,9 @@
   });
 
   const members = $derived(seated(app.members));
-  const here = $derived(new Set(members.filter(({ liveness }) => liveness === 'alive').map(({ memberId }) => memberId)));
+  const here = $derived(
+    new Set(members.filter(({ liveness }) => liveness === 'alive').map(({ memberId }) => memberId)),
+  );
   const groups = $derived(groupsOf(screen.ring?.owners ?? [], (member) => here.has(member)));
   const coverage = $derived(coverageOf(groups));
   const isWhole = $derived(coverage.lacking.every((count) => count === 0));
@@ -44,7 +50,16 @@
     screen.showsTable = !screen.showsTable;
   }
 
-  $effect(() => app.actions.offer([{ id: 'ring-table', label: 'Ring as drawing or table', detail: 'Ring', run: () => (screen.showsTable = !screen.showsTable) }]));
+  $effect(() =>
+    app.actions.offer([
+      {
+        id: 'ring-table',
+        label: 'Ring as drawing or table',
+        detail: 'Ring',
+        run: () => (screen.showsTable = !screen.showsTable),
+      },
+    ]),
+  );
 </script>
 
 <svelte:window {onkeydown} />
@@ -54,12 +69,20 @@
     <div class="words">
       <h1>Ring</h1>
       {#if screen.ring !== null}
-        <p class={{ lacking: !isWhole }} data-testid="ring-coverage">{coverageWords(coverage, app.status?.quorum.n ?? 'all')}</p>
+        <p class={{ lacking: !isWhole }} data-testid="ring-coverage">
+          {coverageWords(coverage, app.status?.quorum.n ?? 'all')}
+        </p>
       {/if}
     </div>
     <LookupForm {bucket} {entryKey} />
-    <Button aria-pressed={screen.showsTable} data-testid="ring-table-toggle" title="The same as tables (t)" onclick={() => (screen.showsTable = !screen.showsTable)}>
-      {#if screen.showsTable}<CircleDashed aria-hidden="true" />Drawing{:else}<Table2 aria-hidden="true" />Table{/if} <Kbd keys={['t']} />
+    <Button
+      aria-pressed={screen.showsTable}
+      data-testid="ring-table-toggle"
+      title="The same as tables (t)"
+      onclick={() => (screen.showsTable = !screen.showsTable)}
+    >
+      {#if screen.showsTable}<CircleDashed aria-hidden="true" />Drawing{:else}<Table2 aria-hidden="true" />Table{/if}
+      <Kbd keys={['t']} />
     </Button>
   </header>
   {#if screen.trouble !== null && screen.ring !== null && app.link === 'open'}
@@ -69,7 +92,13 @@
     </Banner>
   {/if}
   {#if screen.ring === null || members.length === 0}
-    <Unanswered waiting="Asking for the ring…" title="The ring is not known" trouble={screen.trouble} onRetry={() => void screen.refresh()} testid="ring-retry" />
+    <Unanswered
+      waiting="Asking for the ring…"
+      title="The ring is not known"
+      trouble={screen.trouble}
+      onRetry={() => void screen.refresh()}
+      testid="ring-retry"
+    />
   {:else}
     <div class="body">
       <div class="shown">

@@ -22,7 +22,10 @@
       <li>{hintsFor === 1 ? '1 write waits' : `${hintsFor.toLocaleString()} writes wait`} here for {name}</li>
     {/each}
     {#each transfers.underWay as { peer, direction, partitions: count } (`${peer} ${direction}`)}
-      <li>{direction === 'in' ? `Fetching ${partitions(count)} from` : `Handing ${partitions(count)} to`} {app.nameOf(peer)}</li>
+      <li>
+        {direction === 'in' ? `Fetching ${partitions(count)} from` : `Handing ${partitions(count)} to`}
+        {app.nameOf(peer)}
+      </li>
     {/each}
     {#if transfers.owed > 0}<li>{partitions(transfers.owed)} still to be fetched whole</li>{/if}
     {#if isCalm}<li class="calm">Nothing waits and nothing is under way.</li>{/if}

@@ -15,13 +15,23 @@
 <SettingsPage title="Advanced" testid="advanced" above={{ route: { screen: 'settings' }, words: 'Settings' }}>
   <nav aria-label="Advanced">
     <a href={hrefOf({ screen: 'ring' })} data-testid="open-ring">
-      <CircleDashed size={18} aria-hidden="true" /><span><strong>Where copies are</strong><span class="text">Which device keeps what, and what is under way</span></span><ChevronRight size={16} aria-hidden="true" />
+      <CircleDashed size={18} aria-hidden="true" /><span>
+        <strong>Where copies are</strong><span class="text">Which device keeps what, and what is under way</span>
+      </span><ChevronRight size={16} aria-hidden="true" />
     </a>
     {#if folder === undefined}
-      <p data-testid="no-folder"><FolderCog size={18} aria-hidden="true" /><span><strong>Folders</strong><span class="text">With the first note there is a folder to set up.</span></span></p>
+      <p data-testid="no-folder">
+        <FolderCog size={18} aria-hidden="true" /><span>
+          <strong>Folders</strong><span class="text">With the first note there is a folder to set up.</span>
+        </span>
+      </p>
     {:else}
       <a href={hrefOf({ screen: 'folder', bucket: folder })} data-testid="open-folder-settings">
-        <FolderCog size={18} aria-hidden="true" /><span><strong>Folders</strong><span class="text">How many copies each gets, and who decides when two people change the same</span></span><ChevronRight size={16} aria-hidden="true" />
+        <FolderCog size={18} aria-hidden="true" /><span>
+          <strong>Folders</strong><span class="text">
+            How many copies each gets, and who decides when two people change the same
+          </span>
+        </span><ChevronRight size={16} aria-hidden="true" />
       </a>
     {/if}
   </nav>

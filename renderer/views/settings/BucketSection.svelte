@@ -18,7 +18,10 @@
   let { bucket }: Props = $props();
 
   const app = getApp();
-  const form = new BucketSettingsForm({ api: app.client, onSaved: (saved) => notify('success', `Settings of ${visible(saved)} saved. Every device follows them.`) });
+  const form = new BucketSettingsForm({
+    api: app.client,
+    onSaved: (saved) => notify('success', `Settings of ${visible(saved)} saved. Every device follows them.`),
+  });
   onDestroy(app.onReconnect(() => void form.refresh()));
   // The address says which bucket is shown.
   $effect(() => {
@@ -27,7 +30,13 @@
   });
 
   /** Machines that keep records now. */
-  const machines = $derived(new Set(app.members.filter(({ status, weight }) => (status === 'up' || status === 'joining') && weight > 0).map(({ machine }) => machine)).size);
+  const machines = $derived(
+    new Set(
+      app.members
+        .filter(({ status, weight }) => (status === 'up' || status === 'joining') && weight > 0)
+        .map(({ machine }) => machine),
+    ).size,
+  );
   const words = $derived(form.draft === null ? null : settingsWords(form.draft, Math.max(1, machines)));
   const names = $derived([...new Set([...(app.buckets ?? []), bucket])]);
 
@@ -42,14 +51,23 @@
     <h2 id="settings-bucket">How records are kept</h2>
     <label>
       Folder
-      <select bind:value={() => bucket, (name) => app.router.go({ screen: 'folder', bucket: name })} data-testid="settings-bucket-select">
+      <select
+        bind:value={() => bucket, (name) => app.router.go({ screen: 'folder', bucket: name })}
+        data-testid="settings-bucket-select"
+      >
         {#each names as name (name)}<option value={name}>{visible(name)}</option>{/each}
       </select>
     </label>
   </header>
 
   {#if form.draft === null || words === null}
-    <Unanswered waiting="Asking for the settings…" title="The settings are not known" trouble={form.error} onRetry={() => void form.refresh()} testid="settings-retry" />
+    <Unanswered
+      waiting="Asking for the settings…"
+      title="The settings are not known"
+      trouble={form.error}
+      onRetry={() => void form.refresh()}
+      testid="settings-retry"
+    />
   {:else}
     <form {onsubmit} aria-labelledby="settings-bucket">
       <BucketFields {form} draft={form.draft} />
@@ -59,14 +77,26 @@
           {#each words.meaning as sentence, index (index)}<li>{sentence}</li>{/each}
         </ul>
         {#each words.warnings as warning (warning)}
-          <p class="warning" data-testid="settings-warning"><TriangleAlert size={15} aria-hidden="true" /><span>{warning}</span></p>
+          <p class="warning" data-testid="settings-warning">
+            <TriangleAlert size={15} aria-hidden="true" /><span>{warning}</span>
+          </p>
         {/each}
       </div>
       <footer>
         {#if form.error !== null}<p class="error" role="alert">{form.error}</p>{/if}
         {#if app.link !== 'open'}<p class="quiet">Not reachable now: what you change here waits.</p>{/if}
-        <Button disabled={!form.isChanged || form.saving} data-testid="settings-discard" onclick={() => form.discard()}>Discard changes</Button>
-        <Button type="submit" variant="primary" busy={form.saving} disabled={!form.canSave || app.link !== 'open'} data-testid="settings-save">Save for the team</Button>
+        <Button disabled={!form.isChanged || form.saving} data-testid="settings-discard" onclick={() => form.discard()}>
+          Discard changes
+        </Button>
+        <Button
+          type="submit"
+          variant="primary"
+          busy={form.saving}
+          disabled={!form.canSave || app.link !== 'open'}
+          data-testid="settings-save"
+        >
+          Save for the team
+        </Button>
       </footer>
     </form>
     <FolderFiles {bucket} />

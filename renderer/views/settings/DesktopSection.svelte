@@ -14,13 +14,40 @@
   const rows = $derived.by((): readonly Row[] => {
     const { state } = desktop;
     if (state === null) return [];
-    const tray = state.tray ? 'Your team’s changes keep arriving, and yours reach the others.' : 'This desktop has no tray to stay in.';
+    const tray = state.tray
+      ? 'Your team’s changes keep arriving, and yours reach the others.'
+      : 'This desktop has no tray to stay in.';
     return [
-      { name: 'startAtLogin', label: 'Start at login', hint: state.tray ? 'Comes up in the tray, without a window.' : 'Comes up with its window.', disabled: false },
-      { name: 'closeToTray', label: 'Keep running in the tray when the window is closed', hint: tray, disabled: !state.tray },
-      { name: 'notifications', label: 'Notify me when something is to merge', hint: 'At most one a minute, and never of what you did yourself.', disabled: false },
-      { name: 'keyNames', label: 'Show titles in notifications', hint: 'Others may see your screen. Off, they are only counted.', disabled: !state.notifications },
-      { name: 'spelling', label: 'Check spelling', hint: 'From the next start on. On Windows and Linux, Chromium then fetches the dictionary of your language from Google, which sees your address and language; no word that you write is sent.', disabled: false },
+      {
+        name: 'startAtLogin',
+        label: 'Start at login',
+        hint: state.tray ? 'Comes up in the tray, without a window.' : 'Comes up with its window.',
+        disabled: false,
+      },
+      {
+        name: 'closeToTray',
+        label: 'Keep running in the tray when the window is closed',
+        hint: tray,
+        disabled: !state.tray,
+      },
+      {
+        name: 'notifications',
+        label: 'Notify me when something is to merge',
+        hint: 'At most one a minute, and never of what you did yourself.',
+        disabled: false,
+      },
+      {
+        name: 'keyNames',
+        label: 'Show titles in notifications',
+        hint: 'Others may see your screen. Off, they are only counted.',
+        disabled: !state.notifications,
+      },
+      {
+        name: 'spelling',
+        label: 'Check spelling',
+        hint: 'From the next start on. On Windows and Linux, Chromium then fetches the dictionary of your language from Google, which sees your address and language; no word that you write is sent.',
+        disabled: false,
+      },
     ];
   });
 </script>
@@ -47,9 +74,13 @@
         </li>
       {/each}
       <li class="actions">
-        <span class="hint">Diagnostics hold versions, counts and the end of the log: no titles, texts, invitations or names.</span>
+        <span class="hint">
+          Diagnostics hold versions, counts and the end of the log: no titles, texts, invitations or names.
+        </span>
         <Button data-testid="desktop-show-log" onclick={() => desktop.ask({ type: 'show-log' })}>Show log</Button>
-        <Button data-testid="desktop-diagnostics" onclick={() => desktop.ask({ type: 'save-diagnostics' })}>Save diagnostics…</Button>
+        <Button data-testid="desktop-diagnostics" onclick={() => desktop.ask({ type: 'save-diagnostics' })}>
+          Save diagnostics…
+        </Button>
       </li>
     </ul>
     <p role="status" data-testid="desktop-said">{desktop.state.said}</p>
@@ -57,7 +88,10 @@
 {:else if !desktop.isThere}
   <section aria-labelledby="settings-desktop" data-testid="settings-no-desktop">
     <h2 id="settings-desktop">Desktop</h2>
-    <p class="none">This is Ringleaf in a browser. Only the desktop app can start with the computer, notify you, and save a file for whoever helps you with a problem.</p>
+    <p class="none">
+      This is Ringleaf in a browser. Only the desktop app can start with the computer, notify you, and save a file for
+      whoever helps you with a problem.
+    </p>
   </section>
 {/if}
 

@@ -11,14 +11,34 @@
     const { status, self } = app;
     if (status === null) return [];
     return [
-      { label: 'Machine', value: self?.machine ?? '', hint: 'Copies go to different machines. Two members on one machine count as one.', copies: false },
+      {
+        label: 'Machine',
+        value: self?.machine ?? '',
+        hint: 'Copies go to different machines. Two members on one machine count as one.',
+        copies: false,
+      },
       { label: 'Team', value: status.team?.name ?? '', hint: '', copies: false },
-      { label: 'Data folder', value: status.dataDir, hint: 'Everything that this device keeps, with its key. Do not run two copies of it.', copies: true },
+      {
+        label: 'Data folder',
+        value: status.dataDir,
+        hint: 'Everything that this device keeps, with its key. Do not run two copies of it.',
+        copies: true,
+      },
       { label: 'Key', ...keyWords(status.access), copies: true },
       { label: 'HTTP access', ...httpWords(status.access), copies: status.access.http !== null },
       { label: 'Device id', value: status.memberId, hint: '', copies: true },
-      { label: 'Words', value: self?.words.join(' ') ?? '', hint: 'Of this device’s key. Whoever sees the same words elsewhere sees this device.', copies: false },
-      { label: 'Addresses', value: status.listen.join('\n'), hint: status.listen.length === 0 ? 'Others cannot reach this device now.' : '', copies: status.listen.length > 0 },
+      {
+        label: 'Words',
+        value: self?.words.join(' ') ?? '',
+        hint: 'Of this device’s key. Whoever sees the same words elsewhere sees this device.',
+        copies: false,
+      },
+      {
+        label: 'Addresses',
+        value: status.listen.join('\n'),
+        hint: status.listen.length === 0 ? 'Others cannot reach this device now.' : '',
+        copies: status.listen.length > 0,
+      },
       { label: 'Version', value: status.version, hint: '', copies: false },
     ];
   });
@@ -41,7 +61,9 @@
         <dt>{label}</dt>
         <dd>
           <span class={['value', { code: copies }]}>{value === '' ? '–' : value}</span>
-          {#if copies}<IconButton label={`Copy: ${label}`} onclick={() => void copy(label, value)}><Copy /></IconButton>{/if}
+          {#if copies}<IconButton label={`Copy: ${label}`} onclick={() => void copy(label, value)}>
+              <Copy />
+            </IconButton>{/if}
           {#if hint !== ''}<span class="hint">{hint}</span>{/if}
         </dd>
       </div>

@@ -13,16 +13,28 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls, so it takes the focus) -->
   <div class="scroller" tabindex="0" role="region" aria-label="All devices">
     <table>
-      <thead><tr><th scope="col">Device</th><th scope="col">Machine</th><th scope="col">Partitions</th><th scope="col">Round trip</th><th scope="col">Clock</th><th scope="col">Version</th><th scope="col">Address</th></tr></thead>
+      <thead>
+        <tr>
+          <th scope="col">Device</th><th scope="col">Machine</th><th scope="col">Partitions</th><th scope="col">
+            Round trip
+          </th><th scope="col">Clock</th><th scope="col">Version</th><th scope="col">Address</th>
+        </tr>
+      </thead>
       <tbody>
         {#each devices as device (device.memberId)}
           {@const isOff = !device.self && clockWarning(device) !== null}
           <tr data-testid="device" data-member={device.memberId}>
-            <th scope="row">{device.name}{#if device.self}<span class="self">this device</span>{/if}</th>
+            <th scope="row">
+              {device.name}{#if device.self}<span class="self">this device</span>{/if}
+            </th>
             <td>{device.machine}{device.zone === null ? '' : `, ${device.zone}`}</td>
             <td>{device.partitionsOwned.toLocaleString()}</td>
             <td data-testid="round-trip">{device.self ? '–' : roundTripWords(device.roundTripMs)}</td>
-            <td class={{ off: isOff }} data-testid="clock">{#if isOff}<ClockAlert size={14} aria-hidden="true" />{/if}{device.self ? '–' : clockWords(device.clockOffsetMs)}</td>
+            <td class={{ off: isOff }} data-testid="clock">
+              {#if isOff}<ClockAlert size={14} aria-hidden="true" />{/if}{device.self
+                ? '–'
+                : clockWords(device.clockOffsetMs)}
+            </td>
             <td data-testid="release">{device.release ?? '–'}</td>
             <td class="address">{device.address ?? (device.self ? 'here' : 'unknown')}</td>
           </tr>

@@ -19,7 +19,11 @@
   let megabytes = $state<number | null>(null);
   let trouble = $state('');
   const bytesMax = $derived(megabytes === null ? null : Math.round(megabytes * MEGABYTE));
-  const canSave = $derived(files !== null && bytesMax !== files.bytesMax && (bytesMax === null || (bytesMax >= 0 && Number.isSafeInteger(bytesMax))));
+  const canSave = $derived(
+    files !== null &&
+      bytesMax !== files.bytesMax &&
+      (bytesMax === null || (bytesMax >= 0 && Number.isSafeInteger(bytesMax))),
+  );
 
   async function show(answer: Promise<FolderFiles>): Promise<void> {
     try {
@@ -45,7 +49,15 @@
 <form {onsubmit} data-testid="folder-files">
   <p>{files === null ? 'Files' : `Its files take ${sizeWords(files.bytes)}.`}</p>
   <label for={id}>At most, in MB</label>
-  <input {id} type="number" min="0" step="any" placeholder="no limit" bind:value={megabytes} data-testid="folder-files-max" />
+  <input
+    {id}
+    type="number"
+    min="0"
+    step="any"
+    placeholder="no limit"
+    bind:value={megabytes}
+    data-testid="folder-files-max"
+  />
   <Button type="submit" disabled={!canSave} data-testid="folder-files-save">Limit its files</Button>
   {#if trouble !== ''}<p class="trouble" role="alert">{trouble}</p>{/if}
 </form>

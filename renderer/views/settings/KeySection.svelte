@@ -42,34 +42,66 @@
           {#each choices as { value, words, detail, canChoose } (value)}
             {@const Icon = ICONS[value]}
             {@const cannot = !canChoose && protection.now !== value}
-            <ChoiceCard name="key-protection" {value} checked={protection.choice === value} disabled={cannot} {words} {detail} testid="key-by-{value}" onChoose={() => protection.choose(value)}>
+            <ChoiceCard
+              name="key-protection"
+              {value}
+              checked={protection.choice === value}
+              disabled={cannot}
+              {words}
+              {detail}
+              testid="key-by-{value}"
+              onChoose={() => protection.choose(value)}
+            >
               {#snippet icon()}<Icon size={18} aria-hidden="true" />{/snippet}
             </ChoiceCard>
           {/each}
         </fieldset>
         {#if protection.choice === 'passphrase'}
           <div class="fields">
-            <Field type="password" label={protection.now === 'passphrase' ? 'New passphrase' : 'Passphrase'} bind:value={protection.passphrase} error={protection.error} disabled={protection.isChanging} data-testid="key-passphrase" />
-            <Field type="password" label="The same again" bind:value={protection.again} error={protection.differs ? 'These two differ.' : null} disabled={protection.isChanging} data-testid="key-again" />
+            <Field
+              type="password"
+              label={protection.now === 'passphrase' ? 'New passphrase' : 'Passphrase'}
+              bind:value={protection.passphrase}
+              error={protection.error}
+              disabled={protection.isChanging}
+              data-testid="key-passphrase"
+            />
+            <Field
+              type="password"
+              label="The same again"
+              bind:value={protection.again}
+              error={protection.differs ? 'These two differ.' : null}
+              disabled={protection.isChanging}
+              data-testid="key-again"
+            />
           </div>
         {:else if protection.error !== null}
           <p class="error" role="alert" data-testid="key-error">{protection.error}</p>
         {/if}
         {#if hasButton}
           <div class="actions">
-            <Button type="submit" busy={protection.isChanging} disabled={!protection.canChange || app.link !== 'open'} data-testid="key-protect">{button}</Button>
+            <Button
+              type="submit"
+              busy={protection.isChanging}
+              disabled={!protection.canChange || app.link !== 'open'}
+              data-testid="key-protect"
+            >
+              {button}
+            </Button>
           </div>
         {/if}
       </form>
       {#if protection.choice === 'keychain'}
         <p>
-          Where the keychain is reset, or the data folder goes to another account or computer, the key opens no more: this device then has to join the
-          team anew, with an invitation. The team’s records are on its other devices. Only the desktop app starts Ringleaf on this folder then.
+          Where the keychain is reset, or the data folder goes to another account or computer, the key opens no more:
+          this device then has to join the team anew, with an invitation. The team’s records are on its other devices.
+          Only the desktop app starts Ringleaf on this folder then.
         </p>
       {:else if protection.choice === 'passphrase'}
         <p>
-          Nobody can bring a lost passphrase back. This device then has to join the team anew, with an invitation; the team’s records are on its
-          other devices. While Ringleaf still runs, you can set another passphrase here or take it off.
+          Nobody can bring a lost passphrase back. This device then has to join the team anew, with an invitation; the
+          team’s records are on its other devices. While Ringleaf still runs, you can set another passphrase here or
+          take it off.
         </p>
       {/if}
       <p>Records are not encrypted by this, nor are copies of the key that were made before.</p>

@@ -37,13 +37,45 @@
   <h2 id="settings-names">You and this device</h2>
   <form {onsubmit} aria-busy={names.busy}>
     <div class="fields">
-      <Field label="Your name" bind:value={names.person} placeholder="Anna Berg" hint="Optional. Stands beside what you write." error={personError} disabled={!names.isKnown} data-testid="own-person" />
-      <Field label="Name of this device" bind:value={names.name} placeholder="Front desk laptop" hint="So that the team can tell its devices apart." error={nameError} disabled={!names.isKnown} data-testid="own-name" />
+      <Field
+        label="Your name"
+        bind:value={names.person}
+        placeholder="Anna Berg"
+        hint="Optional. Stands beside what you write."
+        error={personError}
+        disabled={!names.isKnown}
+        data-testid="own-person"
+      />
+      <Field
+        label="Name of this device"
+        bind:value={names.name}
+        placeholder="Front desk laptop"
+        hint="So that the team can tell its devices apart."
+        error={nameError}
+        disabled={!names.isKnown}
+        data-testid="own-name"
+      />
     </div>
-    {#if names.error !== null && personError === null && nameError === null}<p class="error" role="alert" data-testid="own-names-error">{names.error}</p>{/if}
+    {#if names.error !== null && personError === null && nameError === null}<p
+        class="error"
+        role="alert"
+        data-testid="own-names-error"
+      >
+        {names.error}
+      </p>{/if}
     <div class="foot">
-      <p data-testid="own-names-shown">{#if shown !== ''}Your team sees <strong>{shown}</strong>.{/if}</p>
-      <Button type="submit" variant="primary" busy={names.busy && names.isChanged} disabled={!names.isChanged} data-testid="save-own-names">Save</Button>
+      <p data-testid="own-names-shown">
+        {#if shown !== ''}Your team sees <strong>{shown}</strong>.{/if}
+      </p>
+      <Button
+        type="submit"
+        variant="primary"
+        busy={names.busy && names.isChanged}
+        disabled={!names.isChanged}
+        data-testid="save-own-names"
+      >
+        Save
+      </Button>
     </div>
   </form>
 </section>

@@ -16,7 +16,11 @@
   let { label, short, error, control }: Props = $props();
 
   const id = $props.id();
-  const ids = $derived({ id, 'aria-invalid': error !== undefined, 'aria-describedby': error === undefined ? undefined : `${id}-error` });
+  const ids = $derived({
+    id,
+    'aria-invalid': error !== undefined,
+    'aria-describedby': error === undefined ? undefined : `${id}-error`,
+  });
 </script>
 
 <div class="row">

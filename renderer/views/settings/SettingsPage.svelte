@@ -17,7 +17,9 @@
 
 <div class="settings" data-testid={testid}>
   <header>
-    {#if above !== undefined}<a href={hrefOf(above.route)} data-testid="settings-above"><ArrowLeft size={14} aria-hidden="true" />{above.words}</a>{/if}
+    {#if above !== undefined}<a href={hrefOf(above.route)} data-testid="settings-above">
+        <ArrowLeft size={14} aria-hidden="true" />{above.words}
+      </a>{/if}
     <h1>{title}</h1>
   </header>
   {@render children()}

@@ -14,7 +14,11 @@
   <DesktopSection />
   <a class="door" href={hrefOf({ screen: 'advanced' })} data-testid="open-advanced">
     <Wrench size={18} aria-hidden="true" />
-    <span><strong>Advanced</strong><span class="text">Copies, folders, addresses and the key of this device. Nobody needs it for everyday work.</span></span>
+    <span>
+      <strong>Advanced</strong><span class="text">
+        Copies, folders, addresses and the key of this device. Nobody needs it for everyday work.
+      </span>
+    </span>
     <ChevronRight size={16} aria-hidden="true" />
   </a>
 </SettingsPage>

@@ -15,7 +15,15 @@
   <legend><h2>Theme</h2></legend>
   <div class="choices">
     {#each choices as { value, icon: Icon, words, detail } (value)}
-      <ChoiceCard name="theme" {value} checked={app.theme.choice === value} {words} {detail} testid="theme-{value}" onChoose={() => app.theme.set(value)}>
+      <ChoiceCard
+        name="theme"
+        {value}
+        checked={app.theme.choice === value}
+        {words}
+        {detail}
+        testid="theme-{value}"
+        onChoose={() => app.theme.set(value)}
+      >
         {#snippet icon()}<Icon size={18} aria-hidden="true" />{/snippet}
       </ChoiceCard>
     {/each}

@@ -23,14 +23,25 @@
   /** Folders of which somebody wants to hear no more. */
   const LEFT = 'ringleaf.set-aside-left:';
   let left = $state.raw<readonly string[]>([]);
-  const found = $derived(app.status?.setAside?.find(({ folder }) => !left.includes(folder) && window.localStorage.getItem(LEFT + folder) === null));
+  const found = $derived(
+    app.status?.setAside?.find(
+      ({ folder }) => !left.includes(folder) && window.localStorage.getItem(LEFT + folder) === null,
+    ),
+  );
 
   function leave(folder: string): void {
     left = [...left, folder];
     window.localStorage.setItem(LEFT + folder, 'yes');
   }
   /** The note that is open says it itself. */
-  const unsaved = $derived(app.leftDrafts.all.filter(({ bucket, key }) => app.router.route.screen !== 'keys' || app.router.route.bucket !== bucket || (app.router.route.key ?? '') !== key));
+  const unsaved = $derived(
+    app.leftDrafts.all.filter(
+      ({ bucket, key }) =>
+        app.router.route.screen !== 'keys' ||
+        app.router.route.bucket !== bucket ||
+        (app.router.route.key ?? '') !== key,
+    ),
+  );
   const firstUnsaved = $derived(unsaved[0]);
   const asking = $derived(app.lettingIn.info.asking);
   const offer = $derived(app.everywhere.offer);
@@ -48,7 +59,9 @@
 {#if app.link !== 'open'}
   <Banner tone="danger" testid="engine-lost">
     <strong>{app.lostWords}</strong>
-    {app.isPhone ? 'What you type is kept on this phone. It goes on by itself once both are in one network.' : 'What you type is kept here. It is started again by itself.'}
+    {app.isPhone
+      ? 'What you type is kept on this phone. It goes on by itself once both are in one network.'
+      : 'What you type is kept here. It is started again by itself.'}
     {#snippet actions()}<Button onclick={() => app.client.retryNow()}>Try now</Button>{/snippet}
   </Banner>
 {:else if app.trouble !== null}
@@ -58,7 +71,9 @@
   <Banner tone="info" testid="asks-in">
     {#snippet icon()}<DoorOpen />{/snippet}
     <strong>{writerWords(writerAt(asking))} wants to join.</strong>
-    {#snippet actions()}<Button data-testid="asks-in-look" onclick={() => app.router.go({ screen: 'team' })}>Compare words</Button>{/snippet}
+    {#snippet actions()}<Button data-testid="asks-in-look" onclick={() => app.router.go({ screen: 'team' })}>
+        Compare words
+      </Button>{/snippet}
   </Banner>
 {/if}
 {#if app.status?.disk.readOnly}
@@ -85,23 +100,38 @@
     <strong>Keep everything on every device? {offer.isWhole ? '' : 'Over '}{sizeWords(offer.bytes)}</strong>
     Then all of it opens and can be changed while others are off. The answer is for the whole team.
     {#snippet actions()}
-      <Button disabled={app.everywhere.isAnswering} data-testid="everywhere-yes" onclick={() => void answer(true)}>Keep everything</Button>
-      <Button disabled={app.everywhere.isAnswering} data-testid="everywhere-no" onclick={() => void answer(false)}>Leave it as it is</Button>
+      <Button disabled={app.everywhere.isAnswering} data-testid="everywhere-yes" onclick={() => void answer(true)}>
+        Keep everything
+      </Button>
+      <Button disabled={app.everywhere.isAnswering} data-testid="everywhere-no" onclick={() => void answer(false)}>
+        Leave it as it is
+      </Button>
       <IconButton label="Ask me later" onclick={() => app.everywhere.putAway()}><X /></IconButton>
     {/snippet}
   </Banner>
 {/if}
 {#if firstUnsaved !== undefined}
   <Banner tone="warn" testid="left-drafts">
-    <strong>What you typed in {visible(firstUnsaved.key || firstUnsaved.bucket)}{unsaved.length === 1 ? '' : ` and ${(unsaved.length - 1).toLocaleString()} more`} was not saved before Ringleaf was closed.</strong>
-    {#snippet actions()}<Button data-testid="left-drafts-open" onclick={() => app.router.go({ screen: 'keys', ...firstUnsaved })}>Open it</Button>{/snippet}
+    <strong>
+      What you typed in {visible(firstUnsaved.key || firstUnsaved.bucket)}{unsaved.length === 1
+        ? ''
+        : ` and ${(unsaved.length - 1).toLocaleString()} more`} was not saved before Ringleaf was closed.
+    </strong>
+    {#snippet actions()}<Button
+        data-testid="left-drafts-open"
+        onclick={() => app.router.go({ screen: 'keys', ...firstUnsaved })}
+      >
+        Open it
+      </Button>{/snippet}
   </Banner>
 {/if}
 {#if found !== undefined && !app.firstSync.isShown}
   <Banner tone="warn" testid="set-aside">
     {#snippet icon()}<ArchiveRestore />{/snippet}
     <strong>This computer has records from before{found.team === null ? '' : `, of the team “${found.team}”`}.</strong>
-    {app.status?.team === null ? 'They are kept. Start a team or join one: then they can be brought back.' : 'Some of them may be nowhere else.'}
+    {app.status?.team === null
+      ? 'They are kept. Start a team or join one: then they can be brought back.'
+      : 'Some of them may be nowhere else.'}
     {#snippet actions()}
       {#if app.status?.team !== null}
         <Button data-testid="set-aside-look" onclick={() => app.overlays.showSetAside(found)}>Bring them back…</Button>
@@ -116,6 +146,8 @@
 {#if newer !== null && newer.release !== putAway && !app.isPhone}
   <Banner tone="info" testid="newer-release">
     {newer.words}. Install it here too when it suits you; nothing is lost meanwhile.
-    {#snippet actions()}<IconButton label="Put this away" onclick={() => putUpdateAway(newer.release)}><X /></IconButton>{/snippet}
+    {#snippet actions()}<IconButton label="Put this away" onclick={() => putUpdateAway(newer.release)}>
+        <X />
+      </IconButton>{/snippet}
   </Banner>
 {/if}

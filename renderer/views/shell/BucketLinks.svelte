@@ -31,15 +31,21 @@
 </script>
 
 <KeyMenu items={menu} onPick={pick}>
-<ul bind:this={list} class="buckets" data-testid="buckets">
-  {#each app.buckets ?? [] as bucket (bucket)}
-    <NavLink href={hrefOf({ screen: 'keys', bucket })} label={visible(bucket)} current={bucket === open} quiet testid="bucket">
-      {#snippet icon()}<Folder />{/snippet}
-    </NavLink>
-  {:else}
-    {#if app.buckets !== null}<li class="none">None yet</li>{/if}
-  {/each}
-</ul>
+  <ul bind:this={list} class="buckets" data-testid="buckets">
+    {#each app.buckets ?? [] as bucket (bucket)}
+      <NavLink
+        href={hrefOf({ screen: 'keys', bucket })}
+        label={visible(bucket)}
+        current={bucket === open}
+        quiet
+        testid="bucket"
+      >
+        {#snippet icon()}<Folder />{/snippet}
+      </NavLink>
+    {:else}
+      {#if app.buckets !== null}<li class="none">None yet</li>{/if}
+    {/each}
+  </ul>
 </KeyMenu>
 
 <style>

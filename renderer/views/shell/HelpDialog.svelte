@@ -7,7 +7,9 @@
   const app = getApp();
 
   /** Several keys that do one thing stand in one row. */
-  function rowsOf({ rows }: ShortcutGroup): readonly { readonly words: string; readonly ways: readonly (readonly string[])[] }[] {
+  function rowsOf({
+    rows,
+  }: ShortcutGroup): readonly { readonly words: string; readonly ways: readonly (readonly string[])[] }[] {
     const ways = new Map<string, (readonly string[])[]>();
     for (const { words, keys } of rows) ways.set(words, [...(ways.get(words) ?? []), keys]);
     return [...ways].map(([words, all]) => ({ words, ways: all }));
@@ -21,7 +23,12 @@
         <h3>{group.title}</h3>
         <dl>
           {#each rowsOf(group) as { words, ways } (words)}
-            <div><dt>{words}</dt><dd>{#each ways as keys, index (index)}{#if index > 0}<span class="or">or</span>{/if}<Kbd {keys} />{/each}</dd></div>
+            <div>
+              <dt>{words}</dt>
+              <dd>
+                {#each ways as keys, index (index)}{#if index > 0}<span class="or">or</span>{/if}<Kbd {keys} />{/each}
+              </dd>
+            </div>
           {/each}
         </dl>
       </section>

@@ -14,7 +14,14 @@
 
   const app = getApp();
   const menu = $derived(app.isPhone ? MENU.filter(({ line }) => isLineOnPhone(line)) : MENU);
-  const ICONS: Readonly<Record<MenuLine, typeof FileText>> = { keys: FileText, conflicts: GitMerge, activity: History, team: Users, trash: Trash2, settings: Settings };
+  const ICONS: Readonly<Record<MenuLine, typeof FileText>> = {
+    keys: FileText,
+    conflicts: GitMerge,
+    activity: History,
+    team: Users,
+    trash: Trash2,
+    settings: Settings,
+  };
 </script>
 
 <nav class="sidebar" aria-label="Main" data-testid="sidebar">
@@ -23,7 +30,12 @@
     <span class="team" title={app.status?.team?.name}>{app.status?.team?.name}</span>
   </p>
 
-  <button class="search" title="Search and commands" data-testid="open-palette" onclick={() => app.overlays.show('palette')}>
+  <button
+    class="search"
+    title="Search and commands"
+    data-testid="open-palette"
+    onclick={() => app.overlays.show('palette')}
+  >
     <Search size={15} aria-hidden="true" />
     <span>Search</span>
     <Kbd keys={['Mod', 'K']} />
@@ -47,7 +59,13 @@
 
   <div class="section">
     <h2>Folders</h2>
-    {#if !app.isPhone}<IconButton label="New folder" data-testid="new-bucket" onclick={() => app.overlays.show('new-folder')}><Plus /></IconButton>{/if}
+    {#if !app.isPhone}<IconButton
+        label="New folder"
+        data-testid="new-bucket"
+        onclick={() => app.overlays.show('new-folder')}
+      >
+        <Plus />
+      </IconButton>{/if}
   </div>
   <div class="folders"><BucketLinks /></div>
 
@@ -56,7 +74,9 @@
     {#if !app.isPhone}<StatusFooter />{/if}
     <div class="tools">
       <ThemeButton />
-      <IconButton label="How do I …?" data-testid="open-guide" onclick={() => app.overlays.show('guide')}><CircleHelp /></IconButton>
+      <IconButton label="How do I …?" data-testid="open-guide" onclick={() => app.overlays.show('guide')}>
+        <CircleHelp />
+      </IconButton>
     </div>
   </div>
 </nav>

@@ -22,7 +22,10 @@
   {#if failed}
     <EmptyState
       title={app.lostWords.slice(0, -1)}
-      text={app.trouble ?? (isAway ? 'It has to be on, and in the same network as this device. It is tried again by itself.' : 'It is tried again by itself. If this stays, start Ringleaf anew.')}
+      text={app.trouble ??
+        (isAway
+          ? 'It has to be on, and in the same network as this device. It is tried again by itself.'
+          : 'It is tried again by itself. If this stays, start Ringleaf anew.')}
     >
       {#snippet icon()}<Unplug />{/snippet}
       {#snippet action()}<Button onclick={retry}>Try again now</Button>{/snippet}

@@ -8,25 +8,52 @@
   const counts = $derived(app.status?.counts);
   const closing = $derived(app.link === 'open' ? app.status?.closing : undefined);
   const icons = {
-    safe: ShieldCheck, covered: ShieldCheck, saving: LoaderCircle, waiting: Hourglass, 'here-only': HardDrive, alone: MonitorSmartphone, 'read-only': Lock,
+    safe: ShieldCheck,
+    covered: ShieldCheck,
+    saving: LoaderCircle,
+    waiting: Hourglass,
+    'here-only': HardDrive,
+    alone: MonitorSmartphone,
+    'read-only': Lock,
   };
   const Icon = $derived(closing === undefined ? CloudAlert : icons[closing.verdict]);
   const verdict = $derived(closing?.verdict ?? 'lost');
 </script>
 
 <Popover.Root>
-  <Popover.Trigger class="status-trigger" title="Safe to close this device?" data-testid="status-footer" data-safety={verdict}>
+  <Popover.Trigger
+    class="status-trigger"
+    title="Safe to close this device?"
+    data-testid="status-footer"
+    data-safety={verdict}
+  >
     <span class={['icon', verdict]}><Icon size={16} aria-hidden="true" /></span>
     <span class="words" role="status">
       <span class="first" data-testid="safety">{closing?.words ?? 'Ringleaf has stopped'}</span>
-      <span class="second" data-testid="members-alive">{counts?.alive ?? 0} of {counts?.members ?? 0} {counts?.members === 1 ? 'device' : 'devices'} here</span>
+      <span class="second" data-testid="members-alive">
+        {counts?.alive ?? 0} of {counts?.members ?? 0}
+        {counts?.members === 1 ? 'device' : 'devices'} here
+      </span>
     </span>
     <span class="visually-hidden">Safe to close this device?</span>
   </Popover.Trigger>
   <Popover.Portal>
-    <Popover.Content class="popover" role="dialog" aria-label="Safe to close this device?" side="top" align="start" sideOffset={8} collisionPadding={12} strategy="fixed" data-testid="closing-popover">
+    <Popover.Content
+      class="popover"
+      role="dialog"
+      aria-label="Safe to close this device?"
+      side="top"
+      align="start"
+      sideOffset={8}
+      collisionPadding={12}
+      strategy="fixed"
+      data-testid="closing-popover"
+    >
       {#if closing === undefined}
-        <p class="lost-words" data-testid="closing-lost">Ringleaf has stopped on this computer, so this is not known. What was saved is on this disk; copies that waited go out once it runs again.</p>
+        <p class="lost-words" data-testid="closing-lost">
+          Ringleaf has stopped on this computer, so this is not known. What was saved is on this disk; copies that
+          waited go out once it runs again.
+        </p>
       {:else}
         <ClosingCard {closing} />
       {/if}

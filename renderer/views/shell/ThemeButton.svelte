@@ -7,6 +7,10 @@
   const words = { system: 'as the system', light: 'light', dark: 'dark' };
 </script>
 
-<IconButton label={`Theme: ${words[app.theme.choice]}. Switch`} data-testid="theme-toggle" onclick={() => app.theme.next()}>
+<IconButton
+  label={`Theme: ${words[app.theme.choice]}. Switch`}
+  data-testid="theme-toggle"
+  onclick={() => app.theme.next()}
+>
   {#if app.theme.choice === 'light'}<Sun />{:else if app.theme.choice === 'dark'}<Moon />{:else}<Monitor />{/if}
 </IconButton>

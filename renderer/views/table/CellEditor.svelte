@@ -55,7 +55,16 @@
 />
 {#if editing.fault === null && editing.chosenCells > 1}
   <!-- The focus stays in the cell: what is typed would be saved there alone. -->
-  <button type="button" tabindex="-1" data-testid="cell-fill" onpointerdown={(event) => event.preventDefault()} onmousedown={(event) => (event.preventDefault(), event.stopPropagation())} onclick={onFill}><Kbd keys={['Mod', 'Enter']} /> fills all {editing.chosenCells.toLocaleString()} cells</button>
+  <button
+    type="button"
+    tabindex="-1"
+    data-testid="cell-fill"
+    onpointerdown={(event) => event.preventDefault()}
+    onmousedown={(event) => (event.preventDefault(), event.stopPropagation())}
+    onclick={onFill}
+  >
+    <Kbd keys={['Mod', 'Enter']} /> fills all {editing.chosenCells.toLocaleString()} cells
+  </button>
 {/if}
 {#if editing.fault !== null}<p id={`${id}-fault`} role="alert" data-testid="cell-fault">{editing.fault}</p>{/if}
 

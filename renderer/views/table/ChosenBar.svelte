@@ -15,10 +15,22 @@
 </script>
 
 <TableBar testid="many">
-  <p role="status" data-testid="many-count">{records.count.toLocaleString()} records are chosen{records.sum === null ? '' : `, together ${records.sum.toLocaleString()}`}</p>
-  {#if !app.isPhone}<Button variant="ghost" data-testid="save-chosen" onclick={() => app.overlays.showExport('xlsx', records.keys)}>Save them as Excel…</Button>{/if}
+  <p role="status" data-testid="many-count">
+    {records.count.toLocaleString()} records are chosen{records.sum === null
+      ? ''
+      : `, together ${records.sum.toLocaleString()}`}
+  </p>
+  {#if !app.isPhone}<Button
+      variant="ghost"
+      data-testid="save-chosen"
+      onclick={() => app.overlays.showExport('xlsx', records.keys)}
+    >
+      Save them as Excel…
+    </Button>{/if}
   <Button data-testid="many-open" onclick={() => records.change()}>Change a field of all…</Button>
-  {#if !app.isPhone}<Button data-testid="many-back" onclick={() => app.overlays.showBack(bucket, records.keys)}>Go back to a time…</Button>{/if}
+  {#if !app.isPhone}<Button data-testid="many-back" onclick={() => app.overlays.showBack(bucket, records.keys)}>
+      Go back to a time…
+    </Button>{/if}
   <Button data-testid="many-move" onclick={() => records.move()}>Move…</Button>
   <Button data-testid="many-delete" onclick={() => records.delete(false)}>Delete…</Button>
 </TableBar>

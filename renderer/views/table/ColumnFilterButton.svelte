@@ -18,9 +18,25 @@
 </script>
 
 <Popover.Root>
-  <Popover.Trigger class={['column-filter', { set: isSet }]} aria-label={label} title={label} data-testid="column-filter" data-column={column.name}><ListFilter size={13} aria-hidden="true" /></Popover.Trigger>
+  <Popover.Trigger
+    class={['column-filter', { set: isSet }]}
+    aria-label={label}
+    title={label}
+    data-testid="column-filter"
+    data-column={column.name}
+  >
+    <ListFilter size={13} aria-hidden="true" />
+  </Popover.Trigger>
   <Popover.Portal>
-    <Popover.Content class="popover" role="dialog" aria-label={label} align="start" sideOffset={4} collisionPadding={12} data-testid="column-filter-card">
+    <Popover.Content
+      class="popover"
+      role="dialog"
+      aria-label={label}
+      align="start"
+      sideOffset={4}
+      collisionPadding={12}
+      data-testid="column-filter-card"
+    >
       <ColumnFilterCard {table} {column} />
     </Popover.Content>
   </Popover.Portal>

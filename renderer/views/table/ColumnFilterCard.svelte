@@ -28,7 +28,8 @@
   /** As they are typed. */
   let numbers = $state.raw({ from: '', to: '' });
   const begun = untrack(() => filter);
-  if (begun?.kind === 'numbers') numbers = untrack(() => ({ from: endWords(begun.from, column), to: endWords(begun.to, column) }));
+  if (begun?.kind === 'numbers')
+    numbers = untrack(() => ({ from: endWords(begun.from, column), to: endWords(begun.to, column) }));
   /** The fields that were left with something else than a number. */
   let faults = $state.raw({ from: false, to: false });
   const NO_NUMBER = 'This is no number.';
@@ -77,26 +78,66 @@
       <Button onclick={() => setDays(today(), today(SOON_DAYS))}>Next {SOON_DAYS} days</Button>
     </div>
     <div class="range">
-      <Field label="From" type="date" bind:value={() => days.from, (from) => setDays(from, days.to)} data-testid="filter-from" />
-      <Field label="To" type="date" bind:value={() => days.to, (to) => setDays(days.from, to)} data-testid="filter-to" />
+      <Field
+        label="From"
+        type="date"
+        bind:value={() => days.from, (from) => setDays(from, days.to)}
+        data-testid="filter-from"
+      />
+      <Field
+        label="To"
+        type="date"
+        bind:value={() => days.to, (to) => setDays(days.from, to)}
+        data-testid="filter-to"
+      />
     </div>
   {:else if column.isNumeric}
     <div class="range">
-      <Field label="From" inputmode="decimal" bind:value={() => numbers.from, (from) => setNumbers({ ...numbers, from })} onchange={checkNumbers} error={faults.from ? NO_NUMBER : null} data-testid="filter-from" />
-      <Field label="To" inputmode="decimal" bind:value={() => numbers.to, (to) => setNumbers({ ...numbers, to })} onchange={checkNumbers} error={faults.to ? NO_NUMBER : null} data-testid="filter-to" />
+      <Field
+        label="From"
+        inputmode="decimal"
+        bind:value={() => numbers.from, (from) => setNumbers({ ...numbers, from })}
+        onchange={checkNumbers}
+        error={faults.from ? NO_NUMBER : null}
+        data-testid="filter-from"
+      />
+      <Field
+        label="To"
+        inputmode="decimal"
+        bind:value={() => numbers.to, (to) => setNumbers({ ...numbers, to })}
+        onchange={checkNumbers}
+        error={faults.to ? NO_NUMBER : null}
+        data-testid="filter-to"
+      />
     </div>
   {:else}
     {#if choices.length > SEARCHED_MIN}<Field label="Find a value" bind:value={sought} data-testid="filter-find" />{/if}
     <ul>
       {#each found.slice(0, SHOWN_MAX) as { words, count } (words)}
         <li>
-          <label><input type="checkbox" checked={values.has(words)} onchange={() => toggle(words)} data-testid="filter-value" data-value={words} /><span class={['words', { empty: words === '' }]}>{words === '' ? 'Empty' : visible(words)}</span><span class="count">{count.toLocaleString()}</span></label>
+          <label>
+            <input
+              type="checkbox"
+              checked={values.has(words)}
+              onchange={() => toggle(words)}
+              data-testid="filter-value"
+              data-value={words}
+            /><span class={['words', { empty: words === '' }]}>{words === '' ? 'Empty' : visible(words)}</span><span
+              class="count"
+            >
+              {count.toLocaleString()}
+            </span>
+          </label>
         </li>
       {/each}
     </ul>
-    {#if found.length > SHOWN_MAX}<p class="count">and {(found.length - SHOWN_MAX).toLocaleString()} more: type a part of the one you want</p>{/if}
+    {#if found.length > SHOWN_MAX}<p class="count">
+        and {(found.length - SHOWN_MAX).toLocaleString()} more: type a part of the one you want
+      </p>{/if}
   {/if}
-  {#if filter !== undefined}<Button variant="ghost" data-testid="filter-clear" onclick={showAll}>Show all again</Button>{/if}
+  {#if filter !== undefined}<Button variant="ghost" data-testid="filter-clear" onclick={showAll}>
+      Show all again
+    </Button>{/if}
 </div>
 
 <style>

@@ -15,7 +15,15 @@
   {#each table.columnFilters as [name, filter] (name)}
     {@const words = `${visible(name)}: ${visible(filterWords(filter))}`}
     <li>
-      <button type="button" aria-label={`${words}. Take this filter away`} title="Take this filter away" onclick={() => table.filterColumn(name, null)} data-testid="filter-chip">{words}<X size={13} aria-hidden="true" /></button>
+      <button
+        type="button"
+        aria-label={`${words}. Take this filter away`}
+        title="Take this filter away"
+        onclick={() => table.filterColumn(name, null)}
+        data-testid="filter-chip"
+      >
+        {words}<X size={13} aria-hidden="true" />
+      </button>
     </li>
   {/each}
 </ul>

@@ -45,9 +45,22 @@
   });
   const plan = $derived(changesOf(aims));
   const phase = $derived<StepPhase>(step?.phase ?? 'review');
-  const count = (number: number, what: string): string => `${number.toLocaleString()} ${what}${number === 1 ? '' : 's'}`;
-  const TITLES: Readonly<Record<StepPhase, string>> = { review: '', running: 'Changing', done: 'Changed', undoing: 'Taking it back', undone: 'Taken back' };
-  const title = $derived(phase !== 'review' ? TITLES[phase] : pasted === null ? `Change ${count(rows.length, 'record')}` : `Paste ${count(pasted.length, 'cell')}`);
+  const count = (number: number, what: string): string =>
+    `${number.toLocaleString()} ${what}${number === 1 ? '' : 's'}`;
+  const TITLES: Readonly<Record<StepPhase, string>> = {
+    review: '',
+    running: 'Changing',
+    done: 'Changed',
+    undoing: 'Taking it back',
+    undone: 'Taken back',
+  };
+  const title = $derived(
+    phase !== 'review'
+      ? TITLES[phase]
+      : pasted === null
+        ? `Change ${count(rows.length, 'record')}`
+        : `Paste ${count(pasted.length, 'cell')}`,
+  );
 
   onDestroy(() => step?.stop());
 
@@ -62,11 +75,21 @@
   }
 
   function wordsOf(written: string | undefined): string {
-    return written === undefined || written === 'null' || written === '""' ? 'empty' : written.startsWith('"') ? String(JSON.parse(written)) : written;
+    return written === undefined || written === 'null' || written === '""'
+      ? 'empty'
+      : written.startsWith('"')
+        ? String(JSON.parse(written))
+        : written;
   }
 </script>
 
-<Dialog open {title} step={phase} testid="many-dialog" onClose={() => (step?.isRunning === true ? step.stop() : onClose())}>
+<Dialog
+  open
+  {title}
+  step={phase}
+  testid="many-dialog"
+  onClose={() => (step?.isRunning === true ? step.stop() : onClose())}
+>
   {#if step === null}
     <form id="many" onsubmit={begin}>
       {#if pasted === null}
@@ -76,7 +99,13 @@
             {#each fields as field (field)}<option value={field}>{visible(field)}</option>{/each}
           </select>
         </label>
-        <Field label="New value" bind:value={typed} error={tried ? plan.fault : null} onfocus={({ currentTarget }) => currentTarget.select()} data-testid="many-value" />
+        <Field
+          label="New value"
+          bind:value={typed}
+          error={tried ? plan.fault : null}
+          onfocus={({ currentTarget }) => currentTarget.select()}
+          data-testid="many-value"
+        />
       {:else if plan.fault !== null}
         <p class="fault" role="alert">{plan.fault}</p>
       {/if}
@@ -84,29 +113,68 @@
     <div data-testid="many-preview">
       <ul>
         {#each plan.changes.slice(0, SHOWN_MAX) as { seen, column: changed, written } (`${seen.key}\n${changed}`)}
-          <li><span class="name">{visible(seen.key)}</span><span class="value"><del>{visibleText(cellWords(seen.fields.get(changed)) || 'empty')}</del> → {visibleText(wordsOf(written))}</span></li>
+          <li>
+            <span class="name">{visible(seen.key)}</span><span class="value">
+              <del>{visibleText(cellWords(seen.fields.get(changed)) || 'empty')}</del> → {visibleText(wordsOf(written))}
+            </span>
+          </li>
         {/each}
       </ul>
-      {#if plan.changes.length > SHOWN_MAX}<p class="note">and {(plan.changes.length - SHOWN_MAX).toLocaleString()} more</p>{/if}
-      {#if plan.changes.length === 0 && plan.fault === null}<p class="note">Nothing changes: it is there already.</p>{/if}
-      {#if plan.leftOut > 0}<p class="note">{count(plan.leftOut, 'cell')} {plan.leftOut === 1 ? 'stays' : 'stay'}: to merge first, or edited in the record itself.</p>{/if}
-      {#if beyond > 0}<p class="note">{count(beyond, 'cell')} {beyond === 1 ? 'lies' : 'lie'} beyond the table, or on the name of a record, and {beyond === 1 ? 'is' : 'are'} left out. New records come in with a spreadsheet.</p>{/if}
+      {#if plan.changes.length > SHOWN_MAX}<p class="note">
+          and {(plan.changes.length - SHOWN_MAX).toLocaleString()} more
+        </p>{/if}
+      {#if plan.changes.length === 0 && plan.fault === null}<p class="note">
+          Nothing changes: it is there already.
+        </p>{/if}
+      {#if plan.leftOut > 0}<p class="note">
+          {count(plan.leftOut, 'cell')}
+          {plan.leftOut === 1 ? 'stays' : 'stay'}: to merge first, or edited in the record itself.
+        </p>{/if}
+      {#if beyond > 0}<p class="note">
+          {count(beyond, 'cell')}
+          {beyond === 1 ? 'lies' : 'lie'} beyond the table, or on the name of a record, and {beyond === 1
+            ? 'is'
+            : 'are'} left out. New records come in with a spreadsheet.
+        </p>{/if}
     </div>
   {:else if step.isRunning}
     <Progress label={title} done={step.done} of={step.size} />
   {:else}
-    <p role="status" data-testid="many-done">{count(step.saved, 'cell')} {phase === 'done' ? 'changed' : 'taken back'}.</p>
-    {#if step.left.length > 0}<p data-testid="many-left">Somebody else changed these meanwhile, so they stay: {step.left.slice(0, 20).map(visible).join(', ')}{step.left.length > 20 ? ` and ${step.left.length - 20} more` : ''}</p>{/if}
-    {#if step.failed > 0}<p class="fault" role="alert">{count(step.failed, 'cell')} could not be saved: {step.trouble}</p>{/if}
+    <p role="status" data-testid="many-done">
+      {count(step.saved, 'cell')}
+      {phase === 'done' ? 'changed' : 'taken back'}.
+    </p>
+    {#if step.left.length > 0}<p data-testid="many-left">
+        Somebody else changed these meanwhile, so they stay: {step.left.slice(0, 20).map(visible).join(', ')}{step.left
+          .length > 20
+          ? ` and ${step.left.length - 20} more`
+          : ''}
+      </p>{/if}
+    {#if step.failed > 0}<p class="fault" role="alert">
+        {count(step.failed, 'cell')} could not be saved: {step.trouble}
+      </p>{/if}
   {/if}
   {#snippet footer()}
     {#if step === null}
       <Button onclick={onClose}>Cancel</Button>
-      <Button variant="primary" type="submit" form="many" disabled={plan.changes.length === 0 && plan.fault === null} data-testid="many-run">Change {count(plan.changes.length, 'cell')}</Button>
+      <Button
+        variant="primary"
+        type="submit"
+        form="many"
+        disabled={plan.changes.length === 0 && plan.fault === null}
+        data-testid="many-run"
+      >
+        Change {count(plan.changes.length, 'cell')}
+      </Button>
     {:else if step.isRunning}
       <Button onclick={() => step?.stop()}>Stop</Button>
     {:else}
-      {#if phase === 'done' && step.saved > 0}<Button data-testid="many-undo" onclick={() => void (step !== null && editing.takeBack(step))}>Undo</Button>{/if}
+      {#if phase === 'done' && step.saved > 0}<Button
+          data-testid="many-undo"
+          onclick={() => void (step !== null && editing.takeBack(step))}
+        >
+          Undo
+        </Button>{/if}
       <Button variant="primary" data-testid="many-close" onclick={onClose}>Close</Button>
     {/if}
   {/snippet}

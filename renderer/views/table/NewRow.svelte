@@ -21,7 +21,8 @@
   let { title, onAdd, meant, beyond, onLeave, field = $bindable() }: Props = $props();
 
   const row = new NewRowState({ add: (block) => onAdd(block), beyond: (block) => beyond(block) });
-  const count = (number: number, what: string): string => `${number.toLocaleString()} ${what}${number === 1 ? '' : 's'}`;
+  const count = (number: number, what: string): string =>
+    `${number.toLocaleString()} ${what}${number === 1 ? '' : 's'}`;
 
   /** Rows that were copied in a spreadsheet are records. */
   function onpaste(event: ClipboardEvent): void {
@@ -50,14 +51,38 @@
   }
 </script>
 
-<div class="new" role="row" tabindex="-1" data-testid="new-row" oncopy={(event) => event.stopPropagation()} oncut={(event) => event.stopPropagation()} {onpaste}>
+<div
+  class="new"
+  role="row"
+  tabindex="-1"
+  data-testid="new-row"
+  oncopy={(event) => event.stopPropagation()}
+  oncut={(event) => event.stopPropagation()}
+  {onpaste}
+>
   <div role="gridcell" class="cell">
-    <input bind:this={field} bind:value={row.name} {onfocus} {onkeydown} oninput={() => (row.fault = null)} placeholder="New record" aria-label={`${visible(title)} of a new record`} aria-invalid={row.fault !== null} autocomplete="off" data-testid="new-record-name" />
+    <input
+      bind:this={field}
+      bind:value={row.name}
+      {onfocus}
+      {onkeydown}
+      oninput={() => (row.fault = null)}
+      placeholder="New record"
+      aria-label={`${visible(title)} of a new record`}
+      aria-invalid={row.fault !== null}
+      autocomplete="off"
+      data-testid="new-record-name"
+    />
     {#if row.fault !== null}<p class="fault" role="alert">{row.fault}</p>{/if}
     {#if row.asked !== null}
       <div class="asked">
-        <p role="status" data-testid="new-row-beyond">{count(row.asked.beyond, 'cell')} {row.asked.beyond === 1 ? 'lies' : 'lie'} beyond the last column. New columns come in with a spreadsheet.</p>
-        <Button data-testid="new-row-accept" onclick={() => void row.accept()}>Add {count(row.asked.block.length, 'record')} without {row.asked.beyond === 1 ? 'it' : 'them'}</Button>
+        <p role="status" data-testid="new-row-beyond">
+          {count(row.asked.beyond, 'cell')}
+          {row.asked.beyond === 1 ? 'lies' : 'lie'} beyond the last column. New columns come in with a spreadsheet.
+        </p>
+        <Button data-testid="new-row-accept" onclick={() => void row.accept()}>
+          Add {count(row.asked.block.length, 'record')} without {row.asked.beyond === 1 ? 'it' : 'them'}
+        </Button>
         <Button variant="ghost" onclick={() => row.cancel()}>Cancel</Button>
       </div>
     {/if}

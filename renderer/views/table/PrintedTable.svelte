@@ -15,7 +15,11 @@
   let sheet: HTMLElement | undefined;
   let isAsked = $state(false);
 
-  $effect(() => app.actions.offer([{ id: 'print', label: 'Print', detail: 'Table', can: () => !isBeside, run: () => (isAsked = true) }]));
+  $effect(() =>
+    app.actions.offer([
+      { id: 'print', label: 'Print', detail: 'Table', can: () => !isBeside, run: () => (isAsked = true) },
+    ]),
+  );
 
   /** Outside edge: half a table is not printed, so it waits until all rows are read. */
   $effect(() => {

@@ -39,7 +39,11 @@
   const isTouched = window.matchMedia('(pointer: coarse)').matches;
   const ROW_PX = isTouched ? 44 : 34;
   /** Names stay in sight, and take no more than half of a narrow window: the other columns pass beside them. */
-  const tracks = $derived(table.columns.map(({ widthPx }, at) => (at === 0 && table.columns.length > 1 ? `min(${widthPx}px, 50cqi)` : `${widthPx}px`)));
+  const tracks = $derived(
+    table.columns.map(({ widthPx }, at) =>
+      at === 0 && table.columns.length > 1 ? `min(${widthPx}px, 50cqi)` : `${widthPx}px`,
+    ),
+  );
   const idOf = (index: number, column: number): string => `${uid}-${index}-${column}`;
 
   /** One goes on in the first field of the first one. */
@@ -57,9 +61,19 @@
     const { count } = records;
     const isOne = count === 1;
     return [
-      isOne ? { id: 'open', label: 'Open', run: () => records.open() } : { id: 'change', label: 'Change a field of all…', run: () => records.change() },
-      { id: 'rename', label: isOne ? 'Rename or move…' : `Move ${count.toLocaleString()} records…`, run: () => records.move() },
-      { id: 'delete', label: isOne ? 'Delete the record…' : `Delete ${count.toLocaleString()} records…`, run: () => records.delete(false) },
+      isOne
+        ? { id: 'open', label: 'Open', run: () => records.open() }
+        : { id: 'change', label: 'Change a field of all…', run: () => records.change() },
+      {
+        id: 'rename',
+        label: isOne ? 'Rename or move…' : `Move ${count.toLocaleString()} records…`,
+        run: () => records.move(),
+      },
+      {
+        id: 'delete',
+        label: isOne ? 'Delete the record…' : `Delete ${count.toLocaleString()} records…`,
+        run: () => records.delete(false),
+      },
     ];
   });
 
@@ -78,7 +92,8 @@
   function onkeydown(event: KeyboardEvent): void {
     if (event.target !== scroller || event.altKey) return;
     // What cannot stand in its cell keeps it open: the key is for the editor.
-    if (editing.typed !== null) return document.getElementById(idOf(mark.index, mark.column))?.querySelector('input')?.focus();
+    if (editing.typed !== null)
+      return document.getElementById(idOf(mark.index, mark.column))?.querySelector('input')?.focus();
     if (isNextNew(event)) {
       event.preventDefault();
       return newName?.focus();
@@ -89,7 +104,9 @@
 
   /** Below the last record is the next one. */
   function isNextNew({ key, shiftKey, ctrlKey, metaKey }: KeyboardEvent): boolean {
-    return key === 'ArrowDown' && !shiftKey && !ctrlKey && !metaKey && !mark.isRange && mark.index === table.shown.length - 1;
+    return (
+      key === 'ArrowDown' && !shiftKey && !ctrlKey && !metaKey && !mark.isRange && mark.index === table.shown.length - 1
+    );
   }
 
   /** True when the key meant something in the cell that is marked. */
@@ -102,7 +119,8 @@
     else if (event.key === 'Enter' || event.key === 'F2') records.edit();
     else if (event.key === 'Delete' || event.key === 'Backspace') records.empty();
     else if (mark.column === 0) return false;
-    else if (event.key === ' ' && mark.row.fields.get(table.columns[mark.column]?.name ?? '')?.kind === 'yes-no') void records.tell(editing.toggle());
+    else if (event.key === ' ' && mark.row.fields.get(table.columns[mark.column]?.name ?? '')?.kind === 'yes-no')
+      void records.tell(editing.toggle());
     else if (event.key.length === 1) records.edit(event.key);
     else return false;
     return true;
@@ -111,14 +129,18 @@
   /** Leaves the cell for the next one that the key goes to; without a key the focus has gone already. */
   function leaveCell(event?: KeyboardEvent): void {
     if (event === undefined) return;
-    if (event.key === 'Enter' && !event.shiftKey && !mark.isRange && mark.index === table.shown.length - 1) return newName?.focus();
+    if (event.key === 'Enter' && !event.shiftKey && !mark.isRange && mark.index === table.shown.length - 1)
+      return newName?.focus();
     scroller?.focus();
-    if (event.key === 'Tab' || event.key === 'Enter') mark.next({ isBack: event.shiftKey, isAlong: event.key === 'Tab' });
+    if (event.key === 'Tab' || event.key === 'Enter')
+      mark.next({ isBack: event.shiftKey, isAlong: event.key === 'Tab' });
     else if (event.key !== 'Escape') mark.step(event.key === 'ArrowUp' ? -1 : 1, 0);
   }
 
   function cellAt({ target }: MouseEvent): HTMLElement | null {
-    return target instanceof Element && target.closest('input, a, button') === null ? target.closest<HTMLElement>('[data-row]') : null;
+    return target instanceof Element && target.closest('input, a, button') === null
+      ? target.closest<HTMLElement>('[data-row]')
+      : null;
   }
 
   /** The cell was marked before it was tapped: a second tap edits it. */
@@ -132,8 +154,10 @@
     // The menu is for what is chosen.
     if (event.button === 2) return;
     const cell = cellAt(event);
-    isTappedAgain = cell !== null && mark.index === Number(cell.dataset['row']) && mark.column === Number(cell.dataset['column']);
-    if (cell !== null && editing.commit()) mark.set(Number(cell.dataset['row']), Number(cell.dataset['column']), event.shiftKey);
+    isTappedAgain =
+      cell !== null && mark.index === Number(cell.dataset['row']) && mark.column === Number(cell.dataset['column']);
+    if (cell !== null && editing.commit())
+      mark.set(Number(cell.dataset['row']), Number(cell.dataset['column']), event.shiftKey);
     isDragging = cell !== null && event.button === 0 && editing.typed === null;
     // Else the browser marks the text between two clicks.
     if (!event.shiftKey) return;
@@ -199,19 +223,53 @@
     <div class="sheet" style:width={`calc(${tracks.join(' + ')})`}>
       <TableHead {table} {folder} />
       {#if scroller !== undefined}
-        <Virtualizer scrollRef={scroller} data={table.shown} getKey={({ key }: TableRow) => key} itemSize={ROW_PX} startMargin={ROW_PX} keepMounted={editing.typed === null || mark.index < 0 ? [] : [mark.index]}>
+        <Virtualizer
+          scrollRef={scroller}
+          data={table.shown}
+          getKey={({ key }: TableRow) => key}
+          itemSize={ROW_PX}
+          startMargin={ROW_PX}
+          keepMounted={editing.typed === null || mark.index < 0 ? [] : [mark.index]}
+        >
           {#snippet children(row: TableRow, index: number)}
-            <RecordRow {bucket} {row} {index} columns={table.columns} active={index === mark.index ? mark.column : -1} chosen={mark.isRange && index >= mark.chosen.top && index <= mark.chosen.bottom ? [mark.chosen.left, mark.chosen.right] : null} isOpen={row.key === openKey} marks={typing.marksIn(row)} {idOf} {editing} onLeave={leaveCell} onFill={() => records.fill()} />
+            <RecordRow
+              {bucket}
+              {row}
+              {index}
+              columns={table.columns}
+              active={index === mark.index ? mark.column : -1}
+              chosen={mark.isRange && index >= mark.chosen.top && index <= mark.chosen.bottom
+                ? [mark.chosen.left, mark.chosen.right]
+                : null}
+              isOpen={row.key === openKey}
+              marks={typing.marksIn(row)}
+              {idOf}
+              {editing}
+              onLeave={leaveCell}
+              onFill={() => records.fill()}
+            />
           {/snippet}
         </Virtualizer>
-        {#if !isNoneLike}<NewRow title={table.nameTitle} onAdd={add} meant={(block, data) => asRecords(block, valuesFrom(data, block), table)} beyond={(block) => cellsBeyond(table, block)} onLeave={() => scroller?.focus()} bind:field={newName} />{/if}
+        {#if !isNoneLike}<NewRow
+            title={table.nameTitle}
+            onAdd={add}
+            meant={(block, data) => asRecords(block, valuesFrom(data, block), table)}
+            beyond={(block) => cellsBeyond(table, block)}
+            onLeave={() => scroller?.focus()}
+            bind:field={newName}
+          />{/if}
       {/if}
     </div>
   </div>
   {#if isNoneLike}
-    <EmptyState title="No record is like this" text={`${table.rows.length.toLocaleString()} records were looked through.`}>
+    <EmptyState
+      title="No record is like this"
+      text={`${table.rows.length.toLocaleString()} records were looked through.`}
+    >
       {#snippet icon()}<SearchX />{/snippet}
-      {#snippet action()}<Button data-testid="show-all" onclick={() => table.showAll()}>Show all records</Button>{/snippet}
+      {#snippet action()}<Button data-testid="show-all" onclick={() => table.showAll()}>
+          Show all records
+        </Button>{/snippet}
     </EmptyState>
   {/if}
 </KeyMenu>

@@ -36,22 +36,74 @@
   const isChosen = (at: number): boolean => chosen !== null && at >= chosen[0] && at <= chosen[1];
 </script>
 
-<div class={['row', { open: isOpen, conflict: row.inConflict }]} role="row" aria-rowindex={index + 2} data-testid="record" data-key={row.key}>
+<div
+  class={['row', { open: isOpen, conflict: row.inConflict }]}
+  role="row"
+  aria-rowindex={index + 2}
+  data-testid="record"
+  data-key={row.key}
+>
   {#each columns as column, at (column.name)}
     {#if at === 0}
-      <div id={idOf(index, 0)} class={['cell', 'name', { active: active === 0, chosen: isChosen(0) }]} role="rowheader" aria-selected={isChosen(0) || undefined} data-row={index} data-column="0">
-        <a href={hrefOf({ screen: 'keys', bucket, key: row.key })} tabindex="-1" title={visible(row.key)} data-testid="record-name">{visible(row.key)}</a>
+      <div
+        id={idOf(index, 0)}
+        class={['cell', 'name', { active: active === 0, chosen: isChosen(0) }]}
+        role="rowheader"
+        aria-selected={isChosen(0) || undefined}
+        data-row={index}
+        data-column="0"
+      >
+        <a
+          href={hrefOf({ screen: 'keys', bucket, key: row.key })}
+          tabindex="-1"
+          title={visible(row.key)}
+          data-testid="record-name"
+        >
+          {visible(row.key)}
+        </a>
         {#if row.inConflict}
-          <a class="mark" href={hrefOf({ screen: 'merge', bucket, key: row.key })} tabindex="-1" data-testid="record-conflict"><GitMerge size={13} aria-hidden="true" />To merge</a>
+          <a
+            class="mark"
+            href={hrefOf({ screen: 'merge', bucket, key: row.key })}
+            tabindex="-1"
+            data-testid="record-conflict"
+          >
+            <GitMerge size={13} aria-hidden="true" />To merge
+          </a>
         {:else if row.text === undefined}
-          <span class="away" title="The devices that have it are not here. It fills in when they are." data-testid="record-away"><Unplug size={13} aria-hidden="true" />Not here now</span>
+          <span
+            class="away"
+            title="The devices that have it are not here. It fills in when they are."
+            data-testid="record-away"
+          >
+            <Unplug size={13} aria-hidden="true" />Not here now
+          </span>
         {/if}
       </div>
     {:else}
       {@const mark = marks.fields.get(column.name)}
       {@const field = mark?.isGone ? undefined : (mark?.field ?? row.fields.get(column.name))}
       {@const people = mark === undefined ? [] : app.othersAmong(mark.here)}
-      <div id={idOf(index, at)} class={['cell', field?.kind, { active: active === at, chosen: isChosen(at), numeric: column.isNumeric, theirs: mark?.by !== undefined, others: people.length > 0 }]} style:--ink={people[0] === undefined ? undefined : inkOf(people[0])} role="gridcell" aria-selected={isChosen(at) || undefined} data-row={index} data-column={at} data-testid="cell">
+      <div
+        id={idOf(index, at)}
+        class={[
+          'cell',
+          field?.kind,
+          {
+            active: active === at,
+            chosen: isChosen(at),
+            numeric: column.isNumeric,
+            theirs: mark?.by !== undefined,
+            others: people.length > 0,
+          },
+        ]}
+        style:--ink={people[0] === undefined ? undefined : inkOf(people[0])}
+        role="gridcell"
+        aria-selected={isChosen(at) || undefined}
+        data-row={index}
+        data-column={at}
+        data-testid="cell"
+      >
         {#if active === at && editing.typed !== null}
           <CellEditor {editing} label={`${visible(column.name)} of ${visible(row.key)}`} {onLeave} {onFill} />
         {:else if people.length > 0}

@@ -19,28 +19,62 @@
   let { table, saved, hasChosen }: Props = $props();
 
   const app = getApp();
-  const count = (number: number, one: string, many: string): string => `${number.toLocaleString()} ${number === 1 ? one : many}`;
+  const count = (number: number, one: string, many: string): string =>
+    `${number.toLocaleString()} ${number === 1 ? one : many}`;
   /** Later it is found under Changes. */
   const IMPORT_MS = 3_600_000;
-  const imported = $derived(app.wentBack.open.find(({ bucket, file, at }) => file !== null && bucket === table.bucket && app.clock.nowMs - at < IMPORT_MS));
+  const imported = $derived(
+    app.wentBack.open.find(
+      ({ bucket, file, at }) => file !== null && bucket === table.bucket && app.clock.nowMs - at < IMPORT_MS,
+    ),
+  );
   const isFiltered = $derived(table.shown.length < table.rows.length);
 </script>
 
 <footer>
   <p role="status" data-testid="table-count">
-    {#if table.rows.length > 0 || !table.loading}{isFiltered ? `${table.shown.length.toLocaleString()} of ` : ''}{count(table.rows.length, 'record', 'records')}{/if}
+    {#if table.rows.length > 0 || !table.loading}{isFiltered ? `${table.shown.length.toLocaleString()} of ` : ''}{count(
+        table.rows.length,
+        'record',
+        'records',
+      )}{/if}
   </p>
   {#if isFiltered && !hasChosen && table.shown.length > 0 && !app.isPhone}
-    <Button variant="ghost" data-testid="save-shown" onclick={() => app.overlays.showExport('xlsx', table.shown.map(({ key }) => key))}><Table2 />Save these as Excel…</Button>
+    <Button
+      variant="ghost"
+      data-testid="save-shown"
+      onclick={() =>
+        app.overlays.showExport(
+          'xlsx',
+          table.shown.map(({ key }) => key),
+        )}
+    >
+      <Table2 />Save these as Excel…
+    </Button>
   {/if}
   {#if imported !== undefined}
-    <Button variant="ghost" data-testid="undo-import" title={`${count(imported.written, 'record', 'records')} from ${visible(imported.file ?? '')}`} onclick={() => app.overlays.undoImport(imported)}><Undo2 />Undo import</Button>
+    <Button
+      variant="ghost"
+      data-testid="undo-import"
+      title={`${count(imported.written, 'record', 'records')} from ${visible(imported.file ?? '')}`}
+      onclick={() => app.overlays.undoImport(imported)}
+    >
+      <Undo2 />Undo import
+    </Button>
   {/if}
   {#if table.loading && table.rows.length > 0}<p><Spinner />Reading on…</p>{/if}
-  {#if table.others > 0}<p data-testid="table-others">{count(table.others, 'note or file is', 'notes and files are')} in the list only</p>{/if}
-  {#if table.columnsLeft > 0}<p>{count(table.columnsLeft, 'more field', 'more fields')} in the records themselves</p>{/if}
-  {#if table.isCut}<p class="warn"><TriangleAlert size={14} aria-hidden="true" />Only the first {ROWS_MAX.toLocaleString()} are shown</p>{/if}
-  {#if table.partial.length > 0}<p class="warn"><TriangleAlert size={14} aria-hidden="true" />Some may be missing: devices that have them are not here</p>{/if}
+  {#if table.others > 0}<p data-testid="table-others">
+      {count(table.others, 'note or file is', 'notes and files are')} in the list only
+    </p>{/if}
+  {#if table.columnsLeft > 0}<p>
+      {count(table.columnsLeft, 'more field', 'more fields')} in the records themselves
+    </p>{/if}
+  {#if table.isCut}<p class="warn">
+      <TriangleAlert size={14} aria-hidden="true" />Only the first {ROWS_MAX.toLocaleString()} are shown
+    </p>{/if}
+  {#if table.partial.length > 0}<p class="warn">
+      <TriangleAlert size={14} aria-hidden="true" />Some may be missing: devices that have them are not here
+    </p>{/if}
   {#if table.error !== null && table.rows.length > 0}
     <p class="warn"><TriangleAlert size={14} aria-hidden="true" />As last read: {table.error}</p>
     <Button onclick={() => void table.reload()}>Try again</Button>

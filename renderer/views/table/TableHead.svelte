@@ -52,11 +52,13 @@
   }
 
   function drag(event: PointerEvent): void {
-    if (dragged !== undefined) dragged.widthPx = table.setWidth(dragged.column.name, dragged.column.widthPx + event.clientX - dragged.fromX);
+    if (dragged !== undefined)
+      dragged.widthPx = table.setWidth(dragged.column.name, dragged.column.widthPx + event.clientX - dragged.fromX);
   }
 
   function drop(): void {
-    if (dragged !== undefined && dragged.widthPx !== dragged.column.widthPx) folder.keepWidth(dragged.column.name, dragged.widthPx);
+    if (dragged !== undefined && dragged.widthPx !== dragged.column.widthPx)
+      folder.keepWidth(dragged.column.name, dragged.widthPx);
     dragged = undefined;
   }
 
@@ -64,7 +66,11 @@
     folder.keepWidth(name, table.setWidth(name));
   }
 
-  function onkeydown(event: KeyboardEvent & { readonly currentTarget: HTMLElement }, { name, widthPx }: Column, place: number): void {
+  function onkeydown(
+    event: KeyboardEvent & { readonly currentTarget: HTMLElement },
+    { name, widthPx }: Column,
+    place: number,
+  ): void {
     if (!event.altKey || (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight')) return;
     const step = event.key === 'ArrowLeft' ? -1 : 1;
     event.preventDefault();
@@ -83,7 +89,16 @@
   {#each table.columns as column, place (column.name)}
     {@const isSorted = order.column === column.name}
     {@const words = visible(column.name === NAME_COLUMN ? table.nameTitle : column.name)}
-    <div class={['cell', { numeric: column.isNumeric, over: over === column.name && moving !== column.name }]} role="columnheader" tabindex="-1" aria-sort={isSorted ? (order.isDown ? 'descending' : 'ascending') : 'none'} data-testid="column" data-name={column.name} ondragover={(event) => onDragOver(event, column.name)} ondrop={(event) => onDrop(event, place)}>
+    <div
+      class={['cell', { numeric: column.isNumeric, over: over === column.name && moving !== column.name }]}
+      role="columnheader"
+      tabindex="-1"
+      aria-sort={isSorted ? (order.isDown ? 'descending' : 'ascending') : 'none'}
+      data-testid="column"
+      data-name={column.name}
+      ondragover={(event) => onDragOver(event, column.name)}
+      ondrop={(event) => onDrop(event, place)}
+    >
       <button
         type="button"
         title={`${words}: sort. Alt+← and Alt+→: narrower, wider; with Shift: to the left, to the right`}
@@ -94,11 +109,23 @@
         ondragend={() => ([moving, over] = [null, null])}
       >
         <span>{words}</span>
-        {#if isSorted && order.isDown}<ArrowDown size={13} aria-hidden="true" />{:else if isSorted}<ArrowUp size={13} aria-hidden="true" />{/if}
+        {#if isSorted && order.isDown}<ArrowDown size={13} aria-hidden="true" />{:else if isSorted}<ArrowUp
+            size={13}
+            aria-hidden="true"
+          />{/if}
       </button>
       {#if column.name !== NAME_COLUMN}<ColumnFilterButton {table} {column} />{/if}
       <!-- For the pointer alone: the keys of the button do the same. -->
-      <div class="edge" aria-hidden="true" data-testid="column-edge" onpointerdown={(event) => grab(event, column)} onpointermove={drag} onpointerup={drop} onpointercancel={drop} ondblclick={() => fit(column)}></div>
+      <div
+        class="edge"
+        aria-hidden="true"
+        data-testid="column-edge"
+        onpointerdown={(event) => grab(event, column)}
+        onpointermove={drag}
+        onpointerup={drop}
+        onpointercancel={drop}
+        ondblclick={() => fit(column)}
+      ></div>
     </div>
   {/each}
 </div>

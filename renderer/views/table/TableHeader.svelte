@@ -33,9 +33,18 @@
   <FolderChoice bucket={table.bucket} />
   <h2>{visible(table.bucket)}</h2>
   <div class="filter">
-    <SearchField label="Filter the records by words" bind:field={filterField} bind:value={table.filter} {onkeydown} placeholder="Filter by words" data-testid="table-filter" />
+    <SearchField
+      label="Filter the records by words"
+      bind:field={filterField}
+      bind:value={table.filter}
+      {onkeydown}
+      placeholder="Filter by words"
+      data-testid="table-filter"
+    />
   </div>
-  <Button data-testid="new-key" title="New record (n)" onclick={() => app.overlays.showNewKey(table.bucket, 'record')}><Plus />New</Button>
+  <Button data-testid="new-key" title="New record (n)" onclick={() => app.overlays.showNewKey(table.bucket, 'record')}>
+    <Plus />New
+  </Button>
   <ViewSwitch {folder} />
   <BucketMenu bucket={table.bucket} />
 </header>

@@ -35,12 +35,15 @@
   let { bucket, openKey, folder, deletion }: Props = $props();
 
   const app = getApp();
-  const session = untrack(() => TableSession.open(app, bucket, {
-    look: folder.look,
-    tell: (words, saveAgain) => notify('error', words, { label: 'Save again', onClick: saveAgain }),
-    tellLater: ({ tone, text }, takeBack) => notify(tone, text, takeBack === null ? undefined : { label: 'Undo', onClick: takeBack }),
-    page: window,
-  }));
+  const session = untrack(() =>
+    TableSession.open(app, bucket, {
+      look: folder.look,
+      tell: (words, saveAgain) => notify('error', words, { label: 'Save again', onClick: saveAgain }),
+      tellLater: ({ tone, text }, takeBack) =>
+        notify(tone, text, takeBack === null ? undefined : { label: 'Undo', onClick: takeBack }),
+      page: window,
+    }),
+  );
   onDestroy(() => session.leave(app));
   const { table, mark, saving, editing } = session;
   const typing = untrack(() => new TableTyping(app, bucket));
@@ -52,7 +55,8 @@
   const records = untrack(() => new ChosenRecords(app, session, deletion, () => scroller?.focus()));
 
   function onWindowKey(event: KeyboardEvent): void {
-    const isHeld = (event.ctrlKey || event.metaKey) && !event.defaultPrevented && !app.layers.cover(event) && openKey === undefined;
+    const isHeld =
+      (event.ctrlKey || event.metaKey) && !event.defaultPrevented && !app.layers.cover(event) && openKey === undefined;
     const isFind = isHeld && event.key.toLowerCase() === 'f';
     // After a dialog the focus may be on no cell.
     const isTurn = isHeld && !(event.target instanceof HTMLInputElement) && records.turn(event);
@@ -92,9 +96,20 @@
   {#if table.rows.length > 0}
     <RecordGrid {session} {records} {typing} {folder} {openKey} bind:scroller />
   {:else if table.loading || table.error !== null}
-    <Unanswered waiting="Reading the records…" title="The records could not be read" trouble={table.error} onRetry={() => void table.reload()} busy={table.loading} />
+    <Unanswered
+      waiting="Reading the records…"
+      title="The records could not be read"
+      trouble={table.error}
+      onRetry={() => void table.reload()}
+      busy={table.loading}
+    />
   {:else}
-    <EmptyState title="No records here yet" text={table.others === 0 ? 'A record has fields with names. A spreadsheet can be dropped here as well.' : 'A record has fields with names. Notes and files of this folder are in its list.'}>
+    <EmptyState
+      title="No records here yet"
+      text={table.others === 0
+        ? 'A record has fields with names. A spreadsheet can be dropped here as well.'
+        : 'A record has fields with names. Notes and files of this folder are in its list.'}
+    >
       {#snippet icon()}<Table2 />{/snippet}
       {#snippet action()}
         <Button variant="primary" onclick={() => app.overlays.showNewKey(bucket, 'record')}>New record</Button>
@@ -105,7 +120,8 @@
   {/if}
   {#if editing.failed > 0}
     <Banner tone="danger" testid="table-unsaved">
-      {editing.failed === 1 ? 'A change is' : `${editing.failed.toLocaleString()} changes are`} not saved yet: {editing.unsaved[0]?.trouble}
+      {editing.failed === 1 ? 'A change is' : `${editing.failed.toLocaleString()} changes are`} not saved yet: {editing
+        .unsaved[0]?.trouble}
       {#snippet actions()}<Button onclick={() => editing.tryAgain()}>Save again</Button>{/snippet}
     </Banner>
   {/if}
@@ -117,10 +133,21 @@
     </TableBar>
   {/if}
   {#if records.count > 1}<ChosenBar {bucket} {records} />{/if}
-  <TableFoot {table} saved={saving.state({ isTyped: editing.isChanged, failed: editing.failed > 0 })} hasChosen={records.count > 1} />
+  <TableFoot
+    {table}
+    saved={saving.state({ isTyped: editing.isChanged, failed: editing.failed > 0 })}
+    hasChosen={records.count > 1}
+  />
 </section>
 {#if records.asked !== null}
-  <ManyDialog {table} {editing} {...records.asked} column={table.columns[mark.column]?.name ?? NAME_COLUMN} onDone={(told) => records.changed(told)} onClose={() => (records.asked = null)} />
+  <ManyDialog
+    {table}
+    {editing}
+    {...records.asked}
+    column={table.columns[mark.column]?.name ?? NAME_COLUMN}
+    onDone={(told) => records.changed(told)}
+    onClose={() => (records.asked = null)}
+  />
 {/if}
 
 <style>

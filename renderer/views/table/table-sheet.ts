@@ -21,9 +21,14 @@ export function tableSheet({ bucket, columns, shown, rows, nameTitle }: Printed)
     }
     to.append(line);
   };
-  addLine(made.createTHead(), 'th', columns.map(({ name }) => visible(name === NAME_COLUMN ? nameTitle : name)));
+  addLine(
+    made.createTHead(),
+    'th',
+    columns.map(({ name }) => visible(name === NAME_COLUMN ? nameTitle : name)),
+  );
   const body = made.createTBody();
-  const wordsIn = ({ key, fields }: TableRow): readonly string[] => columns.map(({ name }) => (name === NAME_COLUMN ? visible(key) : visibleText(cellWords(fields.get(name)))));
+  const wordsIn = ({ key, fields }: TableRow): readonly string[] =>
+    columns.map(({ name }) => (name === NAME_COLUMN ? visible(key) : visibleText(cellWords(fields.get(name)))));
   for (const row of shown) addLine(body, 'td', wordsIn(row));
   return printSheet(shown.length < rows.length ? `${bucket}: ${shown.length} of ${rows.length}` : bucket, [made]);
 }

@@ -30,11 +30,24 @@
 </script>
 
 {#if departure.asked !== null}
-  <Dialog open title={words.title} description={words.text} testid="departure-dialog" onClose={() => departure.cancel()}>
+  <Dialog
+    open
+    title={words.title}
+    description={words.text}
+    testid="departure-dialog"
+    onClose={() => departure.cancel()}
+  >
     {#if departure.error !== null}<p class="error" role="alert">{departure.error}</p>{/if}
     {#snippet footer()}
       <Button onclick={() => departure.cancel()}>Cancel</Button>
-      <Button variant="danger" busy={departure.busy} data-testid="confirm-departure" onclick={() => void departure.confirm()}>{words.action}</Button>
+      <Button
+        variant="danger"
+        busy={departure.busy}
+        data-testid="confirm-departure"
+        onclick={() => void departure.confirm()}
+      >
+        {words.action}
+      </Button>
     {/snippet}
   </Dialog>
 {/if}

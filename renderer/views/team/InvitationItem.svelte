@@ -28,7 +28,11 @@
   {:else}
     <span class="used"><UserCheck size={18} aria-hidden="true" /></span>
     <div>
-      <p>Used by <strong>{invite.used.byName === '' ? 'a device that has not been heard of since' : writerWords(writerBy(invite.used))}</strong>{#if invite.used.at !== null}, <RelativeTime at={invite.used.at} />{/if}</p>
+      <p>
+        Used by <strong>
+          {invite.used.byName === '' ? 'a device that has not been heard of since' : writerWords(writerBy(invite.used))}
+        </strong>{#if invite.used.at !== null}, <RelativeTime at={invite.used.at} />{/if}
+      </p>
       {#if member !== null}<MemberWords words={member.words} />{/if}
     </div>
   {/if}

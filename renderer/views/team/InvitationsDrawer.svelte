@@ -12,7 +12,10 @@
   import InvitationItem from './InvitationItem.svelte';
 
   const app = getApp();
-  const invitations = new Invitations({ client: app.client, onWithdrawn: () => notify('success', 'Invitation withdrawn. Nobody gets in by it.') });
+  const invitations = new Invitations({
+    client: app.client,
+    onWithdrawn: () => notify('success', 'Invitation withdrawn. Nobody gets in by it.'),
+  });
   void invitations.refresh();
   onDestroy(app.onEvent(({ type }) => void (type === 'members' && invitations.refresh())));
   onDestroy(app.onReconnect(() => void invitations.refresh()));
@@ -31,7 +34,13 @@
     {:else if invitations.all.length === 0}
       <EmptyState title="No invitation is open" text="Nobody can join by an invitation of this device now.">
         {#snippet icon()}<MailX />{/snippet}
-        {#snippet action()}<Button variant="primary" data-testid="invitations-invite" onclick={() => app.overlays.show('invite')}>Invite</Button>{/snippet}
+        {#snippet action()}<Button
+            variant="primary"
+            data-testid="invitations-invite"
+            onclick={() => app.overlays.show('invite')}
+          >
+            Invite
+          </Button>{/snippet}
       </EmptyState>
     {:else}
       <ul aria-label="Invitations">

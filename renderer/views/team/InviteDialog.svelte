@@ -28,7 +28,13 @@
 >
   {#if invitation.made !== null}
     <div class="link">
-      <input readonly value={invitation.made.invite} aria-label="Invitation link" data-testid="invite-link" onfocus={(event) => event.currentTarget.select()} />
+      <input
+        readonly
+        value={invitation.made.invite}
+        aria-label="Invitation link"
+        data-testid="invite-link"
+        onfocus={(event) => event.currentTarget.select()}
+      />
       <Button variant="primary" data-testid="copy-invite" onclick={() => void invitation.copy()}>
         {#if invitation.copied}<Check aria-hidden="true" />Copied{:else}<Copy aria-hidden="true" />Copy{/if}
       </Button>
@@ -36,10 +42,17 @@
     <div class="picture">
       <div class="code">
         <Later load={qrCode}>
-          {#snippet children(QrCode)}<QrCode text={invitation.made?.invite ?? ''} label="QR code of the invitation link" />{/snippet}
+          {#snippet children(QrCode)}<QrCode
+              text={invitation.made?.invite ?? ''}
+              label="QR code of the invitation link"
+            />{/snippet}
         </Later>
       </div>
-      <p class="fine">Or show this picture: a photo or a screenshot of it is enough to join. The part of the link after <code>join/</code> works alone, too.</p>
+      <p class="fine">
+        Or show this picture: a photo or a screenshot of it is enough to join. The part of the link after <code>
+          join/
+        </code> works alone, too.
+      </p>
     </div>
     {#if app.self !== null}
       <section aria-labelledby="own-words">
@@ -49,9 +62,16 @@
     {/if}
     <div role="status">
       {#if invitation.used === null}
-        <p class="fine" data-testid="invite-expiry">It stops working <RelativeTime at={invitation.made.expiresAt} />. Keep this device on until your teammate is in.</p>
+        <p class="fine" data-testid="invite-expiry">
+          It stops working <RelativeTime at={invitation.made.expiresAt} />. Keep this device on until your teammate is
+          in.
+        </p>
       {:else}
-        <p class="came" data-testid="invite-used"><UserCheck size={16} aria-hidden="true" /><span><strong>{comer?.name ?? 'Your teammate'}</strong> came in by it.</span></p>
+        <p class="came" data-testid="invite-used">
+          <UserCheck size={16} aria-hidden="true" /><span>
+            <strong>{comer?.name ?? 'Your teammate'}</strong> came in by it.
+          </span>
+        </p>
         {#if comer !== null}<MemberWords words={comer.words} testid="comer-words" />{/if}
       {/if}
     </div>
@@ -60,7 +80,9 @@
   {/if}
   {#if invitation.error !== null}<p class="error" role="alert">{invitation.error}</p>{/if}
   {#if invitation.used !== null}
-    <div class="again"><Button data-testid="invite-another" onclick={() => void invitation.create()}>Invite another</Button></div>
+    <div class="again">
+      <Button data-testid="invite-another" onclick={() => void invitation.create()}>Invite another</Button>
+    </div>
   {/if}
 </Dialog>
 

@@ -11,7 +11,9 @@
   const { lettingIn } = app;
   const asking = $derived(lettingIn.info.asking);
   const who = $derived(asking === null ? null : writerParts(writerAt(asking)));
-  const minutes = $derived(Math.max(1, Math.ceil((Date.parse(lettingIn.info.openUntil ?? '') - app.clock.nowMs) / 60_000)));
+  const minutes = $derived(
+    Math.max(1, Math.ceil((Date.parse(lettingIn.info.openUntil ?? '') - app.clock.nowMs) / 60_000)),
+  );
 
   async function answer(isWelcome: boolean): Promise<void> {
     const name = await lettingIn.answer(isWelcome);
@@ -27,7 +29,12 @@
       <p>Look at that screen. Does it show the same six words?</p>
     {:else if lettingIn.info.openUntil !== null}
       <h2>Waiting for a computer nearby</h2>
-      <p>It finds “{app.status?.team?.name}” under “Teams near you” when Ringleaf starts there. Open for {minutes} more {minutes === 1 ? 'minute' : 'minutes'}.</p>
+      <p>
+        It finds “{app.status?.team?.name}” under “Teams near you” when Ringleaf starts there. Open for {minutes} more {minutes ===
+        1
+          ? 'minute'
+          : 'minutes'}.
+      </p>
     {:else}
       <h2>Is somebody beside you?</h2>
       <p>Their computer can join without a link, as long as both are in the same network.</p>
@@ -41,11 +48,15 @@
   <div class="actions">
     {#if asking !== null}
       <Button data-testid="let-in-no" disabled={lettingIn.busy} onclick={() => void answer(false)}>No</Button>
-      <Button variant="primary" data-testid="let-in-yes" disabled={lettingIn.busy} onclick={() => void answer(true)}>Same words: let in</Button>
+      <Button variant="primary" data-testid="let-in-yes" disabled={lettingIn.busy} onclick={() => void answer(true)}>
+        Same words: let in
+      </Button>
     {:else if lettingIn.info.openUntil !== null}
       <Button data-testid="let-in-stop" disabled={lettingIn.busy} onclick={() => void lettingIn.close()}>Stop</Button>
     {:else}
-      <Button data-testid="let-in-open" busy={lettingIn.busy} onclick={() => void lettingIn.open()}>Let somebody in</Button>
+      <Button data-testid="let-in-open" busy={lettingIn.busy} onclick={() => void lettingIn.open()}>
+        Let somebody in
+      </Button>
     {/if}
   </div>
 </section>

@@ -20,7 +20,9 @@
   const app = getApp();
   const heard = $derived.by(() => {
     if (member.self || isComing || member.liveness === 'alive') return '';
-    return member.lastHeardMs === null ? 'Not seen yet' : `Last seen ${seenWords(app.clock.nowMs - member.lastHeardMs, app.clock.nowMs)}`;
+    return member.lastHeardMs === null
+      ? 'Not seen yet'
+      : `Last seen ${seenWords(app.clock.nowMs - member.lastHeardMs, app.clock.nowMs)}`;
   });
 </script>
 

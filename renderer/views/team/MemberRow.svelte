@@ -21,7 +21,9 @@
   const parts = $derived(writerParts(writer));
   const statusWords = { joining: 'Joining', up: 'Member', leaving: 'Leaving', left: 'Left', removed: 'Removed' };
   const warning = $derived(member.self ? null : clockWarning(member));
-  const hints = $derived(member.hintsFor === 1 ? '1 change waits for it' : `${member.hintsFor.toLocaleString()} changes wait for it`);
+  const hints = $derived(
+    member.hintsFor === 1 ? '1 change waits for it' : `${member.hintsFor.toLocaleString()} changes wait for it`,
+  );
 </script>
 
 <li data-testid="member" data-member={member.memberId} data-liveness={member.liveness}>
@@ -33,14 +35,23 @@
       {#if member.self}<Badge tone="ok">This device</Badge>{/if}
       {#if member.status !== 'up'}<Badge tone="warn">{statusWords[member.status]}</Badge>{/if}
     </h2>
-    {#if member.self && member.person === null}<p class="nobody"><a href={hrefOf({ screen: 'settings' })} data-testid="say-person">Add your name</a></p>{/if}
+    {#if member.self && member.person === null}<p class="nobody">
+        <a href={hrefOf({ screen: 'settings' })} data-testid="say-person">Add your name</a>
+      </p>{/if}
   </div>
   <div class="alive"><Liveness {member} /></div>
   {#if warning !== null}<p class="warning" data-testid="clock-warning">{warning}</p>{/if}
   <div class="rest">
     {#if member.hintsFor > 0}<Badge tone="warn" data-testid="hints-for">{hints}</Badge>{/if}
     {#if !member.self && onRemove !== undefined}
-      <Button variant="ghost" data-testid="remove-member" aria-label={`Remove ${writerWords(writer)}…`} onclick={onRemove}><UserMinus aria-hidden="true" />Remove…</Button>
+      <Button
+        variant="ghost"
+        data-testid="remove-member"
+        aria-label={`Remove ${writerWords(writer)}…`}
+        onclick={onRemove}
+      >
+        <UserMinus aria-hidden="true" />Remove…
+      </Button>
     {/if}
   </div>
   <div class="words"><MemberWords words={member.words} /></div>

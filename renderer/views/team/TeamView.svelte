@@ -43,7 +43,17 @@
     event.preventDefault();
   }
 
-  $effect(() => app.actions.offer([{ id: 'leave-team', label: 'Leave the team…', detail: 'Team', can: () => !isOut, run: () => departure.ask({ kind: 'leave' }) }]));
+  $effect(() =>
+    app.actions.offer([
+      {
+        id: 'leave-team',
+        label: 'Leave the team…',
+        detail: 'Team',
+        can: () => !isOut,
+        run: () => departure.ask({ kind: 'leave' }),
+      },
+    ]),
+  );
 </script>
 
 <svelte:window {onkeydown} />
@@ -52,34 +62,66 @@
   <header>
     <div>
       <h1>{app.status?.team?.name}</h1>
-      {#if members.length > 0}<p>{alive} of {members.length} {members.length === 1 ? 'device' : 'devices'} here now</p>{/if}
+      {#if members.length > 0}<p>
+          {alive} of {members.length}
+          {members.length === 1 ? 'device' : 'devices'} here now
+        </p>{/if}
     </div>
     <div class="actions">
-      <Button variant="ghost" data-testid="open-doctor" onclick={() => app.overlays.show('doctor')}><Stethoscope aria-hidden="true" />Connection help</Button>
+      <Button variant="ghost" data-testid="open-doctor" onclick={() => app.overlays.show('doctor')}>
+        <Stethoscope aria-hidden="true" />Connection help
+      </Button>
       {#if isOut}
-        <Button variant="primary" data-testid="rejoin" onclick={() => app.overlays.show('rejoin')}><UserPlus aria-hidden="true" />Join again…</Button>
+        <Button variant="primary" data-testid="rejoin" onclick={() => app.overlays.show('rejoin')}>
+          <UserPlus aria-hidden="true" />Join again…
+        </Button>
       {:else}
-        <Button variant="ghost" data-testid="leave-team" onclick={() => departure.ask({ kind: 'leave' })}><LogOut aria-hidden="true" />Leave team…</Button>
-        <Button variant="ghost" data-testid="open-invitations" onclick={() => app.overlays.show('invitations')}><MailOpen aria-hidden="true" />Invitations{#if open > 0}&nbsp;<Badge tone="info" data-testid="invitations-open">{open} open</Badge>{/if}</Button>
-        <Button variant="primary" data-testid="invite" onclick={() => app.overlays.show('invite')}><UserPlus aria-hidden="true" />Invite</Button>
+        <Button variant="ghost" data-testid="leave-team" onclick={() => departure.ask({ kind: 'leave' })}>
+          <LogOut aria-hidden="true" />Leave team…
+        </Button>
+        <Button variant="ghost" data-testid="open-invitations" onclick={() => app.overlays.show('invitations')}>
+          <MailOpen aria-hidden="true" />Invitations{#if open > 0}&nbsp;<Badge
+              tone="info"
+              data-testid="invitations-open"
+            >
+              {open} open
+            </Badge>{/if}
+        </Button>
+        <Button variant="primary" data-testid="invite" onclick={() => app.overlays.show('invite')}>
+          <UserPlus aria-hidden="true" />Invite
+        </Button>
       {/if}
     </div>
   </header>
   {#if !isOut}<LetInPanel />{/if}
   {#if app.members.length === 0}
-    <Unanswered waiting="Reading who is in the team…" title="Who is in the team is not known" trouble={app.trouble} onRetry={() => void app.refreshTeam()} />
+    <Unanswered
+      waiting="Reading who is in the team…"
+      title="Who is in the team is not known"
+      trouble={app.trouble}
+      onRetry={() => void app.refreshTeam()}
+    />
   {/if}
   <ul aria-label="People and devices">
-    {#each members as member (member.memberId)}<MemberRow {member} onRemove={isOut ? undefined : () => departure.ask({ kind: 'remove', member })} />{/each}
+    {#each members as member (member.memberId)}<MemberRow
+        {member}
+        onRemove={isOut ? undefined : () => departure.ask({ kind: 'remove', member })}
+      />{/each}
   </ul>
   {#if members.length > 0}
-    <p class="meaning" data-testid="words-meaning"><Fingerprint size={14} aria-hidden="true" />The six words under a device are its own. Whoever joins sees those of the device that invited, and can compare them with these.</p>
+    <p class="meaning" data-testid="words-meaning">
+      <Fingerprint size={14} aria-hidden="true" />The six words under a device are its own. Whoever joins sees those of
+      the device that invited, and can compare them with these.
+    </p>
   {/if}
   {#if former.length > 0}<FormerMembers members={former} />{/if}
   {#if alone && !isOut}
     <!-- No taller than its words: more follows below. -->
     <div class="alone">
-      <EmptyState title="You are alone so far" text="With a second device, everything has a copy that survives this one. Invite a teammate, or your own other computer.">
+      <EmptyState
+        title="You are alone so far"
+        text="With a second device, everything has a copy that survives this one. Invite a teammate, or your own other computer."
+      >
         {#snippet icon()}<UserPlus />{/snippet}
       </EmptyState>
     </div>

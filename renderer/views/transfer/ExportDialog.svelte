@@ -38,7 +38,9 @@
     ...(bucket === '' ? [] : [{ whole: false, words: visible(bucket), detail: 'The folder that is open' }]),
     { whole: true, words: 'The whole team', detail: 'Every folder, and the settings of those that have their own' },
   ]);
-  const count = $derived(`${file.keys.toLocaleString()} ${file.keys === 1 ? 'record' : 'records'}, ${sizeWords(file.bytes)}`);
+  const count = $derived(
+    `${file.keys.toLocaleString()} ${file.keys === 1 ? 'record' : 'records'}, ${sizeWords(file.bytes)}`,
+  );
 
   const missed = $derived(missedWords(file.missed, (member) => app.nameOf(member)));
 
@@ -73,16 +75,31 @@
         <legend class="visually-hidden">What to export</legend>
         {#each choices as { whole, words, detail } (whole)}
           {@const what = whole ? 'team' : 'bucket'}
-          <ChoiceCard name="export-what" value={what} checked={isWhole === whole} {words} {detail} testid="export-{what}" onChoose={() => (isWhole = whole)} />
+          <ChoiceCard
+            name="export-what"
+            value={what}
+            checked={isWhole === whole}
+            {words}
+            {detail}
+            testid="export-{what}"
+            onChoose={() => (isWhole = whole)}
+          />
         {/each}
       </fieldset>
     </form>
-    <p class="hint">One file that Ringleaf can read again, with all that waits to be merged and every deletion. Earlier versions are not in it. Whoever has the file can read it.</p>
+    <p class="hint">
+      One file that Ringleaf can read again, with all that waits to be merged and every deletion. Earlier versions are
+      not in it. Whoever has the file can read it.
+    </p>
   {:else if file.stage === 'exporting'}
     <p class="running" data-testid="export-progress"><Spinner />{count} so far</p>
   {:else if file.stage === 'done'}
-    <p class="running" role="status" data-testid="export-done"><span class="ok"><CircleCheck size={16} aria-hidden="true" /></span>{count} in {file.name}</p>
-    <p class="hint" data-testid="export-place">{file.path === '' ? 'It is with your downloads, or where you said.' : visible(file.path)}</p>
+    <p class="running" role="status" data-testid="export-done">
+      <span class="ok"><CircleCheck size={16} aria-hidden="true" /></span>{count} in {file.name}
+    </p>
+    <p class="hint" data-testid="export-place">
+      {file.path === '' ? 'It is with your downloads, or where you said.' : visible(file.path)}
+    </p>
     {#if missed !== ''}<p class="hint" data-testid="export-missed">{missed}</p>{/if}
   {:else if file.stage === 'saving'}
     <p class="running" role="status" data-testid="export-saving"><Spinner />{count}: say where to save them</p>

@@ -30,16 +30,32 @@
     stopped: 'Stopped',
     failed: 'Not imported',
   };
-  const OWN_TITLES: Readonly<Partial<Record<ImportStage, string>>> = { checking: 'Looking through the records', preview: 'Bring these records back?', importing: 'Bringing them back', done: 'They are back' };
-  const ownTitle = $derived(setAside === null ? undefined : OWN_TITLES[file.stage]);
-  const title = $derived(ownTitle ?? (file.stage === 'failed' && changes > 0 && file.report?.dryRun === false ? 'Not wholly imported' : TITLES[file.stage]));
-  const OWN_TEXTS: Readonly<Partial<Record<ImportStage, string>>> = { preview: 'Nothing is written yet. What the team has changed since stays as it is.' };
-  const TEXTS: Readonly<Partial<Record<ImportStage, string>>> = setAside !== null ? OWN_TEXTS : {
-    choose: 'A spreadsheet (CSV, Excel), or an export of Ringleaf. It is looked through before anything is written.',
-    checking: 'Nothing is written yet.',
-    preview: 'Nothing is written yet.',
-    done: 'Importing the same file again changes nothing.',
+  const OWN_TITLES: Readonly<Partial<Record<ImportStage, string>>> = {
+    checking: 'Looking through the records',
+    preview: 'Bring these records back?',
+    importing: 'Bringing them back',
+    done: 'They are back',
   };
+  const ownTitle = $derived(setAside === null ? undefined : OWN_TITLES[file.stage]);
+  const title = $derived(
+    ownTitle ??
+      (file.stage === 'failed' && changes > 0 && file.report?.dryRun === false
+        ? 'Not wholly imported'
+        : TITLES[file.stage]),
+  );
+  const OWN_TEXTS: Readonly<Partial<Record<ImportStage, string>>> = {
+    preview: 'Nothing is written yet. What the team has changed since stays as it is.',
+  };
+  const TEXTS: Readonly<Partial<Record<ImportStage, string>>> =
+    setAside !== null
+      ? OWN_TEXTS
+      : {
+          choose:
+            'A spreadsheet (CSV, Excel), or an export of Ringleaf. It is looked through before anything is written.',
+          checking: 'Nothing is written yet.',
+          preview: 'Nothing is written yet.',
+          done: 'Importing the same file again changes nothing.',
+        };
 
   onDestroy(() => file.stop());
   $effect(() => (file.isRunning ? app.overlays.hold() : undefined));
@@ -64,17 +80,38 @@
   {#if setAside === null}<Button data-testid="import-other" onclick={() => input?.click()}>Another file…</Button>{/if}
 {/snippet}
 
-<Dialog open {title} {...TEXTS[file.stage] === undefined ? {} : { description: TEXTS[file.stage] }} step={file.stage} testid="import-dialog" onClose={close}>
-  <input bind:this={input} type="file" accept=".csv,.tsv,.xlsx,.jsonl,.ndjson,.json,application/x-ndjson" tabindex="-1" aria-hidden="true" data-testid="import-file" onchange={take} />
+<Dialog
+  open
+  {title}
+  {...TEXTS[file.stage] === undefined ? {} : { description: TEXTS[file.stage] }}
+  step={file.stage}
+  testid="import-dialog"
+  onClose={close}
+>
+  <input
+    bind:this={input}
+    type="file"
+    accept=".csv,.tsv,.xlsx,.jsonl,.ndjson,.json,application/x-ndjson"
+    tabindex="-1"
+    aria-hidden="true"
+    data-testid="import-file"
+    onchange={take}
+  />
   {#if file.stage !== 'choose'}
-    <p class="file" data-testid="import-name"><FileInput size={16} aria-hidden="true" /><span class="name">{visible(file.name)}</span>{#if setAside === null}<span class="size">{sizeWords(file.bytes)}</span>{/if}</p>
+    <p class="file" data-testid="import-name">
+      <FileInput size={16} aria-hidden="true" /><span class="name">
+        {visible(file.name)}
+      </span>{#if setAside === null}<span class="size">{sizeWords(file.bytes)}</span>{/if}
+    </p>
   {/if}
   {#if file.isRunning}
     <div class="progress">
       {#if setAside === null}<Progress label={TITLES[file.stage]} done={file.sent} of={file.bytes} />{/if}
       <!-- Not announced at each step: the bar above says it to whoever asks. -->
       <p data-testid="import-progress">
-        {linesWords(file.report?.lines ?? 0)}{#if setAside === null}, {sizeWords(file.sent)} of {sizeWords(file.bytes)}{/if}{#if file.stage === 'importing'}&nbsp;· {(file.report?.written ?? 0).toLocaleString()} written{/if}
+        {linesWords(file.report?.lines ?? 0)}{#if setAside === null}, {sizeWords(file.sent)} of {sizeWords(
+            file.bytes,
+          )}{/if}{#if file.stage === 'importing'}&nbsp;· {(file.report?.written ?? 0).toLocaleString()} written{/if}
       </p>
     </div>
   {:else if file.trouble !== null}
@@ -85,7 +122,12 @@
   {/if}
   {#if file.stage === 'preview' && (file.bringsBack || (file.report?.superseded ?? 0) > 0)}
     <label class="back">
-      <input type="checkbox" checked={file.bringsBack} data-testid="import-back" onchange={({ currentTarget }) => void file.bringBack(currentTarget.checked)} />
+      <input
+        type="checkbox"
+        checked={file.bringsBack}
+        data-testid="import-back"
+        onchange={({ currentTarget }) => void file.bringBack(currentTarget.checked)}
+      />
       Bring back what was changed or deleted since. What is there now stays in the history.
     </label>
   {/if}
@@ -100,14 +142,25 @@
       <Button variant="primary" data-testid="import-choose" onclick={() => input?.click()}>Choose a file…</Button>
     {:else if file.stage === 'preview' && changes > 0}
       {@render other()}
-      <Button variant="primary" aria-describedby="import-figures" data-testid="import-now" onclick={() => void file.importNow()}>Import</Button>
+      <Button
+        variant="primary"
+        aria-describedby="import-figures"
+        data-testid="import-now"
+        onclick={() => void file.importNow()}
+      >
+        Import
+      </Button>
     {:else if file.stage === 'failed' || file.stage === 'stopped'}
       {@render other()}
       <Button data-testid="import-again" onclick={() => void file.checkAgain()}>Check it again</Button>
-      <Button variant="primary" aria-describedby="import-figures" data-testid="import-close" onclick={close}>Close</Button>
+      <Button variant="primary" aria-describedby="import-figures" data-testid="import-close" onclick={close}>
+        Close
+      </Button>
     {:else}
       {@render other()}
-      <Button variant="primary" aria-describedby="import-figures" data-testid="import-close" onclick={close}>Close</Button>
+      <Button variant="primary" aria-describedby="import-figures" data-testid="import-close" onclick={close}>
+        Close
+      </Button>
     {/if}
   {/snippet}
 </Dialog>

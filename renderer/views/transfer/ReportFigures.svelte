@@ -24,7 +24,9 @@
     {#each figures as { id, count, words } (id)}
       <li class={{ strong: id === 'written', bad: id === 'failures' }} data-testid="import-figure" data-figure={id}>
         <span class="count">{count.toLocaleString()}</span>
-        <span class="words">{#if id === 'failures'}<CircleAlert size={14} aria-hidden="true" />{/if}{words}</span>
+        <span class="words">
+          {#if id === 'failures'}<CircleAlert size={14} aria-hidden="true" />{/if}{words}
+        </span>
       </li>
     {/each}
   </ul>
@@ -35,10 +37,16 @@
     <div class="faults" role="group" tabindex="0" aria-label="Lines that cannot be used" data-testid="import-faults">
       <ol>
         {#each report.failed as { line, error } (line)}
-          <li><span class="number">Line {line.toLocaleString()}</span><span class="why">{faultWords(error, (member) => app.nameOf(member))}</span></li>
+          <li>
+            <span class="number">Line {line.toLocaleString()}</span><span class="why">
+              {faultWords(error, (member) => app.nameOf(member))}
+            </span>
+          </li>
         {/each}
       </ol>
-      {#if report.failures > report.failed.length}<p class="more">and {(report.failures - report.failed.length).toLocaleString()} more</p>{/if}
+      {#if report.failures > report.failed.length}<p class="more">
+          and {(report.failures - report.failed.length).toLocaleString()} more
+        </p>{/if}
     </div>
   {/if}
 </div>

@@ -29,19 +29,41 @@
   {/if}
   <div class="key">
     <label class="key">
-      <input type="checkbox" checked={sheet.hasHeadings} onchange={({ currentTarget }) => void sheet.setHeadings(currentTarget.checked)} data-testid="sheet-headings" /> Headings
+      <input
+        type="checkbox"
+        checked={sheet.hasHeadings}
+        onchange={({ currentTarget }) => void sheet.setHeadings(currentTarget.checked)}
+        data-testid="sheet-headings"
+      /> Headings
     </label>
     {#if sheet.hasHeadings}
       <label class="key">
         in row
-        <input type="number" min="1" required value={sheet.headerRow} onchange={({ currentTarget }) => currentTarget.reportValidity() && void sheet.chooseHeaderRow(currentTarget.valueAsNumber)} data-testid="sheet-header-row" />
+        <input
+          type="number"
+          min="1"
+          required
+          value={sheet.headerRow}
+          onchange={({ currentTarget }) =>
+            currentTarget.reportValidity() && void sheet.chooseHeaderRow(currentTarget.valueAsNumber)}
+          data-testid="sheet-header-row"
+        />
       </label>
     {/if}
   </div>
 </div>
 <label class="key">
   Each record is named by
-  <select bind:value={() => sheet.key, (key) => { sheet.key = key; void sheet.checkAgain(); }} data-testid="sheet-key">
+  <select
+    bind:value={
+      () => sheet.key,
+      (key) => {
+        sheet.key = key;
+        void sheet.checkAgain();
+      }
+    }
+    data-testid="sheet-key"
+  >
     <option value="">what stands first in its row</option>
     {#each sheet.columns as { name } (name)}<option value={name}>{visible(name)}</option>{/each}
   </select>

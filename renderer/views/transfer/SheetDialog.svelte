@@ -37,13 +37,17 @@
     choose: 'CSV, TSV or Excel (XLSX). You see how it is understood before anything is written.',
     preview: 'Nothing is written yet. Each row becomes a record with a field for each column.',
   };
-  const count = (number: number, what: string): string => `${number.toLocaleString()} ${what}${number === 1 ? '' : 's'}`;
-  const cellList = (cells: readonly string[]): string => `${cells.slice(0, 5).map(visible).join(', ')}${cells.length > 5 ? ' and more' : ''}`;
+  const count = (number: number, what: string): string =>
+    `${number.toLocaleString()} ${what}${number === 1 ? '' : 's'}`;
+  const cellList = (cells: readonly string[]): string =>
+    `${cells.slice(0, 5).map(visible).join(', ')}${cells.length > 5 ? ' and more' : ''}`;
   const isBusy = $derived(sheet.stage === 'importing');
   const changes = $derived(sheet.report?.written ?? 0);
   const later = $derived(sheet.report?.later ?? 0);
   const same = $derived(sheet.report?.unchanged ?? 0);
-  const written = $derived(`${count(changes, 'record')} written${same > 0 ? `, ${same.toLocaleString()} were the same already` : ''}.`);
+  const written = $derived(
+    `${count(changes, 'record')} written${same > 0 ? `, ${same.toLocaleString()} were the same already` : ''}.`,
+  );
 
   onDestroy(() => sheet.stop());
   $effect(() => (isBusy ? app.overlays.hold() : undefined));
@@ -73,16 +77,29 @@
     if (sheet.folderFault !== null) return;
     const imported = await sheet.importNow();
     // Also of an import that was stopped.
-    const taken = imported.records.length === 0 ? null : GoingBack.imported(app.client, imported.folder, imported.name, imported.records);
+    const taken =
+      imported.records.length === 0
+        ? null
+        : GoingBack.imported(app.client, imported.folder, imported.name, imported.records);
     if (taken !== null) app.wentBack.add(taken);
     if (!imported.isWhole) return;
     keepLook(window.localStorage, app.status?.team?.teamId ?? '', imported.folder, { view: 'table' });
     app.overlays.sheetsTaken += 1;
     app.router.go({ screen: 'keys', bucket: imported.folder });
     app.overlays.arrivedIn = imported.folder;
-    if (sheet.report === null || sheet.report.failed > 0 || sheet.report.warned > 0 || sheet.report.leftOut !== undefined) return;
+    if (
+      sheet.report === null ||
+      sheet.report.failed > 0 ||
+      sheet.report.warned > 0 ||
+      sheet.report.leftOut !== undefined
+    )
+      return;
     app.overlays.close();
-    notify('success', written, taken === null ? undefined : { label: 'Undo import', onClick: () => app.overlays.undoImport(taken) });
+    notify(
+      'success',
+      written,
+      taken === null ? undefined : { label: 'Undo import', onClick: () => app.overlays.undoImport(taken) },
+    );
   }
 </script>
 
@@ -91,8 +108,13 @@
   {#if sheet.report?.leftOut !== undefined}
     {@const { above = [], totalRow, sheets = [], links, comments } = sheet.report.leftOut}
     <div class="left" data-testid="sheet-left">
-      {#if above.length > 0}<p>{above.length === 1 ? 'Row' : 'Rows'} {above.join(', ')}: above the names of the columns, so left out.</p>{/if}
-      {#if totalRow !== undefined}<p>Row {totalRow.toLocaleString()} adds up those above it, so it is no record.</p>{/if}
+      {#if above.length > 0}<p>
+          {above.length === 1 ? 'Row' : 'Rows'}
+          {above.join(', ')}: above the names of the columns, so left out.
+        </p>{/if}
+      {#if totalRow !== undefined}<p>
+          Row {totalRow.toLocaleString()} adds up those above it, so it is no record.
+        </p>{/if}
       {#if sheets.length > 0}<p>One sheet is imported at a time. Left out: {sheets.map(visible).join(', ')}</p>{/if}
       {#if links !== undefined}<p>Link addresses are left out: {cellList(links)}</p>{/if}
       {#if comments !== undefined}<p>Comments are left out: {cellList(comments)}</p>{/if}
@@ -101,7 +123,9 @@
   {#if sheet.report !== null && sheet.report.warned > 0}
     <div class="failed" data-testid="sheet-warnings">
       <ul>
-        {#each sheet.report.warnings.slice(0, 3) as { row, code, message } (`${row} ${code}`)}<li>Row {row}: {message}</li>{/each}
+        {#each sheet.report.warnings.slice(0, 3) as { row, code, message } (`${row} ${code}`)}<li>
+            Row {row}: {message}
+          </li>{/each}
       </ul>
       {#if sheet.report.warned > 3}<p>and {count(sheet.report.warned - 3, 'more warning')}</p>{/if}
     </div>
@@ -117,18 +141,54 @@
   {/if}
 {/snippet}
 
-<Dialog open title={TITLES[sheet.stage]} {...TEXTS[sheet.stage] === undefined ? {} : { description: TEXTS[sheet.stage] }} step={sheet.stage} returnsFocus={sheet.stage !== 'done'} testid="sheet-dialog" onClose={close}>
-  <input bind:this={input} class="file" type="file" accept=".csv,.tsv,.txt,.xlsx" tabindex="-1" aria-hidden="true" data-testid="sheet-file" onchange={take} />
+<Dialog
+  open
+  title={TITLES[sheet.stage]}
+  {...TEXTS[sheet.stage] === undefined ? {} : { description: TEXTS[sheet.stage] }}
+  step={sheet.stage}
+  returnsFocus={sheet.stage !== 'done'}
+  testid="sheet-dialog"
+  onClose={close}
+>
+  <input
+    bind:this={input}
+    class="file"
+    type="file"
+    accept=".csv,.tsv,.txt,.xlsx"
+    tabindex="-1"
+    aria-hidden="true"
+    data-testid="sheet-file"
+    onchange={take}
+  />
   {#if sheet.stage !== 'choose'}
-    <p class="name"><FileSpreadsheet size={16} aria-hidden="true" /><span>{visible(sheet.name)}</span>{#if sheet.rows > 0}<span class="rows">{count(sheet.rows, 'row')}</span>{/if}</p>
+    <p class="name">
+      <FileSpreadsheet size={16} aria-hidden="true" /><span>{visible(sheet.name)}</span>{#if sheet.rows > 0}<span
+          class="rows"
+        >
+          {count(sheet.rows, 'row')}
+        </span>{/if}
+    </p>
   {/if}
   {#if sheet.trouble !== null}<TroubleCard trouble={sheet.trouble} testid="sheet-trouble" />{/if}
   {#if sheet.stage === 'preview'}
     <form id="sheet" onsubmit={(event) => (event.preventDefault(), void importNow())}>
-      <Field label="Into the folder" bind:value={sheet.folder} error={sheet.folderFault} data-testid="sheet-folder" onfocus={({ currentTarget }) => currentTarget.select()} onchange={() => void sheet.checkAgain()} />
+      <Field
+        label="Into the folder"
+        bind:value={sheet.folder}
+        error={sheet.folderFault}
+        data-testid="sheet-folder"
+        onfocus={({ currentTarget }) => currentTarget.select()}
+        onchange={() => void sheet.checkAgain()}
+      />
     </form>
     {#if sheet.charsets.length > 0}
-      <label class="letters">Letters look right as <CharsetSelect choices={sheet.charsets} chosen={sheet.charset} onChoose={(charset) => void sheet.chooseCharset(charset)} /></label>
+      <label class="letters">
+        Letters look right as <CharsetSelect
+          choices={sheet.charsets}
+          chosen={sheet.charset}
+          onChoose={(charset) => void sheet.chooseCharset(charset)}
+        />
+      </label>
     {/if}
     {@render told()}
     {#if sheet.columns.length > 0}<SheetColumns {sheet} />{/if}
@@ -142,14 +202,33 @@
     {#if sheet.report?.respelled !== undefined}
       {@const [first] = sheet.report.respelled}
       <div class="later" data-testid="sheet-respelled">
-        <p>A spreadsheet seems to have written names of records otherwise, such as {visible(first?.name ?? '')} for {visible(first?.keys[0] ?? '')}.</p>
-        <label><input type="checkbox" checked={sheet.respelled} onchange={({ currentTarget }) => void sheet.findRespelled(currentTarget.checked)} /> These rows are about the records that are there</label>
+        <p>
+          A spreadsheet seems to have written names of records otherwise, such as {visible(first?.name ?? '')} for {visible(
+            first?.keys[0] ?? '',
+          )}.
+        </p>
+        <label>
+          <input
+            type="checkbox"
+            checked={sheet.respelled}
+            onchange={({ currentTarget }) => void sheet.findRespelled(currentTarget.checked)}
+          /> These rows are about the records that are there
+        </label>
       </div>
     {/if}
     {#if later > 0 || sheet.overwrites}
       <div class="later" data-testid="sheet-later">
-        {#if later > 0}<p>In {count(later, 'record')} the file says what stood there earlier. What stands there now stays, and what was deleted stays deleted.</p>{/if}
-        <label><input type="checkbox" checked={sheet.overwrites} onchange={({ currentTarget }) => void sheet.overwrite(currentTarget.checked)} /> Write the file’s values there too</label>
+        {#if later > 0}<p>
+            In {count(later, 'record')} the file says what stood there earlier. What stands there now stays, and what was
+            deleted stays deleted.
+          </p>{/if}
+        <label>
+          <input
+            type="checkbox"
+            checked={sheet.overwrites}
+            onchange={({ currentTarget }) => void sheet.overwrite(currentTarget.checked)}
+          /> Write the file’s values there too
+        </label>
       </div>
     {/if}
   {:else if isBusy}
@@ -171,11 +250,25 @@
       <Button variant="primary" data-testid="sheet-open" onclick={close}>See the table</Button>
     {:else}
       {#if place !== null && (sheet.stage === 'preview' || sheet.stage === 'failed')}
-        <Button data-testid="sheet-keep" title={`Into ${visible(place.bucket)}, with its formulas and sheets`} onclick={keepFile}>Keep it as a file</Button>
+        <Button
+          data-testid="sheet-keep"
+          title={`Into ${visible(place.bucket)}, with its formulas and sheets`}
+          onclick={keepFile}
+        >
+          Keep it as a file
+        </Button>
       {/if}
       <Button onclick={() => input?.click()}>Another file…</Button>
       {#if sheet.stage === 'preview'}
-        <Button variant="primary" type="submit" form="sheet" disabled={changes === 0 || sheet.folderFault !== null} data-testid="sheet-import">Import</Button>
+        <Button
+          variant="primary"
+          type="submit"
+          form="sheet"
+          disabled={changes === 0 || sheet.folderFault !== null}
+          data-testid="sheet-import"
+        >
+          Import
+        </Button>
       {:else}
         <Button variant="primary" onclick={close}>Close</Button>
       {/if}

@@ -23,14 +23,28 @@
   const by = $derived(row.writtenBy === app.status?.memberId ? 'you' : writerWords(writer));
 </script>
 
-<div class={['row', { selected: isSelected }]} aria-current={isSelected ? 'true' : undefined} data-testid="trash-row" data-key={row.key}>
+<div
+  class={['row', { selected: isSelected }]}
+  aria-current={isSelected ? 'true' : undefined}
+  data-testid="trash-row"
+  data-key={row.key}
+>
   <Avatar name={writerShort(writer)} />
   <div class="words">
     <span class="name">{visible(row.key)}</span>
-    <span class="by">{showsFolder ? `${visible(row.bucket)} · ` : ''}Deleted by {by} · <RelativeTime at={row.writtenAt} /></span>
+    <span class="by">
+      {showsFolder ? `${visible(row.bucket)} · ` : ''}Deleted by {by} · <RelativeTime at={row.writtenAt} />
+    </span>
   </div>
-  <Button variant="ghost" data-testid="trash-history" onclick={onLook}><History aria-hidden="true" />History<span class="visually-hidden"> of {visible(row.key)}</span></Button>
-  <Button busy={trash.isBringing(row)} disabled={trash.isBusy} data-testid="trash-undelete" onclick={() => void trash.undelete(row)}>
+  <Button variant="ghost" data-testid="trash-history" onclick={onLook}>
+    <History aria-hidden="true" />History<span class="visually-hidden"> of {visible(row.key)}</span>
+  </Button>
+  <Button
+    busy={trash.isBringing(row)}
+    disabled={trash.isBusy}
+    data-testid="trash-undelete"
+    onclick={() => void trash.undelete(row)}
+  >
     <RotateCcw aria-hidden="true" />Bring back<span class="visually-hidden"> {visible(row.key)}</span>
   </Button>
   {#if refusal !== null}<p class="refusal" role="alert" data-testid="trash-refusal">{refusal}</p>{/if}

@@ -29,14 +29,23 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
 <div class="frame" tabindex="0" role="region" aria-label="Trash" data-testid="trash-rows">
-  <Virtualizer bind:this={list} data={trash.rows} getKey={({ bucket, key }: DeletedRow) => JSON.stringify([bucket, key])} as="ul" item="li" onscroll={loadNearEnd}>
+  <Virtualizer
+    bind:this={list}
+    data={trash.rows}
+    getKey={({ bucket, key }: DeletedRow) => JSON.stringify([bucket, key])}
+    as="ul"
+    item="li"
+    onscroll={loadNearEnd}
+  >
     {#snippet children(row: DeletedRow, index: number)}
       <TrashItem {row} {trash} isSelected={index === trash.selected} {showsFolder} onLook={() => onLook(row)} />
     {/snippet}
   </Virtualizer>
   {#if trash.hasMore}
     <p class="more">
-      <span>Looked through {trash.seen.toLocaleString()} notes so far.{#if trash.error !== null}&nbsp;{trash.error}{/if}</span>
+      <span>
+        Looked through {trash.seen.toLocaleString()} notes so far.{#if trash.error !== null}&nbsp;{trash.error}{/if}
+      </span>
       <Button busy={trash.loading} data-testid="trash-more" onclick={() => void trash.loadMore()}>Look further</Button>
     </p>
   {/if}

@@ -50,8 +50,20 @@
   const chosen = $derived(trash.rows[trash.selected]);
   $effect(() =>
     app.actions.offer([
-      { id: 'bring-back', label: 'Bring the chosen note back', detail: 'Trash', can: () => chosen !== undefined, run: () => void (chosen !== undefined && trash.undelete(chosen)) },
-      { id: 'deleted-history', label: 'History of the chosen note', detail: 'Trash', can: () => chosen !== undefined, run: () => (looking = chosen ?? null) },
+      {
+        id: 'bring-back',
+        label: 'Bring the chosen note back',
+        detail: 'Trash',
+        can: () => chosen !== undefined,
+        run: () => void (chosen !== undefined && trash.undelete(chosen)),
+      },
+      {
+        id: 'deleted-history',
+        label: 'History of the chosen note',
+        detail: 'Trash',
+        can: () => chosen !== undefined,
+        run: () => (looking = chosen ?? null),
+      },
     ]),
   );
 
@@ -65,7 +77,9 @@
 <div class="trash" data-testid="trash">
   <header>
     {#if bucket !== undefined}
-      <a href={hrefOf(back)} aria-label={`Back to ${visible(bucket)}`} title="Back (d)" data-testid="trash-back"><ArrowLeft size={16} aria-hidden="true" /></a>
+      <a href={hrefOf(back)} aria-label={`Back to ${visible(bucket)}`} title="Back (d)" data-testid="trash-back">
+        <ArrowLeft size={16} aria-hidden="true" />
+      </a>
     {/if}
     <div class="words">
       <h1>Trash</h1>
@@ -74,22 +88,38 @@
     {#if app.allBuckets.length > 1 || bucket !== undefined}
       <label>
         <span class="visually-hidden">Folder</span>
-        <select value={bucket ?? ''} onchange={({ currentTarget: { value } }) => app.router.go(value === '' ? { screen: 'trash' } : { screen: 'trash', bucket: value })} data-testid="trash-folder">
+        <select
+          value={bucket ?? ''}
+          onchange={({ currentTarget: { value } }) =>
+            app.router.go(value === '' ? { screen: 'trash' } : { screen: 'trash', bucket: value })}
+          data-testid="trash-folder"
+        >
           <option value="">All folders</option>
           {#each folders as folder (folder)}<option value={folder}>{visible(folder)}</option>{/each}
         </select>
       </label>
     {/if}
-    {#if count > 0}<p class="keys"><Kbd keys={['j']} /> <Kbd keys={['k']} /> to choose, <Kbd keys={['r']} /> to bring back, <Kbd keys={['Enter']} /> for the history</p>{/if}
+    {#if count > 0}<p class="keys">
+        <Kbd keys={['j']} />
+        <Kbd keys={['k']} /> to choose, <Kbd keys={['r']} /> to bring back, <Kbd keys={['Enter']} /> for the history
+      </p>{/if}
   </header>
   {#if count > 0}
     <TrashRows {trash} showsFolder={bucket === undefined} onLook={(row) => (looking = row)} />
   {:else if trash.loading || trash.error !== null}
-    <Unanswered waiting={trash.seen === 0 ? 'Looking for what was deleted…' : `${progress}…`} title="The trash could not be read" trouble={trash.error} onRetry={() => void trash.reload()} busy={trash.loading} />
+    <Unanswered
+      waiting={trash.seen === 0 ? 'Looking for what was deleted…' : `${progress}…`}
+      title="The trash could not be read"
+      trouble={trash.error}
+      onRetry={() => void trash.reload()}
+      busy={trash.loading}
+    />
   {:else if trash.hasMore}
     <EmptyState title="Nothing deleted so far" text={`${progress}; there are more.`}>
       {#snippet icon()}<Trash2 />{/snippet}
-      {#snippet action()}<Button data-testid="trash-more" onclick={() => void trash.loadMore()}>Look further</Button>{/snippet}
+      {#snippet action()}<Button data-testid="trash-more" onclick={() => void trash.loadMore()}>
+          Look further
+        </Button>{/snippet}
     </EmptyState>
   {:else}
     <EmptyState title="The trash is empty" text="What somebody deletes waits here, to be brought back.">

@@ -34,15 +34,21 @@
     <div class="words"><MemberWords words={asked.words} large testid="asked-words" /></div>
   {/if}
   {#if asked.toConfirm}
-    <p class="hint">Read them to each other. If one differs, or that screen shows none, choose “No”: somebody else has answered.</p>
+    <p class="hint">
+      Read them to each other. If one differs, or that screen shows none, choose “No”: somebody else has answered.
+    </p>
   {/if}
   <div class="actions">
     {#if asked.state === 'failed'}
       <Button data-testid="asked-back" onclick={() => void neighbours.stop()}>Back</Button>
-      <Button variant="primary" data-testid="ask-again" onclick={() => void neighbours.ask(asked, welcome.who)}>Ask again</Button>
+      <Button variant="primary" data-testid="ask-again" onclick={() => void neighbours.ask(asked, welcome.who)}>
+        Ask again
+      </Button>
     {:else if asked.toConfirm}
       <Button data-testid="stop-asking" onclick={() => void neighbours.stop()}>No</Button>
-      <Button variant="primary" data-testid="same-words" onclick={() => void neighbours.confirm()}>Same words: join</Button>
+      <Button variant="primary" data-testid="same-words" onclick={() => void neighbours.confirm()}>
+        Same words: join
+      </Button>
     {:else if asked.state !== 'joining'}
       <Button data-testid="stop-asking" onclick={() => void neighbours.stop()}>Stop</Button>
     {/if}

@@ -56,7 +56,9 @@
       <FindingList {doctor} />
     </div>
   {/if}
-  <p class="skip"><Button data-testid="first-sync-skip" onclick={() => firstSync.skip()}>Open Ringleaf meanwhile</Button></p>
+  <p class="skip">
+    <Button data-testid="first-sync-skip" onclick={() => firstSync.skip()}>Open Ringleaf meanwhile</Button>
+  </p>
 </WelcomePage>
 
 <style>

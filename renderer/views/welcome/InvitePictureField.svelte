@@ -34,8 +34,18 @@
 <svelte:window {onpaste} />
 
 <div class="picture">
-  <input bind:this={input} type="file" accept="image/png,image/jpeg" tabindex="-1" aria-hidden="true" data-testid="invite-picture-file" {onchange} />
-  <Button variant="ghost" {disabled} busy={picture.busy} data-testid="invite-picture" onclick={() => input?.click()}><QrCode aria-hidden="true" />From a picture of the QR code…</Button>
+  <input
+    bind:this={input}
+    type="file"
+    accept="image/png,image/jpeg"
+    tabindex="-1"
+    aria-hidden="true"
+    data-testid="invite-picture-file"
+    {onchange}
+  />
+  <Button variant="ghost" {disabled} busy={picture.busy} data-testid="invite-picture" onclick={() => input?.click()}>
+    <QrCode aria-hidden="true" />From a picture of the QR code…
+  </Button>
   <span class="hint">or paste one</span>
 </div>
 {#if picture.error !== null}<p class="error" role="alert" data-testid="invite-picture-error">{picture.error}</p>{/if}

@@ -15,11 +15,18 @@
 </script>
 
 <section aria-label="What the invitation says" data-testid="invite-saying">
-  <p>Into the team <strong><bdi data-testid="invite-team">{facts.teamName}</bdi></strong>, by the device with these words:</p>
+  <p>
+    Into the team <strong><bdi data-testid="invite-team">{facts.teamName}</bdi></strong>, by the device with these
+    words:
+  </p>
   <MemberWords words={facts.words} large testid="invite-words" />
   <p class="fine">Compare with the words on the inviting device. If one differs, do not join.</p>
   {#if isOver}
-    <p class="over" data-testid="invite-over"><TriangleAlert size={15} aria-hidden="true" /><span>It stopped working <RelativeTime at={facts.expiresAt} />, by this device’s clock. Ask for a new one.</span></p>
+    <p class="over" data-testid="invite-over">
+      <TriangleAlert size={15} aria-hidden="true" /><span>
+        It stopped working <RelativeTime at={facts.expiresAt} />, by this device’s clock. Ask for a new one.
+      </span>
+    </p>
   {:else}
     <p class="fine">It stops working <RelativeTime at={facts.expiresAt} />.</p>
   {/if}

@@ -27,7 +27,11 @@
 
 <Dialog
   open
-  title={team === null ? 'Join a team with this link?' : isOwn ? 'This device is in that team already' : 'This device is in a team already'}
+  title={team === null
+    ? 'Join a team with this link?'
+    : isOwn
+      ? 'This device is in that team already'
+      : 'This device is in a team already'}
   description={team === null
     ? 'A link asks this device to become a member of a team. Join only if a teammate gave it to you: all members can read and change what is written in a team.'
     : isOwn
@@ -46,7 +50,15 @@
   {#if welcome.error !== null}<p class="error" role="alert">{welcome.error}</p>{/if}
   <p role="status">{welcome.busy ? 'Reaching the inviting device…' : ''}</p>
   {#snippet footer()}
-    {#if team === null}<Button variant="primary" busy={welcome.busy} data-testid="join-link-submit" disabled={welcome.reading.error !== null} onclick={() => void welcome.submit()}>Join the team</Button>{/if}
+    {#if team === null}<Button
+        variant="primary"
+        busy={welcome.busy}
+        data-testid="join-link-submit"
+        disabled={welcome.reading.error !== null}
+        onclick={() => void welcome.submit()}
+      >
+        Join the team
+      </Button>{/if}
     <Button data-testid="join-link-cancel" onclick={close}>{team === null ? 'Not now' : 'Close'}</Button>
   {/snippet}
 </Dialog>

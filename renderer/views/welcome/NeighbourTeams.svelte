@@ -21,7 +21,10 @@
   <h2 id="near-you"><Radar size={16} aria-hidden="true" />Teams near you</h2>
   {#if asksAbove}<PersonField {welcome} {isNext} />{/if}
   {#if neighbours.info.neighbours.length === 0}
-    <p class="hint">None yet. A teammate beside you chooses <strong>Team</strong>, <strong>Let somebody in</strong>, and the team is listed here.</p>
+    <p class="hint">
+      None yet. A teammate beside you chooses <strong>Team</strong>, <strong>Let somebody in</strong>, and the team is
+      listed here.
+    </p>
   {:else}
     <ul>
       {#each neighbours.info.neighbours as neighbour (neighbour.id)}
@@ -29,9 +32,18 @@
           <span class="names">
             <strong><bdi>{neighbour.team}</bdi></strong>
             {#if neighbour.person !== null}<span class="hint"><bdi>{neighbour.person}</bdi> lets you in</span>{/if}
-            {#if neighbours.isDouble(neighbour)}<span class="double"><TriangleAlert size={14} aria-hidden="true" />Two devices say this. Compare the words well.</span>{/if}
+            {#if neighbours.isDouble(neighbour)}<span class="double">
+                <TriangleAlert size={14} aria-hidden="true" />Two devices say this. Compare the words well.
+              </span>{/if}
           </span>
-          <Button variant="primary" disabled={welcome.busy} data-testid="ask-neighbour" onclick={() => void neighbours.ask(neighbour, welcome.who)}>Ask to join</Button>
+          <Button
+            variant="primary"
+            disabled={welcome.busy}
+            data-testid="ask-neighbour"
+            onclick={() => void neighbours.ask(neighbour, welcome.who)}
+          >
+            Ask to join
+          </Button>
         </li>
       {/each}
     </ul>

@@ -25,7 +25,10 @@
   const touch = (): void => void (isTouched = true);
   $effect(() => {
     if (asksAbove || neighbours.info.neighbours.length === 0) return;
-    const field = document.activeElement instanceof HTMLInputElement && document.activeElement.matches(':read-write') ? document.activeElement : null;
+    const field =
+      document.activeElement instanceof HTMLInputElement && document.activeElement.matches(':read-write')
+        ? document.activeElement
+        : null;
     asksAbove = true;
     place = personPlace(field, isTouched);
   });
@@ -38,8 +41,15 @@
 
 <svelte:window onpointerdowncapture={touch} onkeydowncapture={touch} />
 
-<WelcomePage title={asked === null ? 'Welcome to Ringleaf' : `Join ${asked.team}`} testid="welcome" width="30rem" compact={asked !== null || (welcome.mode === 'join' && welcome.reading.facts !== null)}>
-  {#snippet intro()}<p>Your team's records, on your team's own devices. No server, no account, no lost edit.</p>{/snippet}
+<WelcomePage
+  title={asked === null ? 'Welcome to Ringleaf' : `Join ${asked.team}`}
+  testid="welcome"
+  width="30rem"
+  compact={asked !== null || (welcome.mode === 'join' && welcome.reading.facts !== null)}
+>
+  {#snippet intro()}<p>
+      Your team's records, on your team's own devices. No server, no account, no lost edit.
+    </p>{/snippet}
   {#if asked !== null}
     <AskedNeighbour {neighbours} {asked} {welcome} />
   {:else}
@@ -64,7 +74,15 @@
     </fieldset>
     <WelcomeForm {welcome} asksBelow={place.asksBelow} />
   {/if}
-  <p class="device">This device is called <strong>{app.status?.name}</strong>. <Button variant="ghost" data-testid="welcome-doctor" onclick={() => app.overlays.show('doctor')}>Connection help</Button></p>
+  <p class="device">
+    This device is called <strong>{app.status?.name}</strong>. <Button
+      variant="ghost"
+      data-testid="welcome-doctor"
+      onclick={() => app.overlays.show('doctor')}
+    >
+      Connection help
+    </Button>
+  </p>
 </WelcomePage>
 {#if app.overlays.open === 'doctor'}<DoctorDrawer />{/if}
 

@@ -12,11 +12,23 @@ export function checkAnnounced(sim: Simulator, process: string): void {
   const member = sim.members.get(process);
   // A disk that was lost, copied or put back may know less than others do, and then says so.
   if (member === undefined || !member.isOriginal || sim.hadClones) return;
-  const hasToldOf = sim.running().find((other) => other !== member && other.isOriginal && other.node?.core.team.departed === undefined && other.node?.core.team.roster.get(process)?.status === 'up');
+  const hasToldOf = sim
+    .running()
+    .find(
+      (other) =>
+        other !== member &&
+        other.isOriginal &&
+        other.node?.core.team.departed === undefined &&
+        other.node?.core.team.roster.get(process)?.status === 'up',
+    );
   if (hasToldOf === undefined) return;
   const status = member.node?.core.team.roster.get(process)?.status;
   // It may have begun to leave, which they have not heard.
-  demand(status !== undefined && status !== 'joining', 'I7', () => `${process} is ${status} after a start, and ${hasToldOf.name} takes it for up`);
+  demand(
+    status !== undefined && status !== 'joining',
+    'I7',
+    () => `${process} is ${status} after a start, and ${hasToldOf.name} takes it for up`,
+  );
   const [row] = member.disk.meta(OWNERSHIP_ROW);
   const isNew = row === undefined ? !isFounder(sim, process) : decodeLedger(row.bytes, sim.options.partitions).isNew;
   demand(!isNew, 'I7', () => `${process} takes its store for new after a start, and ${hasToldOf.name} takes it for up`);

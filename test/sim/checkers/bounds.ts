@@ -26,11 +26,28 @@ const LOOK_EVERY_MS = 250;
 /** For longer than questions to a silent device are out, one behind the other: those of the first release are asked now and then. */
 const LOOKS_AT_REST = 400;
 /** Timers are always under way: the next heartbeat, the next exchange. */
-const AT_REST: readonly (keyof NodeLoad)[] = ['requests', 'peerRequests', 'storeOperations', 'lockedKeys', 'queuedMutations', 'clientRequests'];
+const AT_REST: readonly (keyof NodeLoad)[] = [
+  'requests',
+  'peerRequests',
+  'storeOperations',
+  'lockedKeys',
+  'queuedMutations',
+  'clientRequests',
+];
 
 export class Bounds {
   /** The most that was seen of each. */
-  readonly peaks: Record<Bound, number> = { requests: 0, peerRequests: 0, storeOperations: 0, timers: 0, lockedKeys: 0, queuedMutations: 0, clientRequests: 0, effects: 0, inFlight: 0 };
+  readonly peaks: Record<Bound, number> = {
+    requests: 0,
+    peerRequests: 0,
+    storeOperations: 0,
+    timers: 0,
+    lockedKeys: 0,
+    queuedMutations: 0,
+    clientRequests: 0,
+    effects: 0,
+    inFlight: 0,
+  };
   readonly #sim: Simulator;
 
   constructor(sim: Simulator) {

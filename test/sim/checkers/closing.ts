@@ -26,7 +26,8 @@ export class Closing {
   start(): void {
     this.#sim.queue.after(LOOK_EVERY_MS, () => {
       // With other owners or settings, other numbers are enough.
-      if (!this.#sim.hadClones && !isRingMoving(this.#sim)) for (const member of this.#sim.running()) this.#look(member);
+      if (!this.#sim.hadClones && !isRingMoving(this.#sim))
+        for (const member of this.#sim.running()) this.#look(member);
       this.start();
     });
   }
@@ -45,11 +46,23 @@ export class Closing {
     for (const { id, ref, dots } of this.#history.writes.values()) {
       if (this.#history.settings.get(ref.bucket)?.length !== 1 || this.#lost.has(`${member.name} ${ref.id}`)) continue;
       for (const { dot } of dots.values()) {
-        if (dot.actor !== actor || !covers(this.#history.seenBy(member.name, ref), dot) || this.#sim.isForgotten(ref.id, dot)) continue;
+        if (
+          dot.actor !== actor ||
+          !covers(this.#history.seenBy(member.name, ref), dot) ||
+          this.#sim.isForgotten(ref.id, dot)
+        )
+          continue;
         // One that was tried elsewhere too may be there under that attempt's name.
-        const others = [...this.#sim.members.keys()].filter((name) => [...dots.values()].some((one) => covers(this.#history.seenBy(name, ref), one.dot)));
+        const others = [...this.#sim.members.keys()].filter((name) =>
+          [...dots.values()].some((one) => covers(this.#history.seenBy(name, ref), one.dot)),
+        );
         const machines = this.#machinesBeside(member, others);
-        demand(machines > 0 || !this.#hasOthers(member, ref), 'I5', () => `${member.name} says that it is safe to close it, and no other machine has ever had ${id} of ${ref.key}`);
+        demand(
+          machines > 0 || !this.#hasOthers(member, ref),
+          'I5',
+          () =>
+            `${member.name} says that it is safe to close it, and no other machine has ever had ${id} of ${ref.key}`,
+        );
       }
     }
   }
@@ -60,6 +73,7 @@ export class Closing {
 
   #machinesBeside({ name }: Pick<SimMember, 'name'>, members: readonly string[]): number {
     const { machines } = this.#sim;
-    return new Set(members.map((member) => machines.get(member)).filter((machine) => machine !== machines.get(name))).size;
+    return new Set(members.map((member) => machines.get(member)).filter((machine) => machine !== machines.get(name)))
+      .size;
   }
 }

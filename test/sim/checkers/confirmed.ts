@@ -6,7 +6,8 @@ export function findUnconfirmed(sim: Simulator): string | undefined {
   for (const { name, node } of sim.running()) {
     if (node === undefined || node.core.team.departed !== undefined) continue;
     const { underWay, unconfirmed, isWhole } = node.confirmations.snapshot();
-    if (underWay > 0 || unconfirmed > 0 || !isWhole) return `${name} says of ${underWay + unconfirmed} of its writes that they are not on enough devices`;
+    if (underWay > 0 || unconfirmed > 0 || !isWhole)
+      return `${name} says of ${underWay + unconfirmed} of its writes that they are not on enough devices`;
   }
   return undefined;
 }

@@ -29,7 +29,8 @@ export function findDifference(sim: Simulator, history: History): string | undef
     if (holder !== undefined) return `${holder} has a write of ${ref.key} that its primaries have not`;
   }
   for (const { name, disk } of sim.members.values()) {
-    for (const [target, hints] of disk.hints) if (hints.size > 0) return `${name} still has ${hints.size} hints for ${target}`;
+    for (const [target, hints] of disk.hints)
+      if (hints.size > 0) return `${name} still has ${hints.size} hints for ${target}`;
     if (disk.damaged.size > 0) return `${name} still has ${disk.damaged.size} damaged records`;
   }
   return undefined;
@@ -54,7 +55,9 @@ function findUnknown(sim: Simulator, keyId: string, primary: Uint8Array | undefi
 /** With all healed, everybody takes everybody for alive, and all who joined are in. */
 function findDoubt(sim: Simulator): string | undefined {
   for (const { name, node } of sim.members.values()) {
-    const gone = node?.core.team.roster.all().find(({ member, status }) => !sim.members.has(member) && status !== 'left' && status !== 'removed');
+    const gone = node?.core.team.roster
+      .all()
+      .find(({ member, status }) => !sim.members.has(member) && status !== 'left' && status !== 'removed');
     if (gone !== undefined) return `${name} takes ${gone.member}, who is gone, for ${gone.status}`;
     if (node?.core.fencing.clones.isCloned === true) return `${name} takes itself for one of two`;
     for (const other of sim.members.keys()) {
@@ -71,7 +74,9 @@ function findDoubt(sim: Simulator): string | undefined {
 /** A member that has not fetched yet what it is to keep: it refuses reads of it. */
 function findDebt(sim: Simulator): string | undefined {
   const debtor = sim.running().find(({ node }) => node?.partitionFetcher.isSettled === false);
-  return debtor === undefined ? undefined : `${debtor.name} still owes ${debtor.node?.partitionFetcher.owed} partitions`;
+  return debtor === undefined
+    ? undefined
+    : `${debtor.name} still owes ${debtor.node?.partitionFetcher.owed} partitions`;
 }
 
 function findOtherSettings(sim: Simulator, history: History): string | undefined {

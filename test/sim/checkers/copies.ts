@@ -17,13 +17,27 @@ export interface Asked {
   readonly wasMoving: boolean;
 }
 
-export function checkCopies(sim: Simulator, history: History, write: WriteRecord, { w, wasMoving }: Asked, outcome: WriteOutcome): void {
+export function checkCopies(
+  sim: Simulator,
+  history: History,
+  write: WriteRecord,
+  { w, wasMoving }: Asked,
+  outcome: WriteOutcome,
+): void {
   const { copies, acks, needed } = outcome;
   const machines = new Set(copies.map(({ member }) => sim.machines.get(member)));
   demand(machines.size === acks, 'I5', () => `${write.id} says ${acks} copies, on ${machines.size} machines`);
-  demand(new Set(copies.map(({ member }) => member)).size === copies.length, 'I5', () => `${write.id} names a copy twice`);
+  demand(
+    new Set(copies.map(({ member }) => member)).size === copies.length,
+    'I5',
+    () => `${write.id} names a copy twice`,
+  );
   const wanted = wantedCopies(sim, history, write.ref, w, wasMoving || isRingMoving(sim));
-  demand(wanted.has(needed), 'I5', () => `${write.id} needed ${[...wanted].join(' or ')} and the answer says ${needed}`);
+  demand(
+    wanted.has(needed),
+    'I5',
+    () => `${write.id} needed ${[...wanted].join(' or ')} and the answer says ${needed}`,
+  );
   demand(acks >= needed, 'I5', () => `${write.id} was acknowledged with ${acks} of ${needed}`);
   if (!wasMoving) checkRoles(sim, history, write.ref, outcome);
   for (const { member } of copies) {
@@ -39,9 +53,17 @@ export function checkNotice(history: History, ref: KeyRef, notice: Extract<Notic
   const reading = readToken(ref, notice.context(), NO_SEAL);
   demand(reading.kind === 'context', 'I5', () => `the context of a notice is ${reading.kind}`);
   const dot = parseDot(notice.dot);
-  demand(dot !== undefined && covers(reading.context, dot), 'I5', () => `a notice of ${ref.key} names ${notice.dot}, which its context does not cover`);
+  demand(
+    dot !== undefined && covers(reading.context, dot),
+    'I5',
+    () => `a notice of ${ref.key} names ${notice.dot}, which its context does not cover`,
+  );
   for (const { member } of notice.copies) {
-    demand(covers(seenBy(history, member, ref), dot) || history.isReplacedByReaped(ref, dot), 'I5', () => `${member} is said to have ${notice.dot} of ${ref.key}, and has not`);
+    demand(
+      covers(seenBy(history, member, ref), dot) || history.isReplacedByReaped(ref, dot),
+      'I5',
+      () => `${member} is said to have ${notice.dot} of ${ref.key}, and has not`,
+    );
   }
 }
 
@@ -53,7 +75,11 @@ export function checkHolders(history: History, ref: KeyRef, { holders }: Placeme
       const dot = parseDot(text);
       return dot === undefined || !covers(seen, dot);
     });
-    demand(!durable || lacking === undefined || seen.upper.size === 0, 'I5', () => `${member} is said to hold ${lacking} of ${ref.key}, and never had it`);
+    demand(
+      !durable || lacking === undefined || seen.upper.size === 0,
+      'I5',
+      () => `${member} is said to hold ${lacking} of ${ref.key}, and never had it`,
+    );
   }
 }
 
@@ -75,12 +101,22 @@ function checkRoles(sim: Simulator, history: History, ref: KeyRef, { copies }: W
   if (core === undefined || known.length !== 1 || isRingMoving(sim)) return;
   const { primaries } = core.team.placement.preferenceList(ref.partition, known[0]?.n ?? 3);
   for (const { member, role } of copies) {
-    demand((role === 'primary') === primaries.includes(member), 'I5', () => `${member} is said to be a ${role} of ${ref.key}`);
+    demand(
+      (role === 'primary') === primaries.includes(member),
+      'I5',
+      () => `${member} is said to be a ${role} of ${ref.key}`,
+    );
   }
 }
 
 /** All that the number may be: more than one only while the ring or the settings change. */
-function wantedCopies(sim: Simulator, history: History, { bucket }: KeyRef, w: WriteQuorumSpec | undefined, isMoving: boolean): ReadonlySet<number> {
+function wantedCopies(
+  sim: Simulator,
+  history: History,
+  { bucket }: KeyRef,
+  w: WriteQuorumSpec | undefined,
+  isMoving: boolean,
+): ReadonlySet<number> {
   const machines = machinesOf(sim, isMoving);
   const wanted = new Set<number>();
   for (const settings of history.settings.get(bucket) ?? []) {
@@ -100,8 +136,12 @@ function machinesOf(sim: Simulator, isMoving: boolean): number {
 
 export function isRingMoving(sim: Simulator): boolean {
   const running = sim.running();
-  const isMoving = ({ roster, placement, pendingPlacement }: TeamState): boolean => placement !== pendingPlacement || roster.all().some(({ status }) => status !== 'up');
-  return sim.hasRingChanged || running.some(({ isAfresh, node }) => isAfresh || (node !== undefined && isMoving(node.core.team)));
+  const isMoving = ({ roster, placement, pendingPlacement }: TeamState): boolean =>
+    placement !== pendingPlacement || roster.all().some(({ status }) => status !== 'up');
+  return (
+    sim.hasRingChanged ||
+    running.some(({ isAfresh, node }) => isAfresh || (node !== undefined && isMoving(node.core.team)))
+  );
 }
 
 function sizeOf(w: WriteQuorumSpec, copies: number): number {

@@ -10,7 +10,11 @@ export function checkReading(history: History, ref: KeyRef, { siblings }: ReadOu
   return siblings.map(({ dot, value }) => {
     const write = history.writeOf(ref, dot);
     const text = value === undefined ? undefined : new TextDecoder().decode(value);
-    demand(text === write.value, 'I6', () => `a read of ${ref.key} shows ${text} as ${dot}, and ${write.value ?? 'a deletion'} was written`);
+    demand(
+      text === write.value,
+      'I6',
+      () => `a read of ${ref.key} shows ${text} as ${dot}, and ${write.value ?? 'a deletion'} was written`,
+    );
     return write;
   });
 }

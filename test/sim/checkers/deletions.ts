@@ -38,8 +38,16 @@ export class Deletions {
   #checkForgotten(process: string, ref: KeyRef, { siblings }: KeyObject): void {
     for (const { dot, value, writeId } of siblings) {
       const write = this.#history.writes.get(nameOf(writeId));
-      const isBack = value !== undefined && this.#history.isReplacedByReaped(ref, dot) && (write === undefined || !isRepeated(write));
-      demand(!isBack, 'I3', () => `${writeId} (${dotName(dot)}) of ${ref.key} is back on the disk of ${process}, and its deletion was reaped`);
+      const isBack =
+        value !== undefined &&
+        this.#history.isReplacedByReaped(ref, dot) &&
+        (write === undefined || !isRepeated(write));
+      demand(
+        !isBack,
+        'I3',
+        () =>
+          `${writeId} (${dotName(dot)}) of ${ref.key} is back on the disk of ${process}, and its deletion was reaped`,
+      );
     }
   }
 
@@ -55,7 +63,11 @@ export function checkDeletions(history: History, shown: Shown): void {
     const deletions = history.effective(ref).filter(({ value }) => value === undefined);
     for (const write of shown.get(ref.id) ?? []) {
       const deletion = deletions.find(({ seen }) => seen.has(write.id));
-      demand(deletion === undefined || isRepeated(write), 'I3', () => `${write.id} of ${ref.key} is back, though ${deletion?.id} deleted it`);
+      demand(
+        deletion === undefined || isRepeated(write),
+        'I3',
+        () => `${write.id} of ${ref.key} is back, though ${deletion?.id} deleted it`,
+      );
     }
   }
 }

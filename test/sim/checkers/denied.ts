@@ -13,7 +13,13 @@ import type { Simulator } from '../simulator.ts';
 import { demand } from '../violation.ts';
 
 /** Judges an answer that `member` gives from now on. @returns To be told what it shows of a key, if it is sure of it. */
-export function watchDenied(sim: Simulator, history: History, member: SimMember, refs: readonly KeyRef[], r?: QuorumSpec): (ref: KeyRef, shown: ReadonlySet<string>) => void {
+export function watchDenied(
+  sim: Simulator,
+  history: History,
+  member: SimMember,
+  refs: readonly KeyRef[],
+  r?: QuorumSpec,
+): (ref: KeyRef, shown: ReadonlySet<string>) => void {
   const { boots } = member;
   // A disk that lost a block meanwhile may have had the write before and after, and not when it was asked.
   const losses = new Map(refs.map((ref) => [ref.id, lossesOf(sim, ref)]));
@@ -22,8 +28,18 @@ export function watchDenied(sim: Simulator, history: History, member: SimMember,
     if (member.boots !== boots || lossesOf(sim, ref) !== losses.get(ref.id) || isForOne(member, ref, r)) return;
     const seen = history.seenByWrites(ref);
     const lasting = lastingWrites(sim, history, member, ref);
-    const denied = before.get(ref.id)?.find((write) => lasting.includes(write) && !shown.has(write.id) && !seen.has(write.id) && !history.isReplaceable(write));
-    demand(denied === undefined, 'I1', () => `${member.name} shows ${ref.key} without ${denied?.id}, which ${denied?.owners.join(' and ')} acknowledged, and names nobody as away`);
+    const denied = before
+      .get(ref.id)
+      ?.find(
+        (write) =>
+          lasting.includes(write) && !shown.has(write.id) && !seen.has(write.id) && !history.isReplaceable(write),
+      );
+    demand(
+      denied === undefined,
+      'I1',
+      () =>
+        `${member.name} shows ${ref.key} without ${denied?.id}, which ${denied?.owners.join(' and ')} acknowledged, and names nobody as away`,
+    );
   };
 }
 
@@ -39,14 +55,19 @@ function lastingWrites(sim: Simulator, history: History, member: SimMember, ref:
   const { n, w } = team.buckets.settings(ref.bucket);
   const { primaries } = team.preferenceList(ref);
   // Who kept each key, and was removed since, was one more that a quorum was of.
-  const copiesThen = (owners: readonly string[]): number => (n === 'all' ? new Set([...primaries, ...owners]).size : Math.max(primaries.length, owners.length));
+  const copiesThen = (owners: readonly string[]): number =>
+    n === 'all' ? new Set([...primaries, ...owners]).size : Math.max(primaries.length, owners.length);
   return history.writesOf(ref).filter(({ value, owners, dots }) => {
     if (value === undefined || owners.length === 0 || owners.length < quorumSize(w, copiesThen(owners))) return false;
     const staying = owners.filter((owner) => !sim.gone.has(owner));
     const hasIt = (owner: string): boolean => {
       const disk = sim.members.get(owner)?.disk;
       const bytes = disk?.damaged.has(ref.id) === false ? disk.objects.get(ref.id)?.bytes : undefined;
-      return bytes !== undefined && primaries.includes(owner) && [...dots.values()].some(({ dot }) => covers(decoded(bytes).context, dot));
+      return (
+        bytes !== undefined &&
+        primaries.includes(owner) &&
+        [...dots.values()].some(({ dot }) => covers(decoded(bytes).context, dot))
+      );
     };
     return staying.length > 0 && staying.every(hasIt);
   });
@@ -55,5 +76,8 @@ function lastingWrites(sim: Simulator, history: History, member: SimMember, ref:
 /** Whoever asks for one answer takes what that one has. */
 export function isForOne(member: SimMember, ref: KeyRef, r: QuorumSpec | undefined): boolean {
   const team = member.node?.core.team;
-  return team === undefined || quorumSize(r ?? team.buckets.settings(ref.bucket).r, team.preferenceList(ref).primaries.length) === 1;
+  return (
+    team === undefined ||
+    quorumSize(r ?? team.buckets.settings(ref.bucket).r, team.preferenceList(ref).primaries.length) === 1
+  );
 }

@@ -20,7 +20,12 @@ interface Held {
 }
 
 /** Judges an answer that `member` gives from now on. @returns To be told of each key that it says is not there. */
-export function watchFound(sim: Simulator, history: History, member: SimMember, refs: readonly KeyRef[]): (missing: KeyRef) => void {
+export function watchFound(
+  sim: Simulator,
+  history: History,
+  member: SimMember,
+  refs: readonly KeyRef[],
+): (missing: KeyRef) => void {
   const { network } = sim;
   // A question that was asked before the network healed may have been lost.
   const { isLossless, overdueFrames } = network;
@@ -33,8 +38,17 @@ export function watchFound(sim: Simulator, history: History, member: SimMember, 
     if (!isLossless || network.overdueFrames !== overdueFrames || member.boots !== boots) return;
     for (const { holder, boots: before, bytes } of known.get(missing.id) ?? []) {
       if (holder.boots !== before || !canTell(sim, member, holder, missing)) continue;
-      const write = firstStanding(history, missing, decoded(bytes), decoded(holder.disk.objects.get(missing.id)?.bytes ?? bytes));
-      demand(write === undefined, 'I1', () => `${member.name} says that there is no ${missing.key}, and ${holder.name}, whom it reaches, has ${write}`);
+      const write = firstStanding(
+        history,
+        missing,
+        decoded(bytes),
+        decoded(holder.disk.objects.get(missing.id)?.bytes ?? bytes),
+      );
+      demand(
+        write === undefined,
+        'I1',
+        () => `${member.name} says that there is no ${missing.key}, and ${holder.name}, whom it reaches, has ${write}`,
+      );
     }
   };
 }
@@ -49,13 +63,26 @@ function heldNow(sim: Simulator, member: SimMember, ref: KeyRef): readonly Held[
 /** It hears the question, reads the record in time, and may answer. */
 function canTell(sim: Simulator, member: SimMember, holder: SimMember, ref: KeyRef): boolean {
   const { disk, node } = holder;
-  const isWell = holder.isRunning && !holder.isFrozen && disk.readErrors === 0 && disk.slowness === 1 && !disk.damaged.has(ref.id) && disk.objects.has(ref.id);
+  const isWell =
+    holder.isRunning &&
+    !holder.isFrozen &&
+    disk.readErrors === 0 &&
+    disk.slowness === 1 &&
+    !disk.damaged.has(ref.id) &&
+    disk.objects.has(ref.id);
   if (!isWell || holder === member) return isWell;
-  return node?.core.fencing.isQuarantined === false && member.node?.core.team.liveness(holder.name) === 'alive' && sim.network.isOpen(member.name, holder.name);
+  return (
+    node?.core.fencing.isQuarantined === false &&
+    member.node?.core.team.liveness(holder.name) === 'alive' &&
+    sim.network.isOpen(member.name, holder.name)
+  );
 }
 
 /** A value that no write, finished or not, has seen, and that the disk has not lost since. */
 function firstStanding(history: History, ref: KeyRef, { siblings }: KeyObject, now: KeyObject): string | undefined {
   const seen = history.seenByWrites(ref);
-  return siblings.filter(({ value, dot }) => value !== undefined && covers(now.context, dot)).map(({ dot }) => history.writeOf(ref, dotName(dot))).find((write) => !seen.has(write.id) && !history.isReplaceable(write))?.id;
+  return siblings
+    .filter(({ value, dot }) => value !== undefined && covers(now.context, dot))
+    .map(({ dot }) => history.writeOf(ref, dotName(dot)))
+    .find((write) => !seen.has(write.id) && !history.isReplaceable(write))?.id;
 }

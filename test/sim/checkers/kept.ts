@@ -15,12 +15,27 @@ const DAY_MS = 86_400_000;
 export function findForgotten(sim: Simulator, history: History, shown: Shown): string | undefined {
   if (!history.knowsAll || sim.hadClones || sim.options.released.length > 0) return undefined;
   for (const ref of history.keys.values()) {
-    const earlier = earlierOf(history, shown, ref).filter(({ dots }) => ![...dots.values()].every(({ dot }) => sim.lostVersions.has(versionName(ref.id, dot))));
+    const earlier = earlierOf(history, shown, ref).filter(
+      ({ dots }) => ![...dots.values()].every(({ dot }) => sim.lostVersions.has(versionName(ref.id, dot))),
+    );
     const [settings, ...others] = history.settings.get(ref.bucket) ?? [];
     // Versions are dropped after days, of which a jump makes many pass.
-    if (settings !== undefined && [...sim.members.values()].some(({ strayedMs }) => strayedMs >= (settings.historyDays * DAY_MS) / 2)) continue;
-    if (others.length > 0 || settings?.resolution !== 'siblings' || settings.historyVersions < history.effective(ref).length) continue;
-    const kept = new Set(sim.running().flatMap(({ disk }) => disk.versionsOf(ref.id).map(({ dot }) => history.writeOf(ref, dotName(dot)).id)));
+    if (
+      settings !== undefined &&
+      [...sim.members.values()].some(({ strayedMs }) => strayedMs >= (settings.historyDays * DAY_MS) / 2)
+    )
+      continue;
+    if (
+      others.length > 0 ||
+      settings?.resolution !== 'siblings' ||
+      settings.historyVersions < history.effective(ref).length
+    )
+      continue;
+    const kept = new Set(
+      sim
+        .running()
+        .flatMap(({ disk }) => disk.versionsOf(ref.id).map(({ dot }) => history.writeOf(ref, dotName(dot)).id)),
+    );
     const lost = earlier.find(({ id }) => !kept.has(id));
     if (lost !== undefined) return `no disk has ${lost.id}, an earlier version of ${ref.key}`;
   }
@@ -29,7 +44,8 @@ export function findForgotten(sim: Simulator, history: History, shown: Shown): s
 
 function earlierOf(history: History, shown: Shown, ref: KeyRef): readonly WriteRecord[] {
   return history.effective(ref).filter((write) => {
-    if (write.value === undefined || !write.isAcknowledged || isRepeated(write) || showsWrite(shown, write)) return false;
+    if (write.value === undefined || !write.isAcknowledged || isRepeated(write) || showsWrite(shown, write))
+      return false;
     // With a deletion that was forgotten, its past is.
     return !lastingDots(write.dots).some(({ dot }) => history.isReplacedByReaped(ref, dot));
   });

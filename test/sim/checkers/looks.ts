@@ -26,25 +26,50 @@ export function checkLooks(sim: Simulator, history: History, shown: Shown): void
     left += 1;
     pageThrough(command, {
       ask: (page, done) => member?.execute(page, done),
-      onPage: ({ partial }) => demand(partial.length === 0, 'I5', () => `with all healed, ${member?.name} cannot list partitions ${partial.join(', ')}`),
+      onPage: ({ partial }) =>
+        demand(
+          partial.length === 0,
+          'I5',
+          () => `with all healed, ${member?.name} cannot list partitions ${partial.join(', ')}`,
+        ),
       done: (rows, outcome) => {
         left -= 1;
-        const found = rows?.filter((row) => !isDoubled(history, row)).map(({ bucket, key, entry }) => (command.kind === 'list' ? `${key}:${entry.live}` : `${bucket}/${key}`)) ?? [`(${outcome?.kind})`];
-        demand(found.join(' ') === wanted.join(' '), 'I4', () => `${command.kind} of ${command.limit} at ${member?.name} shows ${found.join(' ')}, and reads show ${wanted.join(' ')}`);
+        const found = rows
+          ?.filter((row) => !isDoubled(history, row))
+          .map(({ bucket, key, entry }) => (command.kind === 'list' ? `${key}:${entry.live}` : `${bucket}/${key}`)) ?? [
+          `(${outcome?.kind})`,
+        ];
+        demand(
+          found.join(' ') === wanted.join(' '),
+          'I4',
+          () =>
+            `${command.kind} of ${command.limit} at ${member?.name} shows ${found.join(' ')}, and reads show ${wanted.join(' ')}`,
+        );
       },
     });
   };
   const buckets = sim.options.buckets.map(({ name }) => name);
   const keys = [...shown.values()].flatMap((siblings) => {
     const [one] = siblings;
-    return one === undefined || isDoubled(history, { bucket: one.ref.bucket, key: one.ref.key }) ? [] : [{ ...one.ref, live: siblings.filter(({ value }) => value !== undefined).length, siblings: siblings.length }];
+    return one === undefined || isDoubled(history, { bucket: one.ref.bucket, key: one.ref.key })
+      ? []
+      : [{ ...one.ref, live: siblings.filter(({ value }) => value !== undefined).length, siblings: siblings.length }];
   });
-  const inConflict = keys.filter(({ live, siblings }) => live > 0 && siblings > 1).sort((a, b) => compareText(a.bucket, b.bucket) || compareText(a.key, b.key));
+  const inConflict = keys
+    .filter(({ live, siblings }) => live > 0 && siblings > 1)
+    .sort((a, b) => compareText(a.bucket, b.bucket) || compareText(a.key, b.key));
   const conflicts = inConflict.map(({ bucket, key }) => `${bucket}/${key}`);
-  for (const [member, limit] of [[first, ENOUGH], [last, small]] as const) {
+  for (const [member, limit] of [
+    [first, ENOUGH],
+    [last, small],
+  ] as const) {
     for (const name of buckets) {
       const live = keys.filter((key) => key.bucket === name && key.live > 0).sort((a, b) => compareText(a.key, b.key));
-      ask(member, { kind: 'list', bucket: name, prefix: '', limit }, live.map(({ key, live: count }) => `${key}:${count}`));
+      ask(
+        member,
+        { kind: 'list', bucket: name, prefix: '', limit },
+        live.map(({ key, live: count }) => `${key}:${count}`),
+      );
     }
     ask(member, { kind: 'conflicts', limit }, conflicts);
   }

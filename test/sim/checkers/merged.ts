@@ -31,14 +31,20 @@ export function checkMerged(history: History, shown: Shown): void {
     if (writes.length === 0) continue;
     const edits = writes.map(({ id }) => id).filter((id) => !id.startsWith(MERGED) && editOf(id) > 0);
     const texts = (shown.get(ref.id) ?? []).map(({ value }) => value);
-    demand(texts.length === 1 && texts[0] === textWith(edits), 'I9', () => `${ref.key} was edited as ${edits.join(' ')}, and shows ${texts.join(' | ')}`);
+    demand(
+      texts.length === 1 && texts[0] === textWith(edits),
+      'I9',
+      () => `${ref.key} was edited as ${edits.join(' ')}, and shows ${texts.join(' | ')}`,
+    );
   }
 }
 
 /** Those whose edits can always be merged. What comes from a write that was made twice may know one attempt of it alone: then people are asked. */
 function papersIn(history: History): readonly KeyRef[] {
-  const isKept = ({ bucket }: KeyRef): boolean => history.settings.get(bucket)?.every(({ historyVersions }) => historyVersions >= MANY_VERSIONS) === true;
-  const isOnce = (ref: KeyRef): boolean => history.writesOf(ref).every(({ id, dots }) => dots.size < 2 || id.startsWith(MERGED));
+  const isKept = ({ bucket }: KeyRef): boolean =>
+    history.settings.get(bucket)?.every(({ historyVersions }) => historyVersions >= MANY_VERSIONS) === true;
+  const isOnce = (ref: KeyRef): boolean =>
+    history.writesOf(ref).every(({ id, dots }) => dots.size < 2 || id.startsWith(MERGED));
   return [...history.keys.values()].filter((ref) => isPaper(ref) && isKept(ref) && isOnce(ref));
 }
 
@@ -50,7 +56,11 @@ export function checkBase(history: History, siblings: readonly ReadonlySet<strin
   const known = new Set([base.id, ...base.seen]);
   const once = new Set<string>();
   for (const id of siblings.flatMap((seen) => [...seen])) {
-    demand(!once.has(id) || known.has(id) || isMadeTwice(history, id), 'I9', () => `a merge of ${base.ref.key} rests on ${base.id}, and two had seen ${id}`);
+    demand(
+      !once.has(id) || known.has(id) || isMadeTwice(history, id),
+      'I9',
+      () => `a merge of ${base.ref.key} rests on ${base.id}, and two had seen ${id}`,
+    );
     once.add(id);
   }
 }

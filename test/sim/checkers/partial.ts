@@ -16,12 +16,24 @@ export function watchPartial(sim: Simulator, member: SimMember, bucket: BucketNa
   const before = stateOf(sim, member, bucket);
   return (partial) => {
     const after = stateOf(sim, member, bucket);
-    if (before === undefined || after === undefined || after.placement !== before.placement || after.n !== before.n || after.copied !== before.copied) return;
-    const isGone = (name: MemberId): boolean => before.boots.get(name) !== undefined && before.boots.get(name) === after.boots.get(name);
+    if (
+      before === undefined ||
+      after === undefined ||
+      after.placement !== before.placement ||
+      after.n !== before.n ||
+      after.copied !== before.copied
+    )
+      return;
+    const isGone = (name: MemberId): boolean =>
+      before.boots.get(name) !== undefined && before.boots.get(name) === after.boots.get(name);
     for (let partition = 0; partition < sim.options.partitions; partition += 1) {
       const { primaries } = after.placement.preferenceList(partition, after.n);
       if (primaries.length === 0 || !primaries.every(isGone)) continue;
-      demand(partial.includes(partition), 'I5', () => `${member.name} lists all of partition ${partition}, and none of ${primaries.join(', ')} runs`);
+      demand(
+        partial.includes(partition),
+        'I5',
+        () => `${member.name} lists all of partition ${partition}, and none of ${primaries.join(', ')} runs`,
+      );
     }
   };
 }
@@ -37,8 +49,11 @@ interface State {
 
 /** All buckets at once are not checked: they differ in their owners. Nor is a place where a copied folder runs: it answers in the name of a member that does not. */
 function stateOf(sim: Simulator, { node }: SimMember, bucket: BucketName | undefined): State | undefined {
-  if (node === undefined || bucket === undefined || node.core.team.departed !== undefined || sim.clones.size > 0) return undefined;
+  if (node === undefined || bucket === undefined || node.core.team.departed !== undefined || sim.clones.size > 0)
+    return undefined;
   const { placement, buckets } = node.core.team;
-  const gone = [...sim.members].filter(([, { isRunning }]) => !isRunning).map(([name, { boots }]) => [name, boots] as const);
+  const gone = [...sim.members]
+    .filter(([, { isRunning }]) => !isRunning)
+    .map(([name, { boots }]) => [name, boots] as const);
   return { placement, n: buckets.settings(bucket).n, boots: new Map(gone), copied: sim.copied };
 }

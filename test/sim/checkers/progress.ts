@@ -54,15 +54,31 @@ export class Progress {
   #isCalm(): boolean {
     const { members, network, queue, options } = this.#sim;
     if (!network.isLossless || options.lastingCut !== undefined) return false;
-    if (this.#faults.active > 0 || queue.nowMs - this.#faults.lastChangeMs < CALM_AFTER_MS || !network.isWhole) return false;
+    if (this.#faults.active > 0 || queue.nowMs - this.#faults.lastChangeMs < CALM_AFTER_MS || !network.isWhole)
+      return false;
     // Whoever waited for it may still be in doubt about its sender.
     if (queue.nowMs - network.lastLateMs < CALM_AFTER_MS) return false;
     // Each reads the key, may have to wait until more dots are on the disk, and then for its own commit.
     const writeMs = options.readMs + 2 * options.syncMs;
-    if ([...members.values()].some(({ node }) => node !== undefined && Math.max(node.load().queuedMutations, node.load().clientRequests) * writeMs > QUEUE_MS)) return false;
+    if (
+      [...members.values()].some(
+        ({ node }) =>
+          node !== undefined && Math.max(node.load().queuedMutations, node.load().clientRequests) * writeMs > QUEUE_MS,
+      )
+    )
+      return false;
     // Who is just leaving takes no write for a moment.
     if ([...members.values()].some(({ node }) => node?.members.departures.isLeaving === true)) return false;
-    return [...members.values()].every(({ isRunning, isFrozen, disk, node }) => isRunning && node?.partitionFetcher.isSettled === true && !node.core.fencing.clones.isCloned && !isFrozen && !disk.isRefusing && !disk.isBehind && disk.damaged.size === 0);
+    return [...members.values()].every(
+      ({ isRunning, isFrozen, disk, node }) =>
+        isRunning &&
+        node?.partitionFetcher.isSettled === true &&
+        !node.core.fencing.clones.isCloned &&
+        !isFrozen &&
+        !disk.isRefusing &&
+        !disk.isBehind &&
+        disk.damaged.size === 0,
+    );
   }
 }
 
@@ -71,7 +87,9 @@ export function checkProgressUnderCut(sim: Simulator, clients: Performer, cut: s
   const [from = '', to = ''] = cut.split(' ');
   const undo = sim.network.mute(from, to);
   // A connection that is gone may be held on to for long, and a slow disk still has much to write: other faults than this one.
-  const isCalm = (): boolean => sim.network.isWhole && sim.running().every(({ disk, node }) => disk.isIdle && node?.core.fencing.isQuarantined === false);
+  const isCalm = (): boolean =>
+    sim.network.isWhole &&
+    sim.running().every(({ disk, node }) => disk.isIdle && node?.core.fencing.isQuarantined === false);
   // Of a copy that ran beside it, a member may hear last once that is gone.
   for (let [waits, wasCalm] = [0, false]; !(wasCalm && isCalm()) && waits < WAITS_MAX; waits += 1) {
     wasCalm = isCalm();
@@ -82,14 +100,32 @@ export function checkProgressUnderCut(sim: Simulator, clients: Performer, cut: s
     for (const { name } of sim.members.values()) {
       for (const verb of ['put', 'get'] as const) {
         const operation: Operation = {
-          type: 'operation', atMs: 0, verb, member: name, bucket: bucket.name, key: `under-cut-${name}`, value: `cut-${bucket.name}-${name}`,
-          as: undefined, seen: undefined, w: 'quorum', r: 'quorum', timeoutMs: undefined, sloppy: true, retries: 0, hasId: true, settings: undefined,
+          type: 'operation',
+          atMs: 0,
+          verb,
+          member: name,
+          bucket: bucket.name,
+          key: `under-cut-${name}`,
+          value: `cut-${bucket.name}-${name}`,
+          as: undefined,
+          seen: undefined,
+          w: 'quorum',
+          r: 'quorum',
+          timeoutMs: undefined,
+          sloppy: true,
+          retries: 0,
+          hasId: true,
+          settings: undefined,
         };
         if (!canWork(sim, operation, [from, to])) continue;
         left += 1;
         clients.perform(operation, (outcome) => {
           left -= 1;
-          demand(hasWorked(outcome), 'I7', () => `with ${from} unheard by ${to}, a ${verb} at ${name} came to ${describe(outcome)}`);
+          demand(
+            hasWorked(outcome),
+            'I7',
+            () => `with ${from} unheard by ${to}, a ${verb} at ${name} came to ${describe(outcome)}`,
+          );
         });
       }
     }
@@ -124,7 +160,10 @@ function canWork(sim: Simulator, { verb, member, bucket, key }: Operation, cut: 
 }
 
 function hasWorked(outcome: Outcome | undefined): boolean {
-  return outcome !== undefined && !['unreachable', 'overloaded', 'read-only', 'too-large', 'bad-request'].includes(outcome.kind);
+  return (
+    outcome !== undefined &&
+    !['unreachable', 'overloaded', 'read-only', 'too-large', 'bad-request'].includes(outcome.kind)
+  );
 }
 
 function describe(outcome: Outcome | undefined): string {

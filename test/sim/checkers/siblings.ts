@@ -24,13 +24,25 @@ function checkConcurrent(history: History, ref: KeyRef, siblings: readonly Write
   const replaced = new Set(effective.flatMap(({ seen }) => [...seen]));
   for (const write of effective) {
     const isLive = !replaced.has(write.id) && !effective.some((other) => history.mayReplace(other, write));
-    demand(!isLive || siblings.includes(write) || history.isReaped(write), 'I4', () => `${ref.key} lacks ${write.id}, which nobody replaced; it shows ${namesOf(siblings)}`);
+    demand(
+      !isLive || siblings.includes(write) || history.isReaped(write),
+      'I4',
+      () => `${ref.key} lacks ${write.id}, which nobody replaced; it shows ${namesOf(siblings)}`,
+    );
   }
   for (const write of siblings) {
     const isKnown = !isRepeated(write) || siblings.some((other) => remembers(history, other, write));
-    demand(!replaced.has(write.id) || !isKnown, 'I4', () => `${ref.key} shows ${write.id}, which was replaced; it shows ${namesOf(siblings)}`);
+    demand(
+      !replaced.has(write.id) || !isKnown,
+      'I4',
+      () => `${ref.key} shows ${write.id}, which was replaced; it shows ${namesOf(siblings)}`,
+    );
   }
-  demand(new Set(siblings).size === siblings.length, 'I4', () => `${ref.key} shows a write twice: ${namesOf(siblings)}`);
+  demand(
+    new Set(siblings).size === siblings.length,
+    'I4',
+    () => `${ref.key} shows a write twice: ${namesOf(siblings)}`,
+  );
 }
 
 /**
@@ -47,7 +59,8 @@ function checkLatest(history: History, ref: KeyRef, siblings: readonly WriteReco
   const latest = effective.filter((write) => !effective.some((other) => history.wins(other, write)));
   const wanted = latest.filter((write) => !history.isReaped(write));
   if (wanted.length === 0 && siblings.length === 0) return;
-  const isLatest = siblings.length === 1 && siblings.every((write) => (wanted.length === 0 ? latest : wanted).includes(write));
+  const isLatest =
+    siblings.length === 1 && siblings.every((write) => (wanted.length === 0 ? latest : wanted).includes(write));
   demand(isLatest, 'I4', () => `${ref.key} shows ${namesOf(siblings)}, and the latest is ${namesOf(latest)}`);
 }
 

@@ -14,11 +14,24 @@ import { demand } from '../violation.ts';
 import { isRingMoving } from './copies.ts';
 
 /** Judges the history that `member` is asked for now. */
-export function watchVersions(sim: Simulator, history: History, member: SimMember, ref: KeyRef): (outcome: Outcome | undefined) => void {
-  const isJudged = (): boolean => history.knowsAll && !sim.hadClones && !isRingMoving(sim) && history.settings.get(ref.bucket)?.length === 1;
+export function watchVersions(
+  sim: Simulator,
+  history: History,
+  member: SimMember,
+  ref: KeyRef,
+): (outcome: Outcome | undefined) => void {
+  const isJudged = (): boolean =>
+    history.knowsAll && !sim.hadClones && !isRingMoving(sim) && history.settings.get(ref.bucket)?.length === 1;
   const before = isJudged() ? keptVersions(sim, history, member, ref) : [];
   return (outcome) => {
-    if (outcome?.kind !== 'history' || outcome.silent.length > 0 || !outcome.isWhole || outcome.away !== undefined || !isJudged()) return;
+    if (
+      outcome?.kind !== 'history' ||
+      outcome.silent.length > 0 ||
+      !outcome.isWhole ||
+      outcome.away !== undefined ||
+      !isJudged()
+    )
+      return;
     const listed = new Set(outcome.versions.map(({ dot }) => history.writeOf(ref, dot).id));
     const isCurrent = currentIn(history, ref, outcome.context);
     const after = new Set(keptVersions(sim, history, member, ref).map(nameOf));
@@ -26,8 +39,14 @@ export function watchVersions(sim: Simulator, history: History, member: SimMembe
       const { id, holder } = version;
       const write = history.writes.get(id);
       // One attempt may be earlier, and another one current for a moment.
-      const isMissing = after.has(nameOf(version)) && !listed.has(id) && write !== undefined && !isRepeated(write) && !isCurrent(write);
-      demand(!isMissing, 'I5', () => `${member.name} tells the history of ${ref.key} without ${id}, which ${holder} keeps, and names nobody as silent`);
+      const isMissing =
+        after.has(nameOf(version)) && !listed.has(id) && write !== undefined && !isRepeated(write) && !isCurrent(write);
+      demand(
+        !isMissing,
+        'I5',
+        () =>
+          `${member.name} tells the history of ${ref.key} without ${id}, which ${holder} keeps, and names nobody as silent`,
+      );
     }
   };
 }
@@ -39,8 +58,13 @@ export function watchVersions(sim: Simulator, history: History, member: SimMembe
 function currentIn(history: History, ref: KeyRef, token: string): (write: WriteRecord) => boolean {
   const reading = readToken(ref, token, () => new Uint8Array());
   const context = reading.kind === 'context' ? reading.context : EMPTY_CONTEXT;
-  const known = new Set(history.writesOf(ref).filter(({ dots }) => dots.size > 0 && [...dots.values()].every(({ dot }) => covers(context, dot))));
-  const replaces = (other: WriteRecord, write: WriteRecord): boolean => other.seen.has(write.id) || (history.wasLatestOnly(ref.bucket) && history.wins(other, write));
+  const known = new Set(
+    history
+      .writesOf(ref)
+      .filter(({ dots }) => dots.size > 0 && [...dots.values()].every(({ dot }) => covers(context, dot))),
+  );
+  const replaces = (other: WriteRecord, write: WriteRecord): boolean =>
+    other.seen.has(write.id) || (history.wasLatestOnly(ref.bucket) && history.wins(other, write));
   return (write) => known.has(write) && ![...known].some((other) => replaces(other, write));
 }
 
@@ -58,6 +82,10 @@ function keptVersions(sim: Simulator, history: History, { node }: SimMember, ref
   const owners = node?.core.team.preferenceList(ref).primaries ?? [];
   return owners.flatMap((name) => {
     const disk = sim.members.get(name)?.disk;
-    return (disk?.versionsOf(ref.id) ?? []).map(({ dot }) => ({ id: history.writeOf(ref, dotName(dot)).id, holder: name, since: disk?.timesThinned(ref.id) }));
+    return (disk?.versionsOf(ref.id) ?? []).map(({ dot }) => ({
+      id: history.writeOf(ref, dotName(dot)).id,
+      holder: name,
+      since: disk?.timesThinned(ref.id),
+    }));
   });
 }

@@ -23,8 +23,15 @@ export function moreOf(values: MoreValues): DrawMore {
   const faults: Partial<Record<FaultKind, number>> = {};
   for (const text of values.fault) {
     const [kind = '', everyMs = '4000'] = text.split('=');
-    if (!FAULT_KINDS.includes(kind as FaultKind)) throw new Error(`no such fault: ${kind}; there are ${FAULT_KINDS.join(', ')}`);
+    if (!FAULT_KINDS.includes(kind as FaultKind))
+      throw new Error(`no such fault: ${kind}; there are ${FAULT_KINDS.join(', ')}`);
     faults[kind as FaultKind] = Number(everyMs);
   }
-  return { faults, joins: !values['no-joins'], settings: !values['no-settings'], ...(values.devices && { devices: true }), ...(values.folders && { folders: true }) };
+  return {
+    faults,
+    joins: !values['no-joins'],
+    settings: !values['no-settings'],
+    ...(values.devices && { devices: true }),
+    ...(values.folders && { folders: true }),
+  };
 }

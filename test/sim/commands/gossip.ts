@@ -13,9 +13,19 @@ function rowOf(figures: GossipFigures): string {
   const { members, loss, joinRounds, deathRounds } = figures;
   const overLog = (rounds: number): string => (rounds / Math.log2(members)).toFixed(2);
   const cells = [
-    members, `${loss * 100} %`, figures.restBeats, joinRounds, overLog(joinRounds), deathRounds, overLog(deathRounds), figures.sentMessages.toFixed(1),
-    Math.round(figures.sentBytes), Math.round(figures.receivedBytes), Math.round(figures.receivedBytesMax),
-    (figures.idleBeats / figures.silenceBeats).toFixed(2), `${figures.falseAlarms} of ${figures.looks}`,
+    members,
+    `${loss * 100} %`,
+    figures.restBeats,
+    joinRounds,
+    overLog(joinRounds),
+    deathRounds,
+    overLog(deathRounds),
+    figures.sentMessages.toFixed(1),
+    Math.round(figures.sentBytes),
+    Math.round(figures.receivedBytes),
+    Math.round(figures.receivedBytesMax),
+    (figures.idleBeats / figures.silenceBeats).toFixed(2),
+    `${figures.falseAlarms} of ${figures.looks}`,
   ];
   return `| ${cells.join(' | ')} |`;
 }
@@ -35,7 +45,9 @@ export function main(args: readonly string[]): number {
     for (const loss of values.losses.split(',').map(Number)) {
       const figures = measureGossip({ members, loss, seed: Number(values.seed) });
       console.log(rowOf(figures));
-      console.error(`${members} members in ${figures.seconds.toFixed(1)} s, ${Math.round(process.memoryUsage().rss / 2 ** 20)} MiB`);
+      console.error(
+        `${members} members in ${figures.seconds.toFixed(1)} s, ${Math.round(process.memoryUsage().rss / 2 ** 20)} MiB`,
+      );
     }
   }
   return 0;

@@ -22,8 +22,11 @@ export async function main(args: readonly string[]): Promise<number> {
   const { values } = parseArgs({
     args: [...args],
     options: {
-      ...MORE_OPTIONS, hours: { type: 'string', default: '1' }, workers: { type: 'string', default: '2' },
-      from: { type: 'string' }, counter: { type: 'string', default: 'dist/sim/next-seed' },
+      ...MORE_OPTIONS,
+      hours: { type: 'string', default: '1' },
+      workers: { type: 'string', default: '2' },
+      from: { type: 'string' },
+      counter: { type: 'string', default: 'dist/sim/next-seed' },
     },
   });
   const first = Number(values.from ?? readCounter(values.counter));
@@ -32,7 +35,10 @@ export async function main(args: readonly string[]): Promise<number> {
   console.log(`commit ${commitName()}, from seed ${first}, for ${values.hours} hours`);
   const endMs = performance.now() + Number(values.hours) * HOUR_MS;
   await sweepInParallel({
-    first, count: Number.MAX_SAFE_INTEGER - first, workers: Number(values.workers), more: moreOf(values),
+    first,
+    count: Number.MAX_SAFE_INTEGER - first,
+    workers: Number(values.workers),
+    more: moreOf(values),
     onTurn: (sum, next) => campaign.turn(sum, next) && performance.now() < endMs,
   });
   campaign.log();
@@ -83,12 +89,16 @@ class Campaign {
     if (this.#sum === undefined) return;
     const { seeds, virtualMs, failures, slowestMs } = this.#sum;
     const minutes = ((performance.now() - this.#startedMs) / 60_000).toFixed(1);
-    console.log(`${minutes} min: ${seeds} seeds, ${(virtualMs / HOUR_MS).toFixed(1)} simulated hours, ${failures.length} failures of ${this.failures.size} kinds, slowest agreement ${slowestMs} ms, next seed ${this.#next}`);
+    console.log(
+      `${minutes} min: ${seeds} seeds, ${(virtualMs / HOUR_MS).toFixed(1)} simulated hours, ${failures.length} failures of ${this.failures.size} kinds, slowest agreement ${slowestMs} ms, next seed ${this.#next}`,
+    );
   }
 
   explain(): void {
     for (const { seed } of this.failures.values()) {
-      console.log(`\n${shrunkText(seed, { more: this.#more, tamper: () => ({}), withinMs: SHRINK_MS }) ?? `seed ${seed} does not fail again`}`);
+      console.log(
+        `\n${shrunkText(seed, { more: this.#more, tamper: () => ({}), withinMs: SHRINK_MS }) ?? `seed ${seed} does not fail again`}`,
+      );
     }
   }
 }

@@ -11,7 +11,9 @@ export function main(args: readonly string[]): number {
     const caught = huntMutant(mutant, 1, SEEDS_MAX);
     const isMeant = caught !== undefined && mutant.caughtBy.includes(caught.violation.invariant);
     missed += Number(!isMeant);
-    console.log(`| ${mutant.name} | ${mutant.breaks} | ${caught?.violation.invariant ?? 'nobody'}${isMeant ? '' : ' (not meant)'} | ${caught?.seed ?? '—'} |`);
+    console.log(
+      `| ${mutant.name} | ${mutant.breaks} | ${caught?.violation.invariant ?? 'nobody'}${isMeant ? '' : ' (not meant)'} | ${caught?.seed ?? '—'} |`,
+    );
   }
   return missed > 0 ? 1 : 0;
 }

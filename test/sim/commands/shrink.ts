@@ -14,12 +14,17 @@ const SECONDS = 120;
 
 export function main(args: readonly string[]): number {
   const { values, positionals } = parseArgs({
-    args: [...args], allowPositionals: true,
+    args: [...args],
+    allowPositionals: true,
     options: { ...MORE_OPTIONS, seconds: { type: 'string', default: String(SECONDS) }, mutant: { type: 'string' } },
   });
   const mutant = MUTANTS.find(({ name }) => name === values.mutant);
   const more = { ...moreOf(values), ...mutant?.more };
-  const text = shrunkText(Number(positionals[0] ?? 1), { more, tamper: () => mutant?.tamper ?? {}, withinMs: Number(values.seconds) * 1_000 });
+  const text = shrunkText(Number(positionals[0] ?? 1), {
+    more,
+    tamper: () => mutant?.tamper ?? {},
+    withinMs: Number(values.seconds) * 1_000,
+  });
   console.log(text ?? 'this seed does not fail');
   return text === undefined ? 0 : 1;
 }

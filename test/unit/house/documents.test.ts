@@ -16,7 +16,8 @@ interface Link {
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 const readAll = (pattern: string): string => globSync(pattern, { cwd: ROOT }).map(read).join('\n');
 const unique = (texts: Iterable<string>): readonly string[] => [...new Set(texts)].sort();
-const missingIn = ({ text }: Page, names: readonly string[]): readonly string[] => names.filter((name) => !text.includes(name));
+const missingIn = ({ text }: Page, names: readonly string[]): readonly string[] =>
+  names.filter((name) => !text.includes(name));
 
 function linksOf(page: Page): readonly Link[] {
   return [...proseOf(page).matchAll(/\]\(([^)\s]+)\)/g)]
@@ -31,7 +32,10 @@ function linksOf(page: Page): readonly Link[] {
 /** The anchors that GitHub makes of headings. */
 function anchorsOf(page: Page): readonly string[] {
   return [...proseOf(page).matchAll(/^#+ (.+)$/gm)].map(([, title = '']) =>
-    title.toLowerCase().replaceAll(/[^\p{L}\p{N} _-]/gu, '').replaceAll(' ', '-'),
+    title
+      .toLowerCase()
+      .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
+      .replaceAll(' ', '-'),
   );
 }
 
@@ -48,60 +52,105 @@ test('every link leads to a file and an existing heading', () => {
 test('every page can be reached from the README', () => {
   const reached = new Set(['README.md']);
   for (const path of reached) for (const { from, to } of links) if (from === path) reached.add(to);
-  assert.deepEqual(pages.filter(({ path }) => !reached.has(path)).map(({ path }) => path), []);
+  assert.deepEqual(
+    pages.filter(({ path }) => !reached.has(path)).map(({ path }) => path),
+    [],
+  );
 });
 
 test('every picture is shown by a page', () => {
   const shown = new Set(links.map(({ to }) => to));
   const pictures = readdirSync(join(ROOT, 'docs/screens')).map((name) => `docs/screens/${name}`);
-  assert.deepEqual(pictures.filter((path) => !shown.has(path)), []);
+  assert.deepEqual(
+    pictures.filter((path) => !shown.has(path)),
+    [],
+  );
 });
 
 test('every fenced block names its language, and so is tested', () => {
-  assert.deepEqual(pages.flatMap(blocksOf).filter(({ language }) => language === ''), []);
+  assert.deepEqual(
+    pages.flatMap(blocksOf).filter(({ language }) => language === ''),
+    [],
+  );
 });
 
 test('every source file that a page names exists', () => {
-  const named = unique(pages.flatMap((page) => [...proseOf(page).matchAll(/`((?:main|p2p|renderer|storage|test)\/[\w./-]*)`/g)].map(([, path = '']) => path)));
+  const named = unique(
+    pages.flatMap((page) =>
+      [...proseOf(page).matchAll(/`((?:main|p2p|renderer|storage|test)\/[\w./-]*)`/g)].map(([, path = '']) => path),
+    ),
+  );
   assert.ok(named.length > 20);
-  assert.deepEqual(named.filter((path) => !existsSync(join(ROOT, path))), []);
+  assert.deepEqual(
+    named.filter((path) => !existsSync(join(ROOT, path))),
+    [],
+  );
 });
 
 test('the architecture names every folder of engine and member', () => {
-  const folders = ['p2p', 'main'].flatMap((top) => readdirSync(join(ROOT, top), { withFileTypes: true }).filter((entry) => entry.isDirectory()).map(({ name }) => `\`${top}/${name}\``));
+  const folders = ['p2p', 'main'].flatMap((top) =>
+    readdirSync(join(ROOT, top), { withFileTypes: true })
+      .filter((entry) => entry.isDirectory())
+      .map(({ name }) => `\`${top}/${name}\``),
+  );
   assert.deepEqual(missingIn(pageAt('docs/architecture.md'), folders), []);
 });
 
 test('every npm script that a page names exists', () => {
   const { scripts } = JSON.parse(read('package.json')) as { readonly scripts: Readonly<Record<string, string>> };
-  const named = unique(pages.flatMap(({ text }) => [...text.matchAll(/npm run ([\w:]+)/g)].map(([, name = '']) => name)));
-  assert.deepEqual(named.filter((name) => !Object.hasOwn(scripts, name)), []);
+  const named = unique(
+    pages.flatMap(({ text }) => [...text.matchAll(/npm run ([\w:]+)/g)].map(([, name = '']) => name)),
+  );
+  assert.deepEqual(
+    named.filter((name) => !Object.hasOwn(scripts, name)),
+    [],
+  );
 });
 
 test('the reference has every HTTP request, error code and metric', () => {
   const sources = readAll('main/api/routes/*.ts') + read('main/api/http-server.ts');
   const withoutNames = (path: string): string => path.replaceAll(/:\w+|\{\w+\}/g, '*');
-  const requests = unique([...sources.matchAll(/'(\/(?:v1\/[^'\s]+|metrics|healthz))'/g)].map(([, path = '']) => withoutNames(path)));
+  const requests = unique(
+    [...sources.matchAll(/'(\/(?:v1\/[^'\s]+|metrics|healthz))'/g)].map(([, path = '']) => withoutNames(path)),
+  );
   assert.ok(requests.length > 20);
   const page = pageAt('docs/reference/http.md');
   assert.deepEqual(missingIn({ ...page, text: withoutNames(page.text) }, requests), []);
   const codes = unique([...read('main/api/error-code.ts').matchAll(/\| '([A-Z_]+)'/g)].map(([, code = '']) => code));
-  assert.deepEqual(missingIn(page, codes.filter((code) => code !== 'NOT_YET')), []);
-  const metrics = [...read('main/member/metrics.ts').matchAll(/(?:name: 'ringleaf_|gauge\(')(\w+)'/g)].map(([, name = '']) => `ringleaf_${name}`);
+  assert.deepEqual(
+    missingIn(
+      page,
+      codes.filter((code) => code !== 'NOT_YET'),
+    ),
+    [],
+  );
+  const metrics = [...read('main/member/metrics.ts').matchAll(/(?:name: 'ringleaf_|gauge\(')(\w+)'/g)].map(
+    ([, name = '']) => `ringleaf_${name}`,
+  );
   assert.deepEqual(missingIn(pageAt('docs/reference/status.md'), metrics), []);
 });
 
 test('the reference has every start option, command and finding', () => {
   const page = pageAt('docs/reference/command-line.md');
-  const lists = [...read('main/member/options.ts').matchAll(/_OPTIONS = \[([^\]]+)\]/g)].map(([, names = '']) => names).join();
+  const lists = [...read('main/member/options.ts').matchAll(/_OPTIONS = \[([^\]]+)\]/g)]
+    .map(([, names = '']) => names)
+    .join();
   const options = [...lists.matchAll(/'([\w-]+)'/g)].map(([, name = '']) => `--${name}`);
   assert.ok(options.length > 10);
   assert.deepEqual(missingIn(page, options), []);
-  assert.deepEqual(options.filter((option) => helpOf('start')?.includes(option) !== true), []);
+  assert.deepEqual(
+    options.filter((option) => helpOf('start')?.includes(option) !== true),
+    [],
+  );
   const commands = /const COMMANDS[^{]+\{([^}]+)\}/.exec(read('main/cli/index.ts'))?.[1] ?? '';
-  const names = [...commands.matchAll(/\b(\w+)(?=:|,)/g)].map(([, name = '']) => name).filter((name) => !['exportAll', 'importAll'].includes(name));
+  const names = [...commands.matchAll(/\b(\w+)(?=:|,)/g)]
+    .map(([, name = '']) => name)
+    .filter((name) => !['exportAll', 'importAll'].includes(name));
   assert.ok(names.length > 15);
-  assert.deepEqual(names.filter((name) => !new RegExp(`^\\|.*\`${name}\\b`, 'm').test(page.text)), []);
+  assert.deepEqual(
+    names.filter((name) => !new RegExp(`^\\|.*\`${name}\\b`, 'm').test(page.text)),
+    [],
+  );
   const findings = [...readAll('main/doctor/*.ts').matchAll(/\bid: '([a-z-]+)'/g)].map(([, id = '']) => `\`${id}\``);
   assert.deepEqual(missingIn(pageAt('docs/reference/connection-help.md'), findings), []);
 });
@@ -110,6 +159,11 @@ test('buttons that the guide names exist in the window', () => {
   const window = readAll('{renderer,main}/**/*.{ts,svelte}');
   const guide = pages.filter(({ path }) => path.startsWith('docs/guide/'));
   // A question in bold ends with its mark; all else in bold is a word of the window.
-  const words = unique(guide.flatMap((page) => [...proseOf(page).matchAll(/\*\*([^*]+)\*\*/g)].map(([, word = '']) => word)));
-  assert.deepEqual(words.filter((word) => !word.endsWith('?') && !window.includes(word)), []);
+  const words = unique(
+    guide.flatMap((page) => [...proseOf(page).matchAll(/\*\*([^*]+)\*\*/g)].map(([, word = '']) => word)),
+  );
+  assert.deepEqual(
+    words.filter((word) => !word.endsWith('?') && !window.includes(word)),
+    [],
+  );
 });

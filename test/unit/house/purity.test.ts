@@ -7,7 +7,21 @@ import { test } from 'node:test';
 const ROOT = join(import.meta.dirname, '../../..');
 const SOURCE = /\.(ts|js|cjs|svelte|css|html)$/;
 
-const FORBIDDEN = ['Date', 'Math.random', 'setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask', 'performance', 'Promise', 'await', 'async', 'process.', 'require(', 'import('];
+const FORBIDDEN = [
+  'Date',
+  'Math.random',
+  'setTimeout',
+  'setInterval',
+  'setImmediate',
+  'queueMicrotask',
+  'performance',
+  'Promise',
+  'await',
+  'async',
+  'process.',
+  'require(',
+  'import(',
+];
 /** Ports describe promises of the world; the driver is where they are kept. */
 const IMPURE = ['p2p/ports.ts', 'p2p/node/driver.ts'];
 
@@ -19,47 +33,82 @@ function filesUnder(folder: string): string[] {
 
 const textOf = (file: string): string => readFileSync(join(ROOT, file), 'utf8');
 /** Without comments and quoted text. */
-const codeOf = (file: string): string => textOf(file).replaceAll(/\/\*[\s\S]*?\*\/|'(?:[^'\\\n]|\\.)*'|\/\/[^\n]*/g, ' ');
+const codeOf = (file: string): string =>
+  textOf(file).replaceAll(/\/\*[\s\S]*?\*\/|'(?:[^'\\\n]|\\.)*'|\/\/[^\n]*/g, ' ');
 
 const everything = ['p2p', 'storage', 'main', 'renderer', 'test'].flatMap(filesUnder);
 
 test('pure rooms know no clock, chance, timer or promise', () => {
   const pure = filesUnder('p2p').filter((file) => !file.startsWith('p2p/libp2p/') && !IMPURE.includes(file));
   assert.ok(pure.length > 40, 'the rooms were found');
-  const words = FORBIDDEN.map((word) => new RegExp(`(?<![\\w.$#])${word.replaceAll(/[.(]/g, '\\$&')}${/\w$/.test(word) ? '\\b' : ''}`));
-  const broken = pure.flatMap((file) => FORBIDDEN.filter((_, index) => words[index]?.test(codeOf(file))).map((word) => `${file}: ${word}`));
+  const words = FORBIDDEN.map(
+    (word) => new RegExp(`(?<![\\w.$#])${word.replaceAll(/[.(]/g, '\\$&')}${/\w$/.test(word) ? '\\b' : ''}`),
+  );
+  const broken = pure.flatMap((file) =>
+    FORBIDDEN.filter((_, index) => words[index]?.test(codeOf(file))).map((word) => `${file}: ${word}`),
+  );
   assert.deepEqual(broken, []);
 });
 
 test('nothing is left to be done later in a comment', () => {
   const marks = new RegExp(`\\b(${['TO', 'FIX', 'XX'].join('|')})(?:DO|ME|X)\\b`);
-  assert.deepEqual(everything.filter((file) => marks.test(textOf(file))), []);
+  assert.deepEqual(
+    everything.filter((file) => marks.test(textOf(file))),
+    [],
+  );
 });
 
 test('the product never sets HTML from text', () => {
   const unsafe = /\{@html|\.innerHTML\s*=|insertAdjacentHTML|document\.write/;
-  assert.deepEqual(everything.filter((file) => /^(renderer|main)\//.test(file) && unsafe.test(textOf(file))), []);
+  assert.deepEqual(
+    everything.filter((file) => /^(renderer|main)\//.test(file) && unsafe.test(textOf(file))),
+    [],
+  );
 });
 
 test('every id in a title is one tested rule', () => {
-  const rules = globSync('docs/rules/*.md', { cwd: ROOT }).flatMap((page) => [...textOf(page).matchAll(/^- \*\*([A-Z]{2}-\d+)\*\*/gm)].map(([, id = '']) => id));
-  assert.deepEqual(rules.filter((id, index) => rules.indexOf(id) !== index), [], 'ids that stand twice');
-  const titles = everything.filter((file) => file.endsWith('.test.ts')).flatMap((file) => [...textOf(file).matchAll(/\b(?:test|it)\(\s*(['`])(.*?)\1,/g)].map(([, , title = '']) => title));
+  const rules = globSync('docs/rules/*.md', { cwd: ROOT }).flatMap((page) =>
+    [...textOf(page).matchAll(/^- \*\*([A-Z]{2}-\d+)\*\*/gm)].map(([, id = '']) => id),
+  );
+  assert.deepEqual(
+    rules.filter((id, index) => rules.indexOf(id) !== index),
+    [],
+    'ids that stand twice',
+  );
+  const titles = everything
+    .filter((file) => file.endsWith('.test.ts'))
+    .flatMap((file) =>
+      [...textOf(file).matchAll(/\b(?:test|it)\(\s*(['`])(.*?)\1,/g)].map(([, , title = '']) => title),
+    );
   const tested = new Set(titles.flatMap((title) => title.match(/\b[A-Z]{2}-\d+\b/g) ?? []));
-  assert.deepEqual([...tested].filter((id) => !rules.includes(id)), [], 'titles without a rule');
+  assert.deepEqual(
+    [...tested].filter((id) => !rules.includes(id)),
+    [],
+    'titles without a rule',
+  );
   // The simulator's checkers hold these, or a test of another rule on its way.
   const elsewhere = new Set(['CV-1', 'QP-6', 'QP-7', 'QP-8', 'QP-9', 'MB-11', 'MB-12', 'MB-110', 'AE-5']);
   const core = rules.filter((id) => /^(RG|CV|QP|MB|AE|TR|CQ|WR)-/.test(id) && !elsewhere.has(id));
-  assert.deepEqual(core.filter((id) => !tested.has(id)), [], 'rules without a test');
+  assert.deepEqual(
+    core.filter((id) => !tested.has(id)),
+    [],
+    'rules without a test',
+  );
 });
 
 test('no test waits for a time instead of a state', () => {
   const waits = new RegExp(`\\bwaitFor${'Timeout'}\\(`);
-  assert.deepEqual(everything.filter((file) => file.startsWith('test/') && waits.test(textOf(file))), []);
+  assert.deepEqual(
+    everything.filter((file) => file.startsWith('test/') && waits.test(textOf(file))),
+    [],
+  );
 });
 
 test('no path is the pathname of a URL', () => {
   // It begins with `/C:` on Windows, and a blank in it is `%20`.
   const byHand = /new URL\([^()]*import\.meta\.url\)\.pathname/;
-  assert.deepEqual(everything.filter((file) => byHand.test(textOf(file))), []);
+  assert.deepEqual(
+    everything.filter((file) => byHand.test(textOf(file))),
+    [],
+  );
 });

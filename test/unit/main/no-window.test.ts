@@ -9,11 +9,27 @@ const CLOSED =
 test('DM-144 closed user namespaces are named, with the command that helps', () => {
   const why = whyItDied(CLOSED, '/home/ada/My Projects/electron/chrome-sandbox');
   assert.match(why, /user namespaces/);
-  assert.ok(why.endsWith("sudo chown root:root '/home/ada/My Projects/electron/chrome-sandbox' && sudo chmod 4755 '/home/ada/My Projects/electron/chrome-sandbox'"));
-  assert.match(whyItDied('[1:1:FATAL:zygote_host_impl_linux.cc(128)] No usable sandbox! If you are running on Ubuntu 23.10+', '/s'), /user namespaces/);
+  assert.ok(
+    why.endsWith(
+      "sudo chown root:root '/home/ada/My Projects/electron/chrome-sandbox' && sudo chmod 4755 '/home/ada/My Projects/electron/chrome-sandbox'",
+    ),
+  );
+  assert.match(
+    whyItDied(
+      '[1:1:FATAL:zygote_host_impl_linux.cc(128)] No usable sandbox! If you are running on Ubuntu 23.10+',
+      '/s',
+    ),
+    /user namespaces/,
+  );
 });
 
 test('DM-144 a missing library is named', () => {
-  assert.match(whyItDied('/x/electron: error while loading shared libraries: libnss3.so: cannot open shared object file: No such file or directory\n', '/s'), /the library libnss3\.so;/);
+  assert.match(
+    whyItDied(
+      '/x/electron: error while loading shared libraries: libnss3.so: cannot open shared object file: No such file or directory\n',
+      '/s',
+    ),
+    /the library libnss3\.so;/,
+  );
   assert.match(whyItDied('', '/s'), /^Electron could not start here/);
 });

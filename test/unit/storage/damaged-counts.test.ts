@@ -39,7 +39,10 @@ async function counts(store: Store): Promise<readonly (number | undefined)[]> {
 }
 
 describe('a damaged record', () => {
-  const replacing = (ref: KeyRef, next: Mutation): readonly Mutation[] => [{ kind: 'recount', partition: ref.partition, leaf: ref.leaf, replaced: ref }, next];
+  const replacing = (ref: KeyRef, next: Mutation): readonly Mutation[] => [
+    { kind: 'recount', partition: ref.partition, leaf: ref.leaf, replaced: ref },
+    next,
+  ];
 
   it('ST-30 that is written anew counts once, as it is then', async () => {
     for (const [before, next, expected] of [
@@ -102,10 +105,19 @@ describe('a damaged hint', () => {
   });
 
   it('ST-32 is removed when its target’s hints are read', async () => {
-    for (const [rows, expected] of [[[hintKey('ben', REF.id)], [1, 1]], [[hintKey('ben', REF.id), hintKey('ben', other.id)], [0, 0]]] as const) {
+    for (const [rows, expected] of [
+      [[hintKey('ben', REF.id)], [1, 1]],
+      [
+        [hintKey('ben', REF.id), hintKey('ben', other.id)],
+        [0, 0],
+      ],
+    ] as const) {
       const store = await spoilt([hint('ben', REF, 'first'), hint('ben', other, 'x'), KEY], rows);
       const good = await store.hints(HINTS);
-      assert.deepEqual(good.map(({ ref }) => ref.key), rows.length === 1 ? ['other'] : []);
+      assert.deepEqual(
+        good.map(({ ref }) => ref.key),
+        rows.length === 1 ? ['other'] : [],
+      );
       const { hints, hintBytes } = store.counts();
       assert.deepEqual([hints.get('ben') ?? 0, hintBytes.get('ben') ?? 0], expected);
       await store.close();
@@ -115,7 +127,10 @@ describe('a damaged hint', () => {
   it('ST-32 hides no other while the disk refuses to delete it', async () => {
     const store = await spoilt([hint('ben', REF, 'first'), hint('ben', other, 'x')], [hintKey('ben', REF.id)]);
     store.commit = () => Promise.reject(new Error('full'));
-    assert.deepEqual((await store.hints(HINTS)).map(({ ref }) => ref.key), ['other']);
+    assert.deepEqual(
+      (await store.hints(HINTS)).map(({ ref }) => ref.key),
+      ['other'],
+    );
     assert.deepEqual(await counts(store), [2, 6]);
   });
 });

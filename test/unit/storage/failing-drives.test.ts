@@ -23,7 +23,8 @@ async function withSample(use: (sample: Sample) => Promise<void>): Promise<void>
 function badSector(path: string): ReadAt {
   const { ino } = statSync(path);
   return async (file, into, offset) => {
-    if ((await file.stat()).ino === ino && offset < 4096) throw Object.assign(new Error('Eingabe-/Ausgabefehler'), { code: 'EIO' });
+    if ((await file.stat()).ino === ino && offset < 4096)
+      throw Object.assign(new Error('Eingabe-/Ausgabefehler'), { code: 'EIO' });
     return readAt(file, into, offset);
   };
 }
@@ -38,7 +39,9 @@ test('ST-125 a table with unreadable parts is replaced by its rest', () =>
     assert.notEqual(statSync(path).ino, before);
     assert.ok(bytes.length > 8192 && layoutOf(bytes).data.length > 2);
     const found = await Promise.all(REFS.map((ref) => store.read(ref).catch(() => undefined)));
-    const whole = found.filter((object, index) => object !== undefined && Buffer.from(object).toString() === valueOf(index)).length;
+    const whole = found.filter(
+      (object, index) => object !== undefined && Buffer.from(object).toString() === valueOf(index),
+    ).length;
     assert.ok(whole > 0 && whole < KEYS, `${whole} records are left`);
     for (const [index, ref] of REFS.entries()) await store.commit([put(ref, index, 0)]);
     await store.purge();
@@ -53,7 +56,9 @@ test('ST-126 after an unclean end all tables are read before LevelDB', () =>
     await store.close();
     const other = await openStore({ dir });
     await other.close();
-    const last = readdirSync(dir).filter((file) => file.endsWith('.ldb')).sort();
+    const last = readdirSync(dir)
+      .filter((file) => file.endsWith('.ldb'))
+      .sort();
     assert.ok(last.length > 1 && last[0] === name);
     rmSync(`${dir}.checked`);
     const read = badSector(join(dir, last.at(-1) ?? ''));
@@ -77,7 +82,9 @@ test('ST-127 a missing manifest sets the folder aside in any language', () =>
       const level = createLevel(path);
       const open = level.open.bind(level);
       const inGerman = (error: Error & { code?: string; cause?: Error & { code?: string } }) => {
-        throw Object.assign(new Error('IO error: Datei oder Verzeichnis nicht gefunden'), { code: error.cause?.code ?? error.code });
+        throw Object.assign(new Error('IO error: Datei oder Verzeichnis nicht gefunden'), {
+          code: error.cause?.code ?? error.code,
+        });
       };
       return Object.assign(level, { open: () => open().catch(inGerman) });
     };

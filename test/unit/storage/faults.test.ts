@@ -40,14 +40,39 @@ describe('what an earlier release has written', () => {
   it('HH-6 is measured once if it lacks its hints’ size', async () => {
     const dir = await freshDir();
     const before = await openStore({ dir });
-    await before.commit([hint('ben', keyRef('faults', 'k'), 'four'), hint('ben', keyRef('faults', 'l'), 'five5'), hint('cleo', keyRef('faults', 'k'), 'x')]);
+    await before.commit([
+      hint('ben', keyRef('faults', 'k'), 'four'),
+      hint('ben', keyRef('faults', 'l'), 'five5'),
+      hint('cleo', keyRef('faults', 'k'), 'x'),
+    ]);
     await before.close();
     const level = new ClassicLevel<Buffer, Buffer>(dir, { keyEncoding: 'buffer', valueEncoding: 'buffer' });
     const key = Buffer.from('scounters');
-    await level.put(key, seal(key, Buffer.from(JSON.stringify({ keys: 0, conflicts: 0, hints: [['ben', 2], ['cleo', 1]] }))));
+    await level.put(
+      key,
+      seal(
+        key,
+        Buffer.from(
+          JSON.stringify({
+            keys: 0,
+            conflicts: 0,
+            hints: [
+              ['ben', 2],
+              ['cleo', 1],
+            ],
+          }),
+        ),
+      ),
+    );
     await level.close();
     const store = await openStore({ dir });
-    assert.deepEqual([...store.counts().hintBytes], [['ben', 9], ['cleo', 1]]);
+    assert.deepEqual(
+      [...store.counts().hintBytes],
+      [
+        ['ben', 9],
+        ['cleo', 1],
+      ],
+    );
     await store.close();
   });
 });
@@ -73,7 +98,13 @@ async function checkAll(dir: string): Promise<{ absent: number; corrupt: number;
       else assert.deepEqual(object, valueOf(index));
     }
     const known = new Set(refs.map((ref) => ref.key));
-    const rows = await store.list({ bucket: 'faults', prefix: '', after: undefined, limit: 9999, conflictsOnly: false });
+    const rows = await store.list({
+      bucket: 'faults',
+      prefix: '',
+      after: undefined,
+      limit: 9999,
+      conflictsOnly: false,
+    });
     for (const row of rows) assert.ok(known.has(row.key));
     for (const { ref, object } of await store.scanPartition(1, undefined, 9999)) {
       assert.deepEqual(object, valueOf(Number(ref.key.slice(4))));
@@ -120,8 +151,10 @@ describe('damage', () => {
 
   it('ST-110 conflicts are counted as they are listed after writes were lost from the log', async () => {
     const dir = await freshDir();
-    const write = (store: Store, ref: KeyRef) => store.commit([objectMutation(ref, new Uint8Array(8_192), { live: 2, siblings: 2 })]);
-    const listed = async (store: Store) => (await store.conflicts({ bucket: undefined, after: undefined, limit: KEYS })).length;
+    const write = (store: Store, ref: KeyRef) =>
+      store.commit([objectMutation(ref, new Uint8Array(8_192), { live: 2, siblings: 2 })]);
+    const listed = async (store: Store) =>
+      (await store.conflicts({ bucket: undefined, after: undefined, limit: KEYS })).length;
     const written = refs.slice(0, 20);
     const before = await openStore({ dir });
     for (const ref of written) await write(before, ref);
@@ -134,7 +167,10 @@ describe('damage', () => {
     const repaired = { counted: store.counts().conflicts.get('faults'), listed: await listed(store) };
     await store.close();
     assert.ok(damaged.listed < written.length, 'some writes were lost');
-    assert.deepEqual([damaged.counted, repaired], [damaged.listed, { counted: written.length, listed: written.length }]);
+    assert.deepEqual(
+      [damaged.counted, repaired],
+      [damaged.listed, { counted: written.length, listed: written.length }],
+    );
   });
 
   it('ST-3 a store without its tables is set aside and reported', async () => {
@@ -160,7 +196,10 @@ describe('damage', () => {
     const full = (path: string) => {
       const level = createLevel(path);
       const open = level.open.bind(level);
-      return Object.assign(level, { open: () => (existsSync(`${dir}.damaged-1`) ? Promise.reject(new Error('IO error: No space left on device')) : open()) });
+      return Object.assign(level, {
+        open: () =>
+          existsSync(`${dir}.damaged-1`) ? Promise.reject(new Error('IO error: No space left on device')) : open(),
+      });
     };
     await assert.rejects(openStore({ dir, createLevel: full }), /No space left/);
     assert.ok(existsSync(`${dir}.damaged-1`));
@@ -170,7 +209,10 @@ describe('damage', () => {
       warnings.push(store.identity.warnings);
       await store.close();
     }
-    assert.deepEqual(warnings, [[`made a damaged store anew from its own files, with ${KEYS} records; the files as they were: ${dir}.damaged-1`], []]);
+    assert.deepEqual(warnings, [
+      [`made a damaged store anew from its own files, with ${KEYS} records; the files as they were: ${dir}.damaged-1`],
+      [],
+    ]);
   });
 });
 
@@ -211,7 +253,9 @@ describe('actors', () => {
       actors.add(store.identity.actor);
       await store.close();
       // A clone of the whole disk cannot be told from its original: not even the marker differs.
-      if (opening % 2 === 0) for (const name of await readdir(backup)) if (name !== 'ringleaf-store') await cp(join(backup, name), join(dir, name));
+      if (opening % 2 === 0)
+        for (const name of await readdir(backup))
+          if (name !== 'ringleaf-store') await cp(join(backup, name), join(dir, name));
     }
     assert.equal(actors.size, 6);
   });
@@ -225,7 +269,11 @@ describe('actors', () => {
     assert.deepEqual([original.identity.restoredAt, copied.identity.restoredAt > 0], [0, true]);
     await Promise.all([original.close(), copied.close()]);
     const again = await openStore({ dir: copy });
-    assert.equal(again.identity.restoredAt, again.identity.boots - 1, 'nor is it forgotten with the opening that noticed it');
+    assert.equal(
+      again.identity.restoredAt,
+      again.identity.boots - 1,
+      'nor is it forgotten with the opening that noticed it',
+    );
     await again.close();
     for (const name of await readdir(dir)) if (name !== 'ringleaf-store') await rm(join(dir, name));
     await cp(copy, dir, { recursive: true, filter: (path) => !path.endsWith('ringleaf-store') });
@@ -286,7 +334,9 @@ describe('actors', () => {
     const dir = await freshDir();
     await fill(dir);
     await link(join(dir, 'ringleaf-store'), join(dir, 'former'));
-    const child = spawn(process.execPath, [join(import.meta.dirname, 'writer-process.ts'), dir], { stdio: ['ignore', 'pipe', 'inherit'] });
+    const child = spawn(process.execPath, [join(import.meta.dirname, 'writer-process.ts'), dir], {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
     for await (const line of createInterface({ input: child.stdout })) if (line !== '') child.kill('SIGKILL');
     // The process ended before the next file was in its place: the database knows of it.
     await rename(join(dir, 'former'), join(dir, 'ringleaf-store'));

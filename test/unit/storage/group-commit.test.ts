@@ -38,7 +38,12 @@ test('FI-19 whatever may speak of earlier writes passes none', async () => {
 test('FI-19 a commit about no key costs a write no more syncs', async () => {
   const parts = Array.from({ length: 8 }, (_, index) => part(`p${index}`));
   assert.deepEqual(await groupsOf([...parts, other('o'), write('w')]), ['p0 p1 p2 p3 p4 p5 p6 p7 o w']);
-  assert.deepEqual(await groupsOf([...parts.slice(0, 2), other('o'), ...parts.slice(2), write('w')]), ['p0 p1 o w', 'p2 p3', 'p4 p5', 'p6 p7']);
+  assert.deepEqual(await groupsOf([...parts.slice(0, 2), other('o'), ...parts.slice(2), write('w')]), [
+    'p0 p1 o w',
+    'p2 p3',
+    'p4 p5',
+    'p6 p7',
+  ]);
 });
 
 test('FI-19 a batch is ranked by the keys that it writes', () => {

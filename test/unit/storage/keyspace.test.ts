@@ -1,11 +1,20 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import fc from 'fast-check';
-import { marksKey, objectKey, parseObjectKey, parseRowKey, prefixRange, versionKey } from '../../../storage/keyspace.ts';
+import {
+  marksKey,
+  objectKey,
+  parseObjectKey,
+  parseRowKey,
+  prefixRange,
+  versionKey,
+} from '../../../storage/keyspace.ts';
 
 describe('keyspace', () => {
   it('a prefix range holds exactly the keys with that prefix', () => {
-    const bytes = fc.uint8Array({ maxLength: 4 }).map((tail) => Buffer.from([0x6d, ...tail.map((b) => (b % 3 ? b : 0xff))]));
+    const bytes = fc
+      .uint8Array({ maxLength: 4 })
+      .map((tail) => Buffer.from([0x6d, ...tail.map((b) => (b % 3 ? b : 0xff))]));
     fc.assert(
       fc.property(bytes, bytes, (prefix, key) => {
         const { gte, lt } = prefixRange(prefix);

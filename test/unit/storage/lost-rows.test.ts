@@ -20,11 +20,24 @@ const laterHash = (index: number) => hashOf(index + KEYS);
 const leafDelta = (index: number) => hashOf(index).map((byte, at) => byte ^ (laterHash(index)[at] ?? 0));
 
 /** Every record was changed since the first table. @returns the store's folder, and the table with the changes. */
-async function changedSince(): Promise<{ readonly dir: string; readonly name: string; readonly data: readonly Handle[] }> {
+async function changedSince(): Promise<{
+  readonly dir: string;
+  readonly name: string;
+  readonly data: readonly Handle[];
+}> {
   const { root, dir, name: first } = await makeSample();
   roots.push(root);
   const store = await openStore({ dir });
-  await store.commit(REFS.map((ref, index) => objectMutation(ref, `later ${ref.key} `.repeat(30), { hash: laterHash(index) }, { leafDelta: leafDelta(index), keysDelta: 0 })));
+  await store.commit(
+    REFS.map((ref, index) =>
+      objectMutation(
+        ref,
+        `later ${ref.key} `.repeat(30),
+        { hash: laterHash(index) },
+        { leafDelta: leafDelta(index), keysDelta: 0 },
+      ),
+    ),
+  );
   await store.close();
   // The next opening makes a table of the log.
   await (await openStore({ dir })).close();
@@ -36,10 +49,19 @@ async function changedSince(): Promise<{ readonly dir: string; readonly name: st
 type Answer = 'later' | 'refused' | 'another';
 
 async function answers(store: Store): Promise<readonly Answer[]> {
-  return Promise.all(REFS.map((ref) => store.read(ref).then(
-    (object): Answer => (Buffer.from(object ?? []).toString().startsWith(`later ${ref.key} `) ? 'later' : 'another'),
-    (error: unknown): Answer => (error instanceof CorruptRecordError ? 'refused' : 'another'),
-  )));
+  return Promise.all(
+    REFS.map((ref) =>
+      store.read(ref).then(
+        (object): Answer =>
+          Buffer.from(object ?? [])
+            .toString()
+            .startsWith(`later ${ref.key} `)
+            ? 'later'
+            : 'another',
+        (error: unknown): Answer => (error instanceof CorruptRecordError ? 'refused' : 'another'),
+      ),
+    ),
+  );
 }
 
 describe('ST-33 records that were in a lost part of a table', () => {
@@ -50,7 +72,10 @@ describe('ST-33 records that were in a lost part of a table', () => {
       const dir = join(dirname(source.dir), `spoilt-${offset}`);
       cpSync(source.dir, dir, { recursive: true });
       forgetChecks(dir);
-      spoil(dir, source.name, [[offset + 7, 0x35], [offset + 99, 0x53]]);
+      spoil(dir, source.name, [
+        [offset + 7, 0x35],
+        [offset + 99, 0x53],
+      ]);
       let store = await openStore({ dir });
       const atOnce = await answers(store);
       assert.ok(!atOnce.includes('another'), `at ${offset}`);
@@ -70,11 +95,17 @@ describe('ST-33 records that were in a lost part of a table', () => {
     roots.push(root);
     const block = layoutOf(bytes).data.at(-2);
     assert.ok(block !== undefined);
-    spoil(dir, name, [[block.offset + 7, 0x35], [block.offset + 99, 0x53]]);
+    spoil(dir, name, [
+      [block.offset + 7, 0x35],
+      [block.offset + 99, 0x53],
+    ]);
     const store = await openStore({ dir });
     await store.purge();
     const read = await Promise.allSettled(REFS.map((ref) => store.read(ref)));
-    assert.ok(read.every((result) => result.status === 'rejected' || result.value !== undefined), 'none is absent');
+    assert.ok(
+      read.every((result) => result.status === 'rejected' || result.value !== undefined),
+      'none is absent',
+    );
     const lost = REFS.filter((_, index) => read[index]?.status === 'rejected');
     assert.ok(lost.length > 0 && lost.length < KEYS / 2);
     assert.equal(store.counts().corrupt, lost.length);

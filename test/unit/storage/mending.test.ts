@@ -1,6 +1,17 @@
 /** A store that LevelDB cannot open is made anew from its own files: nobody else may have its records. */
 import assert from 'node:assert/strict';
-import fs, { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import fs, {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -24,7 +35,12 @@ async function filled(name: string): Promise<string> {
   const write = async (text: string, keysDelta: number): Promise<void> => {
     const store = await openStore({ dir });
     await Promise.all(REFS.map((ref) => store.commit([objectMutation(ref, `${text} ${ref.key}`, {}, { keysDelta })])));
-    if (keysDelta === 0) await store.commit([version(FIRST, 1), hint('away', FIRST, 'owed'), { kind: 'meta', name: 'settings', bytes: bytesOf('own') }]);
+    if (keysDelta === 0)
+      await store.commit([
+        version(FIRST, 1),
+        hint('away', FIRST, 'owed'),
+        { kind: 'meta', name: 'settings', bytes: bytesOf('own') },
+      ]);
     else await store.purge();
     await store.close();
   };
@@ -33,16 +49,30 @@ async function filled(name: string): Promise<string> {
   return dir;
 }
 
-const manifestsOf = (dir: string): readonly string[] => readdirSync(dir).filter((name) => name.startsWith('MANIFEST')).map((name) => join(dir, name));
+const manifestsOf = (dir: string): readonly string[] =>
+  readdirSync(dir)
+    .filter((name) => name.startsWith('MANIFEST'))
+    .map((name) => join(dir, name));
 const zeros = (path: string): void => writeFileSync(path, Buffer.alloc(statSync(path).size));
 
 async function hasAll(store: Store): Promise<void> {
   for (const ref of REFS) assert.equal(Buffer.from((await store.read(ref)) ?? []).toString(), `new ${ref.key}`);
-  assert.equal((await store.list({ bucket: 'notes', prefix: '', after: undefined, limit: 999, conflictsOnly: false })).length, KEYS);
+  assert.equal(
+    (await store.list({ bucket: 'notes', prefix: '', after: undefined, limit: 999, conflictsOnly: false })).length,
+    KEYS,
+  );
   assert.equal(store.counts().keys, KEYS);
   assert.equal((await store.history(FIRST, 999)).versions.length, 1);
-  assert.deepEqual((await store.hints({ target: 'away', afterId: undefined, limit: 9, bytesMax: 999 })).map(({ object }) => Buffer.from(object).toString()), ['owed']);
-  assert.deepEqual((await store.meta('settings')).map(({ bytes }) => Buffer.from(bytes).toString()), ['own']);
+  assert.deepEqual(
+    (await store.hints({ target: 'away', afterId: undefined, limit: 9, bytesMax: 999 })).map(({ object }) =>
+      Buffer.from(object).toString(),
+    ),
+    ['owed'],
+  );
+  assert.deepEqual(
+    (await store.meta('settings')).map(({ bytes }) => Buffer.from(bytes).toString()),
+    ['own'],
+  );
 }
 
 const DAMAGES: Readonly<Record<string, (dir: string) => void>> = {
@@ -66,7 +96,10 @@ for (const [index, [what, damage]] of Object.entries(DAMAGES).entries()) {
     damage(dir);
     const store = await openStore({ dir });
     await hasAll(store);
-    assert.match(store.identity.warnings.join('\n'), new RegExp(`^made a damaged store anew .* with ${KEYS} records; .*store\\.damaged-1`));
+    assert.match(
+      store.identity.warnings.join('\n'),
+      new RegExp(`^made a damaged store anew .* with ${KEYS} records; .*store\\.damaged-1`),
+    );
     assert.ok(store.identity.hasLost, 'a scrub looks for what may be missing');
     assert.equal(store.identity.boots, before.identity.boots + 1);
     assert.equal(store.identity.restoredAt, store.identity.boots);
@@ -85,7 +118,9 @@ test('ST-134 a mending that was cut short begins again', async () => {
   const failing = (path: string) => {
     const level = createLevel(path);
     const open = level.open.bind(level);
-    return Object.assign(level, { open: () => (path.endsWith('new') ? Promise.reject(new Error('IO error: No space left on device')) : open()) });
+    return Object.assign(level, {
+      open: () => (path.endsWith('new') ? Promise.reject(new Error('IO error: No space left on device')) : open()),
+    });
   };
   await assert.rejects(openStore({ dir, createLevel: failing }), /No space left/);
   assert.ok(!existsSync(`${dir}.damaged-1`), 'the store keeps its place');
@@ -167,7 +202,9 @@ test('ST-134 a second process is refused while a store is mended', async () => {
 
 test('ST-133 a damaged block takes nothing but its rows along', async () => {
   const dir = await filled('block');
-  const [table = assert.fail()] = readdirSync(dir).filter((name) => name.endsWith('.ldb')).map((name) => join(dir, name));
+  const [table = assert.fail()] = readdirSync(dir)
+    .filter((name) => name.endsWith('.ldb'))
+    .map((name) => join(dir, name));
   const bytes = readFileSync(table);
   bytes.fill(0xa5, 20, 60);
   writeFileSync(table, bytes);
@@ -175,7 +212,11 @@ test('ST-133 a damaged block takes nothing but its rows along', async () => {
   const store = await openStore({ dir });
   await hasAll(store);
   await store.close();
-  assert.deepEqual(readFileSync(join(`${dir}.damaged-1`, table.slice(dir.length + 1))), bytes, 'the files stay as they were');
+  assert.deepEqual(
+    readFileSync(join(`${dir}.damaged-1`, table.slice(dir.length + 1))),
+    bytes,
+    'the files stay as they were',
+  );
 });
 
 test('ST-136 what is noted in the folder stays with the records', async () => {
@@ -185,7 +226,10 @@ test('ST-136 what is noted in the folder stays with the records', async () => {
   const unreadable = join(root, 'unreadable');
   mkdirSync(unreadable);
   writeFileSync(join(unreadable, '000005.log'), 'nothing that could be read');
-  for (const [dir, keys] of [[noted, KEYS], [unreadable, 0]] as const) {
+  for (const [dir, keys] of [
+    [noted, KEYS],
+    [unreadable, 0],
+  ] as const) {
     writeFileSync(join(dir, 'ringleaf.json'), note);
     const store = await openStore({ dir });
     assert.equal(store.counts().keys, keys);

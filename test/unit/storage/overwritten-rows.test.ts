@@ -104,14 +104,20 @@ async function storeWithSplitRow(dir: string, isDown: boolean): Promise<void> {
   const level = createLevel(dir);
   await level.open();
   const write = (...operations: readonly Operation[]) =>
-    level.batch(operations.map(({ key, value }) => ({ type: 'put', key, value: value ?? assert.fail() })), { sync: true });
+    level.batch(
+      operations.map(({ key, value }) => ({ type: 'put', key, value: value ?? assert.fail() })),
+      { sync: true },
+    );
   const filler = (name: string, mebibytes: number) => putOperation(Buffer.from(name), randomBytes(mebibytes * MIB));
   const flush = () => level.compactRange(Buffer.of(0), Buffer.of(0));
   const record = (turn: number, mebibytes: number) => {
     const hash = new Uint8Array(8).fill(turn);
     const mutation = objectMutation(K, '', { hash });
     assert.ok(mutation.kind === 'object');
-    return [putOperation(objectKey(K), objectPrefix(hash), Buffer.of(turn), randomBytes(mebibytes * MIB)), putOperation(indexKey(K.id), encodeSummary(mutation.summary))];
+    return [
+      putOperation(objectKey(K), objectPrefix(hash), Buffer.of(turn), randomBytes(mebibytes * MIB)),
+      putOperation(indexKey(K.id), encodeSummary(mutation.summary)),
+    ];
   };
   await write(filler(isDown ? 'z1' : 'a', 1), filler('z9', 1));
   await flush();
@@ -125,7 +131,9 @@ async function storeWithSplitRow(dir: string, isDown: boolean): Promise<void> {
   await level.compactRange(Buffer.from('a'), Buffer.from(isDown ? 'a' : 'z9'));
   await list.close();
   // LevelDB takes the table down by itself.
-  await soon(() => Promise.resolve(level.getSync(objectKey(K))?.[TURN_AT]).then((turnRead) => assert.equal(turnRead, isDown ? 1 : 2)));
+  await soon(() =>
+    Promise.resolve(level.getSync(objectKey(K))?.[TURN_AT]).then((turnRead) => assert.equal(turnRead, isDown ? 1 : 2)),
+  );
   await level.close();
 }
 
@@ -146,7 +154,9 @@ test('ST-121 a row that an earlier release split is written anew', () =>
     await joinSplitRows(dir, level);
     await level.compactRange(Buffer.of(0), Buffer.of(0));
     const key = objectKey(K);
-    const levels = (liveTables(dir) ?? []).filter(({ firstKey, lastKey }) => firstKey.compare(key) <= 0 && lastKey.compare(key) >= 0).map((table) => table.level);
+    const levels = (liveTables(dir) ?? [])
+      .filter(({ firstKey, lastKey }) => firstKey.compare(key) <= 0 && lastKey.compare(key) >= 0)
+      .map((table) => table.level);
     assert.deepEqual(levels.sort(), [1, 2, 2]);
     assert.equal(level.getSync(key)?.[TURN_AT], 2);
     await level.close();

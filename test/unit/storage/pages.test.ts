@@ -34,11 +34,11 @@ async function storeOf(count: number): Promise<Counted> {
       level.iterator = ((options: Parameters<typeof iterator>[0]) => {
         const one = iterator(options);
         const nextv = one.nextv.bind(one) as (size: number) => Promise<[Buffer, Buffer][]>;
-        one.nextv = (async (size: number) => {
+        one.nextv = async (size: number) => {
           const chunk = await nextv(size);
           rows.read += chunk.length;
           return chunk;
-        });
+        };
         return one;
       }) as typeof level.iterator;
       return level;
@@ -66,12 +66,28 @@ test('CQ-2 CQ-6 the store reads a page’s rows, whatever the size', async () =>
     assert.deepEqual(await cost(() => store.list(list)), [21, 21], 'first page');
     assert.deepEqual(await cost(() => store.list({ ...list, after: name(count / 2) })), [21, 21], 'middle page');
     assert.deepEqual(await cost(() => store.list({ ...list, prefix: 'folder-7/' })), [21, 21], 'by prefix');
-    assert.deepEqual(await cost(() => store.list({ ...list, prefix: 'folder-7/', after: name(count / 2 + 7) })), [21, 21], 'by prefix, later');
-    assert.deepEqual(await cost(() => store.list({ ...list, prefix: `folder-9/key-${String(count - 1).padStart(6, '0')}` })), [1, 1], 'the last');
-    assert.deepEqual(await cost(() => store.conflicts({ bucket: undefined, after: undefined, limit: 5 })), [5, 5], 'conflicts');
+    assert.deepEqual(
+      await cost(() => store.list({ ...list, prefix: 'folder-7/', after: name(count / 2 + 7) })),
+      [21, 21],
+      'by prefix, later',
+    );
+    assert.deepEqual(
+      await cost(() => store.list({ ...list, prefix: `folder-9/key-${String(count - 1).padStart(6, '0')}` })),
+      [1, 1],
+      'the last',
+    );
+    assert.deepEqual(
+      await cost(() => store.conflicts({ bucket: undefined, after: undefined, limit: 5 })),
+      [5, 5],
+      'conflicts',
+    );
     assert.deepEqual(await cost(() => store.buckets()), [1, 1], 'buckets');
     rows.read = 0;
-    assert.deepEqual([store.counts().keys, store.counts().conflicts, rows.read], [count, new Map([['notes', count / CONFLICT_EVERY]]), 0], 'counts are kept');
+    assert.deepEqual(
+      [store.counts().keys, store.counts().conflicts, rows.read],
+      [count, new Map([['notes', count / CONFLICT_EVERY]]), 0],
+      'counts are kept',
+    );
     await store.close();
   }
 });

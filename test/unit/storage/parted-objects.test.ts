@@ -41,12 +41,18 @@ interface Growth {
 }
 
 /** Blind writes, one after another. @returns what the key holds then. */
-async function grow(store: Store, count: number, { from = EMPTY_OBJECT, ref = REF, hintFor }: Growth = {}): Promise<KeyObject> {
+async function grow(
+  store: Store,
+  count: number,
+  { from = EMPTY_OBJECT, ref = REF, hintFor }: Growth = {},
+): Promise<KeyObject> {
   let object = from;
   for (let left = count; left > 0; left -= 1) {
     const next = writeTo(object, object.siblings.length + 1);
     const mutation = siblingsMutation(ref, object, next);
-    await store.commit(hintFor === undefined ? [mutation] : [mutation, { kind: 'hint', target: hintFor, ref, object: mutation.object }]);
+    await store.commit(
+      hintFor === undefined ? [mutation] : [mutation, { kind: 'hint', target: hintFor, ref, object: mutation.object }],
+    );
     object = next;
   }
   return object;
@@ -61,18 +67,28 @@ async function rowsOf(dir: string, family: string): Promise<readonly Buffer[]> {
 
 test('ST-130 a write to many siblings stores only what is new', async () => {
   let bytes = 0;
-  const store = await openStore({ dir: await freshDir(), createLevel: (dir) => counting(createLevel(dir), (more) => (bytes += more)) });
+  const store = await openStore({
+    dir: await freshDir(),
+    createLevel: (dir) => counting(createLevel(dir), (more) => (bytes += more)),
+  });
   const object = await grow(store, 500, { hintFor: 'ben' });
   const size = encodeObject(object).length;
   assert.deepEqual(await store.read(REF), encodeObject(object));
-  assert.deepEqual((await store.hints(HINTS)).map((hint) => hint.object), [encodeObject(object)]);
+  assert.deepEqual(
+    (await store.hints(HINTS)).map((hint) => hint.object),
+    [encodeObject(object)],
+  );
   assert.ok(bytes < 2 * 12 * size, `${bytes} bytes written for ${size}, twice`);
   await store.close();
 });
 
 test('ST-130 objects read as they were committed, in parts or whole', async () => {
   const refs = ['a', 'b', 'ab'].map((key) => keyRef('model', key));
-  const step = fc.record({ key: fc.nat(refs.length - 1), kind: fc.constantFrom('write', 'write', 'write', 'merge some', 'merge all', 'drop', 'reopen'), length: fc.integer({ min: 1_000, max: 9_000 }) });
+  const step = fc.record({
+    key: fc.nat(refs.length - 1),
+    kind: fc.constantFrom('write', 'write', 'write', 'merge some', 'merge all', 'drop', 'reopen'),
+    length: fc.integer({ min: 1_000, max: 9_000 }),
+  });
   await fc.assert(
     fc.asyncProperty(fc.array(step, { minLength: 20, maxLength: 60 }), async (steps) => {
       const dir = await freshDir();
@@ -98,7 +114,10 @@ test('ST-130 objects read as they were committed, in parts or whole', async () =
           counter += 1;
           const dots = kind === 'merge some' ? was.siblings.slice(0, 3).map(({ dot }) => dot.counter) : [];
           const upper = Math.max(0, ...dots);
-          const seen = kind === 'merge all' ? was.context : { upper: new Map(upper === 0 ? [] : [['AAAAAAAAAAA', upper]]), except: [] };
+          const seen =
+            kind === 'merge all'
+              ? was.context
+              : { upper: new Map(upper === 0 ? [] : [['AAAAAAAAAAA', upper]]), except: [] };
           const next = writeTo(was, counter, { length, seen });
           // Several writes of one key may be in one group.
           commit([siblingsMutation(ref, was, next)]);
@@ -113,11 +132,16 @@ test('ST-130 objects read as they were committed, in parts or whole', async () =
       const page = await store.scan(undefined, Infinity);
       assert.deepEqual(page, { records: model.size, damaged: [], unlisted: [], miscounted: [], next: undefined });
       const scanned = await store.scanPartition(1, undefined, 9);
-      assert.deepEqual(new Map(scanned.map(({ ref, object }) => [ref.key, object])), new Map([...model].map(([ref, object]) => [ref.key, encodeObject(object)])));
+      assert.deepEqual(
+        new Map(scanned.map(({ ref, object }) => [ref.key, object])),
+        new Map([...model].map(([ref, object]) => [ref.key, encodeObject(object)])),
+      );
       assert.equal(store.counts().corrupt, 0);
       await store.close();
       const owners = new Set((await rowsOf(dir, 'p')).map((key) => key.subarray(1, -2).toString('hex')));
-      for (const ref of refs) if (!model.has(ref)) assert.equal(owners.has(objectKey(ref).toString('hex')), false, 'parts go with their object');
+      for (const ref of refs)
+        if (!model.has(ref))
+          assert.equal(owners.has(objectKey(ref).toString('hex')), false, 'parts go with their object');
     }),
     { numRuns: 12 },
   );
@@ -134,14 +158,26 @@ test('ST-131 a damaged part is reported, never served, and repaired', async () =
   store = await openStore({ dir });
   await assert.rejects(store.read(REF), CorruptRecordError);
   assert.equal(store.counts().corrupt, 1);
-  assert.deepEqual((await store.scan(undefined, 9)).damaged.map(({ key }) => key), ['k']);
+  assert.deepEqual(
+    (await store.scan(undefined, 9)).damaged.map(({ key }) => key),
+    ['k'],
+  );
   assert.deepEqual(await store.leafEntries(1, { first: 2, last: 2 }), []);
   assert.deepEqual(await store.scanPartition(1, undefined, 9), []);
   // The replica does this with the copies of its neighbours.
   const mended = writeTo(object, 121);
-  await store.commit([{ kind: 'recount', partition: 1, leaf: 2, replaced: REF }, siblingsMutation(REF, EMPTY_OBJECT, mended)]);
+  await store.commit([
+    { kind: 'recount', partition: 1, leaf: 2, replaced: REF },
+    siblingsMutation(REF, EMPTY_OBJECT, mended),
+  ]);
   assert.deepEqual(await store.read(REF), encodeObject(mended));
-  assert.deepEqual(await store.scan(undefined, 9), { records: 1, damaged: [], unlisted: [], miscounted: [], next: undefined });
+  assert.deepEqual(await store.scan(undefined, 9), {
+    records: 1,
+    damaged: [],
+    unlisted: [],
+    miscounted: [],
+    next: undefined,
+  });
   assert.deepEqual([store.counts().keys, store.counts().conflicts.get('siblings')], [1, 1]);
   await store.close();
 });
@@ -159,7 +195,10 @@ test('ST-131 parts without their row go when the leaf is recounted', async () =>
   await store.commit([{ kind: 'recount', partition: 1, leaf: 2 }]);
   assert.deepEqual(await store.read(keyRef('siblings', 'k2')), encodeObject(other));
   await store.close();
-  assert.deepEqual(new Set((await rowsOf(dir, 'p')).map((key) => key.toString('utf8', 21, key.length - 2))), new Set(['siblings\0k2']));
+  assert.deepEqual(
+    new Set((await rowsOf(dir, 'p')).map((key) => key.toString('utf8', 21, key.length - 2))),
+    new Set(['siblings\0k2']),
+  );
 });
 
 test('ST-130 a hint with many siblings counts as one', async () => {
@@ -185,7 +224,10 @@ test('ST-130 a hint with many siblings counts as one', async () => {
   assert.equal(store.counts().hints.size, 0);
   assert.deepEqual((await store.read(REF))?.length, object.length);
   await store.close();
-  assert.equal((await rowsOf(dir, 'p')).some((key) => key[1] === 0x68), false);
+  assert.equal(
+    (await rowsOf(dir, 'p')).some((key) => key[1] === 0x68),
+    false,
+  );
 });
 
 test('ST-130 a torn log shows the last whole batch', async () => {
@@ -262,10 +304,10 @@ function counting(level: Level, count: (bytes: number) => void): Level {
   level.batch = (() => {
     const batch = begin();
     const put = batch.put.bind(batch);
-    batch.put = ((key: Buffer, value: Buffer) => {
+    batch.put = (key: Buffer, value: Buffer) => {
       count(key.length + value.length);
       return put(key, value);
-    });
+    };
     return batch;
   }) as typeof level.batch;
   return level;

@@ -48,7 +48,8 @@ function allStates({ dir }: Sample): ReadonlyMap<string, readonly number[]> {
   return states;
 }
 
-const statesOf = (sample: Sample, key: Buffer): readonly number[] => allStates(sample).get(key.toString('latin1')) ?? [];
+const statesOf = (sample: Sample, key: Buffer): readonly number[] =>
+  allStates(sample).get(key.toString('latin1')) ?? [];
 
 /** Text that does not compress. */
 const noise = (length: number): string => randomBytes(length / 2).toString('hex');
@@ -72,34 +73,48 @@ test('ST-14 tables hold only the newest state of an overwritten key', () =>
     await store.close();
   }));
 
-for (const isFlushed of [true, false]) test(`ST-14 states in one ${isFlushed ? 'table of the deepest level' : 'memory table'} become one`, () =>
-  withSample(async (sample) => {
-    const fresh = { ...sample, dir: join(sample.root, 'fresh') };
-    const first = await open(fresh);
-    await first.store.commit(REFS.map((ref, index) => put(ref, index)));
-    await first.store.commit([put(REF, 1_000, 0)]);
-    if (isFlushed) await first.level.compactRange('\0', '\xff', { keyEncoding: 'utf8' });
-    if (isFlushed) assert.equal(statesOf(fresh, objectKey(REF)).length, 2, 'LevelDB keeps both');
-    await first.store.purge();
-    assert.equal(statesOf(fresh, objectKey(REF)).length, 1);
-    await first.store.close();
-  }));
+for (const isFlushed of [true, false])
+  test(`ST-14 states in one ${isFlushed ? 'table of the deepest level' : 'memory table'} become one`, () =>
+    withSample(async (sample) => {
+      const fresh = { ...sample, dir: join(sample.root, 'fresh') };
+      const first = await open(fresh);
+      await first.store.commit(REFS.map((ref, index) => put(ref, index)));
+      await first.store.commit([put(REF, 1_000, 0)]);
+      if (isFlushed) await first.level.compactRange('\0', '\xff', { keyEncoding: 'utf8' });
+      if (isFlushed) assert.equal(statesOf(fresh, objectKey(REF)).length, 2, 'LevelDB keeps both');
+      await first.store.purge();
+      assert.equal(statesOf(fresh, objectKey(REF)).length, 1);
+      await first.store.close();
+    }));
 
 test('ST-14 partly overwritten tables end with one state a row', () =>
   withSample(async (sample) => {
     const dir = join(sample.root, 'large');
-    const options = { keyEncoding: 'buffer', valueEncoding: 'buffer', writeBufferSize: 256 * 1024, maxFileSize: 1024 * 1024 } as const;
+    const options = {
+      keyEncoding: 'buffer',
+      valueEncoding: 'buffer',
+      writeBufferSize: 256 * 1024,
+      maxFileSize: 1024 * 1024,
+    } as const;
     const store = await openStore({ dir, createLevel: (folder) => new ClassicLevel(folder, options) });
     for (let turn = 0; turn < 20; turn += 1) {
       const written = REFS.filter((_, index) => turn === 0 || index % 7 === turn % 7);
-      await store.commit(written.map((ref) => objectMutation(ref, noise(20_000), {}, { keysDelta: Number(turn === 0) })));
+      await store.commit(
+        written.map((ref) => objectMutation(ref, noise(20_000), {}, { keysDelta: Number(turn === 0) })),
+      );
     }
     await store.purge();
     const large = { ...sample, dir };
     const states = allStates(large);
-    assert.deepEqual([...states].filter(([, bytes]) => bytes.length !== 1), []);
+    assert.deepEqual(
+      [...states].filter(([, bytes]) => bytes.length !== 1),
+      [],
+    );
     assert.ok(tablesOf(dir).length > 2 && REFS.every((ref) => states.has(objectKey(ref).toString('latin1'))));
-    assert.equal((await store.list({ bucket: 'tables', prefix: '', after: undefined, limit: 1_000, conflictsOnly: false })).length, REFS.length);
+    assert.equal(
+      (await store.list({ bucket: 'tables', prefix: '', after: undefined, limit: 1_000, conflictsOnly: false })).length,
+      REFS.length,
+    );
     await store.close();
   }));
 
@@ -126,7 +141,11 @@ async function afterDamage(sample: Sample): Promise<Uint8Array | undefined> {
   const name = tablesOf(sample.dir).find(hasEnd) ?? assert.fail('the end is in no table');
   const [block] = layoutOf(readFileSync(join(sample.dir, name))).data;
   const { offset } = block ?? assert.fail();
-  spoil(sample.dir, name, [[offset + 12, 3], [offset + 40, 5], [offset + 41, 9]]);
+  spoil(sample.dir, name, [
+    [offset + 12, 3],
+    [offset + 40, 5],
+    [offset + 41, 9],
+  ]);
   const { store, level } = await open(sample);
   assert.ok(store.identity.hasLost);
   await level.compactRange('\0', '\xff', { keyEncoding: 'utf8' });
@@ -136,7 +155,9 @@ async function afterDamage(sample: Sample): Promise<Uint8Array | undefined> {
 }
 
 for (const isPurged of [false, true]) {
-  const title = isPurged ? 'ST-14 a purged key stays away when its end is lost' : 'ST-12 an unpurged key returns when its end is lost';
+  const title = isPurged
+    ? 'ST-14 a purged key stays away when its end is lost'
+    : 'ST-12 an unpurged key returns when its end is lost';
   test(title, () =>
     withSample(async (sample) => {
       const before = await open(sample);
@@ -150,7 +171,8 @@ for (const isPurged of [false, true]) {
       // A state that was the last one before the purge may come back: here it stands for a deletion.
       if (isPurged) assert.ok(text === undefined || text.startsWith('1000 '), text);
       else assert.match(text ?? 'nothing', /^5 /);
-    }));
+    }),
+  );
 }
 
 test('ST-14 a row alone in its table has one state', () =>
@@ -192,7 +214,16 @@ test('ST-14 a purge cut off by a close loses nothing', () =>
 
 test('ST-14 a store is divided at the ends of its tables', () => {
   const MIB = 1024 * 1024;
-  const table = (number: number, lastKey: string, size = 10 * MIB) => ({ number, size, level: 1, firstKey: Buffer.of(1), lastKey: Buffer.from(lastKey) });
-  assert.deepEqual(slicesOf([table(1, 'c'), table(2, 'a'), table(3, 'b'), table(4, 'd')]), [Buffer.from('b'), Buffer.from('d')]);
+  const table = (number: number, lastKey: string, size = 10 * MIB) => ({
+    number,
+    size,
+    level: 1,
+    firstKey: Buffer.of(1),
+    lastKey: Buffer.from(lastKey),
+  });
+  assert.deepEqual(slicesOf([table(1, 'c'), table(2, 'a'), table(3, 'b'), table(4, 'd')]), [
+    Buffer.from('b'),
+    Buffer.from('d'),
+  ]);
   assert.deepEqual(slicesOf([table(1, 'a', MIB)]), []);
 });

@@ -88,7 +88,10 @@ test('ST-5 a store closes though the disk is full', async () => {
 describe('a disk that cannot be read for a while', () => {
   it('ST-5 failing reads report no damage, and writes go on', async () => {
     let isFailing = false;
-    const store = await openStore({ dir: await freshDir(), createLevel: (path) => unreadable(createLevel(path), () => isFailing) });
+    const store = await openStore({
+      dir: await freshDir(),
+      createLevel: (path) => unreadable(createLevel(path), () => isFailing),
+    });
     const [one, two] = [keyRef('handles', 'one'), keyRef('handles', 'two', { partition: 7 })];
     const failed = { code: 'LEVEL_IO_ERROR' };
     await store.commit([objectMutation(one, 'one')]);
@@ -96,7 +99,10 @@ describe('a disk that cannot be read for a while', () => {
     await assert.rejects(store.read(one), failed);
     await assert.rejects(store.leaves(5), failed);
     await assert.rejects(store.leafEntries(1, { first: 2, last: 2 }), failed);
-    await assert.rejects(store.list({ bucket: 'handles', prefix: '', after: undefined, limit: 9, conflictsOnly: false }), failed);
+    await assert.rejects(
+      store.list({ bucket: 'handles', prefix: '', after: undefined, limit: 9, conflictsOnly: false }),
+      failed,
+    );
     await assert.rejects(store.scan(undefined, 9), failed);
     await assert.rejects(store.commit([objectMutation(two, 'two')]), failed, 'its leaves cannot be read');
     assert.deepEqual([store.counts().readOnly, store.counts().corrupt, store.counts().keys], [undefined, 0, 1]);
@@ -113,7 +119,8 @@ describe('a disk that cannot be read for a while', () => {
     await level.open();
     const database = new Database(dir, createLevel, Object.assign(level, { getSync: () => Buffer.from('rubbish') }));
     let absent = 0;
-    for (let index = 0; index < 100_002; index += 1) if (database.find(Buffer.from(`o${index}`)) !== 'damaged') absent += 1;
+    for (let index = 0; index < 100_002; index += 1)
+      if (database.find(Buffer.from(`o${index}`)) !== 'damaged') absent += 1;
     assert.equal(absent, 0);
     await database.close();
   });

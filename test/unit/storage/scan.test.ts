@@ -17,7 +17,9 @@ after(() => Promise.all(roots.map((root) => rm(root, { recursive: true, force: t
 
 const KEYS = 400;
 const STEPS = 18;
-const refs = Array.from({ length: KEYS }, (_, index) => keyRef('scanned', `key-${index}`, { partition: index % 5, leaf: index % 64 }));
+const refs = Array.from({ length: KEYS }, (_, index) =>
+  keyRef('scanned', `key-${index}`, { partition: index % 5, leaf: index % 64 }),
+);
 const hashOf = (index: number) => new Uint8Array(8).map((_, at) => (index * 31 + at * 17 + 1) & 0xff);
 
 /** Values that compress well, so that blocks on disk are compressed, and a flipped byte may spoil a whole one. */
@@ -26,7 +28,8 @@ async function fill(): Promise<string> {
   roots.push(root);
   const dir = join(root, 'store');
   const store = await openStore({ dir });
-  const put = (ref: KeyRef, index: number) => objectMutation(ref, `${index} `.repeat(100), { hash: hashOf(index), siblings: 2 }, { leafDelta: hashOf(index) });
+  const put = (ref: KeyRef, index: number) =>
+    objectMutation(ref, `${index} `.repeat(100), { hash: hashOf(index), siblings: 2 }, { leafDelta: hashOf(index) });
   await store.commit(refs.map(put));
   await store.close();
   return dir;
@@ -67,7 +70,12 @@ describe('scan of real files', () => {
       assert.deepEqual([records, damaged], [KEYS, []]);
       assert.deepEqual(new Set(unlisted.map(({ key }) => key)), new Set([one.key, two.key]));
       assert.deepEqual(miscounted, [{ partition: three.partition, leaf: three.leaf }]);
-      await store.commit([{ kind: 'recount', ...miscounted[0]! }, ...[one, two].map((ref) => objectMutation(ref, 'anew', { hash: hashOf(refs.indexOf(ref)), siblings: 2 }, { keysDelta: 0 }))]);
+      await store.commit([
+        { kind: 'recount', ...miscounted[0]! },
+        ...[one, two].map((ref) =>
+          objectMutation(ref, 'anew', { hash: hashOf(refs.indexOf(ref)), siblings: 2 }, { keysDelta: 0 }),
+        ),
+      ]);
       assert.deepEqual(await scanAll(store), { records: KEYS, damaged: [], unlisted: [], miscounted: [] });
     });
   });
@@ -75,7 +83,8 @@ describe('scan of real files', () => {
   it('ST-112 reports a conflict row that is missing or has outlived its conflict', async () => {
     const dir = await fill();
     const [missing, resolved] = refs as [KeyRef, KeyRef];
-    const rewritten = (ref: KeyRef, siblings: number) => objectMutation(ref, 'anew', { hash: hashOf(refs.indexOf(ref)), siblings }, { keysDelta: 0 });
+    const rewritten = (ref: KeyRef, siblings: number) =>
+      objectMutation(ref, 'anew', { hash: hashOf(refs.indexOf(ref)), siblings }, { keysDelta: 0 });
     const level = new ClassicLevel<Buffer, Buffer>(dir, { keyEncoding: 'buffer', valueEncoding: 'buffer' });
     const stale = await level.get(conflictKey(resolved.id));
     await level.close();
@@ -85,7 +94,10 @@ describe('scan of real files', () => {
     await level.close();
     await loseRow(dir, conflictKey(missing.id));
     await withStore(dir, async (store) => {
-      assert.deepEqual((await scanAll(store)).unlisted.map(({ key }) => key), [missing.key, resolved.key]);
+      assert.deepEqual(
+        (await scanAll(store)).unlisted.map(({ key }) => key),
+        [missing.key, resolved.key],
+      );
       await store.commit([rewritten(missing, 2), rewritten(resolved, 1)]);
       assert.deepEqual([(await scanAll(store)).unlisted, store.counts().conflicts.get('scanned')], [[], KEYS - 1]);
     });
@@ -112,7 +124,10 @@ describe('scan of real files', () => {
         const places = new Set(miscounted.map(({ partition, leaf }) => `${partition}/${leaf}`));
         readable = 0;
         for (const ref of refs) {
-          const isRead = await store.read(ref).then((object) => object !== undefined, () => false);
+          const isRead = await store.read(ref).then(
+            (object) => object !== undefined,
+            () => false,
+          );
           readable += Number(isRead);
           if (isRead) continue;
           unreadable += 1;
@@ -129,7 +144,9 @@ describe('scan of real files', () => {
 
 async function largestTable(dir: string): Promise<string> {
   const names = (await readdir(dir)).filter((name) => name.endsWith('.ldb'));
-  const sizes = await Promise.all(names.map(async (name) => ({ name, size: (await readFile(join(dir, name))).length })));
+  const sizes = await Promise.all(
+    names.map(async (name) => ({ name, size: (await readFile(join(dir, name))).length })),
+  );
   const largest = sizes.sort((a, b) => b.size - a.size)[0];
   assert.ok(largest, 'there is no table');
   return largest.name;

@@ -13,14 +13,30 @@ export function valueOf(counter: number, length: number): Uint8Array {
 }
 
 /** One more write that has seen `seen` of the key. */
-export function writeTo(object: KeyObject, counter: number, { length = 200, seen = EMPTY_CONTEXT, actor = 'AAAAAAAAAAA' } = {}): KeyObject {
-  const sibling = { dot: { actor, counter }, value: valueOf(counter, length), contentType: 'text/plain', writtenBy: 'peer', writtenAt: counter, writeId: `write ${counter}` };
+export function writeTo(
+  object: KeyObject,
+  counter: number,
+  { length = 200, seen = EMPTY_CONTEXT, actor = 'AAAAAAAAAAA' } = {},
+): KeyObject {
+  const sibling = {
+    dot: { actor, counter },
+    value: valueOf(counter, length),
+    contentType: 'text/plain',
+    writtenBy: 'peer',
+    writtenAt: counter,
+    writeId: `write ${counter}`,
+  };
   return write(object, seen, sibling).object;
 }
 
 /** @param was What the store has of the key. */
-export function siblingsMutation(ref: KeyRef, was: KeyObject, object: KeyObject): Extract<Mutation, { kind: 'object' }> {
-  const hashOf = (one: KeyObject): Uint8Array => (one === EMPTY_OBJECT ? new Uint8Array(HASH_BYTES) : clockHash(ref, one));
+export function siblingsMutation(
+  ref: KeyRef,
+  was: KeyObject,
+  object: KeyObject,
+): Extract<Mutation, { kind: 'object' }> {
+  const hashOf = (one: KeyObject): Uint8Array =>
+    one === EMPTY_OBJECT ? new Uint8Array(HASH_BYTES) : clockHash(ref, one);
   const [before, hash] = [hashOf(was), hashOf(object)];
   const [wasSummary, summary] = [summarize(was, before), summarize(object, hash)];
   return {

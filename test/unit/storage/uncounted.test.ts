@@ -39,7 +39,12 @@ async function countersRow(dir: string): Promise<boolean> {
 }
 
 const refOf = (index: number) => keyRef('b', `k${String(index).padStart(6, '0')}`);
-const done = (target: string, index: number, text: string): Mutation => ({ kind: 'hint-done', target, ref: refOf(index), object: bytesOf(text) });
+const done = (target: string, index: number, text: string): Mutation => ({
+  kind: 'hint-done',
+  target,
+  ref: refOf(index),
+  object: bytesOf(text),
+});
 
 /** Keys with hints for ben, some for cleo, and every third a conflict. */
 async function filled(count: number): Promise<string> {
@@ -73,10 +78,32 @@ test('HH-20 hints are recounted and delivered after their counters are lost', as
   await before.close();
   await setCounters(dir, undefined);
   const store = await openStore({ dir });
-  assert.deepEqual([await store.isHinted(refOf(1)), await store.isHinted(refOf(3)), await store.hintTargets()], [true, false, ['ben', 'cleo']]);
-  assert.deepEqual([[...store.counts().hints], [...store.counts().hintBytes]], [[['ben', 1], ['cleo', 1]], [['ben', 3], ['cleo', 5]]]);
+  assert.deepEqual(
+    [await store.isHinted(refOf(1)), await store.isHinted(refOf(3)), await store.hintTargets()],
+    [true, false, ['ben', 'cleo']],
+  );
+  assert.deepEqual(
+    [[...store.counts().hints], [...store.counts().hintBytes]],
+    [
+      [
+        ['ben', 1],
+        ['cleo', 1],
+      ],
+      [
+        ['ben', 3],
+        ['cleo', 5],
+      ],
+    ],
+  );
   await store.commit([done('ben', 1, 'old')]);
-  assert.deepEqual([await store.hints({ target: 'ben', afterId: undefined, limit: 10, bytesMax: Infinity }), await store.isHinted(refOf(1)), await store.hintTargets()], [[], false, ['cleo']]);
+  assert.deepEqual(
+    [
+      await store.hints({ target: 'ben', afterId: undefined, limit: 10, bytesMax: Infinity }),
+      await store.isHinted(refOf(1)),
+      await store.hintTargets(),
+    ],
+    [[], false, ['cleo']],
+  );
   await store.close();
   assert.equal(await countersRow(dir), true);
 });
@@ -91,11 +118,21 @@ test('HH-20 changes count once while a large store is counted', async () => {
   assert.deepEqual([knowsHints, last, targets], [false, true, ['ben', 'cleo']]);
   assert.equal(hintBytesAtMost(store.counts()), Infinity);
   await store.commit([done('cleo', count - (count % 5), 'for cleo!')]);
-  assert.deepEqual(await store.hints({ target: 'cleo', afterId: refOf(count - 5).id, limit: 10, bytesMax: Infinity }), [], 'what is handed over is gone');
+  assert.deepEqual(
+    await store.hints({ target: 'cleo', afterId: refOf(count - 5).id, limit: 10, bytesMax: Infinity }),
+    [],
+    'what is handed over is gone',
+  );
   // Some changes fall before, some behind the place that the count has reached.
   for (let index = 0; index < count; index += 7) {
-    await store.commit([done('ben', index, 'for ben'), hint('dan', refOf(index), 'd'), hint('ben', refOf(count + index), 'new'), objectMutation(refOf(count + index), 'y')]);
-    if (index % 5 === 0) await store.commit([hint('cleo', refOf(index), 'longer for cleo'), done('cleo', index, 'another')]);
+    await store.commit([
+      done('ben', index, 'for ben'),
+      hint('dan', refOf(index), 'd'),
+      hint('ben', refOf(count + index), 'new'),
+      objectMutation(refOf(count + index), 'y'),
+    ]);
+    if (index % 5 === 0)
+      await store.commit([hint('cleo', refOf(index), 'longer for cleo'), done('cleo', index, 'another')]);
   }
   await counted(store);
   const changed = Math.ceil(count / 7);
@@ -103,8 +140,16 @@ test('HH-20 changes count once while a large store is counted', async () => {
   const longer = Math.ceil(count / 35);
   const { keys, conflicts, hints, hintBytes } = store.counts();
   assert.deepEqual([keys, conflicts], [count + changed, new Map([['b', Math.ceil(count / 3)]])]);
-  assert.deepEqual([...hints].sort(), [['ben', count], ['cleo', ofCleo], ['dan', changed]]);
-  assert.deepEqual([...hintBytes].sort(), [['ben', 7 * (count - changed) + 3 * changed], ['cleo', 9 * (ofCleo - longer) + 15 * longer], ['dan', changed]]);
+  assert.deepEqual([...hints].sort(), [
+    ['ben', count],
+    ['cleo', ofCleo],
+    ['dan', changed],
+  ]);
+  assert.deepEqual([...hintBytes].sort(), [
+    ['ben', 7 * (count - changed) + 3 * changed],
+    ['cleo', 9 * (ofCleo - longer) + 15 * longer],
+    ['dan', changed],
+  ]);
   await store.close();
 });
 
@@ -122,7 +167,14 @@ test('HH-21 counters that may be old are recounted, also across restarts', async
   const store = await openStore({ dir });
   assert.deepEqual([store.identity.hasLost, await store.isHinted(refOf(9))], [false, true]);
   await counted(store);
-  assert.deepEqual([...store.counts().hints], [['ben', 2 * SLICE_ROWS], ['cleo', Math.ceil((2 * SLICE_ROWS) / 5)], ['dan', 1]]);
+  assert.deepEqual(
+    [...store.counts().hints],
+    [
+      ['ben', 2 * SLICE_ROWS],
+      ['cleo', Math.ceil((2 * SLICE_ROWS) / 5)],
+      ['dan', 1],
+    ],
+  );
   await store.close();
 });
 
@@ -150,7 +202,10 @@ test('HH-21 a hint outlives a restart during a count of keys or conflicts', asyn
 test('HH-22 a new store knows that it has no hints', async () => {
   const store = await openStore({ dir: await freshDir() });
   assert.ok(store.counts().isCounted);
-  assert.deepEqual([store.counts().knowsHints, hintBytesAtMost(store.counts()), await store.hintTargets()], [true, 0, []]);
+  assert.deepEqual(
+    [store.counts().knowsHints, hintBytesAtMost(store.counts()), await store.hintTargets()],
+    [true, 0, []],
+  );
   await store.close();
 });
 
@@ -180,7 +235,11 @@ test('ST-110 conflicts in many buckets survive a restart', async () => {
 test('FI-7 file parts no longer count as keys', async () => {
   const dir = await freshDir();
   const before = await openStore({ dir });
-  await before.commit([objectMutation(keyRef(PARTS_BUCKET, 'part/a/00000'), 'x'), objectMutation(refOf(1), 'x'), hint('ben', refOf(1), 'old')]);
+  await before.commit([
+    objectMutation(keyRef(PARTS_BUCKET, 'part/a/00000'), 'x'),
+    objectMutation(refOf(1), 'x'),
+    hint('ben', refOf(1), 'old'),
+  ]);
   assert.equal(before.counts().keys, 1);
   await before.close();
   await setCounters(dir, { keys: 2, conflicts: 0, conflictsIn: [], hints: [['ben', 1]], hintBytes: [['ben', 3]] });

@@ -17,11 +17,21 @@
   const begin = (kind: 'checklist' | 'record'): void => form.edit('all', () => templateOf(kind).text);
 </script>
 
-<EmptyState title="Nothing is written yet" text="Begin with a checklist or with fields; or write the source as you like.">
+<EmptyState
+  title="Nothing is written yet"
+  text="Begin with a checklist or with fields; or write the source as you like."
+>
   {#snippet icon()}<Shapes />{/snippet}
   {#snippet action()}
     <div class="choices">
-      <Button variant="primary" disabled={form.entry.readOnly} data-testid="begin-checklist" onclick={() => begin('checklist')}>Checklist</Button>
+      <Button
+        variant="primary"
+        disabled={form.entry.readOnly}
+        data-testid="begin-checklist"
+        onclick={() => begin('checklist')}
+      >
+        Checklist
+      </Button>
       <Button disabled={form.entry.readOnly} data-testid="begin-record" onclick={() => begin('record')}>Record</Button>
       <Button onclick={() => form.show('source')}>Source</Button>
     </div>

@@ -48,7 +48,16 @@
   async function addAhead(ahead: string): Promise<void> {
     const lines = ahead.split('\n').filter((line) => line.trim() !== '');
     if (lines.length === 0) return;
-    await go({ ...paste(form.entry.text, items, null, { from: 0, to: 0 }, lines.map((text) => ({ id: form.newId(), text, done: false }))), said: '' });
+    await go({
+      ...paste(
+        form.entry.text,
+        items,
+        null,
+        { from: 0, to: 0 },
+        lines.map((text) => ({ id: form.newId(), text, done: false })),
+      ),
+      said: '',
+    });
     if (ahead.endsWith('\n')) write(null, 0);
   }
 
@@ -66,7 +75,9 @@
   }
 
   function fieldOf(key: string, of: 'textarea' | 'input'): HTMLElement | null | undefined {
-    const row = [...(list?.children ?? [])].find((child) => child instanceof HTMLElement && child.dataset['item'] === key);
+    const row = [...(list?.children ?? [])].find(
+      (child) => child instanceof HTMLElement && child.dataset['item'] === key,
+    );
     return row?.querySelector<HTMLElement>(of);
   }
 
@@ -107,7 +118,15 @@
     const pasted = pastedItems(event.clipboardData?.getData('text/plain') ?? '');
     if (pasted === undefined || readOnly) return;
     event.preventDefault();
-    void go(paste(form.entry.text, items, null, { from: 0, to: 0 }, pasted.map((item) => ({ ...item, id: form.newId() }))));
+    void go(
+      paste(
+        form.entry.text,
+        items,
+        null,
+        { from: 0, to: 0 },
+        pasted.map((item) => ({ ...item, id: form.newId() })),
+      ),
+    );
   }
 
   function clearDone(): void {
@@ -120,7 +139,13 @@
     const key = carried;
     carried = null;
     if (key === null || key === onto) return;
-    form.edit('items', (source) => moveItem(source, key, items.findIndex((item) => item.key === onto)));
+    form.edit('items', (source) =>
+      moveItem(
+        source,
+        key,
+        items.findIndex((item) => item.key === onto),
+      ),
+    );
   }
 </script>
 
@@ -134,26 +159,57 @@
   <header>
     <div class="progress">
       {#if items.length > 0}<progress max={items.length} value={done} aria-label="Done"></progress>{/if}
-      <span data-testid="checklist-count">{items.length === 0 ? 'Nothing to do yet' : `${done} of ${items.length} done`}</span>
+      <span data-testid="checklist-count">
+        {items.length === 0 ? 'Nothing to do yet' : `${done} of ${items.length} done`}
+      </span>
     </div>
     {#if done > 0}
-      <Button variant="ghost" aria-pressed={form.hidesDone} data-testid="hide-done" onclick={() => (form.hidesDone = !form.hidesDone)}>
+      <Button
+        variant="ghost"
+        aria-pressed={form.hidesDone}
+        data-testid="hide-done"
+        onclick={() => (form.hidesDone = !form.hidesDone)}
+      >
         {#if form.hidesDone}<Eye aria-hidden="true" />Show done{:else}<EyeOff aria-hidden="true" />Hide done{/if}
       </Button>
-      <Button variant="ghost" disabled={readOnly} data-testid="remove-done" onclick={clearDone}><Sparkle aria-hidden="true" />Clear done</Button>
+      <Button variant="ghost" disabled={readOnly} data-testid="remove-done" onclick={clearDone}>
+        <Sparkle aria-hidden="true" />Clear done
+      </Button>
     {/if}
   </header>
   <ul bind:this={list}>
     {@render added(null)}
     {#each shown as item, index (item.key)}
-      <ChecklistRow {form} {item} isRemoved={item.key === removed} place={form.hidesDone ? items.indexOf(item) + 1 : index + 1} {items} {shown} {carried} {go} {write} onToggle={(of) => void toggle(item, of)} onCarry={(key) => (carried = key)} onDrop={() => drop(item.key)} />
+      <ChecklistRow
+        {form}
+        {item}
+        isRemoved={item.key === removed}
+        place={form.hidesDone ? items.indexOf(item) + 1 : index + 1}
+        {items}
+        {shown}
+        {carried}
+        {go}
+        {write}
+        onToggle={(of) => void toggle(item, of)}
+        onCarry={(key) => (carried = key)}
+        onDrop={() => drop(item.key)}
+      />
       {@render added(item.key)}
     {/each}
   </ul>
   {#if !readOnly}
     <div class="adder">
       <Plus size={16} aria-hidden="true" />
-      <textarea bind:this={adder} rows="1" placeholder={items.length === 0 ? 'What is to be done?' : 'Add an item'} aria-label="Add an item" data-testid="add-item" oninput={add} oncompositionend={add} onkeydown={onadderkey} onpaste={onadderpaste}></textarea>
+      <textarea
+        bind:this={adder}
+        rows="1"
+        placeholder={items.length === 0 ? 'What is to be done?' : 'Add an item'}
+        aria-label="Add an item"
+        data-testid="add-item"
+        oninput={add}
+        oncompositionend={add}
+        onkeydown={onadderkey}
+        onpaste={onadderpaste}></textarea>
     </div>
   {/if}
   {#if items.length === 0 && !readOnly}

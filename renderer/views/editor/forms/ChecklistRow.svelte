@@ -47,7 +47,8 @@
     const isCommand = event.ctrlKey || event.metaKey;
     if (readOnly || event.isComposing) return;
     if (event.altKey && by !== undefined) void move(event.target, by);
-    else if (isCommand && event.shiftKey && event.key === 'Backspace') void go(remove(form.entry.text, shown, item.key, 'behind'));
+    else if (isCommand && event.shiftKey && event.key === 'Backspace')
+      void go(remove(form.entry.text, shown, item.key, 'behind'));
     else if (isCommand && event.key === 'Enter') onToggle(event.target === field ? 'textarea' : 'input');
     else return;
     event.preventDefault();
@@ -99,7 +100,15 @@
     const pasted = pastedItems(event.clipboardData?.getData('text/plain') ?? '');
     if (pasted === undefined || readOnly) return;
     event.preventDefault();
-    void go(paste(form.entry.text, items, item.key, caretIn(event.currentTarget), pasted.map((item) => ({ ...item, id: form.newId() }))));
+    void go(
+      paste(
+        form.entry.text,
+        items,
+        item.key,
+        caretIn(event.currentTarget),
+        pasted.map((item) => ({ ...item, id: form.newId() })),
+      ),
+    );
   }
 
   /** Offsets in the item's text, whose line breaks may be longer than a field's. */
@@ -125,7 +134,12 @@
 <!-- The keys are those of the two fields inside. -->
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 <li
-  class={{ done: isDone, gone: isRemoved || mark?.isGone, over: isOver && carried !== item.key, carried: carried === item.key }}
+  class={{
+    done: isDone,
+    gone: isRemoved || mark?.isGone,
+    over: isOver && carried !== item.key,
+    carried: carried === item.key,
+  }}
   data-item={item.key}
   data-testid="checklist-item"
   style:--ink={people[0] === undefined ? undefined : inkOf(people[0])}
@@ -142,33 +156,60 @@
   {#if readOnly}
     <span class="grip"></span>
   {:else}
-    <span class="grip" draggable="true" role="presentation" title="Drag, or Alt ↑ ↓" ondragstart={carry} ondragend={() => onCarry(null)}><GripVertical size={14} aria-hidden="true" /></span>
+    <span
+      class="grip"
+      draggable="true"
+      role="presentation"
+      title="Drag, or Alt ↑ ↓"
+      ondragstart={carry}
+      ondragend={() => onCarry(null)}
+    >
+      <GripVertical size={14} aria-hidden="true" />
+    </span>
   {/if}
-  <input type="checkbox" checked={isDone} disabled={form.entry.readOnly} aria-label={`Done: ${label}`} data-testid="item-done" onchange={toggle} />
+  <input
+    type="checkbox"
+    checked={isDone}
+    disabled={form.entry.readOnly}
+    aria-label={`Done: ${label}`}
+    data-testid="item-done"
+    onchange={toggle}
+  />
   <div class="words">
-  <textarea
-    bind:this={field}
-    rows="1"
-    {@attach showing(toField(isWriting ? item.text : (mark?.text ?? item.text)))}
-    class={{ theirs: !isWriting && mark?.text !== undefined }}
-    onfocus={() => (isWriting = true)}
-    onblur={() => (isWriting = false)}
-    readonly={readOnly}
-    aria-label={`Item ${place}`}
-    data-testid="item-text"
-    oninput={(event) => {
-      const typed = fromField(event.currentTarget.value, item.text);
-      form.edit(`text ${item.key}`, (source) => setItemText(source, item.key, typed), true);
-    }}
-    onkeydown={onfieldkey}
-    {onpaste}></textarea>
-  <TheirWords {isRemoved} beside={besideOf(mark, mark?.text, isWriting)} />
+    <textarea
+      bind:this={field}
+      rows="1"
+      {@attach showing(toField(isWriting ? item.text : (mark?.text ?? item.text)))}
+      class={{ theirs: !isWriting && mark?.text !== undefined }}
+      onfocus={() => (isWriting = true)}
+      onblur={() => (isWriting = false)}
+      readonly={readOnly}
+      aria-label={`Item ${place}`}
+      data-testid="item-text"
+      oninput={(event) => {
+        const typed = fromField(event.currentTarget.value, item.text);
+        form.edit(`text ${item.key}`, (source) => setItemText(source, item.key, typed), true);
+      }}
+      onkeydown={onfieldkey}
+      {onpaste}></textarea>
+    <TheirWords {isRemoved} beside={besideOf(mark, mark?.text, isWriting)} />
   </div>
   {#if item.more.length > 0}
-    <span class="more" title={`Also kept with this item: ${item.more.join(', ')}. Show the source to edit it.`}>+{item.more.length}<span class="visually-hidden"> more: {item.more.join(', ')}</span></span>
+    <span class="more" title={`Also kept with this item: ${item.more.join(', ')}. Show the source to edit it.`}>
+      +{item.more.length}<span class="visually-hidden"> more: {item.more.join(', ')}</span>
+    </span>
   {/if}
   {#if !readOnly}
-    <button type="button" tabindex="-1" aria-label={`Remove: ${label}`} title="Remove (Ctrl Shift Backspace)" data-testid="item-remove" onclick={() => void go(remove(form.entry.text, shown, item.key, 'behind'))}><X size={14} aria-hidden="true" /></button>
+    <button
+      type="button"
+      tabindex="-1"
+      aria-label={`Remove: ${label}`}
+      title="Remove (Ctrl Shift Backspace)"
+      data-testid="item-remove"
+      onclick={() => void go(remove(form.entry.text, shown, item.key, 'behind'))}
+    >
+      <X size={14} aria-hidden="true" />
+    </button>
   {/if}
 </li>
 

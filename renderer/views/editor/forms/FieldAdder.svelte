@@ -48,7 +48,18 @@
 </script>
 
 <form onsubmit={add}>
-  <input bind:this={field} bind:value={name} type="text" placeholder="New field" aria-label="Name of the new field" aria-invalid={why !== null} aria-describedby={why === null ? undefined : `${id}-why`} autocomplete="off" spellcheck="false" data-testid="add-field-name" />
+  <input
+    bind:this={field}
+    bind:value={name}
+    type="text"
+    placeholder="New field"
+    aria-label="Name of the new field"
+    aria-invalid={why !== null}
+    aria-describedby={why === null ? undefined : `${id}-why`}
+    autocomplete="off"
+    spellcheck="false"
+    data-testid="add-field-name"
+  />
   <select bind:value={kind} aria-label="Kind of the new field" data-testid="add-field-kind">
     {#each NEW_FIELD_KINDS as one (one.kind)}<option value={one.kind}>{one.label}</option>{/each}
   </select>

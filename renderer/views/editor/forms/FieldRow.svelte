@@ -58,21 +58,56 @@
   }
 </script>
 
-<div class={['row', { wrong: why !== undefined, gone: isRemoved || mark?.isGone, others: people.length > 0 }]} style:--ink={people[0] === undefined ? undefined : inkOf(people[0])} role="group" aria-label={visible(field.name)} data-field={field.name} data-kind={field.shown} data-testid="field">
+<div
+  class={['row', { wrong: why !== undefined, gone: isRemoved || mark?.isGone, others: people.length > 0 }]}
+  style:--ink={people[0] === undefined ? undefined : inkOf(people[0])}
+  role="group"
+  aria-label={visible(field.name)}
+  data-field={field.name}
+  data-kind={field.shown}
+  data-testid="field"
+>
   <span class="who"><PeopleHere names={people} /></span>
   <div class="name">
-    <input type="text" value={heldName?.typed ?? field.name} readonly={readOnly} aria-label="Name of the field" aria-invalid={heldName !== undefined} aria-describedby={heldName === undefined ? undefined : `${id}-why`} autocomplete="off" spellcheck="false" data-testid="field-name" oninput={(event) => rename(event.currentTarget.value)} />
+    <input
+      type="text"
+      value={heldName?.typed ?? field.name}
+      readonly={readOnly}
+      aria-label="Name of the field"
+      aria-invalid={heldName !== undefined}
+      aria-describedby={heldName === undefined ? undefined : `${id}-why`}
+      autocomplete="off"
+      spellcheck="false"
+      data-testid="field-name"
+      oninput={(event) => rename(event.currentTarget.value)}
+    />
   </div>
   <div class="value">
     <FieldValue {form} {field} {isRemoved} place={valuePlace} whyId={`${id}-why`} />
     {#if why !== undefined}<p id={`${id}-why`} role="alert">{why}</p>{/if}
   </div>
-  <select bind:value={() => field.shown, turnInto} disabled={form.entry.readOnly} aria-label={`Kind of ${visible(field.name)}`} data-testid="field-kind">
+  <select
+    bind:value={() => field.shown, turnInto}
+    disabled={form.entry.readOnly}
+    aria-label={`Kind of ${visible(field.name)}`}
+    data-testid="field-kind"
+  >
     {#each FIELD_KINDS as { kind, label } (kind)}
-      <option value={kind} disabled={kind !== field.shown && convert(field, kind, '2000-01-01') === undefined}>{label}</option>
+      <option value={kind} disabled={kind !== field.shown && convert(field, kind, '2000-01-01') === undefined}>
+        {label}
+      </option>
     {/each}
   </select>
-  <button type="button" disabled={readOnly} aria-label={`Remove the field ${visible(field.name)}`} title="Remove the field" data-testid="field-remove" onclick={remove}><X size={14} aria-hidden="true" /></button>
+  <button
+    type="button"
+    disabled={readOnly}
+    aria-label={`Remove the field ${visible(field.name)}`}
+    title="Remove the field"
+    data-testid="field-remove"
+    onclick={remove}
+  >
+    <X size={14} aria-hidden="true" />
+  </button>
 </div>
 
 <style>

@@ -110,27 +110,80 @@
 </script>
 
 {#if field.shown === 'text'}
-  <textarea {...common} rows="1" {@attach showing(toField(words ?? field.text))} readonly={readOnly} oninput={(event) => write(JSON.stringify(fromField(event.currentTarget.value, field.text)))} onpaste={(event) => take(event, event.clipboardData)} ondrop={(event) => take(event, event.dataTransfer)}></textarea>
+  <textarea
+    {...common}
+    rows="1"
+    {@attach showing(toField(words ?? field.text))}
+    readonly={readOnly}
+    oninput={(event) => write(JSON.stringify(fromField(event.currentTarget.value, field.text)))}
+    onpaste={(event) => take(event, event.clipboardData)}
+    ondrop={(event) => take(event, event.dataTransfer)}></textarea>
   <FieldPicture text={field.text} record={form.entry} />
 {:else if field.shown === 'number'}
-  <input {...common} type="text" inputmode="decimal" class={['number', common.class]} {@attach showing(held?.typed ?? words ?? field.written)} readonly={readOnly} oninput={(event) => writeNumber(event.currentTarget.value)} onpaste={pasteOwnCells} />
+  <input
+    {...common}
+    type="text"
+    inputmode="decimal"
+    class={['number', common.class]}
+    {@attach showing(held?.typed ?? words ?? field.written)}
+    readonly={readOnly}
+    oninput={(event) => writeNumber(event.currentTarget.value)}
+    onpaste={pasteOwnCells}
+  />
 {:else if field.shown === 'date'}
   <div class="date">
-    <input {...common} type="text" placeholder="2026-12-01" {@attach showing(held?.typed ?? words ?? field.text)} readonly={readOnly} oninput={(event) => writeDate(event.currentTarget.value)} />
+    <input
+      {...common}
+      type="text"
+      placeholder="2026-12-01"
+      {@attach showing(held?.typed ?? words ?? field.text)}
+      readonly={readOnly}
+      oninput={(event) => writeDate(event.currentTarget.value)}
+    />
     {#if !readOnly}
-      <input bind:this={calendar} type="date" tabindex="-1" aria-hidden="true" value={field.text} oninput={(event) => writeDate(event.currentTarget.value)} />
-      <button type="button" aria-label={`Choose a day for ${visible(field.name)}`} title="Calendar" data-testid="field-calendar" onclick={() => calendar?.showPicker()}><CalendarDays size={15} aria-hidden="true" /></button>
+      <input
+        bind:this={calendar}
+        type="date"
+        tabindex="-1"
+        aria-hidden="true"
+        value={field.text}
+        oninput={(event) => writeDate(event.currentTarget.value)}
+      />
+      <button
+        type="button"
+        aria-label={`Choose a day for ${visible(field.name)}`}
+        title="Calendar"
+        data-testid="field-calendar"
+        onclick={() => calendar?.showPicker()}
+      >
+        <CalendarDays size={15} aria-hidden="true" />
+      </button>
     {/if}
   </div>
 {:else if field.shown === 'yes-no'}
   <label class="flag">
-    <input type="checkbox" role="switch" checked={now.written === 'true'} disabled={form.entry.readOnly} aria-label={visible(field.name)} data-testid="field-value" onchange={turn} />
+    <input
+      type="checkbox"
+      role="switch"
+      checked={now.written === 'true'}
+      disabled={form.entry.readOnly}
+      aria-label={visible(field.name)}
+      data-testid="field-value"
+      onchange={turn}
+    />
     <span aria-hidden="true">{now.written === 'true' ? 'Yes' : 'No'}</span>
   </label>
 {:else if field.shown === 'empty'}
   <p class="empty">Empty. Choose a kind to fill it in.</p>
 {:else}
-  <textarea {...common} rows="1" class={['json', common.class]} spellcheck="false" {@attach showing(held?.typed ?? toField(words ?? field.written))} readonly={readOnly} oninput={(event) => writeJson(event.currentTarget.value)}></textarea>
+  <textarea
+    {...common}
+    rows="1"
+    class={['json', common.class]}
+    spellcheck="false"
+    {@attach showing(held?.typed ?? toField(words ?? field.written))}
+    readonly={readOnly}
+    oninput={(event) => writeJson(event.currentTarget.value)}></textarea>
 {/if}
 <TheirWords {isRemoved} beside={besideOf(mark, mark?.field && wordsOf(mark.field), isWriting)} />
 

@@ -22,9 +22,13 @@
   /** `null`: in no item or field, or in another window. */
   function look(): void {
     const focused = area?.contains(document.activeElement) === true ? document.activeElement : null;
-    const [item, name] = [focused?.closest<HTMLElement>('[data-item]')?.dataset['item'], focused?.closest<HTMLElement>('[data-field]')?.dataset['field']];
+    const [item, name] = [
+      focused?.closest<HTMLElement>('[data-item]')?.dataset['item'],
+      focused?.closest<HTMLElement>('[data-field]')?.dataset['field'],
+    ];
     const place = item !== undefined ? { item } : name === undefined ? undefined : { field: name };
-    const caret = focused instanceof HTMLTextAreaElement || focused instanceof HTMLInputElement ? (focused.selectionStart ?? 0) : 0;
+    const caret =
+      focused instanceof HTMLTextAreaElement || focused instanceof HTMLInputElement ? (focused.selectionStart ?? 0) : 0;
     standing = place === undefined || !document.hasFocus() ? null : { place, caret };
     form.writeIn(place ?? null);
   }
@@ -54,7 +58,8 @@
   function turned(event: KeyboardEvent | InputEvent): boolean {
     const way = turningOf(event);
     // Text in a field that only adds is no step of the form yet.
-    const isDraft = event.target instanceof HTMLInputElement && event.target.closest('form') !== null && event.target.value !== '';
+    const isDraft =
+      event.target instanceof HTMLInputElement && event.target.closest('form') !== null && event.target.value !== '';
     if (way === undefined || isDraft) return false;
     void stay(() => (way === 'undo' ? form.undo() : form.redo()));
     return true;
@@ -70,7 +75,8 @@
     const place = fields().findIndex((field) => field === document.activeElement);
     if (!turn()) return;
     await tick();
-    if (area?.contains(document.activeElement) !== true) fields()[Math.min(Math.max(0, place), fields().length - 1)]?.focus();
+    if (area?.contains(document.activeElement) !== true)
+      fields()[Math.min(Math.max(0, place), fields().length - 1)]?.focus();
   }
 
   function leave(): void {
@@ -82,7 +88,15 @@
 
 <!-- The keys are those of the fields inside; each has its own role. -->
 <!-- svelte-ignore a11y_no_static_element_interactions -->
-<div bind:this={area} class="area" data-testid="form" {onkeydown} {onbeforeinput} onfocusin={look} onfocusout={() => (form.pause(), setTimeout(look))}>
+<div
+  bind:this={area}
+  class="area"
+  data-testid="form"
+  {onkeydown}
+  {onbeforeinput}
+  onfocusin={look}
+  onfocusout={() => (form.pause(), setTimeout(look))}
+>
   <div class="page">
     {#if form.shape?.form === 'checklist'}
       <ChecklistForm {form} items={form.shape.items} fields={form.shape.fields} />

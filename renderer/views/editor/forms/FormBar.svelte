@@ -17,7 +17,11 @@
   const why = $derived.by(() => {
     if (form.entry.heldBack !== null) return 'Not ready to save';
     if (form.shape?.form !== 'none') return '';
-    return form.shape.is === 'unfit' ? form.shape.why : form.shape.is === 'fault' ? 'The form comes back once this is valid JSON.' : '';
+    return form.shape.is === 'unfit'
+      ? form.shape.why
+      : form.shape.is === 'fault'
+        ? 'The form comes back once this is valid JSON.'
+        : '';
   });
 
   function choose(event: MouseEvent, view: 'form' | 'source'): void {
@@ -31,11 +35,29 @@
   <fieldset class="switch">
     <legend class="visually-hidden">Show as</legend>
     <label class={{ off: !form.hasForm }}>
-      <input type="radio" {name} value="form" checked={form.view === 'form'} onclick={(event) => choose(event, 'form')} disabled={!form.hasForm} data-testid="view-form" />
-      {#if isChecklist}<ListChecks aria-hidden="true" />Checklist{:else}<Rows3 aria-hidden="true" />{form.shape?.form === 'record' ? 'Record' : 'Form'}{/if}
+      <input
+        type="radio"
+        {name}
+        value="form"
+        checked={form.view === 'form'}
+        onclick={(event) => choose(event, 'form')}
+        disabled={!form.hasForm}
+        data-testid="view-form"
+      />
+      {#if isChecklist}<ListChecks aria-hidden="true" />Checklist{:else}<Rows3 aria-hidden="true" />{form.shape
+          ?.form === 'record'
+          ? 'Record'
+          : 'Form'}{/if}
     </label>
     <label>
-      <input type="radio" {name} value="source" checked={form.view === 'source'} onclick={(event) => choose(event, 'source')} data-testid="view-source" />
+      <input
+        type="radio"
+        {name}
+        value="source"
+        checked={form.view === 'source'}
+        onclick={(event) => choose(event, 'source')}
+        data-testid="view-source"
+      />
       <Braces aria-hidden="true" />Source
     </label>
   </fieldset>

@@ -25,24 +25,34 @@
   const shown = $derived(form.shownFields(fields));
   const names = $derived(fields.map(({ name }) => name));
   /** At most one, as somebody is in it. */
-  const removed = $derived(shown.length === fields.length ? undefined : shown.find(({ name }) => !names.includes(name))?.name);
+  const removed = $derived(
+    shown.length === fields.length ? undefined : shown.find(({ name }) => !names.includes(name))?.name,
+  );
   /** Fields that others are adding. */
-  const added = $derived([...form.marks.fields].flatMap(([name, { field, here }]) => (field === undefined || names.includes(name) || name === 'items' ? [] : [{ field, people: app.othersAmong(here) }])));
+  const added = $derived(
+    [...form.marks.fields].flatMap(([name, { field, here }]) =>
+      field === undefined || names.includes(name) || name === 'items' ? [] : [{ field, people: app.othersAmong(here) }],
+    ),
+  );
 
   /** The first that is written in. A new record among others has their fields, and a date or number without a value has no place for words. */
   const written = $derived(fields.find(({ kind }) => kind === 'text')?.name);
   onMount(() => {
     const ahead = written === undefined || title !== undefined ? null : app.typedAhead.take(form.entry);
-    if (written !== undefined && ahead !== null) void focusField(written).then(() => typeInto(document.activeElement, ahead));
+    if (written !== undefined && ahead !== null)
+      void focusField(written).then(() => typeInto(document.activeElement, ahead));
   });
 
   $effect(() => {
-    for (const { field, typed } of form.takeUp(shown)) notify('info', `“${visibleText(typed)}” was typed for ${visible(field)}, and is not saved: that field is gone.`);
+    for (const { field, typed } of form.takeUp(shown))
+      notify('info', `“${visibleText(typed)}” was typed for ${visible(field)}, and is not saved: that field is gone.`);
   });
 
   async function focusField(name: string): Promise<void> {
     await tick();
-    const row = [...(rows?.children ?? [])].find((child) => child instanceof HTMLElement && child.dataset['field'] === name);
+    const row = [...(rows?.children ?? [])].find(
+      (child) => child instanceof HTMLElement && child.dataset['field'] === name,
+    );
     const field = row?.querySelector<HTMLInputElement | HTMLTextAreaElement>(':scope > .value :is(input, textarea)');
     field?.focus();
     if (field instanceof HTMLTextAreaElement || field?.type === 'text') field.select();
@@ -52,7 +62,9 @@
   async function focusPlace(index: number): Promise<void> {
     await tick();
     const row = rows?.children[Math.min(index, (rows?.children.length ?? 0) - 1)];
-    const field = row?.querySelector<HTMLElement>(':scope > .name input') ?? document.querySelector<HTMLElement>('[data-testid="add-field-name"]');
+    const field =
+      row?.querySelector<HTMLElement>(':scope > .name input') ??
+      document.querySelector<HTMLElement>('[data-testid="add-field-name"]');
     field?.focus();
   }
 </script>
@@ -61,7 +73,14 @@
   {#if title !== undefined}<h3>{title}</h3>{/if}
   <div bind:this={rows}>
     {#each shown as field, index (field.key)}
-      <FieldRow {form} {field} isRemoved={field.name === removed} others={names.filter((name) => name !== field.name)} onRemoved={() => void focusPlace(index)} onKind={() => void focusField(field.name)} />
+      <FieldRow
+        {form}
+        {field}
+        isRemoved={field.name === removed}
+        others={names.filter((name) => name !== field.name)}
+        onRemoved={() => void focusPlace(index)}
+        onKind={() => void focusField(field.name)}
+      />
     {/each}
   </div>
   {#each added as { field, people } (field.name)}
@@ -75,7 +94,13 @@
     <p class="hint">No fields yet. Give the first one a name, such as “owner” or “room”.</p>
   {/if}
   {#if !form.entry.readOnly}
-    <FieldAdder {form} {names} isFirst={fields.length === 0} isNext={written === undefined && title === undefined} onAdded={(name) => void focusField(name)} />
+    <FieldAdder
+      {form}
+      {names}
+      isFirst={fields.length === 0}
+      isNext={written === undefined && title === undefined}
+      onAdded={(name) => void focusField(name)}
+    />
   {/if}
 </section>
 

@@ -15,10 +15,16 @@ function requestOf(headers: Readonly<Record<string, string>>): IncomingMessage &
 }
 
 test('QP-18 bodies being read share one bound, and free their room', async () => {
-  const open = Array.from({ length: BODIES_BYTES_MAX / MEBIBYTE }, () => requestOf({ 'content-length': `${MEBIBYTE}` }));
+  const open = Array.from({ length: BODIES_BYTES_MAX / MEBIBYTE }, () =>
+    requestOf({ 'content-length': `${MEBIBYTE}` }),
+  );
   const read = open.map((request) => readBody(request, MEBIBYTE));
   await assert.rejects(readBody(requestOf({ 'content-length': '1000' }), MEBIBYTE), { code: 'OVERLOADED' });
-  await assert.rejects(readBody(requestOf({}), MEBIBYTE), { code: 'OVERLOADED' }, 'one that does not say its length may be as long as it may');
+  await assert.rejects(
+    readBody(requestOf({}), MEBIBYTE),
+    { code: 'OVERLOADED' },
+    'one that does not say its length may be as long as it may',
+  );
   const [first, second, ...others] = open;
   first?.end('x');
   second?.destroy(new Error('gone'));
@@ -26,14 +32,27 @@ test('QP-18 bodies being read share one bound, and free their room', async () =>
   const two = [requestOf({}), requestOf({ 'content-length': '1' })];
   const more = two.map((request) => readBody(request, MEBIBYTE));
   for (const request of [...two, ...others]) request.end('y');
-  assert.deepEqual((await Promise.all([...more, ...read.slice(2)])).map(String), [...two, ...others].map(() => 'y'));
+  assert.deepEqual(
+    (await Promise.all([...more, ...read.slice(2)])).map(String),
+    [...two, ...others].map(() => 'y'),
+  );
 });
 
 test('QP-18 exports and imports at once are bounded', async () => {
   const never = { engine: () => ({ execute: () => new Promise(() => undefined) }) } as unknown as Dispatch;
   const route = transferRoutes(never, {} as Watchers).find(({ path }) => path === '/v1/export');
   assert.ok(route !== undefined);
-  const start = (): unknown => route.handle({ query: new URLSearchParams(), response: {} as ServerResponse, request: requestOf({}), segments: [], method: 'GET' }, {});
+  const start = (): unknown =>
+    route.handle(
+      {
+        query: new URLSearchParams(),
+        response: {} as ServerResponse,
+        request: requestOf({}),
+        segments: [],
+        method: 'GET',
+      },
+      {},
+    );
   for (let transfer = 0; transfer < 4; transfer += 1) void start();
   await assert.rejects(async () => start(), { code: 'OVERLOADED' });
 });

@@ -24,7 +24,8 @@ test('FI-5 ranges are read as RFC 9110 says', () => {
     ['lines=0-1', 10, 'whole'],
     ['bytes=0-1,3-4', 10, 'whole'],
   ];
-  for (const [range, size, expected] of cases) assert.deepEqual(rangeOf({ range, ifRange: undefined }, TAG, size), expected, range);
+  for (const [range, size, expected] of cases)
+    assert.deepEqual(rangeOf({ range, ifRange: undefined }, TAG, size), expected, range);
 });
 
 test('FI-5 If-Range holds for the strong tag of this version alone', () => {

@@ -28,21 +28,81 @@ test('DR-6 what people type becomes one form that can be dialled', () => {
 
 test('DR-6 an invalid address is refused before anything is dialled', () => {
   const wrong = [
-    '', ':', 'desk', 'desk:', 'desk:0', 'desk:65536', 'desk:4001/x', '192.168.1:4001', '300.1.1.1:4001', '0.0.0.0:4001', '224.0.0.1:1', '255.255.255.255:1', '[::]:1', '[ff02::1]:1',
-    '[desk]:1', '::1:4001', 'http://desk:80', 'user@desk:80', '/ip4/10.0.0.1/udp/1', '/ip4/10.0.0.1/tcp/1/ws', '/ip4/fd00::1/tcp/1', '/ip6/10.0.0.1/tcp/1', '/unix/tmp/x', '/ip4/10.0.0.1/tcp/1/p2p-circuit',
-    `/p2p/${PEER}`, '/ip4/10.0.0.1/tcp/1/p2p/short', '-desk:1', 'de sk:1', 'desk\u0000:1', `${'a'.repeat(64)}:1`, `${'a.'.repeat(127)}:1`, '/dns/../tcp/1',
+    '',
+    ':',
+    'desk',
+    'desk:',
+    'desk:0',
+    'desk:65536',
+    'desk:4001/x',
+    '192.168.1:4001',
+    '300.1.1.1:4001',
+    '0.0.0.0:4001',
+    '224.0.0.1:1',
+    '255.255.255.255:1',
+    '[::]:1',
+    '[ff02::1]:1',
+    '[desk]:1',
+    '::1:4001',
+    'http://desk:80',
+    'user@desk:80',
+    '/ip4/10.0.0.1/udp/1',
+    '/ip4/10.0.0.1/tcp/1/ws',
+    '/ip4/fd00::1/tcp/1',
+    '/ip6/10.0.0.1/tcp/1',
+    '/unix/tmp/x',
+    '/ip4/10.0.0.1/tcp/1/p2p-circuit',
+    `/p2p/${PEER}`,
+    '/ip4/10.0.0.1/tcp/1/p2p/short',
+    '-desk:1',
+    'de sk:1',
+    'desk\u0000:1',
+    `${'a'.repeat(64)}:1`,
+    `${'a.'.repeat(127)}:1`,
+    '/dns/../tcp/1',
   ];
-  for (const typed of wrong) assert.throws(() => toDialAddress(typed), (error) => error instanceof ApiError && error.code === 'BAD_REQUEST', typed);
+  for (const typed of wrong)
+    assert.throws(
+      () => toDialAddress(typed),
+      (error) => error instanceof ApiError && error.code === 'BAD_REQUEST',
+      typed,
+    );
 });
 
 test('DR-6 whatever is typed, it is refused or can be dialled', () => {
-  const part = fc.constantFrom('/', ':', 'ip4', 'tcp', 'dns', 'p2p', '1', '192.168.1.4', '::1', '[', ']', 'desk', '%', PEER, '.');
-  fc.assert(fc.property(fc.oneof(fc.string(), fc.array(part, { maxLength: 9 }).map((parts) => parts.join('')), fc.array(part, { maxLength: 9 }).map((parts) => `/${parts.join('/')}`)), (typed) => {
-    try {
-      const address = toDialAddress(typed);
-      assert.ok(parseAddress(address) !== undefined, address);
-    } catch (error) {
-      assert.ok(error instanceof ApiError);
-    }
-  }), { numRuns: 2_000 });
+  const part = fc.constantFrom(
+    '/',
+    ':',
+    'ip4',
+    'tcp',
+    'dns',
+    'p2p',
+    '1',
+    '192.168.1.4',
+    '::1',
+    '[',
+    ']',
+    'desk',
+    '%',
+    PEER,
+    '.',
+  );
+  fc.assert(
+    fc.property(
+      fc.oneof(
+        fc.string(),
+        fc.array(part, { maxLength: 9 }).map((parts) => parts.join('')),
+        fc.array(part, { maxLength: 9 }).map((parts) => `/${parts.join('/')}`),
+      ),
+      (typed) => {
+        try {
+          const address = toDialAddress(typed);
+          assert.ok(parseAddress(address) !== undefined, address);
+        } catch (error) {
+          assert.ok(error instanceof ApiError);
+        }
+      },
+    ),
+    { numRuns: 2_000 },
+  );
 });

@@ -3,7 +3,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { answerEverywhere, ASKED_BUCKET, beginBucket, everywhereOffer } from '../../../../main/api/everywhere.ts';
 import type { Engine } from '../../../../main/member/engine.ts';
-import { DEFAULT_SETTINGS, PARTS_BUCKET, type BucketSettings, type Command, type Outcome } from '../../../../p2p/index.ts';
+import {
+  DEFAULT_SETTINGS,
+  PARTS_BUCKET,
+  type BucketSettings,
+  type Command,
+  type Outcome,
+} from '../../../../p2p/index.ts';
 
 /** A team that keeps three keys of 1 MB in each of its buckets. */
 class FakeTeam {
@@ -12,7 +18,8 @@ class FakeTeam {
   machines = 5;
 
   readonly engine = {
-    members: () => Array.from({ length: this.machines }, (_, at) => ({ record: { status: 'up', machine: `pc-${at}` } })),
+    members: () =>
+      Array.from({ length: this.machines }, (_, at) => ({ record: { status: 'up', machine: `pc-${at}` } })),
     bucketSettings: (bucket: string) => this.settings.get(bucket) ?? DEFAULT_SETTINGS,
     execute: (command: Command) => Promise.resolve(this.#answer(command)),
   } as unknown as Engine;
@@ -20,7 +27,12 @@ class FakeTeam {
   #answer(command: Command): Outcome {
     switch (command.kind) {
       case 'buckets':
-        return { kind: 'buckets', buckets: this.buckets, configured: [...this.settings].map(([bucket, settings]) => ({ bucket, settings })), partial: [1] };
+        return {
+          kind: 'buckets',
+          buckets: this.buckets,
+          configured: [...this.settings].map(([bucket, settings]) => ({ bucket, settings })),
+          partial: [1],
+        };
       case 'import-bucket': {
         const isTaken = !this.settings.has(command.bucket);
         if (isTaken) this.settings.set(command.bucket, command.settings);
@@ -32,8 +44,22 @@ class FakeTeam {
         return { kind: 'settings', settings };
       }
       case 'list': {
-        const entries = [1, 2, 3].map((at) => ({ key: `k${at}`, live: 1, siblings: 1, contentType: 't', size: 1_000_000, writtenBy: 'ada', writtenAt: 0, hash: new Uint8Array() }));
-        return { kind: 'listed', entries: command.after === undefined ? entries.slice(0, 2) : entries.slice(2), next: command.after === undefined ? 'k2' : undefined, partial: [] };
+        const entries = [1, 2, 3].map((at) => ({
+          key: `k${at}`,
+          live: 1,
+          siblings: 1,
+          contentType: 't',
+          size: 1_000_000,
+          writtenBy: 'ada',
+          writtenAt: 0,
+          hash: new Uint8Array(),
+        }));
+        return {
+          kind: 'listed',
+          entries: command.after === undefined ? entries.slice(0, 2) : entries.slice(2),
+          next: command.after === undefined ? 'k2' : undefined,
+          partial: [],
+        };
       }
       default:
         throw new Error(command.kind);
@@ -72,7 +98,11 @@ test('WN-151 a yes changes the copies of folders, nothing else', async () => {
   team.settings.set('stock', { ...DEFAULT_SETTINGS, n: 2, w: 'one', resolution: 'lww' });
   await answerEverywhere(team.engine, true);
   const { settings } = team;
-  assert.deepEqual(settings.get('notes'), { ...DEFAULT_SETTINGS, n: 'all', w: 2 }, 'two copies are as many as a majority of three');
+  assert.deepEqual(
+    settings.get('notes'),
+    { ...DEFAULT_SETTINGS, n: 'all', w: 2 },
+    'two copies are as many as a majority of three',
+  );
   assert.deepEqual(settings.get('stock'), { ...DEFAULT_SETTINGS, n: 'all', w: 'one', resolution: 'lww' });
   assert.equal(settings.has(PARTS_BUCKET), false, 'files stay at three copies');
   assert.equal(await everywhereOffer(team.engine), null);

@@ -9,8 +9,19 @@ const EVERY_BYTE = Uint8Array.from({ length: 256 }, (_, byte) => byte);
 const LARGE_BYTES = 64 * 1024;
 
 test('each byte and letter of an answer arrives as it was', async () => {
-  const bodies = [new Uint8Array(), EVERY_BYTE, EVERY_BYTE.subarray(100, 200), new Uint8Array(LARGE_BYTES).fill(0xe9), '', '{"a":1}', 'Größe: 1 € 🦉', 'é'.repeat(LARGE_BYTES)];
-  const server = createServer((request, response) => sendWhole(response, 200, ['X-Given', 'yes'], bodies[Number(request.url?.slice(1))] ?? ''));
+  const bodies = [
+    new Uint8Array(),
+    EVERY_BYTE,
+    EVERY_BYTE.subarray(100, 200),
+    new Uint8Array(LARGE_BYTES).fill(0xe9),
+    '',
+    '{"a":1}',
+    'Größe: 1 € 🦉',
+    'é'.repeat(LARGE_BYTES),
+  ];
+  const server = createServer((request, response) =>
+    sendWhole(response, 200, ['X-Given', 'yes'], bodies[Number(request.url?.slice(1))] ?? ''),
+  );
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   try {
     for (const [at, body] of bodies.entries()) {

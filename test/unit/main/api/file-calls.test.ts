@@ -7,9 +7,19 @@ import { encodeManifest, PART_BYTES, storedTypeOf } from '../../../../main/files
 function callsFor(bytes: Buffer): ReturnType<typeof fileCalls> {
   const facts = { id: 'A'.repeat(22), size: bytes.length, contentType: 'text/plain' };
   const hashes = Array.from({ length: Math.ceil(bytes.length / PART_BYTES) }, () => Buffer.alloc(32, 1));
-  const version = { dot: 'a:1', value: encodeManifest({ ...facts, partBytes: PART_BYTES, hashes }).toString('base64'), encoding: 'base64', contentType: storedTypeOf(facts), deleted: false };
+  const version = {
+    dot: 'a:1',
+    value: encodeManifest({ ...facts, partBytes: PART_BYTES, hashes }).toString('base64'),
+    encoding: 'base64',
+    contentType: storedTypeOf(facts),
+    deleted: false,
+  };
   const files = { read: (_record: object, from: number, to: number) => [bytes.subarray(from, to)] };
-  return fileCalls({ files: () => files, get: () => ({ siblings: [version] }), history: () => ({ versions: [] }) } as unknown as FileCallsInit);
+  return fileCalls({
+    files: () => files,
+    get: () => ({ siblings: [version] }),
+    history: () => ({ versions: [] }),
+  } as unknown as FileCallsInit);
 }
 
 test('FI-23 the beginning of a large text is read in its encoding', async () => {
@@ -18,7 +28,14 @@ test('FI-23 the beginning of a large text is read in its encoding', async () => 
     const bytes = Buffer.from((encoding === 'utf16le' ? '\ufeff' : '') + line.repeat(30_000), encoding);
     // Cut within a letter: ü begins at the second byte of a line.
     const length = 100 * Buffer.byteLength(line) + 2;
-    const { text } = await callsFor(bytes).readFile({ bucket: 'b', key: 'k', dot: 'a:1', offset: 0, length, asText: true });
+    const { text } = await callsFor(bytes).readFile({
+      bucket: 'b',
+      key: 'k',
+      dot: 'a:1',
+      offset: 0,
+      length,
+      asText: true,
+    });
     assert.equal(text?.value.slice(0, line.length), line, encoding);
     assert.ok(!text?.value.includes('\ufffd'), encoding);
   }

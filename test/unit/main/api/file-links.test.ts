@@ -25,10 +25,22 @@ test('FI-22 an address of a file ends when nobody uses it', () => {
   const second = idOf(links.make(NAME, 'a:3'));
   links.find(first);
   for (let more = 0; more < 1_023; more += 1) links.make(NAME, 'a:4');
-  assert.deepEqual([links.find(first)?.dot, links.find(second)], ['a:2', undefined], 'the one that was used longest ago goes');
+  assert.deepEqual(
+    [links.find(first)?.dot, links.find(second)],
+    ['a:2', undefined],
+    'the one that was used longest ago goes',
+  );
 });
 
-const VERSION = { dot: 'a:1', value: 'Prune in March', encoding: 'utf8', contentType: 'text/html', writtenBy: 'm', writtenAt: '2026-01-01T00:00:00.000Z', deleted: false };
+const VERSION = {
+  dot: 'a:1',
+  value: 'Prune in March',
+  encoding: 'utf8',
+  contentType: 'text/html',
+  writtenBy: 'm',
+  writtenAt: '2026-01-01T00:00:00.000Z',
+  deleted: false,
+};
 
 type Get = (path: string, headers?: Readonly<Record<string, string>>) => Promise<Response>;
 
@@ -57,7 +69,8 @@ test('FI-22 a browser reads one version at its address', async () => {
     assert.deepEqual([part.status, await part.text()], [206, 'in']);
     assert.equal(part.headers.get('content-disposition'), 'attachment', 'it never becomes a page');
     assert.match(part.headers.get('content-security-policy') ?? '', /sandbox/);
-    for (const wrong of [links.make(NAME, 'a:2'), `${path}/x`, 'files/AAAA', 'files']) assert.equal((await get(wrong)).status, 404, wrong);
+    for (const wrong of [links.make(NAME, 'a:2'), `${path}/x`, 'files/AAAA', 'files'])
+      assert.equal((await get(wrong)).status, 404, wrong);
     assert.equal((await get(path, { origin: 'http://example.org' })).status, 403);
   });
 });
@@ -65,7 +78,9 @@ test('FI-22 a browser reads one version at its address', async () => {
 test('FI-22 a replaced version is read while others are away', async () => {
   const links = new FileLinks();
   const call = ((_call: string, { r }: { readonly r?: string }) =>
-    r === 'one' ? Promise.resolve({ siblings: [{ ...VERSION, dot: 'a:2' }], versions: [VERSION] }) : Promise.reject(new ApiError('QUORUM_UNREACHABLE', 'Others are away.'))) as unknown as Dispatch['call'];
+    r === 'one'
+      ? Promise.resolve({ siblings: [{ ...VERSION, dot: 'a:2' }], versions: [VERSION] })
+      : Promise.reject(new ApiError('QUORUM_UNREACHABLE', 'Others are away.'))) as unknown as Dispatch['call'];
   await served({ links, call }, async (get) => {
     const answer = await get(links.make(NAME, 'a:1'));
     assert.deepEqual([answer.status, await answer.text()], [200, 'Prune in March']);
@@ -76,7 +91,8 @@ test('FI-22 a version that only others have is read there', async () => {
   const links = new FileLinks();
   // This device has a full disk, and keeps an older version for good.
   const older = { ...VERSION, dot: 'a:0' };
-  const call = ((_call: string, { r }: { readonly r?: string }) => Promise.resolve({ siblings: [r === 'one' ? older : VERSION], versions: [] })) as unknown as Dispatch['call'];
+  const call = ((_call: string, { r }: { readonly r?: string }) =>
+    Promise.resolve({ siblings: [r === 'one' ? older : VERSION], versions: [] })) as unknown as Dispatch['call'];
   await served({ links, call }, async (get) => {
     const answer = await get(links.make(NAME, 'a:1'));
     assert.deepEqual([answer.status, await answer.text()], [200, 'Prune in March']);

@@ -18,11 +18,21 @@ function session(untakenMax?: number) {
     call: () => Promise.resolve('answer'),
   } as unknown as Dispatch;
   const sent: ServerFrame[] = [];
-  const opened = openSession(dispatch, (frame) => sent.push(frame), () => undefined, untakenMax);
+  const opened = openSession(
+    dispatch,
+    (frame) => sent.push(frame),
+    () => undefined,
+    untakenMax,
+  );
   const happen = (times: number): void => {
     for (let time = 0; time < times; time += 1) for (const handler of handlers) handler({ type: 'members' });
   };
-  return { ...opened, happen, sent, missed: () => sent.filter((frame) => 'event' in frame && frame.event.type === 'missed').length };
+  return {
+    ...opened,
+    happen,
+    sent,
+    missed: () => sent.filter((frame) => 'event' in frame && frame.event.type === 'missed').length,
+  };
 }
 
 test('WN-18 a hanging window gets few events and one notice', async () => {
@@ -31,7 +41,11 @@ test('WN-18 a hanging window gets few events and one notice', async () => {
   assert.equal(sent.length, UNTAKEN_MAX);
   receive({ id: 1, call: 'status', params: {} });
   await new Promise((resolve) => setImmediate(resolve));
-  assert.deepEqual(sent.at(-1), { id: 1, result: 'answer' }, 'answers come all the same: they are as many as its calls');
+  assert.deepEqual(
+    sent.at(-1),
+    { id: 1, result: 'answer' },
+    'answers come all the same: they are as many as its calls',
+  );
   receive({ taken: 64 });
   happen(10);
   assert.equal(missed(), 0, 'not before it has caught up, or it would ask while it still hangs');
@@ -62,7 +76,12 @@ test('WN-18 a bounded connection needs no acknowledgements', () => {
 test('WN-18 the shell keeps up, and says so', () => {
   const { receive, happen, sent, missed } = session(UNTAKEN_MAX);
   let handler: (data: unknown) => void = () => undefined;
-  const port = { onMessage: (given: typeof handler) => void (handler = given), onClose: () => undefined, send: receive, close: () => undefined };
+  const port = {
+    onMessage: (given: typeof handler) => void (handler = given),
+    onClose: () => undefined,
+    send: receive,
+    close: () => undefined,
+  };
   const events: ApiEvent[] = [];
   const link = new MemberLink(port, (event) => events.push(event));
   for (let round = 0; round < 50; round += 1) {

@@ -16,7 +16,11 @@ import { TIMEOUT } from '../../../patience.ts';
 const IDLE_MS = 1_500;
 const REPORT = { partitions: 1, exchanged: 1, differing: 0, repaired: 0 };
 
-async function withServer(run: (port: number) => Promise<void>, idleTimeoutMs = IDLE_MS, call: () => Promise<unknown> = () => delay(2 * IDLE_MS, REPORT)): Promise<void> {
+async function withServer(
+  run: (port: number) => Promise<void>,
+  idleTimeoutMs = IDLE_MS,
+  call: () => Promise<unknown> = () => delay(2 * IDLE_MS, REPORT),
+): Promise<void> {
   const dispatch = { call, onEvent: () => () => undefined } as unknown as Dispatch;
   const server = await startHttp({
     dispatch,
@@ -43,33 +47,53 @@ test('AE-11 a repair longer than a connection’s silence is answered', () =>
 test('CL-184 who reads after a large body still gets the answer', TIMEOUT, () =>
   withServer(async (port) => {
     const body = Buffer.alloc(32 * 1024 * 1024);
-    for (const target of ['PUT /v1/nowhere', 'PUT /v1/buckets/b/keys/k?w=1&w=2', 'POST /v1/buckets/b/import?dryrun=true']) {
+    for (const target of [
+      'PUT /v1/nowhere',
+      'PUT /v1/buckets/b/keys/k?w=1&w=2',
+      'POST /v1/buckets/b/import?dryrun=true',
+    ]) {
       const socket = connect(port, '127.0.0.1').pause();
       socket.write(`${target} HTTP/1.1\r\nHost: here\r\nConnection: close\r\nContent-Length: ${body.length}\r\n\r\n`);
       await new Promise<void>((resolve, reject) => socket.write(body, (error) => (error ? reject(error) : resolve())));
       assert.match(await text(socket), /\{"code":"(?:BAD_REQUEST|NOT_FOUND)"/, target);
     }
-  }, 60_000));
+  }, 60_000),
+);
 
 test('CL-183 a request that offers HTTP/2 is answered', TIMEOUT, () =>
-  withServer(async (port) => {
-    const socket = connect(port, '127.0.0.1');
-    socket.write('POST /v1/repair HTTP/1.1\r\nHost: here\r\nConnection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\nHTTP2-Settings: AAMAAABk\r\nContent-Length: 2\r\n\r\n{}');
-    socket.once('data', () => socket.write('POST /v1/repair HTTP/1.1\r\nHost: here\r\nContent-Length: 0\r\nConnection: close\r\n\r\n'));
-    assert.equal((await text(socket)).match(/HTTP\/1\.1 200 OK/g)?.length, 2);
-  }, IDLE_MS, () => Promise.resolve(REPORT)));
+  withServer(
+    async (port) => {
+      const socket = connect(port, '127.0.0.1');
+      socket.write(
+        'POST /v1/repair HTTP/1.1\r\nHost: here\r\nConnection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\nHTTP2-Settings: AAMAAABk\r\nContent-Length: 2\r\n\r\n{}',
+      );
+      socket.once('data', () =>
+        socket.write('POST /v1/repair HTTP/1.1\r\nHost: here\r\nContent-Length: 0\r\nConnection: close\r\n\r\n'),
+      );
+      assert.equal((await text(socket)).match(/HTTP\/1\.1 200 OK/g)?.length, 2);
+    },
+    IDLE_MS,
+    () => Promise.resolve(REPORT),
+  ),
+);
 
 test('SC-4 a client that stops midway is cut off', TIMEOUT, () =>
   withServer(async (port) => {
     const silent = connect(port, '127.0.0.1');
-    const half = httpRequest({ port, method: 'PUT', path: '/v1/buckets/b/keys/k', headers: { 'content-length': '10' } });
+    const half = httpRequest({
+      port,
+      method: 'PUT',
+      path: '/v1/buckets/b/keys/k',
+      headers: { 'content-length': '10' },
+    });
     half.write('12345');
     silent.resume();
     await Promise.all([
       new Promise((resolve) => silent.once('close', resolve)),
       new Promise((resolve) => half.once('error', resolve)),
     ]);
-  }));
+  }),
+);
 
 test('SC-151 an answer that cannot be sent ends its connection alone', TIMEOUT, async () => {
   const unexpected: unknown[] = [];
@@ -110,18 +134,30 @@ test('SC-150 each of 1,500 connections at once is answered', TIMEOUT, async () =
     await everybody.promise;
     return REPORT;
   };
-  await withServer(async (port) => {
-    const answers = await Promise.all(Array.from({ length: crowd }, () => {
-      const socket = connect(port, '127.0.0.1');
-      // Clients that are sent away count as well: nobody waits for them.
-      socket.once('close', count);
-      socket.write('POST /v1/repair HTTP/1.1\r\nHost: here\r\nContent-Length: 0\r\nConnection: close\r\n\r\n');
-      return text(socket).catch(String);
-    }));
-    assert.deepEqual(answers.filter((answer) => !answer.startsWith('HTTP/1.1 200 ')), []);
-  }, 60_000, answerTogether);
+  await withServer(
+    async (port) => {
+      const answers = await Promise.all(
+        Array.from({ length: crowd }, () => {
+          const socket = connect(port, '127.0.0.1');
+          // Clients that are sent away count as well: nobody waits for them.
+          socket.once('close', count);
+          socket.write('POST /v1/repair HTTP/1.1\r\nHost: here\r\nContent-Length: 0\r\nConnection: close\r\n\r\n');
+          return text(socket).catch(String);
+        }),
+      );
+      assert.deepEqual(
+        answers.filter((answer) => !answer.startsWith('HTTP/1.1 200 ')),
+        [],
+      );
+    },
+    60_000,
+    answerTogether,
+  );
 });
 
 test('SC-150 connections leave files for the store and the team', () => {
-  assert.deepEqual([1_024, 4_096, 20_000, Infinity].map((limit) => filesToSpare(limit)), [512, 2_048, 17_952, Infinity]);
+  assert.deepEqual(
+    [1_024, 4_096, 20_000, Infinity].map((limit) => filesToSpare(limit)),
+    [512, 2_048, 17_952, Infinity],
+  );
 });

@@ -24,11 +24,23 @@ test('TS-127 a time without a zone is this device’s own', () => {
     'Mon, 21 Dec 2026 16:40:00 GMT': '2026-12-21T16:40:00.000Z',
     '21 Dec 2026 16:40': '2026-12-21T15:40:00.000Z',
   };
-  for (const [text, expected] of Object.entries(cases)) assert.equal(new Date(toMoment(text)).toISOString(), expected, text);
+  for (const [text, expected] of Object.entries(cases))
+    assert.equal(new Date(toMoment(text)).toISOString(), expected, text);
 });
 
 test('TS-127 no time is guessed from a number or a wrong day', () => {
-  for (const text of ['', '5', '2026', '03/04/2026', '2026-02-30', '2026-13-01', '2026-12-21T25:00', '2026-12-21T16', '1797888589324', 'yesterday']) {
+  for (const text of [
+    '',
+    '5',
+    '2026',
+    '03/04/2026',
+    '2026-02-30',
+    '2026-13-01',
+    '2026-12-21T25:00',
+    '2026-12-21T16',
+    '1797888589324',
+    'yesterday',
+  ]) {
     assert.ok(Number.isNaN(toMoment(text)), text);
   }
 });

@@ -14,14 +14,20 @@ const CJK = '東'.repeat(43);
 
 test('WR-10 a team’s name has 1 to 128 bytes', () => {
   assert.equal(Buffer.byteLength(CJK), 129);
-  assert.throws(() => checkParams(PARAMS.createTeam, { name: CJK }), { code: 'BAD_REQUEST', message: /name: .*128 bytes/ });
+  assert.throws(() => checkParams(PARAMS.createTeam, { name: CJK }), {
+    code: 'BAD_REQUEST',
+    message: /name: .*128 bytes/,
+  });
   assert.throws(() => checkParams(PARAMS.createTeam, { name: ' ' }), { code: 'BAD_REQUEST' });
   assert.deepEqual(checkParams(PARAMS.createTeam, { name: ` ${CJK.slice(1)}` }), { name: CJK.slice(1) });
 });
 
 test('WR-10 a team with an unreadable charter is not made', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-params-'));
-  const options = parseStartOptions(['--data-dir', dir, '--no-mdns', '--no-dht', '--listen', '/ip4/127.0.0.1/tcp/0', '--name', 'x'], {});
+  const options = parseStartOptions(
+    ['--data-dir', dir, '--no-mdns', '--no-dht', '--listen', '/ip4/127.0.0.1/tcp/0', '--name', 'x'],
+    {},
+  );
   const log = (): void => undefined;
   // A charter as an encoder without bounds would write it: its name is longer than its reader takes.
   const careless = { ...realParts, readCharter: () => undefined };
@@ -48,8 +54,14 @@ test('RG-32 a new team has up to 4,096 partitions', () => {
     assert.equal(parseStartOptions(['--partitions', String(partitions)], {}).partitions, partitions);
   }
   for (const partitions of [0, 0.5, 1.5, 3, 8_192, 65_536]) {
-    assert.throws(() => checkParams(PARAMS.createTeam, { name: 'Plans', partitions }), { code: 'BAD_REQUEST', message: /partitions: a power of two from 1 to 4096/ });
-    assert.throws(() => parseStartOptions(['--partitions', String(partitions)], {}), { exitCode: 1, message: '--partitions: a power of two from 1 to 4096' });
+    assert.throws(() => checkParams(PARAMS.createTeam, { name: 'Plans', partitions }), {
+      code: 'BAD_REQUEST',
+      message: /partitions: a power of two from 1 to 4096/,
+    });
+    assert.throws(() => parseStartOptions(['--partitions', String(partitions)], {}), {
+      exitCode: 1,
+      message: '--partitions: a power of two from 1 to 4096',
+    });
   }
   const larger = foundTeam({ name: 'Plans', partitions: 65_536, founder: 'ada', nonce: new Uint8Array(16) });
   assert.deepEqual(decodeTeam(encodeTeam(larger)), larger);
@@ -70,9 +82,14 @@ test('CL-178 a message about a parameter says what would be right', () => {
     [PARAMS.keys, {}, 'bucket is missing'],
     [PARAMS.keys, 7, 'parameters: an object'],
     [PARAMS.setBucket, { bucket: 'b', merging: 'never' }, 'merging: one of auto, people'],
-    [PARAMS.setBucket, { bucket: 'b', copies: 3 }, 'copies: there is no such field; there are bucket, n, r, w, sloppy, resolution, historyVersions, historyDays, merging'],
+    [
+      PARAMS.setBucket,
+      { bucket: 'b', copies: 3 },
+      'copies: there is no such field; there are bucket, n, r, w, sloppy, resolution, historyVersions, historyDays, merging',
+    ],
     [PARAMS.join, { invite: ' ' }, 'invite: empty'],
     [PARAMS.join, { invite: 'a'.repeat(5_000) }, 'invite: too long: at most 4,096'],
   ] as const;
-  for (const [schema, params, message] of wrong) assert.throws(() => checkParams(schema, params), { code: 'BAD_REQUEST', message });
+  for (const [schema, params, message] of wrong)
+    assert.throws(() => checkParams(schema, params), { code: 'BAD_REQUEST', message });
 });

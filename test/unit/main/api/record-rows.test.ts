@@ -6,14 +6,24 @@ import type { Engine } from '../../../../main/member/engine.ts';
 import { DEFAULT_SETTINGS, type Command, type Outcome } from '../../../../p2p/index.ts';
 import { OneBucket } from '../sheets/one-bucket.ts';
 
-const listed = (keys: readonly string[], size = 1, contentType = 'application/json') => ({ entries: keys.map((key) => ({ key, size, contentType })), next: 'last', partial: [] });
+const listed = (keys: readonly string[], size = 1, contentType = 'application/json') => ({
+  entries: keys.map((key) => ({ key, size, contentType })),
+  next: 'last',
+  partial: [],
+});
 
 test('TB-2 a page has its records’ values and counts the rest', async () => {
   const bucket = new OneBucket().put('a', '{"n":1}').put('b', '{"n":2}', '{"n":3}');
   const { entries, ...rest } = listed(['a', 'b']);
-  const page = await recordPage(bucket.engine, 'b', { ...rest, entries: [...entries, { key: 'note.md', size: 1, contentType: 'text/markdown' }] });
+  const page = await recordPage(bucket.engine, 'b', {
+    ...rest,
+    entries: [...entries, { key: 'note.md', size: 1, contentType: 'text/markdown' }],
+  });
   assert.deepEqual(page, {
-    rows: [{ key: 'a', text: '{"n":1}', context: 'seen', siblings: 1 }, { key: 'b', text: '{"n":3}', context: 'seen', siblings: 2 }],
+    rows: [
+      { key: 'a', text: '{"n":1}', context: 'seen', siblings: 1 },
+      { key: 'b', text: '{"n":3}', context: 'seen', siblings: 2 },
+    ],
     others: 1,
     next: 'last',
   });
@@ -38,6 +48,10 @@ test('TB-2 an unreachable record is a row without a value', async () => {
     },
   } as unknown as Engine;
   assert.deepEqual(await readRows(engine, 'b', ['a']), [{ key: 'a', context: '', siblings: 1 }]);
-  assert.deepEqual(asked.map((command) => (command.kind === 'get' ? command.r : undefined)), [undefined, 'one'], 'one device is enough to show it');
+  assert.deepEqual(
+    asked.map((command) => (command.kind === 'get' ? command.r : undefined)),
+    [undefined, 'one'],
+    'one device is enough to show it',
+  );
   assert.deepEqual(await readRows(new OneBucket().engine, 'b', ['gone']), []);
 });

@@ -11,7 +11,13 @@ async function closedAt(looks: number): Promise<number> {
   mock.timers.enable({ apis: ['setTimeout'] });
   try {
     const socket = { bytesRead: 0, isClosed: false, destroy: () => void (socket.isClosed = true) };
-    discard(Object.assign(new EventEmitter(), { complete: false, resume: () => undefined, socket }) as unknown as IncomingMessage);
+    discard(
+      Object.assign(new EventEmitter(), {
+        complete: false,
+        resume: () => undefined,
+        socket,
+      }) as unknown as IncomingMessage,
+    );
     for (let look = 1; look <= 100; look += 1) {
       if (look <= looks) socket.bytesRead += 1;
       mock.timers.tick(2_000);

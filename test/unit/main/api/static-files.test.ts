@@ -11,9 +11,16 @@ import { removeDir, temporaryDir } from '../../../cluster/member-harness.ts';
 test('WN-232 a browser keeps only files named by their contents', async () => {
   const root = await temporaryDir();
   await mkdir(join(root, 'assets'));
-  for (const name of ['index.html', 'assets/first-D_b3L2-B.js', 'assets/plain.js', 'other-D_b3L2-B.js']) await writeFile(join(root, name), '<head>');
+  for (const name of ['index.html', 'assets/first-D_b3L2-B.js', 'assets/plain.js', 'other-D_b3L2-B.js'])
+    await writeFile(join(root, name), '<head>');
   const serve = serveFiles(root);
-  const server = createServer((request, response) => void serve((request.url ?? '').split('/').filter((part) => part !== ''), response));
+  const server = createServer(
+    (request, response) =>
+      void serve(
+        (request.url ?? '').split('/').filter((part) => part !== ''),
+        response,
+      ),
+  );
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;
   const keptOf = async (path: string): Promise<string | null> => {

@@ -9,9 +9,27 @@ import { keyLine } from '../../../../main/api/backup-line.ts';
 import type { Engine } from '../../../../main/member/engine.ts';
 import type { BackupSibling, Command, IndexEntry, Outcome } from '../../../../p2p/index.ts';
 
-const sibling = (text: string): BackupSibling => ({ dot: 'a:1', value: Buffer.from(text), contentType: 't/x', writtenBy: 'm1', writtenAt: 1_000, writeId: 'w', seen: '' });
-const lineOf = (key: string, text = key): string => keyLine('b', key, { kind: 'exported', context: 'ctx', siblings: [sibling(text)] });
-const entryOf = (key: string): IndexEntry => ({ key, live: 1, siblings: 1, contentType: 't/x', size: 1, writtenBy: 'm1', writtenAt: 0, hash: new Uint8Array(8) });
+const sibling = (text: string): BackupSibling => ({
+  dot: 'a:1',
+  value: Buffer.from(text),
+  contentType: 't/x',
+  writtenBy: 'm1',
+  writtenAt: 1_000,
+  writeId: 'w',
+  seen: '',
+});
+const lineOf = (key: string, text = key): string =>
+  keyLine('b', key, { kind: 'exported', context: 'ctx', siblings: [sibling(text)] });
+const entryOf = (key: string): IndexEntry => ({
+  key,
+  live: 1,
+  siblings: 1,
+  contentType: 't/x',
+  size: 1,
+  writtenBy: 'm1',
+  writtenAt: 0,
+  hash: new Uint8Array(8),
+});
 
 function engineOf(answer: (command: Command) => Outcome | Promise<Outcome>): Engine {
   return { execute: (command: Command) => Promise.resolve(answer(command)) } as unknown as Engine;
@@ -21,8 +39,10 @@ function engineOf(answer: (command: Command) => Outcome | Promise<Outcome>): Eng
 function holding(values: ReadonlyMap<string, string>): Engine {
   return engineOf((command) => {
     if (command.kind === 'buckets') return { kind: 'buckets', buckets: ['b'], configured: [], partial: [] };
-    if (command.kind === 'list') return { kind: 'listed', entries: [...values.keys()].map(entryOf), next: undefined, partial: [] };
-    if (command.kind === 'export') return { kind: 'exported', context: 'ctx', siblings: [sibling(values.get(command.key) ?? '')] };
+    if (command.kind === 'list')
+      return { kind: 'listed', entries: [...values.keys()].map(entryOf), next: undefined, partial: [] };
+    if (command.kind === 'export')
+      return { kind: 'exported', context: 'ctx', siblings: [sibling(values.get(command.key) ?? '')] };
     throw new Error(command.kind);
   });
 }
@@ -48,7 +68,11 @@ async function feedAll(calls: TransferCalls, transferId: string, pieces: readonl
 
 test('WN-30 an export’s pieces join to the file', async () => {
   for (const before of ['', 'x']) {
-    const values = new Map([['a', before + '🍃'.repeat(300_000)], ['b', 'x'], ['c', 'é'.repeat(500_000)]]);
+    const values = new Map([
+      ['a', before + '🍃'.repeat(300_000)],
+      ['b', 'x'],
+      ['c', 'é'.repeat(500_000)],
+    ]);
     const calls = transferCalls(() => holding(values));
     const { transferId } = await calls.startExport({});
     let file = '';
@@ -78,7 +102,9 @@ test('WN-30 an import in pieces counts like a whole one', async () => {
     const { engine, keys } = taking();
     const calls = transferCalls(() => engine);
     const { transferId } = await calls.startImport({ dryRun: false });
-    const pieces = Array.from({ length: Math.ceil(file.length / size) }, (_, index) => file.subarray(index * size, (index + 1) * size));
+    const pieces = Array.from({ length: Math.ceil(file.length / size) }, (_, index) =>
+      file.subarray(index * size, (index + 1) * size),
+    );
     const { report } = await feedAll(calls, transferId, pieces);
     assert.deepEqual([report.lines, report.written, report.failures, report.failed[0]?.line], [201, 200, 1, 201]);
     assert.equal(keys.length, 200);
@@ -102,7 +128,11 @@ test('WN-30 a page that sends too much is refused', async () => {
 test('WN-31 a stopped import reports its writes and takes no more', async () => {
   const waiting: (() => void)[] = [];
   const imported: Outcome = { kind: 'imported', written: 1, present: 0, superseded: 0, changed: 0 };
-  const engine = engineOf(({ kind }) => (kind === 'list' ? { kind: 'overloaded', message: '' } : new Promise((resolve) => waiting.push(() => resolve(imported)))));
+  const engine = engineOf(({ kind }) =>
+    kind === 'list'
+      ? { kind: 'overloaded', message: '' }
+      : new Promise((resolve) => waiting.push(() => resolve(imported))),
+  );
   const calls = transferCalls(() => engine);
   const { transferId } = await calls.startImport({ dryRun: false });
   const bytes = Buffer.from(Array.from({ length: 40 }, (_, index) => lineOf(`k${index}`)).join(''));

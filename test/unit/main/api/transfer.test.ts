@@ -9,7 +9,15 @@ import type { Engine } from '../../../../main/member/engine.ts';
 import type { BackupSibling, Command, IndexEntry, Outcome } from '../../../../p2p/index.ts';
 import { PARTS_BUCKET, STAMP_MAX } from '../../../../p2p/index.ts';
 
-const SETTINGS = { n: 1, r: 'one', w: 'any', sloppy: false, resolution: 'lww', historyVersions: 5, historyDays: 60 } as const;
+const SETTINGS = {
+  n: 1,
+  r: 'one',
+  w: 'any',
+  sloppy: false,
+  resolution: 'lww',
+  historyVersions: 5,
+  historyDays: 60,
+} as const;
 
 function engineOf(answer: (command: Command) => Outcome | Promise<Outcome>): Engine {
   return { execute: (command: Command) => Promise.resolve(answer(command)) } as unknown as Engine;
@@ -21,11 +29,26 @@ function unlisted(answer: (command: Command) => Outcome | Promise<Outcome>): Eng
 }
 
 function sibling(key: string): BackupSibling {
-  return { dot: 'a:1', value: Buffer.from(key), contentType: 't/x', writtenBy: 'm1', writtenAt: 1_000, writeId: 'w', seen: '' };
+  return {
+    dot: 'a:1',
+    value: Buffer.from(key),
+    contentType: 't/x',
+    writtenBy: 'm1',
+    writtenAt: 1_000,
+    writeId: 'w',
+    seen: '',
+  };
 }
 
 const entry = (key: string, live = 1): IndexEntry => ({
-  key, live, siblings: 1, contentType: 't/x', size: 1, writtenBy: 'm1', writtenAt: 0, hash: new Uint8Array(8),
+  key,
+  live,
+  siblings: 1,
+  contentType: 't/x',
+  size: 1,
+  writtenBy: 'm1',
+  writtenAt: 0,
+  hash: new Uint8Array(8),
 });
 
 /** A team with these keys, two a page. */
@@ -37,13 +60,20 @@ function holding(keys: readonly string[], change: (command: Command) => Outcome 
       case 'buckets':
         return { kind: 'buckets', buckets: ['b'], configured: [{ bucket: 'z', settings: SETTINGS }], partial: [] };
       case 'list': {
-        const all = command.bucket === 'b' && command.withDeleted === true ? keys.filter((key) => command.after === undefined || key > command.after) : [];
+        const all =
+          command.bucket === 'b' && command.withDeleted === true
+            ? keys.filter((key) => command.after === undefined || key > command.after)
+            : [];
         const [page, next] = [all.slice(0, 2), all.length > 2 ? all[1] : undefined];
         return { kind: 'listed', entries: page.map((key) => entry(key, key === 'gone' ? 0 : 1)), next, partial: [] };
       }
       case 'export': {
         const one = sibling(command.key);
-        return { kind: 'exported', context: 'ctx', siblings: [command.key === 'gone' ? { ...one, value: undefined, contentType: '' } : one] };
+        return {
+          kind: 'exported',
+          context: 'ctx',
+          siblings: [command.key === 'gone' ? { ...one, value: undefined, contentType: '' } : one],
+        };
       }
       default:
         throw new Error(command.kind);
@@ -62,11 +92,17 @@ async function* bodyOf(...lines: readonly string[]): AsyncGenerator<Buffer, void
 }
 
 const keyLineOf = (key: string, change: object = {}): string =>
-  JSON.stringify({ ...JSON.parse(keyLine('b', key, { kind: 'exported', context: 'ctx', siblings: [sibling(key)] })), ...change });
+  JSON.stringify({
+    ...JSON.parse(keyLine('b', key, { kind: 'exported', context: 'ctx', siblings: [sibling(key)] })),
+    ...change,
+  });
 
 test('BK-8 an export has all keys in order, and all settings', async () => {
   const lines = (await exported(holding(['a', 'b', 'c', 'gone', 'x']))).map((line) => JSON.parse(line));
-  assert.deepEqual(lines.map(({ key, bucket }) => key ?? bucket), ['a', 'b', 'c', 'gone', 'x', 'z']);
+  assert.deepEqual(
+    lines.map(({ key, bucket }) => key ?? bucket),
+    ['a', 'b', 'c', 'gone', 'x', 'z'],
+  );
   assert.deepEqual(lines[3].siblings[0].deleted, true);
   assert.deepEqual(lines[5].settings, SETTINGS);
 });
@@ -75,14 +111,19 @@ test('BK-8 an export breaks off at what cannot be reached', async () => {
   const refused: Outcome = { kind: 'unreachable', needed: 2, acks: 1, durable: 0 };
   const broken: ((command: Command) => Outcome | undefined)[] = [
     (command) => (command.kind === 'export' && command.key === 'c' ? refused : undefined),
-    (command) => (command.kind === 'buckets' ? { kind: 'buckets', buckets: ['b'], configured: [], partial: [3] } : undefined),
+    (command) =>
+      command.kind === 'buckets' ? { kind: 'buckets', buckets: ['b'], configured: [], partial: [3] } : undefined,
     (command) => (command.kind === 'list' ? { kind: 'listed', entries: [], next: undefined, partial: [3] } : undefined),
   ];
-  for (const change of broken) await assert.rejects(exported(holding(['a', 'b', 'c'], change)), { code: 'QUORUM_UNREACHABLE' });
+  for (const change of broken)
+    await assert.rejects(exported(holding(['a', 'b', 'c'], change)), { code: 'QUORUM_UNREACHABLE' });
 });
 
 test('BK-100 an export breaks off where a list may lack keys', async () => {
-  const short = (command: Command): Outcome | undefined => (command.kind === 'list' ? { kind: 'listed', entries: [], next: undefined, partial: [], isMaybeStale: true } : undefined);
+  const short = (command: Command): Outcome | undefined =>
+    command.kind === 'list'
+      ? { kind: 'listed', entries: [], next: undefined, partial: [], isMaybeStale: true }
+      : undefined;
   await assert.rejects(exported(holding(['a'], short)), { code: 'QUORUM_UNREACHABLE' });
 });
 
@@ -91,9 +132,14 @@ test('BK-101 an offline device exports what it has, and says so', async () => {
   const asked: Command[] = [];
   const cutOff = (command: Command): Outcome | undefined => {
     asked.push(command);
-    return command.kind === 'buckets' ? { kind: 'buckets', buckets: ['b'], configured: [], partial: [3], isMaybeStale: true } : undefined;
+    return command.kind === 'buckets'
+      ? { kind: 'buckets', buckets: ['b'], configured: [], partial: [3], isMaybeStale: true }
+      : undefined;
   };
-  for await (const { text } of exportLines(holding(['a', 'b'], cutOff), undefined, { onStale: () => told.push('stale') })) told.push(JSON.parse(text).key);
+  for await (const { text } of exportLines(holding(['a', 'b'], cutOff), undefined, {
+    onStale: () => told.push('stale'),
+  }))
+    told.push(JSON.parse(text).key);
   assert.deepEqual(told, ['stale', 'a', 'b']);
   assert.ok(asked.every((command) => command.kind !== 'export' || command.acceptsStale === true));
 });
@@ -101,24 +147,50 @@ test('BK-101 an offline device exports what it has, and says so', async () => {
 test('BK-102 on request an export has what can be reached', async () => {
   const short = (command: Command): Outcome | undefined => {
     if (command.kind !== 'list') return undefined;
-    return { kind: 'listed', entries: [entry('a')], next: undefined, partial: [], isMaybeStale: true, away: ['m2', 'm3'] };
+    return {
+      kind: 'listed',
+      entries: [entry('a')],
+      next: undefined,
+      partial: [],
+      isMaybeStale: true,
+      away: ['m2', 'm3'],
+    };
   };
   const told: unknown[] = [];
-  await assert.rejects(exported(holding(['a'], short), 'b'), { code: 'QUORUM_UNREACHABLE', facts: { needed: 1, acks: 0, durable: 0, silent: ['m2', 'm3'] } });
-  for await (const { text } of exportLines(holding(['a'], short), 'b', { isReachable: true, onStale: (missed) => told.push(missed) })) told.push(JSON.parse(text).key);
+  await assert.rejects(exported(holding(['a'], short), 'b'), {
+    code: 'QUORUM_UNREACHABLE',
+    facts: { needed: 1, acks: 0, durable: 0, silent: ['m2', 'm3'] },
+  });
+  for await (const { text } of exportLines(holding(['a'], short), 'b', {
+    isReachable: true,
+    onStale: (missed) => told.push(missed),
+  }))
+    told.push(JSON.parse(text).key);
   assert.deepEqual(told, [{ away: ['m2', 'm3'] }, 'a']);
 });
 
 test('BK-102 a backup has the names of files whose contents are out of reach', async () => {
-  const manifest = { id: 'A'.repeat(22), size: 10, contentType: 't/x', partBytes: 512 * 1024, hashes: [Buffer.alloc(32)] };
+  const manifest = {
+    id: 'A'.repeat(22),
+    size: 10,
+    contentType: 't/x',
+    partBytes: 512 * 1024,
+    hashes: [Buffer.alloc(32)],
+  };
   const beyond = (command: Command): Outcome | undefined => {
-    if (command.kind === 'list') return { kind: 'listed', entries: [entry('film')], next: undefined, partial: [], isMaybeStale: true };
+    if (command.kind === 'list')
+      return { kind: 'listed', entries: [entry('film')], next: undefined, partial: [], isMaybeStale: true };
     if (command.kind !== 'export') return undefined;
     if (command.bucket === PARTS_BUCKET) return { kind: 'unreachable', needed: 1, acks: 0, durable: 0 };
-    return { kind: 'exported', context: 'c', siblings: [{ ...sibling('film'), value: encodeManifest(manifest), contentType: storedTypeOf(manifest) }] };
+    return {
+      kind: 'exported',
+      context: 'c',
+      siblings: [{ ...sibling('film'), value: encodeManifest(manifest), contentType: storedTypeOf(manifest) }],
+    };
   };
   const lines: unknown[] = [];
-  for await (const { kind, isWithoutContents } of exportLines(holding([], beyond), 'b', { isReachable: true })) lines.push([kind, isWithoutContents]);
+  for await (const { kind, isWithoutContents } of exportLines(holding([], beyond), 'b', { isReachable: true }))
+    lines.push([kind, isWithoutContents]);
   assert.deepEqual(lines, [['key', true]]);
 });
 
@@ -127,37 +199,71 @@ test('BK-103 an export ends when it can no longer say what it may lack', async (
   const leaving = (command: Command): Outcome | undefined => {
     if (command.kind !== 'list') return undefined;
     lists += 1;
-    return { kind: 'listed', entries: [entry('a')], next: undefined, partial: [], ...(lists > 1 && { away: ['m2', 'm3'] }) };
+    return {
+      kind: 'listed',
+      entries: [entry('a')],
+      next: undefined,
+      partial: [],
+      ...(lists > 1 && { away: ['m2', 'm3'] }),
+    };
   };
   await assert.rejects(exported(holding(['a'], leaving), 'b'), { code: 'QUORUM_UNREACHABLE' });
   const told: unknown[] = [];
-  for await (const { text } of exportLines(holding(['a'], leaving), 'b', { onStale: (missed) => told.push(missed) })) told.push(JSON.parse(text).key);
+  for await (const { text } of exportLines(holding(['a'], leaving), 'b', { onStale: (missed) => told.push(missed) }))
+    told.push(JSON.parse(text).key);
   assert.deepEqual(told, [{ away: ['m2', 'm3'] }, 'a']);
 });
 
 test('BK-2 a line keeps bytes, types, times and ids', () => {
-  const one = fc.record<BackupSibling>({
-    dot: fc.integer({ min: 1 }).map((count) => `a:${count}`),
-    value: fc.option(fc.oneof(fc.uint8Array(), fc.string({ unit: 'binary' }).map((text) => new TextEncoder().encode(text))), { nil: undefined }),
-    contentType: fc.constantFrom('t/x', 'a'),
-    writtenBy: fc.constantFrom('m1', '12D3KooW'),
-    writtenAt: fc.integer({ min: -8_640_000_000_000_000, max: 8_640_000_000_000_000 }),
-    writeId: fc.string({ unit: 'grapheme', maxLength: 8 }),
-    seen: fc.constantFrom('', 'AbC-_1'),
-    stamp: fc.integer({ min: 0, max: STAMP_MAX }),
-  }, { requiredKeys: ['dot', 'value', 'contentType', 'writtenBy', 'writtenAt', 'writeId', 'seen'] });
-  fc.assert(fc.property(fc.array(one, { minLength: 1 }), (siblings) => {
-    const line = keyLine('b', 'k', { kind: 'exported', context: 'ctx', siblings });
-    const command = importCommand({ number: 1, bytes: Buffer.from(line) }, true);
-    const plain = siblings.map(({ value, contentType, ...rest }) => ({
-      ...rest, value: value && Buffer.from(value), contentType: value === undefined ? '' : contentType,
-    }));
-    assert.deepEqual(command, { kind: 'import', bucket: 'b', key: 'k', context: 'ctx', siblings: plain, dryRun: true });
-  }));
-  const nulls = keyLine('b', 'k', { kind: 'exported', context: 'ctx', siblings: [{ ...sibling('k'), value: Buffer.alloc(1_000) }] });
+  const one = fc.record<BackupSibling>(
+    {
+      dot: fc.integer({ min: 1 }).map((count) => `a:${count}`),
+      value: fc.option(
+        fc.oneof(
+          fc.uint8Array(),
+          fc.string({ unit: 'binary' }).map((text) => new TextEncoder().encode(text)),
+        ),
+        { nil: undefined },
+      ),
+      contentType: fc.constantFrom('t/x', 'a'),
+      writtenBy: fc.constantFrom('m1', '12D3KooW'),
+      writtenAt: fc.integer({ min: -8_640_000_000_000_000, max: 8_640_000_000_000_000 }),
+      writeId: fc.string({ unit: 'grapheme', maxLength: 8 }),
+      seen: fc.constantFrom('', 'AbC-_1'),
+      stamp: fc.integer({ min: 0, max: STAMP_MAX }),
+    },
+    { requiredKeys: ['dot', 'value', 'contentType', 'writtenBy', 'writtenAt', 'writeId', 'seen'] },
+  );
+  fc.assert(
+    fc.property(fc.array(one, { minLength: 1 }), (siblings) => {
+      const line = keyLine('b', 'k', { kind: 'exported', context: 'ctx', siblings });
+      const command = importCommand({ number: 1, bytes: Buffer.from(line) }, true);
+      const plain = siblings.map(({ value, contentType, ...rest }) => ({
+        ...rest,
+        value: value && Buffer.from(value),
+        contentType: value === undefined ? '' : contentType,
+      }));
+      assert.deepEqual(command, {
+        kind: 'import',
+        bucket: 'b',
+        key: 'k',
+        context: 'ctx',
+        siblings: plain,
+        dryRun: true,
+      });
+    }),
+  );
+  const nulls = keyLine('b', 'k', {
+    kind: 'exported',
+    context: 'ctx',
+    siblings: [{ ...sibling('k'), value: Buffer.alloc(1_000) }],
+  });
   assert.ok(nulls.length < 2_000, 'escapes do not blow a line up');
   assert.deepEqual(importCommand({ number: 1, bytes: Buffer.from(settingsLine('b', SETTINGS)) }, false), {
-    kind: 'import-bucket', bucket: 'b', settings: SETTINGS, dryRun: false,
+    kind: 'import-bucket',
+    bucket: 'b',
+    settings: SETTINGS,
+    dryRun: false,
   });
 });
 
@@ -172,16 +278,44 @@ test('LV-27 an export says who merges, in a compatible way', () => {
 test('BK-11 lines of another shape fail, each on its own', async () => {
   const good = JSON.parse(keyLineOf('k')).siblings[0];
   const bad = [
-    'null', '[]', '"x"', '1', '{}', 'not json', '{"bucket":"b","key":"k"}',
-    keyLineOf('k', { key: '' }), keyLineOf('k', { key: 'a\u0000' }), keyLineOf('k', { bucket: 1 }), keyLineOf('k', { context: '!' }),
-    keyLineOf('k', { context: 'x'.repeat(70_000) }), keyLineOf('k', { siblings: [] }), keyLineOf('k', { siblings: {} }),
+    'null',
+    '[]',
+    '"x"',
+    '1',
+    '{}',
+    'not json',
+    '{"bucket":"b","key":"k"}',
+    keyLineOf('k', { key: '' }),
+    keyLineOf('k', { key: 'a\u0000' }),
+    keyLineOf('k', { bucket: 1 }),
+    keyLineOf('k', { context: '!' }),
+    keyLineOf('k', { context: 'x'.repeat(70_000) }),
+    keyLineOf('k', { siblings: [] }),
+    keyLineOf('k', { siblings: {} }),
     ...[
-      { deleted: true }, { value: null }, { value: 1 }, { encoding: 'hex' }, { value: '!', encoding: 'base64' }, { contentType: '' },
-      { writtenBy: 'a\r\nb' }, { writtenBy: '' }, { writtenAt: 'yesterday' }, { writtenAt: '2026-13-99T00:00:00Z' }, { writtenAt: 5 },
-      { dot: 7 }, { dot: 'a'.repeat(100) }, { writeId: 'x'.repeat(65) }, { writeId: '\ud800' }, { seen: '?' }, { value: 'x'.repeat(1_048_577) },
-      { stamp: STAMP_MAX + 1 }, { stamp: -1 }, { stamp: 0.5 },
+      { deleted: true },
+      { value: null },
+      { value: 1 },
+      { encoding: 'hex' },
+      { value: '!', encoding: 'base64' },
+      { contentType: '' },
+      { writtenBy: 'a\r\nb' },
+      { writtenBy: '' },
+      { writtenAt: 'yesterday' },
+      { writtenAt: '2026-13-99T00:00:00Z' },
+      { writtenAt: 5 },
+      { dot: 7 },
+      { dot: 'a'.repeat(100) },
+      { writeId: 'x'.repeat(65) },
+      { writeId: '\ud800' },
+      { seen: '?' },
+      { value: 'x'.repeat(1_048_577) },
+      { stamp: STAMP_MAX + 1 },
+      { stamp: -1 },
+      { stamp: 0.5 },
     ].map((change) => keyLineOf('k', { siblings: [{ ...good, ...change }] })),
-    '{"bucket":"b","settings":{}}', `{"bucket":"b","settings":${JSON.stringify({ ...SETTINGS, n: 0 })}}`,
+    '{"bucket":"b","settings":{}}',
+    `{"bucket":"b","settings":${JSON.stringify({ ...SETTINGS, n: 0 })}}`,
     `{"bucket":"b","settings":${JSON.stringify({ ...SETTINGS, more: 1 })}}`,
   ];
   const asked: Command[] = [];
@@ -190,10 +324,19 @@ test('BK-11 lines of another shape fail, each on its own', async () => {
     return { kind: 'imported', written: 1, present: 2, superseded: 3, changed: 0 };
   });
   const report = await importLines(engine, bodyOf(...bad, '', keyLineOf('fine')), { dryRun: false });
-  assert.deepEqual(report.failed.map(({ line }) => line), bad.map((_, index) => index + 1));
+  assert.deepEqual(
+    report.failed.map(({ line }) => line),
+    bad.map((_, index) => index + 1),
+  );
   assert.ok(report.failed.every(({ error }) => ['BAD_REQUEST', 'VALUE_TOO_LARGE'].includes(error.code)));
-  assert.deepEqual([report.lines, report.failures, report.written, report.present, report.superseded], [bad.length + 1, bad.length, 1, 2, 3]);
-  assert.deepEqual(asked.map((command) => command.kind === 'import' && command.key), ['fine']);
+  assert.deepEqual(
+    [report.lines, report.failures, report.written, report.present, report.superseded],
+    [bad.length + 1, bad.length, 1, 2, 3],
+  );
+  assert.deepEqual(
+    asked.map((command) => command.kind === 'import' && command.key),
+    ['fine'],
+  );
 });
 
 test('lines of one key go in turn, others together', async () => {
@@ -208,10 +351,16 @@ test('lines of one key go in turn, others together', async () => {
     most = Math.max(most, underWay.size);
     await new Promise((resolve) => setTimeout(resolve, 1));
     underWay.delete(id);
-    return command.kind === 'import' ? { kind: 'imported', written: 1, present: 0, superseded: 0, changed: 0 } : { kind: 'bucket-imported', isTaken: true };
+    return command.kind === 'import'
+      ? { kind: 'imported', written: 1, present: 0, superseded: 0, changed: 0 }
+      : { kind: 'bucket-imported', isTaken: true };
   });
   const keys = Array.from({ length: 100 }, (_, index) => keyLineOf(`k${index}`));
-  const report = await importLines(engine, bodyOf(...keys, ...Array.from({ length: 5 }, () => keyLineOf('same')), settingsLine('b', SETTINGS), ...keys), { dryRun: false });
+  const report = await importLines(
+    engine,
+    bodyOf(...keys, ...Array.from({ length: 5 }, () => keyLineOf('same')), settingsLine('b', SETTINGS), ...keys),
+    { dryRun: false },
+  );
   assert.deepEqual([report.lines, report.written, report.failures, report.settings.written], [206, 205, 0, 1]);
   assert.ok(most >= 16 && most <= 64, String(most));
 });
@@ -220,7 +369,9 @@ test('a core that is full is asked again', async () => {
   let times = 0;
   const engine = unlisted(() => {
     times += 1;
-    return times % 3 === 0 ? { kind: 'imported', written: 1, present: 0, superseded: 0, changed: 0 } : { kind: 'overloaded', message: 'm' };
+    return times % 3 === 0
+      ? { kind: 'imported', written: 1, present: 0, superseded: 0, changed: 0 }
+      : { kind: 'overloaded', message: 'm' };
   });
   const report = await importLines(engine, bodyOf(keyLineOf('a'), keyLineOf('b')), { dryRun: false });
   assert.deepEqual([report.written, report.failures], [2, 0]);
@@ -231,7 +382,9 @@ test('BK-15 lines wait for devices that do not answer', async (t) => {
   t.mock.method(performance, 'now', () => nowMs);
   const engine = unlisted(() => {
     nowMs += 2_500;
-    return nowMs >= backMs ? { kind: 'imported', written: 1, present: 0, superseded: 0, changed: 0 } : { kind: 'unreachable', needed: 2, acks: 1, durable: 0 };
+    return nowMs >= backMs
+      ? { kind: 'imported', written: 1, present: 0, superseded: 0, changed: 0 }
+      : { kind: 'unreachable', needed: 2, acks: 1, durable: 0 };
   });
   const back = await importLines(engine, bodyOf(keyLineOf('a')), { dryRun: false });
   assert.deepEqual([back.written, back.failures], [1, 0]);
@@ -251,7 +404,11 @@ test('BK-15 lines of absent devices do not hold up the others', async (t) => {
     nowMs += 2_000;
     return { kind: 'unreachable', needed: 2, acks: 1, durable: 0 };
   });
-  const report = await importLines(engine, bodyOf(...Array.from({ length: 100 }, (_, index) => keyLineOf(`k${index}`))), { dryRun: false });
+  const report = await importLines(
+    engine,
+    bodyOf(...Array.from({ length: 100 }, (_, index) => keyLineOf(`k${index}`))),
+    { dryRun: false },
+  );
   assert.deepEqual([report.written, report.failures], [90, 10]);
   assert.ok((asked.get('k7') ?? 0) > 1);
   assert.deepEqual([asked.get('k67'), asked.get('k97')], [1, 1]);
@@ -259,8 +416,15 @@ test('BK-15 lines of absent devices do not hold up the others', async (t) => {
 
 test('BK-10 refused lines are reported, at most 100', async () => {
   const engine = unlisted(() => ({ kind: 'read-only', message: 'the disk is full' }));
-  const report = await importLines(engine, bodyOf(...Array.from({ length: 150 }, (_, index) => keyLineOf(`k${index}`))), { dryRun: true });
-  assert.deepEqual([report.failures, report.failed.length, report.failed[0]?.line, report.failed[0]?.error.code], [150, 100, 1, 'STORE_READ_ONLY']);
+  const report = await importLines(
+    engine,
+    bodyOf(...Array.from({ length: 150 }, (_, index) => keyLineOf(`k${index}`))),
+    { dryRun: true },
+  );
+  assert.deepEqual(
+    [report.failures, report.failed.length, report.failed[0]?.line, report.failed[0]?.error.code],
+    [150, 100, 1, 'STORE_READ_ONLY'],
+  );
 });
 
 test('BK-16 imports at once leave people their requests', async () => {

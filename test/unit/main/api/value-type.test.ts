@@ -5,8 +5,10 @@ import { valueType } from '../../../../main/api/value-type.ts';
 const FORM = 'application/x-www-form-urlencoded';
 
 test('CL-177 a value keeps the content type that a program says', () => {
-  for (const said of ['text/x-own', 'application/json', 'image/png; a=b']) assert.equal(valueType(said, 'notes.md', Buffer.from('{}')), said);
-  for (const form of ['a=b', 'name=Ada+Berg&shelf=A%203&empty=', '=']) assert.equal(valueType(FORM, 'order.json', Buffer.from(form)), FORM);
+  for (const said of ['text/x-own', 'application/json', 'image/png; a=b'])
+    assert.equal(valueType(said, 'notes.md', Buffer.from('{}')), said);
+  for (const form of ['a=b', 'name=Ada+Berg&shelf=A%203&empty=', '='])
+    assert.equal(valueType(FORM, 'order.json', Buffer.from(form)), FORM);
   assert.throws(() => valueType('é', 'k', Buffer.from('x')), { code: 'BAD_REQUEST' });
 });
 
@@ -20,7 +22,8 @@ test('CL-177 what curl calls a form is typed by its key or content', () => {
     ['tree.png', Uint8Array.of(0x89, 0x50, 0xff), 'image/png'],
     ['tree', Uint8Array.of(0x89, 0x50, 0xff), 'application/octet-stream'],
   ];
-  for (const [key, value, type] of sent) assert.equal(valueType(FORM, key, Buffer.from(value)), type, `${key}: ${String(value)}`);
+  for (const [key, value, type] of sent)
+    assert.equal(valueType(FORM, key, Buffer.from(value)), type, `${key}: ${String(value)}`);
 });
 
 test('CL-177 a value without a content type gets that of its key', () => {

@@ -33,7 +33,14 @@ test('bad use is 1, nobody there is 5', async () => {
 
 test('CL-166 CL-178 a wrong command line says what would be right', async () => {
   const dir = join(tmpdir(), 'ringleaf-nobody-here');
-  for (const [typed, meant] of [['lst', 'ls'], ['serach', 'search'], ['delete', 'del'], ['statu', 'status'], ['expport', 'export'], ['strat', 'start']] as const) {
+  for (const [typed, meant] of [
+    ['lst', 'ls'],
+    ['serach', 'search'],
+    ['delete', 'del'],
+    ['statu', 'status'],
+    ['expport', 'export'],
+    ['strat', 'start'],
+  ] as const) {
     const { code, out, err } = await run(dir, typed);
     assert.deepEqual([code, out, err.split('\n').length], [1, '', 2], typed);
     assert.ok(err.includes(`did you mean "ringleaf ${meant}"?`), err);
@@ -41,99 +48,165 @@ test('CL-166 CL-178 a wrong command line says what would be right', async () => 
   assert.match((await run(dir, 'fly')).err, /no command "fly"; "ringleaf --help"/);
   assert.match((await run(dir, 'put')).err, /^ringleaf: BUCKET is missing\nusage: ringleaf put BUCKET KEY VALUE/);
   assert.match((await run(dir, 'put', 'b', 'k')).err, /VALUE.*is missing/);
-  const { version } = JSON.parse(await readFile(new URL('../../../../package.json', import.meta.url), 'utf8')) as { readonly version: string };
+  const { version } = JSON.parse(await readFile(new URL('../../../../package.json', import.meta.url), 'utf8')) as {
+    readonly version: string;
+  };
   assert.deepEqual(await run(dir, '--version'), { code: 0, out: `${version}\n`, err: '' });
 });
 
 test('CL-178 a refusal names the option that was typed, and what to do', async () => {
-  const answers = [[400, '{"code":"BAD_REQUEST","message":"timeoutMs: not a number"}'], [503, '{"code":"NO_TEAM","message":"no team"}'], [400, '{"code":"BAD_REQUEST","message":"Idempotency-Key: too long"}']] as const;
+  const answers = [
+    [400, '{"code":"BAD_REQUEST","message":"timeoutMs: not a number"}'],
+    [503, '{"code":"NO_TEAM","message":"no team"}'],
+    [400, '{"code":"BAD_REQUEST","message":"Idempotency-Key: too long"}'],
+  ] as const;
   let count = 0;
-  await withMember((_, response) => {
-    const [status, body] = answers[count++] ?? [500, ''];
-    response.writeHead(status).end(body);
-  }, async (dir) => {
-    assert.equal((await run(dir, 'get', 'b', 'k', '--timeout-ms', 'soon')).err, 'ringleaf: --timeout-ms: not a number\n');
-    assert.match((await run(dir, 'ls')).err, /^ringleaf: no team\n"ringleaf join INVITE".*--create-team/);
-    assert.equal((await run(dir, 'put', 'b', 'k', 'v', '--write-id', 'long')).err, 'ringleaf: --write-id: too long\n');
-  });
+  await withMember(
+    (_, response) => {
+      const [status, body] = answers[count++] ?? [500, ''];
+      response.writeHead(status).end(body);
+    },
+    async (dir) => {
+      assert.equal(
+        (await run(dir, 'get', 'b', 'k', '--timeout-ms', 'soon')).err,
+        'ringleaf: --timeout-ms: not a number\n',
+      );
+      assert.match((await run(dir, 'ls')).err, /^ringleaf: no team\n"ringleaf join INVITE".*--create-team/);
+      assert.equal(
+        (await run(dir, 'put', 'b', 'k', 'v', '--write-id', 'long')).err,
+        'ringleaf: --write-id: too long\n',
+      );
+    },
+  );
 });
 
 test('CL-181 a dry run of a command without one does nothing', async () => {
   const asked: string[] = [];
-  await withMember((request, response) => {
-    asked.push(request.url ?? '');
-    response.end('{}');
-  }, async (dir) => {
-    for (const words of [['put', 'b', 'k', 'v'], ['leave'], ['restore', 'b', 'k', 'dot:1']]) {
-      const { code, out, err } = await run(dir, ...words, '--dry-run');
-      assert.deepEqual([code, out], [1, ''], words[0]);
-      assert.match(err, /--dry-run.*othing was done/);
-    }
-    assert.deepEqual(asked, []);
-  });
+  await withMember(
+    (request, response) => {
+      asked.push(request.url ?? '');
+      response.end('{}');
+    },
+    async (dir) => {
+      for (const words of [['put', 'b', 'k', 'v'], ['leave'], ['restore', 'b', 'k', 'dot:1']]) {
+        const { code, out, err } = await run(dir, ...words, '--dry-run');
+        assert.deepEqual([code, out], [1, ''], words[0]);
+        assert.match(err, /--dry-run.*othing was done/);
+      }
+      assert.deepEqual(asked, []);
+    },
+  );
 });
 
 test('CL-187 of a word and an option that say two things, one is named and left out', async () => {
   const asked: string[] = [];
-  await withMember(({ url = '' }, response) => {
-    if (url !== '/v1/buckets') asked.push(url);
-    response.end('{"conflicts":[],"keys":[],"buckets":["notes"]}');
-  }, async (dir) => {
-    for (const words of [['export', 'meant', '--bucket', 'other'], ['conflicts', 'meant', '--bucket', 'other'], ['repair', 'meant', '--bucket', 'other'], ['ls', 'notes', 'other', '--prefix', 'meant']] as const) {
-      const { code, err } = await run(dir, ...words);
-      assert.deepEqual([code, err], [0, `ringleaf: "meant" and "other" are both given: "${words[0]}" goes on with "meant" alone\n`]);
-    }
-    assert.deepEqual(asked.map((url) => url.includes('meant') && !url.includes('other')), [true, true, true, true]);
-    assert.equal((await run(dir, 'conflicts', 'notes', '--bucket', 'notes')).err, '');
-  });
+  await withMember(
+    ({ url = '' }, response) => {
+      if (url !== '/v1/buckets') asked.push(url);
+      response.end('{"conflicts":[],"keys":[],"buckets":["notes"]}');
+    },
+    async (dir) => {
+      for (const words of [
+        ['export', 'meant', '--bucket', 'other'],
+        ['conflicts', 'meant', '--bucket', 'other'],
+        ['repair', 'meant', '--bucket', 'other'],
+        ['ls', 'notes', 'other', '--prefix', 'meant'],
+      ] as const) {
+        const { code, err } = await run(dir, ...words);
+        assert.deepEqual(
+          [code, err],
+          [0, `ringleaf: "meant" and "other" are both given: "${words[0]}" goes on with "meant" alone\n`],
+        );
+      }
+      assert.deepEqual(
+        asked.map((url) => url.includes('meant') && !url.includes('other')),
+        [true, true, true, true],
+      );
+      assert.equal((await run(dir, 'conflicts', 'notes', '--bucket', 'notes')).err, '');
+    },
+  );
 });
 
 test('CL-182 options of every command may stand before it', async () => {
-  await withMember((_, response) => response.end('{"buckets":["desk"]}'), async (dir) => {
-    for (const words of [['--data-dir', dir, '--json', 'ls'], [`--data-dir=${dir}`, 'ls', '--json']]) {
-      assert.deepEqual(await run('/nowhere', ...words), { code: 0, out: '{"buckets":["desk"]}\n', err: '' });
-    }
-  });
+  await withMember(
+    (_, response) => response.end('{"buckets":["desk"]}'),
+    async (dir) => {
+      for (const words of [
+        ['--data-dir', dir, '--json', 'ls'],
+        [`--data-dir=${dir}`, 'ls', '--json'],
+      ]) {
+        assert.deepEqual(await run('/nowhere', ...words), { code: 0, out: '{"buckets":["desk"]}\n', err: '' });
+      }
+    },
+  );
 });
 
 test('CL-179 an empty answer about a bucket that is not there says so', async () => {
-  await withMember(({ url }, response) => {
-    if (url === '/v1/buckets') response.end(JSON.stringify({ buckets: ['notes', 'stock'] }));
-    else if (url?.includes('export?format') === true) response.end('\uFEFFkey\r\n');
-    else response.end(url?.startsWith('/v1/export') === true ? '' : JSON.stringify({ keys: [] }));
-  }, async (dir) => {
-    const words = 'ringleaf: there is no bucket "nots"; there are notes, stock\n';
-    assert.equal((await run(dir, 'ls', 'nots')).err, words);
-    assert.equal((await run(dir, 'export', 'nots', '--file', join(dir, 'nots.jsonl'))).err, words);
-    assert.equal((await run(dir, 'export', 'nots')).err, words);
-    assert.equal((await run(dir, 'export', 'nots', '--format', 'csv')).err, words);
-    assert.equal((await run(dir, 'ls', 'stock')).err, '');
-  });
+  await withMember(
+    ({ url }, response) => {
+      if (url === '/v1/buckets') response.end(JSON.stringify({ buckets: ['notes', 'stock'] }));
+      else if (url?.includes('export?format') === true) response.end('\uFEFFkey\r\n');
+      else response.end(url?.startsWith('/v1/export') === true ? '' : JSON.stringify({ keys: [] }));
+    },
+    async (dir) => {
+      const words = 'ringleaf: there is no bucket "nots"; there are notes, stock\n';
+      assert.equal((await run(dir, 'ls', 'nots')).err, words);
+      assert.equal((await run(dir, 'export', 'nots', '--file', join(dir, 'nots.jsonl'))).err, words);
+      assert.equal((await run(dir, 'export', 'nots')).err, words);
+      assert.equal((await run(dir, 'export', 'nots', '--format', 'csv')).err, words);
+      assert.equal((await run(dir, 'ls', 'stock')).err, '');
+    },
+  );
 });
 
 test('CL-179 a bucket that absent devices may have is not denied', async () => {
-  await withMember(({ url }, response) => {
-    response.end(JSON.stringify(url === '/v1/buckets' ? { buckets: ['notes'], partial: [3] } : { keys: [], partial: [3] }));
-  }, async (dir) => {
-    assert.doesNotMatch((await run(dir, 'ls', 'plans')).err, /no bucket/);
-  });
+  await withMember(
+    ({ url }, response) => {
+      response.end(
+        JSON.stringify(url === '/v1/buckets' ? { buckets: ['notes'], partial: [3] } : { keys: [], partial: [3] }),
+      );
+    },
+    async (dir) => {
+      assert.doesNotMatch((await run(dir, 'ls', 'plans')).err, /no bucket/);
+    },
+  );
 });
 
 test('exit codes are told apart, and --json prints the body', async () => {
-  for (const [status, code, exit] of [[404, 'NOT_FOUND', 2], [503, 'QUORUM_UNREACHABLE', 4], [400, 'BAD_REQUEST', 1], [503, 'NO_TEAM', 5], [409, 'QUARANTINED', 4]] as const) {
+  for (const [status, code, exit] of [
+    [404, 'NOT_FOUND', 2],
+    [503, 'QUORUM_UNREACHABLE', 4],
+    [400, 'BAD_REQUEST', 1],
+    [503, 'NO_TEAM', 5],
+    [409, 'QUARANTINED', 4],
+  ] as const) {
     const body = JSON.stringify({ code, message: 'm' });
-    await withMember((_, response) => void response.writeHead(status).end(body), async (dir) => {
-      const ended = await run(dir, 'get', 'b', 'k', '--json');
-      assert.deepEqual([ended.code, ended.out], [exit, `${body}\n`]);
-    });
+    await withMember(
+      (_, response) => void response.writeHead(status).end(body),
+      async (dir) => {
+        const ended = await run(dir, 'get', 'b', 'k', '--json');
+        assert.deepEqual([ended.code, ended.out], [exit, `${body}\n`]);
+      },
+    );
   }
 });
 
 test('QP-101 possibly stale output is marked on stderr', async () => {
-  const sibling = { value: 'x', encoding: 'utf8', contentType: 't', deleted: false, dot: 'a:1', writtenBy: 'm', writtenByName: '', writtenByPerson: null, writtenAt: 'now' };
+  const sibling = {
+    value: 'x',
+    encoding: 'utf8',
+    contentType: 't',
+    deleted: false,
+    dot: 'a:1',
+    writtenBy: 'm',
+    writtenByName: '',
+    writtenByPerson: null,
+    writtenAt: 'now',
+  };
   for (const stale of [{}, { maybeStale: true }]) {
     const answer: RequestListener = (request, response) => {
-      if (request.url === '/v1/export') response.writeHead(200, 'maybeStale' in stale ? { 'x-maybe-stale': 'true' } : {}).end('x');
+      if (request.url === '/v1/export')
+        response.writeHead(200, 'maybeStale' in stale ? { 'x-maybe-stale': 'true' } : {}).end('x');
       else response.end(JSON.stringify({ context: 'c', siblings: [sibling], keys: [], ...stale }));
     };
     await withMember(answer, async (dir) => {
@@ -151,14 +224,22 @@ test('QP-104 BK-102 devices that are missed are named on stderr', async () => {
   const answer: RequestListener = ({ url }, response) => {
     if (url === '/v1/members') response.end(JSON.stringify([{ memberId: 'm2', name: 'Attic' }]));
     else if (url === '/v1/export?reachable=true') {
-      response.writeHead(200, { 'x-maybe-stale': 'true', 'x-away': 'm2, m3', trailer: 'X-Without-Contents' }).write('x');
+      response
+        .writeHead(200, { 'x-maybe-stale': 'true', 'x-away': 'm2, m3', trailer: 'X-Without-Contents' })
+        .write('x');
       response.addTrailers({ 'X-Without-Contents': '2' });
       response.end();
-    } else response.writeHead(503).end(JSON.stringify({ code: 'QUORUM_UNREACHABLE', message: '4 answers were needed, 3 came.', silent: ['m2'] }));
+    } else
+      response
+        .writeHead(503)
+        .end(JSON.stringify({ code: 'QUORUM_UNREACHABLE', message: '4 answers were needed, 3 came.', silent: ['m2'] }));
   };
   await withMember(answer, async (dir) => {
     const read = await run(dir, 'get', 'b', 'k');
-    assert.deepEqual([read.code, read.err], [4, 'ringleaf: 4 answers were needed, 3 came. Without an answer, and may have it: Attic\n']);
+    assert.deepEqual(
+      [read.code, read.err],
+      [4, 'ringleaf: 4 answers were needed, 3 came. Without an answer, and may have it: Attic\n'],
+    );
     const backup = await run(dir, 'export', '--reachable');
     assert.deepEqual([backup.code, backup.out], [0, 'x']);
     assert.match(backup.err, /without Attic, m3, which.*\n.*2 files are in it by name alone/);
@@ -166,7 +247,17 @@ test('QP-104 BK-102 devices that are missed are named on stderr', async () => {
 });
 
 test('history is a table, and restore uses its context', async () => {
-  const version = { value: 'old\nlines', encoding: 'utf8', contentType: 'text/x', deleted: false, dot: 'a:1', writtenBy: 'm', writtenByName: 'Desk', writtenByPerson: 'Ada', writtenAt: 'then' };
+  const version = {
+    value: 'old\nlines',
+    encoding: 'utf8',
+    contentType: 'text/x',
+    deleted: false,
+    dot: 'a:1',
+    writtenBy: 'm',
+    writtenByName: 'Desk',
+    writtenByPerson: 'Ada',
+    writtenAt: 'then',
+  };
   const body = { context: 'ctx', siblings: [version], versions: [version], replies: [] };
   const puts: unknown[] = [];
   const answer: RequestListener = (request, response) => {
@@ -187,7 +278,10 @@ test('history is a table, and restore uses its context', async () => {
     assert.equal((await run(dir, 'restore', 'b', 'k', 'a:1')).code, 0);
     assert.equal((await run(dir, 'restore', 'b', 'k', 'a:1', '--context', 'mine')).code, 0);
   });
-  assert.deepEqual(puts, ['ctx', 'mine'].map((context) => ['/v1/buckets/b/keys/k', context, 'text/x', 'old\nlines']));
+  assert.deepEqual(
+    puts,
+    ['ctx', 'mine'].map((context) => ['/v1/buckets/b/keys/k', context, 'text/x', 'old\nlines']),
+  );
 });
 
 test('CL-174 a file that changes while it is sent is not stored', async () => {
@@ -196,7 +290,9 @@ test('CL-174 a file that changes while it is sent is not stored', async () => {
   const answer: RequestListener = (request, response) => {
     if (request.method === 'GET') return void response.end(JSON.stringify({ partBytes: 1, hashes: [] }));
     request.once('data', () => writeFileSync(path, 'b'.repeat(BYTES)));
-    request.on('end', () => response.end(JSON.stringify({ context: 'c', acks: 1, needed: 1, copies: [], siblings: 1 })));
+    request.on('end', () =>
+      response.end(JSON.stringify({ context: 'c', acks: 1, needed: 1, copies: [], siblings: 1 })),
+    );
     request.on('close', () => taken.push(request.complete));
     request.on('error', () => undefined);
   };
@@ -212,16 +308,34 @@ test('CL-174 a file that changes while it is sent is not stored', async () => {
 
 test('TS-129 restore does not deny a version that silent replicas may have', async () => {
   const body = { context: 'ctx', versions: [], replies: [], partial: { silent: ['ben'], cut: false } };
-  await withMember((_, response) => response.end(JSON.stringify(body)), async (dir) => {
-    const { code, err } = await run(dir, 'restore', 'b', 'k', 'a:2');
-    assert.equal(code, 4);
-    assert.match(err, /did not answer: 1/);
-  });
+  await withMember(
+    (_, response) => response.end(JSON.stringify(body)),
+    async (dir) => {
+      const { code, err } = await run(dir, 'restore', 'b', 'k', 'a:2');
+      assert.equal(code, 4);
+      assert.match(err, /did not answer: 1/);
+    },
+  );
 });
 
 test('siblings are 3 and all printed; keys travel encoded', async () => {
-  const sibling = { value: 'x', encoding: 'utf8', contentType: 't', deleted: false, writtenBy: 'm', writtenByName: 'A\u001b[31m', writtenByPerson: null, writtenAt: 'now' };
-  const body = { context: 'c', siblings: [{ ...sibling, dot: 'a:1' }, { ...sibling, dot: 'b:2', value: 'y' }] };
+  const sibling = {
+    value: 'x',
+    encoding: 'utf8',
+    contentType: 't',
+    deleted: false,
+    writtenBy: 'm',
+    writtenByName: 'A\u001b[31m',
+    writtenByPerson: null,
+    writtenAt: 'now',
+  };
+  const body = {
+    context: 'c',
+    siblings: [
+      { ...sibling, dot: 'a:1' },
+      { ...sibling, dot: 'b:2', value: 'y' },
+    ],
+  };
   const paths: string[] = [];
   const answer: RequestListener = (request, response) => {
     paths.push(request.url ?? '');
@@ -241,11 +355,19 @@ test('siblings are 3 and all printed; keys travel encoded', async () => {
 test('an import reports siblings and fails with a bad line', async () => {
   const counts = { lines: 3, written: 1, present: 2, superseded: 4, settings: { written: 1, kept: 0 } };
   const line = { line: 2, error: { code: 'QUORUM_UNREACHABLE', message: 'm' } };
-  for (const [failed, exit] of [[[], 0], [[line], 4], [[{ line: 2, error: { code: 'BAD_REQUEST', message: 'm' } }], 1]] as const) {
+  for (const [failed, exit] of [
+    [[], 0],
+    [[line], 4],
+    [[{ line: 2, error: { code: 'BAD_REQUEST', message: 'm' } }], 1],
+  ] as const) {
     const sent: string[] = [];
     const answer: RequestListener = (request, response) => {
       sent.push(request.url ?? '');
-      request.resume().on('end', () => response.writeHead(200).end(JSON.stringify({ dryRun: true, ...counts, failures: failed.length, failed })));
+      request
+        .resume()
+        .on('end', () =>
+          response.writeHead(200).end(JSON.stringify({ dryRun: true, ...counts, failures: failed.length, failed })),
+        );
     };
     await withMember(answer, async (dir) => {
       const ended = await run(dir, 'import', CLI, '--dry-run');
@@ -259,34 +381,56 @@ test('an import reports siblings and fails with a bad line', async () => {
 
 test('SH-9 a bucket is imported and exported as a spreadsheet', async () => {
   const sent: string[] = [];
-  const report = { dryRun: false, rows: 3, written: 2, unchanged: 0, columns: [{ name: 'Due', kind: 'text', isEitherDate: true }], failures: [{ row: 4, code: 'BAD_REQUEST', message: 'm' }], failed: 1 };
-  await withMember((request, response) => {
-    sent.push(request.url ?? '');
-    request.resume().on('end', () => response.writeHead(200, { 'X-Left-Out': 2 }).end(request.method === 'GET' ? 'key,a' : JSON.stringify(report)));
-  }, async (dir) => {
-    const file = join(dir, 'tools.csv');
-    await writeFile(file, 'a\n1\n');
-    const unnamed = await run(dir, 'import', file);
-    assert.deepEqual([unnamed.code, sent], [1, []]);
-    assert.match(unnamed.err, /--bucket BUCKET/);
-    const imported = await run(dir, 'import', file, '--bucket', 'tools', '--key', 'a');
-    assert.equal(imported.code, 1);
-    assert.match(imported.out, /Due +text: day or month first\?[^]*3 +2 +0 +1\nrow 4: BAD_REQUEST m/);
-    const exported = await run(dir, 'export', 'tools', '--format', 'csv');
-    assert.deepEqual([exported.code, exported.out], [0, 'key,a']);
-    assert.match(exported.err, /2 keys are no records/);
-  });
-  assert.deepEqual(sent, ['/v1/buckets/tools/import?key=a', '/v1/buckets/tools/export?format=csv', '/v1/buckets'], 'a small table may be of no bucket');
+  const report = {
+    dryRun: false,
+    rows: 3,
+    written: 2,
+    unchanged: 0,
+    columns: [{ name: 'Due', kind: 'text', isEitherDate: true }],
+    failures: [{ row: 4, code: 'BAD_REQUEST', message: 'm' }],
+    failed: 1,
+  };
+  await withMember(
+    (request, response) => {
+      sent.push(request.url ?? '');
+      request
+        .resume()
+        .on('end', () =>
+          response.writeHead(200, { 'X-Left-Out': 2 }).end(request.method === 'GET' ? 'key,a' : JSON.stringify(report)),
+        );
+    },
+    async (dir) => {
+      const file = join(dir, 'tools.csv');
+      await writeFile(file, 'a\n1\n');
+      const unnamed = await run(dir, 'import', file);
+      assert.deepEqual([unnamed.code, sent], [1, []]);
+      assert.match(unnamed.err, /--bucket BUCKET/);
+      const imported = await run(dir, 'import', file, '--bucket', 'tools', '--key', 'a');
+      assert.equal(imported.code, 1);
+      assert.match(imported.out, /Due +text: day or month first\?[^]*3 +2 +0 +1\nrow 4: BAD_REQUEST m/);
+      const exported = await run(dir, 'export', 'tools', '--format', 'csv');
+      assert.deepEqual([exported.code, exported.out], [0, 'key,a']);
+      assert.match(exported.err, /2 keys are no records/);
+    },
+  );
+  assert.deepEqual(
+    sent,
+    ['/v1/buckets/tools/import?key=a', '/v1/buckets/tools/export?format=csv', '/v1/buckets'],
+    'a small table may be of no bucket',
+  );
 });
 
 test('an export that breaks off is no export', async () => {
-  await withMember((_, response) => {
-    response.writeHead(200).write('{"bucket":"b"}\n');
-    setTimeout(() => response.destroy(), 50);
-  }, async (dir) => {
-    const ended = await run(dir, 'export');
-    assert.deepEqual([ended.code, ended.out], [4, '{"bucket":"b"}\n']);
-  });
+  await withMember(
+    (_, response) => {
+      response.writeHead(200).write('{"bucket":"b"}\n');
+      setTimeout(() => response.destroy(), 50);
+    },
+    async (dir) => {
+      const ended = await run(dir, 'export');
+      assert.deepEqual([ended.code, ended.out], [4, '{"bucket":"b"}\n']);
+    },
+  );
 });
 
 test('tables line up and obey nobody', () => {
@@ -296,20 +440,58 @@ test('tables line up and obey nobody', () => {
 
 test('the doctor’s output holds nothing that a terminal obeys', async () => {
   const hostile = 'Ada\u001b[2J\u202e';
-  const finding = { id: 'clock-off', severity: 'warning', layer: 'clock', title: hostile, seen: [hostile], todo: [`Let ${hostile} set its time.`] };
-  const report = { at: '', verdict: 'warning', summary: hostile, findings: [finding], facts: { members: [{ name: hostile, self: false, status: 'up', liveness: 'alive', roundTripMs: null, clockOffsetMs: null, release: hostile }] } };
-  await withMember((_, response) => void response.end(JSON.stringify(report)), async (dir) => {
-    const { code, out } = await run(dir, 'doctor');
-    assert.equal(code, 4);
-    assert.match(out, /→ Let Ada/);
-    assert.doesNotMatch(out, /[\u001b\u202e]/);
-  });
+  const finding = {
+    id: 'clock-off',
+    severity: 'warning',
+    layer: 'clock',
+    title: hostile,
+    seen: [hostile],
+    todo: [`Let ${hostile} set its time.`],
+  };
+  const report = {
+    at: '',
+    verdict: 'warning',
+    summary: hostile,
+    findings: [finding],
+    facts: {
+      members: [
+        {
+          name: hostile,
+          self: false,
+          status: 'up',
+          liveness: 'alive',
+          roundTripMs: null,
+          clockOffsetMs: null,
+          release: hostile,
+        },
+      ],
+    },
+  };
+  await withMember(
+    (_, response) => void response.end(JSON.stringify(report)),
+    async (dir) => {
+      const { code, out } = await run(dir, 'doctor');
+      assert.equal(code, 4);
+      assert.match(out, /→ Let Ada/);
+      assert.doesNotMatch(out, /[\u001b\u202e]/);
+    },
+  );
 });
 
 test('invites are listed and withdrawn, beside members’ words', async () => {
   const asked: string[] = [];
-  const invites = [{ inviteId: '00ff00ff00ff00ff', madeAt: 'then', expiresAt: 'later', used: null }, { inviteId: '11', madeAt: null, expiresAt: 'later', used: { by: 'm2', byName: 'Hall', byPerson: 'Ben', at: 'now' } }];
-  const members = [{ name: 'Desk', person: 'Ada', words: ['apple', 'river'], memberId: 'm1', self: true, role: 'founder' }];
+  const invites = [
+    { inviteId: '00ff00ff00ff00ff', madeAt: 'then', expiresAt: 'later', used: null },
+    {
+      inviteId: '11',
+      madeAt: null,
+      expiresAt: 'later',
+      used: { by: 'm2', byName: 'Hall', byPerson: 'Ben', at: 'now' },
+    },
+  ];
+  const members = [
+    { name: 'Desk', person: 'Ada', words: ['apple', 'river'], memberId: 'm1', self: true, role: 'founder' },
+  ];
   const answer: RequestListener = (request, response) => {
     asked.push(`${request.method} ${request.url}`);
     response.end(JSON.stringify(request.url === '/v1/members' ? members : invites));
@@ -321,7 +503,12 @@ test('invites are listed and withdrawn, beside members’ words', async () => {
     assert.match((await run(dir, 'members', '--words')).out, /Desk \(this device\) +Ada +apple river +m1/);
     assert.match((await run(dir, 'members')).out, /founder/);
   });
-  assert.deepEqual(asked, ['GET /v1/invites', 'DELETE /v1/invites/00ff00ff00ff00ff', 'GET /v1/members', 'GET /v1/members']);
+  assert.deepEqual(asked, [
+    'GET /v1/invites',
+    'DELETE /v1/invites/00ff00ff00ff00ff',
+    'GET /v1/members',
+    'GET /v1/members',
+  ]);
 });
 
 test('MB-36 names of device and person are shown and set', async () => {
@@ -336,13 +523,21 @@ test('MB-36 names of device and person are shown and set', async () => {
   };
   await withMember(answer, async (dir) => {
     assert.match((await run(dir, 'names')).out, /device +Desk\nperson +-\n$/);
-    for (const args of [['names', '--name', 'Hall', '--person', 'Anna Berg'], ['names', '--person', ''], ['join', 'abc', '--person', 'Anna Berg'], ['join', 'abc']]) {
+    for (const args of [
+      ['names', '--name', 'Hall', '--person', 'Anna Berg'],
+      ['names', '--person', ''],
+      ['join', 'abc', '--person', 'Anna Berg'],
+      ['join', 'abc'],
+    ]) {
       assert.equal((await run(dir, ...args)).code, 0);
     }
   });
   assert.deepEqual(asked, [
-    ['PUT /v1/names', {}], ['PUT /v1/names', { name: 'Hall', person: 'Anna Berg' }], ['PUT /v1/names', { person: null }],
-    ['POST /v1/join', { invite: 'abc', person: 'Anna Berg' }], ['POST /v1/join', { invite: 'abc' }],
+    ['PUT /v1/names', {}],
+    ['PUT /v1/names', { name: 'Hall', person: 'Anna Berg' }],
+    ['PUT /v1/names', { person: null }],
+    ['POST /v1/join', { invite: 'abc', person: 'Anna Berg' }],
+    ['POST /v1/join', { invite: 'abc' }],
   ]);
 });
 
@@ -369,17 +564,29 @@ test('CL-176 a device is let in after a typed yes, and the door closed', async (
     assert.deepEqual([await code, await out], [0, 'let in Ben on Hall\ufffd\n']);
     assert.match(err, /\n\n {2}apple river\n\n/);
     const said = (isWelcome: boolean): string => `POST /v1/door/answer ${JSON.stringify({ member: 'm2', isWelcome })}`;
-    assert.deepEqual(asked, ['PUT /v1/door', 'GET /v1/door', said(false), 'GET /v1/door', said(true), 'DELETE /v1/door']);
+    assert.deepEqual(asked, [
+      'PUT /v1/door',
+      'GET /v1/door',
+      said(false),
+      'GET /v1/door',
+      said(true),
+      'DELETE /v1/door',
+    ]);
     assert.equal((await run(dir, 'admit')).code, 4, 'nobody is there to compare');
     assert.equal(asked.at(-1), 'DELETE /v1/door');
   });
 });
 
 test('CL-176 near lists neighbours, and asks one that is alone', async () => {
-  const neighbours = [{ id: 'm1', team: 'Orchard', person: 'Anna' }, { id: 'm3', team: 'Orchard', person: null }];
+  const neighbours = [
+    { id: 'm1', team: 'Orchard', person: 'Anna' },
+    { id: 'm3', team: 'Orchard', person: null },
+  ];
   const answer: RequestListener = ({ method, url }, response) => {
     const asked = method === 'POST' ? { words: ['apple', 'river'] } : null;
-    response.end(JSON.stringify(url === '/v1/status' ? { team: { name: 'Orchard' } } : { isLooking: true, neighbours, asked }));
+    response.end(
+      JSON.stringify(url === '/v1/status' ? { team: { name: 'Orchard' } } : { isLooking: true, neighbours, asked }),
+    );
   };
   await withMember(answer, async (dir) => {
     assert.match((await run(dir, 'near')).out, /^team .*\nOrchard +Anna +m1\nOrchard +- +m3\n$/);
@@ -409,12 +616,16 @@ function keeping(): { readonly answer: RequestListener; readonly puts: unknown[]
 test('CL-163 a value that begins with a dash is a value', async () => {
   const { answer, puts } = keeping();
   await withMember(answer, async (dir) => {
-    for (const words of [['-5'], ['- milk'], ['--json', '-0.5 °C'], ['--', '-x'], ['---\ntitle: x']]) assert.equal((await run(dir, 'put', 'b', 'k', ...words)).code, 0, words.join(' '));
+    for (const words of [['-5'], ['- milk'], ['--json', '-0.5 °C'], ['--', '-x'], ['---\ntitle: x']])
+      assert.equal((await run(dir, 'put', 'b', 'k', ...words)).code, 0, words.join(' '));
     const { code, err } = await run(dir, 'put', 'b', 'k', '-x');
     assert.equal(code, 1);
     assert.match(err, /'-x'; if it is a value, put -- before it/);
   });
-  assert.deepEqual(puts.map((put) => (put as string[])[1]), ['-5', '- milk', '-0.5 °C', '-x', '---\ntitle: x']);
+  assert.deepEqual(
+    puts.map((put) => (put as string[])[1]),
+    ['-5', '- milk', '-0.5 °C', '-x', '---\ntitle: x'],
+  );
 });
 
 test('CL-164 put writes all that it is given, or nothing', async () => {
@@ -429,58 +640,92 @@ test('CL-164 put writes all that it is given, or nothing', async () => {
 });
 
 test('CL-186 where names the devices with copies', async () => {
-  const placed = { partition: 3, position: 'ff', primaries: ['m1', 'm2'], fallbacks: [], holders: [{ member: 'm1', dots: ['a:1'], durable: true }], dots: ['a:1'], silent: ['m2'] };
-  await withMember(({ url }, response) => void response.end(JSON.stringify(url === '/v1/members' ? [{ memberId: 'm1', name: 'Front desk' }] : placed)), async (dir) => {
-    const { out } = await run(dir, 'where', 'notes', 'plan');
-    assert.match(out, /^primary +m1 +a:1 +true +Front desk$/m);
-    assert.match(out, /^primary +m2 +did not answer +- +m2$/m);
-  });
+  const placed = {
+    partition: 3,
+    position: 'ff',
+    primaries: ['m1', 'm2'],
+    fallbacks: [],
+    holders: [{ member: 'm1', dots: ['a:1'], durable: true }],
+    dots: ['a:1'],
+    silent: ['m2'],
+  };
+  await withMember(
+    ({ url }, response) =>
+      void response.end(JSON.stringify(url === '/v1/members' ? [{ memberId: 'm1', name: 'Front desk' }] : placed)),
+    async (dir) => {
+      const { out } = await run(dir, 'where', 'notes', 'plan');
+      assert.match(out, /^primary +m1 +a:1 +true +Front desk$/m);
+      assert.match(out, /^primary +m2 +did not answer +- +m2$/m);
+    },
+  );
 });
 
 test('CL-185 a command with a word too many does nothing', async () => {
   const asked: string[] = [];
-  await withMember((request, response) => {
-    asked.push(request.url ?? '');
-    response.end('{"keys":[]}');
-  }, async (dir) => {
-    for (const words of [['export', 'notes', 'stock'], ['import', CLI, 'second.jsonl'], ['del', 'notes', 'a', 'b'], ['names', 'Ada'], ['leave', 'Lab']]) {
-      const { code, out, err } = await run(dir, ...words);
-      assert.deepEqual([code, out], [1, ''], words.join(' '));
-      assert.match(err, new RegExp(`"${words.at(-1)}" is one word too many.*\\nusage: ringleaf ${words[0]}`));
-    }
-    assert.deepEqual(asked, []);
-    assert.equal((await run(dir, 'ls', 'notes', 'May', '--json')).code, 0);
-  });
+  await withMember(
+    (request, response) => {
+      asked.push(request.url ?? '');
+      response.end('{"keys":[]}');
+    },
+    async (dir) => {
+      for (const words of [
+        ['export', 'notes', 'stock'],
+        ['import', CLI, 'second.jsonl'],
+        ['del', 'notes', 'a', 'b'],
+        ['names', 'Ada'],
+        ['leave', 'Lab'],
+      ]) {
+        const { code, out, err } = await run(dir, ...words);
+        assert.deepEqual([code, out], [1, ''], words.join(' '));
+        assert.match(err, new RegExp(`"${words.at(-1)}" is one word too many.*\\nusage: ringleaf ${words[0]}`));
+      }
+      assert.deepEqual(asked, []);
+      assert.equal((await run(dir, 'ls', 'notes', 'May', '--json')).code, 0);
+    },
+  );
   assert.deepEqual(asked, ['/v1/buckets/notes/keys?prefix=May']);
 });
 
 test('CL-187 an option that a command lacks is named, and the rest done', async () => {
-  await withMember((_, response) => response.end('{"context":"c","siblings":[]}'), async (dir) => {
-    const plain = await run(dir, 'get', 'b', 'k', '--json');
-    assert.deepEqual([plain.code, plain.err], [0, '']);
-    const { err, ...done } = await run(dir, 'get', 'b', 'k', '--json', '--w', '2', '--force');
-    assert.deepEqual(done, { code: plain.code, out: plain.out });
-    assert.deepEqual(err.split('\n'), ['ringleaf: "get" has no --w, and goes on without it; did you mean --r?', 'ringleaf: "get" has no --force, and goes on without it', '']);
-    assert.match((await run(dir, 'put', 'b', 'k', 'v', '--timeout', '3')).err, /'--timeout'; did you mean --timeout-ms\? If it is a value/);
-  });
+  await withMember(
+    (_, response) => response.end('{"context":"c","siblings":[]}'),
+    async (dir) => {
+      const plain = await run(dir, 'get', 'b', 'k', '--json');
+      assert.deepEqual([plain.code, plain.err], [0, '']);
+      const { err, ...done } = await run(dir, 'get', 'b', 'k', '--json', '--w', '2', '--force');
+      assert.deepEqual(done, { code: plain.code, out: plain.out });
+      assert.deepEqual(err.split('\n'), [
+        'ringleaf: "get" has no --w, and goes on without it; did you mean --r?',
+        'ringleaf: "get" has no --force, and goes on without it',
+        '',
+      ]);
+      assert.match(
+        (await run(dir, 'put', 'b', 'k', 'v', '--timeout', '3')).err,
+        /'--timeout'; did you mean --timeout-ms\? If it is a value/,
+      );
+    },
+  );
 });
 
 test('CL-188 a write that is tried again under its id is one write', async () => {
   const ids: unknown[] = [];
-  await withMember(({ headers }, response) => {
-    ids.push(headers['idempotency-key']);
-    if (ids.length === 1) response.writeHead(503).end('{"code":"QUORUM_UNREACHABLE","message":"1 of 2"}');
-    else response.end('{"context":"c","acks":2,"needed":2,"copies":[],"siblings":1}');
-  }, async (dir) => {
-    const failed = await run(dir, 'put', 'b', 'k', 'v');
-    const id = /--write-id ([\w-]+)/.exec(failed.err)?.[1] ?? '';
-    assert.deepEqual([failed.code, failed.out, id], [4, '', ids[0]]);
-    assert.equal((await run(dir, 'put', 'b', 'k', 'v', '--write-id', id)).code, 0);
-    assert.equal((await run(dir, 'del', 'b', 'k', '--context', 'c', '--write-id', 'mine')).code, 0);
-    assert.deepEqual(ids.slice(1), [id, 'mine']);
-    await run(dir, 'put', 'b', 'k', 'v');
-    assert.notEqual(ids[3], id, 'each command is a write of its own');
-  });
+  await withMember(
+    ({ headers }, response) => {
+      ids.push(headers['idempotency-key']);
+      if (ids.length === 1) response.writeHead(503).end('{"code":"QUORUM_UNREACHABLE","message":"1 of 2"}');
+      else response.end('{"context":"c","acks":2,"needed":2,"copies":[],"siblings":1}');
+    },
+    async (dir) => {
+      const failed = await run(dir, 'put', 'b', 'k', 'v');
+      const id = /--write-id ([\w-]+)/.exec(failed.err)?.[1] ?? '';
+      assert.deepEqual([failed.code, failed.out, id], [4, '', ids[0]]);
+      assert.equal((await run(dir, 'put', 'b', 'k', 'v', '--write-id', id)).code, 0);
+      assert.equal((await run(dir, 'del', 'b', 'k', '--context', 'c', '--write-id', 'mine')).code, 0);
+      assert.deepEqual(ids.slice(1), [id, 'mine']);
+      await run(dir, 'put', 'b', 'k', 'v');
+      assert.notEqual(ids[3], id, 'each command is a write of its own');
+    },
+  );
 });
 
 test('CL-165 the ending of a name says the type', async () => {
@@ -492,11 +737,33 @@ test('CL-165 the ending of a name says the type', async () => {
     await writeFile(latin, 'M\xfcller', 'latin1');
     const wide = join(dir, 'wide.txt');
     await writeFile(wide, 'Miller', 'utf16le');
-    for (const words of [['a.txt', 'Müller'], ['a', '--file', latin], ['a', '--file', wide], ['a.txt', 'v', '--type', 'text/plain']]) await run(dir, 'put', 'b', ...words);
-    assert.deepEqual(puts.splice(0).map((put) => (put as string[])[0]), ['text/plain; charset=utf-8', 'text/plain', 'text/plain', 'text/plain']);
-    for (const words of [['scope.JSON', '{}'], ['scope', '--file', file], ['a.md', '--file', file], ['a.json', 'v', '--type', 'text/x'], ['a', 'v']]) await run(dir, 'put', 'b', ...words);
+    for (const words of [
+      ['a.txt', 'Müller'],
+      ['a', '--file', latin],
+      ['a', '--file', wide],
+      ['a.txt', 'v', '--type', 'text/plain'],
+    ])
+      await run(dir, 'put', 'b', ...words);
+    assert.deepEqual(
+      puts.splice(0).map((put) => (put as string[])[0]),
+      ['text/plain; charset=utf-8', 'text/plain', 'text/plain', 'text/plain'],
+    );
+    for (const words of [
+      ['scope.JSON', '{}'],
+      ['scope', '--file', file],
+      ['a.md', '--file', file],
+      ['a.json', 'v', '--type', 'text/x'],
+      ['a', 'v'],
+    ])
+      await run(dir, 'put', 'b', ...words);
   });
-  assert.deepEqual(puts, [['application/json', '{}'], ['application/json', '\ufeff{}'], ['text/markdown; charset=utf-8', '\ufeff{}'], ['text/x', 'v'], ['text/plain; charset=utf-8', 'v']]);
+  assert.deepEqual(puts, [
+    ['application/json', '{}'],
+    ['application/json', '\ufeff{}'],
+    ['text/markdown; charset=utf-8', '\ufeff{}'],
+    ['text/x', 'v'],
+    ['text/plain; charset=utf-8', 'v'],
+  ]);
 });
 
 test('CL-165 a large text claims no charset for what was not seen', async () => {
@@ -507,7 +774,10 @@ test('CL-165 a large text claims no charset for what was not seen', async () => 
       assert.equal((await run(dir, 'put', 'b', name, '--file', join(dir, name))).code, 0);
     }
   });
-  assert.deepEqual(puts.map((put) => (put as string[])[0]), ['text/csv', 'text/plain']);
+  assert.deepEqual(
+    puts.map((put) => (put as string[])[0]),
+    ['text/csv', 'text/plain'],
+  );
 });
 
 test('CL-166 each command has help, and starts nothing', async () => {
@@ -515,69 +785,125 @@ test('CL-166 each command has help, and starts nothing', async () => {
   const all = await run(dir, '--help');
   const names = [...all.out.matchAll(/^ringleaf (\w+)/gm)].map(([, name = '']) => name);
   assert.ok(names.length > 20);
-  assert.deepEqual(names.map((name) => helpOf(name)?.startsWith(`ringleaf ${name}`)), names.map(() => true));
-  for (const words of [['export', '--help'], ['help', 'export'], ['export', 'b', '-h']]) assert.deepEqual(await run(dir, ...words), { code: 0, out: helpOf('export'), err: '' });
+  assert.deepEqual(
+    names.map((name) => helpOf(name)?.startsWith(`ringleaf ${name}`)),
+    names.map(() => true),
+  );
+  for (const words of [
+    ['export', '--help'],
+    ['help', 'export'],
+    ['export', 'b', '-h'],
+  ])
+    assert.deepEqual(await run(dir, ...words), { code: 0, out: helpOf('export'), err: '' });
   assert.match((await run(dir, 'start', '--help')).out, /--data-dir DIR/);
   assert.equal((await run(dir, 'help', 'fly')).code, 1);
   const told = Object.values(COMMAND_HELP).flatMap((command) => ('options' in command ? command.options : []));
-  assert.deepEqual(Object.keys(OPTIONS).filter((name) => !['data-dir', 'json'].includes(name) && !told.some((one) => one === name)), []);
+  assert.deepEqual(
+    Object.keys(OPTIONS).filter((name) => !['data-dir', 'json'].includes(name) && !told.some((one) => one === name)),
+    [],
+  );
 });
 
 test('CL-167 an export replaces its file whole or not at all', async () => {
   let isCut = true;
-  await withMember((_, response) => {
-    response.writeHead(200).write('{"bucket":"b"}\n');
-    if (isCut) setTimeout(() => response.destroy(), 50);
-    else response.end();
-  }, async (dir) => {
-    const file = join(dir, 'team.jsonl');
-    await writeFile(file, 'old');
-    const cut = await run(dir, 'export', '--file', file);
-    assert.deepEqual([cut.code, await readFile(file, 'utf8')], [4, 'old']);
-    isCut = false;
-    assert.equal((await run(dir, 'export', '--file', file)).code, 0);
-    assert.deepEqual([await readFile(file, 'utf8'), (await readdir(dir)).sort()], ['{"bucket":"b"}\n', ['ringleaf.sock', 'team.jsonl']]);
-    assert.match((await run(dir, 'export', '--file', join(dir, 'no', 'x'))).err, /cannot be written: there is no such/);
-  });
+  await withMember(
+    (_, response) => {
+      response.writeHead(200).write('{"bucket":"b"}\n');
+      if (isCut) setTimeout(() => response.destroy(), 50);
+      else response.end();
+    },
+    async (dir) => {
+      const file = join(dir, 'team.jsonl');
+      await writeFile(file, 'old');
+      const cut = await run(dir, 'export', '--file', file);
+      assert.deepEqual([cut.code, await readFile(file, 'utf8')], [4, 'old']);
+      isCut = false;
+      assert.equal((await run(dir, 'export', '--file', file)).code, 0);
+      assert.deepEqual(
+        [await readFile(file, 'utf8'), (await readdir(dir)).sort()],
+        ['{"bucket":"b"}\n', ['ringleaf.sock', 'team.jsonl']],
+      );
+      assert.match(
+        (await run(dir, 'export', '--file', join(dir, 'no', 'x'))).err,
+        /cannot be written: there is no such/,
+      );
+    },
+  );
 });
 
-test('CL-167 output that a full disk refuses is an error', { skip: existsSync('/dev/full') ? false : 'no /dev/full' }, async () => {
-  await withMember((_, response) => response.end('{"bucket":"b"}\n'), async (dir) => {
-    const full = await open('/dev/full', 'w');
-    const child = spawn(process.execPath, [CLI, 'export', '--data-dir', dir], { stdio: ['ignore', full.fd, 'pipe'] });
-    const ended = new Promise((resolve) => child.once('close', resolve));
-    assert.match(await text(child.stderr ?? Readable.from([])), /not complete: ENOSPC/);
-    assert.equal(await ended, 1);
-    await full.close();
-  });
-});
+test(
+  'CL-167 output that a full disk refuses is an error',
+  { skip: existsSync('/dev/full') ? false : 'no /dev/full' },
+  async () => {
+    await withMember(
+      (_, response) => response.end('{"bucket":"b"}\n'),
+      async (dir) => {
+        const full = await open('/dev/full', 'w');
+        const child = spawn(process.execPath, [CLI, 'export', '--data-dir', dir], {
+          stdio: ['ignore', full.fd, 'pipe'],
+        });
+        const ended = new Promise((resolve) => child.once('close', resolve));
+        assert.match(await text(child.stderr ?? Readable.from([])), /not complete: ENOSPC/);
+        assert.equal(await ended, 1);
+        await full.close();
+      },
+    );
+  },
+);
 
 test('CL-168 a member that stops midway says how to finish importing', async () => {
-  await withMember((request) => request.once('data', () => request.destroy()), async (dir) => {
-    const { code, err } = await run(dir, 'import', CLI);
-    assert.equal(code, 5);
-    assert.match(err, /a part was written.*import the same file again/);
-    assert.match((await run(dir, 'import', CLI, '--dry-run')).err, /stopped before it had answered/);
-  });
+  await withMember(
+    (request) => request.once('data', () => request.destroy()),
+    async (dir) => {
+      const { code, err } = await run(dir, 'import', CLI);
+      assert.equal(code, 5);
+      assert.match(err, /a part was written.*import the same file again/);
+      assert.match((await run(dir, 'import', CLI, '--dry-run')).err, /stopped before it had answered/);
+    },
+  );
 });
 
 test('CL-169 a list for people is not cut off', async () => {
   const asked: (string | undefined)[] = [];
   const row = (key: string) => ({ key, siblings: 1, contentType: 't', size: 1, writtenAt: 'now' });
-  const pages = [{ keys: [row('x')], next: 'm', partial: [1] }, { keys: [], next: 'n', partial: [1, 2] }, { keys: [row('x ')] }];
-  await withMember((request, response) => {
-    response.end(JSON.stringify(pages[asked.length % pages.length]));
-    asked.push(request.url);
-  }, async (dir) => {
-    const { out } = await run(dir, 'ls', 'b', '--limit', '5');
-    assert.match(out, /^key .*\nx .*\nx⟨U\+0020⟩ .*\n2 partitions/);
-    assert.deepEqual(JSON.parse((await run(dir, 'ls', 'b', '--json')).out), pages[0]);
-  });
-  assert.deepEqual(asked, ['?limit=5', '?after=m&limit=4', '?after=n&limit=4', ''].map((query) => `/v1/buckets/b/keys${query}`));
+  const pages = [
+    { keys: [row('x')], next: 'm', partial: [1] },
+    { keys: [], next: 'n', partial: [1, 2] },
+    { keys: [row('x ')] },
+  ];
+  await withMember(
+    (request, response) => {
+      response.end(JSON.stringify(pages[asked.length % pages.length]));
+      asked.push(request.url);
+    },
+    async (dir) => {
+      const { out } = await run(dir, 'ls', 'b', '--limit', '5');
+      assert.match(out, /^key .*\nx .*\nx⟨U\+0020⟩ .*\n2 partitions/);
+      assert.deepEqual(JSON.parse((await run(dir, 'ls', 'b', '--json')).out), pages[0]);
+    },
+  );
+  assert.deepEqual(
+    asked,
+    ['?limit=5', '?after=m&limit=4', '?after=n&limit=4', ''].map((query) => `/v1/buckets/b/keys${query}`),
+  );
 });
 
 test('CL-173 names are marked as in the window', () => {
-  for (const name of ['x', 'x ', ' x', 'a  b', 'a b', 'a\u00a0b', 'a\u200bb', '👩‍🔧 ❤️', 'a\u202eb', '⟨x⟩', 'Müller', 'a\nb']) assert.equal(showName(name), visible(name), JSON.stringify(name));
+  for (const name of [
+    'x',
+    'x ',
+    ' x',
+    'a  b',
+    'a b',
+    'a\u00a0b',
+    'a\u200bb',
+    '👩‍🔧 ❤️',
+    'a\u202eb',
+    '⟨x⟩',
+    'Müller',
+    'a\nb',
+  ])
+    assert.equal(showName(name), visible(name), JSON.stringify(name));
 });
 
 test('CL-172 an export for Windows shells is equivalent ASCII', async () => {

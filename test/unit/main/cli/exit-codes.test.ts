@@ -7,7 +7,20 @@ import { pipePath } from '../../../../main/member/data-dir.ts';
 import { parseStartOptions } from '../../../../main/member/options.ts';
 
 test('CL-1 refusals exit with 4, missing members 5, bad use 1', () => {
-  const codes = ['QUARANTINED', 'STORE_READ_ONLY', 'OVERLOADED', 'QUORUM_UNREACHABLE', 'NOT_YET', 'NO_TEAM', 'INVITER_UNREACHABLE', 'INTERNAL', 'NOT_FOUND', 'BAD_REQUEST', 'a code of later', 'constructor'];
+  const codes = [
+    'QUARANTINED',
+    'STORE_READ_ONLY',
+    'OVERLOADED',
+    'QUORUM_UNREACHABLE',
+    'NOT_YET',
+    'NO_TEAM',
+    'INVITER_UNREACHABLE',
+    'INTERNAL',
+    'NOT_FOUND',
+    'BAD_REQUEST',
+    'a code of later',
+    'constructor',
+  ];
   assert.deepEqual(codes.map(exitCodeOf), [4, 4, 4, 4, 4, 5, 5, 5, 2, 1, 1, 1]);
 });
 
@@ -23,6 +36,13 @@ test('CL-2 command line and member agree on a data folder', () => {
 test('CL-2 a folder has one Windows pipe, however it is written', () => {
   const pipe = pipePath('C:\\Users\\Ada\\Ringleaf');
   assert.match(pipe, /^\\\\\.\\pipe\\ringleaf-[0-9a-f]{32}$/);
-  for (const same of ['c:\\users\\ada\\ringleaf', 'C:/Users/Ada/Ringleaf', 'C:\\Users\\Ada\\Ringleaf\\', 'C:\\Users\\Ada\\x\\..\\Ringleaf', 'C:\\Users\\ÅDA\\..\\Ada\\Ringleaf']) assert.equal(pipePath(same), pipe, same);
+  for (const same of [
+    'c:\\users\\ada\\ringleaf',
+    'C:/Users/Ada/Ringleaf',
+    'C:\\Users\\Ada\\Ringleaf\\',
+    'C:\\Users\\Ada\\x\\..\\Ringleaf',
+    'C:\\Users\\ÅDA\\..\\Ada\\Ringleaf',
+  ])
+    assert.equal(pipePath(same), pipe, same);
   assert.notEqual(pipePath('D:\\Users\\Ada\\Ringleaf'), pipe);
 });

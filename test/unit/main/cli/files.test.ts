@@ -20,11 +20,18 @@ test('CL-167 of two exports into one file at once, one is there whole', async ()
       await turn();
     }
   }
-  const textOf = (who: string, count: number): string => Array.from({ length: count }, (_, line) => `${who} ${line}\n`).join('');
+  const textOf = (who: string, count: number): string =>
+    Array.from({ length: count }, (_, line) => `${who} ${line}\n`).join('');
   try {
-    const saved = await Promise.all([saveTo(file, Readable.from(lines('short', 40))), saveTo(file, Readable.from(lines('a longer one', 400)))]);
+    const saved = await Promise.all([
+      saveTo(file, Readable.from(lines('short', 40))),
+      saveTo(file, Readable.from(lines('a longer one', 400))),
+    ]);
     const texts = [textOf('short', 40), textOf('a longer one', 400)];
-    assert.deepEqual(saved, texts.map(({ length }) => length));
+    assert.deepEqual(
+      saved,
+      texts.map(({ length }) => length),
+    );
     assert.ok(texts.includes(await readFile(file, 'utf8')));
     assert.deepEqual(await readdir(dir), ['backup.jsonl']);
   } finally {

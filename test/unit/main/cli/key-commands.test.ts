@@ -6,10 +6,24 @@ import { test } from 'node:test';
 import { encodeManifest, storedTypeOf } from '../../../../main/files/manifest.ts';
 import { run, withMember } from './pretended-member.ts';
 
-const sibling = (dot: string, value: string, more: object = {}) => ({ value, encoding: 'utf8', contentType: 'text/plain', deleted: false, dot, writtenBy: 'm', writtenByName: 'Desk', writtenByPerson: null, writtenAt: 'now', ...more });
+const sibling = (dot: string, value: string, more: object = {}) => ({
+  value,
+  encoding: 'utf8',
+  contentType: 'text/plain',
+  deleted: false,
+  dot,
+  writtenBy: 'm',
+  writtenByName: 'Desk',
+  writtenByPerson: null,
+  writtenAt: 'now',
+  ...more,
+});
 
 /** Answers reads as told, and remembers what is written with which context and type. */
-function keyWith(siblings: readonly object[], versions: readonly object[] = []): { readonly answer: RequestListener; readonly writes: unknown[] } {
+function keyWith(
+  siblings: readonly object[],
+  versions: readonly object[] = [],
+): { readonly answer: RequestListener; readonly writes: unknown[] } {
   const writes: unknown[] = [];
   const answer: RequestListener = (request, response) => {
     const { method, url = '', headers } = request;
@@ -25,25 +39,44 @@ function keyWith(siblings: readonly object[], versions: readonly object[] = []):
 }
 
 test('CL-190 resolve replaces what --context covers, and no more', async () => {
-  const { answer, writes } = keyWith([sibling('a:1', 'A'), sibling('b:1', 'B'), sibling('c:1', '', { value: null, deleted: true })]);
+  const { answer, writes } = keyWith([
+    sibling('a:1', 'A'),
+    sibling('b:1', 'B'),
+    sibling('c:1', '', { value: null, deleted: true }),
+  ]);
   await withMember(answer, async (dir) => {
     for (const words of [['--take', 'a:1'], ['--take', 'c:1'], ['new']]) {
       assert.equal((await run(dir, 'resolve', 'b', 'k', ...words, '--context', 'seen')).code, 0);
     }
     assert.equal((await run(dir, 'resolve', 'b', 'k', 'new')).code, 0);
   });
-  assert.deepEqual(writes.map((write) => (write as string[]).slice(0, 2)), [['PUT', 'seen'], ['DELETE', 'seen'], ['PUT', 'seen'], ['PUT', 'all']]);
+  assert.deepEqual(
+    writes.map((write) => (write as string[]).slice(0, 2)),
+    [
+      ['PUT', 'seen'],
+      ['DELETE', 'seen'],
+      ['PUT', 'seen'],
+      ['PUT', 'all'],
+    ],
+  );
 });
 
 test('CL-190 restore shows several values and replaces one', async () => {
   const earlier = [sibling('z:1', 'old')];
-  for (const [there, code, context] of [[[sibling('a:1', 'A'), sibling('b:1', 'B')], 3, undefined], [[sibling('a:1', 'A')], 0, 'all'], [[], 0, 'deleted']] as const) {
+  for (const [there, code, context] of [
+    [[sibling('a:1', 'A'), sibling('b:1', 'B')], 3, undefined],
+    [[sibling('a:1', 'A')], 0, 'all'],
+    [[], 0, 'deleted'],
+  ] as const) {
     const { answer, writes } = keyWith(there, earlier);
     await withMember(answer, async (dir) => {
       const restored = await run(dir, 'restore', 'b', 'k', 'z:1');
       assert.equal(restored.code, code, restored.err);
       if (code === 3) assert.match(restored.out, /a:1[^]*b:1/);
-      assert.deepEqual(writes.map((write) => (write as string[])[1]), context === undefined ? [] : [context]);
+      assert.deepEqual(
+        writes.map((write) => (write as string[])[1]),
+        context === undefined ? [] : [context],
+      );
       assert.equal((await run(dir, 'restore', 'b', 'k', 'z:1', '--context', 'seen')).code, 0);
     });
   }
@@ -58,16 +91,34 @@ test('CL-187 a command that writes no record goes on without --context', async (
 });
 
 test('CL-187 restore names options that are for its other kind, and goes on', async () => {
-  await withMember((request, response) => {
-    response.end(JSON.stringify(request.url === '/v1/buckets' ? { buckets: ['notes'] } : { at: 'then', restored: 0, unchanged: 0, unknown: [], unknowns: 0 }));
-  }, async (dir) => {
-    const { code, err } = await run(dir, 'restore', 'nots', '--at', '2026-12-20', '--w', 'all', '--context', 'c');
-    assert.deepEqual([code, err], [0, 'ringleaf: --w is for one key: --at goes on without it\nringleaf: --context is for one key: --at goes on without it\nringleaf: there is no bucket "nots"; there are notes\n']);
-  });
+  await withMember(
+    (request, response) => {
+      response.end(
+        JSON.stringify(
+          request.url === '/v1/buckets'
+            ? { buckets: ['notes'] }
+            : { at: 'then', restored: 0, unchanged: 0, unknown: [], unknowns: 0 },
+        ),
+      );
+    },
+    async (dir) => {
+      const { code, err } = await run(dir, 'restore', 'nots', '--at', '2026-12-20', '--w', 'all', '--context', 'c');
+      assert.deepEqual(
+        [code, err],
+        [
+          0,
+          'ringleaf: --w is for one key: --at goes on without it\nringleaf: --context is for one key: --at goes on without it\nringleaf: there is no bucket "nots"; there are notes\n',
+        ],
+      );
+    },
+  );
   const { answer, writes } = keyWith([sibling('a:1', 'A')], [sibling('z:1', 'old')]);
   await withMember(answer, async (dir) => {
     const { code, err } = await run(dir, 'restore', 'b', 'k', 'z:1', '--prefix', 'p');
-    assert.deepEqual([code, err, writes.length], [0, 'ringleaf: --prefix is for --at TIME: this one key is restored without it\n', 1]);
+    assert.deepEqual(
+      [code, err, writes.length],
+      [0, 'ringleaf: --prefix is for --at TIME: this one key is restored without it\n', 1],
+    );
   });
 });
 
@@ -93,23 +144,47 @@ test('CL-189 an import refuses --context', async () => {
 
 test('CL-191 a new value has the type of the file that it replaces', async () => {
   const record = 'application/vnd.ringleaf.file;id=x;size=9;type=image%2Fpng';
-  const { answer, writes } = keyWith([sibling('a:1', '{}', { contentType: record, file: { size: 9, contentType: 'image/png' } }), sibling('b:1', 'B')]);
+  const { answer, writes } = keyWith([
+    sibling('a:1', '{}', { contentType: record, file: { size: 9, contentType: 'image/png' } }),
+    sibling('b:1', 'B'),
+  ]);
   await withMember(answer, async (dir) => {
-    for (const words of [['new'], ['--take', 'a:1'], ['new', '--type', 'text/x']]) assert.equal((await run(dir, 'resolve', 'b', 'k', ...words)).code, 0);
+    for (const words of [['new'], ['--take', 'a:1'], ['new', '--type', 'text/x']])
+      assert.equal((await run(dir, 'resolve', 'b', 'k', ...words)).code, 0);
   });
-  assert.deepEqual(writes.map((write) => (write as string[])[2]), ['image/png', record, 'text/x']);
+  assert.deepEqual(
+    writes.map((write) => (write as string[])[2]),
+    ['image/png', record, 'text/x'],
+  );
 });
 
 test('CL-195 a file that stays under another type is the same file', async () => {
-  const photo = { id: 'q-kuQnI0u-pMEqc2NJMA0w', size: 9, contentType: 'application/octet-stream', partBytes: 9, hashes: [Buffer.alloc(32)] };
-  const version = sibling('a:1', encodeManifest(photo).toString('base64'), { encoding: 'base64', contentType: storedTypeOf(photo), file: photo });
+  const photo = {
+    id: 'q-kuQnI0u-pMEqc2NJMA0w',
+    size: 9,
+    contentType: 'application/octet-stream',
+    partBytes: 9,
+    hashes: [Buffer.alloc(32)],
+  };
+  const version = sibling('a:1', encodeManifest(photo).toString('base64'), {
+    encoding: 'base64',
+    contentType: storedTypeOf(photo),
+    file: photo,
+  });
   const { answer, writes } = keyWith([version, sibling('b:1', 'B')], [version]);
   await withMember(answer, async (dir) => {
     assert.equal((await run(dir, 'resolve', 'b', 'k', '--take', 'a:1', '--type', 'image/png')).code, 0);
     assert.equal((await run(dir, 'restore', 'b', 'k', 'a:1', '--context', 'c', '--type', 'image/png')).code, 0);
-    assert.deepEqual([(await run(dir, 'resolve', 'b', 'k', 'new', '--take', 'a:1')).code, writes.length], [1, 2], 'one of two values would be dropped');
+    assert.deepEqual(
+      [(await run(dir, 'resolve', 'b', 'k', 'new', '--take', 'a:1')).code, writes.length],
+      [1, 2],
+      'one of two values would be dropped',
+    );
   });
-  assert.deepEqual(writes.map((write) => (write as string[])[2]), [storedTypeOf({ ...photo, contentType: 'image/png' }), storedTypeOf(photo)]);
+  assert.deepEqual(
+    writes.map((write) => (write as string[])[2]),
+    [storedTypeOf({ ...photo, contentType: 'image/png' }), storedTypeOf(photo)],
+  );
 });
 
 test('CL-174 the bytes of a file are asked for as its version was', async () => {
@@ -137,7 +212,8 @@ test('CL-188 a large file that is sent again under its id is one write', async (
   await withMember(answer, async (dir) => {
     const file = join(dir, 'film.mp4');
     await writeFile(file, Buffer.alloc(1_500_000, 1));
-    const put = (...more: string[]): ReturnType<typeof run> => run(dir, 'put', 'films', 'film.mp4', '--file', file, ...more);
+    const put = (...more: string[]): ReturnType<typeof run> =>
+      run(dir, 'put', 'films', 'film.mp4', '--file', file, ...more);
     for (const code of [4, 5]) {
       const failed = await put();
       const id = /--write-id ([\w-]+)/.exec(failed.err)?.[1] ?? 'none';

@@ -15,7 +15,10 @@ const TELL_MODULES = `data:text/javascript,${encodeURIComponent(`
 `)}`;
 
 function modulesOf(args: readonly string[]): readonly string[] {
-  const ended = spawnSync(process.execPath, ['--import', TELL_MODULES, COMMAND_LINE, ...args], { encoding: 'utf8', stdio: ['ignore', 'ignore', 'pipe', 'pipe'] });
+  const ended = spawnSync(process.execPath, ['--import', TELL_MODULES, COMMAND_LINE, ...args], {
+    encoding: 'utf8',
+    stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
+  });
   assert.doesNotMatch(ended.stderr, /Error:|there is no command/);
   return (ended.output[3] ?? '').split('\n').filter((url) => url.startsWith('file:'));
 }
@@ -24,10 +27,23 @@ test('CL-140 a command loads neither the member nor a package', () => {
   const folder = mkdtempSync(join(tmpdir(), 'ringleaf-loading-'));
   try {
     const data = ['--data-dir', folder];
-    for (const args of [['--help'], ['put', 'notes', 'a', 'b', ...data], ['ls', ...data], ['status', ...data], ['doctor', ...data]]) {
+    for (const args of [
+      ['--help'],
+      ['put', 'notes', 'a', 'b', ...data],
+      ['ls', ...data],
+      ['status', ...data],
+      ['doctor', ...data],
+    ]) {
       const modules = modulesOf(args);
-      assert.ok(modules.some((url) => url.endsWith('/main/cli/index.ts')), 'the hook tells what is loaded');
-      const heavy = modules.filter((url) => /\/node_modules\/|\/storage\/|\/p2p\/(?:node|index|libp2p\/host)|\/member\/(?:start|member|engine)\.ts$/.test(url));
+      assert.ok(
+        modules.some((url) => url.endsWith('/main/cli/index.ts')),
+        'the hook tells what is loaded',
+      );
+      const heavy = modules.filter((url) =>
+        /\/node_modules\/|\/storage\/|\/p2p\/(?:node|index|libp2p\/host)|\/member\/(?:start|member|engine)\.ts$/.test(
+          url,
+        ),
+      );
       assert.deepEqual(heavy, [], `ringleaf ${args[0] ?? ''}`);
     }
   } finally {

@@ -10,7 +10,10 @@ import { fileURLToPath } from 'node:url';
 export const CLI = fileURLToPath(new URL('../../../../main/ringleaf.js', import.meta.url));
 
 export async function run(dir: string, ...args: string[]): Promise<{ code: number; out: string; err: string }> {
-  const child = spawn(process.execPath, [CLI, ...args], { env: { ...process.env, RINGLEAF_DATA_DIR: dir }, stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(process.execPath, [CLI, ...args], {
+    env: { ...process.env, RINGLEAF_DATA_DIR: dir },
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
   const code = new Promise<number>((resolve) => child.once('close', (ended) => resolve(ended ?? -1)));
   const [out, err] = await Promise.all([text(child.stdout), text(child.stderr)]);
   return { code: await code, out, err };

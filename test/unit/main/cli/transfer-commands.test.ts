@@ -12,10 +12,24 @@ const line = (bucket: string, key: string): string => `${JSON.stringify({ bucket
 function importer(): { readonly answer: RequestListener; readonly came: string[] } {
   const came: string[] = [];
   const answer: RequestListener = (request, response) => {
-    void text(request).then((body) => {
-      came.push(body);
-      response.end(JSON.stringify({ lines: 1, written: 1, present: 0, superseded: 0, settings: { written: 0 }, failures: 0, failed: [], changed: 0 }));
-    }, () => undefined);
+    void text(request).then(
+      (body) => {
+        came.push(body);
+        response.end(
+          JSON.stringify({
+            lines: 1,
+            written: 1,
+            present: 0,
+            superseded: 0,
+            settings: { written: 0 },
+            failures: 0,
+            failed: [],
+            changed: 0,
+          }),
+        );
+      },
+      () => undefined,
+    );
   };
   return { answer, came };
 }
@@ -38,7 +52,11 @@ test('CL-189 a backup is imported with the name of its own bucket', async () => 
   const { answer, came } = importer();
   const long = line('notes', 'x'.repeat(100_000));
   // The last one is the content of a file.
-  const files = [line('notes', 'plan'), long.repeat(3).trimEnd(), line('notes', 'a') + line('.ringleaf-file-parts', 'b')];
+  const files = [
+    line('notes', 'plan'),
+    long.repeat(3).trimEnd(),
+    line('notes', 'a') + line('.ringleaf-file-parts', 'b'),
+  ];
   await withMember(answer, async (dir) => {
     for (const [at, file] of files.entries()) {
       for (const name of [`${at}.jsonl`, `${at}.txt`]) {
@@ -54,33 +72,80 @@ test('CL-189 a backup is imported with the name of its own bucket', async () => 
 });
 
 test('SH-9 what an import guesses and leaves out is said', async () => {
-  const report = { dryRun: false, rows: 1, written: 1, unchanged: 0, columns: [], failures: [], failed: 0, charset: 'windows-1252', isGuess: true, leftOut: { above: [1, 2], totalRow: 9, sheets: ['Legend'] } };
-  await withMember((request, response) => void request.resume().on('end', () => response.end(JSON.stringify(report))), async (dir) => {
-    await writeFile(join(dir, 'tools.csv'), 'Name\nSaw\n');
-    const { code, out, err } = await run(dir, 'import', join(dir, 'tools.csv'), '--bucket', 'tools');
-    assert.equal(code, 0);
-    assert.match(err, /read as windows-1252, which is a guess.*--type/);
-    assert.match(out, /\nrow 1 stands above.*\nrow 2 stands above.*left out\nrow 9 adds up.*\nsheet Legend is left out\n$/);
-  });
+  const report = {
+    dryRun: false,
+    rows: 1,
+    written: 1,
+    unchanged: 0,
+    columns: [],
+    failures: [],
+    failed: 0,
+    charset: 'windows-1252',
+    isGuess: true,
+    leftOut: { above: [1, 2], totalRow: 9, sheets: ['Legend'] },
+  };
+  await withMember(
+    (request, response) => void request.resume().on('end', () => response.end(JSON.stringify(report))),
+    async (dir) => {
+      await writeFile(join(dir, 'tools.csv'), 'Name\nSaw\n');
+      const { code, out, err } = await run(dir, 'import', join(dir, 'tools.csv'), '--bucket', 'tools');
+      assert.equal(code, 0);
+      assert.match(err, /read as windows-1252, which is a guess.*--type/);
+      assert.match(
+        out,
+        /\nrow 1 stands above.*\nrow 2 stands above.*left out\nrow 9 adds up.*\nsheet Legend is left out\n$/,
+      );
+    },
+  );
 });
 
 test('SH-15 an import says how many names look respelled, and what to type', async () => {
   const asked: string[] = [];
-  const respelled = [{ row: 2, name: '7', keys: ['007'] }, { row: 3, name: '12', keys: ['012'] }];
-  await withMember((request, response) => {
-    asked.push(request.url ?? '');
-    const dryRun = request.url?.includes('dryRun') === true;
-    request.resume().on('end', () => response.end(JSON.stringify({ dryRun, rows: 2, written: 2, unchanged: 0, columns: [], failures: [], failed: 0, respelled })));
-  }, async (dir) => {
-    await writeFile(join(dir, 'tools.csv'), 'No\n7\n12\n');
-    const words = ['import', join(dir, 'tools.csv'), '--bucket', 'my tools'];
-    const done = await run(dir, ...words, '--json');
-    assert.equal(done.code, 0);
-    assert.match(done.err, /^ringleaf: 2 rows seem .* such as 007 as 7\. They are new records now\. .*"ringleaf restore 'my tools' --at 2\S+Z" takes back all that was written there since: then import the file again with --respelled\n$/);
-    assert.match((await run(dir, ...words, '--dry-run')).err, /^ringleaf: 2 rows seem .*With --respelled they are\n$/);
-    assert.equal((await run(dir, ...words, '--respelled')).err, '');
-  });
-  assert.deepEqual(asked.map((url) => new URL(url, 'http://m').searchParams.get('respelled')), [null, null, 'true']);
+  const respelled = [
+    { row: 2, name: '7', keys: ['007'] },
+    { row: 3, name: '12', keys: ['012'] },
+  ];
+  await withMember(
+    (request, response) => {
+      asked.push(request.url ?? '');
+      const dryRun = request.url?.includes('dryRun') === true;
+      request
+        .resume()
+        .on('end', () =>
+          response.end(
+            JSON.stringify({
+              dryRun,
+              rows: 2,
+              written: 2,
+              unchanged: 0,
+              columns: [],
+              failures: [],
+              failed: 0,
+              respelled,
+            }),
+          ),
+        );
+    },
+    async (dir) => {
+      await writeFile(join(dir, 'tools.csv'), 'No\n7\n12\n');
+      const words = ['import', join(dir, 'tools.csv'), '--bucket', 'my tools'];
+      const done = await run(dir, ...words, '--json');
+      assert.equal(done.code, 0);
+      assert.match(
+        done.err,
+        /^ringleaf: 2 rows seem .* such as 007 as 7\. They are new records now\. .*"ringleaf restore 'my tools' --at 2\S+Z" takes back all that was written there since: then import the file again with --respelled\n$/,
+      );
+      assert.match(
+        (await run(dir, ...words, '--dry-run')).err,
+        /^ringleaf: 2 rows seem .*With --respelled they are\n$/,
+      );
+      assert.equal((await run(dir, ...words, '--respelled')).err, '');
+    },
+  );
+  assert.deepEqual(
+    asked.map((url) => new URL(url, 'http://m').searchParams.get('respelled')),
+    [null, null, 'true'],
+  );
 });
 
 test('CL-187 an option for the other kind of file is named, and the rest done', async () => {
@@ -88,34 +153,70 @@ test('CL-187 an option for the other kind of file is named, and the rest done', 
   await withMember(answer, async (dir) => {
     await writeFile(join(dir, 'notes.jsonl'), line('notes', 'plan'));
     const backup = await run(dir, 'import', join(dir, 'notes.jsonl'), '--respelled');
-    assert.deepEqual([backup.code, backup.err], [0, 'ringleaf: --respelled is for spreadsheets: a backup has the names as they are\n']);
+    assert.deepEqual(
+      [backup.code, backup.err],
+      [0, 'ringleaf: --respelled is for spreadsheets: a backup has the names as they are\n'],
+    );
   });
   const report = { dryRun: false, rows: 1, written: 1, unchanged: 0, columns: [], failures: [], failed: 0 };
-  await withMember((request, response) => void request.resume().on('end', () => response.end(JSON.stringify(report))), async (dir) => {
-    await writeFile(join(dir, 'tools.csv'), 'Name\nSaw\n');
-    const sheet = await run(dir, 'import', join(dir, 'tools.csv'), '--bucket', 'tools', '--bring-back');
-    assert.deepEqual([sheet.code, sheet.err], [0, 'ringleaf: --bring-back is for backups: a spreadsheet always writes what it says\n']);
-  });
+  await withMember(
+    (request, response) => void request.resume().on('end', () => response.end(JSON.stringify(report))),
+    async (dir) => {
+      await writeFile(join(dir, 'tools.csv'), 'Name\nSaw\n');
+      const sheet = await run(dir, 'import', join(dir, 'tools.csv'), '--bucket', 'tools', '--bring-back');
+      assert.deepEqual(
+        [sheet.code, sheet.err],
+        [0, 'ringleaf: --bring-back is for backups: a spreadsheet always writes what it says\n'],
+      );
+    },
+  );
 });
 
 test('CL-178 a backup that is called a spreadsheet is said to be none', async () => {
-  await withMember((_, response) => response.end(line('notes', 'plan')), async (dir) => {
-    for (const [name, format] of [['notes.xlsx', 'xlsx'], ['notes.csv', 'csv']] as const) {
-      const { code, err } = await run(dir, 'export', 'notes', '--file', join(dir, name));
-      assert.equal(code, 0);
-      assert.match(err, new RegExp(`${name} is a backup, .*"ringleaf export notes --format ${format}" writes a table\\n$`));
-    }
-    assert.equal((await run(dir, 'export', 'notes', '--file', join(dir, 'notes.jsonl'))).err, '');
-  });
+  await withMember(
+    (_, response) => response.end(line('notes', 'plan')),
+    async (dir) => {
+      for (const [name, format] of [
+        ['notes.xlsx', 'xlsx'],
+        ['notes.csv', 'csv'],
+      ] as const) {
+        const { code, err } = await run(dir, 'export', 'notes', '--file', join(dir, name));
+        assert.equal(code, 0);
+        assert.match(
+          err,
+          new RegExp(`${name} is a backup, .*"ringleaf export notes --format ${format}" writes a table\\n$`),
+        );
+      }
+      assert.equal((await run(dir, 'export', 'notes', '--file', join(dir, 'notes.jsonl'))).err, '');
+    },
+  );
 });
 
 test('CL-1 an import that the disk refuses may succeed later', async () => {
-  const failed = [{ line: 1, error: { code: 'BAD_REQUEST', message: '' } }, { line: 2, error: { code: 'STORE_READ_ONLY', message: '' } }];
-  for (const [told, code] of [[failed, 4], [failed.slice(0, 1), 1]] as const) {
-    const report = { lines: 2, written: 0, present: 0, superseded: 0, settings: { written: 0 }, failures: told.length, failed: told, changed: 0 };
-    await withMember((_, response) => response.end(JSON.stringify(report)), async (dir) => {
-      await writeFile(join(dir, 'notes.jsonl'), line('notes', 'plan'));
-      assert.equal((await run(dir, 'import', join(dir, 'notes.jsonl'))).code, code);
-    });
+  const failed = [
+    { line: 1, error: { code: 'BAD_REQUEST', message: '' } },
+    { line: 2, error: { code: 'STORE_READ_ONLY', message: '' } },
+  ];
+  for (const [told, code] of [
+    [failed, 4],
+    [failed.slice(0, 1), 1],
+  ] as const) {
+    const report = {
+      lines: 2,
+      written: 0,
+      present: 0,
+      superseded: 0,
+      settings: { written: 0 },
+      failures: told.length,
+      failed: told,
+      changed: 0,
+    };
+    await withMember(
+      (_, response) => response.end(JSON.stringify(report)),
+      async (dir) => {
+        await writeFile(join(dir, 'notes.jsonl'), line('notes', 'plan'));
+        assert.equal((await run(dir, 'import', join(dir, 'notes.jsonl'))).code, code);
+      },
+    );
   }
 });

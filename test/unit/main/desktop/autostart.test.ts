@@ -3,7 +3,13 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { autostartDir, autostartText, isAutostartOn, setAutostart, windowsArgument } from '../../../../main/desktop/autostart.ts';
+import {
+  autostartDir,
+  autostartText,
+  isAutostartOn,
+  setAutostart,
+  windowsArgument,
+} from '../../../../main/desktop/autostart.ts';
 import { argsAnew, launchOf } from '../../../../main/launch.ts';
 
 test('DM-8 the folder is that of the XDG specification', () => {
@@ -17,7 +23,9 @@ test('DM-8 a command is quoted for both readers of the entry', () => {
   assert.match(text, /^\[Desktop Entry\]\nType=Application\nName=Ringleaf\n/);
   const exec = /^Exec=(.*)$/m.exec(text)?.[1] ?? '';
   // The reverse, as a desktop does it: the string's escapes, then the quoted arguments.
-  const args = [...exec.replaceAll('\\\\', '\\').matchAll(/"((?:[^"\\]|\\.)*)"/g)].map(([, quoted = '']) => quoted.replace(/\\(.)/g, '$1').replaceAll('%%', '%'));
+  const args = [...exec.replaceAll('\\\\', '\\').matchAll(/"((?:[^"\\]|\\.)*)"/g)].map(([, quoted = '']) =>
+    quoted.replace(/\\(.)/g, '$1').replaceAll('%%', '%'),
+  );
   assert.deepEqual(args, ['/opt/Ring "leaf"/a$b`c\\d', '100%', '--hidden']);
   assert.match(exec, / "100%%" /, 'a percent sign is no field code');
   assert.throws(() => autostartText(['a\nExec=evil']));
@@ -44,7 +52,8 @@ function windowsArguments(line: string): string[] {
 test('DM-143 a data folder with a blank is one argument', () => {
   const args = ['--data-dir', 'C:\\Users\\Ada Lovelace\\My Data\\', '--hidden'];
   assert.equal(args.map(windowsArgument).join(' '), '--data-dir "C:\\Users\\Ada Lovelace\\My Data\\\\" --hidden');
-  for (const hard of [args, ['a\\"b c', '', '\\\\server\\d e'], ['"', 'tab\there']]) assert.deepEqual(windowsArguments(hard.map(windowsArgument).join(' ')), hard);
+  for (const hard of [args, ['a\\"b c', '', '\\\\server\\d e'], ['"', 'tab\there']])
+    assert.deepEqual(windowsArguments(hard.map(windowsArgument).join(' ')), hard);
 });
 
 test('DM-8 start at login writes and removes its file', () => {

@@ -1,11 +1,22 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
-  type ConflictKey, type ConflictNewsEvent, conflictNewsStep, GATHER_MS, isOwnDoing, NO_NEWS, notificationWords, QUIET_MS, TOLD_MAX,
+  type ConflictKey,
+  type ConflictNewsEvent,
+  conflictNewsStep,
+  GATHER_MS,
+  isOwnDoing,
+  NO_NEWS,
+  notificationWords,
+  QUIET_MS,
+  TOLD_MAX,
 } from '../../../../main/desktop/conflict-news.ts';
 
 /** Runs events and timers in time; what was shown, when. */
-function run(events: readonly (readonly [number, ConflictNewsEvent])[], untilMs: number): { at: number; keys: string[] }[] {
+function run(
+  events: readonly (readonly [number, ConflictNewsEvent])[],
+  untilMs: number,
+): { at: number; keys: string[] }[] {
   const shown: { at: number; keys: string[] }[] = [];
   const due = [...events];
   let state = NO_NEWS;
@@ -26,7 +37,17 @@ const conflict = (key: string): ConflictNewsEvent => ({ type: 'conflict', bucket
 const resolved = (key: string): ConflictNewsEvent => ({ type: 'resolved', bucket: 'b', key });
 
 test('DM-3 conflicts that come together are one notification', () => {
-  assert.deepEqual(run([[0, conflict('a')], [10, conflict('b')], [20, conflict('a')]], 10 * QUIET_MS), [{ at: GATHER_MS, keys: ['a', 'b'] }]);
+  assert.deepEqual(
+    run(
+      [
+        [0, conflict('a')],
+        [10, conflict('b')],
+        [20, conflict('a')],
+      ],
+      10 * QUIET_MS,
+    ),
+    [{ at: GATHER_MS, keys: ['a', 'b'] }],
+  );
 });
 
 test('DM-3 notifications keep the quiet time, despite many conflicts', () => {
@@ -38,9 +59,29 @@ test('DM-3 notifications keep the quiet time, despite many conflicts', () => {
 });
 
 test('DM-3 a conflict is told of once, and only while open', () => {
-  assert.deepEqual(run([[0, conflict('a')], [5, resolved('a')]], QUIET_MS), []);
-  const again = run([[0, conflict('a')], [5_000, conflict('a')], [200_000, resolved('a')], [200_001, conflict('a')]], 900_000);
-  assert.deepEqual(again.map(({ keys }) => keys), [['a'], ['a']]);
+  assert.deepEqual(
+    run(
+      [
+        [0, conflict('a')],
+        [5, resolved('a')],
+      ],
+      QUIET_MS,
+    ),
+    [],
+  );
+  const again = run(
+    [
+      [0, conflict('a')],
+      [5_000, conflict('a')],
+      [200_000, resolved('a')],
+      [200_001, conflict('a')],
+    ],
+    900_000,
+  );
+  assert.deepEqual(
+    again.map(({ keys }) => keys),
+    [['a'], ['a']],
+  );
 });
 
 test('DM-3 what is remembered is bounded', () => {
@@ -54,7 +95,11 @@ test('DM-3 what is remembered is bounded', () => {
 
 test('DM-4 one conflict opens itself, several open the inbox', () => {
   const one: ConflictKey = { bucket: 'no/tes', key: 'a b' };
-  assert.deepEqual(notificationWords([one], true), { title: 'A record was changed by two people', body: 'no/tes / a b', route: '#/conflicts/no%2Ftes/a%20b' });
+  assert.deepEqual(notificationWords([one], true), {
+    title: 'A record was changed by two people',
+    body: 'no/tes / a b',
+    route: '#/conflicts/no%2Ftes/a%20b',
+  });
   const many = Array.from({ length: 5 }, (_, nth) => ({ bucket: 'notes', key: `secret-${nth}` }));
   const named = notificationWords(many, true);
   assert.equal(named.title, '5 records were changed by two people');
@@ -69,7 +114,10 @@ test('DM-4 one conflict opens itself, several open the inbox', () => {
 
 test('DM-5 writes of this device are its own doing', () => {
   const now = 1_000_000;
-  const by = (writtenBy: string, writtenAtMs: number): { writtenBy: string; writtenAtMs: number } => ({ writtenBy, writtenAtMs });
+  const by = (writtenBy: string, writtenAtMs: number): { writtenBy: string; writtenAtMs: number } => ({
+    writtenBy,
+    writtenAtMs,
+  });
   assert.equal(isOwnDoing([by('me', now - 1_000), by('ben', now + 9e9)], 'me', now), true);
   assert.equal(isOwnDoing([by('me', now - 60_000), by('ben', now)], 'me', now), false);
   assert.equal(isOwnDoing([by('cleo', now), by('ben', now)], 'me', now), false);

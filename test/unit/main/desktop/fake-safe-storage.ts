@@ -27,7 +27,8 @@ export class FakeSafeStorage {
   decryptString(sealed: Buffer): string {
     this.asked += 1;
     const [keyring, text = ''] = [...sealed.toString().slice(3)].reverse().join('').split('|');
-    if (!this.isAvailable || keyring !== this.keyring) throw new Error('Error while decrypting the ciphertext provided to safeStorage.decryptString.');
+    if (!this.isAvailable || keyring !== this.keyring)
+      throw new Error('Error while decrypting the ciphertext provided to safeStorage.decryptString.');
     return text;
   }
 }

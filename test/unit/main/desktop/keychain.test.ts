@@ -19,7 +19,12 @@ function started(storage: SafeStorage, platform = 'linux'): KeychainAtParent {
 }
 
 test('SC-17 the keychain opens what it sealed, also after a restart', async () => {
-  for (const [platform, backend] of [['linux', 'gnome_libsecret'], ['linux', 'kwallet6'], ['darwin', ''], ['win32', '']] as const) {
+  for (const [platform, backend] of [
+    ['linux', 'gnome_libsecret'],
+    ['linux', 'kwallet6'],
+    ['darwin', ''],
+    ['win32', ''],
+  ] as const) {
     const storage = Object.assign(new FakeSafeStorage(), { backend, mark: platform === 'linux' ? 'v11' : 'v10' });
     const sealed = await started(storage, platform).seal(SECRET);
     assert.equal(Buffer.from(sealed).includes(Buffer.from(SECRET)), false);
@@ -34,7 +39,8 @@ test('SC-17 the asynchronous calls open a synchronously sealed secret', async ()
     isAsyncEncryptionAvailable: async () => true,
     encryptStringAsync: async (text) => keyring.encryptString(text),
     decryptStringAsync: async (sealed) => {
-      if (!keyring.isAvailable) throw new Error('safeStorage.decryptStringAsync is temporarily unavailable. Please try again.');
+      if (!keyring.isAvailable)
+        throw new Error('safeStorage.decryptStringAsync is temporarily unavailable. Please try again.');
       return { result: keyring.decryptString(sealed) };
     },
   };
@@ -60,7 +66,10 @@ test('SC-18 Electron’s own fallback does not count as a keychain', async () =>
 
 test('SC-18 to know how it stands asks the keychain for nothing', () => {
   const storage = new FakeSafeStorage();
-  assert.deepEqual(new SystemKeychain('linux', storage).standing, { isUsable: true, words: 'the keyring of this session' });
+  assert.deepEqual(new SystemKeychain('linux', storage).standing, {
+    isUsable: true,
+    words: 'the keyring of this session',
+  });
   assert.equal(storage.asked, 0);
 });
 
@@ -75,7 +84,10 @@ test('SC-18 an unavailable keychain is told from one that forgot', async () => {
   assert.deepEqual(await started(storage).open(sealed), SECRET);
   for (const keyring of ['ada-2', 'ben-1']) {
     storage.keyring = keyring;
-    await assert.rejects(started(storage).open(sealed), { name: 'KeychainError', message: /opens another key .*was reset.*another account/ });
+    await assert.rejects(started(storage).open(sealed), {
+      name: 'KeychainError',
+      message: /opens another key .*was reset.*another account/,
+    });
   }
 });
 
@@ -86,10 +98,23 @@ test('SC-18 a keychain that loses secrets is not used', async () => {
     }
   })();
   const plain = Object.assign(new FakeSafeStorage(), { mark: 'v10' });
-  for (const storage of [forgetful, plain]) await assert.rejects(started(storage).seal(SECRET), /did not keep what it was given/);
-  await assert.rejects(started(forgetful).open(SECRET), /opens another key/, 'no secret of another length goes to the member');
-  const failing = Object.assign(new FakeSafeStorage(), { encryptString: (text: string) => { throw new Error(`cannot take ${text}`); } });
-  await assert.rejects(started(failing).seal(SECRET), ({ message }: Error) => !message.includes(Buffer.from(SECRET).toString('base64url')) && /took nothing/.test(message));
+  for (const storage of [forgetful, plain])
+    await assert.rejects(started(storage).seal(SECRET), /did not keep what it was given/);
+  await assert.rejects(
+    started(forgetful).open(SECRET),
+    /opens another key/,
+    'no secret of another length goes to the member',
+  );
+  const failing = Object.assign(new FakeSafeStorage(), {
+    encryptString: (text: string) => {
+      throw new Error(`cannot take ${text}`);
+    },
+  });
+  await assert.rejects(
+    started(failing).seal(SECRET),
+    ({ message }: Error) =>
+      !message.includes(Buffer.from(SECRET).toString('base64url')) && /took nothing/.test(message),
+  );
 });
 
 test('SC-17 answers find their questions; what is none is no message', async () => {
@@ -97,7 +122,15 @@ test('SC-17 answers find their questions; what is none is no message', async () 
   const member = new KeychainAtParent(({ id }) => asked.push(id));
   const [one, two] = [member.seal(SECRET), member.open(SECRET)];
   const [first = 0, second = 0] = asked;
-  for (const noise of [null, 'keychain', { type: 'unlock' }, { type: 'keychain', id: first }, { type: 'keychain', id: first, bytes: [1] }, { type: 'keychain', id: 99, bytes: SECRET }]) member.receive(noise);
+  for (const noise of [
+    null,
+    'keychain',
+    { type: 'unlock' },
+    { type: 'keychain', id: first },
+    { type: 'keychain', id: first, bytes: [1] },
+    { type: 'keychain', id: 99, bytes: SECRET },
+  ])
+    member.receive(noise);
   member.receive({ type: 'keychain', id: second, refusal: 'no' });
   member.receive({ type: 'keychain', id: first, bytes: SECRET });
   assert.deepEqual(await one, SECRET);
@@ -106,5 +139,6 @@ test('SC-17 answers find their questions; what is none is no message', async () 
     assert.equal(keychainAskOf({ type: 'keychain', id: 1, verb: 'seal', bytes }), null);
     assert.equal(keychainAnswerOf({ type: 'keychain', id: 1, bytes }), null);
   }
-  for (const odd of [{ id: 1.5, verb: 'seal' }, { id: 1, verb: 'look' }, { verb: 'open' }]) assert.equal(keychainAskOf({ type: 'keychain', bytes: SECRET, ...odd }), null);
+  for (const odd of [{ id: 1.5, verb: 'seal' }, { id: 1, verb: 'look' }, { verb: 'open' }])
+    assert.equal(keychainAskOf({ type: 'keychain', bytes: SECRET, ...odd }), null);
 });

@@ -5,9 +5,20 @@ import { GATHER_MS } from '../../../../main/desktop/conflict-news.ts';
 import { MemberLink } from '../../../../main/desktop/member-link.ts';
 import { MemberWatch } from '../../../../main/desktop/member-watch.ts';
 
-const version = (dot: string, value: string): object => ({ dot, deleted: false, value, encoding: 'utf8', contentType: 'application/json', writtenBy: dot, writtenAt: '2026-01-01T00:00:00.000Z' });
+const version = (dot: string, value: string): object => ({
+  dot,
+  deleted: false,
+  value,
+  encoding: 'utf8',
+  contentType: 'application/json',
+  writtenBy: dot,
+  writtenAt: '2026-01-01T00:00:00.000Z',
+});
 const base = version('a:1', '{"room":1,"lamp":1}');
-const apart = (...values: readonly string[]): object => ({ base, siblings: values.map((value, at) => version(`${'bc'[at]}:1`, value)) });
+const apart = (...values: readonly string[]): object => ({
+  base,
+  siblings: values.map((value, at) => version(`${'bc'[at]}:1`, value)),
+});
 
 /** By call and its key or bucket; absent: the member refuses. */
 const ANSWERS: Readonly<Record<string, unknown>> = {
@@ -26,7 +37,12 @@ function watching(onNews: (keys: readonly string[]) => void): MemberWatch {
     const result = ANSWERS[`${call} ${params.key ?? params.bucket ?? ''}`];
     queueMicrotask(() => receive(result === undefined ? { id, error: { message: 'no' } } : { id, result }));
   };
-  watch.attach(new MemberLink({ onMessage: (handler) => (receive = handler), onClose: () => undefined, send, close: () => undefined }, () => undefined));
+  watch.attach(
+    new MemberLink(
+      { onMessage: (handler) => (receive = handler), onClose: () => undefined, send, close: () => undefined },
+      () => undefined,
+    ),
+  );
   return watch;
 }
 
@@ -36,7 +52,8 @@ test('DM-3 what members still merge by themselves is not told of', async (contex
   context.mock.method(performance, 'now', () => nowMs);
   const told = new Promise((resolve) => {
     const watch = watching(resolve);
-    for (const key of ['merges', 'question', 'merged']) watch.onEvent({ type: 'conflict', bucket: 'stock', key, context: '' });
+    for (const key of ['merges', 'question', 'merged'])
+      watch.onEvent({ type: 'conflict', bucket: 'stock', key, context: '' });
     watch.onEvent({ type: 'conflict', bucket: 'ledger', key: 'merges', context: '' });
     watch.onEvent({ type: 'conflict', bucket: 'stock', key: 'unread', context: '' });
   });

@@ -1,28 +1,69 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
-  afterFiles, ANSWER_MAX_MS, beginQuit, QUIT_DEADLINE_MS, quitMove, SIGTERM_DEADLINE_MS, SILENT_MS, WAIT_DEADLINE_MS, type Waiting, waitOn,
+  afterFiles,
+  ANSWER_MAX_MS,
+  beginQuit,
+  QUIT_DEADLINE_MS,
+  quitMove,
+  SIGTERM_DEADLINE_MS,
+  SILENT_MS,
+  WAIT_DEADLINE_MS,
+  type Waiting,
+  waitOn,
 } from '../../../../main/desktop/quit-plan.ts';
 import { quitPage } from '../../../../main/desktop/quit-page.ts';
 
-const SAFE: Waiting = { underWay: 0, isSafe: true, isReadOnly: false, hints: 0, reachable: false, words: 'Safe to close', detail: 'All is well.' };
-const HINTS: Waiting = { ...SAFE, isSafe: false, hints: 2, reachable: true, words: '2 only here', detail: 'On no other device yet.' };
+const SAFE: Waiting = {
+  underWay: 0,
+  isSafe: true,
+  isReadOnly: false,
+  hints: 0,
+  reachable: false,
+  words: 'Safe to close',
+  detail: 'All is well.',
+};
+const HINTS: Waiting = {
+  ...SAFE,
+  isSafe: false,
+  hints: 2,
+  reachable: true,
+  words: '2 only here',
+  detail: 'On no other device yet.',
+};
 const GONE: Waiting = { ...HINTS, reachable: false };
 
 test('DM-6 a safe device quits at once', () => {
   assert.deepEqual(quitMove(beginQuit(0, true), SAFE, 0), { kind: 'quit' });
-  assert.deepEqual(quitMove(beginQuit(0, true), { ...SAFE, hints: 3 }, 0), { kind: 'quit' }, 'others have enough of it');
-  assert.deepEqual(quitMove(beginQuit(0, true), { ...GONE, isReadOnly: true }, 0), { kind: 'quit' }, 'waiting changes nothing');
+  assert.deepEqual(
+    quitMove(beginQuit(0, true), { ...SAFE, hints: 3 }, 0),
+    { kind: 'quit' },
+    'others have enough of it',
+  );
+  assert.deepEqual(
+    quitMove(beginQuit(0, true), { ...GONE, isReadOnly: true }, 0),
+    { kind: 'quit' },
+    'waiting changes nothing',
+  );
 });
 
 test('DM-6 waiting copies get time, at first in silence', () => {
   const run = beginQuit(0, true);
-  for (const waiting of [HINTS, GONE, { ...SAFE, hints: 1, reachable: true }, { ...SAFE, underWay: 1 }, { ...GONE, hints: 0 }]) {
+  for (const waiting of [
+    HINTS,
+    GONE,
+    { ...SAFE, hints: 1, reachable: true },
+    { ...SAFE, underWay: 1 },
+    { ...GONE, hints: 0 },
+  ]) {
     assert.equal(quitMove(run, waiting, 0).kind, 'wait');
     const shown = quitMove(run, waiting, SILENT_MS);
     assert.ok(shown.kind === 'show');
     assert.equal(shown.words, waiting.words);
-    assert.match(shown.detail, /^(On no other device yet|All is well)\. .* within 20 seconds; what is left is kept here/);
+    assert.match(
+      shown.detail,
+      /^(On no other device yet|All is well)\. .* within 20 seconds; what is left is kept here/,
+    );
     assert.deepEqual(quitMove(run, waiting, SILENT_MS + 5_000), shown, 'the page is drawn anew only for news');
   }
 });

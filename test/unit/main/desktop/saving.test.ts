@@ -44,7 +44,12 @@ interface Given {
   readonly saving: Saving;
 }
 
-function given(name = 'x.jsonl', event = { defaultPrevented: false }, opened: string[] | null = null, trouble = ''): Given {
+function given(
+  name = 'x.jsonl',
+  event = { defaultPrevented: false },
+  opened: string[] | null = null,
+  trouble = '',
+): Given {
   const session = new EventEmitter();
   const told: FileSaved[] = [];
   const progress: number[] = [];
@@ -56,7 +61,13 @@ function given(name = 'x.jsonl', event = { defaultPrevented: false }, opened: st
     },
     showInFolder: (path: string) => void opened?.push(`show ${basename(path)}`),
   };
-  const saving = watchSaving(session, { folder: () => '/home/ada', onProgress: ({ bytes }) => progress.push(bytes), onEnd: (saved) => told.push(saved), troubleAt: () => trouble, opening });
+  const saving = watchSaving(session, {
+    folder: () => '/home/ada',
+    onProgress: ({ bytes }) => progress.push(bytes),
+    onEnd: (saved) => told.push(saved),
+    troubleAt: () => trouble,
+    opening,
+  });
   if (opened !== null) saving.opens(URL);
   const item = new FakeItem(name);
   session.emit('will-download', event, item);
@@ -64,7 +75,11 @@ function given(name = 'x.jsonl', event = { defaultPrevented: false }, opened: st
 }
 
 test('WN-35 the page learns once how saving a file ended', () => {
-  for (const [state, outcome] of [['completed', 'saved'], ['cancelled', 'cancelled'], ['interrupted', 'failed']] as const) {
+  for (const [state, outcome] of [
+    ['completed', 'saved'],
+    ['cancelled', 'cancelled'],
+    ['interrupted', 'failed'],
+  ] as const) {
     const { item, told } = given();
     item.emit('updated', {}, 'progressing');
     assert.deepEqual(told, []);
@@ -77,7 +92,10 @@ test('WN-35 a file that breaks off midway counts as not written', () => {
   const { item, told } = given();
   item.emit('updated', {}, 'interrupted');
   assert.equal(item.cancelled, 1);
-  assert.deepEqual(told.map(({ outcome }) => outcome), ['failed']);
+  assert.deepEqual(
+    told.map(({ outcome }) => outcome),
+    ['failed'],
+  );
 });
 
 test('FI-22 saving shows how far it is, and stops', () => {
@@ -87,18 +105,31 @@ test('FI-22 saving shows how far it is, and stops', () => {
   saving.stop(URL);
   saving.stop(URL);
   assert.equal(item.cancelled, 1);
-  assert.deepEqual(told.map(({ outcome }) => outcome), ['cancelled']);
+  assert.deepEqual(
+    told.map(({ outcome }) => outcome),
+    ['cancelled'],
+  );
 });
 
 test('FI-22 a file that cannot be read says why', () => {
   const { item, told } = given('plan.pdf', undefined, null, 'It is on Ben’s laptop.');
   item.emit('updated', {}, 'interrupted');
-  assert.deepEqual(told, [{ url: URL, outcome: 'failed', path: '/home/ada/x.jsonl', trouble: 'It is on Ben’s laptop.' }]);
+  assert.deepEqual(told, [
+    { url: URL, outcome: 'failed', path: '/home/ada/x.jsonl', trouble: 'It is on Ben’s laptop.' },
+  ]);
 });
 
 test('WN-35 the system asks where to save, unless refused before', () => {
-  assert.deepEqual(given().item.options, { title: 'Save x.jsonl', defaultPath: '/home/ada/x.jsonl', filters: [{ name: 'JSON Lines', extensions: ['jsonl'] }] });
-  assert.deepEqual(given('no extension').item.options, { title: 'Save no extension', defaultPath: '/home/ada/no extension', filters: [] });
+  assert.deepEqual(given().item.options, {
+    title: 'Save x.jsonl',
+    defaultPath: '/home/ada/x.jsonl',
+    filters: [{ name: 'JSON Lines', extensions: ['jsonl'] }],
+  });
+  assert.deepEqual(given('no extension').item.options, {
+    title: 'Save no extension',
+    defaultPath: '/home/ada/no extension',
+    filters: [],
+  });
   const { item, told } = given('x.jsonl', { defaultPrevented: true });
   item.emit('done', {}, 'cancelled');
   assert.deepEqual([item.options, told], [{}, []]);
@@ -117,7 +148,9 @@ test('FI-14 a document opens, a program is only shown', async () => {
 
 test('FI-29 a sweep deletes unchanged and incomplete copies, and keeps changes', async () => {
   const opening = { folder: join(COPIES, 'swept'), open: () => Promise.resolve(''), showInFolder: () => undefined };
-  const [unchanged, changed, savedAs, incomplete] = ['a.txt', 'b.txt', 'c.txt', 'd.txt'].map((name) => placeToOpen(name, opening)) as [string, string, string, string];
+  const [unchanged, changed, savedAs, incomplete] = ['a.txt', 'b.txt', 'c.txt', 'd.txt'].map((name) =>
+    placeToOpen(name, opening),
+  ) as [string, string, string, string];
   for (const path of [unchanged, changed, savedAs, incomplete]) writeFileSync(path, 'ten');
   for (const path of [unchanged, changed, savedAs]) await openAt(path, opening);
   chmodSync(changed, 0o644);
@@ -127,7 +160,15 @@ test('FI-29 a sweep deletes unchanged and incomplete copies, and keeps changes',
   assert.deepEqual((await sweepCopies(opening.folder)).toSorted(), edits);
   await keepForGood(edits);
   assert.deepEqual(await sweepCopies(opening.folder), []);
-  const left = readdirSync(opening.folder, { recursive: true, encoding: 'utf8' }).map((name) => join(opening.folder, name));
-  assert.deepEqual(left.toSorted(), edits.flatMap((path) => [dirname(path), path]));
-  assert.deepEqual(edits.map((path) => readFileSync(path, 'utf8')), ['two', 'two']);
+  const left = readdirSync(opening.folder, { recursive: true, encoding: 'utf8' }).map((name) =>
+    join(opening.folder, name),
+  );
+  assert.deepEqual(
+    left.toSorted(),
+    edits.flatMap((path) => [dirname(path), path]),
+  );
+  assert.deepEqual(
+    edits.map((path) => readFileSync(path, 'utf8')),
+    ['two', 'two'],
+  );
 });

@@ -10,7 +10,8 @@ import { SETTINGS_DEFAULT, SettingsFile, settingsOf } from '../../../../main/des
 import { packageFolderOf } from '../../../../main/licences.ts';
 
 test('DM-11 settings are kept, and broken ones are defaults', () => {
-  for (const text of ['', '{', 'null', '[]', '{"notifications":"yes"}']) assert.deepEqual(settingsOf(text), SETTINGS_DEFAULT);
+  for (const text of ['', '{', 'null', '[]', '{"notifications":"yes"}'])
+    assert.deepEqual(settingsOf(text), SETTINGS_DEFAULT);
   assert.deepEqual(settingsOf('{"keyNames":false,"closeToTray":7}'), { ...SETTINGS_DEFAULT, keyNames: false });
   const folder = mkdtempSync(join(tmpdir(), 'ringleaf-settings-'));
   try {
@@ -25,17 +26,39 @@ test('DM-11 settings are kept, and broken ones are defaults', () => {
 
 test('DM-12 the page may ask only for its own buttons', () => {
   assert.deepEqual(pageRequestOf({ type: 'state' }), { type: 'state' });
-  assert.deepEqual(pageRequestOf({ type: 'change', change: { keyNames: false, startAtLogin: undefined } }), { type: 'change', change: { keyNames: false } });
+  assert.deepEqual(pageRequestOf({ type: 'change', change: { keyNames: false, startAtLogin: undefined } }), {
+    type: 'change',
+    change: { keyNames: false },
+  });
   assert.deepEqual(pageRequestOf({ type: 'adding', isAdding: true }), { type: 'adding', isAdding: true });
-  for (const bad of [null, 'state', {}, { type: 'quit' }, { type: 'change' }, { type: 'change', change: { path: '/x' } }, { type: 'change', change: { keyNames: 1 } }, { type: 'state', path: '/etc' }]) {
+  for (const bad of [
+    null,
+    'state',
+    {},
+    { type: 'quit' },
+    { type: 'change' },
+    { type: 'change', change: { path: '/x' } },
+    { type: 'change', change: { keyNames: 1 } },
+    { type: 'state', path: '/etc' },
+  ]) {
     assert.equal(pageRequestOf(bad), null, JSON.stringify(bad));
   }
 });
 
 test('DM-13 only the launcher starts the command line, with all arguments', () => {
-  assert.deepEqual(cliArgsOf(['/opt/ringleaf', '--ringleaf-cli', '--', 'put', 'b', '--type', 't']), ['put', 'b', '--type', 't']);
+  assert.deepEqual(cliArgsOf(['/opt/ringleaf', '--ringleaf-cli', '--', 'put', 'b', '--type', 't']), [
+    'put',
+    'b',
+    '--type',
+    't',
+  ]);
   assert.deepEqual(cliArgsOf(['electron', '/app', '--ringleaf-cli', '--']), []);
-  for (const argv of [['/opt/ringleaf'], ['/opt/ringleaf', '--ringleaf-cli'], ['/opt/ringleaf', '--', '--ringleaf-cli'], ['/opt/ringleaf', 'ringleaf://join/a', '--', 'start']]) {
+  for (const argv of [
+    ['/opt/ringleaf'],
+    ['/opt/ringleaf', '--ringleaf-cli'],
+    ['/opt/ringleaf', '--', '--ringleaf-cli'],
+    ['/opt/ringleaf', 'ringleaf://join/a', '--', 'start'],
+  ]) {
     assert.equal(cliArgsOf(argv), null, argv.join(' '));
   }
 });
@@ -48,10 +71,17 @@ test('DM-1 every question to the member ends', async () => {
     let end = (): void => assert.fail('not listening');
     const events: unknown[] = [];
     const link = new MemberLink(
-      { onMessage: (handler) => (receive = handler), onClose: (handler) => (end = handler), send: (frame) => sent.push(frame as { id: number }), close: () => undefined },
+      {
+        onMessage: (handler) => (receive = handler),
+        onClose: (handler) => (end = handler),
+        send: (frame) => sent.push(frame as { id: number }),
+        close: () => undefined,
+      },
       (event) => events.push(event),
     );
-    const [answered, refused, silent, lost] = ['status', 'status', 'status', 'status'].map(() => link.call('status', {}));
+    const [answered, refused, silent, lost] = ['status', 'status', 'status', 'status'].map(() =>
+      link.call('status', {}),
+    );
     receive({ id: sent[0]!.id, result: 1 });
     receive({ id: sent[1]!.id, error: { code: 'NO_TEAM' } });
     receive({ event: { type: 'team' } });
@@ -73,7 +103,10 @@ test('DM-1 every question to the member ends', async () => {
 });
 
 test('DM-14 the package of a bundled module is the innermost', () => {
-  assert.equal(packageFolderOf('/p/node_modules/a/node_modules/@s/b/x/y.js?v=1'), '/p/node_modules/a/node_modules/@s/b');
+  assert.equal(
+    packageFolderOf('/p/node_modules/a/node_modules/@s/b/x/y.js?v=1'),
+    '/p/node_modules/a/node_modules/@s/b',
+  );
   assert.equal(packageFolderOf('\0/p/node_modules/a/x.js'), '/p/node_modules/a');
   assert.equal(packageFolderOf('/p/main/index.ts'), null);
 });

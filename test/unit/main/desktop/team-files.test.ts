@@ -8,7 +8,8 @@ const PART_BYTES = 100;
 const BYTES = Buffer.from(Uint8Array.from({ length: 1_050 }, (_, at) => at % 251));
 const FILE = { bucket: 'b', key: 'manuals/Lift & Öl.pdf', dot: 'a:1', size: '1050', contentType: 'application/pdf' };
 
-const addressOf = (change: object = {}): string => `app://ringleaf/files/?${String(new URLSearchParams({ ...FILE, ...change }))}`;
+const addressOf = (change: object = {}): string =>
+  `app://ringleaf/files/?${String(new URLSearchParams({ ...FILE, ...change }))}`;
 
 function shell(fails = Infinity): { readonly files: TeamFiles; readonly asked: number[] } {
   const asked: number[] = [];
@@ -21,15 +22,29 @@ function shell(fails = Infinity): { readonly files: TeamFiles; readonly asked: n
   return { files, asked };
 }
 
-const ask = (files: TeamFiles, range?: string): Response => files.answer({ url: addressOf(), headers: new Headers(range === undefined ? {} : { range }) }) ?? assert.fail('no file');
+const ask = (files: TeamFiles, range?: string): Response =>
+  files.answer({ url: addressOf(), headers: new Headers(range === undefined ? {} : { range }) }) ??
+  assert.fail('no file');
 
 test('FI-22 a download gets everything, a film what it asks for', async () => {
   const { files, asked } = shell();
   const whole = ask(files);
-  assert.deepEqual([whole.status, whole.headers.get('content-length'), whole.headers.get('content-type')], [200, '1050', 'application/pdf']);
+  assert.deepEqual(
+    [whole.status, whole.headers.get('content-length'), whole.headers.get('content-type')],
+    [200, '1050', 'application/pdf'],
+  );
   assert.ok(Buffer.from(await whole.arrayBuffer()).equals(BYTES));
-  assert.deepEqual(asked, Array.from({ length: 11 }, (_, part) => part * PART_BYTES), 'no part is read twice');
-  for (const [range, start, end] of [['bytes=250-', 250, 1_050], ['bytes=0-0', 0, 1], ['bytes=199-420', 199, 421], ['bytes=1000-9999', 1_000, 1_050]] as const) {
+  assert.deepEqual(
+    asked,
+    Array.from({ length: 11 }, (_, part) => part * PART_BYTES),
+    'no part is read twice',
+  );
+  for (const [range, start, end] of [
+    ['bytes=250-', 250, 1_050],
+    ['bytes=0-0', 0, 1],
+    ['bytes=199-420', 199, 421],
+    ['bytes=1000-9999', 1_000, 1_050],
+  ] as const) {
     const part = ask(files, range);
     assert.deepEqual([part.status, part.headers.get('content-range')], [206, `bytes ${start}-${end - 1}/1050`]);
     assert.ok(Buffer.from(await part.arrayBuffer()).equals(BYTES.subarray(start, end)), range);
@@ -55,11 +70,20 @@ test('FI-22 why a file broke off is known at its address', async () => {
 test('FI-22 only files of the team have such addresses', () => {
   assert.deepEqual(teamFileOf(addressOf()), { ...FILE, size: 1_050 });
   assert.equal(teamFileOf(addressOf({ contentType: 'a\nSet-Cookie: b' }))?.contentType, 'application/octet-stream');
-  for (const url of ['app://ringleaf/', 'app://ringleaf/files/x.js', 'app://other/files/?bucket=b', addressOf({ size: '-1' }), addressOf({ dot: '' }), addressOf({ key: 'a'.repeat(20_000) })]) {
+  for (const url of [
+    'app://ringleaf/',
+    'app://ringleaf/files/x.js',
+    'app://other/files/?bucket=b',
+    addressOf({ size: '-1' }),
+    addressOf({ dot: '' }),
+    addressOf({ key: 'a'.repeat(20_000) }),
+  ]) {
     assert.equal(teamFileOf(url), null, url.slice(0, 60));
   }
   for (const type of ['open-file', 'stop-file']) {
-    for (const url of [addressOf(), 'blob:app://ringleaf/1']) assert.deepEqual(pageRequestOf({ type, url }), { type, url });
-    for (const url of ['https://example.org/x.pdf', 'file:///etc/passwd', `blob:${'a'.repeat(300)}`]) assert.equal(pageRequestOf({ type, url }), null, url.slice(0, 40));
+    for (const url of [addressOf(), 'blob:app://ringleaf/1'])
+      assert.deepEqual(pageRequestOf({ type, url }), { type, url });
+    for (const url of ['https://example.org/x.pdf', 'file:///etc/passwd', `blob:${'a'.repeat(300)}`])
+      assert.equal(pageRequestOf({ type, url }), null, url.slice(0, 40));
   }
 });

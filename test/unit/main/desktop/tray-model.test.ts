@@ -2,7 +2,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { closeMove } from '../../../../main/desktop/close-move.ts';
 import { factsOf, statusSeen, waitingOf } from '../../../../main/desktop/facts.ts';
-import { type DesktopFacts, FACTS_UNKNOWN, stateWords, trayModel, trayState } from '../../../../main/desktop/tray-model.ts';
+import {
+  type DesktopFacts,
+  FACTS_UNKNOWN,
+  stateWords,
+  trayModel,
+  trayState,
+} from '../../../../main/desktop/tray-model.ts';
 
 const FINE: DesktopFacts = { ...FACTS_UNKNOWN, phase: 'running', team: 'Orchard', members: 3, alive: 3 };
 
@@ -19,8 +25,19 @@ test('DM-1 the tray shows the gravest state', () => {
 test('DM-1 the menu opens, counts, pauses and quits', () => {
   const { items, tooltip } = trayModel({ ...FINE, conflicts: 1, waiting: 2 }, true);
   const labels = items.map((item) => (item.kind === 'separator' ? '-' : item.label));
-  assert.deepEqual(labels, ['Open Ringleaf', '1 to merge', '2 copies waiting for a device that is away', '-', 'Pause notifications', '-', 'Quit']);
-  assert.deepEqual(items.map((item) => (item.kind === 'action' ? item.action : '')).filter((name) => name !== ''), ['open', 'conflicts', 'notifications', 'quit']);
+  assert.deepEqual(labels, [
+    'Open Ringleaf',
+    '1 to merge',
+    '2 copies waiting for a device that is away',
+    '-',
+    'Pause notifications',
+    '-',
+    'Quit',
+  ]);
+  assert.deepEqual(
+    items.map((item) => (item.kind === 'action' ? item.action : '')).filter((name) => name !== ''),
+    ['open', 'conflicts', 'notifications', 'quit'],
+  );
   assert.ok(items.some((item) => item.kind === 'action' && item.checked === true));
   assert.equal(tooltip, 'Ringleaf: Orchard\n1 to merge. 2 copies waiting for a device that is away');
   assert.equal(trayModel(FINE, false).items.length, 6, 'no conflict, no line for it');
@@ -66,8 +83,25 @@ const STATUS = {
 
 test('DM-1 an invalid status gives no facts', () => {
   const facts = factsOf({ phase: 'running', status: statusSeen(STATUS), conflicts: 4, safeModeReason: null });
-  assert.deepEqual(facts, { phase: 'running', team: 'Orchard', conflicts: 4, members: 3, alive: 2, waiting: 2, isFetching: false, notSafe: 'Safe to close', problem: null });
-  for (const bad of [null, {}, { ...STATUS, hints: { ben: 'x' } }, { ...STATUS, counts: { members: -1, alive: 0 } }, 'x']) assert.equal(statusSeen(bad), null);
+  assert.deepEqual(facts, {
+    phase: 'running',
+    team: 'Orchard',
+    conflicts: 4,
+    members: 3,
+    alive: 2,
+    waiting: 2,
+    isFetching: false,
+    notSafe: 'Safe to close',
+    problem: null,
+  });
+  for (const bad of [
+    null,
+    {},
+    { ...STATUS, hints: { ben: 'x' } },
+    { ...STATUS, counts: { members: -1, alive: 0 } },
+    'x',
+  ])
+    assert.equal(statusSeen(bad), null);
   const problemOf = (status: unknown, reason: string | null = null): string | null =>
     factsOf({ phase: 'running', status: statusSeen(status), conflicts: 0, safeModeReason: reason }).problem;
   assert.match(problemOf({ ...STATUS, disk: { readOnly: 'full' } }) ?? '', /takes no writes/);
@@ -80,7 +114,15 @@ test('DM-6 copies are handed only to their present owners', () => {
   const seen = statusSeen(STATUS);
   assert.ok(seen !== null);
   const member = (memberId: string, liveness: string): object => ({ memberId, liveness, self: false });
-  assert.deepEqual(waitingOf(seen, [member('ben', 'alive')]), { underWay: 1, isSafe: false, isReadOnly: false, hints: 2, reachable: true, words: 'Safe to close', detail: 'All is well.' });
+  assert.deepEqual(waitingOf(seen, [member('ben', 'alive')]), {
+    underWay: 1,
+    isSafe: false,
+    isReadOnly: false,
+    hints: 2,
+    reachable: true,
+    words: 'Safe to close',
+    detail: 'All is well.',
+  });
   assert.equal(waitingOf(seen, [member('ben', 'down'), member('cleo', 'alive')]).reachable, false);
   assert.equal(waitingOf(seen, 'nonsense').reachable, false);
 });

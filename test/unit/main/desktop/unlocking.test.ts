@@ -65,10 +65,12 @@ test('SC-16 what the form sends is read within bounds', () => {
   assert.ok(body.length <= UNLOCK_BODY_BYTES_MAX);
   assert.equal(passphraseIn(body), longest);
   assert.equal(passphraseIn('passphrase=a+b%26c%2B'), 'a b&c+');
-  for (const nothing of ['', 'passphrase=', 'other=x', `passphrase=${'x'.repeat(1_025)}`]) assert.equal(passphraseIn(nothing), null);
+  for (const nothing of ['', 'passphrase=', 'other=x', `passphrase=${'x'.repeat(1_025)}`])
+    assert.equal(passphraseIn(nothing), null);
 });
 
 test('SC-16 the member says that it is locked in one shape', () => {
   assert.deepEqual(memberMessageOf({ type: 'locked', wasWrong: true }), { type: 'locked', wasWrong: true });
-  for (const wasWrong of [undefined, 1, 'true', false]) assert.deepEqual(memberMessageOf({ type: 'locked', wasWrong }), { type: 'locked', wasWrong: false });
+  for (const wasWrong of [undefined, 1, 'true', false])
+    assert.deepEqual(memberMessageOf({ type: 'locked', wasWrong }), { type: 'locked', wasWrong: false });
 });

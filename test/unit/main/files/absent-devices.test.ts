@@ -20,7 +20,14 @@ const NAME = { bucket: 'films', key: 'lift.mkv' };
 const INCOMING: Incoming = { ...NAME, contentType: 'video/x', uploadId: 'lift' };
 
 /** The answer to a write that both devices have. */
-const WRITTEN: WriteResult = { context: 'c', acks: 2, needed: 1, copies: ['a', 'b'].map((member) => ({ member, role: 'primary', durable: true })), siblings: 1, hereOnly: false };
+const WRITTEN: WriteResult = {
+  context: 'c',
+  acks: 2,
+  needed: 1,
+  copies: ['a', 'b'].map((member) => ({ member, role: 'primary', durable: true })),
+  siblings: 1,
+  hereOnly: false,
+};
 
 function filesOf(team: SmallTeam, roomBytes = Infinity): Files {
   return new Files({ engine: team.engine, roomBytes: () => Promise.resolve(roomBytes) });
@@ -31,7 +38,8 @@ function bodyOf(letters: string): Buffer {
   return Buffer.concat([...letters].map((letter) => Buffer.alloc(PART_BYTES, letter)));
 }
 
-const store = (files: Files, letters: string, more: Partial<Incoming> = {}): Promise<FileRecord> => files.store({ ...INCOMING, ...more }, Readable.from([bodyOf(letters)]));
+const store = (files: Files, letters: string, more: Partial<Incoming> = {}): Promise<FileRecord> =>
+  files.store({ ...INCOMING, ...more }, Readable.from([bodyOf(letters)]));
 
 function manifestOf({ value, contentType }: FileRecord): Manifest {
   const manifest = decodeManifest(value, contentType);
@@ -40,15 +48,23 @@ function manifestOf({ value, contentType }: FileRecord): Manifest {
 }
 
 async function storeHere(team: SmallTeam, scarce: ScarceFiles | undefined): Promise<void> {
-  const files = new Files({ engine: team.engine, roomBytes: () => Promise.resolve(Infinity), ...(scarce && { scarce }) });
+  const files = new Files({
+    engine: team.engine,
+    roomBytes: () => Promise.resolve(Infinity),
+    ...(scarce && { scarce }),
+  });
   const body = bodyOf('ab');
   await files.begin(NAME, 'lift', body.length);
-  for (const [index, from] of [0, PART_BYTES].entries()) await files.storePart(NAME, { uploadId: 'lift', index, bytes: body.subarray(from, from + PART_BYTES), w: 'any' });
+  for (const [index, from] of [0, PART_BYTES].entries())
+    await files.storePart(NAME, { uploadId: 'lift', index, bytes: body.subarray(from, from + PART_BYTES), w: 'any' });
 }
 
 /** Whose turn it is always. */
 function engineOf(team: SmallTeam): Engine {
-  return { ...team.engine, members: () => [{ record: { member: 'a', status: 'up' }, liveness: 'alive' }] } as unknown as Engine;
+  return {
+    ...team.engine,
+    members: () => [{ record: { member: 'a', status: 'up' }, liveness: 'alive' }],
+  } as unknown as Engine;
 }
 
 /** Lines as an export has them: the parts, then a record that somebody gives a new name to. */
@@ -57,7 +73,15 @@ async function backupOf(team: SmallTeam, { value, contentType }: FileRecord): Pr
   for (const key of team.partsAt('a')) {
     const outcome = await team.engine.execute({ kind: 'get', bucket: PARTS_BUCKET, key });
     assert.ok(outcome.kind === 'read');
-    const siblings = outcome.siblings.map((one) => ({ value: Buffer.from(one.value ?? []).toString('base64'), encoding: 'base64', contentType: one.contentType, deleted: false, dot: 'AAAAAAAAAAA:1', writtenBy: 'a', writtenAt: '2026-01-01T00:00:00Z' }));
+    const siblings = outcome.siblings.map((one) => ({
+      value: Buffer.from(one.value ?? []).toString('base64'),
+      encoding: 'base64',
+      contentType: one.contentType,
+      deleted: false,
+      dot: 'AAAAAAAAAAA:1',
+      writtenBy: 'a',
+      writtenAt: '2026-01-01T00:00:00Z',
+    }));
     lines.push({ bucket: PARTS_BUCKET, key, context: '', siblings });
   }
   lines.push({ ...NAME, value: value.toString('base64'), encoding: 'base64', contentType });
@@ -65,8 +89,21 @@ async function backupOf(team: SmallTeam, { value, contentType }: FileRecord): Pr
 }
 
 /** Looks through the files once, after notes have stood for long enough. */
-async function sweep(team: SmallTeam, files: Files, engine: Engine, warned: (line: string) => void = (line) => assert.fail(line), dateMs = team.wallMs + 2 * HOUR_MS): Promise<void> {
-  const collector = new Collector({ engine, parts: files.parts, self: 'a', log: (_level, line) => warned(line), wallMs: () => team.wallMs, earliestMs: () => dateMs });
+async function sweep(
+  team: SmallTeam,
+  files: Files,
+  engine: Engine,
+  warned: (line: string) => void = (line) => assert.fail(line),
+  dateMs = team.wallMs + 2 * HOUR_MS,
+): Promise<void> {
+  const collector = new Collector({
+    engine,
+    parts: files.parts,
+    self: 'a',
+    log: (_level, line) => warned(line),
+    wallMs: () => team.wallMs,
+    earliestMs: () => dateMs,
+  });
   await collector.sweep();
   collector.stop();
 }
@@ -88,7 +125,11 @@ test('FI-9 a file is kept while the other device is off', async () => {
   team.switch('b', false);
   const manifest = manifestOf(await store(files, 'abc', { w: 'any' }));
   const kept = await files.keep({ ...NAME, w: 'any' }, manifest, () => Promise.resolve(WRITTEN));
-  assert.deepEqual([kept.acks, kept.copies.map(({ member }) => member), kept.hereOnly], [1, ['a'], true], 'the record may be on both, and the parts are not');
+  assert.deepEqual(
+    [kept.acks, kept.copies.map(({ member }) => member), kept.hereOnly],
+    [1, ['a'], true],
+    'the record may be on both, and the parts are not',
+  );
 });
 
 test('FI-2 each part has its copies before the record is put', async () => {
@@ -97,7 +138,10 @@ test('FI-2 each part has its copies before the record is put', async () => {
   team.switch('b', false);
   await store(files, 'ab', { w: 'any' });
   const manifest = manifestOf(await store(files, 'ab', { w: 'any' }));
-  await assert.rejects(files.keep(NAME, manifest, () => assert.fail('the record is put')), { code: 'QUORUM_UNREACHABLE' });
+  await assert.rejects(
+    files.keep(NAME, manifest, () => assert.fail('the record is put')),
+    { code: 'QUORUM_UNREACHABLE' },
+  );
   team.switch('b', true);
   assert.deepEqual(team.partsAt('b'), []);
   assert.deepEqual(await files.keep(NAME, manifest, () => Promise.resolve(WRITTEN)), WRITTEN);
@@ -108,13 +152,16 @@ test('TS-4 after a restart it is known which files are only here', async () => {
   const team = new SmallTeam('a', 'b');
   const rows = new Map<string, Uint8Array>();
   const store: ScarceInit['store'] = {
-    meta: (prefix) => Promise.resolve([...rows].filter(([name]) => name.startsWith(prefix)).map(([name, bytes]) => ({ name, bytes }))),
+    meta: (prefix) =>
+      Promise.resolve([...rows].filter(([name]) => name.startsWith(prefix)).map(([name, bytes]) => ({ name, bytes }))),
     commit: (operations) => {
-      for (const one of operations) if (one.kind === 'meta') one.bytes === undefined ? rows.delete(one.name) : rows.set(one.name, one.bytes);
+      for (const one of operations)
+        if (one.kind === 'meta') one.bytes === undefined ? rows.delete(one.name) : rows.set(one.name, one.bytes);
       return Promise.resolve();
     },
   };
-  const open = (): Promise<ScarceFiles> => ScarceFiles.open({ store, parts: filesOf(team).parts, log: (_level, line) => assert.fail(line) });
+  const open = (): Promise<ScarceFiles> =>
+    ScarceFiles.open({ store, parts: filesOf(team).parts, log: (_level, line) => assert.fail(line) });
   const before = await open();
   team.switch('b', false);
   await storeHere(team, before);
@@ -160,7 +207,8 @@ test('FI-3 an upload outlives a clock that is ahead for a while', async () => {
   const files = filesOf(team);
   const dateMs = team.wallMs;
   const look = (): Promise<void> => sweep(team, files, engineOf(team), undefined, dateMs);
-  const begin = (uploadId: string): Promise<unknown> => store(files, 'ab', { uploadId, size: 3 * PART_BYTES }).catch(() => undefined);
+  const begin = (uploadId: string): Promise<unknown> =>
+    store(files, 'ab', { uploadId, size: 3 * PART_BYTES }).catch(() => undefined);
   await begin('before');
   team.wallMs += 40 * 24 * HOUR_MS;
   await begin('meanwhile');
@@ -211,7 +259,10 @@ test('FI-6 whoever waits for a device holds up no other reader', async () => {
   const lost = manifestOf(await store(files, 'abcdefghij'));
   const there = manifestOf(await store(files, 'x', { key: 'there' }));
   let isAway = true;
-  team.before = (command) => (isAway && command.kind === 'get' && command.key.includes(lost.id) ? { kind: 'unreachable', needed: 1, acks: 0, durable: 0 } : undefined);
+  team.before = (command) =>
+    isAway && command.kind === 'get' && command.key.includes(lost.id)
+      ? { kind: 'unreachable', needed: 1, acks: 0, durable: 0 }
+      : undefined;
   let waiting = 10;
   const readers = lost.hashes.map((_, index) => files.parts.read(lost, index, true).finally(() => (waiting -= 1)));
   assert.equal((await files.parts.read(there, 0, false)).length, PART_BYTES);
@@ -232,19 +283,32 @@ test('FI-10 a file taken into use during a sweep stays', async () => {
   const engine = engineOf(team);
   // The walk through all buckets has passed this one already.
   const { execute } = engine;
-  Object.assign(engine, { execute: (command: Parameters<typeof execute>[0]) => (command.kind === 'list' && command.bucket === NAME.bucket ? Promise.resolve({ kind: 'listed', entries: [], next: undefined, partial: [] }) : execute(command)) });
+  Object.assign(engine, {
+    execute: (command: Parameters<typeof execute>[0]) =>
+      command.kind === 'list' && command.bucket === NAME.bucket
+        ? Promise.resolve({ kind: 'listed', entries: [], next: undefined, partial: [] })
+        : execute(command),
+  });
   await sweep(team, files, engine);
   assert.equal(team.partsAt('a').length, 3);
 });
 
 /** Frees a file, and puts it under another key before the first write that is so. */
-async function keptWhileFreed(isThen: (command: Extract<Command, { readonly kind: 'put' }>) => boolean): Promise<{ readonly parts: number; readonly isThere: boolean }> {
+async function keptWhileFreed(
+  isThen: (command: Extract<Command, { readonly kind: 'put' }>) => boolean,
+): Promise<{ readonly parts: number; readonly isThere: boolean }> {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   const manifest = manifestOf(await store(files, 'abc'));
   await files.parts.claim(manifest.id, NAME, 'unused');
   let keeping: Promise<boolean> | undefined;
-  const keep = (): Promise<boolean> => files.keep({ ...NAME, key: 'copy' }, manifest, () => Promise.resolve(WRITTEN)).then(() => true, (error: unknown) => (assert.equal((error as ApiError).code, 'NOT_FOUND'), false));
+  const keep = (): Promise<boolean> =>
+    files
+      .keep({ ...NAME, key: 'copy' }, manifest, () => Promise.resolve(WRITTEN))
+      .then(
+        () => true,
+        (error: unknown) => (assert.equal((error as ApiError).code, 'NOT_FOUND'), false),
+      );
   team.before = async (command) => {
     if (keeping !== undefined || command.kind !== 'put' || !isThen(command)) return undefined;
     keeping = keep();
@@ -257,7 +321,10 @@ async function keptWhileFreed(isThen: (command: Extract<Command, { readonly kind
 
 test('FI-10 a file put under a key while it is freed is whole', async () => {
   assert.deepEqual(await keptWhileFreed(() => true), { isThere: true, parts: 3 });
-  assert.deepEqual(await keptWhileFreed(({ key, value }) => value === undefined && key.startsWith('part/')), { isThere: false, parts: 0 });
+  assert.deepEqual(await keptWhileFreed(({ key, value }) => value === undefined && key.startsWith('part/')), {
+    isThere: false,
+    parts: 0,
+  });
 });
 
 test('FI-10 a file that cannot be read holds up no other', async () => {
@@ -274,7 +341,11 @@ test('FI-10 a file that cannot be read holds up no other', async () => {
   };
   const told: string[] = [];
   await sweep(team, files, engineOf(team), (line) => told.push(line));
-  assert.deepEqual(team.partsAt('a').map((key) => key.split('/')[1]), ids.slice(0, 1), 'the first one was refused');
+  assert.deepEqual(
+    team.partsAt('a').map((key) => key.split('/')[1]),
+    ids.slice(0, 1),
+    'the first one was refused',
+  );
   assert.equal(told.length, 1);
 });
 
@@ -328,12 +399,19 @@ test('FI-10 devices need not be there together for a file to go', async () => {
     await sweep(team, files, engineOf(team));
     return team.partsAt('a').length;
   };
-  assert.deepEqual([await sweepWithout('b'), await sweepWithout('b'), await sweepWithout('b')], [2, 2, 2], 'b may have taken it into use');
+  assert.deepEqual(
+    [await sweepWithout('b'), await sweepWithout('b'), await sweepWithout('b')],
+    [2, 2, 2],
+    'b may have taken it into use',
+  );
   assert.deepEqual([await sweepWithout('c'), await sweepWithout('b')], [2, 0], 'each was there at a look since');
 });
 
 test('FI-10 a device that is leaving while it is off may use a file', async () => {
-  for (const [status, parts] of [['leaving', 2], ['left', 0]] as const) {
+  for (const [status, parts] of [
+    ['leaving', 2],
+    ['left', 0],
+  ] as const) {
     const team = new SmallTeam('a');
     const files = filesOf(team);
     await files.parts.claim(manifestOf(await store(files, 'ab')).id, NAME, 'kept');
@@ -354,7 +432,10 @@ test('FI-10 a file added again on an absent device stays', async () => {
   const first = manifestOf(await store(files, 'ab'));
   await files.parts.claim(first.id, NAME, 'kept');
   await sweep(team, files, engineOf(team));
-  assert.deepEqual((await files.parts.owners(first.id)).map(({ state }) => state), ['unused']);
+  assert.deepEqual(
+    (await files.parts.owners(first.id)).map(({ state }) => state),
+    ['unused'],
+  );
 
   only('b');
   const again = manifestOf(await store(files, 'ab', { w: 'any' }));
@@ -417,11 +498,17 @@ test('BK-16 a device alone imports a file, and notes that others lack it', async
   const team = new SmallTeam('a', 'b', 'c');
   for (const name of ['b', 'c']) team.switch(name, false);
   const noted = new Set<string>();
-  const { failed, written } = await importLines(engineOf(team), Readable.from(backup), { dryRun: false, alone: { note: (id) => Promise.resolve(void noted.add(id)) } });
+  const { failed, written } = await importLines(engineOf(team), Readable.from(backup), {
+    dryRun: false,
+    alone: { note: (id) => Promise.resolve(void noted.add(id)) },
+  });
   assert.deepEqual([failed, written], [[], 1]);
   const outcome = await team.engine.execute({ kind: 'get', ...NAME, r: 'one' });
   assert.ok(outcome.kind === 'read' && outcome.siblings[0]?.value !== undefined);
-  const returned = manifestOf({ value: Buffer.from(outcome.siblings[0].value), contentType: outcome.siblings[0].contentType });
+  const returned = manifestOf({
+    value: Buffer.from(outcome.siblings[0].value),
+    contentType: outcome.siblings[0].contentType,
+  });
   assert.ok((await buffer(filesOf(team).read(returned))).equals(bodyOf('ab')));
   assert.deepEqual([...noted], [returned.id]);
 });

@@ -27,15 +27,36 @@ let dir: string;
 let member: Member;
 before(async () => {
   dir = await mkdtemp(join(tmpdir(), 'ringleaf-files-'));
-  const argv = ['--data-dir', dir, '--name', 'One', '--machine', 'm1', '--create-team', 'T', '--partitions', '4', '--no-mdns', '--no-dht', '--listen', '/ip4/127.0.0.1/tcp/0'];
-  member = await startMember(parseStartOptions(argv, {}), () => undefined, { passphrase: () => Promise.reject(new Error('none is needed')), keychain: undefined });
+  const argv = [
+    '--data-dir',
+    dir,
+    '--name',
+    'One',
+    '--machine',
+    'm1',
+    '--create-team',
+    'T',
+    '--partitions',
+    '4',
+    '--no-mdns',
+    '--no-dht',
+    '--listen',
+    '/ip4/127.0.0.1/tcp/0',
+  ];
+  member = await startMember(parseStartOptions(argv, {}), () => undefined, {
+    passphrase: () => Promise.reject(new Error('none is needed')),
+    keychain: undefined,
+  });
 });
 after(async () => {
   await member?.stop();
   await rm(dir, { recursive: true, force: true });
 });
 
-async function ringleaf(args: readonly string[], input?: Uint8Array): Promise<{ readonly code: number | null; readonly out: Buffer; readonly err: string }> {
+async function ringleaf(
+  args: readonly string[],
+  input?: Uint8Array,
+): Promise<{ readonly code: number | null; readonly out: Buffer; readonly err: string }> {
   const child = spawn(process.execPath, [LAUNCHER, ...args, '--data-dir', dir], { stdio: 'pipe' });
   child.stdin.end(input);
   const code = new Promise<number | null>((resolve) => child.once('close', resolve));
@@ -44,8 +65,10 @@ async function ringleaf(args: readonly string[], input?: Uint8Array): Promise<{ 
 }
 
 type Headers = Readonly<Record<string, string>>;
-const http = (method: string, path: string, headers: Headers = {}, body?: Uint8Array): Promise<Answer> => ask(join(dir, 'ringleaf.sock'), method, path, { headers, ...(body && { body }) });
-const put = (key: string, body: Uint8Array, headers: Headers = {}): Promise<Answer> => http('PUT', `${KEYS}/${key}`, { 'content-type': 'application/pdf', ...headers }, body);
+const http = (method: string, path: string, headers: Headers = {}, body?: Uint8Array): Promise<Answer> =>
+  ask(join(dir, 'ringleaf.sock'), method, path, { headers, ...(body && { body }) });
+const put = (key: string, body: Uint8Array, headers: Headers = {}): Promise<Answer> =>
+  http('PUT', `${KEYS}/${key}`, { 'content-type': 'application/pdf', ...headers }, body);
 const engine = () => member.dispatch.engine();
 
 async function storedParts(): Promise<readonly string[]> {
@@ -59,7 +82,14 @@ async function collect(laterMs = 0): Promise<void> {
   for (const passedMs of [0, 2 * HOUR_MS]) {
     const { memberId } = member.ready;
     const wallMs = (): number => Date.now() + laterMs + passedMs;
-    const collector = new Collector({ engine: engine(), parts: member.dispatch.files().parts, self: memberId, log: (_level, line) => assert.fail(line), wallMs, earliestMs: wallMs });
+    const collector = new Collector({
+      engine: engine(),
+      parts: member.dispatch.files().parts,
+      self: memberId,
+      log: (_level, line) => assert.fail(line),
+      wallMs,
+      earliestMs: wallMs,
+    });
     await collector.sweep();
     collector.stop();
   }
@@ -69,17 +99,28 @@ test('FI-1 a large body comes back with type, tag and length', async () => {
   const written = await put('lift.pdf', BYTES);
   assert.equal(written.status, 200, written.text);
   const read = await http('GET', `${KEYS}/lift.pdf`);
-  assert.deepEqual([read.status, read.headers['content-type'], read.headers['content-length'], read.headers['accept-ranges']], [200, 'application/pdf', `${BYTES.length}`, 'bytes']);
+  assert.deepEqual(
+    [read.status, read.headers['content-type'], read.headers['content-length'], read.headers['accept-ranges']],
+    [200, 'application/pdf', `${BYTES.length}`, 'bytes'],
+  );
   assert.ok(read.bytes.equals(BYTES));
   const head = await http('HEAD', `${KEYS}/lift.pdf`, { range: 'bytes=0-1' });
-  assert.deepEqual([head.status, head.headers['content-length'], head.headers.etag, head.bytes.length], [200, `${BYTES.length}`, read.headers.etag, 0]);
+  assert.deepEqual(
+    [head.status, head.headers['content-length'], head.headers.etag, head.bytes.length],
+    [200, `${BYTES.length}`, read.headers.etag, 0],
+  );
   const chunked = await put('chunked.pdf', BYTES, { 'transfer-encoding': 'chunked' });
   assert.equal(chunked.status, 200, chunked.text);
   assert.ok((await http('GET', `${KEYS}/chunked.pdf`)).bytes.equals(BYTES));
 });
 
 test('FI-4 a refused body of unknown size is taken to its end', async () => {
-  const sent = request({ socketPath: join(dir, 'ringleaf.sock'), method: 'PUT', path: `${KEYS}/refused`, headers: { 'content-type': `text/${'x'.repeat(400)}`, 'transfer-encoding': 'chunked' } });
+  const sent = request({
+    socketPath: join(dir, 'ringleaf.sock'),
+    method: 'PUT',
+    path: `${KEYS}/refused`,
+    headers: { 'content-type': `text/${'x'.repeat(400)}`, 'transfer-encoding': 'chunked' },
+  });
   const answered = once(sent, 'response');
   sent.end(Buffer.alloc(8 * 1024 * 1024));
   const [answer] = (await answered) as [IncomingMessage];
@@ -95,8 +136,14 @@ test('FI-5 ranges of files and of small values', async () => {
   const beyond = await http('GET', `${KEYS}/small.txt`, { range: 'bytes=10-' });
   assert.deepEqual([beyond.status, beyond.headers['content-range']], [416, 'bytes */10']);
   const tag = String((await http('HEAD', `${KEYS}/lift.pdf`)).headers.etag);
-  const across = await http('GET', `${KEYS}/lift.pdf`, { range: `bytes=${PART_BYTES - 5}-${2 * PART_BYTES + 4}`, 'if-range': tag });
-  assert.deepEqual([across.status, across.headers['content-range']], [206, `bytes ${PART_BYTES - 5}-${2 * PART_BYTES + 4}/${BYTES.length}`]);
+  const across = await http('GET', `${KEYS}/lift.pdf`, {
+    range: `bytes=${PART_BYTES - 5}-${2 * PART_BYTES + 4}`,
+    'if-range': tag,
+  });
+  assert.deepEqual(
+    [across.status, across.headers['content-range']],
+    [206, `bytes ${PART_BYTES - 5}-${2 * PART_BYTES + 4}/${BYTES.length}`],
+  );
   assert.ok(across.bytes.equals(BYTES.subarray(PART_BYTES - 5, 2 * PART_BYTES + 5)));
   assert.equal((await http('GET', `${KEYS}/lift.pdf`, { range: 'bytes=0-1', 'if-range': '"other:1"' })).status, 200);
   assert.equal((await http('GET', `${KEYS}/lift.pdf`, { 'if-none-match': tag })).status, 304);
@@ -108,12 +155,18 @@ test('FI-7 a file is one key, and its parts are hidden', async () => {
   assert.deepEqual([lift.size, lift.contentType, lift.isFile], [BYTES.length, 'application/pdf', true]);
   assert.deepEqual((await http('GET', '/v1/buckets')).json(), { buckets: ['manuals'] });
   assert.equal((await http('GET', '/v1/status')).json().counts.keys, keys.length);
-  assert.ok((await http('GET', '/v1/activity')).json().entries.every(({ bucket }: { bucket?: string }) => bucket !== PARTS_BUCKET));
+  assert.ok(
+    (await http('GET', '/v1/activity'))
+      .json()
+      .entries.every(({ bucket }: { bucket?: string }) => bucket !== PARTS_BUCKET),
+  );
   assert.equal((await http('GET', `/v1/buckets/${PARTS_BUCKET}/keys`)).status, 400);
 });
 
 test('FI-4 an oversized file is refused before it is sent', async () => {
-  const refused = await http('PUT', `${KEYS}/huge`, { 'content-length': `${2 ** 31 + 1}` }, Buffer.from('x')).catch((error: Error) => error.message);
+  const refused = await http('PUT', `${KEYS}/huge`, { 'content-length': `${2 ** 31 + 1}` }, Buffer.from('x')).catch(
+    (error: Error) => error.message,
+  );
   assert.ok(typeof refused !== 'string', String(refused));
   assert.deepEqual([refused.status, refused.json().code], [413, 'VALUE_TOO_LARGE']);
   assert.match(refused.json().message, /2147483648/);
@@ -124,13 +177,33 @@ test('FI-3 a broken upload continues, and is invisible before', async () => {
   const received = async (): Promise<number> => (await http('GET', `${KEYS}/broken.pdf/upload`, id)).json().received;
   assert.equal(await received(), 0);
   // Half of it: its sender goes away.
-  await assert.rejects(member.dispatch.files().store({ bucket: 'manuals', key: 'broken.pdf', contentType: 'application/pdf', uploadId: 'upload-1', size: BYTES.length }, Readable.from([BYTES.subarray(0, PART_BYTES + 100)])), { code: 'BAD_REQUEST' });
+  await assert.rejects(
+    member.dispatch
+      .files()
+      .store(
+        {
+          bucket: 'manuals',
+          key: 'broken.pdf',
+          contentType: 'application/pdf',
+          uploadId: 'upload-1',
+          size: BYTES.length,
+        },
+        Readable.from([BYTES.subarray(0, PART_BYTES + 100)]),
+      ),
+    { code: 'BAD_REQUEST' },
+  );
   assert.equal((await http('GET', `${KEYS}/broken.pdf`)).status, 404);
   const from = await received();
   assert.equal(from, PART_BYTES);
-  const gap = await put('broken.pdf', BYTES.subarray(2 * PART_BYTES), { ...id, 'content-range': `bytes ${2 * PART_BYTES}-${BYTES.length - 1}/${BYTES.length}` });
+  const gap = await put('broken.pdf', BYTES.subarray(2 * PART_BYTES), {
+    ...id,
+    'content-range': `bytes ${2 * PART_BYTES}-${BYTES.length - 1}/${BYTES.length}`,
+  });
   assert.equal(gap.status, 400);
-  const rest = await put('broken.pdf', BYTES.subarray(from), { ...id, 'content-range': `bytes ${from}-${BYTES.length - 1}/${BYTES.length}` });
+  const rest = await put('broken.pdf', BYTES.subarray(from), {
+    ...id,
+    'content-range': `bytes ${from}-${BYTES.length - 1}/${BYTES.length}`,
+  });
   assert.equal(rest.status, 200, rest.text);
   assert.ok((await http('GET', `${KEYS}/broken.pdf`)).bytes.equals(BYTES));
   const again = await put('broken.pdf', BYTES, id);
@@ -144,7 +217,10 @@ test('FI-8 two files under one key are siblings', async () => {
   const several = await http('GET', `${KEYS}/two.pdf`);
   assert.equal(several.status, 300);
   const { siblings, context } = several.json();
-  assert.deepEqual(siblings.map(({ file }: { file: { size: number } }) => file.size).toSorted(), [BYTES.length, other.length].toSorted());
+  assert.deepEqual(
+    siblings.map(({ file }: { file: { size: number } }) => file.size).toSorted(),
+    [BYTES.length, other.length].toSorted(),
+  );
   for (const { dot, file } of siblings) {
     const version = await http('GET', `${KEYS}/two.pdf?version=${dot}`);
     assert.ok(version.bytes.equals(file.size === other.length ? other : BYTES));
@@ -168,7 +244,9 @@ test('CL-174 the command line sends and fetches files of any size', async () => 
 });
 
 test('FI-9 a copied record is the same file', async () => {
-  const { siblings: [{ value, contentType }] } = (await http('GET', `${KEYS}/lift.pdf`, { accept: 'application/json' })).json();
+  const {
+    siblings: [{ value, contentType }],
+  } = (await http('GET', `${KEYS}/lift.pdf`, { accept: 'application/json' })).json();
   const record = Buffer.from(value, 'base64');
   assert.equal((await put('copy.pdf', record, { 'content-type': contentType })).status, 200);
   assert.ok((await http('GET', `${KEYS}/copy.pdf`)).bytes.equals(BYTES));
@@ -199,9 +277,13 @@ test('FI-11 an export holds and restores the parts of files', async () => {
   await collect();
   assert.deepEqual(await storedParts(), []);
   // Its key was replaced since, so the file goes under another one.
-  const { siblings: [{ value, encoding, contentType }] } = lines.map((line) => JSON.parse(line)).find(({ key }) => key === 'lift.pdf');
+  const {
+    siblings: [{ value, encoding, contentType }],
+  } = lines.map((line) => JSON.parse(line)).find(({ key }) => key === 'lift.pdf');
   const elsewhere = JSON.stringify({ bucket: 'again', key: 'lift.pdf', value, encoding, contentType });
-  const report = await importLines(engine(), Readable.from([...lines, elsewhere].map((line) => Buffer.from(line))), { dryRun: false });
+  const report = await importLines(engine(), Readable.from([...lines, elsewhere].map((line) => Buffer.from(line))), {
+    dryRun: false,
+  });
   assert.deepEqual([report.failures, report.written], [0, 1], JSON.stringify(report));
   assert.ok((await http('GET', '/v1/buckets/again/keys/lift.pdf')).bytes.equals(BYTES));
   await collect(32 * 24 * HOUR_MS);
@@ -218,7 +300,11 @@ test('FI-11 a file without its parts is not imported', async () => {
   record.fill(7, 8, 24);
   const gone = { bucket: 'again', key: 'partial.pdf', value: record.toString('base64'), encoding, contentType };
   const report = await importLines(engine(), Readable.from([Buffer.from(JSON.stringify(gone))]), { dryRun: false });
-  assert.deepEqual([report.written, report.failures, report.failed[0]?.error.code], [0, 1, 'NOT_FOUND'], JSON.stringify(report));
+  assert.deepEqual(
+    [report.written, report.failures, report.failed[0]?.error.code],
+    [0, 1, 'NOT_FOUND'],
+    JSON.stringify(report),
+  );
   assert.equal((await http('GET', '/v1/buckets/again/keys/partial.pdf')).status, 404);
 });
 
@@ -226,7 +312,13 @@ test('FI-3 parts of an abandoned upload go after a month', async () => {
   const before = await storedParts();
   const left = async (): Promise<number> => (await storedParts()).filter((part) => !before.includes(part)).length;
   const files = member.dispatch.files();
-  await assert.rejects(files.store({ bucket: 'manuals', key: 'never', contentType: 'a/b', uploadId: 'x', size: 10_000_000 }, Readable.from([BYTES])), { code: 'BAD_REQUEST' });
+  await assert.rejects(
+    files.store(
+      { bucket: 'manuals', key: 'never', contentType: 'a/b', uploadId: 'x', size: 10_000_000 },
+      Readable.from([BYTES]),
+    ),
+    { code: 'BAD_REQUEST' },
+  );
   assert.equal(await left(), 3);
   await collect(29 * 24 * HOUR_MS);
   assert.equal(await left(), 3);
@@ -239,7 +331,8 @@ test('FI-21 a folder takes files up to its bound', async () => {
   const bound = await http('PUT', `${folder}/files`, {}, Buffer.from(JSON.stringify({ bytesMax: 2 * size })));
   assert.deepEqual(bound.json(), { bucket: 'bounded', bytes: 0, bytesMax: 2 * size });
   const before = await storedParts();
-  const send = (key: string, headers: Headers = {}, body: Uint8Array = BYTES): Promise<Answer> => http('PUT', `${folder}/keys/${key}`, headers, body);
+  const send = (key: string, headers: Headers = {}, body: Uint8Array = BYTES): Promise<Answer> =>
+    http('PUT', `${folder}/keys/${key}`, headers, body);
   assert.deepEqual([(await send('a')).status, (await send('b')).status], [200, 200]);
   assert.equal((await send('a')).status, 200, 'it replaces the one that is there');
   const refused = await send('c');
@@ -247,7 +340,11 @@ test('FI-21 a folder takes files up to its bound', async () => {
   assert.match(refused.json().message, /"bounded" may have 2\.1 MB of files\. There is room for 0\.0 MB/);
   assert.equal((await send('c', { 'transfer-encoding': 'chunked' })).status, 413, 'nor one of unknown size');
   assert.equal((await send('c', {}, Buffer.from('small'))).status, 200, 'a small value is no file');
-  assert.deepEqual((await http('GET', `${folder}/files`)).json(), { bucket: 'bounded', bytes: 2 * size, bytesMax: 2 * size });
+  assert.deepEqual((await http('GET', `${folder}/files`)).json(), {
+    bucket: 'bounded',
+    bytes: 2 * size,
+    bytesMax: 2 * size,
+  });
   assert.equal((await storedParts()).length - before.length, 9, 'nothing of what was refused');
   await http('PUT', `${folder}/files`, {}, Buffer.from('{"bytesMax":null}'));
   assert.equal((await send('d')).status, 200);

@@ -13,25 +13,51 @@ import { type PartsEngine, sha256 } from '../../../../main/files/parts.ts';
 import { DEFAULT_SETTINGS, type Command, type Outcome } from '../../../../p2p/index.ts';
 
 const PARTS = [Buffer.alloc(PART_BYTES, 1), Buffer.alloc(PART_BYTES, 2), Buffer.alloc(10, 3)];
-const MANIFEST: Manifest = { id: 'A'.repeat(22), size: 2 * PART_BYTES + 10, contentType: 'a/b', partBytes: PART_BYTES, hashes: PARTS.map(sha256) };
+const MANIFEST: Manifest = {
+  id: 'A'.repeat(22),
+  size: 2 * PART_BYTES + 10,
+  contentType: 'a/b',
+  partBytes: PART_BYTES,
+  hashes: PARTS.map(sha256),
+};
 
-function filesWith(answer: (index: number) => Buffer | undefined, kept?: FilesInit['kept']): { readonly files: Files; readonly asked: number[] } {
+function filesWith(
+  answer: (index: number) => Buffer | undefined,
+  kept?: FilesInit['kept'],
+): { readonly files: Files; readonly asked: number[] } {
   const asked: number[] = [];
   const execute = (command: Command): Promise<Outcome> => {
     assert.ok(command.kind === 'get');
     const index = Number(command.key.split('/')[2]);
     asked.push(index);
     const value = answer(index);
-    if (value === undefined) return Promise.resolve({ kind: 'unreachable', needed: 1, acks: 0, durable: 0, silent: ['m1', 'm2'] });
-    return Promise.resolve({ kind: 'read', context: 'c', siblings: [{ value, contentType: '', dot: 'a:1', writtenBy: 'm1', writtenAt: 0 }], base: undefined, replies: [], needed: 1, acks: 1, isMaybeStale: false });
+    if (value === undefined)
+      return Promise.resolve({ kind: 'unreachable', needed: 1, acks: 0, durable: 0, silent: ['m1', 'm2'] });
+    return Promise.resolve({
+      kind: 'read',
+      context: 'c',
+      siblings: [{ value, contentType: '', dot: 'a:1', writtenBy: 'm1', writtenAt: 0 }],
+      base: undefined,
+      replies: [],
+      needed: 1,
+      acks: 1,
+      isMaybeStale: false,
+    });
   };
-  const engine: PartsEngine = { execute, bucketSettings: () => DEFAULT_SETTINGS, nameOf: (member) => ({ m1: 'Front desk', m2: 'NAS' })[member] ?? '' };
+  const engine: PartsEngine = {
+    execute,
+    bucketSettings: () => DEFAULT_SETTINGS,
+    nameOf: (member) => ({ m1: 'Front desk', m2: 'NAS' })[member] ?? '',
+  };
   return { files: new Files({ engine, roomBytes: () => Promise.resolve(Infinity), ...(kept && { kept }) }), asked };
 }
 
 test('FI-6 a missing part names the devices that may have it', async () => {
   const { files, asked } = filesWith(() => undefined);
-  await assert.rejects(buffer(files.read(MANIFEST)), { code: 'QUORUM_UNREACHABLE', message: 'Part 1 of 3 of this file is on devices that cannot be reached now: Front desk, NAS.' });
+  await assert.rejects(buffer(files.read(MANIFEST)), {
+    code: 'QUORUM_UNREACHABLE',
+    message: 'Part 1 of 3 of this file is on devices that cannot be reached now: Front desk, NAS.',
+  });
   assert.deepEqual(asked, [0], 'nothing else is asked for before the first part is there');
 });
 
@@ -44,7 +70,12 @@ test('FI-6 a part with wrong bytes is never served', async () => {
 test('FI-1 a range is read from the parts that it touches', async () => {
   const { files, asked } = filesWith((index) => PARTS[index]);
   const whole = Buffer.concat(PARTS);
-  for (const [start, end] of [[0, 1], [PART_BYTES - 1, PART_BYTES + 1], [PART_BYTES, 2 * PART_BYTES], [2 * PART_BYTES + 3, MANIFEST.size]] as const) {
+  for (const [start, end] of [
+    [0, 1],
+    [PART_BYTES - 1, PART_BYTES + 1],
+    [PART_BYTES, 2 * PART_BYTES],
+    [2 * PART_BYTES + 3, MANIFEST.size],
+  ] as const) {
     assert.ok((await buffer(files.read(MANIFEST, start, end))).equals(whole.subarray(start, end)));
   }
   assert.deepEqual(asked, [0, 0, 1, 1, 2]);
@@ -53,7 +84,8 @@ test('FI-1 a range is read from the parts that it touches', async () => {
 test('FI-17 an opened file opens again offline, oldest go first', async () => {
   const dataDir = await mkdtemp(join(tmpdir(), 'ringleaf-opened-'));
   try {
-    const opened = (): OpenedParts => new OpenedParts({ dataDir, team: 't', roomBytes: () => Promise.resolve(Infinity), bytesMax: MANIFEST.size });
+    const opened = (): OpenedParts =>
+      new OpenedParts({ dataDir, team: 't', roomBytes: () => Promise.resolve(Infinity), bytesMax: MANIFEST.size });
     const kept = { opened: opened(), self: 'me' };
     await buffer(filesWith((index) => PARTS[index], kept).files.read(MANIFEST));
     const offline = filesWith(() => undefined, { opened: opened(), self: 'me' });

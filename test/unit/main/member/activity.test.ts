@@ -11,11 +11,16 @@ const MINUTE = 60_000;
 function setUp() {
   const clock = { ms: Date.UTC(2026, 0, 1) };
   const log = new ActivityLog(() => clock.ms);
-  log.begin([{ member: 'ada', status: 'up' }, { member: 'ben', status: 'up' }]);
+  log.begin([
+    { member: 'ada', status: 'up' },
+    { member: 'ben', status: 'up' },
+  ]);
   const put = (key: string, by = 'ada', kind: 'put' | 'conflict' = 'put'): void =>
     log.notice({ kind, bucket: 'b', key, context: () => '', by, writtenAt: clock.ms });
-  const goes = (to: Liveness, from: Liveness = 'alive'): void => log.trace({ kind: 'liveness', member: 'ben', from, to, reason: '' });
-  const status = (member: string, now: MemberStatus): void => log.trace({ kind: 'member', member, status: now, incarnation: 1 });
+  const goes = (to: Liveness, from: Liveness = 'alive'): void =>
+    log.trace({ kind: 'liveness', member: 'ben', from, to, reason: '' });
+  const status = (member: string, now: MemberStatus): void =>
+    log.trace({ kind: 'member', member, status: now, incarnation: 1 });
   const entries = (after = 0): readonly ActivityEntry[] => log.page({ after, limit: 1_000 }).entries;
   return { log, clock, put, goes, status, entries };
 }
@@ -28,7 +33,14 @@ test('AC-2 similar events close in time are one entry', () => {
   clock.ms += 6 * MINUTE;
   put('k');
   const found = entries();
-  assert.deepEqual(found.map((entry) => ['by' in entry && entry.by, entry.count]), [['ada', 1], ['ben', 1], ['ada', 2]]);
+  assert.deepEqual(
+    found.map((entry) => ['by' in entry && entry.by, entry.count]),
+    [
+      ['ada', 1],
+      ['ben', 1],
+      ['ada', 2],
+    ],
+  );
   assert.equal(new Set(found.map(({ id }) => id)).size, 3);
 });
 
@@ -40,7 +52,13 @@ test('AC-3 a revision gives new and grown entries, latest first', () => {
   assert.deepEqual(entries(latest), []);
   put('three');
   put('one');
-  assert.deepEqual(entries(latest).map((entry) => 'key' in entry && [entry.key, entry.count]), [['one', 2], ['three', 1]]);
+  assert.deepEqual(
+    entries(latest).map((entry) => 'key' in entry && [entry.key, entry.count]),
+    [
+      ['one', 2],
+      ['three', 1],
+    ],
+  );
   assert.equal(log.page({ after: 0, limit: 2 }).entries.length, 2);
 });
 
@@ -53,7 +71,13 @@ test('AC-1 many writes do not push out other news', () => {
   assert.equal(found.at(-1)?.kind, 'away');
   assert.ok(found.some((entry) => 'key' in entry && entry.key === 'k4999'));
   put('k0');
-  assert.deepEqual(entries().slice(0, 1).map(({ count }) => count), [1], 'what was forgotten begins anew');
+  assert.deepEqual(
+    entries()
+      .slice(0, 1)
+      .map(({ count }) => count),
+    [1],
+    'what was forgotten begins anew',
+  );
 });
 
 test('AC-1 what has grown lately is not the oldest', () => {
@@ -62,7 +86,12 @@ test('AC-1 what has grown lately is not the oldest', () => {
   for (let index = 0; index < 200; index += 1) put(`early ${index}`);
   put('kept');
   for (let index = 0; index < 200; index += 1) put(`late ${index}`);
-  assert.deepEqual(entries().filter((entry) => 'key' in entry && entry.key === 'kept').map(({ count }) => count), [2]);
+  assert.deepEqual(
+    entries()
+      .filter((entry) => 'key' in entry && entry.key === 'kept')
+      .map(({ count }) => count),
+    [2],
+  );
   assert.equal(entries().length, 300);
 });
 
@@ -74,13 +103,26 @@ test('AC-4 doubt is no news; going and coming back are', () => {
   assert.deepEqual(entries(), []);
   goes('down');
   goes('suspect', 'down');
-  assert.deepEqual(entries().map(({ kind }) => kind), ['away'], 'half back is not back');
+  assert.deepEqual(
+    entries().map(({ kind }) => kind),
+    ['away'],
+    'half back is not back',
+  );
   goes('alive', 'suspect');
   goes('down');
-  assert.deepEqual(entries().map(({ kind, count }) => [kind, count]), [['away', 2], ['back', 1]]);
+  assert.deepEqual(
+    entries().map(({ kind, count }) => [kind, count]),
+    [
+      ['away', 2],
+      ['back', 1],
+    ],
+  );
   clock.ms += 10 * MINUTE;
   goes('alive', 'down');
-  assert.deepEqual(entries().map(({ kind }) => kind), ['back', 'away', 'back']);
+  assert.deepEqual(
+    entries().map(({ kind }) => kind),
+    ['back', 'away', 'back'],
+  );
 });
 
 test('AC-4 repeated records are no news, joins and leaves are', () => {
@@ -89,7 +131,10 @@ test('AC-4 repeated records are no news, joins and leaves are', () => {
   assert.deepEqual(entries(), []);
   for (const now of ['joining', 'up'] as const) status('cleo', now);
   status('ben', 'removed');
-  assert.deepEqual(entries().map((entry) => entry.kind === 'status' && `${entry.member} ${entry.status}`), ['ben removed', 'cleo up', 'cleo joining']);
+  assert.deepEqual(
+    entries().map((entry) => entry.kind === 'status' && `${entry.member} ${entry.status}`),
+    ['ben removed', 'cleo up', 'cleo joining'],
+  );
 });
 
 test('members known at the start are no news', () => {
@@ -114,9 +159,20 @@ test('hints, repairs and transfers are counted in keys', () => {
   for (const keys of [2, 3]) log.trace({ kind: 'reaped', keys });
   log.trace({ kind: 'scrubbed', records: 9 });
   log.trace({ kind: 'store-failed', message: 'no space left' });
-  assert.deepEqual(entries().map((entry) => [entry.kind, 'keys' in entry ? entry.keys : 0, entry.count]), [
-    ['trouble', 0, 1], ['reaped', 5, 2], ['mended', 1, 1], ['damaged', 2, 2], ['dropped', 7, 1], ['repair', 5, 2], ['repair', 1, 1], ['transfer', 42, 2], ['hints', 3, 3],
-  ]);
+  assert.deepEqual(
+    entries().map((entry) => [entry.kind, 'keys' in entry ? entry.keys : 0, entry.count]),
+    [
+      ['trouble', 0, 1],
+      ['reaped', 5, 2],
+      ['mended', 1, 1],
+      ['damaged', 2, 2],
+      ['dropped', 7, 1],
+      ['repair', 5, 2],
+      ['repair', 1, 1],
+      ['transfer', 42, 2],
+      ['hints', 3, 3],
+    ],
+  );
 });
 
 test('AC-3 another team starts an empty list', () => {

@@ -53,9 +53,24 @@ test('LV-20 what somebody waits for is merged before the others', () => {
 });
 
 test('LV-24 an old base is none to merge by', () => {
-  const version = (text: string, dot: string): ReadSibling => ({ value: Buffer.from(text), contentType: 'text/plain', dot, writtenBy: 'ada', writtenAt: 0 });
+  const version = (text: string, dot: string): ReadSibling => ({
+    value: Buffer.from(text),
+    contentType: 'text/plain',
+    dot,
+    writtenBy: 'ada',
+    writtenAt: 0,
+  });
   const siblings = [version('A one\nb\nc', 'a:2'), version('a\nb\nC two', 'b:2')];
-  const read = { kind: 'read', context: 'c', siblings, base: version('a\nb\nc', 'a:1'), replies: [], needed: 1, acks: 1, isMaybeStale: false } as const;
+  const read = {
+    kind: 'read',
+    context: 'c',
+    siblings,
+    base: version('a\nb\nc', 'a:1'),
+    replies: [],
+    needed: 1,
+    acks: 1,
+    isMaybeStale: false,
+  } as const;
   for (const isBaseOld of [false, true]) {
     const held = new Held();
     held.merges.merge({ bucket: 'notes', key: 'k' }, () => undefined);
@@ -68,7 +83,8 @@ test('LV-22 thousands of waiting merges can be switched off at once', () => {
   const held = new Held();
   const waiting = 10_000;
   let answered = 0;
-  for (let index = 0; index < waiting; index += 1) held.merges.merge({ bucket: 'notes', key: `k${index}` }, () => (answered += 1));
+  for (let index = 0; index < waiting; index += 1)
+    held.merges.merge({ bucket: 'notes', key: `k${index}` }, () => (answered += 1));
   held.merging = 'people';
   held.answer();
   assert.equal(answered, waiting);

@@ -5,9 +5,14 @@ import { conflictsShown } from '../../../../main/member/conflicts-shown.ts';
 import { DEFAULT_SETTINGS } from '../../../../p2p/index.ts';
 
 test('LW-110 hidden siblings of last-writer-wins buckets are not counted', () => {
-  const conflicts = new Map([['notes', 2], ['stock', 3]]);
+  const conflicts = new Map([
+    ['notes', 2],
+    ['stock', 3],
+  ]);
   let resolution: 'lww' | 'siblings' = 'lww';
-  const engine = { bucketSettings: (bucket: string) => ({ ...DEFAULT_SETTINGS, ...(bucket === 'stock' && { resolution }) }) };
+  const engine = {
+    bucketSettings: (bucket: string) => ({ ...DEFAULT_SETTINGS, ...(bucket === 'stock' && { resolution }) }),
+  };
   assert.equal(conflictsShown({ conflicts }, engine), 2);
   resolution = 'siblings';
   assert.equal(conflictsShown({ conflicts }, engine), 5, 'with the setting they come back');

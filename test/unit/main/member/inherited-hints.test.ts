@@ -5,7 +5,16 @@ import { closingOf } from '../../../../main/api/closing.ts';
 import { inheritedHints, withInherited } from '../../../../main/member/inherited-hints.ts';
 import type { StoreCounts } from '../../../../p2p/ports.ts';
 
-const NONE: StoreCounts = { keys: 0, conflicts: new Map(), hints: new Map(), hintBytes: new Map(), knowsHints: true, isCounted: true, corrupt: 0, readOnly: undefined };
+const NONE: StoreCounts = {
+  keys: 0,
+  conflicts: new Map(),
+  hints: new Map(),
+  hintBytes: new Map(),
+  knowsHints: true,
+  isCounted: true,
+  corrupt: 0,
+  readOnly: undefined,
+};
 
 test('TS-4, HH-23 unknown hints make closing unsafe', () => {
   let counts: StoreCounts = { ...NONE, knowsHints: false };
@@ -24,6 +33,12 @@ test('TS-4, HH-23 unknown hints make closing unsafe', () => {
 test('TS-4 later hints are none of before the start', () => {
   let counts: StoreCounts = { ...NONE, hints: new Map([['ben', 2]]) };
   const inherited = inheritedHints({ counts: () => counts });
-  counts = { ...NONE, hints: new Map([['ben', 5], ['cleo', 1]]) };
+  counts = {
+    ...NONE,
+    hints: new Map([
+      ['ben', 5],
+      ['cleo', 1],
+    ]),
+  };
   assert.equal(inherited(), 2);
 });

@@ -8,15 +8,23 @@ function fixture() {
   let fails = false;
   let wallMs = 1_000;
   const store = {
-    meta: (prefix: string) => Promise.resolve([...rows].filter(([name]) => name.startsWith(prefix)).map(([name, bytes]) => ({ name, bytes }))),
+    meta: (prefix: string) =>
+      Promise.resolve([...rows].filter(([name]) => name.startsWith(prefix)).map(([name, bytes]) => ({ name, bytes }))),
     commit: async (batch: readonly Mutation[]) => {
       await new Promise((resolve) => setImmediate(resolve));
       if (fails) throw new Error('disk');
-      for (const one of batch) if (one.kind === 'meta') one.bytes === undefined ? rows.delete(one.name) : rows.set(one.name, one.bytes);
+      for (const one of batch)
+        if (one.kind === 'meta') one.bytes === undefined ? rows.delete(one.name) : rows.set(one.name, one.bytes);
     },
   } as unknown as Store;
   const open = (): Invites => new Invites(store, () => wallMs);
-  return { invites: open(), reopen: open, rows, wait: (ms: number) => (wallMs += ms), breakDisk: (broken: boolean) => (fails = broken) };
+  return {
+    invites: open(),
+    reopen: open,
+    rows,
+    wait: (ms: number) => (wallMs += ms),
+    breakDisk: (broken: boolean) => (fails = broken),
+  };
 }
 const knows = (): boolean => true;
 
@@ -73,11 +81,16 @@ test('SC-7 the list has open and used invites, no secret', async () => {
   await invites.redeem(first.inviteId, knows, 'ada');
   wait(1);
   const listed = await invites.list();
-  assert.deepEqual(listed, [
-    { inviteId: second.inviteId, madeAt: 1_010, expiresAt: 6_010, usedBy: null, usedAt: null },
-    { inviteId: first.inviteId, madeAt: 1_000, expiresAt: 6_000, usedBy: 'ada', usedAt: 1_020 },
-  ], 'the newest first, without what expired unused');
-  for (const { secret } of [first, second, short]) assert.equal(JSON.stringify(listed).includes(Buffer.from(secret).toString('hex')), false);
+  assert.deepEqual(
+    listed,
+    [
+      { inviteId: second.inviteId, madeAt: 1_010, expiresAt: 6_010, usedBy: null, usedAt: null },
+      { inviteId: first.inviteId, madeAt: 1_000, expiresAt: 6_000, usedBy: 'ada', usedAt: 1_020 },
+    ],
+    'the newest first, without what expired unused',
+  );
+  for (const { secret } of [first, second, short])
+    assert.equal(JSON.stringify(listed).includes(Buffer.from(secret).toString('hex')), false);
 });
 
 test('SC-7 a withdrawn invite lets nobody in, also after a restart', async () => {
@@ -96,8 +109,14 @@ test('SC-7 a withdrawal and a use at once: one counts', async () => {
     const { invites } = fixture();
     const { inviteId } = await invites.issue(1_000);
     const use = (): Promise<boolean> => invites.redeem(inviteId, knows, 'ada');
-    const withdraw = (): Promise<string> => invites.withdraw(inviteId).then(() => 'withdrawn', (error: { code: string }) => error.code);
-    const [used, withdrawn] = withdrawFirst ? await both(withdraw, use).then(([one, two]) => [two, one]) : await both(use, withdraw);
+    const withdraw = (): Promise<string> =>
+      invites.withdraw(inviteId).then(
+        () => 'withdrawn',
+        (error: { code: string }) => error.code,
+      );
+    const [used, withdrawn] = withdrawFirst
+      ? await both(withdraw, use).then(([one, two]) => [two, one])
+      : await both(use, withdraw);
     assert.deepEqual([used, withdrawn], withdrawFirst ? [false, 'withdrawn'] : [true, 'INVITE_USED']);
   }
 });
@@ -114,7 +133,9 @@ test('SC-7 a withdrawal that the disk refuses is an error', async () => {
 test('an invite of an earlier version works and is listed', async () => {
   const { invites, rows } = fixture();
   rows.set('invite/00ff00ff00ff00ff', Buffer.from('{"secret":"00","expiresAt":2000,"usedBy":null}'));
-  assert.deepEqual(await invites.list(), [{ inviteId: '00ff00ff00ff00ff', madeAt: null, expiresAt: 2_000, usedBy: null, usedAt: null }]);
+  assert.deepEqual(await invites.list(), [
+    { inviteId: '00ff00ff00ff00ff', madeAt: null, expiresAt: 2_000, usedBy: null, usedAt: null },
+  ]);
   assert.equal(await invites.redeem('00ff00ff00ff00ff', knows, 'ada'), true);
 });
 

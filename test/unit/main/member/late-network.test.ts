@@ -13,14 +13,28 @@ before(async () => {
   dir = await mkdtemp(join(tmpdir(), 'ringleaf-late-'));
   const member = await start();
   await member.dispatch.call('createTeam', { name: 'Lab', partitions: 8 });
-  await member.dispatch.call('put', { bucket: 'notes', key: 'a', value: 'there', encoding: 'utf8', contentType: 'text/plain' });
+  await member.dispatch.call('put', {
+    bucket: 'notes',
+    key: 'a',
+    value: 'there',
+    encoding: 'utf8',
+    contentType: 'text/plain',
+  });
   await member.stop();
 });
 after(() => rm(dir, { recursive: true }));
 
 function start(startHost = realParts.startHost): Promise<Member> {
-  const options = parseStartOptions(['--data-dir', dir, '--no-mdns', '--no-dht', '--listen', '/ip4/127.0.0.1/tcp/0', '--name', 'x', '--machine', 'm'], {});
-  return startMember(options, () => undefined, { passphrase: () => Promise.reject(new Error('none is needed')), keychain: undefined }, { ...realParts, startHost });
+  const options = parseStartOptions(
+    ['--data-dir', dir, '--no-mdns', '--no-dht', '--listen', '/ip4/127.0.0.1/tcp/0', '--name', 'x', '--machine', 'm'],
+    {},
+  );
+  return startMember(
+    options,
+    () => undefined,
+    { passphrase: () => Promise.reject(new Error('none is needed')), keychain: undefined },
+    { ...realParts, startHost },
+  );
 }
 
 test('DM-20 records are read before the network runs', async () => {
@@ -31,7 +45,10 @@ test('DM-20 records are read before the network runs', async () => {
   });
   const invited = member.dispatch.call('invite', {});
   assert.deepEqual(member.ready.listen, []);
-  assert.deepEqual((await member.dispatch.call('keys', { bucket: 'notes' })).keys.map(({ key }) => key), ['a']);
+  assert.deepEqual(
+    (await member.dispatch.call('keys', { bucket: 'notes' })).keys.map(({ key }) => key),
+    ['a'],
+  );
   assert.equal((await member.dispatch.call('get', { bucket: 'notes', key: 'a' })).siblings[0]?.value, 'there');
   gate.resolve(undefined);
   await member.online;

@@ -10,8 +10,26 @@ test('MB-113 an invite at a later start changes no team', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-later-'));
   const logged: string[] = [];
   const start = (name: string, ...args: string[]) => {
-    const options = parseStartOptions(['--data-dir', join(dir, name), '--no-mdns', '--no-dht', '--listen', '/ip4/127.0.0.1/tcp/0', '--name', name, '--machine', name, ...args], {});
-    return startMember(options, (level, message) => void logged.push(`${level}: ${message}`), { passphrase: () => Promise.reject(new Error('none is needed')), keychain: undefined });
+    const options = parseStartOptions(
+      [
+        '--data-dir',
+        join(dir, name),
+        '--no-mdns',
+        '--no-dht',
+        '--listen',
+        '/ip4/127.0.0.1/tcp/0',
+        '--name',
+        name,
+        '--machine',
+        name,
+        ...args,
+      ],
+      {},
+    );
+    return startMember(options, (level, message) => void logged.push(`${level}: ${message}`), {
+      passphrase: () => Promise.reject(new Error('none is needed')),
+      keychain: undefined,
+    });
   };
   try {
     const hall = await start('ada', '--create-team', 'Hall', '--partitions', '8');
@@ -19,13 +37,19 @@ test('MB-113 an invite at a later start changes no team', async () => {
     const [other, same] = await Promise.all([hall, own].map((member) => member.dispatch.call('invite', {})));
     const teamOfBen = own.ready.teamId;
     await Promise.all([hall.stop(), own.stop()]);
-    for (const [invite, line] of [[other, /^warn: .*leave first/], [same, /^info: .*in its team already/]] as const) {
+    for (const [invite, line] of [
+      [other, /^warn: .*leave first/],
+      [same, /^info: .*in its team already/],
+    ] as const) {
       logged.length = 0;
       const again = await start('ben', '--join', invite?.invite ?? '');
       const { teamId } = again.ready;
       await again.stop();
       assert.equal(teamId, teamOfBen);
-      assert.ok(logged.some((text) => line.test(text)), logged.join('\n'));
+      assert.ok(
+        logged.some((text) => line.test(text)),
+        logged.join('\n'),
+      );
     }
   } finally {
     await rm(dir, { recursive: true });

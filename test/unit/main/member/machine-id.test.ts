@@ -13,13 +13,22 @@ const IOREG = `+-o J314sAP  <class IOPlatformExpertDevice, id 0x100000227, regis
       "model" = <"MacBookPro18,3">
     }
 `;
-const REG = '\r\nHKEY_LOCAL_MACHINE\\SOFTWARE\\Microsoft\\Cryptography\r\n    MachineGuid    REG_SZ    0b4f7c1e-93aa-4c0d-b1a5-2f3e4d5c6b7a\r\n\r\n';
+const REG =
+  '\r\nHKEY_LOCAL_MACHINE\\SOFTWARE\\Microsoft\\Cryptography\r\n    MachineGuid    REG_SZ    0b4f7c1e-93aa-4c0d-b1a5-2f3e4d5c6b7a\r\n\r\n';
 
 test('QP-21 macOS and Windows tell their id differently', () => {
   assert.equal(platformUuidIn(IOREG), '5f6a1a2b-3c4d-5e6f-8090-a1b2c3d4e5f6');
   assert.equal(registryGuidIn(REG), '0b4f7c1e-93aa-4c0d-b1a5-2f3e4d5c6b7a');
-  const nothing = ['', 'ERROR: The system was unable to find the specified registry key or value.', '"IOPlatformUUID" = "00000000-0000-0000-0000-000000000000"', 'MachineGuid    REG_SZ    ', IOREG.replace('IOPlatformUUID', 'Other'), 'MachineGuid    REG_SZ    00000000-0000-0000-0000-000000000000'];
-  for (const text of nothing) assert.deepEqual([platformUuidIn(text), registryGuidIn(text)], [undefined, undefined], text);
+  const nothing = [
+    '',
+    'ERROR: The system was unable to find the specified registry key or value.',
+    '"IOPlatformUUID" = "00000000-0000-0000-0000-000000000000"',
+    'MachineGuid    REG_SZ    ',
+    IOREG.replace('IOPlatformUUID', 'Other'),
+    'MachineGuid    REG_SZ    00000000-0000-0000-0000-000000000000',
+  ];
+  for (const text of nothing)
+    assert.deepEqual([platformUuidIn(text), registryGuidIn(text)], [undefined, undefined], text);
 });
 
 test('QP-21 the hashed id survives a system that once fails', async () => {

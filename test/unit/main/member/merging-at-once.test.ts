@@ -19,7 +19,10 @@ function team(seed: number): { readonly ask: Ask; readonly run: (ms: number) => 
   sim.startAll();
   sim.run(5_000);
   return {
-    ask: (member, command) => new Promise((resolve) => sim.member(member).execute(command, (outcome) => resolve(outcome ?? assert.fail('it crashed')))),
+    ask: (member, command) =>
+      new Promise((resolve) =>
+        sim.member(member).execute(command, (outcome) => resolve(outcome ?? assert.fail('it crashed'))),
+      ),
     run: async (ms) => {
       for (let passed = 0; passed < ms; passed += 1) {
         sim.run(1);
@@ -29,7 +32,14 @@ function team(seed: number): { readonly ask: Ask; readonly run: (ms: number) => 
   };
 }
 
-const put = (value: string, context?: string): Command => ({ kind: 'put', ...NAME, value: Buffer.from(value), contentType: 'text/markdown', w: 'all', ...(context !== undefined && { context }) });
+const put = (value: string, context?: string): Command => ({
+  kind: 'put',
+  ...NAME,
+  value: Buffer.from(value),
+  contentType: 'text/markdown',
+  w: 'all',
+  ...(context !== undefined && { context }),
+});
 
 test('LV-21 members that merge at once make one value', async () => {
   for (const seed of [1, 2, 3, 4]) {
@@ -38,14 +48,23 @@ test('LV-21 members that merge at once make one value', async () => {
     await run(100);
     const base = await based;
     assert.ok(base.kind === 'written');
-    for (const [at, member] of MEMBERS.entries()) void ask(member, put(BASE.replace('abc'.charAt(at), 'ABC'.charAt(at)), base.context));
+    for (const [at, member] of MEMBERS.entries())
+      void ask(member, put(BASE.replace('abc'.charAt(at), 'ABC'.charAt(at)), base.context));
     await run(200);
 
-    const mergers = MEMBERS.map((self) => new MergingItself({
-      self,
-      engine: { execute: (command) => ask(self, command), onNotice: () => () => undefined, bucketSettings: () => SETTINGS, ownersOf: () => MEMBERS },
-      log: (_level, message) => assert.fail(message),
-    }));
+    const mergers = MEMBERS.map(
+      (self) =>
+        new MergingItself({
+          self,
+          engine: {
+            execute: (command) => ask(self, command),
+            onNotice: () => () => undefined,
+            bucketSettings: () => SETTINGS,
+            ownersOf: () => MEMBERS,
+          },
+          log: (_level, message) => assert.fail(message),
+        }),
+    );
     const merging = Promise.all(mergers.map((merger) => merger.merge(NAME)));
     await run(400);
     assert.deepEqual(await merging, [true, true, true]);
@@ -56,7 +75,10 @@ test('LV-21 members that merge at once make one value', async () => {
       const listing = ask(member, { kind: 'conflicts', limit: 10 });
       await run(200);
       const [read, listed] = await Promise.all([reading, listing]);
-      assert.deepEqual(read.kind === 'read' && read.siblings.map(({ value, origin }) => [String(Buffer.from(value ?? [])), origin]), [['A\n\nB\n\nC\n', 'merged']]);
+      assert.deepEqual(
+        read.kind === 'read' && read.siblings.map(({ value, origin }) => [String(Buffer.from(value ?? [])), origin]),
+        [['A\n\nB\n\nC\n', 'merged']],
+      );
       assert.deepEqual(listed.kind === 'conflicts' && listed.entries, []);
     }
   }

@@ -8,8 +8,14 @@ import { DEFAULT_SETTINGS } from '../../../../p2p/index.ts';
 type Put = Extract<Command, { kind: 'put' }>;
 
 const NAME = { bucket: 'notes', key: 'plan' };
-const version = (dot: string, text: string, origin?: 'apart'): ReadSibling =>
-  ({ value: Buffer.from(text), contentType: 'text/plain', dot, writtenBy: 'ada', writtenAt: 0, ...(origin && { origin }) });
+const version = (dot: string, text: string, origin?: 'apart'): ReadSibling => ({
+  value: Buffer.from(text),
+  contentType: 'text/plain',
+  dot,
+  writtenBy: 'ada',
+  writtenAt: 0,
+  ...(origin && { origin }),
+});
 const BASE = version('ada:1', 'a\n\nb\n\nc\n');
 const EDITS = [version('ada:2', 'A\n\nb\n\nc\n'), version('ben:1', 'a\n\nb\n\nC\n')];
 
@@ -35,7 +41,17 @@ class Key {
   }
 
   #answer(command: Command): Outcome {
-    if (command.kind === 'get') return { kind: 'read', context: 'c', siblings: this.siblings, base: BASE, replies: [], needed: 1, acks: 1, isMaybeStale: false };
+    if (command.kind === 'get')
+      return {
+        kind: 'read',
+        context: 'c',
+        siblings: this.siblings,
+        base: BASE,
+        replies: [],
+        needed: 1,
+        acks: 1,
+        isMaybeStale: false,
+      };
     if (command.kind !== 'put') return { kind: 'buckets', buckets: [], configured: [], partial: [] };
     this.puts.push(command);
     this.siblings = [version(`me:${this.puts.length}`, String(command.value))];
@@ -43,10 +59,17 @@ class Key {
   }
 }
 
-function start(context: TestContext, self: string): { readonly key: Key; readonly merging: MergingItself; readonly after: (ms: number) => Promise<void> } {
+function start(
+  context: TestContext,
+  self: string,
+): { readonly key: Key; readonly merging: MergingItself; readonly after: (ms: number) => Promise<void> } {
   context.mock.timers.enable({ apis: ['setTimeout'] });
   const key = new Key();
-  const merging = new MergingItself({ engine: key.engine, self, log: (_level, message, facts) => assert.fail(`${message} ${JSON.stringify(facts)}`) });
+  const merging = new MergingItself({
+    engine: key.engine,
+    self,
+    log: (_level, message, facts) => assert.fail(`${message} ${JSON.stringify(facts)}`),
+  });
   context.after(() => merging.stop());
   const after = async (ms: number): Promise<void> => {
     context.mock.timers.tick(ms);
@@ -61,7 +84,10 @@ test('LV-20 the first owner merges first, the next one later', async (context) =
   await ben.after(1_900);
   assert.equal(ben.key.puts.length, 0, 'whoever has it open goes first');
   await ben.after(200);
-  assert.deepEqual(ben.key.puts.map(({ value, context: seen }) => [String(value), seen]), [['A\n\nb\n\nC\n', 'c']]);
+  assert.deepEqual(
+    ben.key.puts.map(({ value, context: seen }) => [String(value), seen]),
+    [['A\n\nb\n\nC\n', 'c']],
+  );
 });
 
 test('LV-20 an owner whose turn comes finds what others merged', async (context) => {

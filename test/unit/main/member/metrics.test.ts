@@ -4,13 +4,29 @@ import { test } from 'node:test';
 import { createMetrics } from '../../../../main/member/metrics.ts';
 import type { StoreCounts } from '../../../../p2p/index.ts';
 
-const EMPTY_STORE: StoreCounts = { keys: 0, conflicts: new Map(), hints: new Map(), hintBytes: new Map(), knowsHints: true, isCounted: true, corrupt: 0, readOnly: undefined };
+const EMPTY_STORE: StoreCounts = {
+  keys: 0,
+  conflicts: new Map(),
+  hints: new Map(),
+  hintBytes: new Map(),
+  knowsHints: true,
+  isCounted: true,
+  corrupt: 0,
+  readOnly: undefined,
+};
 
 test('the first metrics count processor time from the start', async () => {
   const used = process.cpuUsage();
   const metrics = createMetrics({ counts: () => EMPTY_STORE, engine: () => undefined });
   const text = await metrics.text();
-  const value = (name: string): number => Number(text.split('\n').find((line) => line.startsWith(`${name} `))?.split(' ').at(-1));
+  const value = (name: string): number =>
+    Number(
+      text
+        .split('\n')
+        .find((line) => line.startsWith(`${name} `))
+        ?.split(' ')
+        .at(-1),
+    );
   assert.ok(value('process_cpu_seconds_total') >= (used.user + used.system) / 1_000_000);
   // Seconds: an empty measurement has centuries.
   assert.ok(value('nodejs_eventloop_lag_min_seconds') < 3_600);

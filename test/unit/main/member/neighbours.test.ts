@@ -34,7 +34,10 @@ test('SC-163 a person sees who asks, and answers that device alone', async () =>
   assert.equal(desk.begin('ben'), undefined);
   const decided = desk.decide(BEN, new AbortController().signal);
   const { asking } = lettingIn.info;
-  assert.deepEqual([asking?.memberId, asking?.name, asking?.person, asking?.words.length], ['ben', 'Workshop', null, 6]);
+  assert.deepEqual(
+    [asking?.memberId, asking?.name, asking?.person, asking?.words.length],
+    ['ben', 'Workshop', null, 6],
+  );
   assert.throws(() => lettingIn.answer('eve', true), { code: 'NOT_FOUND' });
   lettingIn.answer('ben', true);
   assert.equal(await decided, 'for ben');
@@ -162,7 +165,8 @@ test('SC-166 words are confirmed no sooner than they are shown', async () => {
 });
 
 test('SC-166 who has stopped joins nobody', async () => {
-  const pause: NewcomerInit['pause'] = (_, signal) => new Promise((_resolve, reject) => signal.addEventListener('abort', () => reject(new Error('over'))));
+  const pause: NewcomerInit['pause'] = (_, signal) =>
+    new Promise((_resolve, reject) => signal.addEventListener('abort', () => reject(new Error('over'))));
   const { newcomer, joined } = newcomerAt(INVITED, { pause });
   await newcomer.ask('anna', undefined);
   assert.equal(newcomer.stopAsking().asked, null);
@@ -172,7 +176,11 @@ test('SC-166 who has stopped joins nobody', async () => {
 });
 
 test('SC-166 an invite of another device, or none, is said and not used', async () => {
-  const cases = [[INVITED, 'eve', /not sound/], [{ kind: 'refused', why: 'no' }, 'anna', /does not let you in/], [{ kind: 'unanswered' }, 'anna', /Nobody has answered/]] as const;
+  const cases = [
+    [INVITED, 'eve', /not sound/],
+    [{ kind: 'refused', why: 'no' }, 'anna', /does not let you in/],
+    [{ kind: 'unanswered' }, 'anna', /Nobody has answered/],
+  ] as const;
   for (const [end, inviter, words] of cases) {
     const { newcomer, joined } = newcomerAt(end, {}, inviter);
     await newcomer.ask('anna', undefined);

@@ -9,7 +9,12 @@ import { removeDir, temporaryDir } from '../../../cluster/member-harness.ts';
 
 const HOST = parseStartOptions([], {}).name;
 
-async function inDir(run: (dir: string, open: (argv?: readonly string[], env?: Record<string, string>) => Promise<OwnNames>) => Promise<void>): Promise<void> {
+async function inDir(
+  run: (
+    dir: string,
+    open: (argv?: readonly string[], env?: Record<string, string>) => Promise<OwnNames>,
+  ) => Promise<void>,
+): Promise<void> {
   const dir = await temporaryDir();
   try {
     await run(dir, (argv = [], env = {}) => OwnNames.open(dir, parseStartOptions(argv, env)));
@@ -47,7 +52,16 @@ test('MB-35 later names stay, the command line wins at start', async () => {
 
 test('MB-35 a file with invalid names does not stop the start', async () => {
   await inDir(async (dir, open) => {
-    for (const text of ['', 'nonsense', '[]', '{"name":7}', '{"person":"\\u202eannA"}', '{"name":""}', `{"name":"${'x'.repeat(129)}"}`, '{"__proto__":{"person":"Eve"}}']) {
+    for (const text of [
+      '',
+      'nonsense',
+      '[]',
+      '{"name":7}',
+      '{"person":"\\u202eannA"}',
+      '{"name":""}',
+      `{"name":"${'x'.repeat(129)}"}`,
+      '{"__proto__":{"person":"Eve"}}',
+    ]) {
       await writeFile(join(dir, 'names.json'), text);
       assert.deepEqual((await open()).now, { name: HOST, person: undefined }, text);
     }
@@ -67,7 +81,12 @@ test('MB-35 a name that the disk refuses is kept later', async () => {
 });
 
 test('MB-35 an invalid person is refused at the start', () => {
-  for (const text of ['a\u0007', '\u202eannA', 'x'.repeat(129), 'a\nb', '\u2066a']) assert.throws(() => parseStartOptions(['--person', text], {}), { exitCode: 1, message: /--person/ });
-  assert.equal(parseStartOptions(['--person', ' Ju\u0301lia '], {}).person, 'J\u00falia', 'in NFC, without the blanks around it');
+  for (const text of ['a\u0007', '\u202eannA', 'x'.repeat(129), 'a\nb', '\u2066a'])
+    assert.throws(() => parseStartOptions(['--person', text], {}), { exitCode: 1, message: /--person/ });
+  assert.equal(
+    parseStartOptions(['--person', ' Ju\u0301lia '], {}).person,
+    'J\u00falia',
+    'in NFC, without the blanks around it',
+  );
   assert.throws(() => parseStartOptions(['--person', 'a', '--person', 'b'], {}), { exitCode: 1, message: /--person/ });
 });

@@ -37,18 +37,29 @@ after(async () => {
   rmSync(root, { recursive: true, force: true });
 });
 
-const started = (dataDir: string, ...args: readonly string[]): Promise<Member> => startedWith(realParts, dataDir, ...args);
+const started = (dataDir: string, ...args: readonly string[]): Promise<Member> =>
+  startedWith(realParts, dataDir, ...args);
 
 async function startedWith(parts: typeof realParts, dataDir: string, ...args: readonly string[]): Promise<Member> {
-  const options = parseStartOptions(['--data-dir', dataDir, '--listen', '/ip4/127.0.0.1/tcp/0', '--no-mdns', '--no-dht', ...args], {});
+  const options = parseStartOptions(
+    ['--data-dir', dataDir, '--listen', '/ip4/127.0.0.1/tcp/0', '--no-mdns', '--no-dht', ...args],
+    {},
+  );
   const member = await startMember(options, () => undefined, NOBODY, parts);
   running.push(member);
   return member;
 }
 
 const put = (member: Member, value: string, seen?: string) =>
-  member.dispatch.call('put', { ...RECORD, value, encoding: 'utf8', contentType: 'text/plain', ...(seen !== undefined && { context: seen }) });
-const valuesIn = async (member: Member) => (await member.dispatch.call('get', RECORD)).siblings.map(({ value }) => value);
+  member.dispatch.call('put', {
+    ...RECORD,
+    value,
+    encoding: 'utf8',
+    contentType: 'text/plain',
+    ...(seen !== undefined && { context: seen }),
+  });
+const valuesIn = async (member: Member) =>
+  (await member.dispatch.call('get', RECORD)).siblings.map(({ value }) => value);
 
 test('ST-133 one computer keeps its records when CURRENT is emptied', async () => {
   const dataDir = join(root, 'emptied');
@@ -64,7 +75,10 @@ test('ST-133 one computer keeps its records when CURRENT is emptied', async () =
   await member.stop();
 });
 
-async function broughtBack(member: Member, choice: { readonly from: string; readonly dryRun: boolean; readonly bringBack?: boolean }): Promise<ImportReport> {
+async function broughtBack(
+  member: Member,
+  choice: { readonly from: string; readonly dryRun: boolean; readonly bringBack?: boolean },
+): Promise<ImportReport> {
   const { transferId } = await member.dispatch.call('startImport', choice);
   let part = await member.dispatch.call('feedImport', { transferId });
   while (!part.isDone) part = await member.dispatch.call('feedImport', { transferId });
@@ -73,7 +87,11 @@ async function broughtBack(member: Member, choice: { readonly from: string; read
 
 async function imported(member: Member, file: string): Promise<ImportReport> {
   const { transferId } = await member.dispatch.call('startImport', { dryRun: false });
-  let part = await member.dispatch.call('feedImport', { transferId, bytes: readFileSync(file).toString('base64'), isLast: true });
+  let part = await member.dispatch.call('feedImport', {
+    transferId,
+    bytes: readFileSync(file).toString('base64'),
+    isLast: true,
+  });
   while (!part.isDone) part = await member.dispatch.call('feedImport', { transferId });
   return part.report;
 }
@@ -108,7 +126,10 @@ test('BK-106 records are exported from a disk that takes no writes', async () =>
   const before = await started(dataDir, '--create-team', 'Alone', '--partitions', '8');
   await put(before, 'a week of work');
   await before.stop();
-  const states = () => readdirSync(dataDir, { recursive: true, encoding: 'utf8' }).map((name) => `${name} ${statSync(join(dataDir, name)).mtimeMs}`);
+  const states = () =>
+    readdirSync(dataDir, { recursive: true, encoding: 'utf8' }).map(
+      (name) => `${name} ${statSync(join(dataDir, name)).mtimeMs}`,
+    );
   const was = states();
   const records = await openStoredRecords(dataDir, undefined, { isReadOnly: () => Promise.resolve(true), readAt });
   let backup = '';
@@ -122,19 +143,33 @@ test('BK-106 records are exported from a disk that takes no writes', async () =>
 async function storeOfNotes(name: string): Promise<string> {
   const dataDir = join(root, name);
   const member = await started(dataDir, '--create-team', 'Alone', '--partitions', '8');
-  for (let index = 0; index < 30; index += 1) await member.dispatch.call('put', { bucket: 'notes', key: `note ${index}`, value: `${index} `.repeat(1_500), encoding: 'utf8', contentType: 'text/plain' });
+  for (let index = 0; index < 30; index += 1)
+    await member.dispatch.call('put', {
+      bucket: 'notes',
+      key: `note ${index}`,
+      value: `${index} `.repeat(1_500),
+      encoding: 'utf8',
+      contentType: 'text/plain',
+    });
   await member.stop();
   return join(dataDir, 'store');
 }
 
 /** From a disk that takes no writes, and does not give the sector at this place of a file. */
-async function exportedWithout(store: string, name: string, sectorAt: number): Promise<{ notes: number; lacksSome: boolean; warnings: string }> {
+async function exportedWithout(
+  store: string,
+  name: string,
+  sectorAt: number,
+): Promise<{ notes: number; lacksSome: boolean; warnings: string }> {
   const { ino } = statSync(join(store, name));
   const failing: ReadAt = async (file, into, offset) => {
-    if ((await file.stat()).ino === ino && offset < sectorAt + 4096 && offset + into.length > sectorAt) throw Object.assign(new Error('Input/output error'), { code: 'EIO' });
+    if ((await file.stat()).ino === ino && offset < sectorAt + 4096 && offset + into.length > sectorAt)
+      throw Object.assign(new Error('Input/output error'), { code: 'EIO' });
     return readAt(file, into, offset);
   };
-  const records = (await openStoredRecords(store, undefined, { isReadOnly: () => Promise.resolve(true), readAt: failing })) ?? assert.fail();
+  const records =
+    (await openStoredRecords(store, undefined, { isReadOnly: () => Promise.resolve(true), readAt: failing })) ??
+    assert.fail();
   let notes = 0;
   for await (const line of records.lines) notes += line.match(/"note \d+"/g)?.length ?? 0;
   const lacksSome = records.lacksSome();
@@ -175,7 +210,10 @@ test('ST-135 a lost key leaves the records one call away', async () => {
   const take = (dryRun: boolean): Promise<ImportReport> => broughtBack(member, { dryRun, from: 'store.foreign-1' });
   assert.deepEqual([(await take(true)).written, (await offered(member))?.length], [1, 1]);
   const { written, failures } = await take(false);
-  assert.deepEqual([written, failures, await valuesIn(member), await offered(member)], [1, 0, ['a week of work'], undefined]);
+  assert.deepEqual(
+    [written, failures, await valuesIn(member), await offered(member)],
+    [1, 0, ['a week of work'], undefined],
+  );
   assert.equal((await take(false)).present, 1, 'a second time there is nothing to do');
   await member.stop();
 });
@@ -184,17 +222,33 @@ test('BK-110 an export of a folder says what it leaves out', async () => {
   const [dataDir, backup] = [join(root, 'spoilt'), join(root, 'spoilt.jsonl')];
   const member = await started(dataDir, '--create-team', 'Alone', '--partitions', '8');
   await put(member, 'lost');
-  await member.dispatch.call('put', { bucket: 'notes', key: 'other', value: 'there', encoding: 'utf8', contentType: 'text/plain' });
+  await member.dispatch.call('put', {
+    bucket: 'notes',
+    key: 'other',
+    value: 'there',
+    encoding: 'utf8',
+    contentType: 'text/plain',
+  });
   await member.stop();
   await spoilRow(join(dataDir, 'store'), objectKey(keyRef(RECORD.bucket, RECORD.key, 8)));
-  assert.match(await exported('--from', dataDir, '--file', backup), /some records are damaged on this disk, and not in the backup/);
+  assert.match(
+    await exported('--from', dataDir, '--file', backup),
+    /some records are damaged on this disk, and not in the backup/,
+  );
   assert.match(readFileSync(backup, 'utf8'), /^[^\n]*"key":"other"[^\n]*\n$/);
 });
 
 test('BK-110 what a lost part of a file had is missing each time', async () => {
   const [dataDir, from, backup] = [join(root, 'gaps'), 'store.removed-1', join(root, 'gaps.jsonl')];
   const before = await started(dataDir, '--create-team', 'Alone', '--partitions', '8');
-  for (let index = 0; index < 30; index += 1) await before.dispatch.call('put', { bucket: 'notes', key: `note ${index}`, value: `${index} `.repeat(1_500), encoding: 'utf8', contentType: 'text/plain' });
+  for (let index = 0; index < 30; index += 1)
+    await before.dispatch.call('put', {
+      bucket: 'notes',
+      key: `note ${index}`,
+      value: `${index} `.repeat(1_500),
+      encoding: 'utf8',
+      contentType: 'text/plain',
+    });
   await before.stop();
   const aside = join(dataDir, from);
   cpSync(join(dataDir, 'store'), aside, { recursive: true });
@@ -203,8 +257,15 @@ test('BK-110 what a lost part of a file had is missing each time', async () => {
   const [table = assert.fail()] = tablesOf(aside);
   const { data } = layoutOf(readFileSync(join(aside, table)));
   const { offset } = data.find(({ from }) => from[0] === objectKey(keyRef('notes', 'any', 8))[0]) ?? assert.fail();
-  spoil(aside, table, [[offset + 7, 0x35], [offset + 99, 0x53]]);
-  for (const _ of ['first', 'second']) assert.match(await exported('--from', aside, '--file', backup), /some records are damaged on this disk, and not in the backup/);
+  spoil(aside, table, [
+    [offset + 7, 0x35],
+    [offset + 99, 0x53],
+  ]);
+  for (const _ of ['first', 'second'])
+    assert.match(
+      await exported('--from', aside, '--file', backup),
+      /some records are damaged on this disk, and not in the backup/,
+    );
   assert.ok(readFileSync(backup, 'utf8').split('\n').length <= 30);
   cpSync(aside, join(root, 'gaps-now', from), { recursive: true });
   const member = await started(join(root, 'gaps-now'), '--create-team', 'Anew', '--partitions', '8');
@@ -242,7 +303,10 @@ test('AE-32 the only computer gets a damaged record back from its history or a b
   };
   await damage();
   const { versions } = await member.dispatch.call('history', RECORD);
-  assert.deepEqual(versions.map(({ value }) => value), ['first']);
+  assert.deepEqual(
+    versions.map(({ value }) => value),
+    ['first'],
+  );
   await put(member, 'first');
   assert.deepEqual(await valuesIn(member), ['first']);
   await member.stop();
@@ -275,7 +339,10 @@ test('ST-136 a damaged store is offered until its records are back', async () =>
   const actor = parseDot((await before.dispatch.call('get', RECORD)).siblings[0]?.dot ?? '')?.actor;
   await before.stop();
   cpSync(join(root, 'older', 'store'), join(dataDir, from), { recursive: true });
-  writeFileSync(join(dataDir, from, 'ringleaf.json'), JSON.stringify({ team: 'Orchard', isDone: false, writes: [{ actor, after: 0 }] }));
+  writeFileSync(
+    join(dataDir, from, 'ringleaf.json'),
+    JSON.stringify({ team: 'Orchard', isDone: false, writes: [{ actor, after: 0 }] }),
+  );
   rmSync(join(dataDir, from, 'CURRENT'));
   const member = await started(dataDir, '--create-team', 'Orchard', '--partitions', '8');
   const offered = async () => (await member.dispatch.call('status', {})).setAside?.length ?? 0;
@@ -322,7 +389,11 @@ test('MB-116 a removed device enters another team though no copy of the charter 
 test('MB-114 who leaves while the disk is full can go on once there is room', async () => {
   const dataDir = join(root, 'full');
   const disk = { isFull: false };
-  const parts = { ...realParts, openStore: (dir: string) => (disk.isFull ? Promise.reject(new Error('no space left on device')) : realParts.openStore(dir)) };
+  const parts = {
+    ...realParts,
+    openStore: (dir: string) =>
+      disk.isFull ? Promise.reject(new Error('no space left on device')) : realParts.openStore(dir),
+  };
   const member = await startedWith(parts, dataDir, '--create-team', 'Alone', '--partitions', '8');
   await put(member, 'a week of work');
   disk.isFull = true;
@@ -340,7 +411,10 @@ test('MB-114 who leaves while the disk is full can go on once there is room', as
   while ((await status()).team !== null) await delay(20);
   await member.stop();
   const later = await started(dataDir);
-  assert.deepEqual((await later.dispatch.call('status', {})).setAside?.map(({ folder }) => folder), ['store.left-2']);
+  assert.deepEqual(
+    (await later.dispatch.call('status', {})).setAside?.map(({ folder }) => folder),
+    ['store.left-2'],
+  );
   await later.stop();
 });
 
@@ -364,8 +438,19 @@ test('BK-107 a store that was set aside takes nothing back', async () => {
 test('BK-106 an export has what was kept for other devices', async () => {
   const dir = join(root, 'hinted');
   const store = await openStore({ dir });
-  const sibling = { dot: { actor: store.identity.actor, counter: 1 }, value: Buffer.from('owed'), contentType: 'text/plain', writtenBy: 'ben', writtenAt: 1, writeId: '', seen: EMPTY_CONTEXT };
-  const object = encodeObject({ context: { upper: new Map([[sibling.dot.actor, 1]]), except: [] }, siblings: [sibling] });
+  const sibling = {
+    dot: { actor: store.identity.actor, counter: 1 },
+    value: Buffer.from('owed'),
+    contentType: 'text/plain',
+    writtenBy: 'ben',
+    writtenAt: 1,
+    writeId: '',
+    seen: EMPTY_CONTEXT,
+  };
+  const object = encodeObject({
+    context: { upper: new Map([[sibling.dot.actor, 1]]), except: [] },
+    siblings: [sibling],
+  });
   await store.commit([{ kind: 'hint', target: 'away', ref: keyRef('notes', 'hinted', 8), object }]);
   // One that is kept here as well is one record.
   await commitText(store, { bucket: 'notes', key: 'own', text: 'kept', partitions: 8 });
@@ -375,7 +460,10 @@ test('BK-106 an export has what was kept for other devices', async () => {
   let lines = '';
   for await (const line of records.lines) lines += line;
   await records.close();
-  assert.match(lines, /^\{"bucket":"notes","key":"own",[^\n]*"value":"kept"[^\n]*\n\{"bucket":"notes","key":"hinted",[^\n]*"value":"owed"[^\n]*\n$/);
+  assert.match(
+    lines,
+    /^\{"bucket":"notes","key":"own",[^\n]*"value":"kept"[^\n]*\n\{"bucket":"notes","key":"hinted",[^\n]*"value":"owed"[^\n]*\n$/,
+  );
 });
 
 test('RP-13 of a store that is too old only what was written alone comes back', async () => {
@@ -387,27 +475,64 @@ test('RP-13 of a store that is too old only what was written alone comes back', 
   await before.stop();
 
   const store = await openStore({ dir: join(dataDir, from) });
-  const hold = async (bucket: string, key: string, values: readonly (readonly [Dot, Uint8Array, string])[]): Promise<void> => {
-    const siblings = values.map(([dot, value, contentType]) => ({ dot, value, contentType, writtenBy: 'ada', writtenAt: 1, writeId: '', seen: EMPTY_CONTEXT }));
+  const hold = async (
+    bucket: string,
+    key: string,
+    values: readonly (readonly [Dot, Uint8Array, string])[],
+  ): Promise<void> => {
+    const siblings = values.map(([dot, value, contentType]) => ({
+      dot,
+      value,
+      contentType,
+      writtenBy: 'ada',
+      writtenAt: 1,
+      writeId: '',
+      seen: EMPTY_CONTEXT,
+    }));
     const context = unionOf(siblings.map(({ dot }) => only(dot)));
-    await store.commit([{ kind: 'hint', target: 'away', ref: keyRef(bucket, key, 8), object: encodeObject({ context, siblings: siblings.toSorted((a, b) => compareDots(a.dot, b.dot)) }) }]);
+    await store.commit([
+      {
+        kind: 'hint',
+        target: 'away',
+        ref: keyRef(bucket, key, 8),
+        object: encodeObject({ context, siblings: siblings.toSorted((a, b) => compareDots(a.dot, b.dot)) }),
+      },
+    ]);
   };
-  const [older, alone] = [(counter: number) => ({ actor: 'older', counter }), (counter: number) => ({ actor: 'alone', counter })];
+  const [older, alone] = [
+    (counter: number) => ({ actor: 'older', counter }),
+    (counter: number) => ({ actor: 'alone', counter }),
+  ];
   const bytes = Buffer.from('a picture of last year');
-  const picture = { id: 'A'.repeat(22), size: bytes.length, contentType: 'image/png', partBytes: bytes.length, hashes: [sha256(bytes)] };
-  await hold(RECORD.bucket, RECORD.key, [[known, Buffer.from('theirs'), 'text/plain'], [alone(8), Buffer.from('mine'), 'text/plain']]);
+  const picture = {
+    id: 'A'.repeat(22),
+    size: bytes.length,
+    contentType: 'image/png',
+    partBytes: bytes.length,
+    hashes: [sha256(bytes)],
+  };
+  await hold(RECORD.bucket, RECORD.key, [
+    [known, Buffer.from('theirs'), 'text/plain'],
+    [alone(8), Buffer.from('mine'), 'text/plain'],
+  ]);
   await hold('notes', 'deleted since', [[older(1), Buffer.from('x'), 'text/plain']]);
   await hold('notes', 'known, then deleted', [[alone(7), Buffer.from('x'), 'text/plain']]);
   await hold('notes', 'renamed alone', [[alone(9), encodeManifest(picture), storedTypeOf(picture)]]);
   await hold(PARTS_BUCKET, partKey(picture.id, 0, sha256(bytes)), [[older(2), bytes, 'application/vnd.ringleaf.part']]);
   await store.close();
-  writeFileSync(join(dataDir, from, 'ringleaf.json'), JSON.stringify({ team: 'Orchard', isDone: false, writes: [{ actor: 'alone', after: 7 }] }));
+  writeFileSync(
+    join(dataDir, from, 'ringleaf.json'),
+    JSON.stringify({ team: 'Orchard', isDone: false, writes: [{ actor: 'alone', after: 7 }] }),
+  );
 
   const member = await started(dataDir);
   assert.deepEqual((await member.dispatch.call('status', {})).setAside, [{ folder: from, team: 'Orchard' }]);
   assert.equal((await broughtBack(member, { from, dryRun: false })).failures, 0);
   assert.deepEqual((await valuesIn(member)).toSorted(), ['mine', 'theirs']);
-  assert.deepEqual((await member.dispatch.call('keys', { bucket: 'notes' })).keys.map(({ key }) => key), ['renamed alone', 'work']);
+  assert.deepEqual(
+    (await member.dispatch.call('keys', { bucket: 'notes' })).keys.map(({ key }) => key),
+    ['renamed alone', 'work'],
+  );
   const name = { bucket: 'notes', key: 'renamed alone' };
   const [file] = (await member.dispatch.call('get', name)).siblings;
   const read = await member.dispatch.call('readFile', { ...name, dot: file?.dot ?? '', offset: 0 });

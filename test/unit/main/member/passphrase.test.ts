@@ -25,7 +25,10 @@ test('SC-15 the variable is removed and answers once', async () => {
 test('SC-15 without a terminal a line says what is missing', async () => {
   const nothing: Terminal = new FakeTerminal();
   Object.assign(nothing, { isTTY: false });
-  await assert.rejects(askAtTerminal(nothing, assert.fail)(false), { exitCode: 5, message: /give its passphrase in RINGLEAF_PASSPHRASE/ });
+  await assert.rejects(askAtTerminal(nothing, assert.fail)(false), {
+    exitCode: 5,
+    message: /give its passphrase in RINGLEAF_PASSPHRASE/,
+  });
 });
 
 test('SC-15 a terminal hides typing and is restored', async () => {
@@ -42,7 +45,8 @@ test('SC-15 a terminal hides typing and is restored', async () => {
   assert.deepEqual(terminal.modes, [true, false, true, false]);
   assert.equal(terminal.listenerCount('data'), 0);
   assert.equal(shown, "Passphrase of this device's key: \nThat is not it. Passphrase of this device's key: \n");
-  for (const end of ['\u0003', '\u0004']) await assert.rejects(typed(`abc${end}`, true), { exitCode: 5, message: 'No passphrase was given.' });
+  for (const end of ['\u0003', '\u0004'])
+    await assert.rejects(typed(`abc${end}`, true), { exitCode: 5, message: 'No passphrase was given.' });
   await typed('fifth\r', true);
   await assert.rejects(typed('sixth\r', true), { exitCode: 5, message: /5 times a wrong passphrase/ });
   assert.deepEqual(terminal.modes.length % 2, 0);
@@ -53,11 +57,15 @@ test('SC-16 the member asks the window, until it stops', async () => {
   const person = new PersonAtWindow((message) => told.push(message));
   person.receive({ type: 'unlock', passphrase: 'nobody asked' });
   const first = person.ask(false);
-  for (const nothing of [{ type: 'client' }, { type: 'unlock' }, { type: 'unlock', passphrase: 7 }]) person.receive(nothing);
+  for (const nothing of [{ type: 'client' }, { type: 'unlock' }, { type: 'unlock', passphrase: 7 }])
+    person.receive(nothing);
   person.receive({ type: 'unlock', passphrase: 'correct horse' });
   assert.equal(await first, 'correct horse');
   const second = person.ask(true);
   person.receive({ type: 'stop' });
   await assert.rejects(second, { exitCode: 5 });
-  assert.deepEqual(told, [{ type: 'locked', wasWrong: false }, { type: 'locked', wasWrong: true }]);
+  assert.deepEqual(told, [
+    { type: 'locked', wasWrong: false },
+    { type: 'locked', wasWrong: true },
+  ]);
 });

@@ -32,7 +32,9 @@ test('MB-111 a removed device offers the records that it had', async (context) =
   const seat = await seated(context);
   const orchard = realParts.foundTeam({ identity: seat.identity, name: 'Orchard', partitions: 8 });
   await seat.take(orchard);
-  await seat.store.commit([{ kind: 'hint', target: 'away', ref: keyRef('notes', 'a week of work', 8), object: new Uint8Array(8) }]);
+  await seat.store.commit([
+    { kind: 'hint', target: 'away', ref: keyRef('notes', 'a week of work', 8), object: new Uint8Array(8) },
+  ]);
   await seat.becomeAnother(await realParts.newIdentity());
   assert.deepEqual(seat.setAside.all, [{ folder: 'store.removed-1', team: 'Orchard' }]);
   await seat.becomeAnother(await realParts.newIdentity());
@@ -64,7 +66,9 @@ test('MB-116 a device is in a team though the copy of its charter is refused', a
 test('MB-112 the last one to leave can take its records along', async (context) => {
   const seat = await seated(context);
   await seat.take(realParts.foundTeam({ identity: seat.identity, name: 'Alone', partitions: 8 }));
-  await seat.store.commit([{ kind: 'hint', target: 'away', ref: keyRef('notes', 'a week of work', 8), object: new Uint8Array(8) }]);
+  await seat.store.commit([
+    { kind: 'hint', target: 'away', ref: keyRef('notes', 'a week of work', 8), object: new Uint8Array(8) },
+  ]);
   await seat.vacate(true);
   assert.deepEqual(seat.setAside.all, [{ folder: 'store.left-1', team: 'Alone' }]);
 });
@@ -72,7 +76,9 @@ test('MB-112 the last one to leave can take its records along', async (context) 
 test('MB-114 records are offered though the disk was full when the device left', async (context) => {
   const seat = await seated(context);
   await seat.take(realParts.foundTeam({ identity: seat.identity, name: 'Alone', partitions: 8 }));
-  await seat.store.commit([{ kind: 'hint', target: 'away', ref: keyRef('notes', 'a week of work', 8), object: new Uint8Array(8) }]);
+  await seat.store.commit([
+    { kind: 'hint', target: 'away', ref: keyRef('notes', 'a week of work', 8), object: new Uint8Array(8) },
+  ]);
   const { mock } = context.mock.method(seat.setAside, 'note');
   mock.mockImplementationOnce(() => Promise.reject(new Error('ENOSPC: no space left on device, open')));
   await seat.vacate(true);
@@ -81,7 +87,9 @@ test('MB-114 records are offered though the disk was full when the device left',
 
 test('MB-110 a device that left says so until it returns', async (context) => {
   const seat = await seated(context);
-  const [orchard, other] = ['Orchard', 'Other'].map((name) => realParts.foundTeam({ identity: seat.identity, name, partitions: 8 }));
+  const [orchard, other] = ['Orchard', 'Other'].map((name) =>
+    realParts.foundTeam({ identity: seat.identity, name, partitions: 8 }),
+  );
   assert.ok(orchard !== undefined && other !== undefined);
   await seat.take(orchard);
   await seat.vacate(false);

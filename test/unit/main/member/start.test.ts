@@ -20,7 +20,11 @@ const WAITS = `
 test('CL-180 a start that waits for a time-out tells how it ended', () => {
   const dir = mkdtempSync(join(tmpdir(), 'ringleaf-start-'));
   try {
-    const { status, stderr } = spawnSync(process.execPath, ['--input-type=module', '--eval', WAITS, join(dir, 'data')], { encoding: 'utf8' });
+    const { status, stderr } = spawnSync(
+      process.execPath,
+      ['--input-type=module', '--eval', WAITS, join(dir, 'data')],
+      { encoding: 'utf8' },
+    );
     assert.deepEqual([status, stderr.includes('ringleaf: nobody answered')], [5, true], stderr);
   } finally {
     rmSync(dir, { recursive: true, force: true });
@@ -32,7 +36,10 @@ test('DM-22 a start that fails says what the disk refuses, and what helps', asyn
   const start = (folder: string) => {
     const full = new Error('Database failed to open', { cause: new Error('No space left on device') });
     const asking = { passphrase: () => Promise.reject(new Error('none is needed')), keychain: undefined };
-    return startMember(parseStartOptions(['--data-dir', folder], {}), () => undefined, asking, { ...realParts, openStore: () => Promise.reject(full) });
+    return startMember(parseStartOptions(['--data-dir', folder], {}), () => undefined, asking, {
+      ...realParts,
+      openStore: () => Promise.reject(full),
+    });
   };
   try {
     await assert.rejects(start(join(dir, 'data')), /cannot be opened: No space left on device\./);

@@ -14,8 +14,26 @@ test('MB-115 a taken port keeps a device out of a team, and its invite good', as
   const { port } = other.address() as AddressInfo;
   const members: Member[] = [];
   const start = async (name: string, listen: number, ...args: string[]): Promise<Member> => {
-    const options = parseStartOptions(['--data-dir', join(dir, name), '--no-mdns', '--no-dht', '--listen', `/ip4/127.0.0.1/tcp/${listen}`, '--name', name, '--machine', name, ...args], {});
-    const member = await startMember(options, () => undefined, { passphrase: () => Promise.reject(new Error('none is needed')), keychain: undefined });
+    const options = parseStartOptions(
+      [
+        '--data-dir',
+        join(dir, name),
+        '--no-mdns',
+        '--no-dht',
+        '--listen',
+        `/ip4/127.0.0.1/tcp/${listen}`,
+        '--name',
+        name,
+        '--machine',
+        name,
+        ...args,
+      ],
+      {},
+    );
+    const member = await startMember(options, () => undefined, {
+      passphrase: () => Promise.reject(new Error('none is needed')),
+      keychain: undefined,
+    });
     members.push(member);
     return member;
   };
@@ -23,7 +41,10 @@ test('MB-115 a taken port keeps a device out of a team, and its invite good', as
     const hall = await start('ada', 0, '--create-team', 'Hall', '--partitions', '8');
     const invitation = await hall.dispatch.call('invite', {});
     const late = await start('ben', port);
-    await assert.rejects(late.dispatch.call('join', { invite: invitation.invite }), { code: 'CANNOT_LISTEN', message: new RegExp(`tcp/${port}: something else listens there`) });
+    await assert.rejects(late.dispatch.call('join', { invite: invitation.invite }), {
+      code: 'CANNOT_LISTEN',
+      message: new RegExp(`tcp/${port}: something else listens there`),
+    });
     assert.equal((await late.dispatch.call('status', {})).team, null);
     await assert.rejects(start('cleo', port, '--create-team', 'Lab'), { exitCode: 5 });
     await new Promise((resolve) => other.close(resolve));

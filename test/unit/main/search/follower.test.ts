@@ -21,7 +21,11 @@ test('SE-3 a busy member takes changes in at a question', async () => {
     close: () => Promise.resolve(),
   };
   const follower = new Follower({
-    store: { leaves: () => Promise.resolve([]), leafEntries: () => Promise.resolve([]), read: () => Promise.resolve(undefined) },
+    store: {
+      leaves: () => Promise.resolve([]),
+      leafEntries: () => Promise.resolve([]),
+      read: () => Promise.resolve(undefined),
+    },
     index,
     partitions: 1,
     showsLatest: () => false,

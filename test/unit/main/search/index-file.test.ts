@@ -7,13 +7,19 @@ import { openIndex } from '../../../../main/search/index-file.ts';
 import type { Document } from '../../../../main/search/protocol.ts';
 
 const documentOf = (key: string, byte: number): Document => ({
-  bucket: 'notes', key, partition: 3, leaf: 5, hash: new Uint8Array(8).fill(byte), values: [{ bytes: Buffer.from(`about ${key}`), contentType: 'text/plain' }],
+  bucket: 'notes',
+  key,
+  partition: 3,
+  leaf: 5,
+  hash: new Uint8Array(8).fill(byte),
+  values: [{ bytes: Buffer.from(`about ${key}`), contentType: 'text/plain' }],
 });
 
 test('SE-4 a killed index lacks what it had not saved, leaves too', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-index-'));
   const file = join(dir, 'search', 'team.sqlite');
-  const found = (index: ReturnType<typeof openIndex>): readonly string[] => index.find({ words: [['about']], from: 0, limit: 9 }).map(({ key }) => key);
+  const found = (index: ReturnType<typeof openIndex>): readonly string[] =>
+    index.find({ words: [['about']], from: 0, limit: 9 }).map(({ key }) => key);
   const killed = openIndex(file);
   killed.add([documentOf('apples', 1)]);
   killed.save();

@@ -36,9 +36,11 @@ async function withStore(run: (desk: Desk, dir: string) => Promise<void>): Promi
   const tell = (bucket: string, key: string): void => {
     for (const handler of handlers) handler({ kind: 'put', bucket, key, context: () => '', by: 'ada', writtenAt: 0 });
   };
-  const read: typeof store.read = (ref) => (ref.bucket === PARTS_BUCKET ? Promise.reject(new Error('a part of a file was read')) : store.read(ref));
+  const read: typeof store.read = (ref) =>
+    ref.bucket === PARTS_BUCKET ? Promise.reject(new Error('a part of a file was read')) : store.read(ref);
   const readings = { leaves: store.leaves.bind(store), leafEntries: store.leafEntries.bind(store), read };
-  const open = (): Search => openSearch({ dataDir: dir, store: readings, team: 'team', partitions: PARTITIONS, engine, log: () => undefined });
+  const open = (): Search =>
+    openSearch({ dataDir: dir, store: readings, team: 'team', partitions: PARTITIONS, engine, log: () => undefined });
   let search = open();
   const desk: Desk = {
     get search() {
@@ -125,7 +127,13 @@ test('SE-4 changes while the index was closed are found later', async () => {
 
 test('SE-1 words of any language are found', async () => {
   await withStore(async ({ put, keys }) => {
-    const texts = { th: ['ประชุมวันจันทร์ที่กรุงเทพ', 'จันทร์'], ja: ['明日は東京都庁舎で会議です', '都庁'], hi: ['कल की बैठक', 'बैठक'], ko: ['내일 회의', '회의'], ar: ['الاجتماع غدًا', 'غدا'] } as const;
+    const texts = {
+      th: ['ประชุมวันจันทร์ที่กรุงเทพ', 'จันทร์'],
+      ja: ['明日は東京都庁舎で会議です', '都庁'],
+      hi: ['कल की बैठक', 'बैठक'],
+      ko: ['내일 회의', '회의'],
+      ar: ['الاجتماع غدًا', 'غدا'],
+    } as const;
     for (const [key, [text]] of Object.entries(texts)) await put(key, text);
     await soon(async () => {
       for (const [key, [, word]] of Object.entries(texts)) assert.deepEqual(await keys(word), [key]);
@@ -151,7 +159,7 @@ test('SE-5 names come first, by bucket, page after page', async () => {
     assert.deepEqual(new Set((await keys('lamp')).slice(0, 2)), new Set(['Lamp', 'lamp']));
     assert.deepEqual(await keys('lamp', 'tools'), ['lamp']);
     const seen: string[] = [];
-    for (let from: number | undefined = 0; from !== undefined; ) {
+    for (let from: number | undefined = 0; from !== undefined;) {
       const { hits, next }: Awaited<ReturnType<Search['find']>> = await search.find({ q: 'lamp', limit: 3, from });
       seen.push(...hits.map(({ bucket, key }) => `${bucket}/${key}`));
       from = next === undefined ? undefined : Number(next);
@@ -163,18 +171,32 @@ test('SE-5 names come first, by bucket, page after page', async () => {
 
 test('SE-6 a folder is searched by itself, however common a word is', async () => {
   await withStore(async ({ put, search }) => {
-    const find = async (folder: string): Promise<readonly string[]> => (await search.find({ q: 'boiler', bucket: 'notes', folder, limit: 20, from: 0 })).hits.map(({ key }) => key).toSorted();
+    const find = async (folder: string): Promise<readonly string[]> =>
+      (await search.find({ q: 'boiler', bucket: 'notes', folder, limit: 20, from: 0 })).hits
+        .map(({ key }) => key)
+        .toSorted();
     for (const key of ['2019/a', '2019/roof/b', '2019', '20190/c', 'x/2019/d']) await put(key, 'the boiler');
     await put('2019/e', 'the boiler', 'tools');
     await soon(async () => assert.equal((await find('')).length, 5));
-    assert.deepEqual([await find('2019/'), await find('2019/roof/'), await find('roof/')], [['2019/a', '2019/roof/b'], ['2019/roof/b'], []]);
+    assert.deepEqual(
+      [await find('2019/'), await find('2019/roof/'), await find('roof/')],
+      [['2019/a', '2019/roof/b'], ['2019/roof/b'], []],
+    );
     await assert.rejects(search.find({ q: 'boiler', folder: '2019/', limit: 3, from: 0 }), { code: 'BAD_REQUEST' });
   });
 });
 
 test('SE-5 whole words come before words that begin alike', async () => {
   await withStore(async ({ put, keys }) => {
-    for (const [key, text] of [['a', 'Lamps'], ['b', 'One lamp in the hall'], ['c', 'Lampshade'], ['d', 'Oil for lamps and a lamp']] as const) await put(key, text);
-    await soon(async () => assert.deepEqual([await keys('lamp'), await keys('hall la')], [['b', 'd', 'a', 'c'], ['b']]));
+    for (const [key, text] of [
+      ['a', 'Lamps'],
+      ['b', 'One lamp in the hall'],
+      ['c', 'Lampshade'],
+      ['d', 'Oil for lamps and a lamp'],
+    ] as const)
+      await put(key, text);
+    await soon(async () =>
+      assert.deepEqual([await keys('lamp'), await keys('hall la')], [['b', 'd', 'a', 'c'], ['b']]),
+    );
   });
 });

@@ -16,11 +16,28 @@ export async function commitText(store: Store, { text, ...name }: Name & { reado
   const { ref, before, hash } = await read(store, name);
   counter += 1;
   const dot = { actor: 'AAAAAAAAAAA', counter };
-  const sibling = { dot, value: Buffer.from(text), contentType: 'text/plain', writtenBy: 'ada', writtenAt: counter, writeId: '' };
+  const sibling = {
+    dot,
+    value: Buffer.from(text),
+    contentType: 'text/plain',
+    writtenBy: 'ada',
+    writtenAt: counter,
+    writeId: '',
+  };
   const { object } = write(before, before.context, sibling);
   const now = clockHash(ref, object);
-  const summary = { live: 1, siblings: object.siblings.length, contentType: 'text/plain', size: text.length, writtenBy: 'ada', writtenAt: counter, hash: now };
-  await store.commit([{ kind: 'object', ref, object: encodeObject(object), summary, leafDelta: xor(hash, now), keysDelta: 0 }]);
+  const summary = {
+    live: 1,
+    siblings: object.siblings.length,
+    contentType: 'text/plain',
+    size: text.length,
+    writtenBy: 'ada',
+    writtenAt: counter,
+    hash: now,
+  };
+  await store.commit([
+    { kind: 'object', ref, object: encodeObject(object), summary, leafDelta: xor(hash, now), keysDelta: 0 },
+  ]);
 }
 
 export async function dropKey(store: Store, name: Name): Promise<void> {
@@ -29,7 +46,10 @@ export async function dropKey(store: Store, name: Name): Promise<void> {
   await store.commit([drop]);
 }
 
-async function read(store: Store, { bucket, key, partitions }: Name): Promise<{ readonly ref: ReturnType<typeof keyRef>; readonly before: KeyObject; readonly hash: Uint8Array }> {
+async function read(
+  store: Store,
+  { bucket, key, partitions }: Name,
+): Promise<{ readonly ref: ReturnType<typeof keyRef>; readonly before: KeyObject; readonly hash: Uint8Array }> {
   const ref = keyRef(bucket, key, partitions);
   const stored = await store.read(ref);
   const before = stored === undefined ? EMPTY_OBJECT : decodeObject(stored);

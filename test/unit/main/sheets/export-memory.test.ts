@@ -12,7 +12,10 @@ const HEAP_MIB_MAX = 30;
 
 test('SH-20 a workbook is exported without its rows in the heap', TIMEOUT, async () => {
   const job: ExportJob = { rows: ROWS, note: 'ж'.repeat(16_000) };
-  const worker = new Worker(new URL('./export-worker.ts', import.meta.url), { workerData: job, resourceLimits: { maxOldGenerationSizeMb: HEAP_MIB_MAX } });
+  const worker = new Worker(new URL('./export-worker.ts', import.meta.url), {
+    workerData: job,
+    resourceLimits: { maxOldGenerationSizeMb: HEAP_MIB_MAX },
+  });
   const [file] = (await once(worker, 'message')) as [Uint8Array];
   const sheet = strFromU8(unzipSync(file)['xl/worksheets/sheet1.xml']!);
   assert.equal(sheet.match(/<row /g)?.length, ROWS + 1);

@@ -17,23 +17,57 @@ function filesOf(rows: Rows): Promise<Buffer[]> {
 }
 
 test('SH-6 a bucket is a table with the key first', async () => {
-  const bucket = new OneBucket().put('a', '{"Name":"Müller, \\"K\\"","Qty":5,"Due":"2026-03-02"}').put('b', '{"Name":"x","Works":true}').put('note', 'words').put('c', '{"Qty":1}', '{"Qty":2}');
-  assert.equal(await csvOf(bucket), '\uFEFFkey,Name,Qty,Due,Works\r\na,"Müller, ""K""",5,2026-03-02,\r\nb,x,,,true\r\nc,,2,,\r\n');
+  const bucket = new OneBucket()
+    .put('a', '{"Name":"Müller, \\"K\\"","Qty":5,"Due":"2026-03-02"}')
+    .put('b', '{"Name":"x","Works":true}')
+    .put('note', 'words')
+    .put('c', '{"Qty":1}', '{"Qty":2}');
+  assert.equal(
+    await csvOf(bucket),
+    '\uFEFFkey,Name,Qty,Due,Works\r\na,"Müller, ""K""",5,2026-03-02,\r\nb,x,,,true\r\nc,,2,,\r\n',
+  );
   const chosen = await exportTable(bucket.engine, 'b', { only: ['b', 'gone', 'a'] });
-  assert.deepEqual(Array.from(chosen.rows, ([key]) => key), ['key', 'b', 'a']);
+  assert.deepEqual(
+    Array.from(chosen.rows, ([key]) => key),
+    ['key', 'b', 'a'],
+  );
   const { leftOut, inConflict } = await exportTable(bucket.engine, 'b');
   assert.deepEqual([leftOut, inConflict], [1, 1]);
 });
 
 test('TB-10 people get the names of their records once', async () => {
-  const bucket = new OneBucket().put('00031', '{"Item":"Scales","No.":"00031"}').put('00032', '{"Item":"Oven","No.":"00032","Room":"B12"}');
+  const bucket = new OneBucket()
+    .put('00031', '{"Item":"Scales","No.":"00031"}')
+    .put('00032', '{"Item":"Oven","No.":"00032","Room":"B12"}');
   const rows = await withoutKeys((await exportTable(bucket.engine, 'b')).rows);
-  assert.deepEqual([...rows], [['No.', 'Item', 'Room'], ['00031', 'Scales', null], ['00032', 'Oven', 'B12']]);
+  assert.deepEqual(
+    [...rows],
+    [
+      ['No.', 'Item', 'Room'],
+      ['00031', 'Scales', null],
+      ['00032', 'Oven', 'B12'],
+    ],
+  );
   for (const file of await filesOf(rows)) {
     const { written, unchanged } = await importSheet(bucket.engine, file, OPTIONS);
     assert.deepEqual([written, unchanged], [0, 2]);
   }
-  for (const other of [[['key', 'Item'], ['a', 'Scales']], [['key', 'No.', 'key'], ['a', 'a', 'b']], [['key', 'No.'], ['a  b', 'a  b']], [['key', 'No.']]]) assert.equal(await withoutKeys(other), other);
+  for (const other of [
+    [
+      ['key', 'Item'],
+      ['a', 'Scales'],
+    ],
+    [
+      ['key', 'No.', 'key'],
+      ['a', 'a', 'b'],
+    ],
+    [
+      ['key', 'No.'],
+      ['a  b', 'a  b'],
+    ],
+    [['key', 'No.']],
+  ])
+    assert.equal(await withoutKeys(other), other);
 });
 
 test('TB-10 a record called Total survives the way back', async () => {
@@ -46,7 +80,10 @@ test('TB-10 a record called Total survives the way back', async () => {
 });
 
 test('SH-8 a large workbook comes back whole', async () => {
-  const rows = [['key', 'Number', 'Due'], ...Array.from({ length: 9_000 }, (_, at) => [`k${at}`, at, new CalendarDate('2026-03-02')])];
+  const rows = [
+    ['key', 'Number', 'Due'],
+    ...Array.from({ length: 9_000 }, (_, at) => [`k${at}`, at, new CalendarDate('2026-03-02')]),
+  ];
   const file = await buffer(writeTable(rows, 'xlsx'));
   const bucket = new OneBucket();
   const { rows: count, columns, written } = await importSheet(bucket.engine, file, OPTIONS);
@@ -58,11 +95,27 @@ test('SH-20 packed rows keep their types and get later columns', async () => {
   const note = 'n'.repeat(70_000);
   const bucket = new OneBucket().put('a', JSON.stringify({ Due: '2026-03-02', Note: note })).put('b', '{"Qty":2}');
   const { rows } = await exportTable(bucket.engine, 'b');
-  assert.deepEqual([...rows], [['key', 'Due', 'Note', 'Qty'], ['a', new CalendarDate('2026-03-02'), note, null], ['b', null, null, 2]]);
+  assert.deepEqual(
+    [...rows],
+    [
+      ['key', 'Due', 'Note', 'Qty'],
+      ['a', new CalendarDate('2026-03-02'), note, null],
+      ['b', null, null, 2],
+    ],
+  );
 });
 
 test('SH-20 an overlong cell is refused before the first byte', async () => {
-  await assert.rejects(writeTable([['key', 'Note'], ['a', 'n'.repeat(32_768)]], 'xlsx').next(), { code: 'VALUE_TOO_LARGE' });
+  await assert.rejects(
+    writeTable(
+      [
+        ['key', 'Note'],
+        ['a', 'n'.repeat(32_768)],
+      ],
+      'xlsx',
+    ).next(),
+    { code: 'VALUE_TOO_LARGE' },
+  );
 });
 
 test('SH-6 a number beyond doubles is exported as spelled', async () => {
@@ -77,13 +130,34 @@ test('SH-7 a text that looks like a formula stays one', async () => {
   for (const cell of csv.split(/\r\n|,/)) assert.doesNotMatch(cell, /^"?[=+\-@\t]/);
   const fresh = new OneBucket();
   await importSheet(fresh.engine, Buffer.from(csv), OPTIONS);
-  assert.deepEqual(texts.map((_, at) => (fresh.json(`k${at}`) as { text: string }).text), texts);
+  assert.deepEqual(
+    texts.map((_, at) => (fresh.json(`k${at}`) as { text: string }).text),
+    texts,
+  );
 });
 
 const NAME = fc.string({ minLength: 1, maxLength: 8, unit: 'grapheme' }).filter((name) => name.trim() !== '');
 const VALUE = fc.oneof(
   fc.string({ unit: 'grapheme', maxLength: 12 }),
-  fc.constantFrom('007', '5', 'true', '1.10', '2026-03-02', '1850-03-01', '=A1', ' x ', 'a\nb', '"', '', 'constructor', '__proto__', '_x0041_', 'a\r\nb', '\u0007', '<a> & b'),
+  fc.constantFrom(
+    '007',
+    '5',
+    'true',
+    '1.10',
+    '2026-03-02',
+    '1850-03-01',
+    '=A1',
+    ' x ',
+    'a\nb',
+    '"',
+    '',
+    'constructor',
+    '__proto__',
+    '_x0041_',
+    'a\r\nb',
+    '\u0007',
+    '<a> & b',
+  ),
   fc.integer(),
   fc.double({ noNaN: true, noDefaultInfinity: true, min: -1e6, max: 1e6 }),
   fc.boolean(),
@@ -113,21 +187,34 @@ test('SH-8 an exported table has the same fields in another bucket', async () =>
 
 test('SH-8 an exported table writes nothing when imported', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.dictionary(NAME, VALUE, { maxKeys: 4 }), { minLength: 1, maxLength: 4 }), async (records) => {
-      const bucket = new OneBucket();
-      for (const [at, record] of records.entries()) bucket.put(`row ${at}`, JSON.stringify(record));
-      const { rows } = await exportTable(bucket.engine, 'b');
-      for (const file of await filesOf(rows)) {
-        const report = await importSheet(bucket.engine, file, OPTIONS);
-        assert.deepEqual([report.written, report.failures], [0, []]);
-      }
-    }),
+    fc.asyncProperty(
+      fc.array(fc.dictionary(NAME, VALUE, { maxKeys: 4 }), { minLength: 1, maxLength: 4 }),
+      async (records) => {
+        const bucket = new OneBucket();
+        for (const [at, record] of records.entries()) bucket.put(`row ${at}`, JSON.stringify(record));
+        const { rows } = await exportTable(bucket.engine, 'b');
+        for (const file of await filesOf(rows)) {
+          const report = await importSheet(bucket.engine, file, OPTIONS);
+          assert.deepEqual([report.written, report.failures], [0, []]);
+        }
+      },
+    ),
     { seed: 20, numRuns: 15 },
   );
 });
 
 test('SH-8 new rows have the fields of the records that are there', async () => {
   const bucket = new OneBucket().put('a', JSON.stringify({ Name: 'Lamp', 'Price (EUR)': 3 }));
-  await importSheet(bucket.engine, Buffer.from('key,Name ,"Price\n(EUR)",Place \nnew,Saw,5,B2\na,Lamp,3,A1\n'), OPTIONS);
-  assert.deepEqual([bucket.json('new'), bucket.json('a')], [{ Name: 'Saw', 'Price (EUR)': 5, 'Place ': 'B2' }, { Name: 'Lamp', 'Price (EUR)': 3, 'Place ': 'A1' }]);
+  await importSheet(
+    bucket.engine,
+    Buffer.from('key,Name ,"Price\n(EUR)",Place \nnew,Saw,5,B2\na,Lamp,3,A1\n'),
+    OPTIONS,
+  );
+  assert.deepEqual(
+    [bucket.json('new'), bucket.json('a')],
+    [
+      { Name: 'Saw', 'Price (EUR)': 5, 'Place ': 'B2' },
+      { Name: 'Lamp', 'Price (EUR)': 3, 'Place ': 'A1' },
+    ],
+  );
 });

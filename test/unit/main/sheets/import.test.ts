@@ -9,21 +9,40 @@ import type { Command, Outcome } from '../../../../p2p/index.ts';
 import { TIMEOUT } from '../../../patience.ts';
 import { OneBucket } from './one-bucket.ts';
 
-const INVENTORY = 'Number;Name;Room;Bought;Price\n007;Microscope "Alpha";B12;02.03.2026;1.249,50\n012;Scales, large;B12;17.11.2025;89,00\n0130;Überspannungsschutz;C3;;12,90\n';
+const INVENTORY =
+  'Number;Name;Room;Bought;Price\n007;Microscope "Alpha";B12;02.03.2026;1.249,50\n012;Scales, large;B12;17.11.2025;89,00\n0130;Überspannungsschutz;C3;;12,90\n';
 
 function take(bucket: OneBucket, file: string | Uint8Array, options: Partial<SheetImport> = {}): Promise<SheetReport> {
-  return importSheet(bucket.engine, Buffer.from(file), { bucket: 'b', contentType: 'text/csv', dryRun: false, ...options });
+  return importSheet(bucket.engine, Buffer.from(file), {
+    bucket: 'b',
+    contentType: 'text/csv',
+    dryRun: false,
+    ...options,
+  });
 }
 
-const kindsOf = ({ columns }: SheetReport): Record<string, string> => Object.fromEntries(columns.map(({ name, kind }) => [name, kind]));
+const kindsOf = ({ columns }: SheetReport): Record<string, string> =>
+  Object.fromEntries(columns.map(({ name, kind }) => [name, kind]));
 
 test('SH-1 a German inventory becomes records, with its leading zeros', async () => {
   const bucket = new OneBucket();
   const report = await take(bucket, INVENTORY, { keyColumn: 'Number' });
   assert.deepEqual([report.rows, report.written, report.failures], [3, 3, []]);
   assert.deepEqual(kindsOf(report), { Number: 'text', Name: 'text', Room: 'text', Bought: 'date', Price: 'text' });
-  assert.deepEqual(bucket.json('007'), { Number: '007', Name: 'Microscope "Alpha"', Room: 'B12', Bought: '2026-03-02', Price: '1.249,50' });
-  assert.deepEqual(bucket.json('0130'), { Number: '0130', Name: 'Überspannungsschutz', Room: 'C3', Bought: null, Price: '12,90' });
+  assert.deepEqual(bucket.json('007'), {
+    Number: '007',
+    Name: 'Microscope "Alpha"',
+    Room: 'B12',
+    Bought: '2026-03-02',
+    Price: '1.249,50',
+  });
+  assert.deepEqual(bucket.json('0130'), {
+    Number: '0130',
+    Name: 'Überspannungsschutz',
+    Room: 'C3',
+    Bought: null,
+    Price: '12,90',
+  });
 });
 
 test('SH-1 every common form of a spreadsheet is read', async () => {
@@ -35,7 +54,7 @@ test('SH-1 every common form of a spreadsheet is read', async () => {
     'Windows-1252': Buffer.from(INVENTORY, 'latin1'),
     'line ends of Windows': INVENTORY.replaceAll('\n', '\r\n'),
     'line ends of two systems': INVENTORY.replace('\n', '\r\n'),
-    'tabs': INVENTORY.replaceAll(';', '\t'),
+    tabs: INVENTORY.replaceAll(';', '\t'),
     'sep=': `sep=;\r\n${INVENTORY}`,
     'a title above': `Inventory 2026;;;;\n;;;;\n${INVENTORY}`,
     'empty rows and columns': INVENTORY.replaceAll('\n', ';;\n').replace('012', ';;;;;;\n012'),
@@ -71,13 +90,19 @@ test('SH-5 unusable rows are named, others are imported', async () => {
   const bucket = new OneBucket().put('note', 'Just words').put('two', '{}', '{"a":1}');
   const report = await take(bucket, 'Id,a\nx,1\n,2\nx,3\nnote,4\ntwo,5\ny,6\n', { keyColumn: 'Id' });
   assert.deepEqual([report.written, report.failed], [2, 4]);
-  assert.deepEqual(report.failures.map(({ row, message }) => [row, message]), [
-    [3, 'The column "Id" is empty in this row.'],
-    [4, 'Row 2 has the same "Id": x'],
-    [5, '"note" is there already, and is no record.'],
-    [6, '"two" has 2 versions: merge them first.'],
-  ]);
-  await assert.rejects(take(bucket, 'a,b\n1,2\n', { keyColumn: 'c' }), { code: 'BAD_REQUEST', message: 'There is no column "c"; there are "a", "b".' });
+  assert.deepEqual(
+    report.failures.map(({ row, message }) => [row, message]),
+    [
+      [3, 'The column "Id" is empty in this row.'],
+      [4, 'Row 2 has the same "Id": x'],
+      [5, '"note" is there already, and is no record.'],
+      [6, '"two" has 2 versions: merge them first.'],
+    ],
+  );
+  await assert.rejects(take(bucket, 'a,b\n1,2\n', { keyColumn: 'c' }), {
+    code: 'BAD_REQUEST',
+    message: 'There is no column "c"; there are "a", "b".',
+  });
 });
 
 test('SH-5 a file that is no table is refused', async () => {
@@ -86,7 +111,10 @@ test('SH-5 a file that is no table is refused', async () => {
     [Buffer.from([0xd0, 0xcf, 0x11, 0xe0, 0, 0]), /XLSX or CSV/],
     [Buffer.from([0x50, 0x4b, 3, 4, 9, 9]), /cannot be read/],
     [Buffer.from([0, 1, 2, 0, 5, 0, 0, 0xff]), /no text/],
-    [zipSync({ mimetype: strToU8('application/vnd.oasis.opendocument.spreadsheet'), 'content.xml': strToU8('<x/>') }), /ODS.*save it as XLSX/],
+    [
+      zipSync({ mimetype: strToU8('application/vnd.oasis.opendocument.spreadsheet'), 'content.xml': strToU8('<x/>') }),
+      /ODS.*save it as XLSX/,
+    ],
     ['\uFEFF<html xmlns:x="urn:schemas-microsoft-com:office:excel"><table><tr><td>a</td></tr></table>', /web page/],
     ['<?xml version="1.0"?>\n<Workbook/>', /web page/],
     ['<table border=1>\n<tr><td>a,b</td></tr>\n', /web page/],
@@ -95,11 +123,16 @@ test('SH-5 a file that is no table is refused', async () => {
     ['%PDF-1.7\n1 0 obj\n', /PDF/],
     ['{\\rtf1\\ansi a;b\\par\n}', /text document/],
   ];
-  for (const [file, message] of files) await assert.rejects(take(new OneBucket(), file, { contentType: '' }), { code: 'BAD_REQUEST', message });
+  for (const [file, message] of files)
+    await assert.rejects(take(new OneBucket(), file, { contentType: '' }), { code: 'BAD_REQUEST', message });
 });
 
 test('SH-1 a text file is a table whatever program it is said to be of', async () => {
-  for (const contentType of ['application/vnd.ms-excel', 'application/csv; charset=windows-1252', 'application/octet-stream']) {
+  for (const contentType of [
+    'application/vnd.ms-excel',
+    'application/csv; charset=windows-1252',
+    'application/octet-stream',
+  ]) {
     const bucket = new OneBucket();
     await take(bucket, Buffer.from('Name;City\r\nAda;Zürich\r\n', 'latin1'), { contentType });
     assert.deepEqual(bucket.json('Ada'), { Name: 'Ada', City: 'Zürich' }, contentType);
@@ -114,7 +147,10 @@ test('SH-1 a text file is a table whatever program it is said to be of', async (
 
 test('SH-1 unnamed and equally named columns are told apart', async () => {
   const report = await take(new OneBucket(), 'Name,Size,,Size,Size (2)\na,1,x,2,3\nb,1,y,2,3\n');
-  assert.deepEqual(report.columns.map(({ name }) => name), ['Name', 'Size', 'C', 'Size (3)', 'Size (2)']);
+  assert.deepEqual(
+    report.columns.map(({ name }) => name),
+    ['Name', 'Size', 'C', 'Size (3)', 'Size (2)'],
+  );
 });
 
 test('SH-4 rows that begin alike are never taken for each other', async () => {
@@ -136,17 +172,37 @@ test('SH-4 a list in a cell returns whole or not', async () => {
 
 test('SH-1 a title page before the list is left out', async () => {
   const cover = [[{ value: 'Exported from the lab, 2 March' }]];
-  const table = [['Name', 'Room'], ['Scales', 'B12']].map((row) => row.map((value) => ({ value })));
+  const table = [
+    ['Name', 'Room'],
+    ['Scales', 'B12'],
+  ].map((row) => row.map((value) => ({ value })));
   const bucket = new OneBucket();
-  const { leftOut } = await take(bucket, await writeWorkbookFile([{ data: cover, sheet: 'Read me' }, { data: table, sheet: 'Items' }, { data: table, sheet: 'Old' }]).toBuffer());
+  const { leftOut } = await take(
+    bucket,
+    await writeWorkbookFile([
+      { data: cover, sheet: 'Read me' },
+      { data: table, sheet: 'Items' },
+      { data: table, sheet: 'Old' },
+    ]).toBuffer(),
+  );
   assert.deepEqual(leftOut, { sheets: ['Read me', 'Old'] });
   assert.deepEqual(bucket.json('Scales'), { Name: 'Scales', Room: 'B12' });
 });
 
 test('SH-1 a list in one column counts before later tables', async () => {
-  const sheetOf = (sheet: string, ...rows: string[][]) => ({ sheet, data: rows.map((row) => row.map((value) => ({ value }))) });
+  const sheetOf = (sheet: string, ...rows: string[][]) => ({
+    sheet,
+    data: rows.map((row) => row.map((value) => ({ value }))),
+  });
   const bucket = new OneBucket();
-  const { leftOut } = await take(bucket, await writeWorkbookFile([sheetOf('Guests', ['Name'], ['Ada'], ['Grace']), sheetOf('Legend', ['Sign', 'Means'], ['x', 'comes']), sheetOf('Remark', ['Bring cake'])]).toBuffer());
+  const { leftOut } = await take(
+    bucket,
+    await writeWorkbookFile([
+      sheetOf('Guests', ['Name'], ['Ada'], ['Grace']),
+      sheetOf('Legend', ['Sign', 'Means'], ['x', 'comes']),
+      sheetOf('Remark', ['Bring cake']),
+    ]).toBuffer(),
+  );
   assert.deepEqual([[...bucket.keys.keys()], leftOut], [['Ada', 'Grace'], { sheets: ['Legend', 'Remark'] }]);
 });
 
@@ -175,7 +231,11 @@ test('SH-2 people decide about ambiguous columns', async () => {
   const bucket = new OneBucket();
   await take(bucket, dates, { choices: new Map([['Due', { kind: 'date', dayOrder: 'day-first' }]]) });
   assert.deepEqual(bucket.json('a'), { Name: 'a', Due: '2026-04-03' });
-  assert.equal(kindsOf(await take(new OneBucket(), 'Name,Price\na,1.249\nb,899\n')).Price, 'text', 'a thousand, or a bit more than one');
+  assert.equal(
+    kindsOf(await take(new OneBucket(), 'Name,Price\na,1.249\nb,899\n')).Price,
+    'text',
+    'a thousand, or a bit more than one',
+  );
   assert.equal(kindsOf(await take(new OneBucket(), 'Name,Weight\na,1.249\nb,2.5\n')).Weight, 'number');
 });
 
@@ -184,7 +244,16 @@ test('SH-2 amounts are numbers where people say so', async () => {
   const prices = 'Name;Price\na;1.516,17 €\nb;850,07 €\nc;on request\nd;(12,50)\ne;\u22123,00\n';
   assert.equal(kindsOf(await take(bucket, prices, { dryRun: true })).Price, 'text');
   await take(bucket, prices, { choices: new Map([['Price', { kind: 'number' }]]) });
-  assert.deepEqual(['a', 'b', 'c', 'd', 'e'].map((key) => bucket.json(key)), [{ Name: 'a', Price: 1516.17 }, { Name: 'b', Price: 850.07 }, { Name: 'c', Price: 'on request' }, { Name: 'd', Price: -12.5 }, { Name: 'e', Price: -3 }]);
+  assert.deepEqual(
+    ['a', 'b', 'c', 'd', 'e'].map((key) => bucket.json(key)),
+    [
+      { Name: 'a', Price: 1516.17 },
+      { Name: 'b', Price: 850.07 },
+      { Name: 'c', Price: 'on request' },
+      { Name: 'd', Price: -12.5 },
+      { Name: 'e', Price: -3 },
+    ],
+  );
   assert.equal((await take(bucket, prices)).written, 0, 'the same file again, without a word');
 });
 
@@ -205,8 +274,24 @@ function bucketOf(...numbers: readonly unknown[]): OneBucket {
 
 test('SH-4 a number that a format changed stays', async () => {
   const shown: readonly (readonly [number | string, string])[] = [
-    [118_000, '118.000'], [118_000, '118,000'], [1_250_000, '1.250.000'], [1249.5, '1.250'], [0.5, '50%'], [50, '50%'], [0.3333, '33 %'], [12.504, '12.50'], [7, '007'], [-12.5, '(12.50)'], [-3, '-$3.00'],
-    [Math.PI, '3.141592654'], [1 / 3, '0,333333333'], [9_783_161_484_100, '9,78316E+12'], ['9783161484100', '9.78316E+12'], ['12345678901234567890', '12345678901234500000'], ['12,50', '12,5'], ['1.249', '1249'],
+    [118_000, '118.000'],
+    [118_000, '118,000'],
+    [1_250_000, '1.250.000'],
+    [1249.5, '1.250'],
+    [0.5, '50%'],
+    [50, '50%'],
+    [0.3333, '33 %'],
+    [12.504, '12.50'],
+    [7, '007'],
+    [-12.5, '(12.50)'],
+    [-3, '-$3.00'],
+    [Math.PI, '3.141592654'],
+    [1 / 3, '0,333333333'],
+    [9_783_161_484_100, '9,78316E+12'],
+    ['9783161484100', '9.78316E+12'],
+    ['12345678901234567890', '12345678901234500000'],
+    ['12,50', '12,5'],
+    ['1.249', '1249'],
   ];
   for (const [there, cell] of shown) {
     const report = await take(bucketOf(there), columnOf(cell));
@@ -217,12 +302,26 @@ test('SH-4 a number that a format changed stays', async () => {
 });
 
 test('SH-4 a file in any language leaves its numbers alone', async () => {
-  const format = fc.record({ language: fc.constantFrom('en', 'de', 'fr', 'de-CH'), decimals: fc.integer({ min: 0, max: 4 }), useGrouping: fc.boolean() });
-  const numbers = fc.array(fc.oneof(fc.integer({ min: -3_000_000, max: 3_000_000 }), fc.integer({ min: -2_000, max: 2_000 }).map((thousands) => thousands * 1_000)), { minLength: 1, maxLength: 4 });
+  const format = fc.record({
+    language: fc.constantFrom('en', 'de', 'fr', 'de-CH'),
+    decimals: fc.integer({ min: 0, max: 4 }),
+    useGrouping: fc.boolean(),
+  });
+  const numbers = fc.array(
+    fc.oneof(
+      fc.integer({ min: -3_000_000, max: 3_000_000 }),
+      fc.integer({ min: -2_000, max: 2_000 }).map((thousands) => thousands * 1_000),
+    ),
+    { minLength: 1, maxLength: 4 },
+  );
   await fc.assert(
     fc.asyncProperty(format, numbers, async ({ language, decimals, useGrouping }, units) => {
       const values = units.map((unit) => Number((unit / 10 ** decimals).toFixed(decimals)));
-      const { format: show } = new Intl.NumberFormat(language, { useGrouping, minimumFractionDigits: decimals, maximumFractionDigits: decimals });
+      const { format: show } = new Intl.NumberFormat(language, {
+        useGrouping,
+        minimumFractionDigits: decimals,
+        maximumFractionDigits: decimals,
+      });
       const report = await take(bucketOf(...values), columnOf(...values.map((value) => show(value))));
       assert.deepEqual([report.written, report.failures], [0, []]);
     }),
@@ -234,11 +333,14 @@ test('SH-4 a changed number is written, or its row is named', async () => {
   const bucket = bucketOf(117_000, 1_250_000);
   assert.equal((await take(bucket, columnOf('118.000', '1.250.000'))).written, 1);
   assert.deepEqual(numbersIn(bucket), [118_000, 1_250_000]);
-  const why = async (there: readonly unknown[], ...cells: readonly string[]): Promise<readonly string[]> => (await take(bucketOf(...there), columnOf(...cells))).failures.map(({ row, message }) => `${row}: ${message}`);
+  const why = async (there: readonly unknown[], ...cells: readonly string[]): Promise<readonly string[]> =>
+    (await take(bucketOf(...there), columnOf(...cells))).failures.map(({ row, message }) => `${row}: ${message}`);
   const unclear = ['2: "n" is a number here, and "118.000" may be 118 or 118000: save the file as XLSX.'];
   assert.deepEqual(await why([117_000], '118.000'), unclear);
   assert.deepEqual(await why([118_000, '12.5'], '118.000', '12.5'), unclear, 'beside a text with a point');
-  assert.deepEqual(await why([5], '9,78316E+12'), ['2: "n" is a number here, and "9,78316E+12" is no exact one: save the file as XLSX.']);
+  assert.deepEqual(await why([5], '9,78316E+12'), [
+    '2: "n" is a number here, and "9,78316E+12" is no exact one: save the file as XLSX.',
+  ]);
   assert.deepEqual(await why([118, 3], '118.000', '2,5'), unclear, 'in place of 118');
   const plain = bucketOf(12.54, 12, 0.5, 12, 1, '12345678901234567');
   await take(plain, columnOf('13', '12345678901234567', '60%', 'none', '2e-7', '12345678901234569'));
@@ -250,7 +352,24 @@ test('SH-4 a changed number is written, or its row is named', async () => {
 
 test('SH-2 an amount with two readings stays text', async () => {
   const choices = new Map([['n', { kind: 'number' }]] as const);
-  for (const [cells, numbers] of [[['12.500', '7'], ['12.500', 7]], [['12.500', '1.250.000'], [12_500, 1_250_000]], [['12.500', '0.25'], [12.5, 0.25]], [['50%', '1.2.3'], [0.5, '1.2.3']]] as const) {
+  for (const [cells, numbers] of [
+    [
+      ['12.500', '7'],
+      ['12.500', 7],
+    ],
+    [
+      ['12.500', '1.250.000'],
+      [12_500, 1_250_000],
+    ],
+    [
+      ['12.500', '0.25'],
+      [12.5, 0.25],
+    ],
+    [
+      ['50%', '1.2.3'],
+      [0.5, '1.2.3'],
+    ],
+  ] as const) {
     const bucket = new OneBucket();
     await take(bucket, columnOf(...cells), { choices });
     assert.deepEqual(numbersIn(bucket), numbers);
@@ -270,7 +389,10 @@ test('SH-5 a row that adds up the others is left out', async () => {
 
 test('SH-5 a record called Total is one where rows are named', async () => {
   const costs = 'Cost\nRent,100\nStaff,200\nTotal,300\n';
-  for (const [file, options] of [[`key,${costs}`, {}], [`Name,${costs}`, { keyColumn: 'Name' }]] as const) {
+  for (const [file, options] of [
+    [`key,${costs}`, {}],
+    [`Name,${costs}`, { keyColumn: 'Name' }],
+  ] as const) {
     const bucket = new OneBucket();
     const { written, leftOut } = await take(bucket, file, options);
     assert.deepEqual([written, leftOut, [...bucket.keys.keys()]], [3, undefined, ['Rent', 'Staff', 'Total']]);
@@ -280,7 +402,10 @@ test('SH-5 a record called Total is one where rows are named', async () => {
 test('SH-5 a row with an invalid byte is named, others written', async () => {
   const bucket = new OneBucket();
   const [before, after] = ['No,Name\n1,Müller\n2,Caf', '\n3,Löwe\n'].map((text) => Buffer.from(text));
-  const { written, failures } = await take(bucket, Buffer.concat([before ?? Buffer.of(), Buffer.of(0xe9), after ?? Buffer.of()]));
+  const { written, failures } = await take(
+    bucket,
+    Buffer.concat([before ?? Buffer.of(), Buffer.of(0xe9), after ?? Buffer.of()]),
+  );
   assert.deepEqual([written, failures.map(({ row }) => row)], [2, [3]]);
 });
 
@@ -298,7 +423,11 @@ test('SH-11 a window imports on this device while others are away', async () => 
   };
   const options = { bucket: 'b', contentType: 'text/csv', dryRun: false };
   const refused = await importSheet(engine, Buffer.from(INVENTORY), options);
-  assert.deepEqual([refused.written, refused.failures[0]?.code], [0, 'QUORUM_UNREACHABLE'], 'a program decides for itself');
+  assert.deepEqual(
+    [refused.written, refused.failures[0]?.code],
+    [0, 'QUORUM_UNREACHABLE'],
+    'a program decides for itself',
+  );
   const report = await importSheet(engine, Buffer.from(INVENTORY), { ...options, isHereEnough: true });
   assert.deepEqual([report.written, report.failed], [3, 0]);
   assert.ok(asked.includes('put here'));
@@ -308,18 +437,38 @@ test('SH-13 what others changed after the file was saved stays', async () => {
   const bucket = new OneBucket();
   const saved = 'Item,Place,Count\nLamp,A,3\nChair,A,4\nDesk,A,5\n';
   await take(bucket, saved, { keyColumn: 'Item' });
-  for (const key of ['Lamp', 'Chair']) await bucket.engine.execute({ kind: 'put', bucket: 'b', key, context: 'seen', contentType: 'application/json', value: Buffer.from(bucket.text(key)?.replace('"A"', '"B"') ?? '') });
+  for (const key of ['Lamp', 'Chair'])
+    await bucket.engine.execute({
+      kind: 'put',
+      bucket: 'b',
+      key,
+      context: 'seen',
+      contentType: 'application/json',
+      value: Buffer.from(bucket.text(key)?.replace('"A"', '"B"') ?? ''),
+    });
   const changed = saved.replace('A,4', 'A,40').replace('A,5', 'A,50');
   const options = { keyColumn: 'Item', keepsLater: true };
   const { written, unchanged, later } = await take(bucket, changed, options);
   assert.deepEqual([written, unchanged, later], [2, 1, 2]);
-  assert.deepEqual(['Lamp', 'Chair', 'Desk'].map((key) => bucket.json(key)), [{ Item: 'Lamp', Place: 'B', Count: 3 }, { Item: 'Chair', Place: 'B', Count: 40 }, { Item: 'Desk', Place: 'A', Count: 50 }]);
-  assert.equal((await take(bucket, changed, { ...options, keepsLater: false })).written, 2, 'programs write what the file says');
+  assert.deepEqual(
+    ['Lamp', 'Chair', 'Desk'].map((key) => bucket.json(key)),
+    [
+      { Item: 'Lamp', Place: 'B', Count: 3 },
+      { Item: 'Chair', Place: 'B', Count: 40 },
+      { Item: 'Desk', Place: 'A', Count: 50 },
+    ],
+  );
+  assert.equal(
+    (await take(bucket, changed, { ...options, keepsLater: false })).written,
+    2,
+    'programs write what the file says',
+  );
 });
 
 test('SH-10 a wide record costs what its columns cost, however many change', TIMEOUT, async () => {
   const COLUMNS = 8_000;
-  const lineOf = (cell: (at: number) => string): string => Array.from({ length: COLUMNS }, (_, at) => cell(at)).join(',');
+  const lineOf = (cell: (at: number) => string): string =>
+    Array.from({ length: COLUMNS }, (_, at) => cell(at)).join(',');
   const file = (change: string): string => `${lineOf((at) => `c${at}`)}\nlamp,${lineOf((at) => `${change}${at}`)}\n`;
   const bucket = new OneBucket();
   for (const change of ['a', 'b']) {
@@ -342,11 +491,21 @@ test('SH-4 new columns stand behind the others, spelled like them', async () => 
 });
 
 test('SH-4 a cell that could not be calculated takes no value away', async () => {
-  const sheet = [['id', 'price', 'sum'], ['a', 1.5, 3], ['b', 2.5, 5]].map((row) => row.map((value) => ({ value })));
+  const sheet = [
+    ['id', 'price', 'sum'],
+    ['a', 1.5, 3],
+    ['b', 2.5, 5],
+  ].map((row) => row.map((value) => ({ value })));
   const { 'xl/worksheets/sheet1.xml': xml, ...others } = unzipSync(await writeWorkbookFile(sheet).toBuffer());
-  const faulty = strFromU8(xml ?? new Uint8Array()).replace(/<c r="C2"([^>]*?)(?: t="n")?><v>3<\/v>/, '<c r="C2"$1 t="e"><f>1/0</f><v>#DIV/0!</v>');
+  const faulty = strFromU8(xml ?? new Uint8Array()).replace(
+    /<c r="C2"([^>]*?)(?: t="n")?><v>3<\/v>/,
+    '<c r="C2"$1 t="e"><f>1/0</f><v>#DIV/0!</v>',
+  );
   assert.match(faulty, /DIV/);
-  for (const file of [zipSync({ ...others, 'xl/worksheets/sheet1.xml': strToU8(faulty) }), 'id,price,sum\na,1.5,#DIV/0!\nb,2.5,5\n']) {
+  for (const file of [
+    zipSync({ ...others, 'xl/worksheets/sheet1.xml': strToU8(faulty) }),
+    'id,price,sum\na,1.5,#DIV/0!\nb,2.5,5\n',
+  ]) {
     const bucket = new OneBucket().put('a', '{"id":"a","price":1,"sum":2}');
     const report = await take(bucket, file, { keyColumn: 'id' });
     assert.match(report.failures[0]?.message ?? '', /"sum" could not be calculated \(#DIV\/0!\)/);

@@ -1,6 +1,13 @@
 /** An engine that keeps one bucket in memory: reads, writes and lists, as a member alone would. */
 import type { Engine } from '../../../../main/member/engine.ts';
-import { DEFAULT_SETTINGS, type BucketSettings, type Command, type IndexEntry, type Outcome, type ReadOutcome } from '../../../../p2p/index.ts';
+import {
+  DEFAULT_SETTINGS,
+  type BucketSettings,
+  type Command,
+  type IndexEntry,
+  type Outcome,
+  type ReadOutcome,
+} from '../../../../p2p/index.ts';
 
 type Sibling = ReadOutcome['siblings'][number];
 
@@ -9,10 +16,16 @@ export class OneBucket {
   readonly #earlier = new Map<string, readonly Sibling[]>();
   writes = 0;
   settings: BucketSettings = DEFAULT_SETTINGS;
-  readonly engine = { execute: (command: Command) => Promise.resolve(this.#execute(command)), bucketSettings: () => this.settings } as unknown as Engine;
+  readonly engine = {
+    execute: (command: Command) => Promise.resolve(this.#execute(command)),
+    bucketSettings: () => this.settings,
+  } as unknown as Engine;
 
   put(key: string, ...texts: readonly string[]): this {
-    this.keys.set(key, texts.map((text, at) => siblingOf(Buffer.from(text), at)));
+    this.keys.set(
+      key,
+      texts.map((text, at) => siblingOf(Buffer.from(text), at)),
+    );
     return this;
   }
 
@@ -28,18 +41,46 @@ export class OneBucket {
   #execute(command: Command): Outcome {
     switch (command.kind) {
       case 'get':
-        return { kind: 'read', context: this.keys.has(command.key) ? 'seen' : '', siblings: this.keys.get(command.key) ?? [], base: undefined, replies: [], needed: 1, acks: 1, isMaybeStale: false };
+        return {
+          kind: 'read',
+          context: this.keys.has(command.key) ? 'seen' : '',
+          siblings: this.keys.get(command.key) ?? [],
+          base: undefined,
+          replies: [],
+          needed: 1,
+          acks: 1,
+          isMaybeStale: false,
+        };
       case 'put':
         this.writes += 1;
-        this.#earlier.set(command.key, [...(this.keys.get(command.key) ?? []), ...(this.#earlier.get(command.key) ?? [])]);
-        this.keys.set(command.key, [...(command.context === undefined ? (this.keys.get(command.key) ?? []) : []), siblingOf(command.value, this.writes)]);
+        this.#earlier.set(command.key, [
+          ...(this.keys.get(command.key) ?? []),
+          ...(this.#earlier.get(command.key) ?? []),
+        ]);
+        this.keys.set(command.key, [
+          ...(command.context === undefined ? (this.keys.get(command.key) ?? []) : []),
+          siblingOf(command.value, this.writes),
+        ]);
         return { kind: 'written', context: 'seen', copies: [], needed: 1, acks: 1, siblings: 1, hereOnly: false };
       case 'history':
-        return { kind: 'history', context: 'seen', versions: this.#earlier.get(command.key) ?? [], unbroken: 0, replies: [], silent: [], isWhole: true };
+        return {
+          kind: 'history',
+          context: 'seen',
+          versions: this.#earlier.get(command.key) ?? [],
+          unbroken: 0,
+          replies: [],
+          silent: [],
+          isWhole: true,
+        };
       case 'list': {
         const all = [...this.keys.keys()].sort().filter((key) => command.after === undefined || key > command.after);
         const page = all.slice(0, command.limit);
-        return { kind: 'listed', entries: page.map(entryOf), next: page.length < all.length ? page.at(-1) : undefined, partial: [] };
+        return {
+          kind: 'listed',
+          entries: page.map(entryOf),
+          next: page.length < all.length ? page.at(-1) : undefined,
+          partial: [],
+        };
       }
       case 'buckets':
         return { kind: 'buckets', buckets: this.keys.size === 0 ? [] : ['b'], configured: [], partial: [] };
@@ -57,5 +98,14 @@ export function siblingOf(value: Uint8Array | undefined, writtenAt: number): Sib
 }
 
 export function entryOf(key: string): IndexEntry {
-  return { key, live: 1, siblings: 1, contentType: 'application/json', size: 1, writtenBy: 'ada', writtenAt: 0, hash: new Uint8Array(8) };
+  return {
+    key,
+    live: 1,
+    siblings: 1,
+    contentType: 'application/json',
+    size: 1,
+    writtenBy: 'ada',
+    writtenAt: 0,
+    hash: new Uint8Array(8),
+  };
 }

@@ -5,7 +5,12 @@ import { importSheet, type SheetImport } from '../../../../main/sheets/index.ts'
 import { OneBucket } from './one-bucket.ts';
 
 const take = (bucket: OneBucket, lines: readonly string[], options: Partial<SheetImport> = {}): Promise<SheetReport> =>
-  importSheet(bucket.engine, Buffer.from(lines.join('\r\n')), { bucket: 'b', contentType: 'text/csv', dryRun: false, ...options });
+  importSheet(bucket.engine, Buffer.from(lines.join('\r\n')), {
+    bucket: 'b',
+    contentType: 'text/csv',
+    dryRun: false,
+    ...options,
+  });
 
 const there = (texts: readonly (string | number)[]): OneBucket => {
   const bucket = new OneBucket();
@@ -13,13 +18,25 @@ const there = (texts: readonly (string | number)[]): OneBucket => {
   return bucket;
 };
 const lines = (cells: readonly string[]): readonly string[] => ['key;t', ...cells.map((cell, at) => `k${at};${cell}`)];
-const textsIn = (bucket: OneBucket): readonly unknown[] => [...bucket.keys.keys()].map((key) => (bucket.json(key) as { readonly t: unknown }).t);
+const textsIn = (bucket: OneBucket): readonly unknown[] =>
+  [...bucket.keys.keys()].map((key) => (bucket.json(key) as { readonly t: unknown }).t);
 
 test('SH-4 what a spreadsheet writes otherwise stays, also in a column of several kinds', async () => {
   for (const [text, cell] of [
-    ['2026-03-02', '02.03.2026'], ['2026-03-31', '3/31/2026'], ['2026-03-31', '3/31/26'], ['1931-03-02', '02.03.31'],
-    ['2026-03-02 14:30:25', '02.03.2026 14:30'], ['2026-03-02T09:15', '02.03.2026 9:15:00'], ['09:15', '9:15'], ['9:15', '09:15:00'],
-    ['1-2', '2-Jan'], ['1-2', '01. Feb'], ['MARCH1', '1-Mar'], ['true', 'WAHR'], ['1.10', '1,1'], ['2E3', '2.00E+03'],
+    ['2026-03-02', '02.03.2026'],
+    ['2026-03-31', '3/31/2026'],
+    ['2026-03-31', '3/31/26'],
+    ['1931-03-02', '02.03.31'],
+    ['2026-03-02 14:30:25', '02.03.2026 14:30'],
+    ['2026-03-02T09:15', '02.03.2026 9:15:00'],
+    ['09:15', '9:15'],
+    ['9:15', '09:15:00'],
+    ['1-2', '2-Jan'],
+    ['1-2', '01. Feb'],
+    ['MARCH1', '1-Mar'],
+    ['true', 'WAHR'],
+    ['1.10', '1,1'],
+    ['2E3', '2.00E+03'],
   ] as const) {
     const bucket = there([text, 'on request']);
     assert.equal((await take(bucket, lines([cell, 'on request']))).written, 0, `${text} as ${cell}`);
@@ -29,11 +46,16 @@ test('SH-4 what a spreadsheet writes otherwise stays, also in a column of severa
 test('SH-3 the records that are there tell which number is the day', async () => {
   const bucket = there(['2026-03-02', '2026-04-05', '2026-05-06']);
   const seen: unknown[] = [];
-  const { written, columns } = await take(bucket, lines(['3/2/2026', '4/7/2026', '5/6/2026']), { onTable: ({ columns: found }) => void seen.push(found.at(-1)?.kind) });
+  const { written, columns } = await take(bucket, lines(['3/2/2026', '4/7/2026', '5/6/2026']), {
+    onTable: ({ columns: found }) => void seen.push(found.at(-1)?.kind),
+  });
   assert.deepEqual([written, columns[0]?.kind, seen.at(-1)], [1, 'date', 'date']);
   assert.deepEqual(textsIn(bucket), ['2026-03-02', '2026-04-07', '2026-05-06']);
   const unclear = there(['2026-03-02', 'soon']);
-  assert.match((await take(unclear, lines(['4/5/2026', 'soon']))).failures[0]?.message ?? '', /may be 2026-05-04 or 2026-04-05/);
+  assert.match(
+    (await take(unclear, lines(['4/5/2026', 'soon']))).failures[0]?.message ?? '',
+    /may be 2026-05-04 or 2026-04-05/,
+  );
 });
 
 test('SH-4 a changed date is one also beside words', async () => {
@@ -49,7 +71,17 @@ test('SH-4 zeros that people add are no work of a spreadsheet', async () => {
 });
 
 const STOCK = ['007', '012', '2026-03-02', '1-2', '4006381333931', '1.10', 'B12'];
-const SAVED = ['No;Place', '7;C3', '12;A1', '02.03.2026;A1', '01. Feb;A1', '4,00638E+12;A1', '1,1;A1', 'B12;A1', '13;A1'];
+const SAVED = [
+  'No;Place',
+  '7;C3',
+  '12;A1',
+  '02.03.2026;A1',
+  '01. Feb;A1',
+  '4,00638E+12;A1',
+  '1,1;A1',
+  'B12;A1',
+  '13;A1',
+];
 
 function stock(...names: readonly string[]): OneBucket {
   const bucket = new OneBucket();
@@ -58,13 +90,22 @@ function stock(...names: readonly string[]): OneBucket {
 }
 
 test('SH-15 a record is found again whose name a spreadsheet has written otherwise', async () => {
-  const saved = SAVED.map((line, at) => `${at === 0 ? 'key' : line.split(';')[0] ?? ''};${line}`);
+  const saved = SAVED.map((line, at) => `${at === 0 ? 'key' : (line.split(';')[0] ?? '')};${line}`);
   for (const file of [SAVED, saved]) {
     const bucket = stock(...STOCK);
     const { written, failed, respelled } = await take(bucket, file, { findsRespelled: true });
-    assert.deepEqual([written, failed, respelled?.length, respelled?.[0]], [2, 0, 6, { row: 2, name: '7', keys: ['007'] }]);
+    assert.deepEqual(
+      [written, failed, respelled?.length, respelled?.[0]],
+      [2, 0, 6, { row: 2, name: '7', keys: ['007'] }],
+    );
     assert.deepEqual([...bucket.keys.keys()], [...STOCK, '13']);
-    assert.deepEqual([bucket.json('007'), bucket.json('1-2')], [{ No: '007', Place: 'C3' }, { No: '1-2', Place: 'A1' }]);
+    assert.deepEqual(
+      [bucket.json('007'), bucket.json('1-2')],
+      [
+        { No: '007', Place: 'C3' },
+        { No: '1-2', Place: 'A1' },
+      ],
+    );
   }
 });
 
@@ -76,14 +117,21 @@ test('SH-15 without being asked for it, an import only names such records', asyn
   assert.deepEqual([done.written, done.respelled], [7, respelled]);
   assert.deepEqual([bucket.keys.size, bucket.json('007')], [STOCK.length + 7, { No: '007', Place: 'A1' }]);
   assert.equal((await take(bucket, SAVED)).respelled, undefined, 'they have records now');
-  assert.equal((await take(stock(...STOCK), SAVED, { findsRespelled: false })).respelled, undefined, 'somebody said that they are others');
+  assert.equal(
+    (await take(stock(...STOCK), SAVED, { findsRespelled: false })).respelled,
+    undefined,
+    'somebody said that they are others',
+  );
 });
 
 test('SH-15 naming such records neither delays nor ends an import', async () => {
   const large = stock('007', ...Array.from({ length: 5_000 }, (_, at) => `B${at}`));
   const small = stock('007');
   const { execute } = small.engine;
-  Object.assign(small.engine, { execute: (command: Parameters<typeof execute>[0]) => (command.kind === 'list' ? Promise.reject(new Error('no list')) : execute(command)) });
+  Object.assign(small.engine, {
+    execute: (command: Parameters<typeof execute>[0]) =>
+      command.kind === 'list' ? Promise.reject(new Error('no list')) : execute(command),
+  });
   for (const bucket of [large, small]) {
     const { written, respelled } = await take(bucket, ['No,Place', '7,C3']);
     assert.deepEqual([written, respelled], [1, undefined]);
@@ -104,15 +152,29 @@ test('SH-15 a row is about no other record where it has one of its own, or where
 
 test('SH-15 thousands of long numbers that begin alike cost no list each', async () => {
   const numbers = Array.from({ length: 3_000 }, (_, at) => String(4_006_381_000_000 + at));
-  const { failed, failures, respelled } = await take(stock(...numbers), ['No,Place', ...numbers.map(() => '4.00638E+12,C3')], { findsRespelled: true });
+  const { failed, failures, respelled } = await take(
+    stock(...numbers),
+    ['No,Place', ...numbers.map(() => '4.00638E+12,C3')],
+    { findsRespelled: true },
+  );
   assert.deepEqual([failed, respelled?.[0]?.keys], [3_000, numbers.slice(0, 4)]);
   assert.match(failures[0]?.message ?? '', /"4006381000000" or "4006381000001" or "4006381000002" or another one/);
 });
 
 test('SH-15 a row that is refused stays so, whatever record it may be about', async () => {
   const bucket = stock('007', '012');
-  const damaged = Buffer.from('No,Place\n7,K#che\n12,M\u00fcller\n012,K#che\n5,L\u00f6we\n6,B\u00e4r\n').map((byte) => (byte === 0x23 ? 0xfc : byte));
-  const { written, failures } = await importSheet(bucket.engine, damaged, { bucket: 'b', contentType: 'text/csv', dryRun: false, findsRespelled: true });
-  assert.deepEqual([written, failures.map(({ row }) => row), bucket.json('007')], [3, [2, 4], { No: '007', Place: 'A1' }]);
+  const damaged = Buffer.from('No,Place\n7,K#che\n12,M\u00fcller\n012,K#che\n5,L\u00f6we\n6,B\u00e4r\n').map((byte) =>
+    byte === 0x23 ? 0xfc : byte,
+  );
+  const { written, failures } = await importSheet(bucket.engine, damaged, {
+    bucket: 'b',
+    contentType: 'text/csv',
+    dryRun: false,
+    findsRespelled: true,
+  });
+  assert.deepEqual(
+    [written, failures.map(({ row }) => row), bucket.json('007')],
+    [3, [2, 4], { No: '007', Place: 'A1' }],
+  );
   assert.deepEqual([...bucket.keys.keys()].sort(), ['007', '012', '12', '5', '6'], 'and its name is taken');
 });

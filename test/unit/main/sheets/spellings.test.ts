@@ -3,19 +3,50 @@ import { test } from 'node:test';
 import { booleanOf, dateOf, orderOf } from '../../../../main/sheets/spellings.ts';
 
 test('SH-3 dates are read in English, German and French', () => {
-  const dates = ['2026-03-02', '2026/3/2', '2.3.2026', '02.03.2026', '2 March 2026', 'Mar 2, 2026', '02-Mar-2026', '2. März 2026', '2. Mrz. 2026', '2 mars 2026', 'March 2nd, 2026'];
+  const dates = [
+    '2026-03-02',
+    '2026/3/2',
+    '2.3.2026',
+    '02.03.2026',
+    '2 March 2026',
+    'Mar 2, 2026',
+    '02-Mar-2026',
+    '2. März 2026',
+    '2. Mrz. 2026',
+    '2 mars 2026',
+    'March 2nd, 2026',
+  ];
   for (const text of dates) assert.equal(dateOf(text), '2026-03-02', text);
   assert.equal(dateOf('14 févr. 2026'), '2026-02-14');
-  for (const text of ['30.02.2026', '2026-13-01', '32.1.2026', '2 Marvel 2026', '12.5', '10.0.0.1', '']) assert.equal(dateOf(text), undefined, text);
+  for (const text of ['30.02.2026', '2026-13-01', '32.1.2026', '2 Marvel 2026', '12.5', '10.0.0.1', ''])
+    assert.equal(dateOf(text), undefined, text);
 });
 
 test('SH-3 nobody guesses which number is the month', () => {
   assert.equal(dateOf('03/04/2026'), 'either');
-  assert.deepEqual([dateOf('03/04/2026', 'day-first'), dateOf('03/04/2026', 'month-first')], ['2026-04-03', '2026-03-04']);
-  assert.deepEqual([dateOf('31/12/2026'), dateOf('12/31/2026'), dateOf('05/05/2026')], ['2026-12-31', '2026-12-31', '2026-05-05']);
-  assert.deepEqual([orderOf(['03/04/2026', '31/12/2026']), orderOf(['03/04/2026', '12/31/2026']), orderOf(['03/04/2026'])], ['day-first', 'month-first', undefined]);
+  assert.deepEqual(
+    [dateOf('03/04/2026', 'day-first'), dateOf('03/04/2026', 'month-first')],
+    ['2026-04-03', '2026-03-04'],
+  );
+  assert.deepEqual(
+    [dateOf('31/12/2026'), dateOf('12/31/2026'), dateOf('05/05/2026')],
+    ['2026-12-31', '2026-12-31', '2026-05-05'],
+  );
+  assert.deepEqual(
+    [orderOf(['03/04/2026', '31/12/2026']), orderOf(['03/04/2026', '12/31/2026']), orderOf(['03/04/2026'])],
+    ['day-first', 'month-first', undefined],
+  );
 });
 
 test('SH-2 only spreadsheet words are booleans', () => {
-  assert.deepEqual(['TRUE', 'wahr', 'Vrai', 'FALSE', 'Falsch', 'faux', 'yes', '1'].map(booleanOf), [true, true, true, false, false, false, undefined, undefined]);
+  assert.deepEqual(['TRUE', 'wahr', 'Vrai', 'FALSE', 'Falsch', 'faux', 'yes', '1'].map(booleanOf), [
+    true,
+    true,
+    true,
+    false,
+    false,
+    false,
+    undefined,
+    undefined,
+  ]);
 });

@@ -13,7 +13,16 @@ const dot = (counter: number): { actor: string; counter: number } => ({ actor: '
 function version(counter: number, numbers: readonly number[], more: Partial<StoredSibling> = {}): StoredSibling {
   const value = new Uint8Array([counter]);
   const seen = numbers.map((number) => only(dot(number))).reduce(union, EMPTY_CONTEXT);
-  return { dot: dot(counter), value, contentType: '', writtenBy: 'ada', writtenAt: counter, writeId: String(counter), seen, ...more };
+  return {
+    dot: dot(counter),
+    value,
+    contentType: '',
+    writtenBy: 'ada',
+    writtenAt: counter,
+    writeId: String(counter),
+    seen,
+    ...more,
+  };
 }
 
 test('CV-9 the base is the latest common ancestor of all siblings', () => {
@@ -34,15 +43,23 @@ test('CV-9 missing versions in between do not hide the base', () => {
 
 test('CV-10 a last-writer-wins bucket keeps the latest by time, then dot', () => {
   const context = { upper: new Map([['x', 3]]), except: [] };
-  const latest = (siblings: readonly StoredSibling[]): number | undefined => latestOnly({ context, siblings }).siblings[0]?.dot.counter;
+  const latest = (siblings: readonly StoredSibling[]): number | undefined =>
+    latestOnly({ context, siblings }).siblings[0]?.dot.counter;
   assert.equal(latest([version(1, [], { writtenAt: 9 }), version(2, [], { writtenAt: 5 })]), 1);
   assert.equal(latest([version(1, [], { writtenAt: 9 }), version(2, [], { writtenAt: 9 })]), 2);
   assert.equal(latest([]), undefined);
 });
 
 test('CV-11 a write retried at two coordinators is shown once', () => {
-  const twice = [version(1, [], { writeId: 'w' }), version(2, [], { writeId: 'w', value: new Uint8Array([1]) }), version(3, [])];
-  assert.deepEqual(distinctWrites(twice).map(({ dot: { counter } }) => counter), [1, 3]);
+  const twice = [
+    version(1, [], { writeId: 'w' }),
+    version(2, [], { writeId: 'w', value: new Uint8Array([1]) }),
+    version(3, []),
+  ];
+  assert.deepEqual(
+    distinctWrites(twice).map(({ dot: { counter } }) => counter),
+    [1, 3],
+  );
 });
 
 test('CV-12 a deletion is a sibling without a value', () => {
@@ -52,16 +69,39 @@ test('CV-12 a deletion is a sibling without a value', () => {
 });
 
 test('LV-29 siblings that have most in common are merged first', () => {
-  const rounds = (...siblings: readonly StoredSibling[]): readonly (readonly number[])[] => roundsOf(siblings).map((round) => round.map((one) => one.dot.counter));
-  assert.deepEqual(rounds(version(7, [1, 2]), version(8, [1]), version(9, [1])), [[7, 8, 9]], 'what one alone has seen is nobody else’s');
-  assert.deepEqual(rounds(version(7, [1]), version(8, [1, 2]), version(9, [1, 2])), [[8, 9], [7, 8]]);
-  assert.deepEqual(rounds(version(6, [1, 2]), version(7, [1, 2, 3]), version(8, [1, 2, 3]), version(9, [1])), [[7, 8], [6, 7], [6, 9]]);
-  assert.deepEqual(rounds(version(7, [1, 2]), version(8, [1, 2, 3]), version(9, [1, 3])), [[8, 9], [7, 8]], 'two share one write, two another');
+  const rounds = (...siblings: readonly StoredSibling[]): readonly (readonly number[])[] =>
+    roundsOf(siblings).map((round) => round.map((one) => one.dot.counter));
+  assert.deepEqual(
+    rounds(version(7, [1, 2]), version(8, [1]), version(9, [1])),
+    [[7, 8, 9]],
+    'what one alone has seen is nobody else’s',
+  );
+  assert.deepEqual(rounds(version(7, [1]), version(8, [1, 2]), version(9, [1, 2])), [
+    [8, 9],
+    [7, 8],
+  ]);
+  assert.deepEqual(rounds(version(6, [1, 2]), version(7, [1, 2, 3]), version(8, [1, 2, 3]), version(9, [1])), [
+    [7, 8],
+    [6, 7],
+    [6, 9],
+  ]);
+  assert.deepEqual(
+    rounds(version(7, [1, 2]), version(8, [1, 2, 3]), version(9, [1, 3])),
+    [
+      [8, 9],
+      [7, 8],
+    ],
+    'two share one write, two another',
+  );
 });
 
 test('CV-9 a base is old if two of three siblings have more in common', () => {
   const [v1, v2] = [version(1, []), version(2, [1])];
-  const isOld = (...numbers: readonly (readonly number[])[]): boolean | undefined => baseOf(numbers.map((seen) => version(9, seen).seen), [v1, v2])?.isOld;
+  const isOld = (...numbers: readonly (readonly number[])[]): boolean | undefined =>
+    baseOf(
+      numbers.map((seen) => version(9, seen).seen),
+      [v1, v2],
+    )?.isOld;
   assert.equal(isOld([1], [1], [1, 2]), false);
   assert.equal(isOld([1], [1, 2], [1, 2]), true);
 });

@@ -22,7 +22,13 @@ function contextBut(...entries: readonly (readonly number[])[]): Uint8Array {
 }
 
 test('CV-2 exceptions have one form, and old single ones are read', () => {
-  const context = { upper: new Map([['x', 9]]), except: [{ actor: 'x', from: 2, to: 4 }, { actor: 'x', from: 6, to: 6 }] };
+  const context = {
+    upper: new Map([['x', 9]]),
+    except: [
+      { actor: 'x', from: 2, to: 4 },
+      { actor: 'x', from: 6, to: 6 },
+    ],
+  };
   const writer = new ByteWriter();
   writeContext(writer, context);
   assert.deepEqual(writer.finish(), contextBut([0, 2, 2], [6]));
@@ -31,7 +37,20 @@ test('CV-2 exceptions have one form, and old single ones are read', () => {
 });
 
 test('CV-2 overlapping, unordered, empty or too high exceptions are malformed', () => {
-  for (const entries of [[[3], [3]], [[4], [3]], [[0, 2, 2], [4]], [[0, 2, 2], [0, 3, 3]], [[10]], [[0, 8, 2]], [[0, 0, 2]], [[0, 2, 0]], [[0, 2, Number.MAX_SAFE_INTEGER]]]) {
+  for (const entries of [
+    [[3], [3]],
+    [[4], [3]],
+    [[0, 2, 2], [4]],
+    [
+      [0, 2, 2],
+      [0, 3, 3],
+    ],
+    [[10]],
+    [[0, 8, 2]],
+    [[0, 0, 2]],
+    [[0, 2, 0]],
+    [[0, 2, Number.MAX_SAFE_INTEGER]],
+  ]) {
     assert.throws(() => decode(contextBut(...entries)), MalformedError, JSON.stringify(entries));
   }
 });

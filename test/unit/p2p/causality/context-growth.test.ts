@@ -18,7 +18,14 @@ function writtenIn(openings: number): KeyObject {
   for (let opening = 0; opening < openings; opening += 1) {
     const actor = randomBytes(8).toString('base64url');
     for (let counter = 1; counter <= 10; counter += 1) {
-      object = write(object, object.context, { dot: { actor, counter: counter * 100 }, value: new Uint8Array(1), contentType: 't', writtenBy: 'm', writtenAt: 0, writeId: 'w' }).object;
+      object = write(object, object.context, {
+        dot: { actor, counter: counter * 100 },
+        value: new Uint8Array(1),
+        contentType: 't',
+        writtenBy: 'm',
+        writtenAt: 0,
+        writeId: 'w',
+      }).object;
     }
   }
   return object;
@@ -27,7 +34,8 @@ function writtenIn(openings: number): KeyObject {
 test('CV-17 each opening of a store costs written keys 11 bytes', () => {
   const [one, many] = [writtenIn(1), writtenIn(1_001)];
   assert.equal(many.context.upper.size, 1_001);
-  const perOpening = (contextToken(REF, many.context, SEAL).length - contextToken(REF, one.context, SEAL).length) / 1_000;
+  const perOpening =
+    (contextToken(REF, many.context, SEAL).length - contextToken(REF, one.context, SEAL).length) / 1_000;
   assert.ok(perOpening < 14.8, `${perOpening} characters of a token an opening`);
   const bytes = (encodeObject(many).length - encodeObject(one).length) / 1_000;
   assert.ok(bytes < 22.2, `${bytes} bytes of the object an opening: its context, and what its sibling has seen`);

@@ -14,8 +14,17 @@ import { keyRef } from '../../../../p2p/ring/position.ts';
 const REF = keyRef('b', 'k', 8);
 const SEAL = sealOf({ nonce: new Uint8Array(16) });
 const ACTOR = randomBytes(8).toString('base64url');
-const CONTEXT: CausalContext = { upper: new Map([['a', 3], [ACTOR, 900]]), except: [{ actor: ACTOR, from: 5, to: 5 }] };
-const write = (actor: string, counter: number): ReplacedWrite => ({ tag: randomBytes(8).subarray(), dot: { actor, counter } });
+const CONTEXT: CausalContext = {
+  upper: new Map([
+    ['a', 3],
+    [ACTOR, 900],
+  ]),
+  except: [{ actor: ACTOR, from: 5, to: 5 }],
+};
+const write = (actor: string, counter: number): ReplacedWrite => ({
+  tag: randomBytes(8).subarray(),
+  dot: { actor, counter },
+});
 
 const checkOf = (body: Uint8Array): Uint8Array => sha256(body).subarray(0, 4);
 
@@ -27,7 +36,10 @@ test('QP-40 a token names the covered writes that it was given', () => {
   const [one, two] = [write(ACTOR, 900), write('a', 1)];
   const reading = readToken(REF, written([one, write(ACTOR, 5), write(ACTOR, 901), write('b', 1), two]), SEAL);
   assert.ok(reading.kind === 'context');
-  assert.deepEqual(reading.writes.map(({ tag, dot }) => [[...tag], dot]), [one, two].map(({ tag, dot }) => [[...tag], dot]));
+  assert.deepEqual(
+    reading.writes.map(({ tag, dot }) => [[...tag], dot]),
+    [one, two].map(({ tag, dot }) => [[...tag], dot]),
+  );
   assert.deepEqual([reading.stamp, reading.isSealed, reading.context.upper.get('a')], [7, true, 3]);
 });
 
@@ -45,7 +57,10 @@ test('QP-41 a context that fills a token goes without writes', () => {
   const upper = new Map(Array.from({ length: 4_462 }, () => [randomBytes(8).toString('base64url'), 1_000]));
   assert.ok(TOKEN_CHARS_MAX - contextToken(REF, { upper, except: [] }, SEAL).length < 100);
   const [actor = ''] = upper.keys();
-  const token = written(Array.from({ length: REPLACED_MAX }, () => write(actor, 1)), { upper, except: [] });
+  const token = written(
+    Array.from({ length: REPLACED_MAX }, () => write(actor, 1)),
+    { upper, except: [] },
+  );
   assert.ok(token.length <= TOKEN_CHARS_MAX);
   const reading = readToken(REF, token, SEAL);
   assert.ok(reading.kind === 'context' && reading.writes.length === 0);
@@ -60,7 +75,18 @@ test('QP-41 invented writes, too many and empty lists are malformed', () => {
     return toBase64url(Uint8Array.from([...changed, ...checkOf(changed), ...SEAL(changed)]));
   };
   assert.equal(readToken(REF, body(at.counter, 1), SEAL).kind, 'context');
-  for (const [index, value] of [[at.counter, 4], [at.counter, 0], [at.actor, 2], [at.count, 0], [at.count, 2], [at.count, REPLACED_MAX + 1]] as const) {
-    assert.deepEqual(readToken(REF, body(index, value), SEAL), { kind: 'malformed' }, `${index - token.length} ${value}`);
+  for (const [index, value] of [
+    [at.counter, 4],
+    [at.counter, 0],
+    [at.actor, 2],
+    [at.count, 0],
+    [at.count, 2],
+    [at.count, REPLACED_MAX + 1],
+  ] as const) {
+    assert.deepEqual(
+      readToken(REF, body(index, value), SEAL),
+      { kind: 'malformed' },
+      `${index - token.length} ${value}`,
+    );
   }
 });

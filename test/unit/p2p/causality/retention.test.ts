@@ -14,7 +14,9 @@ const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
 
 function kept(marks: readonly VersionMark[], retention: Partial<Retention>, nowMs = 50): number[] {
-  return retained(marks, { versions: 10, keptSince: 0, siblings: [], parted: [], ...retention }, nowMs).map(({ dot }) => dot.counter);
+  return retained(marks, { versions: 10, keptSince: 0, siblings: [], parted: [], ...retention }, nowMs).map(
+    ({ dot }) => dot.counter,
+  );
 }
 
 test('CV-13 beyond the count or too old: whichever comes first', () => {
@@ -32,7 +34,9 @@ test('CV-13 a clock that jumps does not change the newest versions', () => {
 
 test('CV-6 what comes late stands before all that replaced it', () => {
   const added = (counter: number, seen?: CausalContext): number[] =>
-    withAdded([mark(1), mark(3), mark(4)], [{ dot: { actor: 'x', counter }, ...(seen && { seen }) }], 50).map(({ dot }) => dot.counter);
+    withAdded([mark(1), mark(3), mark(4)], [{ dot: { actor: 'x', counter }, ...(seen && { seen }) }], 50).map(
+      ({ dot }) => dot.counter,
+    );
   assert.deepEqual(added(5), [1, 3, 4, 5]);
   assert.deepEqual(added(2, upTo(1)), [1, 2, 3, 4]);
   assert.deepEqual(added(0, EMPTY_CONTEXT), [0, 1, 3, 4]);
@@ -41,12 +45,22 @@ test('CV-6 what comes late stands before all that replaced it', () => {
 
 test('CV-21 what another device saw replaced stands behind what its writer had seen, whenever that was replaced here', () => {
   const theirs = [3, 2].map((counter) => ({ ...mark(counter), seen: upTo(counter - 1) }));
-  assert.deepEqual(withAdded([mark(1, 40)], theirs, 50).map(({ dot }) => dot.counter), [1, 2, 3]);
+  assert.deepEqual(
+    withAdded([mark(1, 40)], theirs, 50).map(({ dot }) => dot.counter),
+    [1, 2, 3],
+  );
 });
 
 test('CV-21 where the latest write wins, what another device saw replaced is put in by time', () => {
   const theirs = [2, 5].map((counter) => mark(counter));
-  assert.deepEqual(withAdded([1, 3, 4].map((counter) => mark(counter)), theirs, 50).map(({ dot }) => dot.counter), [1, 2, 3, 4, 5]);
+  assert.deepEqual(
+    withAdded(
+      [1, 3, 4].map((counter) => mark(counter)),
+      theirs,
+      50,
+    ).map(({ dot }) => dot.counter),
+    [1, 2, 3, 4, 5],
+  );
 });
 
 test('CV-13 of a burst of saves, the version that stood before it stays', () => {
@@ -65,10 +79,17 @@ test('CV-13 a version that arrives late does not displace one that stood long', 
 test('CV-13 a replaced version stays for three quarters of the time that it stood', () => {
   // From a second to twelve days, each order of magnitude equally often.
   const pause = fc.integer({ min: 0, max: 60 }).map((tenths) => Math.round(1_000 * 10 ** (tenths / 10)));
-  const sessions = fc.array(fc.tuple(pause, pause, fc.integer({ min: 1, max: 20 })), { minLength: 5, maxLength: 30, size: 'max' });
+  const sessions = fc.array(fc.tuple(pause, pause, fc.integer({ min: 1, max: 20 })), {
+    minLength: 5,
+    maxLength: 30,
+    size: 'max',
+  });
   fc.assert(
     fc.property(sessions, fc.integer({ min: 1, max: 10 }), (all, versions) => {
-      const stood = all.flatMap(([beforeMs, betweenMs, saves]) => [beforeMs, ...Array<number>(saves - 1).fill(Math.min(betweenMs, 60 * MINUTE_MS))]);
+      const stood = all.flatMap(([beforeMs, betweenMs, saves]) => [
+        beforeMs,
+        ...Array<number>(saves - 1).fill(Math.min(betweenMs, 60 * MINUTE_MS)),
+      ]);
       let marks: readonly VersionMark[] = [];
       let nowMs = 0;
       for (const [counter, stoodMs] of stood.entries()) {
@@ -77,7 +98,10 @@ test('CV-13 a replaced version stays for three quarters of the time that it stoo
         marks = retained(before, { versions, keptSince: nowMs - 30 * DAY_MS, siblings: [], parted: [] }, nowMs);
         assert.ok(marks.length <= versions + LANDMARKS_MAX);
         for (const { dot, keptAt } of before.filter((one) => !marks.includes(one))) {
-          assert.ok(nowMs - keptAt >= 0.75 * stood[dot.counter]! - MINUTE_MS, `stood ${stood[dot.counter]} ms, dropped after ${nowMs - keptAt} ms`);
+          assert.ok(
+            nowMs - keptAt >= 0.75 * stood[dot.counter]! - MINUTE_MS,
+            `stood ${stood[dot.counter]} ms, dropped after ${nowMs - keptAt} ms`,
+          );
         }
       }
     }),
@@ -89,7 +113,11 @@ test('CV-13 thirty days of saves leave few versions of every age', () => {
   const saves = (30 * DAY_MS) / (10 * MINUTE_MS);
   for (let counter = 1; counter <= saves; counter += 1) {
     const nowMs = counter * 10 * MINUTE_MS;
-    marks = retained([...marks, mark(counter, nowMs)], { versions: 10, keptSince: nowMs - 30 * DAY_MS, siblings: [], parted: [] }, nowMs);
+    marks = retained(
+      [...marks, mark(counter, nowMs)],
+      { versions: 10, keptSince: nowMs - 30 * DAY_MS, siblings: [], parted: [] },
+      nowMs,
+    );
     assert.ok(marks.length <= 10 + LANDMARKS_MAX);
   }
   for (let apart = 20; apart < saves / 20; apart += 1) {
@@ -109,20 +137,38 @@ test('CV-20 what stood at a parting stays, and what came next', () => {
 test('CV-13 the base stays while siblings conflict', () => {
   assert.deepEqual(kept(MARKS, { versions: 1, siblings: [upTo(2), upTo(4)] }), [1, 2, 5]);
   assert.deepEqual(kept(MARKS, { versions: 0, keptSince: 99, siblings: [upTo(3), upTo(3)] }), [3]);
-  assert.deepEqual(kept(MARKS, { versions: 0, siblings: [upTo(3), EMPTY_CONTEXT] }), [], 'who saw nothing comes from nothing');
+  assert.deepEqual(
+    kept(MARKS, { versions: 0, siblings: [upTo(3), EMPTY_CONTEXT] }),
+    [],
+    'who saw nothing comes from nothing',
+  );
 });
 
 test('CV-13 within a minute only the oldest, the base and the newest stay', () => {
-  const marks = fc.array(fc.nat(50), { maxLength: 12 }).map((times) => times.map((keptAt, index) => mark(index + 1, keptAt)));
+  const marks = fc
+    .array(fc.nat(50), { maxLength: 12 })
+    .map((times) => times.map((keptAt, index) => mark(index + 1, keptAt)));
   fc.assert(
-    fc.property(marks, fc.nat(12), fc.nat(50), fc.array(fc.nat(12), { maxLength: 3 }), (all, versions, keptSince, seen) => {
-      const numbers = kept(all, { versions, keptSince, siblings: seen.map(upTo) });
-      const young = all.slice(Math.max(0, all.length - versions)).filter(({ keptAt }) => keptAt >= keptSince).map(({ dot }) => dot.counter);
-      const base = seen.length === 0 ? 0 : Math.min(...seen, all.length);
-      const unexpired = all.filter(({ keptAt }) => keptAt >= keptSince);
-      const earliest = unexpired.find(({ keptAt }) => unexpired.every((other) => other.keptAt >= keptAt));
-      const landmark = versions === 0 ? [] : [unexpired[0], earliest].flatMap((one) => one?.dot.counter ?? []);
-      assert.deepEqual(numbers, [...new Set([...(base > 0 ? [base] : []), ...landmark, ...young])].sort((a, b) => a - b));
-    }),
+    fc.property(
+      marks,
+      fc.nat(12),
+      fc.nat(50),
+      fc.array(fc.nat(12), { maxLength: 3 }),
+      (all, versions, keptSince, seen) => {
+        const numbers = kept(all, { versions, keptSince, siblings: seen.map(upTo) });
+        const young = all
+          .slice(Math.max(0, all.length - versions))
+          .filter(({ keptAt }) => keptAt >= keptSince)
+          .map(({ dot }) => dot.counter);
+        const base = seen.length === 0 ? 0 : Math.min(...seen, all.length);
+        const unexpired = all.filter(({ keptAt }) => keptAt >= keptSince);
+        const earliest = unexpired.find(({ keptAt }) => unexpired.every((other) => other.keptAt >= keptAt));
+        const landmark = versions === 0 ? [] : [unexpired[0], earliest].flatMap((one) => one?.dot.counter ?? []);
+        assert.deepEqual(
+          numbers,
+          [...new Set([...(base > 0 ? [base] : []), ...landmark, ...young])].sort((a, b) => a - b),
+        );
+      },
+    ),
   );
 });

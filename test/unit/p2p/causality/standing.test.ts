@@ -5,12 +5,23 @@ import type { StoredSibling } from '../../../../p2p/causality/sibling.ts';
 import { stoodUntil } from '../../../../p2p/causality/standing.ts';
 
 const MINUTE_MS = 60_000;
-const dotOf = (name: string): { actor: string; counter: number } => ({ actor: name.slice(0, 1), counter: Number(name.slice(1)) });
+const dotOf = (name: string): { actor: string; counter: number } => ({
+  actor: name.slice(0, 1),
+  counter: Number(name.slice(1)),
+});
 
 /** A write like `a3`, made at a minute, whose writer had seen these. */
 function version(name: string, minute: number, ...seen: readonly string[]): StoredSibling {
   const context = seen.map((one) => only(dotOf(one))).reduce(union, EMPTY_CONTEXT);
-  return { dot: dotOf(name), value: new Uint8Array(), contentType: '', writtenBy: 'ada', writtenAt: minute * MINUTE_MS, writeId: name, seen: context };
+  return {
+    dot: dotOf(name),
+    value: new Uint8Array(),
+    contentType: '',
+    writtenBy: 'ada',
+    writtenAt: minute * MINUTE_MS,
+    writeId: name,
+    seen: context,
+  };
 }
 
 /** @returns the minute. @param versions Newest first. */

@@ -6,13 +6,30 @@ import { unbrokenOf } from '../../../../p2p/causality/unbroken.ts';
 
 /** A write like `a3` whose writer had seen these. */
 function version(name: string, ...seen: readonly string[]): StoredSibling {
-  const dotOf = (text: string): { actor: string; counter: number } => ({ actor: text.slice(0, 1), counter: Number(text.slice(1)) });
-  return { dot: dotOf(name), value: new Uint8Array(), contentType: '', writtenBy: 'ada', writtenAt: 1, writeId: name, seen: seen.map((one) => only(dotOf(one))).reduce(union, EMPTY_CONTEXT) };
+  const dotOf = (text: string): { actor: string; counter: number } => ({
+    actor: text.slice(0, 1),
+    counter: Number(text.slice(1)),
+  });
+  return {
+    dot: dotOf(name),
+    value: new Uint8Array(),
+    contentType: '',
+    writtenBy: 'ada',
+    writtenAt: 1,
+    writeId: name,
+    seen: seen.map((one) => only(dotOf(one))).reduce(union, EMPTY_CONTEXT),
+  };
 }
 
 test('TS-123 versions follow each other up to the first gap', () => {
-  const [a1, b2, a5, a7] = [version('a1'), version('b2', 'a1'), version('a5', 'a1', 'b2'), version('a7', 'a1', 'b2', 'a5')];
-  const unbroken = (...earlier: readonly StoredSibling[]): readonly StoredSibling[] => unbrokenOf([a7], earlier, earlier);
+  const [a1, b2, a5, a7] = [
+    version('a1'),
+    version('b2', 'a1'),
+    version('a5', 'a1', 'b2'),
+    version('a7', 'a1', 'b2', 'a5'),
+  ];
+  const unbroken = (...earlier: readonly StoredSibling[]): readonly StoredSibling[] =>
+    unbrokenOf([a7], earlier, earlier);
   assert.deepEqual(unbroken(a5, b2, a1), [a5, b2, a1]);
   assert.deepEqual(unbroken(a5, a1), [a5], 'b2 is missing');
   assert.deepEqual(unbroken(b2, a1), [], 'a5 is missing');

@@ -29,13 +29,17 @@ test('CV-9 the base is the causally latest version, despite fast clocks', () => 
 });
 
 test('CV-14 any order of arrival gives one order, never against causality', () => {
-  const histories = fc.array(fc.tuple(fc.nat(100), fc.array(fc.nat(20), { maxLength: 3 })), { maxLength: 9 }).map((writes) =>
-    writes.reduce<StoredSibling[]>((all, [time, from], index) => {
-      const seen = index === 0 ? [] : from.map((number) => all[number % index]!);
-      return [...all, written(String.fromCharCode(97 + index), seen, time)];
-    }, []),
+  const histories = fc
+    .array(fc.tuple(fc.nat(100), fc.array(fc.nat(20), { maxLength: 3 })), { maxLength: 9 })
+    .map((writes) =>
+      writes.reduce<StoredSibling[]>((all, [time, from], index) => {
+        const seen = index === 0 ? [] : from.map((number) => all[number % index]!);
+        return [...all, written(String.fromCharCode(97 + index), seen, time)];
+      }, []),
+    );
+  const shuffled = histories.chain((all) =>
+    fc.tuple(fc.constant(all), fc.shuffledSubarray(all, { minLength: all.length })),
   );
-  const shuffled = histories.chain((all) => fc.tuple(fc.constant(all), fc.shuffledSubarray(all, { minLength: all.length })));
   fc.assert(
     fc.property(shuffled, ([all, other]) => {
       const order = newestFirst(all);

@@ -17,7 +17,17 @@ const LIFE = 1_000_000_000;
 const NO_HASH = new Uint8Array(8);
 const at = (nowMs: number): Now => ({ nowMs, wallMs: nowMs });
 const beat = (heartbeat: number, boot: string) =>
-  ({ kind: 'gossip-beat', id: 1, heartbeat: 1, boot: 'ben-1', root: NO_HASH, raised: 0, minEpoch: 0, isSure: true, news: [{ member: 'ada', heartbeat, boot, isLost: false }] }) as const;
+  ({
+    kind: 'gossip-beat',
+    id: 1,
+    heartbeat: 1,
+    boot: 'ben-1',
+    root: NO_HASH,
+    raised: 0,
+    minEpoch: 0,
+    isSure: true,
+    news: [{ member: 'ada', heartbeat, boot, isLost: false }],
+  }) as const;
 
 function started(boots: number, remembered: { name: string; bytes: Uint8Array }[] = []): Node {
   const node = testNode({ identity: { boots }, others: ['ben'], remembered });
@@ -50,7 +60,14 @@ const lifeMessages = (effects: readonly Effect[]): readonly unknown[] =>
 
 const ownBeat = (node: Node): number => node.core.team.heartbeats.of('ada');
 const putOutcome = (node: Node, now: Now) => {
-  const effects = node.step({ kind: 'client', token: 9, command: { kind: 'put', bucket: 'b', key: 'k', value: new Uint8Array(1), contentType: 't' } }, now);
+  const effects = node.step(
+    {
+      kind: 'client',
+      token: 9,
+      command: { kind: 'put', bucket: 'b', key: 'k', value: new Uint8Array(1), contentType: 't' },
+    },
+    now,
+  );
   return effects.find((effect) => effect.kind === 'reply')?.outcome.kind;
 };
 
@@ -59,7 +76,10 @@ test('MB-26 a restart counts above everything that its earlier boot said', () =>
   const own = ownBeat(node);
   hears(node, 5 * LIFE + 900_000_000, 'the run before');
   assert.ok(own > 5 * LIFE + 900_000_000);
-  assert.deepEqual([node.core.fencing.clones.isStale, node.core.fencing.clones.isCloned, ownBeat(node)], [false, false, own]);
+  assert.deepEqual(
+    [node.core.fencing.clones.isStale, node.core.fencing.clones.isCloned, ownBeat(node)],
+    [false, false, own],
+  );
 });
 
 test('MB-26 a stale store goes on above the boot others know', () => {
@@ -67,14 +87,20 @@ test('MB-26 a stale store goes on above the boot others know', () => {
   const effects = hears(node, 42 * LIFE + 7, 'later');
   assert.ok(ownBeat(node) > 42 * LIFE + 7);
   assert.equal(node.core.fencing.clones.isStale, true);
-  const row = effects.flatMap((effect) => (effect.kind === 'commit' ? effect.batch : [])).findLast((mutation) => mutation.kind === 'meta' && mutation.name === BOOT_ROW);
+  const row = effects
+    .flatMap((effect) => (effect.kind === 'commit' ? effect.batch : []))
+    .findLast((mutation) => mutation.kind === 'meta' && mutation.name === BOOT_ROW);
   assert.ok(row?.kind === 'meta' && row.bytes !== undefined);
   const again = started(4, [{ name: BOOT_ROW, bytes: row.bytes }]);
   assert.ok(ownBeat(again) > ownBeat(node));
   assert.equal(again.core.fencing.clones.isStale, true, 'not forgotten by a restart');
 });
 
-for (const when of ['when no heartbeat is remembered', 'also after a heartbeat that nobody showed', 'also when it was started again since']) {
+for (const when of [
+  'when no heartbeat is remembered',
+  'also after a heartbeat that nobody showed',
+  'also when it was started again since',
+]) {
   test(`MB-26 records show staleness ${when}`, () => tellsByRecord(when));
 }
 
@@ -82,13 +108,39 @@ function tellsByRecord(when: string): void {
   let node = started(3);
   const team = node.core.team;
   const effects = when.includes('no heartbeat') ? [] : isTold(node, 60 * LIFE + 7, 'later');
-  if (when.includes('again')) node = started(4, effects.flatMap((effect) => (effect.kind === 'commit' ? effect.batch : [])).flatMap((row) => (row.kind === 'meta' && row.name === BOOT_ROW && row.bytes !== undefined ? [{ name: row.name, bytes: row.bytes }] : [])));
+  if (when.includes('again'))
+    node = started(
+      4,
+      effects
+        .flatMap((effect) => (effect.kind === 'commit' ? effect.batch : []))
+        .flatMap((row) =>
+          row.kind === 'meta' && row.name === BOOT_ROW && row.bytes !== undefined
+            ? [{ name: row.name, bytes: row.bytes }]
+            : [],
+        ),
+    );
   assert.equal(node.core.fencing.clones.isStale, false);
   const later = signRecord(
-    { member: 'ada', incarnation: 42_001, status: 'up', name: 'Ada', machine: 'm', zone: undefined, weight: 1, addresses: [], admission: admitMember(team, fakeSigner('ada'), 'ada', 0) },
+    {
+      member: 'ada',
+      incarnation: 42_001,
+      status: 'up',
+      name: 'Ada',
+      machine: 'm',
+      zone: undefined,
+      weight: 1,
+      addresses: [],
+      admission: admitMember(team, fakeSigner('ada'), 'ada', 0),
+    },
     fakeSigner('ada'),
   );
-  const delta = { kind: 'gossip-delta', records: [encodeRecord(later)], buckets: [], root: NO_HASH, wanted: [] } as const;
+  const delta = {
+    kind: 'gossip-delta',
+    records: [encodeRecord(later)],
+    buckets: [],
+    root: NO_HASH,
+    wanted: [],
+  } as const;
   node.step({ kind: 'message', from: 'ben', message: delta }, at(1_000));
   assert.equal(node.core.fencing.clones.isStale, true);
   assert.ok((node.core.team.roster.get('ada')?.incarnation ?? 0) > 42_001);
@@ -99,21 +151,56 @@ test('MB-27 a stale store hands over no hint and no partition', () => {
   const node = started(3);
   hears(node, 42 * LIFE, 'later');
   const top = new Uint8Array(8).fill(1);
-  const effects = node.step({ kind: 'message', from: 'ben', message: { kind: 'tree-top', id: 5, scope: { n: 3, bucket: undefined }, view: node.core.team.placementHash(), top } }, at(1_100));
-  const reply = effects.flatMap((effect) => (effect.kind === 'send' && effect.message.kind === 'tree-top-reply' ? [effect.message] : []));
-  assert.deepEqual(reply.map(({ verdict }) => verdict), ['other-view']);
+  const effects = node.step(
+    {
+      kind: 'message',
+      from: 'ben',
+      message: {
+        kind: 'tree-top',
+        id: 5,
+        scope: { n: 3, bucket: undefined },
+        view: node.core.team.placementHash(),
+        top,
+      },
+    },
+    at(1_100),
+  );
+  const reply = effects.flatMap((effect) =>
+    effect.kind === 'send' && effect.message.kind === 'tree-top-reply' ? [effect.message] : [],
+  );
+  assert.deepEqual(
+    reply.map(({ verdict }) => verdict),
+    ['other-view'],
+  );
   assert.ok(node.partitionFetcher.owed > 0, 'and it is to fetch everything');
   const reconnected = node.step({ kind: 'peer', event: { kind: 'connected', member: 'ben', address: '' } }, at(1_200));
-  assert.equal(reconnected.some((effect) => effect.kind === 'query' && effect.query.kind === 'hints'), false);
+  assert.equal(
+    reconnected.some((effect) => effect.kind === 'query' && effect.query.kind === 'hints'),
+    false,
+  );
 });
 
 test('MB-28 one observer’s word limits a copy to gossip', () => {
   const node = started(3);
   node.step({ kind: 'peer', event: { kind: 'refused-as-copy', member: 'ben' } }, at(2_000));
   assert.equal(putOutcome(node, at(2_001)), 'quarantined');
-  const read = node.step({ kind: 'message', from: 'ben', message: { kind: 'read', id: 1, bucket: 'b', key: 'k', digest: false, asPrimary: true } }, at(2_002));
-  assert.deepEqual(read.filter((effect) => effect.kind === 'read' || effect.kind === 'send'), []);
-  assert.ok(hears(node, 1, 'x', at(2_003)).every((effect) => effect.kind !== 'send' || effect.message.kind.startsWith('gossip-')));
+  const read = node.step(
+    {
+      kind: 'message',
+      from: 'ben',
+      message: { kind: 'read', id: 1, bucket: 'b', key: 'k', digest: false, asPrimary: true },
+    },
+    at(2_002),
+  );
+  assert.deepEqual(
+    read.filter((effect) => effect.kind === 'read' || effect.kind === 'send'),
+    [],
+  );
+  assert.ok(
+    hears(node, 1, 'x', at(2_003)).every(
+      (effect) => effect.kind !== 'send' || effect.message.kind.startsWith('gossip-'),
+    ),
+  );
 });
 
 test('MB-28 a copy sends nothing but gossip', () => {
@@ -126,8 +213,10 @@ test('MB-28 a copy sends nothing but gossip', () => {
       if (effect.kind === 'send') kinds.add(effect.message.kind);
       if (effect.kind !== 'query') continue;
       const { query, token } = effect;
-      if (query.kind === 'leaves') look(node.step({ kind: 'answered', token, answer: { kind: 'leaves', leaves: [] } }, now), now);
-      if (query.kind === 'hints') look(node.step({ kind: 'answered', token, answer: { kind: 'hints', hints: [] } }, now), now);
+      if (query.kind === 'leaves')
+        look(node.step({ kind: 'answered', token, answer: { kind: 'leaves', leaves: [] } }, now), now);
+      if (query.kind === 'hints')
+        look(node.step({ kind: 'answered', token, answer: { kind: 'hints', hints: [] } }, now), now);
     }
   };
   look(node.step({ kind: 'peer', event: { kind: 'connected', member: 'ben', address: '' } }, at(2_500)), at(2_500));
@@ -135,7 +224,10 @@ test('MB-28 a copy sends nothing but gossip', () => {
     look(hears(node, 0, '', at(nowMs)), at(nowMs));
     look(node.step({ kind: 'wake' }, at(nowMs)), at(nowMs));
   }
-  assert.deepEqual([...kinds].filter((kind) => !kind.startsWith('gossip-')), []);
+  assert.deepEqual(
+    [...kinds].filter((kind) => !kind.startsWith('gossip-')),
+    [],
+  );
   assert.ok(kinds.has('gossip-beat'));
 });
 
@@ -161,10 +253,12 @@ test('MB-28 a copy goes on once the other was long silent', () => {
 test('MB-31 an impossible boot is not believed, and the member restarts', () => {
   const node = started(3);
   const own = ownBeat(node);
-  for (const heartbeat of [Number.MAX_SAFE_INTEGER, HEARTBEAT_MAX, (BOOTS_MAX + 1) * LIFE]) hears(node, heartbeat, `to ${heartbeat}`);
+  for (const heartbeat of [Number.MAX_SAFE_INTEGER, HEARTBEAT_MAX, (BOOTS_MAX + 1) * LIFE])
+    hears(node, heartbeat, `to ${heartbeat}`);
   assert.deepEqual([ownBeat(node), node.core.fencing.clones.isStale], [own, false]);
   const effects = node.step({ kind: 'wake' }, at(2_500));
-  for (const effect of effects) if (effect.kind === 'broadcast' || effect.kind === 'send') decodeMessage(encodeMessage(effect.message));
+  for (const effect of effects)
+    if (effect.kind === 'broadcast' || effect.kind === 'send') decodeMessage(encodeMessage(effect.message));
   assert.ok(effects.some((effect) => effect.kind === 'send' && effect.message.kind === 'gossip-beat'));
   // A row that an earlier version kept after such a word.
   const kept = new ByteWriter().varint(9_007_196).u8(0).finish();
@@ -185,7 +279,14 @@ test('MB-31 a member passes the last possible boot in readable numbers', () => {
 test('SC-34 a later boot without proof stops nothing and is questioned', () => {
   const node = started(3);
   const effects = isTold(node, 42 * LIFE + 7, 'made up');
-  assert.deepEqual(lifeMessages(effects).at(0), { to: 'ben', member: 'ada', boot: 'made up', number: 42, isPassedOn: false, isSigned: false });
+  assert.deepEqual(lifeMessages(effects).at(0), {
+    to: 'ben',
+    member: 'ada',
+    boot: 'made up',
+    number: 42,
+    isPassedOn: false,
+    isSigned: false,
+  });
   assert.ok(ownBeat(node) > 43 * LIFE);
   let own = ownBeat(node);
   for (let nowMs = 2_000; nowMs < 20_000; nowMs += 1_000) {
@@ -196,7 +297,10 @@ test('SC-34 a later boot without proof stops nothing and is questioned', () => {
   isTold(node, own + LIFE, 'another', at(22_000));
   assert.ok(ownBeat(node) > own);
   own = ownBeat(node);
-  assert.deepEqual([node.core.fencing.clones.isStale, node.core.fencing.clones.isCloned, node.core.fencing.epoch.state], [false, false, 'sure']);
+  assert.deepEqual(
+    [node.core.fencing.clones.isStale, node.core.fencing.clones.isCloned, node.core.fencing.epoch.state],
+    [false, false, 'sure'],
+  );
   assert.equal(putOutcome(node, at(23_000)), undefined, 'it is under way');
 });
 
@@ -217,7 +321,9 @@ test('SC-35 a member proves its boot to newcomers and when renumbered', () => {
   const node = testNode({ identity: { boots: 3 }, others: ['ben'] });
   node.start(at(1_000));
   const met = node.step({ kind: 'peer', event: { kind: 'connected', member: 'ben', address: '' } }, at(1_000));
-  assert.deepEqual(lifeMessages(met), [{ to: 'ben', member: 'ada', boot: 'n', number: 3, isPassedOn: false, isSigned: true }]);
+  assert.deepEqual(lifeMessages(met), [
+    { to: 'ben', member: 'ada', boot: 'n', number: 3, isPassedOn: false, isSigned: true },
+  ]);
   const [again] = lifeMessages(hears(node, 42 * LIFE + 7, 'later'));
   assert.deepEqual(again, { to: 'ben', member: 'ada', boot: 'n', number: 43, isPassedOn: false, isSigned: true });
 });
@@ -225,17 +331,46 @@ test('SC-35 a member proves its boot to newcomers and when renumbered', () => {
 test('SC-35 a member proves or forwards another’s boot, once, not often', () => {
   const node = testNode({ others: ['ben', 'cleo', 'dan'] });
   node.start(at(1_000));
-  for (const member of ['ben', 'cleo', 'dan']) node.step({ kind: 'peer', event: { kind: 'connected', member, address: '' } }, at(1_000));
-  const question = { kind: 'gossip-life', member: 'ben', boot: 'b2', number: 6, isPassedOn: false, signature: undefined } as const;
+  for (const member of ['ben', 'cleo', 'dan'])
+    node.step({ kind: 'peer', event: { kind: 'connected', member, address: '' } }, at(1_000));
+  const question = {
+    kind: 'gossip-life',
+    member: 'ben',
+    boot: 'b2',
+    number: 6,
+    isPassedOn: false,
+    signature: undefined,
+  } as const;
   const asks = (from: string, isPassedOn: boolean, nowMs: number): readonly unknown[] =>
     lifeMessages(node.step({ kind: 'message', from, message: { ...question, isPassedOn } }, at(nowMs)));
-  const passedOn = ['cleo', 'dan'].map((to) => ({ to, member: 'ben', boot: 'b2', number: 6, isPassedOn: true, isSigned: false }));
+  const passedOn = ['cleo', 'dan'].map((to) => ({
+    to,
+    member: 'ben',
+    boot: 'b2',
+    number: 6,
+    isPassedOn: true,
+    isSigned: false,
+  }));
   assert.deepEqual(asks('ben', true, 2_000), [], 'it was passed on already');
   assert.deepEqual(asks('ben', false, 2_001), passedOn);
   assert.deepEqual(asks('ben', false, 2_002), []);
-  const shows = (number: number): unknown => node.step({ kind: 'message', from: 'dan', message: { kind: 'gossip-life', isPassedOn: true, ...signBoot(node.core.team, fakeSigner('ben'), 'b2', number) } }, at(2_100));
+  const shows = (number: number): unknown =>
+    node.step(
+      {
+        kind: 'message',
+        from: 'dan',
+        message: {
+          kind: 'gossip-life',
+          isPassedOn: true,
+          ...signBoot(node.core.team, fakeSigner('ben'), 'b2', number),
+        },
+      },
+      at(2_100),
+    );
   shows(5);
   assert.deepEqual(asks('ben', true, 2_200), [], 'an earlier word of it');
   shows(7);
-  assert.deepEqual(asks('ben', true, 2_300), [{ to: 'ben', member: 'ben', boot: 'b2', number: 7, isPassedOn: true, isSigned: true }]);
+  assert.deepEqual(asks('ben', true, 2_300), [
+    { to: 'ben', member: 'ben', boot: 'b2', number: 7, isPassedOn: true, isSigned: true },
+  ]);
 });

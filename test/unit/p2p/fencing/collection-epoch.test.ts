@@ -15,14 +15,28 @@ const NOW = { nowMs: 1_000, wallMs: 50_000 };
 /** Ada's store at horizon 5, put back since, in a team with Ben. */
 function restored(): Node {
   const bytes = new ByteWriter().varint(5).varint(5).varint(2).u8(0).finish();
-  const node = testNode({ identity: { boots: 3, restoredAt: 3 }, others: ['ben'], remembered: [{ name: EPOCH_ROW, bytes }] });
+  const node = testNode({
+    identity: { boots: 3, restoredAt: 3 },
+    others: ['ben'],
+    remembered: [{ name: EPOCH_ROW, bytes }],
+  });
   node.start(NOW);
   return node;
 }
 
 function leaves({ core, members }: Node, member: string): void {
   const admission = admitMember(core.team, fakeSigner('ada'), member, 0);
-  const unsigned = { member, incarnation: 2, status: 'left', name: member, machine: member, zone: undefined, weight: 1, addresses: [], admission } as const;
+  const unsigned = {
+    member,
+    incarnation: 2,
+    status: 'left',
+    name: member,
+    machine: member,
+    zone: undefined,
+    weight: 1,
+    addresses: [],
+    admission,
+  } as const;
   members.offer([signRecord(unsigned, fakeSigner(member))]);
 }
 
@@ -56,12 +70,34 @@ test('SC-30 an epoch counts only as far as it is signed', () => {
     node.core.fencing.epoch.heard('ben', told);
     return node.core.fencing.epoch.state;
   };
-  assert.equal(behind(() => []), 'unsure');
-  assert.equal(behind(({ core }) => [signEpoch(core.team, fakeSigner('ada'), 8)]), 'unsure', 'an earlier one');
-  assert.equal(behind(({ core }) => [signEpoch(core.team, fakeSigner('ben'), 9)]), 'unsure', 'of somebody else');
-  assert.equal(behind(({ core }) => [{ ...signEpoch(core.team, fakeSigner('ben'), 9), member: 'ada' }]), 'unsure', 'signed by somebody else');
-  assert.equal(behind(() => [signEpoch({ id: 'other' }, fakeSigner('ada'), 9)]), 'unsure', 'for another team');
-  assert.equal(behind(({ core }) => [signEpoch(core.team, fakeSigner('ada'), 9)]), 'behind');
+  assert.equal(
+    behind(() => []),
+    'unsure',
+  );
+  assert.equal(
+    behind(({ core }) => [signEpoch(core.team, fakeSigner('ada'), 8)]),
+    'unsure',
+    'an earlier one',
+  );
+  assert.equal(
+    behind(({ core }) => [signEpoch(core.team, fakeSigner('ben'), 9)]),
+    'unsure',
+    'of somebody else',
+  );
+  assert.equal(
+    behind(({ core }) => [{ ...signEpoch(core.team, fakeSigner('ben'), 9), member: 'ada' }]),
+    'unsure',
+    'signed by somebody else',
+  );
+  assert.equal(
+    behind(() => [signEpoch({ id: 'other' }, fakeSigner('ada'), 9)]),
+    'unsure',
+    'for another team',
+  );
+  assert.equal(
+    behind(({ core }) => [signEpoch(core.team, fakeSigner('ada'), 9)]),
+    'behind',
+  );
 });
 
 test('RP-11 a member unknown at a collection keeps its store', () => {
@@ -71,7 +107,9 @@ test('RP-11 a member unknown at a collection keeps its store', () => {
   const hearAt = (nowMs: number): void => {
     beatAt(node, nowMs);
     epoch.heard('ben', told);
-    for (const effect of node.core.kernel.takeEffects()) if (effect.kind === 'commit') node.step({ kind: 'committed', token: effect.token }, { nowMs, wallMs: NOW.wallMs });
+    for (const effect of node.core.kernel.takeEffects())
+      if (effect.kind === 'commit')
+        node.step({ kind: 'committed', token: effect.token }, { nowMs, wallMs: NOW.wallMs });
   };
   hearAt(2_000);
   hearAt(11_999);
@@ -84,12 +122,27 @@ test('RP-11 a member unknown at a collection keeps its store', () => {
 
 test('SC-32 signed epochs survive a restart, changed rows do not', () => {
   const node = restored();
-  node.core.fencing.epoch.proofs.take([signEpoch(node.core.team, fakeSigner('ben'), 9), signEpoch(node.core.team, fakeSigner('ada'), 7)]);
+  node.core.fencing.epoch.proofs.take([
+    signEpoch(node.core.team, fakeSigner('ben'), 9),
+    signEpoch(node.core.team, fakeSigner('ada'), 7),
+  ]);
   const rows = node.core.kernel.takeEffects().flatMap((effect) => (effect.kind === 'commit' ? effect.batch : []));
-  const remembered = rows.flatMap((row) => (row.kind === 'meta' && row.bytes !== undefined ? [{ name: row.name, bytes: row.bytes }] : []));
+  const remembered = rows.flatMap((row) =>
+    row.kind === 'meta' && row.bytes !== undefined ? [{ name: row.name, bytes: row.bytes }] : [],
+  );
   const [ben, ada] = remembered;
   assert.ok(ben !== undefined && ada !== undefined);
-  const again = testNode({ others: ['ben'], remembered: [ben, { ...ada, bytes: ada.bytes.with(0, 8) }, { name: `${SIGNED_EPOCH_ROW}cleo`, bytes: new Uint8Array(1) }] });
+  const again = testNode({
+    others: ['ben'],
+    remembered: [
+      ben,
+      { ...ada, bytes: ada.bytes.with(0, 8) },
+      { name: `${SIGNED_EPOCH_ROW}cleo`, bytes: new Uint8Array(1) },
+    ],
+  });
   again.start(NOW);
-  assert.deepEqual(['ben', 'ada', 'cleo'].map((name) => again.core.fencing.epoch.proofs.epochOf(name)), [9, 0, 0]);
+  assert.deepEqual(
+    ['ben', 'ada', 'cleo'].map((name) => again.core.fencing.epoch.proofs.epochOf(name)),
+    [9, 0, 0],
+  );
 });

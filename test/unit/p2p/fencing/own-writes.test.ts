@@ -19,7 +19,10 @@ class Disk {
   open(actor: string): Opening {
     this.#boots += 1;
     const remembered = this.row === undefined ? [] : [{ name: OWN_WRITES_ROW, bytes: this.row }];
-    return new Opening(this, testNode({ identity: { actor, boots: this.#boots }, others: ['ben', 'cleo'], remembered }));
+    return new Opening(
+      this,
+      testNode({ identity: { actor, boots: this.#boots }, others: ['ben', 'cleo'], remembered }),
+    );
   }
 }
 
@@ -40,8 +43,12 @@ class Opening {
   /** @returns what each commit for it begins with. */
   write(key: string): readonly string[] {
     const command = { kind: 'put', bucket: 'b', key, value: new Uint8Array([1]), contentType: 't', w: 'any' } as const;
-    const read = this.#step({ kind: 'client', token: this.#nowMs, command }).find((effect) => effect.kind === 'read') ?? assert.fail('it asks the disk');
-    const commits = this.#step({ kind: 'read', token: read.token, object: undefined }).filter((effect) => effect.kind === 'commit');
+    const read =
+      this.#step({ kind: 'client', token: this.#nowMs, command }).find((effect) => effect.kind === 'read') ??
+      assert.fail('it asks the disk');
+    const commits = this.#step({ kind: 'read', token: read.token, object: undefined }).filter(
+      (effect) => effect.kind === 'commit',
+    );
     return commits.map(({ batch: [first] }) => (first?.kind === 'meta' ? first.name : (first?.kind ?? '')));
   }
 
@@ -66,7 +73,8 @@ class Opening {
     const { core } = this.#node;
     core.fencing.epoch.proofs.take([signEpoch(core.team, fakeSigner('ada'), AHEAD.minEpoch)]);
     core.fencing.epoch.heard(member, AHEAD);
-    const aside = core.kernel.takeEffects().find((effect) => effect.kind === 'set-aside') ?? assert.fail('it is set aside');
+    const aside =
+      core.kernel.takeEffects().find((effect) => effect.kind === 'set-aside') ?? assert.fail('it is set aside');
     return aside.writes.map(({ actor, after }) => `${actor} after ${after}`);
   }
 
@@ -81,7 +89,9 @@ class Opening {
   #take(effects: readonly Effect[]): readonly Effect[] {
     for (const effect of effects) {
       if (effect.kind !== 'commit') continue;
-      for (const one of effect.batch) if (one.kind === 'meta' && one.name === OWN_WRITES_ROW) [this.#disk.row, this.#token] = [one.bytes, effect.token];
+      for (const one of effect.batch)
+        if (one.kind === 'meta' && one.name === OWN_WRITES_ROW)
+          [this.#disk.row, this.#token] = [one.bytes, effect.token];
     }
     return effects;
   }

@@ -1,7 +1,13 @@
 /** Text that people type before it is saved, as one member hears and tells it. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ALL_KEYS, OPEN_FORGET_MS, OPEN_SAY_MS, TYPING_TELL_MS, WINDOWS_PER_KEY_MAX } from '../../../../p2p/gossip/live-typing.ts';
+import {
+  ALL_KEYS,
+  OPEN_FORGET_MS,
+  OPEN_SAY_MS,
+  TYPING_TELL_MS,
+  WINDOWS_PER_KEY_MAX,
+} from '../../../../p2p/gossip/live-typing.ts';
 import type { Effect, Now } from '../../../../p2p/kernel/events.ts';
 import type { Node } from '../../../../p2p/node/node.ts';
 import { testNode } from '../node/test-node.ts';
@@ -12,32 +18,59 @@ function team(): Node {
   const node = testNode({ others: ['ben', 'cleo'] });
   node.start(at(0));
   node.core.kernel.isWatched = true;
-  for (const member of ['ben', 'cleo']) node.step({ kind: 'peer', event: { kind: 'connected', member, address: '' } }, at(0));
+  for (const member of ['ben', 'cleo'])
+    node.step({ kind: 'peer', event: { kind: 'connected', member, address: '' } }, at(0));
   return node;
 }
 
 const says = (node: Node, unsaved: string | undefined, nowMs = 0, window = 'w'): readonly Effect[] =>
-  node.step({ kind: 'client', token: 1, command: { kind: 'say-typing', bucket: 'b', key: 'k', window, unsaved } }, at(nowMs));
+  node.step(
+    { kind: 'client', token: 1, command: { kind: 'say-typing', bucket: 'b', key: 'k', window, unsaved } },
+    at(nowMs),
+  );
 
-const hears = (node: Node, from: string, unsaved: string, { nowMs = 0, key = 'k', window = from, isOpen = true } = {}): readonly Effect[] =>
-  node.step({ kind: 'message', from, message: { kind: 'typing', bucket: 'b', key, window, isOpen, unsaved } }, at(nowMs));
+const hears = (
+  node: Node,
+  from: string,
+  unsaved: string,
+  { nowMs = 0, key = 'k', window = from, isOpen = true } = {},
+): readonly Effect[] =>
+  node.step(
+    { kind: 'message', from, message: { kind: 'typing', bucket: 'b', key, window, isOpen, unsaved } },
+    at(nowMs),
+  );
 
 const told = (effects: readonly Effect[]): unknown[] =>
-  effects.flatMap((effect) => (effect.kind === 'send' && effect.message.kind === 'typing' ? [[effect.to, effect.message.isOpen, effect.message.unsaved]] : []));
+  effects.flatMap((effect) =>
+    effect.kind === 'send' && effect.message.kind === 'typing'
+      ? [[effect.to, effect.message.isOpen, effect.message.unsaved]]
+      : [],
+  );
 const noticed = (effects: readonly Effect[]): unknown[] =>
-  effects.flatMap((effect) => (effect.kind === 'notify' && effect.notice.kind === 'typing' ? [[effect.notice.window, effect.notice.unsaved]] : []));
+  effects.flatMap((effect) =>
+    effect.kind === 'notify' && effect.notice.kind === 'typing' ? [[effect.notice.window, effect.notice.unsaved]] : [],
+  );
 
 test('LV-42 typed text goes only where the key is open', () => {
   const node = team();
-  assert.deepEqual(told(says(node, 'a')), [['ben', true, ''], ['cleo', true, '']]);
+  assert.deepEqual(told(says(node, 'a')), [
+    ['ben', true, ''],
+    ['cleo', true, ''],
+  ]);
   assert.deepEqual(told(says(node, 'ab', 10)), []);
   const met = hears(node, 'ben', 'B', { nowMs: 20 });
   assert.deepEqual([noticed(met), told(met)], [[['ben', 'B']], [['ben', true, 'ab']]]);
   const typed = says(node, 'abc', 30);
   assert.deepEqual(told(typed), [['ben', true, 'abc']]);
-  assert.deepEqual(typed.find((effect) => effect.kind === 'reply')?.outcome, { kind: 'typing', windows: [{ key: 'k', member: 'ben', window: 'ben', unsaved: 'B' }] });
+  assert.deepEqual(typed.find((effect) => effect.kind === 'reply')?.outcome, {
+    kind: 'typing',
+    windows: [{ key: 'k', member: 'ben', window: 'ben', unsaved: 'B' }],
+  });
   assert.deepEqual(told(says(node, undefined, 40)), [['ben', false, '']]);
-  assert.ok(typed.every((effect) => effect.kind !== 'commit'), 'never stored');
+  assert.ok(
+    typed.every((effect) => effect.kind !== 'commit'),
+    'never stored',
+  );
 });
 
 test('LV-42 of keys that nobody has open here nothing is heard', () => {
@@ -84,16 +117,31 @@ test('LV-42 who closes the key, or says nothing more, is gone', () => {
 test('LV-47 whoever has the folder open hears of each key', () => {
   const node = team();
   says(node, 'a');
-  assert.deepEqual(told(hears(node, 'ben', '', { key: ALL_KEYS, nowMs: 10 })), [['ben', true, 'a']], 'a table that opens later');
+  assert.deepEqual(
+    told(hears(node, 'ben', '', { key: ALL_KEYS, nowMs: 10 })),
+    [['ben', true, 'a']],
+    'a table that opens later',
+  );
   assert.deepEqual(told(says(node, 'ab', 20)), [['ben', true, 'ab']]);
   hears(node, 'ben', '', { key: ALL_KEYS, nowMs: 30, isOpen: false });
   assert.deepEqual(told(says(node, 'abc', 40)), []);
   const folder = team();
-  folder.step({ kind: 'client', token: 1, command: { kind: 'say-typing', bucket: 'b', key: ALL_KEYS, window: 'table', unsaved: '' } }, at(0));
+  folder.step(
+    {
+      kind: 'client',
+      token: 1,
+      command: { kind: 'say-typing', bucket: 'b', key: ALL_KEYS, window: 'table', unsaved: '' },
+    },
+    at(0),
+  );
   assert.deepEqual(noticed(hears(folder, 'ben', 'B', { key: 'any' })), [['ben', 'B']]);
   assert.deepEqual(noticed(hears(folder, 'cleo', 'C', { key: 'other' })), [['cleo', 'C']]);
   says(folder, '', 10, 'form');
-  const close = (key: string, window: string): unknown => folder.step({ kind: 'client', token: 1, command: { kind: 'say-typing', bucket: 'b', key, window, unsaved: undefined } }, at(20));
+  const close = (key: string, window: string): unknown =>
+    folder.step(
+      { kind: 'client', token: 1, command: { kind: 'say-typing', bucket: 'b', key, window, unsaved: undefined } },
+      at(20),
+    );
   close(ALL_KEYS, 'table');
   assert.deepEqual(noticed(hears(folder, 'ben', 'Ben', { key: 'any', nowMs: 30 })), [], 'nobody looks at it any more');
 });

@@ -14,9 +14,13 @@ const SILENCE = { members: 8, connectedMs: 0, distantMs: 60_000, answerMs: 0 };
 function watching(): GossipMember {
   const records = Array.from({ length: 8 }, (_, index) => gossipRecord(team, `m${index}`));
   const watcher = new GossipMember({
-    team, member: 'm0', random: new SeededRandom(1, 'm0'), config: { connectedMembersMax: 2 },
+    team,
+    member: 'm0',
+    random: new SeededRandom(1, 'm0'),
+    config: { connectedMembersMax: 2 },
     records: new Map(records.map((record) => [record.member, record])),
-    send: () => undefined, broadcast: () => undefined,
+    send: () => undefined,
+    broadcast: () => undefined,
   });
   watcher.core.team.detector.setSilence(SILENCE);
   watcher.core.team.detector.connected('m1', 0);
@@ -27,7 +31,8 @@ function watching(): GossipMember {
 function looked({ core }: GossipMember, watch: LivenessWatch, nowMs: number): readonly string[] {
   core.kernel.now = { nowMs, wallMs: nowMs };
   watch.look();
-  return core.kernel.takeEffects()
+  return core.kernel
+    .takeEffects()
     .flatMap((effect) => (effect.kind === 'trace' && effect.event.kind === 'liveness' ? [effect.event] : []))
     .map(({ member, from, to }) => `${member} ${from} ${to}`)
     .sort();
@@ -38,7 +43,11 @@ test('MB-20 each change of liveness is told once, with lost members', () => {
   const lost: MemberId[] = [];
   const watch = new LivenessWatch(watcher.core.kernel, watcher.core.team, (member) => lost.push(member));
   for (const member of ['m2', 'm3', 'm4', 'm5']) watcher.core.team.detector.heardOf(member, 0);
-  assert.deepEqual(looked(watcher, watch, 1_000), ['m1', 'm2', 'm3', 'm4', 'm5'].map((member) => `${member} suspect alive`), 'm6 and m7 were never heard');
+  assert.deepEqual(
+    looked(watcher, watch, 1_000),
+    ['m1', 'm2', 'm3', 'm4', 'm5'].map((member) => `${member} suspect alive`),
+    'm6 and m7 were never heard',
+  );
   assert.deepEqual(looked(watcher, watch, 2_000), []);
   for (const member of ['m1', 'm2', 'm3']) watcher.core.team.detector.heardOf(member, 60_000);
   assert.deepEqual(looked(watcher, watch, 60_001), ['m4 alive suspect', 'm5 alive suspect']);

@@ -12,7 +12,8 @@ function team(): Node {
   const node = testNode({ others: ['ben', 'cleo'] });
   node.start(at(0));
   node.core.kernel.isWatched = true;
-  for (const member of ['ben', 'cleo']) node.step({ kind: 'peer', event: { kind: 'connected', member, address: '' } }, at(0));
+  for (const member of ['ben', 'cleo'])
+    node.step({ kind: 'peer', event: { kind: 'connected', member, address: '' } }, at(0));
   return node;
 }
 
@@ -21,20 +22,33 @@ function hears(node: Node, from: string, key: string, isOn: boolean, nowMs = 0):
 }
 
 function says(node: Node, isOn: boolean, nowMs = 0): readonly Effect[] {
-  return node.step({ kind: 'client', token: 1, command: { kind: 'say-merging', bucket: 'b', key: 'k', isOn } }, at(nowMs));
+  return node.step(
+    { kind: 'client', token: 1, command: { kind: 'say-merging', bucket: 'b', key: 'k', isOn } },
+    at(nowMs),
+  );
 }
 
 const noticed = (effects: readonly Effect[]): unknown[] =>
-  effects.flatMap((effect) => (effect.kind === 'notify' && effect.notice.kind === 'merging' ? [[effect.notice.key, effect.notice.by]] : []));
+  effects.flatMap((effect) =>
+    effect.kind === 'notify' && effect.notice.kind === 'merging' ? [[effect.notice.key, effect.notice.by]] : [],
+  );
 
 test('MG-11 members tell and hear who merges a key', () => {
   const node = team();
   hears(node, 'cleo', 'k', true);
   const effects = says(node, true);
-  const told = effects.flatMap((effect) => (effect.kind === 'send' && effect.message.kind === 'merging' ? [[effect.to, effect.message.isOn]] : []));
-  assert.deepEqual(told, [['ben', true], ['cleo', true]]);
+  const told = effects.flatMap((effect) =>
+    effect.kind === 'send' && effect.message.kind === 'merging' ? [[effect.to, effect.message.isOn]] : [],
+  );
+  assert.deepEqual(told, [
+    ['ben', true],
+    ['cleo', true],
+  ]);
   assert.deepEqual(effects.find((effect) => effect.kind === 'reply')?.outcome, { kind: 'merging', by: ['cleo'] });
-  assert.ok(effects.every((effect) => effect.kind !== 'commit'), 'never stored');
+  assert.ok(
+    effects.every((effect) => effect.kind !== 'commit'),
+    'never stored',
+  );
 });
 
 test('MG-11 a change is noticed, a repetition is not', () => {

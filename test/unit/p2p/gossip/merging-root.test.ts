@@ -10,7 +10,12 @@ import { SeededRandom } from '../../../sim/random.ts';
 import { trio } from '../node/trio.ts';
 
 const CONTACTS = 400;
-const record = (version: number, merging?: 'auto'): BucketRecord => ({ bucket: 'b', version, by: 'ben', settings: { ...DEFAULT_SETTINGS, ...(merging && { merging }) } });
+const record = (version: number, merging?: 'auto'): BucketRecord => ({
+  bucket: 'b',
+  version,
+  by: 'ben',
+  settings: { ...DEFAULT_SETTINGS, ...(merging && { merging }) },
+});
 
 /** Ada has the record; the peer has the same members and `theirs`. */
 function contacts(ours: BucketRecord, theirs: BucketRecord) {
@@ -23,16 +28,24 @@ function contacts(ours: BucketRecord, theirs: BucketRecord) {
   buckets.merge(theirs);
   const root = new FactTree(team.roster, buckets).root();
   const beat = { heartbeat: 1, boot: '', root, raised: 0, minEpoch: 0, isSure: false, news: [] };
-  const sent = (effects: readonly Effect[]) => effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message] : []));
+  const sent = (effects: readonly Effect[]) =>
+    effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message] : []));
   let [answered, begun] = [0, 0];
   for (let id = 0; id < CONTACTS; id += 1) {
-    const reply = sent(answer('ben', { kind: 'gossip-beat', id, ...beat })).find((message) => message.kind === 'gossip-beat-reply');
+    const reply = sent(answer('ben', { kind: 'gossip-beat', id, ...beat })).find(
+      (message) => message.kind === 'gossip-beat-reply',
+    );
     assert.ok(reply?.kind === 'gossip-beat-reply');
     if (!bytesEqual(reply.root, root)) answered += 1;
     gossip.contact('ben');
     const asked = sent(node.step({ kind: 'wake' }, kernel.now)).findLast((message) => message.kind === 'gossip-beat');
     assert.ok(asked?.kind === 'gossip-beat');
-    if (sent(answer('ben', { kind: 'gossip-beat-reply', id: asked.id, ...beat })).some(({ kind }) => kind === 'gossip-briefs')) begun += 1;
+    if (
+      sent(answer('ben', { kind: 'gossip-beat-reply', id: asked.id, ...beat })).some(
+        ({ kind }) => kind === 'gossip-briefs',
+      )
+    )
+      begun += 1;
   }
   return { answered, begun };
 }
@@ -43,7 +56,11 @@ test('LV-27 a peer without the setting is seldom compared with', () => {
 });
 
 test('LV-27 a changed setting alone spreads at the next contact', () => {
-  for (const [ours, theirs] of [[record(2, 'auto'), record(1)], [record(2), record(1, 'auto')], [record(1), record(1, 'auto')]] as const) {
+  for (const [ours, theirs] of [
+    [record(2, 'auto'), record(1)],
+    [record(2), record(1, 'auto')],
+    [record(1), record(1, 'auto')],
+  ] as const) {
     assert.deepEqual(contacts(ours, theirs), { answered: CONTACTS, begun: CONTACTS });
   }
   assert.deepEqual(contacts(record(1, 'auto'), record(1, 'auto')), { answered: 0, begun: 0 });

@@ -24,11 +24,21 @@ const table: readonly Row[] = [
 for (const { members, ...expected } of table) {
   test(`MB-22 the pace of a team of ${members}`, () => {
     const { contacts, broadcastBeats, connectedBeats } = paceOf(members, members - 1);
-    assert.deepEqual({ contacts, broadcastBeats, connectedBeats: connectedBeats < 10 ? connectedBeats : Math.round(connectedBeats) }, expected);
+    assert.deepEqual(
+      { contacts, broadcastBeats, connectedBeats: connectedBeats < 10 ? connectedBeats : Math.round(connectedBeats) },
+      expected,
+    );
   });
 }
 
-for (const [members, beats] of [[5, 3], [10, 4], [50, 16], [100, 31], [1_000, 469], [10_000, 6_250]] as const) {
+for (const [members, beats] of [
+  [5, 3],
+  [10, 4],
+  [50, 16],
+  [100, 31],
+  [1_000, 469],
+  [10_000, 6_250],
+] as const) {
   test(`MB-22 the silence of an unconnected member among ${members}`, () => {
     assert.equal(Math.round(paceOf(members, Math.min(members - 1, 16)).distantBeats), beats);
   });
@@ -38,7 +48,10 @@ test('MB-22 up to ten members keep the times of the settings', () => {
   const suspectBeats = DEFAULT_CONFIG.suspectAfterMs / DEFAULT_CONFIG.gossipIntervalMs;
   for (let members = 1; members <= 10; members += 1) {
     const { connectedBeats, distantBeats } = paceOf(members, members - 1);
-    assert.ok(connectedBeats <= suspectBeats && distantBeats <= suspectBeats, `${members}: ${connectedBeats}, ${distantBeats}`);
+    assert.ok(
+      connectedBeats <= suspectBeats && distantBeats <= suspectBeats,
+      `${members}: ${connectedBeats}, ${distantBeats}`,
+    );
   }
 });
 

@@ -3,7 +3,13 @@ import { test } from 'node:test';
 import { Rumours } from '../../../../p2p/gossip/rumours.ts';
 
 test('MB-20 a rumour is told twice a doubling of the team', () => {
-  for (const [members, tells] of [[1, 2], [7, 6], [8, 8], [1_000, 20], [10_000, 28]] as const) {
+  for (const [members, tells] of [
+    [1, 2],
+    [7, 6],
+    [8, 8],
+    [1_000, 20],
+    [10_000, 28],
+  ] as const) {
     const rumours = new Rumours();
     rumours.tell('ada', members);
     let told = 0;

@@ -9,13 +9,18 @@ const TEAM = ['ada', 'ben', 'cleo'];
 const KEYS = 70;
 
 /** Cleo is away while the others change what all have. @returns Messages that carry or ask for keys, since her return. */
-function returning(n: BucketSettings['n'], writers: readonly string[]): { readonly lab: Lab; readonly hints: () => number; readonly moved: () => number } {
+function returning(
+  n: BucketSettings['n'],
+  writers: readonly string[],
+): { readonly lab: Lab; readonly hints: () => number; readonly moved: () => number } {
   const lab = new Lab({ up: TEAM, buckets: { notes: n }, config: { exchangeIntervalMs: 15_000 } });
   lab.fill('notes', KEYS);
   lab.member('cleo').crash();
   lab.until('cleo is away', () => writers.every((name) => !lab.core(name).team.alivePeers().includes('cleo')));
-  for (let index = 0; index < KEYS; index += 1) lab.put('notes', `k${index}`, 'changed', writers[index % writers.length]);
-  const hints = (): number => writers.reduce((sum, name) => sum + (lab.member(name).disk.hints.get('cleo')?.size ?? 0), 0);
+  for (let index = 0; index < KEYS; index += 1)
+    lab.put('notes', `k${index}`, 'changed', writers[index % writers.length]);
+  const hints = (): number =>
+    writers.reduce((sum, name) => sum + (lab.member(name).disk.hints.get('cleo')?.size ?? 0), 0);
   lab.until('all are hinted', () => hints() >= KEYS);
   let moved = 0;
   lab.onMessage = (_from, _to, message) => {
@@ -54,7 +59,20 @@ test('HH-31 hints that never end put no comparison off for ever', () => {
   meet();
   const isThere = (): boolean => [...lab.member('ben').disk.objects.keys()].some((id) => id.startsWith(PARTS_BUCKET));
   for (let index = 0; index < 300 && !isThere(); index += 1) {
-    lab.member('ada').execute({ kind: 'put', bucket: 'notes', key: `log ${1_000 + index}`, value: new Uint8Array(9), contentType: 'text/plain', w: 'any', timeoutMs: 300 }, () => undefined);
+    lab
+      .member('ada')
+      .execute(
+        {
+          kind: 'put',
+          bucket: 'notes',
+          key: `log ${1_000 + index}`,
+          value: new Uint8Array(9),
+          contentType: 'text/plain',
+          w: 'any',
+          timeoutMs: 300,
+        },
+        () => undefined,
+      );
     lab.run(100);
   }
   assert.ok(isThere());

@@ -12,8 +12,15 @@ test('WR-14 requests on an ended connection go over the other', () => {
   answer(toCleo.to, { kind: 'replicate-reply', id: toCleo.id, durable: true, notOwner: false });
   step({ kind: 'committed', token: tokenOf(first, 'commit') });
 
-  assert.deepEqual(sent(step({ kind: 'peer', event: { kind: 'moved', member: toCleo.to, address: 'x' } }), 'replicate'), [], 'it has answered');
-  assert.deepEqual(sent(step({ kind: 'peer', event: { kind: 'moved', member: toBen.to, address: 'x' } }), 'replicate'), [toBen]);
+  assert.deepEqual(
+    sent(step({ kind: 'peer', event: { kind: 'moved', member: toCleo.to, address: 'x' } }), 'replicate'),
+    [],
+    'it has answered',
+  );
+  assert.deepEqual(
+    sent(step({ kind: 'peer', event: { kind: 'moved', member: toBen.to, address: 'x' } }), 'replicate'),
+    [toBen],
+  );
   const reply = { kind: 'replicate-reply', id: toBen.id, durable: true, notOwner: false } as const;
   assert.deepEqual(outcomes(answer(toBen.to, reply)), ['written']);
   assert.deepEqual(outcomes(answer(toBen.to, reply)), [], 'a second answer says nothing new');

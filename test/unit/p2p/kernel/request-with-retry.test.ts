@@ -6,7 +6,12 @@ import type { Node } from '../../../../p2p/node/node.ts';
 import { testNode } from '../node/test-node.ts';
 
 const STEP_MS = 100;
-const TOP = { kind: 'tree-top', scope: { n: 3, bucket: undefined }, view: new Uint8Array(8), top: new Uint8Array(8) } as const;
+const TOP = {
+  kind: 'tree-top',
+  scope: { n: 3, bucket: undefined },
+  view: new Uint8Array(8),
+  top: new Uint8Array(8),
+} as const;
 
 /** A gift of so many bytes; without them, a question. */
 function givenUpAfterMs(bytes: number | undefined, isMoving: (nowMs: number) => boolean): number {
@@ -15,7 +20,16 @@ function givenUpAfterMs(bytes: number | undefined, isMoving: (nowMs: number) => 
   node.start(at(0));
   node.step({ kind: 'peer', event: { kind: 'connected', member: 'ben', address: '' } }, at(0));
   let isOver = false;
-  const gift = (object: Uint8Array) => ({ kind: 'replicate', bucket: 'b', key: 'k', object, standsFor: undefined, asPrimary: false, readEpoch: 0 }) as const;
+  const gift = (object: Uint8Array) =>
+    ({
+      kind: 'replicate',
+      bucket: 'b',
+      key: 'k',
+      object,
+      standsFor: undefined,
+      asPrimary: false,
+      readEpoch: 0,
+    }) as const;
   requestWithRetry(node.core.kernel, 'ben', bytes === undefined ? TOP : gift(new Uint8Array(bytes)), () => {
     isOver = true;
   });
@@ -28,17 +42,32 @@ function givenUpAfterMs(bytes: number | undefined, isMoving: (nowMs: number) => 
 }
 
 test('WR-8 an answer is awaited ten seconds beyond the last progress', () => {
-  assert.equal(givenUpAfterMs(undefined, () => false), 10_000);
-  assert.equal(givenUpAfterMs(undefined, (nowMs) => nowMs <= 60_000 && nowMs % 5_000 === 0), 70_000);
-  assert.equal(givenUpAfterMs(undefined, (nowMs) => nowMs > 12_000), 10_000, 'it was given up before');
+  assert.equal(
+    givenUpAfterMs(undefined, () => false),
+    10_000,
+  );
+  assert.equal(
+    givenUpAfterMs(undefined, (nowMs) => nowMs <= 60_000 && nowMs % 5_000 === 0),
+    70_000,
+  );
+  assert.equal(
+    givenUpAfterMs(undefined, (nowMs) => nowMs > 12_000),
+    10_000,
+    'it was given up before',
+  );
 });
 
 test('WR-8 it is not waited for without end', () => {
-  assert.equal(givenUpAfterMs(undefined, () => true), 610_000);
+  assert.equal(
+    givenUpAfterMs(undefined, () => true),
+    610_000,
+  );
 });
 
 test('WR-8 a large frame is out of sight only so long', () => {
-  const [small, large, huge] = [100, 8, 32].map((mib, index) => givenUpAfterMs(index === 0 ? mib : mib * 1024 * 1024, () => false));
+  const [small, large, huge] = [100, 8, 32].map((mib, index) =>
+    givenUpAfterMs(index === 0 ? mib : mib * 1024 * 1024, () => false),
+  );
   assert.equal(small, 10_000 + STEP_MS);
   assert.ok(large !== undefined && large > 20_000 && large < 40_000, `${large}`);
   assert.equal(huge, large);

@@ -57,7 +57,14 @@ test('AC-20 writes queued behind their key keep their room after timeout', () =>
 test('AC-20 an answered read keeps its room until its disk answers', () => {
   const team = trio({ requestsMax: 1 });
   const asking = team.ask({ kind: 'get', bucket: 'b', key: 'k' });
-  const sibling = { dot: { actor: 'x', counter: 1 }, value: new Uint8Array(1), contentType: 't', writtenBy: 'ben', writtenAt: 1, writeId: '' };
+  const sibling = {
+    dot: { actor: 'x', counter: 1 },
+    value: new Uint8Array(1),
+    contentType: 't',
+    writtenBy: 'ben',
+    writtenAt: 1,
+    writeId: '',
+  };
   const object = encodeObject(write(EMPTY_OBJECT, EMPTY_CONTEXT, sibling).object);
   // One other is asked at first, and the next one when the own disk is slow.
   team.wait(DEFAULT_CONFIG.hedgeAfterMs);
@@ -72,7 +79,8 @@ test('AC-20 an answered read keeps its room until its disk answers', () => {
 
 test('AC-20 a write that waits for a dot keeps its room until its time is over', () => {
   const team = trio({ requestsMax: 1, dotLease: 2 });
-  for (let index = 0; index < 100; index += 1) team.step({ kind: 'committed', token: answered(team, put(`k${index}`)) });
+  for (let index = 0; index < 100; index += 1)
+    team.step({ kind: 'committed', token: answered(team, put(`k${index}`)) });
   assert.deepEqual(outcomes(team.ask({ ...put('late'), timeoutMs: 200 } as Command)), []);
   assert.deepEqual(outcomes(team.ask(put('k'))), ['overloaded']);
   assert.deepEqual(outcomes(team.expire()), ['unreachable']);
@@ -94,12 +102,31 @@ test('AC-21 bytes of unfinished requests are bounded, but one always fits', () =
 test('AC-22 a forwarded write keeps its room until it is stored', () => {
   const team = trio({ peerRequestsMax: 1 });
   const forward = (id: number): Message => ({
-    kind: 'forward-put', id, bucket: 'b', key: `k${id}`, value: new Uint8Array(1), contentType: 't', context: undefined, w: 'quorum', sloppy: true, timeoutMs: 200,
-    writeId: `w${id}`, writtenBy: 'ben', imported: undefined,
+    kind: 'forward-put',
+    id,
+    bucket: 'b',
+    key: `k${id}`,
+    value: new Uint8Array(1),
+    contentType: 't',
+    context: undefined,
+    w: 'quorum',
+    sloppy: true,
+    timeoutMs: 200,
+    writeId: `w${id}`,
+    writtenBy: 'ben',
+    imported: undefined,
   });
   const toBen = (effects: readonly Effect[]): readonly string[] =>
-    effects.flatMap((effect) => (effect.kind === 'send' && effect.to === 'ben' && effect.message.kind.endsWith('-reply') ? [effect.message.kind] : []));
-  const committing = team.step({ kind: 'read', token: tokenOf(team.answer('ben', forward(1)), 'read'), object: undefined });
+    effects.flatMap((effect) =>
+      effect.kind === 'send' && effect.to === 'ben' && effect.message.kind.endsWith('-reply')
+        ? [effect.message.kind]
+        : [],
+    );
+  const committing = team.step({
+    kind: 'read',
+    token: tokenOf(team.answer('ben', forward(1)), 'read'),
+    object: undefined,
+  });
   const told = sent(committing, 'replicate').flatMap(({ to, id }) => toBen(team.answer(to, { ...ACKED, id })));
   assert.deepEqual(told, ['forward-put-reply']);
   assert.deepEqual(toBen(team.answer('ben', forward(2))), ['overloaded-reply']);

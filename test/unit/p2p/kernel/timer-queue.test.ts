@@ -11,7 +11,10 @@ test('QP-17 cancelled timers do not pile up until their time', () => {
 });
 
 test('QP-17 tidying changes neither which timers run nor their order', () => {
-  const plans = fc.array(fc.record({ atMs: fc.nat(50), isCancelled: fc.boolean() }), { minLength: 3_000, maxLength: 5_000 });
+  const plans = fc.array(fc.record({ atMs: fc.nat(50), isCancelled: fc.boolean() }), {
+    minLength: 3_000,
+    maxLength: 5_000,
+  });
   fc.assert(
     fc.property(plans, (plan) => {
       const timers = new TimerQueue();
@@ -23,8 +26,13 @@ test('QP-17 tidying changes neither which timers run nor their order', () => {
       first?.();
       for (const index of ran) timers.cancel(set[index]);
       for (let run = timers.due(50); run !== undefined; run = timers.due(50)) run();
-      const wanted = [...plan.entries()].filter(([, { isCancelled }]) => !isCancelled).sort(([a, one], [b, other]) => one.atMs - other.atMs || a - b);
-      assert.deepEqual(ran, wanted.map(([index]) => index));
+      const wanted = [...plan.entries()]
+        .filter(([, { isCancelled }]) => !isCancelled)
+        .sort(([a, one], [b, other]) => one.atMs - other.atMs || a - b);
+      assert.deepEqual(
+        ran,
+        wanted.map(([index]) => index),
+      );
       assert.equal(timers.size, 0);
     }),
     { numRuns: 20 },

@@ -19,15 +19,18 @@ import { newIdentity } from './harness.ts';
 import { memberMultiaddrs } from '../../../../p2p/libp2p/addresses.ts';
 
 const bytesOf = (length: number): fc.Arbitrary<Uint8Array> => fc.uint8Array({ minLength: length, maxLength: length });
-const inviteArb = fc.record({
-  teamId: fc.string({ minLength: 1, maxLength: 30 }),
-  teamName: fc.string({ maxLength: 30, unit: 'grapheme-ascii' }),
-  inviter: fc.string({ minLength: 1, maxLength: 60, unit: 'grapheme-ascii' }),
-  addresses: fc.array(fc.string({ maxLength: 60, unit: 'grapheme-ascii' }), { minLength: 1, maxLength: 16 }),
-  inviteId: bytesOf(8),
-  secret: bytesOf(16),
-  expiresAt: fc.nat(),
-}, { noNullPrototype: true });
+const inviteArb = fc.record(
+  {
+    teamId: fc.string({ minLength: 1, maxLength: 30 }),
+    teamName: fc.string({ maxLength: 30, unit: 'grapheme-ascii' }),
+    inviter: fc.string({ minLength: 1, maxLength: 60, unit: 'grapheme-ascii' }),
+    addresses: fc.array(fc.string({ maxLength: 60, unit: 'grapheme-ascii' }), { minLength: 1, maxLength: 16 }),
+    inviteId: bytesOf(8),
+    secret: bytesOf(16),
+    expiresAt: fc.nat(),
+  },
+  { noNullPrototype: true },
+);
 
 test('frames come out as they went in, however cut', () => {
   const frames = fc.array(fc.uint8Array({ maxLength: 40_000, size: 'max' }), { maxLength: 8 });
@@ -41,7 +44,10 @@ test('frames come out as they went in, however cut', () => {
         reader.push(new Uint8Array(stream.subarray(at, at + size)), (frame) => got.push(frame));
         at += size;
       }
-      assert.deepEqual(got.map((frame) => Buffer.from(frame)), sent.map((frame) => Buffer.from(frame)));
+      assert.deepEqual(
+        got.map((frame) => Buffer.from(frame)),
+        sent.map((frame) => Buffer.from(frame)),
+      );
     }),
   );
 });
@@ -49,9 +55,24 @@ test('frames come out as they went in, however cut', () => {
 test('WR-8 frames of any size travel in pieces and arrive whole', () => {
   const sent: Uint8Array[] = [];
   const send = (list: { subarray(): Uint8Array }): boolean => sent.push(list.subarray()) > 0;
-  const stream = Object.assign(new EventTarget(), { writeStatus: 'writable', writableNeedsDrain: false, writeBufferLength: 0, send });
+  const stream = Object.assign(new EventTarget(), {
+    writeStatus: 'writable',
+    writableNeedsDrain: false,
+    writeBufferLength: 0,
+    send,
+  });
   const writer = new FrameWriter(stream as unknown as Stream);
-  const sizes = [FLUSH_MAX_BYTES - 5, 0, 1, FLUSH_MAX_BYTES - 4, FLUSH_MAX_BYTES - 3, FLUSH_MAX_BYTES, 0, 9 * FLUSH_MAX_BYTES, 5];
+  const sizes = [
+    FLUSH_MAX_BYTES - 5,
+    0,
+    1,
+    FLUSH_MAX_BYTES - 4,
+    FLUSH_MAX_BYTES - 3,
+    FLUSH_MAX_BYTES,
+    0,
+    9 * FLUSH_MAX_BYTES,
+    5,
+  ];
   const frames = sizes.map((size, at) => new Uint8Array(size).fill(at));
   for (const frame of frames) assert.ok(writer.send(frame));
   assert.equal(writer.send(new Uint8Array(9 * FLUSH_MAX_BYTES)), false, 'a second large one');
@@ -60,7 +81,10 @@ test('WR-8 frames of any size travel in pieces and arrive whole', () => {
   const reader = new FrameReader();
   for (const piece of sent) reader.push(piece, (frame) => got.push(frame));
   assert.ok(sent.every((piece) => piece.byteLength <= FLUSH_MAX_BYTES + 8));
-  assert.deepEqual(got.map((frame) => [frame.byteLength, frame.at(-1)]), frames.map((frame) => [frame.byteLength, frame.at(-1)]));
+  assert.deepEqual(
+    got.map((frame) => [frame.byteLength, frame.at(-1)]),
+    frames.map((frame) => [frame.byteLength, frame.at(-1)]),
+  );
   assert.equal(writer.queuedBytes, 0);
   assert.ok(writer.send(new Uint8Array(9 * FLUSH_MAX_BYTES)));
 });
@@ -86,11 +110,17 @@ test('SC-4 a slow frame takes no more memory than its bytes', () => {
 });
 
 test('SC-4 a frame unfinished after minutes ends its lane', () => {
-  const stream = Object.assign(new EventTarget(), { writeStatus: 'paused', readStatus: 'readable', abort: () => undefined });
+  const stream = Object.assign(new EventTarget(), {
+    writeStatus: 'paused',
+    readStatus: 'readable',
+    abort: () => undefined,
+  });
   const ends: string[] = [];
   const closed = (reason: string): number => ends.push(reason);
   const proof = new TeamProof(new Uint8Array(32), { dialler: 'a', listener: 'b' }, 'listener');
-  const lane = new LaneStream(stream as unknown as Stream, proof, () => new Uint8Array(), { closed } as unknown as LaneEvents);
+  const lane = new LaneStream(stream as unknown as Stream, proof, () => new Uint8Array(), {
+    closed,
+  } as unknown as LaneEvents);
   const bring = (data: Uint8Array): boolean => stream.dispatchEvent(Object.assign(new Event('message'), { data }));
   lane.tick(0);
   lane.tick(2 * FRAME_TIME_MAX_MS);
@@ -111,11 +141,14 @@ test('SC-4 small frames that nobody reads are bounded in number', () => {
 });
 
 test('a hello survives its codec; anything else is undefined', () => {
-  const hello = fc.record({
-    version: fc.integer({ min: 0, max: 255 }),
-    bootNonce: fc.string({ maxLength: 40, unit: 'grapheme-ascii' }),
-    credentials: fc.uint8Array({ maxLength: 1_000 }),
-  }, { noNullPrototype: true });
+  const hello = fc.record(
+    {
+      version: fc.integer({ min: 0, max: 255 }),
+      bootNonce: fc.string({ maxLength: 40, unit: 'grapheme-ascii' }),
+      credentials: fc.uint8Array({ maxLength: 1_000 }),
+    },
+    { noNullPrototype: true },
+  );
   fc.assert(fc.property(hello, (one) => assert.deepEqual(decodeHello(encodeHello(one)), one)));
   fc.assert(fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => void decodeHello(bytes)));
   assert.equal(decodeHello(new Uint8Array(70_000)), undefined);
@@ -130,7 +163,10 @@ test('SC-8 an invite is read from its link or broken code', () => {
   fc.assert(
     fc.property(inviteArb, breaks, fc.boolean(), (one, cuts, asCode) => {
       const link = encodeInvite(one);
-      const text = cuts.reduce((broken, [at, blank]) => broken.slice(0, at % broken.length) + blank + broken.slice(at % broken.length), asCode ? link.slice('ringleaf://join/'.length) : link);
+      const text = cuts.reduce(
+        (broken, [at, blank]) => broken.slice(0, at % broken.length) + blank + broken.slice(at % broken.length),
+        asCode ? link.slice('ringleaf://join/'.length) : link,
+      );
       assert.deepEqual(decodeInvite(text), one);
     }),
   );
@@ -145,11 +181,21 @@ test('SC-8 other text is not taken for a newer code', () => {
 
 test('an invite names its maker once and keeps the name', () => {
   const inviter = '12D3KooWEZXjE41uU4EL2gpkAQeDXYok6wghN7wwNVPF5bwkaNfS';
-  const invite = { teamId: 't', teamName: 'T', inviter, inviteId: new Uint8Array(8), secret: new Uint8Array(16), expiresAt: 1 };
+  const invite = {
+    teamId: 't',
+    teamName: 'T',
+    inviter,
+    inviteId: new Uint8Array(8),
+    secret: new Uint8Array(16),
+    expiresAt: 1,
+  };
   const places = ['/ip4/192.168.1.20/tcp/41000', '/ip6/fd00::2/tcp/41000'];
   const read = decodeInvite(encodeInvite({ ...invite, addresses: places.map((place) => `${place}/p2p/${inviter}`) }));
   assert.deepEqual(read.addresses, places);
-  assert.deepEqual(memberMultiaddrs(inviter, read.addresses).map(String), places.map((place) => `${place}/p2p/${inviter}`));
+  assert.deepEqual(
+    memberMultiaddrs(inviter, read.addresses).map(String),
+    places.map((place) => `${place}/p2p/${inviter}`),
+  );
 });
 
 test('hostile invites give INVITE_INVALID and nothing else', () => {
@@ -175,7 +221,12 @@ test('a join proof holds for its own transcript only', () => {
   const said = { teamId: 't', joiner: 'j', inviter: 'i', nonce: new Uint8Array(32) };
   const proof = joinProof(secret, said);
   assert.ok(isJoinProof(proof, secret, said));
-  for (const other of [{ teamId: 'tj', joiner: '' }, { joiner: 'k' }, { inviter: 'x' }, { nonce: new Uint8Array(31) }]) {
+  for (const other of [
+    { teamId: 'tj', joiner: '' },
+    { joiner: 'k' },
+    { inviter: 'x' },
+    { nonce: new Uint8Array(31) },
+  ]) {
     assert.equal(isJoinProof(proof, secret, { ...said, ...other }), false);
   }
   assert.equal(isJoinProof(proof, new Uint8Array(16), said), false);
@@ -190,11 +241,15 @@ test('SC-11 a team proof holds for its ends and lane only', () => {
     const { state, say = new Uint8Array() } = dialler.take(answer);
     return [state, listener.take(say).state];
   };
-  const proof = (side: 'dialler' | 'listener', of: Partial<typeof ends> = {}, by = secret): TeamProof => new TeamProof(by, { ...ends, ...of }, side);
+  const proof = (side: 'dialler' | 'listener', of: Partial<typeof ends> = {}, by = secret): TeamProof =>
+    new TeamProof(by, { ...ends, ...of }, side);
   assert.deepEqual(meet(proof('dialler'), proof('listener')), ['proven', 'proven']);
   const others = [{ listener: 'eve' }, { dialler: 'eve' }, { dialler: 'ben', listener: 'ada' }];
   for (const other of others) assert.deepEqual(meet(proof('dialler'), proof('listener', other)), ['wrong', 'wrong']);
-  for (const team of [{ id: 'team-2', nonce: new Uint8Array(16) }, { id: 'team-1', nonce: new Uint8Array(17) }]) {
+  for (const team of [
+    { id: 'team-2', nonce: new Uint8Array(16) },
+    { id: 'team-1', nonce: new Uint8Array(17) },
+  ]) {
     assert.deepEqual(meet(proof('dialler'), proof('listener', {}, teamSecret(team))), ['wrong', 'wrong']);
   }
   const heard = proof('listener').take(proof('dialler').opening ?? new Uint8Array()).say ?? new Uint8Array();
@@ -232,7 +287,13 @@ test('addresses of somebody else are left out', async () => {
 });
 
 test('WR-8 a lane tells whether bytes moved since the last look', () => {
-  const stream = Object.assign(new EventTarget(), { writeStatus: 'writable', readStatus: 'readable', writeBufferLength: 0, send: () => true, abort: () => undefined });
+  const stream = Object.assign(new EventTarget(), {
+    writeStatus: 'writable',
+    readStatus: 'readable',
+    writeBufferLength: 0,
+    send: () => true,
+    abort: () => undefined,
+  });
   const proof = new TeamProof(new Uint8Array(32), { dialler: 'a', listener: 'b' }, 'listener');
   const lane = new LaneStream(stream as unknown as Stream, proof, () => new Uint8Array(), {} as LaneEvents);
   const looks = (): readonly boolean[] => Array.from({ length: 2 }, () => lane.tick(0));
@@ -261,7 +322,8 @@ test('WR-11 large frames share one bound; one too many is skipped', () => {
   const [one, two, three] = [0, 1, 2].map(() => new FrameReader(2 * TWELVE_MIB, room));
   assert.ok(one !== undefined && two !== undefined && three !== undefined);
   const got: number[] = [];
-  const bring = (reader: FrameReader, data: Uint8Array): void => reader.push(data, ({ byteLength }) => got.push(byteLength));
+  const bring = (reader: FrameReader, data: Uint8Array): void =>
+    reader.push(data, ({ byteLength }) => got.push(byteLength));
   const half = new Uint8Array(TWELVE_MIB / 2);
   for (const reader of [one, two, three]) bring(reader, frameHeader(TWELVE_MIB));
   for (const reader of [one, two, three]) bring(reader, half);
@@ -273,10 +335,17 @@ test('WR-11 large frames share one bound; one too many is skipped', () => {
   bring(two, half);
   bring(three, frameHeader(2 * TWELVE_MIB));
   for (let part = 0; part < 4; part += 1) bring(three, half);
-  assert.deepEqual([got, three.skippedFrames], [[3, TWELVE_MIB, 2 * TWELVE_MIB], 1], 'what came whole, and what ended, gave its room back');
+  assert.deepEqual(
+    [got, three.skippedFrames],
+    [[3, TWELVE_MIB, 2 * TWELVE_MIB], 1],
+    'what came whole, and what ended, gave its room back',
+  );
 });
 
-const pausedStreams = () => [0, 1, 2].map(() => Object.assign(new EventTarget(), { writeStatus: 'paused', writeBufferLength: 0, send: () => true }));
+const pausedStreams = () =>
+  [0, 1, 2].map(() =>
+    Object.assign(new EventTarget(), { writeStatus: 'paused', writeBufferLength: 0, send: () => true }),
+  );
 
 test('WR-12 slow peers share one room beside that of each lane', () => {
   const room = new SendBudget(undefined, new QueueBudget(1_000, 100));
@@ -307,7 +376,10 @@ test('WR-11 so are those that wait to leave', () => {
   const streams = pausedStreams();
   const [one, two, three] = streams.map((stream) => new FrameWriter(stream as unknown as Stream, room));
   const frame = new Uint8Array(TWELVE_MIB - 4);
-  assert.deepEqual([one, two, three].map((writer) => writer?.send(frame)), [true, true, false]);
+  assert.deepEqual(
+    [one, two, three].map((writer) => writer?.send(frame)),
+    [true, true, false],
+  );
   assert.equal(three?.send(new Uint8Array(1)), true);
   Object.assign(streams[0] ?? {}, { writeStatus: 'writable' });
   one?.flush();

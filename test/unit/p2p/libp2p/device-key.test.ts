@@ -51,7 +51,10 @@ test('SC-14 a wrong passphrase is asked for again and changes nothing', async ()
   const { home, peerId } = await made('wrong', PASSPHRASE);
   const before = await fileIn(home);
   const told: boolean[] = [];
-  const key = await DeviceKey.open(home, { ...answering(), passphrase: (wasWrong) => Promise.resolve(told.push(wasWrong) < 3 ? 'incorrect' : PASSPHRASE) });
+  const key = await DeviceKey.open(home, {
+    ...answering(),
+    passphrase: (wasWrong) => Promise.resolve(told.push(wasWrong) < 3 ? 'incorrect' : PASSPHRASE),
+  });
   assert.deepEqual(told, [false, true, true]);
   assert.equal(key.identity.peerId, peerId);
   await assert.rejects(DeviceKey.open(home, answering('x', 'y')));
@@ -62,7 +65,11 @@ test('SC-14 a wrong passphrase is asked for again and changes nothing', async ()
 test('SC-14 a damaged or endless file is an error, left untouched', async () => {
   const { home } = await made('damaged', PASSPHRASE);
   const file = await fileIn(home);
-  for (const bytes of [file.subarray(0, 40), file.map((byte, at) => (at === 50 ? byte ^ 1 : byte)), Buffer.alloc(5_000)]) {
+  for (const bytes of [
+    file.subarray(0, 40),
+    file.map((byte, at) => (at === 50 ? byte ^ 1 : byte)),
+    Buffer.alloc(5_000),
+  ]) {
     await writeFile(join(home, 'identity.key'), bytes);
     await assert.rejects(DeviceKey.open(home, answering(PASSPHRASE)), /no Ed25519 key/);
     assert.deepEqual(await fileIn(home), Buffer.from(bytes));
@@ -100,7 +107,8 @@ test('SC-17 a keychain with another secret is told, and nothing changes', async 
   const told: boolean[] = [];
   const reset = {
     ...answering(),
-    keychain: (_sealed: Uint8Array, wasWrong: boolean) => (told.push(wasWrong) < 3 ? Promise.resolve(new Uint8Array(32)) : Promise.reject(new Error('it is gone'))),
+    keychain: (_sealed: Uint8Array, wasWrong: boolean) =>
+      told.push(wasWrong) < 3 ? Promise.resolve(new Uint8Array(32)) : Promise.reject(new Error('it is gone')),
   };
   await assert.rejects(DeviceKey.open(home, reset), /it is gone/);
   assert.deepEqual(told, [false, true, true]);
@@ -117,13 +125,24 @@ test('SC-17 a new identity is kept by the keychain too', async () => {
   assert.deepEqual([again.identity.peerId, again.protectedBy], [next.peerId, 'keychain']);
 });
 
-for (const [from, to] of [[null, PASSPHRASE], [PASSPHRASE, 'another horse'], [PASSPHRASE, null], [null, KEYCHAIN], [PASSPHRASE, KEYCHAIN], [KEYCHAIN, PASSPHRASE], [KEYCHAIN, null]] as const) {
+for (const [from, to] of [
+  [null, PASSPHRASE],
+  [PASSPHRASE, 'another horse'],
+  [PASSPHRASE, null],
+  [null, KEYCHAIN],
+  [PASSPHRASE, KEYCHAIN],
+  [KEYCHAIN, PASSPHRASE],
+  [KEYCHAIN, null],
+] as const) {
   test(`SC-14 a crash changing ${from ?? 'a plain key'} into ${to ?? 'a plain key'} is harmless`, async () => {
     const { home, peerId } = await made(`from ${from} to ${to}`, from);
     for (const step of STEPS) {
       const copy = join(dir, `${from} ${to} ${step}`);
       await cp(home, copy, { recursive: true });
-      const died = spawnSync(process.execPath, ['--import', DYING, CHANGER, copy, JSON.stringify({ from, to })], { env: { ...process.env, DIES_AT: step }, encoding: 'utf8' });
+      const died = spawnSync(process.execPath, ['--import', DYING, CHANGER, copy, JSON.stringify({ from, to })], {
+        env: { ...process.env, DIES_AT: step },
+        encoding: 'utf8',
+      });
       assert.equal(died.signal, 'SIGKILL', `${step}: ${died.stderr}`);
       const isThere = step === 'rename';
       const opens = isThere ? to : from;

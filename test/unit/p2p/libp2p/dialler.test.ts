@@ -36,7 +36,10 @@ test('new addresses are tried at once, not after the back-off', async () => {
 function silentNetwork(init: Partial<DiallerInit> = {}): { readonly dialler: Dialler; readonly dialled: string[] } {
   const dialled: string[] = [];
   const dialler = new Dialler({
-    self: 'self', nowMs: () => 1_000, isMember: () => false, isConnected: () => false,
+    self: 'self',
+    nowMs: () => 1_000,
+    isMember: () => false,
+    isConnected: () => false,
     dial: async (_, addresses) => {
       dialled.push(String(addresses[0]));
       return new Promise(() => undefined);

@@ -16,7 +16,9 @@ test('ST-11 a key or charter is on disk before its use', { skip: process.platfor
   const sync = prototype.sync;
   const synced: string[] = [];
   mock.method(prototype, 'sync', async function (this: FileHandle) {
-    synced.push(`${(await this.stat()).isDirectory() ? 'folder' : 'file'}, ${existsSync(path) ? 'with' : 'without'} the name`);
+    synced.push(
+      `${(await this.stat()).isDirectory() ? 'folder' : 'file'}, ${existsSync(path) ? 'with' : 'without'} the name`,
+    );
     return sync.call(this);
   });
   try {

@@ -27,7 +27,10 @@ async function stopAll(...peers: Peer[]): Promise<void> {
 test('frames arrive whole and in order on both lanes', TIMEOUT, async () => {
   const [a, b] = await pair();
   await connect(a, b);
-  assert.deepEqual(a.events.map((event) => event.kind), ['connected']);
+  assert.deepEqual(
+    a.events.map((event) => event.kind),
+    ['connected'],
+  );
   for (let index = 0; index < 2_000; index += 1) {
     const frame = new Uint8Array(index).fill(index % 251);
     a.host.transport.send(b.id, 'quorum', frame);
@@ -39,7 +42,10 @@ test('frames arrive whole and in order on both lanes', TIMEOUT, async () => {
     assert.equal(frame.byteLength, index);
     assert.ok(frame.every((byte) => byte === index % 251));
   }
-  assert.deepEqual(a.frames.map(({ frame }) => frame.byteLength), b.frames.map(({ frame }) => frame.byteLength));
+  assert.deepEqual(
+    a.frames.map(({ frame }) => frame.byteLength),
+    b.frames.map(({ frame }) => frame.byteLength),
+  );
   await stopAll(a, b);
 });
 
@@ -55,7 +61,10 @@ test('WR-8 either lane carries 12 MiB and survives oversized frames', TIMEOUT, a
   }
   await until(() => b.frames.length === 4, 'the frames that fit');
   const sizes = b.frames.map(({ frame }) => frame.byteLength);
-  assert.deepEqual(sizes.toSorted((one, other) => one - other), [1, 1, large.byteLength, large.byteLength]);
+  assert.deepEqual(
+    sizes.toSorted((one, other) => one - other),
+    [1, 1, large.byteLength, large.byteLength],
+  );
   for (const { frame } of b.frames) assert.ok(frame.byteLength === 1 || Buffer.compare(frame, large) === 0);
   await stopAll(a, b);
 });
@@ -69,7 +78,10 @@ test('WR-8 the largest frame neither waits nor holds up a lane', TIMEOUT, async 
   a.host.transport.send(b.id, 'bulk', small);
   await delay(20);
   a.host.transport.send(b.id, 'quorum', new Uint8Array([9]));
-  assert.equal(a.host.connections().reduce((sum, info) => sum + info.droppedFrames, 0), 0);
+  assert.equal(
+    a.host.connections().reduce((sum, info) => sum + info.droppedFrames, 0),
+    0,
+  );
   await until(() => b.frames.length === 23, 'all frames');
   const sizes = b.frames.map(({ frame }) => frame.byteLength);
   assert.ok(sizes.indexOf(1) < sizes.indexOf(FRAME_BYTES), 'what people wait for comes first');
@@ -87,7 +99,10 @@ test('a full lane drops and counts the newest frames', TIMEOUT, async () => {
   assert.ok(dropped > 0);
   await until(() => b.frames.length === 9 - dropped, 'what was kept');
   const large = b.frames.filter(({ frame }) => frame.byteLength > 1);
-  assert.deepEqual(large.map(({ frame }) => frame[0]), large.map((_, index) => index));
+  assert.deepEqual(
+    large.map(({ frame }) => frame[0]),
+    large.map((_, index) => index),
+  );
   await stopAll(a, b);
 });
 
@@ -110,7 +125,12 @@ test('simultaneous dials end in one member connected once', TIMEOUT, async () =>
   introduce(b, a);
   await until(() => isConnected(a, b.id) && isConnected(b, a.id), 'connected');
   await delay(300);
-  for (const { events } of [a, b]) assert.deepEqual(events.flatMap(({ kind }) => (kind === 'moved' ? [] : [kind])), ['connected'], 'one of two that ends is no loss');
+  for (const { events } of [a, b])
+    assert.deepEqual(
+      events.flatMap(({ kind }) => (kind === 'moved' ? [] : [kind])),
+      ['connected'],
+      'one of two that ends is no loss',
+    );
   await stopAll(a, b);
 });
 
@@ -179,11 +199,17 @@ test('a removed member loses its connection and cannot come back', TIMEOUT, asyn
 test('MB-15 only a member removed while away is told so', TIMEOUT, async () => {
   const verdict = new Uint8Array([7, 7]);
   const removed = await newIdentity();
-  const gate = { ...fakeGate(new Set<string>()), verdict: (who: string) => (who === removed.peerId ? verdict : new Uint8Array()) };
+  const gate = {
+    ...fakeGate(new Set<string>()),
+    verdict: (who: string) => (who === removed.peerId ? verdict : new Uint8Array()),
+  };
   const host = await startPeer(new Set(), { gate });
   const knock = async (identity: Identity): Promise<{ peer: Peer; heard: Uint8Array[] }> => {
     const heard: Uint8Array[] = [];
-    const trusting = { ...fakeGate(new Set([host.id])), refused: (from: string, bytes: Uint8Array) => void (from === host.id && heard.push(bytes)) };
+    const trusting = {
+      ...fakeGate(new Set([host.id])),
+      refused: (from: string, bytes: Uint8Array) => void (from === host.id && heard.push(bytes)),
+    };
     return { peer: await startPeer(new Set(), { identity, gate: trusting, peers: host.host.addresses() }), heard };
   };
   const [out, stranger] = [await knock(removed), await knock(await newIdentity())];
@@ -191,7 +217,10 @@ test('MB-15 only a member removed while away is told so', TIMEOUT, async () => {
   await delay(1_000);
   assert.deepEqual(out.heard[0], verdict);
   assert.deepEqual(stranger.heard, []);
-  assert.deepEqual([isConnected(out.peer, host.id), isConnected(stranger.peer, host.id), host.events.length], [false, false, 0]);
+  assert.deepEqual(
+    [isConnected(out.peer, host.id), isConnected(stranger.peer, host.id), host.events.length],
+    [false, false, 0],
+  );
   await stopAll(host, out.peer, stranger.peer);
 });
 
@@ -212,7 +241,11 @@ test('a dropped connection ends on both sides and returns', TIMEOUT, async () =>
   a.host.transport.drop(b.id);
   assert.equal(a.events.length, 1, 'not within the call');
   await until(() => a.events.length === 3 && b.events.length === 3, 'both sides again');
-  for (const { events } of [a, b]) assert.deepEqual(events.map(({ kind }) => kind), ['connected', 'disconnected', 'connected']);
+  for (const { events } of [a, b])
+    assert.deepEqual(
+      events.map(({ kind }) => kind),
+      ['connected', 'disconnected', 'connected'],
+    );
   a.host.transport.drop('nobody');
   await stopAll(a, b);
 });

@@ -39,8 +39,13 @@ async function inviterWith(expiresInMs: number): Promise<{ host: Peer; desk: Des
   const desk = deskFor(inviteId, secret, expiresAt);
   const host = await startPeer(new Set(), { join: desk });
   const invite = {
-    teamId: 'team-1', teamName: 'Team', inviter: host.id,
-    addresses: host.host.addresses(), inviteId, secret, expiresAt,
+    teamId: 'team-1',
+    teamName: 'Team',
+    inviter: host.id,
+    addresses: host.host.addresses(),
+    inviteId,
+    secret,
+    expiresAt,
   };
   return { host, desk, invite };
 }
@@ -89,7 +94,14 @@ test('an impostor at the address, or nobody, is unreachable', TIMEOUT, async () 
   const address = other.host.addresses()[0]?.split('/p2p/')[0] ?? '';
   for (const addresses of [[address], [NOBODY]]) await reachesNobody({ ...invite, addresses });
   const identity = await newIdentity();
-  const bad = { identity, invite: 'ringleaf://join/x', payload: new Uint8Array(), timeoutMs: 100, mdns: false, log: quiet };
+  const bad = {
+    identity,
+    invite: 'ringleaf://join/x',
+    payload: new Uint8Array(),
+    timeoutMs: 100,
+    mdns: false,
+    log: quiet,
+  };
   await assert.rejects(joinTeam(bad), { code: 'INVITE_INVALID' });
   await Promise.all([host.host.stop(), other.host.stop()]);
 });
@@ -104,7 +116,10 @@ test('MB-156 an inviter that hangs up is dialled again', TIMEOUT, async () => {
     else void pipeline(socket, connect(port, '127.0.0.1'), socket).catch(() => undefined);
   });
   await new Promise<void>((resolve) => door.listen(0, '127.0.0.1', resolve));
-  assert.deepEqual(await join({ ...invite, addresses: [`/ip4/127.0.0.1/tcp/${(door.address() as AddressInfo).port}`] }), ANSWER);
+  assert.deepEqual(
+    await join({ ...invite, addresses: [`/ip4/127.0.0.1/tcp/${(door.address() as AddressInfo).port}`] }),
+    ANSWER,
+  );
   assert.equal(dials, 2);
   door.close();
   await host.host.stop();

@@ -11,20 +11,42 @@ const ADDRESS = `/ip4/10.0.0.1/tcp/4001/p2p/${MEMBER}`;
 
 test('MB-153 @libp2p/mdns and this one understand each other', () => {
   const question = encode({ type: 'query', questions: [{ name: SERVICE, type: 'PTR' }] });
-  assert.deepEqual(decodeSpoken(SERVICE, question), { kind: 'question', by: '', member: undefined, addresses: [], texts: [] });
+  assert.deepEqual(decodeSpoken(SERVICE, question), {
+    kind: 'question',
+    by: '',
+    member: undefined,
+    addresses: [],
+    texts: [],
+  });
   const answer = encode({
     type: 'response',
-    answers: [{ name: SERVICE, type: 'PTR', ttl: 120, data: `x1.${SERVICE}` }, { name: `x1.${SERVICE}`, type: 'TXT', ttl: 120, data: `dnsaddr=${ADDRESS}` }],
+    answers: [
+      { name: SERVICE, type: 'PTR', ttl: 120, data: `x1.${SERVICE}` },
+      { name: `x1.${SERVICE}`, type: 'TXT', ttl: 120, data: `dnsaddr=${ADDRESS}` },
+    ],
   });
-  assert.deepEqual(decodeSpoken(SERVICE, answer), { kind: 'answer', by: 'x1', member: MEMBER, addresses: [ADDRESS], texts: [] });
+  assert.deepEqual(decodeSpoken(SERVICE, answer), {
+    kind: 'answer',
+    by: 'x1',
+    member: MEMBER,
+    addresses: [ADDRESS],
+    texts: [],
+  });
 
   assert.equal(decode(Buffer.from(encodeQuestion(SERVICE, 'x2'))).questions?.[0]?.name, SERVICE);
   const [pointer, text] = decode(Buffer.from(encodeAnswer(SERVICE, 'x2', [ADDRESS]))).answers ?? [];
-  assert.deepEqual([pointer?.type, pointer?.name, text?.type === 'TXT' && String(text.data)], ['PTR', SERVICE, `dnsaddr=${ADDRESS}`]);
+  assert.deepEqual(
+    [pointer?.type, pointer?.name, text?.type === 'TXT' && String(text.data)],
+    ['PTR', SERVICE, `dnsaddr=${ADDRESS}`],
+  );
 });
 
 test('MB-153 an answer fits into one datagram; other services are ignored', () => {
-  const answer = encodeAnswer(SERVICE, 'x2', Array.from({ length: 64 }, () => ADDRESS));
+  const answer = encodeAnswer(
+    SERVICE,
+    'x2',
+    Array.from({ length: 64 }, () => ADDRESS),
+  );
   assert.ok(answer.byteLength <= 1_400);
   assert.ok((decodeSpoken(SERVICE, answer)?.addresses.length ?? 0) > 4);
   assert.equal(decodeSpoken('_other._udp.local', answer), undefined);
@@ -32,13 +54,24 @@ test('MB-153 an answer fits into one datagram; other services are ignored', () =
 
 test('MB-160 an answer tells names beside addresses', () => {
   const texts = ['team=Orchard', 'person=Zoë'];
-  assert.deepEqual(decodeSpoken(SERVICE, encodeAnswer(SERVICE, 'x2', [ADDRESS], texts)), { kind: 'answer', by: 'x2', member: MEMBER, addresses: [ADDRESS], texts });
+  assert.deepEqual(decodeSpoken(SERVICE, encodeAnswer(SERVICE, 'x2', [ADDRESS], texts)), {
+    kind: 'answer',
+    by: 'x2',
+    member: MEMBER,
+    addresses: [ADDRESS],
+    texts,
+  });
 });
 
 test('MB-153 any bytes are read or passed over', () => {
   const like = Buffer.from(encodeAnswer(SERVICE, 'x2', [ADDRESS]));
-  const damaged = fc.tuple(fc.nat(like.length - 1), fc.nat(255)).map(([at, byte]) => Buffer.from(like).fill(byte, at, at + 1));
-  fc.assert(fc.property(fc.oneof(fc.uint8Array({ maxLength: 200 }), damaged), (bytes) => {
-    decodeSpoken(SERVICE, bytes);
-  }), { seed: 1 });
+  const damaged = fc
+    .tuple(fc.nat(like.length - 1), fc.nat(255))
+    .map(([at, byte]) => Buffer.from(like).fill(byte, at, at + 1));
+  fc.assert(
+    fc.property(fc.oneof(fc.uint8Array({ maxLength: 200 }), damaged), (bytes) => {
+      decodeSpoken(SERVICE, bytes);
+    }),
+    { seed: 1 },
+  );
 });

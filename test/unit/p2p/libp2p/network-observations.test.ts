@@ -52,7 +52,10 @@ test('DR-5 observations are bounded, count failures, and end with an admission',
   const encounters = new NetworkObservations(() => nowMs, true);
   for (let at = 0; at < 500; at += 1) {
     nowMs += 1;
-    encounters.dialled({ key: `k${at}`, member: `m${at}`, addresses: Array.from({ length: 40 }, () => 'a'), byHand: false }, 'refused');
+    encounters.dialled(
+      { key: `k${at}`, member: `m${at}`, addresses: Array.from({ length: 40 }, () => 'a'), byHand: false },
+      'refused',
+    );
     encounters.heard(`m${at}`);
     encounters.refused(`m${at}`, 'copy');
     encounters.stranger(`s${at}`);
@@ -70,8 +73,17 @@ test('DR-5 observations are bounded, count failures, and end with an admission',
   assert.deepEqual([about()?.outcome, about()?.failures], ['turned-away', 3]);
   encounters.admitted('m499');
   assert.deepEqual([about()?.outcome, about()?.failures], ['reached', 0]);
-  assert.equal(encounters.seen().refusals.some(({ member }) => member === 'm499'), false);
-  assert.deepEqual(new NetworkObservations(() => 0, false).seen(), { sinceMs: 0, mdns: { on: false, heard: 0, lastAgoMs: null, deafOn: [] }, dials: [], refusals: [], otherTeams: { devices: 0, lastAgoMs: null } });
+  assert.equal(
+    encounters.seen().refusals.some(({ member }) => member === 'm499'),
+    false,
+  );
+  assert.deepEqual(new NetworkObservations(() => 0, false).seen(), {
+    sinceMs: 0,
+    mdns: { on: false, heard: 0, lastAgoMs: null, deafOn: [] },
+    dials: [],
+    refusals: [],
+    otherTeams: { devices: 0, lastAgoMs: null },
+  });
 });
 
 test('DR-6 a dialled address has one of six outcomes', TIMEOUT, async () => {
@@ -87,12 +99,21 @@ test('DR-6 a dialled address has one of six outcomes', TIMEOUT, async () => {
   assert.equal(await outcome(`${plain(address)}/p2p/${(await newIdentity()).peerId}`), 'other-peer');
   assert.equal(await outcome(plain(stranger.host.addresses()[0])), 'turned-away');
   await until(() => stranger.host.seen().otherTeams.devices === 1, 'the other team heard a stranger');
-  assert.equal(await outcome(`/ip4/127.0.0.1/tcp/${await port((server) => server.on('connection', (socket) => socket.on('error', () => undefined).end('HTTP/1.1 400\r\n\r\n')))}`), 'not-ringleaf');
+  assert.equal(
+    await outcome(
+      `/ip4/127.0.0.1/tcp/${await port((server) => server.on('connection', (socket) => socket.on('error', () => undefined).end('HTTP/1.1 400\r\n\r\n')))}`,
+    ),
+    'not-ringleaf',
+  );
   assert.equal(await outcome(plain(here.host.addresses()[0])), 'self');
   assert.equal(await outcome(here.host.addresses()[0] ?? ''), 'self');
   assert.equal(await outcome('nonsense'), 'no-address');
   assert.deepEqual(await here.host.reach(plain(address)), { outcome: 'reached', member: there.id });
-  assert.deepEqual(await here.host.reach(address), { outcome: 'reached', member: there.id }, 'also when it is connected already');
+  assert.deepEqual(
+    await here.host.reach(address),
+    { outcome: 'reached', member: there.id },
+    'also when it is connected already',
+  );
   assert.equal(here.host.seen().dials.find(({ member }) => member === there.id)?.outcome, 'reached');
   const before = here.host.seen().dials.length;
   here.host.forget(plain(stranger.host.addresses()[0]));
@@ -105,7 +126,10 @@ test('DR-5 a refused dial differs from a member that turns away', TIMEOUT, async
   const hereMembers = new Set([there.id, gone.id]);
   const asker = await startPeer(hereMembers, { identity: here.identity });
   await gone.host.stop();
-  introduce(asker, there, { ...gone, host: { ...gone.host, addresses: () => [`/ip4/127.0.0.1/tcp/1/p2p/${gone.id}`] } });
+  introduce(asker, there, {
+    ...gone,
+    host: { ...gone.host, addresses: () => [`/ip4/127.0.0.1/tcp/1/p2p/${gone.id}`] },
+  });
   const outcomeTo = (id: string) => asker.host.seen().dials.find(({ member }) => member === id)?.outcome;
   await until(() => outcomeTo(there.id) === 'turned-away' && outcomeTo(gone.id) === 'refused', 'both are known');
   assert.equal(isConnected(asker, there.id), false);

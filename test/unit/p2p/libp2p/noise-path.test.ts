@@ -12,20 +12,33 @@ import { shortenPath } from '../../../../p2p/libp2p/noise-path.ts';
 import { TIMEOUT } from '../../../patience.ts';
 import { until } from './harness.ts';
 
-async function rawPair(): Promise<{ readonly ends: readonly [MessageStream, MessageStream]; readonly stop: () => Promise<void> }> {
+async function rawPair(): Promise<{
+  readonly ends: readonly [MessageStream, MessageStream];
+  readonly stop: () => Promise<void>;
+}> {
   const transport = tcp()({ logger: silentLogger() });
   const come = Promise.withResolvers<MessageStream>();
-  const upgrader = { upgradeInbound: async (raw: MessageStream) => come.resolve(raw), upgradeOutbound: async (raw: MessageStream) => raw } as unknown as Upgrader;
+  const upgrader = {
+    upgradeInbound: async (raw: MessageStream) => come.resolve(raw),
+    upgradeOutbound: async (raw: MessageStream) => raw,
+  } as unknown as Upgrader;
   const listener = transport.createListener({ upgrader });
   await listener.listen(multiaddr('/ip4/127.0.0.1/tcp/0'));
   const [address] = listener.getAddrs();
   assert.ok(address);
-  const dialled = (await transport.dial(address, { upgrader, signal: AbortSignal.timeout(10_000) })) as unknown as MessageStream;
+  const dialled = (await transport.dial(address, {
+    upgrader,
+    signal: AbortSignal.timeout(10_000),
+  })) as unknown as MessageStream;
   return { ends: [dialled, await come.promise], stop: () => listener.close() };
 }
 
 async function componentsOf(): Promise<never> {
-  return { privateKey: await generateKeyPair('Ed25519'), logger: silentLogger(), upgrader: { getStreamMuxers: () => new Map() } } as never;
+  return {
+    privateKey: await generateKeyPair('Ed25519'),
+    logger: silentLogger(),
+    upgrader: { getStreamMuxers: () => new Map() },
+  } as never;
 }
 
 function collect(stream: MessageStream): Buffer[] {
@@ -35,9 +48,14 @@ function collect(stream: MessageStream): Buffer[] {
 }
 
 test('WR-13 stock noise and the short path understand each other', TIMEOUT, async () => {
-  const { ends: [dialled, come], stop } = await rawPair();
+  const {
+    ends: [dialled, come],
+    stop,
+  } = await rawPair();
   const [short, stock] = [joinedNoise()(await componentsOf()), noise()(await componentsOf())];
-  const [a, b] = (await Promise.all([short.secureOutbound(dialled), stock.secureInbound(come)])).map(({ connection }) => connection);
+  const [a, b] = (await Promise.all([short.secureOutbound(dialled), stock.secureInbound(come)])).map(
+    ({ connection }) => connection,
+  );
   assert.ok(a && b);
   assert.ok(shortenPath(dialled, a), 'the pinned libp2p has another shape');
   const sizes = [1, 300, 65_519, 65_520, 1_000_000, 2];

@@ -25,7 +25,8 @@ export function answering(...passphrases: readonly string[]): KeyOpeners {
 /** A keychain that knows the one secret, and is asked once. */
 export const withKeychain: KeyOpeners = {
   passphrase: noMore,
-  keychain: (sealed, wasWrong) => (Buffer.from(sealed).equals(SEALED) && !wasWrong ? Promise.resolve(SECRET) : noMore()),
+  keychain: (sealed, wasWrong) =>
+    Buffer.from(sealed).equals(SEALED) && !wasWrong ? Promise.resolve(SECRET) : noMore(),
 };
 
 /** @param by A passphrase, the keychain, or nothing. */

@@ -16,10 +16,20 @@ function deskThat(decide: PairingDesk['decide'], refusal?: Refusal): PairingDesk
   return { ends, decide, begin: () => refusal, end: (_, outcome) => void ends.push(outcome) };
 }
 
-async function ask({ id, host }: Peer, signal = new AbortController().signal): Promise<{ readonly end: PairingEnd; readonly digest: Uint8Array | undefined }> {
+async function ask(
+  { id, host }: Peer,
+  signal = new AbortController().signal,
+): Promise<{ readonly end: PairingEnd; readonly digest: Uint8Array | undefined }> {
   let digest: Uint8Array | undefined;
   const neighbour = { member: id, addresses: host.addresses() };
-  const end = await askToBeLetIn({ identity: await newIdentity(), neighbour, asker: BEN, signal, log: quiet, onCompare: (shown) => (digest = shown) });
+  const end = await askToBeLetIn({
+    identity: await newIdentity(),
+    neighbour,
+    asker: BEN,
+    signal,
+    log: quiet,
+    onCompare: (shown) => (digest = shown),
+  });
   return { end, digest };
 }
 
@@ -41,7 +51,10 @@ test('SC-160 SC-165 a member is asked only while its door is open', TIMEOUT, asy
 
 test('SC-163 who comes while another asks is told so', TIMEOUT, async () => {
   const member = await startPeer(new Set());
-  await member.host.openDoor(OFFER, deskThat(async () => 'link', 'busy'));
+  await member.host.openDoor(
+    OFFER,
+    deskThat(async () => 'link', 'busy'),
+  );
   assert.deepEqual(await ask(member), { end: { kind: 'refused', why: 'busy' }, digest: undefined });
   await member.host.stop();
 });

@@ -7,7 +7,11 @@ import { PendingConnections } from '../../../../p2p/libp2p/pending-connections.t
 const ROOM = 8;
 const isMembers = (host: string): boolean => host === '10.0.0.1' || host === '10.0.0.11';
 
-function roomFor(): { readonly arrivals: PendingConnections; readonly knock: (host: string) => { readonly isIn: boolean }; readonly out: string[] } {
+function roomFor(): {
+  readonly arrivals: PendingConnections;
+  readonly knock: (host: string) => { readonly isIn: boolean };
+  readonly out: string[];
+} {
   const arrivals = new PendingConnections({ max: ROOM, isMembers });
   const out: string[] = [];
   let at = 0;
@@ -38,7 +42,10 @@ test('SC-4 strangers push out each other, never a member’s address', () => {
   for (let at = 0; at < 100; at += 1) knock(`10.1.0.${at}`);
   assert.equal(arrivals.count, ROOM);
   assert.equal(out.length, 100 - (ROOM - 2));
-  assert.deepEqual(out.filter((name) => name.startsWith('10.0.0.1 ')), []);
+  assert.deepEqual(
+    out.filter((name) => name.startsWith('10.0.0.1 ')),
+    [],
+  );
 });
 
 test('SC-4 a stranger finds no room where only members wait', () => {

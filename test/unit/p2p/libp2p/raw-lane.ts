@@ -13,7 +13,12 @@ export interface RawLane {
 }
 
 /** @param secret Of the team; any other bytes make somebody who does not belong. */
-export async function openRawLane(connection: Connection, lane: Lane, self: string, secret: Uint8Array): Promise<RawLane> {
+export async function openRawLane(
+  connection: Connection,
+  lane: Lane,
+  self: string,
+  secret: Uint8Array,
+): Promise<RawLane> {
   const raw = rawLane(await connection.newStream(LANE_PROTOCOLS[lane]));
   const proof = new TeamProof(secret, { dialler: self, listener: connection.remotePeer.toString() }, 'dialler');
   if (proof.opening !== undefined) raw.say(proof.opening);

@@ -69,7 +69,10 @@ test('SC-2 a stranger gets no identify, ping, gossip or kad answer', TIMEOUT, as
   assert.ok(performance.now() - startMs > admissionTimeoutMs - 100);
   assert.equal(received, 0);
   assert.ok(isConnected(host, friend.id));
-  assert.equal(host.events.some((event) => event.member === node.peerId.toString()), false);
+  assert.equal(
+    host.events.some((event) => event.member === node.peerId.toString()),
+    false,
+  );
   await Promise.all([node.stop(), host.host.stop(), friend.host.stop()]);
 });
 
@@ -82,7 +85,9 @@ test('SC-11 a stranger at a member’s address is shown nothing', TIMEOUT, async
     async (nonce: Uint8Array) => nonce.slice(0, 5),
     async () => new Uint8Array(PROOF_MAX_BYTES),
     async (nonce: Uint8Array) => {
-      const lane = rawLane(await (await node.dial(multiaddr(other.host.addresses()[0] ?? ''))).newStream(LANE_PROTOCOLS.quorum));
+      const lane = rawLane(
+        await (await node.dial(multiaddr(other.host.addresses()[0] ?? ''))).newStream(LANE_PROTOCOLS.quorum),
+      );
       lane.say(nonce);
       return lane.next();
     },
@@ -106,7 +111,10 @@ test('SC-11 a stranger at a member’s address is shown nothing', TIMEOUT, async
   await until(() => lanes > answers.length, 'it was dialled again and again');
   const length = (bytes: Uint8Array): number => bytes.byteLength;
   assert.deepEqual(new Set(said.map(length)), new Set([32, 0]));
-  assert.equal(host.events.some(({ kind }) => kind === 'connected'), false);
+  assert.equal(
+    host.events.some(({ kind }) => kind === 'connected'),
+    false,
+  );
   await Promise.all([node.stop(), host.host.stop(), other.host.stop()]);
 });
 
@@ -171,7 +179,10 @@ test('SC-19 an admitted member no longer takes a stranger’s place', TIMEOUT, a
   gate.admit = () => false;
   for (const node of nodes) await node.dial(multiaddr(host.host.addresses()[0] ?? '')).catch(() => undefined);
   await until(() => host.host.connections().length === 2, 'one stranger is left');
-  assert.deepEqual(host.events.map(({ kind }) => kind), ['connected']);
+  assert.deepEqual(
+    host.events.map(({ kind }) => kind),
+    ['connected'],
+  );
   await Promise.all([...nodes.map(async (node) => node.stop()), host.host.stop(), friend.host.stop()]);
 });
 
@@ -184,7 +195,10 @@ test('who was refused is let in once it is admitted', TIMEOUT, async () => {
   introduce(other, host);
   await delay(1_000);
   assert.equal(isConnected(other, host.id), false);
-  assert.deepEqual(other.events.filter((event) => event.kind === 'connected'), []);
+  assert.deepEqual(
+    other.events.filter((event) => event.kind === 'connected'),
+    [],
+  );
   ofHost.add(other.id);
   await until(() => isConnected(other, host.id) && isConnected(host, other.id), 'admitted');
   await Promise.all([host.host.stop(), other.host.stop()]);
@@ -199,7 +213,8 @@ test('SC-5 one key running twice is refused, with the reason', TIMEOUT, async ()
     startPeer(members, { identity, peers: host.host.addresses() }),
     startPeer(members, { identity, peers: host.host.addresses() }),
   ]);
-  const isTold = (copy: typeof one): boolean => copy.events.some((event) => event.kind === 'refused-as-copy' && event.member === host.id);
+  const isTold = (copy: typeof one): boolean =>
+    copy.events.some((event) => event.kind === 'refused-as-copy' && event.member === host.id);
   await until(() => host.events.some((event) => event.kind === 'copied'), 'the observer knows');
   await until(() => isTold(one) && isTold(two), 'both are told');
   await until(() => !isConnected(host, identity.peerId), 'neither copy is in');

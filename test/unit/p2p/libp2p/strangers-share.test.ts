@@ -18,7 +18,12 @@ class Knock extends EventTarget {
 
   constructor(at: number, address: string, direction: 'inbound' | 'outbound') {
     super();
-    [this.id, this.remotePeer, this.remoteAddr, this.direction] = [`connection ${at}`, `peer ${at}`, multiaddr(address), direction];
+    [this.id, this.remotePeer, this.remoteAddr, this.direction] = [
+      `connection ${at}`,
+      `peer ${at}`,
+      multiaddr(address),
+      direction,
+    ];
   }
 
   abort(): void {
@@ -33,10 +38,19 @@ class Knock extends EventTarget {
 
 function door(members = new Set<string>()) {
   const links = new Links({
-    self: 'host', teamSecret: new Uint8Array(32), bootNonce: 'n', gate: fakeGate(members), log: quiet,
-    limits: { admissionTimeoutMs: 5_000, strangersMax: ROOM }, nowMs: () => 0,
-    onFrame: () => undefined, onPeer: () => undefined, onShut: () => undefined, onRefused: () => undefined,
-    onStranger: () => undefined, onReady: () => undefined,
+    self: 'host',
+    teamSecret: new Uint8Array(32),
+    bootNonce: 'n',
+    gate: fakeGate(members),
+    log: quiet,
+    limits: { admissionTimeoutMs: 5_000, strangersMax: ROOM },
+    nowMs: () => 0,
+    onFrame: () => undefined,
+    onPeer: () => undefined,
+    onShut: () => undefined,
+    onRefused: () => undefined,
+    onStranger: () => undefined,
+    onReady: () => undefined,
   });
   let at = 0;
   const knock = (address: string, direction: 'inbound' | 'outbound' = 'inbound'): Knock => {

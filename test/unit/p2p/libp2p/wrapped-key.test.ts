@@ -50,21 +50,41 @@ test('SC-13 a new file costs at least what OWASP asks', async () => {
 
 test('SC-13 a damaged file is told from a wrong passphrase', async () => {
   const file = (await passphraseLock('correct horse', CHEAP)).wrap(PLAIN);
-  await fc.assert(fc.asyncProperty(fc.nat(file.byteLength - 1), fc.integer({ min: 1, max: 255 }), async (at, flip) => {
-    const damaged = file.map((byte, index) => (index === at ? byte ^ flip : byte));
-    assert.equal((await unwrap(damaged, 'correct horse')).outcome, 'unreadable');
-  }));
+  await fc.assert(
+    fc.asyncProperty(fc.nat(file.byteLength - 1), fc.integer({ min: 1, max: 255 }), async (at, flip) => {
+      const damaged = file.map((byte, index) => (index === at ? byte ^ flip : byte));
+      assert.equal((await unwrap(damaged, 'correct horse')).outcome, 'unreadable');
+    }),
+  );
 });
 
 test('SC-13 authenticated parts resist change, and excessive cost is refused', async () => {
   const file = (await passphraseLock('correct horse', CHEAP)).wrap(PLAIN);
   // Below the costs, whose bounds are looked at in the next lines.
-  await fc.assert(fc.asyncProperty(fc.integer({ min: HEAD_BYTES, max: file.byteLength - CHECK_BYTES - 1 }), fc.integer({ min: 1, max: 255 }), async (at, flip) => {
-    const forged = rechecked(file.map((byte, index) => (index === at ? byte ^ flip : byte)));
-    assert.equal((await unwrap(forged, 'correct horse')).outcome, 'wrong');
-  }));
-  for (const [version, by, log2N, r, p] of [[2, 1, 10, 1, 1], [1, 2, 10, 1, 1], [1, 1, 9, 1, 1], [1, 1, 19, 1, 1], [1, 1, 63, 1, 1], [1, 1, 10, 0, 1], [1, 1, 10, 17, 1], [1, 1, 10, 1, 0], [1, 1, 10, 1, 5]] as const) {
-    const asking = rechecked(new Uint8Array([...file.subarray(0, HEAD_BYTES - 5), version, by, log2N, r, p, ...file.subarray(HEAD_BYTES)]));
+  await fc.assert(
+    fc.asyncProperty(
+      fc.integer({ min: HEAD_BYTES, max: file.byteLength - CHECK_BYTES - 1 }),
+      fc.integer({ min: 1, max: 255 }),
+      async (at, flip) => {
+        const forged = rechecked(file.map((byte, index) => (index === at ? byte ^ flip : byte)));
+        assert.equal((await unwrap(forged, 'correct horse')).outcome, 'wrong');
+      },
+    ),
+  );
+  for (const [version, by, log2N, r, p] of [
+    [2, 1, 10, 1, 1],
+    [1, 2, 10, 1, 1],
+    [1, 1, 9, 1, 1],
+    [1, 1, 19, 1, 1],
+    [1, 1, 63, 1, 1],
+    [1, 1, 10, 0, 1],
+    [1, 1, 10, 17, 1],
+    [1, 1, 10, 1, 0],
+    [1, 1, 10, 1, 5],
+  ] as const) {
+    const asking = rechecked(
+      new Uint8Array([...file.subarray(0, HEAD_BYTES - 5), version, by, log2N, r, p, ...file.subarray(HEAD_BYTES)]),
+    );
     assert.equal((await unwrap(asking, 'correct horse')).outcome, 'unreadable', `${version} ${by} ${log2N} ${r} ${p}`);
   }
 });
@@ -86,7 +106,8 @@ test('SC-17 a key in the keychain opens by that secret alone', () => {
   assert.ok(opened.outcome === 'opened');
   assert.deepEqual([opened.plain, opened.lock.by], [PLAIN, 'keychain']);
   assert.deepEqual(unseal(opened.lock.wrap(PLAIN), SECRET).outcome, 'opened', 'what takes its place opens alike');
-  for (const wrong of [new Uint8Array(), new Uint8Array(32), SECRET.subarray(1), new Uint8Array([...SECRET, 0])]) assert.equal(wrapped.open(wrong).outcome, 'wrong');
+  for (const wrong of [new Uint8Array(), new Uint8Array(32), SECRET.subarray(1), new Uint8Array([...SECRET, 0])])
+    assert.equal(wrapped.open(wrong).outcome, 'wrong');
   for (const secret of [PLAIN, SECRET]) assert.equal(Buffer.from(file).includes(Buffer.from(secret)), false);
 });
 
@@ -100,23 +121,45 @@ test('SC-17 a damaged file is told from a keychain that forgot', () => {
   }
   for (const bytes of [0, 513]) assert.throws(() => keychainLock(SECRET, new Uint8Array(bytes)), RangeError);
   assert.throws(() => keychainLock(SECRET.subarray(1), SEALED), RangeError);
-  assert.equal(unseal(keychainLock(SECRET, new Uint8Array(512)).wrap(new Uint8Array(80)), SECRET).outcome, 'opened', 'the longest');
+  assert.equal(
+    unseal(keychainLock(SECRET, new Uint8Array(512)).wrap(new Uint8Array(80)), SECRET).outcome,
+    'opened',
+    'the longest',
+  );
 });
 
 test('SC-17 lengths in a file are checked before they are believed', () => {
   const file = keychainLock(SECRET, SEALED).wrap(PLAIN);
-  const saying = (length: number): Uint8Array => rechecked(new Uint8Array([...file.subarray(0, HEAD_BYTES - 3), length >> 8, length & 255, ...file.subarray(HEAD_BYTES - 1)]));
+  const saying = (length: number): Uint8Array =>
+    rechecked(
+      new Uint8Array([
+        ...file.subarray(0, HEAD_BYTES - 3),
+        length >> 8,
+        length & 255,
+        ...file.subarray(HEAD_BYTES - 1),
+      ]),
+    );
   assert.equal(unseal(saying(SEALED.byteLength), SECRET).outcome, 'opened');
-  for (const length of [0, 513, 65_535, SEALED.byteLength + PLAIN.byteLength + 1]) assert.equal(unseal(saying(length), SECRET).outcome, 'unreadable', String(length));
-  for (const length of [1, SEALED.byteLength - 1, SEALED.byteLength + 1]) assert.equal(unseal(saying(length), SECRET).outcome, 'wrong', String(length));
+  for (const length of [0, 513, 65_535, SEALED.byteLength + PLAIN.byteLength + 1])
+    assert.equal(unseal(saying(length), SECRET).outcome, 'unreadable', String(length));
+  for (const length of [1, SEALED.byteLength - 1, SEALED.byteLength + 1])
+    assert.equal(unseal(saying(length), SECRET).outcome, 'wrong', String(length));
 });
 
 test('SC-13 any other bytes are unreadable, whatever their length', async () => {
   const head = Buffer.from('RINGKEY\u0001\u0001\u000a\u0001\u0001', 'latin1');
   const bytes = fc.uint8Array({ maxLength: 2_048 });
-  await fc.assert(fc.asyncProperty(fc.oneof(bytes, bytes.map((tail) => new Uint8Array([...head, ...tail]))), async (hostile) => {
-    assert.equal((await unwrap(hostile, 'x')).outcome, 'unreadable');
-  }));
+  await fc.assert(
+    fc.asyncProperty(
+      fc.oneof(
+        bytes,
+        bytes.map((tail) => new Uint8Array([...head, ...tail])),
+      ),
+      async (hostile) => {
+        assert.equal((await unwrap(hostile, 'x')).outcome, 'unreadable');
+      },
+    ),
+  );
   const long = rechecked(new Uint8Array([...head, ...new Uint8Array(2_000)]));
   assert.equal((await unwrap(long, 'x')).outcome, 'unreadable');
 });

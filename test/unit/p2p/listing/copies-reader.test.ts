@@ -11,18 +11,44 @@ import type { ReplicaServer } from '../../../../p2p/replica/replica-server.ts';
 import { keyRef } from '../../../../p2p/ring/position.ts';
 import type { Message } from '../../../../p2p/wire/message.ts';
 
-const OBJECT = write(EMPTY_OBJECT, EMPTY_CONTEXT, { dot: { actor: 'x', counter: 1 }, value: new Uint8Array(1), contentType: '', writtenBy: '', writtenAt: 0, writeId: '' }).object;
+const OBJECT = write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+  dot: { actor: 'x', counter: 1 },
+  value: new Uint8Array(1),
+  contentType: '',
+  writtenBy: '',
+  writtenAt: 0,
+  writeId: '',
+}).object;
 
 /** Reads of members that answer at once; a member without an answer is silent. @returns how many siblings, and whether each kind could be had. */
-function read(kinds: readonly (readonly string[])[], answers: Readonly<Record<string, 'whole' | 'nothing' | 'refused'>>): readonly [number, boolean] | undefined {
+function read(
+  kinds: readonly (readonly string[])[],
+  answers: Readonly<Record<string, 'whole' | 'nothing' | 'refused'>>,
+): readonly [number, boolean] | undefined {
   const found: (readonly [number, boolean])[] = [];
   const request = (member: string, _: string, __: Message, done: (reply: object) => void): number => {
     const answer = answers[member];
-    if (answer !== undefined) done({ kind: 'read-reply', refused: answer === 'refused', object: answer === 'whole' ? encodeObject(OBJECT) : undefined });
+    if (answer !== undefined)
+      done({
+        kind: 'read-reply',
+        refused: answer === 'refused',
+        object: answer === 'whole' ? encodeObject(OBJECT) : undefined,
+      });
     return 1;
   };
-  const kernel = { config: { hedgeAfterMs: 1 }, request, after: () => 0, forget: () => undefined, timers: { cancel: () => undefined } } as unknown as Kernel;
-  new CopiesReader(kernel, { self: 'ada' } as TeamState, {} as ReplicaServer).read({ ref: keyRef('b', 'k', 8), kinds, timeoutMs: 1, done: ({ siblings }, isWhole) => found.push([siblings.length, isWhole]) });
+  const kernel = {
+    config: { hedgeAfterMs: 1 },
+    request,
+    after: () => 0,
+    forget: () => undefined,
+    timers: { cancel: () => undefined },
+  } as unknown as Kernel;
+  new CopiesReader(kernel, { self: 'ada' } as TeamState, {} as ReplicaServer).read({
+    ref: keyRef('b', 'k', 8),
+    kinds,
+    timeoutMs: 1,
+    done: ({ siblings }, isWhole) => found.push([siblings.length, isWhole]),
+  });
   assert.equal(found.length, 1, 'it is answered once');
   return found[0];
 }

@@ -3,7 +3,11 @@ import { test } from 'node:test';
 import type { Slot } from '../../../../p2p/listing/cover.ts';
 import { extendCover } from '../../../../p2p/listing/cover.ts';
 
-const slot = (primaries: string, lacking: number, fallbacks = ''): Slot => ({ primaries: [...primaries], fallbacks: [...fallbacks], lacking });
+const slot = (primaries: string, lacking: number, fallbacks = ''): Slot => ({
+  primaries: [...primaries],
+  fallbacks: [...fallbacks],
+  lacking,
+});
 const anybody = (): boolean => true;
 
 test('CQ-3 few members are asked, those first who answer for most', () => {
@@ -24,5 +28,8 @@ test('CQ-4 stand-ins are asked only where owners are lacking', () => {
 });
 
 test('CQ-4 what nobody can answer for is left', () => {
-  assert.deepEqual(extendCover([slot('AB', 2), slot('CD', 1)], (member) => member === 'A'), ['A']);
+  assert.deepEqual(
+    extendCover([slot('AB', 2), slot('CD', 1)], (member) => member === 'A'),
+    ['A'],
+  );
 });

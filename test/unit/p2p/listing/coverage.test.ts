@@ -19,7 +19,8 @@ function teamWith(members: number, keys: readonly string[], settings = {}): Cove
   return team;
 }
 
-const names = (count: number): readonly string[] => Array.from({ length: count }, (_, index) => `k${String(index).padStart(4, '0')}`);
+const names = (count: number): readonly string[] =>
+  Array.from({ length: count }, (_, index) => `k${String(index).padStart(4, '0')}`);
 
 function listed(team: CoverageTeam, asker: string, command: Command = LIST): ListOutcome {
   const { outcome } = team.ask(asker, command);
@@ -33,39 +34,40 @@ describe('pages of 100 of many keys', () => {
     fewRows = manyRows(1_000);
     manyKeys = manyRows(100_000);
   });
-  for (const members of [3, 6]) describe(`in a team of ${members}`, () => {
-    let [few, many]: [readonly PageCost[], readonly PageCost[]] = [[], []];
-    before(() => {
-      few = pageCosts(fewRows, members);
-      many = pageCosts(manyKeys, members);
-    });
+  for (const members of [3, 6])
+    describe(`in a team of ${members}`, () => {
+      let [few, many]: [readonly PageCost[], readonly PageCost[]] = [[], []];
+      before(() => {
+        few = pageCosts(fewRows, members);
+        many = pageCosts(manyKeys, members);
+      });
 
-    it('CQ-2 a page costs the same in 1,000 and 100,000 keys', () => {
-      for (const [index, { name, rows, rowsMost, bytes, frames, shown }] of many.entries()) {
-        const small = few[index];
-        assert.ok(small);
-        assert.ok(rowsMost <= 130 && rows <= members * 130, `${name}: ${rows} rows, ${rowsMost} at one`);
-        assert.ok(bytes <= members * 130 * WINDOW_BYTES, `${name}: ${bytes} bytes`);
-        // A folder of 1,000 keys has 20, of 100,000 keys 2,000.
-        if (shown !== small.shown) continue;
-        assert.ok(rows <= 1.2 * small.rows + 10, `${name}: ${rows} rows of many, ${small.rows} of few`);
-        assert.ok(bytes <= 1.2 * small.bytes + 1_000, `${name}: ${bytes} bytes of many, ${small.bytes} of few`);
-        assert.ok(frames <= small.frames + 2, `${name}: ${frames} frames of many, ${small.frames} of few`);
-      }
-    });
+      it('CQ-2 a page costs the same in 1,000 and 100,000 keys', () => {
+        for (const [index, { name, rows, rowsMost, bytes, frames, shown }] of many.entries()) {
+          const small = few[index];
+          assert.ok(small);
+          assert.ok(rowsMost <= 130 && rows <= members * 130, `${name}: ${rows} rows, ${rowsMost} at one`);
+          assert.ok(bytes <= members * 130 * WINDOW_BYTES, `${name}: ${bytes} bytes`);
+          // A folder of 1,000 keys has 20, of 100,000 keys 2,000.
+          if (shown !== small.shown) continue;
+          assert.ok(rows <= 1.2 * small.rows + 10, `${name}: ${rows} rows of many, ${small.rows} of few`);
+          assert.ok(bytes <= 1.2 * small.bytes + 1_000, `${name}: ${bytes} bytes of many, ${small.bytes} of few`);
+          assert.ok(frames <= small.frames + 2, `${name}: ${frames} frames of many, ${small.frames} of few`);
+        }
+      });
 
-    it('CQ-6 a page of 20 conflicts in 100,000 keys costs 20', () => {
-      const conflicts = many.find(({ name }) => name === 'conflicts');
-      assert.ok(conflicts);
-      assert.equal(conflicts.shown, 20);
-      assert.ok(conflicts.rows <= 3 * 20, `${conflicts.rows} rows`);
-      assert.ok(conflicts.frames <= 2 * members, `${conflicts.frames} frames`);
-    });
+      it('CQ-6 a page of 20 conflicts in 100,000 keys costs 20', () => {
+        const conflicts = many.find(({ name }) => name === 'conflicts');
+        assert.ok(conflicts);
+        assert.equal(conflicts.shown, 20);
+        assert.ok(conflicts.rows <= 3 * 20, `${conflicts.rows} rows`);
+        assert.ok(conflicts.frames <= 2 * members, `${conflicts.frames} frames`);
+      });
 
-    it('CQ-3 not everybody is asked', () => {
-      for (const { name, asked } of many) assert.ok(asked < members - 1, `${name}: ${asked} besides the asker`);
+      it('CQ-3 not everybody is asked', () => {
+        for (const { name, asked } of many) assert.ok(asked < members - 1, `${name}: ${asked} besides the asker`);
+      });
     });
-  });
 });
 
 test('CQ-2 deleted keys cost bounded rounds, and the page goes on', () => {
@@ -93,7 +95,12 @@ test('CQ-3 a list shows a key that one owner has', () => {
     const team = teamWith(3, names(30));
     const missing = makeRow('notes', 'k0007', PARTITIONS);
     team.store(without).remove(missing.ref);
-    for (const asker of team.names) assert.deepEqual(listed(team, asker).entries.map(({ key }) => key), names(30), `${without} lacks it, ${asker} asks`);
+    for (const asker of team.names)
+      assert.deepEqual(
+        listed(team, asker).entries.map(({ key }) => key),
+        names(30),
+        `${without} lacks it, ${asker} asks`,
+      );
   }
 });
 
@@ -101,7 +108,10 @@ test('CQ-3 copies that differ are merged', () => {
   const team = teamWith(3, names(5));
   const deleted = writtenOver(makeRow('notes', 'k0002', PARTITIONS), 0);
   for (const name of ['m2', 'm3']) team.store(name).put(deleted);
-  assert.deepEqual(listed(team, 'm1').entries.map(({ key }) => key), ['k0000', 'k0001', 'k0003', 'k0004']);
+  assert.deepEqual(
+    listed(team, 'm1').entries.map(({ key }) => key),
+    ['k0000', 'k0001', 'k0003', 'k0004'],
+  );
 });
 
 test('CQ-3 with r=one this device alone is asked for its partitions', () => {
@@ -125,7 +135,9 @@ test('CQ-4 a silent member is replaced, and nothing is partial', () => {
 
 test('CQ-4 a member does not answer for a partition it lacks', () => {
   const alone = teamWith(3, names(100), { n: 1 });
-  const owned = Array.from({ length: PARTITIONS }, (_, partition) => partition).filter((partition) => alone.placement.preferenceList(partition, 1).primaries.includes('m2'));
+  const owned = Array.from({ length: PARTITIONS }, (_, partition) => partition).filter((partition) =>
+    alone.placement.preferenceList(partition, 1).primaries.includes('m2'),
+  );
   assert.notEqual(owned.length, 0);
   alone.node('m2').partitionFetcher.lost();
   for (const asker of alone.names) {
@@ -149,7 +161,8 @@ test('CQ-4 a member with another view answers for what it owns', () => {
   listed(team, 'm1');
   const [other = ''] = asked;
   const { core } = team.node(other);
-  const change = (bucket: string, n: number): boolean => core.team.buckets.merge({ bucket, version: 1, by: other, settings: { ...DEFAULT_SETTINGS, n } });
+  const change = (bucket: string, n: number): boolean =>
+    core.team.buckets.merge({ bucket, version: 1, by: other, settings: { ...DEFAULT_SETTINGS, n } });
   assert.ok(change('elsewhere', 2));
   const before = asked.size;
   assert.deepEqual(listed(team, 'm1').partial, []);
@@ -168,14 +181,21 @@ test('CQ-5 unanswered partitions are partial, and show copies of stand-ins', () 
     team.placement.preferenceList(partition, 2).primaries.every((member) => [gone, other].includes(member)),
   );
   assert.notEqual(lost.length, 0);
-  const orphan = names(100).map((key) => makeRow('notes', key, PARTITIONS)).find(({ ref }) => lost.includes(ref.partition));
+  const orphan = names(100)
+    .map((key) => makeRow('notes', key, PARTITIONS))
+    .find(({ ref }) => lost.includes(ref.partition));
   assert.ok(orphan);
-  const standIn = team.placement.preferenceList(orphan.ref.partition, 2).fallbacks.find((member) => ![gone, other].includes(member));
+  const standIn = team.placement
+    .preferenceList(orphan.ref.partition, 2)
+    .fallbacks.find((member) => ![gone, other].includes(member));
   team.store(standIn ?? '').put(orphan);
   for (const asker of ['m1', 'm2', 'm3']) {
     const { entries, partial } = listed(team, asker);
     assert.deepEqual(partial, lost);
-    assert.ok(entries.some(({ key }) => key === orphan.ref.key), `${asker} does not list what ${standIn} holds`);
+    assert.ok(
+      entries.some(({ key }) => key === orphan.ref.key),
+      `${asker} does not list what ${standIn} holds`,
+    );
   }
 });
 
@@ -185,7 +205,10 @@ test('CQ-6 a conflict that another owner has seen merged is none', () => {
   team.put(makeRow('notes', 'k0001', PARTITIONS, 2));
   for (const name of team.names) team.store(name).put(name === 'm1' ? open : writtenOver(open));
   const { outcome } = team.ask('m1', { kind: 'conflicts', limit: 10 });
-  assert.deepEqual((outcome as ConflictsOutcome).entries.map(({ entry }) => entry.key), ['k0001']);
+  assert.deepEqual(
+    (outcome as ConflictsOutcome).entries.map(({ entry }) => entry.key),
+    ['k0001'],
+  );
 });
 
 test('CQ-8 names of buckets come whole, page by page', () => {

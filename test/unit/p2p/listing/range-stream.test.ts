@@ -4,7 +4,8 @@ import type { Row } from '../../../../p2p/listing/listing-server.ts';
 import { RangeStream } from '../../../../p2p/listing/range-stream.ts';
 import { makeRow } from '../../../sim/row-store.ts';
 
-const rows = (...keys: readonly string[]): readonly Row[] => keys.map((key) => ({ bucket: 'b', entry: makeRow('b', key, 8).entry }));
+const rows = (...keys: readonly string[]): readonly Row[] =>
+  keys.map((key) => ({ bucket: 'b', entry: makeRow('b', key, 8).entry }));
 const page = (isMore: boolean, ...keys: readonly string[]) => ({ rows: rows(...keys), isMore, answersFor: undefined });
 const at = (key: string) => ({ bucket: 'b', key });
 
@@ -13,9 +14,15 @@ test('CQ-1 a stream continues its page, and forgets what is settled', () => {
   assert.ok(stream.take(page(true, 'a', 'c')));
   assert.deepEqual([stream.end, stream.isOpen, stream.state], [at('c'), true, 'heard']);
   stream.dropThrough(at('b'));
-  assert.deepEqual(stream.rows.map(({ entry }) => entry.key), ['c']);
+  assert.deepEqual(
+    stream.rows.map(({ entry }) => entry.key),
+    ['c'],
+  );
   assert.ok(stream.take(page(false, 'd')));
-  assert.deepEqual(stream.rows.map(({ entry }) => entry.key), ['c', 'd']);
+  assert.deepEqual(
+    stream.rows.map(({ entry }) => entry.key),
+    ['c', 'd'],
+  );
   assert.equal(stream.isOpen, false);
 });
 
@@ -39,13 +46,25 @@ test('CQ-1 an unordered, repeated or endless page is no answer', () => {
 test('CQ-4 a stream answers only for partitions that it named', () => {
   const stream = new RangeStream('m', undefined, false);
   stream.take({ ...page(false, 'a'), answersFor: [{ n: 3, partitions: Uint8Array.of(0b101, 1) }] });
-  assert.deepEqual(Array.from({ length: 9 }, (_, partition) => stream.answers(3, partition)), [true, false, true, false, false, false, false, false, true]);
+  assert.deepEqual(
+    Array.from({ length: 9 }, (_, partition) => stream.answers(3, partition)),
+    [true, false, true, false, false, false, false, false, true],
+  );
 });
 
 test('TR-111 a stream answers for an unknown class if for all', () => {
   const stream = new RangeStream('m', undefined, false);
-  stream.take({ ...page(false, 'a'), answersFor: [{ n: 3, partitions: Uint8Array.of(0b101) }, { n: 2, partitions: Uint8Array.of(0b110) }] });
-  assert.deepEqual([0, 1, 2].map((partition) => stream.answers(0, partition)), [false, false, true]);
+  stream.take({
+    ...page(false, 'a'),
+    answersFor: [
+      { n: 3, partitions: Uint8Array.of(0b101) },
+      { n: 2, partitions: Uint8Array.of(0b110) },
+    ],
+  });
+  assert.deepEqual(
+    [0, 1, 2].map((partition) => stream.answers(0, partition)),
+    [false, false, true],
+  );
   stream.take({ ...page(false, 'b'), answersFor: [] });
   assert.equal(stream.answers(0, 2), false, 'a disk that fails answers for nothing');
 });

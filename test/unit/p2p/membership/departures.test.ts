@@ -15,14 +15,28 @@ const NOW = { nowMs: 1_000, wallMs: 50_000 };
 function recordOf(member: string, incarnation: number, status: OwnStatus): MemberRecord {
   const team = testNode().core.team;
   const admission = admitMember(team, fakeSigner('ada'), member, 0);
-  const unsigned = { member, incarnation, status, name: member, machine: member, zone: undefined, weight: 1, addresses: [], admission };
+  const unsigned = {
+    member,
+    incarnation,
+    status,
+    name: member,
+    machine: member,
+    zone: undefined,
+    weight: 1,
+    addresses: [],
+    admission,
+  };
   return signRecord(unsigned, fakeSigner(member));
 }
 
-function ask(node: Node, command: Command): { readonly outcome: Outcome | undefined; readonly effects: readonly Effect[] } {
+function ask(
+  node: Node,
+  command: Command,
+): { readonly outcome: Outcome | undefined; readonly effects: readonly Effect[] } {
   const effects = begin(node, command);
   // The disk takes everything at once.
-  for (const effect of effects) if (effect.kind === 'commit') effects.push(...node.step({ kind: 'committed', token: effect.token }, NOW));
+  for (const effect of effects)
+    if (effect.kind === 'commit') effects.push(...node.step({ kind: 'committed', token: effect.token }, NOW));
   const replies = effects.flatMap((effect) => (effect.kind === 'reply' ? [effect.outcome] : []));
   return { outcome: replies[0], effects };
 }
@@ -33,27 +47,38 @@ function begin(node: Node, command: Command): Effect[] {
 
 /** The disk has kept all that the last effects asked for. */
 function commitAll(node: Node, effects: readonly Effect[]): readonly Effect[] {
-  return effects.flatMap((effect) => (effect.kind === 'commit' ? node.step({ kind: 'committed', token: effect.token }, NOW) : []));
+  return effects.flatMap((effect) =>
+    effect.kind === 'commit' ? node.step({ kind: 'committed', token: effect.token }, NOW) : [],
+  );
 }
 
 const PUT: Command = { kind: 'put', bucket: 'b', key: 'k', value: new Uint8Array([1]), contentType: 't/x' };
 
 function isHeard(effects: readonly Effect[]): boolean {
-  return effects.some((effect) => effect.kind === 'send' && effect.to === 'ben' && effect.message.kind === 'gossip-delta');
+  return effects.some(
+    (effect) => effect.kind === 'send' && effect.to === 'ben' && effect.message.kind === 'gossip-delta',
+  );
 }
 
 test('MB-16 a returning member joins, whatever others remember of its leaving', () => {
-  const node = testNode({ profile: { firstStatus: 'joining', introduced: [recordOf('ada', 7, 'left'), recordOf('ben', 1, 'up')] } });
+  const node = testNode({
+    profile: { firstStatus: 'joining', introduced: [recordOf('ada', 7, 'left'), recordOf('ben', 1, 'up')] },
+  });
   node.start(NOW);
   const own = node.core.team.roster.get('ada');
   const said = own?.incarnation ?? 0;
   assert.deepEqual([own?.status, said > 7, node.core.team.departed], ['joining', true, undefined]);
   node.members.offer([recordOf('ada', said + 13, 'left')]);
-  assert.deepEqual([node.core.team.roster.get('ada')?.status, node.core.team.roster.get('ada')?.incarnation], ['joining', said + 14]);
+  assert.deepEqual(
+    [node.core.team.roster.get('ada')?.status, node.core.team.roster.get('ada')?.incarnation],
+    ['joining', said + 14],
+  );
 });
 
 test('MB-16 a leave names the members it needs, and ends cleanly', () => {
-  const node = testNode({ profile: { introduced: [recordOf('ada', 1, 'up'), recordOf('ben', 1, 'up'), recordOf('cleo', 1, 'up')] } });
+  const node = testNode({
+    profile: { introduced: [recordOf('ada', 1, 'up'), recordOf('ben', 1, 'up'), recordOf('cleo', 1, 'up')] },
+  });
   node.start(NOW);
   node.step({ kind: 'peer', event: { kind: 'connected', member: 'ben', address: '/x' } }, NOW);
   node.members.departures.handedOver();
@@ -72,13 +97,22 @@ test('TR-32 a leave is on disk before anybody hears of it', () => {
   node.step({ kind: 'peer', event: { kind: 'connected', member: 'ben', address: '/x' } }, NOW);
   ask(node, { kind: 'leave', force: false });
   node.members.departures.handedOver();
-  const asked = [...node.core.kernel.takeEffects(), ...begin(node, { kind: 'rename', name: 'other', person: undefined })];
-  assert.deepEqual([node.members.status, node.core.team.roster.get('ada')?.said, isHeard(asked)], ['leaving', 'leaving', false]);
+  const asked = [
+    ...node.core.kernel.takeEffects(),
+    ...begin(node, { kind: 'rename', name: 'other', person: undefined }),
+  ];
+  assert.deepEqual(
+    [node.members.status, node.core.team.roster.get('ada')?.said, isHeard(asked)],
+    ['leaving', 'leaving', false],
+  );
   // Its word of meanwhile is the later one on the disk, so it says once more that it leaves.
   const again = commitAll(node, asked);
   assert.deepEqual([node.members.status, isHeard(again)], ['leaving', false]);
   assert.ok(isHeard(commitAll(node, again)));
-  assert.deepEqual([node.members.status, node.core.team.roster.get('ada')?.said, node.core.team.roster.get('ada')?.name], ['left', 'left', 'other']);
+  assert.deepEqual(
+    [node.members.status, node.core.team.roster.get('ada')?.said, node.core.team.roster.get('ada')?.name],
+    ['left', 'left', 'other'],
+  );
 });
 
 test('TR-32 a disk that refuses the leave is asked again first', () => {
@@ -87,7 +121,9 @@ test('TR-32 a disk that refuses the leave is asked again first', () => {
   node.step({ kind: 'peer', event: { kind: 'connected', member: 'ben', address: '/x' } }, NOW);
   const effects = begin(node, { kind: 'leave', force: true });
   const refused = effects.flatMap((effect) =>
-    effect.kind === 'commit' ? node.step({ kind: 'store-failed', token: effect.token, failure: 'read-only', message: 'full' }, NOW) : [],
+    effect.kind === 'commit'
+      ? node.step({ kind: 'store-failed', token: effect.token, failure: 'read-only', message: 'full' }, NOW)
+      : [],
   );
   assert.deepEqual([node.members.status, isHeard([...effects, ...refused])], ['up', false]);
   assert.equal(ask(node, PUT).outcome?.kind, 'no-team');
@@ -104,22 +140,35 @@ test('TR-33 a former member tells everybody who connects that it left', () => {
   node.start(NOW);
   assert.equal(node.core.team.departed, 'left');
   const effects = node.step({ kind: 'peer', event: { kind: 'connected', member: 'ben', address: '/x' } }, NOW);
-  const told = effects.flatMap((effect) => (effect.kind === 'send' && effect.message.kind === 'gossip-delta' ? effect.message.records.map(decodeRecord) : []));
-  assert.deepEqual(told.map(({ member, said }) => [member, said]), [['ada', 'left']]);
+  const told = effects.flatMap((effect) =>
+    effect.kind === 'send' && effect.message.kind === 'gossip-delta' ? effect.message.records.map(decodeRecord) : [],
+  );
+  assert.deepEqual(
+    told.map(({ member, said }) => [member, said]),
+    [['ada', 'left']],
+  );
 });
 
 test('MB-15 a connected member is told of its removal and ignored', () => {
-  const node = testNode({ profile: { introduced: [recordOf('ada', 1, 'up'), recordOf('ben', 1, 'up'), recordOf('cleo', 1, 'up')] } });
+  const node = testNode({
+    profile: { introduced: [recordOf('ada', 1, 'up'), recordOf('ben', 1, 'up'), recordOf('cleo', 1, 'up')] },
+  });
   node.start(NOW);
-  for (const member of ['ben', 'cleo']) node.step({ kind: 'peer', event: { kind: 'connected', member, address: '/x' } }, NOW);
+  for (const member of ['ben', 'cleo'])
+    node.step({ kind: 'peer', event: { kind: 'connected', member, address: '/x' } }, NOW);
   const { outcome, effects } = ask(node, { kind: 'remove-member', member: 'ben' });
   assert.equal(outcome?.kind, 'removed');
-  assert.ok(effects.some((effect) => effect.kind === 'send' && effect.to === 'ben' && effect.message.kind === 'gossip-delta'));
+  assert.ok(
+    effects.some((effect) => effect.kind === 'send' && effect.to === 'ben' && effect.message.kind === 'gossip-delta'),
+  );
   const read = { kind: 'read', id: 1, bucket: 'b', key: 'k', digest: false, asPrimary: false } as const;
   assert.deepEqual(node.step({ kind: 'message', from: 'ben', message: read }, NOW), []);
   assert.ok(node.step({ kind: 'message', from: 'cleo', message: read }, NOW).length > 0);
   const introduced = effects.findLast((effect) => effect.kind === 'introduce');
-  assert.deepEqual(introduced?.peers.map(({ member }) => member), ['cleo']);
+  assert.deepEqual(
+    introduced?.peers.map(({ member }) => member),
+    ['cleo'],
+  );
 });
 
 test('MB-13 unknown is not found, oneself refused, and twice is once', () => {

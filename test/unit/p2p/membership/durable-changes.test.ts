@@ -20,10 +20,17 @@ function answers(effects: readonly Effect[]): readonly Outcome[] {
 }
 
 /** Changes that go to the disk, with the tokens of their commits. The note that a removal is about to come is none. */
-function rows(effects: readonly Effect[]): readonly { readonly token: number; readonly name: string; readonly bytes: Uint8Array }[] {
+function rows(
+  effects: readonly Effect[],
+): readonly { readonly token: number; readonly name: string; readonly bytes: Uint8Array }[] {
   return effects.flatMap((effect) => {
     const [mutation] = effect.kind === 'commit' ? effect.batch : [];
-    return effect.kind === 'commit' && mutation?.kind === 'meta' && mutation.name !== LOST_STORES_ROW && mutation.bytes !== undefined ? [{ token: effect.token, name: mutation.name, bytes: mutation.bytes }] : [];
+    return effect.kind === 'commit' &&
+      mutation?.kind === 'meta' &&
+      mutation.name !== LOST_STORES_ROW &&
+      mutation.bytes !== undefined
+      ? [{ token: effect.token, name: mutation.name, bytes: mutation.bytes }]
+      : [];
   });
 }
 
@@ -44,7 +51,10 @@ test('MB-50 bucket settings take effect once they are on disk', () => {
   const before = node.core.team.facts.root();
   const asking = ask(set({ n: 5 }));
   const { token, name, bytes } = onlyRow(asking);
-  assert.deepEqual([answers(asking), node.core.team.buckets.settings('b'), node.core.team.facts.root()], [[], DEFAULT_SETTINGS, before]);
+  assert.deepEqual(
+    [answers(asking), node.core.team.buckets.settings('b'), node.core.team.facts.root()],
+    [[], DEFAULT_SETTINGS, before],
+  );
   const settings = { ...DEFAULT_SETTINGS, n: 5 };
   assert.deepEqual([name, bytes], ['bucket/b', encodeBucketRecord({ bucket: 'b', version: 1, by: 'ada', settings })]);
   assert.deepEqual(answers(step({ kind: 'committed', token })), [{ kind: 'settings', settings }]);
@@ -55,12 +65,19 @@ test('MB-50 bucket settings take effect once they are on disk', () => {
 test('MB-50 settings that the disk refuses are an error everywhere', () => {
   const { node, ask, step } = trio();
   const before = node.core.team.facts.root();
-  for (const command of [set({ n: 5 }), { kind: 'import-bucket', bucket: 'b', settings: { ...DEFAULT_SETTINGS, n: 7 }, dryRun: false }, REMOVE] as const) {
+  for (const command of [
+    set({ n: 5 }),
+    { kind: 'import-bucket', bucket: 'b', settings: { ...DEFAULT_SETTINGS, n: 7 }, dryRun: false },
+    REMOVE,
+  ] as const) {
     const { token } = onlyRow(ask(command));
     const refused = step({ kind: 'store-failed', token, failure: 'read-only', message: 'full' });
     assert.deepEqual(answers(refused), [{ kind: 'read-only', message: 'full' }]);
   }
-  assert.deepEqual([node.core.team.buckets.get('b'), node.core.team.roster.get('cleo')?.status, node.core.team.facts.root()], [undefined, 'up', before]);
+  assert.deepEqual(
+    [node.core.team.buckets.get('b'), node.core.team.roster.get('cleo')?.status, node.core.team.facts.root()],
+    [undefined, 'up', before],
+  );
 });
 
 test('MB-50 a removal takes effect once it is on disk', () => {
@@ -72,18 +89,33 @@ test('MB-50 a removal takes effect once it is on disk', () => {
   const told = step({ kind: 'committed', token });
   assert.deepEqual(answers(told), [{ kind: 'removed', member: 'cleo' }]);
   assert.equal(node.core.team.roster.get('cleo')?.status, 'removed');
-  assert.ok(told.some((effect) => effect.kind === 'send' && effect.to === 'cleo' && effect.message.kind === 'gossip-delta'));
+  assert.ok(
+    told.some((effect) => effect.kind === 'send' && effect.to === 'cleo' && effect.message.kind === 'gossip-delta'),
+  );
 });
 
 test('MB-51 each change starts from the result of the last one', () => {
   const { node, ask, step } = trio();
   const first = onlyRow(ask(set({ n: 5 })));
-  assert.deepEqual(ask(set({ sloppy: false })).filter(({ kind }) => kind === 'commit'), [], 'it waits');
-  assert.deepEqual(ask(set({ n: 2, r: 2 }, 'other')).filter(({ kind }) => kind === 'commit'), []);
+  assert.deepEqual(
+    ask(set({ sloppy: false })).filter(({ kind }) => kind === 'commit'),
+    [],
+    'it waits',
+  );
+  assert.deepEqual(
+    ask(set({ n: 2, r: 2 }, 'other')).filter(({ kind }) => kind === 'commit'),
+    [],
+  );
   const second = onlyRow(step({ kind: 'committed', token: first.token }));
   const third = onlyRow(step({ kind: 'store-failed', token: second.token, failure: 'read-only', message: 'full' }));
-  assert.deepEqual(answers(step({ kind: 'committed', token: third.token })).map(({ kind }) => kind), ['settings']);
-  assert.deepEqual([node.core.team.buckets.settings('b'), node.core.team.buckets.settings('other').n], [{ ...DEFAULT_SETTINGS, n: 5 }, 2]);
+  assert.deepEqual(
+    answers(step({ kind: 'committed', token: third.token })).map(({ kind }) => kind),
+    ['settings'],
+  );
+  assert.deepEqual(
+    [node.core.team.buckets.settings('b'), node.core.team.buckets.settings('other').n],
+    [{ ...DEFAULT_SETTINGS, n: 5 }, 2],
+  );
   const fourth = onlyRow(ask(set({ sloppy: false })));
   step({ kind: 'committed', token: fourth.token });
   assert.deepEqual(node.core.team.buckets.settings('b'), { ...DEFAULT_SETTINGS, n: 5, sloppy: false });
@@ -107,14 +139,20 @@ test('MB-51 settings that clash with others’ are refused, and retries end', ()
   const { ask, step } = team;
   const first = onlyRow(ask(set({ r: 4, n: 4 })));
   heard(team, { bucket: 'b', version: 1, by: 'zoe', settings: { ...DEFAULT_SETTINGS, w: 5, n: 5 } });
-  assert.deepEqual(answers(step({ kind: 'committed', token: first.token })).map(({ kind }) => kind), ['bad-request']);
+  assert.deepEqual(
+    answers(step({ kind: 'committed', token: first.token })).map(({ kind }) => kind),
+    ['bad-request'],
+  );
   let { token } = onlyRow(ask(set({ n: 6 })));
   for (let version = 2; version < 9; version += 1) {
     heard(team, { bucket: 'b', version, by: 'zoe', settings: { ...DEFAULT_SETTINGS, n: 5 } });
     ({ token } = onlyRow(step({ kind: 'committed', token })));
   }
   heard(team, { bucket: 'b', version: 9, by: 'zoe', settings: DEFAULT_SETTINGS });
-  assert.deepEqual(answers(step({ kind: 'committed', token })).map(({ kind }) => kind), ['overloaded']);
+  assert.deepEqual(
+    answers(step({ kind: 'committed', token })).map(({ kind }) => kind),
+    ['overloaded'],
+  );
 });
 
 test('MB-50 what a full disk refused does not come after a later change', () => {
@@ -123,10 +161,16 @@ test('MB-50 what a full disk refused does not come after a later change', () => 
   const refused = onlyRow(step({ kind: 'wake' }));
   step({ kind: 'store-failed', token: refused.token, failure: 'read-only', message: 'full' });
   const changed = onlyRow(ask(set({ n: 2 })));
-  assert.deepEqual(answers(step({ kind: 'committed', token: changed.token })).map(({ kind }) => kind), ['settings']);
+  assert.deepEqual(
+    answers(step({ kind: 'committed', token: changed.token })).map(({ kind }) => kind),
+    ['settings'],
+  );
   wait(1_001);
   const again = step({ kind: 'wake' }).flatMap((effect) => (effect.kind === 'commit' ? effect.batch : []));
-  assert.deepEqual(again.filter((mutation) => mutation.kind === 'meta' && mutation.name === 'bucket/b'), []);
+  assert.deepEqual(
+    again.filter((mutation) => mutation.kind === 'meta' && mutation.name === 'bucket/b'),
+    [],
+  );
 });
 
 test('MB-52 a stalled disk is answered in time and counts later', () => {
@@ -134,8 +178,14 @@ test('MB-52 a stalled disk is answered in time and counts later', () => {
   const { token } = onlyRow(ask(set({ n: 5 })));
   ask(set({ n: 5 }, 'other'));
   wait(5_001);
-  assert.deepEqual(answers(step({ kind: 'wake' })).map(({ kind }) => kind), ['read-only', 'read-only']);
-  assert.deepEqual(answers(ask(REMOVE)).map(({ kind }) => kind), ['overloaded']);
+  assert.deepEqual(
+    answers(step({ kind: 'wake' })).map(({ kind }) => kind),
+    ['read-only', 'read-only'],
+  );
+  assert.deepEqual(
+    answers(ask(REMOVE)).map(({ kind }) => kind),
+    ['overloaded'],
+  );
   const late = step({ kind: 'committed', token });
   assert.deepEqual([answers(late), node.core.team.buckets.settings('b').n], [[], 5]);
   step({ kind: 'committed', token: onlyRow(late).token });

@@ -21,7 +21,10 @@ function teamWithoutWriters(up: readonly string[]): Lab {
   for (const name of others) lab.member(name).crash();
   lab.run(AWAY_MS);
   assert.equal(lab.put('notes', 'plan', 'the plan')?.kind, 'written');
-  assert.equal(old?.kind === 'read' && lab.put('notes', 'old', 'second', 'ada', { context: old.context })?.kind, 'written');
+  assert.equal(
+    old?.kind === 'read' && lab.put('notes', 'old', 'second', 'ada', { context: old.context })?.kind,
+    'written',
+  );
   lab.run(2_000);
   for (const name of ['ada', 'ben']) lab.member(name).crash();
   for (const name of others) lab.member(name).start();
@@ -30,12 +33,15 @@ function teamWithoutWriters(up: readonly string[]): Lab {
 }
 
 function textOf(outcome: Outcome | undefined): string {
-  if (outcome?.kind === 'read') return `${outcome.siblings.map(({ value }) => new TextDecoder().decode(value)).join(' | ') || 'nothing'}${outcome.isMaybeStale ? `, maybe stale, without ${outcome.away?.join(' ')}` : ''}`;
-  if (outcome?.kind === 'listed') return `${outcome.entries.map(({ key }) => key).join(' ')}${outcome.away === undefined ? '' : `, without ${outcome.away.join(' ')}`}`;
+  if (outcome?.kind === 'read')
+    return `${outcome.siblings.map(({ value }) => new TextDecoder().decode(value)).join(' | ') || 'nothing'}${outcome.isMaybeStale ? `, maybe stale, without ${outcome.away?.join(' ')}` : ''}`;
+  if (outcome?.kind === 'listed')
+    return `${outcome.entries.map(({ key }) => key).join(' ')}${outcome.away === undefined ? '' : `, without ${outcome.away.join(' ')}`}`;
   return outcome?.kind === 'unreachable' ? `refused without ${outcome.silent?.join(' ')}` : `${outcome?.kind}`;
 }
 
-const textsAt = (lab: Lab, name: string, commands: readonly Command[]): readonly string[] => commands.map((command) => textOf(lab.ask(name, command)));
+const textsAt = (lab: Lab, name: string, commands: readonly Command[]): readonly string[] =>
+  commands.map((command) => textOf(lab.ask(name, command)));
 const WITHOUT_BEN = ['refused without ben', 'first, maybe stale, without ben', 'old, without ben', 'old, without ben'];
 const ASKED = [PLAN, OLD, LIST, { ...LIST, isHere: true }];
 
@@ -55,7 +61,11 @@ test('QP-106 a removed device takes no record with it', () => {
   assert.deepEqual(textsAt(lab, 'dan', [PLAN, OLD, LIST]), whole);
   lab.member('ben').crash();
   lab.run(AWAY_MS);
-  assert.deepEqual(textsAt(lab, 'dan', [PLAN, OLD, LIST, NONE]), [...whole, 'nothing'], 'all that is left was compared: nothing is in doubt');
+  assert.deepEqual(
+    textsAt(lab, 'dan', [PLAN, OLD, LIST, NONE]),
+    [...whole, 'nothing'],
+    'all that is left was compared: nothing is in doubt',
+  );
 });
 
 test('QP-106 a store that began anew denies nothing that it had', () => {

@@ -1,10 +1,20 @@
 /** The setting of who merges, in teams where some members do not know it. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { BucketRegistry, decodeBucketRecord, DEFAULT_SETTINGS, encodeBucketRecord, type BucketRecord } from '../../../../p2p/membership/bucket-registry.ts';
+import {
+  BucketRegistry,
+  decodeBucketRecord,
+  DEFAULT_SETTINGS,
+  encodeBucketRecord,
+  type BucketRecord,
+} from '../../../../p2p/membership/bucket-registry.ts';
 
-const record = (merging?: 'auto' | 'people', version = 1): BucketRecord =>
-  ({ bucket: 'b', version, by: 'ada', settings: { ...DEFAULT_SETTINGS, ...(merging && { merging }) } });
+const record = (merging?: 'auto' | 'people', version = 1): BucketRecord => ({
+  bucket: 'b',
+  version,
+  by: 'ada',
+  settings: { ...DEFAULT_SETTINGS, ...(merging && { merging }) },
+});
 
 test('LV-27 the default is left out, so old records stay equal', () => {
   assert.deepEqual(encodeBucketRecord(record('people')), encodeBucketRecord(record()));
@@ -13,7 +23,10 @@ test('LV-27 the default is left out, so old records stay equal', () => {
 });
 
 test('LV-27 a setting survives earlier releases that do not know it', () => {
-  for (const order of [[record('auto'), record()], [record(), record('auto')]]) {
+  for (const order of [
+    [record('auto'), record()],
+    [record(), record('auto')],
+  ]) {
     const registry = new BucketRegistry();
     for (const one of order) registry.merge(one);
     assert.equal(registry.settings('b').merging, 'auto');
@@ -25,9 +38,17 @@ test('LV-27 a setting survives earlier releases that do not know it', () => {
 });
 
 test('LV-27 an earlier release that changes another setting keeps it', () => {
-  const changed = (version: number, historyDays: number): BucketRecord => ({ bucket: 'b', version, by: 'old', settings: { ...DEFAULT_SETTINGS, historyDays } });
+  const changed = (version: number, historyDays: number): BucketRecord => ({
+    bucket: 'b',
+    version,
+    by: 'old',
+    settings: { ...DEFAULT_SETTINGS, historyDays },
+  });
   const first = record('auto');
-  for (const order of [[first, changed(2, 7)], [changed(2, 7), first]]) {
+  for (const order of [
+    [first, changed(2, 7)],
+    [changed(2, 7), first],
+  ]) {
     const registry = new BucketRegistry();
     for (const one of order) assert.ok(registry.merge(one));
     assert.deepEqual(registry.settings('b'), { ...DEFAULT_SETTINGS, historyDays: 7, merging: 'auto' });
@@ -56,7 +77,14 @@ test('LV-27 a choice of people outlives changes made at once', () => {
     ben.merge(change);
     return change;
   });
-  for (const order of [[chosen, ...changes], [...changes, chosen], ...changes.flatMap((change) => [[change, chosen], [chosen, change]])]) {
+  for (const order of [
+    [chosen, ...changes],
+    [...changes, chosen],
+    ...changes.flatMap((change) => [
+      [change, chosen],
+      [chosen, change],
+    ]),
+  ]) {
     const registry = new BucketRegistry();
     for (const one of order) registry.merge(one);
     assert.equal(registry.settings('b').merging, undefined);

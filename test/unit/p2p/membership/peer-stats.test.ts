@@ -9,11 +9,19 @@ import { testNode } from '../node/test-node.ts';
 const WALL = 1_800_000_000_000;
 const at = (nowMs: number): Now => ({ nowMs, wallMs: WALL + nowMs });
 
-const asked = (effects: readonly Effect[]) => effects.flatMap((effect) => (effect.kind === 'send' && effect.message.kind === 'about' ? [{ to: effect.to, id: effect.message.id }] : []));
-const connect = (node: Node, member: string, nowMs = 0): readonly Effect[] => node.step({ kind: 'peer', event: { kind: 'connected', member, address: '' } }, at(nowMs));
+const asked = (effects: readonly Effect[]) =>
+  effects.flatMap((effect) =>
+    effect.kind === 'send' && effect.message.kind === 'about' ? [{ to: effect.to, id: effect.message.id }] : [],
+  );
+const connect = (node: Node, member: string, nowMs = 0): readonly Effect[] =>
+  node.step({ kind: 'peer', event: { kind: 'connected', member, address: '' } }, at(nowMs));
 const answer = (node: Node, id: number, wallMs: number, nowMs: number) =>
-  node.step({ kind: 'message', from: 'ben', message: { kind: 'about-reply', id, wallMs, release: '9.9.9' } }, at(nowMs));
-const vitalsOf = (node: Node, member: string) => node.members.snapshot().find(({ record }) => record.member === member) ?? assert.fail();
+  node.step(
+    { kind: 'message', from: 'ben', message: { kind: 'about-reply', id, wallMs, release: '9.9.9' } },
+    at(nowMs),
+  );
+const vitalsOf = (node: Node, member: string) =>
+  node.members.snapshot().find(({ record }) => record.member === member) ?? assert.fail();
 
 function started(others: readonly string[] = ['ben']): Node {
   const node = testNode({ others });
@@ -29,7 +37,11 @@ test('DR-4 a peer’s clock is corrected by half the round trip', () => {
   const { roundTripMs, clockOffsetMs, release } = vitalsOf(node, 'ben');
   assert.deepEqual([roundTripMs, clockOffsetMs, release], [100, 120_000, '9.9.9']);
   node.step({ kind: 'peer', event: { kind: 'disconnected', member: 'ben' } }, at(200));
-  assert.deepEqual([vitalsOf(node, 'ben').roundTripMs, vitalsOf(node, 'ben').clockOffsetMs], [undefined, 120_000], 'the way is gone, the clock is not');
+  assert.deepEqual(
+    [vitalsOf(node, 'ben').roundTripMs, vitalsOf(node, 'ben').clockOffsetMs],
+    [undefined, 120_000],
+    'the way is gone, the clock is not',
+  );
 });
 
 test('DR-4 a round trip is smoothed, and any prompt answer counts', () => {
@@ -38,7 +50,10 @@ test('DR-4 a round trip is smoothed, and any prompt answer counts', () => {
   answer(node, asked(effects)[0]?.id ?? 0, WALL, 8);
   const beat = effects.find((effect) => effect.kind === 'send' && effect.message.kind === 'gossip-beat');
   assert.ok(beat?.kind === 'send' && beat.message.kind === 'gossip-beat');
-  node.step({ kind: 'message', from: 'ben', message: { ...beat.message, kind: 'gossip-beat-reply', news: [] } }, at(16));
+  node.step(
+    { kind: 'message', from: 'ben', message: { ...beat.message, kind: 'gossip-beat-reply', news: [] } },
+    at(16),
+  );
   assert.equal(vitalsOf(node, 'ben').roundTripMs, 9);
 });
 
@@ -49,7 +64,8 @@ test('DR-4 peers are asked one at a time, all in turn', () => {
   const turns: string[] = [];
   for (let turn = 1; turn <= 41; turn += 1) {
     const effects: Effect[] = [];
-    for (let nowMs = (turn - 1) * ABOUT_EVERY_MS + 500; nowMs <= turn * ABOUT_EVERY_MS; nowMs += 500) effects.push(...node.step({ kind: 'wake' }, at(nowMs)));
+    for (let nowMs = (turn - 1) * ABOUT_EVERY_MS + 500; nowMs <= turn * ABOUT_EVERY_MS; nowMs += 500)
+      effects.push(...node.step({ kind: 'wake' }, at(nowMs)));
     assert.equal(asked(effects).length, 1);
     turns.push(...asked(effects).map(({ to }) => to));
   }
@@ -62,10 +78,21 @@ test('DR-4 a member answers with its clock and a valid release', () => {
   connect(node, 'ben');
   const effects = node.step({ kind: 'message', from: 'ben', message: { kind: 'about', id: 7 } }, at(5));
   const reply = effects.find((effect) => effect.kind === 'send');
-  assert.deepEqual(reply?.kind === 'send' && reply.message, { kind: 'about-reply', id: 7, wallMs: WALL + 5, release: '' });
+  assert.deepEqual(reply?.kind === 'send' && reply.message, {
+    kind: 'about-reply',
+    id: 7,
+    wallMs: WALL + 5,
+    release: '',
+  });
   answer(node, 12_345, WALL, 6);
   assert.equal(vitalsOf(node, 'ben').release, undefined, 'nobody asked for this answer');
   const self = vitalsOf(node, 'ada');
   assert.deepEqual([self.roundTripMs, self.clockOffsetMs, self.release], [undefined, undefined, undefined]);
-  assert.deepEqual(node.step({ kind: 'message', from: 'eve', message: { kind: 'about', id: 8 } }, at(7)).filter(({ kind }) => kind === 'send'), [], 'a stranger is told nothing');
+  assert.deepEqual(
+    node
+      .step({ kind: 'message', from: 'eve', message: { kind: 'about', id: 8 } }, at(7))
+      .filter(({ kind }) => kind === 'send'),
+    [],
+    'a stranger is told nothing',
+  );
 });

@@ -21,8 +21,19 @@ const BEFORE = [
 
 const statement = { by: 'ada', at: 1_700_000_000_000, signature: Uint8Array.of(1, 2, 3) };
 const former: MemberRecord = {
-  member: 'ben', incarnation: 2_001, status: 'up', said: 'up', name: 'Front desk', machine: 'm2', zone: 'hall', weight: 1.5, seed: 7,
-  addresses: ['/ip4/10.0.0.2/tcp/4001'], admission: statement, signature: Uint8Array.of(9, 8, 7), removal: undefined,
+  member: 'ben',
+  incarnation: 2_001,
+  status: 'up',
+  said: 'up',
+  name: 'Front desk',
+  machine: 'm2',
+  zone: 'hall',
+  weight: 1.5,
+  seed: 7,
+  addresses: ['/ip4/10.0.0.2/tcp/4001'],
+  admission: statement,
+  signature: Uint8Array.of(9, 8, 7),
+  removal: undefined,
 };
 
 /** A record whose signed part ends with `tail`: what a hostile member can sign. */
@@ -36,7 +47,9 @@ function saying(text: string): Uint8Array {
 }
 
 test('MB-32 a record without a person keeps its old bytes', () => {
-  const written = [former, { ...former, zone: undefined, removal: { ...statement, by: 'cleo' } }].map((record) => Buffer.from(encodeRecord(record)).toString('hex'));
+  const written = [former, { ...former, zone: undefined, removal: { ...statement, by: 'cleo' } }].map((record) =>
+    Buffer.from(encodeRecord(record)).toString('hex'),
+  );
   assert.deepEqual(written, BEFORE);
   const [first, second] = BEFORE.map((hex) => decodeRecord(Buffer.from(hex, 'hex')));
   assert.deepEqual(first, former);
@@ -88,7 +101,18 @@ test('MB-33 a record with an invalid person is never written', () => {
 });
 
 test('MB-33 what stands in people’s names is taken', () => {
-  const names = ['Anna Berg', 'O’Neill-Ōtani', 'José 李小龍', 'דנה כהן', 'محمد', 'म\u200dन', '👩‍🔬 Ada', 'ä'.repeat(PERSON_BYTES_MAX / 2), '<script>alert(1)</script>', '__proto__'];
+  const names = [
+    'Anna Berg',
+    'O’Neill-Ōtani',
+    'José 李小龍',
+    'דנה כהן',
+    'محمد',
+    'म\u200dन',
+    '👩‍🔬 Ada',
+    'ä'.repeat(PERSON_BYTES_MAX / 2),
+    '<script>alert(1)</script>',
+    '__proto__',
+  ];
   for (const name of names) {
     assert.equal(isPersonName(name), true, name);
     assert.equal(decodeRecord(saying(name)).person, name);

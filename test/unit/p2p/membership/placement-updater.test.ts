@@ -13,11 +13,19 @@ let incarnation = 10;
 function recordOf(node: Node, member: string, weight: number, status: OwnStatus = 'up'): MemberRecord {
   const admission = admitMember(node.core.team, fakeSigner('ada'), member, 0);
   incarnation += 1;
-  return signRecord({ member, incarnation, status, name: member, machine: member, zone: undefined, weight, addresses: [], admission }, fakeSigner(member));
+  return signRecord(
+    { member, incarnation, status, name: member, machine: member, zone: undefined, weight, addresses: [], admission },
+    fakeSigner(member),
+  );
 }
 
 /** A node of a team that has been quiet, and how time goes on for it. */
-function quietTeam(): { readonly node: Node; readonly offer: (record: MemberRecord) => void; readonly wait: (ms: number) => void; readonly rings: () => number } {
+function quietTeam(): {
+  readonly node: Node;
+  readonly offer: (record: MemberRecord) => void;
+  readonly wait: (ms: number) => void;
+  readonly rings: () => number;
+} {
   const node = testNode({ others: ['ben', 'cleo'] });
   let [nowMs, rings, ring] = [1_000, 0, node.core.team.placement];
   const look = (): void => {
@@ -42,7 +50,8 @@ function quietTeam(): { readonly node: Node; readonly offer: (record: MemberReco
   };
 }
 
-const weightOf = (node: Node, member: string): number | undefined => node.core.team.placement.members.find((one) => one.member === member)?.weight;
+const weightOf = (node: Node, member: string): number | undefined =>
+  node.core.team.placement.members.find((one) => one.member === member)?.weight;
 
 test('RG-31 first ring changes count at once, quick ones together', () => {
   const { node, offer, wait, rings } = quietTeam();
@@ -73,5 +82,8 @@ test('RG-31 a change of this member itself counts at once', () => {
   offer(recordOf(node, 'cleo', 1, 'left'));
   assert.ok(weightOf(node, 'cleo') !== undefined);
   node.step({ kind: 'client', token: 1, command: { kind: 'leave', force: false } }, node.core.kernel.now);
-  assert.deepEqual(node.core.team.pendingPlacement.members.map(({ member, weight }) => [member, weight]), [['ben', 51]]);
+  assert.deepEqual(
+    node.core.team.pendingPlacement.members.map(({ member, weight }) => [member, weight]),
+    [['ben', 51]],
+  );
 });

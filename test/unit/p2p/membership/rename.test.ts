@@ -10,9 +10,14 @@ import { testNode } from '../node/test-node.ts';
 
 const NOW = { nowMs: 1_000, wallMs: 50_000 };
 
-function rename(node: Node, name: string, person?: string): { readonly outcome: Outcome | undefined; readonly effects: readonly Effect[] } {
+function rename(
+  node: Node,
+  name: string,
+  person?: string,
+): { readonly outcome: Outcome | undefined; readonly effects: readonly Effect[] } {
   const effects = [...node.step({ kind: 'client', token: 9, command: { kind: 'rename', name, person } }, NOW)];
-  for (const effect of effects) if (effect.kind === 'commit') effects.push(...node.step({ kind: 'committed', token: effect.token }, NOW));
+  for (const effect of effects)
+    if (effect.kind === 'commit') effects.push(...node.step({ kind: 'committed', token: effect.token }, NOW));
   return { outcome: effects.flatMap((effect) => (effect.kind === 'reply' ? [effect.outcome] : []))[0], effects };
 }
 
@@ -24,9 +29,14 @@ test('MB-34 a renamed member signs and keeps a newer record', () => {
   const { outcome, effects } = rename(node, 'Front desk', 'Anna Berg');
   const after = node.core.team.roster.get('ada');
   assert.equal(outcome?.kind, 'renamed');
-  assert.deepEqual([after?.name, after?.person, after?.said, after?.incarnation], ['Front desk', 'Anna Berg', 'up', (before?.incarnation ?? 0) + 1]);
+  assert.deepEqual(
+    [after?.name, after?.person, after?.said, after?.incarnation],
+    ['Front desk', 'Anna Berg', 'up', (before?.incarnation ?? 0) + 1],
+  );
   assert.equal(node.core.team.placement.version, ring, 'nothing moves');
-  const kept = effects.flatMap((effect) => (effect.kind === 'commit' ? effect.batch : [])).filter((one) => one.kind === 'meta' && one.name === `${MEMBER_ROW}ada`);
+  const kept = effects
+    .flatMap((effect) => (effect.kind === 'commit' ? effect.batch : []))
+    .filter((one) => one.kind === 'meta' && one.name === `${MEMBER_ROW}ada`);
   assert.equal(kept.length, 1);
 });
 
@@ -47,7 +57,8 @@ test('MB-34 impossible names and endless renaming are refused', () => {
   node.start(NOW);
   assert.equal(rename(node, 'x'.repeat(129)).outcome?.kind, 'bad-request');
   assert.equal(rename(node, 'Ada', '\u202eannA').outcome?.kind, 'bad-request');
-  for (let change = 0; change < RENAMINGS_A_BOOT; change += 1) assert.equal(rename(node, `Ada ${change}`).outcome?.kind, 'renamed');
+  for (let change = 0; change < RENAMINGS_A_BOOT; change += 1)
+    assert.equal(rename(node, `Ada ${change}`).outcome?.kind, 'renamed');
   const last = node.core.team.roster.get('ada');
   assert.equal(rename(node, 'one more').outcome?.kind, 'overloaded');
   assert.equal(node.core.team.roster.get('ada'), last);
@@ -58,7 +69,8 @@ test('MB-34 who has left or was removed signs nothing more', () => {
   const node = testNode({ others: ['ben'] });
   node.start(NOW);
   const effects = node.step({ kind: 'client', token: 1, command: { kind: 'leave', force: true } }, NOW);
-  for (const effect of effects) if (effect.kind === 'commit') node.step({ kind: 'committed', token: effect.token }, NOW);
+  for (const effect of effects)
+    if (effect.kind === 'commit') node.step({ kind: 'committed', token: effect.token }, NOW);
   assert.equal(node.core.team.departed, 'left');
   const said = node.core.team.roster.get('ada');
   assert.equal(rename(node, 'Ada', 'Anna').outcome?.kind, 'renamed');

@@ -25,11 +25,23 @@ test('SC-1 the id of a decoded team is computed, never read', () => {
 
 test('RG-2 Q is a power of two from 1 to 65,536', () => {
   assert.deepEqual([1, 2, 64, 65_536].map(isPartitionCount), [true, true, true, true]);
-  assert.deepEqual([0, -1, 3, 1.5, 131_072, Number.NaN].map(isPartitionCount), [false, false, false, false, false, false]);
+  assert.deepEqual([0, -1, 3, 1.5, 131_072, Number.NaN].map(isPartitionCount), [
+    false,
+    false,
+    false,
+    false,
+    false,
+    false,
+  ]);
   assert.throws(() => decodeTeam(encodeTeam(foundTeam({ ...choices, partitions: 3 }))), MalformedError);
 });
 
-function change(registry: BucketRegistry, bucket: string, settings: Partial<BucketSettings>, by: string): BucketRecord | undefined {
+function change(
+  registry: BucketRegistry,
+  bucket: string,
+  settings: Partial<BucketSettings>,
+  by: string,
+): BucketRecord | undefined {
   const record = registry.next(bucket, settings, by);
   return record !== undefined && registry.merge(record) ? record : undefined;
 }
@@ -40,7 +52,12 @@ test('MB-7 a change raises the version; unset buckets have the defaults', () => 
   assert.equal(change(registry, 'birds', { n: 5 }, 'ada')?.version, 1);
   const record = change(registry, 'birds', { sloppy: false }, 'ben');
   assert.ok(record !== undefined);
-  assert.deepEqual(record, { bucket: 'birds', version: 2, by: 'ben', settings: { ...DEFAULT_SETTINGS, n: 5, sloppy: false } });
+  assert.deepEqual(record, {
+    bucket: 'birds',
+    version: 2,
+    by: 'ben',
+    settings: { ...DEFAULT_SETTINGS, n: 5, sloppy: false },
+  });
   assert.equal(registry.merge({ ...record, version: 1, by: 'zoe' }), false);
 });
 
@@ -56,7 +73,17 @@ test('MB-31 settings change as long as others read them', () => {
 
 test('MB-7 settings of a hostile peer are checked field by field', () => {
   assert.ok(isSettings(DEFAULT_SETTINGS));
-  const wrong = [{ n: 0 }, { n: 101 }, { n: 1.5 }, { r: 'any' }, { w: 'most' }, { sloppy: 1 }, { resolution: 'first' }, { n: undefined }];
-  for (const change of wrong) assert.equal(isSettings({ ...DEFAULT_SETTINGS, ...change }), false, JSON.stringify(change));
+  const wrong = [
+    { n: 0 },
+    { n: 101 },
+    { n: 1.5 },
+    { r: 'any' },
+    { w: 'most' },
+    { sloppy: 1 },
+    { resolution: 'first' },
+    { n: undefined },
+  ];
+  for (const change of wrong)
+    assert.equal(isSettings({ ...DEFAULT_SETTINGS, ...change }), false, JSON.stringify(change));
   assert.equal(isSettings(null), false);
 });

@@ -41,13 +41,37 @@ test('AE-8 a store without file handles does not lose its records', async () => 
   const team = foundTeam({ name: 'x', partitions: PARTITIONS, founder: 'ada', nonce: new Uint8Array(16) });
   const record = (member: string) =>
     signRecord(
-      { member, incarnation: 1, status: 'up', name: member, machine: member, zone: undefined, weight: 1, addresses: [], admission: admitMember(team, fakeSigner('ada'), member, 0) },
+      {
+        member,
+        incarnation: 1,
+        status: 'up',
+        name: member,
+        machine: member,
+        zone: undefined,
+        weight: 1,
+        addresses: [],
+        admission: admitMember(team, fakeSigner('ada'), member, 0),
+      },
       fakeSigner(member),
     );
   const clock = systemClock();
   const driver = await Driver.start({
-    team, store, clock, random: systemRandom(), signer: fakeSigner('ada'), config: DEFAULT_CONFIG, setAside: () => undefined,
-    profile: { name: 'ada', machine: 'ada', zone: undefined, weight: 1, admission: admitMember(team, fakeSigner('ada'), 'ada', 0), firstStatus: 'up', introduced: [record('ada'), record('ben')] },
+    team,
+    store,
+    clock,
+    random: systemRandom(),
+    signer: fakeSigner('ada'),
+    config: DEFAULT_CONFIG,
+    setAside: () => undefined,
+    profile: {
+      name: 'ada',
+      machine: 'ada',
+      zone: undefined,
+      weight: 1,
+      admission: admitMember(team, fakeSigner('ada'), 'ada', 0),
+      firstStatus: 'up',
+      introduced: [record('ada'), record('ben')],
+    },
   });
   let receive: (from: string, frame: Uint8Array) => void = () => undefined;
   let told: (message: Message) => void = () => undefined;
@@ -67,8 +91,27 @@ test('AE-8 a store without file handles does not lose its records', async () => 
       told = (message) => {
         if (message.kind === 'replicate-reply' && message.id === id) resolve(message.durable);
       };
-      const { object } = write(EMPTY_OBJECT, EMPTY_CONTEXT, { dot: { actor, counter: 1 }, value: new TextEncoder().encode(actor), contentType: 't', writtenBy: 'ben', writtenAt: 1, writeId: '' });
-      receive('ben', encodeMessage({ kind: 'replicate', id, bucket: 'b', key: 'k', object: encodeObject(object), standsFor: undefined, asPrimary: false, readEpoch: 0 }));
+      const { object } = write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+        dot: { actor, counter: 1 },
+        value: new TextEncoder().encode(actor),
+        contentType: 't',
+        writtenBy: 'ben',
+        writtenAt: 1,
+        writeId: '',
+      });
+      receive(
+        'ben',
+        encodeMessage({
+          kind: 'replicate',
+          id,
+          bucket: 'b',
+          key: 'k',
+          object: encodeObject(object),
+          standsFor: undefined,
+          asPrimary: false,
+          readEpoch: 0,
+        }),
+      );
     });
   try {
     assert.equal(await replicate('AAAAAAAAAAA', 1), true);

@@ -13,7 +13,15 @@ import { QUIET } from '../../../sim/options.ts';
 import { Simulator, UNWATCHED } from '../../../sim/simulator.ts';
 
 const OPTIONS: SimOptions = { ...QUIET, exchangeIntervalMs: 2_000 };
-const SETTINGS: BucketSettings = { n: 2, r: 'one', w: 'one', sloppy: false, resolution: 'siblings', historyVersions: 5, historyDays: 60 };
+const SETTINGS: BucketSettings = {
+  n: 2,
+  r: 'one',
+  w: 'one',
+  sloppy: false,
+  resolution: 'siblings',
+  historyVersions: 5,
+  historyDays: 60,
+};
 const REF = keyRef('b', 'k', OPTIONS.partitions);
 /** Seal of the simulator's team. */
 const SEAL = sealOf({ nonce: new Uint8Array(16) });
@@ -29,15 +37,30 @@ function teamOf(change: Partial<SimOptions> = {}): Simulator {
 /** All at once, each at its member; in the order of the question. */
 function ask(sim: Simulator, ...questions: readonly (readonly [string, Command])[]): readonly (Outcome | undefined)[] {
   const answers = new Map<number, Outcome | undefined>();
-  for (const [index, [member, command]] of questions.entries()) sim.member(member).execute(command, (outcome) => answers.set(index, outcome));
+  for (const [index, [member, command]] of questions.entries())
+    sim.member(member).execute(command, (outcome) => answers.set(index, outcome));
   for (let ms = 0; answers.size < questions.length && ms < 20_000; ms += 10) sim.run(10);
   return questions.map((_, index) => answers.get(index));
 }
 
 const sibling = (change: Partial<BackupSibling> = {}): BackupSibling => ({
-  dot: 'old:1', value: new Uint8Array([1]), contentType: 't/x', writtenBy: 'zoe', writtenAt: 123, writeId: 'w1', seen: '', ...change,
+  dot: 'old:1',
+  value: new Uint8Array([1]),
+  contentType: 't/x',
+  writtenBy: 'zoe',
+  writtenAt: 123,
+  writeId: 'w1',
+  seen: '',
+  ...change,
 });
-const importOf = (...siblings: readonly BackupSibling[]): Command => ({ kind: 'import', bucket: 'b', key: 'k', context: CONTEXT, siblings, dryRun: false });
+const importOf = (...siblings: readonly BackupSibling[]): Command => ({
+  kind: 'import',
+  bucket: 'b',
+  key: 'k',
+  context: CONTEXT,
+  siblings,
+  dryRun: false,
+});
 
 function stored(sim: Simulator, member: string) {
   const object = sim.member(member).disk.objects.get(REF.id);
@@ -53,10 +76,15 @@ function exportOf(sim: Simulator, member: string): ExportOutcome {
 test('BK-2 author, time, write id and context are kept, dots not', () => {
   const sim = teamOf();
   const deletion = sibling({ dot: 'old:2', value: undefined, contentType: '', writeId: 'w2', seen: CONTEXT });
-  assert.deepEqual(ask(sim, ['ada', importOf(sibling(), deletion)]), [{ kind: 'imported', written: 2, present: 0, superseded: 0, changed: 0 }]);
+  assert.deepEqual(ask(sim, ['ada', importOf(sibling(), deletion)]), [
+    { kind: 'imported', written: 2, present: 0, superseded: 0, changed: 0 },
+  ]);
   const { siblings } = exportOf(sim, 'cleo');
   const stamp = stampOfWall(sibling().writtenAt);
-  assert.deepEqual(siblings.map(({ dot: _, ...kept }) => kept), [sibling(), deletion].map(({ dot: _, ...kept }) => ({ ...kept, stamp })));
+  assert.deepEqual(
+    siblings.map(({ dot: _, ...kept }) => kept),
+    [sibling(), deletion].map(({ dot: _, ...kept }) => ({ ...kept, stamp })),
+  );
   assert.ok(siblings.every(({ dot }) => dot.startsWith('ada')));
 });
 
@@ -83,7 +111,15 @@ test('BK-17 an import alone adds no question once others are back', () => {
   const everywhere: BucketSettings = { ...SETTINGS, n: 'all', w: 2, sloppy: true };
   const sim = teamOf({ buckets: [{ name: 'b', settings: everywhere }] });
   const others = ['ben', 'cleo'];
-  const put = (value: number, context?: string): Command => ({ kind: 'put', bucket: 'b', key: 'k', value: new Uint8Array([value]), contentType: 't/x', writeId: `w${value}`, ...(context && { context }) });
+  const put = (value: number, context?: string): Command => ({
+    kind: 'put',
+    bucket: 'b',
+    key: 'k',
+    value: new Uint8Array([value]),
+    contentType: 't/x',
+    writeId: `w${value}`,
+    ...(context && { context }),
+  });
   sim.member('ada').stop();
   sim.run(40_000);
   const [first] = ask(sim, ['ben', put(1)]);
@@ -96,44 +132,94 @@ test('BK-17 an import alone adds no question once others are back', () => {
   sim.run(40_000);
 
   const line = { kind: 'import', bucket: 'b', key: 'k', context, siblings, dryRun: false } as const;
-  assert.deepEqual(ask(sim, ['ada', line]).map((outcome) => outcome?.kind), ['unreachable'], 'a program decides for itself');
+  assert.deepEqual(
+    ask(sim, ['ada', line]).map((outcome) => outcome?.kind),
+    ['unreachable'],
+    'a program decides for itself',
+  );
   const alone = { ...line, acceptsStale: true };
   const away = { away: others };
-  assert.deepEqual(ask(sim, ['ada', { ...alone, dryRun: true }], ['ada', alone]), [1, 1].map((written) => ({ kind: 'imported', written, present: 0, superseded: 0, changed: 0, ...away })));
-  assert.deepEqual(ask(sim, ['ada', alone]), [{ kind: 'imported', written: 0, present: 1, superseded: 0, changed: 0, ...away }]);
+  assert.deepEqual(
+    ask(sim, ['ada', { ...alone, dryRun: true }], ['ada', alone]),
+    [1, 1].map((written) => ({ kind: 'imported', written, present: 0, superseded: 0, changed: 0, ...away })),
+  );
+  assert.deepEqual(ask(sim, ['ada', alone]), [
+    { kind: 'imported', written: 0, present: 1, superseded: 0, changed: 0, ...away },
+  ]);
 
   for (const name of others) sim.member(name).start();
   sim.run(60_000);
-  const reads = ask(sim, ...['ada', ...others].map((name) => [name, { kind: 'get', bucket: 'b', key: 'k', r: 'all' }] as const));
-  assert.deepEqual(reads.map((read) => (read?.kind === 'read' ? read.siblings.map(({ value }) => value?.[0]) : read)), [[2], [2], [2]]);
+  const reads = ask(
+    sim,
+    ...['ada', ...others].map((name) => [name, { kind: 'get', bucket: 'b', key: 'k', r: 'all' }] as const),
+  );
+  assert.deepEqual(
+    reads.map((read) => (read?.kind === 'read' ? read.siblings.map(({ value }) => value?.[0]) : read)),
+    [[2], [2], [2]],
+  );
 });
 
 test('BK-13 the highest importable stamp leaves room above it', () => {
   const sim = teamOf({ members: 5, buckets: [{ name: 'b', settings: { ...SETTINGS, w: 'all', resolution: 'lww' } }] });
-  const [elsewhere] = [...sim.members.keys()].filter((name) => sim.member(name).node?.core.team.placement.isPrimary(name, REF.partition, 2) === false);
+  const [elsewhere] = [...sim.members.keys()].filter(
+    (name) => sim.member(name).node?.core.team.placement.isPrimary(name, REF.partition, 2) === false,
+  );
   assert.ok(elsewhere !== undefined);
   const at = (count: number, stamp: number): Command => {
     const context = contextToken(REF, { upper: new Map([['old', count]]), except: [] }, SEAL);
-    return { ...importOf(sibling({ dot: `old:${count}`, writeId: `w${count}`, stamp, value: new Uint8Array([count]) })), context } as Command;
+    return {
+      ...importOf(sibling({ dot: `old:${count}`, writeId: `w${count}`, stamp, value: new Uint8Array([count]) })),
+      context,
+    } as Command;
   };
-  const kept = (): readonly number[] => [...sim.members.keys()].flatMap((name) => stored(sim, name).map(({ stamp }) => (stamp ?? 0) - STAMP_TOLD_MAX));
+  const kept = (): readonly number[] =>
+    [...sim.members.keys()].flatMap((name) => stored(sim, name).map(({ stamp }) => (stamp ?? 0) - STAMP_TOLD_MAX));
   const [older, newer] = [at(1, STAMP_TOLD_MAX + 3), at(2, STAMP_MAX)];
-  const written = (count: number, superseded = 0): Outcome => ({ kind: 'imported', written: count, present: 1 - count - superseded, superseded, changed: 0 });
+  const written = (count: number, superseded = 0): Outcome => ({
+    kind: 'imported',
+    written: count,
+    present: 1 - count - superseded,
+    superseded,
+    changed: 0,
+  });
   assert.deepEqual(ask(sim, [elsewhere, older]), [written(1)]);
   assert.deepEqual(kept(), [0, 0], 'nothing is there: as far as a file may go');
-  assert.deepEqual([...ask(sim, [elsewhere, newer]), ...ask(sim, [elsewhere, newer]), ...ask(sim, [elsewhere, older])], [written(1), written(0), written(0, 1)]);
+  assert.deepEqual(
+    [...ask(sim, [elsewhere, newer]), ...ask(sim, [elsewhere, newer]), ...ask(sim, [elsewhere, older])],
+    [written(1), written(0), written(0, 1)],
+  );
   assert.deepEqual(kept(), [1, 1], 'just above what is there');
   ask(sim, [elsewhere, { kind: 'put', bucket: 'b', key: 'k', value: new Uint8Array([7]), contentType: 't/x' }]);
-  assert.deepEqual([kept(), exportOf(sim, elsewhere).siblings.map(({ value }) => value)], [[2, 2], [new Uint8Array([7])]], 'a write goes above');
+  assert.deepEqual(
+    [kept(), exportOf(sim, elsewhere).siblings.map(({ value }) => value)],
+    [[2, 2], [new Uint8Array([7])]],
+    'a write goes above',
+  );
 });
 
 test('BK-165 an edited value is noticed where the latest counts', () => {
-  const sim = teamOf({ members: 1, buckets: [{ name: 'b', settings: { ...SETTINGS, n: 1, w: 1, resolution: 'lww' } }] });
+  const sim = teamOf({
+    members: 1,
+    buckets: [{ name: 'b', settings: { ...SETTINGS, n: 1, w: 1, resolution: 'lww' } }],
+  });
   const [name = ''] = sim.members.keys();
-  const put = (value: number): Command => ({ kind: 'put', bucket: 'b', key: 'k', value: new Uint8Array([value]), contentType: 't/x' });
+  const put = (value: number): Command => ({
+    kind: 'put',
+    bucket: 'b',
+    key: 'k',
+    value: new Uint8Array([value]),
+    contentType: 't/x',
+  });
   ask(sim, [name, put(1)]);
   const { context, siblings } = exportOf(sim, name);
-  const edited = { kind: 'import', bucket: 'b', key: 'k', context, siblings: siblings.map((one) => ({ ...one, value: new Uint8Array([9]) })), dryRun: false } as const;
+  const edited = {
+    kind: 'import',
+    bucket: 'b',
+    key: 'k',
+    context,
+    siblings: siblings.map((one) => ({ ...one, value: new Uint8Array([9]) })),
+    dryRun: false,
+  } as const;
   assert.deepEqual(ask(sim, [name, edited]), [{ kind: 'imported', written: 0, present: 0, superseded: 0, changed: 1 }]);
   ask(sim, [name, put(2)]);
   assert.deepEqual(ask(sim, [name, edited]), [{ kind: 'imported', written: 0, present: 0, superseded: 1, changed: 0 }]);
@@ -141,27 +227,41 @@ test('BK-165 an edited value is noticed where the latest counts', () => {
 
 test('BK-4 a forwarded import keeps its time and dot', () => {
   const sim = teamOf({ members: 5, buckets: [{ name: 'b', settings: { ...SETTINGS, w: 'all' } }] });
-  const elsewhere = [...sim.members.keys()].find((name) => sim.member(name).node?.core.team.placement.isPrimary(name, REF.partition, 2) === false);
+  const elsewhere = [...sim.members.keys()].find(
+    (name) => sim.member(name).node?.core.team.placement.isPrimary(name, REF.partition, 2) === false,
+  );
   assert.ok(elsewhere !== undefined);
   ask(sim, [elsewhere, importOf(sibling({ seen: CONTEXT }))], [elsewhere, importOf(sibling({ seen: CONTEXT }))]);
   const holders = [...sim.members.keys()].filter((name) => stored(sim, name).length > 0);
   assert.equal(holders.length, 2);
   for (const holder of holders) {
-    assert.deepEqual(stored(sim, holder).map(({ writtenAt, writtenBy, seen }) => [writtenAt, writtenBy, [...seen.upper]]), [[123, 'zoe', [['old', 2]]]]);
+    assert.deepEqual(
+      stored(sim, holder).map(({ writtenAt, writtenBy, seen }) => [writtenAt, writtenBy, [...seen.upper]]),
+      [[123, 'zoe', [['old', 2]]]],
+    );
   }
 });
 
 test('BK-4 siblings larger than a user’s limit are imported', () => {
   const sim = teamOf();
-  const large = Array.from({ length: 5 }, (_, index) => sibling({ dot: `old:${index + 1}`, writeId: `w${index}`, value: new Uint8Array(1024 * 1024).fill(index) }));
+  const large = Array.from({ length: 5 }, (_, index) =>
+    sibling({ dot: `old:${index + 1}`, writeId: `w${index}`, value: new Uint8Array(1024 * 1024).fill(index) }),
+  );
   const context = contextToken(REF, { upper: new Map([['old', 5]]), except: [] }, SEAL);
-  const [outcome] = ask(sim, ['ada', { kind: 'import', bucket: 'b', key: 'k', context, siblings: large, dryRun: false }]);
+  const [outcome] = ask(sim, [
+    'ada',
+    { kind: 'import', bucket: 'b', key: 'k', context, siblings: large, dryRun: false },
+  ]);
   assert.deepEqual(outcome, { kind: 'imported', written: 5, present: 0, superseded: 0, changed: 0 });
 });
 
 test('BK-5 a line that no export writes is refused whole', () => {
   const sim = teamOf();
-  const other = contextToken(keyRef('b', 'other', OPTIONS.partitions), { upper: new Map([['old', 1]]), except: [] }, SEAL);
+  const other = contextToken(
+    keyRef('b', 'other', OPTIONS.partitions),
+    { upper: new Map([['old', 1]]), except: [] },
+    SEAL,
+  );
   const own = contextToken(REF, { upper: new Map([['ada1', 1_000_000]]), except: [] }, SEAL);
   const line = importOf(sibling()) as Extract<Command, { kind: 'import' }>;
   const bad: readonly (readonly [string, Command])[] = [
@@ -187,15 +287,31 @@ test('BK-5 a line that no export writes is refused whole', () => {
 test('BK-7 the other half of a doubled write replaces its context', () => {
   const sim = teamOf();
   ask(sim, ['ada', importOf(sibling())]);
-  const [put] = ask(sim, ['ada', { kind: 'put', bucket: 'b', key: 'k', value: new Uint8Array([9]), contentType: 't/x' }]);
+  const [put] = ask(sim, [
+    'ada',
+    { kind: 'put', bucket: 'b', key: 'k', value: new Uint8Array([9]), contentType: 't/x' },
+  ]);
   assert.ok(put?.kind === 'written' && put.siblings === 2);
   const reading = readToken(REF, put.context, SEAL);
   assert.ok(reading.kind === 'context');
   const context = contextToken(REF, union(reading.context, { upper: new Map([['twin', 1]]), except: [] }), SEAL);
-  const line: Command = { kind: 'import', bucket: 'b', key: 'k', context, siblings: [sibling({ dot: 'twin:1' })], dryRun: false };
+  const line: Command = {
+    kind: 'import',
+    bucket: 'b',
+    key: 'k',
+    context,
+    siblings: [sibling({ dot: 'twin:1' })],
+    dryRun: false,
+  };
   const counts = ask(sim, ['ada', line])[0];
   assert.deepEqual(counts, { kind: 'imported', written: 1, present: 0, superseded: 0, changed: 0 });
-  assert.deepEqual(stored(sim, 'ada').map(({ value, writeId }) => [value?.[0], writeId]), [[1, 'w1'], [1, 'w1']]);
+  assert.deepEqual(
+    stored(sim, 'ada').map(({ value, writeId }) => [value?.[0], writeId]),
+    [
+      [1, 'w1'],
+      [1, 'w1'],
+    ],
+  );
   assert.deepEqual(ask(sim, ['ada', line]), [{ kind: 'imported', written: 0, present: 1, superseded: 0, changed: 0 }]);
 });
 
@@ -203,7 +319,8 @@ test('BK-8 keys that may be missing are reported', () => {
   const sim = teamOf({ buckets: [{ name: 'b', settings: { ...SETTINGS, n: 1 } }] });
   sim.member('cleo').stop();
   sim.run(40_000);
-  const partial = (outcome: Outcome | undefined): number => (outcome !== undefined && 'partial' in outcome ? outcome.partial.length : -1);
+  const partial = (outcome: Outcome | undefined): number =>
+    outcome !== undefined && 'partial' in outcome ? outcome.partial.length : -1;
   const list = (bucket: string): Command => ({ kind: 'list', bucket, prefix: '', limit: 10 });
   const [buckets, own, other] = ask(sim, ['ada', { kind: 'buckets' }], ['ada', list('b')], ['ada', list('other')]);
   assert.ok(partial(buckets) > 0 && partial(own) > 0);
@@ -230,12 +347,18 @@ test('BK-9 imported settings lose to what a person set', () => {
   sim.run(20_000);
   for (const member of ['ada', 'ben', 'cleo']) assert.deepEqual([of(member, 'b'), of(member, 'c')], [1, 2], member);
   assert.deepEqual(ask(sim, ['ben', take('c')]), [{ kind: 'bucket-imported', isTaken: false }]);
-  assert.equal(ask(sim, ['ben', { kind: 'import-bucket', bucket: 'd', settings: { ...settings, r: 3 }, dryRun: false }])[0]?.kind, 'bad-request');
+  assert.equal(
+    ask(sim, ['ben', { kind: 'import-bucket', bucket: 'd', settings: { ...settings, r: 3 }, dryRun: false }])[0]?.kind,
+    'bad-request',
+  );
 });
 
 test('BK-10 a dry run predicts the import and writes nothing', () => {
   const sim = teamOf();
-  const line = importOf(sibling(), sibling({ dot: 'old:2', writeId: 'w2', value: new Uint8Array([2]) })) as Extract<Command, { kind: 'import' }>;
+  const line = importOf(sibling(), sibling({ dot: 'old:2', writeId: 'w2', value: new Uint8Array([2]) })) as Extract<
+    Command,
+    { kind: 'import' }
+  >;
   const [dry] = ask(sim, ['ada', { ...line, dryRun: true }]);
   assert.deepEqual(stored(sim, 'ada'), []);
   assert.deepEqual(ask(sim, ['ada', line]), [dry]);
@@ -244,7 +367,11 @@ test('BK-10 a dry run predicts the import and writes nothing', () => {
 /** A line of a file that no member of the simulator's team has sealed. */
 const foreign = (...siblings: readonly BackupSibling[]): Command => ({
   ...(importOf(...siblings) as Extract<Command, { kind: 'import' }>),
-  context: contextToken(REF, { upper: new Map([['old', 2]]), except: [] }, sealOf({ nonce: new Uint8Array(16).fill(9) })),
+  context: contextToken(
+    REF,
+    { upper: new Map([['old', 2]]), except: [] },
+    sealOf({ nonce: new Uint8Array(16).fill(9) }),
+  ),
 });
 
 test('BK-12 another team’s file is imported once and restores no deletion', () => {
@@ -254,17 +381,42 @@ test('BK-12 another team’s file is imported once and restores no deletion', ()
   assert.deepEqual(ask(sim, ['ben', line]), [{ kind: 'imported', written: 0, present: 2, superseded: 0, changed: 0 }]);
   const [read] = ask(sim, ['cleo', { kind: 'get', bucket: 'b', key: 'k' }]);
   assert.ok(read?.kind === 'read' && read.siblings.length === 2);
-  ask(sim, ['cleo', { kind: 'put', bucket: 'b', key: 'k', value: new Uint8Array([5]), contentType: 't/x', context: read.context, w: 'all' }]);
+  ask(sim, [
+    'cleo',
+    {
+      kind: 'put',
+      bucket: 'b',
+      key: 'k',
+      value: new Uint8Array([5]),
+      contentType: 't/x',
+      context: read.context,
+      w: 'all',
+    },
+  ]);
   assert.deepEqual(ask(sim, ['ada', line]), [{ kind: 'imported', written: 0, present: 0, superseded: 2, changed: 0 }]);
-  assert.deepEqual(stored(sim, 'ada').map(({ value }) => value?.[0]), [5]);
-  assert.deepEqual(ask(sim, ['ada', importOf(sibling())]), [{ kind: 'imported', written: 1, present: 0, superseded: 0, changed: 0 }], 'its names are none of this team');
+  assert.deepEqual(
+    stored(sim, 'ada').map(({ value }) => value?.[0]),
+    [5],
+  );
+  assert.deepEqual(
+    ask(sim, ['ada', importOf(sibling())]),
+    [{ kind: 'imported', written: 1, present: 0, superseded: 0, changed: 0 }],
+    'its names are none of this team',
+  );
 });
 
 test('CV-18 an unsealed context is refused, whoever coordinates', () => {
   const sim = teamOf();
-  const forged = contextToken(REF, { upper: new Map([['ben1', 1_000_000]]), except: [] }, sealOf({ nonce: new Uint8Array(16).fill(9) }));
+  const forged = contextToken(
+    REF,
+    { upper: new Map([['ben1', 1_000_000]]), except: [] },
+    sealOf({ nonce: new Uint8Array(16).fill(9) }),
+  );
   for (const member of ['ada', 'ben', 'cleo']) {
-    const [outcome] = ask(sim, [member, { kind: 'put', bucket: 'b', key: 'k', value: new Uint8Array([1]), contentType: 't/x', context: forged }]);
+    const [outcome] = ask(sim, [
+      member,
+      { kind: 'put', bucket: 'b', key: 'k', value: new Uint8Array([1]), contentType: 't/x', context: forged },
+    ]);
     assert.ok(outcome?.kind === 'bad-request' && outcome.code === 'BAD_REQUEST', member);
   }
   assert.deepEqual(stored(sim, 'ada'), []);
@@ -276,14 +428,29 @@ test('CV-18 a forged file cannot claim future writes', () => {
   const [writer = '', other = ''] = holders;
   const undo = sim.network.block([[writer, other]]);
   const actor = sim.member(writer).node?.core.kernel.identity.actor ?? '';
-  const claims = contextToken(REF, { upper: new Map([[actor, 1_000_000]]), except: [] }, sealOf({ nonce: new Uint8Array(16).fill(9) }));
-  const line = { ...(foreign(sibling({ dot: `${actor}:900000` })) as Extract<Command, { kind: 'import' }>), context: claims };
+  const claims = contextToken(
+    REF,
+    { upper: new Map([[actor, 1_000_000]]), except: [] },
+    sealOf({ nonce: new Uint8Array(16).fill(9) }),
+  );
+  const line = {
+    ...(foreign(sibling({ dot: `${actor}:900000` })) as Extract<Command, { kind: 'import' }>),
+    context: claims,
+  };
   const put = { kind: 'put', bucket: 'b', key: 'k', value: new Uint8Array([7]), contentType: 't/x', w: 1 } as const;
   // A majority is two of two, so the file goes in before the cut is noticed, and the write where nobody has heard of it.
   const [imported, written] = ask(sim, [other, line], [writer, put]);
   undo();
-  if (imported?.kind !== 'imported') assert.deepEqual(ask(sim, [other, line]).map((outcome) => outcome?.kind), ['imported']);
+  if (imported?.kind !== 'imported')
+    assert.deepEqual(
+      ask(sim, [other, line]).map((outcome) => outcome?.kind),
+      ['imported'],
+    );
   assert.equal(written?.kind, 'written');
   sim.run(20_000);
-  for (const holder of holders) assert.ok(stored(sim, holder).some(({ value }) => value?.[0] === 7), `${holder} has the write`);
+  for (const holder of holders)
+    assert.ok(
+      stored(sim, holder).some(({ value }) => value?.[0] === 7),
+      `${holder} has the write`,
+    );
 });

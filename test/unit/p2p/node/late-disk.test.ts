@@ -8,11 +8,23 @@ import type { Effect } from '../../../../p2p/kernel/events.ts';
 import { testNode } from './test-node.ts';
 import { outcomes, sent, START, TIMEOUT_MS, tokenOf, trio } from './trio.ts';
 
-const PUT: Command = { kind: 'put', bucket: 'b', key: 'k', value: new Uint8Array(1), contentType: 't', w: 1, timeoutMs: TIMEOUT_MS };
+const PUT: Command = {
+  kind: 'put',
+  bucket: 'b',
+  key: 'k',
+  value: new Uint8Array(1),
+  contentType: 't',
+  w: 1,
+  timeoutMs: TIMEOUT_MS,
+};
 const GET: Command = { kind: 'get', bucket: 'b', key: 'k', timeoutMs: TIMEOUT_MS };
 
 function told(effects: readonly Effect[]): readonly (readonly string[])[] {
-  return effects.flatMap((effect) => (effect.kind === 'notify' && effect.notice.kind === 'copies' ? [effect.notice.copies.map(({ member }) => member)] : []));
+  return effects.flatMap((effect) =>
+    effect.kind === 'notify' && effect.notice.kind === 'copies'
+      ? [effect.notice.copies.map(({ member }) => member)]
+      : [],
+  );
 }
 
 test('QP-13 a write that a doubted disk takes too late ends', () => {
@@ -44,10 +56,14 @@ test('QP-13 late copies name the write, also one replaced since', () => {
   /** @returns what was told of the copy that came after the answer. */
   const write = (put: Partial<Extract<Command, { kind: 'put' }>>, before: Uint8Array | undefined) => {
     const writing = step({ kind: 'read', token: tokenOf(ask({ ...PUT, ...put, w: 2 }), 'read'), object: before });
-    const [ben, cleo] = writing.flatMap((effect) => (effect.kind === 'send' && effect.message.kind === 'replicate' ? [{ to: effect.to, message: effect.message }] : []));
+    const [ben, cleo] = writing.flatMap((effect) =>
+      effect.kind === 'send' && effect.message.kind === 'replicate' ? [{ to: effect.to, message: effect.message }] : [],
+    );
     assert.ok(ben !== undefined && cleo !== undefined);
     // What is there already is not written again.
-    const committed = writing.some(({ kind }) => kind === 'commit') ? step({ kind: 'committed', token: tokenOf(writing, 'commit') }) : [];
+    const committed = writing.some(({ kind }) => kind === 'commit')
+      ? step({ kind: 'committed', token: tokenOf(writing, 'commit') })
+      : [];
     const answered = [...committed, ...answer(ben.to, { ...reply, id: ben.message.id })];
     const outcome = answered.find((effect) => effect.kind === 'reply')?.outcome;
     const late = answer(cleo.to, { ...reply, id: cleo.message.id }).find((effect) => effect.kind === 'notify');
@@ -56,14 +72,21 @@ test('QP-13 late copies name the write, also one replaced since', () => {
   };
   const first = write({ writeId: 'first' }, undefined);
   const second = write({ writeId: 'second', context: first.context }, first.object);
-  assert.deepEqual(decodeObject(second.object).siblings.map(({ dot }) => dotName(dot)), [second.dot]);
+  assert.deepEqual(
+    decodeObject(second.object).siblings.map(({ dot }) => dotName(dot)),
+    [second.dot],
+  );
   assert.notEqual(second.dot, first.dot);
   assert.equal(write({ writeId: 'first' }, second.object).dot, first.dot, 'tried again');
 });
 
 test('QP-13 no write is reported longer than copies surely stay', () => {
   const { step, ask, answer, wait } = trio();
-  const writing = step({ kind: 'read', token: tokenOf(ask({ ...PUT, timeoutMs: 600_000 }), 'read'), object: undefined });
+  const writing = step({
+    kind: 'read',
+    token: tokenOf(ask({ ...PUT, timeoutMs: 600_000 }), 'read'),
+    object: undefined,
+  });
   const [ben, cleo] = sent(writing, 'replicate');
   assert.ok(ben !== undefined && cleo !== undefined);
   const reply = { kind: 'replicate-reply', durable: true, notOwner: false } as const;
@@ -71,7 +94,11 @@ test('QP-13 no write is reported longer than copies surely stay', () => {
   wait(59_000);
   assert.deepEqual(told(answer(cleo.to, { ...reply, id: cleo.id })), [['ben', 'cleo']]);
   wait(2_000);
-  assert.deepEqual(told(step({ kind: 'committed', token: tokenOf(writing, 'commit') })), [], 'also before a timer has come');
+  assert.deepEqual(
+    told(step({ kind: 'committed', token: tokenOf(writing, 'commit') })),
+    [],
+    'also before a timer has come',
+  );
 });
 
 test('QP-13 a read whose own disk fails too late asks nobody', () => {
@@ -83,7 +110,11 @@ test('QP-13 a read whose own disk fails too late asks nobody', () => {
   }
   assert.deepEqual(outcomes(expire()), ['unreachable']);
   const late = step({ kind: 'store-failed', token: tokenOf(reading, 'read'), failure: 'damaged', message: 'damaged' });
-  assert.deepEqual(sent(late, 'read').map(({ to }) => to), ['ben', 'cleo'], 'to mend the record, once each');
+  assert.deepEqual(
+    sent(late, 'read').map(({ to }) => to),
+    ['ben', 'cleo'],
+    'to mend the record, once each',
+  );
 });
 
 test('QP-9 a write that the own disk refused lives at others', () => {
@@ -91,13 +122,21 @@ test('QP-9 a write that the own disk refused lives at others', () => {
   const writing = step({ kind: 'read', token: tokenOf(ask({ ...PUT, w: 2 }), 'read'), object: undefined });
   const [ben, cleo] = sent(writing, 'replicate');
   assert.ok(ben !== undefined && cleo !== undefined);
-  const refused = step({ kind: 'store-failed', token: tokenOf(writing, 'commit'), failure: 'read-only', message: 'full' });
+  const refused = step({
+    kind: 'store-failed',
+    token: tokenOf(writing, 'commit'),
+    failure: 'read-only',
+    message: 'full',
+  });
   assert.deepEqual(outcomes(refused), [], 'it lives on elsewhere: how far is not known yet');
   const reply = { kind: 'replicate-reply', durable: true, notOwner: false } as const;
   assert.deepEqual(outcomes(answer(ben.to, { ...reply, id: ben.id })), []);
   const done = answer(cleo.to, { ...reply, id: cleo.id }).find((effect) => effect.kind === 'reply');
   assert.ok(done?.kind === 'reply' && done.outcome.kind === 'written');
-  assert.deepEqual(done.outcome.copies.map(({ member }) => member), ['ben', 'cleo']);
+  assert.deepEqual(
+    done.outcome.copies.map(({ member }) => member),
+    ['ben', 'cleo'],
+  );
 });
 
 test('QP-9 a failed write says how many copies it left', () => {
@@ -107,7 +146,9 @@ test('QP-9 a failed write says how many copies it left', () => {
   assert.ok(ben !== undefined && cleo !== undefined);
   step({ kind: 'store-failed', token: tokenOf(writing, 'commit'), failure: 'read-only', message: 'full' });
   answer(ben.to, { kind: 'replicate-reply', durable: true, notOwner: false, id: ben.id });
-  const failed = answer(cleo.to, { kind: 'replicate-reply', durable: false, notOwner: false, id: cleo.id }).find((effect) => effect.kind === 'reply');
+  const failed = answer(cleo.to, { kind: 'replicate-reply', durable: false, notOwner: false, id: cleo.id }).find(
+    (effect) => effect.kind === 'reply',
+  );
   assert.deepEqual(failed?.kind === 'reply' && failed.outcome, { kind: 'unreachable', needed: 2, acks: 1, durable: 1 });
 });
 
@@ -115,7 +156,17 @@ test('QP-9 a refused write that nobody else got left nothing', () => {
   const node = testNode();
   node.start(START);
   node.step({ kind: 'leased', through: 100 }, START);
-  const writing = node.step({ kind: 'read', token: tokenOf(node.step({ kind: 'client', token: 7, command: PUT }, START), 'read'), object: undefined }, START);
-  const refused = node.step({ kind: 'store-failed', token: tokenOf(writing, 'commit'), failure: 'read-only', message: 'full' }, START);
+  const writing = node.step(
+    {
+      kind: 'read',
+      token: tokenOf(node.step({ kind: 'client', token: 7, command: PUT }, START), 'read'),
+      object: undefined,
+    },
+    START,
+  );
+  const refused = node.step(
+    { kind: 'store-failed', token: tokenOf(writing, 'commit'), failure: 'read-only', message: 'full' },
+    START,
+  );
   assert.deepEqual(outcomes(refused), ['read-only']);
 });

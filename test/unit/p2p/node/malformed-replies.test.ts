@@ -16,20 +16,44 @@ function asked(command: Command) {
   const reads = begun.flatMap((effect) => (effect.kind === 'read' ? [effect.token] : []));
   const effects = [...begun, ...reads.flatMap((token) => node.step({ kind: 'read', token, object: undefined }, NOW))];
   const answer = (from: string): readonly Effect[] => {
-    const read = effects.find((effect) => effect.kind === 'send' && effect.to === from && effect.message.kind === 'read');
+    const read = effects.find(
+      (effect) => effect.kind === 'send' && effect.to === from && effect.message.kind === 'read',
+    );
     assert.ok(read?.kind === 'send' && read.message.kind === 'read');
-    return node.step({ kind: 'message', from, message: { kind: 'read-reply', id: read.message.id, refused: false, hash: undefined, object: GARBAGE, readEpoch: 0 } }, NOW);
+    return node.step(
+      {
+        kind: 'message',
+        from,
+        message: {
+          kind: 'read-reply',
+          id: read.message.id,
+          refused: false,
+          hash: undefined,
+          object: GARBAGE,
+          readEpoch: 0,
+        },
+      },
+      NOW,
+    );
   };
   return { node, answer };
 }
 
-const repliesOf = (effects: readonly Effect[]) => effects.flatMap((effect) => (effect.kind === 'reply' ? [effect.outcome] : []));
+const repliesOf = (effects: readonly Effect[]) =>
+  effects.flatMap((effect) => (effect.kind === 'reply' ? [effect.outcome] : []));
 
 test('QP-12 a read does not wait after an invalid answer', () => {
   const { node, answer } = asked({ kind: 'get', bucket: 'b', key: 'k', r: 2, timeoutMs: 200 });
   const effects = answer('ben');
-  assert.ok(effects.some((effect) => effect.kind === 'trace' && effect.event.kind === 'rejected' && effect.event.from === 'ben'));
+  assert.ok(
+    effects.some(
+      (effect) => effect.kind === 'trace' && effect.event.kind === 'rejected' && effect.event.from === 'ben',
+    ),
+  );
   assert.deepEqual(repliesOf(effects), [], 'cleo runs, and may have a value to show');
-  assert.deepEqual(repliesOf(answer('cleo')).map(({ kind }) => kind), ['unreachable']);
+  assert.deepEqual(
+    repliesOf(answer('cleo')).map(({ kind }) => kind),
+    ['unreachable'],
+  );
   assert.equal(node.core.team.liveness('ben'), 'alive', 'it lives');
 });

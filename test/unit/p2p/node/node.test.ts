@@ -10,7 +10,8 @@ import { testNode } from './test-node.ts';
 
 const NOW = { nowMs: 1_000, wallMs: 1_000 };
 const PUT: Event = {
-  kind: 'client', token: 7,
+  kind: 'client',
+  token: 7,
   command: { kind: 'put', bucket: 'b', key: 'k', value: new Uint8Array([1]), contentType: 'text/plain' },
 };
 
@@ -53,8 +54,30 @@ test('AE-8 ST-30 an unreadable record is neither overwritten nor damaged', () =>
   const node = testNode({ others: ['ben'] });
   node.start(NOW);
   node.core.team.detector.connected('ben', NOW.nowMs);
-  const object = encodeObject(write(EMPTY_OBJECT, EMPTY_CONTEXT, { dot: { actor: 'other', counter: 1 }, value: new Uint8Array(1), contentType: 't', writtenBy: 'ben', writtenAt: 1, writeId: '' }).object);
-  const replicate: Event = { kind: 'message', from: 'ben', message: { kind: 'replicate', id: 9, bucket: 'b', key: 'k', object, standsFor: undefined, asPrimary: false, readEpoch: 0 } };
+  const object = encodeObject(
+    write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+      dot: { actor: 'other', counter: 1 },
+      value: new Uint8Array(1),
+      contentType: 't',
+      writtenBy: 'ben',
+      writtenAt: 1,
+      writeId: '',
+    }).object,
+  );
+  const replicate: Event = {
+    kind: 'message',
+    from: 'ben',
+    message: {
+      kind: 'replicate',
+      id: 9,
+      bucket: 'b',
+      key: 'k',
+      object,
+      standsFor: undefined,
+      asPrimary: false,
+      readEpoch: 0,
+    },
+  };
   const failed = (failure: StoreFailure): readonly Effect[] => {
     const [read] = of(node.step(replicate, NOW), 'read');
     assert.ok(read !== undefined);
@@ -62,7 +85,9 @@ test('AE-8 ST-30 an unreadable record is neither overwritten nor damaged', () =>
   };
   const effects = failed('transient');
   assert.deepEqual(of(effects, 'commit'), []);
-  const answers = of(effects, 'send').flatMap(({ message }) => (message.kind === 'replicate-reply' ? [message.durable] : []));
+  const answers = of(effects, 'send').flatMap(({ message }) =>
+    message.kind === 'replicate-reply' ? [message.durable] : [],
+  );
   assert.deepEqual(answers, [false], 'who asked tries again');
   assert.equal(node.corruptionRepair.counts.found, 0);
   const commits = of(failed('damaged'), 'commit');
@@ -177,7 +202,10 @@ test('MB-9 a late probe leaves the doubt, however many requests wait', () => {
   node.core.team.prober.probe('ben');
   node.core.team.prober.probe('ben');
   const probes = of(node.core.kernel.takeEffects(), 'send');
-  assert.deepEqual(probes.map(({ message }) => message.kind), ['probe']);
+  assert.deepEqual(
+    probes.map(({ message }) => message.kind),
+    ['probe'],
+  );
   node.step({ kind: 'wake' }, { nowMs: NOW.nowMs + 1_000, wallMs: NOW.wallMs + 1_000 });
   assert.equal(node.core.team.liveness('ben'), 'suspect');
 });

@@ -48,7 +48,7 @@ class World {
 
   /** @param asks People ask all the time. */
   wait(ms: number, asks: boolean): void {
-    for (const endMs = this.nowMs + ms; this.nowMs < endMs; ) {
+    for (const endMs = this.nowMs + ms; this.nowMs < endMs;) {
       this.nowMs += STEP_MS;
       if (asks) this.ask();
       this.node.step({ kind: 'wake' }, this.now);
@@ -96,7 +96,8 @@ const NOW = { nowMs: 10_000, wallMs: 10_000 };
 /** How many parts the disk is asked about. It gives numbers for writes at once. */
 function partsIn(node: Node, effects: readonly Effect[]): number {
   return effects.reduce((sum, effect) => {
-    if (effect.kind === 'lease') return sum + partsIn(node, node.step({ kind: 'leased', through: effect.through }, NOW));
+    if (effect.kind === 'lease')
+      return sum + partsIn(node, node.step({ kind: 'leased', through: effect.through }, NOW));
     return sum + Number(effect.kind === 'read' && effect.ref.bucket === PARTS_BUCKET);
   }, 0);
 }
@@ -111,9 +112,18 @@ function askedNode(others: readonly string[]): Node {
 
 test('FI-24 parts that are written and read here make way', () => {
   const node = askedNode([]);
-  const begun = (token: number, command: Command): number => partsIn(node, node.step({ kind: 'client', token, command }, NOW));
-  const put = (token: number): number => begun(token, { kind: 'put', bucket: PARTS_BUCKET, key: `part/${token}`, value: new Uint8Array(BYTES), contentType: 'x/y' });
-  const get = (token: number): number => begun(token, { kind: 'get', bucket: PARTS_BUCKET, key: `part/${token}`, r: 'one' });
+  const begun = (token: number, command: Command): number =>
+    partsIn(node, node.step({ kind: 'client', token, command }, NOW));
+  const put = (token: number): number =>
+    begun(token, {
+      kind: 'put',
+      bucket: PARTS_BUCKET,
+      key: `part/${token}`,
+      value: new Uint8Array(BYTES),
+      contentType: 'x/y',
+    });
+  const get = (token: number): number =>
+    begun(token, { kind: 'get', bucket: PARTS_BUCKET, key: `part/${token}`, r: 'one' });
   assert.deepEqual([put(2), put(3)], [1, 0]);
   assert.deepEqual([get(4), get(5), get(6)], [1, 1, 0], 'somebody waits for a file that is read');
 });
@@ -121,10 +131,27 @@ test('FI-24 parts that are written and read here make way', () => {
 test("FI-24 a teammate's parts make way here as well", () => {
   const node = askedNode(['ben']);
   const dot = { actor: node.core.kernel.identity.actor, counter: 1 };
-  const sibling = { dot, value: new Uint8Array(BYTES), contentType: 'x/y', writtenBy: 'ben', writtenAt: 1, writeId: '', seen: EMPTY_CONTEXT };
+  const sibling = {
+    dot,
+    value: new Uint8Array(BYTES),
+    contentType: 'x/y',
+    writtenBy: 'ben',
+    writtenAt: 1,
+    writeId: '',
+    seen: EMPTY_CONTEXT,
+  };
   const object = encodeObject({ context: { upper: new Map([[dot.actor, 1]]), except: [] }, siblings: [sibling] });
   const begun = (id: number): number => {
-    const message = { kind: 'replicate', id, bucket: PARTS_BUCKET, key: `part/${id}`, object, standsFor: undefined, asPrimary: true, readEpoch: 0 } as const;
+    const message = {
+      kind: 'replicate',
+      id,
+      bucket: PARTS_BUCKET,
+      key: `part/${id}`,
+      object,
+      standsFor: undefined,
+      asPrimary: true,
+      readEpoch: 0,
+    } as const;
     return partsIn(node, node.step({ kind: 'message', from: 'ben', message }, NOW));
   };
   assert.deepEqual([begun(1), begun(2)], [1, 0]);
@@ -134,10 +161,22 @@ test('FI-24 members that upload at once do not wait for each other', () => {
   const lab = new Lab({ up: ['ada', 'ben'], buckets: { notes: 2, [PARTS_BUCKET]: 2 } });
   const uploaded = { ada: 0, ben: 0 };
   const upload = (name: 'ada' | 'ben', index: number): void => {
-    lab.member(name).execute({ kind: 'put', bucket: PARTS_BUCKET, key: `${name}/${index}`, value: new Uint8Array(BYTES), contentType: 'x/y', timeoutMs: 60_000 }, () => {
-      uploaded[name] += 1;
-      upload(name, index + 2);
-    });
+    lab
+      .member(name)
+      .execute(
+        {
+          kind: 'put',
+          bucket: PARTS_BUCKET,
+          key: `${name}/${index}`,
+          value: new Uint8Array(BYTES),
+          contentType: 'x/y',
+          timeoutMs: 60_000,
+        },
+        () => {
+          uploaded[name] += 1;
+          upload(name, index + 2);
+        },
+      );
   };
   for (const name of ['ada', 'ben'] as const) for (const index of [0, 1]) upload(name, index);
   for (let times = 0; times < 100; times += 1) {

@@ -8,9 +8,18 @@ import { testNode } from './test-node.ts';
 
 const NOW = { nowMs: 1_000, wallMs: 1_000 };
 const MAX = 4;
-const TOP = { kind: 'tree-top', scope: { n: 3, bucket: undefined }, view: new Uint8Array(8), top: new Uint8Array(8) } as const;
+const TOP = {
+  kind: 'tree-top',
+  scope: { n: 3, bucket: undefined },
+  view: new Uint8Array(8),
+  top: new Uint8Array(8),
+} as const;
 
-function started(config: { readonly peerRequestsMax?: number; readonly peerBytesMax?: number; readonly peersBytesMax?: number }): Node {
+function started(config: {
+  readonly peerRequestsMax?: number;
+  readonly peerBytesMax?: number;
+  readonly peersBytesMax?: number;
+}): Node {
   const node = testNode({ others: ['ben', 'cleo'], config });
   node.start(NOW);
   return node;
@@ -48,7 +57,11 @@ test('QP-14 one request too many of a peer is refused alone', () => {
   assert.deepEqual([tokens.length, node.load().peerRequests], [MAX, MAX]);
   const refused = ask(node, 'ben', read(99));
   assert.deepEqual(repliesIn(refused), ['ben overloaded-reply']);
-  assert.equal(refused.some(({ kind }) => kind === 'read'), false, 'it costs no look at the disk');
+  assert.equal(
+    refused.some(({ kind }) => kind === 'read'),
+    false,
+    'it costs no look at the disk',
+  );
   assert.equal(isOverloaded(ask(node, 'cleo', read(1))), false, 'another peer has room of its own');
   assert.equal(isOverloaded(ask(node, 'ben', { ...TOP, id: 5 })), false, 'and so has its repair');
   assert.deepEqual(repliesIn(ask(node, 'ben', { kind: 'probe', id: 7 })), ['ben probe-reply'], 'it lives all the same');
@@ -61,7 +74,8 @@ test('QP-14 one request too many of a peer is refused alone', () => {
 test('QP-14 a closed connection frees no room before the work ends', () => {
   const node = started({ peerRequestsMax: MAX });
   for (let id = 1; id <= MAX; id += 1) ask(node, 'ben', read(id));
-  for (const kind of ['disconnected', 'connected'] as const) node.step({ kind: 'peer', event: { kind, member: 'ben', address: '' } }, NOW);
+  for (const kind of ['disconnected', 'connected'] as const)
+    node.step({ kind: 'peer', event: { kind, member: 'ben', address: '' } }, NOW);
   assert.equal(isOverloaded(ask(node, 'ben', read(9))), true);
 });
 
@@ -71,13 +85,25 @@ test('QP-14 bytes are bounded, but one request always fits', () => {
   assert.equal(isOverloaded(ask(one, 'ben', list(2, 1))), true);
   assert.equal(isOverloaded(ask(one, 'cleo', list(1, 1))), false);
   const all = started({ peersBytesMax: 10_000 });
-  assert.deepEqual(['ben', 'cleo', 'ben', 'cleo'].map((from, id) => isOverloaded(ask(all, from, list(id + 1, 15)))), [false, false, true, true]);
+  assert.deepEqual(
+    ['ben', 'cleo', 'ben', 'cleo'].map((from, id) => isOverloaded(ask(all, from, list(id + 1, 15)))),
+    [false, false, true, true],
+  );
 });
 
 test('QP-14 a malformed or unanswerable request gives its room back', () => {
   const node = started({ peerRequestsMax: 1 });
   const object = new Uint8Array([255, 255, 255]);
-  ask(node, 'ben', { kind: 'replicate', id: 1, bucket: 'b', key: 'k', object, standsFor: undefined, asPrimary: true, readEpoch: 0 });
+  ask(node, 'ben', {
+    kind: 'replicate',
+    id: 1,
+    bucket: 'b',
+    key: 'k',
+    object,
+    standsFor: undefined,
+    asPrimary: true,
+    readEpoch: 0,
+  });
   const effects = ask(node, 'ben', list(2, 5));
   assert.equal(node.load().peerRequests, 1);
   const query = effects.find((effect) => effect.kind === 'query');
@@ -88,14 +114,21 @@ test('QP-14 a malformed or unanswerable request gives its room back', () => {
 
 test('QP-19 a peer that reconnects often is compared with once', () => {
   const node = started({});
-  for (let times = 0; times < 100; times += 1) node.step({ kind: 'peer', event: { kind: 'connected', member: 'ben', address: '' } }, NOW);
+  for (let times = 0; times < 100; times += 1)
+    node.step({ kind: 'peer', event: { kind: 'connected', member: 'ben', address: '' } }, NOW);
   let rounds = 0;
   const count = (nowMs: number, event: Event): void => {
     const now = { nowMs, wallMs: nowMs };
     for (const effect of node.step(event, now)) {
       if (effect.kind === 'trace' && effect.event.kind === 'exchange') rounds += 1;
-      if (effect.kind === 'send' && effect.message.kind === 'tree-top') count(nowMs, { kind: 'message', from: 'ben', message: { kind: 'tree-top-reply', id: effect.message.id, verdict: 'same', groups: new Uint8Array() } });
-      if (effect.kind === 'query' && effect.query.kind === 'leaves') count(nowMs, { kind: 'answered', token: effect.token, answer: { kind: 'leaves', leaves: [] } });
+      if (effect.kind === 'send' && effect.message.kind === 'tree-top')
+        count(nowMs, {
+          kind: 'message',
+          from: 'ben',
+          message: { kind: 'tree-top-reply', id: effect.message.id, verdict: 'same', groups: new Uint8Array() },
+        });
+      if (effect.kind === 'query' && effect.query.kind === 'leaves')
+        count(nowMs, { kind: 'answered', token: effect.token, answer: { kind: 'leaves', leaves: [] } });
     }
   };
   for (let nowMs = 2_000; nowMs < 5_000; nowMs += 500) count(nowMs, { kind: 'wake' });
@@ -111,18 +144,44 @@ test('QP-20 scans wait a moment while people ask, nothing else does', () => {
     const answerAll = (effects: readonly Effect[]): void => {
       told.push(...repliesIn(effects).filter((text) => text.endsWith('tree-leaves-reply')));
       for (const effect of effects) {
-        if (effect.kind === 'query') answerAll(node.step({ kind: 'answered', token: effect.token, answer: { kind: 'leaves', leaves: [] } }, now));
+        if (effect.kind === 'query')
+          answerAll(node.step({ kind: 'answered', token: effect.token, answer: { kind: 'leaves', leaves: [] } }, now));
       }
     };
-    answerAll(node.step({ kind: 'message', from: 'ben', message: { kind: 'tree-leaves', id, scope: { n: 3, bucket: undefined }, partitions: [0, 1] } }, now));
+    answerAll(
+      node.step(
+        {
+          kind: 'message',
+          from: 'ben',
+          message: { kind: 'tree-leaves', id, scope: { n: 3, bucket: undefined }, partitions: [0, 1] },
+        },
+        now,
+      ),
+    );
     return told;
   };
-  const wake = (nowMs: number): readonly string[] => repliesIn(node.step({ kind: 'wake' }, { nowMs, wallMs: nowMs })).filter((text) => text.endsWith('tree-leaves-reply'));
+  const wake = (nowMs: number): readonly string[] =>
+    repliesIn(node.step({ kind: 'wake' }, { nowMs, wallMs: nowMs })).filter((text) =>
+      text.endsWith('tree-leaves-reply'),
+    );
   assert.equal(look(1, 1_010).length, 1, 'nobody has asked yet');
-  node.step({ kind: 'client', token: 1, command: { kind: 'get', bucket: 'b', key: 'k' } }, { nowMs: 1_020, wallMs: 1_020 });
+  node.step(
+    { kind: 'client', token: 1, command: { kind: 'get', bucket: 'b', key: 'k' } },
+    { nowMs: 1_020, wallMs: 1_020 },
+  );
   assert.deepEqual([look(2, 1_030).length, wake(1_040).length, wake(1_056).length], [0, 0, 1]);
-  const [read] = ask(node, 'cleo', { kind: 'read', id: 9, bucket: 'b', key: 'k9', digest: true, asPrimary: false }).filter((effect) => effect.kind === 'read');
+  const [read] = ask(node, 'cleo', {
+    kind: 'read',
+    id: 9,
+    bucket: 'b',
+    key: 'k9',
+    digest: true,
+    asPrimary: false,
+  }).filter((effect) => effect.kind === 'read');
   assert.ok(read?.kind === 'read');
-  assert.deepEqual(repliesIn(node.step({ kind: 'read', token: read.token, object: undefined }, { nowMs: 1_060, wallMs: 1_060 })), ['cleo read-reply']);
+  assert.deepEqual(
+    repliesIn(node.step({ kind: 'read', token: read.token, object: undefined }, { nowMs: 1_060, wallMs: 1_060 })),
+    ['cleo read-reply'],
+  );
   assert.equal(look(3, 1_300).length, 1, 'some time after the last of them');
 });

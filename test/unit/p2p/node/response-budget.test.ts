@@ -76,7 +76,14 @@ test('AC-23 answers that are made at once do not nest', () => {
 test('AC-23 many objects are sent with few in memory', () => {
   const { node, step, answer } = trio({ peerBytesMax: 1_000, objectBytesMax: 400 });
   const ids = Array.from({ length: 20 }, (_, index) => index + 1);
-  const asking = ids.map((id): Message => ({ kind: 'read', id, bucket: 'b', key: `k${id}`, digest: false, asPrimary: false }));
+  const asking = ids.map((id): Message => ({
+    kind: 'read',
+    id,
+    bucket: 'b',
+    key: `k${id}`,
+    digest: false,
+    asPrimary: false,
+  }));
   const reading: number[] = [];
   let replies = 0;
   const look = (effects: readonly Effect[]): void => {
@@ -99,11 +106,19 @@ test('AC-23 what is malformed gives its turn back', () => {
   const { step, answer } = trio({ peerBytesMax: 1, objectBytesMax: 1 });
   const first = answer('ben', { kind: 'read', id: 1, bucket: 'b', key: 'k', digest: false, asPrimary: false });
   const history: Message = { kind: 'history', id: 2, bucket: 'b', key: 'k', seen: [new Uint8Array([255])] };
-  assert.deepEqual(answer('ben', history).filter(({ kind }) => kind === 'query'), []);
+  assert.deepEqual(
+    answer('ben', history).filter(({ kind }) => kind === 'query'),
+    [],
+  );
   answer('ben', { ...history, id: 3, seen: [] });
   const [read] = first.filter((effect) => effect.kind === 'read');
   assert.ok(read?.kind === 'read');
   const effects = step({ kind: 'read', token: read.token, object: undefined });
-  assert.deepEqual(effects.flatMap((effect) => (effect.kind === 'trace' && effect.event.kind === 'rejected' ? [effect.event.from] : [])), ['ben']);
+  assert.deepEqual(
+    effects.flatMap((effect) =>
+      effect.kind === 'trace' && effect.event.kind === 'rejected' ? [effect.event.from] : [],
+    ),
+    ['ben'],
+  );
   assert.equal(effects.filter(({ kind }) => kind === 'query').length, 1, 'the next is worked on');
 });

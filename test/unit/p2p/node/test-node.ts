@@ -25,7 +25,17 @@ export function testNode({ identity, remembered = [], others = [], profile = {},
   let word = 0;
   const introduced = (others.length === 0 ? [] : ['ada', ...others]).map((member) =>
     signRecord(
-      { member, incarnation: 1, status: 'up', name: member, machine: member, zone: undefined, weight: 1, addresses: [], admission: admitMember(team, signer, member, 0) },
+      {
+        member,
+        incarnation: 1,
+        status: 'up',
+        name: member,
+        machine: member,
+        zone: undefined,
+        weight: 1,
+        addresses: [],
+        admission: admitMember(team, signer, member, 0),
+      },
       fakeSigner(member),
     ),
   );
@@ -36,8 +46,14 @@ export function testNode({ identity, remembered = [], others = [], profile = {},
     random: { uint32: () => (word += 1) },
     config: { ...DEFAULT_CONFIG, ...config },
     profile: {
-      name: 'Ada', machine: 'm', zone: undefined, weight: 1,
-      admission: admitMember(team, signer, 'ada', 0), firstStatus: 'up', introduced, ...profile,
+      name: 'Ada',
+      machine: 'm',
+      zone: undefined,
+      weight: 1,
+      admission: admitMember(team, signer, 'ada', 0),
+      firstStatus: 'up',
+      introduced,
+      ...profile,
     },
     remembered,
   });

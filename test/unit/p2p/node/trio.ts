@@ -40,8 +40,13 @@ export function tokenOf(effects: readonly Effect[], kind: 'read' | 'commit' | 'q
   return effect?.kind === kind ? effect.token : assert.fail(`no ${kind}`);
 }
 
-export function sent(effects: readonly Effect[], kind: 'replicate' | 'read'): readonly { readonly to: string; readonly id: number }[] {
-  return effects.flatMap((effect) => (effect.kind === 'send' && effect.message.kind === kind ? [{ to: effect.to, id: effect.message.id }] : []));
+export function sent(
+  effects: readonly Effect[],
+  kind: 'replicate' | 'read',
+): readonly { readonly to: string; readonly id: number }[] {
+  return effects.flatMap((effect) =>
+    effect.kind === 'send' && effect.message.kind === kind ? [{ to: effect.to, id: effect.message.id }] : [],
+  );
 }
 
 export function outcomes(effects: readonly Effect[]): readonly string[] {

@@ -10,8 +10,10 @@ import type { JoinerStep, MemberStep } from '../../../../p2p/pairing/pairing.ts'
 const BEN = { name: 'Workshop', person: 'Ben Ito' };
 
 /** A device with a key of its own; `to` and `from` are whom it believes to talk to. */
-const joinerAt = (joiner: string, member: string, nonce = randomBytes(NONCE_BYTES)) => new PairingJoiner({ joiner, member, nonce }, BEN);
-const memberAt = (member: string, joiner: string, nonce = randomBytes(NONCE_BYTES)) => new PairingMember({ joiner, member, nonce });
+const joinerAt = (joiner: string, member: string, nonce = randomBytes(NONCE_BYTES)) =>
+  new PairingJoiner({ joiner, member, nonce }, BEN);
+const memberAt = (member: string, joiner: string, nonce = randomBytes(NONCE_BYTES)) =>
+  new PairingMember({ joiner, member, nonce });
 
 function is<K extends string, S extends { readonly kind: string }>(step: S, kind: K): Extract<S, { readonly kind: K }> {
   assert.equal(step.kind, kind);
@@ -64,14 +66,22 @@ test('SC-161 an answer is heard in its turn only', () => {
   const nonce = encodeAnswer({ kind: 'nonce', nonce: randomBytes(NONCE_BYTES) });
   is<'compare', JoinerStep>(early.take(nonce), 'compare');
   is<'broken', JoinerStep>(early.take(nonce), 'broken');
-  assert.deepEqual(joinerAt('J', 'M').take(encodeAnswer({ kind: 'refused', why: 'busy' })), { kind: 'refused', why: 'busy' });
+  assert.deepEqual(joinerAt('J', 'M').take(encodeAnswer({ kind: 'refused', why: 'busy' })), {
+    kind: 'refused',
+    why: 'busy',
+  });
 });
 
 test('SC-162 any bytes are read or end the pairing', () => {
   const like = encodeRequest({ ...BEN, commitment: randomBytes(32) });
-  const damaged = fc.tuple(fc.nat(like.length - 1), fc.nat(255)).map(([at, byte]) => Uint8Array.from(like).fill(byte, at, at + 1));
-  fc.assert(fc.property(fc.oneof(fc.uint8Array({ maxLength: 200 }), damaged), (bytes) => {
-    assert.ok(['asked', 'broken'].includes(memberAt('M', 'J').take(bytes).kind));
-    assert.ok(['compare', 'refused', 'broken'].includes(joinerAt('J', 'M').take(bytes).kind));
-  }), { seed: 1 });
+  const damaged = fc
+    .tuple(fc.nat(like.length - 1), fc.nat(255))
+    .map(([at, byte]) => Uint8Array.from(like).fill(byte, at, at + 1));
+  fc.assert(
+    fc.property(fc.oneof(fc.uint8Array({ maxLength: 200 }), damaged), (bytes) => {
+      assert.ok(['asked', 'broken'].includes(memberAt('M', 'J').take(bytes).kind));
+      assert.ok(['compare', 'refused', 'broken'].includes(joinerAt('J', 'M').take(bytes).kind));
+    }),
+    { seed: 1 },
+  );
 });

@@ -12,16 +12,34 @@ import { keyRef } from '../../../../p2p/ring/position.ts';
 function hedged({ sloppy = true, wantsAll = false, bucket = 'b' } = {}) {
   const timers: { readonly afterMs: number; readonly run: () => void }[] = [];
   const asked: string[] = [];
-  const kernel = { config: { hedgeAfterMs: 400 }, after: (afterMs: number, run: () => void) => timers.push({ afterMs, run }) } as unknown as Kernel;
+  const kernel = {
+    config: { hedgeAfterMs: 400 },
+    after: (afterMs: number, run: () => void) => timers.push({ afterMs, run }),
+  } as unknown as Kernel;
   const team = {
     self: 'ada',
     preferenceList: () => ({ primaries: ['ada', 'ben', 'cleo'], fallbacks: ['dan', 'eve', 'fay'] }),
     liveness: (member: string) => (member === 'dan' ? 'suspect' : 'alive'),
     prober: { probe: () => undefined },
   } as unknown as TeamState;
-  const tally = new Tally(['ada', 'ben', 'cleo'].map((member) => ({ member, role: 'primary', standsFor: undefined })), 2);
-  const request: Hedged & { isAnswered: boolean } = { request: { ref: keyRef(bucket, 'k', 8), sloppy }, tally, requestIds: [], timers: [], isAnswered: false, isHedged: false };
-  const hedging = new Hedging<typeof request>(kernel, team, { ask: (_, { member, standsFor }) => asked.push(`${member} for ${standsFor}`), hedged: () => undefined, evaluate: () => undefined, wantsAll });
+  const tally = new Tally(
+    ['ada', 'ben', 'cleo'].map((member) => ({ member, role: 'primary', standsFor: undefined })),
+    2,
+  );
+  const request: Hedged & { isAnswered: boolean } = {
+    request: { ref: keyRef(bucket, 'k', 8), sloppy },
+    tally,
+    requestIds: [],
+    timers: [],
+    isAnswered: false,
+    isHedged: false,
+  };
+  const hedging = new Hedging<typeof request>(kernel, team, {
+    ask: (_, { member, standsFor }) => asked.push(`${member} for ${standsFor}`),
+    hedged: () => undefined,
+    evaluate: () => undefined,
+    wantsAll,
+  });
   return { hedging, request, tally, asked, timers };
 }
 
@@ -35,7 +53,10 @@ test('QP-12 each silent place has one hopeful fallback at a time', () => {
   assert.deepEqual(asked, ['eve for ben', 'fay for cleo']);
   timers[1]?.run();
   assert.equal(asked.length, 2, 'nobody is left');
-  assert.deepEqual(timers.map(({ afterMs }) => afterMs), [400, 800, 1_600]);
+  assert.deepEqual(
+    timers.map(({ afterMs }) => afterMs),
+    [400, 800, 1_600],
+  );
 });
 
 test('QP-12 a strict request never calls in fallbacks', () => {
@@ -60,5 +81,8 @@ test('QP-12 only a write still wants copies once answered', () => {
 test('QP-12 a part of a file has longer to arrive', () => {
   const { hedging, request, timers } = hedged({ bucket: PARTS_BUCKET });
   hedging.begin(request);
-  assert.deepEqual(timers.map(({ afterMs }) => afterMs), [2_000]);
+  assert.deepEqual(
+    timers.map(({ afterMs }) => afterMs),
+    [2_000],
+  );
 });

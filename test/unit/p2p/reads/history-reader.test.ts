@@ -29,14 +29,23 @@ function team(settings = DEFAULT_SETTINGS, isFirstRelease = false) {
   };
   const put = (member: string, text: string, context?: string, writeId?: string): string => {
     const value = new TextEncoder().encode(text);
-    const outcome = ask(member, { kind: 'put', bucket: 'b', key: 'k', value, contentType: 't', ...(context !== undefined && { context }), ...(writeId !== undefined && { writeId }) });
+    const outcome = ask(member, {
+      kind: 'put',
+      bucket: 'b',
+      key: 'k',
+      value,
+      contentType: 't',
+      ...(context !== undefined && { context }),
+      ...(writeId !== undefined && { writeId }),
+    });
     assert.ok(outcome.kind === 'written');
     return outcome.context;
   };
   return { sim, seen, ask, put };
 }
 
-const textsOf = (siblings: readonly { readonly value: Uint8Array | undefined }[]): string[] => siblings.map(({ value }) => new TextDecoder().decode(value));
+const textsOf = (siblings: readonly { readonly value: Uint8Array | undefined }[]): string[] =>
+  siblings.map(({ value }) => new TextDecoder().decode(value));
 
 test('CV-15 a history is joined over replicas and names silent ones', () => {
   const { sim, ask, put } = team();
@@ -71,10 +80,20 @@ test('LV-7 saves of each second push nothing out that is older', () => {
       context = put('ada', `save ${save}`, context);
       sim.run(1_000);
     }
-    const { versions } = ask('ben', { kind: 'history', bucket: 'b', key: 'k' }) as Extract<Outcome, { kind: 'history' }>;
+    const { versions } = ask('ben', { kind: 'history', bucket: 'b', key: 'k' }) as Extract<
+      Outcome,
+      { kind: 'history' }
+    >;
     assert.deepEqual(textsOf(versions).slice(0, 3), ['save 18', 'save 17', 'save 16']);
-    assert.equal(textsOf(versions).includes('yesterday'), merging === 'auto', 'programs are listed as many as the bucket says');
-    const older = ask('ben', { kind: 'history', bucket: 'b', key: 'k', withOlder: true }) as Extract<Outcome, { kind: 'history' }>;
+    assert.equal(
+      textsOf(versions).includes('yesterday'),
+      merging === 'auto',
+      'programs are listed as many as the bucket says',
+    );
+    const older = ask('ben', { kind: 'history', bucket: 'b', key: 'k', withOlder: true }) as Extract<
+      Outcome,
+      { kind: 'history' }
+    >;
     assert.ok(textsOf(older.versions).includes('yesterday'), merging);
   }
 });
@@ -107,7 +126,11 @@ test('CV-15 a base that this device cannot know is sought elsewhere', () => {
   seen.length = 0;
   const reading = ask('cleo', { kind: 'get', bucket: 'b', key: 'k' });
   assert.ok(reading.kind === 'read');
-  assert.deepEqual(textsOf(reading.base === undefined ? [] : [reading.base]), ['two'], 'cleo itself only ever saw "one" replaced');
+  assert.deepEqual(
+    textsOf(reading.base === undefined ? [] : [reading.base]),
+    ['two'],
+    'cleo itself only ever saw "one" replaced',
+  );
   assert.ok(seen.some(({ kind }) => kind === 'history'));
 });
 
@@ -139,7 +162,10 @@ test('CV-15 a base is not awaited beyond the reader’s time', () => {
   put('ben', 'right', two);
   sim.member('cleo').start();
   sim.run(20_000);
-  sim.network.block([['cleo', 'ada'], ['cleo', 'ben']]);
+  sim.network.block([
+    ['cleo', 'ada'],
+    ['cleo', 'ben'],
+  ]);
   const startMs = sim.queue.nowMs;
   const reading = ask('cleo', { kind: 'get', bucket: 'b', key: 'k', r: 1, timeoutMs: 300 });
   assert.ok(reading.kind === 'read');
@@ -150,7 +176,11 @@ test('CV-15 a base is not awaited beyond the reader’s time', () => {
 test('TS-123 a device alone has a history without gaps', () => {
   const { sim, ask, put } = team();
   let context = put('ada', 'one');
-  for (const [member, text] of [['ben', 'two'], ['ada', 'three'], ['cleo', 'four']] as const) {
+  for (const [member, text] of [
+    ['ben', 'two'],
+    ['ada', 'three'],
+    ['cleo', 'four'],
+  ] as const) {
     sim.run(100);
     context = put(member, text, context);
   }
@@ -158,8 +188,17 @@ test('TS-123 a device alone has a history without gaps', () => {
   for (const others of [[], ['ada', 'ben']]) {
     for (const other of others) sim.member(other).crash();
     sim.run(40_000);
-    const history = ask('cleo', { kind: 'history', bucket: 'b', key: 'k', withOlder: true, ...(others.length > 0 && { r: 'one' }) });
+    const history = ask('cleo', {
+      kind: 'history',
+      bucket: 'b',
+      key: 'k',
+      withOlder: true,
+      ...(others.length > 0 && { r: 'one' }),
+    });
     assert.ok(history.kind === 'history');
-    assert.deepEqual([textsOf(history.versions), history.unbroken, history.silent.length], [['three', 'two', 'one'], 3, others.length]);
+    assert.deepEqual(
+      [textsOf(history.versions), history.unbroken, history.silent.length],
+      [['three', 'two', 'one'], 3, others.length],
+    );
   }
 });

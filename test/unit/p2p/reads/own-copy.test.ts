@@ -6,18 +6,23 @@ import { Lab } from '../../../sim/lab.ts';
 
 const TEAM = ['ada', 'ben', 'cleo', 'dan', 'eve'];
 
-function lab(): { readonly team: Lab; readonly messages: (ask: () => Outcome | undefined) => readonly [Outcome, number] } {
+function lab(): {
+  readonly team: Lab;
+  readonly messages: (ask: () => Outcome | undefined) => readonly [Outcome, number];
+} {
   const team = new Lab({ up: TEAM, buckets: { notes: 'all', stock: 3 } });
   const messages = (ask: () => Outcome | undefined): readonly [Outcome, number] => {
     let count = 0;
-    team.onMessage = (from, _to, { kind }) => (count += Number(from === 'ada' && ['read', 'list', 'history'].includes(kind)));
+    team.onMessage = (from, _to, { kind }) =>
+      (count += Number(from === 'ada' && ['read', 'list', 'history'].includes(kind)));
     const outcome = ask() ?? assert.fail();
     return [outcome, count];
   };
   return { team, messages };
 }
 
-const textsOf = (outcome: Outcome): readonly string[] => (outcome.kind === 'read' ? outcome.siblings.map(({ value }) => new TextDecoder().decode(value)) : [outcome.kind]);
+const textsOf = (outcome: Outcome): readonly string[] =>
+  outcome.kind === 'read' ? outcome.siblings.map(({ value }) => new TextDecoder().decode(value)) : [outcome.kind];
 
 test('QP-110 the own copy is answered without a question, maybe old', () => {
   const { team, messages } = lab();
@@ -35,14 +40,17 @@ test('QP-110 without a value here, the owners are asked', () => {
     const [read] = messages(() => team.ask('ada', { kind: 'get', bucket: 'stock', key, isHere: true }));
     assert.deepEqual(textsOf(read), [key]);
   }
-  const [missing, asked] = messages(() => team.ask('ada', { kind: 'get', bucket: 'notes', key: 'nothing', isHere: true }));
+  const [missing, asked] = messages(() =>
+    team.ask('ada', { kind: 'get', bucket: 'notes', key: 'nothing', isHere: true }),
+  );
   assert.deepEqual([textsOf(missing), asked > 0], [[], true], 'that there is none is the word of all');
 });
 
 test('QP-111 a bucket that is whole here is listed offline too', () => {
   const { team, messages } = lab();
   team.fill('notes', 5, 'ben');
-  const list = (): Outcome | undefined => team.ask('ada', { kind: 'list', bucket: 'notes', prefix: '', limit: 10, isHere: true });
+  const list = (): Outcome | undefined =>
+    team.ask('ada', { kind: 'list', bucket: 'notes', prefix: '', limit: 10, isHere: true });
   const [listed, asked] = messages(list);
   assert.ok(listed.kind === 'listed');
   assert.deepEqual([listed.entries.length, listed.partial, listed.isMaybeStale, asked], [5, [], undefined, 0]);
@@ -62,9 +70,14 @@ test('QP-111 a list from here names those who may have more', () => {
   team.fill('notes', 2, 'ben');
   const listed = () => {
     const outcome = team.ask('ada', { kind: 'list', bucket: 'notes', prefix: '', limit: 10, isHere: true });
-    return outcome?.kind === 'listed' ? { rows: outcome.entries.length, away: outcome.away } : assert.fail(outcome?.kind);
+    return outcome?.kind === 'listed'
+      ? { rows: outcome.entries.length, away: outcome.away }
+      : assert.fail(outcome?.kind);
   };
-  for (const [name, away] of [['eve', undefined], ['dan', ['dan', 'eve']]] as const) {
+  for (const [name, away] of [
+    ['eve', undefined],
+    ['dan', ['dan', 'eve']],
+  ] as const) {
     team.member(name).stop();
     team.until(`${name} is missed`, () => team.core('ada').team.liveness(name) !== 'alive');
     assert.deepEqual({ ...listed(), away: listed().away?.toSorted() }, { rows: 2, away });
@@ -74,7 +87,9 @@ test('QP-111 a list from here names those who may have more', () => {
 test('QP-111 others are asked for a bucket that is incomplete here', () => {
   const { team, messages } = lab();
   team.fill('stock', 5, 'ben');
-  const [usual, here] = [false, true].map((isHere) => messages(() => team.ask('ada', { kind: 'list', bucket: 'stock', prefix: '', limit: 10, isHere })));
+  const [usual, here] = [false, true].map((isHere) =>
+    messages(() => team.ask('ada', { kind: 'list', bucket: 'stock', prefix: '', limit: 10, isHere })),
+  );
   assert.ok(usual !== undefined && usual[1] > 1, 'a quorum of owners for each partition');
   assert.deepEqual(here, usual);
   team.fill('notes', 5, 'ben');
@@ -87,8 +102,20 @@ test('QP-111 others are asked for a bucket that is incomplete here', () => {
 
 test('QP-110 a replaced write that came late is no value', () => {
   const team = new Lab({ up: TEAM.slice(0, 3) });
-  const put = (by: string, value: string | undefined, how: { readonly context?: string; readonly writeId?: string }): void => {
-    const written = team.ask(by, { kind: 'put', bucket: 'notes', key: 'k', value: value === undefined ? undefined : new TextEncoder().encode(value), contentType: 't', w: 'any', ...how });
+  const put = (
+    by: string,
+    value: string | undefined,
+    how: { readonly context?: string; readonly writeId?: string },
+  ): void => {
+    const written = team.ask(by, {
+      kind: 'put',
+      bucket: 'notes',
+      key: 'k',
+      value: value === undefined ? undefined : new TextEncoder().encode(value),
+      contentType: 't',
+      w: 'any',
+      ...how,
+    });
     assert.equal(written?.kind, 'written');
   };
   const contextAt = (by: string): string => {

@@ -13,7 +13,17 @@ const VALUE = new Uint8Array(100_000);
 /** The write that this actor numbered so, which has seen its earlier ones. */
 const written = (actor: string, counter: number): KeyObject => ({
   context: { upper: new Map([[actor, counter]]), except: [] },
-  siblings: [{ dot: { actor, counter }, value: VALUE, contentType: 't', writtenBy: 'ada', writtenAt: 0, writeId: '', seen: EMPTY_CONTEXT }],
+  siblings: [
+    {
+      dot: { actor, counter },
+      value: VALUE,
+      contentType: 't',
+      writtenBy: 'ada',
+      writtenAt: 0,
+      writeId: '',
+      seen: EMPTY_CONTEXT,
+    },
+  ],
 });
 const OLD = written('x', 1);
 const NEW = written('x', 2);
@@ -24,35 +34,75 @@ function lookUp(own: KeyObject | undefined | 'late') {
   node.start(NOW);
   for (const member of ['ben', 'cleo']) node.core.team.detector.connected(member, NOW.nowMs);
   const ref = node.core.team.keyRef('b', 'k');
-  const effects = [...node.step({ kind: 'client', token: 7, command: { kind: 'placement', bucket: 'b', key: 'k' } }, NOW)];
+  const effects = [
+    ...node.step({ kind: 'client', token: 7, command: { kind: 'placement', bucket: 'b', key: 'k' } }, NOW),
+  ];
   const add = (more: readonly Effect[]): void => void effects.push(...more);
   const readHere = (object: KeyObject | undefined): void => {
-    for (const effect of [...effects]) if (effect.kind === 'read') add(node.step({ kind: 'read', token: effect.token, object: object && encodeObject(object) }, NOW));
+    for (const effect of [...effects])
+      if (effect.kind === 'read')
+        add(node.step({ kind: 'read', token: effect.token, object: object && encodeObject(object) }, NOW));
   };
   if (own !== 'late') readHere(own);
-  const asked = () => effects.flatMap((effect) => (effect.kind === 'send' && effect.message.kind === 'read' ? [{ to: effect.to, ...effect.message }] : []));
+  const asked = () =>
+    effects.flatMap((effect) =>
+      effect.kind === 'send' && effect.message.kind === 'read' ? [{ to: effect.to, ...effect.message }] : [],
+    );
   const reply = (from: string, over: { hash?: Uint8Array; object?: Uint8Array; refused?: boolean }): void => {
     const { id } = asked().findLast(({ to }) => to === from) ?? assert.fail(`nothing was asked of ${from}`);
-    add(node.step({ kind: 'message', from, message: { kind: 'read-reply', id, refused: false, hash: undefined, object: undefined, readEpoch: 0, ...over } }, NOW));
+    add(
+      node.step(
+        {
+          kind: 'message',
+          from,
+          message: {
+            kind: 'read-reply',
+            id,
+            refused: false,
+            hash: undefined,
+            object: undefined,
+            readEpoch: 0,
+            ...over,
+          },
+        },
+        NOW,
+      ),
+    );
   };
   return {
-    node, effects, readHere,
-    digest: (from: string, object: KeyObject | undefined) => reply(from, object === undefined ? {} : { hash: clockHash(ref, object) }),
-    send: (from: string, object: KeyObject) => reply(from, { hash: clockHash(ref, object), object: encodeObject(object) }),
+    node,
+    effects,
+    readHere,
+    digest: (from: string, object: KeyObject | undefined) =>
+      reply(from, object === undefined ? {} : { hash: clockHash(ref, object) }),
+    send: (from: string, object: KeyObject) =>
+      reply(from, { hash: clockHash(ref, object), object: encodeObject(object) }),
     reply,
-    values: () => asked().filter(({ digest }) => !digest).map(({ to }) => to),
-    placed: () => effects.flatMap((effect) => (effect.kind === 'reply' && effect.outcome.kind === 'placed' ? [effect.outcome] : [])),
+    values: () =>
+      asked()
+        .filter(({ digest }) => !digest)
+        .map(({ to }) => to),
+    placed: () =>
+      effects.flatMap((effect) =>
+        effect.kind === 'reply' && effect.outcome.kind === 'placed' ? [effect.outcome] : [],
+      ),
   };
 }
 
 const said = (placed: ReturnType<ReturnType<typeof lookUp>['placed']>) =>
-  placed.map(({ holders, dots, silent }) => ({ holders: Object.fromEntries(holders.map((holder) => [holder.member, holder.dots])), dots, silent: [...silent] }));
+  placed.map(({ holders, dots, silent }) => ({
+    holders: Object.fromEntries(holders.map((holder) => [holder.member, holder.dots])),
+    dots,
+    silent: [...silent],
+  }));
 
 test('TS-12 holders of the same copy answer with a hash', () => {
   const { digest, values, placed } = lookUp(NEW);
   digest('ben', NEW);
   digest('cleo', NEW);
-  assert.deepEqual(said(placed()), [{ holders: { ada: ['x:2'], ben: ['x:2'], cleo: ['x:2'] }, dots: ['x:2'], silent: [] }]);
+  assert.deepEqual(said(placed()), [
+    { holders: { ada: ['x:2'], ben: ['x:2'], cleo: ['x:2'] }, dots: ['x:2'], silent: [] },
+  ]);
   assert.deepEqual(values(), []);
 });
 
@@ -97,7 +147,11 @@ test('TS-7 a refused or invalid copy is unknown', () => {
   assert.deepEqual([values(), placed()], [['ben'], []]);
   reply('ben', { object: new Uint8Array([9, 9]) });
   assert.deepEqual(said(placed()), [{ holders: {}, dots: [], silent: ['cleo', 'ben'] }]);
-  assert.ok(effects.some((effect) => effect.kind === 'trace' && effect.event.kind === 'rejected' && effect.event.from === 'ben'));
+  assert.ok(
+    effects.some(
+      (effect) => effect.kind === 'trace' && effect.event.kind === 'rejected' && effect.event.from === 'ben',
+    ),
+  );
 });
 
 test('TS-7 a late holder of a unique copy is asked', () => {

@@ -21,13 +21,21 @@ function teamOf(members: number, change: Partial<SimOptions> = {}): Simulator {
 /** All at once; in the order of the commands. */
 function ask(sim: Simulator, member: string, commands: readonly Command[]): readonly (Outcome | undefined)[] {
   const answers = new Map<number, Outcome | undefined>();
-  for (const [index, command] of commands.entries()) sim.member(member).execute(command, (outcome) => answers.set(index, outcome));
+  for (const [index, command] of commands.entries())
+    sim.member(member).execute(command, (outcome) => answers.set(index, outcome));
   for (let ms = 0; answers.size < commands.length && ms < 20_000; ms += 10) sim.run(10);
   return commands.map((_, index) => answers.get(index));
 }
 
 function writeAll(sim: Simulator, member: string): void {
-  const puts = KEYS.map((key): Command => ({ kind: 'put', bucket: 'b', key, value: new TextEncoder().encode(key), contentType: 't/x', w: 'all' }));
+  const puts = KEYS.map((key): Command => ({
+    kind: 'put',
+    bucket: 'b',
+    key,
+    value: new TextEncoder().encode(key),
+    contentType: 't/x',
+    w: 'all',
+  }));
   assert.ok(ask(sim, member, puts).every((outcome) => outcome?.kind === 'written'));
 }
 
@@ -36,8 +44,12 @@ function ownersOf(sim: Simulator, key: string): readonly string[] {
   return core?.team.placement.preferenceList(keyRef('b', key, QUIET.partitions).partition, 3).primaries ?? [];
 }
 
-const reads = (keys: readonly string[], more: { readonly r?: 'one'; readonly isHere?: true } = {}): readonly Command[] => keys.map((key) => ({ kind: 'get', bucket: 'b', key, ...more }));
-const isFound = (outcome: Outcome | undefined): boolean => outcome?.kind === 'read' && outcome.siblings.some(({ value }) => value !== undefined);
+const reads = (
+  keys: readonly string[],
+  more: { readonly r?: 'one'; readonly isHere?: true } = {},
+): readonly Command[] => keys.map((key) => ({ kind: 'get', bucket: 'b', key, ...more }));
+const isFound = (outcome: Outcome | undefined): boolean =>
+  outcome?.kind === 'read' && outcome.siblings.some(({ value }) => value !== undefined);
 const LIST = { kind: 'list', bucket: 'b', prefix: '', limit: 100 } as const;
 
 /** Members that are asked at once by each of these reads. */
@@ -69,7 +81,11 @@ test('QP-100 with two of three owners away the third is believed', () => {
     for (const member of ['cleo', 'dan', 'eve']) {
       for (const r of [{}, { r: 'one' }] as const) {
         const outcomes = ask(sim, member, reads(KEYS, r));
-        assert.deepEqual(KEYS.filter((_, index) => !isFound(outcomes[index])), [], `${member} ${JSON.stringify(r)} after ${awayMs} ms`);
+        assert.deepEqual(
+          KEYS.filter((_, index) => !isFound(outcomes[index])),
+          [],
+          `${member} ${JSON.stringify(r)} after ${awayMs} ms`,
+        );
       }
     }
   }
@@ -117,10 +133,23 @@ test('QP-102 a device restored from a copy shows people its records', () => {
   sim.member('cleo').start();
   for (const awayMs of [1_000, AWAY_MS]) {
     sim.run(awayMs);
-    const outcomes = ask(sim, 'cleo', [...reads(KEYS), ...reads(KEYS, { r: 'one' }), ...reads(KEYS, { r: 'one', isHere: true })]);
-    assert.deepEqual(outcomes.filter((outcome) => !(isFound(outcome) && outcome?.kind === 'read' && outcome.isMaybeStale)), []);
-    const [here, list, buckets, ...exported] = ask(sim, 'cleo', [{ ...LIST, isHere: true }, LIST, { kind: 'buckets' }, ...KEYS.map((key): Command => ({ kind: 'export', bucket: 'b', key, acceptsStale: true }))]);
-    for (const one of [here, list]) assert.ok(one?.kind === 'listed' && one.entries.length === KEYS.length && one.isMaybeStale === true);
+    const outcomes = ask(sim, 'cleo', [
+      ...reads(KEYS),
+      ...reads(KEYS, { r: 'one' }),
+      ...reads(KEYS, { r: 'one', isHere: true }),
+    ]);
+    assert.deepEqual(
+      outcomes.filter((outcome) => !(isFound(outcome) && outcome?.kind === 'read' && outcome.isMaybeStale)),
+      [],
+    );
+    const [here, list, buckets, ...exported] = ask(sim, 'cleo', [
+      { ...LIST, isHere: true },
+      LIST,
+      { kind: 'buckets' },
+      ...KEYS.map((key): Command => ({ kind: 'export', bucket: 'b', key, acceptsStale: true })),
+    ]);
+    for (const one of [here, list])
+      assert.ok(one?.kind === 'listed' && one.entries.length === KEYS.length && one.isMaybeStale === true);
     assert.ok(buckets?.kind === 'buckets' && buckets.isMaybeStale === true);
     assert.ok(exported.every((outcome) => outcome?.kind === 'exported' && outcome.siblings.length === 1));
   }
@@ -139,7 +168,10 @@ test('CQ-100 a thorough list is whole, or says otherwise', () => {
       const [list] = ask(sim, member, [{ ...LIST, isThorough: true }]);
       assert.ok(list?.kind === 'listed');
       const isWhole = list.entries.length === KEYS.length;
-      assert.ok(isWhole || list.isMaybeStale === true || list.partial.length > 0, `${member} lists ${list.entries.length}`);
+      assert.ok(
+        isWhole || list.isMaybeStale === true || list.partial.length > 0,
+        `${member} lists ${list.entries.length}`,
+      );
     }
     sim.run(500);
   }
@@ -148,13 +180,20 @@ test('CQ-100 a thorough list is whole, or says otherwise', () => {
 /** Of a folder that is on every device `ada` and `ben` alone have one record, and the later text of another: they are away. */
 function teamWithAbsentWriters(): Simulator {
   const sim = teamOf(5, { buckets: [EVERYWHERE] });
-  const put = (key: string, value: string): Command => ({ kind: 'put', bucket: EVERYWHERE.name, key, value: new TextEncoder().encode(value), contentType: 't/x' });
+  const put = (key: string, value: string): Command => ({
+    kind: 'put',
+    bucket: EVERYWHERE.name,
+    key,
+    value: new TextEncoder().encode(value),
+    contentType: 't/x',
+  });
   ask(sim, 'ada', [put('old', 'first')]);
   const others = ['cleo', 'dan', 'eve'];
   sim.run(1_000);
   for (const name of others) sim.member(name).crash();
   sim.run(AWAY_MS);
-  for (const outcome of ask(sim, 'ada', [put('new', 'one'), put('old', 'second')])) assert.ok(outcome?.kind === 'written' && outcome.acks === 2);
+  for (const outcome of ask(sim, 'ada', [put('new', 'one'), put('old', 'second')]))
+    assert.ok(outcome?.kind === 'written' && outcome.acks === 2);
   for (const name of ['ada', 'ben']) sim.member(name).crash();
   for (const name of others) sim.member(name).start();
   sim.run(AWAY_MS);
@@ -170,12 +209,25 @@ test('QP-104 what two absent devices may have acknowledged alone is not denied',
   const away = ['ada', 'ben'];
   const sorted = (members: readonly string[] | undefined): readonly string[] => (members ?? []).toSorted();
   const [missing, old, asFarAsSeen, history, list, exported, imported] = ask(sim, 'cleo', [
-    get, { ...get, key: 'old' }, { ...get, r: 'one' }, { kind: 'history', bucket, key: 'new' }, { ...LIST, bucket },
-    { kind: 'export', bucket, key: 'old' }, { kind: 'import', bucket, key: 'new', context: '', siblings: [], dryRun: true },
+    get,
+    { ...get, key: 'old' },
+    { ...get, r: 'one' },
+    { kind: 'history', bucket, key: 'new' },
+    { ...LIST, bucket },
+    { kind: 'export', bucket, key: 'old' },
+    { kind: 'import', bucket, key: 'new', context: '', siblings: [], dryRun: true },
   ]);
-  for (const refused of [missing, history]) assert.deepEqual(refused?.kind === 'unreachable' && [refused.needed, refused.acks, sorted(refused.silent)], [4, 3, away]);
+  for (const refused of [missing, history])
+    assert.deepEqual(refused?.kind === 'unreachable' && [refused.needed, refused.acks, sorted(refused.silent)], [
+      4,
+      3,
+      away,
+    ]);
   assert.deepEqual(old?.kind === 'read' && [old.siblings.length, old.isMaybeStale, sorted(old.away)], [1, true, away]);
-  assert.deepEqual(asFarAsSeen?.kind === 'read' && [asFarAsSeen.siblings.length, asFarAsSeen.isMaybeStale, sorted(asFarAsSeen.away)], [0, true, away]);
+  assert.deepEqual(
+    asFarAsSeen?.kind === 'read' && [asFarAsSeen.siblings.length, asFarAsSeen.isMaybeStale, sorted(asFarAsSeen.away)],
+    [0, true, away],
+  );
   assert.deepEqual(list?.kind === 'listed' && [list.entries.map(({ key }) => key), sorted(list.away)], [['old'], away]);
   assert.deepEqual(exported?.kind === 'exported' && sorted(exported.away), away);
   assert.deepEqual(imported?.kind === 'imported' && sorted(imported.away), away);
@@ -196,8 +248,17 @@ test('QP-101 a device that runs is waited for before a refusal', () => {
   sim.run(AWAY_MS);
   const get = { kind: 'get', bucket, key: 'old' } as const;
   const [old, asked, missing] = ask(sim, 'dan', [get, { ...get, r: 'quorum' }, { ...get, key: 'none' }]);
-  assert.deepEqual(old?.kind === 'read' && [old.siblings.length, old.isMaybeStale, old.away?.toSorted()], [1, true, ['ada', 'ben']]);
-  for (const refused of [asked, missing]) assert.deepEqual(refused?.kind === 'unreachable' && [refused.needed, refused.acks, refused.silent?.toSorted()], [3, 2, ['ada', 'ben']]);
+  assert.deepEqual(old?.kind === 'read' && [old.siblings.length, old.isMaybeStale, old.away?.toSorted()], [
+    1,
+    true,
+    ['ada', 'ben'],
+  ]);
+  for (const refused of [asked, missing])
+    assert.deepEqual(refused?.kind === 'unreachable' && [refused.needed, refused.acks, refused.silent?.toSorted()], [
+      3,
+      2,
+      ['ada', 'ben'],
+    ]);
 });
 
 test('QP-101 a read that runs out of time names those who were still awaited', () => {
@@ -207,7 +268,11 @@ test('QP-101 a read that runs out of time names those who were still awaited', (
   sim.run(1_000);
   for (const name of ['ada', 'ben']) sim.member(name).freeze();
   const [old] = ask(sim, 'dan', [{ kind: 'get', bucket, key: 'old', timeoutMs: 200 }]);
-  assert.deepEqual(old?.kind === 'read' && [old.siblings.length, old.isMaybeStale, old.away?.toSorted()], [1, true, ['ada', 'ben']]);
+  assert.deepEqual(old?.kind === 'read' && [old.siblings.length, old.isMaybeStale, old.away?.toSorted()], [
+    1,
+    true,
+    ['ada', 'ben'],
+  ]);
 });
 
 test('QP-104 with one device away nothing is marked, and nothing is refused', () => {
@@ -215,7 +280,10 @@ test('QP-104 with one device away nothing is marked, and nothing is refused', ()
   const bucket = EVERYWHERE.name;
   sim.member('ben').crash();
   sim.run(AWAY_MS);
-  const [missing, list] = ask(sim, 'cleo', [{ kind: 'get', bucket, key: 'none' }, { ...LIST, bucket }]);
+  const [missing, list] = ask(sim, 'cleo', [
+    { kind: 'get', bucket, key: 'none' },
+    { ...LIST, bucket },
+  ]);
   assert.deepEqual(missing?.kind === 'read' && [missing.siblings.length, missing.isMaybeStale], [0, false]);
   assert.ok(list?.kind === 'listed' && list.away === undefined);
 });
@@ -234,8 +302,16 @@ test('QP-105 where one copy is enough, a miss is no refusal', () => {
   const away = ['ben'];
   for (const { name: bucket } of buckets) {
     const get = { kind: 'get', bucket, key: 'none' } as const;
-    const [missing, deleted, history, strict] = ask(sim, 'cleo', [get, { ...get, key: 'gone' }, { kind: 'history', bucket, key: 'none' }, { ...get, acceptsMiss: false }]);
-    assert.deepEqual(missing?.kind === 'read' && [missing.siblings.length, missing.context, missing.isMaybeStale, missing.away], [0, '', true, away]);
+    const [missing, deleted, history, strict] = ask(sim, 'cleo', [
+      get,
+      { ...get, key: 'gone' },
+      { kind: 'history', bucket, key: 'none' },
+      { ...get, acceptsMiss: false },
+    ]);
+    assert.deepEqual(
+      missing?.kind === 'read' && [missing.siblings.length, missing.context, missing.isMaybeStale, missing.away],
+      [0, '', true, away],
+    );
     assert.ok(deleted?.kind === 'read' && deleted.siblings[0]?.value === undefined && deleted.context !== '');
     assert.deepEqual([deleted.siblings.length, deleted.away], [1, away]);
     assert.deepEqual(history?.kind === 'history' && [history.versions, history.silent, history.away], [[], away, away]);
@@ -243,5 +319,12 @@ test('QP-105 where one copy is enough, a miss is no refusal', () => {
   }
   sim.member('ada').crash();
   sim.run(AWAY_MS);
-  assert.deepEqual(ask(sim, 'cleo', buckets.map(({ name: bucket }): Command => ({ kind: 'get', bucket, key: 'none' }))).map((outcome) => outcome?.kind), buckets.map(() => 'unreachable'));
+  assert.deepEqual(
+    ask(
+      sim,
+      'cleo',
+      buckets.map(({ name: bucket }): Command => ({ kind: 'get', bucket, key: 'none' })),
+    ).map((outcome) => outcome?.kind),
+    buckets.map(() => 'unreachable'),
+  );
 });

@@ -29,7 +29,9 @@ function returning(names: readonly string[]): { readonly lab: Lab; readonly trav
 
 test('AE-40 whoever returns gets each key once, however many have it', () => {
   const { lab, travelled } = returning(TEAM.slice(1, 5));
-  lab.until('those who are there have all', () => TEAM.slice(1, 5).every((name) => lab.member(name).disk.objects.size === KEYS));
+  lab.until('those who are there have all', () =>
+    TEAM.slice(1, 5).every((name) => lab.member(name).disk.objects.size === KEYS),
+  );
   lab.run(20_000);
   const before = travelled();
   lab.member('fay').start();
@@ -41,7 +43,10 @@ test('AE-40 whoever returns gets each key once, however many have it', () => {
 test('AE-40 members that return together all get everything', () => {
   const { lab, travelled } = returning(TEAM.slice(1));
   lab.until('all have all', () => lab.difference() === undefined, 30_000);
-  assert.ok(travelled() < 2 * KEYS * (TEAM.length - 1), `${travelled()} objects for ${KEYS} keys at ${TEAM.length - 1} members`);
+  assert.ok(
+    travelled() < 2 * KEYS * (TEAM.length - 1),
+    `${travelled()} objects for ${KEYS} keys at ${TEAM.length - 1} members`,
+  );
 });
 
 test('AE-7 a repair on demand waits for its turn', () => {
@@ -56,7 +61,10 @@ test('AE-40 a repair on demand names those who had no turn for it', () => {
   const lab = new Lab({ up: TEAM, buckets: { notes: 'all' } });
   const { team } = lab.core('ada');
   const nothing = { partitions: 1, differing: 0, repaired: 0 };
-  const exchange = { round: (peer: string, _scopes: unknown, done: (result: ExchangeResult) => void) => done(peer === 'dan' ? { ...nothing, isCut: true } : nothing) };
+  const exchange = {
+    round: (peer: string, _scopes: unknown, done: (result: ExchangeResult) => void) =>
+      done(peer === 'dan' ? { ...nothing, isCut: true } : nothing),
+  };
   const outcomes: unknown[] = [];
   repairNow(team, exchange, undefined, ({ leftOut }) => outcomes.push(leftOut));
   assert.deepEqual(outcomes, [['dan']]);

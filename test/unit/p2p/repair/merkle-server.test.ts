@@ -10,7 +10,10 @@ const NOW = { nowMs: 1_000, wallMs: 50_000 };
 test('SC-33 a question about an unused n is malformed and cheap', () => {
   const node = testNode({ others: ['ben', 'cleo', 'dan', 'eve', 'fay'] });
   node.start(NOW);
-  for (const effect of node.step({ kind: 'client', token: 1, command: { kind: 'set-bucket', bucket: 'wide', settings: { n: 5 } } }, NOW)) {
+  for (const effect of node.step(
+    { kind: 'client', token: 1, command: { kind: 'set-bucket', bucket: 'wide', settings: { n: 5 } } },
+    NOW,
+  )) {
     if (effect.kind === 'commit') node.step({ kind: 'committed', token: effect.token }, NOW);
   }
   node.step({ kind: 'peer', event: { kind: 'connected', member: 'ben', address: '' } }, NOW);
@@ -21,9 +24,24 @@ test('SC-33 a question about an unused n is malformed and cheap', () => {
     return preferenceList(partition, n);
   };
   const ask = (n: number): readonly Effect[] =>
-    node.step({ kind: 'message', from: 'ben', message: { kind: 'tree-top', id: 5, scope: { n, bucket: undefined }, view: node.core.team.placementHash(), top: new Uint8Array(8) } }, NOW);
+    node.step(
+      {
+        kind: 'message',
+        from: 'ben',
+        message: {
+          kind: 'tree-top',
+          id: 5,
+          scope: { n, bucket: undefined },
+          view: node.core.team.placementHash(),
+          top: new Uint8Array(8),
+        },
+      },
+      NOW,
+    );
   for (const n of [0, 1, 2, 4, 6, COPIES_MAX]) {
-    const rejected = ask(n).flatMap((effect) => (effect.kind === 'trace' && effect.event.kind === 'rejected' ? [effect.event.reason] : []));
+    const rejected = ask(n).flatMap((effect) =>
+      effect.kind === 'trace' && effect.event.kind === 'rejected' ? [effect.event.reason] : [],
+    );
     assert.deepEqual(rejected, ['no bucket has so many copies'], `n=${n}`);
   }
   assert.deepEqual([...worked], []);

@@ -20,7 +20,12 @@ interface Made {
 function made(): Made {
   const { team, kernel } = testNode({ others: ['ben', 'cleo'] }).core;
   const rows = new Set<string>();
-  return { owed: new OwedVersions(kernel, team), rows, write: (result = { ok: true }) => write(kernel, rows, result), ref: (key) => team.keyRef('notes', key) };
+  return {
+    owed: new OwedVersions(kernel, team),
+    rows,
+    write: (result = { ok: true }) => write(kernel, rows, result),
+    ref: (key) => team.keyRef('notes', key),
+  };
 }
 
 function write(kernel: Kernel, rows: Set<string>, result: CommitResult): void {
@@ -45,7 +50,10 @@ test('CV-21 what a full disk refused to note is noted later', () => {
 
 test('CV-21 a device that never answers keeps no other one out of what is noted', () => {
   const { owed, rows, write: answer, ref } = made();
-  owed.add('ben', Array.from({ length: 10_000 }, (_, number) => ref(`k${number}`)));
+  owed.add(
+    'ben',
+    Array.from({ length: 10_000 }, (_, number) => ref(`k${number}`)),
+  );
   answer();
   assert.equal(rows.size, 10_000);
   owed.add('cleo', [ref('k')]);
@@ -56,9 +64,15 @@ test('CV-21 a device that never answers keeps no other one out of what is noted'
 
 test('CV-21 what a device owes that is gone is forgotten in one commit', () => {
   const { team, kernel } = testNode({ others: ['ben'] }).core;
-  const batches = (): readonly (readonly Mutation[])[] => kernel.takeEffects().flatMap((effect) => (effect.kind === 'commit' ? [effect.batch] : []));
-  new OwedVersions(kernel, team).add('dan', ['a', 'b', 'c'].map((key) => team.keyRef('notes', key)));
-  const remembered = batches().flat().flatMap((row) => (row.kind === 'meta' && row.bytes !== undefined ? [{ name: row.name, bytes: row.bytes }] : []));
+  const batches = (): readonly (readonly Mutation[])[] =>
+    kernel.takeEffects().flatMap((effect) => (effect.kind === 'commit' ? [effect.batch] : []));
+  new OwedVersions(kernel, team).add(
+    'dan',
+    ['a', 'b', 'c'].map((key) => team.keyRef('notes', key)),
+  );
+  const remembered = batches()
+    .flat()
+    .flatMap((row) => (row.kind === 'meta' && row.bytes !== undefined ? [{ name: row.name, bytes: row.bytes }] : []));
   assert.deepEqual(new OwedVersions(kernel, team).start(remembered), []);
   assert.deepEqual(batches(), [remembered.map(({ name }) => ({ kind: 'meta', name, bytes: undefined }))]);
 });

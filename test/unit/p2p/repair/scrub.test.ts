@@ -16,9 +16,16 @@ const PACE_MS = DEFAULT_CONFIG.scrubIntervalMs;
 const REST_MS = DEFAULT_CONFIG.scrubRestMs;
 const START_MS = 10 * REST_MS;
 const EMPTY_PAGE: ScanPage = { records: 64, damaged: [], unlisted: [], miscounted: [], next: undefined };
-const OBJECT = encodeObject(write(EMPTY_OBJECT, EMPTY_CONTEXT, {
-  dot: { actor: 'x', counter: 1 }, value: new Uint8Array([1]), contentType: '', writtenBy: 'ada', writtenAt: 0, writeId: 'w',
-}).object);
+const OBJECT = encodeObject(
+  write(EMPTY_OBJECT, EMPTY_CONTEXT, {
+    dot: { actor: 'x', counter: 1 },
+    value: new Uint8Array([1]),
+    contentType: '',
+    writtenBy: 'ada',
+    writtenAt: 0,
+    writeId: 'w',
+  }).object,
+);
 
 interface Asked {
   readonly atMs: number;
@@ -33,7 +40,12 @@ interface Told {
 }
 
 /** Steps through `forMs`; scans are answered by `page`, the rest as a store of good records would. */
-function run(node: Node, forMs: number, page: (from: LeafPlace | undefined) => ScanPage, { each = () => undefined, loses = () => false, startMs = START_MS }: Told = {}) {
+function run(
+  node: Node,
+  forMs: number,
+  page: (from: LeafPlace | undefined) => ScanPage,
+  { each = () => undefined, loses = () => false, startMs = START_MS }: Told = {},
+) {
   const [asked, effects]: [Asked[], Effect[]] = [[], []];
   const answer = (effect: Effect, atMs: number): Event | undefined => {
     if (effect.kind === 'commit') return { kind: 'committed', token: effect.token };
@@ -57,15 +69,27 @@ function run(node: Node, forMs: number, page: (from: LeafPlace | undefined) => S
   return { asked, effects };
 }
 
-const endless = (from: LeafPlace = { partition: 0, leaf: 0 }): ScanPage => ({ ...EMPTY_PAGE, next: { partition: 0, leaf: from.leaf + 1 } });
+const endless = (from: LeafPlace = { partition: 0, leaf: 0 }): ScanPage => ({
+  ...EMPTY_PAGE,
+  next: { partition: 0, leaf: from.leaf + 1 },
+});
 const rowsOf = (effects: readonly Effect[]) =>
-  effects.flatMap((effect) => (effect.kind === 'commit' ? effect.batch.flatMap((one) => (one.kind === 'meta' && one.name === SCRUB_ROW ? [{ name: one.name, bytes: one.bytes! }] : [])) : []));
+  effects.flatMap((effect) =>
+    effect.kind === 'commit'
+      ? effect.batch.flatMap((one) =>
+          one.kind === 'meta' && one.name === SCRUB_ROW ? [{ name: one.name, bytes: one.bytes! }] : [],
+        )
+      : [],
+  );
 
 test('AE-10 the scrub starts late and slows down for requests', () => {
   const quiet = run(testNode(), 10 * PACE_MS, endless);
   assert.equal(quiet.asked.length, 10);
   assert.ok(quiet.asked.every(({ atMs }) => atMs >= PACE_MS));
-  assert.deepEqual(quiet.asked.slice(0, 3).map(({ from }) => from?.leaf), [undefined, 1, 2]);
+  assert.deepEqual(
+    quiet.asked.slice(0, 3).map(({ from }) => from?.leaf),
+    [undefined, 1, 2],
+  );
   const busy = testNode();
   const { asked } = run(busy, 40 * PACE_MS, endless, { each: () => (busy.core.kernel.foreground += 1) });
   assert.ok(asked.length >= 9 && asked.length <= 11, `${asked.length} pages`);
@@ -83,7 +107,8 @@ test('AE-10 the scrub rests after a pass, also over a restart', () => {
   const { asked, effects } = run(testNode(), 60 * PACE_MS, () => EMPTY_PAGE);
   assert.equal(asked.length, 1);
   const rows = rowsOf(effects);
-  const askedFrom = (startMs: number, remembered = rows) => run(testNode({ remembered }), 60 * PACE_MS, () => EMPTY_PAGE, { startMs }).asked.length;
+  const askedFrom = (startMs: number, remembered = rows) =>
+    run(testNode({ remembered }), 60 * PACE_MS, () => EMPTY_PAGE, { startMs }).asked.length;
   assert.equal(askedFrom(START_MS + REST_MS / 2), 0);
   assert.equal(askedFrom(START_MS + REST_MS), 1);
   assert.equal(askedFrom(START_MS - REST_MS), 1);
@@ -102,7 +127,10 @@ test('AE-10 records lost at an opening are looked for at once', () => {
 
 test('AE-10 a loss within a pass makes it begin anew', () => {
   const { asked, effects } = run(testNode(), 8 * PACE_MS, endless, { loses: (from) => from?.leaf === 3 });
-  assert.deepEqual(asked.slice(0, 6).map(({ from }) => from?.leaf), [undefined, 1, 2, 3, undefined, 1]);
+  assert.deepEqual(
+    asked.slice(0, 6).map(({ from }) => from?.leaf),
+    [undefined, 1, 2, 3, undefined, 1],
+  );
   const { asked: again } = run(testNode({ remembered: rowsOf(effects).slice(-1) }), 2 * PACE_MS, endless);
   assert.deepEqual(again[0]?.from, undefined);
 });
@@ -116,7 +144,10 @@ test('AE-12 AE-10 a loss ends the scrub’s rest', () => {
       if (lost.steps === 200) node.step({ kind: 'rows-lost' }, { nowMs: 19_900, wallMs: START_MS + 19_900 });
     },
   });
-  assert.deepEqual(asked.map(({ atMs }) => atMs), [PACE_MS, 19_900 + PACE_MS]);
+  assert.deepEqual(
+    asked.map(({ atMs }) => atMs),
+    [PACE_MS, 19_900 + PACE_MS],
+  );
 });
 
 test('CV-1 AE-12 after rows were lost, writes are made under another actor', () => {
@@ -125,9 +156,21 @@ test('CV-1 AE-12 after rows were lost, writes are made under another actor', () 
   node.start(now);
   node.step({ kind: 'leased', through: 1_000 }, now);
   const actorOf = (key: string): string => {
-    const effects = [...node.step({ kind: 'client', token: 1, command: { kind: 'put', bucket: 'b', key, value: new Uint8Array(1), contentType: '' } }, now)];
+    const effects = [
+      ...node.step(
+        {
+          kind: 'client',
+          token: 1,
+          command: { kind: 'put', bucket: 'b', key, value: new Uint8Array(1), contentType: '' },
+        },
+        now,
+      ),
+    ];
     const read = effects.find((effect) => effect.kind === 'read') ?? assert.fail('nothing is read');
-    const commit = node.step({ kind: 'read', token: read.token, object: undefined }, now).findLast((effect) => effect.kind === 'commit') ?? assert.fail('nothing is written');
+    const commit =
+      node
+        .step({ kind: 'read', token: read.token, object: undefined }, now)
+        .findLast((effect) => effect.kind === 'commit') ?? assert.fail('nothing is written');
     const written = commit.batch.find((one) => one.kind === 'object') ?? assert.fail('no object');
     return decodeObject(written.object).siblings[0]?.dot.actor ?? '';
   };
@@ -140,13 +183,24 @@ test('CV-1 AE-12 after rows were lost, writes are made under another actor', () 
 test('AE-9 index rows and leaves are rebuilt, damaged names left alone', () => {
   const ref = keyRef('b', 'k', 8);
   const strange = { ...keyRef('b', 'other', 8), leaf: 63, partition: 7 };
-  const page: ScanPage = { ...EMPTY_PAGE, damaged: [strange], unlisted: [ref, strange], miscounted: [{ partition: 3, leaf: 9 }] };
+  const page: ScanPage = {
+    ...EMPTY_PAGE,
+    damaged: [strange],
+    unlisted: [ref, strange],
+    miscounted: [{ partition: 3, leaf: 9 }],
+  };
   const node = testNode();
   const { effects } = run(node, PACE_MS, () => page);
   const batch = effects.flatMap((effect) => (effect.kind === 'commit' ? effect.batch : []));
   const objects = batch.flatMap((one) => (one.kind === 'object' ? [one] : []));
-  assert.deepEqual(objects.map((one) => [one.ref.key, one.object, one.leafDelta.every((byte) => byte === 0), one.keysDelta]), [['k', OBJECT, true, 0]]);
-  assert.deepEqual(batch.filter(({ kind }) => kind === 'recount'), [{ kind: 'recount', partition: 3, leaf: 9 }]);
+  assert.deepEqual(
+    objects.map((one) => [one.ref.key, one.object, one.leafDelta.every((byte) => byte === 0), one.keysDelta]),
+    [['k', OBJECT, true, 0]],
+  );
+  assert.deepEqual(
+    batch.filter(({ kind }) => kind === 'recount'),
+    [{ kind: 'recount', partition: 3, leaf: 9 }],
+  );
   assert.deepEqual(node.corruptionRepair.counts, { found: 0, mended: 0, refused: 0 });
 });
 
@@ -161,10 +215,27 @@ function checked(questions: number, isFull = false) {
   const waiting = [...node.step({ kind: 'wake' }, now)];
   let scans = 0;
   for (let effect = waiting.shift(); effect !== undefined; effect = waiting.shift()) {
-    if (effect.kind === 'commit') waiting.push(...node.step(isFull ? { kind: 'store-failed', token: effect.token, failure: 'read-only', message: 'full' } : { kind: 'committed', token: effect.token }, now));
+    if (effect.kind === 'commit')
+      waiting.push(
+        ...node.step(
+          isFull
+            ? { kind: 'store-failed', token: effect.token, failure: 'read-only', message: 'full' }
+            : { kind: 'committed', token: effect.token },
+          now,
+        ),
+      );
     if (effect.kind !== 'query' || effect.query.kind !== 'scan') continue;
     scans += 1;
-    waiting.push(...node.step({ kind: 'answered', token: effect.token, answer: { kind: 'scan', ...EMPTY_PAGE, miscounted: [{ partition: 3, leaf: 9 }] } }, now));
+    waiting.push(
+      ...node.step(
+        {
+          kind: 'answered',
+          token: effect.token,
+          answer: { kind: 'scan', ...EMPTY_PAGE, miscounted: [{ partition: 3, leaf: 9 }] },
+        },
+        now,
+      ),
+    );
   }
   return { said, scans };
 }

@@ -34,11 +34,21 @@ function run(node: Node, forMs: number, answer: Answers): Effect[] {
 function written(object: KeyObject, counter: number): KeyObject {
   const seen = counter === 1 ? EMPTY_CONTEXT : withWrite(EMPTY_CONTEXT, { actor: 'x', counter: 1 });
   return write(object, seen, {
-    dot: { actor: 'x', counter }, value: new Uint8Array([counter]), contentType: '', writtenBy: 'ada', writtenAt: 0, writeId: `${counter}`,
+    dot: { actor: 'x', counter },
+    value: new Uint8Array([counter]),
+    contentType: '',
+    writtenBy: 'ada',
+    writtenAt: 0,
+    writeId: `${counter}`,
   }).object;
 }
 
-const row = (key: string, days: number, versions = 1): HistoryRow => ({ bucket: 'b', key, versions, oldestKeptAt: WALL_MS - days * DAY_MS });
+const row = (key: string, days: number, versions = 1): HistoryRow => ({
+  bucket: 'b',
+  key,
+  versions,
+  oldestKeptAt: WALL_MS - days * DAY_MS,
+});
 const conflict = written(written(written(EMPTY_OBJECT, 1), 2), 3);
 
 function sweep(rows: readonly HistoryRow[]) {
@@ -52,18 +62,26 @@ function sweep(rows: readonly HistoryRow[]) {
     const page = rows.filter(({ key }) => afterId === undefined || `b\0${key}` > afterId).slice(0, limit);
     return { kind: 'answered', token: effect.token, answer: { kind: 'histories', rows: page } };
   });
-  const dropped = effects.flatMap((effect) => (effect.kind === 'commit' ? effect.batch.filter((one) => one.kind === 'history') : []));
+  const dropped = effects.flatMap((effect) =>
+    effect.kind === 'commit' ? effect.batch.filter((one) => one.kind === 'history') : [],
+  );
   return { asked, effects, dropped };
 }
 
 test('ST-8 a sweep drops old versions but keeps the base', () => {
   const { dropped, effects } = sweep([row('fresh', 29), row('landmarks', 1, 40), row('many', 1, 41), row('old', 31)]);
-  assert.deepEqual(dropped.map(({ ref }) => ref.key), ['many', 'old']);
+  assert.deepEqual(
+    dropped.map(({ ref }) => ref.key),
+    ['many', 'old'],
+  );
   for (const { added, retention } of dropped) {
     assert.deepEqual([added, retention.versions, retention.siblings.length], [[], 10, 2]);
     assert.ok(Math.abs(retention.keptSince - (WALL_MS - 30 * DAY_MS)) < 2 * DEFAULT_CONFIG.historySweepRestMs);
   }
-  assert.ok(!effects.some((effect) => effect.kind === 'notify' && effect.notice.kind !== 'members'), 'nobody is told of a write');
+  assert.ok(
+    !effects.some((effect) => effect.kind === 'notify' && effect.notice.kind !== 'members'),
+    'nobody is told of a write',
+  );
 });
 
 test('ST-8 a sweep goes page by page, with a rest between', () => {

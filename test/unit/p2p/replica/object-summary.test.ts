@@ -9,11 +9,22 @@ import type { BucketSettings, Resolution } from '../../../../p2p/types.ts';
 import { QUIET } from '../../../sim/options.ts';
 import { Simulator, UNWATCHED } from '../../../sim/simulator.ts';
 
-const SETTINGS: BucketSettings = { n: 3, r: 'quorum', w: 'all', sloppy: true, resolution: 'lww', historyVersions: 5, historyDays: 60 };
+const SETTINGS: BucketSettings = {
+  n: 3,
+  r: 'quorum',
+  w: 'all',
+  sloppy: true,
+  resolution: 'lww',
+  historyVersions: 5,
+  historyDays: 60,
+};
 const REF = keyRef('b', 'k', QUIET.partitions);
 
 /** Ben writes a little later than ada, and before anything of hers can arrive. */
-function writtenApart(values: { readonly ada: string | undefined; readonly ben: string | undefined }): { readonly sim: Simulator; readonly notices: readonly Notice['kind'][] } {
+function writtenApart(values: { readonly ada: string | undefined; readonly ben: string | undefined }): {
+  readonly sim: Simulator;
+  readonly notices: readonly Notice['kind'][];
+} {
   const notices: Notice['kind'][] = [];
   const watch = { ...UNWATCHED, notice: (_: string, notice: Notice) => void notices.push(notice.kind) };
   const sim = new Simulator({ ...QUIET, members: 3, buckets: [{ name: 'b', settings: SETTINGS }] }, watch);
@@ -25,13 +36,22 @@ function writtenApart(values: { readonly ada: string | undefined; readonly ben: 
     sim.run(QUIET.latencyMs / 2);
   }
   sim.run(1_000);
-  assert.deepEqual(answers.map((answer) => answer?.kind === 'written' && answer.siblings), [1, 1]);
+  assert.deepEqual(
+    answers.map((answer) => answer?.kind === 'written' && answer.siblings),
+    [1, 1],
+  );
   assert.equal(decodeObject(sim.member('cleo').disk.objects.get(REF.id)!.bytes).siblings.length, 2, 'both are kept');
   return { sim, notices };
 }
 
 function put(text: string | undefined): Command {
-  return { kind: 'put', bucket: 'b', key: 'k', value: text === undefined ? undefined : utf8Encode(text), contentType: 't' };
+  return {
+    kind: 'put',
+    bucket: 'b',
+    key: 'k',
+    value: text === undefined ? undefined : utf8Encode(text),
+    contentType: 't',
+  };
 }
 
 function ask(sim: Simulator, command: Command): Outcome {
@@ -54,7 +74,10 @@ function looks(sim: Simulator): readonly unknown[] {
   const conflicts = ask(sim, { kind: 'conflicts', limit: 10 });
   assert.ok(read.kind === 'read' && list.kind === 'listed' && conflicts.kind === 'conflicts');
   return [
-    read.siblings.map(({ value }) => (value === undefined ? 'deleted' : utf8Decode(value))).sort().join(),
+    read.siblings
+      .map(({ value }) => (value === undefined ? 'deleted' : utf8Decode(value)))
+      .sort()
+      .join(),
     list.entries.map(({ live, siblings, writtenBy }) => `${live} of ${siblings} by ${writtenBy}`).join(),
     conflicts.entries.length,
   ];
@@ -82,10 +105,16 @@ test('LW-7 a latest deletion hides the key, and history keeps it', () => {
   assert.deepEqual(looks(sim), ['deleted', '', 0]);
   const history = ask(sim, { kind: 'history', bucket: 'b', key: 'k' });
   assert.ok(history.kind === 'history');
-  assert.deepEqual(history.versions.map(({ dot }) => dot), ['ada1:1']);
+  assert.deepEqual(
+    history.versions.map(({ dot }) => dot),
+    ['ada1:1'],
+  );
   const all = ask(sim, { kind: 'list', bucket: 'b', prefix: '', limit: 10, withDeleted: true });
   assert.ok(all.kind === 'listed');
-  assert.deepEqual(all.entries.map(({ live, siblings }) => [live, siblings]), [[0, 1]]);
+  assert.deepEqual(
+    all.entries.map(({ live, siblings }) => [live, siblings]),
+    [[0, 1]],
+  );
 });
 
 test('LW-7 a latest value is listed beside an earlier deletion', () => {

@@ -31,8 +31,13 @@ test('RG-3 a key at a token belongs to that token', () => {
 });
 
 test('RG-4 two members on one machine are one copy', () => {
-  const shared = new Map([...seats].map(([member, { zone }]) => [member, { machine: member === 'C' ? 'A' : member, zone }]));
-  assert.deepEqual(walk(ring, 120n, shared, 3).map(({ member }) => member), ['A', 'B']);
+  const shared = new Map(
+    [...seats].map(([member, { zone }]) => [member, { machine: member === 'C' ? 'A' : member, zone }]),
+  );
+  assert.deepEqual(
+    walk(ring, 120n, shared, 3).map(({ member }) => member),
+    ['A', 'B'],
+  );
 });
 
 test('RG-5 distinct zones come first, in the order of the ring', () => {
@@ -48,5 +53,8 @@ test('RG-5 distinct zones come first, in the order of the ring', () => {
 test('RG-4 an empty ring has nobody; members without tokens are skipped', () => {
   assert.deepEqual(walk(createRing([]), 7n, seats, 3), []);
   const twoSeats = new Map([...seats].filter(([member]) => member !== 'A'));
-  assert.deepEqual(walk(ring, 120n, twoSeats, 3).map(({ member }) => member), ['C', 'B']);
+  assert.deepEqual(
+    walk(ring, 120n, twoSeats, 3).map(({ member }) => member),
+    ['C', 'B'],
+  );
 });

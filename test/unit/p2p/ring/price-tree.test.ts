@@ -3,7 +3,11 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { PriceTree } from '../../../../p2p/ring/price-tree.ts';
 
-const change = fc.record({ index: fc.nat(40), price: fc.constantFrom(1, 2, 3, 5, 8, Infinity), isLooked: fc.boolean() });
+const change = fc.record({
+  index: fc.nat(40),
+  price: fc.constantFrom(1, 2, 3, 5, 8, Infinity),
+  isLooked: fc.boolean(),
+});
 
 test('RG-30 a price tree finds the same as a linear search', () => {
   fc.assert(
@@ -17,7 +21,11 @@ test('RG-30 a price tree finds the same as a linear search', () => {
         assert.equal(tree.lowest, lowest);
         if (lowest === Infinity) continue;
         assert.equal(tree.firstLowest(), prices.indexOf(lowest));
-        if (lowest < 4) assert.equal(tree.firstBelow(4), prices.findIndex((one) => one < 4));
+        if (lowest < 4)
+          assert.equal(
+            tree.firstBelow(4),
+            prices.findIndex((one) => one < 4),
+          );
       }
     }),
     { numRuns: 300 },

@@ -21,7 +21,11 @@ test('RG-11 a seed follows from the records and the joiner’s place', () => {
   const joiner: RingMember = { member: 'new', machine: 'new', zone: undefined, weight: 1 };
   const seed = chooseSeed(team, joiner, PARTITIONS);
   assert.equal(chooseSeed([...team].reverse(), joiner, PARTITIONS), seed);
-  assert.equal(chooseSeed([...team, { ...joiner, seed: 7 }], joiner, PARTITIONS), seed, 'its own older record does not count');
+  assert.equal(
+    chooseSeed([...team, { ...joiner, seed: 7 }], joiner, PARTITIONS),
+    seed,
+    'its own older record does not count',
+  );
   assert.ok(seed > 0, 'of five hundred the first is hardly the best');
 });
 

@@ -15,7 +15,10 @@ import { Simulator, UNWATCHED } from '../../../sim/simulator.ts';
 
 const OPTIONS: SimOptions = {
   ...QUIET,
-  buckets: [{ name: 'b', settings: DEFAULT_SETTINGS }, { name: 'one', settings: { ...DEFAULT_SETTINGS, w: 1 } }],
+  buckets: [
+    { name: 'b', settings: DEFAULT_SETTINGS },
+    { name: 'one', settings: { ...DEFAULT_SETTINGS, w: 1 } },
+  ],
 };
 
 function team() {
@@ -26,7 +29,10 @@ function team() {
   const put = (key: string, { bucket = 'b', w }: { bucket?: string; w?: WriteQuorumSpec } = {}): Outcome => {
     let answer: Outcome | undefined;
     const value = new TextEncoder().encode('v');
-    ada.execute({ kind: 'put', bucket, key, value, contentType: 't', ...(w !== undefined && { w }) }, (outcome) => (answer = outcome));
+    ada.execute(
+      { kind: 'put', bucket, key, value, contentType: 't', ...(w !== undefined && { w }) },
+      (outcome) => (answer = outcome),
+    );
     for (let ms = 0; answer === undefined && ms < 6_000; ms += 1) sim.run(1);
     assert.ok(answer !== undefined);
     return answer;
@@ -88,7 +94,10 @@ test('TS-112 what is no longer kept here waits for nobody', () => {
   const { sim, ada, writes } = team();
   const { confirmations, core } = ada.node ?? assert.fail();
   for (let number = 1; number <= UNCONFIRMED_MAX + 1; number += 1) {
-    confirmations.settle(confirmations.begin(core.team.keyRef('b', `k${number}`), { actor: 'a', counter: number }), true);
+    confirmations.settle(
+      confirmations.begin(core.team.keyRef('b', `k${number}`), { actor: 'a', counter: number }),
+      true,
+    );
   }
   assert.equal(writes().isWhole, false);
   sim.run(60_000);
@@ -144,7 +153,10 @@ test('TS-2 who has seen the latest write replaced need not have the one beside i
   const { ada, counts } = team();
   const { confirmations, core } = ada.node ?? assert.fail();
   const ref = core.team.keyRef('b', 'k');
-  const [first, second] = [{ actor: 'a', counter: 1 }, { actor: 'a', counter: 2 }];
+  const [first, second] = [
+    { actor: 'a', counter: 1 },
+    { actor: 'a', counter: 2 },
+  ];
   for (const dot of [first, second]) confirmations.settle(confirmations.begin(ref, dot, only(dot)), true);
   for (const member of ['ben', 'cleo']) confirmations.held(ref, member, only(second));
   assert.deepEqual(counts(), [0, 1, 1]);
@@ -157,7 +169,10 @@ test('TS-1 a write waits as long as this disk may still take it', () => {
   crash('ben', 'cleo');
   ada.disk.slowness = 120;
   let answer: Outcome | undefined;
-  ada.execute({ kind: 'put', bucket: 'b', key: 'k', value: new Uint8Array(1), contentType: 't', w: 'any', timeoutMs: 200 }, (outcome) => (answer = outcome));
+  ada.execute(
+    { kind: 'put', bucket: 'b', key: 'k', value: new Uint8Array(1), contentType: 't', w: 'any', timeoutMs: 200 },
+    (outcome) => (answer = outcome),
+  );
   for (let ms = 0; answer === undefined && ms < 1_000; ms += 1) sim.run(1);
   assert.equal(answer?.kind, 'unreachable');
   assert.deepEqual(counts(), [1, 0, 0]);
@@ -179,7 +194,10 @@ test('TS-3 the record of writes is bounded, and says when exceeded', () => {
   const { ada, writes } = team();
   const { confirmations, core } = ada.node ?? assert.fail();
   for (let number = 1; number <= UNCONFIRMED_MAX + 1; number += 1) {
-    confirmations.settle(confirmations.begin(core.team.keyRef('b', `k${number}`), { actor: 'a', counter: number }), true);
+    confirmations.settle(
+      confirmations.begin(core.team.keyRef('b', `k${number}`), { actor: 'a', counter: number }),
+      true,
+    );
   }
   assert.deepEqual([writes().unconfirmed, writes().isWhole], [UNCONFIRMED_MAX, false]);
 });
@@ -241,7 +259,8 @@ test('TS-11 a placement leaves out copies known to be replaced', () => {
 test('FI-7 unsafe parts of a file count once, without hints', () => {
   const { ada, put, counts, crash, back } = team();
   crash('ben', 'cleo');
-  for (const part of ['00000', '00001', '00002']) assert.equal(put(`part/film/${part}`, { bucket: PARTS_BUCKET, w: 'any' }).kind, 'written');
+  for (const part of ['00000', '00001', '00002'])
+    assert.equal(put(`part/film/${part}`, { bucket: PARTS_BUCKET, w: 'any' }).kind, 'written');
   assert.deepEqual(counts(), [0, 1, 1]);
   assert.equal(hintBytesOf(ada.disk.hints), 0);
   back('ben');

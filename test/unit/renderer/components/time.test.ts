@@ -5,7 +5,14 @@ import { dateWriting } from '../../../../renderer/components/english-dates.ts';
 import { relativeTime } from '../../../../renderer/components/time.ts';
 
 const intl = new Intl.RelativeTimeFormat('en', { numeric: 'auto', style: 'narrow' });
-const UNITS = [['year', 365 * 86_400], ['month', 30 * 86_400], ['week', 7 * 86_400], ['day', 86_400], ['hour', 3_600], ['minute', 60]] as const;
+const UNITS = [
+  ['year', 365 * 86_400],
+  ['month', 30 * 86_400],
+  ['week', 7 * 86_400],
+  ['day', 86_400],
+  ['hour', 3_600],
+  ['minute', 60],
+] as const;
 
 test('WN-34 relative times read like those of Intl', () => {
   for (let seconds = 45; seconds < 20 * 365 * 86_400; seconds = Math.ceil(seconds * 1.01)) {
@@ -17,7 +24,10 @@ test('WN-34 relative times read like those of Intl', () => {
 });
 
 test('WN-34 near times are just now, invalid ones are named', () => {
-  assert.deepEqual([-44, 0, 44].map((seconds) => relativeTime(seconds * 1_000, 0)), ['just now', 'just now', 'just now']);
+  assert.deepEqual(
+    [-44, 0, 44].map((seconds) => relativeTime(seconds * 1_000, 0)),
+    ['just now', 'just now', 'just now'],
+  );
   assert.equal(relativeTime(Number.NaN, 0), 'unknown time');
 });
 
@@ -25,7 +35,16 @@ test('WN-224 dates have English words and the clock of the reader', () => {
   const at = new Date(2026, 11, 21, 16, 40);
   const written = (language: string): string => {
     const { locale, hourCycle } = dateWriting(language);
-    return new Intl.DateTimeFormat(locale, { weekday: 'long', day: 'numeric', month: 'long', hour: '2-digit', minute: '2-digit', hourCycle }).format(at).replaceAll('\u202f', ' ');
+    return new Intl.DateTimeFormat(locale, {
+      weekday: 'long',
+      day: 'numeric',
+      month: 'long',
+      hour: '2-digit',
+      minute: '2-digit',
+      hourCycle,
+    })
+      .format(at)
+      .replaceAll('\u202f', ' ');
   };
   assert.match(written('de-DE'), /^Monday 21 December\D+16:40$/);
   assert.equal(written('fr-FR'), written('de-DE'));

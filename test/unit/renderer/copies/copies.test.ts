@@ -9,23 +9,69 @@ import { reading, sibling } from '../merge/support.ts';
 const { CopiesLookup } = await import('../../../../renderer/state/copies-lookup.svelte.ts');
 
 const info = (memberId: string, over: Partial<MemberInfo> = {}): MemberInfo => ({
-  memberId, name: memberId, person: null, words: [], role: 'member', machine: memberId, zone: null, weight: 1, status: 'up', removed: null, liveness: 'alive', heartbeat: 1,
-  lastHeardMs: 5, incarnation: 1, partitionsOwned: 1, hintsFor: 0, address: null, roundTripMs: null, clockOffsetMs: null, release: null, self: memberId === 'ada', ...over,
+  memberId,
+  name: memberId,
+  person: null,
+  words: [],
+  role: 'member',
+  machine: memberId,
+  zone: null,
+  weight: 1,
+  status: 'up',
+  removed: null,
+  liveness: 'alive',
+  heartbeat: 1,
+  lastHeardMs: 5,
+  incarnation: 1,
+  partitionsOwned: 1,
+  hintsFor: 0,
+  address: null,
+  roundTripMs: null,
+  clockOffsetMs: null,
+  release: null,
+  self: memberId === 'ada',
+  ...over,
 });
 const MEMBERS = [info('ada'), info('ben'), info('cleo', { liveness: 'down', lastHeardMs: 90_000 }), info('dan')];
 const holds = (member: string, ...dots: string[]) => ({ member, dots, durable: true });
 const placed = (holders: Placement['holders'], silent: readonly string[] = []): Placement => ({
-  partition: 1, position: '', primaries: ['ada', 'ben', 'cleo'], fallbacks: ['dan'], holders, dots: [], silent,
+  partition: 1,
+  position: '',
+  primaries: ['ada', 'ben', 'cleo'],
+  fallbacks: ['dan'],
+  holders,
+  dots: [],
+  silent,
 });
-const rowsOf = (placement: Placement, { dots = ['x:2'], hints = {}, members = MEMBERS }: { dots?: string[]; hints?: Record<string, number>; members?: MemberInfo[] } = {}) =>
-  copyRows({ placement, dots, members, hints });
+const rowsOf = (
+  placement: Placement,
+  {
+    dots = ['x:2'],
+    hints = {},
+    members = MEMBERS,
+  }: { dots?: string[]; hints?: Record<string, number>; members?: MemberInfo[] } = {},
+) => copyRows({ placement, dots, members, hints });
 
 test('TS-7 a copy is held, older, missing or unknown', () => {
   const rows = rowsOf(placed([holds('ada', 'x:2'), holds('ben', 'x:1')], ['cleo']));
-  assert.deepEqual(rows.map(({ member, state, rank }) => [member, state, rank]), [['ada', 'held', 1], ['ben', 'older', 2], ['cleo', 'unknown', 3]]);
-  assert.deepEqual(rowsOf(placed([holds('ada', 'x:2')])).map(({ state }) => state), ['held', 'missing', 'missing']);
+  assert.deepEqual(
+    rows.map(({ member, state, rank }) => [member, state, rank]),
+    [
+      ['ada', 'held', 1],
+      ['ben', 'older', 2],
+      ['cleo', 'unknown', 3],
+    ],
+  );
+  assert.deepEqual(
+    rowsOf(placed([holds('ada', 'x:2')])).map(({ state }) => state),
+    ['held', 'missing', 'missing'],
+  );
   const several = rowsOf(placed([holds('ada', 'x:2', 'y:1'), holds('ben', 'x:2')]), { dots: ['x:2', 'y:1'] });
-  assert.deepEqual(several.map(({ state }) => state), ['held', 'older', 'missing'], 'one version of two is not all');
+  assert.deepEqual(
+    several.map(({ state }) => state),
+    ['held', 'older', 'missing'],
+    'one version of two is not all',
+  );
   const unsynced = rowsOf(placed([{ member: 'ada', dots: ['x:2'], durable: false }]));
   assert.equal(unsynced[0]?.state, 'older', 'only what is on disk is held');
   assert.deepEqual(rowsOf(placed([holds('ada', 'x:2')]), { dots: [] })[0]?.state, 'older');
@@ -47,10 +93,19 @@ test('TS-7 who is away is told what becomes of its copy', () => {
 
 test('TS-7 the sum counts copies on disk, and zones', () => {
   const sum = (...given: Parameters<typeof rowsOf>): string => summaryWords(copySummary(rowsOf(...given)));
-  assert.equal(sum(placed([holds('ada', 'x:2'), holds('ben', 'x:2')], ['cleo'])), '2 of 3 copies on disk. One device could not be asked.');
+  assert.equal(
+    sum(placed([holds('ada', 'x:2'), holds('ben', 'x:2')], ['cleo'])),
+    '2 of 3 copies on disk. One device could not be asked.',
+  );
   const zoned = [info('ada', { zone: 'lab' }), info('ben', { zone: 'lab' }), info('cleo', { zone: 'office' })];
-  assert.equal(sum(placed([holds('ada', 'x:2'), holds('ben', 'x:2'), holds('cleo', 'x:2')]), { members: zoned }), '3 of 3 copies on disk, in 2 zones.');
-  assert.equal(sum(placed([holds('ada', 'x:2'), holds('ben', 'x:2')]), { members: zoned }), '2 of 3 copies on disk, in one zone.');
+  assert.equal(
+    sum(placed([holds('ada', 'x:2'), holds('ben', 'x:2'), holds('cleo', 'x:2')]), { members: zoned }),
+    '3 of 3 copies on disk, in 2 zones.',
+  );
+  assert.equal(
+    sum(placed([holds('ada', 'x:2'), holds('ben', 'x:2')]), { members: zoned }),
+    '2 of 3 copies on disk, in one zone.',
+  );
   assert.equal(summaryWords({ held: 1, wanted: 1, unknown: 0, zones: 1, isZoned: false }), '1 of 1 copy on disk.');
 });
 

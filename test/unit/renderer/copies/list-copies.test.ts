@@ -15,18 +15,21 @@ function list(t: TestContext, held: () => number = () => 3) {
   const handlers = new Set<(event: ApiEvent) => void>();
   const waiting: (() => void)[] = [];
   const world = { isHidden: false, holds: false, fails: false };
-  const copies = new ListCopies({
-    api: {
-      copies: async ({ keys }): Promise<{ readonly copies: readonly KeyCopies[] }> => {
-        asked.push(keys);
-        if (world.holds) await new Promise<void>((resolve) => waiting.push(resolve));
-        if (world.fails) throw new Error('away');
-        return { copies: keys.map((key) => ({ key, held: held(), wanted: 3, unknown: 0 })) };
+  const copies = new ListCopies(
+    {
+      api: {
+        copies: async ({ keys }): Promise<{ readonly copies: readonly KeyCopies[] }> => {
+          asked.push(keys);
+          if (world.holds) await new Promise<void>((resolve) => waiting.push(resolve));
+          if (world.fails) throw new Error('away');
+          return { copies: keys.map((key) => ({ key, held: held(), wanted: 3, unknown: 0 })) };
+        },
       },
+      onEvent: (handler) => (handlers.add(handler), () => handlers.delete(handler)),
+      isHidden: () => world.isHidden,
     },
-    onEvent: (handler) => (handlers.add(handler), () => handlers.delete(handler)),
-    isHidden: () => world.isHidden,
-  }, 'b');
+    'b',
+  );
   const settle = async (): Promise<void> => {
     for (let turn = 0; turn < 20; turn += 1) await Promise.resolve();
   };
@@ -95,7 +98,10 @@ test('TS-11 all rows in sight are one question', async (t) => {
   world.holds = true;
   const stops = Array.from({ length: 100 }, (_, index) => copies.watch(row(`k${index}`)));
   await tick(300);
-  assert.deepEqual(asked.map(({ length }) => length), [64]);
+  assert.deepEqual(
+    asked.map(({ length }) => length),
+    [64],
+  );
   for (const stop of stops.slice(64, 99)) stop();
   for (const answer of waiting.splice(0)) answer();
   await tick(0);

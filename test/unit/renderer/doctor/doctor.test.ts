@@ -19,17 +19,42 @@ interface Over {
   readonly keys?: number;
 }
 
-function statusOf({ standing = 'up', members = 3, alive = 1, quarantine, owed = 0, sources = 0, keys = 0 }: Over = {}): Status {
+function statusOf({
+  standing = 'up',
+  members = 3,
+  alive = 1,
+  quarantine,
+  owed = 0,
+  sources = 0,
+  keys = 0,
+}: Over = {}): Status {
   const underWay = Array.from({ length: sources }, () => ({ peer: 'p', direction: 'in', partitions: 1 }));
   return {
-    team: standing === null ? null : { teamId: 't', name: 'T', partitions: 64 }, membership: standing === null ? null : { status: standing, removed: null },
-    counts: { members, alive, keys }, quarantine: quarantine ?? null, transfers: { owed, keysMoved: 5, underWay },
+    team: standing === null ? null : { teamId: 't', name: 'T', partitions: 64 },
+    membership: standing === null ? null : { status: standing, removed: null },
+    counts: { members, alive, keys },
+    quarantine: quarantine ?? null,
+    transfers: { owed, keysMoved: 5, underWay },
   } as unknown as Status;
 }
 
 test('DR-9 a clock over a minute off is named', () => {
-  assert.deepEqual([null, 0, 0.44, 9.96, 12.4, 1_340].map(roundTripWords), ['–', '0.0 ms', '0.4 ms', '10.0 ms', '12 ms', '1.3 s']);
-  assert.deepEqual([null, 0, -900, 4_000, -4_000, 180_000].map(clockWords), ['–', 'agrees', 'agrees', '4 s ahead', '4 s behind', '3 min ahead']);
+  assert.deepEqual([null, 0, 0.44, 9.96, 12.4, 1_340].map(roundTripWords), [
+    '–',
+    '0.0 ms',
+    '0.4 ms',
+    '10.0 ms',
+    '12 ms',
+    '1.3 s',
+  ]);
+  assert.deepEqual([null, 0, -900, 4_000, -4_000, 180_000].map(clockWords), [
+    '–',
+    'agrees',
+    'agrees',
+    '4 s ahead',
+    '4 s behind',
+    '3 min ahead',
+  ]);
   const ben = (clockOffsetMs: number | null) => clockWarning({ name: 'Ben', clockOffsetMs });
   assert.deepEqual([null, 0, 60_000, -60_000].map(ben), [null, null, null, null]);
   assert.match(ben(61_000) ?? '', /^The clock of Ben is 1 min ahead of this one/);
@@ -46,7 +71,14 @@ test('DR-10 lasting isolation is said, if anybody could be reached', () => {
   };
   assert.equal(shownAt({}, LONE_AFTER_MS - 1), false);
   assert.equal(shownAt({}, LONE_AFTER_MS), true);
-  for (const over of [{ standing: null }, { standing: 'removed' }, { members: 1 }, { alive: 2 }, { quarantine: 'twice' }]) assert.equal(shownAt(over, LONE_AFTER_MS), false, JSON.stringify(over));
+  for (const over of [
+    { standing: null },
+    { standing: 'removed' },
+    { members: 1 },
+    { alive: 2 },
+    { quarantine: 'twice' },
+  ])
+    assert.equal(shownAt(over, LONE_AFTER_MS), false, JSON.stringify(over));
   assert.equal(shownAt({ standing: 'joining' }, LONE_AFTER_MS), true);
 });
 
@@ -69,15 +101,29 @@ test('DR-10 put away it stays so until somebody was reached', () => {
 
 test('DR-11 the first sync says what is here and how long it takes', () => {
   const sync = new FirstSync();
-  const at = (over: Over, nowMs: number): string => (sync.look(statusOf({ standing: 'joining', ...over }), nowMs), firstSyncWords(sync));
+  const at = (over: Over, nowMs: number): string => (
+    sync.look(statusOf({ standing: 'joining', ...over }), nowMs),
+    firstSyncWords(sync)
+  );
   sync.look(statusOf(), 0);
   assert.equal(sync.isShown, false);
   assert.equal(at({ owed: 10 }, 0), 'Nothing is here yet. Looking for the others.');
   assert.equal(at({ owed: 64, sources: 2 }, 90_000), 'Nothing is here yet. It comes from 2 devices.');
-  assert.equal(at({ owed: 63, sources: 2, keys: 20 }, 91_000), '20 notes and records are here. The rest comes from 2 devices.', 'too early to tell');
-  assert.equal(at({ owed: 48, sources: 1, keys: 320 }, 150_000), '320 notes and records are here. The rest comes from one device, in about 3 minutes.');
+  assert.equal(
+    at({ owed: 63, sources: 2, keys: 20 }, 91_000),
+    '20 notes and records are here. The rest comes from 2 devices.',
+    'too early to tell',
+  );
+  assert.equal(
+    at({ owed: 48, sources: 1, keys: 320 }, 150_000),
+    '320 notes and records are here. The rest comes from one device, in about 3 minutes.',
+  );
   assert.deepEqual([sync.isShown, sync.done, sync.most], [true, 16, 64]);
-  assert.equal(at({ owed: 48, sources: 1, keys: 320 }, 170_000), '320 notes and records are here. The rest comes from one device.', 'nothing comes');
+  assert.equal(
+    at({ owed: 48, sources: 1, keys: 320 }, 170_000),
+    '320 notes and records are here. The rest comes from one device.',
+    'nothing comes',
+  );
   sync.skip();
   assert.equal(sync.isShown, false);
   sync.look(statusOf(), 171_000);
@@ -86,15 +132,32 @@ test('DR-11 the first sync says what is here and how long it takes', () => {
 });
 
 const REPORT: DoctorReport = {
-  at: '', verdict: 'problem', summary: 'Bad', findings: [],
+  at: '',
+  verdict: 'problem',
+  summary: 'Bad',
+  findings: [],
   facts: { keptAddresses: ['/ip4/1.2.3.4/tcp/1'], network: { dials: [] } } as unknown as DoctorReport['facts'],
 };
-const dialled = (outcome: DialResult['outcome']): DialResult => ({ address: 'a', outcome, member: null, memberName: null, words: 'w', kept: true });
+const dialled = (outcome: DialResult['outcome']): DialResult => ({
+  address: 'a',
+  outcome,
+  member: null,
+  memberName: null,
+  words: 'w',
+  kept: true,
+});
 
 function opened(dial: (address: string) => Promise<DialResult>) {
   const asked: string[] = [];
-  const tell = <T>(name: string, answer: T) => (): Promise<T> => Promise.resolve((asked.push(name), answer));
-  const client = { doctor: tell('doctor', REPORT), forgetAddress: tell('forget', { keptAddresses: [] }), dial: ({ address }: { address: string }) => (asked.push(`dial ${address}`), dial(address)) };
+  const tell =
+    <T>(name: string, answer: T) =>
+    (): Promise<T> =>
+      Promise.resolve((asked.push(name), answer));
+  const client = {
+    doctor: tell('doctor', REPORT),
+    forgetAddress: tell('forget', { keptAddresses: [] }),
+    dial: ({ address }: { address: string }) => (asked.push(`dial ${address}`), dial(address)),
+  };
   const doctor = new Doctor({ client, refreshTeam: () => Promise.resolve(void asked.push('team')) });
   return { doctor, asked };
 }
@@ -118,7 +181,9 @@ test('DR-9 an address is tried once at a time', async () => {
 });
 
 test('DR-9 an invalid address is explained beside it', async () => {
-  const { doctor } = opened((address) => (address === 'x' ? Promise.reject(new Error('no address')) : Promise.resolve(dialled('refused'))));
+  const { doctor } = opened((address) =>
+    address === 'x' ? Promise.reject(new Error('no address')) : Promise.resolve(dialled('refused')),
+  );
   try {
     doctor.address = 'x';
     await doctor.dial();

@@ -6,7 +6,10 @@ import { soon } from '../../../cluster/member-harness.ts';
 test('FI-23 what is missing of a PDF holds up no other page', async () => {
   const away = new Set([0, 1, 2, 3, 4, 5, 6]);
   const said: string[] = [];
-  const read = (start: number): Promise<Uint8Array<ArrayBuffer>> => (away.has(start) ? Promise.reject(new Error('It is on a device that is off.')) : Promise.resolve(new Uint8Array([start])));
+  const read = (start: number): Promise<Uint8Array<ArrayBuffer>> =>
+    away.has(start)
+      ? Promise.reject(new Error('It is on a device that is off.'))
+      : Promise.resolve(new Uint8Array([start]));
   const parts = new FileParts({ size: 20, read }, (why) => said.push(why));
   const came: number[] = [];
   for (let at = 0; at < 10; at += 1) parts.ask(at, at + 1, ([byte = -1]) => came.push(byte));
@@ -22,5 +25,9 @@ test('FI-23 what is missing of a PDF holds up no other page', async () => {
   parts.again();
   parts.again();
   await holds(() => assert.equal(said.at(-1), ''));
-  assert.deepEqual(came.toSorted((a, b) => a - b), [0, 1, 2, 3, 4, 5, 6, 7, 8, 9], 'each once');
+  assert.deepEqual(
+    came.toSorted((a, b) => a - b),
+    [0, 1, 2, 3, 4, 5, 6, 7, 8, 9],
+    'each once',
+  );
 });

@@ -8,7 +8,13 @@ function folder(keys: readonly string[]) {
   const api: Pick<Api, 'keys'> = {
     keys: ({ prefix = '', limit = 100 }: Params<'keys'>) => {
       asked.push(prefix);
-      return Promise.resolve({ keys: keys.filter((key) => key.startsWith(prefix)).toSorted().slice(0, limit).map((key) => ({ key }) as KeyRow) });
+      return Promise.resolve({
+        keys: keys
+          .filter((key) => key.startsWith(prefix))
+          .toSorted()
+          .slice(0, limit)
+          .map((key) => ({ key }) as KeyRow),
+      });
     },
   };
   return { api, asked };

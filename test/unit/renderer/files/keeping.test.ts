@@ -17,18 +17,30 @@ function member(refuse: (attempt: number) => Error | null) {
     const why = refuse(puts.length);
     return why === null ? Promise.resolve({}) : Promise.reject(why);
   };
-  const client = { keys: () => Promise.resolve({ keys: [] }), get: () => Promise.reject(new CallError('NOT_FOUND', 'nothing')), put } as unknown as Client;
+  const client = {
+    keys: () => Promise.resolve({ keys: [] }),
+    get: () => Promise.reject(new CallError('NOT_FOUND', 'nothing')),
+    put,
+  } as unknown as Client;
   const told: string[] = [];
   const waiting = new Set<string>();
   const uploads = {
     add: (place: object, files: readonly DroppedFile[]) => void added.push([place, files]),
     attaching: ({ title }: { readonly title: string }) => (waiting.add(title), () => void waiting.delete(title)),
   };
-  return { ports: { client, uploads, notify: (_kind: string, words: string) => void told.push(words) }, puts, added, told, waiting };
+  return {
+    ports: { client, uploads, notify: (_kind: string, words: string) => void told.push(words) },
+    puts,
+    added,
+    told,
+    waiting,
+  };
 }
 
 test('FI-13 a photo waits for the connection, as one write', async () => {
-  const { ports, puts, waiting } = member((attempt) => (attempt === 1 ? new CallError('ENGINE_UNREACHABLE', 'The computer with the notes is not reached.') : null));
+  const { ports, puts, waiting } = member((attempt) =>
+    attempt === 1 ? new CallError('ENGINE_UNREACHABLE', 'The computer with the notes is not reached.') : null,
+  );
   const kept = keepBeside(ports, NOTE, photo('meter.jpg'));
   assert.deepEqual([...waiting], ['meter.jpg'], 'a window that ends now leaves its name');
   assert.equal(await kept, '![meter](meter.jpg)');

@@ -31,9 +31,16 @@ class Member {
   readonly api = {
     get: ({ key }: KeyName) => {
       const context = this.deletions.get(key);
-      return context === undefined ? Promise.reject(new CallError('NOT_FOUND', 'nothing')) : Promise.resolve({ context, siblings: [{ deleted: true }] });
+      return context === undefined
+        ? Promise.reject(new CallError('NOT_FOUND', 'nothing'))
+        : Promise.resolve({ context, siblings: [{ deleted: true }] });
     },
-    beginFile: () => Promise.resolve({ fileId: 'f', partBytes: PART_BYTES, parts: [...this.parts].map(([index, bytes]) => ({ index, hash: hashOf(bytes) })) }),
+    beginFile: () =>
+      Promise.resolve({
+        fileId: 'f',
+        partBytes: PART_BYTES,
+        parts: [...this.parts].map(([index, bytes]) => ({ index, hash: hashOf(bytes) })),
+      }),
     putPart: ({ fileId, index, bytes, w }: Params<'putPart'>) => {
       assert.equal(fileId, 'f');
       if (this.isAlone && w !== 'any') return Promise.reject(new CallError('QUORUM_UNREACHABLE', 'alone'));
@@ -50,19 +57,28 @@ class Member {
       this.keysThere = [...this.keysThere, put.key];
       return Promise.resolve(WRITTEN);
     },
-    keys: ({ prefix = '' }: Params<'keys'>) => Promise.resolve({ keys: this.keysThere.filter((key) => key.startsWith(prefix)).map((key) => ({ key })) }),
+    keys: ({ prefix = '' }: Params<'keys'>) =>
+      Promise.resolve({ keys: this.keysThere.filter((key) => key.startsWith(prefix)).map((key) => ({ key })) }),
   } as unknown as Client;
 }
 
-const fileOf = (bytes: Uint8Array, name = 'manual.pdf', type = 'application/pdf'): File => new File([Buffer.from(bytes)], name, { type, lastModified: 7 });
+const fileOf = (bytes: Uint8Array, name = 'manual.pdf', type = 'application/pdf'): File =>
+  new File([Buffer.from(bytes)], name, { type, lastModified: 7 });
 
 test('FI-12 a window sends a file’s missing parts only', async () => {
   const member = new Member();
   const progress: number[] = [];
-  await sendFile(member.api, { name: NAME, file: fileOf(BYTES), contentType: 'application/pdf' }, { onProgress: (bytes) => progress.push(bytes) });
+  await sendFile(
+    member.api,
+    { name: NAME, file: fileOf(BYTES), contentType: 'application/pdf' },
+    { onProgress: (bytes) => progress.push(bytes) },
+  );
   assert.deepEqual([member.sent.toSorted(), progress.at(-1)], [[0, 1, 2], BYTES.length]);
   assert.equal(member.file?.fileId, 'f');
-  assert.deepEqual(member.file?.hashes, [0, 1, 2].map((index) => hashOf(BYTES.subarray(index * PART_BYTES, (index + 1) * PART_BYTES))));
+  assert.deepEqual(
+    member.file?.hashes,
+    [0, 1, 2].map((index) => hashOf(BYTES.subarray(index * PART_BYTES, (index + 1) * PART_BYTES))),
+  );
   member.sent.length = 0;
   member.parts.delete(1);
   // The parts belong to another file with the same size and time.
@@ -75,7 +91,8 @@ test('FI-12 a phone, whose browser hashes nothing, sends only the missing parts 
   Object.assign(globalThis, { isSecureContext: false });
   context.after(() => Object.assign(globalThis, { isSecureContext: true }));
   const member = new Member();
-  for (const index of [0, 2]) member.parts.set(index, Buffer.from(BYTES.subarray(index * PART_BYTES, (index + 1) * PART_BYTES)));
+  for (const index of [0, 2])
+    member.parts.set(index, Buffer.from(BYTES.subarray(index * PART_BYTES, (index + 1) * PART_BYTES)));
   await sendFile(member.api, { name: NAME, file: fileOf(BYTES), contentType: 'video/mp4' });
   assert.deepEqual(member.sent, [1]);
 });
@@ -83,7 +100,14 @@ test('FI-12 a phone, whose browser hashes nothing, sends only the missing parts 
 test('FI-12 a stopped upload keeps its parts without a key', async () => {
   const member = new Member();
   const stop = new AbortController();
-  await assert.rejects(sendFile(member.api, { name: NAME, file: fileOf(BYTES), contentType: 'a/b' }, { signal: stop.signal, onProgress: () => stop.abort(new Error('stopped')) }), /stopped/);
+  await assert.rejects(
+    sendFile(
+      member.api,
+      { name: NAME, file: fileOf(BYTES), contentType: 'a/b' },
+      { signal: stop.signal, onProgress: () => stop.abort(new Error('stopped')) },
+    ),
+    /stopped/,
+  );
   assert.ok(member.parts.size > 0);
   assert.equal(member.file, undefined);
 });
@@ -100,14 +124,25 @@ test('FI-15 a file under the name of a deleted one replaces the deletion', async
   for (const key of [NAME.key, 'meter.jpg']) member.deletions.set(key, `deletion of ${key}`);
   await sendFile(member.api, { name: NAME, file: fileOf(BYTES), contentType: 'a/b' });
   assert.equal(member.file?.context, 'deletion of manual.pdf');
-  for (const key of ['meter.jpg', 'new.jpg']) await sendFile(member.api, { name: { bucket: 'b', key }, file: fileOf(Buffer.from('x')), contentType: 'a/b' });
-  assert.deepEqual(member.puts.map(({ context }) => context), ['deletion of meter.jpg', undefined]);
+  for (const key of ['meter.jpg', 'new.jpg'])
+    await sendFile(member.api, { name: { bucket: 'b', key }, file: fileOf(Buffer.from('x')), contentType: 'a/b' });
+  assert.deepEqual(
+    member.puts.map(({ context }) => context),
+    ['deletion of meter.jpg', undefined],
+  );
 });
 
 test('FI-12 a file is put together from its parts', async () => {
   const readFile = ({ offset }: Params<'readFile'>): Promise<{ bytes: string }> =>
-    Promise.resolve({ bytes: Buffer.from(BYTES.subarray(offset, (Math.floor(offset / PART_BYTES) + 1) * PART_BYTES)).toString('base64') });
-  const version = { dot: 'a:1', value: '', encoding: 'base64', file: { size: BYTES.length, contentType: 'a/b' } } as unknown as Sibling;
+    Promise.resolve({
+      bytes: Buffer.from(BYTES.subarray(offset, (Math.floor(offset / PART_BYTES) + 1) * PART_BYTES)).toString('base64'),
+    });
+  const version = {
+    dot: 'a:1',
+    value: '',
+    encoding: 'base64',
+    file: { size: BYTES.length, contentType: 'a/b' },
+  } as unknown as Sibling;
   const blob = await fetchFile({ readFile }, NAME, version, 'a/b');
   assert.ok(Buffer.from(await blob.arrayBuffer()).equals(BYTES));
 });
@@ -116,16 +151,27 @@ test('FI-13 a file in a note gets a free name', async () => {
   const member = new Member();
   const note = { bucket: 'b', key: 'plans/roof.md' };
   member.keysThere = ['plans/plan (1).png'];
-  const attach = (name: string, type: string): Promise<string> => attachFile(member.api, note, fileOf(Buffer.from('x'), name, type));
+  const attach = (name: string, type: string): Promise<string> =>
+    attachFile(member.api, note, fileOf(Buffer.from('x'), name, type));
   assert.equal(await attach('plan (1).png', 'image/png'), '![plan (1) 2](plan%20%281%29%202.png)');
   assert.equal(await attach('a/b[c].pdf', 'application/pdf'), '[a-b\\[c\\]](a-b%5Bc%5D.pdf)');
   assert.equal(await attach('www.firma.de.png', 'image/png'), '![www.firma.de](./www.firma.de.png)');
   assert.match(await attach('image.png', 'image/png'), /^!\[Picture \d{4}-\d\d-\d\d/);
-  assert.deepEqual(member.puts.map(({ bucket, key }) => [bucket, key]).slice(0, 2), [['b', 'plans/plan (1) 2.png'], ['b', 'plans/a-b[c].pdf']]);
+  assert.deepEqual(member.puts.map(({ bucket, key }) => [bucket, key]).slice(0, 2), [
+    ['b', 'plans/plan (1) 2.png'],
+    ['b', 'plans/a-b[c].pdf'],
+  ]);
 });
 
 test('FI-13 two files of one name, added together, stay two', async () => {
   const member = new Member();
-  await Promise.all([1, 2].map(() => attachFile(member.api, { bucket: 'b', key: 'roof.md' }, fileOf(Buffer.from('x'), 'photo.jpg', 'image/jpeg'))));
-  assert.deepEqual(member.puts.map(({ key }) => key), ['photo.jpg', 'photo 2.jpg']);
+  await Promise.all(
+    [1, 2].map(() =>
+      attachFile(member.api, { bucket: 'b', key: 'roof.md' }, fileOf(Buffer.from('x'), 'photo.jpg', 'image/jpeg')),
+    ),
+  );
+  assert.deepEqual(
+    member.puts.map(({ key }) => key),
+    ['photo.jpg', 'photo 2.jpg'],
+  );
 });

@@ -20,7 +20,12 @@ const fileOf = (name: string): { file: File; path: string } => ({ file: new File
 const PLACE = { bucket: 'b', folder: 'scans/' };
 
 function uploadsWith(put: (key: string) => Promise<unknown>, isWithoutFolders = false): UploadsType {
-  const client = { get, keys: ({ prefix }: { prefix: string }) => Promise.resolve({ keys: [{ key: 'scans/a.png' }].filter(({ key }) => key.startsWith(prefix)) }), put: ({ key }: { key: string }) => put(key) } as unknown as Client;
+  const client = {
+    get,
+    keys: ({ prefix }: { prefix: string }) =>
+      Promise.resolve({ keys: [{ key: 'scans/a.png' }].filter(({ key }) => key.startsWith(prefix)) }),
+    put: ({ key }: { key: string }) => put(key),
+  } as unknown as Client;
   return new Uploads({ client, beginBucket: () => Promise.resolve(), isWithoutFolders: () => isWithoutFolders });
 }
 
@@ -46,36 +51,94 @@ test('FI-15 the first file of a team begins a folder', () => {
 
 test('FI-15 a failed file says why and can be retried', async () => {
   let isBroken = true;
-  const uploads = uploadsWith((key) => (isBroken && key.endsWith('a 2.png') ? Promise.reject(new Error('the disk is full')) : Promise.resolve(WRITTEN)));
+  const uploads = uploadsWith((key) =>
+    isBroken && key.endsWith('a 2.png') ? Promise.reject(new Error('the disk is full')) : Promise.resolve(WRITTEN),
+  );
   uploads.add(PLACE, [fileOf('a.png'), fileOf('b.png')]);
   await soon(() => Promise.resolve(assert.ok(!uploads.isBusy)));
-  assert.deepEqual(uploads.all.map(({ stage, trouble }) => [stage, trouble]), [['failed', 'the disk is full'], ['done', '']]);
+  assert.deepEqual(
+    uploads.all.map(({ stage, trouble }) => [stage, trouble]),
+    [
+      ['failed', 'the disk is full'],
+      ['done', ''],
+    ],
+  );
   isBroken = false;
   uploads.resume(uploads.all[0]?.id ?? 0);
-  await soon(() => Promise.resolve(assert.deepEqual(uploads.all.map(({ stage }) => stage), ['done', 'done'])));
+  await soon(() =>
+    Promise.resolve(
+      assert.deepEqual(
+        uploads.all.map(({ stage }) => stage),
+        ['done', 'done'],
+      ),
+    ),
+  );
 });
 
 test('FI-12 files go on by themselves once the member is reached again', async () => {
   let isReached = false;
   const keys: string[] = [];
-  const uploads = uploadsWith((key) => (isReached ? Promise.resolve((keys.push(key), WRITTEN)) : Promise.reject(new CallError('ENGINE_UNREACHABLE', 'not reached'))));
+  const uploads = uploadsWith((key) =>
+    isReached
+      ? Promise.resolve((keys.push(key), WRITTEN))
+      : Promise.reject(new CallError('ENGINE_UNREACHABLE', 'not reached')),
+  );
   uploads.add(PLACE, [fileOf('meter.jpg'), fileOf('boiler.jpg'), fileOf('roof.jpg')]);
-  await soon(() => Promise.resolve(assert.deepEqual(uploads.all.map(({ name }) => name?.key), ['scans/meter.jpg', undefined, undefined])));
+  await soon(() =>
+    Promise.resolve(
+      assert.deepEqual(
+        uploads.all.map(({ name }) => name?.key),
+        ['scans/meter.jpg', undefined, undefined],
+      ),
+    ),
+  );
   uploads.stop(uploads.all[0]?.id ?? 0);
-  await soon(() => Promise.resolve(assert.deepEqual(uploads.all.map(({ stage }) => stage), ['stopped', 'sending', 'waiting'])));
+  await soon(() =>
+    Promise.resolve(
+      assert.deepEqual(
+        uploads.all.map(({ stage }) => stage),
+        ['stopped', 'sending', 'waiting'],
+      ),
+    ),
+  );
   isReached = true;
-  await soon(() => Promise.resolve(assert.deepEqual(uploads.all.map(({ stage }) => stage), ['stopped', 'done', 'done'])));
+  await soon(() =>
+    Promise.resolve(
+      assert.deepEqual(
+        uploads.all.map(({ stage }) => stage),
+        ['stopped', 'done', 'done'],
+      ),
+    ),
+  );
   assert.deepEqual(keys, ['scans/boiler.jpg', 'scans/roof.jpg']);
 });
 
 test('FI-26 a window names the files that an earlier one was adding', async (context) => {
   context.mock.timers.enable({ apis: ['Date', 'setTimeout', 'setInterval'], now: 1_000_000 });
   const items = new Map<string, string>();
-  const storage: Storage = { getItem: (name) => items.get(name) ?? null, setItem: (name, value) => void items.set(name, value), removeItem: (name) => void items.delete(name), key: (at) => [...items.keys()][at] ?? null, clear: () => items.clear(), get length() { return items.size; } };
+  const storage: Storage = {
+    getItem: (name) => items.get(name) ?? null,
+    setItem: (name, value) => void items.set(name, value),
+    removeItem: (name) => void items.delete(name),
+    key: (at) => [...items.keys()][at] ?? null,
+    clear: () => items.clear(),
+    get length() {
+      return items.size;
+    },
+  };
   let isStuck = true;
   const open = (window: string): UploadsType => {
-    const client = { get, keys: () => Promise.resolve({ keys: [] }), put: () => (isStuck ? new Promise(() => undefined) : Promise.resolve(WRITTEN)) } as unknown as Client;
-    return new Uploads({ client, beginBucket: () => Promise.resolve(), isWithoutFolders: () => false, left: new LeftUploads(storage, window) });
+    const client = {
+      get,
+      keys: () => Promise.resolve({ keys: [] }),
+      put: () => (isStuck ? new Promise(() => undefined) : Promise.resolve(WRITTEN)),
+    } as unknown as Client;
+    return new Uploads({
+      client,
+      beginBucket: () => Promise.resolve(),
+      isWithoutFolders: () => false,
+      left: new LeftUploads(storage, window),
+    });
   };
   const first = open('first');
   first.add(PLACE, [fileOf('film.mkv')]);
@@ -91,13 +154,22 @@ test('FI-26 a window names the files that an earlier one was adding', async (con
   context.mock.timers.setTime(Date.now() + 2 * GONE_AFTER_MS);
   for (const [name, value] of ended) items.set(name, value);
   const third = open('third');
-  assert.deepEqual(third.all.map(({ title, stage }) => [title, stage]), [['film.mkv', 'lost'], ['meter.jpg', 'lost']]);
+  assert.deepEqual(
+    third.all.map(({ title, stage }) => [title, stage]),
+    [
+      ['film.mkv', 'lost'],
+      ['meter.jpg', 'lost'],
+    ],
+  );
   assert.match(third.all[0]?.trouble ?? '', /closed before all of it was there/);
   assert.equal(items.size, 1, 'until it is there, or given up');
   isStuck = false;
   third.dismiss(third.all[1]?.id ?? 0);
   third.add(PLACE, [fileOf('film.mkv')]);
-  assert.deepEqual(third.all.map(({ stage }) => stage), ['sending']);
+  assert.deepEqual(
+    third.all.map(({ stage }) => stage),
+    ['sending'],
+  );
   for (let turn = 0; turn < 50; turn += 1) await Promise.resolve();
   await new Promise((resolve) => setImmediate(resolve));
   assert.equal(items.size, 0, 'it is there');
@@ -105,21 +177,41 @@ test('FI-26 a window names the files that an earlier one was adding', async (con
 
 test('FI-16 only what cannot run is shown', () => {
   const shown = (type: string): unknown => previewOf(type, true);
-  assert.deepEqual(['image/png', 'application/pdf', 'video/mp4', 'audio/ogg', 'text/plain; charset=utf-8'].map(shown), ['picture', 'pdf', 'film', 'sound', 'text']);
+  assert.deepEqual(['image/png', 'application/pdf', 'video/mp4', 'audio/ogg', 'text/plain; charset=utf-8'].map(shown), [
+    'picture',
+    'pdf',
+    'film',
+    'sound',
+    'text',
+  ]);
   // Its source, as text.
   assert.equal(shown('text/html'), 'text');
-  for (const type of ['application/x-msdownload', 'application/javascript', 'application/octet-stream']) assert.equal(shown(type), null);
+  for (const type of ['application/x-msdownload', 'application/javascript', 'application/octet-stream'])
+    assert.equal(shown(type), null);
 });
 
 test('FI-8 a chosen file brings its type', () => {
   const file = (contentType: string) => ({ encoding: 'base64', contentType }) as const;
-  const model = mergeModel(reading([sibling('a:1', 'AAAA', file('image/png')), sibling('b:1', 'BBBB', file('application/pdf'))]));
-  assert.deepEqual(model.decisions.map(({ kind }) => kind), ['whole']);
+  const model = mergeModel(
+    reading([sibling('a:1', 'AAAA', file('image/png')), sibling('b:1', 'BBBB', file('application/pdf'))]),
+  );
+  assert.deepEqual(
+    model.decisions.map(({ kind }) => kind),
+    ['whole'],
+  );
   const outcome = outcomeOf(model, { whole: { take: 'sibling', dot: 'b:1' } });
-  assert.deepEqual(outcome.ready && outcome.plan, { do: 'put', value: 'BBBB', encoding: 'base64', contentType: 'application/pdf' });
+  assert.deepEqual(outcome.ready && outcome.plan, {
+    do: 'put',
+    value: 'BBBB',
+    encoding: 'base64',
+    contentType: 'application/pdf',
+  });
 });
 
 test('FI-18 a field names pictures and files by their Markdown', () => {
-  assert.deepEqual(linksIn('See ![plan \\[1\\]](plan%20%5B1%5D.png) and [b](b.pdf)'), [{ isPicture: true, words: 'plan [1]', target: 'plan%20%5B1%5D.png' }, { isPicture: false, words: 'b', target: 'b.pdf' }]);
+  assert.deepEqual(linksIn('See ![plan \\[1\\]](plan%20%5B1%5D.png) and [b](b.pdf)'), [
+    { isPicture: true, words: 'plan [1]', target: 'plan%20%5B1%5D.png' },
+    { isPicture: false, words: 'b', target: 'b.pdf' },
+  ]);
   for (const text of ['', '[a]', '![a](b c.png)', '[a] (b.png)']) assert.deepEqual(linksIn(text), []);
 });

@@ -60,7 +60,8 @@ test('LV-48 a field that others remove stays while somebody is in it', () => {
   const { form } = setUp('{"a":1}');
   const [room, seats] = ['room', 'seats'].map((name) => ({ name, kind: 'text' as const, text: '4', written: '"4"' }));
   assert.ok(room && seats);
-  const names = (...fields: readonly (typeof room)[]): readonly string[] => form.shownFields(fields).map(({ name }) => name);
+  const names = (...fields: readonly (typeof room)[]): readonly string[] =>
+    form.shownFields(fields).map(({ name }) => name);
   names(room, seats);
   form.writeIn({ field: 'seats' });
   assert.deepEqual(names(room), ['room', 'seats']);
@@ -102,7 +103,8 @@ test('FM-12 invalid text stands in its field again', () => {
 
 test('FM-12 invalid text follows its field, and delays no save once that is gone', () => {
   const { entry, form } = setUp('{"a":1,"b":2}');
-  const fields = (...names: readonly string[]) => form.shownFields(names.map((name) => ({ name, kind: 'number', text: '1', written: '1' })));
+  const fields = (...names: readonly string[]) =>
+    form.shownFields(names.map((name) => ({ name, kind: 'number', text: '1', written: '1' })));
   const [a] = fields('a', 'b');
   assert.ok(a);
   const held = { part: 'value', typed: '12 pieces', why: 'This is no number.' };

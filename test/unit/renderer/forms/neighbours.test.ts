@@ -6,7 +6,13 @@ import { fieldsIn, isAmongRecords, recordLike } from '../../../../renderer/forms
 const rows = (...values: readonly unknown[]) => values.map((value) => ({ text: JSON.stringify(value) }));
 
 test('WN-162 a new record has its neighbours’ shared fields, empty', () => {
-  const found = recordLike(rows({ room: 'Lab', legs: null, lit: true }, { room: '', legs: 4, lit: false }, { legs: 3, only: 'here', room: 'x' }));
+  const found = recordLike(
+    rows(
+      { room: 'Lab', legs: null, lit: true },
+      { room: '', legs: 4, lit: false },
+      { legs: 3, only: 'here', room: 'x' },
+    ),
+  );
   assert.deepEqual(JSON.parse(found), { room: '', legs: null, lit: false });
   assert.deepEqual(Object.keys(JSON.parse(found) as object), ['room', 'legs', 'lit']);
   assert.equal(recordLike(rows({ items: [{ id: 'x', text: 'a', done: false }] })), '{}');

@@ -7,10 +7,18 @@ import { piecesOf, type Piece } from '../../../../renderer/note/pieces.ts';
 import { CONTENTS, pageOf, pagesByName, titled } from '../../../../renderer/views/guide/pages.ts';
 
 const FOLDER = join(import.meta.dirname, '../../../../docs/guide');
-const pages = pagesByName(Object.fromEntries(readdirSync(FOLDER).map((file) => [`../../../docs/guide/${file}`, readFileSync(join(FOLDER, file), 'utf8')])));
+const pages = pagesByName(
+  Object.fromEntries(
+    readdirSync(FOLDER).map((file) => [`../../../docs/guide/${file}`, readFileSync(join(FOLDER, file), 'utf8')]),
+  ),
+);
 
 function linksIn(parts: readonly (Piece | string)[]): readonly string[] {
-  return parts.flatMap((part) => (typeof part === 'string' ? [] : [...(part.tag === 'a' && part.target !== undefined ? [part.target.target] : []), ...linksIn(part.in)]));
+  return parts.flatMap((part) =>
+    typeof part === 'string'
+      ? []
+      : [...(part.tag === 'a' && part.target !== undefined ? [part.target.target] : []), ...linksIn(part.in)],
+  );
 }
 
 test('WN-225 the contents of the guide lead to each of its pages', () => {

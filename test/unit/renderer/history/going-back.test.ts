@@ -19,23 +19,46 @@ const NOW = new Date(2026, 11, 21, 9, 30).getTime();
 const KEYS = Array.from({ length: 120 }, (_, at) => `k${String(at).padStart(3, '0')}`);
 
 const [WHOLE_DAY, HALF_DAYS] = ['de-DE', 'en-US'].map((language) => momentFormats(dateWriting(language)));
-const TIMES = [new Date(2026, 11, 21, 8, 5), new Date(2026, 11, 20, 16, 40), new Date(2026, 11, 17, 9, 0), new Date(2026, 2, 3, 14, 2), new Date(2025, 11, 20, 0, 0)];
+const TIMES = [
+  new Date(2026, 11, 21, 8, 5),
+  new Date(2026, 11, 20, 16, 40),
+  new Date(2026, 11, 17, 9, 0),
+  new Date(2026, 2, 3, 14, 2),
+  new Date(2025, 11, 20, 0, 0),
+];
 
 test('TS-122 a version stands under its day and time', () => {
-  const said = (formats = WHOLE_DAY): string[] => TIMES.map((at) => momentWords(at.toISOString(), NOW, formats).replaceAll('\u202f', ' '));
-  assert.deepEqual(said(), ['Today, 08:05', 'Yesterday, 16:40', 'Thursday, 09:00', '3 March, 14:02', '20 December 2025, 00:00']);
-  assert.deepEqual(said(HALF_DAYS), ['Today, 8:05 AM', 'Yesterday, 4:40 PM', 'Thursday, 9:00 AM', 'March 3, 2:02 PM', 'December 20, 2025, 12:00 AM']);
+  const said = (formats = WHOLE_DAY): string[] =>
+    TIMES.map((at) => momentWords(at.toISOString(), NOW, formats).replaceAll('\u202f', ' '));
+  assert.deepEqual(said(), [
+    'Today, 08:05',
+    'Yesterday, 16:40',
+    'Thursday, 09:00',
+    '3 March, 14:02',
+    '20 December 2025, 00:00',
+  ]);
+  assert.deepEqual(said(HALF_DAYS), [
+    'Today, 8:05 AM',
+    'Yesterday, 4:40 PM',
+    'Thursday, 9:00 AM',
+    'March 3, 2:02 PM',
+    'December 20, 2025, 12:00 AM',
+  ]);
   assert.equal(momentWords('?', NOW), 'Unknown time');
 });
 
 test('TS-122 the words for a time can be typed', () => {
   for (const at of TIMES) {
-    for (const formats of [undefined, WHOLE_DAY, HALF_DAYS]) assert.equal(readMoment(momentWords(at.toISOString(), NOW, formats), NOW), at.getTime());
+    for (const formats of [undefined, WHOLE_DAY, HALF_DAYS])
+      assert.equal(readMoment(momentWords(at.toISOString(), NOW, formats), NOW), at.getTime());
   }
 });
 
 /** On Monday, 21 December 2026, 9:30. */
-const MEANT: readonly [typed: string, ...at: readonly [year: number, month: number, day: number, hour: number, minute: number]][] = [
+const MEANT: readonly [
+  typed: string,
+  ...at: readonly [year: number, month: number, day: number, hour: number, minute: number],
+][] = [
   ['10 minutes ago', 2026, 12, 21, 9, 20],
   ['half an hour ago', 2026, 12, 21, 9, 0],
   ['an hour and a half ago', 2026, 12, 21, 8, 0],
@@ -81,59 +104,126 @@ test('TS-122 a time is read as people type it', () => {
 });
 
 test('TS-122 a day without a time is meant as it ended', () => {
-  for (const [typed, day] of [['yesterday', 20], ['last Monday', 14], ['monday', 14], ['sunday', 20], ['2026-12-20', 20], ['Dec 20', 20], ['20.12', 20], ['last night', 20], ['yesterday evening', 20]] as const) {
+  for (const [typed, day] of [
+    ['yesterday', 20],
+    ['last Monday', 14],
+    ['monday', 14],
+    ['sunday', 20],
+    ['2026-12-20', 20],
+    ['Dec 20', 20],
+    ['20.12', 20],
+    ['last night', 20],
+    ['yesterday evening', 20],
+  ] as const) {
     assert.equal(readMoment(typed, NOW), new Date(2026, 11, day + 1).getTime() - 1, typed);
   }
   assert.equal(readMoment('yesterday morning', NOW), new Date(2026, 11, 20, 12).getTime() - 1);
-  assert.equal(readMoment('a month ago', new Date(2026, 11, 31, 9, 30).getTime()), new Date(2026, 10, 30, 9, 30).getTime(), 'November has no 31st');
+  assert.equal(
+    readMoment('a month ago', new Date(2026, 11, 31, 9, 30).getTime()),
+    new Date(2026, 10, 30, 9, 30).getTime(),
+    'November has no 31st',
+  );
 });
 
 test('TS-122 what is no time in the past is refused with its reason', () => {
-  for (const wrong of ['', 'soon', 'someday 16:40', 'next monday', '10 apples ago']) assert.match(String(readMoment(wrong, NOW)), /Type it like/, wrong);
-  for (const wrong of ['yesterday 16:40 pm', 'yesterday 25:00', '16:70', '2026-02-30 10:00', '2026-12-20 24:00', '31.2. 10:00']) assert.match(String(readMoment(wrong, NOW)), /no such time/, wrong);
-  for (const wrong of ['today 16:40', '21.12. 16:40', '2026-12-22 10:00']) assert.match(String(readMoment(wrong, NOW)), /still to come/, wrong);
+  for (const wrong of ['', 'soon', 'someday 16:40', 'next monday', '10 apples ago'])
+    assert.match(String(readMoment(wrong, NOW)), /Type it like/, wrong);
+  for (const wrong of [
+    'yesterday 16:40 pm',
+    'yesterday 25:00',
+    '16:70',
+    '2026-02-30 10:00',
+    '2026-12-20 24:00',
+    '31.2. 10:00',
+  ])
+    assert.match(String(readMoment(wrong, NOW)), /no such time/, wrong);
+  for (const wrong of ['today 16:40', '21.12. 16:40', '2026-12-22 10:00'])
+    assert.match(String(readMoment(wrong, NOW)), /still to come/, wrong);
   assert.match(String(readMoment('today', NOW)), /type a time as well/);
 });
 
 /** Records written second after second. */
 const work = (by: string, count: number, hour: number, first = 0, minute = 0) =>
-  Array.from({ length: count }, (_, at) => ({ key: `${by} ${first + at}`, writtenBy: by, writtenAt: new Date(2026, 11, 20, hour, minute, first + at).toISOString() }));
+  Array.from({ length: count }, (_, at) => ({
+    key: `${by} ${first + at}`,
+    writtenBy: by,
+    writtenAt: new Date(2026, 11, 20, hour, minute, first + at).toISOString(),
+  }));
 const clock = (hour: number, second = 0, minute = 0): number => new Date(2026, 11, 20, hour, minute, second).getTime();
 
 test('TS-121 much work of one person is offered to go back behind', () => {
-  assert.deepEqual(manyChanged([...work('ann', 6, 9), ...work('ben', 30, 17), ...work('ann', 2, 17), ...work('ann', 7, 14)]), [
-    { by: 'ben', count: 30, firstMs: clock(17), lastMs: clock(17, 29) },
-    { by: 'ann', count: 7, firstMs: clock(14), lastMs: clock(14, 6) },
-    { by: 'ann', count: 6, firstMs: clock(9), lastMs: clock(9, 5) },
-  ]);
+  assert.deepEqual(
+    manyChanged([...work('ann', 6, 9), ...work('ben', 30, 17), ...work('ann', 2, 17), ...work('ann', 7, 14)]),
+    [
+      { by: 'ben', count: 30, firstMs: clock(17), lastMs: clock(17, 29) },
+      { by: 'ann', count: 7, firstMs: clock(14), lastMs: clock(14, 6) },
+      { by: 'ann', count: 6, firstMs: clock(9), lastMs: clock(9, 5) },
+    ],
+  );
 });
 
 test('TS-121 the same records changed twice are two works', () => {
   const [first, second] = [work('ann', 30, 14), work('ann', 20, 14, 5, 4)];
-  assert.deepEqual(manyChanged([...first, ...second]).map(({ count, firstMs }) => [count, firstMs]), [[20, clock(14, 5, 4)], [30, clock(14)]]);
+  assert.deepEqual(
+    manyChanged([...first, ...second]).map(({ count, firstMs }) => [count, firstMs]),
+    [
+      [20, clock(14, 5, 4)],
+      [30, clock(14)],
+    ],
+  );
   const oneByOne = work('ann', 30, 14).flatMap((write) => [write, write, write]);
-  assert.deepEqual(manyChanged(oneByOne).map(({ count }) => count), [30], 'three cells of each record');
+  assert.deepEqual(
+    manyChanged(oneByOne).map(({ count }) => count),
+    [30],
+    'three cells of each record',
+  );
 });
 
 test('TS-121 where not all is known, nothing of a work is left out', () => {
   const [anns = assert.fail()] = manyChanged(work('ann', 20, 14, 10));
-  assert.equal(momentBefore(anns, work('ann', 20, 14, 10)), clock(14, 10) - 600_000, 'before anything that may belong to it');
-  assert.equal(momentBefore(anns, [...work('ann', 20, 14, 10), ...work('eva', 3, 14)]), clock(14, 2), 'what others wrote before it stays');
+  assert.equal(
+    momentBefore(anns, work('ann', 20, 14, 10)),
+    clock(14, 10) - 600_000,
+    'before anything that may belong to it',
+  );
+  assert.equal(
+    momentBefore(anns, [...work('ann', 20, 14, 10), ...work('eva', 3, 14)]),
+    clock(14, 2),
+    'what others wrote before it stays',
+  );
 });
 
 test('TS-121 what hides a work is looked up, and its moment is exact', async () => {
   // Ann has changed all thirty, Ben repaired ten of them, and Ann changed the others again.
-  const now = [...work('ann', 20, 14, 0, 5), ...work('ben', 10, 15)].map((write, at) => ({ ...write, key: KEYS[at] ?? '', siblings: 1, contentType: 'text/plain', size: 1 }));
+  const now = [...work('ann', 20, 14, 0, 5), ...work('ben', 10, 15)].map((write, at) => ({
+    ...write,
+    key: KEYS[at] ?? '',
+    siblings: 1,
+    contentType: 'text/plain',
+    size: 1,
+  }));
   const asked: string[] = [];
   const history = ({ key }: Params<'history'>) => {
     asked.push(key);
-    return Promise.resolve({ ...READ, versions: [{ ...sibling('a:1', '1'), writtenBy: 'ann', writtenAt: new Date(clock(14, KEYS.indexOf(key))).toISOString() }] });
+    return Promise.resolve({
+      ...READ,
+      versions: [
+        { ...sibling('a:1', '1'), writtenBy: 'ann', writtenAt: new Date(clock(14, KEYS.indexOf(key))).toISOString() },
+      ],
+    });
   };
   const calls = { ...api(), keys: () => Promise.resolve({ keys: now }), history };
   const back = new GoingBack(calls, 'b', null);
   await back.suggest();
   assert.deepEqual(asked, KEYS.slice(0, 30));
-  assert.deepEqual(back.many.map(({ by, count, beforeMs }) => [by, count, beforeMs]), [['ben', 10, clock(15) - 1], ['ann', 20, clock(14, 0, 5) - 1], ['ann', 30, clock(14) - 1]]);
+  assert.deepEqual(
+    back.many.map(({ by, count, beforeMs }) => [by, count, beforeMs]),
+    [
+      ['ben', 10, clock(15) - 1],
+      ['ann', 20, clock(14, 0, 5) - 1],
+      ['ann', 30, clock(14) - 1],
+    ],
+  );
   const { beforeMs } = back.many.at(-1) ?? assert.fail();
   await back.look(beforeMs);
   assert.deepEqual([back.at, calls.asked[0]?.at], [beforeMs, new Date(beforeMs).toISOString()]);
@@ -146,7 +236,11 @@ test('TS-121 a preview says nothing of the time looked at before', async () => {
   const slow = Promise.withResolvers<undefined>();
   const answers = [slow.promise.then(() => version('{"n":1}')), Promise.resolve(version('{"n":2}'))];
   const history = async () => ({ ...READ, versions: [(await answers.shift()) ?? assert.fail()] });
-  const back = new GoingBack({ ...api(), history, get: () => Promise.resolve({ ...READ, siblings: [version('{"n":3}')] }) }, 'b', ['k000']);
+  const back = new GoingBack(
+    { ...api(), history, get: () => Promise.resolve({ ...READ, siblings: [version('{"n":3}')] }) },
+    'b',
+    ['k000'],
+  );
   await back.look(1);
   const first = back.describe(back.found);
   await back.look(2);
@@ -159,9 +253,19 @@ test('TS-121 a preview says nothing of the time looked at before', async () => {
 test('TS-121 a preview says what becomes of each record', async () => {
   const was = (value: string, contentType = 'application/json') => sibling('a:1', value, { contentType });
   const now = (value: string, contentType = 'application/json') => sibling('b:2', value, { contentType });
-  assert.equal(changeWords(was('{"room":"A2","owner":"Ben","n":1}'), now('{"room":"Store","owner":"","n":1}')), 'room: Store → A2 · owner: empty → Ben');
-  assert.equal(changeWords(was('one\ntwo\nthree', 'text/plain'), now('one\nfour', 'text/plain')), '2 lines back, 1 line gone');
-  const calls = { ...api(), history: () => Promise.resolve({ ...READ, versions: [was('{"n":1}')] }), get: () => Promise.resolve({ ...READ, siblings: [now('{"n":2}')] }) };
+  assert.equal(
+    changeWords(was('{"room":"A2","owner":"Ben","n":1}'), now('{"room":"Store","owner":"","n":1}')),
+    'room: Store → A2 · owner: empty → Ben',
+  );
+  assert.equal(
+    changeWords(was('one\ntwo\nthree', 'text/plain'), now('one\nfour', 'text/plain')),
+    '2 lines back, 1 line gone',
+  );
+  const calls = {
+    ...api(),
+    history: () => Promise.resolve({ ...READ, versions: [was('{"n":1}')] }),
+    get: () => Promise.resolve({ ...READ, siblings: [now('{"n":2}')] }),
+  };
   const back = new GoingBack(calls, 'b', ['k000']);
   await back.look();
   await back.describe(back.found);
@@ -173,12 +277,15 @@ function api() {
   const asked: Params<'restorePart'>[] = [];
   const undone: string[] = [];
   const part = (keys: readonly string[]): RestorePart => ({
-    changed: keys.filter((key) => Number(key.slice(1)) % 2 === 0).map((key): RestoredKey => ({ key, becomes: 'earlier', context: 'c', was: 'b:2', then: 'a:1' })),
+    changed: keys
+      .filter((key) => Number(key.slice(1)) % 2 === 0)
+      .map((key): RestoredKey => ({ key, becomes: 'earlier', context: 'c', was: 'b:2', then: 'a:1' })),
     unchanged: keys.filter((key) => Number(key.slice(1)) % 2 === 1 && key !== KEYS.at(-1)).length,
     unknown: keys.filter((key) => key === KEYS.at(-1)),
   });
   return {
-    asked, undone,
+    asked,
+    undone,
     keys: () => Promise.resolve({ keys: [] }),
     history: () => Promise.resolve({ ...READ, versions: [] }),
     get: () => Promise.resolve({ ...READ, siblings: [] }),
@@ -204,7 +311,10 @@ test('TS-122 a folder goes back in steps and returns by undo', async () => {
   assert.deepEqual([back.phase, back.fault === null, calls.asked.length], ['choose', false, 0]);
   back.time = '2026-03-02 16:40';
   await back.look();
-  assert.deepEqual([back.phase, back.found.length, back.unchanged, back.unknown, back.done], ['review', 60, 59, ['k119'], 120]);
+  assert.deepEqual(
+    [back.phase, back.found.length, back.unchanged, back.unknown, back.done],
+    ['review', 60, 59, ['k119'], 120],
+  );
   assert.ok(calls.asked.every(({ dryRun }) => dryRun));
   await back.run();
   assert.deepEqual([back.phase, back.written, back.done], ['done', 60, 60]);
@@ -221,7 +331,13 @@ test('TS-121 the undo is offered until nothing is left of it', async () => {
     assert.ok(!wentBack.open.includes(back), 'nothing is written yet');
     await back.run();
   }
-  assert.deepEqual(wentBack.open.map(({ bucket, written }) => [bucket, written]), [['c', 1], ['b', 60]]);
+  assert.deepEqual(
+    wentBack.open.map(({ bucket, written }) => [bucket, written]),
+    [
+      ['c', 1],
+      ['b', 60],
+    ],
+  );
   await first.undo();
   assert.deepEqual(wentBack.open, [second]);
 });
@@ -252,7 +368,10 @@ test('TS-121 what went back before it broke off can be taken back', async () => 
     const { restorePart } = calls;
     calls.restorePart = async (params) => (params.dryRun ? restorePart(params) : answer(await restorePart(params)));
     await back.run();
-    assert.deepEqual([back.phase, back.trouble, back.written, back.unfinished], ['done', trouble, written, 60 - written]);
+    assert.deepEqual(
+      [back.phase, back.trouble, back.written, back.unfinished],
+      ['done', trouble, written, 60 - written],
+    );
     await back.undo();
     assert.equal(calls.undone.length, written);
   }

@@ -16,13 +16,19 @@ beforeEach(() => mock.timers.reset());
 test('WN-22 the last invitation counts, however answers arrive', async () => {
   mock.timers.enable({ apis: ['setTimeout'] });
   const waiting: { readonly invite: string; readonly answer: (facts: InviteFacts) => void }[] = [];
-  const reading = new InviteReading({ readInvite: ({ invite }) => new Promise((answer) => waiting.push({ invite, answer })) });
+  const reading = new InviteReading({
+    readInvite: ({ invite }) => new Promise((answer) => waiting.push({ invite, answer })),
+  });
   reading.read('a');
   reading.read('ab');
   mock.timers.tick(300);
   reading.read('abc');
   mock.timers.tick(300);
-  assert.deepEqual(waiting.map(({ invite }) => invite), ['ab', 'abc'], 'not each letter is asked about');
+  assert.deepEqual(
+    waiting.map(({ invite }) => invite),
+    ['ab', 'abc'],
+    'not each letter is asked about',
+  );
   waiting[1]?.answer(factsOf('late'));
   await settle();
   waiting[0]?.answer(factsOf('early'));
@@ -35,7 +41,12 @@ test('WN-22 the last invitation counts, however answers arrive', async () => {
 
 test('WN-22 what is no invitation is said in words', async () => {
   mock.timers.enable({ apis: ['setTimeout'] });
-  const reading = new InviteReading({ readInvite: ({ invite }) => Promise.reject(new CallError(invite.length > 9 ? 'BAD_REQUEST' : 'INVITE_INVALID', 'This is not a Ringleaf invite.')) });
+  const reading = new InviteReading({
+    readInvite: ({ invite }) =>
+      Promise.reject(
+        new CallError(invite.length > 9 ? 'BAD_REQUEST' : 'INVITE_INVALID', 'This is not a Ringleaf invite.'),
+      ),
+  });
   for (const text of ['hello', 'x'.repeat(10)]) {
     reading.read(text);
     mock.timers.tick(300);
@@ -45,13 +56,21 @@ test('WN-22 what is no invitation is said in words', async () => {
   }
 });
 
-const infoOf = (inviteId: string, by?: string): InviteInfo => ({ inviteId, madeAt: '', expiresAt: '', used: by === undefined ? null : { by, byName: by, byPerson: null, at: '' } });
+const infoOf = (inviteId: string, by?: string): InviteInfo => ({
+  inviteId,
+  madeAt: '',
+  expiresAt: '',
+  used: by === undefined ? null : { by, byName: by, byPerson: null, at: '' },
+});
 type Client = ConstructorParameters<typeof Invitations>[0]['client'];
 
 test('WN-23 who came by an invitation is that of this invitation', async () => {
   let all: readonly InviteInfo[] = [];
   let made = 0;
-  const client = { invite: () => Promise.resolve({ invite: 'ringleaf://join/x', inviteId: `i${(made += 1)}`, expiresAt: '' }), invites: () => Promise.resolve(all) } as unknown as Client;
+  const client = {
+    invite: () => Promise.resolve({ invite: 'ringleaf://join/x', inviteId: `i${(made += 1)}`, expiresAt: '' }),
+    invites: () => Promise.resolve(all),
+  } as unknown as Client;
   const invitation = new Invitation(client);
   await invitation.look();
   await invitation.create();
@@ -67,7 +86,10 @@ test('WN-23 who came by an invitation is that of this invitation', async () => {
 
 test('WN-23 a late withdrawal shows who used the invitation', async () => {
   const used = [infoOf('i1', 'ben')];
-  const client = { invites: () => Promise.resolve(used), withdrawInvite: () => Promise.reject(new CallError('INVITE_USED', 'It was used already.')) } as unknown as Client;
+  const client = {
+    invites: () => Promise.resolve(used),
+    withdrawInvite: () => Promise.reject(new CallError('INVITE_USED', 'It was used already.')),
+  } as unknown as Client;
   const invitations = new Invitations({ client, onWithdrawn: () => assert.fail() });
   await invitations.withdraw('i1');
   assert.deepEqual([invitations.all, invitations.error, invitations.busy], [used, 'It was used already.', null]);

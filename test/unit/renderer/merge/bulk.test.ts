@@ -14,7 +14,15 @@ const safe = (): FakeApi => new FakeApi([json('ada:1', { a: 2, b: 1 }), json('bo
 const clash = (): FakeApi => new FakeApi([json('ada:1', { a: 2, b: 1 }), json('bo:1', { a: 3, b: 1 })], BASE);
 
 function rowOf(key: string): ConflictRow {
-  return { bucket: 'b', key, siblings: 2, contentType: 'application/json', size: 9, writtenBy: 'id-bo', writtenAt: '2026-11-20T14:02:00.000Z' };
+  return {
+    bucket: 'b',
+    key,
+    siblings: 2,
+    contentType: 'application/json',
+    size: 9,
+    writtenBy: 'id-bo',
+    writtenAt: '2026-11-20T14:02:00.000Z',
+  };
 }
 
 /** Keys in pages of two. */
@@ -48,12 +56,22 @@ test('MG-9 only safe and ticked conflicts are saved, over all pages', async () =
   const { inbox, bulk } = setUp(fakes);
   await bulk.look();
   assert.deepEqual([bulk.phase, bulk.looked, inbox.rows.length], ['review', 5, 5]);
-  assert.deepEqual(bulk.safe.map(({ row }) => row.key), ['a', 'c', 'e']);
-  assert.deepEqual(Object.values(fakes).map(({ writes }) => writes.length), [0, 0, 0, 0, 0], 'a preview writes nothing');
+  assert.deepEqual(
+    bulk.safe.map(({ row }) => row.key),
+    ['a', 'c', 'e'],
+  );
+  assert.deepEqual(
+    Object.values(fakes).map(({ writes }) => writes.length),
+    [0, 0, 0, 0, 0],
+    'a preview writes nothing',
+  );
   bulk.toggle(bulk.safe[1] ?? assert.fail());
   await bulk.save();
   assert.deepEqual([bulk.phase, bulk.saved], ['done', 2]);
-  assert.deepEqual(Object.values(fakes).map((fake) => fake.values().length), [1, 2, 2, 2, 1]);
+  assert.deepEqual(
+    Object.values(fakes).map((fake) => fake.values().length),
+    [1, 2, 2, 2, 1],
+  );
   assert.deepEqual(fakes.a.values(), ['{"a":2,"b":5}']);
 });
 
@@ -75,7 +93,11 @@ test('MG-7 an undo that broke off goes on where it ended', async () => {
   // The common version is written again, the first of the siblings is not.
   fakes.a.failures = [undefined, { code: 'STORE_READ_ONLY', message: 'The disk is full.' }];
   await bulk.undo();
-  assert.deepEqual([bulk.unfinished, fakes.a.values()], [1, ['{"a":2,"b":5}', '{"a":1,"b":1}']], 'what was merged still stands');
+  assert.deepEqual(
+    [bulk.unfinished, fakes.a.values()],
+    [1, ['{"a":2,"b":5}', '{"a":1,"b":1}']],
+    'what was merged still stands',
+  );
   await bulk.undo();
   assert.deepEqual([bulk.unfinished, bulk.failed, fakes.a.values()], [0, [], ['{"a":2,"b":1}', '{"a":1,"b":5}']]);
 });
@@ -96,9 +118,15 @@ test('a key that somebody resolved leaves the later pages', async () => {
   const { inbox, handlers } = setUp({ a: safe(), b: safe(), c: safe(), d: safe(), e: safe() });
   await inbox.loadMore();
   for (const handler of handlers) handler({ type: 'resolved', bucket: 'b', key: 'c', context: 'x' });
-  assert.deepEqual(inbox.rows.map(({ key }) => key), ['a', 'b', 'd']);
+  assert.deepEqual(
+    inbox.rows.map(({ key }) => key),
+    ['a', 'b', 'd'],
+  );
   await inbox.loadMore();
-  assert.deepEqual(inbox.rows.map(({ key }) => key), ['a', 'b', 'd', 'e']);
+  assert.deepEqual(
+    inbox.rows.map(({ key }) => key),
+    ['a', 'b', 'd', 'e'],
+  );
   inbox.close();
   assert.equal(handlers.size, 0);
 });

@@ -20,8 +20,14 @@ export class FakeApi implements WriteApi {
   constructor(siblings: readonly Sibling[], base?: Sibling) {
     this.read = reading(siblings, base);
     const before = base === undefined ? [] : [base];
-    this.#versions.push(...before.map((version) => ({ version, seen: [] })), ...siblings.map((version) => ({ version, seen: before.map(({ dot }) => dot) })));
-    this.#covers.set('c0', this.#versions.map(({ version }) => version.dot));
+    this.#versions.push(
+      ...before.map((version) => ({ version, seen: [] })),
+      ...siblings.map((version) => ({ version, seen: before.map(({ dot }) => dot) })),
+    );
+    this.#covers.set(
+      'c0',
+      this.#versions.map(({ version }) => version.dot),
+    );
   }
 
   get = (params: Params<'get'>): Promise<ReadResult> =>
@@ -56,7 +62,8 @@ export class FakeApi implements WriteApi {
     const isAlone = params.key === 'k' && this.read.siblings.length === 1;
     const context = isAlone ? this.read.context : `w${this.#counter}`;
     this.#covers.set(context, [...covered, written.dot]);
-    if (this.lost-- > 0) return Promise.reject(Object.assign(new Error('Ringleaf has stopped.'), { code: 'ENGINE_UNREACHABLE' }));
+    if (this.lost-- > 0)
+      return Promise.reject(Object.assign(new Error('Ringleaf has stopped.'), { code: 'ENGINE_UNREACHABLE' }));
     const siblings = params.key === 'k' ? this.read.siblings.length : 1;
     return Promise.resolve({ context, acks: 2, needed: 2, copies: [], siblings, hereOnly: params.w === 'any' });
   }

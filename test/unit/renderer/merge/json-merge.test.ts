@@ -17,21 +17,111 @@ interface Example {
 
 const EXAMPLES: readonly Example[] = [
   { what: 'one changed', base: { a: 1 }, siblings: [{ a: 2 }, { a: 1 }], rows: ['a: one-changed'], result: '{"a":2}' },
-  { what: 'alike by several', base: { a: 'x', b: 1 }, siblings: [{ a: 'y', b: 1 }, { a: 'y', b: 3 }], rows: ['a: changed-alike', 'b: one-changed'], result: '{"a":"y","b":3}' },
-  { what: 'a number changed alike', base: { a: 1, b: 1 }, siblings: [{ a: 2, b: 1 }, { a: 2, b: 3 }], rows: ['a: same-number', 'b: one-changed'] },
-  { what: 'text and tick of one item', base: [{ id: 1, text: 'a', done: false }], siblings: [[{ id: 1, text: 'b', done: false }], [{ id: 1, text: 'a', done: true }]], rows: ['#1 › text: interdependent', '#1 › done: interdependent'] },
+  {
+    what: 'alike by several',
+    base: { a: 'x', b: 1 },
+    siblings: [
+      { a: 'y', b: 1 },
+      { a: 'y', b: 3 },
+    ],
+    rows: ['a: changed-alike', 'b: one-changed'],
+    result: '{"a":"y","b":3}',
+  },
+  {
+    what: 'a number changed alike',
+    base: { a: 1, b: 1 },
+    siblings: [
+      { a: 2, b: 1 },
+      { a: 2, b: 3 },
+    ],
+    rows: ['a: same-number', 'b: one-changed'],
+  },
+  {
+    what: 'text and tick of one item',
+    base: [{ id: 1, text: 'a', done: false }],
+    siblings: [[{ id: 1, text: 'b', done: false }], [{ id: 1, text: 'a', done: true }]],
+    rows: ['#1 › text: interdependent', '#1 › done: interdependent'],
+  },
   { what: 'changed differently', base: { a: 1 }, siblings: [{ a: 2 }, { a: 3 }], rows: ['a: changed-differently'] },
   { what: 'edited against removed', base: { a: 1 }, siblings: [{ a: 2 }, {}], rows: ['a: edited-removed'] },
-  { what: 'removed by one', base: { a: 1, b: 1 }, siblings: [{ b: 1 }, { a: 1, b: 2 }], rows: ['a: one-changed', 'b: one-changed'], result: '{"b":2}' },
-  { what: 'no base', base: undefined, siblings: [{ a: 1, b: 1 }, { a: 2, b: 1 }], rows: ['a: no-base'] },
-  { what: 'edited against deleted', base: { a: 1 }, siblings: [{ a: 2 }, undefined], rows: ['keep or delete: edited-deleted', 'a: one-changed'] },
-  { what: 'nested', base: { o: { x: 1, y: 1 } }, siblings: [{ o: { x: 2, y: 1 } }, { o: { x: 1, y: 2 } }], rows: ['o › x: one-changed', 'o › y: one-changed'], result: '{"o":{"x":2,"y":2}}' },
-  { what: 'numbers may belong together', base: { t: [1] }, siblings: [{ t: [1, 2] }, { t: [1, 3] }], rows: ['t: changed-differently'] },
-  { what: 'rows by id', base: [{ id: 1, q: 1 }], siblings: [[{ id: 1, q: 2 }], [{ id: 1, q: 1 }, { id: 2, q: 5 }]], rows: ['#1 › q: one-changed', '#2: one-changed'], result: '[{"id":1,"q":2},{"id":2,"q":5}]' },
-  { what: 'row edited and removed', base: [{ id: 1, q: 1 }], siblings: [[{ id: 1, q: 2 }], []], rows: ['#1: edited-removed'] },
-  { what: 'reordered by one', base: [{ id: 1 }, { id: 2 }], siblings: [[{ id: 2 }, { id: 1 }], [{ id: 1 }, { id: 2 }, { id: 3 }]], rows: ['order of rows: one-changed', '#3: one-changed'], result: '[{"id":2},{"id":3},{"id":1}]' },
-  { what: 'two ids alike are no ids', base: [], siblings: [[{ id: 1 }, { id: 1 }], [{ id: 2 }]], rows: ['the whole value: parts-changed'], result: '[{"id":1},{"id":1},{"id":2}]' },
-  { what: 'an added empty object is not lost', base: {}, siblings: [{ a: {} }, { b: 1 }], rows: ['a: one-changed', 'b: one-changed'], result: '{"a":{},"b":1}' },
+  {
+    what: 'removed by one',
+    base: { a: 1, b: 1 },
+    siblings: [{ b: 1 }, { a: 1, b: 2 }],
+    rows: ['a: one-changed', 'b: one-changed'],
+    result: '{"b":2}',
+  },
+  {
+    what: 'no base',
+    base: undefined,
+    siblings: [
+      { a: 1, b: 1 },
+      { a: 2, b: 1 },
+    ],
+    rows: ['a: no-base'],
+  },
+  {
+    what: 'edited against deleted',
+    base: { a: 1 },
+    siblings: [{ a: 2 }, undefined],
+    rows: ['keep or delete: edited-deleted', 'a: one-changed'],
+  },
+  {
+    what: 'nested',
+    base: { o: { x: 1, y: 1 } },
+    siblings: [{ o: { x: 2, y: 1 } }, { o: { x: 1, y: 2 } }],
+    rows: ['o › x: one-changed', 'o › y: one-changed'],
+    result: '{"o":{"x":2,"y":2}}',
+  },
+  {
+    what: 'numbers may belong together',
+    base: { t: [1] },
+    siblings: [{ t: [1, 2] }, { t: [1, 3] }],
+    rows: ['t: changed-differently'],
+  },
+  {
+    what: 'rows by id',
+    base: [{ id: 1, q: 1 }],
+    siblings: [
+      [{ id: 1, q: 2 }],
+      [
+        { id: 1, q: 1 },
+        { id: 2, q: 5 },
+      ],
+    ],
+    rows: ['#1 › q: one-changed', '#2: one-changed'],
+    result: '[{"id":1,"q":2},{"id":2,"q":5}]',
+  },
+  {
+    what: 'row edited and removed',
+    base: [{ id: 1, q: 1 }],
+    siblings: [[{ id: 1, q: 2 }], []],
+    rows: ['#1: edited-removed'],
+  },
+  {
+    what: 'reordered by one',
+    base: [{ id: 1 }, { id: 2 }],
+    siblings: [
+      [{ id: 2 }, { id: 1 }],
+      [{ id: 1 }, { id: 2 }, { id: 3 }],
+    ],
+    rows: ['order of rows: one-changed', '#3: one-changed'],
+    result: '[{"id":2},{"id":3},{"id":1}]',
+  },
+  {
+    what: 'two ids alike are no ids',
+    base: [],
+    siblings: [[{ id: 1 }, { id: 1 }], [{ id: 2 }]],
+    rows: ['the whole value: parts-changed'],
+    result: '[{"id":1},{"id":1},{"id":2}]',
+  },
+  {
+    what: 'an added empty object is not lost',
+    base: {},
+    siblings: [{ a: {} }, { b: 1 }],
+    rows: ['a: one-changed', 'b: one-changed'],
+    result: '{"a":{},"b":1}',
+  },
 ];
 
 for (const { what, base, siblings, rows, result } of EXAMPLES) {
@@ -69,7 +159,14 @@ test('a sum is offered, never taken: base plus each change', () => {
 });
 
 test('what JSON.parse would lose is not taken as JSON', () => {
-  for (const text of ['12345678901234567890', '{"a":1,"a":2}', '1e400', '{', `${'['.repeat(200)}${']'.repeat(200)}`, '0.12345678901234567890123']) {
+  for (const text of [
+    '12345678901234567890',
+    '{"a":1,"a":2}',
+    '1e400',
+    '{',
+    `${'['.repeat(200)}${']'.repeat(200)}`,
+    '0.12345678901234567890123',
+  ]) {
     assert.equal(parseLossless(text), undefined, text.slice(0, 30));
   }
   for (const text of ['1.50e2', '0', '-0.0', '{"a:":"\\"b\\":"}', '0.1', '1E3', '9007199254740991', '0.00012']) {

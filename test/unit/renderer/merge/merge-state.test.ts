@@ -34,34 +34,53 @@ function setUp(storage = new Map<string, string>(), api = conflict(), self = 'ad
   return { api, merge, storage, announce, handlers };
 }
 
-const numbers = ({ model, names }: InstanceType<typeof Merge>) => model?.columns.map(({ authors }, index) => [names[index + 1], authors[0].dot]);
+const numbers = ({ model, names }: InstanceType<typeof Merge>) =>
+  model?.columns.map(({ authors }, index) => [names[index + 1], authors[0].dot]);
 
 test('MG-15 one’s own version is first, the others by name', async () => {
   const versions = [json('ada:1', { a: 2 }), json('bo:1', { a: 3 }), json('cy:1', { a: 4 })];
-  for (const [self, others] of [['ada', ['bo', 'cy']], ['bo', ['ada', 'cy']], ['cy', ['ada', 'bo']]] as const) {
+  for (const [self, others] of [
+    ['ada', ['bo', 'cy']],
+    ['bo', ['ada', 'cy']],
+    ['cy', ['ada', 'bo']],
+  ] as const) {
     const { merge } = setUp(undefined, new FakeApi(versions, json('r:1', { a: 1 })), `id-${self}`);
     await merge.load();
     assert.deepEqual(numbers(merge), [['Yours', `${self}:1`], ...others.map((name) => [name, `${name}:1`])]);
     merge.takeAll(1);
     await merge.save();
     assert.deepEqual(merge.saved?.newKeys, []);
-    assert.deepEqual(merge.cellOf(merge.model?.decisions[0] ?? assert.fail()), { is: 'value', value: versions.findIndex(({ dot }) => dot === `${self}:1`) + 2 });
+    assert.deepEqual(merge.cellOf(merge.model?.decisions[0] ?? assert.fail()), {
+      is: 'value',
+      value: versions.findIndex(({ dot }) => dot === `${self}:1`) + 2,
+    });
   }
 });
 
 test('MG-15 a version that comes meanwhile moves no other', async () => {
-  const { merge, api, announce } = setUp(undefined, new FakeApi([json('di:1', { a: 2 }), json('zora:1', { a: 3 })], json('r:1', { a: 1 })), 'id-di');
+  const { merge, api, announce } = setUp(
+    undefined,
+    new FakeApi([json('di:1', { a: 2 }), json('zora:1', { a: 3 })], json('r:1', { a: 1 })),
+    'id-di',
+  );
   await merge.load();
   api.intrude('{"a":4}');
   await announce();
   merge.loadNewer();
-  assert.deepEqual(numbers(merge)?.map(([name]) => name), ['Yours', 'zora', 'zoe']);
+  assert.deepEqual(
+    numbers(merge)?.map(([name]) => name),
+    ['Yours', 'zora', 'zoe'],
+  );
 });
 
 test('MG-15 answers alike save the same on every device', async () => {
   const texts = await Promise.all(
     ['id-ada', 'id-bo'].map(async (self) => {
-      const { merge } = setUp(undefined, new FakeApi([json('ada:1', { a: 'x' }), json('bo:1', { a: 'y' })], json('r:1', { a: '' })), self);
+      const { merge } = setUp(
+        undefined,
+        new FakeApi([json('ada:1', { a: 'x' }), json('bo:1', { a: 'y' })], json('r:1', { a: '' })),
+        self,
+      );
       await merge.load();
       merge.choose(A, { take: 'both' });
       return merge.outcome?.preview;
@@ -95,14 +114,21 @@ test('MG-16 undoing a saved merge brings its answers back', async () => {
   merge.choose(A, { take: 'sibling', dot: 'bo:1' });
   await merge.save();
   await merge.undoSave();
-  assert.deepEqual([merge.draftRestored, merge.draftLost, merge.focused, merge.outcome?.preview], [true, 0, A, '{"a":3,"b":5}']);
+  assert.deepEqual(
+    [merge.draftRestored, merge.draftLost, merge.focused, merge.outcome?.preview],
+    [true, 0, A, '{"a":3,"b":5}'],
+  );
   merge.takeAll(1);
   await merge.save();
   api.failures = [undefined, undefined, { code: 'OVERLOADED', message: 'busy' }];
   await merge.undoSave();
   assert.deepEqual([merge.phase, merge.error], ['saved', 'busy']);
   await merge.undoSave();
-  assert.deepEqual([merge.phase, merge.draftLost, merge.outcome?.preview], ['merging', 0, '{"a":2,"b":1}'], 'also after a break');
+  assert.deepEqual(
+    [merge.phase, merge.draftLost, merge.outcome?.preview],
+    ['merging', 0, '{"a":2,"b":1}'],
+    'also after a break',
+  );
 });
 
 test('MG-16 a window that closes while a merge is undone leaves its answers', async () => {
@@ -185,7 +211,10 @@ test('MG-8 a draft outlives versions that came later', async () => {
   const second = setUp(first.storage, api);
   await second.merge.load();
   assert.deepEqual([second.merge.draftRestored, second.merge.draftLost], [true, 1]);
-  assert.deepEqual(second.merge.model?.decisions.map((decision) => second.merge.markOf(decision)), ['open', 'chosen']);
+  assert.deepEqual(
+    second.merge.model?.decisions.map((decision) => second.merge.markOf(decision)),
+    ['open', 'chosen'],
+  );
   second.merge.startOver();
   assert.equal(second.merge.touched, false);
   second.merge.undoChoice();
@@ -206,7 +235,10 @@ test('MG-8 an answer finds its version after that was written again', async () =
 
 test('more columns than fit are shown as variants', async () => {
   const many = new FakeApi(Array.from({ length: 6 }, (_, index) => json(`m${index}:1`, { a: index })));
-  for (const [api, layout, other] of [[many, 'variants', 'columns'], [conflict(), 'columns', 'variants']] as const) {
+  for (const [api, layout, other] of [
+    [many, 'variants', 'columns'],
+    [conflict(), 'columns', 'variants'],
+  ] as const) {
     const { merge } = setUp(new Map(), api);
     await merge.load();
     assert.equal(merge.layout, layout);

@@ -12,7 +12,7 @@ const QUORUM = { code: 'QUORUM_UNREACHABLE', message: 'not enough' };
 const two = (): FakeApi => new FakeApi([sibling('ada:1', 'A'), sibling('bo:1', 'B')]);
 
 async function undoAll(api: FakeApi, undo: Undo): Promise<void> {
-  for (let left = undo; !isUndone(left); ) left = await undoStep(api, left);
+  for (let left = undo; !isUndone(left);) left = await undoStep(api, left);
 }
 
 test('MG-6 a save replaces what was shown; what came later stays', async () => {
@@ -79,7 +79,10 @@ test('without a quorum it is kept here, and said', async () => {
   api.failures = [QUORUM];
   const saved = await savePlan(api, NAME, 'c0', PUT);
   assert.equal(saved.hereOnly, true);
-  assert.deepEqual(api.writes.map(({ w }) => w), [undefined, 'any']);
+  assert.deepEqual(
+    api.writes.map(({ w }) => w),
+    [undefined, 'any'],
+  );
   const [first, second] = api.writes.map(({ writeId }) => writeId);
   assert.ok(first !== undefined && first === second, 'both attempts are one write');
   assert.deepEqual(api.values(), ['M']);
@@ -89,7 +92,10 @@ test('keeping all writes the others first, under free names', async () => {
   const api = two();
   api.others.set('k (bo)', [sibling('x:1', 'taken')]);
   const saved = await savePlan(api, NAME, 'c0', { do: 'split', columns: mergeInput(api.read).columns });
-  assert.deepEqual(saved.newKeys.map(({ key }) => key), ['k (bo 2)']);
+  assert.deepEqual(
+    saved.newKeys.map(({ key }) => key),
+    ['k (bo 2)'],
+  );
   assert.equal(api.others.get('k (bo 2)')?.[0]?.value, 'B');
   assert.deepEqual(api.values(), ['A']);
 });
@@ -102,7 +108,10 @@ test('MG-7 undoing "keep all" removes the keys it made', async () => {
   assert.deepEqual(api.values(), ['A', 'B']);
   const [made] = saved.newKeys;
   const deletion = api.writes.at(-1);
-  assert.deepEqual([deletion?.key, deletion?.context, deletion !== undefined && 'value' in deletion], ['k (bo)', made?.context, false]);
+  assert.deepEqual(
+    [deletion?.key, deletion?.context, deletion !== undefined && 'value' in deletion],
+    ['k (bo)', made?.context, false],
+  );
 });
 
 test('names of split keys', () => {

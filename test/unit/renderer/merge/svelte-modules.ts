@@ -9,6 +9,10 @@ registerHooks({
     if (!url.endsWith('.svelte.ts')) return next(url, context);
     const filename = fileURLToPath(url);
     const source = stripTypeScriptTypes(readFileSync(filename, 'utf8'));
-    return { format: 'module', shortCircuit: true, source: compileModule(source, { filename, generate: 'client' }).js.code };
+    return {
+      format: 'module',
+      shortCircuit: true,
+      source: compileModule(source, { filename, generate: 'client' }).js.code,
+    };
   },
 });

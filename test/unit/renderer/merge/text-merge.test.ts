@@ -11,7 +11,12 @@ const EXAMPLES: readonly (readonly [string, string | undefined, readonly string[
   ['one place, unlike', 'a\nb\nc\n', ['a\nX\nc\n', 'a\nY\nc\n'], null],
   ['neighbouring lines', 'a\nb\n', ['A\nb\n', 'a\nB\n'], null],
   ['two insertions at one place', 'a\n', ['a\nx\n', 'a\ny\n'], null],
-  ['three siblings, three places', 'a\n1\nb\n2\nc\n', ['A\n1\nb\n2\nc\n', 'a\n1\nB\n2\nc\n', 'a\n1\nb\n2\nC\n'], 'A\n1\nB\n2\nC\n'],
+  [
+    'three siblings, three places',
+    'a\n1\nb\n2\nc\n',
+    ['A\n1\nb\n2\nc\n', 'a\n1\nB\n2\nc\n', 'a\n1\nb\n2\nC\n'],
+    'A\n1\nB\n2\nC\n',
+  ],
   ['a removal and an edit elsewhere', 'a\nb\nc\n', ['b\nc\n', 'a\nb\nC\n'], 'b\nC\n'],
   ['no last newline', 'a\nb', ['a\nb\n', 'a\nb'], 'a\nb\n'],
   ['no base', undefined, ['a\nb\n', 'a\nc\n'], null],
@@ -38,13 +43,21 @@ test('WN-130 siblings that end their lines differently merge by themselves', () 
 
 test('LV-54 only the passages that break the law are asked about', () => {
   const base = '# Mon\na\nb\n# Wed\nc\nd\n';
-  const { decisions } = mergeModel(textReading(base, [base.replace('Mon', 'Tue'), base.replace('b\n', 'b\nnew\n').concat('last\n')]));
-  assert.deepEqual(decisions.map(({ verdict }) => (verdict.state === 'auto' ? verdict.rule : verdict.why)), ['one-changed', 'interdependent', 'one-changed']);
+  const { decisions } = mergeModel(
+    textReading(base, [base.replace('Mon', 'Tue'), base.replace('b\n', 'b\nnew\n').concat('last\n')]),
+  );
+  assert.deepEqual(
+    decisions.map(({ verdict }) => (verdict.state === 'auto' ? verdict.rule : verdict.why)),
+    ['one-changed', 'interdependent', 'one-changed'],
+  );
 });
 
 test('a clash keeps every variant and the base', () => {
   const [card] = mergeModel(textReading('b\n', ['X\n', 'Y\n', 'b\n'])).decisions;
-  assert.deepEqual(card?.cells.map((cell) => cell.is === 'value' && cell.value), ['X\n', 'Y\n', 'b\n']);
+  assert.deepEqual(
+    card?.cells.map((cell) => cell.is === 'value' && cell.value),
+    ['X\n', 'Y\n', 'b\n'],
+  );
   assert.deepEqual(card?.base, { is: 'value', value: 'b\n' });
 });
 

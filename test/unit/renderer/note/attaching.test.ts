@@ -9,7 +9,10 @@ import { noteState } from './notes.ts';
 test('NT-13 a picture that arrives while versions wait is not put where nothing is saved', async () => {
   let arrive = (_: string): void => undefined;
   const late: (Left & { readonly markdown: string })[] = [];
-  const attach: Attach = { keep: () => new Promise((resolve) => (arrive = resolve)), putLate: (left, markdown) => void late.push({ ...left, markdown }) };
+  const attach: Attach = {
+    keep: () => new Promise((resolve) => (arrive = resolve)),
+    putLate: (left, markdown) => void late.push({ ...left, markdown }),
+  };
   const writable = new Compartment();
   let state = noteState('Lamp\n|', [attaching(attach), writable.of([])]);
   const view = {

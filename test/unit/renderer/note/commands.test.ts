@@ -1,7 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { StateCommand } from '@codemirror/state';
-import { formatsAt, insertCode, insertLink, insertTable, setLines, toggleSpan, toggleTick } from '../../../../renderer/note/commands.ts';
+import {
+  formatsAt,
+  insertCode,
+  insertLink,
+  insertTable,
+  setLines,
+  toggleSpan,
+  toggleTick,
+} from '../../../../renderer/note/commands.ts';
 import { dropMark, dropPicture, endBlock, indent, lineAcross, outdent } from '../../../../renderer/note/page-keys.ts';
 import { after, noteState } from './notes.ts';
 
@@ -11,7 +19,11 @@ test('NT-3 emphasis goes round words, and off again', () => {
   assert.equal(after(strong, 'call **B|en** now'), 'call B|en now');
   assert.equal(after(strong, 'call B|en now'), 'call **B|en** now');
   assert.equal(after(strong, 'call |'), 'call **|**');
-  assert.equal(after(strong, '- |one\n- [ ] two| three'), '- **|one**\n- [ ] **two|** three', 'each line of its own, without its marks');
+  assert.equal(
+    after(strong, '- |one\n- [ ] two| three'),
+    '- **|one**\n- [ ] **two|** three',
+    'each line of its own, without its marks',
+  );
   assert.equal(after(toggleSpan('code'), 'a| b |c'), 'a `|b|` c', 'blanks at the ends stay outside');
 });
 

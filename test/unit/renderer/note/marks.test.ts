@@ -7,21 +7,29 @@ import { noteState } from './notes.ts';
 function read(marked: string, hasFocus = true): string {
   const state = noteState(marked);
   let [text, at] = ['', 0];
-  pageDecorations({ state, from: 0, to: state.doc.length, hasFocus, picture: () => null }).between(0, state.doc.length, (from, to, { spec }) => {
-    const isReplaced = from < to && spec.class === undefined;
-    if (!isReplaced || from < at) return;
-    text += state.sliceDoc(at, from) + (spec.widget === undefined ? '' : '▢');
-    at = to;
-  });
+  pageDecorations({ state, from: 0, to: state.doc.length, hasFocus, picture: () => null }).between(
+    0,
+    state.doc.length,
+    (from, to, { spec }) => {
+      const isReplaced = from < to && spec.class === undefined;
+      if (!isReplaced || from < at) return;
+      text += state.sliceDoc(at, from) + (spec.widget === undefined ? '' : '▢');
+      at = to;
+    },
+  );
   return text + state.sliceDoc(at);
 }
 
 function classes(marked: string): readonly string[] {
   const state = noteState(marked);
   const found: string[] = [];
-  pageDecorations({ state, from: 0, to: state.doc.length, hasFocus: false, picture: () => null }).between(0, state.doc.length, (from, to, { spec }) => {
-    if (from === to && typeof spec.class === 'string') found.push(`${state.doc.lineAt(from).number}: ${spec.class}`);
-  });
+  pageDecorations({ state, from: 0, to: state.doc.length, hasFocus: false, picture: () => null }).between(
+    0,
+    state.doc.length,
+    (from, to, { spec }) => {
+      if (from === to && typeof spec.class === 'string') found.push(`${state.doc.lineAt(from).number}: ${spec.class}`);
+    },
+  );
   return found;
 }
 
@@ -30,7 +38,11 @@ test('NT-2 marks are hidden, but for those that one writes in', () => {
   assert.equal(read(note, false), 'One two three five *\n▢six\nseven');
   assert.equal(read(note.replace('two', 'tw|o')), 'One **two** three five *\n▢six\nseven');
   assert.equal(read(`|${note}`), '# One two three five *\n▢six\nseven');
-  assert.equal(read(note.replace('One', '|One').replace('six', 'six|')), 'One two three five *\n▢six\nseven', 'who selects does not write');
+  assert.equal(
+    read(note.replace('One', '|One').replace('six', 'six|')),
+    'One two three five *\n▢six\nseven',
+    'who selects does not write',
+  );
 });
 
 test('NT-2 the address of a picture is hidden from who writes beside it', () => {

@@ -10,7 +10,13 @@ export function noteState(marked: string, more: Extension = []): EditorState {
   const [before = '', inner, after] = marked.split('|');
   const isRange = after !== undefined;
   const head = before.length + (isRange ? (inner ?? '').length : 0);
-  return parsed(EditorState.create({ doc: marked.replaceAll('|', ''), selection: { anchor: before.length, head }, extensions: [SUPPORT, EditorState.allowMultipleSelections.of(true), more] }));
+  return parsed(
+    EditorState.create({
+      doc: marked.replaceAll('|', ''),
+      selection: { anchor: before.length, head },
+      extensions: [SUPPORT, EditorState.allowMultipleSelections.of(true), more],
+    }),
+  );
 }
 
 /** The state once its syntax is known, which takes longer on a busy machine. */
@@ -28,5 +34,7 @@ export function after(command: StateCommand, marked: string): string | null {
   if (!isDone) return null;
   const { from, to } = (next ?? state).selection.main;
   const text = (next ?? state).doc.toString();
-  return from === to ? `${text.slice(0, from)}|${text.slice(from)}` : `${text.slice(0, from)}|${text.slice(from, to)}|${text.slice(to)}`;
+  return from === to
+    ? `${text.slice(0, from)}|${text.slice(from)}`
+    : `${text.slice(0, from)}|${text.slice(from, to)}|${text.slice(to)}`;
 }

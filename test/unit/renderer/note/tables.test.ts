@@ -7,7 +7,8 @@ import { noteState, parsed } from './notes.ts';
 
 test('NT-7 a table that an undo takes away is not drawn on', () => {
   const parts = { link: () => undefined, picture: () => null };
-  const drawn = (state: ReturnType<typeof noteState>): number => state.facet(EditorView.decorations).reduce((sum, set) => sum + (typeof set === 'function' ? 0 : set.size), 0);
+  const drawn = (state: ReturnType<typeof noteState>): number =>
+    state.facet(EditorView.decorations).reduce((sum, set) => sum + (typeof set === 'function' ? 0 : set.size), 0);
   const empty = noteState('Words\n|', tables(parts));
   const table = parsed(empty.update({ changes: { from: 6, insert: '| a | b |\n| --- | --- |\n| 1 | 2 |' } }).state);
   assert.equal(drawn(table), 1);

@@ -24,19 +24,43 @@ test('NT-6 links lead to the web, mail and notes only', () => {
   assert.equal(url('https://example.org/a b'), 'https://example.org/a%20b');
   assert.equal(url('www.example.org'), 'https://www.example.org/');
   assert.equal(url('ada@example.org'), 'mailto:ada@example.org');
-  for (const target of ['javascript:alert(1)', 'JaVaScRiPt:alert(1)', 'file:///etc/passwd', 'data:text/html,x', 'ringleaf://join/x', '//example.org', 'vbscript:x', 'https://']) {
+  for (const target of [
+    'javascript:alert(1)',
+    'JaVaScRiPt:alert(1)',
+    'file:///etc/passwd',
+    'data:text/html,x',
+    'ringleaf://join/x',
+    '//example.org',
+    'vbscript:x',
+    'https://',
+  ]) {
     assert.equal(destinationOf({ kind: 'address', target }, NOTE), null, target);
   }
 });
 
 test('NT-5 every key can be linked to', () => {
-  const odd = ['plan.md', 'a/b', 'with [brackets].md', 'a|b', '/leading', 'per%cent', 'hash#tag.md', 'ends.', 'ümlaut (2).md', '.md', 'a/.md'];
+  const odd = [
+    'plan.md',
+    'a/b',
+    'with [brackets].md',
+    'a|b',
+    '/leading',
+    'per%cent',
+    'hash#tag.md',
+    'ends.',
+    'ümlaut (2).md',
+    '.md',
+    'a/.md',
+  ];
   for (const bucket of ['notes', 'other one']) {
     for (const key of odd) {
       const link = linkTo({ bucket, key }, NOTE);
       const name = /^\[\[([^|\]]+)/.exec(link)?.[1];
       const target = name ?? /\]\((.*)\)$/.exec(link)?.[1] ?? '';
-      assert.ok(names(target, name === undefined ? 'address' : 'name').includes(`${bucket}:${key}`), `${bucket}:${key} by ${link}`);
+      assert.ok(
+        names(target, name === undefined ? 'address' : 'name').includes(`${bucket}:${key}`),
+        `${bucket}:${key} by ${link}`,
+      );
     }
   }
   assert.equal(addressTo({ bucket: 'notes', key: 'a b/c.md' }), '/notes/a%20b/c.md');

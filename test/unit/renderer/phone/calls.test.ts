@@ -8,9 +8,21 @@ import { PHONE_CALL_NAMES } from '../../../../main/phone/phone-calls.ts';
 
 const ROOT = join(import.meta.dirname, '../../../..');
 /** Screens and dialogs to which nothing leads on a phone. */
-const ELSEWHERE = /^renderer\/views\/((activity|doctor|ring|settings|team|transfer|trash|welcome)\/|history\/GoBackDialog)/;
+const ELSEWHERE =
+  /^renderer\/views\/((activity|doctor|ring|settings|team|transfer|trash|welcome)\/|history\/GoBackDialog)/;
 /** Modules of the phone's screens ask for these on computers alone: for what was merged by itself, for letting devices in, to make, rename or keep a folder as a whole, and for addresses of files. */
-const ON_COMPUTERS = ['activity', 'answerDoor', 'answerEverywhere', 'closeDoor', 'door', 'everywhere', 'keepFolder', 'linkFile', 'openDoor', 'setBucket'];
+const ON_COMPUTERS = [
+  'activity',
+  'answerDoor',
+  'answerEverywhere',
+  'closeDoor',
+  'door',
+  'everywhere',
+  'keepFolder',
+  'linkFile',
+  'openDoor',
+  'setBucket',
+];
 
 const IMPORTED = /\bimport (?!type\b)[^;]*?'(\.[^']+\.(?:ts|svelte))'|\bimport\('(\.[^']+)'\)/g;
 const CALLED = /\b(?:client|api)\.(\w+)\(/gi;
@@ -29,6 +41,10 @@ function sourcesOnPhone(): readonly string[] {
 }
 
 test('PH-2 a phone may make the calls of its screens, and no others', () => {
-  const called = new Set(sourcesOnPhone().flatMap((text) => [...text.matchAll(CALLED)].map(([, name = '']) => name)).filter(isCallName));
+  const called = new Set(
+    sourcesOnPhone()
+      .flatMap((text) => [...text.matchAll(CALLED)].map(([, name = '']) => name))
+      .filter(isCallName),
+  );
   assert.deepEqual([...called].sort(), [...PHONE_CALL_NAMES, ...ON_COMPUTERS].sort());
 });

@@ -29,7 +29,12 @@ function openPage() {
   FakeSocket.all.length = 0;
   const location = { href: 'http://192.168.1.20:27000/', hash: '', pathname: '/' };
   const document = Object.assign(new EventTarget(), { hidden: false });
-  Object.assign(globalThis, { document, WebSocket: FakeSocket, sessionStorage: { getItem: () => null }, window: Object.assign(new EventTarget(), { location }) });
+  Object.assign(globalThis, {
+    document,
+    WebSocket: FakeSocket,
+    sessionStorage: { getItem: () => null },
+    window: Object.assign(new EventTarget(), { location }),
+  });
   const states: string[] = [];
   openLink({ onFrame: () => undefined, onState: (state) => states.push(state) });
   const lookAgain = (): void => void document.dispatchEvent(new Event('visibilitychange'));

@@ -11,21 +11,42 @@ import { ALL_SCREENS } from '../../../../renderer/state/screens.ts';
 test('PH-2 a phone is offered only what its key opens', () => {
   assert.deepEqual(ALL_SCREENS.map(({ screen }) => screen).filter(isScreenOnPhone), ['keys', 'merge', 'conflicts']);
   const app = {
-    actions: { now: [{ id: 'history', label: '', detail: '', run: () => undefined }, { id: 'leave-team', label: '', detail: '', run: () => undefined }] },
+    actions: {
+      now: [
+        { id: 'history', label: '', detail: '', run: () => undefined },
+        { id: 'leave-team', label: '', detail: '', run: () => undefined },
+      ],
+    },
     buckets: ['notes'],
     router: { route: { screen: 'keys', bucket: 'notes' } },
     theme: { choice: 'system' },
     status: { phone: { name: 'Ada’s phone' } },
   } as unknown as CommandApp;
-  assert.deepEqual(commandsOf(app).map(({ id }) => id), [
-    'bucket:notes', 'keys', 'conflicts', 'history', 'new-key', 'new-note', 'new-checklist', 'new-record', 'new-json', 'theme-light', 'theme-dark',
-  ]);
+  assert.deepEqual(
+    commandsOf(app).map(({ id }) => id),
+    [
+      'bucket:notes',
+      'keys',
+      'conflicts',
+      'history',
+      'new-key',
+      'new-note',
+      'new-checklist',
+      'new-record',
+      'new-json',
+      'theme-light',
+      'theme-dark',
+    ],
+  );
 });
 
 test('PH-3 a code leaves the address as soon as it is read', () => {
   const replaced: unknown[] = [];
   const location = { hash: '#phone=dGhpcyBpcyBhIGNvZGU', pathname: '/' };
-  Object.assign(globalThis, { window: { location }, history: { state: null, replaceState: (_state: unknown, _title: string, to: string) => replaced.push(to) } });
+  Object.assign(globalThis, {
+    window: { location },
+    history: { state: null, replaceState: (_state: unknown, _title: string, to: string) => replaced.push(to) },
+  });
   assert.equal(takeCode(), 'dGhpcyBpcyBhIGNvZGU');
   assert.deepEqual(replaced, ['/']);
   for (const hash of ['', '#/keys/notes', '#phone=', `#phone=${'x'.repeat(65)}`, '#phone=a/b']) {
@@ -37,10 +58,15 @@ test('PH-3 a code leaves the address as soon as it is read', () => {
 test('PH-5 a page that stays open renews its key once a day', async (t) => {
   const day = 24 * 3_600_000;
   let isThere = true;
-  const { mock } = t.mock.method(globalThis, 'fetch', () => (isThere ? Promise.resolve(new Response()) : Promise.reject(new Error('away'))));
+  const { mock } = t.mock.method(globalThis, 'fetch', () =>
+    isThere ? Promise.resolve(new Response()) : Promise.reject(new Error('away')),
+  );
   const renewal = new KeyRenewal();
   for (const nowMs of [0, 4_000, day - 1]) renewal.look(nowMs);
-  assert.deepEqual(mock.calls.map(({ arguments: asked }) => asked), [['/', { method: 'HEAD' }]]);
+  assert.deepEqual(
+    mock.calls.map(({ arguments: asked }) => asked),
+    [['/', { method: 'HEAD' }]],
+  );
   isThere = false;
   renewal.look(day);
   await new Promise((resolve) => setImmediate(resolve));

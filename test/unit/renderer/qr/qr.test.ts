@@ -15,7 +15,8 @@ function paint({ size, d }: QrPath): { data: Uint8ClampedArray; width: number; h
   for (const [, x, y, length, back] of d.matchAll(/M(\d+) (\d+)h(\d+)v1h-(\d+)z/g)) {
     assert.equal(length, back, 'a closed rectangle');
     for (let row = Number(y) * MODULE_PIXELS; row < (Number(y) + 1) * MODULE_PIXELS; row += 1) {
-      for (let column = Number(x) * MODULE_PIXELS; column < (Number(x) + Number(length)) * MODULE_PIXELS; column += 1) data.set([0, 0, 0], (row * side + column) * 4);
+      for (let column = Number(x) * MODULE_PIXELS; column < (Number(x) + Number(length)) * MODULE_PIXELS; column += 1)
+        data.set([0, 0, 0], (row * side + column) * 4);
     }
   }
   return { data, width: side, height: side };
@@ -23,15 +24,28 @@ function paint({ size, d }: QrPath): { data: Uint8ClampedArray; width: number; h
 
 test('WN-20 the picture of a link reads back as it', () => {
   const letter = fc.constantFrom(...'ABCXYZabcxyz0189-_');
-  const link = fc.string({ unit: letter, minLength: 1, maxLength: 1_600, size: 'max' }).map((code) => `ringleaf://join/${code}`);
-  fc.assert(fc.property(link, (text) => assert.equal(decodeQR(paint(qrPath(text)), { timeLimit: 2_000 }), text)), { numRuns: 40 });
+  const link = fc
+    .string({ unit: letter, minLength: 1, maxLength: 1_600, size: 'max' })
+    .map((code) => `ringleaf://join/${code}`);
+  fc.assert(
+    fc.property(link, (text) => assert.equal(decodeQR(paint(qrPath(text)), { timeLimit: 2_000 }), text)),
+    { numRuns: 40 },
+  );
 });
 
 test('WN-20 there are four light modules on each side', () => {
   const { size, d } = qrPath('ringleaf://join/abc');
-  const dark = [...d.matchAll(/M(\d+) (\d+)h(\d+)/g)].map(([, x, y, length]) => [Number(x), Number(x) + Number(length), Number(y), Number(y) + 1]);
+  const dark = [...d.matchAll(/M(\d+) (\d+)h(\d+)/g)].map(([, x, y, length]) => [
+    Number(x),
+    Number(x) + Number(length),
+    Number(y),
+    Number(y) + 1,
+  ]);
   const at = (index: number): number[] => dark.map((one) => one[index] ?? 0);
-  assert.deepEqual([Math.min(...at(0)), Math.max(...at(1)), Math.min(...at(2)), Math.max(...at(3))], [4, size - 4, 4, size - 4]);
+  assert.deepEqual(
+    [Math.min(...at(0)), Math.max(...at(1)), Math.min(...at(2)), Math.max(...at(3))],
+    [4, size - 4, 4, size - 4],
+  );
 });
 
 const png = (width: number, height: number): Uint8Array => {
@@ -56,9 +70,11 @@ test('WN-21 a picture is known and refused by its first bytes', () => {
   assert.deepEqual(pictureSize(jpeg(4_000, 3_000)), { width: 4_000, height: 3_000 });
   assert.deepEqual(pictureSize(jpeg(4_000, 3_000, 65_535)), { width: 4_000, height: 3_000 });
   assert.equal(pictureProblem(1_000, png(5_000, 10_000)), undefined);
-  for (const head of [png(60_000, 60_000), png(0xffffffff, 0xffffffff), png(0, 10), jpeg(65_535, 65_535)]) assert.match(pictureProblem(1_000, head) ?? '', /too many pixels/);
+  for (const head of [png(60_000, 60_000), png(0xffffffff, 0xffffffff), png(0, 10), jpeg(65_535, 65_535)])
+    assert.match(pictureProblem(1_000, head) ?? '', /too many pixels/);
   assert.match(pictureProblem(PICTURE_BYTES_MAX + 1, png(10, 10)) ?? '', /too large/);
-  for (const text of ['', 'GIF89a', '<svg xmlns="http://www.w3.org/2000/svg"/>', 'RIFF....WEBP']) assert.match(pictureProblem(10, Buffer.from(text)) ?? '', /no PNG or JPEG/);
+  for (const text of ['', 'GIF89a', '<svg xmlns="http://www.w3.org/2000/svg"/>', 'RIFF....WEBP'])
+    assert.match(pictureProblem(10, Buffer.from(text)) ?? '', /no PNG or JPEG/);
 });
 
 test('WN-21 no bytes make reading a picture fail or hang', () => {

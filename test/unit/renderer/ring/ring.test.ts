@@ -3,18 +3,39 @@ import '../merge/svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ApiEvent, MemberInfo, Placement, RingInfo } from '../../../../main/api/contract.ts';
-import { arcPath, CENTRE, pointAt, seatAt, trackPaths, TRACKS, turnAt, turnOf } from '../../../../renderer/ring/drawing.ts';
-import { coverageOf, coverageWords, groupsOf, keepersOf, seated, sharesOf } from '../../../../renderer/ring/ownership.ts';
+import {
+  arcPath,
+  CENTRE,
+  pointAt,
+  seatAt,
+  trackPaths,
+  TRACKS,
+  turnAt,
+  turnOf,
+} from '../../../../renderer/ring/drawing.ts';
+import {
+  coverageOf,
+  coverageWords,
+  groupsOf,
+  keepersOf,
+  seated,
+  sharesOf,
+} from '../../../../renderer/ring/ownership.ts';
 import { oneAtATime } from '../../../../renderer/state/one-at-a-time.ts';
 
 const { RingScreen } = await import('../../../../renderer/state/ring.svelte.ts');
 
-const OWNERS = [['a', 'b'], ['a', 'c'], ['b', 'a'], ['c', 'b']];
+const OWNERS = [
+  ['a', 'b'],
+  ['a', 'c'],
+  ['b', 'a'],
+  ['c', 'b'],
+];
 const member = (memberId: string, more: Partial<MemberInfo> = {}): MemberInfo =>
   ({ memberId, name: memberId, status: 'up', liveness: 'alive', ...more }) as MemberInfo;
 const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-test('positions rise clockwise from twelve o\'clock, and back', () => {
+test("positions rise clockwise from twelve o'clock, and back", () => {
   assert.deepEqual(pointAt(0, 100), { x: CENTRE, y: CENTRE - 100 });
   assert.deepEqual(pointAt(0.25, 100), { x: CENTRE + 100, y: CENTRE });
   for (const turn of [0, 0.1, 0.49, 0.75, 0.999]) assert.ok(Math.abs(turnAt(pointAt(turn, 150)) - turn) < 0.001);
@@ -24,7 +45,10 @@ test('positions rise clockwise from twelve o\'clock, and back', () => {
 
 test('WN-1 neighbouring partitions of one owner are one arc', () => {
   const paths = trackPaths(OWNERS);
-  assert.deepEqual(paths.map(({ track, member: owner }) => `${track}${owner}`), ['0a', '0b', '0c', '1b', '1c', '1a']);
+  assert.deepEqual(
+    paths.map(({ track, member: owner }) => `${track}${owner}`),
+    ['0a', '0b', '0c', '1b', '1c', '1a'],
+  );
   const outer = TRACKS[0]?.radius ?? 0;
   assert.equal(paths[0]?.d, arcPath(0, 0.5, outer));
   assert.equal((paths.find(({ track, member: owner }) => track === 1 && owner === 'b')?.d.match(/M/g) ?? []).length, 2);
@@ -43,36 +67,66 @@ test('one member stands in the middle, more stand round it', () => {
 });
 
 test('shares count first copies and all copies', () => {
-  assert.deepEqual([...sharesOf(OWNERS)].sort(), [['a', { first: 2, any: 3 }], ['b', { first: 1, any: 3 }], ['c', { first: 1, any: 2 }]]);
+  assert.deepEqual([...sharesOf(OWNERS)].sort(), [
+    ['a', { first: 2, any: 3 }],
+    ['b', { first: 1, any: 3 }],
+    ['c', { first: 1, any: 2 }],
+  ]);
 });
 
 test('members keep their order everywhere, former ones have no seat', () => {
-  const members = [member('c'), member('x', { status: 'removed' }), member('a', { status: 'leaving' }), member('y', { status: 'left' })];
-  assert.deepEqual(seated(members).map(({ memberId }) => memberId), ['a', 'c']);
+  const members = [
+    member('c'),
+    member('x', { status: 'removed' }),
+    member('a', { status: 'leaving' }),
+    member('y', { status: 'left' }),
+  ];
+  assert.deepEqual(
+    seated(members).map(({ memberId }) => memberId),
+    ['a', 'c'],
+  );
 });
 
 test('WN-2 coverage says how many partitions lack how many copies', () => {
-  const words = (here: string, wanted: number | 'all' = 2): string => coverageWords(coverageOf(groupsOf(OWNERS, (id) => here.includes(id))), wanted);
+  const words = (here: string, wanted: number | 'all' = 2): string =>
+    coverageWords(coverageOf(groupsOf(OWNERS, (id) => here.includes(id))), wanted);
   assert.equal(words('abc'), 'Every partition has all 2 copies at hand.');
   assert.equal(words('ab'), 'Of 4 partitions 2 have 1 of 2 copies at hand.');
   assert.equal(words('c'), 'Of 4 partitions 2 have no copy at hand, 2 have 1 of 2 copies at hand.');
   assert.equal(words('z'), 'All 4 partitions have no copy at hand.');
   assert.match(words('abc', 3), /devices for 2 of the 3 copies/);
-  assert.deepEqual(groupsOf(OWNERS, (id) => id !== 'c').map(({ atHand }) => atHand), [1, 1, 2, 2]);
+  assert.deepEqual(
+    groupsOf(OWNERS, (id) => id !== 'c').map(({ atHand }) => atHand),
+    [1, 1, 2, 2],
+  );
 });
 
 test('a key’s keepers are primaries in order, then stand-ins', () => {
   const placement: Placement = {
-    partition: 1, position: '0'.repeat(32), primaries: ['a', 'b', 'c', 'd'], fallbacks: ['e', 'f'], dots: [], silent: [],
+    partition: 1,
+    position: '0'.repeat(32),
+    primaries: ['a', 'b', 'c', 'd'],
+    fallbacks: ['e', 'f'],
+    dots: [],
+    silent: [],
     holders: [
-      { member: 'e', dots: ['x:1'], durable: true }, { member: 'a', dots: ['x:1'], durable: true },
-      { member: 'b', dots: ['x:1'], durable: false }, { member: 'f', dots: [], durable: true },
+      { member: 'e', dots: ['x:1'], durable: true },
+      { member: 'a', dots: ['x:1'], durable: true },
+      { member: 'b', dots: ['x:1'], durable: false },
+      { member: 'f', dots: [], durable: true },
     ],
   };
   const rows = keepersOf(placement, (id) => (id === 'd' ? 'down' : 'alive'));
-  assert.deepEqual(rows.map(({ member: id, rank, state }) => [id, rank, state]), [
-    ['a', 1, 'kept'], ['b', 2, 'unsynced'], ['c', 3, 'missing'], ['d', 4, 'unreachable'], ['e', null, 'kept'],
-  ]);
+  assert.deepEqual(
+    rows.map(({ member: id, rank, state }) => [id, rank, state]),
+    [
+      ['a', 1, 'kept'],
+      ['b', 2, 'unsynced'],
+      ['c', 3, 'missing'],
+      ['d', 4, 'unreachable'],
+      ['e', null, 'kept'],
+    ],
+  );
 });
 
 test('WN-4 many calls for one question repeat it once', async () => {
@@ -99,7 +153,15 @@ function setUp() {
       placement: ({ bucket, key }) => {
         world.asked.push(`${bucket}/${key}`);
         if (world.error !== null) return Promise.reject(world.error);
-        return Promise.resolve({ partition: key.length, position: '', primaries: [], fallbacks: [], holders: [], dots: [], silent: [] });
+        return Promise.resolve({
+          partition: key.length,
+          position: '',
+          primaries: [],
+          fallbacks: [],
+          holders: [],
+          dots: [],
+          silent: [],
+        });
       },
     },
     onEvent: (handler) => (handlers.add(handler), () => handlers.delete(handler)),

@@ -7,18 +7,41 @@ import { answersOf, problemsOf, settingsWords, type BucketSettings } from '../..
 
 const { BucketSettingsForm } = await import('../../../../renderer/state/bucket-settings.svelte.ts');
 
-const DEFAULTS: BucketSettings = { n: 3, r: 'quorum', w: 'quorum', sloppy: true, resolution: 'siblings', historyVersions: 10, historyDays: 30, merging: 'people' };
-const said = (change: Partial<BucketSettings>, machines = 5): string => settingsWords({ ...DEFAULTS, ...change }, machines).meaning.join('\n');
-const warned = (change: Partial<BucketSettings>, machines = 5): string => settingsWords({ ...DEFAULTS, ...change }, machines).warnings.join('\n');
+const DEFAULTS: BucketSettings = {
+  n: 3,
+  r: 'quorum',
+  w: 'quorum',
+  sloppy: true,
+  resolution: 'siblings',
+  historyVersions: 10,
+  historyDays: 30,
+  merging: 'people',
+};
+const said = (change: Partial<BucketSettings>, machines = 5): string =>
+  settingsWords({ ...DEFAULTS, ...change }, machines).meaning.join('\n');
+const warned = (change: Partial<BucketSettings>, machines = 5): string =>
+  settingsWords({ ...DEFAULTS, ...change }, machines).warnings.join('\n');
 
 test('the awaited answers are those of the engine', () => {
-  assert.deepEqual([1, 2, 3, 4, 5].map((copies) => answersOf('quorum', copies)), [1, 2, 2, 3, 3]);
+  assert.deepEqual(
+    [1, 2, 3, 4, 5].map((copies) => answersOf('quorum', copies)),
+    [1, 2, 2, 3, 3],
+  );
   assert.deepEqual([answersOf('all', 3), answersOf('one', 3), answersOf('any', 3), answersOf(5, 3)], [3, 1, 1, 3]);
 });
 
 test('the default has plain words and no warning', () => {
   const words = said({});
-  for (const part of ['kept on 3 different devices', 'done when 2 of its 3 devices have it', 'while one of them is away', 'Opening waits for 2 of 3 copies', 'sees it, unless stand-ins', 'both versions are kept', 'last 10 versions', 'for 30 days']) {
+  for (const part of [
+    'kept on 3 different devices',
+    'done when 2 of its 3 devices have it',
+    'while one of them is away',
+    'Opening waits for 2 of 3 copies',
+    'sees it, unless stand-ins',
+    'both versions are kept',
+    'last 10 versions',
+    'for 30 days',
+  ]) {
     assert.ok(words.includes(part), `${part} in:\n${words}`);
   }
   assert.equal(warned({}), '');
@@ -51,18 +74,27 @@ test('r and w decide whether readers see the last save', () => {
 
 test('impossible numbers cannot be saved', () => {
   assert.deepEqual(problemsOf(DEFAULTS), {});
-  assert.deepEqual(Object.keys(problemsOf({ ...DEFAULTS, r: 4, w: 5, historyVersions: 101, historyDays: NaN })), ['r', 'w', 'historyVersions', 'historyDays']);
+  assert.deepEqual(Object.keys(problemsOf({ ...DEFAULTS, r: 4, w: 5, historyVersions: 101, historyDays: NaN })), [
+    'r',
+    'w',
+    'historyVersions',
+    'historyDays',
+  ]);
   assert.deepEqual(problemsOf({ ...DEFAULTS, n: 'all', r: 9, w: 9, historyVersions: 0, historyDays: 3_650 }), {});
 });
 
 function setUp() {
-  const buckets = new Map<string, BucketSettings>([['a', DEFAULTS], ['b', { ...DEFAULTS, n: 5 }]]);
+  const buckets = new Map<string, BucketSettings>([
+    ['a', DEFAULTS],
+    ['b', { ...DEFAULTS, n: 5 }],
+  ]);
   const sent: Params<'setBucket'>[] = [];
   const world = { error: null as Error | null };
   const saved: string[] = [];
   const form = new BucketSettingsForm({
     api: {
-      getBucket: ({ bucket }) => (world.error ? Promise.reject(world.error) : Promise.resolve({ bucket, ...buckets.get(bucket)! })),
+      getBucket: ({ bucket }) =>
+        world.error ? Promise.reject(world.error) : Promise.resolve({ bucket, ...buckets.get(bucket)! }),
       setBucket: (params) => {
         sent.push(params);
         if (world.error) return Promise.reject(world.error);

@@ -77,14 +77,29 @@ const OF_THE_PART: Readonly<Record<string, readonly string[]>> = {
   'views/keys/NewPage.svelte': ['Enter'],
 };
 const WRITTEN: Readonly<Record<string, string>> = {
-  ArrowUp: '↑', ArrowDown: '↓', ArrowLeft: '←', ArrowRight: '→', Escape: 'Esc', Delete: 'Del', PageUp: 'PgUp', PageDown: 'PgDn', ' ': 'Space', 'Mod-s': 'S', 'Mod-z': 'Z', 'Mod-y': 'Y', 'Mod-f': 'F', 'Mod-g': 'G',
+  ArrowUp: '↑',
+  ArrowDown: '↓',
+  ArrowLeft: '←',
+  ArrowRight: '→',
+  Escape: 'Esc',
+  Delete: 'Del',
+  PageUp: 'PgUp',
+  PageDown: 'PgDn',
+  ' ': 'Space',
+  'Mod-s': 'S',
+  'Mod-z': 'Z',
+  'Mod-y': 'Y',
+  'Mod-f': 'F',
+  'Mod-g': 'G',
 };
 
 /** Named keys as the code compares, switches over, or looks them up. */
 function keysIn(text: string): readonly string[] {
   const compared = [...text.matchAll(/\b(?:key|letter)(?:\.toLowerCase\(\))?\s*[!=]==\s*'([^']+)'/g)];
   const cases = text.includes('event.key') ? [...text.matchAll(/case '([^' ]{1,12})':/g)] : [];
-  const tables = [...text.matchAll(/(?:STEPS|steps)\b[^=]*= \{([^;]*?)\}\s*;/g)].flatMap(([, body]) => [...(body ?? '').matchAll(/(?:^|[{,\s])([A-Za-z]+):/g)]);
+  const tables = [...text.matchAll(/(?:STEPS|steps)\b[^=]*= \{([^;]*?)\}\s*;/g)].flatMap(([, body]) => [
+    ...(body ?? '').matchAll(/(?:^|[{,\s])([A-Za-z]+):/g),
+  ]);
   const bound = [...text.matchAll(/\{ key: '([^']+)'/g)];
   return [...compared, ...cases, ...tables, ...bound].map(([, key]) => key ?? '');
 }
@@ -96,7 +111,9 @@ function toldIn(title: string): readonly string[] {
 }
 
 test('FM-8 every key that a view handles is in the help', () => {
-  const listening = [...sources].filter(([, text]) => /KeyboardEvent|onkeydown|keymap\.of/.test(text) && keysIn(text).length > 0);
+  const listening = [...sources].filter(
+    ([, text]) => /KeyboardEvent|onkeydown|keymap\.of/.test(text) && keysIn(text).length > 0,
+  );
   assert.ok(listening.length > 15, 'they were found');
   for (const [file, text] of listening) {
     const groups = TOLD_IN[file];
@@ -106,7 +123,10 @@ test('FM-8 every key that a view handles is in the help', () => {
       if (OF_THE_PART[file]?.includes(key)) continue;
       const last = key.replace(/^.*-(?=.)/, '');
       const word = WRITTEN[key] ?? WRITTEN[last] ?? last;
-      assert.ok(told.has(word) || (told.has('Mod') && told.has(word.toUpperCase())), `${file}: ${key} is not told in ${groups.join()}`);
+      assert.ok(
+        told.has(word) || (told.has('Mod') && told.has(word.toUpperCase())),
+        `${file}: ${key} is not told in ${groups.join()}`,
+      );
     }
   }
 });
@@ -120,7 +140,12 @@ test('FM-8 no group of the help says one key twice', () => {
 
 function appAt(route: Route, over: Partial<CommandApp> = {}) {
   const went: string[] = [];
-  const tell = (what: string) => (...args: readonly unknown[]) => void went.push(`${what} ${args.map((arg) => (typeof arg === 'object' ? (arg as { screen: string }).screen : String(arg))).join(' ')}`);
+  const tell =
+    (what: string) =>
+    (...args: readonly unknown[]) =>
+      void went.push(
+        `${what} ${args.map((arg) => (typeof arg === 'object' ? (arg as { screen: string }).screen : String(arg))).join(' ')}`,
+      );
   const app = {
     actions: { now: [] },
     buckets: ['notes', 'stock'],
@@ -136,23 +161,32 @@ function appAt(route: Route, over: Partial<CommandApp> = {}) {
 
 /** Ids that views offer while they are on the page. */
 function offered(): readonly string[] {
-  return [...sources.values()].flatMap((text) => [...text.matchAll(/actions\.offer\(\[([^]*?)\]\)/g)]).flatMap(([, body]) => [...(body ?? '').matchAll(/\bid: '([\w-]+)'/g)].map(([, id]) => id ?? ''));
+  return [...sources.values()]
+    .flatMap((text) => [...text.matchAll(/actions\.offer\(\[([^]*?)\]\)/g)])
+    .flatMap(([, body]) => [...(body ?? '').matchAll(/\bid: '([\w-]+)'/g)].map(([, id]) => id ?? ''));
 }
 
 test('FM-8 the palette leads to every screen and opens every dialog', () => {
   const { app, went } = appAt({ screen: 'keys', bucket: 'notes' });
-  const out = appAt({ screen: 'team' }, { status: { membership: { status: 'removed' } } as unknown as CommandApp['status'] });
+  const out = appAt(
+    { screen: 'team' },
+    { status: { membership: { status: 'removed' } } as unknown as CommandApp['status'] },
+  );
   for (const command of commandsOf(app)) command.run();
   for (const command of commandsOf(out.app)) command.run();
   const all = [...went, ...out.went].join('\n');
   const text = (file: string): string => sources.get(file) ?? assert.fail(file);
   const screens = ALL_SCREENS.map(({ screen }) => screen);
   // Welcome is for a device without a team; one conflict is merged from the inbox, or from its key.
-  for (const screen of screens.filter((one) => one !== 'welcome' && one !== 'merge')) assert.match(all, new RegExp(`^go ${screen}`, 'm'));
+  for (const screen of screens.filter((one) => one !== 'welcome' && one !== 'merge'))
+    assert.match(all, new RegExp(`^go ${screen}`, 'm'));
   assert.ok(offered().includes('merge-key'));
-  const overlays = [...(/export type Overlay = ([^;]+);/.exec(text('state/overlays.svelte.ts'))?.[1] ?? '').matchAll(/'([\w-]+)'/g)].map(([, name]) => name ?? '');
+  const overlays = [
+    ...(/export type Overlay =([^;]+);/.exec(text('state/overlays.svelte.ts'))?.[1] ?? '').matchAll(/'([\w-]+)'/g),
+  ].map(([, name]) => name ?? '');
   assert.ok(overlays.length > 4);
-  for (const overlay of overlays.filter((one) => one !== 'palette')) assert.match(all, new RegExp(overlay === 'new-key' ? '^new notes' : `^show ${overlay}`, 'm'), overlay);
+  for (const overlay of overlays.filter((one) => one !== 'palette'))
+    assert.match(all, new RegExp(overlay === 'new-key' ? '^new notes' : `^show ${overlay}`, 'm'), overlay);
   for (const { kind } of TEMPLATES) assert.match(all, new RegExp(`^new notes ${kind}`, 'm'));
   assert.match(all, /^back notes$/m);
   assert.match(all, /^theme light\ntheme dark$/m);
@@ -163,7 +197,8 @@ test('FM-8 what a shortcut does, the palette does too', () => {
   const known = new Set([...ids, ...offered()]);
   assert.equal(new Set(ids).size, ids.length, 'each id once');
   for (const { title, rows } of SHORTCUTS) {
-    for (const { command, words } of rows) if (command !== undefined) assert.ok(known.has(command), `${title}: ${words} → ${command}`);
+    for (const { command, words } of rows)
+      if (command !== undefined) assert.ok(known.has(command), `${title}: ${words} → ${command}`);
   }
 });
 

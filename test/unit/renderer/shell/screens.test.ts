@@ -42,6 +42,9 @@ test('FM-8 no two screens have the same letter or menu line', () => {
 });
 
 test('FM-8 the app menu has the screens of the window menu', () => {
-  const screens = MENU.filter(({ line }) => line !== 'settings').map(({ line, label }) => ({ label, route: hrefOf({ screen: line }) }));
+  const screens = MENU.filter(({ line }) => line !== 'settings').map(({ line, label }) => ({
+    label,
+    route: hrefOf({ screen: line }),
+  }));
   assert.deepEqual(GO_MENU, screens);
 });

@@ -10,13 +10,26 @@ import type { Client } from '../../../../renderer/state/client.ts';
 
 /** Notices are components, which only a browser has. */
 registerHooks({
-  resolve: (name, context, next) => (name === 'svelte-sonner' ? { url: 'data:text/javascript,export const toast = undefined;', shortCircuit: true } : next(name, context)),
+  resolve: (name, context, next) =>
+    name === 'svelte-sonner'
+      ? { url: 'data:text/javascript,export const toast = undefined;', shortCircuit: true }
+      : next(name, context),
 });
 
 async function openApp(context: TestContext, calls: Readonly<Partial<Record<string, unknown>>>) {
   context.mock.timers.enable({ apis: ['setInterval'] });
-  const page = { location: { hash: '' }, history: {}, localStorage: { getItem: () => null }, addEventListener: () => undefined, matchMedia: () => ({ matches: false, addEventListener: () => undefined }) };
-  Object.assign(globalThis, { window: { ...page, navigator: {} }, document: { hidden: true, documentElement: { style: {}, dataset: {} }, addEventListener: () => undefined }, ...page });
+  const page = {
+    location: { hash: '' },
+    history: {},
+    localStorage: { getItem: () => null },
+    addEventListener: () => undefined,
+    matchMedia: () => ({ matches: false, addEventListener: () => undefined }),
+  };
+  Object.assign(globalThis, {
+    window: { ...page, navigator: {} },
+    document: { hidden: true, documentElement: { style: {}, dataset: {} }, addEventListener: () => undefined },
+    ...page,
+  });
   const { App } = await import('../../../../renderer/state/app.svelte.ts');
   const asked: string[] = [];
   const get = (_: object, name: string): unknown => {
@@ -35,7 +48,8 @@ test('SH-10 an import into a new folder asks for the folders once', async (conte
     buckets: () => ((asked += 1), Promise.resolve({ buckets: asked === 1 ? [] : ['inventory'] })),
   });
   await app.refreshBuckets();
-  for (let at = 0; at < 1_000; at += 1) for (const handler of handlers) handler({ type: 'put', bucket: 'inventory', key: `${at}`, context: 'x' });
+  for (let at = 0; at < 1_000; at += 1)
+    for (const handler of handlers) handler({ type: 'put', bucket: 'inventory', key: `${at}`, context: 'x' });
   await new Promise((resolve) => setImmediate(resolve));
   assert.ok(asked <= 3, `asked ${asked} times`);
 });
@@ -45,7 +59,14 @@ test('WN-153 folders that nobody could tell of yet are asked for again', async (
   const { app } = await openApp(context, {
     onLink: () => undefined,
     onEvent: () => undefined,
-    status: () => Promise.resolve({ team: { teamId: 't' }, membership: { status: 'up' }, quarantine: null, counts: { members: 2, alive: 2 }, transfers: { owed: 0 } }),
+    status: () =>
+      Promise.resolve({
+        team: { teamId: 't' },
+        membership: { status: 'up' },
+        quarantine: null,
+        counts: { members: 2, alive: 2 },
+        transfers: { owed: 0 },
+      }),
     members: () => Promise.resolve([]),
     keys: () => Promise.resolve({ keys: [{}] }),
     buckets: () => Promise.resolve(pages.shift()),
@@ -61,7 +82,14 @@ test('WN-153 a device with records never shows a team without folders', async (c
   const { app } = await openApp(context, {
     onLink: () => undefined,
     onEvent: () => undefined,
-    status: () => Promise.resolve({ team: { teamId: 't' }, membership: { status: 'up' }, quarantine: null, counts: { keys: 29, members: 2, alive: 1 }, transfers: { owed: 0 } }),
+    status: () =>
+      Promise.resolve({
+        team: { teamId: 't' },
+        membership: { status: 'up' },
+        quarantine: null,
+        counts: { keys: 29, members: 2, alive: 1 },
+        transfers: { owed: 0 },
+      }),
     members: () => Promise.resolve([]),
     buckets: () => Promise.resolve({ buckets: [], partial: [0, 1] }),
   });
@@ -76,7 +104,13 @@ test('WN-153 a device with records never shows a team without folders', async (c
 
 test('PH-2 PH-5 a window on a phone asks what it may, and renews its key', async (context) => {
   const renewed = context.mock.method(globalThis, 'fetch', () => Promise.resolve(new Response()));
-  const status = { phone: { name: 'Ada’s phone' }, team: { teamId: 't' }, membership: { status: 'up' }, counts: { members: 2, alive: 2 }, transfers: { owed: 0 } };
+  const status = {
+    phone: { name: 'Ada’s phone' },
+    team: { teamId: 't' },
+    membership: { status: 'up' },
+    counts: { members: 2, alive: 2 },
+    transfers: { owed: 0 },
+  };
   const { app, asked } = await openApp(context, {
     onLink: () => undefined,
     onEvent: () => undefined,

@@ -20,7 +20,10 @@ function setUp() {
   /** Those named are away, the others here. */
   const look = async (names: string, atMs: number): Promise<readonly string[]> => {
     const members = ['me', 'ann', 'ben', 'cleo'].map((memberId) => ({
-      memberId, self: memberId === 'me', status: 'up' as const, liveness: names.split(' ').includes(memberId) ? ('down' as const) : ('alive' as const),
+      memberId,
+      self: memberId === 'me',
+      status: 'up' as const,
+      liveness: names.split(' ').includes(memberId) ? ('down' as const) : ('alive' as const),
     }));
     away.look(members, atMs);
     await settled();

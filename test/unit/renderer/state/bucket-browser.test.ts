@@ -11,14 +11,31 @@ import { entriesIn, grown, idOf, isFolder, lastKeyIn, type ListEntry } from '../
 
 const { BucketBrowser } = await import('../../../../renderer/state/bucket-browser.svelte.ts');
 
-const row = (key: string, siblings = 1): KeyRow => ({ key, siblings, contentType: /\.png$/.test(key) ? 'image/png' : 'text/plain', size: 1, writtenBy: 'ada', writtenAt: '2026-11-20T14:02:00.000Z' });
+const row = (key: string, siblings = 1): KeyRow => ({
+  key,
+  siblings,
+  contentType: /\.png$/.test(key) ? 'image/png' : 'text/plain',
+  size: 1,
+  writtenBy: 'ada',
+  writtenAt: '2026-11-20T14:02:00.000Z',
+});
 const name = (at: number): string => String(at).padStart(6, '0');
 const many = (count: number, before = ''): string[] => Array.from({ length: count }, (_, at) => before + name(at));
 const settle = (ms = 0): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
-const shown = (entries: readonly ListEntry[]): string[] => entries.map((entry) => (isFolder(entry) ? `${entry.name} ${entry.keys}${entry.isPassed ? '+' : ''}` : entry.key));
+const shown = (entries: readonly ListEntry[]): string[] =>
+  entries.map((entry) => (isFolder(entry) ? `${entry.name} ${entry.keys}${entry.isPassed ? '+' : ''}` : entry.key));
 
 async function setUp(keys: readonly string[], firstPage = new FirstPage()) {
-  const world = { keys: [...keys].sort(), asked: [] as Params<'keys'>[], holds: false, fails: false, partial: [] as number[], writtenAt: '2026-11-20T14:02:00.000Z', summed: 0, texts: new Map<string, string>() };
+  const world = {
+    keys: [...keys].sort(),
+    asked: [] as Params<'keys'>[],
+    holds: false,
+    fails: false,
+    partial: [] as number[],
+    writtenAt: '2026-11-20T14:02:00.000Z',
+    summed: 0,
+    texts: new Map<string, string>(),
+  };
   const waiting: (() => void)[] = [];
   const handlers = new Set<(event: ApiEvent) => void>();
   const api = {
@@ -29,7 +46,11 @@ async function setUp(keys: readonly string[], firstPage = new FirstPage()) {
       const page = all.slice(0, limit);
       if (world.holds) await new Promise<void>((resolve) => waiting.push(resolve));
       if (world.fails) throw new Error('nobody answers');
-      return { keys: page.map((key) => ({ ...row(key), writtenAt: world.writtenAt })), ...(all.length > limit && { next: page.at(-1) ?? '' }), ...(world.partial.length > 0 && { partial: world.partial }) };
+      return {
+        keys: page.map((key) => ({ ...row(key), writtenAt: world.writtenAt })),
+        ...(all.length > limit && { next: page.at(-1) ?? '' }),
+        ...(world.partial.length > 0 && { partial: world.partial }),
+      };
     },
   };
   const summaries: Api['summaries'] = async ({ keys }) => {
@@ -37,11 +58,28 @@ async function setUp(keys: readonly string[], firstPage = new FirstPage()) {
     return { summaries: keys.map((key) => ({ key, line: '', pictures: picturesIn(world.texts.get(key) ?? '') })) };
   };
   const search: Api['search'] = async ({ q }) => {
-    const hits = [...world.texts].filter(([, text]) => text.includes(q)).map(([key]) => ({ bucket: 'b', key, contentType: 'text/plain', where: 'text' as const, snippet: '', writtenAt: '' }));
+    const hits = [...world.texts]
+      .filter(([, text]) => text.includes(q))
+      .map(([key]) => ({
+        bucket: 'b',
+        key,
+        contentType: 'text/plain',
+        where: 'text' as const,
+        snippet: '',
+        writtenAt: '',
+      }));
     return { hits, complete: true };
   };
   const open = async (): Promise<InstanceType<typeof BucketBrowser>> => {
-    const made = new BucketBrowser({ client: { ...api, search, summaries }, firstPage, onEvent: (handler) => (handlers.add(handler), () => handlers.delete(handler)), onReconnect: () => () => undefined }, 'b');
+    const made = new BucketBrowser(
+      {
+        client: { ...api, search, summaries },
+        firstPage,
+        onEvent: (handler) => (handlers.add(handler), () => handlers.delete(handler)),
+        onReconnect: () => () => undefined,
+      },
+      'b',
+    );
     await settle();
     return made;
   };
@@ -66,7 +104,10 @@ test('WN-33 a list begins with one page, then larger ones', async () => {
   assert.deepEqual([world.asked.length, browser.entries.length], [1, 200]);
   await browser.loadMore();
   await browser.loadMore();
-  assert.deepEqual(world.asked.map(({ limit }) => limit), [200, 200, 1_000]);
+  assert.deepEqual(
+    world.asked.map(({ limit }) => limit),
+    [200, 200, 1_000],
+  );
   assert.deepEqual([browser.entries.length, browser.entries.map(idOf).at(-1)], [1_400, `key:${name(1_399)}`]);
 });
 
@@ -97,7 +138,10 @@ test('WN-33 small folders are counted to their end', async () => {
   browser.enter('c/');
   assert.equal(browser.entries.length, 700, 'what is known is shown at once');
   await settle();
-  assert.deepEqual([browser.entries.length, browser.nameOf('c/000001'), world.asked.at(-1)?.prefix], [200, '000001', 'c/']);
+  assert.deepEqual(
+    [browser.entries.length, browser.nameOf('c/000001'), world.asked.at(-1)?.prefix],
+    [200, '000001', 'c/'],
+  );
   browser.leave();
   await settle();
   assert.equal(browser.selectedId, 'folder:c/');
@@ -159,9 +203,15 @@ test('WN-33 a reload reads as far as before', async () => {
   world.keys = world.keys.filter((key) => key.startsWith('#') || !key.endsWith('0') || key > '001000');
   world.asked.length = 0;
   await tell(...many(20));
-  assert.deepEqual(world.asked.map(({ limit }) => limit), [1_000, 1_000, 1_000]);
+  assert.deepEqual(
+    world.asked.map(({ limit }) => limit),
+    [1_000, 1_000, 1_000],
+  );
   assert.ok(browser.entries.length >= entries.length);
-  assert.deepEqual([browser.selectedId, browser.selectedIndex < 1_500, browser.entries.some((entry) => idOf(entry) === selectedId)], [selectedId, true, true]);
+  assert.deepEqual(
+    [browser.selectedId, browser.selectedIndex < 1_500, browser.entries.some((entry) => idOf(entry) === selectedId)],
+    [selectedId, true, true],
+  );
   assert.equal(shown(browser.entries)[0], '#big/ 300');
 });
 
@@ -193,7 +243,9 @@ test('WN-161 a whole list is in the reader’s order', async () => {
 });
 
 test('WN-33 a grown list has all its rows', () => {
-  const rows = [...many(30, 'a/'), ...many(5, 'b/'), 'c', ...many(4, 'd/e/'), 'd/f', 'g'].map((key, at) => row(key, at % 7 === 0 ? 2 : 1));
+  const rows = [...many(30, 'a/'), ...many(5, 'b/'), 'c', ...many(4, 'd/e/'), 'd/f', 'g'].map((key, at) =>
+    row(key, at % 7 === 0 ? 2 : 1),
+  );
   for (const folder of ['', 'd/']) {
     for (let at = 0; at <= rows.length; at += 1) {
       const [first, more] = [rows.slice(0, at), rows.slice(at)].map((part) => entriesIn(part, folder, false));
@@ -229,11 +281,20 @@ test('WN-153 a list with holes fills in by itself', async () => {
 
 test('WN-222 a folder is searched by any word of its notes', async () => {
   const { world, open, tell } = await setUp(['Opening hours', 'Holidays', 'hours.md', 'old/Hours', 'Stock']);
-  world.texts = new Map([['Opening hours', 'open hours'], ['hours.md', 'hours'], ['Holidays', 'closed: no hours'], ['gone', 'hours']]);
+  world.texts = new Map([
+    ['Opening hours', 'open hours'],
+    ['hours.md', 'hours'],
+    ['Holidays', 'closed: no hours'],
+    ['gone', 'hours'],
+  ]);
   const browser = await open();
   browser.setSearch('hours');
   await settle();
-  assert.deepEqual(shown(browser.entries), ['hours.md', 'Opening hours', 'Holidays'], 'what begins so comes first, and nothing twice');
+  assert.deepEqual(
+    shown(browser.entries),
+    ['hours.md', 'Opening hours', 'Holidays'],
+    'what begins so comes first, and nothing twice',
+  );
   world.texts.delete('Holidays');
   await tell('Holidays');
   assert.deepEqual(shown(browser.entries), ['hours.md', 'Opening hours']);
@@ -243,7 +304,14 @@ test('WN-222 a folder is searched by any word of its notes', async () => {
 });
 
 test('WN-228 pictures in notes are listed on demand, others always', async () => {
-  const { world, open, tell } = await setUp(['Album.png', 'Rounds', 'Rounds 2', 'Valve 1.png', 'Valve.png', 'away/Far.png']);
+  const { world, open, tell } = await setUp([
+    'Album.png',
+    'Rounds',
+    'Rounds 2',
+    'Valve 1.png',
+    'Valve.png',
+    'away/Far.png',
+  ]);
   world.texts.set('Rounds', 'Look: ![Valve](Valve.png) and ![[Valve 1.png]], not `![x](Album.png)`');
   const browser = await open();
   assert.deepEqual(shown(browser.entries), ['away/ 1', 'Album.png', 'Rounds', 'Rounds 2']);

@@ -15,7 +15,9 @@ test('WN-13 calls reach the member by name and fail with it', async (t) => {
   // An `async` function may give the client, which is no promise.
   const client = await (async () => connect())();
   await assert.rejects(client.ring({}), { code: 'ENGINE_UNREACHABLE' });
-  page.dispatchEvent(Object.assign(new Event('message'), { source: page, data: { type: 'ringleaf-port' }, ports: [port2] }));
+  page.dispatchEvent(
+    Object.assign(new Event('message'), { source: page, data: { type: 'ringleaf-port' }, ports: [port2] }),
+  );
   assert.deepEqual(await client.ring({}), ['ring', {}]);
   assert.deepEqual(await client.keys({ bucket: 'b' }), ['keys', { bucket: 'b' }]);
   const unanswered = client.members({});
@@ -34,7 +36,9 @@ test('WN-13 screens read anew once a silent member answers again', async (t) => 
   const seen: string[] = [];
   const client = connect();
   client.onEvent(({ type }) => void seen.push(type));
-  page.dispatchEvent(Object.assign(new Event('message'), { source: page, data: { type: 'ringleaf-port' }, ports: [port2] }));
+  page.dispatchEvent(
+    Object.assign(new Event('message'), { source: page, data: { type: 'ringleaf-port' }, ports: [port2] }),
+  );
   const unanswered = assert.rejects(client.members({}), { code: 'ENGINE_SILENT' });
   t.mock.timers.tick(CALL_TIMEOUT_MS);
   await unanswered;
@@ -58,9 +62,15 @@ test('WN-13 what is too long for the connection is refused, and cuts nothing', a
     port1.postMessage({ id: data.id, result: {} });
   };
   const client = connect();
-  page.dispatchEvent(Object.assign(new Event('message'), { source: page, data: { type: 'ringleaf-port' }, ports: [port2] }));
-  const put = (value: string) => client.put({ bucket: 'b', key: 'k', value, encoding: 'utf8', contentType: 'text/plain' });
-  await assert.rejects(put('€'.repeat(3_000_000)), { code: 'VALUE_TOO_LARGE', message: 'A text has at most 1 MB. Take it apart, or add it to the folder as a file.' });
+  page.dispatchEvent(
+    Object.assign(new Event('message'), { source: page, data: { type: 'ringleaf-port' }, ports: [port2] }),
+  );
+  const put = (value: string) =>
+    client.put({ bucket: 'b', key: 'k', value, encoding: 'utf8', contentType: 'text/plain' });
+  await assert.rejects(put('€'.repeat(3_000_000)), {
+    code: 'VALUE_TOO_LARGE',
+    message: 'A text has at most 1 MB. Take it apart, or add it to the folder as a file.',
+  });
   // Each character of the longest value may be escaped.
   await put('\u0001'.repeat(1024 * 1024));
   assert.equal(sent.length, 1);

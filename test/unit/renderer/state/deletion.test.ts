@@ -10,7 +10,13 @@ import { sibling } from '../merge/support.ts';
 
 /** Notices are components, which only a browser has. */
 registerHooks({
-  resolve: (name, context, next) => (name === 'svelte-sonner' ? { url: 'data:text/javascript,export const toast = new Proxy(() => 1, { get: () => () => 1 });', shortCircuit: true } : next(name, context)),
+  resolve: (name, context, next) =>
+    name === 'svelte-sonner'
+      ? {
+          url: 'data:text/javascript,export const toast = new Proxy(() => 1, { get: () => () => 1 });',
+          shortCircuit: true,
+        }
+      : next(name, context),
 });
 const { CallError } = await import('../../../../renderer/state/client.ts');
 const { Deletion } = await import('../../../../renderer/state/deletion.svelte.ts');
@@ -39,10 +45,12 @@ test('TS-124 a record that is only elsewhere stays, in plain words', async () =>
 
 test('TS-124 a device that is alone deletes what it has', async () => {
   const read = { context: 'c', siblings: [], replies: [], needed: 1, acks: 1, maybeStale: true, away: ['m2'] };
-  const orAlone = <T>(isHereEnough: boolean, answer: T): Promise<T> => (isHereEnough ? Promise.resolve(answer) : Promise.reject(new CallError('QUORUM_UNREACHABLE', 'alone')));
+  const orAlone = <T>(isHereEnough: boolean, answer: T): Promise<T> =>
+    isHereEnough ? Promise.resolve(answer) : Promise.reject(new CallError('QUORUM_UNREACHABLE', 'alone'));
   const client = {
     get: ({ r }: { readonly r?: string }) => orAlone(r === 'one', read),
-    delete: ({ w, context }: { readonly w?: string; readonly context: string }) => orAlone(w === 'any', { context: `${context}, deleted` }),
+    delete: ({ w, context }: { readonly w?: string; readonly context: string }) =>
+      orAlone(w === 'any', { context: `${context}, deleted` }),
   };
   const deletion = new Deletion({ moves, client } as unknown as App);
   deletion.ask({ bucket: 'b', key: 'k' });
@@ -52,7 +60,13 @@ test('TS-124 a device that is alone deletes what it has', async () => {
 });
 
 test('TS-128 a deletion leaves what somebody wrote since it was asked', async () => {
-  const at = (context: string, ...dots: readonly string[]) => ({ context, siblings: dots.map((dot) => ({ dot, writtenBy: dot.split(':')[0], deleted: false })), replies: [], needed: 1, acks: 1 });
+  const at = (context: string, ...dots: readonly string[]) => ({
+    context,
+    siblings: dots.map((dot) => ({ dot, writtenBy: dot.split(':')[0], deleted: false })),
+    replies: [],
+    needed: 1,
+    acks: 1,
+  });
   const contexts: string[] = [];
   let read = at('shown', 'ada:1');
   const client = {
@@ -75,7 +89,12 @@ test('TS-128 a deletion leaves what somebody wrote since it was asked', async ()
 
 /** `b` waits to be merged. */
 function threeRecords() {
-  const apis = new Map(['a', 'b', 'c'].map((key) => [key, new FakeApi([sibling(`${key}:1`, key), ...(key === 'b' ? [sibling('b:2', 'b too')] : [])])]));
+  const apis = new Map(
+    ['a', 'b', 'c'].map((key) => [
+      key,
+      new FakeApi([sibling(`${key}:1`, key), ...(key === 'b' ? [sibling('b:2', 'b too')] : [])]),
+    ]),
+  );
   const of = ({ key }: { readonly key: string }): FakeApi => apis.get(key) ?? assert.fail(key);
   const values = (): (string | null)[][] => [...apis.values()].map((api) => [...api.values()].toSorted());
   const client = {
@@ -83,7 +102,12 @@ function threeRecords() {
     put: (put: Params<'put'>) => of(put).put({ ...put, key: 'k' }),
     delete: (deletion: Params<'delete'>) => of(deletion).delete({ ...deletion, key: 'k' }),
   };
-  return { of, values, names: [...apis.keys()].map((key) => ({ bucket: 'b', key })), deletion: new Deletion({ moves, client } as unknown as App) };
+  return {
+    of,
+    values,
+    names: [...apis.keys()].map((key) => ({ bucket: 'b', key })),
+    deletion: new Deletion({ moves, client } as unknown as App),
+  };
 }
 
 test('TB-16 chosen records are deleted together, and one undo brings all back', async () => {
@@ -94,7 +118,10 @@ test('TB-16 chosen records are deleted together, and one undo brings all back', 
   const gone: string[] = [];
   deletion.askAll(names, { onDeleted: (step) => (steps.push(step), () => undefined) });
   await deletion.confirm(({ key }) => gone.push(key));
-  assert.deepEqual([gone, deletion.asked, deletion.error], [['a', 'b'], [{ bucket: 'b', key: 'c' }], '1 of 3 is still there. The disk is full.']);
+  assert.deepEqual(
+    [gone, deletion.asked, deletion.error],
+    [['a', 'b'], [{ bucket: 'b', key: 'c' }], '1 of 3 is still there. The disk is full.'],
+  );
   await deletion.confirm(({ key }) => gone.push(key));
   assert.deepEqual([gone, deletion.asked, values()], [['a', 'b', 'c'], null, [[null], [null], [null]]]);
   for (const step of steps) await Promise.all([step.undo(), step.undo()]);
@@ -105,17 +132,45 @@ test('TB-18 what was deleted and brought back is deleted again, but not what cha
   const { of, values, names, deletion } = threeRecords();
   const steps: DeletedRecords[] = [];
   const gone: string[][] = [];
-  deletion.askAll(names, { onDeleted: (one) => (steps.push(one), () => undefined), onGone: (some) => gone.push(some.map(({ key }) => key)) });
+  deletion.askAll(names, {
+    onDeleted: (one) => (steps.push(one), () => undefined),
+    onGone: (some) => gone.push(some.map(({ key }) => key)),
+  });
   await deletion.confirm(() => undefined);
   const [step = assert.fail()] = steps;
   const before = [['a'], ['b', 'b too'], ['c']];
   await step.undo();
-  assert.deepEqual([values(), await step.redo(), values()], [before, { tone: 'success', text: 'Deleted 3 records', step }, [[null], [null], [null]]]);
+  assert.deepEqual(
+    [values(), await step.redo(), values()],
+    [before, { tone: 'success', text: 'Deleted 3 records', step }, [[null], [null], [null]]],
+  );
   await step.undo();
-  const put = (value: string) => of({ key: 'c' }).put({ bucket: 'b', key: 'k', value, encoding: 'utf8', contentType: 'text/plain', context: of({ key: 'c' }).read.context });
+  const put = (value: string) =>
+    of({ key: 'c' }).put({
+      bucket: 'b',
+      key: 'k',
+      value,
+      encoding: 'utf8',
+      contentType: 'text/plain',
+      context: of({ key: 'c' }).read.context,
+    });
   await put('c, by Ben');
-  assert.deepEqual(await step.redo(), { tone: 'info', text: 'Deleted 2 records. c stays: it has been changed since.', step });
-  assert.deepEqual([values(), gone], [[[null], [null], ['c, by Ben']], [['a', 'b', 'c'], ['a', 'b', 'c'], ['a', 'b']]]);
+  assert.deepEqual(await step.redo(), {
+    tone: 'info',
+    text: 'Deleted 2 records. c stays: it has been changed since.',
+    step,
+  });
+  assert.deepEqual(
+    [values(), gone],
+    [
+      [[null], [null], ['c, by Ben']],
+      [
+        ['a', 'b', 'c'],
+        ['a', 'b', 'c'],
+        ['a', 'b'],
+      ],
+    ],
+  );
   await step.undo();
   assert.deepEqual(values(), [['a'], ['b', 'b too'], ['c, by Ben']], 'and only what is gone comes back');
 });
@@ -160,7 +215,10 @@ test('TB-16 whoever stops before the first deletion keeps all', async () => {
   const read = { context: 'c', siblings: [], replies: [], needed: 1, acks: 1 };
   const looked = Promise.withResolvers<undefined>();
   let asked = 0;
-  const client = { get: () => ((asked += 1), looked.promise.then(() => read)), delete: () => assert.fail('it is deleted') };
+  const client = {
+    get: () => ((asked += 1), looked.promise.then(() => read)),
+    delete: () => assert.fail('it is deleted'),
+  };
   const deletion = new Deletion({ moves, client } as unknown as App);
   deletion.askAll(Array.from({ length: 40 }, (_, at) => ({ bucket: 'b', key: `${at}` })));
   const done = deletion.confirm(() => assert.fail('it is gone'));
@@ -173,15 +231,29 @@ test('TB-16 whoever stops before the first deletion keeps all', async () => {
 test('TS-128 the last letters are saved before their note is deleted', async () => {
   const api = new FakeApi([sibling('me:0', 'one')]);
   const old = api.read.context;
-  const settle = () => putOrHere(api, { bucket: 'b', key: 'k', value: 'one a', encoding: 'utf8', contentType: 'text/plain', context: old });
-  const deletion = new Deletion({ client: api, status: { memberId: 'id-me' }, moves: { ...moves, settle } } as unknown as App);
+  const settle = () =>
+    putOrHere(api, {
+      bucket: 'b',
+      key: 'k',
+      value: 'one a',
+      encoding: 'utf8',
+      contentType: 'text/plain',
+      context: old,
+    });
+  const deletion = new Deletion({
+    client: api,
+    status: { memberId: 'id-me' },
+    moves: { ...moves, settle },
+  } as unknown as App);
   deletion.ask({ bucket: 'b', key: 'k' });
   await deletion.confirm(() => undefined);
   assert.deepEqual([api.writes.length, api.values()], [2, [null]]);
 });
 
 test('TS-128 what could not be saved in a record does not bring it back', async (context) => {
-  const { app, api, entry, after } = await open(context, { there: [sibling('ada:1', '{"price":1}', { contentType: 'application/json' })] });
+  const { app, api, entry, after } = await open(context, {
+    there: [sibling('ada:1', '{"price":1}', { contentType: 'application/json' })],
+  });
   entry.edit('{"price":12}', 'price', true);
   entry.heldBack = 'This is no number.';
   const deletion = new Deletion(app);

@@ -13,18 +13,23 @@ const LEAVING: LeaveResult = { status: 'leaving', setAside: null, waitingFor: []
 /** @param known The members as the window knows them. @param staying Others that are there. @returns for each call, whether it left by force. */
 async function leave(known: readonly MemberInfo[], staying: number): Promise<readonly boolean[]> {
   const calls: boolean[] = [];
-  const departure = new Departure({
-    members: known,
-    nameOf: (id) => id,
-    refresh: () => Promise.resolve(),
-    client: {
-      leave: ({ force = false }) => {
-        calls.push(force);
-        return staying > 0 || force ? Promise.resolve(LEAVING) : Promise.reject(new CallError('BAD_REQUEST', 'No member stays in the team.'));
+  const departure = new Departure(
+    {
+      members: known,
+      nameOf: (id) => id,
+      refresh: () => Promise.resolve(),
+      client: {
+        leave: ({ force = false }) => {
+          calls.push(force);
+          return staying > 0 || force
+            ? Promise.resolve(LEAVING)
+            : Promise.reject(new CallError('BAD_REQUEST', 'No member stays in the team.'));
+        },
+        removeMember: () => Promise.reject(new Error('nobody is removed')),
       },
-      removeMember: () => Promise.reject(new Error('nobody is removed')),
     },
-  }, () => undefined);
+    () => undefined,
+  );
   departure.ask({ kind: 'leave' });
   await departure.confirm();
   return calls;

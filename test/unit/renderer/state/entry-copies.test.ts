@@ -8,10 +8,23 @@ import { reading, sibling } from '../merge/support.ts';
 
 const { EntryCopies } = await import('../../../../renderer/state/entry-copies.svelte.ts');
 
-async function holdersOf(writtenBy: string, silent: readonly string[], known: Pick<Placement, 'hereOnly'> = {}): Promise<readonly string[] | undefined> {
+async function holdersOf(
+  writtenBy: string,
+  silent: readonly string[],
+  known: Pick<Placement, 'hereOnly'> = {},
+): Promise<readonly string[] | undefined> {
   const current = { ...sibling('d1', 'Milk'), dot: 'd1', writtenBy };
   const holders = [{ member: 'self', dots: ['d1'], durable: true }];
-  const placement: Placement = { partition: 0, position: '', primaries: ['self', 'ben'], fallbacks: [], holders, dots: ['d1'], silent, ...known };
+  const placement: Placement = {
+    partition: 0,
+    position: '',
+    primaries: ['self', 'ben'],
+    fallbacks: [],
+    holders,
+    dots: ['d1'],
+    silent,
+    ...known,
+  };
   const copies = new EntryCopies({
     client: { placement: () => Promise.resolve(placement) },
     name: () => ({ bucket: 'notes', key: 'List.md' }),
@@ -30,7 +43,11 @@ test('WN-154 a writer that is off counts as a copy', async () => {
 });
 
 test('WN-154 a version that no other device has keeps its warning', async () => {
-  assert.deepEqual(await holdersOf('self', ['ben'], { hereOnly: true }), ['self'], 'written here while the teammate is off');
+  assert.deepEqual(
+    await holdersOf('self', ['ben'], { hereOnly: true }),
+    ['self'],
+    'written here while the teammate is off',
+  );
   assert.deepEqual(await holdersOf('ben', []), ['self'], 'the writer answers without it');
 });
 

@@ -22,14 +22,19 @@ test('LV-11 a text that is had back takes the place of nothing that is not saved
 
 test('FM-12 what is no value yet outlives what others save', async (context) => {
   const held = [{ field: 'count', part: 'value', typed: '12 pieces', why: 'This is no number.' }];
-  const { entry, drafts, after, theirs } = await open(context, { draft: { text: TEXT, contentType: 'text/plain', context: 'c0', held } });
+  const { entry, drafts, after, theirs } = await open(context, {
+    draft: { text: TEXT, contentType: 'text/plain', context: 'c0', held },
+  });
   await theirs(`${TEXT}four\n`);
   await after(1_000);
   assert.deepEqual([entry.text, entry.heldTexts, drafts.size], [`${TEXT}four\n`, held, 1]);
 });
 
 test('LV-5 an empty note whose first save failed is no version beside what is typed later', async (context) => {
-  const { app, entry, api, after, again } = await open(context, { there: [], begun: { kind: 'note', text: undefined, isWanted: true } });
+  const { app, entry, api, after, again } = await open(context, {
+    there: [],
+    begun: { kind: 'note', text: undefined, isWanted: true },
+  });
   Object.assign(app.overlays, { takeKind: () => null });
   api.failures = [FULL_DISK, FULL_DISK];
   await after(1_000);

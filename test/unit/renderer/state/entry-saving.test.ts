@@ -60,7 +60,10 @@ test('WN-163 a new note is saved before it gets another title, though nothing st
 });
 
 test('LV-3 a new note that somebody else began too needs no save', async (context) => {
-  const { entry, api, after, theirs } = await open(context, { there: [], begun: { kind: 'note', text: undefined, isWanted: true } });
+  const { entry, api, after, theirs } = await open(context, {
+    there: [],
+    begun: { kind: 'note', text: undefined, isWanted: true },
+  });
   api.failures = [FULL_DISK];
   await after(1_000);
   await theirs('theirs\n', 'text/markdown');
@@ -70,7 +73,10 @@ test('LV-3 a new note that somebody else began too needs no save', async (contex
 });
 
 test('CL-175 an encoding that cannot be saved keeps nothing else waiting', async (context) => {
-  const there = sibling('ada:1', 'z/Do4uXy', { encoding: 'base64', text: { value: 'Ïðèâåò', charset: 'windows-1252', isGuess: true } });
+  const there = sibling('ada:1', 'z/Do4uXy', {
+    encoding: 'base64',
+    text: { value: 'Ïðèâåò', charset: 'windows-1252', isGuess: true },
+  });
   for (const isTyped of [true, false]) {
     const { entry, api, after, theirs, holdWrites } = await open(context, { there: [there] });
     const goOn = holdWrites();

@@ -1,7 +1,14 @@
 /** Undo in an open key that others save too. */
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import { insertItems, moveItem, readChecklist, removeItem, setItemDone, setItemText } from '../../../../renderer/forms/checklist.ts';
+import {
+  insertItems,
+  moveItem,
+  readChecklist,
+  removeItem,
+  setItemDone,
+  setItemText,
+} from '../../../../renderer/forms/checklist.ts';
 import { setField } from '../../../../renderer/forms/record.ts';
 import { parseSource } from '../../../../p2p/merging/json-source.ts';
 import { sibling } from '../merge/support.ts';
@@ -40,13 +47,22 @@ test('WN-131 undo leaves a value that others changed after it', async (context) 
   ];
   for (const [before, old, own, other] of cases) {
     const contentType = before === RECORD ? JSON_TYPE : 'text/markdown';
-    const after = await undoneAfter(context, { before, contentType, mine: (text) => text.replace(old, own), theirs: (text) => text.replace(own, other) });
+    const after = await undoneAfter(context, {
+      before,
+      contentType,
+      mine: (text) => text.replace(old, own),
+      theirs: (text) => text.replace(own, other),
+    });
     assert.equal(after, before.replace(old, other));
     context.mock.timers.reset();
   }
 });
 
-const LIST = JSON.stringify({ items: ['Milk', 'Bread', 'Eggs'].map((text, at) => ({ id: `${'abc'[at]}7k3f9a0x`, text, done: false })) }, null, 2);
+const LIST = JSON.stringify(
+  { items: ['Milk', 'Bread', 'Eggs'].map((text, at) => ({ id: `${'abc'[at]}7k3f9a0x`, text, done: false })) },
+  null,
+  2,
+);
 const [MILK, BREAD] = ['"a7k3f9a0x"', '"b7k3f9a0x"'];
 
 function shown(text: string): string {
@@ -70,13 +86,23 @@ test('WN-131 undo of a moved item takes along what others did to it', async (con
 });
 
 test('WN-131 undo of an added item leaves others’ items', async (context) => {
-  const add = (id: string, text: string) => (source: string): string => insertItems(source, MILK, [{ id, text, done: false }]);
-  const after = await undoneAfter(context, { before: LIST, contentType: JSON_TYPE, mine: add('mine', 'Salt'), theirs: add('theirs', 'Rice') });
+  const add =
+    (id: string, text: string) =>
+    (source: string): string =>
+      insertItems(source, MILK, [{ id, text, done: false }]);
+  const after = await undoneAfter(context, {
+    before: LIST,
+    contentType: JSON_TYPE,
+    mine: add('mine', 'Salt'),
+    theirs: add('theirs', 'Rice'),
+  });
   assert.equal(shown(after), '- Milk, - Rice, - Bread, - Eggs');
 });
 
 test('WN-131 what others did too, before it was saved here, is no step', async (context) => {
-  const { entry, after, theirs } = await open(context, { there: [sibling('ada:1', RECORD, { contentType: JSON_TYPE })] });
+  const { entry, after, theirs } = await open(context, {
+    there: [sibling('ada:1', RECORD, { contentType: JSON_TYPE })],
+  });
   entry.edit(setField(entry.text, 'article', '"Light"'), 'article', false);
   await after(1_000);
   entry.edit(setField(entry.text, 'price', '200'), 'price', false);
@@ -90,7 +116,9 @@ test('WN-131 what others did too, before it was saved here, is no step', async (
 });
 
 test('WN-131 an older step is taken back though others changed the latest', async (context) => {
-  const { entry, after, theirs } = await open(context, { there: [sibling('ada:1', RECORD, { contentType: JSON_TYPE })] });
+  const { entry, after, theirs } = await open(context, {
+    there: [sibling('ada:1', RECORD, { contentType: JSON_TYPE })],
+  });
   entry.edit(setField(entry.text, 'article', '"Light"'), 'article', false);
   entry.edit(setField(entry.text, 'price', '200'), 'price', false);
   await after(1_000);
@@ -100,7 +128,9 @@ test('WN-131 an older step is taken back though others changed the latest', asyn
 });
 
 test('WN-131 words typed on after a save are taken back where others wrote in that line', async (context) => {
-  const { entry, after, theirs } = await open(context, { there: [sibling('ada:1', NOTE, { contentType: 'text/markdown' })] });
+  const { entry, after, theirs } = await open(context, {
+    there: [sibling('ada:1', NOTE, { contentType: 'text/markdown' })],
+  });
   entry.edit(`${NOTE}Milk`, 'source', true);
   await after(1_000);
   entry.edit(`${NOTE}Milk\nBread`, 'source', true);

@@ -74,7 +74,10 @@ test('LV-4 a decision holds also after a failed save', async (context) => {
       void entry[way]();
       await after(1_000);
       await after(1_000);
-      assert.deepEqual([api.values(), entry.inConflict], [[TEXT.replace('two', 'theirs'), TEXT.replace('two', 'mine, more')], true]);
+      assert.deepEqual(
+        [api.values(), entry.inConflict],
+        [[TEXT.replace('two', 'theirs'), TEXT.replace('two', 'mine, more')], true],
+      );
       context.mock.timers.reset();
     }
   }
@@ -98,7 +101,10 @@ test('LV-11 a text that was given up can be had back', async (context) => {
   assert.deepEqual([entry.text, entry.dirty, drafts.size], [TEXT.replace('two', 'theirs'), false, 0]);
   await haveBack?.();
   await after(10_000);
-  assert.deepEqual([entry.text, entry.elsewhere !== null, api.writes.length, drafts.size], [TEXT.replace('two', 'mine'), true, 0, 1]);
+  assert.deepEqual(
+    [entry.text, entry.elsewhere !== null, api.writes.length, drafts.size],
+    [TEXT.replace('two', 'mine'), true, 0, 1],
+  );
   entry.keepMine();
   await settle();
   assert.equal(api.values().length, 2);
@@ -165,7 +171,10 @@ test('LV-5 a save whose answer was lost is no other version', async (context) =>
     if (isTold) await tell();
     assert.equal(entry.elsewhere, null);
     await after(10_000);
-    assert.deepEqual([api.values(), entry.saveError, entry.dirty, drafts.size], [[TEXT.replace('two', 'two ab')], null, false, 0]);
+    assert.deepEqual(
+      [api.values(), entry.saveError, entry.dirty, drafts.size],
+      [[TEXT.replace('two', 'two ab')], null, false, 0],
+    );
     context.mock.timers.reset();
   }
 });
@@ -198,7 +207,10 @@ test('LV-9 a draft leaves the type that others chose', async (context) => {
   await theirs(TEXT, 'text/markdown');
   const next = await again();
   await after(10_000);
-  assert.deepEqual([next.contentType, api.values(), api.read.siblings[0]?.contentType], ['text/markdown', [`${TEXT}a`], 'text/markdown']);
+  assert.deepEqual(
+    [next.contentType, api.values(), api.read.siblings[0]?.contentType],
+    ['text/markdown', [`${TEXT}a`], 'text/markdown'],
+  );
 });
 
 test('LV-5 a draft stays where a longer one has no room', async (context) => {
@@ -234,7 +246,15 @@ test('LV-5 an older draft that was saved takes no later letters along', async (c
 
 test('LV-9 an old draft is joined with later versions', async (context) => {
   const joined = await open(context, { draft: draftOf('one\n\n\n\nmine\n') });
-  assert.deepEqual([joined.entry.text.includes('mine'), joined.entry.text.includes('three'), joined.entry.draftRestored, joined.api.writes.length], [true, true, true, 0]);
+  assert.deepEqual(
+    [
+      joined.entry.text.includes('mine'),
+      joined.entry.text.includes('three'),
+      joined.entry.draftRestored,
+      joined.api.writes.length,
+    ],
+    [true, true, true, 0],
+  );
   context.mock.timers.reset();
   const saved = await open(context, { draft: draftOf('ONE\n'), earlier: ['ONE\n'] });
   assert.deepEqual([saved.entry.text, saved.entry.elsewhere, saved.entry.dirty], [TEXT, null, false]);
@@ -249,10 +269,16 @@ test('LV-9 a text that went back to an earlier one is no saved draft', async (co
 });
 
 test('LV-9 a draft under a conflict comes back after it', async (context) => {
-  const { entry, api, drafts, theirs } = await open(context, { draft: draftOf('ONE\n'), there: [sibling('ada:1', TEXT), sibling('bo:1', 'two\n')] });
+  const { entry, api, drafts, theirs } = await open(context, {
+    draft: draftOf('ONE\n'),
+    there: [sibling('ada:1', TEXT), sibling('bo:1', 'two\n')],
+  });
   assert.deepEqual([entry.inConflict, entry.draftRestored], [true, false]);
   await theirs(TEXT);
-  assert.deepEqual([entry.text, entry.draftRestored, api.writes.length, drafts.size], [TEXT.replace('one', 'ONE'), true, 0, 1]);
+  assert.deepEqual(
+    [entry.text, entry.draftRestored, api.writes.length, drafts.size],
+    [TEXT.replace('one', 'ONE'), true, 0, 1],
+  );
 });
 
 test('LV-2 a step back never breaks a list that others emptied', async (context) => {
@@ -333,7 +359,10 @@ test('WN-163 letters are saved before a note gets another title', async (context
 
 test('NT-11 a link to no note writes nothing before somebody does', async (context) => {
   const gone = sibling('ada:1', null, { deleted: true });
-  const { entry, api, after } = await open(context, { there: [gone], begun: { kind: 'note', text: undefined, isWanted: false } });
+  const { entry, api, after } = await open(context, {
+    there: [gone],
+    begun: { kind: 'note', text: undefined, isWanted: false },
+  });
   await after(10_000);
   entry.leave();
   await after(10_000);
@@ -349,13 +378,22 @@ test('WN-233 a note that somebody else renames stays open, with what is typed in
     entry.edit(`${TEXT}four\n`, 'source', true);
     await after(300);
     const copy = { bucket: NAME.bucket, key: 'new', value: TEXT, encoding: 'utf8', contentType: 'text/plain' } as const;
-    const renaming = [() => api.put(copy).then(() => tell('new')), () => api.delete({ ...NAME, context: api.read.context }).then(() => tell())];
+    const renaming = [
+      () => api.put(copy).then(() => tell('new')),
+      () => api.delete({ ...NAME, context: api.read.context }).then(() => tell()),
+    ];
     for (const step of isDeletedFirst ? renaming.toReversed() : renaming) await step();
-    assert.deepEqual([router.route, told], [{ screen: 'keys', bucket: 'b', key: 'new' }, ['me renamed k: it is new now.']]);
+    assert.deepEqual(
+      [router.route, told],
+      [{ screen: 'keys', bucket: 'b', key: 'new' }, ['me renamed k: it is new now.']],
+    );
     assert.deepEqual([entry.key, entry.elsewhere, drafts.size], ['new', null, 1]);
     entry.edit(`${TEXT}four\nfive\n`, 'source', true);
     await after(10_000);
-    assert.deepEqual([api.values(), api.others.get('new')?.map(({ value }) => value), drafts.size], [[null], [entry.text], 0]);
+    assert.deepEqual(
+      [api.values(), api.others.get('new')?.map(({ value }) => value), drafts.size],
+      [[null], [entry.text], 0],
+    );
     entry.close();
     context.mock.timers.reset();
   }
@@ -479,7 +517,10 @@ test('FM-12 what is no value yet outlives the closed record', async (context) =>
 
 test('FM-12 what is no value yet waits for the merge of two versions', async (context) => {
   const held = [{ field: 'price', part: 'value', typed: '12,', why: 'This is no number.' }];
-  const { entry, api, drafts, after, theirs } = await open(context, { draft: { ...draftOf('ONE\n'), held }, there: [sibling('ada:1', TEXT), sibling('bo:1', 'two\n')] });
+  const { entry, api, drafts, after, theirs } = await open(context, {
+    draft: { ...draftOf('ONE\n'), held },
+    there: [sibling('ada:1', TEXT), sibling('bo:1', 'two\n')],
+  });
   await after(1_000);
   assert.match(drafts.getItem(DRAFT) ?? '', /ONE/, 'it is kept with the text that it belongs to');
   api.read = { ...api.read, siblings: api.read.siblings.slice(1) };
@@ -502,7 +543,10 @@ test('LV-9 two windows that end unsaved leave two drafts', async (context) => {
     await next.save();
     next.close();
   }
-  assert.deepEqual([api.values(), drafts.size], [[TEXT.replace('one', 'one, first').replace('three', 'three, second')], 0]);
+  assert.deepEqual(
+    [api.values(), drafts.size],
+    [[TEXT.replace('one', 'one, first').replace('three', 'three, second')], 0],
+  );
 });
 
 test('LV-5 it is known whether a draft had room', async (context) => {
@@ -526,13 +570,28 @@ test('LV-9 a draft of another window stays', async (context) => {
 });
 
 test('CL-175 choosing an encoding keeps the bytes', async (context) => {
-  const there = sibling('ada:1', 'z/Do4uXy', { encoding: 'base64', text: { value: 'Ïðèâåò', charset: 'windows-1252', isGuess: true } });
+  const there = sibling('ada:1', 'z/Do4uXy', {
+    encoding: 'base64',
+    text: { value: 'Ïðèâåò', charset: 'windows-1252', isGuess: true },
+  });
   const { entry, api } = await open(context, { there: [there] });
   assert.deepEqual([entry.text, entry.readAs?.isGuess], ['Ïðèâåò', true]);
   await entry.chooseCharset('windows-1251');
   const [{ writeId, ...write } = assert.fail('nothing was written'), ...others] = api.writes;
   assert.ok(writeId !== undefined);
-  assert.deepEqual([write, others], [{ ...NAME, value: 'z/Do4uXy', encoding: 'base64', contentType: 'text/plain; charset=windows-1251', context: 'c0' }, []]);
+  assert.deepEqual(
+    [write, others],
+    [
+      {
+        ...NAME,
+        value: 'z/Do4uXy',
+        encoding: 'base64',
+        contentType: 'text/plain; charset=windows-1251',
+        context: 'c0',
+      },
+      [],
+    ],
+  );
 });
 
 test('FI-16 a PDF is shown, also one of plain letters', async (context) => {

@@ -7,7 +7,8 @@ import type { EverywhereOffer, MemberInfo } from '../../../../main/api/contract.
 const { Everywhere } = await import('../../../../renderer/state/everywhere.svelte.ts');
 
 const OFFER: EverywhereOffer = { folders: 2, bytes: 38_000_000, isWhole: true };
-const members = (count: number): readonly MemberInfo[] => Array.from({ length: count }, () => ({ status: 'up' }) as MemberInfo);
+const members = (count: number): readonly MemberInfo[] =>
+  Array.from({ length: count }, () => ({ status: 'up' }) as MemberInfo);
 
 function setUp() {
   const world = { asked: 0, offer: OFFER as EverywhereOffer | null, answers: [] as boolean[], fails: false };

@@ -15,14 +15,19 @@ interface Looked {
   readonly file: FileView;
   /** Offsets that were read. */
   readonly read: number[];
-  readonly given: { readonly what: Blob | string; readonly saving: WhileSaving; readonly end: (outcome: SaveOutcome) => void }[];
+  readonly given: {
+    readonly what: Blob | string;
+    readonly saving: WhileSaving;
+    readonly end: (outcome: SaveOutcome) => void;
+  }[];
   readonly notices: string[];
 }
 
 async function look(key: string, version: object, ports: Partial<FilePorts> = {}): Promise<Looked> {
   const { FileView: View } = await import('../../../../renderer/state/file-view.svelte.ts');
   const [read, given, notices]: [number[], Looked['given'], string[]] = [[], [], []];
-  const give = (_name: string, what: Blob | string, saving: WhileSaving = {}): Promise<SaveOutcome> => new Promise((end) => given.push({ what, saving, end }));
+  const give = (_name: string, what: Blob | string, saving: WhileSaving = {}): Promise<SaveOutcome> =>
+    new Promise((end) => given.push({ what, saving, end }));
   const file = new View(
     {
       client: {
@@ -45,10 +50,21 @@ async function look(key: string, version: object, ports: Partial<FilePorts> = {}
 }
 
 const holds = (check: () => void): Promise<void> => soon(() => Promise.resolve().then(check));
-const fileOf = (contentType: string, size: number): object => ({ dot: 'a:1', value: '', encoding: 'base64', contentType, file: { contentType, size } });
+const fileOf = (contentType: string, size: number): object => ({
+  dot: 'a:1',
+  value: '',
+  encoding: 'base64',
+  contentType,
+  file: { contentType, size },
+});
 
 test('FI-14 while a file is saved, nothing says it was opened', async () => {
-  const { file, given } = await look('Plan.zip', { dot: 'a:1', value: 'UEsDBA==', encoding: 'base64', contentType: 'application/zip' });
+  const { file, given } = await look('Plan.zip', {
+    dot: 'a:1',
+    value: 'UEsDBA==',
+    encoding: 'base64',
+    contentType: 'application/zip',
+  });
   const opened = file.open();
   await holds(() => assert.equal(given.length, 1));
   given[0]?.end({ outcome: 'saved', path: '/tmp/Plan.zip' });
@@ -87,7 +103,9 @@ test('FI-23 of a large text only its beginning is read', async () => {
 
 test('FI-23 a text is shown as the member reads it', async () => {
   const text = { value: 'Größe', charset: 'windows-1252', isGuess: true };
-  const { file } = await look('Kunden.txt', fileOf('text/plain', 5), { client: { readFile: ({ asText }) => Promise.resolve({ bytes: 'R3L232U=', ...(asText === true && { text }) }) } });
+  const { file } = await look('Kunden.txt', fileOf('text/plain', 5), {
+    client: { readFile: ({ asText }) => Promise.resolve({ bytes: 'R3L232U=', ...(asText === true && { text }) }) },
+  });
   await holds(() => assert.deepEqual([file.text, file.guessed], ['Größe', 'windows-1252']));
 });
 
@@ -113,7 +131,9 @@ test('FI-22 who left a file hears how saving it ended', async () => {
 test('FI-23 a preview that was missing comes by itself', async () => {
   let isThere = false;
   const readFile: FilePorts['client']['readFile'] = () =>
-    isThere ? Promise.resolve({ bytes: Buffer.from('Bins').toString('base64') }) : Promise.reject(new Error('It is on a device that is off.'));
+    isThere
+      ? Promise.resolve({ bytes: Buffer.from('Bins').toString('base64') })
+      : Promise.reject(new Error('It is on a device that is off.'));
   const { file } = await look('Bins.txt', fileOf('text/plain', 4), { client: { readFile } });
   await holds(() => assert.equal(file.isMissing, true));
   await file.again();
@@ -125,7 +145,8 @@ test('FI-23 a preview that was missing comes by itself', async () => {
 
 test('FI-23 a film that is away comes back where it broke off', async () => {
   let isThere = false;
-  const readFile: FilePorts['client']['readFile'] = () => (isThere ? Promise.resolve({ bytes: 'eA==' }) : Promise.reject(new Error('It is on a device that is off.')));
+  const readFile: FilePorts['client']['readFile'] = () =>
+    isThere ? Promise.resolve({ bytes: 'eA==' }) : Promise.reject(new Error('It is on a device that is off.'));
   const { file, given } = await look('Tour.mp4', fileOf('video/mp4', 900_000_000), { client: { readFile } });
   await holds(() => assert.equal(file.url, ADDRESS));
   await file.onPreviewError(312, 0.4);
@@ -144,7 +165,9 @@ test('FI-23 a film that is away comes back where it broke off', async () => {
 });
 
 test('FI-23 a film of an unknown kind is not tried again', async () => {
-  const { file } = await look('Tour.avi', fileOf('video/mp4', 900_000_000), { client: { readFile: () => Promise.resolve({ bytes: 'eA==' }) } });
+  const { file } = await look('Tour.avi', fileOf('video/mp4', 900_000_000), {
+    client: { readFile: () => Promise.resolve({ bytes: 'eA==' }) },
+  });
   await holds(() => assert.equal(file.url, ADDRESS));
   await file.onPreviewError();
   assert.deepEqual([file.url, file.isMissing], ['', false]);

@@ -49,13 +49,19 @@ Object.assign(globalThis, {
   history: { state: null, replaceState: () => undefined },
   sessionStorage: memory,
   localStorage: memory,
-  window: Object.assign(new EventTarget(), { location: { href: 'http://127.0.0.1:1/?token=secret#/keys/stock', hash: '#/keys/stock', pathname: '/' } }),
+  window: Object.assign(new EventTarget(), {
+    location: { href: 'http://127.0.0.1:1/?token=secret#/keys/stock', hash: '#/keys/stock', pathname: '/' },
+  }),
 });
 
 const FIRST_ROWS = { bucket: 'stock', limit: 200, here: true } as const;
 
 /** As the window does: it asks as soon as it is told that the link is open. */
-function openWindow(): { readonly states: LinkState[]; readonly rows: Promise<unknown>[]; readonly client: ReturnType<typeof connect> } {
+function openWindow(): {
+  readonly states: LinkState[];
+  readonly rows: Promise<unknown>[];
+  readonly client: ReturnType<typeof connect>;
+} {
   const client = connect();
   const states: LinkState[] = [];
   const rows: Promise<unknown>[] = [];
@@ -81,7 +87,10 @@ test('WN-231 the first rows may be there before the window asks', async () => {
 
   const later = client.keys(FIRST_ROWS);
   const again = socket.sent.at(-1);
-  assert.ok(again !== undefined && again.call === 'keys' && again.id > asked.id, 'whoever asks later gets a newer answer');
+  assert.ok(
+    again !== undefined && again.call === 'keys' && again.id > asked.id,
+    'whoever asks later gets a newer answer',
+  );
   socket.answer(again.id, { keys: ['late'] });
   assert.deepEqual(await later, { keys: ['late'] });
 });
@@ -122,6 +131,9 @@ test('WN-231 a phone whose key is void knocks once', async () => {
 });
 
 test('WN-231 the rows are those of the address', () => {
-  const bucketsIn = (hash: string): unknown[] => firstQuestions(hash).flatMap(({ call, params }) => (call === 'keys' ? [(params as { readonly bucket: string }).bucket] : []));
+  const bucketsIn = (hash: string): unknown[] =>
+    firstQuestions(hash).flatMap(({ call, params }) =>
+      call === 'keys' ? [(params as { readonly bucket: string }).bucket] : [],
+    );
   assert.deepEqual(['#/keys/a%20b/c', '#/keys', '#/team', '', '#/keys/%'].map(bucketsIn), [['a b'], [], [], [], []]);
 });

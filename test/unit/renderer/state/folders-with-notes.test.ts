@@ -6,11 +6,22 @@ import { FoldersWithNotes } from '../../../../renderer/state/folders-with-notes.
 
 test('WN-167 empty folders are left out, and rechecked only after changes', async () => {
   const asked: string[] = [];
-  const pages: Record<string, object> = { full: { keys: [{}] }, empty: { keys: [] }, away: { keys: [], partial: [3] }, stale: { keys: [], maybeStale: true } };
-  const folders = new FoldersWithNotes({ keys: ({ bucket }: Params<'keys'>) => (asked.push(bucket), Promise.resolve(pages[bucket] as KeyPage)) });
+  const pages: Record<string, object> = {
+    full: { keys: [{}] },
+    empty: { keys: [] },
+    away: { keys: [], partial: [3] },
+    stale: { keys: [], maybeStale: true },
+  };
+  const folders = new FoldersWithNotes({
+    keys: ({ bucket }: Params<'keys'>) => (asked.push(bucket), Promise.resolve(pages[bucket] as KeyPage)),
+  });
   const all = ['full', 'empty', 'away', 'stale'];
   assert.deepEqual([folders.of(all), await folders.look(all), folders.of(all)], [all, true, ['full', 'away', 'stale']]);
-  assert.deepEqual([await folders.look(all), asked.slice(4)], [false, ['away', 'stale']], 'and those that nobody could tell of');
+  assert.deepEqual(
+    [await folders.look(all), asked.slice(4)],
+    [false, ['away', 'stale']],
+    'and those that nobody could tell of',
+  );
   folders.written('empty');
   assert.deepEqual(folders.of(all), all);
   folders.forget('full');

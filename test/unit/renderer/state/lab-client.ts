@@ -25,13 +25,17 @@ export function labClient(lab: Lab, member: string) {
       if (read.siblings.length === 0 && read.context === '') throw new CallError('NOT_FOUND', 'Nothing is there.');
       return toReadResult(read, nobody);
     },
-    put: async ({ value, encoding, ...put }: Params<'put'>): Promise<WriteResult> => toWriteResult(ask({ kind: 'put', ...put, value: Buffer.from(value, encoding === 'base64' ? 'base64' : 'utf8') }, 'written')),
+    put: async ({ value, encoding, ...put }: Params<'put'>): Promise<WriteResult> =>
+      toWriteResult(
+        ask({ kind: 'put', ...put, value: Buffer.from(value, encoding === 'base64' ? 'base64' : 'utf8') }, 'written'),
+      ),
     delete: async (deletion: Params<'delete'>): Promise<WriteResult> => {
       assert.notEqual(deletion.context, '', 'the API demands the context of a read');
       return toWriteResult(ask({ kind: 'put', ...deletion, value: undefined, contentType: '' }, 'written'));
     },
     search: () => Promise.resolve({ hits: [], complete: true }),
     keys: () => Promise.resolve({ keys: [] }),
-    getBucket: ({ bucket }: Params<'getBucket'>) => Promise.resolve({ bucket, merging: 'people' as const, ...lab.core(member).team.buckets.settings(bucket) }),
+    getBucket: ({ bucket }: Params<'getBucket'>) =>
+      Promise.resolve({ bucket, merging: 'people' as const, ...lab.core(member).team.buckets.settings(bucket) }),
   };
 }

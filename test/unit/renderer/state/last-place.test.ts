@@ -7,7 +7,10 @@ function windowAt(hash: string, kept: Map<string, string>) {
   const page = Object.assign(new EventTarget(), {
     location,
     history: { state: null, replaceState: (_state: unknown, _title: string, to: string) => void (location.hash = to) },
-    localStorage: { getItem: (name: string) => kept.get(name) ?? null, setItem: (name: string, value: string) => void kept.set(name, value) },
+    localStorage: {
+      getItem: (name: string) => kept.get(name) ?? null,
+      setItem: (name: string, value: string) => void kept.set(name, value),
+    },
   });
   followPlace(page as unknown as Window);
   return {

@@ -7,7 +7,12 @@ import { reading, sibling } from '../merge/support.ts';
 const NOTE = { bucket: 'n', key: 'a.md' };
 
 function note(...values: readonly (string | null)[]) {
-  const kept = { read: { ...reading(values.map((value, at) => sibling(`a:${at}`, value, { contentType: 'text/markdown' }))), context: 'c0' } as ReadResult };
+  const kept = {
+    read: {
+      ...reading(values.map((value, at) => sibling(`a:${at}`, value, { contentType: 'text/markdown' }))),
+      context: 'c0',
+    } as ReadResult,
+  };
   const client = {
     get: () => Promise.resolve(kept.read),
     put: ({ value, context }: Params<'put'>) => {
@@ -22,7 +27,10 @@ function note(...values: readonly (string | null)[]) {
 test('FI-13 a picture that comes late goes where it belongs', async () => {
   const { client, text } = note('\uFEFFNew first line\r\nPhotos: \r\nEnd, and more\r\n');
   const left = { text: 'Photos: \nEnd\n', at: 8 };
-  assert.deepEqual(await Promise.all([putLate(client, NOTE, left, '![a](a.png)'), putLate(client, NOTE, left, '![b](b.png)')]), [true, true]);
+  assert.deepEqual(
+    await Promise.all([putLate(client, NOTE, left, '![a](a.png)'), putLate(client, NOTE, left, '![b](b.png)')]),
+    [true, true],
+  );
   assert.match(text() ?? '', /^\uFEFFNew first line\r\nPhotos: !\[a\]\(a\.png\)!\[b\]\(b\.png\)\r\nEnd, and more\r\n$/);
 });
 

@@ -28,16 +28,30 @@ function openNote(context: TestContext, windows: readonly TypingWindow[]) {
     onEvent: (handler: typeof handlers.event) => ((handlers.event = handler), () => undefined),
     onReconnect: (handler: typeof handlers.reconnect) => ((handlers.reconnect = handler), () => undefined),
   };
-  const entry = { bucket: 'b', key: 'k', text: COMMON, savedText: COMMON, savingText: null as string | null, current: null, contentType: 'text/markdown', draftRestored: false };
+  const entry = {
+    bucket: 'b',
+    key: 'k',
+    text: COMMON,
+    savedText: COMMON,
+    savingText: null as string | null,
+    current: null,
+    contentType: 'text/markdown',
+    draftRestored: false,
+  };
   const live = new LiveTyping(app as unknown as App, entry as unknown as Entry);
   context.after(() => live.close());
   live.look();
-  const say = (key: string, unsaved: TypingWindow['unsaved'] | null): void => handlers.event({ type: 'typing', bucket: 'b', key, member: 'ben', window: 'w', unsaved });
+  const say = (key: string, unsaved: TypingWindow['unsaved'] | null): void =>
+    handlers.event({ type: 'typing', bucket: 'b', key, member: 'ben', window: 'w', unsaved });
   /** Ben types and saves a word in the line that Anna writes in. */
   const joined = (): string | undefined => {
     const { savedText } = entry;
     const end = savedText.length;
-    if (live.hasOthers) say('k', { over: [{ saved: fingerprint(savedText), splices: [{ from: end, to: end, insert: ' evening' }] }], cursor: null });
+    if (live.hasOthers)
+      say('k', {
+        over: [{ saved: fingerprint(savedText), splices: [{ from: end, to: end, insert: ' evening' }] }],
+        cursor: null,
+      });
     return live.woven('ben', savedText, entry.text, `${savedText} evening`);
   };
   const reconnect = async (): Promise<void> => {
@@ -88,7 +102,11 @@ test('LV-43 what a phone saves beside an open window is nobody’s typing', (con
   say('k', NOTHING);
   entry.text = `${COMMON} morning`;
   live.look();
-  assert.equal(live.woven('ben', COMMON, entry.text, `${COMMON} evening`), undefined, 'the window of Ben has shown nothing of it');
+  assert.equal(
+    live.woven('ben', COMMON, entry.text, `${COMMON} evening`),
+    undefined,
+    'the window of Ben has shown nothing of it',
+  );
   assert.notEqual(joined(), undefined);
 });
 

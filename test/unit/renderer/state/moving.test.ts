@@ -21,7 +21,14 @@ function setUp() {
     const read = lab.ask(by, { kind: 'get', ...PLAN, r: 'one' });
     assert.ok(read?.kind === 'read');
     const value = text === null ? undefined : new TextEncoder().encode(text);
-    const put = { kind: 'put', ...PLAN, value, contentType: text === null ? '' : 'text/markdown', w: 'any', ...(read.context !== '' && { context: read.context }) } as const;
+    const put = {
+      kind: 'put',
+      ...PLAN,
+      value,
+      contentType: text === null ? '' : 'text/markdown',
+      w: 'any',
+      ...(read.context !== '' && { context: read.context }),
+    } as const;
     assert.equal(lab.ask(by, put)?.kind, 'written');
     lab.run(1_000);
   };
@@ -44,8 +51,13 @@ function setUp() {
   const mergesByItself = (name: typeof PLAN): boolean => {
     const ada = lab.member('ada');
     const merges = new AutomaticMerges({
-      self: 'ada', execute: (...asked: Parameters<typeof ada.execute>) => ada.execute(...asked), bucketSettings: () => ({ ...DEFAULT_SETTINGS, merging: 'auto' }),
-      ownersOf: () => ['ada', 'ben'], after: () => () => undefined, nowMs: () => lab.queue.nowMs, failed: assert.fail,
+      self: 'ada',
+      execute: (...asked: Parameters<typeof ada.execute>) => ada.execute(...asked),
+      bucketSettings: () => ({ ...DEFAULT_SETTINGS, merging: 'auto' }),
+      ownersOf: () => ['ada', 'ben'],
+      after: () => () => undefined,
+      nowMs: () => lab.queue.nowMs,
+      failed: assert.fail,
     } as unknown as ConstructorParameters<typeof AutomaticMerges>[0]);
     let isOne = false;
     merges.merge(name, (is) => (isOne = is));
@@ -71,9 +83,20 @@ test('WN-163 versions that a person took apart stay apart under another title', 
   apart('Blue paint\n\nFour brushes', 'Red paint\n\nFive brushes');
   const before = await client.get(PLAN);
   assert.equal(mergesByItself(PLAN), true);
-  const { context, siblings: [merged] } = await client.get(PLAN);
+  const {
+    context,
+    siblings: [merged],
+  } = await client.get(PLAN);
   assert.ok(merged !== undefined && merged.value !== null);
-  await takeBack(client, undoOfWrite(PLAN, before, { context, hereOnly: false, acks: 1, needed: 1, copies: [], siblings: 1 }, { ...merged, value: merged.value }));
+  await takeBack(
+    client,
+    undoOfWrite(
+      PLAN,
+      before,
+      { context, hereOnly: false, acks: 1, needed: 1, copies: [], siblings: 1 },
+      { ...merged, value: merged.value },
+    ),
+  );
   await carryRecord(client, { from: PLAN, to: NEXT });
   assert.equal(mergesByItself(NEXT), false);
   assert.deepEqual(await textsAt(NEXT), ['Blue paint\n\nFour brushes', 'Red paint\n\nFive brushes']);
@@ -104,13 +127,21 @@ test('WN-163 a deletion beside an edit goes along, whatever both were made from'
 });
 
 test('WN-163 what waits to be merged moves to no folder where the later save wins', async () => {
-  for (const [ada, ben] of [['Order white paint', null], ['Order white paint', 'Order paint at once']] as const) {
+  for (const [ada, ben] of [
+    ['Order white paint', null],
+    ['Order white paint', 'Order paint at once'],
+  ] as const) {
     const { lab, client, write, apart, textsAt } = setUp();
-    assert.equal(lab.ask('ada', { kind: 'set-bucket', bucket: 'log', settings: { resolution: 'lww' } })?.kind, 'settings');
+    assert.equal(
+      lab.ask('ada', { kind: 'set-bucket', bucket: 'log', settings: { resolution: 'lww' } })?.kind,
+      'settings',
+    );
     write('ada', 'Order paint');
     apart(ada, ben);
     const before = await textsAt(PLAN);
-    await assert.rejects(carryRecord(client, { from: PLAN, to: { bucket: 'log', key: 'plan' } }), { message: 'It waits to be merged, and log keeps only the later of two edits. Merge it first.' });
+    await assert.rejects(carryRecord(client, { from: PLAN, to: { bucket: 'log', key: 'plan' } }), {
+      message: 'It waits to be merged, and log keeps only the later of two edits. Merge it first.',
+    });
     assert.deepEqual(await textsAt(PLAN), before);
   }
 });

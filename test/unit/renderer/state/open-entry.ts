@@ -49,7 +49,24 @@ export async function settle(): Promise<void> {
   for (let turn = 0; turn < 20; turn += 1) await Promise.resolve();
 }
 
-export async function open(context: TestContext, { there = [sibling('ada:1', TEXT)], primaries = ['me'], draft, earlier = [], held, begun = null }: { begun?: Begun | null; there?: readonly Sibling[]; primaries?: readonly string[]; draft?: Draft; earlier?: readonly string[]; held?: { readonly text: string; readonly asked: Promise<void> } } = {}) {
+export async function open(
+  context: TestContext,
+  {
+    there = [sibling('ada:1', TEXT)],
+    primaries = ['me'],
+    draft,
+    earlier = [],
+    held,
+    begun = null,
+  }: {
+    begun?: Begun | null;
+    there?: readonly Sibling[];
+    primaries?: readonly string[];
+    draft?: Draft;
+    earlier?: readonly string[];
+    held?: { readonly text: string; readonly asked: Promise<void> };
+  } = {},
+) {
   context.mock.timers.enable({ apis: ['setTimeout'] });
   Object.defineProperty(globalThis, 'document', { value: { hidden: false }, configurable: true });
   const drafts = new Drafts();
@@ -66,7 +83,8 @@ export async function open(context: TestContext, { there = [sibling('ada:1', TEX
       return read;
     }
     if (held === undefined) return api.get(params);
-    if (params.here === true && params.r === undefined) return { ...reading([sibling('ada:0', held.text)]), context: 'held', maybeStale: true };
+    if (params.here === true && params.r === undefined)
+      return { ...reading([sibling('ada:0', held.text)]), context: 'held', maybeStale: true };
     await held.asked;
     return api.get(params);
   };
@@ -79,11 +97,27 @@ export async function open(context: TestContext, { there = [sibling('ada:1', TEX
     return () => (goOn(), settle());
   };
   /** What begins to move here does not arrive. */
-  const router = { route: { screen: 'keys', ...NAME }, replace: (route: typeof NAME & { readonly screen: string }) => void Object.assign(router, { route }) };
+  const router = {
+    route: { screen: 'keys', ...NAME },
+    replace: (route: typeof NAME & { readonly screen: string }) => void Object.assign(router, { route }),
+  };
   const told: string[] = [];
-  const moves = new Moves({ router, client: { get: () => new Promise(() => undefined) } } as unknown as ConstructorParameters<typeof Moves>[0], (_kind, words) => told.push(words));
+  const moves = new Moves(
+    { router, client: { get: () => new Promise(() => undefined) } } as unknown as ConstructorParameters<
+      typeof Moves
+    >[0],
+    (_kind, words) => told.push(words),
+  );
   const app = {
-    client: { ...api, get, put, placement: () => Promise.resolve({ partition: 0, position: '', primaries, fallbacks: [], holders: [], dots: [], silent: [] }), mergeItself: () => Promise.resolve({ isOne: false }), history: () => Promise.resolve({ versions: earlier.map((value) => sibling('me:0', value)) }) },
+    client: {
+      ...api,
+      get,
+      put,
+      placement: () =>
+        Promise.resolve({ partition: 0, position: '', primaries, fallbacks: [], holders: [], dots: [], silent: [] }),
+      mergeItself: () => Promise.resolve({ isOne: false }),
+      history: () => Promise.resolve({ versions: earlier.map((value) => sibling('me:0', value)) }),
+    },
     status: { memberId: 'me', team: { teamId: 't' } },
     copiesByDefault: 2,
     life: { id: WINDOW, living: () => Promise.resolve(new Set([WINDOW])) },
@@ -121,5 +155,20 @@ export async function open(context: TestContext, { there = [sibling('ada:1', TEX
   /** From now on each question waits to be answered, with what was there when it was asked. */
   const answerLate = (): (() => void)[] => (slow = []);
   const answerAtOnce = (): void => (slow = undefined);
-  return { app, router, told, answerLate, answerAtOnce, holdWrites, entry, api, drafts, moves, after, theirs, tell, again };
+  return {
+    app,
+    router,
+    told,
+    answerLate,
+    answerAtOnce,
+    holdWrites,
+    entry,
+    api,
+    drafts,
+    moves,
+    after,
+    theirs,
+    tell,
+    again,
+  };
 }

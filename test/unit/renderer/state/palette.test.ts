@@ -10,10 +10,23 @@ import { soon } from '../../../cluster/member-harness.ts';
 const { Palette } = await import('../../../../renderer/state/palette.svelte.ts');
 
 async function ask(query: string, search: Api['search']): Promise<InstanceType<typeof Palette>> {
-  const none = { keys: () => Promise.resolve({ keys: [] }), summaries: () => Promise.resolve({ summaries: [{ key: 'Errands', isChecklist: true }] }) };
+  const none = {
+    keys: () => Promise.resolve({ keys: [] }),
+    summaries: () => Promise.resolve({ summaries: [{ key: 'Errands', isChecklist: true }] }),
+  };
   const app = {
-    client: { ...none, search }, buckets: ['b'], allBuckets: ['b'], recent: { of: () => [] }, router: { route: { screen: 'keys' } }, status: null, away: { among: () => [] },
-    actions: { now: [] }, theme: { current: 'light', choice: 'light' }, desktop: {}, isPhone: false, overlays: {},
+    client: { ...none, search },
+    buckets: ['b'],
+    allBuckets: ['b'],
+    recent: { of: () => [] },
+    router: { route: { screen: 'keys' } },
+    status: null,
+    away: { among: () => [] },
+    actions: { now: [] },
+    theme: { current: 'light', choice: 'light' },
+    desktop: {},
+    isPhone: false,
+    overlays: {},
   } as unknown as App;
   const palette = new Palette(app);
   palette.setQuery(query);
@@ -28,8 +41,16 @@ const says = async (query: string, search: Api['search'], words: RegExp): Promis
 };
 
 test('WN-140 only an answer tells that nothing is found', async () => {
-  await says('Heizkeller', () => Promise.resolve({ hits: [], complete: true }), /^Nothing on this device has “Heizkeller” in it\.$/);
-  await says('Heizkeller', () => Promise.reject(new CallError('ENGINE_UNREACHABLE', 'Ringleaf is not reached.')), /^Your notes could not be searched\. .*not reached/);
+  await says(
+    'Heizkeller',
+    () => Promise.resolve({ hits: [], complete: true }),
+    /^Nothing on this device has “Heizkeller” in it\.$/,
+  );
+  await says(
+    'Heizkeller',
+    () => Promise.reject(new CallError('ENGINE_UNREACHABLE', 'Ringleaf is not reached.')),
+    /^Your notes could not be searched\. .*not reached/,
+  );
   await says('Heizkeller', () => Promise.resolve({ hits: [], complete: false }), /^The index is being made/);
   const asked = Promise.withResolvers<undefined>();
   const palette = await ask('Heizkeller', () => (asked.resolve(undefined), new Promise(() => undefined)));
@@ -40,18 +61,57 @@ test('WN-140 only an answer tells that nothing is found', async () => {
 
 test('WN-140 a long question is asked by its beginning', async () => {
   const asked: string[] = [];
-  await says('Der Mieter meldet Schäden. '.repeat(20), ({ q }) => (asked.push(q), Promise.resolve({ hits: [], complete: true })), /^Nothing/);
-  assert.deepEqual(asked.map((q) => q.length), [256]);
+  await says(
+    'Der Mieter meldet Schäden. '.repeat(20),
+    ({ q }) => (asked.push(q), Promise.resolve({ hits: [], complete: true })),
+    /^Nothing/,
+  );
+  assert.deepEqual(
+    asked.map((q) => q.length),
+    [256],
+  );
 });
 
 test('WN-140 the palette says that it lists only some of what has the words', async () => {
-  const hit: SearchHit = { bucket: 'b', key: 'Lamp', contentType: 'text/markdown', where: 'name', snippet: '', writtenAt: '' };
-  await says('lamp', () => Promise.resolve({ hits: [hit], next: '12', complete: true }), /^More notes have these words than are listed/);
+  const hit: SearchHit = {
+    bucket: 'b',
+    key: 'Lamp',
+    contentType: 'text/markdown',
+    where: 'name',
+    snippet: '',
+    writtenAt: '',
+  };
+  await says(
+    'lamp',
+    () => Promise.resolve({ hits: [hit], next: '12', complete: true }),
+    /^More notes have these words than are listed/,
+  );
 });
 
 test('WN-140 an item that is found has no name of a field before it', async () => {
-  const found = { bucket: 'b', contentType: 'application/json', where: 'field', snippet: 'Milk', writtenAt: '' } as const;
-  const palette = await ask('milk', () => Promise.resolve({ hits: [{ ...found, key: 'Errands', field: 'text' }, { ...found, key: 'Order 7', field: 'article' }], complete: true }));
-  await soon(() => Promise.resolve().then(() => assert.deepEqual(palette.items.flatMap(({ line }) => line ?? []), ['Milk', 'article: Milk'])));
+  const found = {
+    bucket: 'b',
+    contentType: 'application/json',
+    where: 'field',
+    snippet: 'Milk',
+    writtenAt: '',
+  } as const;
+  const palette = await ask('milk', () =>
+    Promise.resolve({
+      hits: [
+        { ...found, key: 'Errands', field: 'text' },
+        { ...found, key: 'Order 7', field: 'article' },
+      ],
+      complete: true,
+    }),
+  );
+  await soon(() =>
+    Promise.resolve().then(() =>
+      assert.deepEqual(
+        palette.items.flatMap(({ line }) => line ?? []),
+        ['Milk', 'article: Milk'],
+      ),
+    ),
+  );
   palette.close();
 });

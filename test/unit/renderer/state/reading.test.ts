@@ -6,7 +6,8 @@ import { CallError, type Client } from '../../../../renderer/state/client.ts';
 import { NOTHING_READ, readHistory, readOrBegin } from '../../../../renderer/state/reading.ts';
 
 const NAME = { bucket: 'b', key: 'k' };
-const failing = (code: 'QUORUM_UNREACHABLE' | 'QUARANTINED'): Client => ({ get: () => Promise.reject(new CallError(code, 'm')) }) as unknown as Client;
+const failing = (code: 'QUORUM_UNREACHABLE' | 'QUARANTINED'): Client =>
+  ({ get: () => Promise.reject(new CallError(code, 'm')) }) as unknown as Client;
 
 test('QP-103 only a key that is begun as new opens unread', async () => {
   assert.equal(await readOrBegin(failing('QUORUM_UNREACHABLE'), NAME, true), NOTHING_READ);
@@ -17,8 +18,18 @@ test('QP-103 only a key that is begun as new opens unread', async () => {
 test('TS-125 a history without a quorum is what can be had', async () => {
   const asked: unknown[] = [];
   const versions = { context: 'c', versions: [], replies: [], partial: { silent: ['m2'], cut: false } };
-  const alone = { history: (params: Params<'history'>) => (asked.push(params), params.r === 'one' ? Promise.resolve(versions) : Promise.reject(new CallError('QUORUM_UNREACHABLE', 'm'))) };
+  const alone = {
+    history: (params: Params<'history'>) => (
+      asked.push(params),
+      params.r === 'one' ? Promise.resolve(versions) : Promise.reject(new CallError('QUORUM_UNREACHABLE', 'm'))
+    ),
+  };
   assert.equal(await readHistory(alone, NAME), versions);
-  assert.deepEqual(asked, [{ ...NAME, withOlder: true }, { ...NAME, withOlder: true, r: 'one' }]);
-  await assert.rejects(readHistory({ history: () => Promise.reject(new CallError('QUARANTINED', 'm')) }, NAME), { code: 'QUARANTINED' });
+  assert.deepEqual(asked, [
+    { ...NAME, withOlder: true },
+    { ...NAME, withOlder: true, r: 'one' },
+  ]);
+  await assert.rejects(readHistory({ history: () => Promise.reject(new CallError('QUARANTINED', 'm')) }, NAME), {
+    code: 'QUARANTINED',
+  });
 });

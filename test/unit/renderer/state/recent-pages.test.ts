@@ -5,7 +5,11 @@ import type { KeyPage, Params } from '../../../../main/api/contract.ts';
 import { RecentPages, stillThere } from '../../../../renderer/state/recent-pages.ts';
 
 function storage(kept = new Map<string, string>()) {
-  return { getItem: (name: string) => kept.get(name) ?? null, setItem: (name: string, value: string) => void kept.set(name, value), kept };
+  return {
+    getItem: (name: string) => kept.get(name) ?? null,
+    setItem: (name: string, value: string) => void kept.set(name, value),
+    kept,
+  };
 }
 
 const keysOf = (recent: RecentPages, team = 't'): readonly string[] => recent.of(team).map(({ key }) => key);
@@ -21,17 +25,51 @@ test('WN-227 what was opened last comes first, once', () => {
 });
 
 test('WN-227 a full or damaged storage opens no fewer notes', () => {
-  const full = { getItem: () => '{"not": ["a list', setItem: () => { throw new Error('QuotaExceededError'); } };
+  const full = {
+    getItem: () => '{"not": ["a list',
+    setItem: () => {
+      throw new Error('QuotaExceededError');
+    },
+  };
   const recent = new RecentPages(full);
   recent.visit('t', { bucket: 'notes', key: 'a' });
   assert.deepEqual(keysOf(recent), []);
-  assert.deepEqual(keysOf(new RecentPages(storage(new Map([['ringleaf.recent', '[1, {"team": "t"}, {"team": "t", "bucket": "b", "key": "k"}]']])))), ['k']);
+  assert.deepEqual(
+    keysOf(
+      new RecentPages(
+        storage(new Map([['ringleaf.recent', '[1, {"team": "t"}, {"team": "t", "bucket": "b", "key": "k"}]']])),
+      ),
+    ),
+    ['k'],
+  );
 });
 
 test('WN-227 what is deleted is left out, what nobody can say is not', async () => {
-  const row = (key: string, contentType: string) => ({ key, contentType, siblings: 1, size: 1, writtenBy: 'ada', writtenAt: '' });
-  const pages: Readonly<Record<string, KeyPage>> = { plan: { keys: [row('plan', 'application/json')] }, gone: { keys: [row('gone too', 'text/plain')] }, away: { keys: [], partial: [3] } };
-  const keys = async ({ prefix = '' }: Params<'keys'>): Promise<KeyPage> => pages[prefix] ?? Promise.reject(new Error('nobody answers'));
-  const found = await stillThere({ keys }, ['plan', 'gone', 'away', 'silent'].map((key) => ({ bucket: 'notes', key, contentType: 'text/markdown' })));
-  assert.deepEqual(found.map(({ key, contentType }) => [key, contentType]), [['plan', 'application/json'], ['away', 'text/markdown'], ['silent', 'text/markdown']]);
+  const row = (key: string, contentType: string) => ({
+    key,
+    contentType,
+    siblings: 1,
+    size: 1,
+    writtenBy: 'ada',
+    writtenAt: '',
+  });
+  const pages: Readonly<Record<string, KeyPage>> = {
+    plan: { keys: [row('plan', 'application/json')] },
+    gone: { keys: [row('gone too', 'text/plain')] },
+    away: { keys: [], partial: [3] },
+  };
+  const keys = async ({ prefix = '' }: Params<'keys'>): Promise<KeyPage> =>
+    pages[prefix] ?? Promise.reject(new Error('nobody answers'));
+  const found = await stillThere(
+    { keys },
+    ['plan', 'gone', 'away', 'silent'].map((key) => ({ bucket: 'notes', key, contentType: 'text/markdown' })),
+  );
+  assert.deepEqual(
+    found.map(({ key, contentType }) => [key, contentType]),
+    [
+      ['plan', 'application/json'],
+      ['away', 'text/markdown'],
+      ['silent', 'text/markdown'],
+    ],
+  );
 });

@@ -21,7 +21,10 @@ test('LV-4 a decision holds for what is typed while it is saved', async (context
   await decide(opened);
   assert.equal(entry.elsewhere, null, 'nobody is asked again');
   await after(10_000);
-  assert.deepEqual([api.values(), entry.inConflict], [[TEXT.replace('two', 'theirs'), TEXT.replace('two', 'mine, more')], true]);
+  assert.deepEqual(
+    [api.values(), entry.inConflict],
+    [[TEXT.replace('two', 'theirs'), TEXT.replace('two', 'mine, more')], true],
+  );
 });
 
 test('LV-4 a decision does not hold for what others write later', async (context) => {
@@ -39,7 +42,10 @@ test('LV-6 an old copy with the text that was just saved is no base for the next
   const [first, { get }] = [api.read, app.client];
   entry.edit('other\n', 'source', true);
   await after(1_000);
-  Object.assign(app.client, { get: (params: Parameters<typeof get>[0]) => (params.here === true ? Promise.resolve({ ...first, maybeStale: true }) : get(params)) });
+  Object.assign(app.client, {
+    get: (params: Parameters<typeof get>[0]) =>
+      params.here === true ? Promise.resolve({ ...first, maybeStale: true }) : get(params),
+  });
   entry.edit(TEXT, 'source', true);
   await after(1_000);
   entry.edit('last\n', 'source', true);
@@ -56,7 +62,9 @@ for (const isHeardFirst of [false, true]) {
     entry.edit('A B\n', 'source', true);
     let answer = (): void => undefined;
     const answered = new Promise<void>((resolve) => (answer = resolve));
-    Object.assign(app.client, { history: () => answered.then(() => ({ versions: [{ value: 'A\n' }, { value: TEXT }] })) });
+    Object.assign(app.client, {
+      history: () => answered.then(() => ({ versions: [{ value: 'A\n' }, { value: TEXT }] })),
+    });
     entry.heldBack = 'no number';
     await moves.settle(NAME);
     await api.delete({ ...NAME, context: api.read.context });

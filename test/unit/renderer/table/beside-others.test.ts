@@ -10,7 +10,10 @@ const { CellEditing } = await import('../../../../renderer/state/cell-editing.sv
 test('TB-7 the next cell of a slow record overwrites nobody', async () => {
   const { table, mark, ports, changeElsewhere, values } = await openTable({ a: { place: 'B12', n: 'x' } });
   const slow = Promise.withResolvers<undefined>();
-  const editing = new CellEditing(table, mark, { ...ports, put: (params) => slow.promise.then(() => ports.put(params)) });
+  const editing = new CellEditing(table, mark, {
+    ...ports,
+    put: (params) => slow.promise.then(() => ports.put(params)),
+  });
   await changeElsewhere('a', { n: 'theirs' });
   for (const [column, typed] of ['shelf', 'mine'].entries()) {
     mark.set(0, column + 1);
@@ -18,14 +21,22 @@ test('TB-7 the next cell of a slow record overwrites nobody', async () => {
     editing.commit();
   }
   slow.resolve(undefined);
-  await soon(async () => assert.deepEqual(values(), [{ place: 'shelf', n: 'theirs' }, { place: 'shelf', n: 'mine' }]));
+  await soon(async () =>
+    assert.deepEqual(values(), [
+      { place: 'shelf', n: 'theirs' },
+      { place: 'shelf', n: 'mine' },
+    ]),
+  );
   table.close();
 });
 
 test('TB-8 the next cell of a record in conflict adds no version', async () => {
   const { table, mark, ports, changeElsewhere, values } = await openTable({ a: { place: 'B12', n: 'x' } });
   const slow = Promise.withResolvers<undefined>();
-  const editing = new CellEditing(table, mark, { ...ports, put: (params) => slow.promise.then(() => ports.put(params)) });
+  const editing = new CellEditing(table, mark, {
+    ...ports,
+    put: (params) => slow.promise.then(() => ports.put(params)),
+  });
   await changeElsewhere('a', { place: 'theirs' });
   for (const [column, typed] of ['shelf', 'mine'].entries()) {
     mark.set(0, column + 1);
@@ -33,29 +44,44 @@ test('TB-8 the next cell of a record in conflict adds no version', async () => {
     editing.commit();
   }
   slow.resolve(undefined);
-  await soon(async () => assert.deepEqual(values(), [{ place: 'theirs', n: 'x' }, { place: 'shelf', n: 'mine' }]));
+  await soon(async () =>
+    assert.deepEqual(values(), [
+      { place: 'theirs', n: 'x' },
+      { place: 'shelf', n: 'mine' },
+    ]),
+  );
   table.close();
 });
 
 test('TB-15 filling chosen cells keeps what others typed in the edited one', async () => {
   for (const last of [0, 1]) {
-    const { table, mark, editing, changeElsewhere, values } = await openTable({ a: { place: 'B12' }, b: { place: 'C3' } });
+    const { table, mark, editing, changeElsewhere, values } = await openTable({
+      a: { place: 'B12' },
+      b: { place: 'C3' },
+    });
     mark.set(0, 1);
     mark.set(last, 1, true);
     editing.begin('mine');
     await changeElsewhere('a', { place: 'theirs' });
     await table.refresh(['a']);
     await editing.commitToAll();
-    await soon(async () => assert.deepEqual(values(), [{ place: 'theirs' }, { place: 'mine' }, { place: last === 0 ? 'C3' : 'mine' }]));
+    await soon(async () =>
+      assert.deepEqual(values(), [{ place: 'theirs' }, { place: 'mine' }, { place: last === 0 ? 'C3' : 'mine' }]),
+    );
     table.close();
   }
 });
 
 test('TB-6 no number of later changes hides an unsaved one', async () => {
   const many = Array.from({ length: 205 }, (_, at) => `r${String(at).padStart(3, '0')}`);
-  const { table, mark, ports, values } = await openTable(Object.fromEntries(many.map((key) => [key, { place: 'old' }])));
+  const { table, mark, ports, values } = await openTable(
+    Object.fromEntries(many.map((key) => [key, { place: 'old' }])),
+  );
   let isGone = true;
-  const editing = new CellEditing(table, mark, { ...ports, read: (name) => (isGone ? Promise.reject(new Error('Ringleaf has stopped.')) : ports.read(name)) });
+  const editing = new CellEditing(table, mark, {
+    ...ports,
+    read: (name) => (isGone ? Promise.reject(new Error('Ringleaf has stopped.')) : ports.read(name)),
+  });
   for (const at of many.keys()) {
     mark.set(at, 1);
     editing.begin('new');
@@ -87,7 +113,11 @@ test('TB-8 an older cell that could not be saved gives way', async () => {
 test('TB-8 many cells that change take over an unsaved one', async () => {
   const full = { code: 'STORE_READ_ONLY', message: 'The disk is full.' };
   for (const isStillFull of [false, true]) {
-    const { table, mark, editing, api, values, shown } = await openTable({ a: { place: 'A' }, b: { place: 'B' }, c: { place: 'C' } });
+    const { table, mark, editing, api, values, shown } = await openTable({
+      a: { place: 'A' },
+      b: { place: 'B' },
+      c: { place: 'C' },
+    });
     api('b').failures.push(full);
     mark.set(1, 1);
     editing.begin('Typed');
@@ -99,12 +129,25 @@ test('TB-8 many cells that change take over an unsaved one', async () => {
     const filled = editing.clear();
     if (isStillFull) {
       await filled;
-      assert.deepEqual(editing.owing(true).map(({ seen }) => writtenIn(seen, 'place')), ['"A"', '"B"', '"C"'], 'another window looks for what is saved');
+      assert.deepEqual(
+        editing.owing(true).map(({ seen }) => writtenIn(seen, 'place')),
+        ['"A"', '"B"', '"C"'],
+        'another window looks for what is saved',
+      );
       editing.tryAgain();
     }
-    await soon(async () => assert.deepEqual([values(), editing.isSettled], [[{ place: '' }, { place: '' }, { place: '' }], true]));
+    await soon(async () =>
+      assert.deepEqual([values(), editing.isSettled], [[{ place: '' }, { place: '' }, { place: '' }], true]),
+    );
     await editing.undo();
-    assert.deepEqual([values(), shown('place')], [[{ place: 'A' }, { place: 'B' }, { place: 'C' }], ['"A"', '"B"', '"C"']], 'as it was saved');
+    assert.deepEqual(
+      [values(), shown('place')],
+      [
+        [{ place: 'A' }, { place: 'B' }, { place: 'C' }],
+        ['"A"', '"B"', '"C"'],
+      ],
+      'as it was saved',
+    );
     assert.match((await editing.undo())?.text ?? '', /nothing to undo/);
     table.close();
   }
@@ -133,7 +176,10 @@ test('TB-6 saving again early forgets no cell', async () => {
   const slow = Promise.withResolvers<never>();
   let isGone = true;
   const gone = (): Promise<never> => Promise.reject(new Error('Ringleaf has stopped.'));
-  const editing = new CellEditing(table, mark, { ...ports, read: (name) => (!isGone ? ports.read(name) : name.key === 'a' ? gone() : slow.promise) });
+  const editing = new CellEditing(table, mark, {
+    ...ports,
+    read: (name) => (!isGone ? ports.read(name) : name.key === 'a' ? gone() : slow.promise),
+  });
   mark.set(0, 1);
   mark.set(1, 1, true);
   editing.begin('Attic');

@@ -24,7 +24,10 @@ async function choose(records: Parameters<typeof openTable>[0] = THREE) {
 
 test('TB-15 typing goes into the cell where the choice began', async () => {
   const { table, mark, editing, values } = await choose();
-  assert.deepEqual([mark.row?.key, mark.chosen, editing.chosenCells], ['a', { top: 0, bottom: 2, left: 1, right: 1 }, 3]);
+  assert.deepEqual(
+    [mark.row?.key, mark.chosen, editing.chosenCells],
+    ['a', { top: 0, bottom: 2, left: 1, right: 1 }, 3],
+  );
   editing.begin('Attic');
   editing.commit();
   mark.next({ isBack: false, isAlong: false });
@@ -40,7 +43,17 @@ test('TB-15 what is typed fills all chosen cells as one step', async () => {
   const { table, editing, values } = await choose();
   editing.begin('Attic');
   const told = await editing.commitToAll();
-  assert.deepEqual([told?.text, values()], ['3 cells changed.', [{ place: 'Attic', n: 1 }, { place: 'Attic', n: 2 }, { place: 'Attic', n: 3 }]]);
+  assert.deepEqual(
+    [told?.text, values()],
+    [
+      '3 cells changed.',
+      [
+        { place: 'Attic', n: 1 },
+        { place: 'Attic', n: 2 },
+        { place: 'Attic', n: 3 },
+      ],
+    ],
+  );
   assert.deepEqual(await editing.undo(), { tone: 'success', text: '3 cells taken back.' });
   assert.deepEqual(values(), Object.values(THREE));
   await editing.redo();
@@ -63,7 +76,10 @@ test('TB-15 chosen cells are emptied or filled down together', async () => {
   assert.deepEqual(values(), [THREE.a, { place: 'B12', n: 2 }, { place: 'B12', n: 3 }]);
   mark.chooseAll();
   await editing.clear();
-  assert.deepEqual(values(), Array.from({ length: 3 }, () => ({ place: '', n: null })));
+  assert.deepEqual(
+    values(),
+    Array.from({ length: 3 }, () => ({ place: '', n: null })),
+  );
   await editing.undo();
   await editing.undo();
   assert.deepEqual(values(), Object.values(THREE));
@@ -82,57 +98,117 @@ test('TB-11 a pasted block fills what is chosen', async () => {
 });
 
 type Copied = Pick<DataTransfer, 'types' | 'getData'>;
-const copied = (html: string): Copied => ({ types: ['text/plain', 'text/html'], getData: (type) => (type === 'text/html' ? html : '') });
+const copied = (html: string): Copied => ({
+  types: ['text/plain', 'text/html'],
+  getData: (type) => (type === 'text/html' ? html : ''),
+});
 const SHEET = copied('<table><tr><td>1</td></tr></table>');
 const PLAIN: Copied = { types: ['text/plain'], getData: () => '' };
 const GERMAN = { decimalMark: ',', isMonthFirst: false } as const;
 const AMERICAN = { decimalMark: '.', isMonthFirst: true } as const;
 
 test('TB-11 numbers of a spreadsheet are pasted as it means them', async () => {
-  const { table, mark, editing } = await choose({ a: { place: '1', n: 1 }, b: { place: '2', n: 2 }, c: { place: '3', n: 'many' } });
+  const { table, mark, editing } = await choose({
+    a: { place: '1', n: 1 },
+    b: { place: '2', n: 2 },
+    c: { place: '3', n: 'many' },
+  });
   const written = (writing: typeof GERMAN | typeof AMERICAN, data: Copied, ...cells: readonly string[]): unknown[] => {
     const block = cells.map((cell) => [cell]);
     const { changes, fault } = changesOf(editing.pasted(block, valuesFrom(data, block, writing)).aims);
     return fault === null ? changes.map((change) => change.written) : [fault];
   };
-  assert.deepEqual(written(GERMAN, SHEET, '1.250', '980', '1.250'), ['"1.250"', '"980"', '"1.250"'], 'where texts are, they stay');
+  assert.deepEqual(
+    written(GERMAN, SHEET, '1.250', '980', '1.250'),
+    ['"1.250"', '"980"', '"1.250"'],
+    'where texts are, they stay',
+  );
   mark.set(0, 2);
   mark.set(2, 2, true);
   assert.deepEqual(written(GERMAN, SHEET, '1.250', '2.000.000', '1.250'), ['1250', '2000000', '"1.250"']);
   assert.deepEqual(written(AMERICAN, SHEET, '1.250', '1,250', 'x'), ['1.250', '1250', '"x"']);
   assert.deepEqual(written(AMERICAN, SHEET, '1.250', '12,50', 'x'), ['1250', '12.50', '"x"'], 'the cells tell it');
-  assert.deepEqual(written(GERMAN, PLAIN, '1.250', '12,50', 'x'), ['1.250', '12.50', '"x"'], 'one comma says nothing of the points in a text');
-  for (const data of [PLAIN, copied('<p>3.141</p>')]) assert.deepEqual(written(GERMAN, data, '3.141', '12', 'x'), ['3.141', '12', '"x"'], 'no spreadsheet has written it');
-  assert.deepEqual(written(GERMAN, copied('<span data-sheets-root="1">3.141</span>'), '3.141', '12', 'x'), ['3141', '12', '"x"'], 'one cell of Google Sheets');
-  assert.deepEqual(written(AMERICAN, PLAIN, '1.250', '2.500,50', 'x'), ['1250', '2500.50', '"x"'], 'the cells tell it of any text');
+  assert.deepEqual(
+    written(GERMAN, PLAIN, '1.250', '12,50', 'x'),
+    ['1.250', '12.50', '"x"'],
+    'one comma says nothing of the points in a text',
+  );
+  for (const data of [PLAIN, copied('<p>3.141</p>')])
+    assert.deepEqual(
+      written(GERMAN, data, '3.141', '12', 'x'),
+      ['3.141', '12', '"x"'],
+      'no spreadsheet has written it',
+    );
+  assert.deepEqual(
+    written(GERMAN, copied('<span data-sheets-root="1">3.141</span>'), '3.141', '12', 'x'),
+    ['3141', '12', '"x"'],
+    'one cell of Google Sheets',
+  );
+  assert.deepEqual(
+    written(AMERICAN, PLAIN, '1.250', '2.500,50', 'x'),
+    ['1250', '2500.50', '"x"'],
+    'the cells tell it of any text',
+  );
   assert.match(String(written(GERMAN, SHEET, '007', '3', 'x')), /^007/);
-  const beside = [['24.12', '1.250'], ['1.9', '980']];
-  assert.deepEqual(beside.map(([, cell = '']) => valuesFrom(SHEET, beside, GERMAN)(cell, 'number', 1)), ['1250', '980'], 'a day beside them says nothing');
-  assert.deepEqual(asRecords([['1.250', '1.250', '1.250']], valuesFrom(SHEET, [], GERMAN), table), [['1.250', '1.250', '1250']]);
+  const beside = [
+    ['24.12', '1.250'],
+    ['1.9', '980'],
+  ];
+  assert.deepEqual(
+    beside.map(([, cell = '']) => valuesFrom(SHEET, beside, GERMAN)(cell, 'number', 1)),
+    ['1250', '980'],
+    'a day beside them says nothing',
+  );
+  assert.deepEqual(asRecords([['1.250', '1.250', '1.250']], valuesFrom(SHEET, [], GERMAN), table), [
+    ['1.250', '1.250', '1250'],
+  ]);
   table.close();
 });
 
 test('TB-11 dates and truth values of a spreadsheet are pasted', () => {
   const dates = ['02.03.2026', '2/3/2026', '2026/03/02', '31/12/2026', '12/31/2026', 'soon'];
-  const read = (writing: typeof GERMAN | typeof AMERICAN): string[] => dates.map((cell) => valuesFrom(SHEET, [], writing)(cell, 'date', 0));
+  const read = (writing: typeof GERMAN | typeof AMERICAN): string[] =>
+    dates.map((cell) => valuesFrom(SHEET, [], writing)(cell, 'date', 0));
   assert.deepEqual(read(GERMAN), ['2026-03-02', '2026-03-02', '2026-03-02', '2026-12-31', '2026-12-31', 'soon']);
   assert.deepEqual(read(AMERICAN), ['2026-03-02', '2026-02-03', '2026-03-02', '2026-12-31', '2026-12-31', 'soon']);
   const column = [['02/03/2026'], ['31/12/2026']];
-  assert.equal(valuesFrom(SHEET, column, AMERICAN)('02/03/2026', 'date', 0), '2026-03-02', 'the others tell which is the month');
+  assert.equal(
+    valuesFrom(SHEET, column, AMERICAN)('02/03/2026', 'date', 0),
+    '2026-03-02',
+    'the others tell which is the month',
+  );
   assert.equal(valuesFrom(SHEET, [['02/03/2026'], ['12/31/2026']], GERMAN)('02/03/2026', 'date', 0), '2026-02-03');
   assert.equal(valuesFrom(SHEET, [], GERMAN)('FALSCH', 'yes-no', 0), 'no');
   assert.equal(valuesFrom(SHEET, [], GERMAN)('02.03.2026', 'text', 0), '02.03.2026');
 });
 
 test('TB-11 copied numbers are those of the reader’s spreadsheet, and come back as they were', () => {
-  assert.deepEqual(['3.5', '-12.50', '7', '2e3'].map((written) => numberShown(written, GERMAN)), ['3,5', '-12,50', '7', '2e3']);
-  const data = new Map([['text/plain', '3,125'], [OWN_CELLS, '3.125']]);
+  assert.deepEqual(
+    ['3.5', '-12.50', '7', '2e3'].map((written) => numberShown(written, GERMAN)),
+    ['3,5', '-12,50', '7', '2e3'],
+  );
+  const data = new Map([
+    ['text/plain', '3,125'],
+    [OWN_CELLS, '3.125'],
+  ]);
   const clipboard = { types: [...data.keys()], getData: (type: string) => data.get(type) ?? '' };
   const block = blockIn(clipboard) ?? [];
-  assert.deepEqual(block.flat().map((cell) => valuesFrom(clipboard, block, GERMAN)(cell, 'number', 0)), ['3.125']);
+  assert.deepEqual(
+    block.flat().map((cell) => valuesFrom(clipboard, block, GERMAN)(cell, 'number', 0)),
+    ['3.125'],
+  );
   let [typed, isTaken] = ['1', false];
-  const field = { readOnly: false, selectionStart: 0, selectionEnd: 1, setRangeText: (text: string) => (typed = text), dispatchEvent: ({ type }: Event) => (isTaken = type === 'input') };
-  const pasted = (clipboardData: typeof clipboard): unknown => pasteOwnCells({ clipboardData, currentTarget: field, preventDefault: () => undefined } as unknown as Parameters<typeof pasteOwnCells>[0]);
+  const field = {
+    readOnly: false,
+    selectionStart: 0,
+    selectionEnd: 1,
+    setRangeText: (text: string) => (typed = text),
+    dispatchEvent: ({ type }: Event) => (isTaken = type === 'input'),
+  };
+  const pasted = (clipboardData: typeof clipboard): unknown =>
+    pasteOwnCells({ clipboardData, currentTarget: field, preventDefault: () => undefined } as unknown as Parameters<
+      typeof pasteOwnCells
+    >[0]);
   pasted({ types: ['text/plain'], getData: (type) => (type === 'text/plain' ? '3,5' : '') });
   assert.deepEqual([typed, isTaken], ['1', false], 'the field takes it by itself');
   pasted({ types: [OWN_CELLS], getData: () => '12\n34' });
@@ -200,7 +276,10 @@ test('TB-18 records and cells are taken back and done again in one order', async
     await editing.commitToAll();
   };
   const places = (): unknown[] => values().map((record) => (record as typeof THREE.a).place);
-  const step = { undo: () => (turned.push(`back over ${places().join()}`), slow.promise), redo: () => (turned.push('again'), Promise.resolve(null)) };
+  const step = {
+    undo: () => (turned.push(`back over ${places().join()}`), slow.promise),
+    redo: () => (turned.push('again'), Promise.resolve(null)),
+  };
   await change('Attic');
   editing.add(step);
   await change('Roof');
@@ -215,7 +294,11 @@ test('TB-18 records and cells are taken back and done again in one order', async
   await editing.undo();
   await editing.undo();
   await change('Hall');
-  assert.match((await editing.redo())?.text ?? '', /nothing to do again/, 'after something new there is nothing to repeat');
+  assert.match(
+    (await editing.redo())?.text ?? '',
+    /nothing to do again/,
+    'after something new there is nothing to repeat',
+  );
   assert.deepEqual(turned.length, 3);
   table.close();
 });
@@ -246,7 +329,10 @@ test('TB-6 cells that could not be saved stay, and are saved later', async () =>
   api('b').failures.push({ code: 'STORE_READ_ONLY', message: 'The disk is full.' });
   editing.begin('Attic');
   await editing.commitToAll();
-  assert.deepEqual([editing.unsaved[0]?.failed, editing.unsaved[0]?.trouble, shown('place')[1], values()[1]], [1, 'The disk is full.', '"Attic"', THREE.b]);
+  assert.deepEqual(
+    [editing.unsaved[0]?.failed, editing.unsaved[0]?.trouble, shown('place')[1], values()[1]],
+    [1, 'The disk is full.', '"Attic"', THREE.b],
+  );
   editing.tryAgain();
   await soon(async () => assert.deepEqual([editing.unsaved.length, values()[1]], [0, { place: 'Attic', n: 2 }]));
   await editing.undo();

@@ -15,12 +15,18 @@ const { CellMark } = await import('../../../../renderer/state/cell-mark.svelte.t
 const { CellEditing } = await import('../../../../renderer/state/cell-editing.svelte.ts');
 
 const JSON_TYPE = { contentType: 'application/json' };
-const RECORD = '{ "place":"B12",\r\n  "count": 1.50, "lent": false, "bought": "2026-03-02", "tags": ["a"], "note": null }';
+const RECORD =
+  '{ "place":"B12",\r\n  "count": 1.50, "lent": false, "bought": "2026-03-02", "tags": ["a"], "note": null }';
 
 const fields = rowOf({ key: 'k', text: RECORD, context: 'c0', siblings: 1 })?.fields ?? assert.fail();
 
 test('TB-6 typed text keeps the kind of its cell', () => {
-  const cases: readonly [typed: string, name: string, ofColumn: 'text' | 'number' | 'date' | 'yes-no' | 'empty', string | RegExp][] = [
+  const cases: readonly [
+    typed: string,
+    name: string,
+    ofColumn: 'text' | 'number' | 'date' | 'yes-no' | 'empty',
+    string | RegExp,
+  ][] = [
     ['12', 'place', 'text', '"12"'],
     ['Budget\vQ3', 'place', 'text', '"Budget Q3"'],
     [' 12 ', 'count', 'number', '12'],
@@ -70,22 +76,40 @@ test('TB-7 two changes of one field are a conflict', async () => {
   const { api, ports, seen } = setUp();
   await saveField(ports, 'b', { seen, column: 'place', written: '"Cellar"' });
   const { row } = await saveField(ports, 'b', { seen, column: 'place', written: '"Attic"' });
-  assert.deepEqual([api.values(), row.inConflict], [[RECORD.replace('B12', 'Cellar'), RECORD.replace('B12', 'Attic')], true]);
+  assert.deepEqual(
+    [api.values(), row.inConflict],
+    [[RECORD.replace('B12', 'Cellar'), RECORD.replace('B12', 'Attic')], true],
+  );
 });
 
 /** A table of this one record, with the mark on the cell of its first field. */
 async function openTable(text = '{"place":"B12","count":1}') {
   const { api, ports } = setUp(text);
-  const row = (): RecordPage['rows'][number] => ({ key: 'k', text: api.values()[0] ?? '', context: api.read.context, siblings: api.values().length });
+  const row = (): RecordPage['rows'][number] => ({
+    key: 'k',
+    text: api.values()[0] ?? '',
+    context: api.read.context,
+    siblings: api.values().length,
+  });
   const elsewhere = { isDeleted: false };
-  const rows = (_: Params<'rows'>): Promise<RecordPage> => Promise.resolve({ rows: elsewhere.isDeleted ? [] : [row()], others: 0 });
-  const table = new RecordTable({ client: { rows }, onEvent: () => () => undefined, onReconnect: () => () => undefined }, 'b');
+  const rows = (_: Params<'rows'>): Promise<RecordPage> =>
+    Promise.resolve({ rows: elsewhere.isDeleted ? [] : [row()], others: 0 });
+  const table = new RecordTable(
+    { client: { rows }, onEvent: () => () => undefined, onReconnect: () => () => undefined },
+    'b',
+  );
   await soon(async () => assert.equal(table.loading, false));
   const mark = new CellMark(table);
   mark.set(0, 1);
   const editing = new CellEditing(table, mark, ports);
   const placeTo = (place: string, ...others: TableRow[]) => {
-    return editing.stepOf([table.rows[0] ?? assert.fail(), ...others].map((seen) => ({ seen, column: 'place', written: JSON.stringify(place) })));
+    return editing.stepOf(
+      [table.rows[0] ?? assert.fail(), ...others].map((seen) => ({
+        seen,
+        column: 'place',
+        written: JSON.stringify(place),
+      })),
+    );
   };
   return { api, table, mark, elsewhere, placeTo, editing };
 }
@@ -94,7 +118,11 @@ test('TB-6 a new column moves neither mark nor typed text', async () => {
   const repeating = '{"name":"k","place":"B12","count":1}';
   for (const isEditing of [true, false]) {
     const { api, table, mark, editing } = await openTable(repeating);
-    assert.deepEqual(table.columns.map(({ name }) => name), ['', 'place', 'count'], 'a column that repeats the names is hidden');
+    assert.deepEqual(
+      table.columns.map(({ name }) => name),
+      ['', 'place', 'count'],
+      'a column that repeats the names is hidden',
+    );
     if (isEditing) editing.begin('Attic');
     table.take([rowOf({ key: 'l', text: '{"name":"Another"}', context: 'x', siblings: 1 }) ?? assert.fail()]);
     assert.deepEqual([table.columns[mark.column]?.name, table.columns.length], ['place', 4]);
@@ -146,7 +174,14 @@ test('TB-8 undo takes back one’s own change only', async () => {
   editing.begin('Attic');
   editing.commit();
   await soon(async () => assert.equal(api.writes.length, 3));
-  await api.put({ bucket: 'b', key: 'k', value: '{"place":"Roof","count":1}', encoding: 'utf8', contentType: 'application/json', context: api.read.context });
+  await api.put({
+    bucket: 'b',
+    key: 'k',
+    value: '{"place":"Roof","count":1}',
+    encoding: 'utf8',
+    contentType: 'application/json',
+    context: api.read.context,
+  });
   assert.match((await editing.undo())?.text ?? '', /has been changed since/);
   assert.deepEqual(api.values(), ['{"place":"Roof","count":1}']);
   assert.match((await editing.undo())?.text ?? '', /nothing to undo/);
@@ -178,7 +213,10 @@ test('TB-8 steps back that follow quickly wait for each other', async () => {
   editing.begin('Cellar');
   editing.commit();
   const told = await Promise.all([editing.undo(), editing.undo(), editing.undo()]);
-  assert.deepEqual(told.map((one) => one?.text), [undefined, undefined, undefined]);
+  assert.deepEqual(
+    told.map((one) => one?.text),
+    [undefined, undefined, undefined],
+  );
   await soon(async () => assert.deepEqual(api.values(), ['{"place":"B12","count":1}']));
   table.close();
 });
@@ -188,8 +226,15 @@ test('TB-6 an unsaved change is reported and can be repeated', async () => {
   api.failures.push({ code: 'STORE_READ_ONLY', message: 'The disk is full.' });
   editing.begin('Attic');
   editing.commit();
-  await soon(async () => assert.deepEqual(editing.unsaved.map(({ trouble }) => trouble), ['The disk is full.']));
+  await soon(async () =>
+    assert.deepEqual(
+      editing.unsaved.map(({ trouble }) => trouble),
+      ['The disk is full.'],
+    ),
+  );
   editing.tryAgain();
-  await soon(async () => assert.deepEqual([editing.unsaved.length, api.values()], [0, ['{"place":"Attic","count":1}']]));
+  await soon(async () =>
+    assert.deepEqual([editing.unsaved.length, api.values()], [0, ['{"place":"Attic","count":1}']]),
+  );
   table.close();
 });

@@ -15,12 +15,24 @@ function setUp(records: Map<string, object>) {
   const rows = (params: Params<'rows'>): Promise<RecordPage> => {
     asked.push(params);
     const { after = '', limit = 100, only } = params;
-    if (only !== undefined) return Promise.resolve({ rows: only.filter((key) => records.has(key)).map(rowOf), others: 0 });
+    if (only !== undefined)
+      return Promise.resolve({ rows: only.filter((key) => records.has(key)).map(rowOf), others: 0 });
     const all = [...records.keys()].sort().filter((key) => key > after);
     const page = all.slice(0, limit);
-    return Promise.resolve({ rows: page.map(rowOf), others: 0, ...(all.length > limit && { next: page.at(-1) ?? '' }) });
+    return Promise.resolve({
+      rows: page.map(rowOf),
+      others: 0,
+      ...(all.length > limit && { next: page.at(-1) ?? '' }),
+    });
   };
-  const table = new RecordTable({ client: { rows }, onEvent: (handler) => (handlers.add(handler), () => handlers.delete(handler)), onReconnect: () => () => undefined }, 'b');
+  const table = new RecordTable(
+    {
+      client: { rows },
+      onEvent: (handler) => (handlers.add(handler), () => handlers.delete(handler)),
+      onReconnect: () => () => undefined,
+    },
+    'b',
+  );
   const tell = (...keys: readonly string[]): void => {
     for (const key of keys) for (const handler of handlers) handler({ type: 'put', bucket: 'b', key, context: 'x' });
   };
@@ -40,7 +52,11 @@ test('TB-1 a table takes few pages, in natural order', async () => {
 });
 
 test('TB-5 others’ changes stay in place, new rows are sorted', async () => {
-  const records = new Map<string, object>([['a', { n: 1 }], ['b', { n: 2 }], ['d', { n: 3 }]]);
+  const records = new Map<string, object>([
+    ['a', { n: 1 }],
+    ['b', { n: 2 }],
+    ['d', { n: 3 }],
+  ]);
   const { table, tell, asked } = setUp(records);
   await soon(async () => assert.equal(table.loading, false));
   table.sortBy('n');
@@ -48,13 +64,20 @@ test('TB-5 others’ changes stay in place, new rows are sorted', async () => {
   tell('a', 'c', 'd');
   await soon(async () => assert.deepEqual(names(table), ['a', 'b', 'c']));
   assert.equal(table.shown[0]?.fields.get('n')?.written, '9');
-  assert.deepEqual(table.columns.map(({ name }) => name), ['', 'n', 'place']);
+  assert.deepEqual(
+    table.columns.map(({ name }) => name),
+    ['', 'n', 'place'],
+  );
   assert.deepEqual(asked.at(-1)?.only, ['a', 'c', 'd'], 'one question for all of them');
   table.close();
 });
 
 test('TB-13 the record that is edited stays until one leaves it', async () => {
-  const records = new Map<string, object>([['a', { room: 'B12' }], ['b', { room: 'B12' }], ['c', { room: 'B12' }]]);
+  const records = new Map<string, object>([
+    ['a', { room: 'B12' }],
+    ['b', { room: 'B12' }],
+    ['c', { room: 'B12' }],
+  ]);
   const { table, tell } = setUp(records);
   await soon(async () => assert.equal(table.loading, false));
   table.filterColumn('room', { kind: 'values', values: new Set(['B12']) });
@@ -74,12 +97,22 @@ test('TB-13 the record that is edited stays until one leaves it', async () => {
 });
 
 test('TB-13 filters add up, and what one changes stays in sight', async () => {
-  const { table } = setUp(new Map([['a', { room: 'B12', n: 1 }], ['b', { room: 'C3', n: 2 }], ['c', { room: 'B12', n: 3 }]]));
+  const { table } = setUp(
+    new Map([
+      ['a', { room: 'B12', n: 1 }],
+      ['b', { room: 'C3', n: 2 }],
+      ['c', { room: 'B12', n: 3 }],
+    ]),
+  );
   await soon(async () => assert.equal(table.loading, false));
   table.filterColumn('room', { kind: 'values', values: new Set(['B12']) });
   table.filterColumn('n', { kind: 'numbers', from: 2, to: null });
   assert.deepEqual(names(table), ['c']);
-  assert.deepEqual(table.rowsFor('room').map(({ key }) => key), ['b', 'c'], 'what the other filters leave');
+  assert.deepEqual(
+    table.rowsFor('room').map(({ key }) => key),
+    ['b', 'c'],
+    'what the other filters leave',
+  );
   const [row] = table.shown;
   assert.ok(row !== undefined);
   table.take([{ ...row, key: 'c', values: { room: 'Attic', n: 3 } }]);

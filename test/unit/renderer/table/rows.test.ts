@@ -2,30 +2,91 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decimalMarkOf } from '../../../../renderer/table/amounts.ts';
-import { endWords, filterWords, passes, typedEnd, valueChoices, type ColumnFilter } from '../../../../renderer/table/column-filter.ts';
-import { fittingWidth, grownColumns, inPlaces, kindIn, placesAfter, sumOf, widenedColumns } from '../../../../renderer/table/columns.ts';
+import {
+  endWords,
+  filterWords,
+  passes,
+  typedEnd,
+  valueChoices,
+  type ColumnFilter,
+} from '../../../../renderer/table/column-filter.ts';
+import {
+  fittingWidth,
+  grownColumns,
+  inPlaces,
+  kindIn,
+  placesAfter,
+  sumOf,
+  widenedColumns,
+} from '../../../../renderer/table/columns.ts';
 import { keepLook, readLook } from '../../../../renderer/table/folder-memory.ts';
-import { BY_NAME, comparing, inserted, matcherOf, repeatsNames, rowOf, type TableRow } from '../../../../renderer/table/rows.ts';
+import {
+  BY_NAME,
+  comparing,
+  inserted,
+  matcherOf,
+  repeatsNames,
+  rowOf,
+  type TableRow,
+} from '../../../../renderer/table/rows.ts';
 
-const row = (key: string, record: object = {}): TableRow => rowOf({ key, text: JSON.stringify(record), context: 'c', siblings: 1 }) ?? assert.fail(key);
+const row = (key: string, record: object = {}): TableRow =>
+  rowOf({ key, text: JSON.stringify(record), context: 'c', siblings: 1 }) ?? assert.fail(key);
 const names = (rows: readonly TableRow[]): string[] => rows.map(({ key }) => key);
 
 test('TB-3 rows are sorted by value, empty ones last', () => {
-  const rows = [row('Shelf 10', { n: 5, at: '2026-03-02' }), row('Shelf 2', { n: 12, at: '2025-12-01' }), row('shelf 1', { n: null }), row('Äpfel', { n: 'many', at: '' })];
+  const rows = [
+    row('Shelf 10', { n: 5, at: '2026-03-02' }),
+    row('Shelf 2', { n: 12, at: '2025-12-01' }),
+    row('shelf 1', { n: null }),
+    row('Äpfel', { n: 'many', at: '' }),
+  ];
   assert.deepEqual(names(rows.toSorted(comparing(BY_NAME))), ['Äpfel', 'shelf 1', 'Shelf 2', 'Shelf 10']);
-  assert.deepEqual(names(rows.toSorted(comparing({ column: 'n', isDown: false }))), ['Shelf 10', 'Shelf 2', 'Äpfel', 'shelf 1']);
-  assert.deepEqual(names(rows.toSorted(comparing({ column: 'n', isDown: true }))), ['Äpfel', 'Shelf 2', 'Shelf 10', 'shelf 1']);
-  assert.deepEqual(names(rows.toSorted(comparing({ column: 'at', isDown: true }))), ['Shelf 10', 'Shelf 2', 'Äpfel', 'shelf 1']);
+  assert.deepEqual(names(rows.toSorted(comparing({ column: 'n', isDown: false }))), [
+    'Shelf 10',
+    'Shelf 2',
+    'Äpfel',
+    'shelf 1',
+  ]);
+  assert.deepEqual(names(rows.toSorted(comparing({ column: 'n', isDown: true }))), [
+    'Äpfel',
+    'Shelf 2',
+    'Shelf 10',
+    'shelf 1',
+  ]);
+  assert.deepEqual(names(rows.toSorted(comparing({ column: 'at', isDown: true }))), [
+    'Shelf 10',
+    'Shelf 2',
+    'Äpfel',
+    'shelf 1',
+  ]);
 });
 
 test('TB-3 amounts that are texts are sorted by value', () => {
-  for (const prices of [['80 €', '900 €', '1.500 €', '12.000 €'], ['$80', '$1,500'], ['80 EUR', '900 EUR'], ['850,07', '1.516,17', '12.000,00'], ['$ 9.50', '$ 1,516.10', '$ 12,000.00'], ['7,00 €', '99,90 €', '1\u202f516,17 €']]) {
+  for (const prices of [
+    ['80 €', '900 €', '1.500 €', '12.000 €'],
+    ['$80', '$1,500'],
+    ['80 EUR', '900 EUR'],
+    ['850,07', '1.516,17', '12.000,00'],
+    ['$ 9.50', '$ 1,516.10', '$ 12,000.00'],
+    ['7,00 €', '99,90 €', '1\u202f516,17 €'],
+  ]) {
     const rows = prices.map((price) => row(price, { price })).toReversed();
     const [, column] = grownColumns([], rows);
     assert.deepEqual(names(rows.toSorted(comparing({ column: 'price', isDown: false }, column?.decimalMark))), prices);
     assert.equal(column?.isNumeric, true);
   }
-  for (const texts of [['1.9', '1.10'], ['007', '1.50'], ['1.249', '2.500'], ['B12', '1.50'], ['1,50', '1.50'], ['12', '13'], ['1.500 KWD', '2.250 KWD'], ['900 KWH', '1.500 KWH']]) assert.equal(decimalMarkOf(texts), undefined, texts.join(' '));
+  for (const texts of [
+    ['1.9', '1.10'],
+    ['007', '1.50'],
+    ['1.249', '2.500'],
+    ['B12', '1.50'],
+    ['1,50', '1.50'],
+    ['12', '13'],
+    ['1.500 KWD', '2.250 KWD'],
+    ['900 KWH', '1.500 KWH'],
+  ])
+    assert.equal(decimalMarkOf(texts), undefined, texts.join(' '));
 });
 
 test('TB-3 a new row is put where it belongs', () => {
@@ -41,16 +102,30 @@ test('TB-4 every word has to be in the row', () => {
 });
 
 test('TB-4 a row is searched as it is written', () => {
-  const seek = (text: string, words: string): boolean => matcherOf(words)(rowOf({ key: 'k', text, context: 'c', siblings: 1 }) ?? assert.fail(text));
-  for (const [text, words] of [['{"a":1.50}', '1.50'], ['{ "a" : 1e3 }', '1e3'], ['{"a":"b","b":12345678901234567890}', '12345678901234567890'], ['{"a":{"b":[7]}}', '[7]'], ['{"a":"one\\ntwo"}', 'two'], ['\uFEFF{"a":"x"}', 'x']] as const) {
+  const seek = (text: string, words: string): boolean =>
+    matcherOf(words)(rowOf({ key: 'k', text, context: 'c', siblings: 1 }) ?? assert.fail(text));
+  for (const [text, words] of [
+    ['{"a":1.50}', '1.50'],
+    ['{ "a" : 1e3 }', '1e3'],
+    ['{"a":"b","b":12345678901234567890}', '12345678901234567890'],
+    ['{"a":{"b":[7]}}', '[7]'],
+    ['{"a":"one\\ntwo"}', 'two'],
+    ['\uFEFF{"a":"x"}', 'x'],
+  ] as const) {
     assert.ok(seek(text, words), text);
   }
   assert.equal(seek('{"room":"B12"}', 'room'), false, 'the name of a field is no value');
-  for (const text of ['{"a":1,"a":2}', '{"a":1,"\\u0061":2}', '[1]', '7', '{']) assert.equal(rowOf({ key: 'k', text, context: 'c', siblings: 1 }), undefined, text);
+  for (const text of ['{"a":1,"a":2}', '{"a":1,"\\u0061":2}', '[1]', '7', '{'])
+    assert.equal(rowOf({ key: 'k', text, context: 'c', siblings: 1 }), undefined, text);
 });
 
 test('TB-13 a column shows some of its values only', () => {
-  const rows = [row('a', { room: 'B12 ', due: '2026-03-02', price: 5, 2027: 1 }), row('b', { room: 'C3', due: '2026-12-24', price: '7' }), row('c', { due: '', price: 12 }), row('d', { room: 'B12' })];
+  const rows = [
+    row('a', { room: 'B12 ', due: '2026-03-02', price: 5, 2027: 1 }),
+    row('b', { room: 'C3', due: '2026-12-24', price: '7' }),
+    row('c', { due: '', price: 12 }),
+    row('d', { room: 'B12' }),
+  ];
   const left = (name: string, filter: ColumnFilter): string => names(rows.filter(passes(filter, { name }))).join('');
   assert.equal(left('room', { kind: 'values', values: new Set(['B12']) }), 'ad');
   assert.equal(left('room', { kind: 'values', values: new Set(['', 'C3']) }), 'bc');
@@ -58,19 +133,38 @@ test('TB-13 a column shows some of its values only', () => {
   assert.equal(left('due', { kind: 'days', from: '2026-03-02', to: '' }), 'ab');
   assert.equal(left('price', { kind: 'numbers', from: 5, to: null }), 'ac');
   assert.equal(left('constructor', { kind: 'values', values: new Set(['']) }), 'abcd');
-  assert.deepEqual(valueChoices(rows, 'room'), [{ words: 'B12', count: 2 }, { words: 'C3', count: 1 }, { words: '', count: 1 }]);
+  assert.deepEqual(valueChoices(rows, 'room'), [
+    { words: 'B12', count: 2 },
+    { words: 'C3', count: 1 },
+    { words: '', count: 1 },
+  ]);
   assert.equal(filterWords({ kind: 'values', values: new Set(['B12', '']) }), 'B12, empty');
   assert.match(filterWords({ kind: 'days', from: '', to: '2026-12-21' }), /^until .*21/);
-  const due = ['2026-12-21T14:30', '2026-12-22', 'soon', '01.12.2026'].map((day) => rowOf({ key: day, text: JSON.stringify({ due: day }), context: '', siblings: 1 }) ?? assert.fail());
-  const within = (from: string, to: string): readonly string[] => due.filter(passes({ kind: 'days', from, to }, { name: 'due' })).map(({ key }) => key);
-  assert.deepEqual([within('2026-12-21', '2026-12-21'), within('2026-12-22', ''), within('', '2026-12-21')], [['2026-12-21T14:30'], ['2026-12-22'], ['2026-12-21T14:30']]);
+  const due = ['2026-12-21T14:30', '2026-12-22', 'soon', '01.12.2026'].map(
+    (day) => rowOf({ key: day, text: JSON.stringify({ due: day }), context: '', siblings: 1 }) ?? assert.fail(),
+  );
+  const within = (from: string, to: string): readonly string[] =>
+    due.filter(passes({ kind: 'days', from, to }, { name: 'due' })).map(({ key }) => key);
+  assert.deepEqual(
+    [within('2026-12-21', '2026-12-21'), within('2026-12-22', ''), within('', '2026-12-21')],
+    [['2026-12-21T14:30'], ['2026-12-22'], ['2026-12-21T14:30']],
+  );
 });
 
 test('TB-13 an end of a range is typed as the column has its amounts', () => {
-  const read = (typed: string, decimalMark?: ',' | '.') => typedEnd(typed, decimalMark === undefined ? {} : { decimalMark });
-  assert.deepEqual(['1.500', '1.500,00', '1,5', '1.5', '99,50 €'].map((typed) => read(typed, ',')), [1_500, 1_500, 1.5, 1.5, 99.5]);
-  assert.deepEqual(['1,500', '1.500', '1,5', '1.', '-', ' ', 'many', '1.2.3'].map((typed) => read(typed)), [1_500, 1.5, 1.5, 1, null, null, undefined, undefined]);
-  for (const decimalMark of ['.', ','] as const) for (const end of [1.234, -0.5, 1_500]) assert.equal(typedEnd(endWords(end, { decimalMark }), { decimalMark }), end);
+  const read = (typed: string, decimalMark?: ',' | '.') =>
+    typedEnd(typed, decimalMark === undefined ? {} : { decimalMark });
+  assert.deepEqual(
+    ['1.500', '1.500,00', '1,5', '1.5', '99,50 €'].map((typed) => read(typed, ',')),
+    [1_500, 1_500, 1.5, 1.5, 99.5],
+  );
+  assert.deepEqual(
+    ['1,500', '1.500', '1,5', '1.', '-', ' ', 'many', '1.2.3'].map((typed) => read(typed)),
+    [1_500, 1.5, 1.5, 1, null, null, undefined, undefined],
+  );
+  for (const decimalMark of ['.', ','] as const)
+    for (const end of [1.234, -0.5, 1_500])
+      assert.equal(typedEnd(endWords(end, { decimalMark }), { decimalMark }), end);
 });
 
 test('TB-3 the sum has amounts of every spelling', () => {
@@ -81,10 +175,20 @@ test('TB-3 the sum has amounts of every spelling', () => {
 
 test('TB-1 columns are the fields of all records', () => {
   const first = grownColumns([], [row('a', { kind: 'Lamp', count: 3 })], { count: 300 });
-  assert.deepEqual(first.map(({ name, isNumeric }) => [name, isNumeric]), [['', false], ['kind', false], ['count', true]]);
+  assert.deepEqual(
+    first.map(({ name, isNumeric }) => [name, isNumeric]),
+    [
+      ['', false],
+      ['kind', false],
+      ['count', true],
+    ],
+  );
   assert.equal(first.at(-1)?.widthPx, 300, 'as somebody made it');
   assert.equal(grownColumns(first, [row('b', { count: 4 })]), first);
-  assert.deepEqual(grownColumns(first, [row('b', { place: 'B12', kind: '' })]).map(({ name }) => name), ['', 'kind', 'count', 'place']);
+  assert.deepEqual(
+    grownColumns(first, [row('b', { place: 'B12', kind: '' })]).map(({ name }) => name),
+    ['', 'kind', 'count', 'place'],
+  );
   assert.equal(rowOf({ key: 'list', text: '[1]', context: 'c', siblings: 1 }), undefined);
   assert.equal(rowOf({ key: 'away', context: '', siblings: 1 })?.text, undefined);
   assert.equal(kindIn([row('a', { n: null }), row('b', { n: 1 })], 'n'), 'number');
@@ -92,15 +196,25 @@ test('TB-1 columns are the fields of all records', () => {
 
 test('TB-1 a field that only repeats the names is no column', () => {
   const rows = [row('Lamp 1', { Item: 'Lamp 1', n: 1 }), row('Lamp 2', { n: 1 })];
-  assert.deepEqual(['Item', 'n'].map((column) => repeatsNames(rows, column)), [true, false]);
+  assert.deepEqual(
+    ['Item', 'n'].map((column) => repeatsNames(rows, column)),
+    [true, false],
+  );
   assert.equal(repeatsNames([...rows, row('Lamp 3', { Item: 'Lamp three' })], 'Item'), false);
   assert.equal(repeatsNames([row('Lamp 1', { lent: null })], 'lent'), false, 'empty, and to be filled in');
-  assert.deepEqual([1000, 1001].map((number) => repeatsNames([row('1000', { number })], 'number')), [true, false], 'an inventory number');
+  assert.deepEqual(
+    [1000, 1001].map((number) => repeatsNames([row('1000', { number })], 'number')),
+    [true, false],
+    'an inventory number',
+  );
 });
 
 test('TB-1 the view of a folder is remembered', () => {
   const kept = new Map<string, string>();
-  const storage = { getItem: (name: string) => kept.get(name) ?? null, setItem: (name: string, value: string) => void kept.set(name, value) };
+  const storage = {
+    getItem: (name: string) => kept.get(name) ?? null,
+    setItem: (name: string, value: string) => void kept.set(name, value),
+  };
   keepLook(storage, 't', 'inventory', { view: 'table' });
   keepLook(storage, 't', 'inventory', { widths: { n: 90 } });
   assert.deepEqual(readLook(storage, 't', 'inventory'), { view: 'table', widths: { n: 90 } });
@@ -116,7 +230,10 @@ test('TB-1 the view of a folder is remembered', () => {
 });
 
 test('TB-14 a column is as wide as its widest cell', () => {
-  const rows = [row('Bunsen burner with hose and stand', { place: 'B12', note: 'x'.repeat(400) }), row('Lamp', { place: '' })];
+  const rows = [
+    row('Bunsen burner with hose and stand', { place: 'B12', note: 'x'.repeat(400) }),
+    row('Lamp', { place: '' }),
+  ];
   const columns = grownColumns([], rows);
   const [names = 0, place = 0, note = 0] = columns.map(({ widthPx }) => widthPx);
   assert.ok(names > 280 && place < 150 && note === 360, `${names} ${place} ${note}`);
@@ -128,7 +245,10 @@ test('TB-14 a column is as wide as its widest cell', () => {
 
 test('TB-14 a column goes where it is put, new ones behind', () => {
   const columns = grownColumns([], [row('a', { x: 1, y: 2, z: 3 })]);
-  const shown = (places: readonly string[]): string => inPlaces(columns, places).map(({ name }) => name).join(' ');
+  const shown = (places: readonly string[]): string =>
+    inPlaces(columns, places)
+      .map(({ name }) => name)
+      .join(' ');
   assert.equal(shown([]), ' x y z');
   assert.equal(shown(placesAfter(columns, 'z', 1)), ' z x y');
   assert.equal(shown(placesAfter(columns, 'x', 2)), ' y x z');

@@ -14,10 +14,12 @@ const { FileExport } = await import('../../../../renderer/state/file-export.svel
 /** The calls of a member over this bucket, with the parameters checked as at its door. */
 function apiOf(bucket: OneBucket): Api {
   const calls = transferCalls(() => bucket.engine);
-  const call = <C extends CallName & keyof typeof calls>(name: C) => async (params: Params<C>): Promise<Result<C>> => {
-    const handler = calls[name] as (checked: unknown) => Result<C> | Promise<Result<C>>;
-    return await handler(checkParams(PARAMS[name], params));
-  };
+  const call =
+    <C extends CallName & keyof typeof calls>(name: C) =>
+    async (params: Params<C>): Promise<Result<C>> => {
+      const handler = calls[name] as (checked: unknown) => Result<C> | Promise<Result<C>>;
+      return await handler(checkParams(PARAMS[name], params));
+    };
   const names = ['startSheet', 'feedSheet', 'stopSheet', 'startExport', 'nextExport', 'stopExport'] as const;
   return Object.fromEntries(names.map((name) => [name, call(name)])) as unknown as Api;
 }
@@ -28,12 +30,18 @@ test('TB-9 a preview shows column kinds and writes nothing', async () => {
   const bucket = new OneBucket();
   const sheet = new SheetImport(apiOf(bucket), '');
   await sheet.check(new File([CSV], 'Stock 2026.csv'));
-  assert.deepEqual([sheet.stage, sheet.folder, sheet.rows, sheet.report?.written, bucket.writes], ['preview', 'Stock 2026', 2, 2, 0]);
-  assert.deepEqual(sheet.columns.map(({ name, kind, isEitherDate, examples }) => [name, kind, isEitherDate, examples]), [
-    ['Item', 'text', undefined, ['Lamp', 'Chair']],
-    ['Count', 'number', undefined, ['12,5', '3']],
-    ['Bought', 'text', true, ['03/04/2026', '05/06/2026']],
-  ]);
+  assert.deepEqual(
+    [sheet.stage, sheet.folder, sheet.rows, sheet.report?.written, bucket.writes],
+    ['preview', 'Stock 2026', 2, 2, 0],
+  );
+  assert.deepEqual(
+    sheet.columns.map(({ name, kind, isEitherDate, examples }) => [name, kind, isEitherDate, examples]),
+    [
+      ['Item', 'text', undefined, ['Lamp', 'Chair']],
+      ['Count', 'number', undefined, ['12,5', '3']],
+      ['Bought', 'text', true, ['03/04/2026', '05/06/2026']],
+    ],
+  );
 });
 
 test('TB-9 another file goes into a folder of its own, unless somebody has named one', async () => {
@@ -59,8 +67,19 @@ test('TB-9 people can choose kinds and names of columns', async () => {
   await sheet.checkAgain();
   const { records } = await sheet.importNow();
   assert.deepEqual([sheet.stage, sheet.report?.written], ['done', 2]);
-  assert.deepEqual(records.map(({ key, becomes }) => [key, becomes]), [['03/04/2026', 'back'], ['05/06/2026', 'back']], 'it can be taken back');
-  assert.deepEqual([bucket.settings.n, bucket.settings.merging], ['all', 'auto'], 'WN-150 as every folder that a window makes');
+  assert.deepEqual(
+    records.map(({ key, becomes }) => [key, becomes]),
+    [
+      ['03/04/2026', 'back'],
+      ['05/06/2026', 'back'],
+    ],
+    'it can be taken back',
+  );
+  assert.deepEqual(
+    [bucket.settings.n, bucket.settings.merging],
+    ['all', 'auto'],
+    'WN-150 as every folder that a window makes',
+  );
   assert.deepEqual(bucket.json('03/04/2026'), { Item: 'Lamp', Count: '12,5', Bought: '2026-04-03' });
 });
 
@@ -102,7 +121,13 @@ test('CL-175 a table is read anew in the chosen encoding', async () => {
   await sheet.check(new File([bytes], 'a.csv', { type: 'text/csv' }));
   assert.ok(sheet.charsets.some(({ charset, sample }) => charset === 'windows-1251' && sample === 'Имя;N'));
   await sheet.chooseCharset('windows-1251');
-  assert.deepEqual(sheet.columns.map(({ name, examples }) => [name, examples]), [['Имя', ['Лампа']], ['N', ['1']]]);
+  assert.deepEqual(
+    sheet.columns.map(({ name, examples }) => [name, examples]),
+    [
+      ['Имя', ['Лампа']],
+      ['N', ['1']],
+    ],
+  );
 });
 
 test('TB-9 a file that is no table is refused', async () => {
@@ -116,7 +141,11 @@ test('TB-10 a folder survives the way through a spreadsheet', async () => {
   const bucket = new OneBucket().put('Lamp', '{"Count":3,"Place":"=B12"}').put('Küche', '{"Count":null}');
   for (const format of ['csv', 'xlsx'] as const) {
     const saved: { name: string; file: Blob }[] = [];
-    const file = new FileExport({ api: apiOf(bucket), save: (name, blob) => (saved.push({ name, file: blob }), Promise.resolve({ outcome: 'given' })), now: () => '2026-12-21T07:00:00Z' });
+    const file = new FileExport({
+      api: apiOf(bucket),
+      save: (name, blob) => (saved.push({ name, file: blob }), Promise.resolve({ outcome: 'given' })),
+      now: () => '2026-12-21T07:00:00Z',
+    });
     await file.run('stock', format);
     assert.deepEqual([file.stage, saved[0]?.name, file.keys], ['done', `ringleaf-stock-2026-12-21.${format}`, 2]);
     const sheet = new SheetImport(apiOf(bucket), 'stock');
@@ -126,8 +155,14 @@ test('TB-10 a folder survives the way through a spreadsheet', async () => {
 });
 
 test('SH-16 the window chooses the sheet and the heading row', async () => {
-  const sheetOf = (sheet: string, ...rows: string[][]) => ({ sheet, data: rows.map((row) => row.map((value) => ({ value }))) });
-  const file = await writeWorkbookFile([sheetOf('Tools', ['Item', 'Room'], ['Saw', 'Shed']), sheetOf('People', ['made by', 'office'], ['Name', 'Room'], ['Ada', 'B12'])]).toBuffer();
+  const sheetOf = (sheet: string, ...rows: string[][]) => ({
+    sheet,
+    data: rows.map((row) => row.map((value) => ({ value }))),
+  });
+  const file = await writeWorkbookFile([
+    sheetOf('Tools', ['Item', 'Room'], ['Saw', 'Shed']),
+    sheetOf('People', ['made by', 'office'], ['Name', 'Room'], ['Ada', 'B12']),
+  ]).toBuffer();
   const sheet = new SheetImport(apiOf(new OneBucket()), 'b');
   await sheet.check(new File([new Uint8Array(file)], 'a.xlsx'));
   assert.deepEqual([sheet.sheets, sheet.sheet, sheet.headerRow], [['Tools', 'People'], 'Tools', 1]);

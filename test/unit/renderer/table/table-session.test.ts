@@ -20,14 +20,23 @@ async function stopped(records: Parameters<typeof openTable>[0]) {
     device.isGone = false;
     for (const back of backs) back();
   };
-  const get = (name: Params<'get'>) => (device.isGone ? Promise.reject(new Error('Ringleaf has stopped.')) : ports.read(name));
+  const get = (name: Params<'get'>) =>
+    device.isGone ? Promise.reject(new Error('Ringleaf has stopped.')) : ports.read(name);
   const onReconnect = (back: () => void) => (backs.add(back), () => backs.delete(back));
-  const app = { client: { rows, get, put: ports.put }, copiesByDefault: 1, moves: { hold: () => () => undefined }, onEvent: () => () => undefined, onReconnect } as unknown as App;
+  const app = {
+    client: { rows, get, put: ports.put },
+    copiesByDefault: 1,
+    moves: { hold: () => () => undefined },
+    onEvent: () => () => undefined,
+    onReconnect,
+  } as unknown as App;
   const told: string[] = [];
   const kept = new Map<string, string>();
   const room = { chars: Infinity };
   const localStorage = {
-    get length() { return kept.size; },
+    get length() {
+      return kept.size;
+    },
     key: (index: number) => [...kept.keys()][index] ?? null,
     getItem: (name: string) => kept.get(name) ?? null,
     setItem: (name: string, value: string) => {
@@ -37,9 +46,18 @@ async function stopped(records: Parameters<typeof openTable>[0]) {
     removeItem: (name: string) => void kept.delete(name),
   };
   const held: { readonly name: string }[] = [];
-  const locks = { request: (name: string) => (held.push({ name }), Promise.resolve()), query: () => Promise.resolve({ held }) };
+  const locks = {
+    request: (name: string) => (held.push({ name }), Promise.resolve()),
+    query: () => Promise.resolve({ held }),
+  };
   const page = Object.assign(new EventTarget(), { localStorage, navigator: { locks } });
-  const open = (window = app) => TableSession.open(window, 'b', { look: {}, tell: (words) => told.push(words), tellLater: ({ text }) => told.push(text), page: page });
+  const open = (window = app) =>
+    TableSession.open(window, 'b', {
+      look: {},
+      tell: (words) => told.push(words),
+      tellLater: ({ text }) => told.push(text),
+      page: page,
+    });
   /** The browser ends whatever the page was about. */
   const closeWindow = (): void => {
     page.dispatchEvent(new Event('pagehide'));
@@ -79,7 +97,10 @@ test('TB-6 a table with all saved ends with its screen', async () => {
 });
 
 test('TB-6 unsaved cells outlive their window', async () => {
-  const { app, device, told, values, open, begin, kept, closeWindow } = await stopped({ a: { place: 'B12', n: 1 }, b: { place: 'C3', n: 2 } });
+  const { app, device, told, values, open, begin, kept, closeWindow } = await stopped({
+    a: { place: 'B12', n: 1 },
+    b: { place: 'C3', n: 2 },
+  });
   const first = await begin();
   first.mark.set(0, 1);
   first.mark.set(1, 1, true);
@@ -94,9 +115,34 @@ test('TB-6 unsaved cells outlive their window', async () => {
   assert.equal(beside.editing.failed, 0, 'a window that lives saves what it owes');
   const later = { ...app } as App;
   const again = open(later);
-  await soon(async () => assert.deepEqual([again.editing.failed, again.table.shown.map(({ fields }) => [fields.get('place')?.text, fields.get('n')?.written])], [3, [['Attic', '7'], ['Attic', '2']]]));
+  await soon(async () =>
+    assert.deepEqual(
+      [
+        again.editing.failed,
+        again.table.shown.map(({ fields }) => [fields.get('place')?.text, fields.get('n')?.written]),
+      ],
+      [
+        3,
+        [
+          ['Attic', '7'],
+          ['Attic', '2'],
+        ],
+      ],
+    ),
+  );
   device.comeBack();
-  await soon(async () => assert.deepEqual([values(), kept.size], [[{ place: 'Attic', n: 7 }, { place: 'Attic', n: 2 }], 0]));
+  await soon(async () =>
+    assert.deepEqual(
+      [values(), kept.size],
+      [
+        [
+          { place: 'Attic', n: 7 },
+          { place: 'Attic', n: 2 },
+        ],
+        0,
+      ],
+    ),
+  );
   again.leave(later);
   await soon(async () => assert.deepEqual([leftTables(later).size, told], [0, []]));
 });
@@ -119,7 +165,10 @@ test('TB-6 unsaved cells stay where more of them have no room', async () => {
 });
 
 test('TB-6 cells of a closed window leave what others wrote since', async () => {
-  const { app, device, told, values, open, begin, closeWindow, changeElsewhere } = await stopped({ a: { place: 'B12', n: 1 }, b: { place: 'C3', n: 2 } });
+  const { app, device, told, values, open, begin, closeWindow, changeElsewhere } = await stopped({
+    a: { place: 'B12', n: 1 },
+    b: { place: 'C3', n: 2 },
+  });
   const first = await begin();
   first.mark.set(0, 1);
   first.mark.set(1, 1, true);
@@ -129,14 +178,28 @@ test('TB-6 cells of a closed window leave what others wrote since', async () => 
   device.isGone = false;
   const later = { ...app } as App;
   const again = open(later);
-  await soon(async () => assert.deepEqual([values(), told], [[{ place: '', n: 1 }, { place: 'theirs', n: 2 }], ['A change that was not saved last time is now. 1 cell stays, changed by others since: b.']]));
+  await soon(async () =>
+    assert.deepEqual(
+      [values(), told],
+      [
+        [
+          { place: '', n: 1 },
+          { place: 'theirs', n: 2 },
+        ],
+        ['A change that was not saved last time is now. 1 cell stays, changed by others since: b.'],
+      ],
+    ),
+  );
   again.leave(later);
   await soon(async () => assert.equal(leftTables(later).size, 0));
 });
 
 test('TB-12 cells that are saved later name those that others have changed', async () => {
   for (const isClosed of [false, true]) {
-    const { app, device, told, values, open, begin, closeWindow, changeElsewhere } = await stopped({ a: { place: 'B12' }, b: { place: 'C3' } });
+    const { app, device, told, values, open, begin, closeWindow, changeElsewhere } = await stopped({
+      a: { place: 'B12' },
+      b: { place: 'C3' },
+    });
     const first = await begin();
     first.mark.set(0, 1);
     first.mark.set(1, 1, true);
@@ -146,14 +209,22 @@ test('TB-12 cells that are saved later name those that others have changed', asy
     device.comeBack();
     const later = isClosed ? ({ ...app } as App) : app;
     const session = isClosed ? open(later) : first;
-    await soon(async () => assert.deepEqual([told, values()], [['2 cells stay, changed by others since: a, b.'], [{ place: 'theirs' }, { place: 'theirs' }]]));
+    await soon(async () =>
+      assert.deepEqual(
+        [told, values()],
+        [['2 cells stay, changed by others since: a, b.'], [{ place: 'theirs' }, { place: 'theirs' }]],
+      ),
+    );
     session.leave(later);
     await soon(async () => assert.equal(leftTables(later).size, 0));
   }
 });
 
 test('TB-6 what is no value yet stands in its cell again in the next window', async () => {
-  const { app, device, told, values, open, begin, kept, closeWindow } = await stopped({ a: { bought: '2026-03-02' }, b: { bought: '2026-03-03' } });
+  const { app, device, told, values, open, begin, kept, closeWindow } = await stopped({
+    a: { bought: '2026-03-02' },
+    b: { bought: '2026-03-03' },
+  });
   const first = await begin();
   device.isGone = false;
   first.mark.set(1, 1);
@@ -165,18 +236,34 @@ test('TB-6 what is no value yet stands in its cell again in the next window', as
   assert.deepEqual([again.mark.index, again.editing.fault === null, told], [1, false, []]);
   again.editing.typed = '2026-12-01';
   again.leave(later);
-  await soon(async () => assert.deepEqual([values(), leftTables(later).size, kept.size], [[{ bought: '2026-03-02' }, { bought: '2026-12-01' }], 0, 0]));
+  await soon(async () =>
+    assert.deepEqual(
+      [values(), leftTables(later).size, kept.size],
+      [[{ bought: '2026-03-02' }, { bought: '2026-12-01' }], 0, 0],
+    ),
+  );
 });
 
 test('TB-6 what is no value yet is told where its cell is gone', async () => {
-  const { app, told, open, begin, closeWindow } = await stopped({ a: { bought: '2026-03-02' }, b: { bought: '2026-03-03' } });
+  const { app, told, open, begin, closeWindow } = await stopped({
+    a: { bought: '2026-03-02' },
+    b: { bought: '2026-03-03' },
+  });
   const first = await begin();
   first.mark.set(1, 1);
   first.editing.begin('1.12.2026');
   closeWindow();
-  const later = { ...app, client: { ...app.client, rows: async (params: Params<'rows'>) => ({ ...(await app.client.rows(params)), rows: [] }) } } as unknown as App;
+  const later = {
+    ...app,
+    client: {
+      ...app.client,
+      rows: async (params: Params<'rows'>) => ({ ...(await app.client.rows(params)), rows: [] }),
+    },
+  } as unknown as App;
   const again = open(later);
-  await soon(async () => assert.deepEqual(told, ['“1.12.2026” was typed last time for bought of b, and is not saved.']));
+  await soon(async () =>
+    assert.deepEqual(told, ['“1.12.2026” was typed last time for bought of b, and is not saved.']),
+  );
   again.leave(later);
 });
 

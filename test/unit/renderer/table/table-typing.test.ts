@@ -28,12 +28,21 @@ class Room {
       this.#handlers.add(handler);
       return () => this.#handlers.delete(handler);
     };
-    return { client: { sayTyping }, onEvent, onReconnect: () => () => undefined, status: { memberId: member } } as unknown as TableTypingPorts;
+    return {
+      client: { sayTyping },
+      onEvent,
+      onReconnect: () => () => undefined,
+      status: { memberId: member },
+    } as unknown as TableTypingPorts;
   }
 }
 
 const recordOf = (text: string): TableRow => rowOf({ key: 'room', text, context: '', siblings: 1 }) ?? assert.fail();
-const typed = (row: TableRow, column: string, written: string) => ({ row, column, text: withField(row.text ?? '', row, column, written) });
+const typed = (row: TableRow, column: string, written: string) => ({
+  row,
+  column,
+  text: withField(row.text ?? '', row, column, written),
+});
 
 async function setUp(context: TestContext) {
   context.mock.timers.enable({ apis: ['setTimeout', 'setInterval'] });
@@ -70,7 +79,10 @@ test('LV-47 a cell that is left shows its value until its save arrives', async (
   ben.tell(typed(saved, 'name', '"South"'));
   context.mock.timers.tick(100);
   const fields = [...anna.marksIn(row).fields].map(([name, { field }]) => [name, field?.written]);
-  assert.deepEqual(fields, [['name', '"South"'], ['seats', '40']]);
+  assert.deepEqual(fields, [
+    ['name', '"South"'],
+    ['seats', '40'],
+  ]);
   assert.deepEqual([...anna.marksIn(saved).fields.keys()], ['name']);
   ben.leave(() => saved.text);
   context.mock.timers.tick(LONG_MS);

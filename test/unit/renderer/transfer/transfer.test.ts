@@ -11,9 +11,25 @@ const { FileImport } = await import('../../../../renderer/state/file-import.svel
 const { FileExport } = await import('../../../../renderer/state/file-export.svelte.ts');
 const { Overlays } = await import('../../../../renderer/state/overlays.svelte.ts');
 
-const NOTHING: ImportReport = { dryRun: true, lines: 0, written: 0, present: 0, superseded: 0, changed: 0, settings: { written: 0, kept: 0 }, failed: [], failures: 0 };
+const NOTHING: ImportReport = {
+  dryRun: true,
+  lines: 0,
+  written: 0,
+  present: 0,
+  superseded: 0,
+  changed: 0,
+  settings: { written: 0, kept: 0 },
+  failed: [],
+  failures: 0,
+};
 const failing = (count: number, code: ErrorCode = 'BAD_REQUEST'): ImportReport => ({
-  ...NOTHING, lines: count, failures: count, failed: Array.from({ length: Math.min(count, 100) }, (_, index) => ({ line: index + 1, error: { code, message: 'm' } })),
+  ...NOTHING,
+  lines: count,
+  failures: count,
+  failed: Array.from({ length: Math.min(count, 100) }, (_, index) => ({
+    line: index + 1,
+    error: { code, message: 'm' },
+  })),
 });
 
 test('WN-32 a useless file is given up early', () => {
@@ -24,13 +40,27 @@ test('WN-32 a useless file is given up early', () => {
   assert.match(hopeless(failing(3, 'QUORUM_UNREACHABLE'), true)?.title ?? '', /Too few devices/);
   assert.match(hopeless({ ...NOTHING }, true)?.title ?? '', /empty/);
   assert.equal(hopeless({ ...NOTHING }, false), null);
-  for (const good of [{ written: 1 }, { present: 1 }, { superseded: 1 }, { settings: { written: 1, kept: 0 } }, { settings: { written: 0, kept: 1 } }]) {
+  for (const good of [
+    { written: 1 },
+    { present: 1 },
+    { superseded: 1 },
+    { settings: { written: 1, kept: 0 } },
+    { settings: { written: 0, kept: 1 } },
+  ]) {
     assert.equal(hopeless({ ...failing(50), ...good }, true), null, JSON.stringify(good));
   }
 });
 
 test('WN-32 every failure that people can mend says how', () => {
-  for (const code of ['QUORUM_UNREACHABLE', 'ENGINE_UNREACHABLE', 'ENGINE_SILENT', 'NOT_FOUND', 'OVERLOADED', 'NO_TEAM', 'STORE_READ_ONLY'] as const) {
+  for (const code of [
+    'QUORUM_UNREACHABLE',
+    'ENGINE_UNREACHABLE',
+    'ENGINE_SILENT',
+    'NOT_FOUND',
+    'OVERLOADED',
+    'NO_TEAM',
+    'STORE_READ_ONLY',
+  ] as const) {
     const trouble = codeTrouble(code) ?? assert.fail(code);
     assert.ok(trouble.text.endsWith('.') && trouble.text.length > 40, code);
   }
@@ -38,7 +68,15 @@ test('WN-32 every failure that people can mend says how', () => {
 
 test('WN-31 a report has numbers, without zeros', () => {
   const report = { ...NOTHING, written: 3, superseded: 2, settings: { written: 0, kept: 1 } };
-  assert.deepEqual(figuresOf(report).map(({ id, count }) => [id, count]), [['written', 3], ['present', 0], ['superseded', 2], ['settings-kept', 1]]);
+  assert.deepEqual(
+    figuresOf(report).map(({ id, count }) => [id, count]),
+    [
+      ['written', 3],
+      ['present', 0],
+      ['superseded', 2],
+      ['settings-kept', 1],
+    ],
+  );
 });
 
 test('a file gets a name that any system takes', () => {
@@ -66,7 +104,12 @@ function importer(script: (bytes: number, calls: number) => Partial<ImportPart> 
       if (params.bytes !== undefined) pieces.push(Buffer.from(params.bytes, 'base64'));
       isLast ||= params.isLast === true;
       const report = { ...NOTHING, lines: pieces.length, written: pieces.length };
-      const part = { report, hasRoom: !isLast && calls % 3 !== 0, isDone: isLast && calls % 3 === 0, ...script(Buffer.concat(pieces).length, calls) };
+      const part = {
+        report,
+        hasRoom: !isLast && calls % 3 !== 0,
+        isDone: isLast && calls % 3 === 0,
+        ...script(Buffer.concat(pieces).length, calls),
+      };
       ({ hasRoom } = part);
       return Promise.resolve(part);
     },
@@ -101,7 +144,10 @@ test('WN-36 records that were set aside are looked through like a file', async (
   let parts = 0;
   const api = {
     startImport: (choice: object) => (asked.push(choice), Promise.resolve({ transferId: 't' })),
-    feedImport: (feeding: object) => (asked.push(feeding), Promise.resolve({ report: { ...NOTHING, lines: 2, written: 1 }, hasRoom: false, isDone: (parts += 1) % 2 === 0 })),
+    feedImport: (feeding: object) => (
+      asked.push(feeding),
+      Promise.resolve({ report: { ...NOTHING, lines: 2, written: 1 }, hasRoom: false, isDone: (parts += 1) % 2 === 0 })
+    ),
     stopImport: () => assert.fail('it is stopped'),
   };
   const state = new FileImport(api);
@@ -109,7 +155,14 @@ test('WN-36 records that were set aside are looked through like a file', async (
   assert.deepEqual([state.stage, state.report?.written], ['preview', 1]);
   await state.importNow();
   const from = { from: 'store.removed-1' };
-  assert.deepEqual(asked, [{ dryRun: true, ...from }, { transferId: 't' }, { transferId: 't' }, { dryRun: false, ...from }, { transferId: 't' }, { transferId: 't' }]);
+  assert.deepEqual(asked, [
+    { dryRun: true, ...from },
+    { transferId: 't' },
+    { transferId: 't' },
+    { dryRun: false, ...from },
+    { transferId: 't' },
+    { transferId: 't' },
+  ]);
   assert.equal(state.stage, 'done');
 });
 
@@ -119,7 +172,9 @@ test('WN-31 a stop or failure says what was written', async () => {
   await state.check(fileOf(new Uint8Array(3_000_000)));
   assert.deepEqual([state.stage, state.report?.written, stopping.stopped], ['stopped', 7, ['t']]);
 
-  const lost = importer(() => { throw new CallError('ENGINE_UNREACHABLE', 'm'); });
+  const lost = importer(() => {
+    throw new CallError('ENGINE_UNREACHABLE', 'm');
+  });
   const without = new FileImport(lost.api);
   await without.check(fileOf(new Uint8Array(10)));
   assert.match(without.trouble?.title ?? '', /stopped on this computer/);
@@ -127,14 +182,21 @@ test('WN-31 a stop or failure says what was written', async () => {
   const foreign = importer(() => ({ report: failing(30) }));
   const kind = new FileImport(foreign.api);
   await kind.check(fileOf(new Uint8Array(3_000_000)));
-  assert.deepEqual([kind.stage, kind.trouble?.title, foreign.stopped.length], ['failed', 'This is no export of Ringleaf', 1]);
+  assert.deepEqual(
+    [kind.stage, kind.trouble?.title, foreign.stopped.length],
+    ['failed', 'This is no export of Ringleaf', 1],
+  );
   assert.equal(foreign.pieces.length, 1, 'nobody waits for the rest');
 });
 
 test('WN-32 a file that cannot be read says so', async () => {
   const { api, stopped } = importer();
   const state = new FileImport(api);
-  const file = { name: 'f', size: 10, slice: () => ({ arrayBuffer: () => Promise.reject(new Error('NotReadableError')) }) } as unknown as File;
+  const file = {
+    name: 'f',
+    size: 10,
+    slice: () => ({ arrayBuffer: () => Promise.reject(new Error('NotReadableError')) }),
+  } as unknown as File;
   await state.check(file);
   assert.deepEqual([state.stage, state.trouble?.title, stopped.length], ['failed', 'The file cannot be read', 1]);
 });
@@ -150,7 +212,10 @@ interface Exporter {
 function exporter(): Exporter {
   const saved: [string, Promise<string>][] = [];
   const outcomes: SaveOutcome[] = [];
-  const script: (ExportPart | CallError)[] = [{ text: 'a\n', keys: 1, isDone: false }, { text: 'é\n', keys: 2, isDone: true }];
+  const script: (ExportPart | CallError)[] = [
+    { text: 'a\n', keys: 1, isDone: false },
+    { text: 'é\n', keys: 2, isDone: true },
+  ];
   const ports = {
     api: {
       startExport: () => Promise.resolve({ transferId: 't' }),
@@ -184,7 +249,11 @@ test('WN-30 an export is saved whole or not at all', async () => {
 
 test('WN-35 an unsaved file can be saved again', async () => {
   const { state, saved, outcomes } = exporter();
-  outcomes.push({ outcome: 'cancelled', path: '' }, { outcome: 'failed', path: '/mnt/stick/x.jsonl' }, { outcome: 'saved', path: '/home/ada/x.jsonl' });
+  outcomes.push(
+    { outcome: 'cancelled', path: '' },
+    { outcome: 'failed', path: '/mnt/stick/x.jsonl' },
+    { outcome: 'saved', path: '/home/ada/x.jsonl' },
+  );
   await state.run('notes');
   assert.deepEqual([state.stage, state.trouble, state.path], ['unsaved', null, '']);
   await state.save();
@@ -198,13 +267,21 @@ test('WN-35 an unsaved file can be saved again', async () => {
   outcomes.push({ outcome: 'failed', path: '/mnt/stick/x.jsonl' });
   await state.save();
   assert.deepEqual([state.stage, state.trouble?.title], ['unsaved', 'The file could not be written']);
-  assert.deepEqual(await Promise.all(saved.map(([, text]) => text)), Array.from({ length: 5 }, () => 'a\né\n'), 'nothing is fetched again');
+  assert.deepEqual(
+    await Promise.all(saved.map(([, text]) => text)),
+    Array.from({ length: 5 }, () => 'a\né\n'),
+    'nothing is fetched again',
+  );
 });
 
 test('WN-35 while somebody is asked where to, nothing else is begun', async () => {
   const { promise, resolve } = Promise.withResolvers<SaveOutcome>();
   const asking = new FileExport({
-    api: { startExport: () => Promise.resolve({ transferId: 't' }), nextExport: () => Promise.resolve({ text: 'a\n', keys: 1, isDone: true }), stopExport: () => Promise.resolve({}) },
+    api: {
+      startExport: () => Promise.resolve({ transferId: 't' }),
+      nextExport: () => Promise.resolve({ text: 'a\n', keys: 1, isDone: true }),
+      stopExport: () => Promise.resolve({}),
+    },
     save: () => promise,
     now: () => '2026-11-29T00:00:00Z',
   });

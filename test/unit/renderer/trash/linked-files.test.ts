@@ -2,7 +2,14 @@
 import '../merge/svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { HistoryResult, KeyName, Params, ReadResult, Sibling, WriteResult } from '../../../../main/api/contract.ts';
+import type {
+  HistoryResult,
+  KeyName,
+  Params,
+  ReadResult,
+  Sibling,
+  WriteResult,
+} from '../../../../main/api/contract.ts';
 import { reading, sibling } from '../merge/support.ts';
 
 const { Trash } = await import('../../../../renderer/state/trash.svelte.ts');
@@ -13,7 +20,12 @@ const TYPES: Readonly<Record<string, string>> = { md: 'text/markdown', jpg: 'ima
 
 /** A folder in memory: each key has its versions, the newest first. */
 function folder(keys: Readonly<Record<string, readonly (string | null)[]>>) {
-  const kept = new Map(Object.entries(keys).map(([key, values]) => [key, values.map((value, at) => version(key, value, values.length - at))]));
+  const kept = new Map(
+    Object.entries(keys).map(([key, values]) => [
+      key,
+      values.map((value, at) => version(key, value, values.length - at)),
+    ]),
+  );
   const write = (key: string, value: string | null): Promise<WriteResult> => {
     const before = kept.get(key) ?? [];
     kept.set(key, [version(key, value, before.length + 1), ...before]);
@@ -23,16 +35,24 @@ function folder(keys: Readonly<Record<string, readonly (string | null)[]>>) {
     get: ({ key }: KeyName): Promise<ReadResult> => Promise.resolve(reading((kept.get(key) ?? []).slice(0, 1))),
     put: ({ key, value }: Params<'put'>) => write(key, value),
     delete: ({ key }: Params<'delete'>) => write(key, null),
-    history: ({ key }: Params<'history'>): Promise<HistoryResult> => Promise.resolve({ context: 'c', versions: (kept.get(key) ?? []).slice(1), replies: [] }),
+    history: ({ key }: Params<'history'>): Promise<HistoryResult> =>
+      Promise.resolve({ context: 'c', versions: (kept.get(key) ?? []).slice(1), replies: [] }),
     keys: () => Promise.resolve({ keys: [] }),
     getBucket: () => Promise.reject(new Error('not asked')),
   };
   const undos: (() => void)[] = [];
   const ports = {
-    api, read: api.get, put: api.put, onEvent: () => () => undefined, onReconnect: () => () => undefined, nameOf: (id: string) => id, onWritten: () => undefined,
+    api,
+    read: api.get,
+    put: api.put,
+    onEvent: () => () => undefined,
+    onReconnect: () => () => undefined,
+    nameOf: (id: string) => id,
+    onWritten: () => undefined,
     announce: (_kind: string, _words: string, undo?: () => void) => void (undo && undos.push(undo)),
   };
-  const there = (): readonly string[] => [...kept].flatMap(([key, [newest]]) => (newest?.deleted === false ? [key] : [])).toSorted();
+  const there = (): readonly string[] =>
+    [...kept].flatMap(([key, [newest]]) => (newest?.deleted === false ? [key] : [])).toSorted();
   return { ports, there, undo: () => undos.pop()?.() };
 }
 
@@ -43,7 +63,13 @@ function version(key: string, value: string | null, at: number): Sibling {
 const settle = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 5));
 
 test('TS-130 a note comes out of the trash with its pictures and files', async () => {
-  const { ports, there, undo } = folder({ 'roof.md': [null, NOTE], 'roof 1.jpg': [null, 'picture'], 'offer.pdf': [null, 'offer'], 'Cellar': [null, 'another note'], 'other.jpg': [null, 'picture'] });
+  const { ports, there, undo } = folder({
+    'roof.md': [null, NOTE],
+    'roof 1.jpg': [null, 'picture'],
+    'offer.pdf': [null, 'offer'],
+    Cellar: [null, 'another note'],
+    'other.jpg': [null, 'picture'],
+  });
   const trash = new Trash(ports, 'b');
   await trash.undelete('roof.md');
   assert.deepEqual(there(), ['offer.pdf', 'roof 1.jpg', 'roof.md']);
@@ -54,7 +80,11 @@ test('TS-130 a note comes out of the trash with its pictures and files', async (
 });
 
 test('TS-130 an earlier version of a note comes back with the picture that it showed', async () => {
-  const { ports, there, undo } = folder({ 'roof.md': ['# Roof', NOTE], 'roof 1.jpg': [null, 'picture'], 'offer.pdf': ['offer'] });
+  const { ports, there, undo } = folder({
+    'roof.md': ['# Roof', NOTE],
+    'roof 1.jpg': [null, 'picture'],
+    'offer.pdf': ['offer'],
+  });
   const history = new KeyHistory(ports, { bucket: 'b', key: 'roof.md' });
   await settle();
   assert.ok(await history.restore());

@@ -10,11 +10,24 @@ import { sibling } from '../merge/support.ts';
 const { TeamTrash } = await import('../../../../renderer/state/team-trash.svelte.ts');
 const { Trash } = await import('../../../../renderer/state/trash.svelte.ts');
 
-const row = (key: string, deleted: boolean): KeyRow => ({ key, siblings: 1, contentType: '', size: 0, writtenBy: 'ada', writtenAt: '2026-11-20T14:02:00.000Z', ...(deleted && { deleted: true as const }) });
+const row = (key: string, deleted: boolean): KeyRow => ({
+  key,
+  siblings: 1,
+  contentType: '',
+  size: 0,
+  writtenBy: 'ada',
+  writtenAt: '2026-11-20T14:02:00.000Z',
+  ...(deleted && { deleted: true as const }),
+});
 const settle = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 5));
 const name = (at: number): string => `k${String(at).padStart(6, '0')}`;
 
-async function setUp(rows: readonly KeyRow[], versions: readonly Sibling[] = [], historyVersions = 10, lacks: Partial<HistoryResult> = {}) {
+async function setUp(
+  rows: readonly KeyRow[],
+  versions: readonly Sibling[] = [],
+  historyVersions = 10,
+  lacks: Partial<HistoryResult> = {},
+) {
   const fake = new FakeApi([sibling('bo:1', null)]);
   const handlers = new Set<(event: ApiEvent) => void>();
   const said: { words: string; undo: (() => void) | undefined }[] = [];
@@ -22,15 +35,31 @@ async function setUp(rows: readonly KeyRow[], versions: readonly Sibling[] = [],
   const keys = ({ prefix = '', after = '', limit = 100, deleted }: Params<'keys'>) => {
     world.asked += 1;
     if (world.error !== null) return Promise.reject(world.error);
-    const all = world.rows.filter(({ key, deleted: gone }) => key.startsWith(prefix) && key > after && (deleted === true || gone !== true));
+    const all = world.rows.filter(
+      ({ key, deleted: gone }) => key.startsWith(prefix) && key > after && (deleted === true || gone !== true),
+    );
     const page = all.slice(0, limit);
     return Promise.resolve({ keys: page, ...(all.length > limit && { next: page.at(-1)?.key ?? '' }) });
   };
   const trash = new Trash(
     {
       api: {
-        get: fake.get, put: fake.put, delete: fake.delete, keys,
-        getBucket: () => Promise.resolve({ bucket: 'b', n: 3, r: 'quorum', w: 'quorum', sloppy: true, resolution: 'siblings', historyVersions, historyDays: 30, merging: 'people' } as const),
+        get: fake.get,
+        put: fake.put,
+        delete: fake.delete,
+        keys,
+        getBucket: () =>
+          Promise.resolve({
+            bucket: 'b',
+            n: 3,
+            r: 'quorum',
+            w: 'quorum',
+            sloppy: true,
+            resolution: 'siblings',
+            historyVersions,
+            historyDays: 30,
+            merging: 'people',
+          } as const),
         history: () => Promise.resolve({ context: 'c0', versions, replies: [], ...lacks }),
       },
       read: () => Promise.resolve(fake.read),
@@ -131,7 +160,10 @@ test('TS-8 a failed list says why and can be repeated', async () => {
 });
 
 test('TS-10 the number of conflicts claims no more than was seen', () => {
-  const page = (count: number, rest = {}) => ({ conflicts: Array.from({ length: count }, (_, at) => ({ bucket: 'b', ...row(`k${at}`, false) })), ...rest });
+  const page = (count: number, rest = {}) => ({
+    conflicts: Array.from({ length: count }, (_, at) => ({ bucket: 'b', ...row(`k${at}`, false) })),
+    ...rest,
+  });
   assert.equal(conflictCountWords(null), '');
   assert.equal(conflictCountWords(page(0)), '');
   assert.equal(conflictCountWords(page(3)), '3');
@@ -141,13 +173,21 @@ test('TS-10 the number of conflicts claims no more than was seen', () => {
 });
 
 test('TS-8 the trash of all folders is sorted by time', async () => {
-  const deleted = (key: string, hour: number): KeyRow => ({ ...row(key, true), writtenAt: `2026-11-20T${hour}:00:00.000Z` });
-  const folders: Readonly<Record<string, readonly KeyRow[]>> = { notes: [deleted('a', 10), deleted('b', 14)], stock: [deleted('lamp', 12)] };
+  const deleted = (key: string, hour: number): KeyRow => ({
+    ...row(key, true),
+    writtenAt: `2026-11-20T${hour}:00:00.000Z`,
+  });
+  const folders: Readonly<Record<string, readonly KeyRow[]>> = {
+    notes: [deleted('a', 10), deleted('b', 14)],
+    stock: [deleted('lamp', 12)],
+  };
   const fake = new FakeApi([sibling('bo:1', null)]);
   const trash = new TeamTrash(
     {
       api: {
-        get: fake.get, put: fake.put, delete: fake.delete,
+        get: fake.get,
+        put: fake.put,
+        delete: fake.delete,
         keys: ({ bucket }) => Promise.resolve({ keys: folders[bucket] ?? [] }),
         getBucket: () => Promise.reject(new Error('not asked')),
         history: () => Promise.resolve({ context: 'c0', versions: [sibling('ada:1', 'last')], replies: [] }),
@@ -162,7 +202,10 @@ test('TS-8 the trash of all folders is sorted by time', async () => {
     ['notes', 'stock'],
   );
   await settle();
-  assert.deepEqual(trash.rows.map(({ bucket, key }) => `${bucket}/${key}`), ['notes/b', 'stock/lamp', 'notes/a']);
+  assert.deepEqual(
+    trash.rows.map(({ bucket, key }) => `${bucket}/${key}`),
+    ['notes/b', 'stock/lamp', 'notes/a'],
+  );
   trash.select(1);
   await trash.undelete(trash.rows[trash.selected] ?? assert.fail());
   assert.deepEqual([fake.writes.length, trash.rows.map(({ key }) => key)], [1, ['b', 'a']]);

@@ -20,9 +20,11 @@ describe('CRC-32C', () => {
     assert.equal(crc32c(Buffer.from('123456789')), 0xe3069283);
     assert.equal(crc32c(Buffer.alloc(32)), 0x8a9136aa);
     assert.equal(crc32c(Buffer.alloc(32, 0xff)), 0x62a8ab43);
-    fc.assert(fc.property(fc.uint8Array({ maxLength: 70 }), fc.nat(9), (bytes, from) => {
-      assert.equal(crc32c(bytes, Math.min(from, bytes.length)), plainCrc(bytes.subarray(from)));
-    }));
+    fc.assert(
+      fc.property(fc.uint8Array({ maxLength: 70 }), fc.nat(9), (bytes, from) => {
+        assert.equal(crc32c(bytes, Math.min(from, bytes.length)), plainCrc(bytes.subarray(from)));
+      }),
+    );
   });
 
   it('is masked and unmasked', () => {
@@ -30,13 +32,20 @@ describe('CRC-32C', () => {
   });
 
   it('tells a single wrong byte', () => {
-    fc.assert(fc.property(fc.uint8Array({ minLength: 1, maxLength: 5000 }), fc.nat(), fc.integer({ min: 1, max: 255 }), (bytes, place, bits) => {
-      const offset = place % bytes.length;
-      const wrong = Uint8Array.from(bytes);
-      wrong[offset] = (wrong[offset] ?? 0) ^ bits;
-      const found = wrongBytes(crc32c(wrong), crc32c(bytes), bytes.length);
-      assert.ok(found.some((one) => one.offset === offset && one.bits === bits));
-    }));
+    fc.assert(
+      fc.property(
+        fc.uint8Array({ minLength: 1, maxLength: 5000 }),
+        fc.nat(),
+        fc.integer({ min: 1, max: 255 }),
+        (bytes, place, bits) => {
+          const offset = place % bytes.length;
+          const wrong = Uint8Array.from(bytes);
+          wrong[offset] = (wrong[offset] ?? 0) ^ bits;
+          const found = wrongBytes(crc32c(wrong), crc32c(bytes), bytes.length);
+          assert.ok(found.some((one) => one.offset === offset && one.bits === bits));
+        },
+      ),
+    );
   });
 });
 
@@ -48,14 +57,18 @@ function encode(elements: readonly Element[]): { readonly bytes: Uint8Array; rea
   for (const element of elements) {
     if ('literal' in element) {
       const length = element.literal.length - 1;
-      coded.push(...(length < 60 ? [length << 2] : length < 256 ? [60 << 2, length] : [61 << 2, length & 0xff, length >> 8]), ...element.literal);
+      coded.push(
+        ...(length < 60 ? [length << 2] : length < 256 ? [60 << 2, length] : [61 << 2, length & 0xff, length >> 8]),
+        ...element.literal,
+      );
       plain.push(...element.literal);
       continue;
     }
     const back = 1 + (element.back % Math.max(plain.length, 1));
     if (plain.length === 0) continue;
     const length = element.length;
-    if (length >= 4 && length < 12 && back < 2048) coded.push(1 | ((length - 4) << 2) | ((back >> 8) << 5), back & 0xff);
+    if (length >= 4 && length < 12 && back < 2048)
+      coded.push(1 | ((length - 4) << 2) | ((back >> 8) << 5), back & 0xff);
     else if (back % 2 === 0) coded.push(2 | ((length - 1) << 2), back & 0xff, back >> 8);
     else coded.push(3 | ((length - 1) << 2), back & 0xff, back >> 8, 0, 0);
     for (let index = 0; index < length; index += 1) plain.push(plain[plain.length - back] ?? 0);
@@ -70,17 +83,21 @@ const element = fc.oneof(
 
 describe('Snappy', () => {
   it('decodes literals and copies of every kind', () => {
-    fc.assert(fc.property(fc.array(element, { maxLength: 30 }), (elements) => {
-      const { bytes, plain } = encode(elements);
-      assert.deepEqual([...snappyDecode(bytes, 1_000_000) ?? []], plain);
-      assert.notEqual(snappyDecode(bytes, 1_000_000), undefined);
-    }));
+    fc.assert(
+      fc.property(fc.array(element, { maxLength: 30 }), (elements) => {
+        const { bytes, plain } = encode(elements);
+        assert.deepEqual([...(snappyDecode(bytes, 1_000_000) ?? [])], plain);
+        assert.notEqual(snappyDecode(bytes, 1_000_000), undefined);
+      }),
+    );
   });
 
   it('takes anything, and no more room than it is given', () => {
-    fc.assert(fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
-      assert.ok((snappyDecode(bytes, 5000)?.length ?? 0) <= 5000);
-    }));
+    fc.assert(
+      fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
+        assert.ok((snappyDecode(bytes, 5000)?.length ?? 0) <= 5000);
+      }),
+    );
     assert.equal(snappyDecode(Uint8Array.of(...varint(2 ** 40), 0, 1), 5000), undefined);
     assert.equal(snappyDecode(Uint8Array.of(4, 1, 0), 5000), undefined, 'a copy of nothing');
   });
@@ -88,7 +105,11 @@ describe('Snappy', () => {
 
 describe('numbers of variable length', () => {
   it('are read as written, and nothing behind their end', () => {
-    fc.assert(fc.property(fc.maxSafeNat(), (value) => assert.deepEqual(readVarint(varint(value), 0), { value, end: varint(value).length })));
+    fc.assert(
+      fc.property(fc.maxSafeNat(), (value) =>
+        assert.deepEqual(readVarint(varint(value), 0), { value, end: varint(value).length }),
+      ),
+    );
     assert.equal(readVarint(Uint8Array.of(0x80), 0), undefined);
     assert.equal(readVarint(new Uint8Array(12).fill(0xff), 0), undefined);
   });

@@ -16,20 +16,21 @@ import { type Flips, KEYS, REFS, hashOf, put, spoil, valueOf } from './table-sam
 const [source = '', name = '', variants = '[]'] = process.argv.slice(2);
 
 let level: Level | undefined;
-const open = (dir: string) => openStore({
-  dir,
-  createLevel: (path) => (level = createLevel(path)),
-});
+const open = (dir: string) => openStore({ dir, createLevel: (path) => (level = createLevel(path)) });
 
 /** Leaves that another member would see to differ from its own. */
 async function differing(store: Store): Promise<ReadonlySet<string>> {
   const right = new Map<string, Uint8Array>();
   for (const [index, { partition, leaf }] of REFS.entries()) {
     const sum = right.get(`${partition}/${leaf}`) ?? new Uint8Array(8);
-    right.set(`${partition}/${leaf}`, sum.map((byte, at) => byte ^ (hashOf(index)[at] ?? 0)));
+    right.set(
+      `${partition}/${leaf}`,
+      sum.map((byte, at) => byte ^ (hashOf(index)[at] ?? 0)),
+    );
   }
   const kept = new Map<number, Uint8Array>();
-  for (const partition of [0, 1, 2]) kept.set(partition, (await store.leaves(partition))[0]?.leaves ?? new Uint8Array(0));
+  for (const partition of [0, 1, 2])
+    kept.set(partition, (await store.leaves(partition))[0]?.leaves ?? new Uint8Array(0));
   const isSame = ([place, sum]: readonly [string, Uint8Array]) => {
     const [partition = 0, leaf = 0] = place.split('/').map(Number);
     return sum.every((byte, at) => byte === (kept.get(partition)?.[leaf * 8 + at] ?? 0));
@@ -57,7 +58,11 @@ async function readAll(store: Store): Promise<readonly number[]> {
     const object = await store.read(ref).catch(() => undefined);
     if (object !== undefined) assert.equal(Buffer.from(object).toString(), valueOf(index));
     else lost.push(index);
-    if (object === undefined) assert.ok(damaged.has(ref.id) || places.has(`${ref.partition}/${ref.leaf}`), `${ref.key} is gone, and nobody was told`);
+    if (object === undefined)
+      assert.ok(
+        damaged.has(ref.id) || places.has(`${ref.partition}/${ref.leaf}`),
+        `${ref.key} is gone, and nobody was told`,
+      );
   }
   for (let partition = 0; partition < 3; partition += 1) {
     for (const { ref, object } of await store.scanPartition(partition, undefined, KEYS)) {
@@ -72,15 +77,22 @@ async function live(dir: string): Promise<{ readonly lost: readonly number[]; re
   let store = await open(dir);
   const { warnings } = store.identity;
   const lost = await readAll(store);
-  assert.equal(store.identity.hasLost, warnings.some((warning) => warning.includes('cannot be read')));
+  assert.equal(
+    store.identity.hasLost,
+    warnings.some((warning) => warning.includes('cannot be read')),
+  );
   await level?.compactRange(Buffer.from([0]), Buffer.from([0xff]));
   const after = await readAll(store);
-  assert.ok(after.every((index) => lost.includes(index)), 'a compaction has lost something');
+  assert.ok(
+    after.every((index) => lost.includes(index)),
+    'a compaction has lost something',
+  );
   await store.commit(REFS.map((ref, index) => put(ref, index, 0)));
   await store.close();
   store = await open(dir);
   assert.deepEqual(store.identity.warnings, []);
-  for (const [index, ref] of REFS.entries()) assert.equal(Buffer.from((await store.read(ref)) ?? []).toString(), valueOf(index));
+  for (const [index, ref] of REFS.entries())
+    assert.equal(Buffer.from((await store.read(ref)) ?? []).toString(), valueOf(index));
   await store.close();
   return { lost, warnings };
 }

@@ -11,7 +11,11 @@ import { liveTables } from '../../../../storage/tables/manifest.ts';
 test('ST-142 the files read the same without LevelDB', async (t) => {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-reader-'));
   t.after(() => rm(dir, { recursive: true, force: true }));
-  const level = new ClassicLevel<Buffer, Buffer>(dir, { keyEncoding: 'buffer', valueEncoding: 'buffer', writeBufferSize: 64 * 1024 });
+  const level = new ClassicLevel<Buffer, Buffer>(dir, {
+    keyEncoding: 'buffer',
+    valueEncoding: 'buffer',
+    writeBufferSize: 64 * 1024,
+  });
   const keyOf = (step: number): Buffer => Buffer.from(`k${(step * 37) % 401}`);
   for (let step = 0; step < 2_000; step += 1) {
     if (step % 5 === 0) await level.del(keyOf(step));
@@ -24,5 +28,8 @@ test('ST-142 the files read the same without LevelDB', async (t) => {
   assert.ok(liveTables(dir)!.length > 1);
   const reader = new FileReader(dir);
   assert.deepEqual(await reader.iterator(range).nextv(1_000), rows);
-  assert.deepEqual(keys.map((key) => reader.getSync(key)), values);
+  assert.deepEqual(
+    keys.map((key) => reader.getSync(key)),
+    values,
+  );
 });

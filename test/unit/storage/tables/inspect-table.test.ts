@@ -10,7 +10,8 @@ let sample: Sample;
 before(async () => (sample = await makeSample()));
 after(() => rmSync(sample.root, { recursive: true, force: true }));
 
-const findings = (table: Buffer, size = table.length): readonly Finding[] => [...inspectTable(table, size)].filter((finding) => finding !== undefined);
+const findings = (table: Buffer, size = table.length): readonly Finding[] =>
+  [...inspectTable(table, size)].filter((finding) => finding !== undefined);
 
 describe('a check of a table', () => {
   it('finds nothing in a good one', () => {
@@ -28,10 +29,17 @@ describe('a check of a table', () => {
         harmless.push(at);
         continue;
       }
-      assert.deepEqual(found.map(({ mended }) => mended && [mended.offset, ...mended.bytes]), [[at, bytes[at]]], `byte ${at} of ${bytes.length}`);
+      assert.deepEqual(
+        found.map(({ mended }) => mended && [mended.offset, ...mended.bytes]),
+        [[at, bytes[at]]],
+        `byte ${at} of ${bytes.length}`,
+      );
     }
     const padding = bytes.length - FOOTER_BYTES;
-    assert.ok(harmless.every((at) => at >= padding && at < bytes.length - 8 && bytes[at] === 0), `${harmless} were not noticed`);
+    assert.ok(
+      harmless.every((at) => at >= padding && at < bytes.length - 8 && bytes[at] === 0),
+      `${harmless} were not noticed`,
+    );
   });
 
   it('ST-12 takes no other footer that fits as well', () => {
@@ -49,8 +57,16 @@ describe('a check of a table', () => {
   it('ST-12 takes out only the block with two wrong bytes', () => {
     const { data } = layoutOf(sample.bytes);
     for (const { offset, size } of data) {
-      const found = findings(flipped(sample.bytes, [[offset + 9, 0x40], [offset + size - 9, 0x22]]));
-      assert.deepEqual(found.map(({ part, mended, fence, hollow }) => [part, mended, fence.offset, hollow?.offset]), [['data', undefined, offset + size, offset]]);
+      const found = findings(
+        flipped(sample.bytes, [
+          [offset + 9, 0x40],
+          [offset + size - 9, 0x22],
+        ]),
+      );
+      assert.deepEqual(
+        found.map(({ part, mended, fence, hollow }) => [part, mended, fence.offset, hollow?.offset]),
+        [['data', undefined, offset + size, offset]],
+      );
       assert.equal(found[0]?.hollow?.bytes.length, size + 5);
     }
   });
@@ -62,7 +78,10 @@ describe('a check of a table', () => {
     assert.ok(second !== undefined);
     const pairs = [second.offset + 5, index.offset + 5, bytes.length - FOOTER_BYTES];
     for (const at of pairs) {
-      const wrong = flipped(bytes, [[at, 0xff], [at + 3, 0x7f]]);
+      const wrong = flipped(bytes, [
+        [at, 0xff],
+        [at + 3, 0x7f],
+      ]);
       const [found, ...others] = findings(wrong);
       assert.ok(found?.hollow !== undefined && others.length === 0, `at ${at}`);
       wrong.set(found.hollow.bytes, found.hollow.offset);
@@ -85,12 +104,18 @@ describe('a check of a table', () => {
     assert.ok(first !== undefined);
     for (const handle of [first, metaindex, index]) {
       const at = handle.offset;
-      const wrong = flipped(sample.bytes, [[at, 0xff], [at + 2, 0x7f]]);
+      const wrong = flipped(sample.bytes, [
+        [at, 0xff],
+        [at + 2, 0x7f],
+      ]);
       const [found] = findings(wrong);
       assert.ok(found !== undefined && !found.isFenced && found.mended === undefined);
       assert.equal(found.fence.offset, endOf(handle) - 5);
       wrong.set(found.fence.bytes, found.fence.offset);
-      assert.deepEqual(findings(wrong).map(({ isFenced, mended }) => [isFenced, mended]), [[true, undefined]]);
+      assert.deepEqual(
+        findings(wrong).map(({ isFenced, mended }) => [isFenced, mended]),
+        [[true, undefined]],
+      );
     }
   });
 });

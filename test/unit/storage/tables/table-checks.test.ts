@@ -14,7 +14,18 @@ import { fenceTables, whileOpen } from '../../../../storage/tables/check-tables.
 import { liveTables } from '../../../../storage/tables/manifest.ts';
 import { TableChecks } from '../../../../storage/tables/table-checks.ts';
 import { keyRef, objectMutation } from '../../../contract/store-samples.ts';
-import { KEYS, REFS, flipped, forgetChecks, layoutOf, makeSample, put, spoil, tablesOf, valueOf } from './table-samples.ts';
+import {
+  KEYS,
+  REFS,
+  flipped,
+  forgetChecks,
+  layoutOf,
+  makeSample,
+  put,
+  spoil,
+  tablesOf,
+  valueOf,
+} from './table-samples.ts';
 
 const roots: string[] = [];
 after(() => roots.forEach((root) => rmSync(root, { recursive: true, force: true })));
@@ -55,7 +66,10 @@ describe('ST-13 tables are checked', () => {
     spoilAll(dir);
     const found = [];
     for (let opening = 0; opening < TABLES; opening += 1) found.push(await begin(dir, 1, 'closed'));
-    assert.deepEqual(found.map(({ length }) => length), Array.from({ length: TABLES }, () => 1));
+    assert.deepEqual(
+      found.map(({ length }) => length),
+      Array.from({ length: TABLES }, () => 1),
+    );
     assert.equal(new Set(found.flat()).size, TABLES);
     spoilAll(dir);
     assert.deepEqual(await begin(dir, 1, 'closed'), found[0], 'the turn comes round');
@@ -76,7 +90,10 @@ describe('ST-13 tables are checked', () => {
     const { root, dir, name } = await makeSample();
     roots.push(root);
     const store = await openStore({ dir });
-    spoil(dir, name, [[20, 0x41], [21, 0x41]]);
+    spoil(dir, name, [
+      [20, 0x41],
+      [21, 0x41],
+    ]);
     const paths = [`${dir}.checked`, join(dir, name)];
     const contents = () => [readdirSync(dirname(dir)), ...paths.map((path) => readFileSync(path, 'latin1'))];
     const before = contents();
@@ -117,7 +134,15 @@ async function openToSpoil() {
   // Records only: rows of the tree are in earlier blocks.
   const [wrongTwice, wrongOnce] = [layoutOf(bytes).data.at(-2), layoutOf(bytes).data.at(-3)];
   assert.ok(wrongTwice !== undefined && wrongOnce !== undefined);
-  const spoilBlocks = () => spoilInPlace(join(dir, name), flipped(bytes, [[wrongTwice.offset + 7, 0x35], [wrongTwice.offset + 99, 0x35], [wrongOnce.offset + 7, 0x35]]));
+  const spoilBlocks = () =>
+    spoilInPlace(
+      join(dir, name),
+      flipped(bytes, [
+        [wrongTwice.offset + 7, 0x35],
+        [wrongTwice.offset + 99, 0x35],
+        [wrongOnce.offset + 7, 0x35],
+      ]),
+    );
   const compact = async () => levels.at(-1)?.compactRange(Buffer.from([0]), Buffer.from([0xff]));
   /** LevelDB would meet this if nobody came before it. */
   const fence = () => fenceTables(dir, liveTables(dir) ?? [], whileOpen());
@@ -129,7 +154,10 @@ function readOnAndOn(store: Store): { readonly end: () => Promise<void> } {
   let isOver = false;
   const loop = async () => {
     while (!isOver) {
-      const [listed] = await Promise.all([store.list({ bucket: 'tables', prefix: '', after: undefined, limit: KEYS, conflictsOnly: false }), store.scanPartition(1, undefined, KEYS)]);
+      const [listed] = await Promise.all([
+        store.list({ bucket: 'tables', prefix: '', after: undefined, limit: KEYS, conflictsOnly: false }),
+        store.scanPartition(1, undefined, KEYS),
+      ]);
       assert.equal(new Set(listed.map(({ key }) => key)).size, listed.length, 'nothing is read twice');
     }
   };
@@ -225,7 +253,11 @@ describe('ST-13 that something was lost', () => {
     roots.push(root);
     const block = layoutOf(bytes).data[1];
     assert.ok(block !== undefined);
-    spoil(dir, name, [[block.offset + 60, 1], [block.offset + 61, 2], [block.offset + 62, 4]]);
+    spoil(dir, name, [
+      [block.offset + 60, 1],
+      [block.offset + 61, 2],
+      [block.offset + 62, 4],
+    ]);
     die(dir);
     die(dir);
     let store = await openStore({ dir });

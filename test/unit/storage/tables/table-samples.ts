@@ -5,16 +5,30 @@ import { join } from 'node:path';
 import { ClassicLevel } from 'classic-level';
 import type { KeyRef } from '../../../../p2p/types.ts';
 import { openStore } from '../../../../storage/index.ts';
-import { type DataBlock, type Footer, blockAt, contentOf, readFooter, readIndex } from '../../../../storage/tables/table-format.ts';
+import {
+  type DataBlock,
+  type Footer,
+  blockAt,
+  contentOf,
+  readFooter,
+  readIndex,
+} from '../../../../storage/tables/table-format.ts';
 import { keyRef, objectMutation } from '../../../contract/store-samples.ts';
 
 export const KEYS = 120;
-export const REFS = Array.from({ length: KEYS }, (_, index) => keyRef('tables', `key-${index}`, { partition: index % 3, leaf: index % 16 }));
+export const REFS = Array.from({ length: KEYS }, (_, index) =>
+  keyRef('tables', `key-${index}`, { partition: index % 3, leaf: index % 16 }),
+);
 export const hashOf = (index: number) => new Uint8Array(8).map((_, at) => (index * 31 + at * 17 + 1) & 0xff);
 export const valueOf = (index: number) => `${index} `.repeat(60);
 
 export const put = (ref: KeyRef, index: number, keysDelta = 1) =>
-  objectMutation(ref, valueOf(index), { hash: hashOf(index) }, { leafDelta: keysDelta === 0 ? new Uint8Array(8) : hashOf(index), keysDelta });
+  objectMutation(
+    ref,
+    valueOf(index),
+    { hash: hashOf(index) },
+    { leafDelta: keysDelta === 0 ? new Uint8Array(8) : hashOf(index), keysDelta },
+  );
 
 export interface Sample {
   readonly root: string;
@@ -46,7 +60,9 @@ export function forgetChecks(dir: string): void {
 /** The largest first. */
 export function tablesOf(dir: string): readonly string[] {
   const sizeOf = (name: string) => readFileSync(join(dir, name)).length;
-  return readdirSync(dir).filter((name) => name.endsWith('.ldb')).sort((a, b) => sizeOf(b) - sizeOf(a));
+  return readdirSync(dir)
+    .filter((name) => name.endsWith('.ldb'))
+    .sort((a, b) => sizeOf(b) - sizeOf(a));
 }
 
 export interface Layout extends Footer {
