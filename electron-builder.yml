@@ -37,7 +37,7 @@ extraFiles:
   - { from: LICENSE, to: LICENSE.ringleaf.txt }
   - { from: dist/main/THIRD-PARTY.txt, to: THIRD-PARTY.txt }
   - { from: dist/renderer/THIRD-PARTY.txt, to: THIRD-PARTY-window.txt }
-# The .deb is made of the packed folder by main/deb.ts (`npm run dist`), with /usr/bin/ringleaf.
+# The .deb is made of the packed folder by main/scripts/deb.ts (`npm run dist`), with /usr/bin/ringleaf.
 linux:
   target: [AppImage]
   files: [{ filter: ['node_modules/classic-level/prebuilds/linux-${arch}/classic-level?(.armv8).node'] }]

@@ -92,7 +92,7 @@ export default tseslint.config(
         {
           object: 'URL',
           property: 'createObjectURL',
-          message: 'A blob: URL has the origin of the window. Use renderer/files/blob-url.ts.',
+          message: 'A blob: URL has the origin of the window. Use renderer/ui/blob-url.ts.',
         },
       ],
     },

@@ -9,7 +9,7 @@ const ownIcon: Plugin = {
   enforce: 'pre',
   resolveId(source, importer) {
     if (!source.endsWith('/Icon.svelte') || importer?.includes('/@lucide/svelte/') !== true) return null;
-    return fileURLToPath(new URL('renderer/components/Icon.svelte', import.meta.url));
+    return fileURLToPath(new URL('renderer/ui/Icon.svelte', import.meta.url));
   },
 };
 
@@ -78,7 +78,9 @@ const pdfImageBudget: Plugin = {
     if (!id.includes('/pdf.worker.mjs')) return null;
     const sizeCheck = 'if (maxImageSize !== -1 && w * h > maxImageSize) {';
     if (!code.includes(sizeCheck)) throw new Error('pdf.js has changed its check of image sizes.');
-    const budget = JSON.stringify(fileURLToPath(new URL('renderer/files/pdf-image-budget.ts', import.meta.url)));
+    const budget = JSON.stringify(
+      fileURLToPath(new URL('renderer/features/files/pdf-image-budget.ts', import.meta.url)),
+    );
     const refusal =
       'if (!admitsImage(this, dict)) return this._sendImgData(`img_${this.idFactory.createObjId()}`, null);';
     return {
@@ -126,7 +128,7 @@ export default defineConfig({
       output: {
         codeSplitting: {
           groups: [
-            { name: 'dial', test: /renderer\/(?:dial|state\/first-dial)\.ts$/, priority: 1 },
+            { name: 'dial', test: /renderer\/(?:dial|client\/preconnect)\.ts$/, priority: 1 },
             { name: 'first', tags: ['$initial'] },
           ],
         },

@@ -15,8 +15,8 @@ import {
   session,
   shell,
 } from 'electron';
-import type { DesktopCommand } from './desktop/contract.ts';
-import { type DeepLink, deepLinkIn, parseDeepLink, welcomeRoute } from './deep-link.ts';
+import type { DesktopCommand } from './contract/desktop.ts';
+import { type DeepLink, deepLinkIn, parseDeepLink, welcomeRoute } from './desktop/deep-link.ts';
 import { cliArgsOf } from './desktop/cli-mode.ts';
 import { closeMove } from './desktop/close-move.ts';
 import { Companion } from './desktop/companion.ts';
@@ -32,15 +32,15 @@ import { type Saving, watchSaving } from './desktop/saving.ts';
 import { ShellLog } from './desktop/shell-log.ts';
 import { TeamFiles } from './desktop/team-files.ts';
 import { Unlocking } from './desktop/unlocking.ts';
-import { folderRefusal } from './doctor/folder.ts';
-import { argsAnew, type Launch, launchOf } from './launch.ts';
-import { MemberHost } from './member-host.ts';
-import { linkPortOf, spawnMember, systemClock } from './member-utility.ts';
-import { setMenu } from './menu.ts';
-import { RETRY_URL, safeModePage, SHOW_DATA_URL } from './safe-mode.ts';
-import { closeSession, hardenWebContents, isTrustedSender, registerAppScheme, serveApp } from './security.ts';
-import { unlockPage } from './unlock-page.ts';
-import { bringToFront, forgetUnlock, openWindow, showHome, showSafeMode, showUnlock } from './window.ts';
+import { folderRefusal } from './status/folder.ts';
+import { argsAnew, type Launch, launchOf } from './desktop/launch.ts';
+import { MemberHost } from './desktop/member-host.ts';
+import { linkPortOf, spawnMember, systemClock } from './desktop/member-utility.ts';
+import { setMenu } from './desktop/menu.ts';
+import { RETRY_URL, safeModePage, SHOW_DATA_URL } from './desktop/safe-mode.ts';
+import { closeSession, hardenWebContents, isTrustedSender, registerAppScheme, serveApp } from './desktop/security.ts';
+import { unlockPage } from './desktop/unlock-page.ts';
+import { bringToFront, forgetUnlock, openWindow, showHome, showSafeMode, showUnlock } from './desktop/window.ts';
 
 const built = import.meta.dirname;
 const CHANGED_COPIES_LISTED = 10;

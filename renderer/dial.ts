@@ -1,3 +1,3 @@
-import { dialFirst } from './state/first-dial.ts';
+import { dialFirst } from './client/preconnect.ts';
 
 dialFirst();

@@ -15,28 +15,28 @@ import type {
   StoredHint,
 } from '../p2p/ports.ts';
 import type { KeyRef, MemberId, PartitionId } from '../p2p/types.ts';
-import { Database, type Operation } from './database.ts';
-import { StoreLockedError, StoreSchemaError, StoreUnavailableError } from './errors.ts';
-import type { FlushDrive } from './flush-drive.ts';
-import { Former } from './former.ts';
-import { GroupCommit } from './group-commit.ts';
+import { Database, type Operation } from './level/database.ts';
+import { StoreLockedError, StoreSchemaError, StoreUnavailableError } from './base/errors.ts';
+import type { FlushDrive } from './level/flush-drive.ts';
+import { Former } from './batch-builder.ts';
+import { GroupCommit } from './level/group-commit.ts';
 import { closeIdentity, type SavedIdentity, identityOperation, newOpening, noteBoot, saveOpening } from './identity.ts';
-import { hintKey } from './keyspace.ts';
-import { type LevelFactory, createLevel } from './level.ts';
-import { refuseOlderStates } from './older-states.ts';
+import { hintKey } from './base/keyspace.ts';
+import { type LevelFactory, createLevel } from './level/level.ts';
+import { refuseOlderStates } from './recovery/stale-rows.ts';
 import { openOrSetAside } from './open-level.ts';
 import { type PreparedCommit, prepare } from './prepared.ts';
-import { NO_ROW, PURGE_ROOM_BYTES, slicesOf, touch } from './purge.ts';
-import { lackOfSpace, ReadOnlyGate } from './read-only.ts';
-import { Readings } from './readings.ts';
-import { scan } from './scan.ts';
-import { checkSchema } from './schema.ts';
-import { noteTold } from './set-aside.ts';
+import { NO_ROW, PURGE_ROOM_BYTES, slicesOf, touch } from './level/purge.ts';
+import { lackOfSpace, ReadOnlyGate } from './level/read-only.ts';
+import { Readings } from './store-reader.ts';
+import { scan } from './recovery/scan.ts';
+import { checkSchema } from './rows/schema.ts';
+import { noteTold } from './recovery/archive.ts';
 import { FileReader } from './tables/file-reader.ts';
 import { liveTables } from './tables/manifest.ts';
 import type { ReadAt } from './tables/read-table.ts';
 import { TableChecks } from './tables/table-checks.ts';
-import { findHintTargets } from './uncounted.ts';
+import { findHintTargets } from './recovery/recount.ts';
 
 export interface StoreOptions {
   /** The folder, made when it is not there. Nothing else may be kept in it. */

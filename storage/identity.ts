@@ -17,8 +17,8 @@ import { createHash, randomBytes } from 'node:crypto';
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { StoreIdentity } from '../p2p/ports.ts';
-import { type Database, type Operation, putOperation } from './database.ts';
-import { familyRange, systemKey } from './keyspace.ts';
+import { type Database, type Operation, putOperation } from './level/database.ts';
+import { familyRange, systemKey } from './base/keyspace.ts';
 import { placeMarker, prepareMarker, readMarker } from './marker-file.ts';
 import type { TableChecks } from './tables/table-checks.ts';
 

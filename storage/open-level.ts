@@ -4,12 +4,12 @@
  */
 import { existsSync, mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { describeError } from './errors.ts';
-import type { Level, LevelFactory } from './level.ts';
-import { finishMending, mend } from './mending.ts';
-import { carryNote, mendedRecords, setAside, untold } from './set-aside.ts';
-import { lockedOr, refuseInUse } from './store-lock.ts';
-import { joinSplitRows } from './split-rows.ts';
+import { describeError } from './base/errors.ts';
+import type { Level, LevelFactory } from './level/level.ts';
+import { finishMending, mend } from './recovery/repair.ts';
+import { carryNote, mendedRecords, setAside, untold } from './recovery/archive.ts';
+import { lockedOr, refuseInUse } from './base/store-lock.ts';
+import { joinSplitRows } from './recovery/split-rows.ts';
 import type { TableChecks } from './tables/table-checks.ts';
 
 export interface Opened {

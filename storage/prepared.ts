@@ -4,13 +4,13 @@
  */
 import { laneOfBucket, type Mutation } from '../p2p/ports.ts';
 import type { KeyRef, PartitionId } from '../p2p/types.ts';
-import { type Operation, deleteOperation, putOperation } from './database.ts';
-import type { Commit } from './group-commit.ts';
-import { conflictKey, deletionKey, hintKey, indexKey, metaKey, objectKey } from './keyspace.ts';
-import { encodeNotedAt, encodeSummary } from './records.ts';
-import { mayHintHaveParts, wholeHint } from './hint-rows.ts';
-import { LEAF_BYTES } from './merkle-leaves.ts';
-import { mayHaveParts, wholeObject } from './object-rows.ts';
+import { type Operation, deleteOperation, putOperation } from './level/database.ts';
+import type { Commit } from './level/group-commit.ts';
+import { conflictKey, deletionKey, hintKey, indexKey, metaKey, objectKey } from './base/keyspace.ts';
+import { encodeNotedAt, encodeSummary } from './rows/records.ts';
+import { mayHintHaveParts, wholeHint } from './rows/hint-rows.ts';
+import { LEAF_BYTES } from './rows/merkle-leaves.ts';
+import { mayHaveParts, wholeObject } from './rows/object-rows.ts';
 
 type Of<Kind extends Mutation['kind']> = Extract<Mutation, { readonly kind: Kind }>;
 

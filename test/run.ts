@@ -8,7 +8,7 @@ import { spawn } from 'node:child_process';
 import { globSync, readFileSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 import { join } from 'node:path';
-import { build, DESKTOP_APP } from '../main/build.ts';
+import { build, DESKTOP_APP } from '../main/scripts/build.ts';
 import { provideAll } from './provide/index.ts';
 
 interface Tier {

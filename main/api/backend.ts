@@ -1,19 +1,18 @@
 /** The API serves this member, with or without a team. The composition root implements it. */
 import type { StoreCounts } from '../../p2p/index.ts';
 import type { MemberId } from '../../p2p/index.ts';
-import type { DialResult } from '../doctor/report.ts';
-import type { NetworkFacts } from '../doctor/facts.ts';
+import type { DialResult } from '../contract/doctor-report.ts';
+import type { NetworkFacts } from '../contract/doctor-facts.ts';
 import type { Files } from '../files/files.ts';
-import type { ActivityLog } from '../member/activity.ts';
-import type { Engine } from '../member/engine.ts';
-import type { Metrics } from '../member/metrics.ts';
-import type { InviteRecord } from '../member/invites.ts';
-import type { LettingIn } from '../member/letting-in.ts';
-import type { Newcomer } from '../member/newcomer.ts';
-import type { NameChange } from '../member/own-names.ts';
-import type { SetAsideStores } from '../member/set-aside.ts';
+import type { ActivityLog } from '../status/activity.ts';
+import type { Engine } from '../engine/engine.ts';
+import type { Metrics } from '../status/metrics.ts';
+import type { LettingIn } from '../team/pairing-host.ts';
+import type { Newcomer } from '../team/pairing-guest.ts';
+import type { NameChange } from '../device/own-names.ts';
+import type { SetAsideStores } from '../backup/archive.ts';
 import type { Question } from '../search/search.ts';
-import type { PhoneDesk } from './phoning.ts';
+import type { PhoneDesk } from '../contract/phones.ts';
 import type {
   AccessInfo,
   InviteFacts,
@@ -24,7 +23,8 @@ import type {
   NewInvite,
   SearchPage,
   TeamInfo,
-} from './contract.ts';
+} from '../contract/index.ts';
+import type { InviteRecord } from '../engine/answers.ts';
 
 export interface Backend {
   readonly memberId: MemberId;

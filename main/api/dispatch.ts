@@ -6,8 +6,8 @@ import { DOOR_OPEN_MAX_MS } from '../../p2p/bounds.ts';
 import type { BucketSettings, Command, Outcome, ReadOutcome } from '../../p2p/index.ts';
 import { PARTS_BUCKET } from '../../p2p/index.ts';
 import type { Files } from '../files/files.ts';
-import { decodeManifest } from '../files/manifest.ts';
-import type { Engine } from '../member/engine.ts';
+import { decodeManifest } from '../formats/manifest.ts';
+import type { Engine } from '../engine/engine.ts';
 import {
   expect,
   toApiEvent,
@@ -21,8 +21,8 @@ import {
   whoIn,
   type Viewer,
   type WhoIs,
-} from './answers.ts';
-import { ApiError, errorBody, expectedOf, noTeam } from './api-error.ts';
+} from '../engine/answers.ts';
+import { ApiError, errorBody, expectedOf, noTeam } from '../contract/api-error.ts';
 import type { Backend } from './backend.ts';
 import type {
   ApiEvent,
@@ -33,12 +33,12 @@ import type {
   Result,
   RingInfo,
   WriteResult,
-} from './contract.ts';
-import { fileCalls, type FileCalls } from './file-calls.ts';
-import { FileLinks } from './file-links.ts';
-import { answerEverywhere, beginBucket, everywhereOffer } from './everywhere.ts';
-import { memberReport } from '../doctor/gather.ts';
-import { answerWords } from '../doctor/words.ts';
+} from '../contract/index.ts';
+import { fileCalls, type FileCalls } from '../files/file-calls.ts';
+import { FileLinks } from '../files/file-links.ts';
+import { answerEverywhere, beginBucket, everywhereOffer } from '../records/everywhere.ts';
+import { memberReport } from './doctor-facts.ts';
+import { answerWords } from '../formats/dial-messages.ts';
 import {
   checkParams,
   HITS_LIMIT_DEFAULT,
@@ -47,16 +47,16 @@ import {
   PARAMS,
   WRITE_BYTES,
   type Checked,
-} from './params.ts';
-import { restoreBucket, restorePart, undoRestore } from './restore.ts';
-import { readRows, recordPage } from './record-rows.ts';
-import { readCopies } from './copies.ts';
-import { keepFolder, madeFolders } from './made-folders.ts';
-import { readSummaries } from './summaries.ts';
-import { statusFrom } from './status.ts';
+} from '../formats/params.ts';
+import { restoreBucket, restorePart, undoRestore } from '../history/restore.ts';
+import { readRows, recordPage } from '../records/record-rows.ts';
+import { readCopies } from '../records/copies.ts';
+import { keepFolder, madeFolders } from '../records/made-folders.ts';
+import { readSummaries } from '../records/summaries.ts';
+import { statusFrom } from './http/status.ts';
 import { transferCalls, type TransferCalls } from './transfer-calls.ts';
-import { encodeUnsaved, toTypingWindow } from './unsaved.ts';
-import { decodeValue } from './values.ts';
+import { encodeUnsaved, toTypingWindow } from '../formats/unsaved.ts';
+import { decodeValue } from '../formats/values.ts';
 
 export interface Dispatch {
   /** @throws ApiError for every expected failure. */

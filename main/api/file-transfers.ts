@@ -1,15 +1,15 @@
 /** Bodies of files over HTTP, both ways: bounded in number, since each holds a few parts in memory. */
 import type { IncomingMessage } from 'node:http';
 import { checkFileSize, type FileRecord } from '../files/files.ts';
-import { PART_BYTES } from '../files/manifest.ts';
-import { ApiError } from './api-error.ts';
-import { manifestOf, sendContent } from './content.ts';
-import type { ReadResult, Sibling } from './contract.ts';
+import { PART_BYTES, manifestOf } from '../formats/manifest.ts';
+import { ApiError } from '../contract/api-error.ts';
+import { sendContent } from './http/content.ts';
+import type { ReadResult, Sibling } from '../contract/index.ts';
 import type { Dispatch } from './dispatch.ts';
-import { discard, type Exchange } from './exchange.ts';
-import { toBucket, toKey } from './names.ts';
-import { versionIn } from './one-version.ts';
-import { checkParams, checkWriteId, PARAMS } from './params.ts';
+import { discard, type Exchange } from './http/exchange.ts';
+import { toBucket, toKey } from '../formats/names.ts';
+import { versionIn } from '../files/one-version.ts';
+import { checkParams, checkWriteId, PARAMS } from '../formats/params.ts';
 
 /** Uploads and downloads together, some 3 MiB each. */
 const FILES_AT_ONCE = 32;

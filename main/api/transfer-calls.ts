@@ -5,17 +5,17 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ScarceFiles } from '../files/scarce-files.ts';
-import type { Engine } from '../member/engine.ts';
-import type { SetAsideStores } from '../member/set-aside.ts';
-import { ApiError } from './api-error.ts';
-import { ByteFeed } from './byte-feed.ts';
-import type { CallName, ExportPart, ImportPart, ImportReport, Result } from './contract.ts';
-import { OpenTransfers, type Transfer } from './open-transfers.ts';
-import type { Checked } from './params.ts';
-import { SetAsideImport } from './set-aside-import.ts';
-import { SheetExport, SheetImportTransfer } from './sheet-transfers.ts';
-import { exportLines, type ExportLine } from './transfer-export.ts';
-import { startImport, type ImportChoice, type Importing } from './transfer-import.ts';
+import type { Engine } from '../engine/engine.ts';
+import type { SetAsideStores } from '../backup/archive.ts';
+import { ApiError } from '../contract/api-error.ts';
+import { ByteFeed } from '../formats/byte-feed.ts';
+import type { CallName, ExportPart, ImportPart, ImportReport, Result } from '../contract/index.ts';
+import { OpenTransfers, type Transfer } from '../engine/open-transfers.ts';
+import type { Checked } from '../formats/params.ts';
+import { SetAsideImport } from '../backup/archive-import.ts';
+import { SheetExport, SheetImportTransfer } from '../sheets/sheet-transfers.ts';
+import { exportLines, type ExportLine } from '../backup/transfer-export.ts';
+import { startImport, type ImportChoice, type Importing } from '../backup/transfer-import.ts';
 
 type TransferCall = Extract<
   CallName,

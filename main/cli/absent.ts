@@ -1,5 +1,5 @@
 /** Names the devices that an answer was made without. */
-import type { ApiErrorBody, MemberInfo } from '../api/contract.ts';
+import type { ApiErrorBody, MemberInfo } from '../contract/index.ts';
 import { CliError } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
 import { at } from './member-client.ts';

@@ -1,6 +1,6 @@
 /** A backup that is imported with the name of a bucket: its lines have to be of that one. */
 import { PARTS_BUCKET } from '../../p2p/ports.ts';
-import { toBucket } from '../api/names.ts';
+import { toBucket } from '../formats/names.ts';
 import { CliError } from './exit-codes.ts';
 
 /** The same bytes. @throws CliError (exit 1) at a line of another bucket, before the end of that line is given. */

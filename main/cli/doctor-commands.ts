@@ -1,8 +1,8 @@
 /** `doctor` and `dial`: why it does not sync, and an address to try. */
-import type { DialResult, DoctorFacts, DoctorReport, Finding } from '../api/contract.ts';
-import { folderReport } from '../doctor/folder.ts';
-import { isFine } from '../doctor/report.ts';
-import { span } from '../doctor/words.ts';
+import type { DialResult, DoctorFacts, DoctorReport, Finding } from '../contract/index.ts';
+import { folderReport } from '../status/folder.ts';
+import { isFine } from '../contract/doctor-report.ts';
+import { span } from '../formats/dial-messages.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
 import { at } from './member-client.ts';

@@ -1,4 +1,4 @@
-import type { ErrorCode } from '../api/error-code.ts';
+import type { ErrorCode } from '../contract/error-code.ts';
 
 /**
  * 0 done, 1 bad use, 2 not found, 3 siblings, 4 quorum not met or not to be done now (the same may

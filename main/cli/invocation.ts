@@ -1,6 +1,6 @@
 /** One command line, taken apart: the command, what follows it, its options. */
 import { parseArgs } from 'node:util';
-import { dataDirOf } from '../member/data-dir-name.ts';
+import { dataDirOf } from '../device/data-dir-name.ts';
 import { CliError } from './exit-codes.ts';
 import { closestOption, type CommandName } from './help.ts';
 import { memberClient, type MemberClient } from './member-client.ts';

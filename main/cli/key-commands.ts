@@ -10,18 +10,18 @@ import type {
   RestoreReport,
   Sibling,
   WriteResult,
-} from '../api/contract.ts';
-import { typeOfName } from '../api/name-type.ts';
-import { whoWrote } from '../api/who-wrote.ts';
+} from '../contract/index.ts';
+import { typeOfName } from '../formats/name-type.ts';
+import { whoWrote } from '../formats/who-wrote.ts';
 import { memberNames, refusedWithNames, warnOfAbsent } from './absent.ts';
-import { decodeManifest, encodeManifest, storedTypeOf } from '../files/manifest.ts';
+import { decodeManifest, encodeManifest, storedTypeOf } from '../formats/manifest.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
 import { saveTo } from './files.ts';
 import type { Invocation } from './invocation.ts';
 import { givenBody, receiveLarge, sendLarge, type LargeBody } from './large-files.ts';
 import { at, BrokenOff, type Ask, type MemberClient } from './member-client.ts';
 import { warnOfNoBucket } from './no-bucket.ts';
-import { shellWord } from './shell-word.ts';
+import { shellWord } from '../formats/shell-word.ts';
 import { show, showName, table } from './table.ts';
 
 const PREVIEW_CHARS = 40;

@@ -8,7 +8,7 @@ import type { FileHandle } from 'node:fs/promises';
 import { open, realpath, stat } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Sibling } from '../api/contract.ts';
+import type { Sibling } from '../contract/index.ts';
 import { CliError } from './exit-codes.ts';
 import { bytesOfFile, openFile } from './files.ts';
 import type { Invocation } from './invocation.ts';

@@ -1,7 +1,7 @@
 /** The CLI's line to the member on a data dir: HTTP over its socket. */
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { socketPath } from '../member/data-dir.ts';
+import { socketPath } from '../device/data-dir.ts';
 import { CliError, exitCodeOf } from './exit-codes.ts';
 
 export interface Ask {

@@ -1,7 +1,7 @@
 /** `near` and `admit`: into a team nearby, and the other side of it. */
 import { createInterface } from 'node:readline/promises';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { DoorInfo, NeighbourInfo, NeighboursInfo, Status } from '../api/contract.ts';
+import type { DoorInfo, NeighbourInfo, NeighboursInfo, Status } from '../contract/index.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
 import { at, type Ask } from './member-client.ts';

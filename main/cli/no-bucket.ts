@@ -1,5 +1,5 @@
 /** An empty answer about a bucket may only mean that its name has a slip in it: a backup of nothing must not look like one. */
-import type { BucketPage } from '../api/contract.ts';
+import type { BucketPage } from '../contract/index.ts';
 import type { Invocation } from './invocation.ts';
 import { at } from './member-client.ts';
 import { showName } from './table.ts';

@@ -1,8 +1,8 @@
 /** `ringleaf export --from FOLDER`: a backup of what lies on the disk, without the member and its key. */
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { folderRefusal } from '../doctor/folder.ts';
-import { openStoredRecords, type StoredRecords } from '../member/stored-records.ts';
+import { folderRefusal } from '../status/folder.ts';
+import { openStoredRecords, type StoredRecords } from '../backup/stored-records.ts';
 import { inAscii } from './ascii-json.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
 import { saveTo } from './files.ts';

@@ -12,14 +12,14 @@ import type {
   RingInfo,
   SearchPage,
   Status,
-} from '../api/contract.ts';
-import { whoWrote } from '../api/who-wrote.ts';
+} from '../contract/index.ts';
+import { whoWrote } from '../formats/who-wrote.ts';
 import { namesOf } from './absent.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
 import { at, type Ask } from './member-client.ts';
 import { warnOfNoBucket } from './no-bucket.ts';
-import { shellWord } from './shell-word.ts';
+import { shellWord } from '../formats/shell-word.ts';
 import { show as printable, showName, table } from './table.ts';
 
 /** The member's own default. */

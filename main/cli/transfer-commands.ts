@@ -2,7 +2,7 @@
 import type { IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import type { ErrorCode, ImportReport, SheetReport } from '../api/contract.ts';
+import type { ErrorCode, ImportReport, SheetReport } from '../contract/index.ts';
 import { ROWS_TOLD_MAX } from '../sheets/sheet.ts';
 import { inAscii } from './ascii-json.ts';
 import { warnOfAbsent } from './absent.ts';
@@ -12,7 +12,7 @@ import { openFile, saveTo } from './files.ts';
 import type { Invocation } from './invocation.ts';
 import { at, BrokenOff, type Ask } from './member-client.ts';
 import { warnOfNoBucket } from './no-bucket.ts';
-import { shellWord } from './shell-word.ts';
+import { shellWord } from '../formats/shell-word.ts';
 import { show as printable, showName, table } from './table.ts';
 
 const HALF_IMPORTED =

@@ -4,7 +4,7 @@
  */
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { writeWhole } from '../whole-file.ts';
+import { writeWhole } from './whole-file.ts';
 
 export const AUTOSTART_FILE = 'ringleaf.desktop';
 /** Comes up in the tray, without a window; without a tray the window opens all the same. */

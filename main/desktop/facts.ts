@@ -1,6 +1,6 @@
 /** Reads the member's answers for the shell. They cross a process border: shapes are checked. */
 import * as v from 'valibot';
-import { mergedByItself } from '../../p2p/merging/by-itself.ts';
+import { mergedByItself } from '../shared/merge/by-itself.ts';
 import type { Waiting } from './quit-plan.ts';
 import type { DesktopFacts, MemberPhase } from './tray-model.ts';
 

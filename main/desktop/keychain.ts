@@ -1,6 +1,6 @@
 import { KEYCHAIN_SEALED_BYTES_MAX, KEYCHAIN_SECRET_BYTES } from '../../p2p/bounds.ts';
-import { KEYCHAIN_FORGOT, type KeychainAnswer, type KeychainAsk } from '../member/keychain-messages.ts';
-import type { KeychainStanding } from './contract.ts';
+import { KEYCHAIN_FORGOT, type KeychainAnswer, type KeychainAsk } from '../device/keychain-messages.ts';
+import type { KeychainStanding } from '../contract/desktop.ts';
 
 /** The asynchronous calls of Electron's `safeStorage`. They also decrypt what the synchronous calls encrypted. */
 export interface AsyncEncryption {

@@ -1,5 +1,5 @@
 /** The shell as one more client of the member: the same calls and events that the window has. */
-import type { ApiEvent, CallName } from '../api/contract.ts';
+import type { ApiEvent, CallName } from '../contract/index.ts';
 
 /** The part of a MessagePort that is used here. */
 export interface LinkPort {

@@ -1,5 +1,5 @@
 /** Keeps what the shell knows of the member fresh, and tells of conflicts that others made. */
-import type { ApiEvent } from '../api/contract.ts';
+import type { ApiEvent } from '../contract/index.ts';
 import {
   conflictNewsStep,
   isOwnDoing,

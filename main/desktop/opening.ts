@@ -9,7 +9,7 @@ import { createReadStream, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs
 import { chmod, readdir, rm, rmdir, writeFile } from 'node:fs/promises';
 import { dirname, extname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { textOf } from '../whole-file.ts';
+import { textOf } from './whole-file.ts';
 
 /** Documents, pictures, sound and films. Any other file could be a program, which a click must not start. */
 const OPENED = new Set(

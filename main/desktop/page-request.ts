@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { DesktopRequest } from './contract.ts';
+import type { DesktopRequest } from '../contract/desktop.ts';
 import { teamFileOf } from './team-files.ts';
 
 const BLOB_URL_CHARS_MAX = 200;

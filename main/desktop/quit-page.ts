@@ -1,5 +1,5 @@
-import { APP_ORIGIN } from '../app-files.ts';
-import { escapeHtml, PAGE_STYLE } from '../plain-page.ts';
+import { APP_ORIGIN } from './app-files.ts';
+import { escapeHtml, PAGE_STYLE } from './plain-page.ts';
 
 /** The small window shown while quitting waits. Its links are actions that main intercepts. */
 export const QUIT_URL = `${APP_ORIGIN}/quitting`;

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { Event, FileFilter, SaveDialogOptions } from 'electron';
-import type { FileSaved, FileSaving } from './contract.ts';
+import type { FileSaved, FileSaving } from '../contract/desktop.ts';
 import { openAt, placeToOpen, type OpeningParts } from './opening.ts';
 
 /** The parts of Electron's `DownloadItem` that are used here. */

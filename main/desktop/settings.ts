@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { textOf, writeWhole } from '../whole-file.ts';
+import { textOf, writeWhole } from './whole-file.ts';
 
 /** A person's choices for the desktop on this device; kept in `desktop.json` of the data folder. */
 export interface DesktopSettings {

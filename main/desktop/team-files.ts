@@ -2,8 +2,8 @@
  * Files of the team at addresses of the window, `app://ringleaf/files/?bucket=…`: Chromium writes a download to the disk as it
  * comes, and plays a film from any place. Nothing here holds more than a few parts.
  */
-import type { FileLinkParts } from './contract.ts';
-import { isAppUrl } from '../app-files.ts';
+import type { FileLinkParts } from '../contract/desktop.ts';
+import { isAppUrl } from './app-files.ts';
 
 /** Bytes from `offset` to the end of a part of the file. */
 export type ReadPart = (params: {

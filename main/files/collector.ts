@@ -16,12 +16,12 @@
 import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { PARTS_BUCKET } from '../../p2p/index.ts';
-import { expect } from '../api/answers.ts';
-import type { KeyName } from '../api/contract.ts';
-import { everyKey } from '../api/every-key.ts';
-import { executePatiently } from '../api/patience.ts';
-import type { Engine, Log } from '../member/engine.ts';
-import { decodeManifest, isFileType } from './manifest.ts';
+import { expect } from '../engine/answers.ts';
+import type { KeyName } from '../contract/index.ts';
+import { everyKey } from '../engine/every-key.ts';
+import { executePatiently } from '../engine/backoff.ts';
+import type { Engine, Log } from '../engine/engine.ts';
+import { decodeManifest, isFileType } from '../formats/manifest.ts';
 import type { Owner, Parts } from './parts.ts';
 
 export interface CollectorInit {

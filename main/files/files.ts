@@ -6,12 +6,12 @@
  *
  * A file without its record is not there. Neither way ever holds more than a few parts.
  */
-import { ApiError } from '../api/api-error.ts';
-import type { KeyName, WriteResult } from '../api/contract.ts';
+import { ApiError } from '../contract/api-error.ts';
+import type { KeyName, WriteResult } from '../contract/index.ts';
 import { cutInParts } from './cut.ts';
 import { newId, startOfIds } from './file-ids.ts';
 import { FolderRoom } from './folder-room.ts';
-import { encodeManifest, FILE_BYTES_MAX, PART_BYTES, storedTypeOf, type Manifest } from './manifest.ts';
+import { encodeManifest, FILE_BYTES_MAX, PART_BYTES, storedTypeOf, type Manifest } from '../formats/manifest.ts';
 import type { OpenedParts } from './opened-parts.ts';
 import { PartCopies, type ScarcePart } from './part-copies.ts';
 import { type KnownPart, type NewPart, Parts, type PartsEngine, sha256, type Writing } from './parts.ts';

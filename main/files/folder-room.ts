@@ -7,11 +7,11 @@
  * Only a bucket with a bound is counted, and only before a file comes: no write of a small value looks for it.
  */
 import * as v from 'valibot';
-import { expect } from '../api/answers.ts';
-import { ApiError } from '../api/api-error.ts';
-import type { FolderFiles, KeyName } from '../api/contract.ts';
-import { executePatiently } from '../api/patience.ts';
-import { fileFactsOf } from './manifest.ts';
+import { expect } from '../engine/answers.ts';
+import { ApiError } from '../contract/api-error.ts';
+import type { FolderFiles, KeyName } from '../contract/index.ts';
+import { executePatiently } from '../engine/backoff.ts';
+import { fileFactsOf } from '../formats/manifest.ts';
 import { type Parts, type PartsEngine, sha256 } from './parts.ts';
 
 const PAGE = 1_000;

@@ -3,7 +3,7 @@
  * the file is there. Parts that this member has written to a quorum have them. Of others, left by an earlier attempt
  * or written where this device alone was enough, the devices are asked.
  */
-import type { Manifest } from './manifest.ts';
+import type { Manifest } from '../formats/manifest.ts';
 import { partKey, type Parts } from './parts.ts';
 
 /** A part with fewer copies than its write asks for. */

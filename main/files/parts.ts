@@ -11,12 +11,12 @@ import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as v from 'valibot';
 import { PARTS_BUCKET, type Command, type IndexEntry, type Outcome } from '../../p2p/index.ts';
-import { expect } from '../api/answers.ts';
-import { ApiError } from '../api/api-error.ts';
-import type { KeyName } from '../api/contract.ts';
-import { executePatiently } from '../api/patience.ts';
-import type { Engine } from '../member/engine.ts';
-import { decodeManifest, type Manifest } from './manifest.ts';
+import { expect } from '../engine/answers.ts';
+import { ApiError } from '../contract/api-error.ts';
+import type { KeyName } from '../contract/index.ts';
+import { executePatiently } from '../engine/backoff.ts';
+import type { Engine } from '../engine/engine.ts';
+import { decodeManifest, type Manifest } from '../formats/manifest.ts';
 import type { OpenedParts } from './opened-parts.ts';
 import { Turns } from './turns.ts';
 

@@ -9,9 +9,9 @@
  * the same backup brings the same file twice and not two files, also once nothing of the old id is left.
  */
 import { PARTS_BUCKET } from '../../p2p/index.ts';
-import type { KeyName } from '../api/contract.ts';
+import type { KeyName } from '../contract/index.ts';
 import { newId, startOfIds } from './file-ids.ts';
-import { decodeManifest, encodeManifest, storedTypeOf } from './manifest.ts';
+import { decodeManifest, encodeManifest, storedTypeOf } from '../formats/manifest.ts';
 import type { Parts } from './parts.ts';
 import type { ScarceFiles } from './scarce-files.ts';
 

@@ -1,12 +1,12 @@
 /** The ways into a team for a device that is in none: making one, or joining with an invite. */
-import { ApiError } from '../api/api-error.ts';
+import { ApiError } from '../contract/api-error.ts';
 import type { Backend } from '../api/backend.ts';
-import type { Charter, Identity, Log, Parts } from './engine.ts';
-import { mustListen } from './listen-ports.ts';
-import { mustBeFormer } from './new-identity.ts';
-import type { StartOptions } from './options.ts';
-import type { Seat } from './seat.ts';
-import type { TeamStay } from './team-stay.ts';
+import type { Charter, Identity, Log, Parts } from '../engine/engine.ts';
+import { mustListen } from '../device/listen-ports.ts';
+import { mustBeFormer } from '../device/new-identity.ts';
+import type { StartOptions } from '../device/options.ts';
+import type { Seat } from './local-state.ts';
+import type { TeamStay } from './team-lifecycle.ts';
 
 export interface EnteringInit {
   readonly parts: Parts;

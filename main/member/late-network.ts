@@ -2,7 +2,7 @@
  * The network under a team's core. It takes longer to start than all the rest together, so the core
  * answers from the disk meanwhile, as it does while nobody is near.
  */
-import type { RunningHost } from './engine.ts';
+import type { RunningHost } from '../engine/engine.ts';
 
 export class LateNetwork {
   /** Rejects when the network cannot start. */

@@ -1,9 +1,9 @@
 /** Leaving a team: once this device is out of it, its session ends, and its store makes room for an empty one. */
 import { setTimeout as delay } from 'node:timers/promises';
-import { expect } from '../api/answers.ts';
-import type { LeaveResult } from '../api/contract.ts';
-import type { Engine, Log } from './engine.ts';
-import type { Seat } from './seat.ts';
+import { expect } from '../engine/answers.ts';
+import type { LeaveResult } from '../contract/index.ts';
+import type { Engine, Log } from '../engine/engine.ts';
+import type { Seat } from './local-state.ts';
 import type { TeamSession } from './team-session.ts';
 
 export interface LeavingInit {

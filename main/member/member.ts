@@ -9,11 +9,11 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Store } from '../../p2p/index.ts';
 import { createDispatch, type Dispatch } from '../api/dispatch.ts';
-import { socketGuard, tcpGuard } from '../api/guard.ts';
-import { startHttp, type HttpServer } from '../api/http-server.ts';
-import { serveFiles, type ServeFile } from '../api/static-files.ts';
-import { folderRefusal } from '../doctor/folder.ts';
-import { OwnPhones } from '../phone/own-phones.ts';
+import { socketGuard, tcpGuard } from '../api/http/guard.ts';
+import { startHttp, type HttpServer } from '../api/http/http-server.ts';
+import { serveFiles, type ServeFile } from '../api/http/static-files.ts';
+import { folderRefusal } from '../status/folder.ts';
+import { OwnPhones } from '../api/phone/own-phones.ts';
 import {
   httpPort,
   httpToken,
@@ -25,19 +25,19 @@ import {
   removeStaleSocket,
   socketPath,
   STORE_DIR,
-} from './data-dir.ts';
-import type { Log, Parts } from './engine.ts';
-import { type KeyAsking, openersOf } from './key-asking.ts';
-import { keptPort } from './listen-ports.ts';
-import { machineId } from './machine-id.ts';
-import { takeNewIdentity } from './new-identity.ts';
-import { Seat } from './seat.ts';
-import type { StartOptions } from './options.ts';
-import { OwnNames } from './own-names.ts';
+} from '../device/data-dir.ts';
+import type { Log, Parts } from '../engine/engine.ts';
+import { type KeyAsking, openersOf } from '../device/key-asking.ts';
+import { keptPort } from '../device/listen-ports.ts';
+import { machineId } from '../device/machine-id.ts';
+import { takeNewIdentity } from '../device/new-identity.ts';
+import { Seat } from './local-state.ts';
+import type { StartOptions } from '../device/options.ts';
+import { OwnNames } from '../device/own-names.ts';
 import { realParts } from './parts.ts';
-import { peerWarnings } from './peer-address.ts';
-import { StartError } from './start-error.ts';
-import { openTeamDesk, type TeamDesk } from './team-desk.ts';
+import { peerWarnings } from '../device/peer-address.ts';
+import { StartError } from '../engine/start-error.ts';
+import { openTeamDesk, type TeamDesk } from './member-backend.ts';
 
 export interface ReadyLine {
   readonly event: 'ready';

@@ -22,12 +22,12 @@ import type { NetLog } from '../../p2p/libp2p/log.ts';
 import { NeighbourSearch } from '../../p2p/libp2p/neighbours.ts';
 import { randomBytes } from 'node:crypto';
 import { openStore } from '../../storage/index.ts';
-import { joinAdvice } from '../doctor/words.ts';
-import { admitJoiner, asReturning, decodeCharter, encodeCharter } from './charter.ts';
-import type { CharterFacts } from './charter.ts';
-import type { Charter, Engine, Identity, Log, Membership, MembershipInit, Parts } from './engine.ts';
-import { inheritedHints, withInherited } from './inherited-hints.ts';
-import { systemClock, systemRandom } from './system-ports.ts';
+import { joinAdvice } from '../formats/dial-messages.ts';
+import { admitJoiner, asReturning, decodeCharter, encodeCharter } from '../device/team-credentials.ts';
+import type { CharterFacts } from '../device/team-credentials.ts';
+import type { Charter, Engine, Identity, Log, Membership, MembershipInit, Parts } from '../engine/engine.ts';
+import { inheritedHints, withInherited } from '../status/inherited-hints.ts';
+import { systemClock, systemRandom } from '../engine/system-ports.ts';
 
 /** Key pairs of the identities given out, which only the network needs. */
 const netIdentities = new WeakMap<Signer, NetIdentity>();

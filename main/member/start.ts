@@ -1,13 +1,13 @@
 /** `ringleaf start`: one member in the foreground, until it is told to stop. */
 import './older-node.ts';
 import { spawn } from 'node:child_process';
-import { openLog } from './log.ts';
-import type { Parts } from './engine.ts';
+import { openLog } from '../engine/log.ts';
+import type { Parts } from '../engine/engine.ts';
 import { startMember } from './member.ts';
-import { askAtTerminal, askGiven, takePassphrase } from './passphrase.ts';
-import { parseStartOptions, type StartOptions } from './options.ts';
+import { askAtTerminal, askGiven, takePassphrase } from '../device/passphrase.ts';
+import { parseStartOptions, type StartOptions } from '../device/options.ts';
 import { realParts } from './parts.ts';
-import { StartError } from './start-error.ts';
+import { StartError } from '../engine/start-error.ts';
 
 /** A stop that hangs must not keep the process: the store survives a kill. */
 const STOP_DEADLINE_MS = 10_000;

@@ -1,11 +1,11 @@
 /** A member in its team: the core on the real ports, and the network under it. */
 import { addressesToTell, StoreReadOnlyError } from '../../p2p/index.ts';
 import type { MemberId, MemberRecord, Store, TraceEvent, WritesOfActor } from '../../p2p/index.ts';
-import { toIso } from '../api/answers.ts';
-import { ApiError, noTeam } from '../api/api-error.ts';
+import { toIso } from '../engine/answers.ts';
+import { ApiError, noTeam } from '../contract/api-error.ts';
 import type { Backend } from '../api/backend.ts';
-import type { NewInvite } from '../api/contract.ts';
-import type { DialOutcome, NetworkFacts } from '../doctor/facts.ts';
+import type { NewInvite } from '../contract/index.ts';
+import type { DialOutcome, NetworkFacts } from '../contract/doctor-facts.ts';
 import { Collector } from '../files/collector.ts';
 import { roomForFiles } from '../files/disk-room.ts';
 import { Files } from '../files/files.ts';
@@ -13,14 +13,14 @@ import { OpenedParts } from '../files/opened-parts.ts';
 import { Parts as FileParts } from '../files/parts.ts';
 import { ScarceFiles } from '../files/scarce-files.ts';
 import { openSearch, type Search } from '../search/search.ts';
-import type { Charter, Engine, Identity, Log, Membership, Parts, Profile, RunningHost } from './engine.ts';
-import { Invites } from './invites.ts';
-import { KeptAddresses } from './kept-addresses.ts';
-import { MergingItself } from './merging-itself.ts';
+import type { Charter, Engine, Identity, Log, Membership, Parts, Profile, RunningHost } from '../engine/engine.ts';
+import { Invites } from '../team/invites.ts';
+import { KeptAddresses } from '../device/kept-addresses.ts';
+import { MergingItself } from '../records/auto-merge.ts';
 import { LateNetwork } from './late-network.ts';
-import { LettingIn } from './letting-in.ts';
-import { type ListenPlan, mustListen, planListening } from './listen-ports.ts';
-import type { StartOptions } from './options.ts';
+import { LettingIn } from '../team/pairing-host.ts';
+import { type ListenPlan, mustListen, planListening } from '../device/listen-ports.ts';
+import type { StartOptions } from '../device/options.ts';
 
 export interface TeamSession {
   readonly charter: Charter;

@@ -1,12 +1,12 @@
 /** The member as Electron's utilityProcess: clients come as MessagePorts, the parent says stop. */
-import { openSession } from '../api/frames.ts';
-import { KeychainAtParent } from './keychain-at-parent.ts';
-import { openLog } from './log.ts';
+import { openSession } from '../api/socket/frames.ts';
+import { KeychainAtParent } from '../device/keychain-at-parent.ts';
+import { openLog } from '../engine/log.ts';
 import { startMember, type Member } from './member.ts';
-import { parseStartOptions } from './options.ts';
-import { askGiven, takePassphrase } from './passphrase.ts';
-import { PersonAtWindow } from './person-at-window.ts';
-import { StartError } from './start-error.ts';
+import { parseStartOptions } from '../device/options.ts';
+import { askGiven, takePassphrase } from '../device/passphrase.ts';
+import { PersonAtWindow } from '../device/person-at-window.ts';
+import { StartError } from '../engine/start-error.ts';
 
 /** The parts of Electron's `MessagePortMain` and `ParentPort` that are used here. */
 interface ClientPort {

@@ -2,11 +2,11 @@
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { CorruptRecordError, keyRef, storedValues, type StoredValue } from '../../p2p/index.ts';
-import { toIso } from '../api/answers.ts';
-import { ApiError } from '../api/api-error.ts';
-import type { SearchHit, SearchPage } from '../api/contract.ts';
-import { fileFactsOf } from '../files/manifest.ts';
-import type { Engine, Log } from '../member/engine.ts';
+import { toIso } from '../engine/answers.ts';
+import { ApiError } from '../contract/api-error.ts';
+import type { SearchHit, SearchPage } from '../contract/index.ts';
+import { fileFactsOf } from '../formats/manifest.ts';
+import type { Engine, Log } from '../engine/engine.ts';
 import { Follower, type FollowerInit } from './follower.ts';
 import { startIndex } from './index-thread.ts';
 import type { KeyName, Query } from './protocol.ts';

@@ -1,6 +1,6 @@
 /** The searchable part of a value: the lines of a text, the fields of a record. */
-import { parseSource, type SourceNode } from '../../p2p/merging/json-source.ts';
-import { essenceOf, readText } from '../api/charset.ts';
+import { parseSource, type SourceNode } from '../shared/merge/json-source.ts';
+import { essenceOf, readText } from '../formats/charset.ts';
 import { begunWords, placeIn, type Sought } from './words.ts';
 
 export interface Value {

@@ -1,4 +1,4 @@
-import { givingWay } from '../api/patience.ts';
+import { givingWay } from '../engine/backoff.ts';
 
 const CHUNK_CHARS = 64 * 1024;
 

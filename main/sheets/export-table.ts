@@ -3,14 +3,14 @@
  * cannot be read ends the export with a failure: half a table must not look like a whole one. Somebody at a window
  * gets what can be had, and is told what it may lack.
  */
-import { expect } from '../api/answers.ts';
-import { ApiError } from '../api/api-error.ts';
-import { Away } from '../api/away.ts';
-import { everyKey, readKeys, type Walk } from '../api/every-key.ts';
-import { executePatiently, givingWay } from '../api/patience.ts';
-import { Reach } from '../api/reach.ts';
-import { encodeValue } from '../api/values.ts';
-import type { Engine } from '../member/engine.ts';
+import { expect } from '../engine/answers.ts';
+import { ApiError } from '../contract/api-error.ts';
+import { Away } from '../engine/away.ts';
+import { everyKey, readKeys, type Walk } from '../engine/every-key.ts';
+import { executePatiently, givingWay } from '../engine/backoff.ts';
+import { Reach } from '../engine/offline-fallback.ts';
+import { encodeValue } from '../formats/values.ts';
+import type { Engine } from '../engine/engine.ts';
 import type { ListOutcome, ReadOutcome } from '../../p2p/index.ts';
 import { PackedRows } from './packed-rows.ts';
 import { cellOf, recordIn } from './record-row.ts';

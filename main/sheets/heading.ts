@@ -8,7 +8,7 @@
  *     Lamp     3       A1             Sign   Means     the first row that fills most columns
  *     Chair    4       B2             x      sold
  */
-import { numberOf } from '../../p2p/merging/amounts.ts';
+import { numberOf } from '../shared/merge/amounts.ts';
 import { isEmpty, spell, type Cell, type TableRow } from './sheet.ts';
 import { dateOf } from './spellings.ts';
 

@@ -2,14 +2,14 @@
  * Rows into the records of a bucket: each a causal write of its own that covers what was read. What
  * somebody changed in the meantime is not overwritten: it then has two versions, as anywhere.
  */
-import { ApiError, errorBody } from '../api/api-error.ts';
-import { Away } from '../api/away.ts';
-import type { RestoredKey, SheetReport } from '../api/contract.ts';
-import { givingWay } from '../api/patience.ts';
-import { encodeValue } from '../api/values.ts';
+import { ApiError, errorBody } from '../contract/api-error.ts';
+import { Away } from '../engine/away.ts';
+import type { RestoredKey, SheetReport } from '../contract/index.ts';
+import { givingWay } from '../engine/backoff.ts';
+import { encodeValue } from '../formats/values.ts';
 import type { ReadOutcome } from '../../p2p/index.ts';
-import type { Engine } from '../member/engine.ts';
-import { Reach } from '../api/reach.ts';
+import type { Engine } from '../engine/engine.ts';
+import { Reach } from '../engine/offline-fallback.ts';
 import { isOfDeleted, ownChanges } from './later-changes.ts';
 import { readNamed } from './padded-names.ts';
 import { calledAsIn, changedRecord, datedAsIn, newRecord } from './record-row.ts';

@@ -1,13 +1,13 @@
 /** Spreadsheets: files as people save them into the records of a bucket, and back. */
-import { ApiError } from '../api/api-error.ts';
-import type { RestoredKey, SheetReport, SheetSource } from '../api/contract.ts';
-import type { Engine } from '../member/engine.ts';
+import { ApiError } from '../contract/api-error.ts';
+import type { RestoredKey, SheetReport, SheetSource } from '../contract/index.ts';
+import type { Engine } from '../engine/engine.ts';
 import { inChunks } from './chunks.ts';
 import { importTable } from './import-table.ts';
 import { withPlainKeys } from './padded-names.ts';
 import { readCsv } from './read-csv.ts';
 import { KEY_COLUMN, keyRows, type KeyedTable } from './row-keys.ts';
-import { respelledByTheWay, respelledNames, withNamesThere, type Respelled } from './respelled-names.ts';
+import { respelledByTheWay, respelledNames, withNamesThere, type Respelled } from './normalized-names.ts';
 import { ROWS_TOLD_MAX, type Rows, type Sheet } from './sheet.ts';
 import { readTable, type Column, type Table, type TableOptions } from './table.ts';
 import { totalRow } from './total-row.ts';

@@ -10,9 +10,9 @@
  *
  * Whoever puts an earlier value back in the file looks the same. So the window says how many such records there are.
  */
-import type { Reach } from '../api/reach.ts';
-import type { KeyName } from '../api/contract.ts';
-import { encodeValue } from '../api/values.ts';
+import type { Reach } from '../engine/offline-fallback.ts';
+import type { KeyName } from '../contract/index.ts';
+import { encodeValue } from '../formats/values.ts';
 import { differing } from './record-row.ts';
 import type { Cell } from './sheet.ts';
 import type { Column } from './table.ts';

@@ -1,10 +1,10 @@
 /** CSV and TSV as people, Excel, LibreOffice and Google Sheets save them. */
-import { ApiError } from '../api/api-error.ts';
-import { essenceOf, readText } from '../api/charset.ts';
-import { givingWay } from '../api/patience.ts';
+import { ApiError } from '../contract/api-error.ts';
+import { essenceOf, readText } from '../formats/charset.ts';
+import { givingWay } from '../engine/backoff.ts';
 import { csvRows, LINE_END } from './csv-rows.ts';
 import { unguarded } from './guard.ts';
-import { drawnRows } from './drawn-table.ts';
+import { drawnRows } from './ascii-table.ts';
 import type { Sheet, TableRow } from './sheet.ts';
 
 const TAB = '\t';

@@ -2,10 +2,10 @@
  * A row of a table as a record, and a record as a row. A record that is there changes only where the
  * row says something else than it: what reads the same stays as it is written, whatever its type.
  */
-import { amountOf, hasSameDigits, isShownSo, isSpelledSo, readingsOf, type Amount } from '../../p2p/merging/amounts.ts';
-import { appendMembers, insertMember, replaceAll, type Edit } from '../../p2p/merging/json-edit.ts';
-import { hasRepeatedNames, parseSource, type SourceNode, type SourceObject } from '../../p2p/merging/json-source.ts';
-import { ApiError } from '../api/api-error.ts';
+import { amountOf, hasSameDigits, isShownSo, isSpelledSo, readingsOf, type Amount } from '../shared/merge/amounts.ts';
+import { appendMembers, insertMember, replaceAll, type Edit } from '../shared/merge/json-edit.ts';
+import { hasRepeatedNames, parseSource, type SourceNode, type SourceObject } from '../shared/merge/json-source.ts';
+import { ApiError } from '../contract/api-error.ts';
 import { booleanOf, dateOf } from './spellings.ts';
 import { CalendarDate, isEmpty, isFault, spell, type Cell } from './sheet.ts';
 import type { Column } from './table.ts';

@@ -3,8 +3,8 @@
  * when the same file comes again, so a second import finds what the first wrote.
  */
 import { KEY_BYTES_MAX } from '../../p2p/bounds.ts';
-import { ApiError } from '../api/api-error.ts';
-import { toKey } from '../api/names.ts';
+import { ApiError } from '../contract/api-error.ts';
+import { toKey } from '../formats/names.ts';
 import { isEmpty, spell, type TableRow } from './sheet.ts';
 import type { Column, Table } from './table.ts';
 

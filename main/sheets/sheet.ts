@@ -1,5 +1,5 @@
 /** A table as a file has it, whatever the format: rows of cells, before anything is made of them. */
-import type { TextReading } from '../api/charset.ts';
+import type { TextReading } from '../contract/index.ts';
 
 /** A report names no more rows than these, of each kind. */
 export const ROWS_TOLD_MAX = 100;

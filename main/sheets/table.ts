@@ -2,9 +2,9 @@
  * What a sheet says: the row with the names of its columns, the rows below it, and what each column
  * holds. People put titles above, leave rows and columns empty, and name two columns alike.
  */
-import { decimalMarkIn, haveFormat, numberOf, type DecimalMark } from '../../p2p/merging/amounts.ts';
-import { ApiError } from '../api/api-error.ts';
-import { givingWay } from '../api/patience.ts';
+import { decimalMarkIn, haveFormat, numberOf, type DecimalMark } from '../shared/merge/amounts.ts';
+import { ApiError } from '../contract/api-error.ts';
+import { givingWay } from '../engine/backoff.ts';
 import { columnName, headOf, rowsAbove } from './heading.ts';
 import { booleanOf, dateOf, orderOf, withoutTime, type DayOrder } from './spellings.ts';
 import { CalendarDate, columnLetters, isEmpty, isFault, spell, type Cell, type Sheet, type TableRow } from './sheet.ts';

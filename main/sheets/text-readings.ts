@@ -10,7 +10,7 @@
  *     8:30                a time            08:30
  *     true                a truth value     TRUE, WAHR
  */
-import { numberOf, readingsOf } from '../../p2p/merging/amounts.ts';
+import { numberOf, readingsOf } from '../shared/merge/amounts.ts';
 import { CalendarDate, spell, type Cell } from './sheet.ts';
 import { booleanOf, dateOf, dayAndMonth, withWholeYear, type DayOrder } from './spellings.ts';
 

@@ -1,5 +1,5 @@
 /** Rows of a text file that can be imported, but look wrong. */
-import type { SheetReport, SheetWarning } from '../api/sheet-report.ts';
+import type { SheetReport, SheetWarning } from '../contract/sheet-report.ts';
 import { isEmpty, ROWS_TOLD_MAX, type Sheet, type TableRow } from './sheet.ts';
 import type { Table } from './table.ts';
 

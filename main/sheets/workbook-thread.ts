@@ -1,9 +1,9 @@
 /** Parses each workbook in a worker thread with a heap limit, so that no file can stall or end the member. */
 import { deserialize } from 'node:v8';
 import { Worker } from 'node:worker_threads';
-import { ApiError } from '../api/api-error.ts';
-import type { ApiErrorBody } from '../api/error-code.ts';
-import { givingWay } from '../api/patience.ts';
+import { ApiError } from '../contract/api-error.ts';
+import type { ApiErrorBody } from '../contract/error-code.ts';
+import { givingWay } from '../engine/backoff.ts';
 import { revived, type Sheet, type TableRow } from './sheet.ts';
 
 export interface ReadJob {

@@ -1,7 +1,7 @@
 /** The worker thread that parses one workbook. */
 import { serialize } from 'node:v8';
 import { parentPort, workerData } from 'node:worker_threads';
-import { errorBody } from '../api/api-error.ts';
+import { errorBody } from '../contract/api-error.ts';
 import type { ReadJob, ReadReply } from './workbook-thread.ts';
 import { readWorkbook } from './xlsx/read-workbook.ts';
 

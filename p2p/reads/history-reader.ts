@@ -30,7 +30,6 @@ import { newestFirst } from '../causality/version-order.ts';
 import type { Command, EarlierVersion, HistoryOutcome, Refusal } from '../kernel/commands.ts';
 import type { Answer, Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
-import { originOf } from '../merging/by-itself.ts';
 import { isOneEnough } from '../quorum/quorum-size.ts';
 import { tokenOf } from '../replica/object-summary.ts';
 import type { KeyRef, MemberId } from '../types.ts';
@@ -39,6 +38,7 @@ import type { MessageOf } from '../wire/message.ts';
 import type { GetCoordinator } from './get-coordinator.ts';
 import type { Reading } from './get-request.ts';
 import { tokenOfReading, readSibling } from './read-outcome.ts';
+import { originOf } from '../write-id.ts';
 
 interface Versions {
   readonly versions: readonly StoredSibling[];

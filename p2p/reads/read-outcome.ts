@@ -5,10 +5,10 @@ import { distinctWrites } from '../causality/replaced-writes.ts';
 import type { StoredSibling } from '../causality/sibling.ts';
 import type { ReadOutcome, ReadSibling } from '../kernel/commands.ts';
 import type { TeamState } from '../membership/team-state.ts';
-import { originOf } from '../merging/by-itself.ts';
 import { tokenOf } from '../replica/object-summary.ts';
 import type { KeyRef } from '../types.ts';
 import type { Reading } from './get-request.ts';
+import { originOf } from '../write-id.ts';
 
 /** @param base What its siblings come from, where that is known. */
 export function toReadOutcome(team: TeamState, ref: KeyRef, reading: Reading, base: Base | undefined): ReadOutcome {

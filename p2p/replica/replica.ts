@@ -16,11 +16,11 @@ import type { Fencing } from '../fencing/fencing.ts';
 import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { CommitResult, Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
-import { originOf } from '../merging/by-itself.ts';
 import type { AddedVersion, KeySummary, Mutation } from '../ports.ts';
 import type { KeyRef, MemberId, PartitionId } from '../types.ts';
 import type { DiskReserve } from './disk-reserve.ts';
 import { decodeStored, summarize, tokenOf, visibleSiblings } from './object-summary.ts';
+import { originOf } from '../write-id.ts';
 
 export interface Change {
   readonly object: KeyObject;

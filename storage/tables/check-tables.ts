@@ -22,8 +22,8 @@ import {
 } from 'node:fs';
 import { basename, join } from 'node:path';
 import { setImmediate as turn, setTimeout as rest } from 'node:timers/promises';
-import { StoreUnavailableError, describeError } from '../errors.ts';
-import { refuseInUse } from '../store-lock.ts';
+import { StoreUnavailableError, describeError } from '../base/errors.ts';
+import { refuseInUse } from '../base/store-lock.ts';
 import { type Finding, type Patch, inspectTable } from './inspect-table.ts';
 import type { LiveTable } from './manifest.ts';
 import { type ReadAt, readAt, readTable } from './read-table.ts';

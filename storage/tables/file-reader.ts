@@ -8,7 +8,7 @@
  */
 import { closeSync, openSync, readdirSync, readFileSync, readSync } from 'node:fs';
 import { join } from 'node:path';
-import { justAfter, type KeyRange } from '../keyspace.ts';
+import { justAfter, type KeyRange } from '../base/keyspace.ts';
 import { type LiveTable, logRecords, readManifest } from './manifest.ts';
 import * as format from './table-format.ts';
 import { readVarint } from './varint.ts';

@@ -18,7 +18,7 @@
  * which is to be soon, because of compactions. What older tables have of the rows then shows again.
  */
 import { crc32c, masked, unmasked, wrongBytes } from './crc32c.ts';
-import { unseal } from '../envelope.ts';
+import { unseal } from '../base/envelope.ts';
 import * as format from './table-format.ts';
 import type { Footer, Handle, RowSpan } from './table-format.ts';
 import { varint } from './varint.ts';

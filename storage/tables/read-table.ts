@@ -3,7 +3,7 @@
  * where a sector that cannot be read ends the process; an ordinary read answers with an error instead.
  */
 import { type FileHandle, open } from 'node:fs/promises';
-import { describeError } from '../errors.ts';
+import { describeError } from '../base/errors.ts';
 
 /** Fills `into` from a place in a file. @returns how many bytes there were; 0 at the end. @throws EIO */
 export type ReadAt = (file: FileHandle, into: Buffer, offset: number) => Promise<number>;

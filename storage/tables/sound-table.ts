@@ -4,8 +4,8 @@
  */
 import { constants, copyFileSync, linkSync, writeFileSync } from 'node:fs';
 import { setImmediate as turn } from 'node:timers/promises';
-import { StoreUnavailableError } from '../errors.ts';
-import { mayHaveObjects } from '../keyspace.ts';
+import { StoreUnavailableError } from '../base/errors.ts';
+import { mayHaveObjects } from '../base/keyspace.ts';
 import { inspectTable } from './inspect-table.ts';
 import { type ReadAt, readTable } from './read-table.ts';
 import { FOOTER_BYTES, blockAt, contentOf, readEntries, readFooter, readIndex } from './table-format.ts';

@@ -14,7 +14,7 @@
  */
 import { closeSync, fsyncSync, openSync, readFileSync, renameSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { mayHaveObjects } from '../keyspace.ts';
+import { mayHaveObjects } from '../base/keyspace.ts';
 import { type Access, WHILE_CLOSED, fenceTables, hollowTables, unreadable, whileOpen } from './check-tables.ts';
 import { type LiveTable, liveTables } from './manifest.ts';
 import type { ReadAt } from './read-table.ts';

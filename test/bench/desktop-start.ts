@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';
-import { build, DESKTOP_APP } from '../../main/build.ts';
+import { build, DESKTOP_APP } from '../../main/scripts/build.ts';
 import { startMember } from '../cluster/member-harness.ts';
 import { orphansAfter, processesMarked } from '../e2e/orphans.ts';
 import { provideElectron, provideXvfb } from '../provide/index.ts';

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import type { Engine } from '../../main/member/engine.ts';
+import type { Engine } from '../../main/engine/engine.ts';
 import { openSearch, type Search } from '../../main/search/search.ts';
 import { EMPTY_CONTEXT } from '../../p2p/causality/causal-context.ts';
 import { EMPTY_OBJECT, write } from '../../p2p/causality/key-object.ts';

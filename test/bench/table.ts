@@ -5,7 +5,7 @@
  */
 import { rm } from 'node:fs/promises';
 import { chromium, type Page } from 'playwright-core';
-import { build } from '../../main/build.ts';
+import { build } from '../../main/scripts/build.ts';
 import { startMember, temporaryDir } from '../cluster/member-harness.ts';
 import { provideChromium } from '../provide/index.ts';
 import { median, quantile } from './ratios.ts';

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { TIMEOUT } from '../patience.ts';
 
-const DEMO = fileURLToPath(new URL('../../main/demo.ts', import.meta.url));
+const DEMO = fileURLToPath(new URL('../../main/scripts/demo.ts', import.meta.url));
 const URL_LINE = /(http:\/\/127\.0\.0\.1:\d+)\/\?token=([0-9a-f]+)/;
 
 test('the demo shows three members and two conflicts, and stops', TIMEOUT, async () => {

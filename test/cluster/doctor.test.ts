@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { after, before, test } from 'node:test';
-import type { DialResult, DoctorFacts, DoctorReport, MemberInfo } from '../../main/api/contract.ts';
+import type { DialResult, DoctorFacts, DoctorReport, MemberInfo } from '../../main/contract/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import {
   freePort,

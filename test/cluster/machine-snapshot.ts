@@ -2,8 +2,8 @@
 import { cp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ClassicLevel } from 'classic-level';
-import { seal, unseal } from '../../storage/envelope.ts';
-import { systemKey } from '../../storage/keyspace.ts';
+import { seal, unseal } from '../../storage/base/envelope.ts';
+import { systemKey } from '../../storage/base/keyspace.ts';
 import { readMarker } from '../../storage/marker-file.ts';
 
 const BUFFERS = { keyEncoding: 'buffer', valueEncoding: 'buffer' } as const;

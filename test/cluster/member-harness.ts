@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
-import { keptPort } from '../../main/member/listen-ports.ts';
+import { keptPort } from '../../main/device/listen-ports.ts';
 import { PATIENCE_MS } from '../patience.ts';
 
 /** `npm test` has them run as built, which starts with half the work; one test file alone runs the sources as they are. */

@@ -8,7 +8,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import type { DoorInfo, NeighbourInfo, NeighboursInfo } from '../../main/api/contract.ts';
+import type { DoorInfo, NeighbourInfo, NeighboursInfo } from '../../main/contract/index.ts';
 import { provideNamespaces } from '../provide/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import { removeDir, soon, startMemberIn, temporaryDir, type SeatedMember } from './member-harness.ts';

@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openStore } from '../../storage/index.ts';
-import { objectKey } from '../../storage/keyspace.ts';
+import { objectKey } from '../../storage/base/keyspace.ts';
 import { Disk } from '../sim/disk.ts';
 import { EventQueue } from '../sim/queue.ts';
 import { SeededRandom } from '../sim/random.ts';

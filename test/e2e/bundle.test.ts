@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { build, PROJECT_ROOT } from '../../main/build.ts';
+import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';
 
 const DIST = join(PROJECT_ROOT, 'dist/renderer');
 const FIRST_BYTES_MAX = 250_000;

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { after, before, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { build, DESKTOP_APP } from '../../main/build.ts';
+import { build, DESKTOP_APP } from '../../main/scripts/build.ts';
 import { CLI_SWITCH, HEADLESS_SWITCHES } from '../../main/desktop/cli-mode.ts';
 import { removeDir, type RunningMember, startMember, temporaryDir } from '../cluster/member-harness.ts';
 import { TIMEOUT } from '../patience.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { _electron, type ElectronApplication, errors, type Page } from 'playwright-core';
-import { DESKTOP_APP } from '../../main/build.ts';
+import { DESKTOP_APP } from '../../main/scripts/build.ts';
 import { provideElectron, provideXvfb } from '../provide/index.ts';
 import { PATIENCE_MS } from '../patience.ts';
 import { orphansAfter, type ProcessInfo, processesMarked } from './orphans.ts';

@@ -4,7 +4,7 @@ import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import type { ElectronApplication, Page } from 'playwright-core';
-import { build } from '../../main/build.ts';
+import { build } from '../../main/scripts/build.ts';
 import { removeDir, soon, temporaryDir } from '../cluster/member-harness.ts';
 import { PATIENCE_MS, TIMEOUT } from '../patience.ts';
 import { assertAccessible, goTo } from './browser.ts';

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, test } from 'node:test';
 import type { ElectronApplication, Page } from 'playwright-core';
-import { build } from '../../main/build.ts';
+import { build } from '../../main/scripts/build.ts';
 import { removeDir, soon, temporaryDir, until } from '../cluster/member-harness.ts';
 import { DeviceKey } from '../../p2p/libp2p/device-key.ts';
 import { answering, protectionOf } from '../unit/p2p/libp2p/openers.ts';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { after, afterEach, before, test } from 'node:test';
-import { build } from '../../main/build.ts';
+import { build } from '../../main/scripts/build.ts';
 import type { RunningMember } from '../cluster/member-harness.ts';
 import { ask, removeDir, soon, startMember, temporaryDir, until } from '../cluster/member-harness.ts';
 import { allKept, allSeeAll, type Asked, writeUntilDead } from '../cluster/team-steps.ts';

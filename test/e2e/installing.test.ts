@@ -12,7 +12,7 @@ import { createInterface } from 'node:readline';
 import { after, before, describe, test, type TestContext } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import { PROJECT_ROOT } from '../../main/build.ts';
+import { PROJECT_ROOT } from '../../main/scripts/build.ts';
 import { provideNode } from '../provide/index.ts';
 
 const run = promisify(execFile);

@@ -1,6 +1,6 @@
 /** Stands between a window and its member: holds answers back, refuses them, cuts the line. */
 import type { Page, WebSocketRoute } from 'playwright-core';
-import type { ApiErrorBody, CallName, ClientFrame } from '../../main/api/contract.ts';
+import type { ApiErrorBody, CallName, ClientFrame } from '../../main/contract/index.ts';
 
 type Params = Readonly<Record<string, unknown>>;
 

@@ -7,7 +7,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { chromium, type Browser, type Locator, type Page } from 'playwright-core';
-import { build } from '../../main/build.ts';
+import { build } from '../../main/scripts/build.ts';
 import { removeDir, soon, startMemberIn, temporaryDir, type RunningMember } from '../cluster/member-harness.ts';
 import { NamespaceLab } from '../cluster/namespace-lab.ts';
 import { PATIENCE_MS, TIMEOUT } from '../patience.ts';

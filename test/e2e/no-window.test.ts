@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { test } from 'node:test';
-import { PROJECT_ROOT } from '../../main/build.ts';
+import { PROJECT_ROOT } from '../../main/scripts/build.ts';
 import { TIMEOUT } from '../patience.ts';
 
 const ELECTRON = `#!/bin/sh
@@ -25,7 +25,7 @@ test('DM-144 a start without a window explains and offers the browser', TIMEOUT,
     PATH: `${dir}${delimiter}${process.env['PATH'] ?? ''}`,
   };
   const args = ['--data-dir', join(dir, 'data'), '--no-mdns', '--no-dht', '--listen', '/ip4/127.0.0.1/tcp/0'];
-  const child = spawn(process.execPath, [join(PROJECT_ROOT, 'main/start.ts'), ...args], {
+  const child = spawn(process.execPath, [join(PROJECT_ROOT, 'main/scripts/start.ts'), ...args], {
     env,
     stdio: ['ignore', 'ignore', 'pipe'],
   });

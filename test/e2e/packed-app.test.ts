@@ -11,7 +11,7 @@ import { after, before, describe, test } from 'node:test';
 import { promisify } from 'node:util';
 import { listPackage } from '@electron/asar';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
-import { PROJECT_ROOT } from '../../main/build.ts';
+import { PROJECT_ROOT } from '../../main/scripts/build.ts';
 import { ask, soon } from '../cluster/member-harness.ts';
 import { provideElectron } from '../provide/index.ts';
 import { PATIENCE_MS } from '../patience.ts';
@@ -46,7 +46,7 @@ describe('the packed app', { concurrency: false }, () => {
     outDir = mkdtempSync(join(tmpdir(), 'ringleaf-packed-'));
     const { dist, version } = await provideElectron();
     const args = ['--deb', '--for-test', '--electron-dist', dist, '--electron-version', version, '--out', outDir];
-    await run(process.execPath, [join(PROJECT_ROOT, 'main/pack.ts'), ...args], { timeout: PACK_TIMEOUT_MS });
+    await run(process.execPath, [join(PROJECT_ROOT, 'main/scripts/pack.ts'), ...args], { timeout: PACK_TIMEOUT_MS });
     appDir = join(outDir, 'linux-unpacked');
   });
   after(() => rmSync(outDir, { recursive: true, force: true }));

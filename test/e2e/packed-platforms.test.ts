@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { listPackage } from '@electron/asar';
 import { Arch, build as runBuilder, DIR_TARGET, Platform } from 'electron-builder';
-import { build, PROJECT_ROOT } from '../../main/build.ts';
+import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';
 
 const PREBUILDS = '/node_modules/classic-level/prebuilds';
 const TARGETS = [

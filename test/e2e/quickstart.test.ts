@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { after, test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { PROJECT_ROOT } from '../../main/build.ts';
+import { PROJECT_ROOT } from '../../main/scripts/build.ts';
 import { TIMEOUT } from '../patience.ts';
 import { goTo, newContext } from './browser.ts';
 import { setStage } from './stage.ts';

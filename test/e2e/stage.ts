@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { after, before } from 'node:test';
 import { chromium, type Browser } from 'playwright-core';
-import { build } from '../../main/build.ts';
+import { build } from '../../main/scripts/build.ts';
 import { removeDir, startMember, startTeam, temporaryDir, type RunningMember } from '../cluster/member-harness.ts';
 import { PATIENCE_MS, TIMEOUT } from '../patience.ts';
 import { provideChromium } from '../provide/index.ts';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
-import type { CallName } from '../../main/api/contract.ts';
+import type { CallName } from '../../main/contract/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import { writeApart, writeInTurn } from './apart.ts';
 import { assertAccessible, goTo, newContext } from './browser.ts';

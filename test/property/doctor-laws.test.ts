@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { diagnose } from '../../main/doctor/diagnose.ts';
+import { diagnose } from '../../main/status/diagnose.ts';
 import type {
   DialFact,
   DoctorFacts,
@@ -10,9 +10,9 @@ import type {
   InterfaceFact,
   MemberFact,
   NetworkFacts,
-} from '../../main/doctor/facts.ts';
-import { folderFindings } from '../../main/doctor/folder-findings.ts';
-import { isFine, reportOf, type Finding } from '../../main/doctor/report.ts';
+} from '../../main/contract/doctor-facts.ts';
+import { folderFindings } from '../../main/status/folder-findings.ts';
+import { isFine, reportOf, type Finding } from '../../main/contract/doctor-report.ts';
 
 const ms = fc.oneof(fc.nat(120_000), fc.double({ noNaN: true }), fc.constantFrom(0, 1e308, -1e308));
 const name = fc.oneof(fc.constantFrom('ben', 'cleo', '__proto__', ''), fc.string());

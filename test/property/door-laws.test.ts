@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { importCommand } from '../../main/api/backup-line.ts';
-import { checkParams, PARAMS } from '../../main/api/params.ts';
-import { parseStartOptions } from '../../main/member/options.ts';
+import { importCommand } from '../../main/backup/backup-line.ts';
+import { checkParams, PARAMS } from '../../main/formats/params.ts';
+import { parseStartOptions } from '../../main/device/options.ts';
 import { decodeObject, encodeObject } from '../../p2p/causality/object-codec.ts';
 import { STAMP_MAX } from '../../p2p/causality/stamp.ts';
 import { parseDot } from '../../p2p/causality/dot.ts';

@@ -12,8 +12,8 @@ import {
   setItemDone,
   setItemText,
   type ChecklistItem,
-} from '../../renderer/forms/checklist.ts';
-import { parseSource, type SourceNode } from '../../p2p/merging/json-source.ts';
+} from '../../renderer/features/forms/checklist.ts';
+import { parseSource, type SourceNode } from '../../main/shared/merge/json-source.ts';
 import {
   addField,
   convert,
@@ -23,12 +23,12 @@ import {
   setField,
   type FieldKind,
   type RecordField,
-} from '../../renderer/forms/record.ts';
-import { fitsField, fromField } from '../../renderer/forms/text-field.ts';
-import { mergesByItself } from '../../p2p/merging/merge-model.ts';
-import { mergeModel } from '../../renderer/merge/merge-model.ts';
-import { outcomeOf } from '../../renderer/merge/outcome.ts';
-import { reading, sibling } from '../unit/renderer/merge/support.ts';
+} from '../../main/shared/fields/record.ts';
+import { fitsField, fromField } from '../../main/shared/fields/text-field.ts';
+import { mergesByItself } from '../../main/shared/merge/merge-model.ts';
+import { mergeModel } from '../../renderer/features/conflicts/model/merge-model.ts';
+import { outcomeOf } from '../../renderer/features/conflicts/model/outcome.ts';
+import { reading, sibling } from '../unit/renderer/features/conflicts/support.ts';
 
 /** Spellings that a reader and writer of JSON would not keep. */
 const number = fc.constantFrom('0', '-0', '1.0', '12345678901234567890', '1e3', '0.10', '-7');

@@ -1,19 +1,19 @@
 /** Two or three people in one open note, over a key that answers late: all end with one text, and all words are in it. */
-import '../unit/renderer/merge/svelte-modules.ts';
+import '../unit/renderer/svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import fc from 'fast-check';
-import type { ApiEvent, Params, ReadResult, Sibling, TypingWindow, WriteResult } from '../../main/api/contract.ts';
-import { mergedByItself } from '../../p2p/merging/by-itself.ts';
-import { changesOf } from '../../p2p/merging/changes.ts';
-import type { App } from '../../renderer/state/app.svelte.ts';
-import { ClosedEntries } from '../../renderer/state/closed-entries.ts';
-import { ReadAhead } from '../../renderer/state/read-ahead.ts';
+import type { ApiEvent, Params, ReadResult, Sibling, TypingWindow, WriteResult } from '../../main/contract/index.ts';
+import { mergedByItself } from '../../main/shared/merge/by-itself.ts';
+import { changesOf } from '../../main/shared/merge/changes.ts';
+import type { App } from '../../renderer/context/app.svelte.ts';
+import { ClosedEntries } from '../../renderer/features/editor/closed-entries.ts';
+import { ReadAhead } from '../../renderer/client/read-ahead.ts';
 import { SeededRandom } from '../sim/random.ts';
-import { sibling } from '../unit/renderer/merge/support.ts';
+import { sibling } from '../unit/renderer/features/conflicts/support.ts';
 
-const { Entry } = await import('../../renderer/state/entry.svelte.ts');
-const { LiveTyping } = await import('../../renderer/state/live-typing.svelte.ts');
+const { Entry } = await import('../../renderer/features/editor/entry.svelte.ts');
+const { LiveTyping } = await import('../../renderer/features/editor/live-typing.svelte.ts');
 type Entry = InstanceType<typeof Entry>;
 type LiveTyping = InstanceType<typeof LiveTyping>;
 
@@ -133,7 +133,8 @@ function version(number: number, value: string, contentType: string): Sibling {
 }
 
 function open(team: Team, person: string): Entry {
-  return new Entry(appOf(team, person), NAME.bucket, NAME.key);
+  const app = appOf(team, person);
+  return new Entry(app, new ClosedEntries(app.moves), NAME.bucket, NAME.key);
 }
 
 function appOf(team: Team, person: string): App {
@@ -161,7 +162,6 @@ function appOf(team: Team, person: string): App {
     overlays: { takeKind: () => null, isBegun: () => false },
     readAhead: new ReadAhead(),
     moves,
-    closedEntries: new ClosedEntries(moves),
     beginBucket: () => Promise.resolve(),
     onEvent: team.onEvent,
     onReconnect: () => () => undefined,

@@ -2,16 +2,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import type { ReadResult } from '../../main/api/contract.ts';
-import { cellKey, sameCell, type Cell, type Decision } from '../../p2p/merging/decision.ts';
-import { canonical, parseLossless, type Json } from '../../p2p/merging/json-value.ts';
-import { mergesByItself } from '../../p2p/merging/merge-model.ts';
-import { mergeModel, type MergeModel } from '../../renderer/merge/merge-model.ts';
-import { outcomeOf, type Outcome } from '../../renderer/merge/outcome.ts';
-import { chosenCell, type Choices } from '../../renderer/merge/resolution.ts';
-import { readDraft, restore, writeDraft } from '../../renderer/merge/draft.ts';
-import { variantsOf } from '../../renderer/merge/variants.ts';
-import { jsonReading, reading, sibling, textReading } from '../unit/renderer/merge/support.ts';
+import type { ReadResult } from '../../main/contract/index.ts';
+import { cellKey, sameCell, type Cell, type Decision } from '../../main/shared/merge/decision.ts';
+import { canonical, parseLossless, type Json } from '../../main/shared/merge/json-value.ts';
+import { mergesByItself } from '../../main/shared/merge/merge-model.ts';
+import { mergeModel, type MergeModel } from '../../renderer/features/conflicts/model/merge-model.ts';
+import { outcomeOf, type Outcome } from '../../renderer/features/conflicts/model/outcome.ts';
+import { chosenCell, type Choices } from '../../renderer/features/conflicts/model/resolution.ts';
+import { readDraft, restore, writeDraft } from '../../renderer/features/conflicts/model/draft.ts';
+import { variantsOf } from '../../renderer/features/conflicts/model/variants.ts';
+import { jsonReading, reading, sibling, textReading } from '../unit/renderer/features/conflicts/support.ts';
 
 const key = fc.constantFrom('a', 'b', 'c', '__proto__', 'constructor', '0', '');
 const leaf = fc.oneof(

@@ -1,5 +1,5 @@
 /** Judges automatic merges of random edits. It has its own reader and shares no code with the merge that it judges. */
-import { mergedByItself } from '../../p2p/merging/by-itself.ts';
+import { mergedByItself } from '../../main/shared/merge/by-itself.ts';
 import { COMMON_NAMES, textOf, type Sample } from './random-edits.ts';
 
 /** One line, item or field, with the heading and table header under which it stands. */

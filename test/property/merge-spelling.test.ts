@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { canonical, parseLossless, type Json } from '../../p2p/merging/json-value.ts';
-import { spell } from '../../p2p/merging/spelling.ts';
-import type { Choice, Choices } from '../../renderer/merge/resolution.ts';
-import { outcomeOf } from '../../renderer/merge/outcome.ts';
-import { mergeModel } from '../../renderer/merge/merge-model.ts';
-import { reading, sibling } from '../unit/renderer/merge/support.ts';
+import { canonical, parseLossless, type Json } from '../../main/shared/merge/json-value.ts';
+import { spell } from '../../main/shared/merge/spelling.ts';
+import type { Choice, Choices } from '../../renderer/features/conflicts/model/resolution.ts';
+import { outcomeOf } from '../../renderer/features/conflicts/model/outcome.ts';
+import { mergeModel } from '../../renderer/features/conflicts/model/merge-model.ts';
+import { reading, sibling } from '../unit/renderer/features/conflicts/support.ts';
 
 const { value } = fc.letrec<{ value: Json }>((tie) => ({
   value: fc.oneof(

@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { mergedByItself } from '../../p2p/merging/by-itself.ts';
-import type { Version } from '../../p2p/merging/versions.ts';
-import { mergeModel } from '../../renderer/merge/merge-model.ts';
-import { outcomeOf } from '../../renderer/merge/outcome.ts';
-import { reading, sibling } from '../unit/renderer/merge/support.ts';
+import { mergedByItself } from '../../main/shared/merge/by-itself.ts';
+import type { Version } from '../../main/shared/merge/versions.ts';
+import { mergeModel } from '../../renderer/features/conflicts/model/merge-model.ts';
+import { outcomeOf } from '../../renderer/features/conflicts/model/outcome.ts';
+import { reading, sibling } from '../unit/renderer/features/conflicts/support.ts';
 
 const RUNS = { seed: 20_261_221, numRuns: 300 };
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { visible } from '../../renderer/names/visible.ts';
+import { visible } from '../../main/shared/visible.ts';
 
 const tricky = fc.constantFrom(
   '\u202e',

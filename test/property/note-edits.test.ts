@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { mergedByItself } from '../../p2p/merging/by-itself.ts';
-import type { Version } from '../../p2p/merging/versions.ts';
-import { woven } from '../../renderer/live/one-line.ts';
+import { mergedByItself } from '../../main/shared/merge/by-itself.ts';
+import type { Version } from '../../main/shared/merge/versions.ts';
+import { woven } from '../../renderer/features/text/one-line.ts';
 
 const RUNS = { seed: 20_261_222, numRuns: 3_000 };
 

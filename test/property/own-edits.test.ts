@@ -2,11 +2,19 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { apply, changesOf, cross, invert, join, replacement, type Changes } from '../../p2p/merging/changes.ts';
-import { changesBetween } from '../../p2p/merging/difference.ts';
-import { joinedText } from '../../renderer/merge/joining.ts';
-import { toKept, toShown } from '../../renderer/text/line-ends.ts';
-import { edited, kept, opened, received, redone, undone, type OwnEdits } from '../../renderer/text/own-edits.ts';
+import { apply, changesOf, cross, invert, join, replacement, type Changes } from '../../main/shared/merge/changes.ts';
+import { changesBetween } from '../../main/shared/merge/difference.ts';
+import { joinedText } from '../../renderer/features/text/joining.ts';
+import { toKept, toShown } from '../../renderer/features/text/line-ends.ts';
+import {
+  edited,
+  kept,
+  opened,
+  received,
+  redone,
+  undone,
+  type OwnEdits,
+} from '../../renderer/features/text/own-edits.ts';
 
 const SEED = { seed: 20_261_219 };
 const text = fc.string({ unit: fc.constantFrom('a', 'b', ' ', '\n', '\r\n', '😀', '😁'), maxLength: 12 });

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { mergedByItself } from '../../p2p/merging/by-itself.ts';
-import type { Version } from '../../p2p/merging/versions.ts';
+import { mergedByItself } from '../../main/shared/merge/by-itself.ts';
+import type { Version } from '../../main/shared/merge/versions.ts';
 
 const version = (dot: string, value: string): Version => ({
   dot,

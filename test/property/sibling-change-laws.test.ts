@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { decodeObject, encodeObject } from '../../p2p/causality/object-codec.ts';
 import { cutObject, joinObject, type SiblingPiece } from '../../p2p/causality/object-pieces.ts';
-import { applyChange, type ChangedTo, encodeChange, nextChange } from '../../storage/sibling-changes.ts';
+import { applyChange, type ChangedTo, encodeChange, nextChange } from '../../storage/rows/sibling-changes.ts';
 import { keyObject } from './arbitraries.ts';
 
 test('ST-130 the pieces of an object join to the same bytes', () => {

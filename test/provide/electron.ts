@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { promisify } from 'node:util';
 import { flipFuses, FuseV1Options, FuseVersion } from '@electron/fuses';
-import { withLock } from '../../main/build-lock.ts';
+import { withLock } from '../../main/scripts/build-lock.ts';
 import { extractZip } from './zip.ts';
 
 const run = promisify(execFile);

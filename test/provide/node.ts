@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { withLock } from '../../main/build-lock.ts';
+import { withLock } from '../../main/scripts/build-lock.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 const DOWNLOAD_TIMEOUT_MS = 300_000;

@@ -1,4 +1,4 @@
-/** An export as `main/api/transfer-export.ts` makes one: buckets, each page of keys, each key. */
+/** An export as `main/backup/transfer-export.ts` makes one: buckets, each page of keys, each key. */
 import type { Command, Outcome } from '../../p2p/kernel/commands.ts';
 import type { BucketName } from '../../p2p/types.ts';
 import type { PagedCommand } from './paging.ts';

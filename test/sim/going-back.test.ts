@@ -1,8 +1,8 @@
 /** Records that go back to a time, over the engine: what the history tells of that time, and what it does not. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { KeyRestorer } from '../../main/api/restore-key.ts';
-import type { Engine } from '../../main/member/engine.ts';
+import { KeyRestorer } from '../../main/history/restore-key.ts';
+import type { Engine } from '../../main/engine/engine.ts';
 import { DEFAULT_SETTINGS, type BucketSettings, type Command } from '../../p2p/index.ts';
 import { Lab } from './lab.ts';
 import { everywhere, ReapingLab } from './reaping-lab.ts';

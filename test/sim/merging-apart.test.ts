@@ -1,13 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { AutomaticMerges } from '../../main/member/automatic-merges.ts';
+import { AutomaticMerges } from '../../main/records/automatic-merges.ts';
 import { DEFAULT_SETTINGS } from '../../p2p/index.ts';
 import type { Outcome, ReadOutcome, ReadSibling } from '../../p2p/kernel/commands.ts';
-import { MERGED, mergedByItself } from '../../p2p/merging/by-itself.ts';
-import { isUndone, undoOf, undoStep, type WriteApi } from '../../renderer/merge/saving.ts';
-import { commonOf } from '../../renderer/state/sibling.ts';
-import { sibling } from '../unit/renderer/merge/support.ts';
+import { mergedByItself } from '../../main/shared/merge/by-itself.ts';
+import { isUndone, undoOf, undoStep, type WriteApi } from '../../renderer/features/conflicts/model/saving.ts';
+import { commonOf } from '../../renderer/client/sibling.ts';
+import { sibling } from '../unit/renderer/features/conflicts/support.ts';
 import { Lab } from './lab.ts';
+import { MERGED } from '../../p2p/write-id.ts';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 const textOf = (value: Uint8Array | undefined): string | undefined => value && new TextDecoder().decode(value);

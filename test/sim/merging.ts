@@ -1,5 +1,5 @@
-/** Members that merge by themselves, as running ones do (`main/member/automatic-merges.ts`), on virtual time. */
-import { AutomaticMerges, type MergePorts } from '../../main/member/automatic-merges.ts';
+/** Members that merge by themselves, as running ones do (`main/records/automatic-merges.ts`), on virtual time. */
+import { AutomaticMerges, type MergePorts } from '../../main/records/automatic-merges.ts';
 import type { Notice, Outcome, ReadOutcome } from '../../p2p/kernel/commands.ts';
 import { DEFAULT_SETTINGS } from '../../p2p/membership/bucket-registry.ts';
 import { keyRef } from '../../p2p/ring/position.ts';

@@ -6,7 +6,6 @@
  *     liveness   all healed: within a bound of virtual time the team has to agree
  *     judgement  everybody reads everything: nothing lost, nothing back, nothing left under way
  */
-import { originOf } from '../../p2p/merging/by-itself.ts';
 import { keyRef } from '../../p2p/ring/position.ts';
 import { decoded } from './decoded.ts';
 import { checkAcknowledged } from './checkers/acknowledged.ts';
@@ -37,6 +36,7 @@ import type { Plan, Step } from './step.ts';
 import type { Tamper } from './tamper.ts';
 import type { TraceMode } from './trace.ts';
 import { demand, Violation } from './violation.ts';
+import { originOf } from '../../p2p/write-id.ts';
 
 /** Virtual time from healing until all primaries hold the same bytes and no hint is left. */
 const CONVERGED_WITHIN_MS = 120_000;

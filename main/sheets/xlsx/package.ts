@@ -7,7 +7,7 @@ import { unescape as percentDecoded } from 'node:querystring';
 import { crc32 } from 'node:zlib';
 import { Parser } from 'htmlparser2';
 import { fromBufferPromise, type Entry, type ZipFile } from 'yauzl';
-import { ApiError } from '../../api/api-error.ts';
+import { ApiError } from '../../contract/api-error.ts';
 
 const MIB = 1024 ** 2;
 const INFLATED_BYTES_MAX = 512 * MIB;

@@ -1,5 +1,5 @@
 /** Chooses one sheet of an XLSX file and reads it (ECMA-376, part 1, 18.2). */
-import { ApiError } from '../../api/api-error.ts';
+import { ApiError } from '../../contract/api-error.ts';
 import { isEmpty, type Sheet } from '../sheet.ts';
 import { CellReader, isTrue, type CellContext } from './cells.ts';
 import { readNumberFormats } from './number-formats.ts';

@@ -1,5 +1,5 @@
 /** One worksheet as a table of the rows and columns that have a value. Its declared dimension is ignored. */
-import { ApiError } from '../../api/api-error.ts';
+import { ApiError } from '../../contract/api-error.ts';
 import { isEmpty, ROWS_TOLD_MAX, spell, type Cell, type Sheet } from '../sheet.ts';
 import { CellReader, positionOf, referenceOf, type CellContext, type Position, type WorksheetCell } from './cells.ts';
 import { damaged, relationshipId, type Package } from './package.ts';

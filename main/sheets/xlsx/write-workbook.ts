@@ -1,8 +1,8 @@
 /** Writes a table as a streamed XLSX file. Strings are inline, because a shared string table would hold all of them in memory. */
 import { constants, deflateRawSync } from 'node:zlib';
 import { Zip, ZipPassThrough } from 'fflate';
-import { ApiError } from '../../api/api-error.ts';
-import { givingWay } from '../../api/patience.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import { givingWay } from '../../engine/backoff.ts';
 import { inChunks } from '../chunks.ts';
 import { guardedInWorkbook } from '../guard.ts';
 import { CalendarDate, columnLetters, spell, type Cell, type Rows } from '../sheet.ts';

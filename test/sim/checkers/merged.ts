@@ -2,7 +2,6 @@
  * I9: what nobody disputes is merged by members, whoever of them merge at once and whoever do not: in
  * the end each text is one version, which has every edit that was made.
  */
-import { MERGED } from '../../../p2p/merging/by-itself.ts';
 import { distinctWrites } from '../../../p2p/causality/replaced-writes.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
 import { decoded } from '../decoded.ts';
@@ -11,6 +10,7 @@ import { editOf, isPaper, MANY_VERSIONS, textWith } from '../papers.ts';
 import type { Simulator } from '../simulator.ts';
 import { demand } from '../violation.ts';
 import type { Shown } from './shown.ts';
+import { MERGED } from '../../../p2p/write-id.ts';
 
 /** A text that some member still shows in several versions: retries of what was merged since are kept, and not shown. */
 export function findUnmerged(sim: Simulator, history: History): string | undefined {

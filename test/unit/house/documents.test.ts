@@ -108,7 +108,7 @@ test('every npm script that a page names exists', () => {
 });
 
 test('the reference has every HTTP request, error code and metric', () => {
-  const sources = readAll('main/api/routes/*.ts') + read('main/api/http-server.ts');
+  const sources = readAll('main/api/http/routes/*.ts') + read('main/api/http/http-server.ts');
   const withoutNames = (path: string): string => path.replaceAll(/:\w+|\{\w+\}/g, '*');
   const requests = unique(
     [...sources.matchAll(/'(\/(?:v1\/[^'\s]+|metrics|healthz))'/g)].map(([, path = '']) => withoutNames(path)),
@@ -116,7 +116,9 @@ test('the reference has every HTTP request, error code and metric', () => {
   assert.ok(requests.length > 20);
   const page = pageAt('docs/reference/http.md');
   assert.deepEqual(missingIn({ ...page, text: withoutNames(page.text) }, requests), []);
-  const codes = unique([...read('main/api/error-code.ts').matchAll(/\| '([A-Z_]+)'/g)].map(([, code = '']) => code));
+  const codes = unique(
+    [...read('main/contract/error-code.ts').matchAll(/\| '([A-Z_]+)'/g)].map(([, code = '']) => code),
+  );
   assert.deepEqual(
     missingIn(
       page,
@@ -124,7 +126,7 @@ test('the reference has every HTTP request, error code and metric', () => {
     ),
     [],
   );
-  const metrics = [...read('main/member/metrics.ts').matchAll(/(?:name: 'ringleaf_|gauge\(')(\w+)'/g)].map(
+  const metrics = [...read('main/status/metrics.ts').matchAll(/(?:name: 'ringleaf_|gauge\(')(\w+)'/g)].map(
     ([, name = '']) => `ringleaf_${name}`,
   );
   assert.deepEqual(missingIn(pageAt('docs/reference/status.md'), metrics), []);
@@ -132,7 +134,7 @@ test('the reference has every HTTP request, error code and metric', () => {
 
 test('the reference has every start option, command and finding', () => {
   const page = pageAt('docs/reference/command-line.md');
-  const lists = [...read('main/member/options.ts').matchAll(/_OPTIONS = \[([^\]]+)\]/g)]
+  const lists = [...read('main/device/options.ts').matchAll(/_OPTIONS = \[([^\]]+)\]/g)]
     .map(([, names = '']) => names)
     .join();
   const options = [...lists.matchAll(/'([\w-]+)'/g)].map(([, name = '']) => `--${name}`);
@@ -151,7 +153,7 @@ test('the reference has every start option, command and finding', () => {
     names.filter((name) => !new RegExp(`^\\|.*\`${name}\\b`, 'm').test(page.text)),
     [],
   );
-  const findings = [...readAll('main/doctor/*.ts').matchAll(/\bid: '([a-z-]+)'/g)].map(([, id = '']) => `\`${id}\``);
+  const findings = [...readAll('main/status/*.ts').matchAll(/\bid: '([a-z-]+)'/g)].map(([, id = '']) => `\`${id}\``);
   assert.deepEqual(missingIn(pageAt('docs/reference/connection-help.md'), findings), []);
 });
 

@@ -16,7 +16,7 @@ export interface Block {
   readonly text: string;
 }
 
-export const pages: readonly Page[] = globSync(['*.md', 'docs/**/*.md'], { cwd: ROOT })
+export const pages: readonly Page[] = globSync(['*.md', 'docs/**/*.md', 'test/rules/*.md'], { cwd: ROOT })
   .sort()
   .map((path) => ({ path, text: readFileSync(join(ROOT, path), 'utf8') }));
 

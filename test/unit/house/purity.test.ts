@@ -67,7 +67,7 @@ test('the product never sets HTML from text', () => {
 });
 
 test('every id in a title is one tested rule', () => {
-  const rules = globSync('docs/rules/*.md', { cwd: ROOT }).flatMap((page) =>
+  const rules = globSync('test/rules/*.md', { cwd: ROOT }).flatMap((page) =>
     [...textOf(page).matchAll(/^- \*\*([A-Z]{2}-\d+)\*\*/gm)].map(([, id = '']) => id),
   );
   assert.deepEqual(

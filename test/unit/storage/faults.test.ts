@@ -12,7 +12,7 @@ import { ClassicLevel } from 'classic-level';
 import type { Store } from '../../../p2p/ports.ts';
 import { CorruptRecordError } from '../../../p2p/ports.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
-import { seal } from '../../../storage/envelope.ts';
+import { seal } from '../../../storage/base/envelope.ts';
 import { openStore } from '../../../storage/index.ts';
 import { hint, keyRef, objectMutation } from '../../contract/store-samples.ts';
 
@@ -189,7 +189,7 @@ describe('damage', () => {
   });
 
   it('ST-3 every opening reports a damaged folder until a clean close', async () => {
-    const { createLevel } = await import('../../../storage/level.ts');
+    const { createLevel } = await import('../../../storage/level/level.ts');
     const dir = await freshDir();
     await fill(dir);
     await writeFile(join(dir, 'CURRENT'), 'rubbish');
@@ -229,9 +229,9 @@ describe('one owner', () => {
   it('ST-6 a newer schema is refused with a clear error', async () => {
     const dir = await freshDir();
     await fill(dir);
-    const { Database, putOperation } = await import('../../../storage/database.ts');
-    const { createLevel } = await import('../../../storage/level.ts');
-    const { systemKey } = await import('../../../storage/keyspace.ts');
+    const { Database, putOperation } = await import('../../../storage/level/database.ts');
+    const { createLevel } = await import('../../../storage/level/level.ts');
+    const { systemKey } = await import('../../../storage/base/keyspace.ts');
     const level = createLevel(dir);
     await level.open();
     const database = new Database(dir, createLevel, level);

@@ -7,7 +7,7 @@ import { after, describe, it } from 'node:test';
 import type { Store } from '../../../p2p/ports.ts';
 import { CorruptRecordError, PARTS_BUCKET } from '../../../p2p/ports.ts';
 import { openStore } from '../../../storage/index.ts';
-import { objectKey } from '../../../storage/keyspace.ts';
+import { objectKey } from '../../../storage/base/keyspace.ts';
 import type { Handle } from '../../../storage/tables/table-format.ts';
 import { loseRow } from '../../contract/spoil-row.ts';
 import { keyRef, objectMutation } from '../../contract/store-samples.ts';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import type { Store } from '../../../p2p/ports.ts';
 import { openStore } from '../../../storage/index.ts';
-import { createLevel } from '../../../storage/level.ts';
+import { createLevel } from '../../../storage/level/level.ts';
 import { keyRef, objectMutation } from '../../contract/store-samples.ts';
 
 const roots: string[] = [];

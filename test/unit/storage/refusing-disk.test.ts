@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, describe, it, test } from 'node:test';
 import type { ClassicLevel } from 'classic-level';
-import { Database } from '../../../storage/database.ts';
+import { Database } from '../../../storage/level/database.ts';
 import { openStore } from '../../../storage/index.ts';
-import { createLevel } from '../../../storage/level.ts';
+import { createLevel } from '../../../storage/level/level.ts';
 import { keyRef, objectMutation } from '../../contract/store-samples.ts';
 
 const roots: string[] = [];

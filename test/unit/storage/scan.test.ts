@@ -8,7 +8,7 @@ import { ClassicLevel } from 'classic-level';
 import type { LeafPlace, ScanPage, Store } from '../../../p2p/ports.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
 import { openStore } from '../../../storage/index.ts';
-import { conflictKey, indexKey, leafRowKey } from '../../../storage/keyspace.ts';
+import { conflictKey, indexKey, leafRowKey } from '../../../storage/base/keyspace.ts';
 import { loseRow, spoilRow } from '../../contract/spoil-row.ts';
 import { keyRef, objectMutation } from '../../contract/store-samples.ts';
 

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createDispatch } from '../../../../main/api/dispatch.ts';
-import { errorBody } from '../../../../main/api/api-error.ts';
+import { errorBody } from '../../../../main/contract/api-error.ts';
 import type { Backend } from '../../../../main/api/backend.ts';
-import type { ApiEvent, ServerFrame } from '../../../../main/api/contract.ts';
-import { openSession } from '../../../../main/api/frames.ts';
-import { ActivityLog } from '../../../../main/member/activity.ts';
-import type { Engine } from '../../../../main/member/engine.ts';
+import type { ApiEvent, ServerFrame } from '../../../../main/contract/index.ts';
+import { openSession } from '../../../../main/api/socket/frames.ts';
+import { ActivityLog } from '../../../../main/status/activity.ts';
+import type { Engine } from '../../../../main/engine/engine.ts';
 import { StoreReadOnlyError, type Command, type Notice, type Outcome } from '../../../../p2p/index.ts';
 
 /** A member whose core answers as told and remembers what it was asked. */

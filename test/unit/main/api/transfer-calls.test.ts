@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'node:test';
-import type { ImportPart } from '../../../../main/api/contract.ts';
-import { FORGOTTEN_AFTER_MS } from '../../../../main/api/open-transfers.ts';
+import type { ImportPart } from '../../../../main/contract/index.ts';
+import { FORGOTTEN_AFTER_MS } from '../../../../main/engine/open-transfers.ts';
 import { transferCalls, WINDOW_TRANSFERS_MAX, type TransferCalls } from '../../../../main/api/transfer-calls.ts';
-import { keyLine } from '../../../../main/api/backup-line.ts';
-import type { Engine } from '../../../../main/member/engine.ts';
+import { keyLine } from '../../../../main/backup/backup-line.ts';
+import type { Engine } from '../../../../main/engine/engine.ts';
 import type { BackupSibling, Command, IndexEntry, Outcome } from '../../../../p2p/index.ts';
 
 const sibling = (text: string): BackupSibling => ({

@@ -13,7 +13,7 @@ import { inAscii } from '../../../../main/cli/ascii-json.ts';
 import { COMMAND_HELP, helpOf } from '../../../../main/cli/help.ts';
 import { OPTIONS } from '../../../../main/cli/options.ts';
 import { show, showName, table } from '../../../../main/cli/table.ts';
-import { visible } from '../../../../renderer/names/visible.ts';
+import { visible } from '../../../../main/shared/visible.ts';
 import { CLI, run, withMember } from './pretended-member.ts';
 
 /** More than a value may have, and than the way to the member holds. */

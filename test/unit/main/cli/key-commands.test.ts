@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import type { RequestListener } from 'node:http';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { encodeManifest, storedTypeOf } from '../../../../main/files/manifest.ts';
+import { encodeManifest, storedTypeOf } from '../../../../main/formats/manifest.ts';
 import { run, withMember } from './pretended-member.ts';
 
 const sibling = (dot: string, value: string, more: object = {}) => ({

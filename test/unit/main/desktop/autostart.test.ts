@@ -10,7 +10,7 @@ import {
   setAutostart,
   windowsArgument,
 } from '../../../../main/desktop/autostart.ts';
-import { argsAnew, launchOf } from '../../../../main/launch.ts';
+import { argsAnew, launchOf } from '../../../../main/desktop/launch.ts';
 
 test('DM-8 the folder is that of the XDG specification', () => {
   assert.equal(autostartDir({}, '/home/ada'), '/home/ada/.config/autostart');

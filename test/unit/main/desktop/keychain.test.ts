@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type SafeStorage, SystemKeychain } from '../../../../main/desktop/keychain.ts';
-import { KeychainAtParent } from '../../../../main/member/keychain-at-parent.ts';
-import { keychainAnswerOf, keychainAskOf } from '../../../../main/member/keychain-messages.ts';
+import { KeychainAtParent } from '../../../../main/device/keychain-at-parent.ts';
+import { keychainAnswerOf, keychainAskOf } from '../../../../main/device/keychain-messages.ts';
 import { FakeSafeStorage } from './fake-safe-storage.ts';
 
 const SECRET = Uint8Array.from({ length: 32 }, (_, at) => 255 - at);

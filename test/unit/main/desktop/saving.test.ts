@@ -5,7 +5,7 @@ import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { after, test } from 'node:test';
-import type { FileSaved } from '../../../../main/desktop/contract.ts';
+import type { FileSaved } from '../../../../main/contract/desktop.ts';
 import { keepForGood, openAt, placeToOpen, sweepCopies } from '../../../../main/desktop/opening.ts';
 import { type Saving, watchSaving } from '../../../../main/desktop/saving.ts';
 import { soon } from '../../../cluster/member-harness.ts';

@@ -7,7 +7,7 @@ import { cliArgsOf } from '../../../../main/desktop/cli-mode.ts';
 import { MemberLink } from '../../../../main/desktop/member-link.ts';
 import { pageRequestOf } from '../../../../main/desktop/page-request.ts';
 import { SETTINGS_DEFAULT, SettingsFile, settingsOf } from '../../../../main/desktop/settings.ts';
-import { packageFolderOf } from '../../../../main/licences.ts';
+import { packageFolderOf } from '../../../../main/scripts/licences.ts';
 
 test('DM-11 settings are kept, and broken ones are defaults', () => {
   for (const text of ['', '{', 'null', '[]', '{"notifications":"yes"}'])

@@ -1,10 +1,10 @@
 /** SC-16: a passphrase goes from a person to the member, and nowhere else. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { contentSecurityPolicy } from '../../../../main/csp.ts';
+import { contentSecurityPolicy } from '../../../../main/api/http/csp.ts';
 import { Unlocking } from '../../../../main/desktop/unlocking.ts';
-import { memberMessageOf } from '../../../../main/member-host.ts';
-import { passphraseIn, UNLOCK_BODY_BYTES_MAX, unlockPage } from '../../../../main/unlock-page.ts';
+import { memberMessageOf } from '../../../../main/desktop/member-host.ts';
+import { passphraseIn, UNLOCK_BODY_BYTES_MAX, unlockPage } from '../../../../main/desktop/unlock-page.ts';
 
 const NONCE = 'c29tZXRoaW5nIHJhbmRvbSE=';
 

@@ -10,12 +10,12 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer, text } from 'node:stream/consumers';
 import { after, before, test } from 'node:test';
-import { exportLines } from '../../../../main/api/transfer-export.ts';
-import { importLines } from '../../../../main/api/transfer-import.ts';
+import { exportLines } from '../../../../main/backup/transfer-export.ts';
+import { importLines } from '../../../../main/backup/transfer-import.ts';
 import { Collector } from '../../../../main/files/collector.ts';
-import { PART_BYTES } from '../../../../main/files/manifest.ts';
+import { PART_BYTES } from '../../../../main/formats/manifest.ts';
 import { startMember, type Member } from '../../../../main/member/member.ts';
-import { parseStartOptions } from '../../../../main/member/options.ts';
+import { parseStartOptions } from '../../../../main/device/options.ts';
 import { PARTS_BUCKET } from '../../../../p2p/index.ts';
 import { ask, LAUNCHER, until, type Answer } from '../../../cluster/member-harness.ts';
 

@@ -8,7 +8,7 @@ import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
 import { Files, type FilesInit } from '../../../../main/files/files.ts';
 import { OpenedParts } from '../../../../main/files/opened-parts.ts';
-import { PART_BYTES, type Manifest } from '../../../../main/files/manifest.ts';
+import { PART_BYTES, type Manifest } from '../../../../main/formats/manifest.ts';
 import { type PartsEngine, sha256 } from '../../../../main/files/parts.ts';
 import { DEFAULT_SETTINGS, type Command, type Outcome } from '../../../../p2p/index.ts';
 

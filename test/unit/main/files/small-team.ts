@@ -1,5 +1,5 @@
 /** A team that a test holds in memory: devices that can be switched off, and quorums as the core has them. */
-import type { Engine } from '../../../../main/member/engine.ts';
+import type { Engine } from '../../../../main/engine/engine.ts';
 import {
   DEFAULT_SETTINGS,
   PARTS_BUCKET,

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { startMember, type Member } from '../../../../main/member/member.ts';
-import { parseStartOptions } from '../../../../main/member/options.ts';
+import { parseStartOptions } from '../../../../main/device/options.ts';
 import { realParts } from '../../../../main/member/parts.ts';
 
 let dir = '';

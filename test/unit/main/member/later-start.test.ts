@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { startMember } from '../../../../main/member/member.ts';
-import { parseStartOptions } from '../../../../main/member/options.ts';
+import { parseStartOptions } from '../../../../main/device/options.ts';
 
 test('MB-113 an invite at a later start changes no team', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-later-'));

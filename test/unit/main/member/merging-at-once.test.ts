@@ -1,7 +1,7 @@
 /** Members of a simulated team that merge the same key at the same time. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { MergingItself } from '../../../../main/member/merging-itself.ts';
+import { MergingItself } from '../../../../main/records/auto-merge.ts';
 import { DEFAULT_SETTINGS, type BucketSettings, type Command, type Outcome } from '../../../../p2p/index.ts';
 import { QUIET, type SimOptions } from '../../../sim/options.ts';
 import { Simulator, UNWATCHED } from '../../../sim/simulator.ts';

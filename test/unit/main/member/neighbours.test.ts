@@ -1,9 +1,9 @@
 /** Both sides of a door, without a network: what its person does, and what a device that asks may do then. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Identity } from '../../../../main/member/engine.ts';
-import { LettingIn } from '../../../../main/member/letting-in.ts';
-import { Newcomer, type NewcomerInit } from '../../../../main/member/newcomer.ts';
+import type { Identity } from '../../../../main/engine/engine.ts';
+import { LettingIn } from '../../../../main/team/pairing-host.ts';
+import { Newcomer, type NewcomerInit } from '../../../../main/team/pairing-guest.ts';
 import type { PairingDesk, PairingEnd } from '../../../../p2p/libp2p/pairing.ts';
 
 const ANNA = { member: 'anna', team: 'Orchard', person: 'Anna Berg', addresses: [] };

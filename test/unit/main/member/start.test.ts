@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { startMember } from '../../../../main/member/member.ts';
-import { parseStartOptions } from '../../../../main/member/options.ts';
+import { parseStartOptions } from '../../../../main/device/options.ts';
 import { realParts } from '../../../../main/member/parts.ts';
 
 /** All that it waits for is a time-out that keeps no process. */

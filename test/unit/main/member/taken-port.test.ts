@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { startMember, type Member } from '../../../../main/member/member.ts';
-import { parseStartOptions } from '../../../../main/member/options.ts';
+import { parseStartOptions } from '../../../../main/device/options.ts';
 
 test('MB-115 a taken port keeps a device out of a team, and its invite good', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-port-'));

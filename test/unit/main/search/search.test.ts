@@ -4,7 +4,7 @@ import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import type { Engine } from '../../../../main/member/engine.ts';
+import type { Engine } from '../../../../main/engine/engine.ts';
 import { openSearch, type Search } from '../../../../main/search/search.ts';
 import { DEFAULT_SETTINGS, PARTS_BUCKET, type Notice } from '../../../../p2p/index.ts';
 import { openStore } from '../../../../storage/index.ts';

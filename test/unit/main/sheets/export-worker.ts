@@ -1,7 +1,7 @@
 /** A worker thread that exports generated records as a window does, and posts the workbook. The engine stores nothing, so the heap is the export's own. */
 import { parentPort, workerData } from 'node:worker_threads';
-import { SheetExport } from '../../../../main/api/sheet-transfers.ts';
-import type { Engine } from '../../../../main/member/engine.ts';
+import { SheetExport } from '../../../../main/sheets/sheet-transfers.ts';
+import type { Engine } from '../../../../main/engine/engine.ts';
 import type { Command, Outcome } from '../../../../p2p/index.ts';
 import { entryOf, siblingOf } from './one-bucket.ts';
 

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import writeWorkbookFile from 'write-excel-file/node';
-import type { SheetReport } from '../../../../main/api/contract.ts';
+import type { SheetReport } from '../../../../main/contract/index.ts';
 import { importSheet, type SheetImport } from '../../../../main/sheets/index.ts';
 import type { Command, Outcome } from '../../../../p2p/index.ts';
 import { TIMEOUT } from '../../../patience.ts';

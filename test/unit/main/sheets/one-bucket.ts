@@ -1,5 +1,5 @@
 /** An engine that keeps one bucket in memory: reads, writes and lists, as a member alone would. */
-import type { Engine } from '../../../../main/member/engine.ts';
+import type { Engine } from '../../../../main/engine/engine.ts';
 import {
   DEFAULT_SETTINGS,
   type BucketSettings,

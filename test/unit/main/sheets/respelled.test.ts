@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { SheetReport } from '../../../../main/api/contract.ts';
+import type { SheetReport } from '../../../../main/contract/index.ts';
 import { importSheet, type SheetImport } from '../../../../main/sheets/index.ts';
 import { OneBucket } from './one-bucket.ts';
 

@@ -4,7 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { systemClock, systemRandom } from '../../../../main/member/system-ports.ts';
+import { systemClock, systemRandom } from '../../../../main/engine/system-ports.ts';
 import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
 import { EMPTY_OBJECT, write } from '../../../../p2p/causality/key-object.ts';
 import { decodeObject, encodeObject } from '../../../../p2p/causality/object-codec.ts';
@@ -17,7 +17,7 @@ import { decodeMessage, encodeMessage } from '../../../../p2p/wire/codec.ts';
 import type { Transport } from '../../../../p2p/ports.ts';
 import type { Message } from '../../../../p2p/wire/message.ts';
 import { openStore } from '../../../../storage/index.ts';
-import { createLevel } from '../../../../storage/level.ts';
+import { createLevel } from '../../../../storage/level/level.ts';
 import { fakeSigner } from '../../../sim/fake-signer.ts';
 
 const PARTITIONS = 32;

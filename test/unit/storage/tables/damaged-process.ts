@@ -10,7 +10,7 @@ import assert from 'node:assert/strict';
 import { cpSync, rmSync, writeSync } from 'node:fs';
 import type { LeafPlace, Store } from '../../../../p2p/ports.ts';
 import { openStore } from '../../../../storage/index.ts';
-import { type Level, createLevel } from '../../../../storage/level.ts';
+import { type Level, createLevel } from '../../../../storage/level/level.ts';
 import { type Flips, KEYS, REFS, hashOf, put, spoil, valueOf } from './table-samples.ts';
 
 const [source = '', name = '', variants = '[]'] = process.argv.slice(2);

@@ -9,7 +9,7 @@ import { after, describe, it } from 'node:test';
 import type { Store } from '../../../../p2p/ports.ts';
 import type { KeyRef } from '../../../../p2p/types.ts';
 import { openStore } from '../../../../storage/index.ts';
-import { type Level, createLevel } from '../../../../storage/level.ts';
+import { type Level, createLevel } from '../../../../storage/level/level.ts';
 import { fenceTables, whileOpen } from '../../../../storage/tables/check-tables.ts';
 import { liveTables } from '../../../../storage/tables/manifest.ts';
 import { TableChecks } from '../../../../storage/tables/table-checks.ts';

@@ -1,0 +1,96 @@
+/** The bytes of one version as the answer to a `GET`: all or a range of them, or that the client has them already. */
+import { manifestOf } from '../../formats/manifest.ts';
+import type { Files } from '../../files/files.ts';
+import { rangeOf, type ByteRange } from './byte-range.ts';
+import type { Sibling } from '../../contract/index.ts';
+import { drained, sendJson, setSafeHeaders, type Exchange, type RawHeaders } from './exchange.ts';
+
+interface Content {
+  readonly contentType: string;
+  readonly size: number;
+  readonly read: (range: ByteRange) => AsyncIterable<Buffer> | Iterable<Buffer>;
+}
+
+/** Of one version, whoever sends it. `writtenAt`: ISO 8601. */
+export function versionHeaders(version: Pick<Sibling, 'dot' | 'writtenBy' | 'writtenAt'>): RawHeaders {
+  return [
+    'ETag',
+    tagOf(version),
+    'Accept-Ranges',
+    'bytes',
+    'X-Written-By',
+    version.writtenBy,
+    'X-Written-At',
+    version.writtenAt,
+  ];
+}
+
+const tagOf = ({ dot }: Pick<Sibling, 'dot'>): string => `"${dot}"`;
+
+/** @throws ApiError `QUORUM_UNREACHABLE` when its first part cannot be fetched; later it can only break off. */
+export async function sendContent(
+  { request, response, method }: Exchange,
+  sibling: Sibling,
+  files: () => Files,
+): Promise<void> {
+  const { headers } = request;
+  const content = contentOf(sibling, files);
+  const tag = tagOf(sibling);
+  const fixed = versionHeaders(sibling);
+  for (let at = 0; at < fixed.length; at += 2) response.setHeader(fixed[at] ?? '', fixed[at + 1] ?? '');
+  if (hasTag(headers['if-none-match'], tag)) {
+    response.statusCode = 304;
+    setSafeHeaders(response);
+    response.end();
+    return;
+  }
+  const asked =
+    method === 'GET'
+      ? rangeOf({ range: headers.range, ifRange: headerText(headers['if-range']) }, tag, content.size)
+      : 'whole';
+  if (asked === 'unsatisfiable') {
+    response.setHeader('Content-Range', `bytes */${content.size}`);
+    sendJson(response, 416, { code: 'BAD_REQUEST', message: `Range: the value has ${content.size} bytes.` });
+    return;
+  }
+  const range = asked === 'whole' ? { start: 0, end: content.size } : asked;
+  const pieces = method === 'HEAD' ? undefined : iteratorOf(content.read(range));
+  // Before the headers: what cannot be fetched is an answer of its own.
+  const first = await pieces?.next();
+  response.statusCode = asked === 'whole' ? 200 : 206;
+  if (asked !== 'whole') response.setHeader('Content-Range', `bytes ${range.start}-${range.end - 1}/${content.size}`);
+  response.setHeader('Content-Type', content.contentType);
+  response.setHeader('Content-Length', range.end - range.start);
+  setSafeHeaders(response);
+  for (let piece = first; piece?.done === false && !response.destroyed; piece = await pieces?.next()) {
+    if (!response.write(piece.value)) await drained(response);
+  }
+  await pieces?.return?.();
+  response.end();
+}
+
+function contentOf(sibling: Sibling, files: () => Files): Content {
+  const manifest = manifestOf(sibling);
+  if (manifest !== undefined) return { ...manifest, read: ({ start, end }) => files().read(manifest, start, end) };
+  const bytes = Buffer.from(sibling.value ?? '', sibling.encoding);
+  return {
+    contentType: sibling.contentType,
+    size: bytes.length,
+    read: ({ start, end }) => (end > start ? [bytes.subarray(start, end)] : []),
+  };
+}
+
+function iteratorOf(pieces: AsyncIterable<Buffer> | Iterable<Buffer>): AsyncIterator<Buffer, unknown> {
+  return (async function* () {
+    yield* pieces;
+  })();
+}
+
+/** A cache on the way may have made the tag a weak one, which is enough here (RFC 9110, section 13.1.2). */
+function hasTag(known: string | undefined, tag: string): boolean {
+  return known?.split(',').some((candidate) => ['*', tag].includes(candidate.trim().replace(/^W\//, ''))) === true;
+}
+
+function headerText(header: string | string[] | undefined): string | undefined {
+  return typeof header === 'string' ? header : header?.[0];
+}

@@ -1,0 +1,191 @@
+/** Keys over HTTP: raw bytes for programs, JSON for who asks for it. */
+import { VALUE_BYTES_MAX } from '../../../../p2p/bounds.ts';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { ReadOutcome } from '../../../../p2p/index.ts';
+import { isFileType } from '../../../formats/manifest.ts';
+import { toIso } from '../../../engine/answers.ts';
+import { ApiError } from '../../../contract/api-error.ts';
+import { markStale, staleHeaders } from '../../../engine/away.ts';
+import { versionHeaders } from '../content.ts';
+import type { ReadResult, WriteResult } from '../../../contract/index.ts';
+import type { Dispatch } from '../../dispatch.ts';
+import { JSON_TYPE, readStart, sendJson, sendWhole, type Exchange } from '../exchange.ts';
+import { FileTransfers } from '../../file-transfers.ts';
+import { checkContext, checkWriteId } from '../../../formats/params.ts';
+import { pick, READ_QUERY, WRITE_QUERY } from '../query.ts';
+import type { Route } from '../router.ts';
+import { valueType } from '../value-type.ts';
+import { toContentType } from '../../../formats/values.ts';
+
+const KEY = '/v1/buckets/:bucket/keys/:key';
+/** For the bytes of a file, which are not looked at: no UTF-8, so that no charset is claimed for them. */
+const UNSEEN = Uint8Array.of(0xff);
+
+export function keyRoutes(dispatch: Dispatch): readonly Route[] {
+  const transfers = new FileTransfers(dispatch);
+  return [
+    {
+      method: 'GET',
+      path: '/v1/buckets/:bucket/keys',
+      async handle({ query, response }, args) {
+        const page = pick(query, {
+          prefix: 'text',
+          after: 'text',
+          limit: 'number',
+          deleted: 'boolean',
+          here: 'boolean',
+        });
+        sendJson(response, 200, await dispatch.call('keys', { ...args, ...page }));
+      },
+    },
+    {
+      method: 'GET',
+      path: KEY,
+      async handle(exchange, args) {
+        const { version, ...options } = pick(exchange.query, { ...READ_QUERY, version: 'text' });
+        const read = await dispatch.read({ ...args, ...options });
+        if (typeof version === 'string')
+          await transfers.sendVersion(exchange, { name: args, result: read.result(), dot: version });
+        else if (!sendPlain(exchange, read.outcome)) await sendRead(exchange, read.result(), transfers);
+      },
+    },
+    {
+      method: 'PUT',
+      path: KEY,
+      async handle({ request, query, response }, args) {
+        const { upload, ...write } = pick(query, { ...WRITE_QUERY, upload: 'text' });
+        const options = { ...args, ...write, ...headersOf(request) };
+        const said = request.headers['content-type'];
+        // Before the body: what is refused then is read to its end.
+        if (said !== undefined) toContentType(said);
+        const body = await readStart(request, VALUE_BYTES_MAX);
+        const isValue = Buffer.isBuffer(body) && request.headers['content-range'] === undefined;
+        const contentType = valueType(said, args['key'] ?? '', isValue ? body : UNSEEN);
+        const { value, ...stored } = isValue
+          ? { value: body, contentType }
+          : await transfers.receive(request, body, { ...options, contentType, upload });
+        sendWritten(response, await dispatch.write({ ...options, ...stored }, value));
+      },
+    },
+    {
+      method: 'GET',
+      path: `${KEY}/upload`,
+      async handle({ request, query, response }, args) {
+        const { upload = headersOf(request).writeId } = pick(query, { upload: 'text' });
+        if (typeof upload !== 'string')
+          throw new ApiError('BAD_REQUEST', 'upload or Idempotency-Key is missing: it says which upload.');
+        sendJson(response, 200, await transfers.received(args, checkWriteId(upload, 'upload')));
+      },
+    },
+    {
+      method: 'DELETE',
+      path: KEY,
+      async handle({ request, query, response }, args) {
+        sendWritten(
+          response,
+          await dispatch.call('delete', { ...args, ...pick(query, WRITE_QUERY), ...headersOf(request) }),
+        );
+      },
+    },
+    {
+      method: 'GET',
+      path: `${KEY}/history`,
+      async handle({ query, response }, args) {
+        const result = await dispatch.call('history', {
+          ...args,
+          ...pick(query, { r: READ_QUERY.r, timeoutMs: 'number', withOlder: 'boolean' }),
+        });
+        if (result.context === '' && result.versions.length === 0) throw notFound(response, result);
+        sendJson(response, 200, result);
+      },
+    },
+    {
+      method: 'GET',
+      path: `${KEY}/placement`,
+      async handle({ response }, args) {
+        sendJson(response, 200, await dispatch.call('placement', args));
+      },
+    },
+  ];
+}
+
+/** An empty header is not an absent one: no context would turn a replace into a blind write. */
+function headersOf({ headers }: IncomingMessage): { readonly context?: string; readonly writeId?: string } {
+  const [context, writeId] = [headers['x-causal-context'], headers['idempotency-key']];
+  return {
+    ...(context !== undefined && { context: checkContext(String(context)) }),
+    ...(writeId !== undefined && { writeId: checkWriteId(String(writeId)) }),
+  };
+}
+
+function sendWritten(response: ServerResponse, result: WriteResult): void {
+  const { hereOnly, ...body } = result;
+  const headers = ['X-Causal-Context', result.context, 'Content-Type', JSON_TYPE];
+  sendWhole(response, hereOnly ? 202 : 200, headers, JSON.stringify(body));
+}
+
+/** Nearly every `GET`: one value, all of it, as it is stored. False: nothing was sent, and `sendRead` answers it. */
+function sendPlain(
+  { request: { headers }, response, method }: Exchange,
+  { context, siblings, isMaybeStale, away }: ReadOutcome,
+): boolean {
+  const [only, ...others] = siblings;
+  const isAsked =
+    method === 'GET' &&
+    headers.range === undefined &&
+    headers['if-none-match'] === undefined &&
+    !wantsJson(headers.accept);
+  if (!isAsked || only?.value === undefined || others.length > 0 || isFileType(only.contentType)) return false;
+  sendWhole(
+    response,
+    200,
+    [
+      'X-Causal-Context',
+      context,
+      'Vary',
+      'Accept',
+      ...(isMaybeStale ? staleHeaders({ away }) : []),
+      ...versionHeaders({ ...only, writtenAt: toIso(only.writtenAt) }),
+      'Content-Type',
+      only.contentType,
+    ],
+    only.value,
+  );
+  return true;
+}
+
+/** @param facts Of a key that was deleted, the context with which it can be written anew. */
+function notFound(
+  response: ServerResponse,
+  { maybeStale, away }: Pick<ReadResult, 'maybeStale' | 'away'>,
+  facts: { readonly context?: string } = {},
+): ApiError {
+  if (maybeStale === true) markStale(response, { away });
+  const message =
+    maybeStale === true ? 'There is no such key on the devices that can be reached.' : 'There is no such key.';
+  return new ApiError('NOT_FOUND', message, { ...facts, ...(maybeStale && { maybeStale }), ...(away && { away }) });
+}
+
+async function sendRead(exchange: Exchange, result: ReadResult, transfers: FileTransfers): Promise<void> {
+  const { request, response } = exchange;
+  if (result.context !== '') response.setHeader('X-Causal-Context', result.context);
+  const [first, ...others] = result.siblings;
+  if (first === undefined || result.siblings.every(({ deleted }) => deleted)) {
+    throw notFound(response, result, first === undefined ? {} : { context: result.context });
+  }
+  response.setHeader('Vary', 'Accept');
+  if (result.maybeStale === true) markStale(response, result);
+  if (others.length > 0) sendJson(response, 300, result);
+  else if (wantsJson(request.headers.accept)) sendJson(response, 200, result);
+  else await transfers.send(exchange, first);
+}
+
+/** Of a type that the client does not want. */
+const REFUSED = /;\s*q=0(?:\.0*)?\s*$/i;
+
+function wantsJson(accept = ''): boolean {
+  return (
+    accept !== '' &&
+    accept.split(',').some((part) => /^\s*application\/json\s*(?:;|$)/i.test(part) && !REFUSED.test(part))
+  );
+}

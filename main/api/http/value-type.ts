@@ -1,0 +1,38 @@
+/**
+ * The content type of a value that came over HTTP. It is kept as a program said it, unless the program
+ * said none: `curl --data` calls everything a form, and `curl --upload-file` says nothing.
+ */
+import { isUtf8 } from 'node:buffer';
+import { essenceOf } from '../../formats/charset.ts';
+import { typeOfName } from '../../formats/name-type.ts';
+import { DEFAULT_CONTENT_TYPE, toContentType } from '../../formats/values.ts';
+
+const FORM_TYPE = 'application/x-www-form-urlencoded';
+/** As the URL Standard writes one field of a form. */
+const FIELD = /^(?:[\w.*+-]|%[0-9A-F]{2})*=(?:[\w.*+-]|%[0-9A-F]{2})*$/i;
+const RECORD_TYPE = 'application/json';
+const TEXT_TYPE = 'text/plain; charset=utf-8';
+
+/**
+ * @param said The header, if there was one.
+ * @param value All of it; of a larger one nothing.
+ * @throws ApiError `BAD_REQUEST`.
+ */
+export function valueType(said: string | undefined, key: string, value: Uint8Array): string {
+  if (said === undefined) return typeOfName(key, value) ?? DEFAULT_CONTENT_TYPE;
+  if (essenceOf(said) !== FORM_TYPE) return toContentType(said);
+  if (!isUtf8(value) || value.length === 0) return typeOfName(key, value) ?? DEFAULT_CONTENT_TYPE;
+  const text = Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString('utf8');
+  if (text.split('&').every((field) => FIELD.test(field))) return toContentType(said);
+  return typeOfName(key, value) ?? (isRecord(text) ? RECORD_TYPE : TEXT_TYPE);
+}
+
+function isRecord(text: string): boolean {
+  if (!/^\s*[[{]/.test(text)) return false;
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}

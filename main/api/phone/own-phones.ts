@@ -1,0 +1,362 @@
+/**
+ * The phones of this member and the door through which they come. Nothing listens for phones until somebody
+ * adds one, and nothing does once the last key is void or taken back: the list of phones is the switch.
+ */
+import * as v from 'valibot';
+import { ApiError, noTeam } from '../../contract/api-error.ts';
+import type { NewPhone, PhoneInfo, Phones } from '../../contract/index.ts';
+import type { Dispatch } from '../dispatch.ts';
+import type { PhoneDesk } from '../../contract/phones.ts';
+import type { Dismissal } from '../socket/socket.ts';
+import type { ServeFile } from '../http/static-files.ts';
+import type { Log } from '../../engine/engine.ts';
+import { keptPort } from '../../device/listen-ports.ts';
+import { type Door, type Entered, NO_KEY, openDoor, type PhoneKey } from './phone-server.ts';
+import { lanHosts } from './lan-hosts.ts';
+import { phoneDispatch } from './phone-calls.ts';
+import { CODE_LIVES_MS, KEY_IDLE_MS, PhoneKeys, phonesForm } from './phone-keys.ts';
+
+export interface OwnPhonesInit {
+  /** The file as it was kept last. */
+  readonly kept: Uint8Array | undefined;
+  readonly keep: (bytes: Uint8Array) => Promise<void>;
+  /** Where phones are to come in; `undefined`: at this computer's address in its network. */
+  readonly at: Place | undefined;
+  readonly log: Log;
+  readonly now?: () => number;
+}
+
+export interface Served {
+  readonly dispatch: Dispatch;
+  readonly serveFile: ServeFile;
+  /** Of the team that this device is in now. */
+  readonly teamId: () => string | undefined;
+}
+
+interface Place {
+  readonly host: string;
+  readonly port: number;
+}
+
+type End = (reason: Dismissal) => void;
+
+/** A laptop may be in another network for now. */
+const RETRY_MS = 15_000;
+/** The time at which a phone was last there is written so often at most. */
+const SEEN_KEPT_MS = 10 * 60_000;
+/** The same while its page stays open: after a power cut the phone still comes in. */
+const OPEN_KEPT_MS = 24 * 3_600_000;
+const form = v.object({
+  teamId: v.nullable(v.string()),
+  place: v.nullable(
+    v.object({ host: v.string(), port: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535)) }),
+  ),
+  phones: phonesForm,
+});
+
+export class OwnPhones implements PhoneDesk {
+  readonly #init: OwnPhonesInit;
+  readonly #now: () => number;
+  readonly #keys: PhoneKeys;
+  readonly #handlers = new Set<() => void>();
+  /** Pages that are open now, by phone. */
+  readonly #open = new Map<string, ReadonlySet<End>>();
+  #served: Served | undefined;
+  #stopEvents: () => void = () => undefined;
+  /** The team whose records the keys open. */
+  #teamId: string | null;
+  #place: Place | null;
+  #door: Door | undefined;
+  /** Why the door does not open. */
+  #trouble: string | null = null;
+  #keptAt = 0;
+  /** The disk has what is here. */
+  #isKept = true;
+  #isStopped = false;
+  /** The last change of door or file: one after the other. */
+  #last: Promise<unknown> = Promise.resolve();
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(init: OwnPhonesInit) {
+    const { teamId, place, phones } = keptIn(init.kept);
+    this.#init = init;
+    this.#now = init.now ?? Date.now;
+    this.#keys = new PhoneKeys(phones, this.#now);
+    this.#teamId = teamId;
+    this.#place = place;
+  }
+
+  /** Opens the door if there are phones. */
+  async begin(served: Served): Promise<void> {
+    this.#served = served;
+    this.#stopEvents = served.dispatch.onTeam(() => this.#look());
+    this.#look();
+    await this.#settle();
+  }
+
+  list(): Phones {
+    const iso = (ms: number): string => new Date(ms).toISOString();
+    const phones = this.#keys.phones.map(({ phoneId, name, madeAt, seenAt }): PhoneInfo => {
+      const isHere = this.#open.has(phoneId);
+      const seen = isHere ? this.#now() : seenAt;
+      return { phoneId, name, madeAt: iso(madeAt), seenAt: iso(seen), isHere, expiresAt: iso(seen + KEY_IDLE_MS) };
+    });
+    const expected = this.#keys.expected.map(({ phoneId, name, madeAt, expiresAt }): PhoneInfo => ({
+      phoneId,
+      name,
+      madeAt: iso(madeAt),
+      seenAt: null,
+      isHere: false,
+      expiresAt: iso(expiresAt),
+    }));
+    const hosts = this.#hosts();
+    const door = this.#door;
+    // A socket outlives the address that it listens at.
+    const trouble = door !== undefined && !hosts.includes(door.host) ? elsewhereWords(door.host) : this.#trouble;
+    return { address: door?.address ?? null, trouble, hosts, phones: [...expected, ...phones] };
+  }
+
+  async add({ name, host }: { readonly name: string; readonly host?: string }): Promise<NewPhone> {
+    if (this.#served?.teamId() === undefined) throw noTeam();
+    if (this.#keys.isFull)
+      throw new ApiError('OVERLOADED', 'There are too many phones. Take back the keys of those that are not used.');
+    const door = await this.#inTurn(() => this.#openAt(this.#choose(host))).catch((error: unknown) => {
+      // Where it was before, for the phones that are in already.
+      void this.#settle();
+      throw error;
+    });
+    const { phoneId, code, expiresAt } = this.#keys.expect(name);
+    setTimeout(() => void this.#settle().then(() => this.#tell()), CODE_LIVES_MS + 1).unref();
+    this.#tell();
+    return { phoneId, url: `${door.address}/#phone=${code}`, expiresAt: new Date(expiresAt).toISOString() };
+  }
+
+  async remove(phoneId: string): Promise<Phones> {
+    // Its pages first: they may still say that nobody types there any more.
+    for (const end of this.#open.get(phoneId) ?? []) end(NO_KEY);
+    if (!this.#keys.remove(phoneId)) throw new ApiError('NOT_FOUND', 'There is no such phone.');
+    this.#tell();
+    try {
+      await this.#keep();
+    } catch (error) {
+      this.#init.log('error', 'The key of a phone could not be taken off the disk.', { err: error });
+      throw new ApiError(
+        'STORE_READ_ONLY',
+        'The phone is out now, but the disk did not keep that for the next start. Make room on it, then take back or add any other phone.',
+      );
+    }
+    await this.#settle();
+    return this.list();
+  }
+
+  onChange(handler: () => void): () => void {
+    this.#handlers.add(handler);
+    return () => void this.#handlers.delete(handler);
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    this.#stopEvents();
+    clearTimeout(this.#timer);
+    for (const phoneId of this.#open.keys()) this.#keys.see(phoneId);
+    if (this.#keys.phones.length > 0 || !this.#isKept)
+      await this.#keep().catch((error: unknown) =>
+        this.#init.log('warn', 'The phones could not be kept.', { err: error }),
+      );
+    await this.#inTurn(() => this.#close());
+  }
+
+  /** Keys open the records of one team. */
+  #look(): void {
+    const teamId = this.#served?.teamId() ?? null;
+    if (teamId === this.#teamId) return;
+    this.#teamId = teamId;
+    for (const end of [...this.#open.values()].flatMap((ends) => [...ends])) end(NO_KEY);
+    const hadPhones = this.#keys.phones.length > 0;
+    this.#keys.clear();
+    if (hadPhones)
+      void this.#keep().catch((error: unknown) =>
+        this.#init.log('error', 'The keys of phones could not be taken off the disk.', { err: error }),
+      );
+    void this.#settle();
+    this.#tell();
+  }
+
+  #settle(): Promise<void> {
+    return this.#inTurn(async () => {
+      const isWanted = !this.#isStopped && this.#keys.phones.length + this.#keys.expected.length > 0;
+      if (!isWanted) return this.#close();
+      if (this.#door !== undefined) return;
+      clearTimeout(this.#timer);
+      try {
+        await this.#openAt(this.#init.at?.host ?? this.#place?.host ?? this.#choose(undefined));
+      } catch {
+        this.#timer = setTimeout(() => void this.#settle(), RETRY_MS).unref();
+      }
+    });
+  }
+
+  /** Addresses at which phones may come in. */
+  #hosts(): readonly string[] {
+    const { at } = this.#init;
+    return at === undefined ? lanHosts() : [at.host];
+  }
+
+  /** @throws ApiError `BAD_REQUEST`. */
+  #choose(host: string | undefined): string {
+    const hosts = this.#hosts();
+    if (host !== undefined && !hosts.includes(host))
+      throw new ApiError(
+        'BAD_REQUEST',
+        `host: one of ${hosts.join(', ') || 'none, as this computer is in no network'}`,
+      );
+    const open = this.#door?.host;
+    const chosen = host ?? (open !== undefined && hosts.includes(open) ? open : hosts[0]);
+    if (chosen === undefined)
+      throw new ApiError(
+        'BAD_REQUEST',
+        'This computer is in no network that a phone could share. Connect it to the Wi-Fi or the cable that the phone uses.',
+      );
+    return chosen;
+  }
+
+  /** Moves the door if it is elsewhere. @throws ApiError `BAD_REQUEST`. */
+  async #openAt(host: string): Promise<Door> {
+    if (this.#door?.host === host) return this.#door;
+    if (this.#door !== undefined) await this.#close();
+    const { at, log } = this.#init;
+    const served = this.#served;
+    if (served === undefined || this.#isStopped) throw noTeam();
+    const listenAt = (port: number): Promise<Door> =>
+      openDoor({
+        host,
+        port,
+        serveFile: served.serveFile,
+        redeem: (code) => this.#redeem(code),
+        enter: (key) => this.#enter(key, served.dispatch),
+        onUnexpected: (error) => log('error', 'A phone’s call failed.', { err: error }),
+      });
+    try {
+      // A phone finds the window at the port that it knows.
+      const door =
+        at !== undefined && at.port !== 0
+          ? await listenAt(at.port)
+          : await listenAt(await keptPort(host, this.#place?.port));
+      [this.#door, this.#trouble] = [door, null];
+      this.#place = { host, port: door.port };
+      this.#tell();
+      return door;
+    } catch (error) {
+      const why = error instanceof Error ? error.message : String(error);
+      const isElsewhere = error instanceof Error && 'code' in error && error.code === 'EADDRNOTAVAIL';
+      const trouble = isElsewhere ? elsewhereWords(host) : `Phones cannot come in at ${host}: ${why}`;
+      if (trouble !== this.#trouble) {
+        log('warn', 'Phones cannot come in for now.', { err: error });
+        this.#trouble = trouble;
+        this.#tell();
+      }
+      throw new ApiError('BAD_REQUEST', `Nothing can listen at ${host}: ${why}`);
+    }
+  }
+
+  async #close(): Promise<void> {
+    const door = this.#door;
+    [this.#door, this.#trouble] = [undefined, null];
+    await door?.stop();
+  }
+
+  #redeem(code: string): PhoneKey | undefined {
+    const key = this.#keys.redeem(code);
+    if (key === undefined) return undefined;
+    this.#keep().catch((error: unknown) =>
+      this.#init.log('warn', 'The key of a phone lasts until the next start: the disk did not keep it.', {
+        err: error,
+      }),
+    );
+    this.#tell();
+    return key;
+  }
+
+  #enter({ phoneId, key }: PhoneKey, dispatch: Dispatch): Entered | undefined {
+    const phone = this.#keys.find(phoneId, key);
+    if (phone === undefined) return undefined;
+    return {
+      dispatch: phoneDispatch(dispatch, phone.name, () => this.#isLetIn(phoneId)),
+      onOpen: (end) => {
+        // It may have been taken back while the socket was being opened.
+        if (!this.#keys.has(phoneId)) end(NO_KEY);
+        this.#open.set(phoneId, new Set([...(this.#open.get(phoneId) ?? []), end]));
+        this.#saw(phoneId);
+        return () => {
+          const left = new Set([...(this.#open.get(phoneId) ?? [])].filter((one) => one !== end));
+          if (left.size === 0) this.#open.delete(phoneId);
+          else this.#open.set(phoneId, left);
+          this.#saw(phoneId);
+        };
+      },
+    };
+  }
+
+  /** Asked at each call and event of an open page, which uses its key by them. */
+  #isLetIn(phoneId: string): boolean {
+    if (this.#keys.has(phoneId)) {
+      this.#keys.see(phoneId);
+      this.#keepAfter(OPEN_KEPT_MS);
+      return true;
+    }
+    const ends = this.#open.get(phoneId) ?? [];
+    // Before they end: a page that ends says that nobody types there any more, and so comes here again.
+    this.#open.delete(phoneId);
+    for (const end of ends) end(NO_KEY);
+    return false;
+  }
+
+  #saw(phoneId: string): void {
+    this.#keys.see(phoneId);
+    this.#tell();
+    this.#keepAfter(SEEN_KEPT_MS);
+  }
+
+  #keepAfter(ms: number): void {
+    if (this.#now() - this.#keptAt < ms || this.#isStopped) return;
+    this.#keep().catch((error: unknown) => this.#init.log('warn', 'The phones could not be kept.', { err: error }));
+  }
+
+  #keep(): Promise<void> {
+    return this.#inTurn(async () => {
+      [this.#keptAt, this.#isKept] = [this.#now(), false];
+      const kept: v.InferOutput<typeof form> = {
+        teamId: this.#teamId,
+        place: this.#place,
+        phones: [...this.#keys.phones],
+      };
+      await this.#init.keep(Buffer.from(`${JSON.stringify(kept)}\n`));
+      this.#isKept = true;
+    });
+  }
+
+  #inTurn<T>(change: () => Promise<T>): Promise<T> {
+    const done = this.#last.then(change);
+    this.#last = done.catch(() => undefined);
+    return done;
+  }
+
+  #tell(): void {
+    for (const handler of this.#handlers) handler();
+  }
+}
+
+function elsewhereWords(host: string): string {
+  return `Phones come in at ${host}, which is not an address of this computer now. They find it again once it is back in that network.`;
+}
+
+/** A file that cannot be read costs the keys, not the start. */
+function keptIn(bytes: Uint8Array | undefined): v.InferOutput<typeof form> {
+  const none = { teamId: null, place: null, phones: [] };
+  if (bytes === undefined) return none;
+  try {
+    return v.parse(form, JSON.parse(Buffer.from(bytes).toString('utf8')));
+  } catch {
+    return none;
+  }
+}

@@ -1,0 +1,123 @@
+/**
+ * The keys of phones. A code stands in a QR code, lives ten minutes in memory and is worth one key. The
+ * phone keeps the key; the disk has only its hash, and the key is void 30 days after it was last used.
+ */
+import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
+import * as v from 'valibot';
+import { MEMBER_NAME_BYTES_MAX } from '../../../p2p/bounds.ts';
+import { isTitle } from '../../formats/names.ts';
+
+export const CODE_LIVES_MS = 10 * 60_000;
+export const KEY_IDLE_MS = 30 * 24 * 3_600_000;
+export const PHONES_MAX = 32;
+const CODE_BYTES = 16;
+const KEY_BYTES = 32;
+const ID_BYTES = 8;
+
+const wallMs = v.pipe(v.number(), v.integer(), v.minValue(0));
+const phone = v.object({
+  phoneId: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/)),
+  name: v.pipe(
+    v.string(),
+    v.check((text) => isTitle(text, MEMBER_NAME_BYTES_MAX)),
+  ),
+  madeAt: wallMs,
+  seenAt: wallMs,
+  /** SHA-256 of its key, hex. */
+  keyHash: v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)),
+});
+export const phonesForm = v.pipe(v.array(phone), v.maxLength(PHONES_MAX));
+
+/** A phone that has a key. */
+export type Phone = v.InferOutput<typeof phone>;
+
+/** A phone that is still to scan its code. */
+export interface Expected extends Pick<Phone, 'phoneId' | 'name' | 'madeAt'> {
+  readonly codeHash: Buffer;
+  readonly expiresAt: number;
+}
+
+export class PhoneKeys {
+  readonly #now: () => number;
+  #phones: readonly Phone[];
+  #expected: readonly Expected[] = [];
+
+  constructor(phones: readonly Phone[], now: () => number) {
+    this.#phones = phones;
+    this.#now = now;
+  }
+
+  /** Those whose key is valid now. */
+  get phones(): readonly Phone[] {
+    const since = this.#now() - KEY_IDLE_MS;
+    return this.#phones.filter(({ seenAt }) => seenAt > since);
+  }
+
+  get expected(): readonly Expected[] {
+    return this.#expected.filter(({ expiresAt }) => expiresAt > this.#now());
+  }
+
+  get isFull(): boolean {
+    return this.phones.length + this.expected.length >= PHONES_MAX;
+  }
+
+  expect(name: string): Expected & { readonly code: string } {
+    const code = randomBytes(CODE_BYTES).toString('base64url');
+    const madeAt = this.#now();
+    const expected = {
+      phoneId: randomBytes(ID_BYTES).toString('hex'),
+      name,
+      madeAt,
+      codeHash: digest(code),
+      expiresAt: madeAt + CODE_LIVES_MS,
+    };
+    this.#expected = [...this.expected, expected];
+    return { ...expected, code };
+  }
+
+  /** Turns a code into a key, once. `undefined`: there is no such code, or no longer. */
+  redeem(code: string): { readonly phoneId: string; readonly key: string } | undefined {
+    const hash = digest(code);
+    const found = this.expected.find(({ codeHash }) => timingSafeEqual(codeHash, hash));
+    if (found === undefined) return undefined;
+    const { phoneId, name, madeAt } = found;
+    const key = randomBytes(KEY_BYTES).toString('base64url');
+    this.#expected = this.#expected.filter((one) => one !== found);
+    this.#phones = [
+      ...this.phones,
+      { phoneId, name, madeAt, seenAt: this.#now(), keyHash: digest(key).toString('hex') },
+    ];
+    return { phoneId, key };
+  }
+
+  find(phoneId: string, key: string): Phone | undefined {
+    const found = this.phones.find((one) => one.phoneId === phoneId);
+    return found !== undefined && timingSafeEqual(Buffer.from(found.keyHash, 'hex'), digest(key)) ? found : undefined;
+  }
+
+  has(phoneId: string): boolean {
+    return this.phones.some((one) => one.phoneId === phoneId);
+  }
+
+  /** It is there at this moment. */
+  see(phoneId: string): void {
+    this.#phones = this.phones.map((one) => (one.phoneId === phoneId ? { ...one, seenAt: this.#now() } : one));
+  }
+
+  /** False: there is no such phone. */
+  remove(phoneId: string): boolean {
+    const isThere = this.has(phoneId) || this.expected.some((one) => one.phoneId === phoneId);
+    this.#phones = this.#phones.filter((one) => one.phoneId !== phoneId);
+    this.#expected = this.#expected.filter((one) => one.phoneId !== phoneId);
+    return isThere;
+  }
+
+  clear(): void {
+    [this.#phones, this.#expected] = [[], []];
+  }
+}
+
+/** SHA-256: codes and keys are random, so nobody finds them by their hash. */
+function digest(text: string): Buffer {
+  return createHash('sha256').update(text).digest();
+}

@@ -1,0 +1,146 @@
+/**
+ * The listener for phones, apart from that of this computer's own programs. It serves the window's files, turns
+ * a code into a key, and opens the socket over which the window speaks. There are no other requests: what a
+ * phone may do is decided at the calls.
+ */
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import * as v from 'valibot';
+import { ApiError } from '../../contract/api-error.ts';
+import { parseTarget, readJson, sendJson } from '../http/exchange.ts';
+import type { SessionDispatch } from '../socket/frames.ts';
+import { sourceCheck } from '../http/guard.ts';
+import { bracketed, openListener } from '../http/listener.ts';
+import { createSocketDoor, type Admission, type Dismissal } from '../socket/socket.ts';
+import type { ServeFile } from '../http/static-files.ts';
+import { KEY_IDLE_MS } from './phone-keys.ts';
+import { WrongTries } from './wrong-tries.ts';
+
+export interface Door {
+  readonly host: string;
+  readonly port: number;
+  /** As it stands in the phone's address bar. */
+  readonly address: string;
+  stop(): Promise<void>;
+}
+
+export interface PhoneKey {
+  readonly phoneId: string;
+  readonly key: string;
+}
+
+export interface DoorInit {
+  readonly host: string;
+  /** 0: the system picks one. */
+  readonly port: number;
+  readonly serveFile: ServeFile;
+  /** A code for a key. `undefined`: it is unknown, used or too old. */
+  readonly redeem: (code: string) => PhoneKey | undefined;
+  /** `undefined`: the key is unknown, or was taken back. */
+  readonly enter: (key: PhoneKey) => Entered | undefined;
+  readonly onUnexpected: (error: unknown) => void;
+}
+
+export interface Entered {
+  readonly dispatch: SessionDispatch;
+  readonly onOpen: (end: (reason: Dismissal) => void) => () => void;
+}
+
+/** The page knows this number: it goes on only with another code. */
+export const NO_KEY: Dismissal = { code: 4_401, words: 'This phone is not let in.' };
+
+/** A browser opens some six for the files and one for each page that stays open. */
+const CONNECTIONS_OF_ONE_MAX = 24;
+const CONNECTIONS_MAX = 256;
+const SOCKETS_MAX = 64;
+const HEADER_BYTES_MAX = 16 * 1024;
+const CODE_BODY_BYTES_MAX = 1_024;
+const codeBody = v.strictObject({ code: v.pipe(v.string(), v.maxLength(64)) });
+
+/** @throws the listener's error, such as `EADDRNOTAVAIL`. */
+export async function openDoor({
+  host,
+  port: wanted,
+  serveFile,
+  redeem,
+  enter,
+  onUnexpected,
+}: DoorInit): Promise<Door> {
+  const tries = new WrongTries(() => performance.now());
+  /** @throws ApiError `OVERLOADED`. */
+  const inTries = <T>(
+    { socket: { remoteAddress = '' } }: IncomingMessage,
+    attempt: () => T | undefined,
+  ): T | undefined => {
+    if (tries.isOver(remoteAddress))
+      throw new ApiError('OVERLOADED', 'Too many wrong keys came from here. Try again in a minute.');
+    const found = attempt();
+    if (found === undefined) tries.count(remoteAddress);
+    return found;
+  };
+
+  const listener = await openListener({
+    listen: { host, port: wanted },
+    connectionsMax: CONNECTIONS_MAX,
+    connectionsOfOneMax: CONNECTIONS_OF_ONE_MAX,
+    headerBytesMax: HEADER_BYTES_MAX,
+    onUnexpected,
+    serve(port) {
+      const checkSource = sourceCheck(host, port);
+      const cookie = cookieOf(port);
+      const sockets = createSocketDoor({
+        admit(request): Admission {
+          checkSource(request);
+          const key = cookie.in(request);
+          return (key === undefined ? undefined : inTries(request, () => enter(key))) ?? { dismissal: NO_KEY };
+        },
+        onUnexpected,
+        socketsMax: SOCKETS_MAX,
+      });
+      const takeCode = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
+        const body = v.safeParse(codeBody, await readJson(request, CODE_BODY_BYTES_MAX));
+        if (!body.success) throw new ApiError('BAD_REQUEST', 'The body is {"code": "…"}.');
+        const key = inTries(request, () => redeem(body.output.code));
+        if (key === undefined) throw new ApiError('UNAUTHORIZED', 'This code was used already, or is too old.');
+        response.setHeader('Set-Cookie', cookie.set(key));
+        sendJson(response, 200, {});
+      };
+      return {
+        async request(request, response) {
+          checkSource(request);
+          const { segments } = parseTarget(request.url ?? '');
+          if (request.method === 'POST' && segments.join('/') === 'v1/phone') return takeCode(request, response);
+          if (request.method !== 'GET' && request.method !== 'HEAD')
+            throw new ApiError('METHOD_NOT_ALLOWED', 'This address takes GET.');
+          if (segments[0] === 'v1') throw new ApiError('NOT_FOUND', 'There is nothing at this address.');
+          // A browser forgets a cookie 30 days after it was set, also one that is used every day.
+          const key = cookie.in(request);
+          if (key !== undefined && !segments.some((name) => name.includes('.')))
+            response.setHeader('Set-Cookie', cookie.set(key));
+          return serveFile(segments, response);
+        },
+        upgrade: sockets.upgrade,
+        stop: sockets.stop,
+      };
+    },
+  });
+  return { host, port: listener.port, address: `http://${bracketed(host)}:${listener.port}`, stop: listener.stop };
+}
+
+interface Cookie {
+  in(request: IncomingMessage): PhoneKey | undefined;
+  set(key: PhoneKey): string;
+}
+
+/** Browsers send cookies to every port of a host: the name tells the members of one computer apart. */
+function cookieOf(port: number): Cookie {
+  const name = `ringleaf-phone-${port}`;
+  const pattern = new RegExp(`(?:^|; )${name}=([0-9a-f]{16})\\.([\\w-]{43})(?:;|$)`);
+  return {
+    in({ headers }) {
+      const [, phoneId, key] = pattern.exec(headers.cookie ?? '') ?? [];
+      return phoneId === undefined || key === undefined ? undefined : { phoneId, key };
+    },
+    set: ({ phoneId, key }) =>
+      `${name}=${phoneId}.${key}; Path=/; Max-Age=${KEY_IDLE_MS / 1_000}; HttpOnly; SameSite=Strict`,
+  };
+}

@@ -1,0 +1,39 @@
+/** The keys that one client has open. It alone hears what others type in them, and they are closed when it goes. */
+import { ALL_KEYS } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+import type { Dispatch } from '../dispatch.ts';
+import { checkParams, PARAMS } from '../../formats/params.ts';
+
+interface OpenKey extends KeyName {
+  readonly window: string;
+}
+
+export class OpenKeys {
+  readonly #call: Dispatch['call'];
+  readonly #windows = new Map<string, OpenKey>();
+
+  constructor({ call }: Pick<Dispatch, 'call'>) {
+    this.#call = call;
+  }
+
+  /** Whether it hears of what is typed there. */
+  has({ bucket, key }: KeyName): boolean {
+    for (const one of this.#windows.values())
+      if (one.bucket === bucket && (one.key === key || one.key === ALL_KEYS || key === ALL_KEYS)) return true;
+    return false;
+  }
+
+  /** Before the call is made, so that no event of then on is missed. @throws ApiError `BAD_REQUEST`. */
+  take(params: unknown): void {
+    const { bucket, key, window, unsaved } = checkParams(PARAMS.sayTyping, params);
+    const id = JSON.stringify([bucket, key, window]);
+    if (unsaved === null) this.#windows.delete(id);
+    else this.#windows.set(id, { bucket, key, window });
+  }
+
+  close(): void {
+    // Without a team there is nobody to tell.
+    for (const one of this.#windows.values()) this.#call('sayTyping', { ...one, unsaved: null }).catch(() => undefined);
+    this.#windows.clear();
+  }
+}

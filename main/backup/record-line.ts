@@ -1,0 +1,95 @@
+/**
+ * A line that somebody wrote by hand, or a program for Ringleaf: `{"bucket", "key", "value", "contentType"?, "encoding"?}`.
+ * It has no past, so it is a new write. Of the key as it is now:
+ *
+ *     nothing there, or deleted          → written
+ *     this value there                   → present: the same file may be imported again
+ *     another one, which replaced this   → superseded
+ *     another one                        → written beside it, or, where the latest counts, over it
+ */
+import { createHash } from 'node:crypto';
+import * as v from 'valibot';
+import type { ExportOutcome, ImportOutcome } from '../../p2p/index.ts';
+import { ApiError } from '../contract/api-error.ts';
+import { memberSource } from '../formats/json-lines.ts';
+import { typeOfName } from '../formats/name-type.ts';
+import { toBucket, toKey } from '../formats/names.ts';
+import { checkParams } from '../formats/params.ts';
+import type { Reach } from '../engine/offline-fallback.ts';
+import { decodeValue, toContentType } from '../formats/values.ts';
+
+export interface RecordLine {
+  readonly kind: 'record';
+  readonly bucket: string;
+  readonly key: string;
+  readonly value: Uint8Array;
+  readonly contentType: string;
+  /** Says what would be written, and writes nothing. */
+  readonly dryRun: boolean;
+}
+
+const FIELDS = ['bucket', 'key', 'value', 'contentType', 'encoding'];
+const RECORD = v.object({
+  bucket: v.pipe(v.string(), v.transform(toBucket)),
+  key: v.pipe(v.string(), v.transform(toKey)),
+  value: v.unknown(),
+  contentType: v.exactOptional(v.pipe(v.string(), v.transform(toContentType))),
+  encoding: v.exactOptional(v.picklist(['utf8', 'base64'])),
+});
+const TEXT = 'text/plain; charset=utf-8';
+const JSON_TYPE = 'application/json';
+
+const NOTHING: ImportOutcome = { kind: 'imported', written: 0, present: 0, superseded: 0, changed: 0 };
+/** A key that was never written. */
+const UNKNOWN: ExportOutcome = { kind: 'exported', context: '', siblings: [] };
+const WRITE_ID_CHARS = 32;
+
+/**
+ * A text is the value itself. Anything else is JSON, spelled as it stands in the line.
+ * @param parsed The line's object. @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`.
+ */
+export function recordLine(parsed: object, source: Uint8Array, dryRun: boolean): RecordLine {
+  const stranger = Object.keys(parsed).find((name) => !FIELDS.includes(name));
+  if (stranger !== undefined)
+    throw new ApiError(
+      'BAD_REQUEST',
+      `${JSON.stringify(stranger.slice(0, 40))} is no field of a line: it has ${FIELDS.join(', ')}.`,
+    );
+  const { bucket, key, value, contentType, encoding = 'utf8' } = checkParams(RECORD, parsed);
+  if (value === null) throw new ApiError('BAD_REQUEST', 'value: null is none. To delete a record, use "ringleaf del".');
+  const bytes = decodeValue(
+    typeof value === 'string' ? value : memberSource(source, 'value'),
+    typeof value === 'string' ? encoding : 'utf8',
+  );
+  const usual = typeof value === 'string' ? (typeOfName(key, bytes) ?? TEXT) : JSON_TYPE;
+  return { kind: 'record', bucket, key, value: bytes, contentType: contentType ?? usual, dryRun };
+}
+
+/** @param isNew Nobody keeps anything of the key. @throws ApiError when it cannot be read or written now. */
+export async function importRecord(
+  reach: Reach,
+  { bucket, key, value, contentType, dryRun }: RecordLine,
+  isNew = false,
+): Promise<ImportOutcome> {
+  const name = { bucket, key };
+  const { context, siblings, away } = isNew ? UNKNOWN : await reach.export(name);
+  const nothing: ImportOutcome = { ...NOTHING, ...(away && { away }) };
+  const isThis = (other: { readonly value: Uint8Array | undefined }): boolean =>
+    other.value !== undefined && Buffer.compare(other.value, value) === 0;
+  if (siblings.some(isThis)) return { ...nothing, present: 1 };
+  const isGone = siblings.every((sibling) => sibling.value === undefined);
+  if (!isGone) {
+    const { versions } = await reach.history(name);
+    if (versions.some(isThis)) return { ...nothing, superseded: 1 };
+  }
+  if (!dryRun) {
+    // The id follows from the state that decided: a retry is the same write, the same line after a deletion is another.
+    const writeId = createHash('sha256')
+      .update(`${context}\0${contentType}\0`)
+      .update(value)
+      .digest('hex')
+      .slice(0, WRITE_ID_CHARS);
+    await reach.write({ ...name, value, contentType, writeId, ...(isGone && context !== '' && { context }) });
+  }
+  return { ...nothing, written: 1 };
+}

@@ -1,0 +1,227 @@
+/**
+ * The records of a data folder without its member, as a backup: of one whose key nobody can open, or of a store that
+ * was set aside. Records are not encrypted on disk, so nothing but the folder is needed.
+ *
+ * It has what an export of the team would have, and what the device kept for others that were away. An import merges:
+ * contexts say which writes each value had seen, so an older state takes nothing back.
+ *
+ * Of a store that was set aside because it may hold what the team has deleted and forgotten, only some writes are wanted, and
+ * the files that they name, whose parts may be older.
+ */
+import { existsSync, readdirSync } from 'node:fs';
+import { access, constants, mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import {
+  decodeBucketRecord,
+  type ExportOutcome,
+  type KeyRef,
+  PARTS_BUCKET,
+  type Store,
+  storedBackups,
+  type Team,
+  TEAM_NONCE_BYTES,
+  type WritesOfActor,
+} from '../../p2p/index.ts';
+import { PARTITIONS_MAX } from '../../p2p/bounds.ts';
+import { openStore, readAt, readTable, type ReadAt } from '../../storage/index.ts';
+import { keyLine, settingsLine } from './backup-line.ts';
+import { ASKED_BUCKET } from '../records/everywhere.ts';
+import { decodeManifest } from '../formats/manifest.ts';
+import { decodeCharter } from '../device/team-credentials.ts';
+import { readIfThere, STORE_DIR } from '../device/data-dir.ts';
+import { CHARTER_FILE, CHARTER_ROW, formerTeam } from '../device/new-identity.ts';
+
+/** Objects in memory at once: each may be a part of a file. */
+const PAGE = 8;
+/** Rows of the index at once. */
+const LISTED = 1_000;
+const PAGE_BYTES = 8 * 1024 * 1024;
+
+export interface StoredRecords {
+  /** Of a backup, each with its line feed. To be read once. */
+  readonly lines: AsyncIterable<string>;
+  /** What people are to know of the files. */
+  readonly warnings: readonly string[];
+  /** Once the lines were read: whether records are left out because they are damaged. */
+  readonly lacksSome: () => boolean;
+  readonly close: () => Promise<void>;
+}
+
+/**
+ * @param folder A data folder, or a store in one.
+ * @param writes Only values and deletions that were written by these.
+ * @returns `undefined` if there is no store in it.
+ * @throws as `openStore`, for one that a member runs on.
+ */
+export async function openStoredRecords(
+  folder: string,
+  writes?: readonly WritesOfActor[],
+  disk: Disk = { isReadOnly, readAt },
+): Promise<StoredRecords | undefined> {
+  const dir = [join(folder, STORE_DIR), folder].find(isStore);
+  if (dir === undefined) return undefined;
+  const { store, hasGaps, close } = (await disk.isReadOnly(dir)) ? await openCopy(dir, disk) : await openInPlace(dir);
+  let isWhole = !hasGaps;
+  const all = { ...(await teamOf(store, dir)), writes, onMissing: () => (isWhole = false) };
+  return {
+    lines: linesOf(store, all),
+    warnings: store.identity.warnings,
+    lacksSome: () => !isWhole || store.counts().corrupt > 0,
+    close,
+  };
+}
+
+/** LevelDB would make an empty database of any other folder. */
+function isStore(dir: string): boolean {
+  return existsSync(dir) && readdirSync(dir).some((name) => /^\d+\.(ldb|log)$/.test(name));
+}
+
+interface Disk {
+  readonly isReadOnly: (dir: string) => Promise<boolean>;
+  readonly readAt: ReadAt;
+}
+
+interface Opened {
+  readonly store: Store;
+  /** Parts of its files could not be read. */
+  readonly hasGaps: boolean;
+  readonly close: () => Promise<void>;
+}
+
+async function openInPlace(dir: string): Promise<Opened> {
+  const store = await openStore({ dir });
+  return { store, hasGaps: store.identity.hasGaps === true, close: () => store.close() };
+}
+
+/** A store is written to when it is opened. A disk that fails may take no writes any more, and give nearly all that it has. */
+async function openCopy(dir: string, disk: Disk): Promise<Opened> {
+  const folder = await mkdtemp(join(tmpdir(), 'ringleaf-'));
+  const remove = (): Promise<void> => rm(folder, { recursive: true, force: true });
+  try {
+    const copy = join(folder, STORE_DIR);
+    await mkdir(copy);
+    let lacksLog = false;
+    for (const name of await readdir(dir)) {
+      const file = await readTable(join(dir, name), disk.readAt);
+      if (file === undefined) throw new Error(`${name} cannot be read`);
+      // Tables have checksums that tell of a gap. Zeros in a log pass for room that was never written.
+      lacksLog ||= file.hasGaps && name.endsWith('.log');
+      await writeFile(join(copy, name), file.bytes, { mode: 0o600 });
+    }
+    const { store, hasGaps, close } = await openInPlace(copy);
+    return { store, hasGaps: hasGaps || lacksLog, close: () => close().finally(remove) };
+  } catch (error) {
+    await remove();
+    throw error;
+  }
+}
+
+function isReadOnly(dir: string): Promise<boolean> {
+  return access(dir, constants.W_OK).then(
+    () => false,
+    (error: unknown) => error instanceof Error && 'code' in error && error.code === 'EROFS',
+  );
+}
+
+/** Whom contexts are sealed for. Without its charter a store is read all the same, as that of another team. */
+async function teamOf(store: Store, dir: string): Promise<Pick<Team, 'nonce' | 'partitions'>> {
+  const row = (await store.meta(CHARTER_ROW)).find(({ name }) => name === CHARTER_ROW);
+  const charter = row?.bytes ?? (await formerTeam(store)) ?? (await readIfThere(join(dirname(dir), CHARTER_FILE)));
+  return charter === undefined
+    ? { nonce: new Uint8Array(TEAM_NONCE_BYTES), partitions: PARTITIONS_MAX }
+    : decodeCharter(charter).team;
+}
+
+interface Wanted extends Pick<Team, 'nonce' | 'partitions'> {
+  readonly writes: readonly WritesOfActor[] | undefined;
+  /** The index has records that are not there. */
+  readonly onMissing: () => void;
+}
+
+/** Settings come before the keys that are placed by them, and contents of files before the files. */
+async function* linesOf(store: Store, { writes, onMissing, ...team }: Wanted): AsyncGenerator<string> {
+  for (const { bytes } of await store.meta('bucket/')) {
+    const { bucket, settings } = decodeBucketRecord(bytes);
+    if (bucket !== ASKED_BUCKET) yield settingsLine(bucket, settings);
+  }
+  const [anyOf, backupOf] = [storedBackups(team), storedBackups(team, writes)];
+  const files = writes === undefined ? new Set<string>() : await filesIn(store, team.partitions, backupOf);
+  let missing = await countListed(store);
+  for (const areParts of [true, false]) {
+    for await (const { ref, object, target } of objects(store, team.partitions)) {
+      if (areParts && target === undefined) missing -= 1;
+      if ((ref.bucket === PARTS_BUCKET) !== areParts) continue;
+      const backup = areParts && files.has(ref.key.split('/')[1] ?? '') ? anyOf(ref, object) : backupOf(ref, object);
+      if (backup !== undefined && isWorthALine(backup, areParts)) yield keyLine(ref.bucket, ref.key, backup);
+    }
+  }
+  if (missing > 0) onMissing();
+}
+
+/** Keys in the index, deleted ones and parts of files included. */
+async function countListed(store: Store): Promise<number> {
+  let count = 0;
+  for (const bucket of await store.buckets()) {
+    let page: Awaited<ReturnType<Store['list']>> = [];
+    do {
+      page = await store.list({ bucket, prefix: '', after: page.at(-1)?.key, limit: LISTED, conflictsOnly: false });
+      count += page.length;
+    } while (page.length > 0);
+  }
+  return count;
+}
+
+/** Ids of the files that are among the records. */
+async function filesIn(
+  store: Store,
+  partitions: number,
+  backupOf: ReturnType<typeof storedBackups>,
+): Promise<ReadonlySet<string>> {
+  const ids = new Set<string>();
+  for await (const { ref, object } of objects(store, partitions)) {
+    if (ref.bucket === PARTS_BUCKET) continue;
+    for (const { value, contentType } of backupOf(ref, object)?.siblings ?? []) {
+      const file = value && decodeManifest(value, contentType);
+      if (file !== undefined) ids.add(file.id);
+    }
+  }
+  return ids;
+}
+
+/** Nobody needs the deletion of a part. */
+function isWorthALine({ siblings }: ExportOutcome, isPart: boolean): boolean {
+  return siblings.length > 0 && (!isPart || siblings.some(({ value }) => value !== undefined));
+}
+
+interface Found {
+  readonly ref: KeyRef;
+  readonly object: Uint8Array;
+  /** Whom it is kept for; `undefined`: this device. */
+  readonly target?: string;
+}
+
+async function* objects(store: Store, partitions: number): AsyncGenerator<Found> {
+  for (let partition = 0; partition < partitions; partition += 1) {
+    let page: readonly Found[] = [];
+    do {
+      page = await store.scanPartition(partition, page.at(-1)?.ref, PAGE);
+      yield* page;
+    } while (page.length > 0);
+  }
+  for (const target of await store.hintTargets()) {
+    let hints: readonly Found[] = [];
+    do {
+      hints = await store.hints({ target, afterId: hints.at(-1)?.ref.id, limit: PAGE, bytesMax: PAGE_BYTES });
+      for (const hint of hints) if (!(await hasOwnCopy(store, hint.ref))) yield hint;
+    } while (hints.length > 0);
+  }
+}
+
+/** It then has all that the hint has, and a backup has each record once. A damaged copy is none. */
+function hasOwnCopy(store: Store, ref: KeyRef): Promise<boolean> {
+  return store.read(ref).then(
+    (object) => object !== undefined,
+    () => false,
+  );
+}

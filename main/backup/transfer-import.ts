@@ -1,0 +1,348 @@
+/**
+ * Import: a causal write a key, never a rollback; `p2p/causality/import-plan.ts` says
+ * what becomes of each sibling. Lines of different keys are imported in waves, those of one
+ * key in turn; settings before what follows them, because keys are placed by them.
+ *
+ *     lines ──► next wave ─┐ when the one before it is done
+ *                          └─► which keys are new, reads of the others, then all writes
+ *
+ * Messages and commits of the same moment share a packet, a batch and an fsync, here and at each member that
+ * keeps a copy. Lines that start one by one, as others end, would each pay for their own.
+ */
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import { PARTS_BUCKET, type Outcome } from '../../p2p/index.ts';
+import { decodeManifest, type Manifest } from '../formats/manifest.ts';
+import { Parts } from '../files/parts.ts';
+import { ReturningFiles } from '../files/returning-files.ts';
+import type { ScarceFiles } from '../files/scarce-files.ts';
+import type { Engine } from '../engine/engine.ts';
+import { expect } from '../engine/answers.ts';
+import { ApiError, errorBody } from '../contract/api-error.ts';
+import { Away } from '../engine/away.ts';
+import type { ImportCommand } from './backup-line.ts';
+import { importCommand, LINE_BYTES_MAX } from './backup-line.ts';
+import { bringBack } from './overwrite.ts';
+import { beginBucket } from '../records/everywhere.ts';
+import type { ApiErrorBody, ImportReport } from '../contract/index.ts';
+import type { FileLine } from '../formats/json-lines.ts';
+import { splitLines } from '../formats/json-lines.ts';
+import { NewKeys } from '../engine/new-keys.ts';
+import { executePatiently } from '../engine/backoff.ts';
+import { Reach } from '../engine/offline-fallback.ts';
+import { importRecord } from './record-line.ts';
+import { toUtf8 } from '../formats/utf8-body.ts';
+import { WaveSize } from '../engine/batch-size.ts';
+
+/** The line keeps the time of the write that it was exported from, so it can not be the later one. */
+const CHANGED =
+  'The value was changed in the file, and not written: in this bucket the latest write counts, and the line has the time of the one that is there. A line with bucket, key and value alone is a new write.';
+const FAILURES_MAX = 100;
+/** Lines end in any order: a few more than are told are kept. */
+const FAILURES_KEPT = 2 * FAILURES_MAX;
+/** Devices that do not answer may only be busy, so lines wait for them, but no longer than this, … */
+const DEVICES_MS = 10_000;
+/** … and not again so soon: some keys may have all their devices away for hours, while others are written. */
+const WAIT_AGAIN_MS = 60_000;
+const ASK_AGAIN_MS = 500;
+/** Of all lines in memory; a longer one goes alone. */
+const BYTES_AT_ONCE = 16 * 1024 * 1024;
+
+interface Waiting {
+  readonly line: FileLine;
+  readonly command: Exclude<ImportCommand, { readonly kind: 'import-bucket' }>;
+}
+
+/** An import that is under way. */
+export interface Importing {
+  /** The report so far. */
+  soFar(): ImportReport;
+  /** The final report, once no line is under way any more: also after the body broke off. */
+  settled(): Promise<ImportReport>;
+  /** @throws ApiError when the body broke off. */
+  readonly done: Promise<ImportReport>;
+}
+
+export interface ImportChoice {
+  /** Says what would be written, and writes nothing. */
+  readonly dryRun: boolean;
+  /** Also writes what was replaced since, over what is there now. */
+  readonly bringBack?: boolean;
+  /** While others are away, this device is enough. It notes the files whose contents it then has alone. */
+  readonly alone?: Pick<ScarceFiles, 'note'>;
+  /** Content type by the sender; its charset counts where the body has no mark. */
+  readonly contentType?: string | undefined;
+}
+
+export function importLines(engine: Engine, body: AsyncIterable<Buffer>, choice: ImportChoice): Promise<ImportReport> {
+  return startImport(engine, body, choice).done;
+}
+
+export function startImport(
+  engine: Engine,
+  body: AsyncIterable<Buffer>,
+  { contentType, ...choice }: ImportChoice,
+): Importing {
+  const run = new ImportRun(engine, choice);
+  const take = async (): Promise<ImportReport> => {
+    try {
+      for await (const line of splitLines(toUtf8(body, contentType), LINE_BYTES_MAX)) await run.take(line);
+      return await run.settled();
+    } finally {
+      void run.end();
+    }
+  };
+  return { soFar: () => run.soFar(), settled: () => run.settled(), done: take() };
+}
+
+class ImportRun {
+  readonly #engine: Engine;
+  readonly #isHereEnough: boolean;
+  readonly #reach: Reach;
+  readonly #parts: Parts;
+  readonly #dryRun: boolean;
+  readonly #bringsBack: boolean;
+  readonly #failed: { line: number; error: ApiErrorBody }[] = [];
+  readonly #counts = { lines: 0, written: 0, present: 0, superseded: 0, changed: 0, failures: 0 };
+  readonly #settings = { written: 0, kept: 0 };
+  readonly #away = new Away();
+  #broughtBack = 0;
+  readonly #returning: ReturningFiles;
+  /** Lines that wait for their wave, by bucket and key. */
+  readonly #next = new Map<string, Waiting>();
+  readonly #newKeys: NewKeys;
+  readonly #begun = new Map<string, Promise<unknown>>();
+  /** The wave that is under way. */
+  #wave: Promise<void> | undefined;
+  readonly #size = new WaveSize();
+  #bytes = 0;
+  /** When lines began to wait for devices. */
+  #silentMs: number | undefined;
+
+  constructor(engine: Engine, { dryRun, bringBack: bringsBack = false, alone }: ImportChoice) {
+    this.#engine = engine;
+    this.#isHereEnough = alone !== undefined;
+    this.#reach = new Reach(engine, this.#isHereEnough);
+    this.#parts = new Parts(engine);
+    this.#returning = new ReturningFiles(this.#parts, dryRun, alone);
+    this.#newKeys = new NewKeys(engine, (page) => this.#away.note(page));
+    this.#dryRun = dryRun;
+    this.#bringsBack = bringsBack;
+  }
+
+  /** Resolves when there is room for the next line. */
+  async take(line: FileLine): Promise<void> {
+    this.#counts.lines += 1;
+    let command: ImportCommand;
+    try {
+      command = importCommand(line, this.#dryRun);
+    } catch (error) {
+      this.#fail(line, error);
+      return;
+    }
+    if (command.kind === 'import-bucket') {
+      await this.#idle();
+      await this.#carryOut(line, command);
+      return;
+    }
+    // A file is to be there when its parts are.
+    if (filesIn(command).length > 0) await this.#idle();
+    const id = `${command.bucket}\0${command.key}`;
+    while (this.#next.has(id)) await this.#wave;
+    this.#bytes += line.bytes?.length ?? 0;
+    this.#next.set(id, { line, command });
+    // At the end of the turn: what has come together goes out together.
+    this.#wave ??= nextTurn().then(() => this.#goOut());
+    while (this.#next.size >= this.#size.keys || (this.#bytes > BYTES_AT_ONCE && this.#next.size > 0)) await this.#wave;
+  }
+
+  async settled(): Promise<ImportReport> {
+    await this.#idle();
+    return this.soFar();
+  }
+
+  /** No line comes any more; some may be under way if the body broke off. */
+  async end(): Promise<void> {
+    await this.#idle();
+    this.#size.end();
+  }
+
+  soFar(): ImportReport {
+    const failed = this.#failed.toSorted((a, b) => a.line - b.line).slice(0, FAILURES_MAX);
+    return {
+      dryRun: this.#dryRun,
+      ...this.#counts,
+      settings: { ...this.#settings },
+      failed,
+      ...(this.#bringsBack && { broughtBack: this.#broughtBack }),
+      ...this.#away.field,
+    };
+  }
+
+  async #idle(): Promise<void> {
+    while (this.#wave !== undefined) await this.#wave;
+  }
+
+  async #goOut(): Promise<void> {
+    const beganMs = performance.now();
+    const lines = [...this.#next.values()];
+    this.#next.clear();
+    const newKeys = await this.#newKeys.among(lines.map(({ command }) => command));
+    await Promise.all(
+      lines.map(async ({ line, command }) => {
+        await this.#carryOut(line, command, newKeys.has(command));
+        this.#bytes -= line.bytes?.length ?? 0;
+      }),
+    );
+    this.#size.took(performance.now() - beganMs);
+    this.#wave = this.#next.size > 0 ? this.#goOut() : undefined;
+  }
+
+  /** Never rejects: what goes wrong is the line's own. */
+  async #carryOut(line: FileLine, asked: ImportCommand, isNew = false, hasWaited = false): Promise<void> {
+    try {
+      await this.#write(line, asked, isNew);
+      // Only such a line tells that devices are back: others may have had theirs all the time.
+      if (hasWaited) this.#silentMs = undefined;
+    } catch (error) {
+      if (
+        error instanceof ApiError &&
+        error.code === 'QUORUM_UNREACHABLE' &&
+        !this.#areAway(error.facts.silent) &&
+        (await this.#mayBeBack(hasWaited))
+      )
+        await this.#carryOut(line, asked, false, true);
+      else this.#fail(line, error);
+    }
+  }
+
+  async #write(line: FileLine, asked: ImportCommand, isNew: boolean): Promise<void> {
+    if (asked.kind === 'import' && asked.bucket === PARTS_BUCKET) {
+      await this.#restorePart(asked);
+      return;
+    }
+    if (asked.kind === 'record') await this.#begin(asked.bucket);
+    const command = await this.#renamed(asked);
+    if (command.kind !== 'import-bucket' && !this.#dryRun) await this.#claimFiles(command);
+    const outcome =
+      command.kind === 'record' ? importRecord(this.#reach, command, isNew) : this.#import(command, isNew);
+    this.#count(line, command, await this.#broughtBackOf(command, await outcome));
+  }
+
+  /** A folder that somebody makes in a window is on every device. The settings of a backup come with it. */
+  async #begin(bucket: string): Promise<void> {
+    if (!this.#isHereEnough || this.#dryRun) return;
+    const begun = this.#begun.get(bucket) ?? beginBucket(this.#engine, bucket);
+    this.#begun.set(bucket, begun);
+    // A line that comes later tries it again.
+    begun.catch(() => this.#begun.delete(bucket));
+    await begun;
+  }
+
+  #import(command: Exclude<ImportCommand, { readonly kind: 'record' }>, isNew: boolean): Promise<Outcome> {
+    if (command.kind === 'import-bucket') return executePatiently(this.#engine, command);
+    return executePatiently(this.#engine, {
+      ...command,
+      ...(this.#isHereEnough && { acceptsStale: true }),
+      ...(isNew && { isNew }),
+    });
+  }
+
+  /** Somebody at a window need not wait for devices that are known to be off. */
+  #areAway(silent: readonly string[] = []): boolean {
+    if (!this.#isHereEnough || silent.length === 0) return false;
+    const alive = new Set(
+      this.#engine
+        .members()
+        .filter(({ liveness }) => liveness === 'alive')
+        .map(({ record }) => record.member),
+    );
+    return silent.every((member) => !alive.has(member));
+  }
+
+  /** Too few devices answered. @returns after a while whether to ask them again. */
+  async #mayBeBack(hasWaited: boolean): Promise<boolean> {
+    const nowMs = performance.now();
+    if (this.#silentMs === undefined || (!hasWaited && nowMs - this.#silentMs >= WAIT_AGAIN_MS)) this.#silentMs = nowMs;
+    if (nowMs - this.#silentMs >= DEVICES_MS) return false;
+    await sleep(ASK_AGAIN_MS);
+    return true;
+  }
+
+  /** Writes a line after all whose write was left out. */
+  async #broughtBackOf(command: ImportCommand, outcome: Outcome): Promise<Outcome> {
+    if (
+      !this.#bringsBack ||
+      command.kind === 'import-bucket' ||
+      outcome.kind !== 'imported' ||
+      outcome.superseded + outcome.changed === 0
+    )
+      return outcome;
+    const { bucket, key } = command;
+    const brought = await bringBack(
+      this.#reach,
+      { bucket, key },
+      command.kind === 'record' ? [command] : command.siblings,
+      this.#dryRun,
+    );
+    if (brought === 0) return outcome;
+    this.#broughtBack += Math.max(0, brought - outcome.written);
+    return { ...outcome, superseded: 0, changed: 0 };
+  }
+
+  /** @throws ApiError where the line has nothing but files whose parts are not there: nobody could open them. */
+  async #claimFiles(command: Exclude<ImportCommand, { readonly kind: 'import-bucket' }>): Promise<void> {
+    const files = filesIn(command);
+    const checks = files.map((file) => this.#parts.mustBeThere(file));
+    const failed = (await Promise.allSettled(checks)).filter(({ status }) => status === 'rejected');
+    if (failed.length === valuesIn(command).length) await checks[0];
+    for (const { id } of files) await this.#parts.claim(id, command, 'kept');
+  }
+
+  /** Files come back under ids that are good for them. */
+  async #renamed(command: ImportCommand): Promise<ImportCommand> {
+    if (filesIn(command).length === 0 || command.kind === 'import-bucket') return command;
+    if (command.kind === 'record') return this.#returning.renamed(command, command);
+    return {
+      ...command,
+      siblings: await Promise.all(command.siblings.map((sibling) => this.#returning.renamed(command, sibling))),
+    };
+  }
+
+  async #restorePart({ key, siblings }: Extract<ImportCommand, { readonly kind: 'import' }>): Promise<void> {
+    const part = siblings.find(({ value }) => value !== undefined);
+    if (part?.value !== undefined) await this.#returning.restorePart(key, part.value, part.contentType);
+  }
+
+  #count(line: FileLine, { kind }: ImportCommand, outcome: Outcome): void {
+    if (kind === 'import-bucket') {
+      this.#settings[expect(outcome, 'bucket-imported').isTaken ? 'written' : 'kept'] += 1;
+      return;
+    }
+    const imported = expect(outcome, 'imported');
+    const { written, present, superseded, changed } = imported;
+    this.#away.note(imported);
+    this.#counts.written += written;
+    this.#counts.present += present;
+    this.#counts.superseded += superseded;
+    this.#counts.changed += changed;
+    if (changed > 0) this.#fail(line, new ApiError('NOT_LATER', CHANGED));
+  }
+
+  #fail({ number }: FileLine, error: unknown): void {
+    this.#counts.failures += 1;
+    if (this.#failed.length < FAILURES_KEPT) this.#failed.push({ line: number, error: errorBody(error) });
+  }
+}
+
+/** Files that a line brings under its key. */
+function filesIn(command: ImportCommand): readonly Manifest[] {
+  return valuesIn(command).flatMap(({ value, contentType }) => (value && decodeManifest(value, contentType)) ?? []);
+}
+
+/** What is no deletion. */
+function valuesIn(
+  command: ImportCommand,
+): readonly { readonly value: Uint8Array | undefined; readonly contentType: string }[] {
+  if (command.kind === 'import-bucket') return [];
+  return (command.kind === 'record' ? [command] : command.siblings).filter(({ value }) => value !== undefined);
+}

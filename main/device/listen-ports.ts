@@ -1,0 +1,98 @@
+/**
+ * The port that a member listens on, over restarts. What others know of it is the address in its signed
+ * record, so `tcp/0` means the port of that record. Another port is taken only where something else
+ * listens there now, and the record then says so.
+ */
+import { randomInt } from 'node:crypto';
+import { createServer } from 'node:net';
+import { ApiError } from '../contract/api-error.ts';
+
+const LISTEN = /^\/(ip4|ip6)\/([^/]+)\/tcp\/(\d+)$/;
+/** Below the ports of outgoing connections (from 32,768 on Linux, 49,152 elsewhere): one of those may hold a port at the next start. */
+const OWN_PORTS = { first: 20_000, last: 32_767 } as const;
+const PICKS_MAX = 16;
+const WILDCARDS: readonly string[] = ['0.0.0.0', '::'];
+
+export interface ListenPlan {
+  /** Multiaddrs to listen on. */
+  readonly listen: readonly string[];
+  /** Ports that this device had before, and that something else holds now. */
+  readonly lost: readonly number[];
+}
+
+/** @param recorded The addresses that this member told last; none at its first start. */
+export async function planListening(listen: readonly string[], recorded: readonly string[]): Promise<ListenPlan> {
+  const planned: string[] = [];
+  const lost = new Set<number>();
+  let lastPort: number | undefined;
+  for (const address of listen) {
+    const [, family = '', host = '', port] = LISTEN.exec(address) ?? [];
+    if (port !== '0') {
+      planned.push(address);
+      continue;
+    }
+    const isUnplanned = (one: number): boolean => !planned.includes(at(family, host, one));
+    const known = portsIn(recorded, family, host).find(isUnplanned);
+    // IPv6 shares the port of IPv4, so that one firewall rule covers both.
+    const shared = host === '::' && lastPort !== undefined && isUnplanned(lastPort) ? lastPort : undefined;
+    lastPort = await keptPort(host, known ?? shared);
+    // If no port works, the host is unavailable, as `::` is on a system without IPv6.
+    if (known !== undefined && lastPort !== known && lastPort !== 0) lost.add(known);
+    planned.push(at(family, host, lastPort));
+  }
+  return { listen: planned, lost: [...lost] };
+}
+
+/** An address with a port of its own is where others look for this device: no other will do. @throws ApiError `CANNOT_LISTEN`. */
+export async function mustListen(listen: readonly string[]): Promise<void> {
+  for (const address of listen) {
+    const [, , host, port] = LISTEN.exec(address) ?? [];
+    const obstacle = host === undefined || port === '0' ? undefined : await obstacleAt(host, Number(port));
+    if (obstacle === undefined) continue;
+    const why =
+      'code' in obstacle && obstacle.code === 'EADDRINUSE'
+        ? 'something else listens there. Stop it'
+        : `${obstacle.message}. Mend that`;
+    throw new ApiError(
+      'CANNOT_LISTEN',
+      `This device cannot listen on ${address}: ${why}, or start Ringleaf with another --listen.`,
+    );
+  }
+}
+
+/** The one that was had before, or else one that is likely to be free at the next start, too; 0 = the system has to pick. */
+export async function keptPort(host: string, known: number | undefined): Promise<number> {
+  if (known !== undefined && (await canListen(host, known))) return known;
+  for (let picks = 0; picks < PICKS_MAX; picks += 1) {
+    const port = randomInt(OWN_PORTS.first, OWN_PORTS.last + 1);
+    if (await canListen(host, port)) return port;
+  }
+  return 0;
+}
+
+async function canListen(host: string, port: number): Promise<boolean> {
+  return (await obstacleAt(host, port)) === undefined;
+}
+
+/** Resolves with what keeps this process from listening there now. */
+function obstacleAt(host: string, port: number): Promise<Error | undefined> {
+  return new Promise((resolve) => {
+    const server = createServer();
+    server.once('error', resolve);
+    server.listen({ host, port, exclusive: true, ipv6Only: host.includes(':') }, () =>
+      server.close(() => resolve(undefined)),
+    );
+  });
+}
+
+function portsIn(recorded: readonly string[], family: string, host: string): readonly number[] {
+  const ports = recorded.flatMap((address) => {
+    const [, kind, place, port] = LISTEN.exec(address.replace(/\/p2p\/.*$/, '')) ?? [];
+    return kind === family && (WILDCARDS.includes(host) || place === host) ? [Number(port)] : [];
+  });
+  return [...new Set(ports)];
+}
+
+function at(family: string, host: string, port: number): string {
+  return `/${family}/${host}/tcp/${port}`;
+}

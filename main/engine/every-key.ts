@@ -1,0 +1,75 @@
+/** All keys of a bucket in order, each read as its caller needs it: whole, or with a failure. */
+import type { IndexEntry, ListOutcome } from '../../p2p/index.ts';
+import type { Engine } from './engine.ts';
+import { expect } from './answers.ts';
+import { ApiError } from '../contract/api-error.ts';
+import { KEYS_LIMIT_MAX } from '../formats/params.ts';
+import { executeHearingAll, executePatiently } from './backoff.ts';
+
+/** Keys read at once; they keep their order. */
+const KEYS_AT_ONCE = 16;
+
+export interface Walk<T> {
+  readonly bucket: string;
+  readonly prefix?: string;
+  /** Keys of which only deletions are left, too. */
+  readonly withDeleted: boolean;
+  /** Takes what is here, where too few owners are there to know that it is all. */
+  readonly acceptsStale: boolean;
+  /** Ends with a failure where devices are away that may have keys which nobody else has. */
+  readonly mustHearAll: boolean;
+  /** Told of those devices. */
+  readonly onAway?: (page: ListOutcome) => void;
+  /** Others are not read. */
+  readonly only?: (entry: IndexEntry) => boolean;
+  readonly read: (key: string) => Promise<T>;
+}
+
+/** @throws ApiError when a partition or a key cannot be read. */
+export async function* everyKey<T>(
+  engine: Engine,
+  { bucket, prefix = '', withDeleted, acceptsStale, mustHearAll, onAway, only = () => true, read }: Walk<T>,
+): AsyncGenerator<{ readonly key: string; readonly found: T }, void> {
+  let after: string | undefined;
+  do {
+    const page = {
+      kind: 'list',
+      bucket,
+      prefix,
+      limit: KEYS_LIMIT_MAX,
+      withDeleted,
+      isThorough: true,
+      ...(after !== undefined && { after }),
+    } as const;
+    const outcome = expect(await (mustHearAll ? executeHearingAll : executePatiently)(engine, page), 'listed');
+    const { entries, next, partial, isMaybeStale = false } = outcome;
+    if (!acceptsStale) mustBeWhole(partial, isMaybeStale, outcome.away);
+    onAway?.(outcome);
+    yield* readKeys(
+      entries.filter(only).map(({ key }) => key),
+      read,
+    );
+    after = next;
+  } while (after !== undefined);
+}
+
+/** Reads several keys at a time, and yields them in the given order. */
+export async function* readKeys<T>(
+  keys: readonly string[],
+  read: Walk<T>['read'],
+): AsyncGenerator<{ readonly key: string; readonly found: T }, void> {
+  for (let from = 0; from < keys.length; from += KEYS_AT_ONCE) {
+    yield* await Promise.all(
+      keys.slice(from, from + KEYS_AT_ONCE).map(async (key) => ({ key, found: await read(key) })),
+    );
+  }
+}
+
+/** @param isMaybeStale Of some partition too few owners answered: keys may be missing. @param silent Owners that did not. */
+export function mustBeWhole(partial: readonly number[], isMaybeStale = false, silent?: readonly string[]): void {
+  const facts = { needed: Math.max(1, partial.length), acks: 0, durable: 0, ...(silent && { silent }) };
+  if (partial.length > 0)
+    throw new ApiError('QUORUM_UNREACHABLE', `${partial.length} partitions cannot be reached now.`, facts);
+  if (isMaybeStale)
+    throw new ApiError('QUORUM_UNREACHABLE', 'Too few devices are there to be sure that no record is missing.', facts);
+}

@@ -1,0 +1,37 @@
+/**
+ * Finds one version of a key. One device that has it is enough, and mostly this one has. A device whose disk refuses
+ * writes lacks what others have written since, and no history has what is not replaced yet: so the others are asked last.
+ */
+import { ApiError } from '../contract/api-error.ts';
+import type { HistoryResult, KeyName, ReadResult, Sibling } from '../contract/index.ts';
+
+export interface Asked {
+  readonly get: (params: KeyName & { readonly r?: 'one' }) => ReadResult | Promise<ReadResult>;
+  readonly history: (
+    params: KeyName & { readonly r: 'one'; readonly withOlder: true },
+  ) => HistoryResult | Promise<HistoryResult>;
+}
+
+/** @returns `undefined`: nobody has it. @throws ApiError `QUORUM_UNREACHABLE` where too few devices are there to know. */
+export async function findVersion({ get, history }: Asked, name: KeyName, dot: string): Promise<Sibling | undefined> {
+  const isIt = (one: Sibling): boolean => one.dot === dot;
+  const r = 'one';
+  const here = (await get({ ...name, r })).siblings.find(isIt);
+  if (here !== undefined) return here;
+  const earlier = await history({ ...name, r, withOlder: true });
+  return earlier.versions.find(isIt) ?? (await get(name)).siblings.find(isIt) ?? versionIn(earlier, dot);
+}
+
+/** The same for who has looked at what is not replaced yet. */
+export function versionIn({ versions, replies, partial }: HistoryResult, dot: string): Sibling | undefined {
+  const found = versions.find((one) => one.dot === dot);
+  const silent = partial?.silent ?? [];
+  if (found !== undefined || silent.length === 0) return found;
+  const asked = new Set([...replies.map(({ member }) => member), ...silent]).size;
+  const facts = { needed: asked, acks: asked - silent.length, durable: 0, silent };
+  throw new ApiError(
+    'QUORUM_UNREACHABLE',
+    `Nobody who answered has this version. Devices that may have it did not answer: ${silent.length}.`,
+    facts,
+  );
+}

@@ -1,0 +1,155 @@
+/**
+ * Text out of bytes as people save them: the one place that knows encodings. In this order:
+ *
+ *     a mark at the start (UTF-8, UTF-16)        Notepad, PowerShell, spreadsheets
+ *     UTF-8, where all bytes are                 nearly everything else
+ *     the charset that the content type names    a guess where the bytes cannot be it
+ *     UTF-16 without a mark                      every other byte of Latin text is 0
+ *     UTF-8 with some wrong bytes                cut off or damaged: each is shown as U+FFFD
+ *     the code page of this device's language    "ANSI" of Windows: Windows-1252 in Western Europe
+ *
+ * The last three are guesses, and whoever shows such a text says so. Short notes tell their language
+ * badly, and a team mostly writes one: so its device decides, and no statistics.
+ */
+import type { TextReading } from '../contract/index.ts';
+
+const MARKS: readonly (readonly [charset: string, mark: readonly number[]])[] = [
+  ['utf-8', [0xef, 0xbb, 0xbf]],
+  ['utf-16le', [0xff, 0xfe]],
+  ['utf-16be', [0xfe, 0xff]],
+];
+
+/** The code page that "ANSI" means where the system speaks the language; elsewhere it is Windows-1252. */
+const CODE_PAGES: readonly (readonly [charset: string, languages: string])[] = [
+  ['windows-1250', 'bs cs hr hu pl ro sk sl sq'],
+  ['windows-1251', 'be bg kk ky mk mn ru sr tg tt uk'],
+  ['windows-1253', 'el'],
+  ['windows-1254', 'az tr'],
+  ['windows-1255', 'he yi'],
+  ['windows-1256', 'ar fa ps ur'],
+  ['windows-1257', 'et lt lv'],
+  ['windows-1258', 'vi'],
+  ['windows-874', 'th'],
+  ['shift_jis', 'ja'],
+  ['euc-kr', 'ko'],
+  ['gbk', 'zh'],
+];
+const WESTERN = 'windows-1252';
+
+/** Types that may be text; `octet-stream` is what programs say that do not know. */
+const MAYBE_TEXT =
+  /^(?:$|text\/|application\/(?:octet-stream|json|xml|yaml|toml|javascript|sql|x-ndjson|x-sh|x-www-form-urlencoded)$|[^/]+\/[^/]+\+(?:json|xml|yaml)$)/;
+/** Line ends, tabs, page feeds, escapes and the end mark of DOS are text; other control characters are not. */
+const CONTROL = /[\0-\x08\x0e-\x19\x1c-\x1f\x7f-\x9f]/;
+/** Types that say nothing. */
+const UNTOLD: readonly string[] = ['', 'application/octet-stream'];
+const TEXT_CONTROLS: readonly number[] = [0x09, 0x0a, 0x0b, 0x0c, 0x0d, 0x1a, 0x1b];
+const WORDS = /[\p{L}\p{N}\s]/gu;
+/** Bytes without any other sign are a text if this share of it is letters, digits and blanks. */
+const WORDS_SHARE = 0.7;
+/** Of UTF-8 and UTF-16. */
+const LETTER_BYTES_MAX = 4;
+/** Enough to tell a picture from a text. */
+const LOOKED_AT_BYTES = 4_096;
+
+/** `undefined`: this is no text. @param language BCP 47, of whoever is likely to have saved it. */
+export function readText(bytes: Uint8Array, contentType = '', language?: string): TextReading | undefined {
+  const marked = markedCharset(bytes);
+  if (marked !== undefined) return decoded(bytes, marked, false);
+  const essence = essenceOf(contentType);
+  if (!MAYBE_TEXT.test(essence)) return undefined;
+  const declared = charsetOf(contentType);
+  const isWide = looksWide(bytes);
+  if (isWide === undefined && bytes.subarray(0, LOOKED_AT_BYTES).some(isControl)) return undefined;
+  const plain = isWide === undefined ? decoded(bytes, 'utf-8', false) : undefined;
+  if (plain !== undefined) return plain;
+  const told = declared === undefined ? undefined : decoded(bytes, declared, false);
+  if (told !== undefined) return told;
+  if (isWide !== undefined) return decoded(bytes, isWide, true);
+  const damaged = mostlyUtf8(bytes);
+  if (damaged !== undefined) return { value: damaged, charset: 'utf-8', isGuess: true };
+  const guess = [codePageOf(language ?? ownLanguage()), WESTERN]
+    .map((charset) => decoded(bytes, charset, true))
+    .find((text) => text !== undefined);
+  return guess !== undefined && (!UNTOLD.includes(essence) || isMostlyWords(guess.value)) ? guess : undefined;
+}
+
+/** Of a text that goes on behind these bytes: the last letter may be cut off. */
+export function readBeginning(bytes: Uint8Array, contentType = '', language?: string): TextReading | undefined {
+  let guess: TextReading | undefined;
+  for (let less = 0; less < LETTER_BYTES_MAX; less += 1) {
+    const text = readText(bytes.subarray(0, bytes.length - less), contentType, language);
+    if (text?.isGuess === false) return text;
+    guess ??= text;
+  }
+  return guess;
+}
+
+/** By its first bytes; `undefined` where there is no mark. */
+export function markedCharset(bytes: Uint8Array): string | undefined {
+  return MARKS.find(([, mark]) => mark.every((byte, at) => bytes[at] === byte))?.[0];
+}
+
+/** UTF-16 of mostly Latin letters, which has no mark and is not to be taken for UTF-8 with zeros in it. */
+export function looksWide(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
+  const zeros = [0, 0];
+  const looked = Math.min(bytes.length, LOOKED_AT_BYTES);
+  if (looked < 2 || bytes.length % 2 === 1) return undefined;
+  for (let at = 0; at < looked; at += 1) if (bytes[at] === 0) zeros[at % 2] = (zeros[at % 2] ?? 0) + 1;
+  const [high = 0, low = 0] = zeros;
+  if (low > looked / 4 && high === 0) return 'utf-16le';
+  return high > looked / 4 && low === 0 ? 'utf-16be' : undefined;
+}
+
+/** The charset that a content type names, if there is such a one. */
+export function charsetOf(contentType: string): string | undefined {
+  const named = /;\s*charset\s*=\s*"?([^\s";]+)/i.exec(contentType)?.[1];
+  try {
+    return named === undefined ? undefined : new TextDecoder(named).encoding;
+  } catch {
+    return undefined;
+  }
+}
+
+export function essenceOf(contentType: string): string {
+  return (contentType.split(';')[0] ?? '').trim().toLowerCase();
+}
+
+function decoded(bytes: Uint8Array, charset: string, isGuess: boolean): TextReading | undefined {
+  try {
+    const decoder = new TextDecoder(charset, { fatal: true });
+    if (charset !== 'utf-8' && CONTROL.test(new TextDecoder(charset).decode(bytes.subarray(0, LOOKED_AT_BYTES))))
+      return undefined;
+    const value = decoder.decode(bytes);
+    return charset !== 'utf-8' && CONTROL.test(value) ? undefined : { value, charset, isGuess };
+  } catch {
+    return undefined;
+  }
+}
+
+/** In no code page is such a byte a part of a letter: most pictures end here, before anything is decoded. */
+function isControl(byte: number): boolean {
+  return byte < 0x20 && !TEXT_CONTROLS.includes(byte);
+}
+
+/** Letters of a code page hardly ever look like UTF-8, so more right than wrong ones mean that it is. */
+function mostlyUtf8(bytes: Uint8Array): string | undefined {
+  const text = new TextDecoder().decode(bytes);
+  const wrong = text.match(/\uFFFD/g)?.length ?? 0;
+  const right = text.match(/[^\0-\x7f\uFFFD]/gu)?.length ?? 0;
+  return right > wrong ? text : undefined;
+}
+
+function isMostlyWords(text: string): boolean {
+  return (text.match(WORDS)?.length ?? 0) >= WORDS_SHARE * text.length;
+}
+
+function codePageOf(language: string): string {
+  const [code = '', ...regions] = language.split('-');
+  if (code === 'zh' && regions.some((region) => ['Hant', 'TW', 'HK', 'MO'].includes(region))) return 'big5';
+  return CODE_PAGES.find(([, languages]) => languages.split(' ').includes(code))?.[0] ?? WESTERN;
+}
+
+function ownLanguage(): string {
+  return Intl.DateTimeFormat().resolvedOptions().locale;
+}

@@ -1,0 +1,92 @@
+/** Files of text as they are sent in: whatever encoding they are in, their readers get UTF-8 without a mark. */
+import { isUtf8 } from 'node:buffer';
+import { ApiError } from '../contract/api-error.ts';
+import { charsetOf, looksWide, markedCharset } from './charset.ts';
+
+const HEAD_BYTES = 4;
+const MARK_BYTES = 3;
+const LETTER_BYTES_MAX = 4;
+
+/**
+ * By its mark, as PowerShell and Notepad set it, by the look of UTF-16, or, where it is not UTF-8, by the charset of `contentType`. A code page
+ * that nobody names is not guessed: what is imported is written, and a wrong letter would be too.
+ * @throws ApiError `BAD_REQUEST` where it is not in the encoding that it claims.
+ */
+export async function* toUtf8(body: AsyncIterable<Buffer>, contentType = ''): AsyncGenerator<Buffer, void> {
+  let recode: Recoder | undefined;
+  let head = Buffer.alloc(0);
+  for await (const piece of body) {
+    if (recode !== undefined) {
+      yield recode(piece);
+      continue;
+    }
+    head = Buffer.concat([head, piece]);
+    if (head.length < HEAD_BYTES) continue;
+    recode = recoderOf(head, contentType);
+    yield recode(head);
+  }
+  yield (recode ?? recoderOf(head, contentType))(recode === undefined ? head : undefined);
+}
+
+type Recoder = (piece: Buffer | undefined) => Buffer;
+
+function recoderOf(head: Buffer, contentType: string): Recoder {
+  const start = head.subarray(0, HEAD_BYTES);
+  const charset = markedCharset(start) ?? looksWide(start);
+  const declared = charsetOf(contentType) ?? 'utf-8';
+  if (charset === undefined && declared !== 'utf-8') return unlessUtf8(declared);
+  return charset === undefined || charset === 'utf-8' ? passOn() : recoder(charset);
+}
+
+/** Passes bytes on while they are UTF-8, whatever the sender calls them; from the first piece on that is not, reads them in `charset`. */
+function unlessUtf8(charset: string): Recoder {
+  let recode: Recoder | undefined;
+  /** The beginning of a letter that the next piece ends. */
+  let held = Buffer.alloc(0);
+  return (piece) => {
+    if (recode !== undefined) return recode(piece);
+    const bytes = Buffer.concat([held, piece ?? Buffer.alloc(0)]);
+    const end = piece === undefined ? bytes.length : bytes.length - unfinishedBytes(bytes);
+    if (isUtf8(bytes.subarray(0, end))) {
+      held = bytes.subarray(end);
+      return bytes.subarray(0, end);
+    }
+    recode = recoder(charset);
+    return piece === undefined ? Buffer.concat([recode(bytes), recode(undefined)]) : recode(bytes);
+  };
+}
+
+/** At the end, of a letter of UTF-8 that goes on behind it. */
+function unfinishedBytes(bytes: Buffer): number {
+  for (let count = 1; count <= Math.min(bytes.length, LETTER_BYTES_MAX - 1); count += 1) {
+    const byte = bytes[bytes.length - count] ?? 0;
+    if (byte < 0x80) return 0;
+    if (byte >= 0xc0) return count < (byte >= 0xf0 ? 4 : byte >= 0xe0 ? 3 : 2) ? count : 0;
+  }
+  return 0;
+}
+
+/** UTF-8 as it is; its reader says in which line a wrong byte stands. */
+function passOn(): Recoder {
+  let isFirst = true;
+  return (piece = Buffer.alloc(0)) => {
+    const isMarked = isFirst && markedCharset(piece) !== undefined;
+    isFirst = false;
+    return isMarked ? piece.subarray(MARK_BYTES) : piece;
+  };
+}
+
+/** `undefined` ends it. */
+function recoder(charset: string): Recoder {
+  const decoder = new TextDecoder(charset, { fatal: true });
+  return (piece) => {
+    try {
+      return Buffer.from(decoder.decode(piece, { stream: piece !== undefined }));
+    } catch {
+      throw new ApiError(
+        'BAD_REQUEST',
+        `The file is not wholly in ${charset}, as it claims to be: it may be cut off or damaged.`,
+      );
+    }
+  };
+}

@@ -1,0 +1,163 @@
+/** A bucket, or some of its keys, as they were at a time: `restore-key.ts` says how. */
+import type { IndexEntry } from '../../p2p/index.ts';
+import type { Engine } from '../engine/engine.ts';
+import { expect, toIso } from '../engine/answers.ts';
+import { errorBody } from '../contract/api-error.ts';
+import type { RestoredKey, RestorePart, RestoreReport, UndoneApart } from '../contract/index.ts';
+import { everyKey } from '../engine/every-key.ts';
+import { executePatiently } from '../engine/backoff.ts';
+import { KeyRestorer, type KeyRestored } from './restore-key.ts';
+
+export interface Restoring {
+  readonly bucket: string;
+  readonly prefix: string;
+  /** Wall ms. */
+  readonly at: number;
+  readonly dryRun: boolean;
+}
+
+/** Keys that are named; all are counted. */
+const NAMED_MAX = 1_000;
+/** Keys of one step of a window. */
+const LISTED = 200;
+const AT_ONCE = 16;
+
+/** @throws ApiError when a key cannot be read or written: the same call again goes on. */
+export async function restoreBucket(engine: Engine, { bucket, prefix, at, dryRun }: Restoring): Promise<RestoreReport> {
+  const counts = { restored: 0, unchanged: 0 };
+  const unknown: string[] = [];
+  const beganAt = Date.now();
+  let undoAt = at;
+  /** By a clock that is ahead, or since this began: no time is after these writes and before those that replace them. */
+  const writtenAhead = new Set<string>();
+  const undoApart: UndoneApart[] = [];
+  const isLater = ({ key, writtenAt }: IndexEntry): boolean => {
+    if (writtenAt > beganAt) writtenAhead.add(key);
+    else undoAt = Math.max(undoAt, writtenAt);
+    if (writtenAt <= at) counts.unchanged += 1;
+    return writtenAt > at;
+  };
+  const restorer = new KeyRestorer(engine, false);
+  const read = (key: string): Promise<KeyRestored> => restorer.restore({ bucket, key }, at, dryRun);
+  for await (const { key, found } of everyKey(engine, {
+    bucket,
+    prefix,
+    withDeleted: true,
+    acceptsStale: false,
+    mustHearAll: false,
+    onAway: (page) => restorer.away.note(page),
+    only: isLater,
+    read,
+  })) {
+    if (found.is === 'unknown') unknown.push(key);
+    else counts[found.is === 'changed' ? 'restored' : 'unchanged'] += 1;
+    if (found.is !== 'changed') continue;
+    // The history keeps no deletions.
+    if (found.becomes === 'back') undoApart.push({ key, version: null });
+    else if (writtenAhead.has(key)) undoApart.push({ key, version: found.was });
+  }
+  const undo = { undoAt: toIso(undoAt), undoApart: undoApart.slice(0, NAMED_MAX), undoneApart: undoApart.length };
+  return {
+    dryRun,
+    at: toIso(at),
+    ...counts,
+    unknown: unknown.slice(0, NAMED_MAX),
+    unknowns: unknown.length,
+    ...(!dryRun && counts.restored > 0 && undo),
+    ...restorer.away.field,
+  };
+}
+
+export interface RestoringPart extends Omit<Restoring, 'prefix'> {
+  readonly after?: string;
+  /** These keys alone. */
+  readonly only?: readonly string[];
+}
+
+/** The next keys of a bucket, so that a window can say how far it is, and stop. While others are away, it goes on with what is here. */
+export async function restorePart(
+  engine: Engine,
+  { bucket, at, dryRun, after, only }: RestoringPart,
+): Promise<RestorePart> {
+  const restorer = new KeyRestorer(engine, true);
+  const restoreAll = async (keys: readonly string[]): Promise<RestorePart> => {
+    const { done, failure } = await inGroups(keys, async (key) => ({
+      key,
+      found: await restorer.restore({ bucket, key }, at, dryRun),
+    }));
+    const part = partOf(done);
+    if (failure === undefined) return part;
+    if (dryRun || part.changed.length === 0) throw failure.reason;
+    return { ...part, fault: errorBody(failure.reason) };
+  };
+  if (only !== undefined) return { ...(await restoreAll(only)), ...restorer.away.field };
+  const page = {
+    kind: 'list',
+    bucket,
+    prefix: '',
+    limit: LISTED,
+    withDeleted: true,
+    isThorough: true,
+    ...(after !== undefined && { after }),
+  } as const;
+  const listed = expect(await executePatiently(engine, page), 'listed');
+  const { entries, next } = listed;
+  restorer.away.note(listed);
+  const later = entries.filter(({ writtenAt }) => writtenAt > at).map(({ key }) => key);
+  const { unchanged, ...part } = await restoreAll(later);
+  const isOver = next === undefined || part.fault !== undefined;
+  return {
+    ...part,
+    unchanged: unchanged + entries.length - later.length,
+    ...(!isOver && { next }),
+    ...restorer.away.field,
+  };
+}
+
+/** @throws ApiError when a key cannot be read or written: the same call again goes on. */
+export async function undoRestore(
+  engine: Engine,
+  bucket: string,
+  restored: readonly RestoredKey[],
+): Promise<{ readonly left: readonly string[] }> {
+  const restorer = new KeyRestorer(engine, true);
+  const { done, failure } = await inGroups(restored, async (one) => ({
+    key: one.key,
+    isUndone: await restorer.undo(bucket, one),
+  }));
+  if (failure !== undefined) throw failure.reason;
+  return { left: done.filter(({ isUndone }) => !isUndone).map(({ key }) => key) };
+}
+
+interface Found {
+  readonly key: string;
+  readonly found: KeyRestored;
+}
+
+/** Ends with the group in which one fails. What is done by then is told all the same. */
+async function inGroups<T, R>(
+  all: readonly T[],
+  act: (one: T) => Promise<R>,
+): Promise<{ readonly done: readonly R[]; readonly failure?: PromiseRejectedResult }> {
+  const done: R[] = [];
+  for (let from = 0; from < all.length; from += AT_ONCE) {
+    const results = await Promise.allSettled(all.slice(from, from + AT_ONCE).map(act));
+    done.push(...results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : [])));
+    const failure = results.find((result) => result.status === 'rejected');
+    if (failure !== undefined) return { done, failure };
+  }
+  return { done };
+}
+
+function partOf(all: readonly Found[]): RestorePart {
+  const changed = all.flatMap(({ found }) => {
+    if (found.is !== 'changed') return [];
+    const { is: _, ...restored } = found;
+    return [restored];
+  });
+  return {
+    changed,
+    unchanged: all.filter(({ found }) => found.is === 'unchanged').length,
+    unknown: all.filter(({ found }) => found.is === 'unknown').map(({ key }) => key),
+  };
+}

@@ -1,0 +1,236 @@
+/**
+ * What a device keeps to have a place in a team: its store, its key and its charter. Nothing of it
+ * is ever deleted with the records in it: what makes room is set aside under a name that says why.
+ *
+ *     left      store → store.left-N                                    same key: it may join again
+ *     behind    store → store.behind-N                                  same key, same team, empty store
+ *     removed   store → store.removed-N, key → identity.key.removed-N   another key: another member
+ *
+ * The charter stands in the store and in a file beside it, so that a device whose store is lost
+ * enters its team again as the member that it was.
+ */
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { MemberRecord, Store, Team, WritesOfActor } from '../../p2p/index.ts';
+import { writeDurably } from '../../p2p/libp2p/durable-file.ts';
+import { readIfThere, removeFile, setAside, STORE_DIR } from '../device/data-dir.ts';
+import type { Charter, DeviceKey, Identity, Log, Parts } from '../engine/engine.ts';
+import { CHARTER_FILE, CHARTER_ROW, formerTeam } from '../device/new-identity.ts';
+import { SetAsideStores } from '../backup/archive.ts';
+
+export interface SeatInit {
+  readonly dataDir: string;
+  readonly parts: Parts;
+  readonly log: Log;
+  /** Open already: its lock keeps a second process out of everything else. */
+  readonly store: Store;
+  readonly key: DeviceKey;
+}
+
+/** Between two attempts to begin a new store. */
+const RETRY_MS = 1_000;
+/** People may have written what is nowhere else. */
+const HOW_TO_READ =
+  'Its records can be brought back: the window offers it, and "ringleaf export --from" with that folder makes a file to import.';
+
+export class Seat {
+  /** Earlier stores whose records the team may lack. */
+  readonly setAside: SetAsideStores;
+  readonly #init: SeatInit;
+  #store: Store;
+  #charter: Charter | undefined;
+  #former: Team | undefined;
+  #warnings: readonly string[] = [];
+  /** The team that was left last, and what is said of it until this device is in it again. */
+  #departure: { readonly team: Team['id'] | undefined; readonly warning: string } | undefined;
+  /** Why there is no store now. */
+  #obstacle: string | undefined;
+  #isOpen = false;
+  readonly #stopped = new AbortController();
+  /** The last change of the charter file: changes come one after another. */
+  #writing: Promise<unknown> = Promise.resolve();
+
+  private constructor(init: SeatInit) {
+    this.#init = init;
+    this.#store = init.store;
+    this.setAside = new SetAsideStores(init.dataDir);
+  }
+
+  static async open(init: SeatInit): Promise<Seat> {
+    const seat = new Seat(init);
+    await seat.#find();
+    await seat.setAside.look();
+    seat.#isOpen = true;
+    return seat;
+  }
+
+  get store(): Store {
+    return this.#store;
+  }
+
+  get identity(): Identity {
+    return this.#init.key.identity;
+  }
+
+  get key(): DeviceKey {
+    return this.#init.key;
+  }
+
+  /** `undefined` = no team. */
+  get charter(): Charter | undefined {
+    return this.#charter;
+  }
+
+  /** The team whose records an earlier identity has left in the store. */
+  get former(): Team | undefined {
+    return this.#former;
+  }
+
+  /** News of the store for people. */
+  get warnings(): readonly string[] {
+    const departures =
+      this.#departure === undefined || this.#departure.team === this.#charter?.team.id ? [] : [this.#departure.warning];
+    const obstacles = this.#obstacle === undefined ? [] : [this.#obstacle];
+    return [...obstacles, ...this.#store.identity.warnings, ...this.#warnings, ...departures];
+  }
+
+  /** @throws what the store refuses; then this device is in no other team than before. */
+  async take(charter: Charter): Promise<void> {
+    await this.#store.commit([{ kind: 'meta', name: CHARTER_ROW, bytes: charter.bytes }]);
+    this.#charter = charter;
+    // In the team by now, whatever becomes of the copy: it is written again with the records of the team.
+    await this.#inTurn(() => writeDurably(this.#charterPath, charter.bytes)).catch((error: unknown) =>
+      this.#init.log('warn', 'The charter file could not be written.', { err: error }),
+    );
+  }
+
+  /** Keeps in the file whom this device would have to ask, were its store lost. */
+  async remember(records: readonly MemberRecord[]): Promise<void> {
+    await this.#inTurn(async () => {
+      if (this.#charter === undefined) return;
+      await writeDurably(this.#charterPath, this.#init.parts.introduce(this.#charter, records).bytes);
+    });
+  }
+
+  /** After leaving: an empty store, no team. @param isOnlyHere Nobody stayed, or others did not wait for its records: they may be nowhere else. @returns where the old store is now. */
+  async vacate(isOnlyHere: boolean): Promise<string> {
+    const { team } = this.#charter ?? {};
+    this.#charter = undefined;
+    // First the file: with it and without its store the device would enter the team again.
+    await this.#inTurn(() => removeFile(this.#charterPath));
+    const aside = isOnlyHere ? await this.#offerStore('left', team?.name ?? null) : await this.#freshStore('left');
+    this.#warnings = [];
+    this.#departure = {
+      team: team?.id,
+      warning: `This device has left the team "${team?.name ?? ''}". What it kept is in ${aside}.`,
+    };
+    return aside;
+  }
+
+  /** After a removal, once another team or an inviter has taken `identity` in. */
+  async becomeAnother(identity: Identity): Promise<void> {
+    const { team } = this.#charter ?? {};
+    const aside = await this.#offerStore('removed', team?.name ?? null);
+    const keyAside = await this.#init.key.replace(identity, 'removed');
+    this.#charter = undefined;
+    this.#warnings = [
+      `This device was removed from the team "${team?.name ?? ''}" and is another member now. What it kept is in ${aside}, its former key in ${keyAside}. ${HOW_TO_READ}`,
+    ];
+  }
+
+  /** The store holds what the team has deleted and forgotten: the device begins anew in its team. @param writes May be in it alone. */
+  async beginAnew(writes: readonly WritesOfActor[]): Promise<void> {
+    const { team } = this.#charter ?? {};
+    this.#charter = undefined;
+    const aside = await this.#offerStore('behind', team?.name ?? null, writes);
+    await this.#find();
+    this.#warnings = [
+      ...this.#warnings,
+      `The data folder was from before deletions that the team has forgotten since, as after restoring a backup. What it held is in ${aside}. ` +
+        (writes.length === 0
+          ? ''
+          : 'What was written on this device alone since then can be brought back: the window offers it. ') +
+        '"ringleaf export --from" with that folder makes a file of everything, deleted values too.',
+    ];
+  }
+
+  /** Whoever waits for a new store is told that there is none. */
+  stopTrying(): void {
+    this.#stopped.abort();
+  }
+
+  async close(): Promise<void> {
+    await this.#store.close();
+  }
+
+  async #find(): Promise<void> {
+    const { parts, log } = this.#init;
+    const left = await formerTeam(this.#store);
+    this.#former = left && parts.teamOf(left);
+    const row = (await this.#store.meta(CHARTER_ROW)).find(({ name }) => name === CHARTER_ROW);
+    if (row !== undefined) {
+      this.#charter = parts.readCharter(row.bytes, this.identity);
+      if (this.#charter !== undefined) return;
+      const aside = await this.#offerStore('foreign', parts.teamOf(row.bytes).name);
+      this.#warnings = [
+        `The store belonged to another key than this device's. It was set aside: ${aside}. ${HOW_TO_READ}`,
+      ];
+    }
+    const bytes = await readIfThere(this.#charterPath);
+    const kept = bytes && parts.readCharter(bytes, this.identity);
+    if (kept === undefined) return;
+    await this.take(parts.reenter(kept, this.identity));
+    this.#warnings = [...this.#warnings, 'The store is new: this device fetches what it keeps from the others.'];
+    log('warn', 'The store is new; the team is known from the charter file.', { team: kept.team.name });
+  }
+
+  #inTurn(change: () => Promise<void>): Promise<void> {
+    const done = this.#writing.then(change);
+    this.#writing = done.catch(() => undefined);
+    return done;
+  }
+
+  /** Its records may be nowhere else. @param writes If there are any, only these. */
+  async #offerStore(why: string, team: string | null, writes?: readonly WritesOfActor[]): Promise<string> {
+    const { keys, hints, isCounted } = this.#store.counts();
+    const note =
+      writes === undefined
+        ? { team, isDone: isCounted && keys === 0 && hints.size === 0 }
+        : { team, isDone: writes.length === 0, writes };
+    // Without it they would not be offered.
+    await this.#untilDone(() => this.setAside.note(STORE_DIR, note));
+    const aside = await this.#freshStore(why);
+    await this.setAside.look();
+    return aside;
+  }
+
+  async #freshStore(why: string): Promise<string> {
+    const dir = join(this.#init.dataDir, STORE_DIR);
+    await this.#store.close();
+    const aside = await this.#untilDone(() => setAside(dir, why));
+    this.#store = await this.#untilDone(() => this.#init.parts.openStore(dir));
+    this.#former = undefined;
+    this.#init.log('warn', 'A store was set aside.', { aside, why });
+    return aside;
+  }
+
+  /** A device without a store can do nothing, so what a full disk refuses is tried until there is room. A start fails instead, and says why. */
+  async #untilDone<Result>(step: () => Promise<Result>): Promise<Result> {
+    for (;;) {
+      try {
+        const result = await step();
+        this.#obstacle = undefined;
+        return result;
+      } catch (error) {
+        if (!this.#isOpen || this.#stopped.signal.aborted) throw error;
+        this.#obstacle = `This device has no store for now, and tries to begin a new one: ${error instanceof Error ? error.message : String(error)}`;
+        this.#init.log('warn', 'A new store could not be begun yet.', { err: error });
+        await delay(RETRY_MS, undefined, { signal: this.#stopped.signal }).catch(() => undefined);
+      }
+    }
+  }
+
+  get #charterPath(): string {
+    return join(this.#init.dataDir, CHARTER_FILE);
+  }
+}

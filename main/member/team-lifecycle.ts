@@ -1,0 +1,172 @@
+/** This device in its team, from its start there until it has left: one session at a time, and what ends it. */
+import type { TraceEvent, WritesOfActor } from '../../p2p/index.ts';
+import { ApiError, noTeam } from '../contract/api-error.ts';
+import type { LeaveResult, MembershipInfo } from '../contract/index.ts';
+import type { ActivityLog } from '../status/activity.ts';
+import type { Charter, Log, Parts, Profile } from '../engine/engine.ts';
+import { Leaving } from './leaving.ts';
+import type { StartOptions } from '../device/options.ts';
+import type { OwnNames } from '../device/own-names.ts';
+import type { Seat } from './local-state.ts';
+import { removedText, standingOf } from '../team/status-messages.ts';
+import { startSession, type TeamSession } from './team-session.ts';
+
+export interface StayInit {
+  readonly parts: Parts;
+  readonly options: StartOptions;
+  readonly seat: Seat;
+  readonly names: OwnNames;
+  /** Where this device stands, as its record says it. */
+  readonly place: Pick<Profile, 'machine' | 'zone' | 'weight'>;
+  readonly version: string;
+  readonly log: Log;
+  readonly activity: ActivityLog;
+  readonly trace: (event: TraceEvent) => void;
+  /** Somebody wants to be let in, or no more. */
+  readonly onDoor: () => void;
+  /** The core of a team answers. */
+  readonly onStarted: () => void;
+}
+
+export class TeamStay {
+  readonly #init: StayInit;
+  readonly #leaving: Leaving;
+  readonly #handlers = new Set<() => void>();
+  #session: TeamSession | undefined;
+  #status: string | undefined;
+  /** While an old store makes room. */
+  #renewing: Promise<void> | undefined;
+  #isStopped = false;
+
+  constructor(init: StayInit) {
+    this.#init = init;
+    this.#leaving = new Leaving({
+      seat: init.seat,
+      log: init.log,
+      onEnded: () => {
+        this.#session = undefined;
+        this.#status = undefined;
+      },
+      onOver: () => this.tell(),
+    });
+  }
+
+  /** `undefined` without a team. */
+  get session(): TeamSession | undefined {
+    return this.#session;
+  }
+
+  /** @throws ApiError `NO_TEAM`. */
+  get present(): TeamSession {
+    if (this.#session === undefined) throw noTeam();
+    return this.#session;
+  }
+
+  get isLeaving(): boolean {
+    return this.#leaving.isUnderWay;
+  }
+
+  membership(): MembershipInfo | undefined {
+    return this.#session && standingOf(this.#session.engine);
+  }
+
+  /** The session of a member that takes part. @throws ApiError `NO_TEAM`, also once it was removed. */
+  get belonging(): TeamSession {
+    const { present } = this;
+    const standing = standingOf(present.engine);
+    if (standing.status === 'removed') throw new ApiError('NO_TEAM', removedText(standing));
+    return present;
+  }
+
+  /** Goes on in the team that the seat knows, if any. */
+  async resume(): Promise<void> {
+    const { charter } = this.#init.seat;
+    if (charter !== undefined) await this.start(charter);
+  }
+
+  async start(charter: Charter): Promise<void> {
+    const { seat, names, place, activity, onStarted, trace, ...rest } = this.#init;
+    activity.reset();
+    const session = await startSession({
+      ...rest,
+      charter,
+      profile: { ...place, ...names.now },
+      store: seat.store,
+      identity: seat.identity,
+      remember: (records) => seat.remember(records),
+      setAside: (writes) => setImmediate(() => this.#beginAnew(writes)),
+      trace: (event) => {
+        trace(event);
+        activity.trace(event);
+        rest.log('debug', event.kind, { trace: event });
+      },
+    });
+    this.#session = session;
+    onStarted();
+    this.#status = session.engine.standing().status;
+    activity.begin(session.engine.members().map(({ record }) => record));
+    session.engine.onNotice((notice) => {
+      activity.notice(notice);
+      if (notice.kind === 'members') this.#look();
+    });
+    // The program ended before the store was set aside: it is not known any more whether others have all that is in it.
+    if (this.#status === 'left') this.#closeDown(session, true);
+  }
+
+  /** Of a removed member, which is about to be another one. */
+  async end(): Promise<void> {
+    const former = this.#session;
+    this.#session = undefined;
+    await former?.stop();
+  }
+
+  async leave(choice: { readonly force: boolean; readonly timeoutMs: number }): Promise<LeaveResult> {
+    return this.#leaving.ask(this.belonging.engine, choice);
+  }
+
+  /** Calls back when this device enters a team or goes out of it. */
+  onTeam(handler: () => void): () => void {
+    this.#handlers.add(handler);
+    return () => void this.#handlers.delete(handler);
+  }
+
+  tell(): void {
+    for (const handler of this.#handlers) handler();
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    this.#init.seat.stopTrying();
+    await this.#leaving.settled();
+    await this.#renewing;
+    await this.#session?.stop();
+  }
+
+  /** With an empty store, as the same member: what it held may have been deleted and forgotten. */
+  #beginAnew(writes: readonly WritesOfActor[]): void {
+    const session = this.#session;
+    if (session === undefined || this.#isStopped || this.isLeaving) return;
+    const { seat, log } = this.#init;
+    this.#session = undefined;
+    this.#renewing = session
+      .stop()
+      .then(() => seat.beginAnew(writes))
+      .then(() => this.resume())
+      .catch((error: unknown) => log('error', 'The old store could not be set aside.', { err: error }))
+      .finally(() => this.tell());
+  }
+
+  /** Acts on a change of this device's place in its team. */
+  #look(): void {
+    const session = this.#session;
+    const status = session?.engine.standing().status;
+    if (session === undefined || status === this.#status) return;
+    this.#status = status;
+    if (status === 'removed') this.tell();
+    if (status === 'left') this.#closeDown(session);
+  }
+
+  #closeDown(session: TeamSession, isUnsure = false): void {
+    if (!this.#isStopped) this.#leaving.closeDown(session, isUnsure);
+  }
+}

@@ -1,0 +1,150 @@
+/**
+ * What stands in records, a line each: the first words of a text, the fields of a record, what is left of
+ * a checklist. A list shows it for the rows in sight; their whole values would be up to 1 MiB each.
+ */
+import type { Engine } from '../engine/engine.ts';
+import { expect } from '../engine/answers.ts';
+import { ApiError } from '../contract/api-error.ts';
+import { essenceOf, readText } from '../formats/charset.ts';
+import { executePatiently } from '../engine/backoff.ts';
+import { picturesIn } from '../shared/links/pictures-in.ts';
+import type { Summary } from '../contract/summary.ts';
+
+const LINE_CHARS = 140;
+const FIELD_CHARS = 40;
+const FIELDS_MAX = 5;
+/** Beyond these a text is not looked through for its first words. */
+const TEXT_CHARS_MAX = 20_000;
+
+/** In the order asked for. One that this device cannot read now is left out. */
+export async function readSummaries(
+  engine: Engine,
+  bucket: string,
+  keys: readonly string[],
+): Promise<readonly Summary[]> {
+  const read = await Promise.all(keys.map((key) => readSummary(engine, bucket, key)));
+  return read.filter((summary) => summary !== undefined);
+}
+
+async function readSummary(engine: Engine, bucket: string, key: string): Promise<Summary | undefined> {
+  try {
+    const { siblings } = expect(await executePatiently(engine, { kind: 'get', bucket, key, r: 'one' }), 'read');
+    const [newest] = siblings.filter(({ value }) => value !== undefined).toSorted((a, b) => b.writtenAt - a.writtenAt);
+    return newest?.value === undefined ? undefined : { key, ...summaryOf(key, newest.value, newest.contentType) };
+  } catch (error) {
+    if (error instanceof ApiError) return undefined;
+    throw error;
+  }
+}
+
+/** @param key What repeats the title says nothing new, and is passed over. */
+export function summaryOf(key: string, bytes: Uint8Array, contentType: string): Omit<Summary, 'key'> {
+  const text = readText(bytes, contentType)?.value;
+  if (text === undefined) return { line: '' };
+  const pictures = picturesIn(text);
+  return { ...lineOf(text, contentType, plain(titleOf(key))), ...(pictures.length > 0 && { pictures }) };
+}
+
+function lineOf(text: string, contentType: string, title: string): Omit<Summary, 'key'> {
+  const value = /[/+]json$/.test(essenceOf(contentType)) ? parsed(text) : undefined;
+  if (typeof value !== 'object' || value === null) return { line: firstWords(text, title) };
+  const items = itemsIn(value);
+  return items === undefined ? { line: fieldsLine(value, title) } : { line: listLine(items), isChecklist: true };
+}
+
+/** `meetings/monday.md` → `monday`. */
+function titleOf(key: string): string {
+  return key.slice(key.lastIndexOf('/') + 1).replace(/\.[\p{L}\p{N}]{1,5}$/u, '');
+}
+
+function parsed(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+interface Item {
+  readonly text: string;
+  readonly done: boolean;
+}
+
+/** Those of a checklist, `{"items": [{"text", "done"}]}` or that array alone; `undefined`: it is none. */
+function itemsIn(value: object): readonly Item[] | undefined {
+  const list: unknown = Array.isArray(value) ? value : (value as { readonly items?: unknown }).items;
+  const isItem = (one: unknown): one is Item =>
+    typeof one === 'object' &&
+    one !== null &&
+    'text' in one &&
+    typeof one.text === 'string' &&
+    'done' in one &&
+    typeof one.done === 'boolean';
+  return Array.isArray(list) && list.every(isItem) ? list : undefined;
+}
+
+function listLine(items: readonly Item[]): string {
+  const left = items.filter(({ done, text }) => !done && text.trim() !== '');
+  if (items.length === 0) return '';
+  if (left.length === 0) return items.length === 1 ? 'Done' : `All ${items.length} done`;
+  return cut(
+    `${left.length} left: ${left
+      .slice(0, FIELDS_MAX)
+      .map(({ text }) => oneLine(text))
+      .join(', ')}`,
+    LINE_CHARS,
+  );
+}
+
+/** Fields in their order: whoever made the record put first what matters. */
+function fieldsLine(record: object, title: string): string {
+  if (Array.isArray(record)) return `${record.length} ${record.length === 1 ? 'entry' : 'entries'}`;
+  const telling = Object.entries(record).flatMap(([name, value]: [string, unknown]) => {
+    const words =
+      typeof value === 'boolean'
+        ? value
+          ? 'yes'
+          : 'no'
+        : typeof value === 'number' || typeof value === 'string'
+          ? oneLine(String(value))
+          : '';
+    return words === '' || plain(words) === title ? [] : [`${oneLine(name)}: ${cut(words, FIELD_CHARS)}`];
+  });
+  return cut(telling.slice(0, FIELDS_MAX).join(' · '), LINE_CHARS);
+}
+
+function firstWords(text: string, title: string): string {
+  for (const line of text.slice(0, TEXT_CHARS_MAX).split('\n')) {
+    const words = oneLine(withoutMarks(line));
+    if (/[\p{L}\p{N}]/u.test(words) && plain(words) !== title) return cut(words, LINE_CHARS);
+  }
+  return '';
+}
+
+/** Without the signs of Markdown, which say how a line looks and not what it says. */
+function withoutMarks(line: string): string {
+  return line
+    .replace(/^\s*(?:#{1,6}\s+|>\s?|(?:[-*+]|\d+[.)])\s+)*(?:\[[ xX]\]\s+)?/, '')
+    .replace(/!?\[([^\]]*)\]\([^)]*\)/g, '$1')
+    .replace(/\*\*|__|~~|`/g, '');
+}
+
+function oneLine(text: string): string {
+  return text
+    .slice(0, LINE_CHARS * 4)
+    .replace(/\s+/g, ' ')
+    .trim();
+}
+
+function plain(text: string): string {
+  return oneLine(text).toLowerCase();
+}
+
+function cut(text: string, most: number): string {
+  return text.length <= most
+    ? text
+    : `${text
+        .slice(0, most - 1)
+        .trimEnd()
+        .toWellFormed()}…`;
+}

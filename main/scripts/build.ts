@@ -1,0 +1,199 @@
+import { createHash } from 'node:crypto';
+import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { readdir } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { build as viteBuild } from 'vite';
+import { withLock } from './build-lock.ts';
+import { packageCollector, writeThirdParty } from './licences.ts';
+
+/**
+ * Builds what Electron and a browser run: `dist/renderer` and `dist/main`. A part whose sources did
+ * not change since its last build is left alone, so every start may call this.
+ */
+export const PROJECT_ROOT = resolve(import.meta.dirname, '../..');
+
+/** The folder that Electron starts. */
+export const DESKTOP_APP = join(PROJECT_ROOT, 'dist/main');
+const WINDOW_ICON = 'build/icons/128x128.png';
+
+/** Node 20.18 is that of Electron 33 in the tests; Electron 45 has Node 24. */
+const NODE_TARGET = 'node20.18';
+
+/**
+ * What has to stay a package: the runtime's own module, and what an installation brings, which is the
+ * one with a native binary. All others are bundled, and so are devDependencies.
+ */
+const MANIFEST = JSON.parse(readFileSync(join(PROJECT_ROOT, 'package.json'), 'utf8')) as Manifest;
+const EXTERNAL: readonly string[] = ['electron', ...Object.keys(MANIFEST.dependencies)];
+
+interface Manifest {
+  readonly name: string;
+  readonly version: string;
+  readonly dependencies: Readonly<Record<string, string>>;
+}
+
+interface Part {
+  readonly name: PartName;
+  /** Files and folders whose change calls for a new build. */
+  readonly sources: readonly string[];
+  /** Absent yet = the part is skipped. */
+  readonly needs: string;
+  readonly build: (root: string, outDir: string) => Promise<void>;
+}
+
+/**
+ * What is started by itself, by the name of its bundle. The member of the desktop and the command line
+ * share their chunks; the desktop shares none, so that an installation without Electron can leave it out.
+ */
+const MAIN_BUNDLES: readonly Pick<Bundle, 'entries' | 'format'>[] = [
+  { format: 'es', entries: { index: 'index.ts' } },
+  { format: 'cjs', entries: { preload: 'preload.ts' } },
+  {
+    format: 'es',
+    entries: {
+      member: 'member/utility-entry.ts',
+      cli: 'cli/index.ts',
+      'search-worker': 'search/worker.ts',
+      'workbook-worker': 'sheets/workbook-worker.ts',
+    },
+  },
+];
+
+const PARTS: readonly Part[] = [
+  {
+    name: 'renderer',
+    sources: ['renderer', 'docs/guide', 'main/shared', 'p2p/write-id.ts', 'vite.config.ts', 'package-lock.json'],
+    needs: 'vite.config.ts',
+    build: async (root, outDir) => {
+      const packages = new Set<string>();
+      const plugins = [packageCollector(packages)];
+      await viteBuild({
+        configFile: join(root, 'vite.config.ts'),
+        logLevel: 'warn',
+        plugins,
+        build: { outDir, emptyOutDir: true },
+      });
+      writeThirdParty(outDir, packages);
+    },
+  },
+  {
+    name: 'main',
+    sources: ['main', 'p2p', 'storage', 'build/tray', WINDOW_ICON, 'package.json', 'package-lock.json'],
+    needs: 'main/index.ts',
+    build: async (root, outDir) => {
+      const packages = new Set<string>();
+      for (const one of MAIN_BUNDLES) await bundle({ ...one, folder: join(root, 'main'), outDir, packages });
+      writeThirdParty(outDir, packages);
+      // Electron starts a folder by its manifest. The project's own names no `main`: npm would ship that file.
+      const { name, version } = MANIFEST;
+      writeFileSync(
+        join(outDir, 'package.json'),
+        `${JSON.stringify({ name, version, type: 'module', main: 'index.js' })}\n`,
+      );
+      const icons = join(root, 'build/tray');
+      if (existsSync(icons)) cpSync(icons, join(outDir, 'tray'), { recursive: true });
+      if (existsSync(join(root, WINDOW_ICON))) cpSync(join(root, WINDOW_ICON), join(outDir, 'tray/window.png'));
+    },
+  },
+];
+
+export type PartName = 'renderer' | 'main';
+
+export interface BuildOptions {
+  readonly root?: string;
+  readonly only?: readonly PartName[];
+  readonly force?: boolean;
+}
+
+/** @returns names of the parts that were built. */
+export async function build(options: BuildOptions = {}): Promise<readonly PartName[]> {
+  const { root = PROJECT_ROOT, only = ['renderer', 'main'], force = false } = options;
+  const dist = join(root, 'dist');
+  mkdirSync(dist, { recursive: true });
+  return await withLock(join(dist, '.build-lock'), async () => {
+    const done: PartName[] = [];
+    for (const part of PARTS) {
+      if (!only.includes(part.name)) continue;
+      if (existsSync(join(root, part.needs)) && (await buildPart(part, root, force))) done.push(part.name);
+    }
+    return done;
+  });
+}
+
+/** Builds beside the old one and swaps, so that a failed build leaves the last good one. */
+async function buildPart(part: Part, root: string, force: boolean): Promise<boolean> {
+  const outDir = join(root, 'dist', part.name);
+  const stamp = join(outDir, '.stamp');
+  const wanted = await fingerprint(root, part.sources);
+  if (!force && existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted) return false;
+  const fresh = `${outDir}.new`;
+  rmSync(fresh, { recursive: true, force: true });
+  await part.build(root, fresh);
+  writeFileSync(join(fresh, '.stamp'), wanted);
+  rmSync(outDir, { recursive: true, force: true });
+  renameSync(fresh, outDir);
+  return true;
+}
+
+interface Bundle {
+  /** Source files below `folder` by the names of their bundles. */
+  readonly entries: Readonly<Record<string, string>>;
+  readonly folder: string;
+  readonly outDir: string;
+  readonly format: 'es' | 'cjs';
+  /** Gets the folders of the packages that it holds. */
+  readonly packages: Set<string>;
+}
+
+async function bundle({ entries, folder, outDir, format, packages }: Bundle): Promise<void> {
+  const input = Object.fromEntries(Object.entries(entries).map(([name, file]) => [name, join(folder, file)]));
+  const ending = format === 'cjs' ? 'cjs' : 'js';
+  await viteBuild({
+    configFile: false,
+    publicDir: false,
+    plugins: [packageCollector(packages)],
+    logLevel: 'warn',
+    ssr: { noExternal: true, external: [...EXTERNAL] },
+    build: {
+      ssr: true,
+      outDir,
+      emptyOutDir: false,
+      target: NODE_TARGET,
+      minify: false,
+      sourcemap: false,
+      rolldownOptions: {
+        input,
+        external: [...EXTERNAL],
+        // Flat: code finds the interface's files from where it stands.
+        output: { format, entryFileNames: `[name].${ending}`, chunkFileNames: `[name]-[hash].${ending}` },
+      },
+    },
+  });
+}
+
+/** Over names, sizes and times of change: a deleted file counts as a change too. */
+async function fingerprint(root: string, sources: readonly string[]): Promise<string> {
+  const hash = createHash('sha256');
+  for (const source of sources) {
+    for (const file of await filesOf(join(root, source))) {
+      const { size, mtimeMs } = statSync(file);
+      hash.update(`${file}\0${size}\0${mtimeMs}\n`);
+    }
+  }
+  return hash.digest('hex');
+}
+
+async function filesOf(path: string): Promise<readonly string[]> {
+  if (!existsSync(path)) return [];
+  if (statSync(path).isFile()) return [path];
+  const entries = await readdir(path, { recursive: true, withFileTypes: true });
+  return entries
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name))
+    .sort();
+}
+
+if (import.meta.main) {
+  const done = await build({ force: process.argv.includes('--force') });
+  console.error(done.length === 0 ? 'dist is up to date' : `built ${done.join(' and ')}`);
+}

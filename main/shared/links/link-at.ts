@@ -1,0 +1,86 @@
+/** Links of a note as its syntax has them: where they lead, and which of their characters are read as words. */
+import type { SyntaxNode } from '@lezer/common';
+import type { WrittenTarget } from './targets.ts';
+
+/** The parsed text. The editor's state fits this shape. */
+export interface Source {
+  readonly doc: { sliceString(from: number, to: number): string };
+}
+
+export interface FoundLink extends WrittenTarget {
+  readonly from: number;
+  readonly to: number;
+  /** Start of the words that are read. */
+  readonly textFrom: number;
+  readonly textTo: number;
+}
+
+/** The link that this node of the syntax is, if any. */
+export function linkOf({ doc }: Source, node: SyntaxNode): FoundLink | null {
+  const { name, from, to } = node;
+  const text = (part: { readonly from: number; readonly to: number }): string => doc.sliceString(part.from, part.to);
+  if (name === 'NoteLink') {
+    const target = node.getChild('NoteLinkTarget');
+    if (target === null) return null;
+    const words = node.getChild('NoteLinkWords');
+    // The last part of a name in folders is enough to read.
+    const textFrom = words?.from ?? target.from + text(target).lastIndexOf('/') + 1;
+    return {
+      kind: 'name',
+      target: text(target),
+      from,
+      to,
+      textFrom: textFrom < target.to ? textFrom : target.from,
+      textTo: to - 2,
+    };
+  }
+  const isBare = name === 'URL' && !['Link', 'Image', 'Autolink', 'LinkReference'].includes(node.parent?.name ?? '');
+  if (isBare) return { kind: 'address', target: text(node), from, to, textFrom: from, textTo: to };
+  const url = name === 'Link' || name === 'Autolink' ? addressIn(node) : null;
+  if (url === null) return null;
+  if (name === 'Autolink') return { kind: 'address', target: text(url), from, to, textFrom: url.from, textTo: url.to };
+  const [opening, closing] = node.getChildren('LinkMark');
+  if (opening === undefined || closing === undefined) return null;
+  return { kind: 'address', target: bare(text(url)), from, to, textFrom: opening.to, textTo: closing.from };
+}
+
+/** The address of a link or picture. Its words come before, and may have one in them: `[www.example.org](plan.pdf)`. */
+export function addressIn(node: SyntaxNode): SyntaxNode | null {
+  const [first, second] = node.getChildren('LinkMark');
+  const words = node.name === 'Autolink' ? first : second;
+  return node.getChildren('URL').find(({ from }) => from >= (words?.to ?? node.from)) ?? null;
+}
+
+export interface FoundPicture extends WrittenTarget {
+  readonly from: number;
+  readonly to: number;
+  /** What it shows, for those who do not see it. */
+  readonly words: string;
+}
+
+/** `![words](address)`, or `![[name]]` as other programs write it. */
+export function pictureOf({ doc }: Source, node: SyntaxNode): FoundPicture | null {
+  const { name, from, to } = node;
+  if (name === 'NotePicture') {
+    const target = node.getChild('NoteLinkTarget');
+    return target === null
+      ? null
+      : { kind: 'name', target: doc.sliceString(target.from, target.to), from, to, words: '' };
+  }
+  const url = name === 'Image' ? addressIn(node) : null;
+  const [opening, closing] = node.getChildren('LinkMark');
+  if (url === null || opening === undefined || closing === undefined) return null;
+  return {
+    kind: 'address',
+    target: bare(doc.sliceString(url.from, url.to)),
+    from,
+    to,
+    words: doc.sliceString(opening.to, closing.from),
+  };
+}
+
+/** An address without the brackets that one with blanks needs, nor what keeps its signs from being read as marks. */
+function bare(url: string): string {
+  const inner = url.startsWith('<') && url.endsWith('>') ? url.slice(1, -1) : url;
+  return inner.replace(/\\([!-/:-@[-`{-~])/g, '$1');
+}

@@ -1,0 +1,113 @@
+/**
+ * Records whose names a spreadsheet has written otherwise. Of a CSV file that it has opened and saved, `007` comes back as `7`,
+ * which would be a second record. So a row without a record of its name may be about another one that no row names:
+ *
+ *     records    007   B12   1.1   1.10          row 7      007
+ *     rows       7     B12   1.1   5             row 5      a new record
+ */
+import { everyKey } from '../engine/every-key.ts';
+import { ApiError } from '../contract/api-error.ts';
+import { givingWay } from '../engine/backoff.ts';
+import type { SheetReport } from '../contract/sheet-report.ts';
+import type { Engine } from '../engine/engine.ts';
+import { readingsOfCell, readingsOfText } from './text-readings.ts';
+import type { KeyedRow, KeyedTable } from './row-keys.ts';
+import { spell } from './sheet.ts';
+
+const NAMES_TOLD_MAX = 3;
+/** One more tells that there are others. */
+const NAMES_MAX = NAMES_TOLD_MAX + 1;
+/** A saved export has about as many rows as its bucket has records. */
+const LOOKED_AT_A_ROW = 10;
+const LOOKED_AT_MIN = 5_000;
+
+export type Respelled = NonNullable<SheetReport['respelled']>[number];
+
+interface NamesThere {
+  readonly bucket: string;
+  readonly acceptsStale: boolean;
+  /** In a bucket with more records none is found. */
+  readonly lookedAtMax?: number;
+}
+
+/** Rows that may be about records with other names. Only a file with such names costs a look at the names that are there. */
+export async function respelledNames(
+  engine: Engine,
+  { rows }: KeyedTable,
+  { bucket, acceptsStale, lookedAtMax = Number.POSITIVE_INFINITY }: NamesThere,
+): Promise<readonly Respelled[]> {
+  const doubtful: { readonly row: KeyedRow; readonly name: string; readonly readings: readonly string[] }[] = [];
+  const giveWay = givingWay();
+  for (const row of rows) {
+    await giveWay();
+    const readings = row.namedBy === undefined ? [] : readingsOfCell(row.cells[row.namedBy.index], row.namedBy);
+    if (readings.length > 0) doubtful.push({ row, name: nameIn(row), readings });
+  }
+  if (doubtful.length === 0) return [];
+  const named = new Set(rows.map((row) => (typeof row.key === 'string' ? row.key : nameIn(row))));
+  const there = new Set<string>();
+  const others = new Map<string, string[]>();
+  for await (const { key } of everyKey(engine, {
+    bucket,
+    withDeleted: false,
+    acceptsStale,
+    mustHearAll: false,
+    read: () => Promise.resolve(),
+  })) {
+    there.add(key);
+    if (there.size > lookedAtMax) return [];
+    if (!named.has(key)) for (const reading of readingsOfText(key)) addTo(others, reading, key);
+  }
+  return doubtful.flatMap(({ row, name, readings }) => {
+    const keys = there.has(name)
+      ? []
+      : [...new Set(readings.flatMap((reading) => others.get(reading) ?? []))].slice(0, NAMES_MAX);
+    return keys.length === 0 ? [] : [{ row: row.number, name, keys }];
+  });
+}
+
+/** The same, for an import that goes on as it would without them: a few rows for a large bucket do not wait until all its names are read. */
+export async function respelledByTheWay(
+  engine: Engine,
+  table: KeyedTable,
+  bucket: string,
+): Promise<readonly Respelled[]> {
+  const lookedAtMax = Math.max(LOOKED_AT_MIN, LOOKED_AT_A_ROW * table.rows.length);
+  return respelledNames(engine, table, { bucket, acceptsStale: true, lookedAtMax }).catch(() => []);
+}
+
+/** Thousands of article numbers may begin with the same digits, and each of their rows may be about any of them. */
+function addTo(others: Map<string, string[]>, reading: string, key: string): void {
+  const keys = others.get(reading);
+  if (keys === undefined) others.set(reading, [key]);
+  else if (keys.length < NAMES_MAX) keys.push(key);
+}
+
+/** The rows with the names of those records. Where several come into question, or several rows are about one, nobody can tell which it is. */
+export function withNamesThere(table: KeyedTable, respelled: readonly Respelled[]): KeyedTable {
+  const found = new Map(respelled.map((one) => [one.row, one.keys]));
+  const rowsOf = new Map<string, number>();
+  for (const { keys } of respelled) for (const key of keys) rowsOf.set(key, (rowsOf.get(key) ?? 0) + 1);
+  const rows = table.rows.map((row): KeyedRow => {
+    const [key, ...others] = found.get(row.number) ?? [];
+    if (key === undefined || row.key instanceof ApiError) return row;
+    const isSure = others.length === 0 && rowsOf.get(key) === 1;
+    return isSure ? { ...row, key, isRespelled: true } : { ...row, key: doubt(nameIn(row), [key, ...others]) };
+  });
+  return { ...table, rows };
+}
+
+function doubt(name: string, keys: readonly string[]): ApiError {
+  const told = keys
+    .slice(0, NAMES_TOLD_MAX)
+    .map((key) => `"${key}"`)
+    .join(' or ');
+  return new ApiError(
+    'BAD_REQUEST',
+    `"${name}" may be the record ${told}${keys.length > NAMES_TOLD_MAX ? ' or another one' : ''}, as spreadsheets write such names: save the file as XLSX, or write the whole name.`,
+  );
+}
+
+function nameIn({ cells, namedBy }: KeyedRow): string {
+  return spell(cells[namedBy?.index ?? 0]).trim();
+}

@@ -1,0 +1,201 @@
+/** Spreadsheets of windows, in and out in pieces, with word of how far each is. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Engine } from '../engine/engine.ts';
+import { spell, type TableRow } from './sheet.ts';
+import type { ExportPart, RestoredKey, SheetPart, SheetReport, SheetSource } from '../contract/index.ts';
+import { beginBucket } from '../records/everywhere.ts';
+import type { Transfer } from '../engine/open-transfers.ts';
+import type { Checked } from '../formats/params.ts';
+import { tooLarge } from '../formats/values.ts';
+
+/** So often a person is told how far it is. */
+const PART_MS = 500;
+const PART_BYTES = 768 * 1024;
+/** Values that show what a column holds. */
+const EXAMPLES_MAX = 3;
+const EXAMPLE_CHARS_MAX = 80;
+
+/** Loaded when it is first asked for: a member starts without it. */
+const sheets = () => import('./index.ts');
+
+export class SheetImportTransfer implements Transfer {
+  readonly #engine: Engine;
+  readonly #options: Checked<'startSheet'>;
+  readonly #pieces: Uint8Array[] = [];
+  #bytes = 0;
+  #running: Promise<void> | undefined;
+  #isStopped = false;
+  #seen: Pick<SheetPart, 'columns' | 'rows' | keyof SheetSource> = { columns: [], headerRow: 0, rows: 0 };
+  #done = 0;
+  #report: SheetReport | undefined;
+  /** Not told yet. */
+  #written: RestoredKey[] = [];
+
+  constructor(engine: Engine, options: Checked<'startSheet'>) {
+    this.#engine = engine;
+    this.#options = options;
+  }
+
+  async feed(bytes: Uint8Array | undefined, isLast: boolean): Promise<SheetPart> {
+    const { SHEET_BYTES_MAX } = await sheets();
+    this.#bytes += bytes?.length ?? 0;
+    if (this.#bytes > SHEET_BYTES_MAX) throw tooLarge('spreadsheet', SHEET_BYTES_MAX);
+    if (bytes !== undefined) this.#pieces.push(bytes);
+    if (isLast) this.#running ??= this.#run();
+    await withinPart(this.#running);
+    return {
+      ...this.#seen,
+      done: this.#done,
+      isDone: this.#report !== undefined,
+      ...this.takeWritten(),
+      ...(this.#report !== undefined && { report: this.#report }),
+    };
+  }
+
+  /** What was written since this was asked for last. */
+  takeWritten(): Pick<SheetPart, 'written'> {
+    const written = this.#written;
+    this.#written = [];
+    return written.length === 0 ? {} : { written };
+  }
+
+  /** Rows that are under way are written; no more are begun. */
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    await this.#running?.catch(() => undefined);
+  }
+
+  async #run(): Promise<void> {
+    const { importSheet } = await sheets();
+    const {
+      bucket,
+      contentType = '',
+      key,
+      columns = [],
+      dryRun,
+      overwrites = false,
+      respelled = false,
+      headings,
+      sheet,
+      headerRow,
+    } = this.#options;
+    if (!dryRun) await beginBucket(this.#engine, bucket);
+    this.#report = await importSheet(this.#engine, Buffer.concat(this.#pieces), {
+      bucket,
+      contentType,
+      dryRun,
+      isHereEnough: true,
+      keepsLater: !overwrites,
+      findsRespelled: respelled,
+      choices: new Map(columns.map(({ name, ...choice }) => [name, choice])),
+      keyColumn: key,
+      hasHeadings: headings,
+      sheet,
+      headerRow,
+      onTable: ({ columns: found, rows }, source) => {
+        this.#pieces.length = 0;
+        this.#seen = {
+          columns: found.map(({ name, kind, isEitherDate, index }) => ({
+            name,
+            kind,
+            ...(isEitherDate && { isEitherDate }),
+            examples: examplesIn(rows, index),
+          })),
+          ...source,
+          rows: rows.length,
+        };
+      },
+      onRow: () => {
+        this.#done += 1;
+        return !this.#isStopped;
+      },
+      onWritten: (written) => void this.#written.push(written),
+    });
+  }
+}
+
+function examplesIn(rows: readonly TableRow[], index: number): readonly string[] {
+  const examples: string[] = [];
+  for (const { cells } of rows) {
+    const text = spell(cells[index]).trim();
+    if (text !== '' && !examples.includes(text)) examples.push(text.slice(0, EXAMPLE_CHARS_MAX));
+    if (examples.length === EXAMPLES_MAX) break;
+  }
+  return examples;
+}
+
+export interface SheetExportOptions {
+  readonly bucket: string;
+  readonly format: 'csv' | 'xlsx';
+  /** `undefined`: all of them. */
+  readonly keys: readonly string[] | undefined;
+}
+
+export class SheetExport implements Transfer {
+  readonly #reading: Promise<void>;
+  /** `undefined` until all records are read. */
+  #chunks: AsyncIterator<Uint8Array, void> | undefined;
+  #keys = 0;
+  #missed: Pick<ExportPart, 'maybeStale' | 'away'> = {};
+  #isStopped = false;
+
+  constructor(engine: Engine, options: SheetExportOptions) {
+    this.#reading = this.#read(engine, options);
+    // Whoever asks next hears of it.
+    this.#reading.catch(() => undefined);
+  }
+
+  async next(): Promise<ExportPart> {
+    await withinPart(this.#reading);
+    const chunks: Uint8Array[] = [];
+    let isDone = false;
+    const dueMs = performance.now() + PART_MS;
+    for (let bytes = 0; this.#chunks !== undefined && bytes < PART_BYTES && performance.now() < dueMs;) {
+      const next = await this.#chunks.next();
+      if (next.done === true) {
+        isDone = true;
+        break;
+      }
+      chunks.push(next.value);
+      bytes += next.value.length;
+    }
+    return {
+      text: Buffer.concat(chunks).toString('base64'),
+      isBase64: true,
+      keys: this.#keys,
+      isDone,
+      ...this.#missed,
+    };
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    await this.#reading.catch(() => undefined);
+  }
+
+  async #read(engine: Engine, { bucket, format, keys }: SheetExportOptions): Promise<void> {
+    const { exportTable, withoutKeys, writeTable } = await sheets();
+    const table = await exportTable(engine, bucket, {
+      ...(keys !== undefined && { only: keys }),
+      isHereEnough: true,
+      onRecord: () => {
+        this.#keys += 1;
+        return !this.#isStopped;
+      },
+    });
+    if (table.away !== undefined || table.isMaybeStale === true)
+      this.#missed = { maybeStale: true, ...(table.away && { away: table.away }) };
+    this.#chunks = writeTable(await withoutKeys(table.rows), format);
+  }
+}
+
+/** Until it is done, or a part's time is over. @throws what it throws. */
+async function withinPart(work: Promise<unknown> | undefined): Promise<void> {
+  if (work === undefined) return;
+  const late = new AbortController();
+  try {
+    await Promise.race([work, sleep(PART_MS, undefined, { signal: late.signal }).catch(() => undefined)]);
+  } finally {
+    late.abort();
+  }
+}

@@ -1,0 +1,205 @@
+/** A device without a team looks who lets somebody in nearby, and asks one of them. */
+import { setTimeout as delay } from 'node:timers/promises';
+import { ApiError } from '../contract/api-error.ts';
+import type { AskedNeighbour, NeighboursInfo, TeamInfo } from '../contract/index.ts';
+import { wordsOf } from '../formats/member-words.ts';
+import { joinAdvice } from '../formats/dial-messages.ts';
+import type { Asker, Identity, Log, Neighbour, PairingEnd, Parts } from '../engine/engine.ts';
+
+export interface NewcomerInit {
+  readonly parts: Pick<Parts, 'searchNeighbours' | 'askToBeLetIn' | 'readInvite'>;
+  readonly identity: () => Identity;
+  /** What this device and its person are called. */
+  readonly asker: () => Asker;
+  readonly join: (init: { readonly invite: string; readonly person?: string | null }) => Promise<TeamInfo>;
+  /** mDNS may be used. */
+  readonly mdns: boolean;
+  readonly log: Log;
+  /** Waits for so long, or rejects once the signal fires. Tests have no time. */
+  readonly pause?: (ms: number, signal: AbortSignal) => Promise<unknown>;
+}
+
+/** The search ends when nobody has looked at it for so long. */
+const LOOKED_AT_MS = 15_000;
+/**
+ * Programs that ask have no person who confirms the words: these are there for so long at least. A member needs
+ * that long to compare them; who only claims to be it would say yes at once, and they would be gone before
+ * anybody had looked.
+ */
+const WORDS_SHOWN_MS = 5_000;
+
+export class Newcomer {
+  readonly #init: NewcomerInit;
+  #search: ReturnType<Parts['searchNeighbours']> | undefined;
+  #resting: NodeJS.Timeout | undefined;
+  #asked: AskedNeighbour | null = null;
+  #stopping = new AbortController();
+  #confirmed: () => void = () => undefined;
+
+  constructor(init: NewcomerInit) {
+    this.#init = init;
+  }
+
+  /** Goes on looking for a while. */
+  look(): NeighboursInfo {
+    const { mdns } = this.#init;
+    if (mdns) {
+      this.#search ??= this.#init.parts.searchNeighbours(this.#init.log);
+      clearTimeout(this.#resting);
+      this.#resting = setTimeout(() => this.rest(), LOOKED_AT_MS).unref();
+    }
+    const neighbours = (this.#search?.all ?? []).map(toInfo);
+    return { isLooking: mdns, neighbours, asked: this.#asked };
+  }
+
+  /**
+   * Resolves when there are words to compare; the rest goes on by itself.
+   * @param confirms This device joins no sooner than `confirm` was called.
+   * @throws ApiError when it comes to no words.
+   */
+  async ask(id: string, person: string | null | undefined, confirms = false): Promise<NeighboursInfo> {
+    const neighbour = this.#search?.all.find(({ member }) => member === id);
+    if (neighbour === undefined)
+      throw new ApiError('NOT_FOUND', 'Nobody nearby lets you in under this id now. Look at the list again.');
+    this.stopAsking();
+    this.#stopping = new AbortController();
+    const { signal } = this.#stopping;
+    const { promise: words, resolve, reject } = Promise.withResolvers<void>();
+    const confirmed = Promise.withResolvers<void>();
+    this.#confirmed = confirmed.resolve;
+    signal.addEventListener('abort', () => confirmed.reject(signal.reason));
+    confirmed.promise.catch(() => undefined);
+    const say = (state: AskedNeighbour['state'], more: Partial<AskedNeighbour> = {}): void => {
+      if (!signal.aborted)
+        this.#asked = {
+          ...toInfo(neighbour),
+          words: this.#asked?.words ?? [],
+          toConfirm: false,
+          message: null,
+          state,
+          ...more,
+        };
+    };
+    say('reaching', { words: [] });
+    const onCompare = (digest: Uint8Array): void => {
+      say('comparing', { words: wordsOf(digest), toConfirm: confirms });
+      resolve();
+    };
+    this.#comeIn(neighbour, person, {
+      signal,
+      onCompare,
+      onJoining: () => say('joining'),
+      ...(confirms && { confirmed: confirmed.promise }),
+    }).then(
+      () => {
+        this.#asked = null;
+        resolve();
+      },
+      (error: unknown) => {
+        if (!(error instanceof ApiError) && !signal.aborted)
+          this.#init.log('warn', 'A neighbour was asked in vain.', { err: error });
+        say('failed', {
+          message: error instanceof ApiError ? error.message : 'Something went wrong. Ask again, or use a link.',
+        });
+        reject(error);
+      },
+    );
+    await words;
+    return this.look();
+  }
+
+  /** The person here has compared the words, and they are the same. */
+  confirm(): NeighboursInfo {
+    // Before there are words, nobody can have compared them: a click may be late, and mean the device asked before.
+    if (this.#asked?.state === 'comparing') {
+      this.#asked = { ...this.#asked, toConfirm: false };
+      this.#confirmed();
+    }
+    return this.look();
+  }
+
+  /** Forgets who was asked. The member's person sees that nobody asks any more. */
+  stopAsking(): NeighboursInfo {
+    this.#stopping.abort();
+    this.#asked = null;
+    return this.look();
+  }
+
+  /** Ends the search. */
+  rest(): void {
+    clearTimeout(this.#resting);
+    this.#search?.stop();
+    this.#search = undefined;
+  }
+
+  stop(): void {
+    this.#stopping.abort();
+    this.rest();
+  }
+
+  async #comeIn(
+    neighbour: Neighbour,
+    person: string | null | undefined,
+    { signal, onCompare, onJoining, confirmed }: Asking,
+  ): Promise<void> {
+    const { parts, identity, asker, join, log, pause = untilOver } = this.#init;
+    const { name, person: known } = asker();
+    let shown: Promise<unknown> = Promise.resolve();
+    const end = await parts.askToBeLetIn({
+      identity: identity(),
+      neighbour,
+      signal,
+      log,
+      asker: { name, person: person === undefined ? known : (person ?? '') },
+      onCompare: (digest) => {
+        shown = confirmed ?? pause(WORDS_SHOWN_MS, signal);
+        shown.catch(() => undefined);
+        onCompare(digest);
+      },
+    });
+    if (end.kind !== 'invited') throw failureOf(end);
+    const reading = parts.readInvite(end.invite);
+    // The words were those of this very device.
+    if (!reading.ok || reading.inviter !== neighbour.member)
+      throw new ApiError('INVITE_REFUSED', 'The answer of the other device is not sound.');
+    await shown;
+    onJoining();
+    await join({ invite: end.invite, ...(person !== undefined && { person }) });
+  }
+}
+
+function untilOver(ms: number, signal: AbortSignal): Promise<unknown> {
+  return delay(ms, undefined, { signal, ref: false });
+}
+
+interface Asking {
+  readonly signal: AbortSignal;
+  readonly onCompare: (digest: Uint8Array) => void;
+  readonly onJoining: () => void;
+  readonly confirmed?: Promise<void>;
+}
+
+function toInfo({ member, team, person }: Neighbour): NeighboursInfo['neighbours'][number] {
+  return { id: member, team, person: person || null };
+}
+
+function failureOf(end: Exclude<PairingEnd, { readonly kind: 'invited' }>): ApiError {
+  if (end.kind === 'unreachable')
+    return new ApiError(
+      'INVITER_UNREACHABLE',
+      `The other device cannot be reached. ${joinAdvice(end.outcome, process.platform)}`,
+    );
+  if (end.kind === 'closed')
+    return new ApiError('INVITER_UNREACHABLE', 'The other device does not answer, or lets nobody in any more.');
+  if (end.kind === 'unanswered')
+    return new ApiError(
+      'INVITER_UNREACHABLE',
+      'Nobody has answered on the other device. Ask again when somebody is there.',
+    );
+  if (end.why === 'busy')
+    return new ApiError('OVERLOADED', 'Another device is asking just now. Try again in a moment.');
+  return new ApiError(
+    'INVITE_REFUSED',
+    'The other device does not let you in. It hears you again after two minutes; a link works at once.',
+  );
+}

@@ -1,0 +1,143 @@
+/** A member's person lets a device nearby in: opens the door for a while, compares words, says yes or no. */
+import { Door } from '../../p2p/index.ts';
+import type { MemberId } from '../../p2p/index.ts';
+import { toIso } from '../engine/answers.ts';
+import { ApiError } from '../contract/api-error.ts';
+import type { DoorInfo } from '../contract/index.ts';
+import { wordsOf } from '../formats/member-words.ts';
+import type { Asked, Log, Offer, RunningHost } from '../engine/engine.ts';
+
+export interface LettingInInit {
+  /** @throws ApiError where nobody can be let in. */
+  readonly host: () => Promise<Pick<RunningHost, 'openDoor'>>;
+  readonly offer: () => Offer;
+  /** Makes an invite that is good for this device alone. */
+  readonly inviteFor: (joiner: MemberId) => Promise<string>;
+  readonly log: Log;
+  /** Somebody asks, or no more; the door was opened or closed. */
+  readonly onNews: () => void;
+}
+
+interface Pending {
+  readonly asked: Asked;
+  readonly decide: (isWelcome: boolean) => void;
+  readonly dismiss: () => void;
+}
+
+/** How often it is looked whether the time is over. */
+const LOOK_EVERY_MS = 1_000;
+
+export class LettingIn {
+  readonly #init: LettingInInit;
+  readonly #door = new Door();
+  #open:
+    | { readonly untilWallMs: number; readonly timer: NodeJS.Timeout; readonly close: () => Promise<void> }
+    | undefined;
+  #pending: Pending | undefined;
+  /** Opening and closing, one after the other. */
+  #changing: Promise<unknown> = Promise.resolve();
+
+  constructor(init: LettingInInit) {
+    this.#init = init;
+  }
+
+  get info(): DoorInfo {
+    const asked = this.#pending?.asked;
+    return {
+      openUntil: this.#open === undefined ? null : toIso(this.#open.untilWallMs),
+      asking:
+        asked === undefined
+          ? null
+          : { memberId: asked.member, name: asked.name, person: asked.person || null, words: wordsOf(asked.digest) },
+    };
+  }
+
+  /** Anew, if it is open. @throws ApiError where nobody can be let in. */
+  open(forMs: number): Promise<DoorInfo> {
+    return this.#inTurn(async () => {
+      const host = await this.#init.host();
+      await this.#shut();
+      this.#door.open(performance.now(), forMs);
+      const close = await host.openDoor(this.#init.offer(), {
+        begin: (joiner) => this.#door.begin(joiner, performance.now()),
+        decide: (asked, signal) => this.#decide(asked, signal),
+        end: (joiner, outcome) => {
+          this.#door.end(joiner, outcome, performance.now());
+          this.#look();
+        },
+      });
+      this.#open = {
+        untilWallMs: Date.now() + forMs,
+        close,
+        timer: setInterval(() => this.#look(), LOOK_EVERY_MS).unref(),
+      };
+      this.#init.onNews();
+      return this.info;
+    });
+  }
+
+  /** Whoever asks now is not answered, and who has only begun to ask is not shown. */
+  close(): Promise<DoorInfo> {
+    this.#turnAway();
+    return this.#inTurn(async () => {
+      // An opening that was under way may have let somebody begin since.
+      this.#turnAway();
+      await this.#shut();
+      return this.info;
+    });
+  }
+
+  /** @throws ApiError `NOT_FOUND` when this device does not ask any more. */
+  answer(joiner: MemberId, isWelcome: boolean): DoorInfo {
+    if (this.#pending?.asked.member !== joiner)
+      throw new ApiError('NOT_FOUND', 'This device does not ask any more. It can ask again.');
+    this.#pending.decide(isWelcome);
+    return this.info;
+  }
+
+  #turnAway(): void {
+    this.#door.turnAway();
+    this.#pending?.dismiss();
+  }
+
+  async #decide(asked: Asked, signal: AbortSignal): Promise<string | undefined> {
+    if (!this.#door.show(asked.member)) throw new Error('the door was closed before its words were there');
+    const { promise, resolve, reject } = Promise.withResolvers<boolean>();
+    const dismiss = (): void => reject(new Error('nobody has decided'));
+    signal.addEventListener('abort', dismiss);
+    if (signal.aborted) dismiss();
+    this.#pending = { asked, decide: resolve, dismiss };
+    this.#init.onNews();
+    try {
+      return (await promise) ? await this.#init.inviteFor(asked.member) : undefined;
+    } finally {
+      this.#pending = undefined;
+      this.#init.onNews();
+    }
+  }
+
+  /** A computer that slept has two clocks that disagree: the door is closed as soon as one says so. Whoever asks already may be answered. */
+  #look(): void {
+    if (this.#open === undefined || (this.#door.isOpen(performance.now()) && Date.now() < this.#open.untilWallMs))
+      return;
+    this.#inTurn(() => this.#shut()).catch((error: unknown) =>
+      this.#init.log('warn', 'The door did not close.', { err: error }),
+    );
+  }
+
+  async #shut(): Promise<void> {
+    const open = this.#open;
+    if (open === undefined) return;
+    this.#open = undefined;
+    this.#door.close();
+    clearInterval(open.timer);
+    await open.close();
+    this.#init.onNews();
+  }
+
+  #inTurn<T>(change: () => Promise<T>): Promise<T> {
+    const done = this.#changing.then(change);
+    this.#changing = done.catch(() => undefined);
+    return done;
+  }
+}

@@ -1,0 +1,163 @@
+<script lang="ts">
+  import { ArchiveRestore, Copy, DoorOpen, Unplug, X } from '@lucide/svelte';
+  import Banner from '../ui/Banner.svelte';
+  import Button from '../ui/Button.svelte';
+  import IconButton from '../ui/IconButton.svelte';
+  import { sizeWords } from '../ui/size.ts';
+  import { visible } from '../../main/shared/visible.ts';
+  import { writerAt, writerWords } from '../client/writer.ts';
+  import { getApp } from '../context/app.svelte.ts';
+  import { newerRelease } from '../features/team/updates.ts';
+  import { messageOf } from '../client/client.ts';
+  import { notify } from '../ui/notices.ts';
+  import { getEverywhere } from '../features/folders/everywhere.svelte.ts';
+  import { getLeftDrafts } from '../features/editor/left-drafts.svelte.ts';
+  import { getPairingHost } from '../features/team/pairing-host.svelte.ts';
+  import { getIsolation } from '../features/copies/isolated.svelte.ts';
+  import { getFirstSync } from '../features/team/first-sync.svelte.ts';
+
+  const app = getApp();
+  const firstSync = getFirstSync();
+  const isolation = getIsolation();
+  const pairingHost = getPairingHost();
+  const leftDrafts = getLeftDrafts();
+  const everywhere = getEverywhere();
+  const PUT_AWAY = 'ringleaf.update-put-away';
+  let putAway = $state(window.localStorage.getItem(PUT_AWAY));
+  const newer = $derived(app.status === null ? null : newerRelease(app.members, app.status.version));
+
+  function putUpdateAway(release: string): void {
+    putAway = release;
+    window.localStorage.setItem(PUT_AWAY, release);
+  }
+  /** Folders of which somebody wants to hear no more. */
+  const LEFT = 'ringleaf.set-aside-left:';
+  let left = $state.raw<readonly string[]>([]);
+  const found = $derived(
+    app.status?.setAside?.find(
+      ({ folder }) => !left.includes(folder) && window.localStorage.getItem(LEFT + folder) === null,
+    ),
+  );
+
+  function leave(folder: string): void {
+    left = [...left, folder];
+    window.localStorage.setItem(LEFT + folder, 'yes');
+  }
+  /** The note that is open says it itself. */
+  const unsaved = $derived(
+    leftDrafts.all.filter(
+      ({ bucket, key }) =>
+        app.router.route.screen !== 'keys' ||
+        app.router.route.bucket !== bucket ||
+        (app.router.route.key ?? '') !== key,
+    ),
+  );
+  const firstUnsaved = $derived(unsaved[0]);
+  const asking = $derived(pairingHost.info.asking);
+  const offer = $derived(everywhere.offer);
+
+  async function answer(isWanted: boolean): Promise<void> {
+    try {
+      await everywhere.answer(isWanted);
+      if (isWanted) notify('success', 'Every device gets its copies now.');
+    } catch (error) {
+      notify('error', messageOf(error));
+    }
+  }
+</script>
+
+{#if app.link !== 'open'}
+  <Banner tone="danger" testid="engine-lost">
+    <strong>{app.lostWords}</strong>
+    {app.isPhone
+      ? 'What you type is kept on this phone. It goes on by itself once both are in one network.'
+      : 'What you type is kept here. It is started again by itself.'}
+    {#snippet actions()}<Button onclick={() => app.client.retryNow()}>Try now</Button>{/snippet}
+  </Banner>
+{:else if app.trouble !== null}
+  <Banner tone="warn" testid="trouble">{app.trouble}</Banner>
+{/if}
+{#if asking !== null && app.router.route.screen !== 'team'}
+  <Banner tone="info" testid="asks-in">
+    {#snippet icon()}<DoorOpen />{/snippet}
+    <strong>{writerWords(writerAt(asking))} wants to join.</strong>
+    {#snippet actions()}<Button data-testid="asks-in-look" onclick={() => app.router.go({ screen: 'team' })}>
+        Compare words
+      </Button>{/snippet}
+  </Banner>
+{/if}
+{#if app.status?.disk.readOnly}
+  <Banner tone="danger" testid="read-only">This device takes no writes now: {app.status.disk.readOnly}</Banner>
+{/if}
+{#if app.status?.quarantine}
+  <Banner tone="danger" testid="quarantine">{app.status.quarantine}</Banner>
+{/if}
+{#if app.link === 'open' && isolation.isShown && !firstSync.isShown && !app.isPhone}
+  <Banner tone="warn" testid="nobody-reached">
+    {#snippet icon()}<Unplug />{/snippet}
+    <strong>No other device is reached.</strong>
+    What you write is kept here, and goes out as soon as one is.
+    {#snippet actions()}
+      <Button data-testid="find-out-why" onclick={() => app.overlays.show('doctor')}>Find out why</Button>
+      <IconButton label="Put this away" onclick={() => isolation.putAway()}><X /></IconButton>
+    {/snippet}
+  </Banner>
+{/if}
+<!-- Copies go nowhere as long as nobody else is reached. -->
+{#if offer !== null && !firstSync.isShown && !isolation.isSo}
+  <Banner tone="info" testid="everywhere">
+    {#snippet icon()}<Copy />{/snippet}
+    <strong>Keep everything on every device? {offer.isWhole ? '' : 'Over '}{sizeWords(offer.bytes)}</strong>
+    Then all of it opens and can be changed while others are off. The answer is for the whole team.
+    {#snippet actions()}
+      <Button disabled={everywhere.isAnswering} data-testid="everywhere-yes" onclick={() => void answer(true)}>
+        Keep everything
+      </Button>
+      <Button disabled={everywhere.isAnswering} data-testid="everywhere-no" onclick={() => void answer(false)}>
+        Leave it as it is
+      </Button>
+      <IconButton label="Ask me later" onclick={() => everywhere.putAway()}><X /></IconButton>
+    {/snippet}
+  </Banner>
+{/if}
+{#if firstUnsaved !== undefined}
+  <Banner tone="warn" testid="left-drafts">
+    <strong>
+      What you typed in {visible(firstUnsaved.key || firstUnsaved.bucket)}{unsaved.length === 1
+        ? ''
+        : ` and ${(unsaved.length - 1).toLocaleString()} more`} was not saved before Ringleaf was closed.
+    </strong>
+    {#snippet actions()}<Button
+        data-testid="left-drafts-open"
+        onclick={() => app.router.go({ screen: 'keys', ...firstUnsaved })}
+      >
+        Open it
+      </Button>{/snippet}
+  </Banner>
+{/if}
+{#if found !== undefined && !firstSync.isShown}
+  <Banner tone="warn" testid="set-aside">
+    {#snippet icon()}<ArchiveRestore />{/snippet}
+    <strong>This computer has records from before{found.team === null ? '' : `, of the team “${found.team}”`}.</strong>
+    {app.status?.team === null
+      ? 'They are kept. Start a team or join one: then they can be brought back.'
+      : 'Some of them may be nowhere else.'}
+    {#snippet actions()}
+      {#if app.status?.team !== null}
+        <Button data-testid="set-aside-look" onclick={() => app.overlays.showSetAside(found)}>Bring them back…</Button>
+        <IconButton label="Leave them where they are" onclick={() => leave(found.folder)}><X /></IconButton>
+      {/if}
+    {/snippet}
+  </Banner>
+{/if}
+{#each app.status?.warnings ?? [] as warning, index (index)}
+  <Banner tone="warn" testid="warning">{warning}</Banner>
+{/each}
+{#if newer !== null && newer.release !== putAway && !app.isPhone}
+  <Banner tone="info" testid="newer-release">
+    {newer.words}. Install it here too when it suits you; nothing is lost meanwhile.
+    {#snippet actions()}<IconButton label="Put this away" onclick={() => putUpdateAway(newer.release)}>
+        <X />
+      </IconButton>{/snippet}
+  </Banner>
+{/if}

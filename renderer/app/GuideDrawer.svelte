@@ -1,0 +1,116 @@
+<script lang="ts">
+  /** How to do things, for people: the guide of the documentation, which needs no network here. */
+  import { ChevronLeft, Keyboard } from '@lucide/svelte';
+  import Button from '../ui/Button.svelte';
+  import Drawer from '../ui/Drawer.svelte';
+  import { draw, type DrawParts } from '../features/notes/draw.ts';
+  import { piecesOf } from '../features/notes/pieces.ts';
+  import { getApp } from '../context/app.svelte.ts';
+  import { CONTENTS, pageOf, pagesByName, titled } from './pages.ts';
+
+  const app = getApp();
+  const pages = pagesByName(
+    import.meta.glob<string>('../../docs/guide/*.md', { query: '?raw', import: 'default', eager: true }),
+  );
+  let name = $state(CONTENTS);
+  const page = $derived(titled(pages.get(name) ?? ''));
+
+  /** It tells people to drop files. */
+  $effect(() => app.overlays.giveWay());
+
+  const link: DrawParts['link'] = (element, { target }) => {
+    const to = pageOf(target);
+    if (to === null || !pages.has(to)) return;
+    element.href = window.location.hash || '#';
+    element.addEventListener('click', (event) => {
+      event.preventDefault();
+      name = to;
+    });
+  };
+
+  function show(article: HTMLElement): void {
+    article.replaceChildren(...draw(piecesOf(page.body), { link, picture: () => null }));
+    article.scrollTop = 0;
+    article.focus();
+  }
+</script>
+
+<Drawer
+  title={name === CONTENTS ? 'How do I …?' : page.title}
+  description="The guide. It is here without a network, too."
+  width="narrow"
+  testid="guide"
+  onClose={() => app.overlays.close()}
+>
+  <!-- It scrolls, so the keyboard has to reach it. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <article tabindex="0" aria-label={page.title} data-testid="guide-page" data-page={name} {@attach show}></article>
+  <footer>
+    {#if name === CONTENTS}
+      <Button variant="ghost" data-testid="guide-keys" onclick={() => app.overlays.show('help')}>
+        <Keyboard aria-hidden="true" />Keyboard shortcuts
+      </Button>
+    {:else}
+      <Button variant="ghost" data-testid="guide-back" onclick={() => (name = CONTENTS)}>
+        <ChevronLeft aria-hidden="true" />All questions
+      </Button>
+    {/if}
+  </footer>
+</Drawer>
+
+<style>
+  article {
+    flex: 1;
+    min-height: 0;
+    padding: var(--space-4) var(--space-5);
+    overflow: auto;
+    line-height: 1.55;
+  }
+  article:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+  article > :global(* + *) {
+    margin-top: var(--space-3);
+  }
+  article > :global(* + h2) {
+    margin-top: var(--space-6);
+  }
+  article > :global(h2) {
+    font-size: var(--size-l);
+  }
+  article :global(:is(ol, ul)) {
+    display: grid;
+    gap: var(--space-2);
+    padding-left: var(--space-5);
+    list-style: revert;
+  }
+  article :global(table) {
+    width: 100%;
+    border-collapse: collapse;
+  }
+  article :global(:is(th, td)) {
+    padding: var(--space-2) var(--space-3) var(--space-2) 0;
+    border-bottom: 1px solid var(--line);
+    text-align: left;
+    vertical-align: top;
+  }
+  article :global(th) {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+  }
+  article :global(a[href]) {
+    color: var(--accent);
+  }
+  article :global(code) {
+    padding: 0 0.25rem;
+    border-radius: var(--radius-s);
+    background: var(--bg-sunken);
+    overflow-wrap: anywhere;
+  }
+  footer {
+    display: flex;
+    padding: var(--space-2) var(--space-4);
+    border-top: 1px solid var(--line);
+  }
+</style>

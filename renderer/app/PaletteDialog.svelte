@@ -1,0 +1,167 @@
+<script lang="ts">
+  import { ArrowRight, Search, Zap } from '@lucide/svelte';
+  import { Dialog } from 'bits-ui';
+  import { onDestroy } from 'svelte';
+  import { getApp } from '../context/app.svelte.ts';
+  import { Palette } from './palette.svelte.ts';
+  import AwayLine from '../features/folders/AwayLine.svelte';
+  import ThingIcon from '../features/folders/ThingIcon.svelte';
+  import { getOfflineDevices } from '../features/copies/offline-devices.svelte.ts';
+  import { getPairingHost } from '../features/team/pairing-host.svelte.ts';
+
+  const app = getApp();
+  const pairingHost = getPairingHost();
+  const offlineDevices = getOfflineDevices();
+  const palette = new Palette(app, { offlineDevices, pairingHost });
+  onDestroy(() => palette.close());
+  const icons = { screen: ArrowRight, action: Zap };
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.key === 'ArrowDown') palette.move(1);
+    else if (event.key === 'ArrowUp') palette.move(-1);
+    else if (event.key === 'Enter') palette.run(palette.items[palette.active]);
+    else return;
+    event.preventDefault();
+  }
+</script>
+
+<Dialog.Root bind:open={() => true, (open) => !open && app.overlays.close()}>
+  <Dialog.Portal>
+    <Dialog.Overlay class="dialog-scrim" />
+    <Dialog.Content class="dialog palette" data-testid="palette">
+      <Dialog.Title class="visually-hidden" level={2}>Search and commands</Dialog.Title>
+      <div class="query">
+        <Search size={18} aria-hidden="true" />
+        <input
+          bind:value={() => palette.query, (query) => palette.setQuery(query)}
+          {onkeydown}
+          type="text"
+          role="combobox"
+          aria-label="Search and commands"
+          aria-expanded="true"
+          aria-controls="palette-list"
+          aria-activedescendant={palette.items.length > 0 ? `palette-${palette.active}` : undefined}
+          placeholder="Find any word, or do something…"
+          autocomplete="off"
+          spellcheck="false"
+          data-testid="palette-input"
+        />
+      </div>
+      <div class="items" id="palette-list" role="listbox" aria-label="Results" aria-busy={palette.isSearching}>
+        {#each palette.items as item, index (item.id)}
+          <!-- The keyboard way is in the field above, which keeps the focus. -->
+          <!-- svelte-ignore a11y_click_events_have_key_events -->
+          <div
+            class="item"
+            id={`palette-${index}`}
+            role="option"
+            tabindex="-1"
+            aria-selected={index === palette.active}
+            data-testid="palette-item"
+            data-kind={item.kind}
+            onclick={() => palette.run(item)}
+            onpointermove={() => (palette.active = index)}
+            {@attach (node) => {
+              if (index === palette.active) node.scrollIntoView({ block: 'nearest' });
+            }}
+          >
+            {#if item.kind === 'key'}
+              <ThingIcon thing={item.thing ?? 'Note'} size={15} />
+            {:else}
+              {@const Icon = icons[item.kind]}
+              <Icon size={15} aria-hidden="true" />
+            {/if}
+            <span class="label">
+              {item.label}
+              {#if item.line !== undefined}<span class="line" data-testid="palette-line">{item.line}</span>{/if}
+            </span>
+            <span class="detail">{item.detail}</span>
+          </div>
+        {/each}
+      </div>
+      {#if palette.said !== ''}<p class="none" role="status">{palette.said}</p>{/if}
+      {#if palette.away.length > 0}<AwayLine away={palette.away} />{/if}
+    </Dialog.Content>
+  </Dialog.Portal>
+</Dialog.Root>
+
+<style>
+  :global(.dialog.palette) {
+    width: min(36rem, calc(100vw - 2rem));
+    gap: 0;
+    padding: 0;
+    overflow: hidden;
+  }
+  .query {
+    display: flex;
+    align-items: center;
+    gap: var(--space-3);
+    padding: var(--space-3) var(--space-4);
+    border-bottom: 1px solid var(--line);
+    color: var(--text-muted);
+  }
+  input {
+    flex: 1;
+    height: 1.75rem;
+    border: 0;
+    outline: none;
+    background: none;
+    box-shadow: none;
+    color: var(--text);
+    font-size: var(--size-l);
+  }
+  input::placeholder {
+    color: var(--text-faint);
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    .query {
+      padding: var(--space-1) var(--space-4);
+    }
+    input {
+      height: var(--control-height);
+    }
+    .item {
+      min-height: var(--control-height);
+    }
+  }
+  .items {
+    flex: 0 1 auto;
+    min-height: 0;
+    max-height: 22rem;
+    padding: var(--space-2);
+    overflow-y: auto;
+  }
+  .item {
+    display: flex;
+    align-items: center;
+    gap: var(--space-3);
+    padding: var(--space-2) var(--space-3);
+    border-radius: var(--radius-m);
+    color: var(--text-muted);
+    cursor: pointer;
+  }
+  .item[aria-selected='true'] {
+    background: var(--surface-selected);
+  }
+  .label {
+    flex: 1;
+    overflow: hidden;
+    color: var(--text);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .line {
+    display: block;
+    overflow: hidden;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    text-overflow: ellipsis;
+  }
+  .detail {
+    font-size: var(--size-xs);
+  }
+  .none {
+    padding: var(--space-2) var(--space-4) var(--space-4);
+    color: var(--text-muted);
+  }
+</style>

@@ -1,0 +1,49 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import Toasts from '../context/Toasts.svelte';
+  import { setApp, type App } from '../context/app.svelte.ts';
+  import NotLetIn from '../features/team/NotLetIn.svelte';
+  import Screen from './Screen.svelte';
+  import Shell from './Shell.svelte';
+  import Starting from './Starting.svelte';
+  import FirstSyncView from '../features/team/FirstSyncView.svelte';
+  import JoinLinkDialog from '../features/team/JoinLinkDialog.svelte';
+  import WelcomeView from '../features/team/WelcomeView.svelte';
+  import Banners from './Banners.svelte';
+  import type { Features } from './features.ts';
+
+  interface Props {
+    app: App;
+    features: Features;
+  }
+  let { app, features }: Props = $props();
+  untrack(() => {
+    setApp(app);
+    features.provide();
+  });
+  const title = $derived(
+    app.status?.team && app.link !== 'refused' ? `${app.status.team.name} · Ringleaf` : 'Ringleaf',
+  );
+</script>
+
+<svelte:head>
+  <title>{app.conflictCount === '' || app.link === 'refused' ? '' : `(${app.conflictCount}) `}{title}</title>
+</svelte:head>
+
+{#snippet banners()}<Banners />{/snippet}
+
+{#if app.link === 'refused'}
+  <NotLetIn />
+{:else if app.status === null}
+  <Starting />
+{:else if app.status.team === null}
+  <WelcomeView {banners} />
+{:else if features.firstSync.isShown}
+  <FirstSyncView {banners} />
+{:else}
+  <Shell><Screen /></Shell>
+{/if}
+{#if app.status !== null && !app.isPhone && app.router.invite !== null}
+  {#key app.router.invite}<JoinLinkDialog invite={app.router.invite} />{/key}
+{/if}
+<Toasts />

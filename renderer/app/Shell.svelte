@@ -1,0 +1,137 @@
+<script lang="ts">
+  import { untrack, type Snippet } from 'svelte';
+  import { getApp } from '../context/app.svelte.ts';
+  import { isScreenOnPhone } from '../context/on-phone.ts';
+  import { globalShortcuts } from '../context/shortcuts.ts';
+  import DoctorDrawer from '../features/diagnostics/DoctorDrawer.svelte';
+  import Later from '../ui/Later.svelte';
+  import InvitationsDrawer from '../features/team/InvitationsDrawer.svelte';
+  import InviteDialog from '../features/team/InviteDialog.svelte';
+  import RejoinDialog from '../features/team/RejoinDialog.svelte';
+  import FileDrop from '../features/files/FileDrop.svelte';
+  import MoveProgress from '../features/folders/MoveProgress.svelte';
+  import NewFolderDialog from '../features/folders/NewFolderDialog.svelte';
+  import UploadList from '../features/files/UploadList.svelte';
+  import Banners from './Banners.svelte';
+  import HelpDialog from './HelpDialog.svelte';
+  import PaletteDialog from './PaletteDialog.svelte';
+  import Sidebar from './Sidebar.svelte';
+
+  interface Props {
+    children: Snippet;
+  }
+  let { children }: Props = $props();
+  const app = getApp();
+  // An overlay that the menu asked for before there was a place for it would come up out of nowhere.
+  app.overlays.close();
+
+  /** A new page lies among the notes, from wherever it is asked for. */
+  $effect(() => {
+    if (app.overlays.open !== 'new-key' || app.router.route.screen === 'keys') return;
+    const bucket = app.overlays.newKeyBucket;
+    untrack(() => app.router.go(bucket === '' ? { screen: 'keys' } : { screen: 'keys', bucket }));
+  });
+
+  /** An address may lead a phone to a screen that is none of its business. */
+  $effect(() => {
+    if (app.isPhone && !isScreenOnPhone(app.router.route.screen)) app.router.replace({ screen: 'keys' });
+  });
+
+  /** Seldom opened, so chunks of their own. */
+  const moving = () => import('../features/folders/MoveDialog.svelte');
+  const exporting = () => import('../features/transfer/ExportDialog.svelte');
+  const importing = () => import('../features/transfer/ImportDialog.svelte');
+  const guide = () => import('./GuideDrawer.svelte');
+  const goingBack = () => import('../features/history/GoBackDialog.svelte');
+  const sheet = () => import('../features/transfer/SheetDialog.svelte');
+</script>
+
+<svelte:window onkeydown={globalShortcuts(app)} />
+
+<FileDrop />
+<div class="shell">
+  <Sidebar />
+  <div class="screen">
+    <Banners />
+    <main>{@render children()}</main>
+    <MoveProgress />
+    <UploadList />
+  </div>
+</div>
+
+{#if app.moves.asked !== null}
+  {@const what = app.moves.asked}
+  <Later load={moving}>
+    {#snippet children(MoveDialog)}<MoveDialog {what} />{/snippet}
+  </Later>
+{/if}
+{#if app.overlays.open === 'palette'}
+  <PaletteDialog />
+{:else if app.overlays.open === 'new-folder'}
+  <NewFolderDialog />
+{:else if app.overlays.open === 'help'}
+  <HelpDialog />
+{:else if app.overlays.open === 'guide'}
+  <Later load={guide}>
+    {#snippet children(GuideDrawer)}<GuideDrawer />{/snippet}
+  </Later>
+{:else if app.overlays.open === 'invite'}
+  <InviteDialog />
+{:else if app.overlays.open === 'invitations'}
+  <InvitationsDrawer />
+{:else if app.overlays.open === 'rejoin'}
+  <RejoinDialog />
+{:else if app.overlays.open === 'doctor'}
+  <DoctorDrawer />
+{:else if app.overlays.open === 'export'}
+  <Later load={exporting}>
+    {#snippet children(ExportDialog)}<ExportDialog />{/snippet}
+  </Later>
+{:else if app.overlays.open === 'import'}
+  <Later load={importing}>
+    {#snippet children(ImportDialog)}<ImportDialog />{/snippet}
+  </Later>
+{:else if app.overlays.back !== null}
+  {@const asked = app.overlays.back}
+  <Later load={goingBack}>
+    {#snippet children(GoBackDialog)}<GoBackDialog {...asked} />{/snippet}
+  </Later>
+{:else if app.overlays.sheet !== null}
+  <Later load={sheet}>
+    {#snippet children(SheetDialog)}{#key app.overlays.sheet}<SheetDialog />{/key}{/snippet}
+  </Later>
+{/if}
+
+<style>
+  .shell {
+    display: grid;
+    grid-template-columns: 15rem minmax(0, 1fr);
+    grid-template-rows: minmax(0, 1fr);
+    height: 100%;
+  }
+  .screen {
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+  }
+  main {
+    flex: 1;
+    min-height: 0;
+  }
+  @media (max-width: 52rem) {
+    .shell {
+      grid-template-columns: 4rem minmax(0, 1fr);
+    }
+  }
+  /* On a phone the menu lies below, where the thumb is. */
+  @media (max-width: 40rem) and (min-height: 30rem) {
+    .shell {
+      grid-template-rows: minmax(0, 1fr) auto;
+      grid-template-columns: minmax(0, 1fr);
+    }
+    .screen {
+      grid-row: 1;
+    }
+  }
+</style>

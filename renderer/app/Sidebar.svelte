@@ -1,0 +1,231 @@
+<script lang="ts">
+  import { CircleHelp, FileText, GitMerge, History, Plus, Search, Settings, Trash2, Users } from '@lucide/svelte';
+  import IconButton from '../ui/IconButton.svelte';
+  import Kbd from '../ui/Kbd.svelte';
+  import { getApp } from '../context/app.svelte.ts';
+  import { isLineOnPhone } from '../context/on-phone.ts';
+  import { hrefOf } from '../context/router.svelte.ts';
+  import { MENU, SCREENS, type MenuLine } from '../context/screens.ts';
+  import BucketLinks from './BucketLinks.svelte';
+  import Leaf from '../ui/Leaf.svelte';
+  import NavLink from './NavLink.svelte';
+  import StatusFooter from './StatusFooter.svelte';
+  import ThemeButton from './ThemeButton.svelte';
+
+  const app = getApp();
+  const menu = $derived(app.isPhone ? MENU.filter(({ line }) => isLineOnPhone(line)) : MENU);
+  const ICONS: Readonly<Record<MenuLine, typeof FileText>> = {
+    keys: FileText,
+    conflicts: GitMerge,
+    activity: History,
+    team: Users,
+    trash: Trash2,
+    settings: Settings,
+  };
+</script>
+
+<nav class="sidebar" aria-label="Main" data-testid="sidebar">
+  <p class="brand">
+    <span class="mark"><Leaf /></span>
+    <span class="team" title={app.status?.team?.name}>{app.status?.team?.name}</span>
+  </p>
+
+  <button
+    class="search"
+    title="Search and commands"
+    data-testid="open-palette"
+    onclick={() => app.overlays.show('palette')}
+  >
+    <Search size={15} aria-hidden="true" />
+    <span>Search</span>
+    <Kbd keys={['Mod', 'K']} />
+  </button>
+
+  <ul class={{ few: menu.length < MENU.length }}>
+    {#each menu as { line, label } (line)}
+      {@const Icon = ICONS[line]}
+      <NavLink
+        href={hrefOf({ screen: line })}
+        {label}
+        current={SCREENS[app.router.route.screen].menu === line}
+        count={line === 'conflicts' ? app.conflictCount : ''}
+        countWords="to merge"
+        testid={`nav-${line}`}
+      >
+        {#snippet icon()}<Icon />{/snippet}
+      </NavLink>
+    {/each}
+  </ul>
+
+  <div class="section">
+    <h2>Folders</h2>
+    {#if !app.isPhone}<IconButton
+        label="New folder"
+        data-testid="new-bucket"
+        onclick={() => app.overlays.show('new-folder')}
+      >
+        <Plus />
+      </IconButton>{/if}
+  </div>
+  <div class="folders"><BucketLinks /></div>
+
+  <div class="bottom">
+    <!-- It says whether the computer can be closed, which is not in the hand. -->
+    {#if !app.isPhone}<StatusFooter />{/if}
+    <div class="tools">
+      <ThemeButton />
+      <IconButton label="How do I …?" data-testid="open-guide" onclick={() => app.overlays.show('guide')}>
+        <CircleHelp />
+      </IconButton>
+    </div>
+  </div>
+</nav>
+
+<style>
+  .sidebar {
+    display: flex;
+    flex-direction: column;
+    gap: var(--space-1);
+    min-height: 0;
+    padding: var(--space-3);
+    overflow: hidden auto;
+    border-right: 1px solid var(--line);
+    background: var(--bg-sunken);
+  }
+  .brand {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    padding: var(--space-1) var(--space-2) var(--space-3);
+    font-weight: var(--weight-strong);
+  }
+  .mark {
+    display: grid;
+    flex: none;
+    color: var(--accent);
+  }
+  .team {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .search {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: var(--space-2);
+    height: var(--control-height);
+    margin-bottom: var(--space-3);
+    padding: 0 var(--space-2);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    color: var(--text-muted);
+    cursor: pointer;
+  }
+  .search span {
+    flex: 1;
+    text-align: left;
+  }
+  .search :global(.keys) {
+    flex: none;
+  }
+  .folders {
+    display: grid;
+    min-height: 4rem;
+  }
+  .section {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    margin-top: var(--space-4);
+    padding-left: var(--space-2);
+  }
+  .section h2 {
+    color: var(--text-faint);
+    font-size: var(--size-xs);
+    font-weight: var(--weight-medium);
+  }
+  .bottom {
+    margin-top: auto;
+    padding-top: var(--space-2);
+    border-top: 1px solid var(--line);
+  }
+  .tools {
+    display: flex;
+    gap: var(--space-1);
+  }
+  @media (max-width: 52rem) {
+    .team,
+    .search span,
+    .search :global(.keys),
+    .section,
+    .folders {
+      display: none;
+    }
+    .search {
+      justify-content: center;
+    }
+    .tools {
+      flex-direction: column;
+    }
+  }
+  @media (max-width: 40rem) and (min-height: 30rem) {
+    .sidebar {
+      flex-direction: row;
+      gap: 0;
+      padding: var(--space-1) var(--space-2);
+      overflow: visible;
+      border-top: 1px solid var(--line);
+      border-right: 0;
+    }
+    .brand,
+    .bottom {
+      display: none;
+    }
+    .sidebar > ul {
+      display: flex;
+      flex: 6;
+    }
+    .sidebar > ul > :global(li) {
+      flex: 1;
+    }
+    .search {
+      flex: 1;
+      order: 1;
+      height: auto;
+      margin: 0;
+      border: 0;
+      background: none;
+    }
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    /* Few lines have room for their words. */
+    .sidebar:has(> .few) {
+      > ul {
+        flex: 2;
+      }
+      :global(.label),
+      .search span {
+        display: block;
+        flex: none;
+        font-size: var(--size-xs);
+        font-weight: var(--weight-medium);
+      }
+      :global(a),
+      .search {
+        flex-direction: column;
+        justify-content: center;
+        gap: 0.125rem;
+        height: 3.25rem;
+      }
+      :global(.count) {
+        top: 0.125rem;
+        right: calc(50% - 2rem);
+      }
+    }
+    :global([data-keyboard]) .sidebar {
+      display: none;
+    }
+  }
+</style>

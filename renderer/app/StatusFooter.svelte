@@ -1,0 +1,120 @@
+<script lang="ts">
+  import { CloudAlert, HardDrive, Hourglass, LoaderCircle, Lock, MonitorSmartphone, ShieldCheck } from '@lucide/svelte';
+  import { Popover } from 'bits-ui';
+  import { getApp } from '../context/app.svelte.ts';
+  import ClosingCard from '../features/copies/ClosingCard.svelte';
+
+  const app = getApp();
+  const counts = $derived(app.status?.counts);
+  const closing = $derived(app.link === 'open' ? app.status?.closing : undefined);
+  const icons = {
+    safe: ShieldCheck,
+    covered: ShieldCheck,
+    saving: LoaderCircle,
+    waiting: Hourglass,
+    'here-only': HardDrive,
+    alone: MonitorSmartphone,
+    'read-only': Lock,
+  };
+  const Icon = $derived(closing === undefined ? CloudAlert : icons[closing.verdict]);
+  const verdict = $derived(closing?.verdict ?? 'lost');
+</script>
+
+<Popover.Root>
+  <Popover.Trigger
+    class="status-trigger"
+    title="Safe to close this device?"
+    data-testid="status-footer"
+    data-safety={verdict}
+  >
+    <span class={['icon', verdict]}><Icon size={16} aria-hidden="true" /></span>
+    <span class="words" role="status">
+      <span class="first" data-testid="safety">{closing?.words ?? 'Ringleaf has stopped'}</span>
+      <span class="second" data-testid="members-alive">
+        {counts?.alive ?? 0} of {counts?.members ?? 0}
+        {counts?.members === 1 ? 'device' : 'devices'} here
+      </span>
+    </span>
+    <span class="visually-hidden">Safe to close this device?</span>
+  </Popover.Trigger>
+  <Popover.Portal>
+    <Popover.Content
+      class="popover"
+      role="dialog"
+      aria-label="Safe to close this device?"
+      side="top"
+      align="start"
+      sideOffset={8}
+      collisionPadding={12}
+      strategy="fixed"
+      data-testid="closing-popover"
+    >
+      {#if closing === undefined}
+        <p class="lost-words" data-testid="closing-lost">
+          Ringleaf has stopped on this computer, so this is not known. What was saved is on this disk; copies that
+          waited go out once it runs again.
+        </p>
+      {:else}
+        <ClosingCard {closing} />
+      {/if}
+    </Popover.Content>
+  </Popover.Portal>
+</Popover.Root>
+
+<style>
+  :global(.status-trigger) {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    width: 100%;
+    padding: var(--space-2);
+    border: 0;
+    border-radius: var(--radius-m);
+    background: none;
+    text-align: left;
+    cursor: pointer;
+    transition: background-color var(--fast);
+  }
+  :global(.status-trigger:hover),
+  :global(.status-trigger[data-state='open']) {
+    background: var(--surface-hover);
+  }
+  .icon {
+    display: grid;
+    flex: none;
+    color: var(--text-muted);
+  }
+  .safe,
+  .covered {
+    color: var(--ok);
+  }
+  .waiting,
+  .here-only {
+    color: var(--warn);
+  }
+  .read-only,
+  .lost {
+    color: var(--danger);
+  }
+  .lost-words {
+    font-size: var(--size-s);
+  }
+  .words {
+    display: grid;
+    font-variant-numeric: tabular-nums;
+    line-height: var(--line-tight);
+  }
+  .first {
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+  }
+  .second {
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+  }
+  @media (max-width: 52rem) {
+    .words {
+      display: none;
+    }
+  }
+</style>

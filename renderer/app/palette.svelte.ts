@@ -1,0 +1,215 @@
+/** The results of `Ctrl+K`: what was open last, or people's own things by any word in them; then where one can go, then commands. */
+import type { KeyPage, SearchHit } from '../../main/contract/index.ts';
+import { visible } from '../../main/shared/visible.ts';
+import type { App } from '../context/app.svelte.ts';
+import { messageOf } from '../client/client.ts';
+import { commandsOf, type Command } from './commands.ts';
+import { essenceOf, thingOf, type Thing } from '../../main/shared/content-type.ts';
+import { questionOf } from '../../main/shared/question.ts';
+import { stillThere } from '../context/recent-pages.ts';
+import { thingsOf, type Typed } from '../features/folders/things.ts';
+import type { Features } from './features.ts';
+
+const PAUSE_MS = 120;
+/** The index has not taken in all that was written: it is asked again after this. */
+const AGAIN_MS = 1_000;
+const HITS_MAX = 12;
+/** Names without a word in them are found by how they begin. */
+const KEYS_EACH_BUCKET = 5;
+const BUCKETS_MAX = 12;
+const RECENT_MAX = 7;
+
+interface Hit extends Typed {
+  readonly line?: string;
+  /** The field that has the line. */
+  readonly field?: string;
+  /** That were found in its text. */
+  readonly words?: string;
+}
+
+type PaletteFeatures = Pick<Features, 'offlineDevices' | 'pairingHost'>;
+
+export class Palette {
+  readonly #app: App;
+  readonly #features: PaletteFeatures;
+  query = $state('');
+  active = $state(0);
+  #found = $state.raw<readonly Command[]>([]);
+  /** What was open last, but for what is open now. */
+  #recent = $state.raw<readonly Command[]>([]);
+  /** The question that the results answer. */
+  #answered = $state('');
+  /** False while the index is being made: there may be more. */
+  #isComplete = $state(true);
+  /** More has the words than is listed. */
+  #isMore = $state(false);
+  /** Why the question has no answer. */
+  #trouble = $state('');
+  /** Devices that are away and may have what was not found. */
+  away = $state.raw<readonly string[]>([]);
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #search = 0;
+
+  readonly items = $derived.by(() => {
+    const words = this.query.toLowerCase().split(/\s+/).filter(Boolean);
+    const has = ({ label, detail, line = '' }: Command): boolean =>
+      words.every((word) => `${label} ${detail} ${line}`.toLowerCase().includes(word));
+    // Enter must not open what was found for other words.
+    const found = words.length === 0 ? this.#recent : this.isSearching ? this.#found.filter(has) : this.#found;
+    return [...found, ...commandsOf(this.#app, this.#features.pairingHost).filter(has)];
+  });
+
+  /** What the list does not say by itself. Only after an answer is it known that there is nothing. */
+  readonly said = $derived.by(() => {
+    const isEmpty = this.items.length === 0;
+    if (this.isSearching) return isEmpty ? 'Searching…' : '';
+    if (this.#trouble !== '') return `Your notes could not be searched. ${this.#trouble}`;
+    if (!this.#isComplete) return 'The index is being made: there may be more in a minute.';
+    if (this.#isMore) return 'More notes have these words than are listed: one more word finds them.';
+    return isEmpty ? `Nothing on this device has “${visible(this.query)}” in it.` : '';
+  });
+
+  constructor(app: App, features: PaletteFeatures) {
+    this.#features = features;
+    this.#app = app;
+    void this.#lookBack();
+  }
+
+  /** The answer to what was typed last is still to come. */
+  get isSearching(): boolean {
+    return this.#answered !== this.query.trim();
+  }
+
+  setQuery(query: string): void {
+    this.query = query;
+    this.active = 0;
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => void this.#find(query.trim()), PAUSE_MS);
+  }
+
+  close(): void {
+    clearTimeout(this.#timer);
+    this.#search += 1;
+  }
+
+  move(by: number): void {
+    const count = this.items.length;
+    if (count > 0) this.active = (this.active + by + count) % count;
+  }
+
+  run(item: Command | undefined): void {
+    if (item === undefined) return;
+    this.#app.overlays.close();
+    item.run();
+  }
+
+  async #lookBack(): Promise<void> {
+    const {
+      client,
+      recent,
+      router: { route },
+      status,
+    } = this.#app;
+    const others = recent
+      .of(status?.team?.teamId ?? '')
+      .filter(({ bucket, key }) => route.screen !== 'keys' || route.bucket !== bucket || route.key !== key);
+    // At once, since Enter means the first of them.
+    this.#recent = others.slice(0, RECENT_MAX).map((page) => this.#open(page, thingOf(page.contentType)));
+    const there = await this.#asCommands(
+      (await stillThere(client, others.slice(0, 2 * RECENT_MAX))).slice(0, RECENT_MAX),
+    );
+    this.#keepingChosen(() => (this.#recent = there));
+  }
+
+  async #find(query: string): Promise<void> {
+    const search = ++this.#search;
+    const [{ hits, isMore, complete, trouble }, names] = await Promise.all([this.#hits(query), this.#names(query)]);
+    const all = new Map(
+      [...hits, ...names.hits].toReversed().map((hit) => [JSON.stringify([hit.bucket, hit.key]), hit]),
+    );
+    const found = await this.#asCommands([...all.values()].toReversed());
+    if (search !== this.#search) return;
+    this.away = this.#features.offlineDevices.among({ maybeStale: true, away: names.away });
+    [this.#isMore, this.#isComplete, this.#trouble] = [isMore, complete, trouble];
+    this.#keepingChosen(() => ([this.#found, this.#answered] = [found, query]));
+    if (!complete) this.#timer = setTimeout(() => void this.#find(query), AGAIN_MS);
+  }
+
+  /** A result that somebody has moved to stays chosen when others come in above it. */
+  #keepingChosen(change: () => void): void {
+    const chosen = this.active === 0 ? undefined : this.items[this.active]?.id;
+    change();
+    if (chosen !== undefined)
+      this.active = Math.max(
+        0,
+        this.items.findIndex(({ id }) => id === chosen),
+      );
+  }
+
+  async #hits(
+    q: string,
+  ): Promise<{
+    readonly hits: readonly Hit[];
+    readonly isMore: boolean;
+    readonly complete: boolean;
+    readonly trouble: string;
+  }> {
+    if (!/[\p{L}\p{N}]/u.test(q)) return { hits: [], isMore: false, complete: true, trouble: '' };
+    try {
+      const { hits, next, complete } = await this.#app.client.search({ q: questionOf(q), limit: HITS_MAX });
+      return {
+        hits: hits.map((hit) => ({ ...hit, line: lineOf(hit), ...(hit.where === 'text' && { words: q }) })),
+        isMore: next !== undefined,
+        complete,
+        trouble: '',
+      };
+    } catch (error) {
+      return { hits: [], isMore: false, complete: false, trouble: messageOf(error) };
+    }
+  }
+
+  async #names(typed: string): Promise<{ readonly hits: readonly Hit[]; readonly away: readonly string[] }> {
+    const buckets = typed === '' ? [] : (this.#app.buckets ?? []).slice(0, BUCKETS_MAX);
+    const found = await Promise.all(
+      buckets.map(async (bucket) => {
+        const prefix = typed.startsWith(`${bucket}/`) ? typed.slice(bucket.length + 1) : typed;
+        const page = await this.#app.client
+          .keys({ bucket, prefix, limit: KEYS_EACH_BUCKET })
+          .catch((): KeyPage => ({ keys: [] }));
+        return { hits: page.keys.map(({ key, contentType }) => ({ bucket, key, contentType })), away: page.away ?? [] };
+      }),
+    );
+    return { hits: found.flatMap(({ hits }) => hits), away: found.flatMap(({ away }) => away) };
+  }
+
+  async #asCommands(hits: readonly Hit[]): Promise<readonly Command[]> {
+    const things = await thingsOf(this.#app.client, hits);
+    return hits.map((hit, at) => this.#open(hit, things[at] ?? 'Note'));
+  }
+
+  #open({ bucket, key, line, field, words }: Hit, thing: Thing): Command {
+    // Items of a checklist have a field that nobody sees.
+    const label = field === undefined || thing === 'Checklist' ? '' : `${visible(field)}: `;
+    return {
+      id: `key:${JSON.stringify([bucket, key])}`,
+      label: visible(key),
+      detail: visible(bucket),
+      kind: 'key',
+      thing,
+      ...(line !== undefined && line !== '' && { line: label + line }),
+      run: () => {
+        this.#app.overlays.sought = words === undefined ? null : { name: { bucket, key }, words };
+        this.#app.router.go({ screen: 'keys', bucket, key });
+      },
+    };
+  }
+}
+
+function lineOf({ field, snippet, contentType }: SearchHit): string {
+  // What makes an item or a heading of a line of Markdown is no word of it.
+  const words =
+    essenceOf(contentType) === 'text/markdown'
+      ? snippet.replace(/^(?:#{1,6}\s+|>\s?|\|\s*|(?:[-*+]|\d+[.)])\s+)+(?:\[[ xX]\]\s+)?/, '')
+      : snippet;
+  return visible(field === undefined ? words : snippet);
+}

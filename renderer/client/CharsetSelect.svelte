@@ -1,0 +1,36 @@
+<script lang="ts">
+  /** Lets people say in which encoding a text was saved, by what each makes of their own words. */
+  import type { CharsetChoice } from './charsets.ts';
+
+  interface Props {
+    choices: readonly CharsetChoice[];
+    /** Empty: as it was guessed. */
+    chosen: string;
+    onChoose: (charset: string) => void;
+  }
+  let { choices, chosen, onChoose }: Props = $props();
+</script>
+
+<select
+  value={chosen}
+  aria-label="Encoding of the text"
+  data-testid="charset"
+  onchange={({ currentTarget }) => onChoose(currentTarget.value)}
+>
+  {#if !choices.some(({ charset }) => charset === chosen)}<option value={chosen}>
+      {chosen === '' ? 'As it was guessed' : chosen}
+    </option>{/if}
+  {#each choices as { charset, sample } (charset)}<option value={charset}>{sample} ({charset})</option>{/each}
+</select>
+
+<style>
+  select {
+    max-width: 16rem;
+    height: var(--control-height);
+    padding: 0 var(--space-2);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    color: var(--text);
+  }
+</style>

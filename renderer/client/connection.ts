@@ -1,0 +1,177 @@
+/**
+ * The way to the member, below the calls: frames in, frames out, and whether it is there.
+ * In the desktop it is a MessagePort that the preload hands over (again after every restart of the
+ * engine); in a browser it is a WebSocket of the same origin that is dialled again with back-off.
+ */
+import type { ClientFrame, ServerFrame } from '../../main/contract/index.ts';
+import { socketUrl, takeFirstDial, type FirstDial, type Question } from './preconnect.ts';
+import { giveCode, NO_KEY_CODE, onNextCode, takeCode } from './phone-code.ts';
+
+/** `refused`: this is a phone, and its key is void. Only another code helps. */
+export type LinkState = 'connecting' | 'open' | 'lost' | 'refused';
+
+export interface LinkHandlers {
+  readonly onFrame: (frame: ServerFrame) => void;
+  readonly onState: (state: LinkState) => void;
+}
+
+export interface Link {
+  /** False when it cannot be sent now. */
+  send(frame: ClientFrame): boolean;
+  retryNow(): void;
+  /** Questions that were sent before this link was there. Their answers come right after it has told that it is open. */
+  readonly asked: readonly Question[];
+}
+
+declare global {
+  interface Window {
+    readonly ringleaf?: { readonly desktop?: boolean };
+  }
+}
+
+/** After so many events the member is told that they were taken: it sends some hundred more, and then none. */
+const TAKEN_EVERY = 64;
+const BACKOFF_FIRST_MS = 250;
+const BACKOFF_MAX_MS = 5_000;
+/** An answer on a living socket takes a fraction of it. */
+const ANSWER_MS = 5_000;
+
+export function openLink(handlers: LinkHandlers): Link {
+  return window.ringleaf?.desktop === true ? portLink(handlers) : socketLink(handlers);
+}
+
+function portLink({ onFrame, onState }: LinkHandlers): Link {
+  let port: MessagePort | undefined;
+  const announce = (): void => window.postMessage({ type: 'ringleaf-ready' }, '/');
+
+  window.addEventListener('message', (event: MessageEvent<unknown>) => {
+    const handed = event.ports[0];
+    if (event.source !== window || !isPortMessage(event.data) || handed === undefined) return;
+    port?.close();
+    port = handed;
+    let taken = 0;
+    handed.onmessage = (message: MessageEvent<ServerFrame>) => {
+      onFrame(message.data);
+      if (!('event' in message.data)) return;
+      taken += 1;
+      if (taken % TAKEN_EVERY === 0) handed.postMessage({ taken } satisfies ClientFrame);
+    };
+    handed.addEventListener('close', () => {
+      if (port !== handed) return;
+      port = undefined;
+      onState('lost');
+    });
+    onState('open');
+  });
+  announce();
+
+  return {
+    send(frame) {
+      port?.postMessage(frame);
+      return port !== undefined;
+    },
+    retryNow: announce,
+    asked: [],
+  };
+}
+
+function isPortMessage(data: unknown): boolean {
+  return typeof data === 'object' && data !== null && 'type' in data && data.type === 'ringleaf-port';
+}
+
+function socketLink({ onFrame, onState }: LinkHandlers): Link {
+  const url = socketUrl();
+  const taken = takeFirstDial();
+  const first = taken?.closedWith === undefined ? taken : undefined;
+  let code = takeCode();
+  let isGiving = false;
+  let isRefused = false;
+  let heard = 0;
+  onNextCode(() => window.location.reload());
+  let socket: WebSocket | undefined;
+  let backoffMs = BACKOFF_FIRST_MS;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  const lose = (): void => {
+    socket = undefined;
+    onState('lost');
+    timer = setTimeout(dial, backoffMs);
+    backoffMs = Math.min(backoffMs * 2, BACKOFF_MAX_MS);
+  };
+  const refuse = (): void => {
+    socket = undefined;
+    isRefused = true;
+    onState('refused');
+  };
+  /** A phone that has just scanned its code turns it into a key first. */
+  const dial = (): void => {
+    clearTimeout(timer);
+    if (isRefused) return;
+    if (code === null) return open();
+    if (isGiving) return;
+    isGiving = true;
+    void giveCode(code)
+      .then(() => {
+        code = null;
+        open();
+      }, lose)
+      .finally(() => (isGiving = false));
+  };
+  const hear = (text: string): void => {
+    heard += 1;
+    onFrame(JSON.parse(text) as ServerFrame);
+  };
+  const open = (): void => follow(new WebSocket(url));
+  const follow = (dialled: WebSocket): void => {
+    socket = dialled;
+    dialled.onopen = () => {
+      backoffMs = BACKOFF_FIRST_MS;
+      onState('open');
+    };
+    dialled.onmessage = (message: MessageEvent<string>) => hear(message.data);
+    dialled.onclose = ({ code: reason }) => {
+      if (socket !== dialled) return;
+      if (reason === NO_KEY_CODE) refuse();
+      else lose();
+    };
+  };
+  const takeOver = ({ socket: dialled, heard: before }: FirstDial): void => {
+    follow(dialled);
+    if (dialled.readyState !== WebSocket.OPEN) return;
+    // Whoever opens the link asks first, and hears then what has come meanwhile.
+    queueMicrotask(() => {
+      onState('open');
+      before.forEach(hear);
+    });
+  };
+  if (first !== undefined) takeOver(first);
+  else if (taken?.closedWith === NO_KEY_CODE) queueMicrotask(refuse);
+  else dial();
+
+  /** A phone that was asleep may hold a socket that is dead and does not say so. */
+  document.addEventListener('visibilitychange', () => {
+    if (document.hidden) return;
+    if (socket === undefined) return dial();
+    if (socket.readyState !== WebSocket.OPEN) return;
+    const [asked, before] = [socket, heard];
+    // No call has this number, so nobody waits for the answer.
+    asked.send(JSON.stringify({ id: 0, call: 'status', params: {} } satisfies ClientFrame));
+    setTimeout(() => {
+      if (socket !== asked || heard !== before) return;
+      asked.close();
+      lose();
+    }, ANSWER_MS);
+  });
+
+  return {
+    send(frame) {
+      if (socket?.readyState !== WebSocket.OPEN) return false;
+      socket.send(JSON.stringify(frame));
+      return true;
+    },
+    retryNow() {
+      if (socket === undefined) dial();
+    },
+    asked: first?.asked ?? [],
+  };
+}

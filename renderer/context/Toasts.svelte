@@ -1,0 +1,16 @@
+<script lang="ts">
+  import { Toaster } from 'svelte-sonner';
+  import { getApp } from './app.svelte.ts';
+
+  const app = getApp();
+  /** Above the buttons that a screen has at its foot. */
+  const OFFSET = { bottom: '6.5rem' };
+</script>
+
+<Toaster
+  theme={app.theme.choice}
+  position={app.isPhone ? 'top-center' : 'bottom-right'}
+  offset={OFFSET}
+  mobileOffset={OFFSET}
+  closeButton
+/>

@@ -1,0 +1,311 @@
+/**
+ * The root of the window's state: what the engine says about itself, its team and its conflicts.
+ * Made once in main.ts and passed by context; every other state class is given this one.
+ */
+import type { ApiEvent, ConflictPage, MemberInfo, Status } from '../../main/contract/index.ts';
+import { createContext, untrack } from 'svelte';
+import { compareNames } from '../ui/name-order.ts';
+import { writerAt, writerShort, type Writer } from '../client/writer.ts';
+import { Actions } from './actions.svelte.ts';
+import { isChange, isCode, messageOf, type Client, type Unsubscribe } from '../client/client.ts';
+import { Clock } from '../ui/clock.svelte.ts';
+import { conflictCountWords } from './conflict-count.ts';
+import { Desktop } from './desktop.svelte.ts';
+import { CONFLICTS_SHOWN } from '../client/preconnect.ts';
+import { FirstPage } from '../client/first-page.ts';
+import { FoldersWithNotes } from './folders-with-notes.ts';
+import { Layers } from '../ui/layers.ts';
+import type { LinkState } from '../client/connection.ts';
+import { lostWords } from '../client/lost-words.ts';
+import { MadeFolders } from './made-folders.svelte.ts';
+import { Moves } from './moves.svelte.ts';
+import { notify } from '../ui/notices.ts';
+import { oneAtATime } from '../ui/one-at-a-time.ts';
+import { Overlays } from './overlays.svelte.ts';
+import { WentBack } from './restore/last-restore.svelte.ts';
+import { KeyRenewal } from '../client/phone-code.ts';
+import { ReadAhead } from '../client/read-ahead.ts';
+import { RecentPages } from './recent-pages.ts';
+import { Router } from './router.svelte.ts';
+import { Theme } from '../ui/theme.svelte.ts';
+import { WindowLife } from '../client/window-life.ts';
+
+export const [getApp, setApp] = createContext<App>();
+
+/** After a start, others are found within this. */
+const OTHERS_FOUND_MS = 10_000;
+/** Heartbeats, hints and warnings change without an event. */
+const POLL_MS = 4_000;
+/** A write may change what is safe: it is asked for once for all that are written within this. */
+const AFTER_WRITE_MS = 800;
+
+/** `all` follows a connection or a change of team; the other parts are also polled. */
+type RefreshedPart = 'status' | 'members' | 'all';
+
+export class App {
+  readonly client: Client;
+  readonly #refreshHandlers: { readonly part: RefreshedPart; readonly handler: () => void }[] = [];
+  #asking = false;
+  #askAgain = false;
+  #statusTimer: ReturnType<typeof setTimeout> | undefined;
+  readonly router = new Router();
+  readonly theme = new Theme();
+  readonly clock = new Clock();
+  readonly life = new WindowLife(window.navigator.locks);
+  readonly overlays = new Overlays();
+  readonly wentBack = new WentBack();
+  readonly layers = new Layers();
+  readonly actions = new Actions();
+  readonly moves = new Moves(this, (kind, words, undo) =>
+    notify(kind, words, undo && { label: 'Undo', onClick: undo }),
+  );
+  readonly #folders: FoldersWithNotes;
+  readonly #phoneKey = new KeyRenewal();
+  readonly firstPage = new FirstPage();
+  readonly readAhead = new ReadAhead();
+  readonly recent = new RecentPages(window.localStorage);
+  readonly desktop = new Desktop(
+    this.overlays,
+    this.actions,
+    () => ('bucket' in this.router.route ? this.router.route.bucket : undefined) ?? this.buckets?.[0] ?? '',
+  );
+
+  link = $state<LinkState>('connecting');
+  status = $state.raw<Status | null>(null);
+  members = $state.raw<readonly MemberInfo[]>([]);
+  #withNotes = $state.raw<readonly string[] | null>(null);
+  readonly made: MadeFolders;
+  /** Those with something in them, and those that somebody made; `null` before the first answer. */
+  readonly buckets = $derived.by(
+    () => this.#withNotes && [...new Set([...this.#withNotes, ...this.made.all])].toSorted(compareNames),
+  );
+  /** With those in which everything is deleted: the trash has something of them. */
+  allBuckets = $state.raw<readonly string[]>([]);
+  /** The inbox; `null` before the first answer. */
+  conflicts = $state.raw<ConflictPage | null>(null);
+  /** Why the last answer about each did not come; nothing where it came. */
+  troubles = $state.raw<Readonly<Partial<Record<'team' | 'conflicts' | 'buckets', string>>>>({});
+  readonly trouble = $derived(this.troubles.team ?? this.troubles.conflicts ?? this.troubles.buckets ?? null);
+
+  /** Empty when there is no conflict, or none is known yet. */
+  readonly conflictCount = $derived(conflictCountWords(this.conflicts));
+  /** This window is on a phone that came in by its own key. */
+  readonly isPhone = $derived(this.status?.phone !== undefined);
+  /** Why nothing is answered while the link is lost. */
+  readonly lostWords = $derived(lostWords(this.status, window.location));
+  readonly self = $derived(this.members.find((member) => member.self) ?? null);
+  readonly #writers = $derived(new Map(this.members.map((member) => [member.memberId, writerAt(member)])));
+  /** N of the team's default, at most one for each member: until a key's placement is known. */
+  readonly copiesByDefault = $derived.by(() => {
+    const n = this.status?.quorum.n ?? 3;
+    const members = Math.max(1, this.members.filter((member) => member.status === 'up').length);
+    return n === 'all' ? members : Math.min(n, members);
+  });
+
+  /** Some devices could not be asked for their folders. */
+  #lacksFolders = false;
+  /** Since when none is known, while some could not be asked. */
+  #emptySinceMs: number | undefined;
+  /** An import writes thousands of records before the name of their folder has come. */
+  readonly #findNewFolder = oneAtATime(() => this.refreshBuckets());
+
+  constructor(client: Client) {
+    this.client = client;
+    this.made = new MadeFolders(client);
+    this.#folders = new FoldersWithNotes(client);
+    client.explainLoss(() => this.lostWords);
+    client.onLink((state) => {
+      this.link = state;
+      if (state !== 'open') return;
+      if (untrack(() => this.status) === null) this.#askFirstPage();
+      void this.refresh();
+    });
+    client.onEvent((event) => this.#onEvent(event));
+    setInterval(() => {
+      if (this.link === 'open' && !document.hidden) void this.refreshTeam();
+    }, POLL_MS);
+  }
+
+  /** The person and the device of a member; empty while its record is not known here. */
+  writerOf(memberId: string): Writer {
+    return this.#writers.get(memberId) ?? { memberId, device: '', person: null };
+  }
+
+  /** The others among those who are in one place, as a narrow place names them; not who looks at it. */
+  othersAmong(memberIds: readonly string[]): readonly string[] {
+    return memberIds
+      .filter((memberId) => memberId !== this.status?.memberId)
+      .map((memberId) => writerShort(this.writerOf(memberId)));
+  }
+
+  /** The name of a device, whoever works at it: for its copies, its network, its disk. */
+  nameOf(memberId: string): string {
+    return writerShort({ ...this.writerOf(memberId), person: null });
+  }
+
+  /** Only the first page of the inbox is known. */
+  hasConflictIn(bucket: string, prefix: string): boolean {
+    return (this.conflicts?.conflicts ?? []).some((row) => row.bucket === bucket && row.key.startsWith(prefix));
+  }
+
+  onEvent(handler: (event: ApiEvent) => void): Unsubscribe {
+    return this.client.onEvent(handler);
+  }
+
+  /** Calls `handler` whenever `part` has been fetched, for the lifetime of the window. */
+  onRefreshed(part: RefreshedPart, handler: () => void): void {
+    this.#refreshHandlers.push({ part, handler });
+  }
+
+  #refreshed(part: RefreshedPart): void {
+    for (const entry of this.#refreshHandlers) if (entry.part === part) entry.handler();
+  }
+
+  /** The engine is back, or this window was too slow for it: events of the time between were missed. */
+  onReconnect(handler: () => void): Unsubscribe {
+    let seen = untrack(() => this.link);
+    const stops = [
+      this.client.onLink((state) => {
+        if (state === 'open' && seen !== 'open') handler();
+        seen = state;
+      }),
+      this.client.onEvent(({ type }) => void (type === 'missed' && handler())),
+    ];
+    return () => stops.forEach((stop) => stop());
+  }
+
+  /** All at once. Without a team there is only the status. */
+  async refresh(): Promise<void> {
+    const wasAlone = this.status?.team === null;
+    if (wasAlone) await this.refreshTeam();
+    if (this.status?.team === null) return;
+    const team = wasAlone ? Promise.resolve() : this.refreshTeam();
+    void team.then(() => this.#refreshed('all'));
+    await Promise.all([team, this.refreshBuckets(), this.refreshConflicts()]);
+  }
+
+  async refreshTeam(): Promise<void> {
+    await this.#attempt('team', async () => {
+      const status = this.client.status({});
+      const members = this.status?.team === null ? undefined : this.client.members({});
+      // The failure of `status` says it already.
+      members?.catch(() => undefined);
+      this.status = await status;
+      this.#refreshed('status');
+      this.members = this.status.team === null ? [] : await (members ?? this.client.members({}));
+      if (this.status.team !== null) void this.made.look();
+      if (this.#lacksFolders) void this.#findNewFolder();
+      if (this.isPhone) this.#phoneKey.look(Date.now());
+      this.#refreshed('members');
+    });
+  }
+
+  /** One question at a time: many events while it is asked make one more. */
+  async refreshConflicts(): Promise<void> {
+    if (this.#asking) {
+      this.#askAgain = true;
+      return;
+    }
+    this.#asking = true;
+    await this.#attempt('conflicts', async () => {
+      this.conflicts = await this.client.conflicts({ limit: CONFLICTS_SHOWN });
+    });
+    this.#asking = false;
+    if (!this.#askAgain) return;
+    this.#askAgain = false;
+    await this.refreshConflicts();
+  }
+
+  async refreshBuckets(): Promise<void> {
+    await this.#attempt('buckets', async () => {
+      const { buckets, partial = [] } = await this.client.buckets({});
+      this.#lacksFolders = partial.length > 0;
+      // Nobody could be asked yet: that is no evidence that there is nothing. A team may be apart for days, though.
+      if (buckets.length === 0 && partial.length > 0) {
+        // What this device keeps is in some folder, however long its disk takes to tell of it.
+        if ((this.status?.counts.keys ?? 0) > 0) return;
+        this.#emptySinceMs ??= performance.now();
+        if (performance.now() - this.#emptySinceMs < OTHERS_FOUND_MS) return;
+      }
+      const all = buckets.toSorted(compareNames);
+      this.allBuckets = all;
+      this.#withNotes = this.#folders.of(all);
+      // Those that turn out to be empty go a moment later: nobody waits for that.
+      void this.#folders.look(all).then((isNews) => {
+        if (isNews) this.#withNotes = this.#folders.of(all);
+      });
+    });
+  }
+
+  /** Before the first write to a bucket: one that a window begins is on every device, and merges by itself. */
+  async beginBucket(bucket: string): Promise<void> {
+    if (this.buckets?.includes(bucket) !== true) await this.client.beginBucket({ bucket });
+  }
+
+  /** Asks for the bucket in the address; without one, the list asks as soon as it knows one. */
+  #askFirstPage(): void {
+    const { route } = this.router;
+    if (route.screen === 'keys' && route.bucket !== undefined) this.firstPage.ask(this.client, route.bucket);
+  }
+
+  #onEvent(event: ApiEvent): void {
+    if (isChange(event) || event.type === 'missed') {
+      this.firstPage.drop();
+      this.readAhead.drop();
+    }
+    switch (event.type) {
+      case 'team':
+      case 'missed':
+        void this.refresh();
+        return;
+      case 'members':
+        void this.refreshTeam();
+        return;
+      case 'conflict':
+      case 'resolved':
+        void this.refreshConflicts();
+        return;
+      case 'put':
+        this.#statusSoon();
+        this.#folders.written(event.bucket);
+        if (this.buckets?.includes(event.bucket) === false) void this.#findNewFolder();
+        return;
+      case 'delete':
+        this.#statusSoon();
+        this.#folders.forget(event.bucket);
+        return;
+      case 'copies':
+        this.#statusSoon();
+        return;
+      case 'door':
+      case 'activity':
+      case 'phones':
+      case 'merging':
+      case 'typing':
+        return;
+    }
+  }
+
+  #statusSoon(): void {
+    if (document.hidden) return;
+    this.#statusTimer ??= setTimeout(() => {
+      this.#statusTimer = undefined;
+      void this.refreshTeam();
+    }, AFTER_WRITE_MS);
+  }
+
+  async #attempt(what: keyof App['troubles'], refresh: () => Promise<void>): Promise<void> {
+    try {
+      await refresh();
+      this.troubles = { ...this.troubles, [what]: undefined };
+    } catch (error) {
+      const isTrouble = this.link === 'open' && !isCode(error, 'NO_TEAM');
+      this.troubles = { ...this.troubles, [what]: isTrouble ? messageOf(error) : undefined };
+    }
+  }
+}
+
+/** The bucket that one looks at; empty elsewhere. */
+export function bucketIn({ router: { route }, buckets }: Pick<App, 'router' | 'buckets'>): string {
+  return route.screen === 'keys' || route.screen === 'trash' ? (route.bucket ?? buckets?.[0] ?? '') : '';
+}

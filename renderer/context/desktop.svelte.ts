@@ -1,0 +1,55 @@
+/** Messages between the desktop shell and its page. A browser has neither. */
+import type { DesktopCommand, DesktopRequest, DesktopState } from '../../main/contract/desktop.ts';
+import type { Actions } from './actions.svelte.ts';
+import type { Overlays } from './overlays.svelte.ts';
+import { printOpen } from './printing.ts';
+
+export type Switch = 'closeToTray' | 'startAtLogin' | 'notifications' | 'keyNames' | 'spelling';
+
+export class Desktop {
+  /** `null` in a browser, and until the shell has answered. */
+  state = $state.raw<DesktopState | null>(null);
+
+  /** A desktop shell is round this page. */
+  readonly isThere = window.ringleaf?.desktop === true;
+
+  /** @param folder The one that is open: what the menu begins goes there. */
+  constructor(overlays: Overlays, actions: Pick<Actions, 'now'>, folder: () => string) {
+    if (!this.isThere) return;
+    window.addEventListener('message', (event: MessageEvent<unknown>) => {
+      if (event.source !== window || !isFromShell(event.data)) return;
+      if (event.data.type === 'ringleaf-desktop-state') this.state = event.data.detail as DesktopState;
+      else if (event.data.detail === 'new-key') overlays.showNewKey(folder());
+      else run(event.data.detail as DesktopCommand, overlays, actions);
+    });
+    this.ask({ type: 'state' });
+  }
+
+  set(name: Switch, on: boolean): void {
+    this.ask({ type: 'change', change: { [name]: on } });
+  }
+
+  /** The shell waits for files before it quits. */
+  tellAdding(isAdding: boolean): void {
+    if (this.isThere) this.ask({ type: 'adding', isAdding });
+  }
+
+  ask(request: DesktopRequest): void {
+    window.postMessage({ type: 'ringleaf-desktop-ask', request }, '/');
+  }
+}
+
+function run(command: DesktopCommand, overlays: Overlays, actions: Pick<Actions, 'now'>): void {
+  if (command === 'print') printOpen(actions);
+  else overlays.show(command);
+}
+
+function isFromShell(data: unknown): data is { readonly type: string; readonly detail: unknown } {
+  return (
+    typeof data === 'object' &&
+    data !== null &&
+    'detail' in data &&
+    'type' in data &&
+    (data.type === 'ringleaf-desktop-state' || data.type === 'ringleaf-desktop-command')
+  );
+}

@@ -1,0 +1,371 @@
+/**
+ * Renaming and moving, which are one thing: a record gets another title or folder, a folder takes all
+ * that is in it along. Links to them follow. Each can be taken back.
+ */
+import type { KeyName, Params } from '../../main/contract/index.ts';
+import { isSameKey } from '../../main/shared/same-key.ts';
+import { visible } from '../../main/shared/visible.ts';
+import { carryRecord } from './move-attachments.ts';
+import { messageOf, type Client } from '../client/client.ts';
+import { eachLimit } from '../../main/shared/each-limit.ts';
+import type { MadeFolders } from './made-folders.svelte.ts';
+import { AT_ONCE, followMoved, type Carried, type Moved } from './relink-moved.ts';
+import { copyRecord, moveRecord } from './moving.ts';
+import type { Router } from './router.svelte.ts';
+
+/** A record, or with `isFolder` all whose titles begin with `key`; with an empty one the whole bucket. */
+export interface Movable extends KeyName {
+  readonly isFolder: boolean;
+  /** These records, which keep their titles in another folder; `key` says nothing then. */
+  readonly keys?: readonly string[];
+}
+
+/** A text that somebody has open, or has left before it could be saved. */
+export interface OpenText extends KeyName {
+  /** Saves what is typed. @returns false where that cannot be done now. */
+  settle(): Promise<boolean>;
+  /** It is deleted here: what could not be saved before stays a draft. */
+  abandon(): void;
+}
+
+interface MovePorts {
+  readonly client: Client;
+  readonly router: Pick<Router, 'route' | 'replace'>;
+  readonly beginBucket: (bucket: string) => Promise<void>;
+  readonly refreshBuckets: () => Promise<void>;
+  readonly made: Pick<MadeFolders, 'all' | 'rename'>;
+}
+interface FolderNames {
+  readonly from: string;
+  readonly to: string;
+}
+
+type Announce = (kind: 'success' | 'info' | 'error', words: string, undo?: () => void) => void;
+
+const PAGE_ROWS = 1_000;
+const BUSY = 'Other notes are being moved. Try again in a moment.';
+
+export class Moves {
+  readonly #app: MovePorts;
+  readonly #announce: Announce;
+  readonly #texts = new Set<OpenText>();
+  #isStopped = false;
+  /** What a person is asked about: where is it to go? */
+  asked = $state.raw<Movable | null>(null);
+  error = $state<string | null>(null);
+  /** `null` while nothing moves. Nobody has to wait for many records: they go on behind what is on the screen. */
+  progress = $state.raw<{ readonly done: number; readonly of: number } | null>(null);
+
+  #moving = $state.raw<Movable | null>(null);
+  /** What somebody else has renamed while it was open here, and its place. */
+  #followed = $state.raw<{ readonly id: string; readonly place: string } | null>(null);
+  /** Records on their way back. */
+  #returning = $state.raw<readonly KeyName[]>([]);
+
+  constructor(app: MovePorts, announce: Announce) {
+    this.#app = app;
+    this.#announce = announce;
+  }
+
+  ask(what: Movable): void {
+    this.error = null;
+    this.asked = what;
+  }
+
+  cancel(): void {
+    this.asked = null;
+  }
+
+  /** What has moved stays where it is. */
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  /** What is typed in it is saved before it moves. @returns how to end that. */
+  hold(text: OpenText): () => void {
+    this.#texts.add(text);
+    return () => void this.#texts.delete(text);
+  }
+
+  /** Is this record on its way to another title or folder? */
+  isMoving({ bucket, key }: KeyName): boolean {
+    if (this.#returning.some((one) => isSameKey(one, { bucket, key }))) return true;
+    const what = this.#moving;
+    if (what?.keys !== undefined) return what.bucket === bucket && what.keys.includes(key);
+    return what?.bucket === bucket && (what.isFolder ? key.startsWith(what.key) : key === what.key);
+  }
+
+  /** @param typed In any spelling: members keep names in one. @returns true when it is there. */
+  async go(what: Movable, typed: KeyName): Promise<boolean> {
+    const to = { bucket: typed.bucket.normalize('NFC'), key: typed.key.normalize('NFC') };
+    if (this.progress !== null) {
+      this.error = BUSY;
+      return false;
+    }
+    [this.error, this.#isStopped, this.progress, this.#moving] = [null, false, { done: 0, of: 1 }, what];
+    try {
+      if (what.bucket === to.bucket && (what.keys !== undefined || what.key === to.key)) return true;
+      // It would else stay behind under the old title.
+      await this.#settle();
+      const keys = what.keys?.map((key) => ({ from: { bucket: what.bucket, key }, to: { bucket: to.bucket, key } }));
+      const moves =
+        keys ??
+        (what.isFolder ? await this.#inFolder(what, to) : [{ from: { bucket: what.bucket, key: what.key }, to }]);
+      if (what.bucket !== to.bucket) await this.#prepare(what, to.bucket);
+      const isWhole = what.isFolder && what.key === '';
+      const words =
+        keys !== undefined
+          ? `${keys.length.toLocaleString()} ${keys.length === 1 ? 'record is' : 'records are'} in ${visible(to.bucket)} now`
+          : `${visible(isWhole ? what.bucket : what.key)} is now ${visible(isWhole ? to.bucket : to.key)}`;
+      // All files of a folder move with it anyway.
+      const move = what.isFolder ? (one: Moved) => this.#move(one) : (one: Moved) => this.#carry(one);
+      await this.#run(moves, move, { words, folder: isWhole ? { from: what.bucket, to: to.bucket } : null });
+      this.#closeDialog();
+      return true;
+    } catch (error) {
+      const why = messageOf(error);
+      if (this.asked === null || this.asked === what) this.error = why;
+      if (this.progress.of > 1) this.#announce('error', why);
+      return false;
+    } finally {
+      [this.progress, this.#moving] = [null, null];
+      void this.#app.refreshBuckets();
+    }
+  }
+
+  /** Unless it asks about something else by now. */
+  #closeDialog(): void {
+    if (this.asked === this.#moving) this.asked = null;
+  }
+
+  /** Saves what is typed in a record here. */
+  async settle({ bucket, key }: KeyName): Promise<void> {
+    for (const text of this.#texts) if (text.bucket === bucket && text.key === key) await text.settle();
+  }
+
+  /** A later save of what is typed in a deleted record would bring it back. */
+  abandon({ bucket, key }: KeyName): void {
+    for (const text of this.#texts) if (text.bucket === bucket && text.key === key) text.abandon();
+  }
+
+  async #settle(): Promise<void> {
+    for (const text of this.#texts) {
+      if (this.isMoving(text) && !(await text.settle()))
+        throw new Error(`What is typed in ${visible(text.key)} is not saved yet, so it keeps its title for now.`);
+    }
+  }
+
+  async #inFolder({ bucket, key: prefix }: KeyName, to: KeyName): Promise<readonly Moved[]> {
+    if (bucket === to.bucket && to.key.startsWith(prefix)) throw new Error('A folder cannot go into itself.');
+    const found: Moved[] = [];
+    for (let after: string | undefined, isFirst = true; isFirst || after !== undefined; isFirst = false) {
+      const page = await this.#app.client.keys({
+        bucket,
+        limit: PAGE_ROWS,
+        ...(prefix !== '' && { prefix }),
+        ...(after !== undefined && { after }),
+      });
+      if ((page.partial ?? []).length > 0)
+        throw new Error('Some of this folder is on devices that are away. Move it when they are back.');
+      found.push(
+        ...page.keys.map(({ key }) => ({
+          from: { bucket, key },
+          to: { bucket: to.bucket, key: to.key + key.slice(prefix.length) },
+        })),
+      );
+      after = page.next;
+    }
+    if (found.length === 0 && (prefix !== '' || !this.#app.made.all.includes(bucket)))
+      throw new Error('There is nothing in this folder.');
+    return found;
+  }
+
+  /** A folder that is renamed as a whole is kept as before; into another one it follows that one's rules. */
+  async #prepare({ bucket, key, isFolder }: Movable, into: string): Promise<void> {
+    await this.#app.refreshBuckets();
+    if (!isFolder || key !== '') return this.#app.beginBucket(into);
+    const { keys: there } = await this.#app.client.keys({ bucket: into, limit: 1 });
+    if (there.length > 0) throw new Error('There is a folder of that name. Choose another one.');
+    const { n, r, w, sloppy, resolution, historyVersions, historyDays, merging } = await this.#app.client.getBucket({
+      bucket,
+    });
+    const settings: Params<'setBucket'> = {
+      bucket: into,
+      n,
+      r,
+      w,
+      sloppy,
+      resolution,
+      historyVersions,
+      historyDays,
+      merging,
+    };
+    await this.#app.client.setBucket(settings);
+  }
+
+  /** As part of a folder. */
+  async #move(move: Moved): Promise<Moved> {
+    const hadLike = await moveRecord(this.#app.client, move.from, move.to, { isInFolder: true });
+    return { ...move, hadLike };
+  }
+
+  async #takeBack({ from, to, carried, hadLike }: Moved): Promise<Moved> {
+    const back = { from: to, to: from };
+    if (carried !== undefined) return this.#carry(back, carried);
+    if (hadLike !== true) return this.#move(back);
+    await copyRecord(this.#app.client, to, from);
+    return { ...back, hadLike };
+  }
+
+  /** @param before Of the move that this one takes back. */
+  async #carry({ from, to }: Moved, before?: Carried): Promise<Moved> {
+    return { from, to, carried: await carryRecord(this.#app.client, { from, to }, before) };
+  }
+
+  /** @param folder Of a whole folder: its names. */
+  async #run(
+    moves: readonly Moved[],
+    moveOne: (move: Moved) => Promise<Moved>,
+    { words, folder }: { readonly words: string; readonly folder: FolderNames | null },
+  ): Promise<void> {
+    if (moves.length > 1) this.#closeDialog();
+    const { done, stayed, why } = await this.#each(moves, moveOne);
+    if (done.length === 0 && why !== '') throw new Error(why);
+    if (this.#moving?.keys === undefined) this.#leaveEmptied(done);
+    if (folder !== null) await this.#renamed(folder, done.length);
+    const links = await this.#follow(done);
+    const outcome =
+      stayed.length === 0
+        ? `${words}.`
+        : `${done.length.toLocaleString()} moved, ${stayed.length.toLocaleString()} stayed. ${why}`;
+    this.#announce(stayed.length === 0 ? 'success' : 'info', outcome + links, () => void this.#back(done, folder));
+  }
+
+  /** @returns of those that stayed, the first reason; empty where somebody stopped it. */
+  async #each(
+    moves: readonly Moved[],
+    moveOne: (move: Moved) => Promise<Moved>,
+  ): Promise<{ readonly done: readonly Moved[]; readonly stayed: readonly Moved[]; readonly why: string }> {
+    const done: Moved[] = [];
+    const stayed: Moved[] = [];
+    let why = '';
+    this.progress = { done: 0, of: moves.length };
+    await eachLimit(moves, AT_ONCE, async (move) => {
+      try {
+        if (this.#isStopped) stayed.push(move);
+        else {
+          const moved = await moveOne(move);
+          done.push(moved);
+          this.#stayOpen(moved);
+        }
+      } catch (error) {
+        stayed.push(move);
+        why ||= messageOf(error);
+      }
+      this.progress = { done: done.length + stayed.length, of: moves.length };
+    });
+    return { done, stayed, why };
+  }
+
+  /** An empty folder has no note that would lead there. */
+  async #renamed({ from, to }: FolderNames, notes: number): Promise<void> {
+    const { made, router } = this.#app;
+    await made.rename(from, to).catch((error: unknown) => {
+      // Notes that are there bring their folder along.
+      if (notes === 0) throw error;
+    });
+    const { route } = router;
+    if (route.screen === 'keys' && route.bucket === from && route.key === undefined)
+      router.replace({ screen: 'keys', bucket: to });
+  }
+
+  async #back(moved: readonly Moved[], folder: FolderNames | null): Promise<void> {
+    const again = (rest: readonly Moved[]) => (): void => void this.#back(rest, folder);
+    if (this.progress !== null) return this.#announce('info', BUSY, again(moved));
+    [this.#isStopped, this.progress, this.#returning] = [
+      false,
+      { done: 0, of: moved.length },
+      moved.map(({ to }) => to),
+    ];
+    try {
+      // It would else stay behind under the new title.
+      await this.#settle();
+      // Those that stay are tried again as they were.
+      const { done: back, stayed, why } = await this.#each(moved, (one) => this.#takeBack(one));
+      if (folder !== null) {
+        const named = this.#renamed({ from: folder.to, to: folder.from }, moved.length);
+        await named.catch((error: unknown) => this.#announce('error', `Could not take it back: ${messageOf(error)}`));
+      }
+      if (back.length > 0) {
+        this.#leaveEmptied(back);
+        await this.#follow(back.filter(({ hadLike }) => hadLike !== true));
+      }
+      if (stayed.length === 0) return;
+      const words =
+        back.length === 0
+          ? 'Could not take it back'
+          : `${back.length.toLocaleString()} are back, ${stayed.length.toLocaleString()} are not`;
+      this.#announce('error', `${words}${why === '' ? '' : `: ${why}`}`, again(stayed));
+    } catch (error) {
+      this.#announce('error', `Could not take it back: ${messageOf(error)}`, again(moved));
+    } finally {
+      [this.progress, this.#returning] = [null, []];
+      void this.#app.refreshBuckets();
+    }
+  }
+
+  /** @returns what became of the links, in words. */
+  async #follow(moved: readonly Moved[]): Promise<string> {
+    const { notes, isPartial } = await followMoved(this.#app.client, moved).catch(() => ({
+      notes: 0,
+      isPartial: true,
+    }));
+    const links =
+      notes === 0 ? '' : ` The links in ${notes === 1 ? 'one note' : `${notes.toLocaleString()} notes`} follow.`;
+    return `${links}${isPartial ? ' Some links may still have the old name.' : ''}`;
+  }
+
+  /** What is open keeps its place when somebody else renames it: whoever writes in it writes on. */
+  placeOf(name: KeyName): string {
+    const id = idOf(name);
+    if (id === this.#followed?.id) return this.#followed.place;
+    return id === this.#followed?.place ? `${id} again` : id;
+  }
+
+  /** Somebody else has renamed or moved what is open here. @returns false where it is open no more. */
+  follow(from: KeyName, to: KeyName, by: string): boolean {
+    if (!this.#isOpen(from)) return false;
+    this.#followed = { id: idOf(to), place: this.placeOf(from) };
+    this.#app.router.replace({ screen: 'keys', ...to });
+    this.#announce(
+      'info',
+      `${by} ${from.bucket === to.bucket ? 'renamed' : 'moved'} ${visible(from.key)}: it is ${visible(to.key)}${from.bucket === to.bucket ? '' : ` in ${visible(to.bucket)}`} now.`,
+    );
+    return true;
+  }
+
+  #isOpen({ bucket, key }: KeyName): boolean {
+    const { route } = this.#app.router;
+    return route.screen === 'keys' && route.bucket === bucket && route.key === key;
+  }
+
+  /** What is open stays open, under its new title; whoever moves some records of a table goes on in it. */
+  #stayOpen({ from, to }: Moved): void {
+    if (!this.#isOpen(from)) return;
+    this.#app.router.replace(
+      this.#moving?.keys === undefined ? { screen: 'keys', ...to } : { screen: 'keys', bucket: from.bucket },
+    );
+  }
+
+  /** The list that everything has left gives way to the one where it is. */
+  #leaveEmptied(moved: readonly Moved[]): void {
+    const { route } = this.#app.router;
+    if (route.screen !== 'keys' || route.key !== undefined || moved[0] === undefined) return;
+    if (moved.every(({ from, to }) => from.bucket === route.bucket && to.bucket !== from.bucket))
+      this.#app.router.replace({ screen: 'keys', bucket: moved[0].to.bucket });
+  }
+}
+
+function idOf({ bucket, key }: KeyName): string {
+  return JSON.stringify([bucket, key]);
+}

@@ -1,0 +1,80 @@
+/** What was open last on this device, the newest first, so that one gets back to it without its name. */
+import type { Api, KeyName } from '../../main/contract/index.ts';
+import { guessContentType } from '../../main/shared/content-type.ts';
+
+const KEPT = 'ringleaf.recent';
+const KEPT_MAX = 30;
+
+interface Visit extends KeyName {
+  readonly team: string;
+}
+
+export interface RecentPage extends KeyName {
+  readonly contentType: string;
+}
+
+export class RecentPages {
+  readonly #storage: Pick<Storage, 'getItem' | 'setItem'>;
+
+  constructor(storage: Pick<Storage, 'getItem' | 'setItem'>) {
+    this.#storage = storage;
+  }
+
+  /** Somebody looks at it now. */
+  visit(team: string, { bucket, key }: KeyName): void {
+    const visit = { team, bucket, key };
+    const others = this.#visits().filter((one) => !isSame(one, visit));
+    try {
+      this.#storage.setItem(KEPT, JSON.stringify([visit, ...others].slice(0, KEPT_MAX)));
+    } catch {
+      // The room that a page may use is full of drafts, which matter more.
+    }
+  }
+
+  /** As remembered: some of it may be deleted or renamed. */
+  of(team: string): readonly RecentPage[] {
+    return this.#visits()
+      .filter((one) => one.team === team)
+      .map(({ bucket, key }) => ({ bucket, key, contentType: guessContentType(key) }));
+  }
+
+  #visits(): readonly Visit[] {
+    try {
+      const kept: unknown = JSON.parse(this.#storage.getItem(KEPT) ?? '[]');
+      return Array.isArray(kept) ? kept.filter(isVisit) : [];
+    } catch {
+      return [];
+    }
+  }
+}
+
+/** Those that are there, with their types. What cannot be asked about now is taken to be. */
+export async function stillThere(
+  client: Pick<Api, 'keys'>,
+  pages: readonly RecentPage[],
+): Promise<readonly RecentPage[]> {
+  const found = await Promise.all(
+    pages.map(async (page): Promise<RecentPage | undefined> => {
+      const answer = await client
+        .keys({ bucket: page.bucket, prefix: page.key, limit: 1, here: true })
+        .catch(() => undefined);
+      // A key is the first of all that it is a prefix of.
+      const row = answer?.keys[0];
+      if (row?.key === page.key) return { ...page, contentType: row.contentType };
+      return answer === undefined || (answer.partial ?? []).length > 0 ? page : undefined;
+    }),
+  );
+  return found.filter((page) => page !== undefined);
+}
+
+function isVisit(one: unknown): one is Visit {
+  return (
+    typeof one === 'object' &&
+    one !== null &&
+    ['team', 'bucket', 'key'].every((name) => typeof (one as Readonly<Record<string, unknown>>)[name] === 'string')
+  );
+}
+
+function isSame(a: Visit, b: Visit): boolean {
+  return a.team === b.team && a.bucket === b.bucket && a.key === b.key;
+}

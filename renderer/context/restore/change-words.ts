@@ -1,0 +1,52 @@
+/** What going back makes of one record, in a few words: "room: Store → A2 · owner: empty → Ben". */
+import type { Sibling } from '../../../main/contract/index.ts';
+import { isArray, member, type Json } from '../../../main/shared/merge/json-value.ts';
+import { compare } from '../../features/history/compare.ts';
+
+const FIELDS_MAX = 3;
+const CHARS_MAX = 40;
+
+export function changeWords(then: Sibling, now: Sibling | null): string {
+  const { difference, type } = compare(then, now);
+  switch (difference.kind) {
+    case 'fields': {
+      const shown = difference.fields
+        .slice(0, FIELDS_MAX)
+        .map(({ path, before, after }) => `${path}: ${valueWords(after)} → ${valueWords(before)}`);
+      const more = difference.fields.length + difference.cut - shown.length;
+      return `${shown.join(' · ')}${more > 0 ? ` · ${more} more` : ''}`;
+    }
+    case 'text': {
+      const parts = [
+        difference.removed > 0 && `${lines(difference.removed)} back`,
+        difference.added > 0 && `${lines(difference.added)} gone`,
+      ];
+      return parts.filter((part) => part !== false).join(', ');
+    }
+    case 'bytes':
+      return 'the file that was there';
+    case 'same':
+      return type === null ? 'as it is now' : 'another type';
+  }
+}
+
+function lines(count: number): string {
+  return count === 1 ? '1 line' : `${count} lines`;
+}
+
+/** As people say it, not as it is written. */
+export function valueWords(value: Json | undefined, charsMax = CHARS_MAX): string {
+  const text = wordsOf(value);
+  // Half a character would be marked as something hidden.
+  return text.length > charsMax ? `${text.slice(0, charsMax).replace(/\p{Cs}$/u, '')}…` : text;
+}
+
+function wordsOf(value: Json | undefined): string {
+  if (value === undefined) return 'none';
+  if (value === null || value === '') return 'empty';
+  if (typeof value === 'boolean') return value ? 'yes' : 'no';
+  if (typeof value !== 'object') return String(value);
+  if (isArray(value)) return value.length === 0 ? 'empty' : value.map(wordsOf).join(', ');
+  const fields = Object.keys(value).map((name) => `${name} ${wordsOf(member(value, name))}`);
+  return fields.length === 0 ? 'empty' : fields.join(', ');
+}

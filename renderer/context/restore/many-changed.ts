@@ -1,0 +1,96 @@
+/** Times at which somebody changed many records of a folder at once: what people want to go back behind. */
+import type { KeyRow } from '../../../main/contract/index.ts';
+
+export interface Work {
+  readonly by: string;
+  /** Records. */
+  readonly count: number;
+  readonly firstMs: number;
+  readonly lastMs: number;
+}
+
+export interface ManyChanged extends Work {
+  /** The moment to go back to, wall ms. */
+  readonly beforeMs: number;
+}
+
+export type KeyWrite = Pick<KeyRow, 'key' | 'writtenBy' | 'writtenAt'>;
+
+interface Write {
+  readonly key: string;
+  readonly by: string;
+  readonly atMs: number;
+}
+
+/** Fewer are everyday work. */
+const COUNT_MIN = 5;
+/** Writes of one device further apart are different work. */
+const APART_MS = 10 * 60_000;
+const SHOWN_MAX = 4;
+
+/** Latest first. @param writes The latest one of each record, and earlier ones as far as they are known. */
+export function manyChanged(writes: readonly KeyWrite[]): readonly Work[] {
+  const found: Write[][] = [];
+  for (const write of latestFirst(writes)) {
+    const work = found.findLast(([one]) => one?.by === write.by);
+    const last = work?.at(-1);
+    if (work === undefined || last === undefined || last.atMs - write.atMs > APART_MS) found.push([write]);
+    else work.push(write);
+  }
+  const works = found
+    .flatMap(passesOf)
+    .map(workOf)
+    .filter(({ count }) => count >= COUNT_MIN);
+  return works.sort((a, b) => b.lastMs - a.lastMs).slice(0, SHOWN_MAX);
+}
+
+/** Records written since some work began: their latest write may hide a part of it. */
+export function writtenSince<Row extends KeyWrite>(rows: readonly Row[], firstMs: number): readonly Row[] {
+  return rows.filter(({ writtenAt }) => Date.parse(writtenAt) >= firstMs);
+}
+
+/**
+ * The last moment before some work whose beginning may be hidden: the latest write of anybody before it. Nothing that is
+ * known lies between, and what is hidden of the work does.
+ */
+export function momentBefore({ firstMs }: Work, rows: readonly KeyWrite[]): number {
+  return latestFirst(rows).find(({ atMs }) => atMs < firstMs && atMs > firstMs - APART_MS)?.atMs ?? firstMs - APART_MS;
+}
+
+/**
+ * Who changes the same records again does other work. It is parted where most records stand on both sides, and of
+ * several such places at the longest pause. Who changes one record after the other never has many on both sides.
+ *
+ *   a b c d e f │ a b c d e f        a a b b c c d d
+ *
+ * @param writes Latest first.
+ */
+function passesOf(writes: readonly Write[]): readonly (readonly Write[])[] {
+  const lastAt = new Map(writes.map(({ key }, at) => [key, at]));
+  const open = new Set<string>();
+  let [cut, most, pauseMs] = [0, 0, 0];
+  writes.forEach((write, at) => {
+    if (lastAt.get(write.key) === at) open.delete(write.key);
+    else open.add(write.key);
+    const pause = write.atMs - (writes[at + 1]?.atMs ?? write.atMs);
+    if (open.size > most || (open.size === most && pause > pauseMs)) [cut, most, pauseMs] = [at + 1, open.size, pause];
+  });
+  return most < COUNT_MIN ? [writes] : [...passesOf(writes.slice(0, cut)), ...passesOf(writes.slice(cut))];
+}
+
+function workOf(writes: readonly Write[]): Work {
+  const [last] = writes;
+  return {
+    by: last?.by ?? '',
+    count: new Set(writes.map(({ key }) => key)).size,
+    firstMs: writes.at(-1)?.atMs ?? 0,
+    lastMs: last?.atMs ?? 0,
+  };
+}
+
+function latestFirst(writes: readonly KeyWrite[]): readonly Write[] {
+  return writes
+    .map(({ key, writtenBy, writtenAt }) => ({ key, by: writtenBy, atMs: Date.parse(writtenAt) }))
+    .filter(({ atMs }) => !Number.isNaN(atMs))
+    .sort((a, b) => b.atMs - a.atMs);
+}

@@ -1,0 +1,294 @@
+/**
+ * Times of the past as people type them: "10 minutes ago", "last Monday", "21.12. 16:40", "Dec 3 at 4pm". The words are
+ * English, as all of the window; weekdays, months and spans are also read in the reader's own language.
+ */
+import { isMonthFirst } from '../../ui/english-dates.ts';
+
+const UNKNOWN = 'Type it like “10 minutes ago”, “yesterday 16:40”, “last Monday” or “2026-12-20 16:40”.';
+const NO_SUCH = 'There is no such time.';
+const TO_COME = 'That is still to come.';
+const NOT_OVER = 'Today is not over: type a time as well, like “today 9:00”.';
+
+/** Histories are kept for ten years at most. */
+const YEARS_MAX = 10;
+const MINUTE_MS = 60_000;
+const DAY_MS = 1_440 * MINUTE_MS;
+const MONTH_DAYS = 30;
+/** "mon" is Monday, "mo" may be a month. */
+const LETTERS_MIN = 3;
+
+type Unit = 'minute' | 'hour' | 'day' | 'week' | 'month' | 'year';
+const UNITS: Readonly<Record<Unit, RegExp>> = {
+  minute: /^(?:m|mins?|minutes?)$/,
+  hour: /^(?:h|hrs?|hours?)$/,
+  day: /^(?:d|days?)$/,
+  week: /^(?:w|wks?|weeks?)$/,
+  month: /^(?:mo|months?)$/,
+  year: /^(?:y|yrs?|years?)$/,
+};
+const UNIT_NAMES = ['minute', 'hour', 'day', 'week', 'month', 'year'] as const;
+const NUMBERS = ['', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten', 'eleven', 'twelve'];
+const AMOUNTS: Readonly<Record<string, number>> = {
+  a: 1,
+  an: 1,
+  'half a': 0.5,
+  'half an': 0.5,
+  'a quarter of an': 0.25,
+  'a couple of': 2,
+};
+/** "an hour and 10 minutes ago". */
+const TWO_SPANS = /^(.+?) and (?!a half)(.+ (?:ago|earlier))$/;
+const LAST_SPAN = /^(?:the )?(?:last|past) (week|month|year)$/;
+const SPAN = /^(?:about )?(.+?) ?([a-z]+)( and a half)? (?:ago|earlier)$/;
+
+interface Clock {
+  readonly hour: number;
+  readonly minute: number;
+  readonly second: number;
+}
+/** "16:40", "4.40 pm", "9am", "at 9", "9 Uhr". A number alone is none. */
+const CLOCK = String.raw`(?:(at|um) )?(\d\d?)(?:[:.](\d\d)(?::(\d\d))?)?(?: ?(?:([ap])\.? ?m\.?|(uhr)))?`;
+const CLOCK_LAST = new RegExp(`(?:^|[ ,]+)${CLOCK}$`);
+const CLOCK_FIRST = new RegExp(`^${CLOCK}[ ,]+(?=\\D)`);
+const NAMED_CLOCK = /(?:^| )(?:at )?(noon|midnight)$/;
+/** "yesterday 16". */
+const BARE_HOUR = /^(\D+) (\d\d?)$/;
+
+/** "yesterday evening". */
+const PART_OF_DAY = /^(.+) (morning|afternoon|evening|night)$/;
+/** Without a time, a part of a day is meant as it ended. */
+const PART_ENDS: Readonly<Record<string, number>> = { morning: 12, afternoon: 18, evening: 24, night: 24 };
+const NIGHT_OVER = 6;
+/** "20.12" is a day, "16.40" a time. */
+const POINTED = /^\d\d?\.\d\d?$/;
+
+/** What stands around the name of a day. */
+const AROUND = /(?:^| )(?:on|of|the|this|last|past|am|letzte[nr]?|vergangene[nr]?|le|dernier|el|pasado)(?= |$)/g;
+const IS_LAST = /(?:^| )(?:last|past|letzte[nr]?|vergangene[nr]?|dernier|pasado)(?= |$)/;
+const DAYS_AGO: Readonly<Record<string, number>> = {
+  today: 0,
+  morning: 0,
+  afternoon: 0,
+  evening: 0,
+  yesterday: 1,
+  'day before yesterday': 2,
+};
+const ISO_DAY = /^(\d{4})[-/.](\d\d?)[-/.](\d\d?)$/;
+const NUMBERED_DAY = /^(\d\d?)([./-])(\d\d?)(?:[./-](\d{4}|\d\d)?)?$/;
+const NAMED_DAY = /^(?:(\d\d?)\.? ?(\p{L}+)|(\p{L}+)\.? (\d\d?))\.?,?(?: (\d{4}))?$/u;
+
+/** @returns wall ms, or why it is no time in the past. */
+export function readMoment(text: string, nowMs: number, monthFirst = isMonthFirst()): number | string {
+  const said = text
+    .trim()
+    .toLowerCase()
+    .replace(/\s+/gu, ' ')
+    .replace(/^(\d{4}-\d\d?-\d\d?)t/, '$1 ')
+    .replace(/(\d)(?:st|nd|rd|th)\b/g, '$1')
+    .replace(/\blast night\b/, 'yesterday night')
+    .replace(/\bthis (?=morning|afternoon|evening)/, 'today ');
+  const now = new Date(nowMs);
+  const span = readSpan(said, now);
+  if (span !== undefined) return span;
+  const isDay = POINTED.test(said) && (readDate(said, now, monthFirst) ?? []).length > 0;
+  const { rest, clock } = isDay ? { rest: said, clock: undefined } : splitClock(said);
+  const [, dayWords = rest, part] = PART_OF_DAY.exec(rest) ?? [];
+  const bare = clock === undefined ? BARE_HOUR.exec(said) : null;
+  const days =
+    rest === '' && clock !== undefined ? [dayBefore(now, 0), dayBefore(now, 1)] : readDay(dayWords, now, monthFirst);
+  if (days === undefined)
+    return bare === null ? UNKNOWN : readMoment(`${bare[1] ?? ''} ${bare[2] ?? ''}:00`, nowMs, monthFirst);
+  return latestOf(days, clock, part, now);
+}
+
+/** The latest that is over, of the days that were meant. */
+function latestOf(
+  days: readonly Date[],
+  clock: Clock | undefined,
+  part: string | undefined,
+  now: Date,
+): number | string {
+  if (days.length === 0 || (clock !== undefined && !isTime(clock))) return NO_SUCH;
+  const moments = days.map((day) => momentOf(day, clock, part));
+  return (
+    moments.find((at) => at <= now.getTime()) ??
+    (clock === undefined && days[0]?.getTime() === dayBefore(now, 0).getTime() ? NOT_OVER : TO_COME)
+  );
+}
+
+/** A day without a time is meant as it ended. */
+function momentOf(day: Date, clock: Clock | undefined, part: string | undefined): number {
+  const at = (hour: number, minute = 0, second = 0): number =>
+    new Date(day.getFullYear(), day.getMonth(), day.getDate(), hour, minute, second).getTime();
+  if (clock === undefined) return at(PART_ENDS[part ?? ''] ?? 24) - 1;
+  return at(hourIn(part, clock.hour), clock.minute, clock.second);
+}
+
+/** "yesterday evening at 8"; a night ends on the next day. */
+function hourIn(part: string | undefined, hour: number): number {
+  if (part === undefined || part === 'morning' || hour >= 12) return hour;
+  return part === 'night' && hour < NIGHT_OVER ? hour + 24 : hour + 12;
+}
+
+/** "2 hours ago", "half an hour ago", and as the reader's language has it. */
+function readSpan(said: string, now: Date): number | undefined {
+  const last = LAST_SPAN.exec(said);
+  if (last !== null) return readSpan(`a ${last[1] ?? ''} ago`, now);
+  const [, first, second] = TWO_SPANS.exec(said) ?? [];
+  if (first !== undefined && second !== undefined) {
+    const then = readSpan(second, now);
+    return then === undefined ? undefined : readSpan(`${first} ago`, new Date(then));
+  }
+  const [, words = '', name = '', half] = SPAN.exec(said) ?? [];
+  const unit = UNIT_NAMES.find((one) => UNITS[one].test(name));
+  const number = /^\d+(?:[.,]\d+)?$/.test(words)
+    ? Number(words.replace(',', '.'))
+    : (AMOUNTS[words] ?? (NUMBERS.indexOf(words) || -1));
+  if (unit !== undefined && number > 0) return before(now, number + (half === undefined ? 0 : 0.5), unit);
+  const count = Number(/\d+/.exec(said)?.[0] ?? 0);
+  const own = count === 0 ? undefined : UNIT_NAMES.find((one) => spansOf(count, one).includes(said));
+  return own === undefined ? undefined : before(now, count, own);
+}
+
+/** Days are counted on the calendar: one may have 23 or 25 hours. */
+function before(now: Date, count: number, unit: Unit): number {
+  if (unit === 'minute' || unit === 'hour') return now.getTime() - count * MINUTE_MS * (unit === 'hour' ? 60 : 1);
+  const at = new Date(now);
+  if (unit === 'day' || unit === 'week') {
+    const days = count * (unit === 'week' ? 7 : 1);
+    at.setDate(at.getDate() - Math.trunc(days));
+    return at.getTime() - (days % 1) * DAY_MS;
+  }
+  const months = count * (unit === 'year' ? 12 : 1);
+  at.setDate(1);
+  at.setMonth(at.getMonth() - Math.trunc(months));
+  // A month before 31 December is 30 November.
+  at.setDate(Math.min(now.getDate(), new Date(at.getFullYear(), at.getMonth() + 1, 0).getDate()));
+  at.setDate(at.getDate() - Math.round((months % 1) * MONTH_DAYS));
+  return at.getTime();
+}
+
+let spans: readonly Intl.RelativeTimeFormat[] | undefined;
+
+function spansOf(count: number, unit: Unit): readonly string[] {
+  spans ??= (['long', 'short', 'narrow'] as const).map((style) => new Intl.RelativeTimeFormat(undefined, { style }));
+  return spans.map((format) => format.format(-count, unit).toLowerCase().replace(/\s+/gu, ' '));
+}
+
+/** @returns the words without their time of day. */
+function splitClock(said: string): { readonly rest: string; readonly clock: Clock | undefined } {
+  const named = NAMED_CLOCK.exec(said);
+  if (named !== null)
+    return {
+      rest: said.slice(0, named.index).trim(),
+      clock: { hour: named[1] === 'noon' ? 12 : 0, minute: 0, second: 0 },
+    };
+  for (const form of [CLOCK_LAST, CLOCK_FIRST]) {
+    const [all, at, hour, minute, second, half, uhr] = form.exec(said) ?? [];
+    if (all === undefined || (at ?? minute ?? half ?? uhr) === undefined) continue;
+    const rest = (form === CLOCK_LAST ? said.slice(0, -all.length) : said.slice(all.length)).replace(/,$/, '').trim();
+    return {
+      rest,
+      clock: { hour: hourOf(Number(hour), half), minute: Number(minute ?? 0), second: Number(second ?? 0) },
+    };
+  }
+  return { rest: said, clock: undefined };
+}
+
+/** @param half "a" or "p"; an hour of the whole day has none. */
+function hourOf(hour: number, half: string | undefined): number {
+  if (half === undefined) return hour;
+  return hour > 12 ? Number.NaN : (hour % 12) + (half === 'p' ? 12 : 0);
+}
+
+function isTime({ hour, minute, second }: Clock): boolean {
+  return hour < 24 && minute < 60 && second < 60;
+}
+
+/** @returns the days that may be meant, the latest first; none: there is no such day; `undefined`: these words name none. */
+function readDay(said: string, now: Date, monthFirst: boolean): readonly Date[] | undefined {
+  const words = said.replace(AROUND, '').trim();
+  const ago = DAYS_AGO[words] ?? spokenAgo(words);
+  if (ago >= 0) return [dayBefore(now, ago)];
+  const weekday = weekdayOf(words);
+  if (weekday >= 0) {
+    const since = (now.getDay() - weekday + 7) % 7;
+    return since === 0 && IS_LAST.test(said) ? [dayBefore(now, 7)] : [dayBefore(now, since), dayBefore(now, since + 7)];
+  }
+  const span = readSpan(words, now);
+  return span === undefined ? readDate(words, now, monthFirst) : [dayBefore(new Date(span), 0)];
+}
+
+/** "gestern", "anteayer". */
+function spokenAgo(words: string): number {
+  const said = new Intl.RelativeTimeFormat(undefined, { numeric: 'auto' });
+  return [0, 1, 2].findIndex((ago) => said.format(-ago, 'day').toLowerCase() === words);
+}
+
+function readDate(words: string, now: Date, monthFirst: boolean): readonly Date[] | undefined {
+  const iso = ISO_DAY.exec(words);
+  if (iso !== null) return dayOn(now, Number(iso[3]), Number(iso[2]), iso[1]);
+  const numbered = NUMBERED_DAY.exec(words);
+  if (numbered !== null) {
+    const [, first, mark, second, year] = numbered;
+    const [a, b] = [Number(first), Number(second)];
+    // With dots the day is first, wherever people write so; a number over 12 is no month.
+    const isDaySecond = b > 12 || (mark !== '.' && monthFirst && a <= 12);
+    return isDaySecond ? dayOn(now, b, a, year) : dayOn(now, a, b, year);
+  }
+  const named = NAMED_DAY.exec(words);
+  const month = named === null ? -1 : indexIn(months, named[2] ?? named[3] ?? '');
+  return named === null || month < 0 ? undefined : dayOn(now, Number(named[1] ?? named[4]), month + 1, named[5]);
+}
+
+/** Without a year it is the latest such day. */
+function dayOn(now: Date, day: number, month: number, written: string | undefined): readonly Date[] {
+  const year = written === undefined ? now.getFullYear() : Number(written) + (written.length === 2 ? 2000 : 0);
+  const date = new Date(year, month - 1, day);
+  const latest = written === undefined && date > now ? new Date(year - 1, month - 1, day) : date;
+  const isThere = latest.getMonth() === month - 1 && latest.getDate() === day && now.getFullYear() - year <= YEARS_MAX;
+  return isThere ? [latest] : [];
+}
+
+/** At its beginning. @param days Below 0: later. */
+function dayBefore(date: Date, days: number): Date {
+  return new Date(date.getFullYear(), date.getMonth(), date.getDate() - days);
+}
+
+type Names = readonly (readonly string[])[];
+
+/** In English, and as the reader says them. */
+function namesOf(count: number, options: Intl.DateTimeFormatOptions, at: (index: number) => Date): () => Names {
+  let names: Names | undefined;
+  return () =>
+    (names ??= ['en', undefined].map((language) => {
+      const format = new Intl.DateTimeFormat(language, options);
+      return Array.from({ length: count }, (_, index) => format.format(at(index)).toLowerCase());
+    }));
+}
+
+/** 1 February 2026 is a Sunday. */
+const weekdays = namesOf(7, { weekday: 'long' }, (index) => new Date(2026, 1, 1 + index));
+const shortWeekdays = namesOf(7, { weekday: 'short' }, (index) => new Date(2026, 1, 1 + index));
+const months = namesOf(12, { month: 'long' }, (index) => new Date(2026, index, 1));
+
+/** Two letters are enough where people write it so, as "Mo" in German. */
+function weekdayOf(word: string): number {
+  const long = indexIn(weekdays, word);
+  const isIt = (name: string): boolean => name.replace('.', '') === word.replace('.', '');
+  return long >= 0
+    ? long
+    : (shortWeekdays()
+        .map((some) => some.findIndex(isIt))
+        .find((index) => index >= 0) ?? -1);
+}
+
+/** @param word May be the beginning of a name. */
+function indexIn(names: () => Names, word: string): number {
+  if (word.length < LETTERS_MIN) return -1;
+  return (
+    names()
+      .map((some) => some.findIndex((name) => name.startsWith(word)))
+      .find((index) => index >= 0) ?? -1
+  );
+}

@@ -1,0 +1,38 @@
+/** Shortcuts that work on every screen. Single letters rest while somebody types. */
+import type { App } from './app.svelte.ts';
+import { isTyping } from '../ui/layers.ts';
+import { printOpen } from './printing.ts';
+import { ALL_SCREENS, routeTo } from './screens.ts';
+
+const SEQUENCE_MS = 1_200;
+
+export function globalShortcuts(app: App): (event: KeyboardEvent) => void {
+  let goUntilMs = 0;
+  return (event) => {
+    if (event.defaultPrevented || (app.status?.team ?? null) === null) return;
+    const letter = (event.ctrlKey || event.metaKey) && !event.altKey ? event.key.toLowerCase() : '';
+    if (letter === 'k') {
+      event.preventDefault();
+      if (app.overlays.open === 'help' || !app.layers.cover(event)) app.overlays.show('palette');
+      return;
+    }
+    // The desktop app has no printing of a browser behind it.
+    if (letter === 'p' && !event.shiftKey) {
+      event.preventDefault();
+      return printOpen(app.actions);
+    }
+    if (!isForScreen(app, event)) return;
+    const target = event.timeStamp < goUntilMs ? ALL_SCREENS.find(({ letter }) => letter === event.key) : undefined;
+    const route = target === undefined ? null : routeTo(target.screen);
+    goUntilMs = event.key === 'g' ? event.timeStamp + SEQUENCE_MS : 0;
+    if (route !== null) app.router.go(route);
+    else if (event.key === '?') app.overlays.show('help');
+    else return;
+    event.preventDefault();
+  };
+}
+
+/** True when a plain key is the screen's: nobody types, and nothing lies over it. */
+export function isForScreen(app: Pick<App, 'layers'>, event: KeyboardEvent): boolean {
+  return !event.defaultPrevented && !app.layers.cover(event) && !isTyping(event);
+}

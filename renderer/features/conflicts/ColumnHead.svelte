@@ -1,0 +1,166 @@
+<script lang="ts">
+  /** The author of a version, device and time; doubts about that clock; and a way to take all of it. */
+  import { ClockAlert, Trash2 } from '@lucide/svelte';
+  import type { MemberInfo } from '../../../main/contract/index.ts';
+  import Avatar from '../../ui/Avatar.svelte';
+  import { exactTime } from '../../ui/time.ts';
+  import { momentWords } from '../../client/timestamps.ts';
+  import { clockEvidence } from './model/clock-evidence.ts';
+  import type { Column } from './model/siblings.ts';
+  import { isOwn, YOURS } from './model/column-names.ts';
+  import { devicesWords, writerShort, writerWords } from '../../client/writer.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { getMerge } from './conflicts.svelte.ts';
+  import ColumnLabel from './ColumnLabel.svelte';
+  import { clockWords, isOff, ownClockWords } from './words.ts';
+
+  interface Props {
+    column: Column;
+    /** 0: what was before. */
+    number: number;
+    /** There is room for a face, except beside the long label of what was before. */
+    roomy?: boolean;
+  }
+  let { column, number, roomy = true }: Props = $props();
+  const app = getApp();
+  const merge = getMerge();
+
+  const first = $derived(column.authors[0]);
+  const device = $derived(devicesWords(column.authors));
+  const isMine = $derived(number > 0 && isOwn(column, app.status?.memberId ?? ''));
+  const name = $derived(merge.names[number] ?? '');
+  /** Taking all is a shortcut only where there is more than one thing to take. */
+  const canTakeAll = $derived(merge.phase === 'merging' && (merge.model?.decisions.length ?? 0) > 1);
+  const clock = $derived(
+    clockEvidence(first, number === 0 ? undefined : merge.model?.base?.authors[0], app.clock.nowMs),
+  );
+  const about = (memberId: string): MemberInfo | undefined =>
+    app.members.find((member) => member.memberId === memberId);
+  const ownClock = $derived(ownClockWords(about(first.memberId)));
+  const title = $derived(
+    column.authors
+      .map((author) => `${writerWords(author)}, ${exactTime(author.at)}, ${ownClockWords(about(author.memberId))}`)
+      .join('\n'),
+  );
+</script>
+
+<div class="head" data-testid="merge-column" {title}>
+  <ColumnLabel {number} />
+  {#if roomy && number > 0}<Avatar name={writerShort(first)} size="small" />{/if}
+  <span class="who">
+    <span class="names">
+      {#if column.deleted}<span class="deletion"><Trash2 size={12} aria-hidden="true" /> deleted</span> by {isMine
+          ? 'you'
+          : name}{:else if number === 0}{writerShort(first)}{:else}{name}{/if}
+    </span>
+    {#if device !== ''}<span class="device">{device}</span>{/if}
+    <span class="when">
+      <time datetime={first.at}>{momentWords(first.at, app.clock.nowMs)}</time>{#if column.authors.length > 1}<span>
+          · {column.authors.length} alike
+        </span>{/if}
+    </span>
+    {#if clock !== undefined || isOff(about(first.memberId))}
+      <span class="clock" data-testid="merge-clock">
+        <ClockAlert size={12} aria-hidden="true" />{clock === undefined ? ownClock : clockWords(clock)}
+      </span>
+    {/if}
+    {#if canTakeAll}
+      <button
+        type="button"
+        data-testid="merge-take-all"
+        title={number > 9 ? undefined : `Take all of it (Shift ${number})`}
+        onclick={() => merge.takeAll(number)}
+      >
+        Take all<span class="visually-hidden">
+          {number === 0 ? ' as it was before' : name === YOURS ? ' of yours' : ` of ${name}`}
+        </span>
+      </button>
+    {/if}
+  </span>
+</div>
+
+<style>
+  .head {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: flex-start;
+    gap: var(--space-1) var(--space-2);
+    min-width: 0;
+    text-align: left;
+  }
+  /* Below the label and face where it would be cut into single words beside them. */
+  .who {
+    display: grid;
+    flex: 1 1 6rem;
+    min-width: 0;
+    line-height: 1.35;
+  }
+  .names {
+    display: -webkit-box;
+    overflow: hidden;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 3;
+    line-clamp: 3;
+    font-weight: var(--weight-medium);
+    overflow-wrap: anywhere;
+  }
+  .names :global(svg) {
+    vertical-align: -0.1em;
+  }
+  .device {
+    display: -webkit-box;
+    overflow: hidden;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+    font-size: var(--size-xs);
+    overflow-wrap: anywhere;
+  }
+  .device,
+  .when {
+    color: var(--text-muted);
+    font-weight: 400;
+  }
+  .deletion {
+    white-space: nowrap;
+  }
+  /* A column has no room for a face. */
+  @container merge (max-width: 52rem) {
+    .head > :global(.avatar) {
+      display: none;
+    }
+  }
+  .when,
+  .clock {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 var(--space-1);
+    font-size: var(--size-xs);
+    font-variant-numeric: tabular-nums;
+  }
+  button {
+    justify-self: start;
+    margin-top: var(--space-1);
+    padding: 0.125rem var(--space-2);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-round);
+    background: var(--surface);
+    color: var(--accent);
+    font-size: var(--size-xs);
+    cursor: pointer;
+  }
+  button:hover {
+    background: var(--surface-hover);
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    button {
+      min-height: 2.5rem;
+      padding: 0 var(--space-4);
+    }
+  }
+  .clock {
+    color: var(--warn);
+    font-weight: 400;
+  }
+</style>

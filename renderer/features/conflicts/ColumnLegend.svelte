@@ -1,0 +1,58 @@
+<script lang="ts">
+  /** The author of each version, where no column of a table says it. */
+  import { getMerge } from './conflicts.svelte.ts';
+  import ColumnHead from './ColumnHead.svelte';
+
+  const merge = getMerge();
+  const OPEN_MAX = 6;
+  /** In a smaller window it would push the questions out of sight. */
+  const OPEN_HEIGHT_PX_MIN = 640;
+  const OPEN_WIDTH_PX_MIN = 600;
+  const hasRoom = window.innerHeight >= OPEN_HEIGHT_PX_MIN && window.innerWidth >= OPEN_WIDTH_PX_MIN;
+  const columns = $derived(merge.model?.columns ?? []);
+  const base = $derived(merge.model?.base);
+</script>
+
+<details open={hasRoom && columns.length <= OPEN_MAX} data-testid="merge-legend">
+  <summary>Who wrote what: {columns.length} {columns.length === 1 ? 'version' : 'different versions'}</summary>
+  <ul>
+    <li>
+      {#if base === undefined}<span class="unknown">We cannot tell what it was before</span>{:else}<ColumnHead
+          column={base}
+          number={0}
+        />{/if}
+    </li>
+    {#each columns as column, index (index)}<li><ColumnHead {column} number={index + 1} /></li>{/each}
+  </ul>
+</details>
+
+<style>
+  details {
+    margin-bottom: var(--space-3);
+  }
+  summary {
+    width: fit-content;
+    padding: var(--space-1) 0;
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+    cursor: pointer;
+  }
+  summary:focus-visible {
+    border-radius: var(--radius-s);
+  }
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(10rem, 1fr));
+    gap: var(--space-2) var(--space-4);
+    padding: var(--space-1) 0;
+    font-size: var(--size-s);
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    summary {
+      padding: 0.75rem 0;
+    }
+  }
+  .unknown {
+    color: var(--warn);
+  }
+</style>

@@ -1,0 +1,151 @@
+<script lang="ts">
+  /** One row of what is to merge; it is looked into when it comes in sight. */
+  import { CircleHelp, CloudOff, Sparkles } from '@lucide/svelte';
+  import { untrack } from 'svelte';
+  import type { ConflictRow } from '../../../main/contract/index.ts';
+  import Badge from '../../ui/Badge.svelte';
+  import RelativeTime from '../../context/RelativeTime.svelte';
+  import { visible, visibleText } from '../../../main/shared/visible.ts';
+  import { writersShort, writerShort, writerWords } from '../../client/writer.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { isSafe, type Inbox } from './inbox.svelte.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import { getMergingNow } from './merging.svelte.ts';
+
+  interface Props {
+    row: ConflictRow;
+    index: number;
+    inbox: Inbox;
+  }
+  let { row, index, inbox }: Props = $props();
+  const app = getApp();
+  const mergingNow = getMergingNow();
+
+  const look = $derived(inbox.at(row));
+  const known = $derived(typeof look === 'object' ? look : null);
+  const safe = $derived(isSafe(look));
+  const merging = $derived(mergingNow.by(row).map((member) => app.writerOf(member)));
+
+  $effect(() => {
+    const seen = row;
+    untrack(() => void inbox.look(seen));
+  });
+</script>
+
+<a
+  href={hrefOf({ screen: 'merge', bucket: row.bucket, key: row.key })}
+  data-index={index}
+  data-testid="conflict-row"
+  onfocus={() => (inbox.selected = index)}
+>
+  <span class="name">
+    <span class="key">{visible(row.key)}</span><span class="bucket">
+      {visible(row.bucket)}{#if merging.length > 0}
+        · <span class="merging" data-testid="conflict-merging">{writersShort(merging, 2)} merging it</span>{/if}
+    </span>
+  </span>
+  <span class="what">
+    {#if known !== null && known.asked.length > 0}<span class="asked" data-testid="conflict-asked">
+        {visibleText(known.asked.join(' · '))}
+      </span>{/if}
+    <span class="who" title={known?.authorsFull ?? writerWords(app.writerOf(row.writtenBy))}>
+      {known?.authors ?? writerShort(app.writerOf(row.writtenBy))}{#if row.siblings > 2}, {row.siblings} versions{/if}
+    </span>
+  </span>
+  <span class="verdict">
+    {#if look === 'unknown'}
+      <Badge tone="warn"><CloudOff aria-hidden="true" />cannot be read now</Badge>
+    {:else if known === null}
+      <Badge>looking…</Badge>
+    {:else if safe}
+      <Badge tone="ok" data-testid="conflict-safe"><Sparkles aria-hidden="true" />merges by itself</Badge>
+    {:else if known.questions === 0}
+      <Badge>merged just now</Badge>
+    {:else}
+      <Badge tone="conflict"><CircleHelp aria-hidden="true" />{known.questions} to choose</Badge>
+      {#if known.settled > 0}<span class="settled" data-testid="conflict-settled">
+          {known.settled}
+          {known.settled === 1 ? 'merges by itself' : 'merge by themselves'}
+        </span>{/if}
+    {/if}
+  </span>
+  <span class="age"><RelativeTime at={known?.newestAt ?? row.writtenAt} /></span>
+</a>
+
+<style>
+  a {
+    display: grid;
+    grid-template-columns: minmax(9rem, 1fr) minmax(12rem, 2fr) 9rem 5rem;
+    align-items: center;
+    gap: var(--space-4);
+    padding: var(--space-3) var(--space-5);
+    border-bottom: 1px solid var(--line);
+    color: inherit;
+    text-decoration: none;
+  }
+  a:hover {
+    background: var(--surface-hover);
+  }
+  a:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+  .name,
+  .what {
+    display: grid;
+    min-width: 0;
+  }
+  .asked {
+    display: -webkit-box;
+    overflow: hidden;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+    overflow-wrap: anywhere;
+  }
+  .key {
+    overflow: hidden;
+    font-weight: var(--weight-medium);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .bucket,
+  .who,
+  .age {
+    overflow: hidden;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .verdict {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1) var(--space-2);
+  }
+  .settled {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    white-space: nowrap;
+  }
+  .merging {
+    color: var(--info);
+  }
+  .age {
+    text-align: right;
+  }
+  @media (max-width: 64rem) {
+    a {
+      grid-template-columns: minmax(0, 1fr) auto;
+      gap: var(--space-1) var(--space-4);
+    }
+    .what,
+    .verdict {
+      grid-column: 1;
+    }
+    .age {
+      grid-column: 2;
+      grid-row: 1;
+    }
+  }
+</style>

@@ -1,0 +1,89 @@
+<script lang="ts">
+  /** The rows of the inbox: only those in sight exist, however many there are. */
+  import { tick } from 'svelte';
+  import { Virtualizer } from 'virtua/svelte';
+  import type { ConflictRow } from '../../../main/contract/index.ts';
+  import { rowId } from './model/look.ts';
+  import type { Inbox } from './inbox.svelte.ts';
+  import { notify } from '../../ui/notices.ts';
+  import { messageOf } from '../../client/client.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { isForScreen } from '../../context/shortcuts.ts';
+  import ConflictItem from './ConflictItem.svelte';
+
+  interface Props {
+    inbox: Inbox;
+  }
+  let { inbox }: Props = $props();
+  const app = getApp();
+
+  const NEAR_END_PX = 600;
+  const STEPS: Readonly<Record<string, number>> = {
+    j: 1,
+    ArrowDown: 1,
+    k: -1,
+    ArrowUp: -1,
+    PageDown: 8,
+    PageUp: -8,
+    Home: -Infinity,
+    End: Infinity,
+  };
+  let list = $state<Virtualizer<ConflictRow>>();
+  let box = $state<HTMLElement>();
+
+  async function onkeydown(event: KeyboardEvent): Promise<void> {
+    const by = STEPS[event.key];
+    if (by === undefined || !isForScreen(app, event)) return;
+    event.preventDefault();
+    const stop = (): HTMLElement | null => box?.querySelector(`[data-index="${inbox.selected}"]`) ?? null;
+    const here = stop() !== null && stop() === document.activeElement;
+    if (here || Math.abs(by) > 1) inbox.selected = Math.max(0, Math.min(inbox.rows.length - 1, inbox.selected + by));
+    list?.scrollToIndex(inbox.selected, { align: 'nearest' });
+    await tick();
+    requestAnimationFrame(() => stop()?.focus({ preventScroll: true }));
+  }
+
+  async function loadNearEnd(): Promise<void> {
+    if (list === undefined || inbox.next === undefined) return;
+    if (list.getScrollSize() - list.getScrollOffset() - list.getViewportSize() > NEAR_END_PX) return;
+    await inbox.loadMore().catch((error: unknown) => notify('error', messageOf(error)));
+  }
+
+  /** Outside edge: a page shorter than the window asks for the next one. */
+  $effect(() => {
+    if (inbox.rows.length > 0 && !inbox.loading) void loadNearEnd();
+  });
+</script>
+
+<svelte:window {onkeydown} />
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
+<div class="frame" bind:this={box} tabindex="0" role="region" aria-label="To merge" data-testid="conflict-list">
+  <Virtualizer
+    bind:this={list}
+    data={inbox.rows}
+    getKey={rowId}
+    as="ul"
+    item="li"
+    keepMounted={[Math.min(inbox.selected, inbox.rows.length - 1)]}
+    onscroll={() => void loadNearEnd()}
+  >
+    {#snippet children(row: ConflictRow, index: number)}
+      <ConflictItem {row} {index} {inbox} />
+    {/snippet}
+  </Virtualizer>
+</div>
+
+<style>
+  .frame {
+    flex: 1;
+    min-height: 0;
+    overflow-y: auto;
+    overflow-anchor: none;
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+  }
+  .frame:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+</style>

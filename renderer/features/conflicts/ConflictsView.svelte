@@ -1,0 +1,142 @@
+<script lang="ts">
+  /** Everything that holds more than one version, and so waits for people. */
+  import { CircleCheck, Sparkles } from '@lucide/svelte';
+  import { onDestroy } from 'svelte';
+  import Banner from '../../ui/Banner.svelte';
+  import Button from '../../ui/Button.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import Kbd from '../../ui/Kbd.svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { Bulk } from './bulk.svelte.ts';
+  import { Inbox } from './inbox.svelte.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import { isForScreen } from '../../context/shortcuts.ts';
+  import ConflictRows from './ConflictRows.svelte';
+  import MergedLately from './MergedLately.svelte';
+  import SafeDialog from './SafeDialog.svelte';
+  import Unanswered from '../../context/Unanswered.svelte';
+
+  const app = getApp();
+  const inbox = new Inbox({ api: app.client, onEvent: (handler) => app.onEvent(handler), first: () => app.conflicts });
+  onDestroy(() => inbox.close());
+
+  const page = $derived(app.conflicts);
+  const count = $derived(inbox.rows.length);
+  const unseen = $derived(page?.partial?.length ?? 0);
+  let bulk = $state.raw<Bulk | null>(null);
+
+  function applyAllSafe(): void {
+    bulk = new Bulk(inbox);
+    void bulk.look();
+  }
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.key !== 'a' || !isForScreen(app, event) || bulk !== null || count === 0) return;
+    event.preventDefault();
+    applyAllSafe();
+  }
+
+  $effect(() =>
+    app.actions.offer([
+      {
+        id: 'apply-all-safe',
+        label: 'Merge what has no question…',
+        detail: 'To merge',
+        can: () => count > 0 && bulk === null,
+        run: applyAllSafe,
+      },
+    ]),
+  );
+</script>
+
+<svelte:window {onkeydown} />
+
+<div class="inbox" data-testid="conflicts-view">
+  <header>
+    <div class="words">
+      <h1>To merge</h1>
+      {#if count > 0}
+        <p>
+          <strong>
+            {count}{inbox.next === undefined ? '' : ' or more'}
+            {count === 1 ? 'was' : 'were'} changed by two people at once.
+          </strong>
+          Every version is kept until somebody decides.
+        </p>
+      {/if}
+      {#if !app.isPhone}<MergedLately />{/if}
+    </div>
+    {#if inbox.safeCount > 0}
+      <Button
+        variant="primary"
+        data-testid="apply-all-safe"
+        title="After a look at what would be saved (a)"
+        onclick={applyAllSafe}
+      >
+        <Sparkles aria-hidden="true" />Merge what has no question… <Kbd keys={['a']} />
+      </Button>
+    {/if}
+  </header>
+  {#if unseen > 0}
+    <Banner tone="warn" testid="conflicts-partial">
+      Some devices that keep the team's records are away. More may be waiting than is listed here.
+    </Banner>
+  {/if}
+  {#if page === null}
+    <Unanswered
+      waiting="Asking the team…"
+      title="What is to merge is not known"
+      trouble={app.troubles.conflicts ?? null}
+      onRetry={() => void app.refreshConflicts()}
+    />
+  {:else if count === 0}
+    <EmptyState
+      title="Nothing to merge"
+      text="When two people change the same words at once, both versions are kept and wait here for somebody to decide."
+    >
+      {#snippet icon()}<CircleCheck />{/snippet}
+    </EmptyState>
+  {:else}
+    <ConflictRows {inbox} />
+  {/if}
+</div>
+
+{#if bulk !== null}
+  <SafeDialog
+    {bulk}
+    onClose={() => {
+      bulk?.close();
+      bulk = null;
+    }}
+  />
+{/if}
+
+<style>
+  .inbox {
+    display: flex;
+    flex-direction: column;
+    height: 100%;
+  }
+  header {
+    display: flex;
+    align-items: center;
+    gap: var(--space-4);
+    padding: var(--space-5) var(--space-5) var(--space-4);
+  }
+  .words {
+    display: grid;
+    flex: 1;
+    gap: var(--space-1);
+  }
+  h1 {
+    font-size: var(--size-xl);
+  }
+  p {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  strong {
+    color: var(--text);
+    font-weight: var(--weight-medium);
+  }
+</style>

@@ -1,0 +1,132 @@
+<script lang="ts">
+  /** More ways to decide: sum, both, leave out, back to the rule. */
+  import { Combine, Minus, RotateCcw, Sigma } from '@lucide/svelte';
+  import { bothOf, type Decision } from '../../../main/shared/merge/decision.ts';
+  import { getMerge } from './conflicts.svelte.ts';
+  import { choiceWords, sumWords, verdictWords } from './words.ts';
+
+  interface Props {
+    decision: Decision;
+    tabindex?: 0 | -1;
+  }
+  let { decision, tabindex = 0 }: Props = $props();
+  const merge = getMerge();
+
+  const choice = $derived(merge.choiceOf(decision));
+  const columns = $derived(merge.model?.columns ?? []);
+  const both = $derived(bothOf(decision) !== undefined);
+  /** Offered where no version leaves it out; those that do are columns to take. */
+  const removable = $derived(
+    decision.kind === 'field' &&
+      merge.focused === decision.id &&
+      ![decision.base, ...decision.cells].some((cell) => cell?.is === 'absent'),
+  );
+  const splits = $derived(decision.kind === 'whole');
+</script>
+
+<p class="why">
+  {choice === undefined
+    ? verdictWords(decision.verdict, columns, merge.names)
+    : choiceWords(choice, columns, merge.names)}
+</p>
+{#if merge.phase === 'merging'}
+  <div class="tools">
+    {#if decision.sum !== undefined}
+      <button
+        type="button"
+        {tabindex}
+        data-testid="take-sum"
+        aria-pressed={choice?.take === 'sum'}
+        onclick={() => merge.choose(decision.id, { take: 'sum' })}
+      >
+        <Sigma aria-hidden="true" />{sumWords(decision)}
+      </button>
+    {/if}
+    {#if both}
+      <button
+        type="button"
+        {tabindex}
+        data-testid="take-both"
+        aria-pressed={choice?.take === 'both'}
+        onclick={() => merge.choose(decision.id, { take: 'both' })}
+      >
+        <Combine aria-hidden="true" />keep {columns.length > 2 ? 'all' : 'both'}
+      </button>
+    {/if}
+    {#if splits}
+      <button
+        type="button"
+        {tabindex}
+        data-testid="take-all"
+        aria-pressed={choice?.take === 'all'}
+        onclick={() => merge.choose(decision.id, { take: 'all' })}
+      >
+        <Combine aria-hidden="true" />keep all, under titles of their own
+      </button>
+    {/if}
+    {#if removable}
+      <button
+        type="button"
+        {tabindex}
+        data-testid="take-absent"
+        aria-pressed={choice?.take === 'absent'}
+        onclick={() => merge.choose(decision.id, { take: 'absent' })}
+      >
+        <Minus aria-hidden="true" />leave out
+      </button>
+    {/if}
+    {#if choice !== undefined}
+      <button type="button" {tabindex} data-testid="take-back" onclick={() => merge.clear(decision.id)}>
+        <RotateCcw aria-hidden="true" />{decision.verdict.state === 'auto' ? 'as Ringleaf would' : 'take back'}
+      </button>
+    {/if}
+  </div>
+{/if}
+
+<style>
+  .why {
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+    font-weight: 400;
+  }
+  .tools {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-1);
+  }
+  button {
+    display: inline-flex;
+    align-items: center;
+    gap: var(--space-1);
+    min-height: 1.5rem;
+    padding: 0 var(--space-2);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+    color: var(--text-muted);
+    text-align: left;
+    font-size: var(--size-xs);
+    font-variant-numeric: tabular-nums;
+    cursor: pointer;
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    button {
+      min-height: 2.5rem;
+      padding: 0 var(--space-3);
+    }
+  }
+  button:hover {
+    background: var(--surface-hover);
+    color: var(--text);
+  }
+  button[aria-pressed='true'] {
+    border-color: var(--info);
+    background: var(--info-soft);
+    color: var(--info);
+  }
+  button :global(svg) {
+    flex: none;
+    width: 0.75rem;
+    height: 0.75rem;
+  }
+</style>

@@ -1,0 +1,158 @@
+<script lang="ts">
+  /**
+   * Rows: what differs. Columns: what was before, each version, the result. Fields and results stay in sight;
+   * where there is no room for columns, each row is a card of its own.
+   */
+  import type { Decision } from '../../../main/shared/merge/decision.ts';
+  import { getMerge } from './conflicts.svelte.ts';
+  import ColumnHead from './ColumnHead.svelte';
+  import ColumnLegend from './ColumnLegend.svelte';
+  import MatrixRow from './MatrixRow.svelte';
+
+  interface Props {
+    decisions: readonly Decision[];
+  }
+  let { decisions }: Props = $props();
+  const merge = getMerge();
+  const FEW = 3;
+  /** With more, the words of who wrote them need the room. */
+  const FACES_MAX = 2;
+  const model = $derived(merge.model);
+  const roomy = $derived((model?.columns.length ?? 0) <= FACES_MAX);
+  const crowded = $derived((model?.columns.length ?? 0) > Math.min(FEW, merge.room));
+</script>
+
+{#if model !== null}
+  {#if merge.layout === 'variants'}<ColumnLegend />{/if}
+  {#if crowded}
+    <button
+      type="button"
+      class="layout"
+      data-testid="merge-layout"
+      title="Columns or variants (v)"
+      onclick={() => merge.switchLayout()}
+    >
+      {merge.layout === 'variants' ? 'A column for each version' : 'Each variant once'}
+    </button>
+  {/if}
+  <!-- svelte-ignore a11y_no_redundant_roles (a table that is laid out as cards has no roles of its own) -->
+  <div class={['scroller', { narrow: model.columns.length > FEW }]} style:--versions={model.columns.length + 1}>
+    <table
+      class={merge.layout}
+      role="grid"
+      aria-label="What differs"
+      aria-rowcount={decisions.length + 1}
+      data-testid="merge-grid"
+    >
+      <thead role="rowgroup">
+        <tr role="row">
+          <th role="columnheader" scope="col" class="field">Field</th>
+          {#if merge.layout === 'variants'}
+            <th role="columnheader" scope="col">Versions</th>
+          {:else}
+            <th role="columnheader" scope="col">
+              {#if model.base === undefined}<span class="unknown">
+                  We cannot tell what it was before
+                </span>{:else}<ColumnHead column={model.base} number={0} {roomy} />{/if}
+            </th>
+            {#each model.columns as column, index (index)}
+              <th role="columnheader" scope="col"><ColumnHead {column} number={index + 1} {roomy} /></th>
+            {/each}
+          {/if}
+          <th role="columnheader" scope="col" class="result">Result</th>
+        </tr>
+      </thead>
+      <tbody role="rowgroup">
+        {#each decisions as decision (decision.id)}<MatrixRow {decision} />{/each}
+      </tbody>
+    </table>
+  </div>
+{/if}
+
+<style>
+  .scroller {
+    position: relative;
+    overflow-x: auto;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+  }
+  /* Columns share the room evenly, so that nothing lies under the result; too many for it scroll. */
+  table {
+    width: 100%;
+    border-collapse: separate;
+    border-spacing: 0;
+    table-layout: fixed;
+  }
+  .columns {
+    min-width: calc(20rem + var(--versions) * 6.75rem);
+  }
+  th {
+    padding: var(--space-2) var(--space-3);
+    border-bottom: 1px solid var(--line);
+    background: var(--bg-sunken);
+    font-size: var(--size-s);
+    font-weight: var(--weight-strong);
+    text-align: left;
+    vertical-align: top;
+  }
+  .field,
+  .result {
+    position: sticky;
+    z-index: 2;
+  }
+  .field {
+    left: 0;
+    width: 10rem;
+  }
+  .result {
+    right: 0;
+    width: 10rem;
+    border-left: 1px solid var(--line);
+    box-shadow: -8px 0 12px -10px rgb(0 0 0 / 25%);
+  }
+  .narrow th {
+    padding: var(--space-2);
+  }
+  @container merge (min-width: 60rem) {
+    .field,
+    .result {
+      width: 13rem;
+    }
+    .narrow .field,
+    .narrow .result {
+      width: 10rem;
+    }
+  }
+  @container merge (max-width: 40rem) {
+    .variants,
+    .variants tbody {
+      display: block;
+    }
+    .variants thead {
+      position: absolute;
+      clip-path: inset(50%);
+    }
+  }
+  .layout {
+    margin-bottom: var(--space-2);
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--accent);
+    font-size: var(--size-xs);
+    cursor: pointer;
+  }
+  .layout:focus-visible {
+    border-radius: var(--radius-s);
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    .layout {
+      min-height: 2.5rem;
+    }
+  }
+  .unknown {
+    color: var(--warn);
+    font-weight: var(--weight-medium);
+  }
+</style>

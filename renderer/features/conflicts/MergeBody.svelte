@@ -1,0 +1,30 @@
+<script lang="ts">
+  import { getMerge } from './conflicts.svelte.ts';
+  import ColumnLegend from './ColumnLegend.svelte';
+  import FieldMatrix from './FieldMatrix.svelte';
+  import TextCards from './TextCards.svelte';
+
+  const merge = getMerge();
+  const model = $derived(merge.model);
+  const inGrid = $derived(model?.decisions.filter(({ kind }) => kind !== 'text') ?? []);
+</script>
+
+{#if model !== null}
+  {#if model.decisions.length === 0}
+    <p class="alike" data-testid="merge-alike">All versions say the same. Saving makes them one again.</p>
+  {/if}
+  {#if inGrid.length > 0}<FieldMatrix decisions={inGrid} />{/if}
+  {#if model.body.kind === 'text'}
+    {#if inGrid.length === 0}<ColumnLegend />{/if}
+    <TextCards passages={model.body.passages} />
+  {/if}
+{/if}
+
+<style>
+  .alike {
+    padding: var(--space-4);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    color: var(--text-muted);
+  }
+</style>

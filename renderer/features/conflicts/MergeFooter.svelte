@@ -1,0 +1,162 @@
+<script lang="ts">
+  /** How far the merge is, and saving. */
+  import { ArrowDown, Check, Sparkles, Undo2 } from '@lucide/svelte';
+  import Button from '../../ui/Button.svelte';
+  import Kbd from '../../ui/Kbd.svelte';
+  import { getMerge } from './conflicts.svelte.ts';
+
+  interface Props {
+    onLeave: () => void;
+    /** To the next question without an answer. */
+    onQuestion: () => void;
+  }
+  let { onLeave, onQuestion }: Props = $props();
+  const merge = getMerge();
+
+  const decisions = $derived(merge.model?.decisions ?? []);
+  const safe = $derived(decisions.filter(({ verdict }) => verdict.state === 'auto'));
+  const overruled = $derived(safe.some((decision) => merge.choiceOf(decision) !== undefined));
+  const done = $derived(decisions.length - merge.openCount);
+  const words = $derived(
+    decisions.length === 0
+      ? 'All versions say the same'
+      : merge.openCount === 0
+        ? 'Everything is decided'
+        : `${merge.openCount} of ${decisions.length} still to choose`,
+  );
+</script>
+
+<footer>
+  <progress max={Math.max(1, decisions.length)} value={decisions.length === 0 ? 1 : done} aria-label="Decided"
+  ></progress>
+  <span class="words" role="status" data-testid="merge-progress">
+    {words}{#if safe.length > 0}<span class="settled">
+        , {safe.length} merged by {safe.length === 1 ? 'itself' : 'themselves'}
+      </span>{/if}
+  </span>
+  <span class="keys" aria-hidden="true">
+    <span><Kbd keys={['1']} />–<Kbd keys={[String(Math.max(2, merge.model?.columns.length ?? 2))]} /> take</span>
+    <span><Kbd keys={['0']} /> before</span>
+    <span><Kbd keys={['b']} /> both</span>
+    <span><Kbd keys={['e']} /> edit</span>
+  </span>
+  <span class="space"></span>
+  {#if overruled}
+    <Button variant="ghost" data-testid="merge-apply-safe" onclick={() => merge.applySafe()}>
+      <Sparkles aria-hidden="true" /><span class="label">The rest as Ringleaf would</span>
+    </Button>
+  {/if}
+  <Button
+    variant="ghost"
+    data-testid="merge-undo"
+    title="Undo (u)"
+    disabled={merge.resolution.past.length === 0}
+    onclick={() => merge.undoChoice()}
+  >
+    <Undo2 aria-hidden="true" /><span class="label">Undo</span>
+  </Button>
+  {#if merge.openCount > 0}
+    <Button
+      variant="ghost"
+      data-testid="merge-question"
+      title="Next question (n)"
+      disabled={merge.phase !== 'merging'}
+      onclick={onQuestion}
+    >
+      <ArrowDown aria-hidden="true" /><span class="label">Next question</span>
+    </Button>
+  {/if}
+  <Button variant="ghost" data-testid="merge-leave" title="Leave, keeping the draft (Esc)" onclick={onLeave}>
+    Later
+  </Button>
+  <Button
+    variant="primary"
+    data-testid="merge-save"
+    title="Save (Ctrl+Enter)"
+    disabled={!merge.canSave}
+    busy={merge.phase === 'saving'}
+    onclick={() => merge.save()}
+  >
+    <Check aria-hidden="true" />Save
+  </Button>
+</footer>
+
+<style>
+  footer {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2) var(--space-3);
+    padding: var(--space-2) var(--space-5);
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+  }
+  progress {
+    flex: none;
+    width: 5rem;
+    height: 0.375rem;
+    overflow: hidden;
+    border: 0;
+    border-radius: var(--radius-round);
+    background: var(--surface-hover);
+    appearance: none;
+  }
+  progress::-webkit-progress-bar {
+    background: var(--surface-hover);
+  }
+  progress::-webkit-progress-value {
+    border-radius: var(--radius-round);
+    background: var(--accent);
+  }
+  progress::-moz-progress-bar {
+    background: var(--accent);
+  }
+  .words {
+    font-size: var(--size-s);
+    white-space: nowrap;
+  }
+  /* One line: those that do not fit beside the buttons are left out whole. */
+  .keys {
+    display: flex;
+    flex: 0 1 auto;
+    flex-wrap: wrap;
+    gap: var(--space-3);
+    height: 1.25rem;
+    min-width: 0;
+    overflow: hidden;
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+    white-space: nowrap;
+  }
+  .space {
+    flex: 1;
+  }
+  @media (max-width: 76rem) {
+    .keys {
+      display: none;
+    }
+  }
+  /* What is left to do stays; buttons that have an icon do without their words. */
+  @media (max-width: 52rem) {
+    footer {
+      padding: var(--space-2) var(--space-4);
+    }
+    .settled,
+    .label {
+      position: absolute;
+      width: 1px;
+      height: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
+  }
+  /* On a phone the words go above the buttons. */
+  @media (max-width: 38rem) {
+    footer {
+      flex-wrap: wrap;
+    }
+    .words {
+      flex: 1 1 calc(100% - 7rem);
+      white-space: normal;
+    }
+  }
+</style>

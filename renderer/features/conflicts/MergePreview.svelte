@@ -1,0 +1,127 @@
+<script lang="ts">
+  /** The result as it would be saved right now. */
+  import { UNDECIDED } from './model/outcome.ts';
+  import { visibleText } from '../../../main/shared/visible.ts';
+  import { parseLossless, type Json } from '../../../main/shared/merge/json-value.ts';
+  import BytesShown from './BytesShown.svelte';
+  import { YOURS } from './model/column-names.ts';
+  import { columnByDot, type Column } from './model/siblings.ts';
+  import { getMerge } from './conflicts.svelte.ts';
+
+  const merge = getMerge();
+  let paper = $state<HTMLElement>();
+  const CHARS_MAX = 100_000;
+
+  const outcome = $derived(merge.outcome);
+  const plan = $derived(outcome?.ready === true ? outcome.plan : null);
+  const chosen = $derived(
+    plan?.do === 'put'
+      ? merge.model?.columns.find(({ value, encoding }) => value === plan.value && encoding === plan.encoding)
+      : undefined,
+  );
+  const text = $derived(visibleText(pretty(outcome?.preview ?? '')));
+  const parts = $derived(text.slice(0, CHARS_MAX).split(UNDECIDED));
+
+  /** Outside edge: what is still open stays in sight. */
+  $effect(() => {
+    void merge.openCount;
+    const mark = paper?.querySelector('mark');
+    if (paper !== undefined && mark instanceof HTMLElement)
+      paper.scrollTop = mark.offsetTop - paper.offsetTop - paper.clientHeight / 2;
+  });
+
+  /** A record as one reads it, field by field; anything else as it is written. */
+  function fieldLines(value: Json): string {
+    if (typeof value !== 'object' || value === null || Array.isArray(value)) return JSON.stringify(value, null, 2);
+    return Object.entries(value)
+      .map(([name, field]) => `${name}: ${typeof field === 'string' ? field : JSON.stringify(field, null, 2)}`)
+      .join('\n');
+  }
+
+  /** Which of the versions keeps the title. */
+  function firstWords([first]: readonly Column[]): string {
+    const name =
+      first === undefined ? '' : (merge.names[columnByDot(merge.model?.columns ?? [], first.authors[0].dot) + 1] ?? '');
+    return name === YOURS ? name : `That of ${name}`;
+  }
+
+  function pretty(preview: string): string {
+    if (merge.model?.kind !== 'json') return preview;
+    const value = parseLossless(preview);
+    return value === undefined ? preview : fieldLines(value);
+  }
+</script>
+
+<section aria-labelledby="merge-preview-title" data-testid="merge-preview">
+  <h2 id="merge-preview-title">
+    Result <span class="hint">
+      {merge.openCount > 0
+        ? `${merge.openCount} still to choose`
+        : merge.saved === null
+          ? 'as it will be saved'
+          : 'as it was saved'}
+    </span>
+  </h2>
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long result scrolls by keyboard) -->
+  <div class="paper" bind:this={paper} tabindex="0" role="region" aria-label="Preview of the result">
+    {#if plan?.do === 'delete'}
+      <p>It will be deleted. That can be undone after saving.</p>
+    {:else if plan?.do === 'split'}
+      <p>
+        {firstWords(plan.columns)} stays under this title. {plan.columns.length === 2
+          ? 'The other gets a title of its own, named after who wrote it'
+          : `The other ${plan.columns.length - 1} get titles of their own, named after who wrote them`}.
+      </p>
+    {:else if merge.model?.kind === 'binary'}
+      {#if chosen !== undefined}<BytesShown column={chosen} name="Result" against={undefined} />{:else}<p>
+          Choose one, or keep all.
+        </p>{/if}
+    {:else}
+      <pre>{#each parts as part, index (index)}{#if index > 0}<mark>{UNDECIDED}</mark
+            >{/if}{part}{/each}{#if text.length > CHARS_MAX}…{/if}</pre>
+    {/if}
+  </div>
+</section>
+
+<style>
+  section {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+  }
+  h2 {
+    padding: var(--space-2) var(--space-5);
+    font-size: var(--size-s);
+  }
+  .hint {
+    margin-left: var(--space-2);
+    color: var(--text-muted);
+    font-weight: 400;
+  }
+  .paper {
+    flex: 1;
+    min-height: 0;
+    padding: 0 var(--space-5) var(--space-3);
+    overflow: auto;
+  }
+  .paper:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+  p {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  pre {
+    font-family: var(--font-mono);
+    font-size: var(--size-s);
+    line-height: 1.5;
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+  mark {
+    padding: 0 2px;
+    border-radius: 3px;
+    background: var(--conflict-soft);
+    color: var(--conflict);
+  }
+</style>

@@ -1,0 +1,78 @@
+<script lang="ts">
+  /** After saving: what happened, the way to what was merged, and the way back. */
+  import { ArrowUpRight, CircleCheck, Undo2 } from '@lucide/svelte';
+  import Button from '../../ui/Button.svelte';
+  import Kbd from '../../ui/Kbd.svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { getMerge } from './conflicts.svelte.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+
+  interface Props {
+    /** The number of other conflicts. */
+    waiting: number;
+    onNext: () => void;
+    onLeave: () => void;
+  }
+  let { waiting, onNext, onLeave }: Props = $props();
+  const merge = getMerge();
+  const saved = $derived(merge.saved);
+  let bar = $state<HTMLElement>();
+
+  /** Outside edge: Enter goes on. What had the focus has gone with the choices. */
+  $effect(() => bar?.querySelector<HTMLElement>('button.primary')?.focus({ preventScroll: true }));
+</script>
+
+<div class="saved" role="status" bind:this={bar} data-testid="merge-saved">
+  <CircleCheck aria-hidden="true" />
+  <p>
+    <strong>Saved{saved?.hereOnly === true ? ', on this device only' : ''}.</strong>
+    {#if saved?.hereOnly === true}The others get it when they can be reached.{/if}
+    {#if saved !== null && saved.others > 0}A version that came while you were merging waits to be merged.{/if}
+    {#if saved !== null && saved.newKeys.length > 0}Kept as well: {saved.newKeys
+        .map(({ key }) => visible(key))
+        .join(', ')}.{/if}
+  </p>
+  <Button data-testid="merge-undo-save" busy={merge.phase === 'undoing'} onclick={() => merge.undoSave()}>
+    <Undo2 aria-hidden="true" />Undo <Kbd keys={['u']} />
+  </Button>
+  {#if merge.outcome?.ready === true && merge.outcome.plan.do !== 'delete'}
+    <a href={hrefOf({ screen: 'keys', ...merge.name })} data-testid="merge-open">
+      <ArrowUpRight size={16} aria-hidden="true" />Open it
+    </a>
+  {/if}
+  {#if saved !== null && saved.others > 0}
+    <Button variant="primary" data-testid="merge-again" onclick={() => void merge.load()}>Merge it now</Button>
+  {:else if waiting > 0}
+    <Button variant="primary" data-testid="merge-go-next" onclick={onNext}>Next <Kbd keys={['n']} /></Button>
+  {:else}
+    <Button variant="primary" data-testid="merge-go-inbox" onclick={onLeave}>Back to the list</Button>
+  {/if}
+</div>
+
+<style>
+  .saved {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-3);
+    padding: var(--space-3) var(--space-5);
+    background: var(--ok-soft);
+    color: var(--text);
+  }
+  .saved > :global(svg) {
+    flex: none;
+    color: var(--ok);
+  }
+  p {
+    flex: 1 1 6rem;
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  a {
+    display: inline-flex;
+    align-items: center;
+    gap: var(--space-1);
+    min-height: var(--control-height);
+    font-weight: var(--weight-medium);
+  }
+</style>

@@ -1,0 +1,31 @@
+<script lang="ts">
+  /** How many records were merged by themselves, and the way to them. */
+  import { onDestroy } from 'svelte';
+  import { mergedByItself } from '../diagnostics/lines.ts';
+  import { ActivityScreen } from '../diagnostics/activity.svelte.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+
+  const app = getApp();
+  const lately = new ActivityScreen({
+    api: app.client,
+    onEvent: (handler) => app.onEvent(handler),
+    onReconnect: (handler) => app.onReconnect(handler),
+  });
+  onDestroy(() => lately.close());
+  const count = $derived(mergedByItself(lately.entries ?? []));
+</script>
+
+{#if count > 0}
+  <p data-testid="conflicts-settled">
+    {count === 1 ? 'One was merged by itself' : `${count.toLocaleString('en')} were merged by themselves`}, as people
+    had changed different places. <a href={hrefOf({ screen: 'activity' })}>{count === 1 ? 'See it' : 'See them'}</a>
+  </p>
+{/if}
+
+<style>
+  p {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+</style>

@@ -1,0 +1,144 @@
+<script lang="ts">
+  /** One passage: all variants side by side, the result below, free to be written. */
+  import type { Decision } from '../../../main/shared/merge/decision.ts';
+  import { getMerge } from './conflicts.svelte.ts';
+  import DecisionTools from './DecisionTools.svelte';
+  import ResultEdit from './ResultEdit.svelte';
+  import StateMark from './StateMark.svelte';
+  import ValueText from './ValueText.svelte';
+  import VariantList from './VariantList.svelte';
+
+  interface Props {
+    decision: Decision;
+  }
+  let { decision }: Props = $props();
+  const merge = getMerge();
+
+  const mark = $derived(merge.markOf(decision));
+  const result = $derived(merge.cellOf(decision));
+  /** A passage that a rule settled stays small: its versions are a keystroke away. */
+  let unfolded = $state(false);
+  const expanded = $derived(mark !== 'auto' || unfolded);
+  const focused = $derived(merge.focused === decision.id);
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions (Enter does what its button does) -->
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (the card is a stop for the arrow keys and for Tab) -->
+<section
+  class={['card', mark, { focused }]}
+  tabindex="0"
+  aria-label={`Passage, ${decision.label}`}
+  data-testid="merge-card"
+  data-decision={decision.id}
+  data-place={decision.id}
+  onkeydown={(event) => {
+    if (event.key === 'Enter' && event.target === event.currentTarget && !event.ctrlKey && !event.metaKey)
+      unfolded = !unfolded;
+  }}
+  onfocusin={() => (merge.focused = decision.id)}
+>
+  <header>
+    <h2>{decision.label}</h2>
+    <StateMark {mark} />
+    <DecisionTools {decision} />
+    {#if mark === 'auto'}
+      <button
+        type="button"
+        class="unfold"
+        aria-expanded={expanded}
+        data-testid="card-versions"
+        onclick={() => (unfolded = !unfolded)}
+      >
+        {unfolded ? 'hide versions' : 'show versions'}
+      </button>
+    {/if}
+  </header>
+  {#if expanded}
+    {#if decision.base === undefined}<p class="unknown">We cannot tell what it was before</p>{/if}
+    <VariantList {decision} />
+  {/if}
+  <div class="result" data-testid="merge-result-cell">
+    <span class="caption">Result</span>
+    {#if merge.phase === 'merging'}
+      <ResultEdit {decision} large />
+    {:else if result !== undefined}
+      <span class="saved"><ValueText cell={result} against={decision.base} absentWords="left out" /></span>
+    {/if}
+  </div>
+</section>
+
+<style>
+  .card {
+    display: grid;
+    overflow: hidden;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+  }
+  .open {
+    border-color: color-mix(in oklab, var(--conflict) 55%, var(--line));
+  }
+  .focused {
+    box-shadow: 0 0 0 2px color-mix(in oklab, var(--accent) 55%, transparent);
+  }
+  .card:focus-visible {
+    box-shadow: 0 0 0 2px var(--accent);
+  }
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-3);
+    padding: var(--space-2) var(--space-4);
+    border-bottom: 1px solid var(--line);
+    background: var(--bg-sunken);
+  }
+  h2 {
+    font-size: var(--size-s);
+  }
+  .unfold {
+    margin-left: auto;
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--accent);
+    font-size: var(--size-xs);
+    cursor: pointer;
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    .unfold {
+      min-height: 2.5rem;
+    }
+    .result {
+      grid-template-columns: minmax(0, 1fr);
+    }
+  }
+  .unfold:focus-visible {
+    border-radius: var(--radius-s);
+  }
+  .unknown {
+    padding: var(--space-2) var(--space-4) 0;
+    font-size: var(--size-xs);
+    color: var(--warn);
+  }
+  .result {
+    display: grid;
+    grid-template-columns: 4rem minmax(0, 1fr);
+    align-items: start;
+    padding: var(--space-2) var(--space-4);
+    border-top: 1px solid var(--line);
+    background: color-mix(in oklab, var(--accent-soft) 40%, var(--surface));
+  }
+  header + .result {
+    border-top: 0;
+  }
+  .saved {
+    padding: 0.375rem var(--space-2);
+  }
+  .caption {
+    padding-top: 0.375rem;
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+    font-weight: var(--weight-strong);
+  }
+</style>

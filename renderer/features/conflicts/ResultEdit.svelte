@@ -1,0 +1,162 @@
+<script lang="ts">
+  /** The result of one decision: shown, and free to be written. */
+  import { Pencil } from '@lucide/svelte';
+  import { tick } from 'svelte';
+  import type { Decision } from '../../../main/shared/merge/decision.ts';
+  import { editText, isPlain, type Choice } from './model/resolution.ts';
+  import { getMerge } from './conflicts.svelte.ts';
+  import { EditedText } from '../text/edited-text.svelte.ts';
+  import { turningOf } from '../../ui/turning.ts';
+  import ValueText from './ValueText.svelte';
+
+  interface Props {
+    decision: Decision;
+    tabindex?: 0 | -1;
+    /** Always a text box, for passages. */
+    large?: boolean;
+  }
+  let { decision, tabindex = 0, large = false }: Props = $props();
+  const merge = getMerge();
+  const id = $props.id();
+
+  const typed = new EditedText();
+  /** The choice before somebody typed. */
+  let before: Choice | undefined;
+  let editing = $state(false);
+  let box = $state<HTMLTextAreaElement>();
+  const cell = $derived(merge.cellOf(decision));
+  const choice = $derived(merge.choiceOf(decision));
+  const text = $derived(choice?.take === 'edit' ? choice.text : editText(decision, cell));
+  const invalid = $derived(merge.markOf(decision) === 'invalid');
+  const rows = $derived(Math.min(12, Math.max(large ? 3 : 1, text.split('\n').length)));
+
+  async function start(): Promise<void> {
+    merge.focused = decision.id;
+    typed.open(text);
+    before = choice;
+    editing = true;
+    await tick();
+    box?.focus();
+  }
+
+  /** Another choice for the decision is none of what was typed here. */
+  function takeOver(): void {
+    typed.receive({ common: typed.text, theirs: text, contentType: 'text/plain' }, text);
+  }
+
+  function type(written: string): void {
+    takeOver();
+    typed.edit(written, 'result', true);
+    merge.choose(decision.id, { take: 'edit', text: written });
+  }
+
+  /** Undoes edits of this field alone; all other changes stay. */
+  function turn(event: KeyboardEvent | InputEvent): void {
+    const way = turningOf(event);
+    if (way === undefined) return;
+    event.preventDefault();
+    takeOver();
+    if ((way === 'undo' ? typed.undo() : typed.redo()) === undefined) return;
+    if (typed.canUndo) merge.choose(decision.id, { take: 'edit', text: typed.text });
+    else if (before === undefined) merge.clear(decision.id);
+    else merge.choose(decision.id, before);
+  }
+</script>
+
+{#if editing}
+  <textarea
+    bind:this={box}
+    {rows}
+    value={text}
+    spellcheck="false"
+    aria-label={`Result of ${decision.label}${isPlain(decision) ? '' : ', as JSON'}`}
+    aria-invalid={invalid}
+    aria-describedby={invalid ? id : undefined}
+    data-testid="result-edit"
+    oninput={(event) => type(event.currentTarget.value)}
+    onkeydown={turn}
+    onbeforeinput={turn}
+    onblur={() => (editing = invalid)}></textarea>
+  {#if invalid}<p {id} role="alert">Not valid JSON yet. Text needs "quotes".</p>{/if}
+{:else}
+  <button {tabindex} type="button" data-testid="result-cell" onclick={start}>
+    <span class="visually-hidden">Edit the result of {decision.label}:</span>
+    <span class="shown">
+      {#if cell === undefined}
+        <span class="open">{invalid ? 'not valid yet' : 'nothing chosen yet'}</span>
+      {:else}
+        <ValueText {cell} against={decision.base} absentWords="left out" />
+      {/if}
+    </span>
+    <Pencil size={13} aria-hidden="true" />
+  </button>
+{/if}
+
+<style>
+  button {
+    display: flex;
+    align-items: flex-start;
+    justify-content: space-between;
+    gap: var(--space-2);
+    width: 100%;
+    min-height: 2rem;
+    padding: 0.3125rem var(--space-2);
+    border: 1px solid transparent;
+    border-radius: var(--radius-s);
+    background: none;
+    text-align: left;
+    cursor: text;
+  }
+  button :global(svg) {
+    flex: none;
+    margin-top: 0.25rem;
+    color: var(--text-faint);
+    opacity: 0;
+  }
+  button:hover,
+  button:focus-visible {
+    border-color: var(--line-strong);
+  }
+  button:hover :global(svg),
+  button:focus-visible :global(svg) {
+    opacity: 1;
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    button {
+      min-height: 2.5rem;
+      padding: 0.5625rem var(--space-2);
+    }
+    button :global(svg) {
+      opacity: 1;
+    }
+  }
+  .shown {
+    max-height: 14rem;
+    overflow: hidden;
+  }
+  .open {
+    color: var(--conflict);
+    font-size: var(--size-s);
+    font-style: italic;
+  }
+  textarea {
+    display: block;
+    width: 100%;
+    padding: 0.3125rem var(--space-2);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-s);
+    background: var(--surface);
+    color: var(--text);
+    font-family: var(--font-mono);
+    font-size: var(--size-s);
+    line-height: 1.45;
+    resize: vertical;
+  }
+  textarea[aria-invalid='true'] {
+    border-color: var(--danger);
+  }
+  p {
+    color: var(--danger);
+    font-size: var(--size-xs);
+  }
+</style>

@@ -1,0 +1,101 @@
+<script lang="ts">
+  /** One key of the preview: what each rule takes, and from whom. */
+  import type { Look } from './model/look.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import type { Bulk } from './bulk.svelte.ts';
+  import ValueText from './ValueText.svelte';
+  import { verdictWords } from './words.ts';
+
+  interface Props {
+    look: Look;
+    bulk: Bulk;
+  }
+  let { look, bulk }: Props = $props();
+
+  const ROWS_MAX = 8;
+  const rows = $derived(look.model.decisions.slice(0, ROWS_MAX));
+  const more = $derived(look.model.decisions.length - rows.length);
+</script>
+
+<li class={{ off: !bulk.isChosen(look) }} data-testid="safe-item">
+  <label>
+    <input type="checkbox" checked={bulk.isChosen(look)} onchange={() => bulk.toggle(look)} />
+    <span class="key">{visible(look.row.key)}</span>
+    <span class="quiet" title={look.authorsFull}>
+      {visible(look.row.bucket)} · {look.row.siblings} versions by {look.authors}
+    </span>
+  </label>
+  {#if look.plan?.do === 'delete'}
+    <p class="quiet">Stays deleted: all of them deleted it.</p>
+  {:else if rows.length === 0}
+    <p class="quiet">All versions say the same.</p>
+  {:else}
+    <dl>
+      {#each rows as decision (decision.id)}
+        <dt>{decision.label}</dt>
+        <dd>
+          {#if decision.kind === 'whole'}
+            <span class="quiet">the only one that changed</span>
+          {:else if decision.verdict.state === 'auto'}
+            <ValueText cell={decision.verdict.take} against={decision.base} absentWords="removed" />
+          {/if}
+          <span class="quiet">{verdictWords(decision.verdict, look.model.columns)}</span>
+        </dd>
+      {/each}
+    </dl>
+    {#if more > 0}<p class="quiet">and {more} more</p>{/if}
+  {/if}
+</li>
+
+<style>
+  li {
+    padding: var(--space-2) var(--space-3);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    content-visibility: auto;
+    contain-intrinsic-size: auto 6rem;
+  }
+  .off dl,
+  .off p {
+    display: none;
+  }
+  label {
+    display: flex;
+    align-items: baseline;
+    gap: var(--space-2);
+    min-width: 0;
+    cursor: pointer;
+  }
+  .key {
+    font-weight: var(--weight-strong);
+    overflow-wrap: anywhere;
+  }
+  .quiet {
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+  }
+  dl {
+    display: grid;
+    grid-template-columns: minmax(5rem, auto) minmax(0, 1fr);
+    gap: var(--space-1) var(--space-3);
+    margin: var(--space-2) 0 0 1.375rem;
+  }
+  dt {
+    color: var(--text-muted);
+    font-family: var(--font-mono);
+    font-size: var(--size-s);
+    overflow-wrap: anywhere;
+  }
+  dd {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 var(--space-3);
+    max-height: 8rem;
+    margin: 0;
+    overflow: hidden;
+  }
+  p {
+    margin-left: 1.375rem;
+  }
+</style>

@@ -1,0 +1,21 @@
+<script lang="ts">
+  /** How a decision stands: an icon, a word, a colour. */
+  import { CircleAlert, CircleHelp, Hand, Sparkles } from '@lucide/svelte';
+  import Badge from '../../ui/Badge.svelte';
+  import type { Mark } from './conflicts.svelte.ts';
+
+  interface Props {
+    mark: Mark;
+  }
+  let { mark }: Props = $props();
+
+  const WORDS = { auto: 'by itself', chosen: 'chosen', open: 'choose', invalid: 'not valid' } as const;
+  const TONES = { auto: 'ok', chosen: 'info', open: 'conflict', invalid: 'danger' } as const;
+</script>
+
+<Badge tone={TONES[mark]} data-testid="merge-state" data-state={mark}>
+  {#if mark === 'auto'}<Sparkles aria-hidden="true" />{:else if mark === 'chosen'}<Hand
+      aria-hidden="true"
+    />{:else if mark === 'open'}<CircleHelp aria-hidden="true" />{:else}<CircleAlert aria-hidden="true" />{/if}
+  {WORDS[mark]}
+</Badge>

@@ -1,0 +1,161 @@
+<script lang="ts">
+  /** One variant of a decision, as a button that takes it. */
+  import { Check } from '@lucide/svelte';
+  import type { Cell, Decision } from '../../../main/shared/merge/decision.ts';
+  import { sameCell } from '../../../main/shared/merge/decision.ts';
+  import { dotAt } from './model/outcome.ts';
+  import { getMerge } from './conflicts.svelte.ts';
+  import BytesShown from './BytesShown.svelte';
+  import ValueText from './ValueText.svelte';
+
+  interface Props {
+    decision: Decision;
+    cell: Cell;
+    /** 0: what was before. */
+    number: number;
+    tabindex?: 0 | -1;
+  }
+  let { decision, cell, number, tabindex = 0 }: Props = $props();
+  const merge = getMerge();
+
+  const column = $derived(number === 0 ? merge.model?.base : merge.model?.columns[number - 1]);
+  const label = $derived(merge.names[number] ?? '');
+  const barred = $derived(cell.is === 'deleted' && decision.kind !== 'existence');
+  const unchanged = $derived(number > 0 && decision.base !== undefined && sameCell(cell, decision.base));
+  const chosen = $derived(merge.cellOf(decision));
+  const taken = $derived(!barred && chosen !== undefined && sameCell(cell, chosen));
+  /** Where people choose, each version looks like what it is: a button. */
+  const isAsked = $derived(merge.phase === 'merging' && merge.markOf(decision) !== 'auto');
+
+  function take(): void {
+    merge.focused = decision.id;
+    const dot = merge.model === null ? undefined : dotAt(merge.model, number - 1);
+    if (number === 0) merge.choose(decision.id, { take: 'base' });
+    else if (dot !== undefined) merge.choose(decision.id, { take: 'sibling', dot });
+  }
+</script>
+
+{#if barred}
+  <span class="barred">deleted here</span>
+{:else}
+  <button
+    {tabindex}
+    type="button"
+    class={{ taken, unchanged, asked: isAsked }}
+    data-column={number === 0 ? 0 : ((number - 1) % 5) + 1}
+    data-testid="merge-take"
+    data-number={number}
+    aria-pressed={taken}
+    disabled={merge.phase !== 'merging'}
+    onclick={take}
+  >
+    <span class="visually-hidden">Take {label}{unchanged ? ', unchanged' : ''}:</span>
+    <span class="shown">
+      {#if decision.kind === 'whole'}
+        {#if column !== undefined}<BytesShown
+            {column}
+            name={label}
+            against={number === 1 ? merge.model?.columns[1] : merge.model?.columns[0]}
+          />{/if}
+      {:else if decision.kind === 'existence'}
+        {cell.is === 'deleted' ? 'delete it' : number === 0 ? 'was there' : 'keep it'}
+      {:else}
+        <ValueText
+          {cell}
+          against={number === 0 ? undefined : decision.base}
+          absentWords={decision.base?.is === 'value' && number > 0 ? 'removed' : 'no such field'}
+        />
+      {/if}
+    </span>
+    {#if taken}<span class="tick" aria-hidden="true"><Check size={12} strokeWidth={3} /></span>{/if}
+  </button>
+{/if}
+
+<style>
+  button {
+    --ink: var(--sibling-0);
+    --mark: color-mix(in oklab, var(--ink) 20%, transparent);
+    position: relative;
+    display: block;
+    width: 100%;
+    min-height: 2rem;
+    padding: 0.3125rem var(--space-2);
+    border: 1px solid transparent;
+    border-radius: var(--radius-s);
+    background: none;
+    color: var(--text);
+    text-align: left;
+    cursor: pointer;
+    transition: background-color var(--fast);
+  }
+  button[data-column='1'] {
+    --ink: var(--sibling-1);
+  }
+  button[data-column='2'] {
+    --ink: var(--sibling-2);
+  }
+  button[data-column='3'] {
+    --ink: var(--sibling-3);
+  }
+  button[data-column='4'] {
+    --ink: var(--sibling-4);
+  }
+  button[data-column='5'] {
+    --ink: var(--sibling-5);
+  }
+  button:hover:not(:disabled) {
+    background: var(--surface-hover);
+  }
+  button:disabled {
+    cursor: default;
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    button {
+      min-height: 2.5rem;
+      min-width: 2.5rem;
+      padding: 0.5625rem var(--space-2);
+    }
+  }
+  .unchanged {
+    color: var(--text-faint);
+  }
+  .asked {
+    border-color: color-mix(in oklab, var(--ink) 45%, var(--line));
+    background: var(--surface);
+  }
+  .asked:hover:not(:disabled) {
+    border-color: var(--ink);
+    background: color-mix(in oklab, var(--ink) 8%, var(--surface));
+  }
+  .taken {
+    border-color: var(--ink);
+    background: color-mix(in oklab, var(--ink) 8%, transparent);
+    color: var(--text);
+  }
+  .shown {
+    display: block;
+    min-width: 0;
+    max-height: 14rem;
+    overflow: hidden;
+  }
+  /* On the corner: a column has no room beside its words. */
+  .tick {
+    position: absolute;
+    top: -0.375rem;
+    right: -0.375rem;
+    display: grid;
+    place-items: center;
+    width: 1rem;
+    height: 1rem;
+    border-radius: var(--radius-round);
+    background: var(--ink);
+    color: var(--bg);
+  }
+  .barred {
+    display: block;
+    padding: 0.375rem var(--space-2);
+    color: var(--text-faint);
+    font-size: var(--size-s);
+    font-style: italic;
+  }
+</style>

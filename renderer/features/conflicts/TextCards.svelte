@@ -1,0 +1,29 @@
+<script lang="ts">
+  /** The text with its decisions in place: quiet where all agree, a card where they do not. */
+  import type { Passage } from '../../../main/shared/merge/text-merge.ts';
+  import PassageCard from './PassageCard.svelte';
+  import SettledText from './SettledText.svelte';
+
+  interface Props {
+    passages: readonly Passage[];
+  }
+  let { passages }: Props = $props();
+</script>
+
+<div class="text" data-testid="merge-text">
+  {#each passages as passage, index (passage.is === 'decision' ? passage.decision.id : `settled ${index}`)}
+    {#if passage.is === 'settled'}
+      <SettledText text={passage.text} />
+    {:else}
+      <PassageCard decision={passage.decision} />
+    {/if}
+  {/each}
+</div>
+
+<style>
+  .text {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
+  }
+</style>

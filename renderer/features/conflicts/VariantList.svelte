@@ -1,0 +1,107 @@
+<script lang="ts">
+  /** The versions to choose from, each once, with all who hold it. */
+  import type { Decision } from '../../../main/shared/merge/decision.ts';
+  import { variantsOf, type Variant } from './model/variants.ts';
+  import { getMerge } from './conflicts.svelte.ts';
+  import ColumnLabel from './ColumnLabel.svelte';
+  import TakeButton from './TakeButton.svelte';
+
+  interface Props {
+    decision: Decision;
+    tabindex?: 0 | -1;
+    /** Small ones, many in a row. */
+    dense?: boolean;
+  }
+  let { decision, tabindex = 0, dense = false }: Props = $props();
+  const merge = getMerge();
+
+  const LABELS_MAX = 4;
+  const variants = $derived(variantsOf(decision));
+
+  function whoOf({ columns, unchanged }: Variant): string {
+    const [first = '', ...others] = columns.map((column) => merge.names[column + 1] ?? '');
+    const names =
+      others.length === 0
+        ? first
+        : others.length === 1
+          ? `${first} and ${others[0] ?? ''}`
+          : `${first} and ${others.length} more`;
+    if (!unchanged) return names;
+    return columns.length === 0 ? `${decision.cells.length === 2 ? 'both' : 'all'} changed it` : `${names}: as it was`;
+  }
+
+  /** The number of a variant is that of the first column that holds it, or the base's. */
+  function numberOf({ columns, unchanged }: Variant): number {
+    return unchanged ? 0 : (columns[0] ?? 0) + 1;
+  }
+</script>
+
+<div class={['variants', { dense }]}>
+  {#each variants as variant (numberOf(variant))}
+    {@const labels = variant.columns.slice(0, LABELS_MAX)}
+    <div class="variant" data-testid="merge-variant">
+      <div class="by">
+        {#if variant.unchanged}<ColumnLabel number={0} />{/if}
+        {#each labels as column (column)}<ColumnLabel number={column + 1} />{/each}
+        {#if variant.columns.length > labels.length}<span class="more">
+            +{variant.columns.length - labels.length}
+          </span>{/if}
+        <span class="who">{whoOf(variant)}</span>
+      </div>
+      <TakeButton {decision} cell={variant.cell} number={numberOf(variant)} {tabindex} />
+    </div>
+  {/each}
+</div>
+
+<style>
+  .variants {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(12rem, 100%), 1fr));
+    overflow: hidden;
+  }
+  .variant {
+    display: grid;
+    grid-template-rows: auto 1fr;
+    gap: var(--space-1);
+    min-width: 0;
+    padding: var(--space-2) var(--space-3) var(--space-3);
+    margin: 0 0 -1px -1px;
+    border: solid var(--line);
+    border-width: 0 0 1px 1px;
+    font-size: var(--size-s);
+  }
+  .dense {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-1);
+  }
+  .dense .variant {
+    max-width: 20rem;
+    padding: var(--space-1);
+    margin: 0;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+  }
+  .by {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1);
+    min-width: 0;
+  }
+  .who,
+  .more {
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+  }
+  .who {
+    margin-left: var(--space-1);
+  }
+  .dense .who {
+    max-width: 8rem;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,33 @@
+/** Names the versions of a merge: the one of this device "Yours", the others by their authors. */
+import { writerNames } from '../../../client/writer.ts';
+import type { Column } from './siblings.ts';
+
+/** The version that all others were made from. */
+export const BEFORE = 'Before';
+export const YOURS = 'Yours';
+
+/** If one device wrote several, each but the first has its number. @returns In the order of the columns. */
+export function columnNames(columns: readonly Column[], selfId: string): readonly string[] {
+  const met = new Map<string, number>();
+  return authorNames(columns, selfId).map((name) => {
+    const count = (met.get(name) ?? 0) + 1;
+    met.set(name, count);
+    return count === 1 ? name : `${name} (${count})`;
+  });
+}
+
+/** By author alone: versions of one device are named alike. */
+export function authorNames(columns: readonly Column[], selfId: string): readonly string[] {
+  const names = writerNames(columns.flatMap(({ authors }) => authors));
+  return columns.map((column) => nameOf(column, names, selfId));
+}
+
+export function isOwn({ authors }: Column, selfId: string): boolean {
+  return authors.some(({ memberId }) => memberId === selfId);
+}
+
+function nameOf(column: Column, names: ReadonlyMap<string, string>, selfId: string): string {
+  if (isOwn(column, selfId)) return YOURS;
+  const [first, ...others] = new Set(column.authors.map(({ memberId }) => names.get(memberId) ?? ''));
+  return others.length === 0 ? (first ?? '') : `${first ?? ''} and ${others.length} more`;
+}

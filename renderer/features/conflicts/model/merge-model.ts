@@ -1,0 +1,11 @@
+/** The merge of a reading, as it is shown. */
+import type { ReadResult } from '../../../../main/contract/index.ts';
+import { modelOf, type MergeModel as Model } from '../../../../main/shared/merge/merge-model.ts';
+import { visible } from '../../../../main/shared/visible.ts';
+import { mergeInput, type Column } from './siblings.ts';
+
+export type MergeModel = Model<Column>;
+
+export function mergeModel(read: Pick<ReadResult, 'siblings' | 'base'>): MergeModel {
+  return modelOf(mergeInput(read), visible);
+}

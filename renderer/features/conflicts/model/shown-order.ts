@@ -1,0 +1,61 @@
+/**
+ * The order in which people see versions, and so the number that takes each: the reader's own first, then
+ * the others by name. The result is made from the order of the dots all the same: two people who answer
+ * alike on two devices have to save the same.
+ */
+import type { Decision } from '../../../../main/shared/merge/decision.ts';
+import { compareNames } from '../../../ui/name-order.ts';
+import { authorNames, isOwn } from './column-names.ts';
+import type { MergeModel } from './merge-model.ts';
+import type { Column } from './siblings.ts';
+
+/** @param seen Member ids in the order in which their versions stand on the screen already: they keep it, and new ones follow. */
+export function inShownOrder(model: MergeModel, selfId: string, seen: readonly string[] = []): MergeModel {
+  const order = shownOrder(model.columns, selfId, seen);
+  const placeOf = new Map(order.map((column, place) => [column, place]));
+  const turned = new Map(model.decisions.map((decision) => [decision.id, turn(decision, order, placeOf)]));
+  const shown = (decision: Decision): Decision => turned.get(decision.id) ?? decision;
+  const { body } = model;
+  return {
+    ...model,
+    columns: inOrder(model.columns, order),
+    decisions: model.decisions.map(shown),
+    ...(body.kind === 'text' && {
+      body: {
+        kind: 'text',
+        passages: body.passages.map((passage) =>
+          passage.is === 'decision' ? { is: 'decision', decision: shown(passage.decision) } : passage,
+        ),
+      },
+    }),
+  };
+}
+
+/** Indices of the columns. */
+function shownOrder(columns: readonly Column[], selfId: string, seen: readonly string[]): readonly number[] {
+  const names = authorNames(columns, selfId);
+  const places = columns.map((column) => (isOwn(column, selfId) ? -1 : placeAmong(column, seen)));
+  return [...columns.keys()].sort(
+    (a, b) => (places[a] ?? 0) - (places[b] ?? 0) || compareNames(names[a] ?? '', names[b] ?? ''),
+  );
+}
+
+function placeAmong({ authors }: Column, seen: readonly string[]): number {
+  const places = authors.map(({ memberId }) => seen.indexOf(memberId)).filter((place) => place >= 0);
+  return places.length === 0 ? seen.length : Math.min(...places);
+}
+
+function turn(decision: Decision, order: readonly number[], placeOf: ReadonlyMap<number, number>): Decision {
+  const { cells, verdict } = decision;
+  const by =
+    verdict.state === 'auto' ? verdict.by.map((column) => placeOf.get(column) ?? column).sort((a, b) => a - b) : [];
+  return {
+    ...decision,
+    cells: inOrder(cells, order),
+    verdict: verdict.state === 'auto' ? { ...verdict, by } : verdict,
+  };
+}
+
+function inOrder<T>(all: readonly T[], order: readonly number[]): readonly T[] {
+  return order.flatMap((index) => all.slice(index, index + 1));
+}

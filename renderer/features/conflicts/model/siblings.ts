@@ -1,0 +1,54 @@
+/** The columns of a merge as they are shown: with everybody who wrote what stands in them. */
+import type { FileInfo, ReadResult, Sibling } from '../../../../main/contract/index.ts';
+import {
+  alike,
+  columnOf,
+  kindOf,
+  speltIn,
+  type Alike,
+  type Column as Value,
+  type MergeInput,
+  type MergeKind,
+} from '../../../../main/shared/merge/versions.ts';
+import { writerOf, type Writer } from '../../../client/writer.ts';
+import { asText, commonOf } from '../../../client/sibling.ts';
+
+export interface Author extends Writer {
+  readonly dot: string;
+  /** ISO 8601, by the writer's clock. */
+  readonly at: string;
+}
+
+export interface Column extends Value {
+  /** In dot order; more than one when several wrote the same. */
+  readonly authors: readonly [Author, ...Author[]];
+  /** The value is the record of a file: this is what it is of. */
+  readonly file?: FileInfo;
+}
+
+export function mergeInput(read: Pick<ReadResult, 'siblings' | 'base' | 'baseIsOld'>): MergeInput<Column> {
+  const common = commonOf(read);
+  const all = common === undefined ? read.siblings : [common, ...read.siblings];
+  const kind = kindOf(all.map(asText));
+  // Beside bytes that are no text, a text is compared by its bytes too.
+  const shown = kind === 'binary' ? (sibling: Sibling) => sibling : asText;
+  const columns = alike(read.siblings.map(shown), kind).map((group) => shownColumn(group, kind, common));
+  return { kind, columns, ...(common !== undefined && { base: shownColumn([shown(common)], kind) }) };
+}
+
+export function columnByDot(columns: readonly Column[], dot: string): number {
+  return columns.findIndex((column) => column.authors.some((author) => author.dot === dot));
+}
+
+function shownColumn(group: Alike<Sibling>, kind: MergeKind, common?: Sibling): Column {
+  const [first, ...others] = group;
+  return {
+    ...columnOf(speltIn(group, common), kind),
+    authors: [authorOf(first), ...others.map(authorOf)],
+    ...(first.file && { file: first.file }),
+  };
+}
+
+function authorOf(sibling: Sibling): Author {
+  return { ...writerOf(sibling), dot: sibling.dot, at: sibling.writtenAt };
+}

@@ -1,0 +1,160 @@
+<script lang="ts">
+  /** Which devices hold what is there now, which do not, and what becomes of those that are away. */
+  import { CircleHelp, HardDrive, HardDriveDownload, Hourglass, RefreshCw } from '@lucide/svelte';
+  import { onDestroy, untrack } from 'svelte';
+  import Avatar from '../../ui/Avatar.svelte';
+  import Button from '../../ui/Button.svelte';
+  import IconButton from '../../ui/IconButton.svelte';
+  import Spinner from '../../ui/Spinner.svelte';
+  import { spanWords } from '../../ui/time.ts';
+  import { copyRows, copySummary, stateWords, summaryWords, type CopyRow } from './copy-rows.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { CopiesLookup } from './copies-lookup.svelte.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import { readKey } from '../../client/reading.ts';
+
+  interface Props {
+    bucket: string;
+    entryKey: string;
+  }
+  let { bucket, entryKey }: Props = $props();
+
+  const app = getApp();
+  const lookup = untrack(
+    () =>
+      new CopiesLookup(
+        { api: app.client, read: (name) => readKey(app.client, name), onEvent: (handler) => app.onEvent(handler) },
+        { bucket, key: entryKey },
+      ),
+  );
+  onDestroy(() => lookup.close());
+  const rows = $derived(
+    lookup.found === null ? [] : copyRows({ ...lookup.found, members: app.members, hints: app.status?.hints ?? {} }),
+  );
+  const nameOf = (member: string): string => (member === app.status?.memberId ? 'this device' : app.nameOf(member));
+  const icons = { held: HardDrive, older: HardDriveDownload, missing: Hourglass, unknown: CircleHelp };
+
+  function about(row: CopyRow): string {
+    const away =
+      row.liveness === 'down' && row.lastHeardMs !== null
+        ? `away for ${spanWords(row.lastHeardMs)}`
+        : row.liveness === 'suspect'
+          ? 'in doubt'
+          : '';
+    return [row.isSelf ? 'this device' : '', row.zone === null ? '' : `zone ${row.zone}`, away]
+      .filter((part) => part !== '')
+      .join(' · ');
+  }
+</script>
+
+<header>
+  <h2>Where the copies are</h2>
+  <IconButton
+    label="Ask again"
+    disabled={lookup.asking}
+    data-testid="copies-refresh"
+    onclick={() => void lookup.refresh()}
+  >
+    <RefreshCw />
+  </IconButton>
+</header>
+{#if lookup.found === null && lookup.error === null}
+  <p class="quiet"><Spinner /> Asking those who keep it…</p>
+{:else if lookup.found === null}
+  <p class="quiet" role="alert" data-testid="copies-error">That cannot be found out now. {lookup.error}</p>
+  <Button onclick={() => void lookup.refresh()}>Try again</Button>
+{:else}
+  <p class="sum" data-testid="copies-summary">{summaryWords(copySummary(rows))}</p>
+  {#if lookup.error !== null}<p class="quiet" role="status">This may be old. {lookup.error}</p>{/if}
+  <ul>
+    {#each rows as row (row.member)}
+      {@const Icon = icons[row.state]}
+      <li data-state={row.state} data-member={row.member} data-testid="copy">
+        <Avatar name={app.nameOf(row.member)} />
+        <div>
+          <p class="name">
+            {app.nameOf(row.member)}{#if about(row) !== ''}<span class="about">{about(row)}</span>{/if}
+          </p>
+          <p class={['state', row.state]}>
+            <Icon size={14} aria-hidden="true" /><span>{stateWords(row, nameOf)}</span>
+          </p>
+        </div>
+      </li>
+    {/each}
+  </ul>
+  <p class="fine">
+    {#if !app.isPhone}<a href={hrefOf({ screen: 'ring', bucket, key: entryKey })} data-testid="show-on-ring">
+        Why on these devices
+      </a>{/if}
+  </p>
+{/if}
+
+<style>
+  header {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+  }
+  h2 {
+    font-size: var(--size-m);
+  }
+  .sum {
+    padding: var(--space-1) 0 var(--space-2);
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+  }
+  .quiet {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    padding: var(--space-2) 0;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  li {
+    display: flex;
+    gap: var(--space-3);
+    padding: var(--space-2) 0;
+    border-top: 1px solid var(--line);
+  }
+  .name {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--space-2);
+    align-items: baseline;
+    font-weight: var(--weight-medium);
+    line-height: var(--line-tight);
+  }
+  .about {
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+    font-weight: 400;
+  }
+  .state {
+    display: flex;
+    gap: var(--space-1);
+    padding-top: 0.125rem;
+    font-size: var(--size-xs);
+    line-height: 1.4;
+  }
+  .state :global(svg) {
+    flex: none;
+    margin-top: 0.125rem;
+  }
+  .held {
+    color: var(--ok);
+  }
+  .older,
+  .missing {
+    color: var(--warn);
+  }
+  .unknown {
+    color: var(--text-muted);
+  }
+  .fine {
+    padding-top: var(--space-2);
+    border-top: 1px solid var(--line);
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+  }
+</style>

@@ -1,0 +1,34 @@
+<script lang="ts">
+  /** Where a key's copies are, beside its row in a list. */
+  import { Popover } from 'bits-ui';
+  import CopiesCard from './CopiesCard.svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+
+  interface Props {
+    bucket: string;
+    entryKey: string;
+    /** A selector of what it stands beside. */
+    anchor: string;
+    onClose: () => void;
+  }
+  let { bucket, entryKey, anchor, onClose }: Props = $props();
+</script>
+
+<Popover.Root bind:open={() => true, (next) => !next && onClose()}>
+  <Popover.Portal>
+    <Popover.Content
+      class="popover"
+      role="dialog"
+      aria-label={`Where the copies of ${visible(entryKey)} are`}
+      customAnchor={anchor}
+      side="right"
+      align="start"
+      sideOffset={8}
+      collisionPadding={12}
+      strategy="fixed"
+      data-testid="copies-popover"
+    >
+      <CopiesCard {bucket} {entryKey} />
+    </Popover.Content>
+  </Popover.Portal>
+</Popover.Root>

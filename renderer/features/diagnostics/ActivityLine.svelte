@@ -1,0 +1,146 @@
+<script lang="ts">
+  import {
+    ArrowRightLeft,
+    CircleCheck,
+    CircleOff,
+    Eraser,
+    GitFork,
+    GitMerge,
+    HandHelping,
+    PenLine,
+    Trash2,
+    TriangleAlert,
+    UserRound,
+    Wrench,
+  } from '@lucide/svelte';
+  import type { Line } from './lines.ts';
+  import RelativeTime from '../../context/RelativeTime.svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+
+  interface Props {
+    line: Line;
+  }
+  let { line }: Props = $props();
+
+  const KEYS_SHOWN = 4;
+  const icons = {
+    put: PenLine,
+    delete: Trash2,
+    conflict: GitFork,
+    resolved: GitMerge,
+    away: CircleOff,
+    back: CircleCheck,
+    status: UserRound,
+    hints: HandHelping,
+    repair: Wrench,
+    transfer: ArrowRightLeft,
+    dropped: Eraser,
+    damaged: TriangleAlert,
+    mended: Wrench,
+    reaped: Eraser,
+    trouble: TriangleAlert,
+  };
+  const Icon = $derived(icons[line.kind]);
+  let showsAll = $state(false);
+  const shown = $derived(showsAll ? line.keys : line.keys.slice(0, KEYS_SHOWN));
+  const single = $derived(line.keys.length === 1 ? line.keys[0] : undefined);
+
+  function linkOf({ bucket, key, merges }: Line['keys'][number]): string {
+    return hrefOf({ screen: merges ? 'merge' : 'keys', bucket, key });
+  }
+</script>
+
+<li data-testid="activity-line" data-kind={line.kind}>
+  <span class={['icon', line.topic, line.kind]}><Icon size={15} aria-hidden="true" /></span>
+  <div class="text">
+    <p class="words">
+      {#if single === undefined}{line.words}{:else}<a href={linkOf(single)}>{line.words}</a>{/if}
+    </p>
+    {#if line.detail !== ''}<p class="detail">{line.detail}</p>{/if}
+    {#if single === undefined && line.keys.length > 0}
+      <p class="keys">
+        {#each shown as link, index (index)}<a href={linkOf(link)}>{visible(link.key)}</a>{/each}
+        {#if shown.length < line.keys.length}
+          <button type="button" data-testid="activity-more" onclick={() => (showsAll = true)}>
+            and {line.keys.length - shown.length} more
+          </button>
+        {/if}
+      </p>
+    {/if}
+  </div>
+  <span class="at"><RelativeTime at={line.at} /></span>
+</li>
+
+<style>
+  li {
+    display: grid;
+    grid-template-columns: 1.75rem minmax(0, 1fr) auto;
+    gap: var(--space-3);
+    padding: var(--space-2) 0;
+  }
+  .icon {
+    display: grid;
+    place-items: center;
+    width: 1.75rem;
+    height: 1.75rem;
+    border-radius: 50%;
+    background: var(--surface-hover);
+    color: var(--text-muted);
+  }
+  .conflict.conflicts {
+    background: var(--conflict-soft);
+    color: var(--conflict);
+  }
+  .back,
+  .resolved {
+    background: var(--ok-soft);
+    color: var(--ok);
+  }
+  .away {
+    background: var(--warn-soft);
+    color: var(--warn);
+  }
+  .trouble {
+    background: var(--danger-soft);
+    color: var(--danger);
+  }
+  .text {
+    min-width: 0;
+    padding-top: 0.1875rem;
+  }
+  .words {
+    overflow-wrap: anywhere;
+  }
+  .words a {
+    color: var(--text);
+    text-decoration: none;
+  }
+  .words a:hover {
+    text-decoration: underline;
+  }
+  .detail,
+  .at {
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+  }
+  .at {
+    padding-top: 0.3125rem;
+  }
+  .keys {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-1) var(--space-3);
+    padding-top: 0.125rem;
+    font-size: var(--size-xs);
+    overflow-wrap: anywhere;
+  }
+  button {
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--text-muted);
+    text-decoration: underline;
+    cursor: pointer;
+  }
+</style>

@@ -1,0 +1,260 @@
+<script lang="ts">
+  /** Recent events, as this device saw them. */
+  import { Download, History, SearchX } from '@lucide/svelte';
+  import { onDestroy } from 'svelte';
+  import { daysOf, linesOf, TOPICS, toJsonLines } from './lines.ts';
+  import Banner from '../../ui/Banner.svelte';
+  import Button from '../../ui/Button.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import Kbd from '../../ui/Kbd.svelte';
+  import SearchField from '../../ui/SearchField.svelte';
+  import { saveFile } from '../../ui/save-file.ts';
+  import { momentWithin } from '../../client/timestamps.ts';
+  import { ActivityScreen } from './activity.svelte.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { notify } from '../../ui/notices.ts';
+  import { isForScreen } from '../../context/shortcuts.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { writerWords } from '../../client/writer.ts';
+  import { notWritten } from '../../client/transfer-messages.ts';
+  import ActivityLine from './ActivityLine.svelte';
+  import Unanswered from '../../context/Unanswered.svelte';
+
+  const app = getApp();
+  const screen = new ActivityScreen({
+    api: app.client,
+    onEvent: (handler) => app.onEvent(handler),
+    onReconnect: (handler) => app.onReconnect(handler),
+  });
+  onDestroy(() => screen.close());
+
+  const names = $derived({
+    nameOf: (member: string) => app.nameOf(member),
+    writerOf: (member: string) => writerWords(app.writerOf(member)),
+    self: app.status?.memberId ?? '',
+  });
+  const lines = $derived(linesOf(screen.entries ?? [], names, screen.topics, screen.sought));
+  const days = $derived(daysOf(lines, app.clock.nowMs));
+  let field = $state<HTMLInputElement>();
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.key !== 'f' || !isForScreen(app, event)) return;
+    event.preventDefault();
+    field?.focus();
+    field?.select();
+  }
+
+  function onfieldkey(event: KeyboardEvent): void {
+    if (event.key !== 'Escape') return;
+    event.preventDefault();
+    if (screen.sought === '') field?.blur();
+    else screen.sought = '';
+  }
+
+  /** Everything that is known, whatever is shown. */
+  async function download(): Promise<void> {
+    const saved = await saveFile(
+      'ringleaf-activity.jsonl',
+      new Blob([toJsonLines(screen.entries ?? [])], { type: 'application/x-ndjson' }),
+    );
+    if (saved.outcome !== 'failed') return;
+    const { title, text } = notWritten(saved.path);
+    notify('error', `${title}. ${text}`);
+  }
+
+  $effect(() =>
+    app.actions.offer([
+      {
+        id: 'activity-export',
+        label: 'Export the changes',
+        detail: 'Changes',
+        can: () => (screen.entries?.length ?? 0) > 0,
+        run: () => void download(),
+      },
+    ]),
+  );
+</script>
+
+<svelte:window {onkeydown} />
+
+<div class="activity" data-testid="activity">
+  <header>
+    <div class="words">
+      <h1>Changes</h1>
+      <p>
+        What this device has seen{#if screen.since !== null}&nbsp;since it started: {momentWithin(
+            screen.since,
+            app.clock.nowMs,
+          )}{/if}. Older changes are in the history of each note.
+      </p>
+    </div>
+    <Button
+      variant="ghost"
+      disabled={(screen.entries?.length ?? 0) === 0}
+      title="All that is known, as a text file with a line each"
+      data-testid="activity-export"
+      onclick={download}
+    >
+      <Download aria-hidden="true" />Export
+    </Button>
+  </header>
+  <div class="tools" role="search" aria-label="Filter the changes">
+    <div class="field">
+      <SearchField
+        label="Words to find"
+        bind:field
+        bind:value={screen.sought}
+        onkeydown={onfieldkey}
+        placeholder="Filter"
+        data-testid="activity-search"
+      >
+        <Kbd keys={['f']} />
+      </SearchField>
+    </div>
+    <div class="topics" role="group" aria-label="Show only">
+      {#each TOPICS as { topic, words } (topic)}
+        <button
+          type="button"
+          aria-pressed={screen.topics.has(topic)}
+          data-testid="activity-topic"
+          data-topic={topic}
+          onclick={() => screen.toggle(topic)}
+        >
+          {words}
+        </button>
+      {/each}
+    </div>
+  </div>
+  {#if screen.trouble !== null && screen.entries !== null && app.link === 'open'}
+    <Banner tone="warn" testid="activity-stale">
+      This is what was known last: {screen.trouble}
+      {#snippet actions()}<Button onclick={() => void screen.refresh()}>Ask again</Button>{/snippet}
+    </Banner>
+  {/if}
+  {#each app.wentBack.open as back (back)}
+    <Banner tone="info" testid="went-back">
+      {#snippet icon()}<History />{/snippet}
+      {back.written.toLocaleString('en')}
+      {back.written === 1 ? 'record' : 'records'}
+      {back.file === null
+        ? `of ${visible(back.bucket)} went back to`
+        : `came into ${visible(back.bucket)} from ${visible(back.file)},`}
+      {momentWithin(new Date(back.at).toISOString(), app.clock.nowMs)}.
+      {#snippet actions()}<Button data-testid="went-back-undo" onclick={() => app.overlays.showGone(back)}>
+          Undo…
+        </Button>{/snippet}
+    </Banner>
+  {/each}
+  <div class="list">
+    {#if screen.entries === null}
+      <Unanswered
+        waiting="Asking what happened…"
+        title="What happened is not known"
+        trouble={screen.trouble}
+        onRetry={() => void screen.refresh()}
+        testid="activity-retry"
+      />
+    {:else if lines.length === 0 && screen.isFiltered}
+      <EmptyState title="Nothing like that" text="Nothing that happened lately is like what you look for.">
+        {#snippet icon()}<SearchX />{/snippet}
+        {#snippet action()}<Button data-testid="activity-show-all" onclick={() => screen.showAll()}>
+            Show all
+          </Button>{/snippet}
+      </EmptyState>
+    {:else if lines.length === 0}
+      <EmptyState
+        title="Quiet so far"
+        text="What your team writes, merges and deletes is told here as it happens, and who comes and goes."
+      >
+        {#snippet icon()}<History />{/snippet}
+      </EmptyState>
+    {:else}
+      {#each days as { day, lines: ofDay } (day)}
+        <section aria-label={day}>
+          <h2>{day}</h2>
+          <ul>
+            {#each ofDay as line (line.id)}<ActivityLine {line} />{/each}
+          </ul>
+        </section>
+      {/each}
+    {/if}
+  </div>
+</div>
+
+<style>
+  .activity {
+    display: flex;
+    flex-direction: column;
+    height: 100%;
+  }
+  header,
+  .tools {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-3);
+    padding: 0 var(--space-5);
+  }
+  header {
+    padding-top: var(--space-5);
+  }
+  .tools {
+    padding-block: var(--space-4);
+    border-bottom: 1px solid var(--line);
+  }
+  .words {
+    flex: 1;
+  }
+  h1 {
+    font-size: var(--size-xl);
+  }
+  p {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .field {
+    width: 16rem;
+  }
+  .topics {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-1);
+  }
+  .topics button {
+    height: 1.75rem;
+    padding: 0 var(--space-3);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-round);
+    background: none;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    cursor: pointer;
+  }
+  .topics button:hover {
+    background: var(--surface-hover);
+  }
+  .topics button[aria-pressed='true'] {
+    border-color: var(--accent);
+    background: var(--surface-selected);
+    color: var(--text);
+    font-weight: var(--weight-medium);
+  }
+  .list {
+    flex: 1;
+    min-height: 0;
+    padding: var(--space-4) var(--space-5) var(--space-6);
+    overflow: auto;
+  }
+  section {
+    max-width: 52rem;
+  }
+  section + section {
+    padding-top: var(--space-5);
+  }
+  h2 {
+    padding-bottom: var(--space-2);
+    color: var(--text-faint);
+    font-size: var(--size-xs);
+    font-weight: var(--weight-medium);
+  }
+</style>

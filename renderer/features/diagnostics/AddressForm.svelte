@@ -1,0 +1,121 @@
+<script lang="ts">
+  import { CircleCheck, CircleX, X } from '@lucide/svelte';
+  import Button from '../../ui/Button.svelte';
+  import Field from '../../ui/Field.svelte';
+  import IconButton from '../../ui/IconButton.svelte';
+  import type { Doctor } from './doctor.svelte.ts';
+
+  interface Props {
+    doctor: Doctor;
+  }
+  let { doctor }: Props = $props();
+
+  const reached = $derived(doctor.result?.outcome === 'reached');
+
+  function onsubmit(event: SubmitEvent): void {
+    event.preventDefault();
+    void doctor.dial();
+  }
+</script>
+
+<section aria-label="Connect by address">
+  <form {onsubmit} aria-busy={doctor.dialling}>
+    <Field
+      label="Connect by address"
+      bind:value={doctor.address}
+      placeholder="192.168.1.20:4001"
+      hint="The other device shows it under Settings, Advanced. Tried at once, and again by itself, also after a start."
+      error={doctor.refusal}
+      disabled={doctor.dialling}
+      data-testid="doctor-address"
+    />
+    <Button type="submit" busy={doctor.dialling} disabled={doctor.address.trim() === ''} data-testid="doctor-dial">
+      Connect
+    </Button>
+  </form>
+  <p
+    class={['result', reached ? 'reached' : 'failed']}
+    role="status"
+    data-testid="doctor-result"
+    data-outcome={doctor.result?.outcome}
+  >
+    {#if doctor.dialling}
+      Connecting…
+    {:else if doctor.result !== null}
+      {#if reached}<CircleCheck size={16} aria-hidden="true" />{:else}<CircleX size={16} aria-hidden="true" />{/if}
+      <span>
+        {reached && doctor.result.memberName !== null ? `${doctor.result.memberName} is reached.` : doctor.result.words}
+      </span>
+    {/if}
+  </p>
+  {#if doctor.keptAddresses.length > 0}
+    <h3>Addresses that are tried</h3>
+    <ul>
+      {#each doctor.keptAddresses as address (address)}
+        <li data-testid="doctor-kept">
+          <code>{address}</code>
+          <IconButton label={`Take out ${address}`} onclick={() => void doctor.forget(address)}><X /></IconButton>
+        </li>
+      {/each}
+    </ul>
+  {/if}
+</section>
+
+<style>
+  section {
+    display: grid;
+    gap: var(--space-2);
+  }
+  form {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    gap: var(--space-2);
+    align-items: start;
+  }
+  form :global(.button) {
+    height: 2.25rem;
+    margin-top: calc(var(--size-s) * var(--line-body) + var(--space-1));
+  }
+  .result {
+    display: flex;
+    gap: var(--space-2);
+    align-items: flex-start;
+    min-height: 1.25rem;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .result :global(svg) {
+    flex: none;
+    margin-top: 0.125rem;
+  }
+  .reached :global(svg) {
+    color: var(--ok);
+  }
+  .failed :global(svg) {
+    color: var(--danger);
+  }
+  h3 {
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+  }
+  ul {
+    display: grid;
+    padding: 0;
+    margin: 0;
+    list-style: none;
+  }
+  li {
+    display: flex;
+    gap: var(--space-2);
+    align-items: center;
+    justify-content: space-between;
+    border-top: 1px solid var(--line);
+  }
+  code {
+    overflow: hidden;
+    font-family: var(--font-mono);
+    font-size: var(--size-xs);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,64 @@
+<script lang="ts">
+  /** Why it does not sync, asked again as long as it is open. */
+  import { onDestroy } from 'svelte';
+  import Drawer from '../../ui/Drawer.svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { Doctor } from './doctor.svelte.ts';
+  import AddressForm from './AddressForm.svelte';
+  import FindingList from './FindingList.svelte';
+
+  const app = getApp();
+  const doctor = new Doctor(app);
+  onDestroy(() => doctor.close());
+  const description = $derived(
+    doctor.report === null ? 'Looks at this device, its network and its team.' : `${doctor.report.summary}.`,
+  );
+</script>
+
+<Drawer title="Connection help" {description} width="narrow" testid="doctor" onClose={() => app.overlays.close()}>
+  <div class="all">
+    <!-- A long list is scrolled by keyboard too. -->
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <div class="body" role="region" aria-label="What was found" tabindex="0"><FindingList {doctor} /></div>
+    {#if doctor.canDial}<footer><AddressForm {doctor} /></footer>{/if}
+  </div>
+</Drawer>
+
+<style>
+  .all {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-height: 0;
+  }
+  .body {
+    flex: 1;
+    min-height: 0;
+    padding: var(--space-2) var(--space-5) var(--space-4);
+    overflow: auto;
+  }
+  .body:focus-visible {
+    outline: 2px solid var(--accent);
+    outline-offset: -2px;
+    box-shadow: none;
+  }
+  footer {
+    max-height: 50%;
+    padding: var(--space-4) var(--space-5);
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+    overflow: auto;
+  }
+  /* Two parts that scroll would have some lines each. */
+  @media (max-height: 40rem) {
+    .all {
+      display: block;
+      overflow: auto;
+    }
+    .body,
+    footer {
+      max-height: none;
+      overflow: visible;
+    }
+  }
+</style>

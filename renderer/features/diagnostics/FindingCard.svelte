@@ -1,0 +1,96 @@
+<script lang="ts">
+  import { CircleCheck, CircleX, Info, TriangleAlert } from '@lucide/svelte';
+  import type { Finding } from '../../../main/contract/index.ts';
+  import { layerWords, SEVERITY_WORDS } from '../../client/doctor-messages.ts';
+
+  interface Props {
+    finding: Finding;
+  }
+  let { finding }: Props = $props();
+
+  const icons = { ok: CircleCheck, note: Info, warning: TriangleAlert, problem: CircleX };
+  const Icon = $derived(icons[finding.severity]);
+</script>
+
+<li class={finding.severity} data-testid="finding" data-id={finding.id} data-severity={finding.severity}>
+  <span class="icon"><Icon size={18} aria-hidden="true" /></span>
+  <div class="words">
+    <h3><span class="visually-hidden">{SEVERITY_WORDS[finding.severity]}: </span>{finding.title}</h3>
+    {#if finding.severity !== 'ok'}<p class="layer" data-testid="finding-layer">{layerWords(finding.layer)}</p>{/if}
+    <!-- Two devices of one name have the same lines. -->
+    {#each finding.seen as line, index (index)}<p class="seen">{line}</p>{/each}
+    {#if finding.todo.length > 0}
+      <ul class="todo" aria-label="What to do">
+        {#each finding.todo as step, index (index)}<li>{step}</li>{/each}
+      </ul>
+    {/if}
+  </div>
+</li>
+
+<style>
+  li {
+    --ink: var(--text-muted);
+  }
+  .ok {
+    --ink: var(--ok);
+  }
+  .note {
+    --ink: var(--info);
+  }
+  .warning {
+    --ink: var(--warn);
+  }
+  .problem {
+    --ink: var(--danger);
+  }
+  li[data-id] {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: var(--space-3);
+    padding: var(--space-4) 0;
+  }
+  .icon {
+    display: grid;
+    padding-top: 0.125rem;
+    color: var(--ink);
+  }
+  .words {
+    display: grid;
+    gap: var(--space-1);
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  h3 {
+    font-size: var(--size-m);
+    font-weight: var(--weight-strong);
+  }
+  .layer {
+    color: var(--ink);
+    font-size: var(--size-xs);
+    font-weight: var(--weight-medium);
+  }
+  .seen {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    font-variant-numeric: tabular-nums;
+  }
+  .todo {
+    display: grid;
+    gap: var(--space-1);
+    padding: 0;
+    margin: var(--space-1) 0 0;
+    font-size: var(--size-s);
+    list-style: none;
+  }
+  .todo li {
+    padding-left: var(--space-4);
+    text-indent: calc(-1 * var(--space-4));
+  }
+  .todo li::before {
+    display: inline-block;
+    width: var(--space-4);
+    color: var(--text-faint);
+    content: '→';
+    text-indent: 0;
+  }
+</style>

@@ -1,0 +1,42 @@
+<script lang="ts">
+  /** The doctor's findings. */
+  import type { Doctor } from './doctor.svelte.ts';
+  import Spinner from '../../ui/Spinner.svelte';
+  import FindingCard from './FindingCard.svelte';
+
+  interface Props {
+    doctor: Doctor;
+  }
+  let { doctor }: Props = $props();
+</script>
+
+{#if doctor.error !== null}<p class="error" role="alert" data-testid="doctor-error">{doctor.error}</p>{/if}
+{#if doctor.report !== null}
+  <ul class="findings" aria-label="Findings" data-testid="findings" data-verdict={doctor.report.verdict}>
+    {#each doctor.report.findings as finding (finding.id)}<FindingCard {finding} />{/each}
+  </ul>
+{:else if doctor.error === null}
+  <div class="loading"><Spinner label="Looking" /></div>
+{/if}
+
+<style>
+  .error {
+    padding-top: var(--space-3);
+    color: var(--danger);
+    font-size: var(--size-s);
+  }
+  .loading {
+    display: grid;
+    place-items: center;
+    min-height: 8rem;
+    color: var(--text-muted);
+  }
+  .findings {
+    padding: 0;
+    margin: 0;
+    list-style: none;
+  }
+  .findings > :global(li + li) {
+    border-top: 1px solid var(--line);
+  }
+</style>

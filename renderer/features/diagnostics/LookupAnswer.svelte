@@ -1,0 +1,149 @@
+<script lang="ts">
+  /** In words what the drawing shows of a key: where it stands, who keeps it, who should. */
+  import { CircleOff, HardDrive, Hourglass, X } from '@lucide/svelte';
+  import type { MemberInfo } from '../../../main/contract/index.ts';
+  import IconButton from '../../ui/IconButton.svelte';
+  import Spinner from '../../ui/Spinner.svelte';
+  import { visibleKey } from '../../../main/shared/visible.ts';
+  import { keepersOf } from './ownership.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import type { RingScreen } from './ring.svelte.ts';
+  import { colourOf } from './look.ts';
+
+  interface Props {
+    screen: RingScreen;
+    members: readonly MemberInfo[];
+  }
+  let { screen, members }: Props = $props();
+
+  const app = getApp();
+  const lookup = $derived(screen.lookup);
+  const placement = $derived(lookup?.placement ?? null);
+  const rows = $derived(
+    placement === null ? [] : keepersOf(placement, (id) => members.find(({ memberId }) => memberId === id)?.liveness),
+  );
+  const kept = $derived(rows.filter(({ state }) => state === 'kept').length);
+  const states = {
+    kept: { icon: HardDrive, words: 'Has it on disk' },
+    unsynced: { icon: Hourglass, words: 'Is writing it' },
+    missing: { icon: Hourglass, words: 'Has none yet' },
+    unreachable: { icon: CircleOff, words: 'Cannot be asked' },
+  };
+</script>
+
+{#if lookup !== null}
+  <section aria-labelledby="looked-up" aria-live="polite" data-testid="ring-answer" data-state={lookup.state}>
+    <header>
+      <h2 id="looked-up">
+        <a href={hrefOf({ screen: 'keys', ...lookup.name })}>{visibleKey(lookup.name.bucket, lookup.name.key)}</a>
+      </h2>
+      <IconButton label="Show no key" data-testid="ring-lookup-clear" onclick={() => app.router.go({ screen: 'ring' })}>
+        <X />
+      </IconButton>
+    </header>
+    {#if lookup.state === 'failed'}
+      <p class="failed" role="alert">{lookup.message}</p>
+    {:else if placement === null}
+      <p><Spinner /> Asking who has it…</p>
+    {:else}
+      <p>
+        Partition {placement.partition}, position
+        <code title={placement.position}>{placement.position.slice(0, 8)}</code>.
+        {#if kept === 0 && !rows.some(({ state }) => state === 'unreachable')}Nobody has it: it was never written, or
+          long ago deleted.{:else}{kept}
+          {kept === 1 ? 'copy' : 'copies'} on disk.{/if}
+      </p>
+      <ol>
+        {#each rows as row (row.member)}
+          {@const state = states[row.state]}
+          <li
+            data-testid="ring-keeper"
+            data-member={row.member}
+            data-state={row.state}
+            style:--ink={colourOf(members, row.member)}
+          >
+            <span class="rank" aria-hidden="true">{row.rank ?? '+'}</span>
+            <span class="name">
+              {app.nameOf(row.member)}<span class="visually-hidden">
+                {row.rank === null ? ', stands in' : `, copy ${row.rank}`}
+              </span>
+            </span>
+            <span class={['state', row.state]}>
+              <state.icon size={13} aria-hidden="true" />{state.words}{row.rank === null ? ', standing in' : ''}
+            </span>
+          </li>
+        {/each}
+      </ol>
+    {/if}
+  </section>
+{/if}
+
+<style>
+  section {
+    padding-bottom: var(--space-4);
+    border-bottom: 1px solid var(--line);
+  }
+  header {
+    display: flex;
+    align-items: flex-start;
+    justify-content: space-between;
+    gap: var(--space-2);
+  }
+  h2 {
+    padding-top: var(--space-1);
+    font-size: var(--size-m);
+    overflow-wrap: anywhere;
+  }
+  p {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .failed {
+    color: var(--danger);
+  }
+  code {
+    font-family: var(--font-mono);
+  }
+  ol {
+    display: grid;
+    gap: var(--space-2);
+    padding-top: var(--space-3);
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+  }
+  .rank {
+    display: grid;
+    place-items: center;
+    flex: none;
+    width: 1.25rem;
+    height: 1.25rem;
+    border: 2px solid var(--ink);
+    border-radius: 50%;
+    font-size: var(--size-xs);
+    font-weight: var(--weight-strong);
+  }
+  .name {
+    flex: 1;
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .state {
+    display: inline-flex;
+    align-items: center;
+    gap: var(--space-1);
+    color: var(--warn);
+    font-size: var(--size-xs);
+  }
+  .kept {
+    color: var(--ok);
+  }
+  .unreachable {
+    color: var(--danger);
+  }
+</style>

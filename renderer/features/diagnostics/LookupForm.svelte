@@ -1,0 +1,83 @@
+<script lang="ts">
+  /** Which key to show: typed as it is spoken of, `bucket/key`. */
+  import Button from '../../ui/Button.svelte';
+  import SearchField from '../../ui/SearchField.svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { isForScreen } from '../../context/shortcuts.ts';
+
+  interface Props {
+    bucket: string | undefined;
+    entryKey: string | undefined;
+  }
+  let { bucket, entryKey }: Props = $props();
+
+  const app = getApp();
+  const shown = $derived(bucket === undefined || entryKey === undefined ? '' : `${bucket}/${entryKey}`);
+  let typed = $derived(shown);
+  let error = $state<string | null>(null);
+  let field = $state<HTMLInputElement>();
+
+  /** The bucket ends at the first slash, unless a longer one is known that the text begins with. */
+  function nameOf(text: string): { bucket: string; key: string } | null {
+    const known = (app.buckets ?? [])
+      .filter((one) => text.startsWith(`${one}/`))
+      .sort((a, b) => b.length - a.length)[0];
+    const end = known?.length ?? text.indexOf('/');
+    const name = { bucket: text.slice(0, Math.max(0, end)), key: text.slice(end + 1) };
+    return name.bucket === '' || name.key === '' ? null : name;
+  }
+
+  function onsubmit(event: SubmitEvent): void {
+    event.preventDefault();
+    const name =
+      typed === shown && bucket !== undefined && entryKey !== undefined
+        ? { bucket, key: entryKey }
+        : nameOf(typed.trim());
+    error = name === null && typed.trim() !== '' ? 'Type a bucket, a slash and a key.' : null;
+    if (name !== null) app.router.go({ screen: 'ring', ...name });
+    else if (error === null) app.router.go({ screen: 'ring' });
+  }
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.key !== '/' || !isForScreen(app, event)) return;
+    event.preventDefault();
+    field?.focus();
+    field?.select();
+  }
+</script>
+
+<svelte:window {onkeydown} />
+
+<form {onsubmit} role="search" aria-label="Look up a key on the ring">
+  <div class="field">
+    <SearchField
+      label="Bucket and key"
+      bind:field
+      bind:value={typed}
+      placeholder="Look up bucket/key"
+      aria-invalid={error !== null}
+      aria-describedby={error === null ? undefined : 'lookup-error'}
+      data-testid="ring-lookup"
+    />
+  </div>
+  <Button type="submit" data-testid="ring-lookup-submit">Look up</Button>
+  {#if error !== null}<p id="lookup-error" role="alert">{error}</p>{/if}
+</form>
+
+<style>
+  form {
+    position: relative;
+    display: flex;
+    gap: var(--space-2);
+  }
+  .field {
+    width: 17rem;
+  }
+  p {
+    position: absolute;
+    top: 100%;
+    left: 0;
+    color: var(--danger);
+    font-size: var(--size-xs);
+  }
+</style>

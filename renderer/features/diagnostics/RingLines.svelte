@@ -1,0 +1,122 @@
+<script lang="ts">
+  /** Lines between members: hints that wait, partitions under way; and from a key to its copies. */
+  import type { MemberInfo, Placement } from '../../../main/contract/index.ts';
+  import { bentMiddle, bentPath, pointAt, type Point } from './drawing.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { colourOf } from './look.ts';
+
+  interface Props {
+    members: readonly MemberInfo[];
+    seats: ReadonlyMap<string, Point>;
+    spot: { readonly turn: number; readonly owners: readonly string[] } | null;
+    placement: Placement | null;
+  }
+  let { members, seats, spot, placement }: Props = $props();
+
+  const app = getApp();
+  const self = $derived(seats.get(app.status?.memberId ?? ''));
+  const waiting = $derived(members.filter(({ hintsFor }) => hintsFor > 0));
+  const underWay = $derived(app.status?.transfers.underWay ?? []);
+  /** Stand-ins are shown for a key that was looked up. */
+  const standIns = $derived(
+    spot === null || placement === null || spot.owners !== placement.primaries
+      ? []
+      : placement.holders
+          .filter(({ member, dots }) => dots.length > 0 && !placement.primaries.includes(member))
+          .map(({ member }) => member),
+  );
+</script>
+
+{#if self !== undefined}
+  {#each waiting as { memberId, hintsFor } (memberId)}
+    {@const to = seats.get(memberId)}
+    {#if to !== undefined}
+      {@const middle = bentMiddle(self, to)}
+      <g class="hints" data-testid="ring-hints" data-member={memberId}>
+        <path d={bentPath(self, to)} />
+        <rect x={middle.x - 15} y={middle.y - 9} width="30" height="18" rx="9" />
+        <text x={middle.x} y={middle.y}>{hintsFor > 999 ? '999+' : hintsFor}</text>
+      </g>
+    {/if}
+  {/each}
+  {#each underWay as { peer, direction, partitions } (`${peer} ${direction}`)}
+    {@const there = seats.get(peer)}
+    {#if there !== undefined}
+      {@const middle = bentMiddle(self, there)}
+      <g class="transfer" data-testid="ring-transfer" data-member={peer} data-direction={direction}>
+        <path d={direction === 'in' ? bentPath(there, self) : bentPath(self, there)} />
+        <rect x={middle.x - 18} y={middle.y - 9} width="36" height="18" rx="9" />
+        <text x={middle.x} y={middle.y}>{direction === 'in' ? '↓' : '↑'} {partitions}</text>
+      </g>
+    {/if}
+  {/each}
+{/if}
+{#if spot !== null}
+  {@const from = pointAt(spot.turn, 147)}
+  {#each spot.owners as member (member)}
+    {@const to = seats.get(member)}
+    {#if to !== undefined}<path
+        class="copy"
+        d="M{from.x} {from.y}L{to.x} {to.y}"
+        stroke={colourOf(members, member)}
+      />{/if}
+  {/each}
+  {#each standIns as member (member)}
+    {@const to = seats.get(member)}
+    {#if to !== undefined}<path
+        class="copy stand-in"
+        d="M{from.x} {from.y}L{to.x} {to.y}"
+        stroke={colourOf(members, member)}
+      />{/if}
+  {/each}
+{/if}
+
+<style>
+  path {
+    fill: none;
+    stroke-width: 2;
+  }
+  .copy {
+    stroke-width: 2.5;
+  }
+  .stand-in {
+    stroke-dasharray: 2 5;
+  }
+  .hints path {
+    stroke: var(--warn);
+    stroke-dasharray: 5 4;
+  }
+  .transfer path {
+    stroke: var(--info);
+    stroke-dasharray: 7 5;
+    animation: flow 0.9s linear infinite;
+  }
+  rect {
+    fill: var(--warn-soft);
+    stroke: var(--warn);
+  }
+  .transfer rect {
+    fill: var(--info-soft);
+    stroke: var(--info);
+  }
+  text {
+    fill: var(--warn);
+    font-size: 10px;
+    font-weight: 600;
+    text-anchor: middle;
+    dominant-baseline: central;
+  }
+  .transfer text {
+    fill: var(--info);
+  }
+  @keyframes flow {
+    to {
+      stroke-dashoffset: -12;
+    }
+  }
+  @media (prefers-reduced-motion: reduce) {
+    .transfer path {
+      animation: none;
+    }
+  }
+</style>

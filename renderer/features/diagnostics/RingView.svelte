@@ -1,0 +1,184 @@
+<script lang="ts">
+  /** The ring: who keeps which part of the team's records, drawn or as tables, and one key on it. */
+  import { CircleDashed, Table2 } from '@lucide/svelte';
+  import { onDestroy, untrack } from 'svelte';
+  import Banner from '../../ui/Banner.svelte';
+  import Button from '../../ui/Button.svelte';
+  import Kbd from '../../ui/Kbd.svelte';
+  import { coverageOf, coverageWords, groupsOf, seated } from './ownership.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { RingScreen } from './ring.svelte.ts';
+  import { isForScreen } from '../../context/shortcuts.ts';
+  import LookupAnswer from './LookupAnswer.svelte';
+  import LookupForm from './LookupForm.svelte';
+  import MemberLegend from './MemberLegend.svelte';
+  import RingDrawing from './RingDrawing.svelte';
+  import RingTables from './RingTables.svelte';
+  import Traffic from './Traffic.svelte';
+  import Unanswered from '../../context/Unanswered.svelte';
+
+  interface Props {
+    bucket: string | undefined;
+    entryKey: string | undefined;
+  }
+  let { bucket, entryKey }: Props = $props();
+
+  const app = getApp();
+  const screen = new RingScreen({
+    api: app.client,
+    onEvent: (handler) => app.onEvent(handler),
+    onReconnect: (handler) => app.onReconnect(handler),
+  });
+  onDestroy(() => screen.close());
+  // The address says which key is shown, and nothing else does: an answer is no reason to ask again.
+  $effect(() => {
+    const name = bucket === undefined || entryKey === undefined ? null : { bucket, key: entryKey };
+    untrack(() => void screen.lookUp(name));
+  });
+
+  const members = $derived(seated(app.members));
+  const here = $derived(
+    new Set(members.filter(({ liveness }) => liveness === 'alive').map(({ memberId }) => memberId)),
+  );
+  const groups = $derived(groupsOf(screen.ring?.owners ?? [], (member) => here.has(member)));
+  const coverage = $derived(coverageOf(groups));
+  const isWhole = $derived(coverage.lacking.every((count) => count === 0));
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.key !== 't' || !isForScreen(app, event)) return;
+    event.preventDefault();
+    screen.showsTable = !screen.showsTable;
+  }
+
+  $effect(() =>
+    app.actions.offer([
+      {
+        id: 'ring-table',
+        label: 'Ring as drawing or table',
+        detail: 'Ring',
+        run: () => (screen.showsTable = !screen.showsTable),
+      },
+    ]),
+  );
+</script>
+
+<svelte:window {onkeydown} />
+
+<div class="ring" data-testid="ring">
+  <header>
+    <div class="words">
+      <h1>Ring</h1>
+      {#if screen.ring !== null}
+        <p class={{ lacking: !isWhole }} data-testid="ring-coverage">
+          {coverageWords(coverage, app.status?.quorum.n ?? 'all')}
+        </p>
+      {/if}
+    </div>
+    <LookupForm {bucket} {entryKey} />
+    <Button
+      aria-pressed={screen.showsTable}
+      data-testid="ring-table-toggle"
+      title="The same as tables (t)"
+      onclick={() => (screen.showsTable = !screen.showsTable)}
+    >
+      {#if screen.showsTable}<CircleDashed aria-hidden="true" />Drawing{:else}<Table2 aria-hidden="true" />Table{/if}
+      <Kbd keys={['t']} />
+    </Button>
+  </header>
+  {#if screen.trouble !== null && screen.ring !== null && app.link === 'open'}
+    <Banner tone="warn" testid="ring-stale">
+      This is the ring as last known: {screen.trouble}
+      {#snippet actions()}<Button onclick={() => void screen.refresh()}>Ask again</Button>{/snippet}
+    </Banner>
+  {/if}
+  {#if screen.ring === null || members.length === 0}
+    <Unanswered
+      waiting="Asking for the ring…"
+      title="The ring is not known"
+      trouble={screen.trouble}
+      onRetry={() => void screen.refresh()}
+      testid="ring-retry"
+    />
+  {:else}
+    <div class="body">
+      <div class="shown">
+        {#if screen.showsTable}
+          <RingTables ring={screen.ring} {members} {groups} />
+        {:else}
+          <RingDrawing {screen} ring={screen.ring} {members} />
+        {/if}
+      </div>
+      <aside aria-label="About the ring">
+        <LookupAnswer {screen} {members} />
+        <MemberLegend {screen} ring={screen.ring} {members} />
+        <Traffic {members} />
+      </aside>
+    </div>
+  {/if}
+</div>
+
+<style>
+  .ring {
+    display: flex;
+    flex-direction: column;
+    height: 100%;
+  }
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-3);
+    padding: var(--space-5) var(--space-5) var(--space-4);
+  }
+  .words {
+    flex: 1;
+    min-width: 16rem;
+  }
+  h1 {
+    font-size: var(--size-xl);
+  }
+  p {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    font-variant-numeric: tabular-nums;
+  }
+  .lacking {
+    color: var(--warn);
+  }
+  .body {
+    display: grid;
+    flex: 1;
+    grid-template-columns: minmax(0, 1fr) 21rem;
+    min-height: 0;
+    border-top: 1px solid var(--line);
+  }
+  .shown {
+    min-width: 0;
+    min-height: 0;
+    padding: var(--space-4) var(--space-5);
+    overflow: auto;
+  }
+  aside {
+    display: flex;
+    flex-direction: column;
+    gap: var(--space-5);
+    min-height: 0;
+    padding: var(--space-4);
+    overflow: auto;
+    border-left: 1px solid var(--line);
+    background: var(--bg-sunken);
+  }
+  @media (max-width: 64rem) {
+    .ring {
+      overflow: auto;
+    }
+    .body {
+      grid-template-columns: minmax(0, 1fr);
+      flex: none;
+    }
+    aside {
+      border-top: 1px solid var(--line);
+      border-left: 0;
+    }
+  }
+</style>

@@ -1,0 +1,36 @@
+<script lang="ts">
+  import { CONTENT_KINDS, essenceOf, labelOf } from '../../../main/shared/content-type.ts';
+  import type { Entry } from './entry.svelte.ts';
+
+  interface Props {
+    entry: Pick<Entry, 'contentType' | 'readOnly' | 'setContentType'>;
+  }
+  let { entry }: Props = $props();
+
+  const essence = $derived(essenceOf(entry.contentType));
+  const foreign = $derived(!CONTENT_KINDS.some((kind) => kind.contentType === essence));
+</script>
+
+<select
+  bind:value={() => essence, (contentType) => entry.setContentType(contentType)}
+  disabled={entry.readOnly}
+  aria-label="Content type"
+  data-testid="content-type"
+>
+  {#each CONTENT_KINDS as kind (kind.contentType)}
+    <option value={kind.contentType}>{kind.label}</option>
+  {/each}
+  {#if foreign}<option value={essence}>{labelOf(essence)}</option>{/if}
+</select>
+
+<style>
+  select {
+    height: var(--control-height);
+    padding: 0 var(--space-2);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    color: var(--text);
+    cursor: pointer;
+  }
+</style>

@@ -1,0 +1,147 @@
+<script lang="ts">
+  import { ArrowLeft, FolderInput, History, Trash2 } from '@lucide/svelte';
+  import CopiesBadge from './CopiesBadge.svelte';
+  import Avatar from '../../ui/Avatar.svelte';
+  import IconButton from '../../ui/IconButton.svelte';
+  import RelativeTime from '../../context/RelativeTime.svelte';
+  import { writerOf, writerShort, writerWords } from '../../client/writer.ts';
+  import type { Deletion } from '../history/deletion.svelte.ts';
+  import type { Entry } from './entry.svelte.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { languageOf } from '../../../main/shared/content-type.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import ContentTypeSelect from './ContentTypeSelect.svelte';
+  import TitleField from './TitleField.svelte';
+
+  interface Props {
+    entry: Entry;
+    deletion: Deletion;
+    onHistory: () => void;
+  }
+  let { entry, deletion, onHistory }: Props = $props();
+  const app = getApp();
+  const version = $derived(entry.current ?? entry.tombstone);
+  const writer = $derived(version === null ? null : writerOf(version));
+</script>
+
+<header>
+  <a class="back" href={hrefOf({ screen: 'keys', bucket: entry.bucket })} aria-label="Back to the list">
+    <ArrowLeft size={16} />
+  </a>
+  <div class="title">
+    <TitleField {entry} />
+    <p class="by" data-testid="last-editor">
+      {#if version !== null && writer !== null}
+        {#if entry.current !== null}<Avatar name={writerShort(writer)} size="small" />{/if}
+        <span title={writerWords(writer)}>
+          {entry.current === null ? 'Deleted by ' : ''}{writerWords(writer)} · <RelativeTime at={version.writtenAt} />
+        </span>
+      {:else if entry.read !== null}
+        <span>Not saved for the team yet</span>
+      {/if}
+    </p>
+  </div>
+  <div class="tools">
+    {#if entry.read !== null}
+      <CopiesBadge {entry} />
+      <!-- Pages and forms say it beside their source. -->
+      {#if !entry.binary && languageOf(entry.contentType) === 'text'}<ContentTypeSelect {entry} />{/if}
+    {/if}
+    <IconButton
+      label="History"
+      title="History (Ctrl+H)"
+      disabled={entry.isNew && entry.tombstone === null}
+      data-testid="open-history"
+      onclick={onHistory}
+    >
+      <History />
+    </IconButton>
+    <IconButton
+      label="Move…"
+      disabled={entry.current === null}
+      data-testid="move-key"
+      onclick={() => app.moves.ask({ bucket: entry.bucket, key: entry.key, isFolder: false })}
+    >
+      <FolderInput />
+    </IconButton>
+    <IconButton
+      label="Delete"
+      disabled={entry.current === null}
+      data-testid="delete-key"
+      onclick={() => deletion.ask({ bucket: entry.bucket, key: entry.key })}
+    >
+      <Trash2 />
+    </IconButton>
+  </div>
+</header>
+
+<style>
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2) var(--space-4);
+    padding: var(--space-3) var(--space-4) var(--space-3) var(--space-5);
+    border-bottom: 1px solid var(--line);
+  }
+  .back {
+    display: none;
+    color: var(--text-muted);
+  }
+  .title {
+    flex: 1 1 12rem;
+    min-width: 0;
+  }
+  .by {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    min-height: 1.25rem;
+    padding-top: var(--space-1);
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .by span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .tools {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+  }
+  @media (max-width: 64rem) {
+    .back {
+      display: grid;
+    }
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    header {
+      gap: 0 var(--space-1);
+      padding: var(--space-1) var(--space-2);
+    }
+    .back {
+      place-items: center;
+      width: var(--control-height);
+      height: var(--control-height);
+    }
+    .title {
+      flex: 1;
+    }
+    .tools {
+      flex: 1 1 100%;
+      gap: 0;
+    }
+    .tools > :global(:nth-last-child(3)) {
+      margin-left: auto;
+    }
+    /* Nobody changes it on a phone. */
+    .tools > :global(select) {
+      display: none;
+    }
+    :global([data-keyboard]) .tools {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,151 @@
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import type { Deletion } from '../history/deletion.svelte.ts';
+  import { Entry } from './entry.svelte.ts';
+  import { notify } from '../../ui/notices.ts';
+  import EditorBanners from './EditorBanners.svelte';
+  import EditorHeader from './EditorHeader.svelte';
+  import EntryBody from './EntryBody.svelte';
+  import InvalidJsonDialog from './InvalidJsonDialog.svelte';
+  import Later from '../../ui/Later.svelte';
+  import Unanswered from '../../context/Unanswered.svelte';
+  import { getClosedEntries } from './closed-entries.ts';
+
+  interface Props {
+    bucket: string;
+    entryKey: string;
+    deletion: Deletion;
+  }
+  let { bucket, entryKey, deletion }: Props = $props();
+
+  const app = getApp();
+  const closedEntries = getClosedEntries();
+  const entry = untrack(() => new Entry(app, closedEntries, bucket, entryKey));
+  onDestroy(() => entry.close());
+  let showHistory = $state(false);
+  const fileArea = () => import('../files/FileArea.svelte');
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.defaultPrevented || !(event.ctrlKey || event.metaKey)) return;
+    const key = event.key.toLowerCase();
+    // ⌘H hides the window on a Mac, so history is Ctrl+H there too.
+    const isHistory = key === 'h' && event.ctrlKey;
+    if (key !== 's' && !isHistory) return;
+    event.preventDefault();
+    if (app.layers.cover(event)) return;
+    if (isHistory) showHistory = !entry.isNew || entry.tombstone !== null;
+    else void entry.save();
+  }
+
+  /** Its code comes when it is first opened. */
+  const historyDrawer = () =>
+    import('../history/HistoryDrawer.svelte').catch(() => {
+      notify('error', 'The history could not be loaded. Close the window and open it again.');
+      showHistory = false;
+      return null;
+    });
+
+  $effect(() =>
+    app.actions.offer([
+      {
+        id: 'history',
+        label: 'History',
+        detail: 'Editor',
+        can: () => !entry.isNew || entry.tombstone !== null,
+        run: () => (showHistory = true),
+      },
+      {
+        id: 'delete',
+        label: 'Delete this note',
+        detail: 'Editor',
+        can: () => entry.current !== null,
+        run: () => deletion.ask({ bucket, key: entryKey }),
+      },
+      {
+        id: 'key-on-ring',
+        label: 'Where its copies are, in detail',
+        detail: 'Editor',
+        run: () => app.router.go({ screen: 'ring', bucket, key: entryKey }),
+      },
+      {
+        id: 'merge-key',
+        label: 'Merge this note',
+        detail: 'Editor',
+        can: () => entry.inConflict,
+        run: () => app.router.go({ screen: 'merge', bucket, key: entryKey }),
+      },
+    ]),
+  );
+
+  $effect(() => {
+    const { bucket: home, key } = entry;
+    untrack(() => app.recent.visit(app.status?.team?.teamId ?? '', { bucket: home, key }));
+  });
+
+  /** A record that could not be read, or only an old copy of it, is asked for again when somebody is back. */
+  $effect(() => {
+    if (entry.loadError === null && entry.read?.maybeStale !== true) return undefined;
+    return app.onEvent(({ type }) => {
+      if (type === 'members') void entry.lookAgain();
+    });
+  });
+</script>
+
+<svelte:window {onkeydown} onbeforeunload={() => entry.leave()} />
+<svelte:document onvisibilitychange={() => document.hidden && entry.leave()} />
+
+<section class="editor" aria-label={visible(entryKey)} data-testid="editor">
+  <EditorHeader {entry} {deletion} onHistory={() => (showHistory = true)} />
+  <EditorBanners {entry} />
+  {#if entry.read === null}
+    <Unanswered
+      waiting="Reading…"
+      title={entry.away?.title ?? 'This could not be read'}
+      trouble={entry.loadError}
+      isCalm={entry.away !== null}
+      onRetry={() => void entry.load()}
+    />
+  {:else}
+    <div class="body">
+      {#if entry.binary}
+        {@const version = entry.current}
+        {#if version !== null}
+          {#key version.dot}
+            <Later load={fileArea}>
+              {#snippet children(FileArea)}<FileArea name={{ bucket, key: entryKey }} {version} />{/snippet}
+            </Later>
+          {/key}
+        {/if}
+      {:else}
+        <EntryBody {entry} />
+      {/if}
+    </div>
+  {/if}
+</section>
+<InvalidJsonDialog {entry} />
+{#if showHistory}
+  {#await historyDrawer() then drawer}
+    {#if drawer !== null}<drawer.default
+        {bucket}
+        {entryKey}
+        onWritten={() => void entry.showRestored()}
+        onClose={() => (showHistory = false)}
+      />{/if}
+  {/await}
+{/if}
+
+<style>
+  .editor {
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+  }
+  .body {
+    display: flex;
+    flex: 1;
+    min-height: 0;
+  }
+</style>

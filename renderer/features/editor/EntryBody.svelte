@@ -1,0 +1,179 @@
+<script lang="ts">
+  /** The value of the open key: as a form where its text has one, else as text. */
+  import { onDestroy, untrack } from 'svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import type { Entry } from './entry.svelte.ts';
+  import { languageOf } from '../../../main/shared/content-type.ts';
+  import { giveUp } from './discard.ts';
+  import type * as Paper from '../notes/paper.ts';
+  import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
+  import { Form } from './form.svelte.ts';
+  import { LiveTyping } from './live-typing.svelte.ts';
+  import { NoteView } from '../notes/note-view.svelte.ts';
+  import { followLink } from '../notes/links.ts';
+  import { Pictures } from '../files/picture-store.ts';
+  import Later from '../../ui/Later.svelte';
+  import { formArea, noteBar } from './chunks.ts';
+  import type { TextEditor } from './codemirror.ts';
+  import FaultBar from './forms/FaultBar.svelte';
+  import FormBar from './forms/FormBar.svelte';
+  import { bodyOf, printSheet } from './print-sheet.ts';
+  import TextArea from './TextArea.svelte';
+
+  interface Props {
+    entry: Entry;
+  }
+  let { entry }: Props = $props();
+
+  const app = getApp();
+  const live = untrack(() => new LiveTyping(app, entry));
+  const form = untrack(() => new Form(entry, live));
+  const note = new NoteView();
+  const isNote = $derived(languageOf(entry.contentType) === 'markdown');
+  let editor = $state.raw<TextEditor | null>(null);
+  const fault = $derived(form.shape?.form === 'none' && form.shape.is === 'fault' ? form.shape.fault : null);
+
+  function onkeydown(event: KeyboardEvent): void {
+    const letter = event.key.toLowerCase();
+    if (
+      !(event.ctrlKey || event.metaKey) ||
+      event.altKey ||
+      event.shiftKey ||
+      event.defaultPrevented ||
+      app.layers.cover(event)
+    )
+      return;
+    if (letter !== 'e' || !(form.isJson || isNote)) return;
+    event.preventDefault();
+    turn();
+  }
+
+  function turn(): void {
+    if (isNote) return note.show(!note.isPage);
+    if (!form.show(form.view === 'form' ? 'source' : 'form')) focusHeld();
+  }
+
+  $effect(() =>
+    app.actions.offer([
+      { id: 'save', label: 'Save', detail: 'Editor', can: () => !entry.readOnly, run: () => void entry.save() },
+      { id: 'form-or-source', label: 'Form or source', detail: 'Editor', can: () => form.hasForm || isNote, run: turn },
+      { id: 'print', label: 'Print', detail: 'Editor', can: () => !entry.binary, run: () => void print() },
+      { id: 'undo-form', label: 'Undo', detail: 'Editor', can: () => entry.canUndo, run: () => void form.undo() },
+      {
+        id: 'discard-draft',
+        label: 'Discard the draft',
+        detail: 'Editor',
+        can: () => entry.draftRestored,
+        run: () => giveUp(entry, 'discardDraft'),
+      },
+      {
+        id: 'keep-mine',
+        label: 'Keep mine beside theirs',
+        detail: 'Editor',
+        can: () => entry.elsewhere !== null && entry.dirty,
+        run: () => entry.keepMine(),
+      },
+      {
+        id: 'take-theirs',
+        label: 'Show what changed elsewhere',
+        detail: 'Editor',
+        can: () => entry.elsewhere !== null,
+        run: () => giveUp(entry, 'takeElsewhere'),
+      },
+    ]),
+  );
+
+  const pictures = untrack(() => new Pictures(app.client, entry, follow));
+  $effect(() => live.look());
+
+  let paper: typeof Paper | undefined;
+  const loadPaper = async () => (paper ??= await import('../notes/paper.ts'));
+
+  /** Outside edge: the system prints without waiting, so what it needs is there before. */
+  $effect(() => {
+    if (isNote) void loadPaper();
+  });
+
+  /** Pictures that nobody has scrolled to are fetched first. */
+  async function print(): Promise<void> {
+    if (isNote) await pictures.ready((await loadPaper()).picturesIn(entry.text));
+    window.print();
+  }
+
+  function follow(target: WrittenTarget): void {
+    void followLink(app, target, entry);
+  }
+
+  let sheet: HTMLElement | undefined;
+
+  /** Paper has all of the value, and nothing else of the page. */
+  function layOut(): void {
+    clearAway();
+    if (entry.binary || entry.read === null) return;
+    const note = isNote ? paper?.onPaper(entry.text, (target, words) => pictures.element(target, words)) : undefined;
+    sheet = printSheet(entry.key, note ?? bodyOf(entry.text, form.view === 'form' ? form.shape : null));
+    document.body.append(sheet);
+  }
+
+  function clearAway(): void {
+    sheet?.remove();
+  }
+
+  onDestroy(() => {
+    clearAway();
+    pictures.close();
+    live.close();
+  });
+
+  function focusHeld(): void {
+    document.querySelector<HTMLElement>('[data-testid="form"] [aria-invalid="true"]')?.focus();
+  }
+</script>
+
+<svelte:window {onkeydown} onbeforeprint={layOut} onafterprint={clearAway} />
+
+<div class="value">
+  {#if form.isJson}<FormBar {form} onHeld={focusHeld} />{/if}
+  {#if isNote}
+    <div class="note-bar">
+      {#await noteBar() then { default: NoteBar }}<NoteBar
+          {entry}
+          {note}
+          readOnly={entry.readOnly}
+          onDo={(command) => editor?.run(command)}
+        />{/await}
+    </div>
+  {/if}
+  {#if form.view === 'form'}
+    <Later load={formArea}>
+      {#snippet children(FormArea)}<FormArea {form} />{/snippet}
+    </Later>
+  {:else}
+    <TextArea
+      {entry}
+      {live}
+      {note}
+      {pictures}
+      onFollow={follow}
+      focus={entry.isNew}
+      faultAt={fault?.at ?? null}
+      onTyped={() => form.keepSource()}
+      onReady={(ready) => (editor = ready)}
+    />
+    {#if fault !== null}<FaultBar text={entry.text} {fault} onGo={() => editor?.goTo(fault.at)} />{/if}
+  {/if}
+</div>
+
+<style>
+  .value {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+  }
+  .note-bar {
+    flex: none;
+    min-height: 2.75rem;
+  }
+</style>

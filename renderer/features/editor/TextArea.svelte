@@ -1,0 +1,172 @@
+<script lang="ts">
+  import { onDestroy, tick, untrack } from 'svelte';
+  import type { Attachment } from 'svelte/attachments';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { writerShort } from '../../client/writer.ts';
+  import { languageOf } from '../../../main/shared/content-type.ts';
+  import type { Attach } from '../notes/attaching.ts';
+  import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { messageOf } from '../../client/client.ts';
+  import { keepBeside } from '../files/attach.ts';
+  import { notesFor } from '../notes/links.ts';
+  import { notify } from '../../ui/notices.ts';
+  import type { Entry } from './entry.svelte.ts';
+  import { putLate } from '../notes/late-link.ts';
+  import type { LiveTyping } from './live-typing.svelte.ts';
+  import type { NoteView } from '../notes/note-view.svelte.ts';
+  import type { Pictures } from '../files/picture-store.ts';
+  import { keptOffset, shownOffset } from '../text/line-ends.ts';
+  import { textEditor } from './chunks.ts';
+  import type { TextEditor, TextEditorState, Turn } from './codemirror.ts';
+  import type { OthersTyping } from './others-typing.ts';
+  import { getUploads } from '../files/uploads.svelte.ts';
+  import { getTypedAhead } from './typed-ahead.ts';
+
+  interface Props {
+    entry: Entry;
+    live: LiveTyping;
+    note: NoteView;
+    pictures: Pictures;
+    onFollow: (target: WrittenTarget) => void;
+    focus: boolean;
+    /** Where the JSON breaks off, as an offset. */
+    faultAt?: number | null;
+    onTyped?: () => void;
+    onReady?: (editor: TextEditor) => void;
+  }
+  let { entry, live, note, pictures, onFollow, focus, faultAt = null, onTyped, onReady }: Props = $props();
+
+  const app = getApp();
+  const typedAhead = getTypedAhead();
+  const uploads = getUploads();
+  onDestroy(() => (live.cursor = null));
+  const home = $derived({ bucket: entry.bucket, key: entry.key });
+  let editor = $state.raw<TextEditor | null>(null);
+
+  /** Whoever has searched sees the words that were found. */
+  $effect(() => {
+    const { sought } = app.overlays;
+    if (editor === null || sought?.name.bucket !== home.bucket || sought.name.key !== home.key) return;
+    app.overlays.sought = null;
+    void tick().then(() => editor?.reveal(sought.words));
+  });
+
+  /** From anywhere in the window: the text is what is open. */
+  function onkeydown(event: KeyboardEvent): void {
+    if (!(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey || event.key.toLowerCase() !== 'f') return;
+    if (event.defaultPrevented || editor === null || app.layers.cover(event)) return;
+    event.preventDefault();
+    editor.find();
+  }
+
+  $effect(() =>
+    app.actions.offer([
+      {
+        id: 'find-in-text',
+        label: 'Find and replace in this text',
+        detail: 'Editor',
+        can: () => editor !== null,
+        run: () => editor?.find(),
+      },
+    ]),
+  );
+
+  function turned(at: number | undefined): Turn | undefined {
+    return at === undefined ? undefined : { text: entry.text, at };
+  }
+
+  const attach: Attach = {
+    keep: (file) => keepBeside({ client: app.client, uploads, notify }, home, file),
+    putLate: (left, markdown) =>
+      void putLate(app.client, home, left, markdown).then(
+        (isThere) => !isThere && notify('info', `What you added is in the folder, but not in ${visible(home.key)}.`),
+        (error: unknown) =>
+          notify('error', `What you added is in the folder, but not in ${visible(home.key)}. ${messageOf(error)}`),
+      ),
+  };
+
+  /** Outside edge: CodeMirror owns its DOM, and comes as a chunk of its own. */
+  const codemirror: Attachment<HTMLElement> = (parent) => {
+    let page = $state.raw<TextEditorState['page']>(null);
+    let gone = false;
+    let others = $state.raw<OthersTyping | null>(null);
+    const begin = ({ TextEditor: Editor, notePage, othersTyping }: Awaited<ReturnType<typeof textEditor>>): void => {
+      if (gone) return;
+      page = notePage({
+        onFormats: (formats) => (note.formats = formats),
+        onFollow,
+        picture: (target, words) => pictures.element(target, words),
+        note: entry,
+        notesFor: (typed) => notesFor(app, typed, entry),
+        attach,
+        tell: (words) => notify('info', words),
+      });
+      others = othersTyping((at) => (live.cursor = at === null ? null : keptOffset(entry.text, at)));
+      editor = new Editor({
+        parent,
+        label: `Text of ${visible(entry.key)}`,
+        onEdit: (changes, typing) => {
+          onTyped?.();
+          entry.edit(changes, 'source', typing);
+        },
+        onUndo: () => turned(entry.undo()),
+        onRedo: () => turned(entry.redo()),
+        onSave: () => void entry.save(),
+        beside: others.extension,
+        onLeave: () => document.querySelector<HTMLElement>('[data-testid="key-rows"]')?.focus(),
+      });
+      onReady?.(editor);
+      const ahead = typedAhead.take(entry);
+      if (focus || ahead !== null) editor.focus();
+      if (ahead !== null) void tick().then(() => editor?.type(ahead));
+    };
+    const code = textEditor();
+    if (code instanceof Promise) void code.then(begin);
+    else untrack(() => begin(code));
+    $effect(() => {
+      const language = languageOf(entry.contentType);
+      editor?.show({
+        text: entry.text,
+        language,
+        readOnly: entry.readOnly,
+        page: language === 'markdown' && note.isPage ? page : null,
+      });
+    });
+    $effect(() => editor?.mark(faultAt));
+    $effect(() =>
+      others?.show(
+        live.marks.map((mark) => ({
+          ...mark,
+          from: shownOffset(entry.text, mark.from),
+          to: shownOffset(entry.text, mark.to),
+          name: writerShort(app.writerOf(mark.member)),
+        })),
+      ),
+    );
+    return () => {
+      gone = true;
+      editor?.destroy();
+      editor = null;
+    };
+  };
+</script>
+
+<svelte:window {onkeydown} />
+
+<div class="text" {@attach codemirror}></div>
+
+<style>
+  .text {
+    flex: 1;
+    min-width: 0;
+    min-height: 0;
+    overflow: hidden;
+  }
+  .text :global(.cm-content:focus-visible) {
+    box-shadow: none;
+  }
+  .text:focus-within {
+    box-shadow: inset 2px 0 0 var(--accent);
+  }
+</style>

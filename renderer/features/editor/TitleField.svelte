@@ -1,0 +1,138 @@
+<script lang="ts">
+  /** The title of what is open. A click, or F2, and it can be written anew; Enter renames, Esc leaves it. */
+  import { tick } from 'svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { isForScreen } from '../../context/shortcuts.ts';
+  import type { Entry } from './entry.svelte.ts';
+  import { nameFault } from '../../client/key-name.ts';
+  import { notify } from '../../ui/notices.ts';
+
+  interface Props {
+    entry: Entry;
+  }
+  let { entry }: Props = $props();
+  const app = getApp();
+
+  let typed = $state<string | null>(null);
+  let field = $state<HTMLInputElement>();
+  const canRename = $derived(entry.current !== null);
+
+  async function begin(): Promise<void> {
+    if (!canRename) return;
+    typed = entry.key;
+    await tick();
+    field?.select();
+  }
+
+  async function rename(): Promise<void> {
+    const title = typed?.trim() ?? '';
+    typed = null;
+    if (title === entry.key || title === '') return;
+    const why = nameFault('key', title) ?? (await moved(title));
+    if (why === null) return;
+    notify('error', why);
+    typed = title;
+    await tick();
+    // Whoever writes in the text by now goes on there.
+    if (document.activeElement === document.body) field?.focus();
+  }
+
+  /** @returns why not; `null`: it has that title. */
+  async function moved(title: string): Promise<string | null> {
+    const { bucket, key } = entry;
+    return (await app.moves.go({ bucket, key, isFolder: false }, { bucket, key: title }))
+      ? null
+      : (app.moves.error ?? 'It could not be renamed.');
+  }
+
+  /** Who looks into another window comes back to a half-written title. */
+  function onblur(): void {
+    if (document.hasFocus()) void rename();
+  }
+
+  function onkeydown(event: KeyboardEvent): void {
+    // This Enter takes a word that an input method offers.
+    if (event.isComposing) return;
+    if (event.key === 'Enter') field?.blur();
+    else if (event.key === 'Escape') typed = null;
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+
+  function onscreenkey(event: KeyboardEvent): void {
+    if (event.key !== 'F2' || !canRename || !isForScreen(app, event)) return;
+    event.preventDefault();
+    void begin();
+  }
+
+  $effect(() =>
+    app.actions.offer([
+      { id: 'rename', label: 'Rename', detail: 'Editor', can: () => canRename, run: () => void begin() },
+    ]),
+  );
+</script>
+
+<svelte:window onkeydown={onscreenkey} />
+
+{#if typed === null}
+  <h2 title={visible(entry.key)}>
+    {#if canRename}<button type="button" title="Rename (F2)" data-testid="title" onclick={() => void begin()}>
+        {visible(entry.key)}
+      </button>{:else}{visible(entry.key)}{/if}
+  </h2>
+{:else}
+  <input
+    bind:this={field}
+    bind:value={typed}
+    {onkeydown}
+    {onblur}
+    aria-label="Title"
+    autocomplete="off"
+    spellcheck="false"
+    data-testid="title-edit"
+  />
+{/if}
+
+<style>
+  h2,
+  input {
+    width: 100%;
+    font-size: var(--size-l);
+    font-weight: var(--weight-strong);
+  }
+  h2 {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  button {
+    overflow: hidden;
+    max-width: 100%;
+    padding: 0;
+    border: 0;
+    border-radius: var(--radius-s);
+    background: none;
+    font: inherit;
+    text-overflow: ellipsis;
+    cursor: text;
+  }
+  button:hover {
+    background: var(--surface-hover);
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    button {
+      display: block;
+      min-height: 2.5rem;
+    }
+  }
+  input {
+    padding: 0;
+    border: 0;
+    border-bottom: 1px solid var(--accent);
+    outline: none;
+    background: none;
+    box-shadow: none;
+  }
+</style>

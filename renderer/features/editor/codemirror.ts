@@ -1,0 +1,354 @@
+/** The editor itself, outside of Svelte: languages, colours from the tokens, and the keys. */
+import { closeCompletion } from '@codemirror/autocomplete';
+import { defaultKeymap, indentWithTab } from '@codemirror/commands';
+import { json } from '@codemirror/lang-json';
+import { markdownKeymap } from '@codemirror/lang-markdown';
+import { bracketMatching, forceParsing, HighlightStyle, indentOnInput, syntaxHighlighting } from '@codemirror/language';
+import {
+  Compartment,
+  EditorSelection,
+  EditorState,
+  StateEffect,
+  StateField,
+  Transaction,
+  type ChangeSet,
+  type Extension,
+  type Text,
+} from '@codemirror/state';
+import {
+  Decoration,
+  drawSelection,
+  EditorView,
+  highlightActiveLine,
+  highlightSpecialChars,
+  keymap,
+  lineNumbers,
+  placeholder,
+  runScopeHandlers,
+  type DecorationSet,
+  type Command,
+  type KeyBinding,
+  type ViewUpdate,
+} from '@codemirror/view';
+import { tags } from '@lezer/highlight';
+import { mount, unmount } from 'svelte';
+import type { EditorLanguage } from '../../../main/shared/content-type.ts';
+import { apply, type Changes, type Splice } from '../../../main/shared/merge/changes.ts';
+import { splicesBetween } from '../../../main/shared/merge/difference.ts';
+import { shownOffset, toKept, toShown } from '../text/line-ends.ts';
+import FindBar from './FindBar.svelte';
+import { firstPlaceOf, TextFind } from './text-find.svelte.ts';
+import { markdownSupport } from '../notes/editor-syntax.ts';
+
+/** A text after a step back or forth, and where in it that was. */
+export interface Turn {
+  readonly text: string;
+  readonly at: number;
+}
+
+export interface TextEditorOptions {
+  readonly parent: HTMLElement;
+  readonly label: string;
+  /** `typing`: goes on where the edit before ended. */
+  readonly onEdit: (changes: Changes, typing: boolean) => void;
+  /** `undefined`: there is nothing to take back. */
+  readonly onUndo: () => Turn | undefined;
+  readonly onRedo: () => Turn | undefined;
+  readonly onSave: () => void;
+  readonly onLeave: () => void;
+  /** Drawn into the text beside it. */
+  readonly beside: Extension;
+}
+
+export interface TextEditorState {
+  readonly text: string;
+  readonly language: EditorLanguage;
+  readonly readOnly: boolean;
+  /** How a text is shown that is no source to its reader; `null`: as source. */
+  readonly page: Extension | null;
+}
+
+/** Letters that come faster than this are one step back. */
+const TYPING_MS = 500;
+const PARSING_MS_MAX = 500;
+
+/**
+ * An editor that is told what to show, and tells what a person types. It has no way back of its
+ * own: that is its owner's, who knows what was typed and what came from elsewhere. Line ends and
+ * offsets are told as they are in the text that it was given.
+ */
+export class TextEditor {
+  readonly #view: EditorView;
+  readonly #language = new Compartment();
+  readonly #readOnly = new Compartment();
+  readonly #find = new TextFind((target, find) => {
+    const bar = mount(FindBar, { target, props: { find } });
+    return () => void unmount(bar);
+  });
+  #shown: TextEditorState = { text: '', language: 'text', readOnly: false, page: null };
+  #telling = true;
+  /** Where and when the last edit ended. */
+  #typed = { at: -1, ms: 0 };
+  /** Made of a document last: it is long, and asked for twice at each letter. */
+  #made: { readonly doc: Text; readonly text: string } | undefined;
+
+  constructor(options: TextEditorOptions) {
+    this.#view = new EditorView({
+      parent: options.parent,
+      state: EditorState.create({
+        extensions: [this.#language.of(source), this.#fixed(options), this.#readOnly.of([])],
+      }),
+    });
+  }
+
+  show(next: TextEditorState): void {
+    if (next.language !== this.#shown.language || next.page !== this.#shown.page) {
+      // What a page is about to offer would look for a page that is gone.
+      closeCompletion(this.#view);
+      this.#view.dispatch({
+        effects: this.#language.reconfigure([next.page ?? source, languageExtension(next.language)]),
+      });
+    }
+    if (next.readOnly !== this.#shown.readOnly) {
+      const extension = next.readOnly ? EditorState.readOnly.of(true) : [];
+      this.#view.dispatch({ effects: this.#readOnly.reconfigure(extension) });
+    }
+    const before = this.#shown.text;
+    this.#shown = next;
+    if (next.text === before) return;
+    const { state } = this.#view;
+    const changes = state.changes([...splicesBetween(this.#text(), toShown(next.text))]);
+    this.#telling = false;
+    this.#view.dispatch({ changes, selection: laidOver(state, changes) });
+    this.#telling = true;
+    // Else a busy computer shows the marks of a note first, and then what they mean.
+    if (before === '') forceParsing(this.#view, this.#view.viewport.to, PARSING_MS_MAX);
+  }
+
+  focus(): void {
+    this.#view.focus();
+  }
+
+  /** As if it were typed now, at the end. */
+  type(words: string): void {
+    this.#view.dispatch({ selection: { anchor: this.#view.state.doc.length } });
+    for (const [index, line] of words.split('\n').entries()) {
+      if (index > 0) runScopeHandlers(this.#view, new KeyboardEvent('keydown', { key: 'Enter' }), 'editor');
+      if (line !== '')
+        this.#view.dispatch(this.#view.state.replaceSelection(line), { userEvent: 'input.type', scrollIntoView: true });
+    }
+  }
+
+  /** Does what a button says, where the cursor is. */
+  run(command: Command): void {
+    command(this.#view);
+    this.#view.focus();
+  }
+
+  /** Shows where the first of these words stands that is there. */
+  reveal(words: string): void {
+    const place = firstPlaceOf(this.#view.state, words);
+    if (place === undefined) return;
+    this.#view.dispatch({
+      selection: { anchor: place.from, head: place.to },
+      effects: EditorView.scrollIntoView(place.from, { y: 'center' }),
+    });
+    keepInSight(this.#view);
+  }
+
+  /** Opens the bar for finding and replacing, with the words that are selected. */
+  find(): void {
+    this.#find.open(this.#view);
+  }
+
+  /** Underlines where the text breaks off; `null`: nowhere. */
+  mark(at: number | null): void {
+    this.#view.dispatch({ effects: markFault.of(at === null ? null : shownOffset(this.#shown.text, at)) });
+  }
+
+  goTo(at: number): void {
+    const anchor = Math.min(shownOffset(this.#shown.text, at), this.#view.state.doc.length);
+    this.#view.dispatch({ selection: { anchor }, scrollIntoView: true });
+    this.#view.focus();
+  }
+
+  destroy(): void {
+    this.#view.destroy();
+  }
+
+  /** Tells what a person did, as changes of the text as it was given. */
+  #tell(update: ViewUpdate, onEdit: TextEditorOptions['onEdit']): void {
+    const splices: Splice[] = [];
+    update.changes.iterChanges(
+      (from, to, _from, _to, inserted) => void splices.push({ from, to, insert: inserted.toString() }),
+    );
+    const changes = toKept(this.#shown.text, splices);
+    const typing = this.#goesOn(update, splices);
+    this.#shown = { ...this.#shown, text: apply(this.#shown.text, changes) };
+    onEdit(changes, typing);
+  }
+
+  #goesOn({ transactions }: ViewUpdate, [splice, ...others]: readonly Splice[]): boolean {
+    const { at, ms } = this.#typed;
+    const last = transactions.at(-1);
+    if (splice === undefined || last === undefined) return false;
+    const now = last.annotation(Transaction.time) ?? 0;
+    this.#typed = { at: splice.from + splice.insert.length, ms: now };
+    const isTyping = last.isUserEvent('input.type') || last.isUserEvent('delete');
+    return isTyping && others.length === 0 && now - ms < TYPING_MS && at >= splice.from && at <= splice.to;
+  }
+
+  #turn(turn: () => Turn | undefined): boolean {
+    const turned = turn();
+    if (turned === undefined) return true;
+    this.show({ ...this.#shown, text: turned.text });
+    this.goTo(turned.at);
+    return true;
+  }
+
+  #text(): string {
+    const { doc } = this.#view.state;
+    if (this.#made?.doc !== doc) this.#made = { doc, text: doc.toString() };
+    return this.#made.text;
+  }
+
+  #fixed({ label, onEdit, onUndo, onRedo, onSave, onLeave, beside }: TextEditorOptions): Extension {
+    const undo = (): boolean => this.#turn(onUndo);
+    const redo = (): boolean => this.#turn(onRedo);
+    return [
+      nonceExtension(),
+      highlightSpecialChars(),
+      drawSelection(),
+      indentOnInput(),
+      bracketMatching(),
+      EditorView.lineWrapping,
+      placeholder('Write something…'),
+      theme,
+      faultMark,
+      beside,
+      this.#find.extension,
+      EditorView.contentAttributes.of({ 'aria-label': label, 'data-testid': 'editor-text', tabindex: '0' }),
+      EditorView.updateListener.of((update) => {
+        if (update.docChanged && this.#telling) this.#tell(update, onEdit);
+      }),
+      // The menu of the system undoes by this event, without a key.
+      EditorView.domEventHandlers({
+        beforeinput: ({ inputType }) => (inputType === 'historyUndo' ? undo() : inputType === 'historyRedo' && redo()),
+      }),
+      keymap.of([
+        { key: 'Mod-s', preventDefault: true, run: () => (onSave(), true) },
+        { key: 'Escape', run: (view) => (view.contentDOM.blur(), onLeave(), true) },
+        indentWithTab,
+        ...turningKeys(undo, redo),
+        ...defaultKeymap,
+      ]),
+    ];
+  }
+}
+
+/** Pictures above what is shown come later and would push it away: it stays in the middle until somebody does something. */
+function keepInSight(view: EditorView): void {
+  const end = new AbortController();
+  const options = { capture: true, passive: true, signal: end.signal };
+  // The height that a picture takes is known when it is drawn.
+  const again = (): void =>
+    void requestAnimationFrame(() => {
+      if (!end.signal.aborted)
+        view.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.from, { y: 'center' }) });
+    });
+  view.dom.addEventListener('load', again, options);
+  for (const type of ['wheel', 'pointerdown', 'touchstart', 'keydown'])
+    view.dom.addEventListener(type, () => end.abort(), options);
+}
+
+/** The selection where it was in its line, also when a line comes in right above. */
+function laidOver({ doc, selection }: EditorState, changes: ChangeSet): EditorSelection {
+  const at = (place: number): number =>
+    changes.mapPos(place, place < doc.length && place === doc.lineAt(place).from ? 1 : -1);
+  return EditorSelection.create(
+    selection.ranges.map(({ anchor, head }) => EditorSelection.range(at(anchor), at(head))),
+    selection.mainIndex,
+  );
+}
+
+function turningKeys(undo: () => boolean, redo: () => boolean): readonly KeyBinding[] {
+  return [
+    { key: 'Mod-z', run: undo, preventDefault: true },
+    { key: 'Mod-y', mac: 'Mod-Shift-z', run: redo, preventDefault: true },
+    { linux: 'Ctrl-Shift-z', win: 'Ctrl-Shift-z', run: redo, preventDefault: true },
+  ];
+}
+
+const markFault = StateEffect.define<number | null>();
+
+/** One character, or at the end the one before it. */
+const faultMark = StateField.define<DecorationSet>({
+  create: () => Decoration.none,
+  update(marks, { effects, changes, state }) {
+    const effect = effects.find((one) => one.is(markFault));
+    if (effect === undefined) return marks.map(changes);
+    const { length } = state.doc;
+    if (effect.value === null || length === 0) return Decoration.none;
+    const from = Math.min(effect.value, length - 1);
+    return Decoration.set([Decoration.mark({ class: 'cm-fault' }).range(from, from + 1)]);
+  },
+  provide: (field) => EditorView.decorations.from(field),
+});
+
+function nonceExtension(): Extension {
+  const nonce = document.querySelector<HTMLMetaElement>('meta[name="csp-nonce"]')?.content ?? '';
+  return nonce === '' ? [] : EditorView.cspNonce.of(nonce);
+}
+
+function languageExtension(language: EditorLanguage): Extension {
+  switch (language) {
+    case 'markdown':
+      return markdownSupport();
+    case 'json':
+      return json();
+    case 'text':
+      return [];
+  }
+}
+
+const highlight = HighlightStyle.define([
+  { tag: tags.heading, color: 'var(--syntax-heading)', fontWeight: '650' },
+  { tag: tags.strong, fontWeight: '650' },
+  { tag: tags.emphasis, fontStyle: 'italic' },
+  { tag: tags.strikethrough, textDecoration: 'line-through' },
+  { tag: [tags.link, tags.url], color: 'var(--syntax-key)' },
+  { tag: [tags.propertyName, tags.labelName], color: 'var(--syntax-key)' },
+  { tag: [tags.string, tags.monospace], color: 'var(--syntax-string)' },
+  { tag: tags.number, color: 'var(--syntax-number)' },
+  { tag: [tags.bool, tags.null, tags.keyword], color: 'var(--syntax-word)' },
+  { tag: [tags.processingInstruction, tags.punctuation, tags.comment, tags.quote], color: 'var(--syntax-mark)' },
+]);
+
+/** Extensions that only source needs. */
+const source: Extension = [
+  lineNumbers(),
+  highlightActiveLine(),
+  syntaxHighlighting(highlight),
+  keymap.of(markdownKeymap),
+];
+
+const theme = EditorView.theme({
+  '&': { height: '100%', fontSize: '0.9375rem', color: 'var(--text)', background: 'var(--bg)' },
+  '&.cm-focused': { outline: 'none' },
+  '.cm-scroller': { fontFamily: 'var(--font-mono)', lineHeight: '1.65', padding: '0.75rem 0' },
+  '.cm-content': { caretColor: 'var(--accent)', padding: '0 1.5rem 4rem 0', boxShadow: 'none' },
+  '.cm-gutters': { background: 'none', border: '0', color: 'var(--text-faint)', fontSize: '0.75rem' },
+  '.cm-lineNumbers .cm-gutterElement': { minWidth: '3rem', padding: '0 1rem 0 0', lineHeight: '2.0625' },
+  '.cm-activeLine': { background: 'color-mix(in oklab, var(--surface-hover) 55%, transparent)' },
+  '.cm-activeLineGutter': { background: 'none', color: 'var(--text)' },
+  '.cm-cursor': { borderLeftColor: 'var(--accent)', borderLeftWidth: '2px' },
+  '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground': {
+    background: 'color-mix(in oklab, var(--accent) 26%, transparent)',
+  },
+  '.cm-matchingBracket, &.cm-focused .cm-matchingBracket': {
+    background: 'var(--accent-soft)',
+    outline: '1px solid var(--accent)',
+  },
+  '.cm-fault': { background: 'var(--danger-soft)', borderBottom: '2px solid var(--danger)' },
+  '.cm-placeholder': { color: 'var(--text-faint)' },
+});

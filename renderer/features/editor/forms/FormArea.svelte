@@ -1,0 +1,129 @@
+<script lang="ts">
+  import { tick } from 'svelte';
+  import type { FormPlace } from '../../forms/places.ts';
+  import type { Form } from '../form.svelte.ts';
+  import { turningOf } from '../../../ui/turning.ts';
+  import BlankForm from './BlankForm.svelte';
+  import ChecklistForm from './ChecklistForm.svelte';
+  import RecordForm from './RecordForm.svelte';
+
+  interface Props {
+    form: Form;
+  }
+  let { form }: Props = $props();
+  let area = $state<HTMLElement>();
+  let standing = $state.raw<Standing | null>(null);
+
+  interface Standing {
+    readonly place: FormPlace;
+    readonly caret: number;
+  }
+
+  /** `null`: in no item or field, or in another window. */
+  function look(): void {
+    const focused = area?.contains(document.activeElement) === true ? document.activeElement : null;
+    const [item, name] = [
+      focused?.closest<HTMLElement>('[data-item]')?.dataset['item'],
+      focused?.closest<HTMLElement>('[data-field]')?.dataset['field'],
+    ];
+    const place = item !== undefined ? { item } : name === undefined ? undefined : { field: name };
+    const caret =
+      focused instanceof HTMLTextAreaElement || focused instanceof HTMLInputElement ? (focused.selectionStart ?? 0) : 0;
+    standing = place === undefined || !document.hasFocus() ? null : { place, caret };
+    form.writeIn(place ?? null);
+  }
+
+  $effect(() => form.stand(standing));
+  /** What was done here may have renamed or removed the place. */
+  $effect(() => {
+    void form.entry.text;
+    look();
+  });
+  $effect(() => () => form.stand(null));
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.defaultPrevented) return;
+    if (event.key === 'Escape') leave();
+    else if (!(event.ctrlKey || event.metaKey) || event.altKey || !command(event)) return;
+    event.preventDefault();
+  }
+
+  function command(event: KeyboardEvent): boolean {
+    if (event.key.toLowerCase() !== 's' || form.entry.heldBack === null) return turned(event);
+    area?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus();
+    return true;
+  }
+
+  /** The way back of the form, not of one field: what a field would undo is not all that was done. */
+  function turned(event: KeyboardEvent | InputEvent): boolean {
+    const way = turningOf(event);
+    // Text in a field that only adds is no step of the form yet.
+    const isDraft =
+      event.target instanceof HTMLInputElement && event.target.closest('form') !== null && event.target.value !== '';
+    if (way === undefined || isDraft) return false;
+    void stay(() => (way === 'undo' ? form.undo() : form.redo()));
+    return true;
+  }
+
+  function onbeforeinput(event: InputEvent): void {
+    if (turned(event)) event.preventDefault();
+  }
+
+  /** A step may take the field away that had the focus: what comes into its place has it then. */
+  async function stay(turn: () => boolean): Promise<void> {
+    const fields = (): HTMLElement[] => [...(area?.querySelectorAll<HTMLElement>('textarea, input') ?? [])];
+    const place = fields().findIndex((field) => field === document.activeElement);
+    if (!turn()) return;
+    await tick();
+    if (area?.contains(document.activeElement) !== true)
+      fields()[Math.min(Math.max(0, place), fields().length - 1)]?.focus();
+  }
+
+  function leave(): void {
+    document.querySelector<HTMLElement>('[data-testid="key-rows"]')?.focus();
+  }
+</script>
+
+<svelte:document onselectionchange={look} />
+
+<!-- The keys are those of the fields inside; each has its own role. -->
+<!-- svelte-ignore a11y_no_static_element_interactions -->
+<div
+  bind:this={area}
+  class="area"
+  data-testid="form"
+  {onkeydown}
+  {onbeforeinput}
+  onfocusin={look}
+  onfocusout={() => (form.pause(), setTimeout(look))}
+>
+  <div class="page">
+    {#if form.shape?.form === 'checklist'}
+      <ChecklistForm {form} items={form.shape.items} fields={form.shape.fields} />
+    {:else if form.shape?.form === 'record'}
+      <RecordForm {form} fields={form.shape.fields} />
+    {:else}
+      <BlankForm {form} />
+    {/if}
+  </div>
+  <p class="visually-hidden" aria-live="polite" data-testid="form-said">{form.said}</p>
+</div>
+
+<style>
+  .area {
+    flex: 1;
+    min-height: 0;
+    overflow: auto;
+    container-type: inline-size;
+  }
+  .page {
+    max-width: 48rem;
+    margin: 0 auto;
+    padding: var(--space-5) var(--space-5) var(--space-8);
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    .page {
+      padding: var(--space-3) var(--space-2) var(--space-8);
+    }
+  }
+</style>

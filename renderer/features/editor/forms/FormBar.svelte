@@ -1,0 +1,144 @@
+<script lang="ts">
+  /** Form or source, and what keeps one from the other. */
+  import { Braces, ListChecks, Rows3 } from '@lucide/svelte';
+  import Kbd from '../../../ui/Kbd.svelte';
+  import type { Form } from '../form.svelte.ts';
+  import ContentTypeSelect from '../ContentTypeSelect.svelte';
+
+  interface Props {
+    form: Form;
+    /** Something typed is no value yet: show where. */
+    onHeld: () => void;
+  }
+  let { form, onHeld }: Props = $props();
+
+  const name = $props.id();
+  const isChecklist = $derived(form.shape?.form === 'checklist');
+  const why = $derived.by(() => {
+    if (form.entry.heldBack !== null) return 'Not ready to save';
+    if (form.shape?.form !== 'none') return '';
+    return form.shape.is === 'unfit'
+      ? form.shape.why
+      : form.shape.is === 'fault'
+        ? 'The form comes back once this is valid JSON.'
+        : '';
+  });
+
+  function choose(event: MouseEvent, view: 'form' | 'source'): void {
+    if (form.show(view)) return;
+    event.preventDefault();
+    onHeld();
+  }
+</script>
+
+<div class="bar">
+  <fieldset class="switch">
+    <legend class="visually-hidden">Show as</legend>
+    <label class={{ off: !form.hasForm }}>
+      <input
+        type="radio"
+        {name}
+        value="form"
+        checked={form.view === 'form'}
+        onclick={(event) => choose(event, 'form')}
+        disabled={!form.hasForm}
+        data-testid="view-form"
+      />
+      {#if isChecklist}<ListChecks aria-hidden="true" />Checklist{:else}<Rows3 aria-hidden="true" />{form.shape
+          ?.form === 'record'
+          ? 'Record'
+          : 'Form'}{/if}
+    </label>
+    <label>
+      <input
+        type="radio"
+        {name}
+        value="source"
+        checked={form.view === 'source'}
+        onclick={(event) => choose(event, 'source')}
+        data-testid="view-source"
+      />
+      <Braces aria-hidden="true" />Source
+    </label>
+  </fieldset>
+  <Kbd keys={['Mod', 'E']} />
+  <p class={{ held: form.entry.heldBack !== null }} role="status" data-testid="form-why">{why}</p>
+  {#if form.view === 'source'}<ContentTypeSelect entry={form.entry} />{/if}
+</div>
+
+<style>
+  .bar {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: var(--space-3);
+    min-height: 3rem;
+    padding: var(--space-2) var(--space-4) var(--space-2) var(--space-5);
+    border-bottom: 1px solid var(--line);
+  }
+  .switch {
+    display: flex;
+    flex: none;
+    gap: 2px;
+    padding: 2px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    background: var(--bg-sunken);
+  }
+  label {
+    position: relative;
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    padding: 0.1875rem var(--space-3);
+    border-radius: calc(var(--radius-m) - 3px);
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+    cursor: pointer;
+    transition: background-color var(--fast);
+  }
+  label:has(:checked) {
+    background: var(--surface-raised);
+    box-shadow: var(--shadow-s);
+    color: var(--text);
+  }
+  label:has(:focus-visible) {
+    box-shadow: var(--focus-ring);
+  }
+  .off {
+    opacity: 0.55;
+    cursor: default;
+  }
+  input {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    margin: 0;
+    opacity: 0;
+    cursor: inherit;
+  }
+  label :global(svg) {
+    width: 0.875rem;
+    height: 0.875rem;
+  }
+  p {
+    flex: 1;
+    min-width: 0;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    text-align: right;
+  }
+  .held {
+    color: var(--danger);
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    .bar {
+      padding: var(--space-1) var(--space-3);
+    }
+    label {
+      min-height: 2.5rem;
+    }
+  }
+</style>

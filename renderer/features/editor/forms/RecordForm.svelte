@@ -1,0 +1,143 @@
+<script lang="ts">
+  import { onMount, tick } from 'svelte';
+  import PeopleHere from '../../../ui/PeopleHere.svelte';
+  import { inkOf } from '../../../ui/hue.ts';
+  import type { RecordField } from '../../../../main/shared/fields/record.ts';
+  import { wordsOf } from '../../text/form-marks.ts';
+  import { visible, visibleText } from '../../../../main/shared/visible.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import type { Form } from '../form.svelte.ts';
+  import { notify } from '../../../ui/notices.ts';
+  import { typeInto, getTypedAhead } from '../typed-ahead.ts';
+  import FieldAdder from './FieldAdder.svelte';
+  import FieldRow from './FieldRow.svelte';
+
+  interface Props {
+    form: Form;
+    fields: readonly RecordField[];
+    /** Said above the fields; without it they are the whole record. */
+    title?: string;
+  }
+  let { form, fields, title }: Props = $props();
+
+  const app = getApp();
+  const typedAhead = getTypedAhead();
+  let rows = $state<HTMLElement>();
+  const shown = $derived(form.shownFields(fields));
+  const names = $derived(fields.map(({ name }) => name));
+  /** At most one, as somebody is in it. */
+  const removed = $derived(
+    shown.length === fields.length ? undefined : shown.find(({ name }) => !names.includes(name))?.name,
+  );
+  /** Fields that others are adding. */
+  const added = $derived(
+    [...form.marks.fields].flatMap(([name, { field, here }]) =>
+      field === undefined || names.includes(name) || name === 'items' ? [] : [{ field, people: app.othersAmong(here) }],
+    ),
+  );
+
+  /** The first that is written in. A new record among others has their fields, and a date or number without a value has no place for words. */
+  const written = $derived(fields.find(({ kind }) => kind === 'text')?.name);
+  onMount(() => {
+    const ahead = written === undefined || title !== undefined ? null : typedAhead.take(form.entry);
+    if (written !== undefined && ahead !== null)
+      void focusField(written).then(() => typeInto(document.activeElement, ahead));
+  });
+
+  $effect(() => {
+    for (const { field, typed } of form.takeUp(shown))
+      notify('info', `“${visibleText(typed)}” was typed for ${visible(field)}, and is not saved: that field is gone.`);
+  });
+
+  async function focusField(name: string): Promise<void> {
+    await tick();
+    const row = [...(rows?.children ?? [])].find(
+      (child) => child instanceof HTMLElement && child.dataset['field'] === name,
+    );
+    const field = row?.querySelector<HTMLInputElement | HTMLTextAreaElement>(':scope > .value :is(input, textarea)');
+    field?.focus();
+    if (field instanceof HTMLTextAreaElement || field?.type === 'text') field.select();
+  }
+
+  /** To the field that comes into its place, else to the one before, else to the field that adds. */
+  async function focusPlace(index: number): Promise<void> {
+    await tick();
+    const row = rows?.children[Math.min(index, (rows?.children.length ?? 0) - 1)];
+    const field =
+      row?.querySelector<HTMLElement>(':scope > .name input') ??
+      document.querySelector<HTMLElement>('[data-testid="add-field-name"]');
+    field?.focus();
+  }
+</script>
+
+<section aria-label={title ?? 'Record'} data-testid="record">
+  {#if title !== undefined}<h3>{title}</h3>{/if}
+  <div bind:this={rows}>
+    {#each shown as field, index (field.key)}
+      <FieldRow
+        {form}
+        {field}
+        isRemoved={field.name === removed}
+        others={names.filter((name) => name !== field.name)}
+        onRemoved={() => void focusPlace(index)}
+        onKind={() => void focusField(field.name)}
+      />
+    {/each}
+  </div>
+  {#each added as { field, people } (field.name)}
+    <p class="added" style:--ink={people[0] === undefined ? undefined : inkOf(people[0])} data-testid="their-field">
+      <span class="who"><PeopleHere names={people} /></span>
+      <span class="name">{visible(field.name)}</span>
+      <span class="theirs">{visibleText(wordsOf(field))}</span>
+    </p>
+  {/each}
+  {#if fields.length === 0}
+    <p class="hint">No fields yet. Give the first one a name, such as “owner” or “room”.</p>
+  {/if}
+  {#if !form.entry.readOnly}
+    <FieldAdder
+      {form}
+      {names}
+      isFirst={fields.length === 0}
+      isNext={written === undefined && title === undefined}
+      onAdded={(name) => void focusField(name)}
+    />
+  {/if}
+</section>
+
+<style>
+  h3 {
+    padding: 0 0 var(--space-2) 0.625rem;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+  }
+  /** As large as a field, so that nothing moves when it becomes one. */
+  .added {
+    position: relative;
+    display: grid;
+    grid-template-columns: minmax(7rem, 11rem) minmax(0, 1fr) 6.75rem 1.5rem;
+    gap: var(--space-2);
+    align-items: center;
+    min-height: calc(var(--control-height) + 0.625rem);
+    padding: 0.3125rem 0.25rem;
+  }
+  .who {
+    position: absolute;
+    display: flex;
+    right: 100%;
+  }
+  .name {
+    padding-left: 0.4375rem;
+    color: var(--text-muted);
+    font-weight: var(--weight-medium);
+  }
+  .theirs {
+    padding-left: 0.6875rem;
+    overflow-wrap: anywhere;
+  }
+  .hint {
+    padding: var(--space-2) 0.625rem var(--space-4);
+    color: var(--text-muted);
+  }
+</style>

@@ -1,0 +1,17 @@
+/** Shows a text in a field where somebody may be writing. */
+import type { Attachment } from 'svelte/attachments';
+import { splicesBetween } from '../../../../main/shared/merge/difference.ts';
+import { offsetAfter } from '../../text/rebase.ts';
+
+/** Unlike `value`, which puts the cursor at the end when the text changes, this leaves cursor and selection at their words. */
+export function showing(text: string): Attachment<HTMLInputElement | HTMLTextAreaElement> {
+  return (field) => {
+    if (field.value === text) return;
+    const { selectionStart, selectionEnd, selectionDirection, value } = field;
+    field.value = text;
+    if (field !== document.activeElement || selectionStart === null || selectionEnd === null) return;
+    const splices = splicesBetween(value, text);
+    const at = (place: number): number => offsetAfter(splices, place, true);
+    field.setSelectionRange(at(selectionStart), at(selectionEnd), selectionDirection ?? 'none');
+  };
+}

@@ -1,0 +1,199 @@
+<script lang="ts">
+  /** A file in place of an editor: what is in it, and what can be done with it. */
+  import { Download, ExternalLink, File, X } from '@lucide/svelte';
+  import { onDestroy, untrack } from 'svelte';
+  import type { KeyName, Sibling } from '../../../main/contract/index.ts';
+  import Button from '../../ui/Button.svelte';
+  import { openFile, saveFile } from '../../ui/save-file.ts';
+  import { sizeWords } from '../../ui/size.ts';
+  import { fileAddress } from './file-address.ts';
+  import { kindWords } from './kinds.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { FileView } from './file-view.svelte.ts';
+  import { notify } from '../../ui/notices.ts';
+  import PdfPreview from './PdfPreview.svelte';
+
+  interface Props {
+    name: KeyName;
+    version: Sibling;
+  }
+  let { name, version }: Props = $props();
+
+  const AGAIN_MS = 10_000;
+  const app = getApp();
+  const ports = untrack(() => ({
+    client: app.client,
+    addressOf: (of: KeyName, one: Sibling) => fileAddress(app.client, of, one),
+    save: saveFile,
+    open: app.desktop.isThere ? openFile : null,
+    showsPdf: navigator.pdfViewerEnabled && !app.desktop.isThere,
+    notify,
+  }));
+  const file = untrack(() => new FileView(ports, name, version));
+  onDestroy(() => file.close());
+  /** What is being done with the file, and how much of it is done. */
+  const under = $derived.by(() => {
+    if (file.giving !== null)
+      return {
+        words: file.giving.as === 'save' ? 'Saving' : 'Opening',
+        bytes: Math.max(file.giving.bytes, file.isFetching ? file.fetched : 0),
+      };
+    return file.isFetching ? { words: 'Reading', bytes: file.fetched } : null;
+  });
+  const kind = $derived(kindWords(file.contentType) ?? visible(file.contentType));
+
+  function brokeOff({ currentTarget: film }: Event): void {
+    if (film instanceof HTMLMediaElement)
+      void file.onPreviewError(film.currentTime, film.currentTime / film.duration || 0);
+  }
+
+  function goOn({ currentTarget: film }: Event): void {
+    if (film instanceof HTMLMediaElement && file.place > 0) film.currentTime = file.place;
+  }
+
+  $effect(() => {
+    if (!file.isMissing) return;
+    const timer = setInterval(() => void file.again(), AGAIN_MS);
+    return () => clearInterval(timer);
+  });
+
+  $effect(() =>
+    app.actions.offer([
+      { id: 'save-file', label: 'Save this file elsewhere', detail: 'File', run: () => void file.save() },
+      {
+        id: 'open-file',
+        label: 'Open this file with its program',
+        detail: 'File',
+        can: () => file.canOpen,
+        run: () => void file.open(),
+      },
+    ]),
+  );
+</script>
+
+<div class="file" data-testid="file">
+  <div class="bar">
+    {#if under === null || file.size === 0}
+      <p data-testid="file-kind">
+        {kind} · {sizeWords(file.size)}{file.guessed === '' ? '' : ` · read as ${file.guessed}, which is a guess`}
+      </p>
+    {:else}
+      <p data-testid="file-under-way">{under.words} · {sizeWords(under.bytes)} of {sizeWords(file.size)}</p>
+      <progress max={file.size} value={under.bytes} aria-label={under.words}></progress>
+    {/if}
+    {#if file.giving !== null}<Button data-testid="stop-file" onclick={() => file.stop()}>
+        <X size={16} aria-hidden="true" />Stop
+      </Button>{/if}
+    {#if file.canOpen}<Button data-testid="open-file" disabled={file.giving !== null} onclick={() => void file.open()}>
+        <ExternalLink size={16} aria-hidden="true" />Open
+      </Button>{/if}
+    <Button variant="primary" data-testid="save-file" disabled={file.giving !== null} onclick={() => void file.save()}>
+      <Download size={16} aria-hidden="true" />Save elsewhere…
+    </Button>
+  </div>
+  {#if file.trouble !== ''}<p class="trouble" role="alert">{file.trouble}</p>{/if}
+  {#if file.unseen !== ''}<p class="trouble" role="alert" data-testid="file-unseen">{file.unseen}</p>{/if}
+  {#if file.said !== ''}<p class="said" role="status">{visible(file.said)}</p>{/if}
+  <div class="preview" data-testid="file-preview">
+    {#if file.url !== '' && file.preview === 'picture'}
+      <img src={file.url} alt={visible(file.title)} onerror={() => void file.onPreviewError()} />
+    {:else if file.url !== '' && file.preview === 'pdf'}
+      <iframe src={file.url} title={visible(file.title)}></iframe>
+    {:else if file.url !== '' && file.preview === 'film'}
+      <!-- svelte-ignore a11y_media_has_caption -->
+      <video src={file.url} controls onerror={brokeOff} onloadedmetadata={goOn}></video>
+    {:else if file.url !== '' && file.preview === 'sound'}
+      <audio src={file.url} controls onerror={brokeOff} onloadedmetadata={goOn}></audio>
+    {:else if file.pages !== null}
+      <PdfPreview source={file.pages} title={visible(file.title)} />
+    {:else if file.text !== null}
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+      <pre tabindex="0" aria-label={`Text of ${visible(file.title)}`}>{file.text}{file.isCut ? '\n…' : ''}</pre>
+    {:else if file.waitsForWord}
+      <span class="none">
+        To show it, {sizeWords(file.size)} have to come here first.<Button onclick={() => void file.show()}>
+          Show it here
+        </Button>
+      </span>
+    {:else if file.preview === null}
+      <span class="none"><File size={48} aria-hidden="true" />There is no preview of it.</span>
+    {/if}
+  </div>
+</div>
+
+<style>
+  .file {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+  }
+  .bar {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2);
+    padding: var(--space-2) var(--space-4);
+    border-bottom: 1px solid var(--line);
+  }
+  .bar p {
+    flex: 1;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    font-variant-numeric: tabular-nums;
+  }
+  progress {
+    width: 8rem;
+    accent-color: var(--accent);
+  }
+  .trouble,
+  .said {
+    padding: var(--space-2) var(--space-4);
+    font-size: var(--size-s);
+    overflow-wrap: anywhere;
+  }
+  .trouble {
+    background: var(--danger-soft);
+    color: var(--danger);
+  }
+  .said {
+    color: var(--text-muted);
+  }
+  .preview {
+    display: grid;
+    flex: 1;
+    place-items: center;
+    min-height: 0;
+    overflow: auto;
+    background: var(--bg-sunken);
+  }
+  img,
+  video {
+    max-width: 100%;
+    max-height: 100%;
+    object-fit: contain;
+  }
+  iframe {
+    width: 100%;
+    height: 100%;
+    border: 0;
+  }
+  pre {
+    place-self: stretch;
+    margin: 0;
+    padding: var(--space-4);
+    background: var(--bg);
+    font-family: var(--font-mono);
+    font-size: var(--size-s);
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+  .none {
+    display: grid;
+    justify-items: center;
+    gap: var(--space-3);
+    color: var(--text-muted);
+  }
+</style>

@@ -1,0 +1,146 @@
+<script lang="ts">
+  /**
+   * Files that are dropped or pasted anywhere on the window, or chosen, go into the folder that is open. One
+   * spreadsheet, or cells copied from one, are looked through first, as records. What an editor takes stays the editor's.
+   */
+  import { FilePlus2 } from '@lucide/svelte';
+  import { filesIn, type DroppedFile } from './dropped-files.ts';
+  import { titleOf } from './file-title.ts';
+  import { isSpreadsheet } from './kinds.ts';
+  import { pastedSheet } from './pasted-sheet.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { messageOf } from '../../client/client.ts';
+  import { notify } from '../../ui/notices.ts';
+  import { getUploads } from './uploads.svelte.ts';
+
+  const app = getApp();
+  const uploads = getUploads();
+  let isOver = $state(false);
+  let input = $state<HTMLInputElement>();
+  const place = $derived(uploads.place);
+
+  /** A dialog keeps its place: what stands in it, such as an undo, would be gone. */
+  const isTaken = (): boolean => app.layers.hasDialog && !app.overlays.givesWay;
+  const CLOSE_FIRST = 'Close what is open first, and drop it again.';
+  let isClosed = $state(false);
+
+  const hasFiles = (data: DataTransfer | null): data is DataTransfer => data?.types.includes('Files') === true;
+
+  function ondragover(event: DragEvent): void {
+    if (event.defaultPrevented || !hasFiles(event.dataTransfer)) return;
+    event.preventDefault();
+    [isOver, isClosed] = [true, isTaken()];
+  }
+
+  function ondragleave(event: DragEvent): void {
+    // Between two parts of the page there is one that is entered.
+    if (event.relatedTarget === null) isOver = false;
+  }
+
+  function ondrop(event: DragEvent): void {
+    isOver = false;
+    if (event.defaultPrevented || !hasFiles(event.dataTransfer)) return;
+    event.preventDefault();
+    if (isTaken()) notify('info', CLOSE_FIRST);
+    else void take(filesIn(event.dataTransfer));
+  }
+
+  function onpaste(event: ClipboardEvent): void {
+    const isTyping =
+      event.target instanceof Element && event.target.closest('input, textarea, [contenteditable="true"]') !== null;
+    // The dialog of a spreadsheet takes a better one, also where the name of its folder has the focus.
+    const asked = app.overlays.sheet;
+    if (event.defaultPrevented || event.clipboardData === null || isTaken() || (asked === null && isTyping)) return;
+    // Some spreadsheets bring a picture of the cells beside them.
+    const sheet = app.isPhone ? null : pastedSheet(event.clipboardData, app.allBuckets);
+    if (sheet === null && (asked !== null || place === null || !hasFiles(event.clipboardData))) return;
+    event.preventDefault();
+    if (sheet !== null) return app.overlays.showSheet(asked?.folder ?? '', sheet);
+    void take(filesIn(event.clipboardData));
+  }
+
+  function choose(): void {
+    const files = [...(input?.files ?? [])].map((file) => ({ file, path: titleOf(file) }));
+    if (input !== undefined) input.value = '';
+    void take(Promise.resolve(files));
+  }
+
+  async function take(dropped: Promise<readonly DroppedFile[]>): Promise<void> {
+    try {
+      const files = await dropped;
+      const [first, ...others] = files;
+      if (first !== undefined && others.length === 0 && !app.isPhone && isSpreadsheet(first.path))
+        app.overlays.showSheet('', first.file);
+      else if (place !== null) uploads.add(place, files);
+      else notify('info', 'Open the folder that the files are to go to, and drop them there.');
+    } catch (error) {
+      notify('error', messageOf(error));
+    }
+  }
+
+  uploads.choose = () => input?.click();
+  $effect(() =>
+    app.actions.offer([
+      {
+        id: 'add-files',
+        label: 'Add files',
+        detail: 'Pictures, PDFs, any others',
+        can: () => place !== null,
+        run: () => uploads.choose(),
+      },
+      {
+        id: 'import-sheet',
+        label: 'Import a spreadsheet',
+        detail: 'CSV, Excel',
+        run: () => app.overlays.showSheet(''),
+      },
+    ]),
+  );
+</script>
+
+<svelte:window {ondragover} {ondragleave} {ondrop} {onpaste} />
+<input
+  bind:this={input}
+  type="file"
+  multiple
+  tabindex="-1"
+  aria-hidden="true"
+  data-testid="add-files"
+  onchange={choose}
+/>
+{#if isOver}
+  <div class="over" data-testid="file-drop">
+    <p>
+      <FilePlus2 size={20} aria-hidden="true" />{isClosed
+        ? CLOSE_FIRST
+        : place === null
+          ? 'Drop a spreadsheet to import it'
+          : `Drop it to keep it in ${visible(place.bucket)}`}
+    </p>
+  </div>
+{/if}
+
+<style>
+  input {
+    display: none;
+  }
+  .over {
+    position: fixed;
+    inset: var(--space-2);
+    z-index: 50;
+    display: grid;
+    place-items: center;
+    border: 2px dashed var(--accent);
+    border-radius: var(--radius-l);
+    background: color-mix(in oklab, var(--bg) 80%, transparent);
+    pointer-events: none;
+  }
+  p {
+    display: flex;
+    align-items: center;
+    gap: var(--space-3);
+    font-size: var(--size-l);
+    font-weight: var(--weight-medium);
+  }
+</style>

@@ -1,0 +1,266 @@
+<script lang="ts">
+  /** The pages of a PDF one below the other. Those near what is in sight are drawn, and only what they need is read. */
+  import { onDestroy, tick } from 'svelte';
+  import type { Attachment } from 'svelte/attachments';
+  import { SvelteSet } from 'svelte/reactivity';
+  import Button from '../../ui/Button.svelte';
+  import { IMAGE_MEGAPIXELS_MAX, PAGE_MEGAPIXELS_MAX } from './pdf-image-budget.ts';
+  import type { PdfPages } from './pdf-pages.ts';
+  import { FileParts } from './file-parts.ts';
+  import type { ByteSource } from './read-range.ts';
+
+  interface Props {
+    source: ByteSource;
+    title: string;
+  }
+  let { source, title }: Props = $props();
+
+  const WIDTH_MAX = 900;
+  /** Of a page that is not drawn yet: only its shape counts. */
+  const BLANK_WIDTH = 100;
+  const AGAIN_MS = 15_000;
+  /** Whoever scrolls by does not wait for the pages between. */
+  const PASSING_MS = 60;
+  let pdf = $state.raw<PdfPages | null>(null);
+  let read = $state(0);
+  let parts = $state.raw<FileParts | null>(null);
+  /** Why some of it is missing. The pages that are there stay. */
+  let missing = $state('');
+  let isDamaged = $state(false);
+  let width = $state(0);
+  /** Of the page in the middle. */
+  let current = $state(1);
+  const near = new SvelteSet<number>();
+  /** Pages that could not be drawn. */
+  const failed = new SvelteSet<number>();
+  /** Pages that were drawn without one of their pictures. */
+  const incomplete = new SvelteSet<number>();
+  let gone = new AbortController();
+  onDestroy(() => gone.abort());
+
+  async function open(): Promise<void> {
+    gone.abort();
+    gone = new AbortController();
+    const { signal } = gone;
+    [pdf, missing, isDamaged, read] = [null, '', false, 0];
+    failed.clear();
+    incomplete.clear();
+    const counted = async (start: number, end: number): Promise<Uint8Array<ArrayBuffer>> => {
+      const bytes = await source.read(start, end);
+      read += bytes.length;
+      return bytes;
+    };
+    const asked = new FileParts({ size: source.size, read: counted }, (why) => {
+      if (!signal.aborted) missing = why;
+    });
+    parts = asked;
+    try {
+      const { openPdf } = await import('./pdf-pages.ts');
+      const opened = await openPdf(asked, signal);
+      if (!signal.aborted) pdf = opened;
+    } catch {
+      if (!signal.aborted) isDamaged = true;
+    }
+  }
+  void open();
+
+  /** What could not be read may have come by now, or whoever has it. */
+  $effect(() => {
+    if (missing === '') return;
+    const timer = setInterval(() => parts?.again(), AGAIN_MS);
+    return () => clearInterval(timer);
+  });
+
+  function page(number: number): Attachment<HTMLCanvasElement> {
+    return (canvas) => {
+      const left = new AbortController();
+      // Once: a page that is being drawn cannot be begun anew when the window gets another width.
+      const timer = setTimeout(() => {
+        pdf?.draw(number, canvas, Math.min(width, WIDTH_MAX), left.signal).then(
+          ({ lacksPicture }) => {
+            if (lacksPicture) incomplete.add(number);
+            canvas.dataset['state'] = 'drawn';
+          },
+          () => {
+            if (!left.signal.aborted && !gone.signal.aborted) failed.add(number);
+          },
+        );
+      }, PASSING_MS);
+      return () => {
+        clearTimeout(timer);
+        left.abort();
+      };
+    };
+  }
+
+  /** Outside edge: the browser tells which pages come into sight. */
+  const watched: Attachment<HTMLElement> = (pages) => {
+    const root = scrollerOf(pages);
+    const numberOf = ({ target }: IntersectionObserverEntry): number => Number((target as HTMLElement).dataset['page']);
+    const around = new IntersectionObserver(
+      (entries) => {
+        for (const entry of entries) near[entry.isIntersecting ? 'add' : 'delete'](numberOf(entry));
+      },
+      { root, rootMargin: '100% 0px' },
+    );
+    const middle = new IntersectionObserver(
+      (entries) => {
+        for (const entry of entries) if (entry.isIntersecting) current = numberOf(entry);
+      },
+      { root, rootMargin: '-50% 0px' },
+    );
+    for (const figure of pages.querySelectorAll('figure')) {
+      around.observe(figure);
+      middle.observe(figure);
+    }
+    return () => {
+      around.disconnect();
+      middle.disconnect();
+    };
+  };
+
+  function scrollerOf(inside: Element): Element | null {
+    const outer = inside.parentElement;
+    return outer === null || ['auto', 'scroll'].includes(getComputedStyle(outer).overflowY) ? outer : scrollerOf(outer);
+  }
+
+  async function goTo(input: HTMLInputElement): Promise<void> {
+    const number = Math.min(
+      pdf?.count ?? 1,
+      Math.max(1, Math.round(input.value === '' ? current : Number(input.value))),
+    );
+    input.closest('[data-testid=pdf-pages]')?.querySelector(`[data-page="${number}"]`)?.scrollIntoView();
+    await tick();
+    input.value = String(number);
+  }
+</script>
+
+<!-- A keyboard scrolls what has the focus. -->
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<div
+  class="pages"
+  role="group"
+  aria-label={`Pages of ${title}`}
+  tabindex="0"
+  bind:clientWidth={width}
+  data-testid="pdf-pages"
+  data-read={read}
+>
+  {#if missing !== '' && !isDamaged}
+    <div class="missing" role="alert" data-testid="pdf-missing">
+      <span>Some of it cannot be read now. {missing}</span><Button onclick={() => parts?.again()}>Try again</Button>
+    </div>
+  {/if}
+  {#if isDamaged}
+    <p role="alert">
+      Its pages cannot be shown here: it is damaged, or asks for a password. Save it, or open it with its program.
+    </p>
+    <Button onclick={() => void open()}>Try again</Button>
+  {:else if pdf === null}
+    <p role="status">Reading its first page…</p>
+  {:else if width > 0}
+    {#if pdf.count > 1}
+      <label class="place">
+        Page <input
+          type="number"
+          min="1"
+          max={pdf.count}
+          value={current}
+          onchange={({ currentTarget }) => void goTo(currentTarget)}
+          data-testid="pdf-page"
+        />
+        of {pdf.count}
+      </label>
+    {/if}
+    <div class="list" {@attach watched}>
+      {#each { length: pdf.count }, index (index)}
+        <figure
+          data-page={index + 1}
+          aria-label={`${title}, page ${index + 1} of ${pdf.count}`}
+          style:aspect-ratio={near.has(index + 1) ? 'auto' : `1 / ${pdf.shape}`}
+        >
+          {#if incomplete.has(index + 1)}
+            <figcaption>
+              A picture on page {index + 1} is left out: it is damaged, or too large (over {IMAGE_MEGAPIXELS_MAX} megapixels,
+              or {PAGE_MEGAPIXELS_MAX} on one page). Save the file, or open it with its program.
+            </figcaption>
+          {/if}
+          {#if failed.has(index + 1)}<p>Page {index + 1} cannot be shown here.</p>{:else if near.has(index + 1)}<canvas
+              width={BLANK_WIDTH}
+              height={Math.ceil(BLANK_WIDTH * pdf.shape)}
+              {@attach page(index + 1)}
+            ></canvas>{/if}
+        </figure>
+      {/each}
+    </div>
+  {/if}
+</div>
+
+<style>
+  .pages {
+    place-self: stretch;
+    padding: var(--space-4);
+  }
+  .missing {
+    position: sticky;
+    z-index: 2;
+    top: var(--space-2);
+    display: flex;
+    gap: var(--space-3);
+    align-items: center;
+    justify-content: space-between;
+    margin-bottom: var(--space-2);
+    padding: var(--space-2) var(--space-3);
+    border-radius: var(--radius-m);
+    background: var(--warn-soft);
+    color: var(--warn);
+    font-size: var(--size-s);
+  }
+  .place {
+    position: sticky;
+    z-index: 1;
+    top: var(--space-2);
+    display: block;
+    width: fit-content;
+    margin: 0 0 var(--space-2) auto;
+    padding: var(--space-1) var(--space-3);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    font-size: var(--size-s);
+    font-variant-numeric: tabular-nums;
+  }
+  input {
+    width: 4.5em;
+    font: inherit;
+  }
+  .list {
+    display: grid;
+    justify-items: center;
+    gap: var(--space-4);
+  }
+  figure {
+    position: relative;
+    display: grid;
+    width: 100%;
+    max-width: 900px;
+    margin: 0;
+    background: white;
+  }
+  figcaption {
+    position: absolute;
+    inset: 0 0 auto;
+    padding: var(--space-2) var(--space-3);
+    background: var(--warn-soft);
+    color: var(--warn);
+    font-size: var(--size-s);
+  }
+  canvas {
+    width: 100%;
+    background: white;
+  }
+  p {
+    place-self: center;
+    color: var(--text-muted);
+  }
+</style>

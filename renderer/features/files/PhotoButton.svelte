@@ -1,0 +1,24 @@
+<script lang="ts">
+  /** Opens the camera of a phone. What it takes is a file as any other. */
+  import { Camera } from '@lucide/svelte';
+  import IconButton from '../../ui/IconButton.svelte';
+
+  interface Props {
+    disabled?: boolean;
+    onPhoto: (photos: readonly File[]) => void;
+    onmousedown?: (event: MouseEvent) => void;
+  }
+  let { disabled = false, onPhoto, onmousedown = () => undefined }: Props = $props();
+  let input = $state<HTMLInputElement>();
+
+  function onchange(event: Event & { readonly currentTarget: HTMLInputElement }): void {
+    const photos = [...(event.currentTarget.files ?? [])];
+    event.currentTarget.value = '';
+    if (photos.length > 0) onPhoto(photos);
+  }
+</script>
+
+<IconButton label="Take a photo" {disabled} data-testid="take-photo" {onmousedown} onclick={() => input?.click()}>
+  <Camera />
+</IconButton>
+<input bind:this={input} type="file" accept="image/*" capture="environment" hidden {onchange} />

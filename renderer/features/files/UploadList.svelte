@@ -1,0 +1,185 @@
+<script lang="ts">
+  /** Files on their way, below what is on the screen: it covers nothing. */
+  import { Check, Pause, Play, X } from '@lucide/svelte';
+  import IconButton from '../../ui/IconButton.svelte';
+  import { sizeWords } from '../../ui/size.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import type { Upload } from './uploads.svelte.ts';
+  import { getUploads } from './uploads.svelte.ts';
+
+  const { desktop } = getApp();
+  const uploads = getUploads();
+  $effect(() => desktop.tellAdding(uploads.isBusy));
+  const left = $derived(uploads.all.filter(({ stage }) => stage !== 'done' && stage !== 'lost').length);
+  const lost = $derived(uploads.all.filter(({ stage }) => stage === 'lost').length);
+
+  /** What has arrived stands in its folder. */
+  const DONE_SHOWN_MS = 20_000;
+  $effect(() => {
+    if (left > 0 || uploads.all.length === lost) return undefined;
+    const timer = setTimeout(() => uploads.dismissDone(), DONE_SHOWN_MS);
+    return () => clearTimeout(timer);
+  });
+
+  function words({ stage, sent, size, trouble }: Upload): string {
+    if (stage === 'waiting') return 'Waits for its turn';
+    if (stage === 'done') return sizeWords(size);
+    if (stage === 'failed' || stage === 'lost') return trouble;
+    return `${stage === 'stopped' ? 'Stopped at ' : ''}${sizeWords(sent)} of ${sizeWords(size)}`;
+  }
+</script>
+
+{#if uploads.all.length > 0}
+  <section aria-label="Files on their way" data-testid="uploads">
+    <header>
+      <p role="status">
+        {left === 0
+          ? lost === 0
+            ? 'All files are here'
+            : lost === 1
+              ? '1 file was not added'
+              : `${lost} files were not added`
+          : left === 1
+            ? '1 file on its way'
+            : `${left} files on their way`}
+      </p>
+      {#if left + lost < uploads.all.length}<button type="button" onclick={() => uploads.dismissDone()}>
+          Clear
+        </button>{/if}
+    </header>
+    <ul>
+      {#each uploads.all as upload (upload.id)}
+        <li class={upload.stage} data-testid="upload">
+          {#if upload.stage === 'done' && upload.name !== null}
+            <a class="title" href={hrefOf({ screen: 'keys', ...upload.name })}>{visible(upload.title)}</a>
+          {:else}
+            <span class="title">{visible(upload.title)}</span>
+          {/if}
+          <span class="words">{words(upload)}</span>
+          {#if upload.stage === 'done'}
+            <span class="end"><Check size={16} aria-hidden="true" /></span>
+          {:else if upload.stage === 'lost'}
+            <IconButton label={`Take ${visible(upload.title)} off the list`} onclick={() => uploads.dismiss(upload.id)}>
+              <X />
+            </IconButton>
+          {:else}
+            <progress
+              max={Math.max(1, upload.size)}
+              value={upload.sent}
+              aria-label={`How much of ${visible(upload.title)} is there`}
+            ></progress>
+            {#if upload.stage === 'stopped' || upload.stage === 'failed'}
+              <IconButton
+                label={`Go on with ${visible(upload.title)}`}
+                data-testid="upload-resume"
+                onclick={() => uploads.resume(upload.id)}
+              >
+                <Play />
+              </IconButton>
+            {:else}
+              <IconButton
+                label={`Stop ${visible(upload.title)}`}
+                data-testid="upload-stop"
+                onclick={() => uploads.stop(upload.id)}
+              >
+                <Pause />
+              </IconButton>
+            {/if}
+            <IconButton label={`Give up ${visible(upload.title)}`} onclick={() => uploads.dismiss(upload.id)}>
+              <X />
+            </IconButton>
+          {/if}
+        </li>
+      {/each}
+    </ul>
+  </section>
+{/if}
+
+<style>
+  section {
+    flex: none;
+    max-height: 12rem;
+    overflow-y: auto;
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+  }
+  header,
+  li {
+    display: flex;
+    align-items: center;
+    gap: var(--space-3);
+    padding: 0 var(--space-4);
+  }
+  header {
+    justify-content: space-between;
+    padding-top: var(--space-2);
+  }
+  p {
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+  }
+  header button {
+    border: 0;
+    background: none;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    cursor: pointer;
+  }
+  ul {
+    margin: 0;
+    padding: 0 0 var(--space-2);
+    list-style: none;
+  }
+  li {
+    min-height: var(--control-height);
+  }
+  .title {
+    overflow: hidden;
+    max-width: 20rem;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .words {
+    flex: 1;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    font-variant-numeric: tabular-nums;
+  }
+  .failed .words {
+    color: var(--danger);
+  }
+  progress {
+    width: 8rem;
+    accent-color: var(--accent);
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    header,
+    li {
+      gap: var(--space-2);
+      padding: 0 var(--space-3);
+    }
+    header button {
+      min-width: var(--control-height);
+      min-height: var(--control-height);
+    }
+    .title {
+      flex: 1;
+      line-height: var(--control-height);
+    }
+    .words {
+      flex: none;
+    }
+    .failed .words {
+      flex: 1;
+    }
+    progress {
+      width: 3rem;
+    }
+  }
+  .end {
+    display: grid;
+    color: var(--accent);
+  }
+</style>

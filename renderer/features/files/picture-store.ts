@@ -1,0 +1,118 @@
+/** Pictures that a note shows: what the store has under their names, and never anything of another host. */
+import { previewUrl } from '../../ui/blob-url.ts';
+import { fetchPictures } from './pictures.ts';
+import { visible } from '../../../main/shared/visible.ts';
+import type { KeyName } from '../../../main/contract/index.ts';
+import { destinationOf, type WrittenTarget } from '../../../main/shared/links/targets.ts';
+import { messageOf, type Client } from '../../client/client.ts';
+
+/** Nobody waits longer for a picture before paper comes. */
+const PRINT_WAIT_MS = 5_000;
+
+interface Loaded {
+  /**
+   * Empty until they are there. Kept, so that the same picture on paper is there at once. Several where pictures that
+   * were added apart have one name; words stand for one that cannot be shown.
+   */
+  pictures: readonly (HTMLImageElement | string)[];
+  /** Why there is none, or `null`. */
+  readonly trouble: Promise<string | null>;
+}
+
+export class Pictures {
+  readonly #client: Client;
+  readonly #note: KeyName;
+  readonly #follow: (target: WrittenTarget) => void;
+  readonly #loaded = new Map<string, Loaded>();
+
+  constructor(client: Client, note: KeyName, follow: (target: WrittenTarget) => void) {
+    this.#client = client;
+    this.#note = note;
+    this.#follow = follow;
+  }
+
+  /** The picture, or words in its place while there is none. */
+  element(target: WrittenTarget, words: string): HTMLElement {
+    const destination = destinationOf(target, this.#note);
+    if (destination?.to !== 'note') return this.#elsewhere(destination?.url, target, words);
+    const loaded = this.#load(target, destination.names);
+    const frame = document.createElement('span');
+    const shown = (): readonly (HTMLImageElement | string)[] => {
+      const pictures = loaded.pictures.map((one) =>
+        typeof one === 'string' ? one : Object.assign(new Image(), { alt: words, src: one.src }),
+      );
+      return pictures.length === 1
+        ? pictures
+        : [`${pictures.length} different pictures have the name “${visible(target.target)}”:`, ...pictures];
+    };
+    // Browsers draw a picture that is on its way as a broken one.
+    if (loaded.pictures.length > 0) frame.append(...shown());
+    else {
+      frame.append(`Loading ${words === '' ? 'a picture' : words}…`);
+      void loaded.trouble.then((why) => frame.replaceChildren(...(why === null ? shown() : [why])));
+    }
+    return frame;
+  }
+
+  /** Until all of these can be drawn. */
+  async ready(targets: readonly WrittenTarget[]): Promise<void> {
+    const all = targets.map(async (target) => {
+      const destination = destinationOf(target, this.#note);
+      const loaded = destination?.to === 'note' ? this.#load(target, destination.names) : undefined;
+      if ((await loaded?.trouble) !== null) return;
+      const images = (loaded?.pictures ?? []).filter((one) => typeof one !== 'string');
+      await Promise.all(images.map((one) => one.decode().catch(() => undefined)));
+    });
+    await Promise.race([Promise.all(all), new Promise((resolve) => setTimeout(resolve, PRINT_WAIT_MS))]);
+  }
+
+  close(): void {
+    for (const { pictures } of this.#loaded.values())
+      for (const one of pictures) if (typeof one !== 'string') URL.revokeObjectURL(one.src);
+    this.#loaded.clear();
+  }
+
+  #load({ target }: WrittenTarget, names: readonly KeyName[]): Loaded {
+    const known = this.#loaded.get(target);
+    if (known !== undefined) return known;
+    const unread = (error: unknown): string =>
+      `The picture “${visible(target)}” cannot be shown now. ${messageOf(error)}`;
+    const trouble = this.#fetch(names).then(async (found) => {
+      if (found.length === 0) return `There is no picture “${visible(target)}”.`;
+      if (found.every((one) => one instanceof Error)) return unread(found[0]);
+      loaded.pictures = await Promise.all(
+        found.map(async (one) =>
+          one instanceof Error
+            ? unread(one)
+            : previewUrl(one).then((src) => Object.assign(new Image(), { src }), unread),
+        ),
+      );
+      return null;
+    }, unread);
+    const loaded: Loaded = { pictures: [], trouble };
+    this.#loaded.set(target, loaded);
+    // Somebody may bring it: it is looked for again when it is drawn next.
+    void trouble.then((why) => why !== null && this.#loaded.delete(target));
+    return loaded;
+  }
+
+  async #fetch(names: readonly KeyName[]): Promise<readonly (Blob | Error)[]> {
+    for (const name of names) {
+      const found = await fetchPictures(this.#client, name);
+      if (found.length > 0) return found;
+    }
+    return [];
+  }
+
+  /** To show a picture of the web would tell its host who reads the note, and when. */
+  #elsewhere(url: string | undefined, target: WrittenTarget, words: string): HTMLElement {
+    const link = document.createElement('span');
+    link.textContent =
+      url === undefined ? words || visible(target.target) : `${words || 'Picture'} (on ${new URL(url).host})`;
+    if (url === undefined) return link;
+    link.className = 'note-link note-link-closed';
+    link.title = url;
+    link.addEventListener('click', () => this.#follow(target));
+    return link;
+  }
+}

@@ -1,0 +1,57 @@
+/** Pictures under keys, for notes, records and previews. Nothing in them runs: a browser only draws what is in an `<img>`. */
+import type { KeyName, Sibling } from '../../../main/contract/index.ts';
+import { essenceOf } from '../../../main/shared/content-type.ts';
+import type { Client } from '../../client/client.ts';
+import { readKey } from '../../client/reading.ts';
+import { fetchFile } from './fetch-file.ts';
+import { isPicture } from './kinds.ts';
+
+/** A larger one would take the memory of the page. */
+export const PICTURE_BYTES_MAX = 64 * 1024 * 1024;
+
+/** Content type of the file itself, where the version is one. */
+export function typeOf({ file, contentType }: Pick<Sibling, 'file' | 'contentType'>): string {
+  return essenceOf(file?.contentType ?? contentType);
+}
+
+/**
+ * The pictures under a key, the newest first. There are several where devices that were apart gave them one name: nobody
+ * knows which of them a note means. Show one with `previewUrl`, and revoke that when it goes.
+ * @returns an error in the place of one that cannot be shown now.
+ * @throws CallError when the key cannot be read now.
+ */
+export async function fetchPictures(client: Client, name: KeyName): Promise<readonly (Blob | Error)[]> {
+  const { siblings } = await readKey(client, name);
+  const versions = siblings
+    .filter((version) => !version.deleted && isPicture(typeOf(version)))
+    .toSorted((a, b) => b.writtenAt.localeCompare(a.writtenAt));
+  const found = await Promise.all(
+    versions.map((version) =>
+      fetchVersion(client, name, version).catch((error: unknown) =>
+        error instanceof Error ? error : new Error(String(error)),
+      ),
+    ),
+  );
+  const different: (Blob | Error)[] = [];
+  for (const one of found) if (!(await includes(different, one))) different.push(one);
+  return different;
+}
+
+async function fetchVersion(client: Client, name: KeyName, version: Sibling): Promise<Blob> {
+  if ((version.file?.size ?? 0) > PICTURE_BYTES_MAX)
+    throw new Error('It is too large for a page: open it in its folder.');
+  return fetchFile(client, name, version, typeOf(version));
+}
+
+/** The same picture may have been added on two devices. */
+async function includes(pictures: readonly (Blob | Error)[], wanted: Blob | Error): Promise<boolean> {
+  if (wanted instanceof Error) return false;
+  for (const one of pictures) {
+    if (one instanceof Error || one.size !== wanted.size) continue;
+    const [some, others] = await Promise.all(
+      [one, wanted].map(async (blob) => new Uint8Array(await blob.arrayBuffer())),
+    );
+    if (some?.every((byte, at) => byte === others?.[at]) === true) return true;
+  }
+  return false;
+}

@@ -1,0 +1,218 @@
+/** Files on their way into a folder: one after the other, each stopped and continued by itself. */
+import type { KeyName } from '../../../main/contract/index.ts';
+import type { DroppedFile } from './dropped-files.ts';
+import { contentTypeOf } from './file-type.ts';
+import { freeKey } from '../../client/free-key.ts';
+import { GONE_AFTER_MS, type LeftUpload, type LeftUploads, SEEN_EVERY_MS } from './left-uploads.ts';
+import { onceReached } from './once-reached.ts';
+import { sendFile } from './send-file.ts';
+import { newWriteId } from '../../../main/shared/write-id.ts';
+import { visible } from '../../../main/shared/visible.ts';
+import { messageOf, type Client } from '../../client/client.ts';
+import { FIRST_FOLDER } from '../../client/key-name.ts';
+import { createContext } from 'svelte';
+
+/** `stopped`: by a person. `lost`: an earlier window has ended, and its file has to be chosen again. */
+export type UploadStage = 'waiting' | 'sending' | 'stopped' | 'failed' | 'lost' | 'done';
+
+export interface Upload {
+  readonly id: number;
+  /** Of the file, with the folder that it was dropped with. */
+  readonly title: string;
+  readonly size: number;
+  readonly sent: number;
+  readonly stage: UploadStage;
+  /** Where it goes; `null` before its turn has come. */
+  readonly name: KeyName | null;
+  readonly trouble: string;
+}
+
+/** Where files go that are dropped or pasted. */
+export interface Place {
+  readonly bucket: string;
+  /** Ends with a slash, or is empty. */
+  readonly folder: string;
+}
+
+const FIRST_PLACE: Place = { bucket: FIRST_FOLDER, folder: '' };
+
+interface Job extends Place {
+  readonly id: number;
+  readonly dropped: DroppedFile;
+  /** Of all attempts: one whose answer was lost makes no second version. */
+  readonly writeId: string;
+  readonly stop: AbortController;
+}
+
+export interface UploadsInit {
+  readonly client: Client;
+  readonly beginBucket: (bucket: string) => Promise<void>;
+  /** There is no folder that somebody could open. */
+  readonly isWithoutFolders: () => boolean;
+  /** What earlier windows were adding when they ended. */
+  readonly left?: LeftUploads;
+}
+
+export class Uploads {
+  readonly #init: UploadsInit;
+  readonly #jobs = new Map<number, Job>();
+  readonly #lost = new Map<number, LeftUpload>();
+  /** Files on their way into notes and records, which show them. */
+  readonly #attached = new Set<LeftUpload>();
+  #attaching = $state(0);
+  #lastId = 0;
+  #isSending = false;
+  #keeping: ReturnType<typeof setInterval> | undefined;
+  /** Asks for files; set by what holds the dialog. */
+  choose: () => void = () => undefined;
+  all = $state.raw<readonly Upload[]>([]);
+  #inSight = $state.raw<Place | null>(null);
+  /** The folder on the screen, or the one that a team's first file begins; `null`: there are folders, and none is open. */
+  readonly place = $derived.by(() => this.#inSight ?? (this.#init.isWithoutFolders() ? FIRST_PLACE : null));
+
+  readonly isBusy = $derived(
+    this.all.some(({ stage }) => stage === 'waiting' || stage === 'sending') || this.#attaching > 0,
+  );
+
+  constructor(init: UploadsInit) {
+    this.#init = init;
+    this.#takeLeft();
+    // A window that was closed a moment ago may still be there.
+    if (init.left !== undefined) setTimeout(() => this.#takeLeft(), GONE_AFTER_MS);
+  }
+
+  /** A folder is on the screen, until what is answered is called. */
+  look(place: Place): () => void {
+    this.#inSight = place;
+    return () => {
+      if (this.#inSight === place) this.#inSight = null;
+    };
+  }
+
+  add({ bucket, folder }: Place, files: readonly DroppedFile[]): void {
+    for (const dropped of files) {
+      const again = [...this.#lost].find(([, { title, size }]) => title === dropped.path && size === dropped.file.size);
+      if (again !== undefined) this.dismiss(again[0]);
+      const id = ++this.#lastId;
+      this.#jobs.set(id, { id, bucket, folder, dropped, writeId: newWriteId(), stop: new AbortController() });
+      this.all = [
+        ...this.all,
+        { id, title: dropped.path, size: dropped.file.size, sent: 0, stage: 'waiting', name: null, trouble: '' },
+      ];
+    }
+    this.#keep();
+    void this.#goOn();
+  }
+
+  /** A file goes into a note: if this window ends before what is answered is called, the next one names it. */
+  attaching(file: LeftUpload): () => void {
+    this.#attached.add(file);
+    this.#attaching = this.#attached.size;
+    this.#keep();
+    return () => {
+      this.#attached.delete(file);
+      this.#attaching = this.#attached.size;
+      this.#keep();
+    };
+  }
+
+  /** What has arrived stays there for when it goes on. */
+  stop(id: number): void {
+    this.#jobs.get(id)?.stop.abort();
+    this.#change(id, { stage: 'stopped' });
+  }
+
+  /** Only what is missing is sent. */
+  resume(id: number): void {
+    const job = this.#jobs.get(id);
+    if (job === undefined) return;
+    this.#jobs.set(id, { ...job, stop: new AbortController() });
+    this.#change(id, { stage: 'waiting', trouble: '' });
+    void this.#goOn();
+  }
+
+  /** Takes it off the list. */
+  dismiss(id: number): void {
+    this.stop(id);
+    this.#jobs.delete(id);
+    this.#lost.delete(id);
+    this.all = this.all.filter((upload) => upload.id !== id);
+    this.#keep();
+  }
+
+  dismissDone(): void {
+    for (const { id, stage } of this.all) if (stage === 'done') this.dismiss(id);
+  }
+
+  #takeLeft(): void {
+    for (const left of this.#init.left?.take(Date.now()) ?? []) {
+      const { title, size, bucket } = left;
+      const trouble = `Ringleaf was closed before all of it was there. Add it to “${visible(bucket)}” again: it goes on from there.`;
+      const id = ++this.#lastId;
+      this.#lost.set(id, left);
+      this.all = [...this.all, { id, title, size, sent: 0, stage: 'lost', name: null, trouble }];
+    }
+    this.#keep();
+  }
+
+  /** For the next window, should this one end. */
+  #keep(): void {
+    const { left } = this.#init;
+    if (left === undefined) return;
+    const listed = this.all.flatMap(({ id, title, size, stage }) => {
+      const bucket = (this.#jobs.get(id) ?? this.#lost.get(id))?.bucket;
+      return stage === 'done' || bucket === undefined ? [] : [{ title, size, bucket }];
+    });
+    const files = [...listed, ...this.#attached];
+    left.keep(files, Date.now());
+    if (files.length > 0) this.#keeping ??= setInterval(() => this.#keep(), SEEN_EVERY_MS);
+    else {
+      clearInterval(this.#keeping);
+      this.#keeping = undefined;
+    }
+  }
+
+  async #goOn(): Promise<void> {
+    if (this.#isSending) return;
+    this.#isSending = true;
+    for (let next = this.#next(); next !== undefined; next = this.#next()) await this.#send(next);
+    this.#isSending = false;
+  }
+
+  #next(): Job | undefined {
+    const waiting = this.all.find(({ stage }) => stage === 'waiting');
+    return waiting && this.#jobs.get(waiting.id);
+  }
+
+  async #send({ id, bucket, folder, dropped: { file, path }, writeId, stop }: Job): Promise<void> {
+    const { client, beginBucket } = this.#init;
+    const change = (to: Partial<Upload>): void => {
+      if (!stop.signal.aborted) this.#change(id, to);
+    };
+    change({ stage: 'sending' });
+    try {
+      await onceReached(() => beginBucket(bucket), stop.signal).catch(() => undefined);
+      const known = this.all.find((upload) => upload.id === id)?.name;
+      const name = known ?? {
+        bucket,
+        key: await onceReached(() => freeKey(client, bucket, folder + path), stop.signal),
+      };
+      change({ name });
+      const sending = { name, file, contentType: contentTypeOf(file), writeId };
+      await onceReached(
+        () => sendFile(client, sending, { signal: stop.signal, onProgress: (sent) => change({ sent }) }),
+        stop.signal,
+      );
+      change({ stage: 'done', sent: file.size });
+      this.#keep();
+    } catch (error) {
+      change({ stage: 'failed', trouble: messageOf(error) });
+    }
+  }
+
+  #change(id: number, to: Partial<Upload>): void {
+    this.all = this.all.map((upload) => (upload.id === id && upload.stage !== 'done' ? { ...upload, ...to } : upload));
+  }
+}
+
+export const [getUploads, setUploads] = createContext<Uploads>();

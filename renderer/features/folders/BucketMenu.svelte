@@ -1,0 +1,143 @@
+<script lang="ts">
+  /** Actions for a whole folder. */
+  import {
+    Ellipsis,
+    FileInput,
+    FileOutput,
+    FilePlus2,
+    FileSpreadsheet,
+    History,
+    PencilLine,
+    SlidersHorizontal,
+    Table2,
+    Trash2,
+  } from '@lucide/svelte';
+  import { DropdownMenu } from 'bits-ui';
+  import Kbd from '../../ui/Kbd.svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { folderActions, type FolderAction } from './folder-actions.ts';
+  import { getUploads } from '../files/uploads.svelte.ts';
+
+  interface Props {
+    bucket: string;
+  }
+  let { bucket }: Props = $props();
+  const app = getApp();
+  const uploads = getUploads();
+  const ICONS: Readonly<Record<FolderAction['id'], typeof History>> = {
+    'rename-folder': PencilLine,
+    'open-back': History,
+    'open-trash': Trash2,
+    'bucket-settings': SlidersHorizontal,
+  };
+</script>
+
+<DropdownMenu.Root>
+  <DropdownMenu.Trigger
+    class="menu-trigger"
+    aria-label="More of this folder"
+    title="More of this folder"
+    data-testid="bucket-menu"
+  >
+    <Ellipsis size={16} aria-hidden="true" />
+  </DropdownMenu.Trigger>
+  <!-- In its place on the page, so that it belongs to the list to ears too. -->
+  <DropdownMenu.Portal disabled>
+    <DropdownMenu.Content
+      class="menu"
+      align="end"
+      sideOffset={4}
+      collisionPadding={12}
+      strategy="fixed"
+      data-testid="bucket-menu-items"
+    >
+      <DropdownMenu.Item class="menu-item" data-testid="open-add-files" onSelect={() => uploads.choose()}>
+        <FilePlus2 size={16} aria-hidden="true" />Add files…
+      </DropdownMenu.Item>
+      {#if !app.isPhone}
+        <DropdownMenu.Item class="menu-item" data-testid="open-export" onSelect={() => app.overlays.show('export')}>
+          <FileOutput size={16} aria-hidden="true" />Export…
+        </DropdownMenu.Item>
+        <DropdownMenu.Item class="menu-item" data-testid="open-import" onSelect={() => app.overlays.show('import')}>
+          <FileInput size={16} aria-hidden="true" />Import a file…
+        </DropdownMenu.Item>
+        <DropdownMenu.Separator class="menu-line" />
+        <DropdownMenu.Item class="menu-item" data-testid="open-sheet" onSelect={() => app.overlays.showSheet(bucket)}>
+          <FileSpreadsheet size={16} aria-hidden="true" />Import a spreadsheet…
+        </DropdownMenu.Item>
+        <DropdownMenu.Item class="menu-item" data-testid="save-csv" onSelect={() => app.overlays.showExport('csv')}>
+          <Table2 size={16} aria-hidden="true" />Save as CSV…
+        </DropdownMenu.Item>
+        <DropdownMenu.Item class="menu-item" data-testid="save-xlsx" onSelect={() => app.overlays.showExport('xlsx')}>
+          <Table2 size={16} aria-hidden="true" />Save as Excel…
+        </DropdownMenu.Item>
+        <DropdownMenu.Separator class="menu-line" />
+        {#each folderActions(app, bucket) as { id, label, key, run } (id)}
+          {@const Icon = ICONS[id]}
+          <DropdownMenu.Item class="menu-item" data-testid={id} onSelect={run}>
+            <Icon size={16} aria-hidden="true" />{label}{#if key !== undefined}<span class="key">
+                <Kbd keys={[key]} />
+              </span>{/if}
+          </DropdownMenu.Item>
+        {/each}
+      {/if}
+    </DropdownMenu.Content>
+  </DropdownMenu.Portal>
+</DropdownMenu.Root>
+
+<style>
+  :global(.menu-trigger) {
+    display: inline-grid;
+    flex: none;
+    place-items: center;
+    width: var(--control-height);
+    height: var(--control-height);
+    border: 0;
+    border-radius: var(--radius-m);
+    background: none;
+    color: var(--text-muted);
+    cursor: pointer;
+  }
+  :global(.menu-trigger:hover),
+  :global(.menu-trigger[data-state='open']) {
+    background: var(--surface-hover);
+    color: var(--text);
+  }
+  :global(.menu) {
+    z-index: 30;
+    min-width: 14rem;
+    padding: var(--space-1);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface-raised);
+    box-shadow: var(--shadow-l);
+  }
+  :global(.menu:focus-visible) {
+    box-shadow: var(--shadow-l);
+  }
+  :global(.menu-item) {
+    display: flex;
+    align-items: center;
+    gap: var(--space-3);
+    min-height: var(--control-height);
+    padding: 0 var(--space-3);
+    border-radius: var(--radius-m);
+    outline: none;
+    cursor: pointer;
+  }
+  :global(.menu-item[data-highlighted]) {
+    background: var(--surface-selected);
+    box-shadow: none;
+  }
+  :global(.menu-item svg) {
+    color: var(--text-muted);
+  }
+  :global(.menu-line) {
+    height: 1px;
+    margin: var(--space-1) 0;
+    background: var(--line);
+  }
+  .key {
+    margin-left: auto;
+  }
+</style>

@@ -1,0 +1,47 @@
+<script lang="ts">
+  /** How many copies of a record are on disk, as its holders have just said: a sign that is seen where some are missing. */
+  import { CheckCheck, HardDrive, ShieldCheck } from '@lucide/svelte';
+  import { isEnough, summaryWords, type CopySummary } from '../copies/copy-rows.ts';
+
+  interface Props {
+    sum: CopySummary;
+  }
+  let { sum }: Props = $props();
+
+  const kind = $derived(isEnough(sum.held, sum.wanted) ? 'whole' : sum.held > 1 ? 'some' : 'few');
+  const icons = { whole: ShieldCheck, some: CheckCheck, few: HardDrive };
+  const Icon = $derived(icons[kind]);
+</script>
+
+<span
+  class={['mark', kind]}
+  title={`${summaryWords(sum)} Where they are: c`}
+  data-testid="copies-mark"
+  data-kind={kind}
+>
+  <Icon size={12} aria-hidden="true" /><span class="visually-hidden">, {summaryWords(sum)}</span>
+</span>
+
+<style>
+  .mark {
+    display: inline-flex;
+    align-items: center;
+    gap: 0.1875rem;
+    font-size: var(--size-xs);
+    font-variant-numeric: tabular-nums;
+  }
+  /* Nothing to tell: it is there for whoever points at the row. */
+  .whole {
+    color: var(--text-muted);
+    opacity: 0;
+  }
+  :global(:is(.row:hover, .row.selected)) .whole {
+    opacity: 1;
+  }
+  .some {
+    color: var(--info);
+  }
+  .few {
+    color: var(--warn);
+  }
+</style>

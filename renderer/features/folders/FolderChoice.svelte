@@ -1,0 +1,50 @@
+<script lang="ts">
+  /** Where the menu has no room for folders, they are chosen beside what is in them. Before the heading that it stands for. */
+  import { visible } from '../../../main/shared/visible.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+
+  interface Props {
+    bucket: string;
+  }
+  let { bucket }: Props = $props();
+  const app = getApp();
+</script>
+
+<label>
+  <span class="visually-hidden">Folder</span>
+  <select
+    value={bucket}
+    onchange={({ currentTarget }) => app.router.go({ screen: 'keys', bucket: currentTarget.value })}
+    data-testid="folder-choice"
+  >
+    {#each [...new Set([...(app.buckets ?? []), bucket])] as name (name)}<option value={name}>
+        {visible(name)}
+      </option>{/each}
+  </select>
+</label>
+
+<style>
+  label {
+    display: none;
+  }
+  select {
+    width: 100%;
+    height: var(--control-height);
+    padding: 0 var(--space-2);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    font-weight: var(--weight-strong);
+  }
+  @media (max-width: 52rem) {
+    label {
+      display: block;
+      flex: 1;
+      min-width: 0;
+    }
+    label + :global(h2) {
+      position: absolute;
+      clip-path: inset(50%);
+    }
+  }
+</style>

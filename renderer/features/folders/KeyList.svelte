@@ -1,0 +1,189 @@
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import type { KeyName } from '../../../main/contract/index.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { linkTo } from '../../../main/shared/links/targets.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { BucketBrowser } from './bucket-browser.svelte.ts';
+  import type { Deletion } from '../history/deletion.svelte.ts';
+  import type { FolderView } from '../table/folder-view.svelte.ts';
+  import { isFolder, type ListEntry } from '../../client/key-tree.ts';
+  import { notify } from '../../ui/notices.ts';
+  import { ListCopies } from '../copies/list-copies.svelte.ts';
+  import { ListLines } from './list-lines.svelte.ts';
+  import { isForScreen } from '../../context/shortcuts.ts';
+  import { fetchEditors } from '../editor/chunks.ts';
+  import KeyListHeader from './KeyListHeader.svelte';
+  import CopiesPopover from '../copies/CopiesPopover.svelte';
+  import KeyMenu, { type MenuItem } from './KeyMenu.svelte';
+  import KeyRows from './KeyRows.svelte';
+  import { getUploads } from '../files/uploads.svelte.ts';
+
+  interface Props {
+    bucket: string;
+    openKey: string | undefined;
+    folder: FolderView;
+    deletion: Deletion;
+  }
+  let { bucket, openKey, folder, deletion }: Props = $props();
+
+  const app = getApp();
+  const uploads = getUploads();
+  const browser = untrack(() => new BucketBrowser(app, bucket));
+  onDestroy(() => browser.close());
+  const lines = untrack(() => new ListLines(app.client, bucket));
+  onDestroy(() => lines.close());
+  const copies = untrack(
+    () =>
+      new ListCopies(
+        { api: app.client, onEvent: (handler) => app.onEvent(handler), isHidden: () => document.hidden },
+        bucket,
+      ),
+  );
+  onDestroy(() => copies.close());
+  let searchField = $state<HTMLInputElement>();
+  /** The key whose copies are looked at. */
+  let copiesOf = $state<string | null>(null);
+
+  function open(entry: ListEntry): void {
+    if (isFolder(entry)) browser.enter(entry.path);
+    else app.router.go({ screen: 'keys', bucket, key: entry.key });
+  }
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (!isForScreen(app, event)) return;
+    if (act(event)) event.preventDefault();
+  }
+
+  /** The key that is selected; a folder is none. */
+  const selectedKey = $derived(browser.selected === null || isFolder(browser.selected) ? null : browser.selected.key);
+
+  const STEPS: Readonly<Record<string, number>> = { j: 1, ArrowDown: 1, k: -1, ArrowUp: -1 };
+
+  /** True when the key meant something here. */
+  function act(event: KeyboardEvent): boolean {
+    const elsewhere = event.target instanceof Element && event.target.closest('button, a') !== null;
+    const { selected } = browser;
+    const by = STEPS[event.key];
+    if (by !== undefined) browser.select(browser.selectedIndex + by);
+    else if (event.key === 'Home') browser.select(0);
+    else if (event.key === 'End') void browser.selectLast();
+    else if (event.key === '/') searchField?.focus();
+    else if (event.key === 'd') app.router.go({ screen: 'trash', bucket });
+    else if (event.key === 'c' && selectedKey !== null) copiesOf = selectedKey;
+    else if (event.key === 'n') app.overlays.showNewKey(bucket, null, browser.folder);
+    else if (event.key === 'F2' && openKey === undefined) move();
+    else if (event.key === 'Backspace' && browser.folder !== '') browser.leave();
+    else if (event.key === 'Enter' && selected !== null && !elsewhere) open(selected);
+    else if (event.key === 'Delete' && selectedKey !== null) deletion.ask({ bucket, key: selectedKey });
+    else return false;
+    return true;
+  }
+
+  const menu = $derived.by((): readonly MenuItem[] => {
+    const { selected } = browser;
+    if (selected === null) return [];
+    const opening = { id: 'open', label: 'Open', key: 'Enter', run: () => open(selected) };
+    const renaming = { id: 'rename', label: 'Rename or move…', key: 'F2', run: move };
+    if (isFolder(selected)) return [opening, renaming];
+    const name = { bucket, key: selected.key };
+    return [
+      opening,
+      renaming,
+      { id: 'copy-link', label: 'Copy link', run: () => void copyLink(name) },
+      { id: 'copies', label: 'Where its copies are', key: 'c', run: () => (copiesOf = name.key) },
+      { id: 'delete', label: 'Delete…', key: 'Del', run: () => deletion.ask(name) },
+    ];
+  });
+
+  function pick(target: Element): boolean {
+    const row = target.closest<HTMLElement>('[role=option]');
+    const index = browser.entries.findIndex(
+      (entry) => (isFolder(entry) ? entry.path : entry.key) === row?.dataset['key'],
+    );
+    if (index >= 0) browser.select(index);
+    return index >= 0;
+  }
+
+  /** As any note can have it. */
+  async function copyLink(name: KeyName): Promise<void> {
+    try {
+      await navigator.clipboard.writeText(linkTo(name, { bucket: '', key: '' }));
+      notify('success', 'Copied. Paste it into a note.');
+    } catch {
+      notify('error', 'The link could not be copied.');
+    }
+  }
+
+  /** Outside edge: files that are dropped anywhere go where one looks. */
+  $effect(() => uploads.look({ bucket, folder: browser.folder }));
+  function move(): void {
+    const { selected } = browser;
+    if (selected !== null)
+      app.moves.ask({ bucket, key: isFolder(selected) ? selected.path : selected.key, isFolder: isFolder(selected) });
+  }
+
+  /** Outside edge: the first answer says what the folder is. A record that is open already was asked for beside its list. */
+  $effect(() => {
+    if (!browser.loading) untrack(() => void browser.readWhole());
+  });
+  /** Outside edge: after the rows comes what one of them opens with. */
+  $effect(() => {
+    if (!browser.loading) fetchEditors();
+  });
+  $effect(() => {
+    if (!browser.loading && openKey === undefined) folder.settle(browser.entries);
+  });
+  $effect(() =>
+    app.actions.offer([
+      {
+        id: 'copies',
+        label: 'Where the copies of the chosen note are',
+        detail: 'Notes & lists',
+        can: () => selectedKey !== null,
+        run: () => (copiesOf = selectedKey),
+      },
+      {
+        id: 'move',
+        label: 'Rename or move what is chosen',
+        detail: 'Notes & lists',
+        can: () => browser.selected !== null,
+        run: move,
+      },
+      {
+        id: 'folder-above',
+        label: 'Folder above',
+        detail: 'Notes & lists',
+        can: () => browser.folder !== '',
+        run: () => browser.leave(),
+      },
+    ]),
+  );
+</script>
+
+<svelte:window {onkeydown} />
+
+<section class="key-list" aria-label={`Notes in ${visible(bucket)}`} data-testid="key-list">
+  <KeyListHeader {browser} {folder} bind:searchField />
+  <KeyMenu items={menu} onPick={pick}>
+    <KeyRows {browser} {copies} {lines} {openKey} onOpen={open} onCopies={(key) => (copiesOf = key)} />
+  </KeyMenu>
+  {#if copiesOf !== null}
+    {@const key = copiesOf}
+    <CopiesPopover
+      {bucket}
+      entryKey={key}
+      anchor={`[data-testid=key-row][data-key=${CSS.escape(key)}]`}
+      onClose={() => (copiesOf = null)}
+    />
+  {/if}
+</section>
+
+<style>
+  .key-list {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+    border-right: 1px solid var(--line);
+  }
+</style>

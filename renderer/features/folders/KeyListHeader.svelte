@@ -1,0 +1,115 @@
+<script lang="ts">
+  import { ChevronLeft, Plus } from '@lucide/svelte';
+  import IconButton from '../../ui/IconButton.svelte';
+  import Kbd from '../../ui/Kbd.svelte';
+  import SearchField from '../../ui/SearchField.svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { titleOf } from '../files/file-title.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import type { BucketBrowser } from './bucket-browser.svelte.ts';
+  import type { FolderView } from '../table/folder-view.svelte.ts';
+  import PhotoButton from '../files/PhotoButton.svelte';
+  import BucketMenu from './BucketMenu.svelte';
+  import FolderChoice from './FolderChoice.svelte';
+  import ViewSwitch from './ViewSwitch.svelte';
+  import { getUploads } from '../files/uploads.svelte.ts';
+
+  interface Props {
+    browser: BucketBrowser;
+    folder: FolderView;
+    searchField: HTMLInputElement | undefined;
+  }
+  let { browser, folder, searchField = $bindable() }: Props = $props();
+  const app = getApp();
+  const uploads = getUploads();
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.key === 'Escape') browser.setSearch('');
+    if (event.key === 'ArrowDown') browser.select(0);
+    if (event.key === 'Escape' || event.key === 'ArrowDown' || event.key === 'Enter') {
+      searchField?.blur();
+      event.preventDefault();
+    }
+  }
+</script>
+
+<header>
+  <div class="top">
+    {#if browser.folder !== ''}
+      <IconButton label="Folder above" data-testid="folder-up" onclick={() => browser.leave()}>
+        <ChevronLeft />
+      </IconButton>
+    {/if}
+    <FolderChoice bucket={browser.bucket} />
+    <h2>
+      {visible(browser.bucket)}{#if browser.folder !== ''}<span class="folder" data-testid="folder">
+          /{visible(browser.folder)}
+        </span>{/if}
+    </h2>
+    {#if app.isPhone}<PhotoButton
+        onPhoto={(photos) =>
+          uploads.add(
+            { bucket: browser.bucket, folder: browser.folder },
+            photos.map((file) => ({ file, path: titleOf(file) })),
+          )}
+      />{/if}
+    <IconButton
+      label="New note"
+      title="New note (n)"
+      data-testid="new-key"
+      onclick={() => app.overlays.showNewKey(browser.bucket, null, browser.folder)}
+    >
+      <Plus />
+    </IconButton>
+    <ViewSwitch {folder} />
+    <BucketMenu bucket={browser.bucket} />
+  </div>
+  <div class="search">
+    <SearchField
+      label="Find in this folder"
+      bind:field={searchField}
+      bind:value={() => browser.search, (text) => browser.setSearch(text)}
+      {onkeydown}
+      placeholder="Find in this folder"
+      data-testid="key-search"
+    >
+      <Kbd keys={['/']} />
+    </SearchField>
+  </div>
+</header>
+
+<style>
+  header {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
+    padding: var(--space-3) var(--space-3) var(--space-3) var(--space-4);
+    border-bottom: 1px solid var(--line);
+  }
+  .top {
+    display: flex;
+    align-items: center;
+    gap: var(--space-1);
+    min-height: var(--control-height);
+  }
+  h2 {
+    flex: 1;
+    overflow: hidden;
+    font-size: var(--size-l);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .folder {
+    color: var(--text-muted);
+    font-weight: 400;
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    header {
+      gap: var(--space-2);
+      padding: var(--space-2) var(--space-2) var(--space-2) var(--space-3);
+    }
+    .search {
+      margin-right: var(--space-1);
+    }
+  }
+</style>

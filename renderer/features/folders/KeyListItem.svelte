@@ -1,0 +1,202 @@
+<script lang="ts">
+  import { ChevronRight, GitMerge, MapPin } from '@lucide/svelte';
+  import { untrack } from 'svelte';
+  import RelativeTime from '../../context/RelativeTime.svelte';
+  import { sizeWords } from '../../ui/size.ts';
+  import { kindWords } from '../files/kinds.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { writerWords } from '../../client/writer.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { thingOf } from '../../../main/shared/content-type.ts';
+  import type { BucketBrowser } from './bucket-browser.svelte.ts';
+  import { isFolder, type ListEntry } from '../../client/key-tree.ts';
+  import type { ListCopies } from '../copies/list-copies.svelte.ts';
+  import type { ListLines } from './list-lines.svelte.ts';
+  import CopiesMark from './CopiesMark.svelte';
+  import ThingIcon from './ThingIcon.svelte';
+
+  interface Props {
+    entry: ListEntry;
+    browser: BucketBrowser;
+    id: string;
+    selected: boolean;
+    open: boolean;
+    onOpen: () => void;
+    onCopies: () => void;
+    copies: ListCopies;
+    lines: ListLines;
+  }
+  let { entry, browser, id, selected, open, onOpen, onCopies, copies, lines }: Props = $props();
+
+  const app = getApp();
+  const folder = $derived(isFolder(entry) ? entry : null);
+  const row = $derived(isFolder(entry) ? null : entry);
+  const thing = $derived(row === null ? null : thingOf(row.contentType, lines.isChecklist(row)));
+  const kind = $derived(thing ?? 'Folder');
+  const name = $derived(folder?.name ?? browser.nameOf(row?.key ?? ''));
+  /** A file has no words: its size says more than nothing. */
+  const line = $derived(
+    row === null
+      ? undefined
+      : thing === 'Picture' || thing === 'File'
+        ? `${kindWords(row.contentType) ?? kind}, ${sizeWords(row.size)}`
+        : lines.of(row),
+  );
+  const sum = $derived(row === null ? undefined : copies.of(row.key));
+  const inConflict = $derived(
+    folder === null
+      ? (row?.siblings ?? 0) > 1
+      : folder.conflicts > 0 || (folder.isPassed && app.hasConflictIn(browser.bucket, folder.path)),
+  );
+
+  /** A finger goes down to scroll, too. */
+  function readAhead({ button, pointerType }: PointerEvent): void {
+    if (row !== null && !open && button === 0 && pointerType === 'mouse')
+      app.readAhead.begin(app.client, { bucket: browser.bucket, key: row.key }, performance.now());
+  }
+
+  /** Outside edge: while it is in sight its holders are asked, and what stands in it. */
+  $effect(() => {
+    const watched = row;
+    if (watched === null) return undefined;
+    const stops = untrack(() => [copies.watch(watched), lines.watch(watched)]);
+    return () => stops.forEach((stop) => stop());
+  });
+</script>
+
+<!-- Enter opens the selected row: the list that holds the focus hears it. -->
+<!-- svelte-ignore a11y_click_events_have_key_events -->
+<div
+  {id}
+  class={['row', { selected, open }]}
+  role="option"
+  tabindex="-1"
+  aria-selected={selected}
+  aria-current={open ? 'true' : undefined}
+  data-testid={row === null ? 'folder-row' : 'key-row'}
+  data-key={folder?.path ?? row?.key}
+  onpointerdown={readAhead}
+  onclick={onOpen}
+>
+  <span class="icon" title={kind}><ThingIcon thing={kind} /><span class="visually-hidden">{kind}</span></span>
+  <span class="name">{visible(name)}</span>
+  {#if inConflict}
+    <span class="conflict" title="To merge" data-testid="conflict-dot">
+      <GitMerge size={14} aria-hidden="true" /><span class="visually-hidden">to merge</span>
+    </span>
+  {/if}
+  {#if folder !== null}
+    <span class="end">
+      {folder.keys}{folder.isPassed ? '+' : ''}<span class="visually-hidden"> notes</span><ChevronRight
+        size={14}
+        aria-hidden="true"
+      />
+    </span>
+  {:else if row !== null}
+    <span class="end"><RelativeTime at={row.writtenAt} /></span>
+    <span class="detail" title={`Written by ${writerWords(app.writerOf(row.writtenBy))}`} data-testid="key-line">
+      {line ?? ''}
+    </span>
+    <!-- For pointers: on the keyboard it is c. A button within an option would be heard as part of its name. -->
+    <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
+    <span
+      class={['copies', { unknown: sum === undefined }]}
+      title="Where its copies are (c)"
+      aria-hidden={sum === undefined}
+      data-testid="key-copies"
+      onclick={(event) => {
+        event.stopPropagation();
+        onCopies();
+      }}
+    >
+      {#if sum === undefined}<MapPin size={14} aria-hidden="true" />{:else}<CopiesMark {sum} />{/if}
+    </span>
+  {/if}
+</div>
+
+<style>
+  .row {
+    display: grid;
+    grid-template-columns: 1.25rem minmax(0, 1fr) auto auto;
+    column-gap: var(--space-2);
+    align-items: center;
+    margin: 0 var(--space-2);
+    padding: var(--space-2);
+    border-radius: var(--radius-m);
+    cursor: pointer;
+  }
+  .row:hover {
+    background: var(--surface-hover);
+  }
+  .open,
+  .open:hover {
+    background: var(--surface-selected);
+  }
+  .selected {
+    box-shadow: inset 0 0 0 1.5px var(--accent);
+  }
+  .icon {
+    display: grid;
+    color: var(--text-muted);
+  }
+  .name {
+    overflow: hidden;
+    font-weight: var(--weight-medium);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .copies {
+    display: grid;
+    grid-column: 4;
+    justify-self: end;
+    padding: 0 0.125rem;
+    border-radius: var(--radius-s);
+    color: var(--text-muted);
+  }
+  .unknown {
+    padding: 0.125rem;
+    opacity: 0;
+  }
+  .row:hover .unknown,
+  .selected .unknown {
+    opacity: 1;
+  }
+  .copies:hover {
+    background: var(--bg-sunken);
+    color: var(--text);
+  }
+  /* Its menu says it, after a long press. */
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    .copies {
+      pointer-events: none;
+    }
+    .row:hover .unknown,
+    .selected .unknown {
+      opacity: 0;
+    }
+  }
+  .conflict {
+    display: grid;
+    color: var(--conflict);
+  }
+  .end {
+    display: flex;
+    align-items: center;
+    gap: var(--space-1);
+    grid-column: 4;
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+    font-variant-numeric: tabular-nums;
+  }
+  .detail {
+    grid-column: 2 / 4;
+    /* Its words come a moment later, and move nothing. */
+    min-height: 1lh;
+    overflow: hidden;
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+    font-variant-numeric: tabular-nums;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,67 @@
+<script lang="ts">
+  /** What can be done with an entry of a list, where the pointer is. */
+  import { ContextMenu } from 'bits-ui';
+  import type { Snippet } from 'svelte';
+  import Kbd from '../../ui/Kbd.svelte';
+
+  export interface MenuItem {
+    readonly id: string;
+    readonly label: string;
+    readonly key?: string;
+    readonly run: () => void;
+  }
+  interface Props {
+    items: readonly MenuItem[];
+    /** Chooses what is under the pointer; false: there is nothing. */
+    onPick: (target: Element) => boolean;
+    /** It is closed: takes the focus, where the list itself has the keys. */
+    onLeave?: () => void;
+    children: Snippet;
+  }
+  let { items, onPick, onLeave, children }: Props = $props();
+
+  function leave(event: Event): void {
+    if (onLeave === undefined) return;
+    event.preventDefault();
+    onLeave();
+  }
+
+  function pick(event: MouseEvent): void {
+    if (event.target instanceof Element && !onPick(event.target)) event.stopPropagation();
+  }
+</script>
+
+<ContextMenu.Root>
+  <ContextMenu.Trigger>
+    {#snippet child({ props })}
+      <div {...props} class="place" role="presentation" oncontextmenucapture={pick}>{@render children()}</div>
+    {/snippet}
+  </ContextMenu.Trigger>
+  <ContextMenu.Portal disabled>
+    <ContextMenu.Content
+      class="menu"
+      collisionPadding={12}
+      strategy="fixed"
+      data-testid="key-menu"
+      onCloseAutoFocus={leave}
+    >
+      {#each items as { id, label, key, run } (id)}
+        <ContextMenu.Item class="menu-item" data-testid="menu-{id}" onSelect={run}>
+          {label}{#if key !== undefined}<span class="key"><Kbd keys={[key]} /></span>{/if}
+        </ContextMenu.Item>
+      {/each}
+    </ContextMenu.Content>
+  </ContextMenu.Portal>
+</ContextMenu.Root>
+
+<style>
+  .place {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-height: 0;
+  }
+  .key {
+    margin-left: auto;
+  }
+</style>

@@ -1,0 +1,171 @@
+<script lang="ts">
+  import { FilePlus, Image, SearchX, TriangleAlert } from '@lucide/svelte';
+  import { Virtualizer } from 'virtua/svelte';
+  import Button from '../../ui/Button.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import type { BucketBrowser } from './bucket-browser.svelte.ts';
+  import { idOf, isFolder, type ListEntry } from '../../client/key-tree.ts';
+  import type { ListCopies } from '../copies/list-copies.svelte.ts';
+  import type { ListLines } from './list-lines.svelte.ts';
+  import KeyListItem from './KeyListItem.svelte';
+  import RemoveFolder from './RemoveFolder.svelte';
+  import Unanswered from '../../context/Unanswered.svelte';
+
+  interface Props {
+    browser: BucketBrowser;
+    openKey: string | undefined;
+    onOpen: (entry: ListEntry) => void;
+    onCopies: (key: string) => void;
+    copies: ListCopies;
+    lines: ListLines;
+  }
+  let { browser, openKey, onOpen, onCopies, copies, lines }: Props = $props();
+
+  const app = getApp();
+  const NEAR_END_PX = 400;
+  const MARGIN_PX = 8;
+  let list = $state<Virtualizer<ListEntry>>();
+
+  function loadNearEnd(): void {
+    if (list === undefined) return;
+    const left = list.getScrollSize() - list.getScrollOffset() - list.getViewportSize();
+    if (left < NEAR_END_PX) void browser.loadMore();
+  }
+
+  /** Outside edge: the scroller follows the selection, and short lists fetch on. */
+  $effect(() => {
+    if (browser.selectedIndex >= 0) list?.scrollToIndex(browser.selectedIndex, { align: 'nearest' });
+  });
+  $effect(() => {
+    if (!browser.loading && browser.error === null && browser.entries.length > 0) loadNearEnd();
+  });
+</script>
+
+{#if browser.entries.length > 0}
+  <div
+    class="rows"
+    role="listbox"
+    tabindex="0"
+    aria-label="Notes"
+    aria-activedescendant={browser.selected === null ? undefined : `entry-${browser.selectedIndex}`}
+    data-testid="key-rows"
+  >
+    <Virtualizer bind:this={list} data={browser.entries} getKey={idOf} startMargin={MARGIN_PX} onscroll={loadNearEnd}>
+      {#snippet children(entry: ListEntry, index: number)}
+        <KeyListItem
+          {entry}
+          {browser}
+          {copies}
+          {lines}
+          id={`entry-${index}`}
+          selected={index === browser.selectedIndex}
+          open={!isFolder(entry) && entry.key === openKey}
+          onOpen={() => {
+            browser.select(index);
+            onOpen(entry);
+          }}
+          onCopies={() => {
+            browser.select(index);
+            if (!isFolder(entry)) onCopies(entry.key);
+          }}
+        />
+      {/snippet}
+    </Virtualizer>
+  </div>
+{:else if browser.loading || browser.finding || browser.error !== null}
+  <Unanswered
+    waiting="Reading the notes…"
+    title="The notes could not be read"
+    trouble={browser.error}
+    onRetry={() => void browser.reload()}
+    busy={browser.loading || browser.finding}
+  />
+{:else if browser.search !== ''}
+  <EmptyState
+    title={browser.isSearched ? 'Nothing found' : 'Nothing found yet'}
+    text={browser.isSearched
+      ? `No title in this folder has “${visible(browser.search)}” in it, and none of its texts on this device.`
+      : `No title begins with “${visible(browser.search)}”. Not all texts can be searched yet: try again in a minute.`}
+  >
+    {#snippet icon()}<SearchX />{/snippet}
+    {#snippet action()}<Button onclick={() => browser.setSearch('')}>Show all notes</Button>{/snippet}
+  </EmptyState>
+{:else}
+  <EmptyState title="Nothing here yet" text="What you write here is on your teammates' devices a moment later.">
+    {#snippet icon()}<FilePlus />{/snippet}
+    {#snippet action()}
+      <Button variant="primary" onclick={() => app.overlays.showNewKey(browser.bucket, null, browser.folder)}>
+        New note
+      </Button>
+      {#if browser.folder === ''}<RemoveFolder bucket={browser.bucket} />{/if}
+    {/snippet}
+  </EmptyState>
+{/if}
+{#if browser.search !== '' && browser.entries.length > 0 && (browser.isMoreFound || !browser.isSearched)}
+  <p class="partial in-notes" role="status" data-testid="keys-more-found">
+    {browser.isMoreFound
+      ? 'More notes have these words than are listed: one more word finds them.'
+      : 'Not all texts can be searched yet: there may be more in a minute.'}
+  </p>
+{/if}
+{#if browser.inNotes > 0}
+  <p class="partial in-notes" data-testid="keys-in-notes">
+    <Image size={14} aria-hidden="true" />
+    <span>
+      {browser.inNotes === 1 ? 'One picture is' : `${browser.inNotes.toLocaleString('en')} pictures are`} in notes
+    </span>
+    <Button variant="ghost" data-testid="keys-pictures" onclick={() => (browser.withPictures = !browser.withPictures)}>
+      {browser.withPictures ? 'Leave out' : 'List'}
+    </Button>
+  </p>
+{/if}
+{#if browser.error !== null && browser.entries.length > 0 && app.link === 'open'}
+  <p class="partial" role="status" data-testid="keys-stale">
+    <TriangleAlert size={14} aria-hidden="true" />
+    <span>As last read: {browser.error}</span>
+    <Button onclick={() => void browser.reload()}>Try again</Button>
+  </p>
+{/if}
+{#if browser.partial.length > 0}
+  <p class="partial" role="status" data-testid="keys-partial">
+    <TriangleAlert size={14} aria-hidden="true" />
+    Some notes may be missing: they are on devices that are away now. They show up here by themselves.
+  </p>
+{/if}
+
+<style>
+  .rows {
+    flex: 1;
+    min-height: 0;
+    padding: 8px 0;
+    overflow-y: auto;
+    overflow-anchor: none;
+    contain: strict;
+  }
+  .rows:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+  .partial {
+    display: flex;
+    gap: var(--space-2);
+    padding: var(--space-2) var(--space-4);
+    border-top: 1px solid var(--line);
+    background: var(--warn-soft);
+    color: var(--warn);
+    font-size: var(--size-xs);
+  }
+  .in-notes {
+    align-items: center;
+    background: none;
+    color: var(--text-muted);
+  }
+  .in-notes span {
+    flex: 1;
+  }
+  .partial :global(svg) {
+    flex: none;
+    margin-top: 0.125rem;
+  }
+</style>

@@ -1,0 +1,39 @@
+<script lang="ts">
+  /** Many notes on their way to another folder, below what is on the screen: everybody goes on working. */
+  import Button from '../../ui/Button.svelte';
+  import Progress from '../../ui/Progress.svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+
+  const { moves } = getApp();
+</script>
+
+{#if moves.progress !== null && moves.progress.of > 1}
+  {@const { done, of } = moves.progress}
+  <section aria-label="Moving" data-testid="move-progress">
+    <p role="status">
+      {done < of ? `Moving: ${done.toLocaleString()} of ${of.toLocaleString()}` : 'Moved. Links to it follow…'}
+    </p>
+    <div><Progress label="Moved" {done} {of} /></div>
+    {#if done < of}<Button onclick={() => moves.stop()}>Stop</Button>{/if}
+  </section>
+{/if}
+
+<style>
+  section {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: var(--space-3);
+    min-height: calc(var(--control-height) + 2 * var(--space-2));
+    padding: 0 var(--space-4);
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+  }
+  p {
+    font-size: var(--size-s);
+    font-variant-numeric: tabular-nums;
+  }
+  div {
+    flex: 1;
+  }
+</style>

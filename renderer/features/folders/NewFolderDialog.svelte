@@ -1,0 +1,53 @@
+<script lang="ts">
+  /** A folder with nothing in it yet. It is there at once, for everybody, and stays. */
+  import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
+  import Field from '../../ui/Field.svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { messageOf } from '../../client/client.ts';
+  import { nameFault } from '../../client/key-name.ts';
+
+  const app = getApp();
+  let name = $state('');
+  let tried = $state(false);
+  let isMaking = $state(false);
+  let trouble = $state<string | null>(null);
+  const fault = $derived(nameFault('bucket', name));
+
+  async function make(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    tried = true;
+    if (fault !== null || isMaking) return;
+    isMaking = true;
+    try {
+      const bucket = name.normalize('NFC');
+      // Whoever names one that is there means that one.
+      if (app.buckets?.includes(bucket) !== true) await app.made.make(bucket);
+      app.overlays.close();
+      app.router.go({ screen: 'keys', bucket });
+    } catch (error) {
+      trouble = messageOf(error);
+    } finally {
+      isMaking = false;
+    }
+  }
+</script>
+
+<Dialog open title="New folder" testid="new-folder" onClose={() => app.overlays.close()}>
+  <form id="new-folder" onsubmit={make}>
+    <Field
+      label="Name"
+      bind:value={name}
+      error={trouble ?? (tried ? fault : null)}
+      hint="Everybody in the team sees it"
+      oninput={() => (trouble = null)}
+      data-testid="new-folder-name"
+    />
+  </form>
+  {#snippet footer()}
+    <Button onclick={() => app.overlays.close()}>Cancel</Button>
+    <Button variant="primary" type="submit" form="new-folder" busy={isMaking} data-testid="new-folder-make">
+      Make folder
+    </Button>
+  {/snippet}
+</Dialog>

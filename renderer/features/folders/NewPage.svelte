@@ -1,0 +1,320 @@
+<script lang="ts">
+  /**
+   * New is a blank page with the cursor in its title. It becomes a note, a list or a record once its title
+   * stands, and until then nothing is written. Among records it is one, with their fields.
+   */
+  import { Braces, CornerDownLeft, FileText, ListChecks, Rows3 } from '@lucide/svelte';
+  import { untrack } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import { freeKey } from '../../client/free-key.ts';
+  import { fieldsIn, isAmongRecords, recordLike } from '../forms/neighbours.ts';
+  import { kindOfName, TEMPLATES } from '../forms/templates.ts';
+  import { isSameKey } from '../../../main/shared/same-key.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import type { KeyName } from '../../../main/contract/index.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { FIRST_FOLDER, nameFault } from '../../client/key-name.ts';
+  import { notify } from '../../ui/notices.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import { getTypedAhead } from '../editor/typed-ahead.ts';
+  import type { KeyKind } from '../../context/overlays.svelte.ts';
+
+  const app = getApp();
+  const typedAhead = getTypedAhead();
+  const { overlays } = app;
+  const NEIGHBOURS = 20;
+  const UNTITLED = 'Untitled';
+  const ALONE: { readonly record: string; readonly areRecords: boolean } = { record: '{}', areRecords: false };
+
+  /** New may be asked for in another folder while this page is open. What was typed goes there, too. */
+  const inBucket = $derived(overlays.newKeyBucket);
+  /** A folder is made with its first note, so it is named here. */
+  const isFirst = $derived(inBucket === '' && untrack(() => (app.buckets ?? []).length === 0));
+  let bucket = $derived(isFirst ? FIRST_FOLDER : inBucket);
+  let title = $state('');
+  let tried = $state(false);
+  let isBeginning = false;
+  let titleField = $state<HTMLInputElement>();
+  /** The last title that was found to be taken. */
+  let taken = $state.raw<KeyName | null>(null);
+  /** As it is typed, in the spelling in which members keep names. */
+  const asked = $derived({ bucket: bucket.normalize('NFC'), key: (overlays.newKeyPath + title).normalize('NFC') });
+  const isTaken = $derived(taken !== null && isSameKey(taken, asked));
+  let chosen = $derived<KeyKind | null>(overlays.newKeyKind);
+  let neighbours = $state.raw(ALONE);
+  const kind = $derived(chosen ?? (neighbours.areRecords ? 'record' : kindOfName(title)));
+
+  /** Source is for those who know its name: a title or a command asks for it. */
+  const offered = $derived(
+    TEMPLATES.filter(
+      (template) => template.kind !== 'json' || [kind, kindOfName(title), overlays.newKeyKind].includes('json'),
+    ),
+  );
+  const fields = $derived(kind === 'record' ? fieldsIn(neighbours.record) : []);
+
+  const icons = { note: FileText, checklist: ListChecks, record: Rows3, json: Braces } as const satisfies Record<
+    KeyKind,
+    unknown
+  >;
+  const bucketFault = $derived(nameFault('bucket', bucket));
+  const titleFault = $derived(title === '' ? null : nameFault('key', title));
+
+  $effect(() => {
+    const [of, prefix] = [overlays.newKeyBucket, overlays.newKeyPath];
+    untrack(() => void look(of, prefix));
+  });
+
+  async function look(of: string, prefix: string): Promise<void> {
+    neighbours = ALONE;
+    if (of === '') return;
+    const page = await app.client
+      .rows({ bucket: of, limit: NEIGHBOURS, ...(prefix !== '' && { prefix }) })
+      .catch(() => null);
+    if (page === null || of !== overlays.newKeyBucket || prefix !== overlays.newKeyPath) return;
+    neighbours = { record: recordLike(page.rows), areRecords: isAmongRecords(page.rows, page.others) };
+  }
+
+  /** Whoever goes elsewhere has given it up. The address is compared: news of it may come late, after the page was opened. */
+  const address = untrack(() => hrefOf(app.router.route));
+  $effect(() => {
+    if (hrefOf(app.router.route) !== address) untrack(() => overlays.close());
+  });
+
+  async function begin(): Promise<void> {
+    tried = true;
+    if (bucketFault !== null || titleFault !== null || isBeginning) return;
+    const wanted = title === '' ? { ...asked, key: asked.key + UNTITLED } : asked;
+    isBeginning = true;
+    typedAhead.begin(wanted);
+    const key = await freeKey(
+      { keys: (params) => app.client.keys({ ...params, here: true }) },
+      wanted.bucket,
+      wanted.key,
+    ).catch(() => wanted.key);
+    const isRefused = title !== '' && key !== wanted.key && !(await isWritten(wanted, key));
+    isBeginning = false;
+    if (overlays.open !== 'new-key' || isRefused) return typedAhead.end();
+    const name = { bucket: wanted.bucket, key };
+    typedAhead.rename(name);
+    overlays.close();
+    overlays.beginKey(name, kind, kind === 'record' ? neighbours.record : undefined);
+    app.router.go({ screen: 'keys', ...name });
+  }
+
+  /**
+   * What is there already is not written on by somebody who means something new. Whoever writes already does so under
+   * the free title; anybody else gives another one.
+   */
+  async function isWritten(wanted: KeyName, free: string): Promise<boolean> {
+    taken = wanted;
+    const isWriting = await typedAhead.isWriting();
+    if (overlays.open !== 'new-key') return false;
+    if (isWriting) notify('info', `There is a “${visible(wanted.key)}” already, so this one is “${visible(free)}”.`);
+    else if (typedAhead.hasFocus) titleField?.focus();
+    return isWriting;
+  }
+
+  /** A folder is no title: both are asked for. */
+  function onfolderkey(event: KeyboardEvent): void {
+    if (event.key !== 'Enter' || event.isComposing || title !== '') return;
+    event.preventDefault();
+    titleField?.focus();
+  }
+
+  /** Where one was, one is again. */
+  const before = document.activeElement;
+  function cancel(): void {
+    overlays.close();
+    if (before instanceof HTMLElement && before.isConnected) before.focus();
+  }
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.key !== 'Escape') return;
+    event.preventDefault();
+    cancel();
+  }
+
+  function focusFirst(field: HTMLInputElement): void {
+    field.focus();
+  }
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions (Esc gives the page up wherever one is on it) -->
+<form
+  class="page"
+  aria-label="New"
+  data-testid="new-page"
+  {onkeydown}
+  onsubmit={(event) => {
+    event.preventDefault();
+    void begin();
+  }}
+>
+  {#if inBucket === ''}
+    <label class="folder">
+      <span>Folder</span>
+      <input
+        bind:value={bucket}
+        onkeydown={onfolderkey}
+        autocomplete="off"
+        spellcheck="false"
+        placeholder="Name of the folder"
+        aria-invalid={tried && bucketFault !== null}
+        data-testid="new-key-bucket"
+        {@attach (field) => (isFirst ? undefined : focusFirst(field))}
+      />
+    </label>
+    {#if tried && bucketFault !== null}<p class="error" role="alert">{bucketFault}</p>{/if}
+  {:else}
+    <p class="folder">
+      {visible(inBucket)}{#if overlays.newKeyPath !== ''}/{visible(overlays.newKeyPath)}{/if}
+    </p>
+  {/if}
+  <input
+    class="title"
+    bind:this={titleField}
+    bind:value={title}
+    autocomplete="off"
+    placeholder="Title"
+    aria-label="Title"
+    aria-invalid={titleFault !== null || isTaken}
+    data-testid="new-key-name"
+    {@attach (field) => (inBucket === '' && !isFirst ? undefined : focusFirst(field))}
+  />
+  {#if titleFault !== null}<p class="error" role="alert">{titleFault}</p>{/if}
+  {#if taken !== null && isTaken}
+    <p class="error" role="alert" data-testid="new-key-taken">
+      There is a “{visible(title)}” here already.
+      <a href={hrefOf({ screen: 'keys', ...taken })} onclick={() => overlays.close()}>Open it</a>, or give this one
+      another title.
+    </p>
+  {/if}
+  <fieldset>
+    <legend class="visually-hidden">What is it?</legend>
+    {#each offered as template (template.kind)}
+      {@const Icon = icons[template.kind]}
+      <label title={template.words}>
+        <input
+          type="radio"
+          name="kind"
+          value={template.kind}
+          checked={kind === template.kind}
+          onchange={() => (chosen = template.kind)}
+          data-testid={`new-key-kind-${template.kind}`}
+        />
+        <Icon size={15} aria-hidden="true" />{template.label}
+      </label>
+    {/each}
+  </fieldset>
+  {#if fields.length > 0}<p class="fields" data-testid="new-key-fields">
+      With the fields of its neighbours: {fields.map(visible).join(', ')}
+    </p>{/if}
+  <div class="go">
+    <Button variant="primary" type="submit" data-testid="new-key-submit">
+      Write <CornerDownLeft aria-hidden="true" />
+    </Button>
+    <Button variant="ghost" onclick={cancel}>Cancel</Button>
+  </div>
+</form>
+
+<style>
+  .page {
+    display: grid;
+    align-content: start;
+    gap: var(--space-3);
+    min-width: 0;
+    min-height: 0;
+    padding: var(--space-5);
+    overflow: auto;
+  }
+  .folder {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .folder input {
+    flex: 0 1 16rem;
+    min-width: 0;
+    height: var(--control-height);
+    padding: 0 var(--space-2);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    color: var(--text);
+  }
+  .title {
+    width: 100%;
+    padding: 0;
+    border: 0;
+    outline: none;
+    background: none;
+    box-shadow: none;
+    font-size: var(--size-2xl);
+    font-weight: var(--weight-strong);
+  }
+  .title::placeholder {
+    color: var(--text-faint);
+  }
+  .fields {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .error {
+    color: var(--danger);
+    font-size: var(--size-s);
+  }
+  fieldset {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+    min-width: 0;
+    padding: 0;
+    border: 0;
+  }
+  fieldset label {
+    position: relative;
+    display: inline-flex;
+    align-items: center;
+    gap: var(--space-1);
+    min-height: var(--control-height);
+    padding: 0 var(--space-3);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-round);
+    background: var(--surface);
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    cursor: pointer;
+  }
+  fieldset label:has(:checked) {
+    border-color: var(--accent);
+    background: var(--accent-soft);
+    color: var(--text);
+  }
+  fieldset label:has(:focus-visible) {
+    box-shadow: var(--focus-ring);
+  }
+  fieldset input {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    margin: 0;
+    opacity: 0;
+    cursor: inherit;
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    .page {
+      padding: var(--space-4) var(--space-3);
+    }
+    .title {
+      min-height: var(--control-height);
+    }
+  }
+  .go {
+    display: flex;
+    gap: var(--space-2);
+    padding-top: var(--space-3);
+  }
+</style>

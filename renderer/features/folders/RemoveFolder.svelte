@@ -1,0 +1,42 @@
+<script lang="ts">
+  /** Takes a folder away that somebody made and in which nothing is; else nothing is here. */
+  import Button from '../../ui/Button.svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { messageOf } from '../../client/client.ts';
+  import { notify } from '../../ui/notices.ts';
+
+  interface Props {
+    bucket: string;
+  }
+  let { bucket }: Props = $props();
+  const app = getApp();
+
+  async function remove(): Promise<void> {
+    const removed = bucket;
+    try {
+      await app.made.forget(removed);
+      app.router.replace({ screen: 'keys' });
+      notify('success', `${visible(removed)} is gone.`, { label: 'Undo', onClick: () => void remake(removed) });
+    } catch (error) {
+      notify('error', `${visible(removed)} stays. ${messageOf(error)}`);
+    }
+  }
+
+  async function remake(removed: string): Promise<void> {
+    try {
+      await app.made.make(removed);
+      app.router.go({ screen: 'keys', bucket: removed });
+    } catch (error) {
+      notify('error', `${visible(removed)} is not back. ${messageOf(error)}`);
+    }
+  }
+</script>
+
+{#if !app.isPhone && app.made.all.includes(bucket)}<Button
+    variant="ghost"
+    data-testid="remove-folder"
+    onclick={() => void remove()}
+  >
+    Remove this folder
+  </Button>{/if}

@@ -1,0 +1,22 @@
+<script lang="ts">
+  /** What something is, at a glance: the same sign in lists and among what a search found. */
+  import { File, FileText, Folder, Image, ListChecks, Rows3 } from '@lucide/svelte';
+  import type { Thing } from '../../../main/shared/content-type.ts';
+
+  interface Props {
+    thing: Thing | 'Folder';
+    size?: number;
+  }
+  let { thing, size = 16 }: Props = $props();
+  const ICONS: Readonly<Record<Thing | 'Folder', typeof File>> = {
+    Note: FileText,
+    Checklist: ListChecks,
+    Record: Rows3,
+    Picture: Image,
+    File,
+    Folder,
+  };
+  const Icon = $derived(ICONS[thing]);
+</script>
+
+<Icon {size} aria-hidden="true" data-thing={thing} />

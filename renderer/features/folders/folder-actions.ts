@@ -1,0 +1,22 @@
+/** What can be done with a whole folder, wherever its name stands. */
+import type { App } from '../../context/app.svelte.ts';
+
+export interface FolderAction {
+  readonly id: 'rename-folder' | 'open-back' | 'open-trash' | 'bucket-settings';
+  readonly label: string;
+  /** The key that does the same in its list. */
+  readonly key?: string;
+  readonly run: () => void;
+}
+
+export function folderActions(
+  { moves, overlays, router }: Pick<App, 'moves' | 'overlays' | 'router'>,
+  bucket: string,
+): readonly FolderAction[] {
+  return [
+    { id: 'rename-folder', label: 'Rename…', run: () => moves.ask({ bucket, key: '', isFolder: true }) },
+    { id: 'open-back', label: 'Go back to a time…', run: () => overlays.showBack(bucket, null) },
+    { id: 'open-trash', label: 'Trash', key: 'd', run: () => router.go({ screen: 'trash', bucket }) },
+    { id: 'bucket-settings', label: 'How it is kept', run: () => router.go({ screen: 'folder', bucket }) },
+  ];
+}

@@ -1,0 +1,58 @@
+<script lang="ts">
+  /** Contents that are no text: what can be said of them in a line each. */
+  import type { BytesFacts } from './compare.ts';
+  import { sizeWords } from '../../ui/size.ts';
+
+  interface Props {
+    /** `null`: deleted. */
+    then: BytesFacts | null;
+    now: BytesFacts | null;
+  }
+  let { then, now }: Props = $props();
+  const rows = $derived([
+    { label: 'Then', facts: then },
+    { label: 'Now', facts: now },
+  ]);
+</script>
+
+<table data-testid="history-bytes">
+  <thead><tr><td></td><th scope="col">Size</th><th scope="col">Type</th><th scope="col">Fingerprint</th></tr></thead>
+  <tbody>
+    {#each rows as { label, facts } (label)}
+      <tr>
+        <th scope="row">{label}</th>
+        {#if facts === null}
+          <td colspan="3">deleted</td>
+        {:else}
+          <td>{sizeWords(facts.bytes)}</td><td>{facts.contentType}</td><td class="hash">{facts.hash}</td>
+        {/if}
+      </tr>
+    {/each}
+  </tbody>
+</table>
+<p>These bytes cannot be shown as text. Equal fingerprints mean equal contents.</p>
+
+<style>
+  table {
+    border-collapse: collapse;
+  }
+  th,
+  td {
+    padding: var(--space-2) var(--space-4) var(--space-2) 0;
+    border-bottom: 1px solid var(--line);
+    font-size: var(--size-s);
+    text-align: left;
+  }
+  thead th {
+    color: var(--text-muted);
+    font-weight: var(--weight-medium);
+  }
+  .hash {
+    font-family: var(--font-mono);
+  }
+  p {
+    padding-top: var(--space-3);
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+</style>

@@ -1,0 +1,56 @@
+<script lang="ts">
+  /** Two records, field by field: only those that differ. */
+  import type { FieldDiff } from './field-diff.ts';
+  import { cellOf } from '../../../main/shared/merge/decision.ts';
+  import ValueText from '../conflicts/ValueText.svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+
+  interface Props {
+    diff: FieldDiff;
+  }
+  let { diff }: Props = $props();
+</script>
+
+<ul data-testid="history-fields">
+  <!-- A name may read like the path of another field. -->
+  {#each diff.fields as field, index (index)}
+    <li data-testid="history-field" data-path={field.path}>
+      <p class="name">{field.path === '' ? 'The whole value' : visible(field.path)}</p>
+      <div class="then"><ValueText cell={cellOf(field.before)} absentWords="not there" /></div>
+      <div class="now"><ValueText cell={cellOf(field.after)} absentWords="removed" /></div>
+    </li>
+  {/each}
+</ul>
+{#if diff.cut > 0}<p class="cut">{diff.cut} more fields differ.</p>{/if}
+
+<style>
+  li {
+    display: grid;
+    gap: 2px;
+    padding-bottom: var(--space-3);
+  }
+  .name {
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+    overflow-wrap: anywhere;
+  }
+  .then,
+  .now {
+    padding: var(--space-1) var(--space-2);
+    border-radius: var(--radius-s);
+  }
+  .then {
+    background: var(--removed-soft);
+  }
+  .now {
+    background: var(--added-soft);
+  }
+  div :global(.none) {
+    color: var(--text-muted);
+  }
+  .cut {
+    padding-top: var(--space-2);
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+</style>

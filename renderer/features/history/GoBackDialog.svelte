@@ -1,0 +1,292 @@
+<script lang="ts">
+  /** A folder, or some of its records, as they were at a time: what would change, how far it is, and back. */
+  import { onDestroy, untrack } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
+  import Field from '../../ui/Field.svelte';
+  import Progress from '../../ui/Progress.svelte';
+  import { momentWithin, momentWords, wholeMoment } from '../../client/timestamps.ts';
+  import { readMoment } from '../../context/restore/read-moment.ts';
+  import { compareNames } from '../../ui/name-order.ts';
+  import { visible, visibleText } from '../../../main/shared/visible.ts';
+  import { writerShort } from '../../client/writer.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { GoingBack, type BackPhase } from '../../context/restore/restore.svelte.ts';
+  import { besideWords } from '../../client/missed-words.ts';
+
+  interface Props {
+    bucket: string;
+    /** `null`: the whole folder. */
+    keys: readonly string[] | null;
+    /** It went back already, and may be taken back. */
+    gone?: GoingBack;
+  }
+  let { bucket, keys, gone }: Props = $props();
+
+  const app = getApp();
+  const back = untrack(() => gone ?? new GoingBack(app.client, bucket, keys));
+  const SHOWN_STEP = 6;
+  const HOUR_MS = 3_600_000;
+  const AGO: readonly (readonly [string, number])[] = [
+    ['An hour ago', HOUR_MS],
+    ['A day ago', 24 * HOUR_MS],
+    ['A week ago', 168 * HOUR_MS],
+  ];
+  const BECOMES = {
+    earlier: 'as it was',
+    back: 'comes back from the trash',
+    deleted: 'goes to the trash: it came later',
+  } as const;
+  const count = (number: number): string => `${number.toLocaleString('en')} ${number === 1 ? 'record' : 'records'}`;
+  const what = $derived(
+    keys === null ? visible(bucket) : keys.length === 1 ? visible(keys[0] ?? '') : count(keys.length),
+  );
+  const TITLES: Readonly<Record<BackPhase, string>> = {
+    choose: 'Go back to a time',
+    looking: 'Looking what was there',
+    review: 'Go back?',
+    running: 'Going back',
+    done: untrack(() => gone?.file ?? null) === null ? 'Gone back' : 'Imported',
+    undoing: 'Taking it back',
+    undone: 'Taken back',
+  };
+  /** What is typed, as it is understood: "last Monday" has a time, too. */
+  const hint = $derived.by(() => {
+    const at = readMoment(back.time, app.clock.nowMs);
+    return typeof at === 'number' ? wholeMoment(at) : 'Such as “10 minutes ago”, “yesterday 16:40” or “last Monday”';
+  });
+  const beside = $derived(besideWords(back.away, (member) => app.nameOf(member)));
+  let most = $state(SHOWN_STEP);
+  const shown = $derived([...back.found].sort((a, b) => compareNames(a.key, b.key)).slice(0, most));
+  const counts = $derived(
+    (['earlier', 'back', 'deleted'] as const)
+      .map((becomes) => ({ becomes, number: back.found.filter((one) => one.becomes === becomes).length }))
+      .filter(({ number }) => number > 0)
+      .map(
+        ({ becomes, number }) =>
+          `${number.toLocaleString('en')} ${{ earlier: 'as before', back: 'back from the trash', deleted: 'to the trash' }[becomes]}`,
+      ),
+  );
+  const named = (names: readonly string[]): string =>
+    `${names.slice(0, 20).map(visible).join(', ')}${names.length > 20 ? ` and ${names.length - 20} more` : ''}`;
+
+  untrack(() => void (back.phase === 'choose' && back.suggest()));
+  $effect(() => void (back.phase === 'review' && untrack(() => back.describe(shown))));
+  onDestroy(() => back.stop());
+  $effect(() => (back.isRunning ? app.overlays.hold() : undefined));
+
+  function close(): void {
+    if (back.isRunning) back.stop();
+    else app.overlays.close();
+  }
+
+  function wordsAt(ms: number, say = momentWords): string {
+    return say(new Date(ms).toISOString(), app.clock.nowMs);
+  }
+
+  function showMore(): void {
+    most += 8 * SHOWN_STEP;
+    void back.describe(shown);
+  }
+
+  function run(): void {
+    app.wentBack.add(back);
+    void back.run();
+  }
+
+  function look(event: SubmitEvent): void {
+    event.preventDefault();
+    void back.look();
+  }
+</script>
+
+<Dialog open title={TITLES[back.phase]} step={back.phase} testid="back-dialog" onClose={close}>
+  {#if back.phase === 'choose'}
+    <form id="back" onsubmit={look}>
+      <p>{what} as it was then. You see what would change before anything is written.</p>
+      <Field
+        label="Time"
+        bind:value={back.time}
+        error={back.fault}
+        {hint}
+        data-testid="back-time"
+        onfocus={({ currentTarget }) => currentTarget.select()}
+      />
+      <div class="ago">
+        {#each AGO as [words, ms] (words)}<Button onclick={() => void back.look(Date.now() - ms)}>
+            {words}
+          </Button>{/each}
+      </div>
+      {#if back.many.length > 0}
+        <ul class="many" aria-label="Before many records changed">
+          {#each back.many as { by, count: number, firstMs, beforeMs } (`${by} ${firstMs}`)}
+            <li>
+              <button type="button" data-testid="back-many" onclick={() => void back.look(beforeMs)}>
+                <span>Before {writerShort(app.writerOf(by))} changed {count(number)}</span><span class="note">
+                  {wordsAt(beforeMs)}
+                </span>
+              </button>
+            </li>
+          {/each}
+        </ul>
+      {/if}
+    </form>
+  {:else if back.isRunning}
+    {#if back.phase === 'looking' && keys === null}
+      <p role="status">{count(back.done)} looked through</p>
+    {:else}
+      <Progress
+        label={TITLES[back.phase]}
+        done={back.done}
+        of={back.phase === 'looking'
+          ? (keys?.length ?? 0)
+          : back.phase === 'running'
+            ? back.found.length
+            : back.written}
+      />
+      <p>{count(back.done)}</p>
+    {/if}
+  {:else if back.phase === 'review'}
+    <div data-testid="back-preview">
+      <p>
+        <strong>{wordsAt(back.at)}:</strong>
+        {back.found.length === 0
+          ? 'nothing was different.'
+          : `${count(back.found.length)} would change${counts.length > 1 ? `: ${counts.join(', ')}` : ''}. What is there now stays in the history.`}
+      </p>
+      <ul>
+        {#each shown as { key, becomes } (key)}<li>
+            <span class="name">{visible(key)}</span><span class="note" data-testid="back-becomes">
+              {visibleText(back.words.get(key) ?? BECOMES[becomes])}
+            </span>
+          </li>{/each}
+      </ul>
+      {#if back.found.length > shown.length}<button
+          type="button"
+          class="more"
+          data-testid="back-more"
+          onclick={showMore}
+        >
+          and {(back.found.length - shown.length).toLocaleString('en')} more
+        </button>{/if}
+    </div>
+  {:else if back.phase === 'done'}
+    <p role="status" data-testid="back-done">
+      {count(back.written)}
+      {back.file === null
+        ? `of ${visible(bucket)} as of ${wordsAt(back.at, momentWithin)}`
+        : `came into ${visible(bucket)} from ${visible(back.file)}`}.
+    </p>
+    {#if back.written > 0}<p class="note">
+        Undo gives {back.written === 1 ? 'it' : 'them'} back what was there before, except where somebody has written since.
+        You find it under Changes too, until this window is closed.
+      </p>{/if}
+    {#if back.undone > 0}<p>{count(back.undone)} as before.</p>{/if}
+    {#if back.unfinished > 0}<p data-testid="back-unfinished">
+        It ended early: {count(back.unfinished)} not finished.
+      </p>{/if}
+    {#if back.passed.length > 0}<p data-testid="back-passed">
+        These have changed since you looked, so they stay: {named(back.passed)}
+      </p>{/if}
+  {:else}
+    <p role="status" data-testid="back-done">{count(back.undone)} as before.</p>
+  {/if}
+  {#if back.left.length > 0 && (back.phase === 'done' || back.phase === 'undone')}
+    <p data-testid="back-left">Somebody has changed these since, so they stay: {named(back.left)}</p>
+  {/if}
+  {#if back.unknown.length > 0 && (back.phase === 'review' || back.phase === 'done')}
+    <p class="note" data-testid="back-unknown">
+      These stay as they are: they wait to be merged, or it is no longer known what they were then. {named(
+        back.unknown,
+      )}
+    </p>
+  {/if}
+  {#if beside !== '' && back.phase === 'review'}<p class="note" data-testid="back-beside">{beside}</p>{/if}
+  {#if back.trouble !== null}<p class="fault" role="alert">It broke off: {back.trouble}</p>{/if}
+  {#snippet footer()}
+    {#if back.isRunning}
+      <Button data-testid="back-stop" onclick={() => back.stop()}>Stop</Button>
+    {:else if back.phase === 'choose'}
+      <Button onclick={close}>Cancel</Button>
+      <Button variant="primary" type="submit" form="back" data-testid="back-look">See what would change</Button>
+    {:else if back.phase === 'review'}
+      <Button onclick={() => (back.phase = 'choose')}>Another time</Button>
+      <Button variant="primary" disabled={back.found.length === 0} data-testid="back-run" onclick={run}>Go back</Button>
+    {:else}
+      {#if back.phase === 'done' && back.written > 0}<Button data-testid="back-undo" onclick={() => void back.undo()}>
+          Undo
+        </Button>{/if}
+      <Button variant="primary" data-testid="back-close" onclick={close}>Close</Button>
+    {/if}
+  {/snippet}
+</Dialog>
+
+<style>
+  form {
+    display: grid;
+    gap: var(--space-3);
+  }
+  .ago {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+  li {
+    display: grid;
+    grid-template-columns: minmax(0, 2fr) minmax(0, 5fr);
+    gap: var(--space-3);
+    align-items: baseline;
+    padding: var(--space-1) 0;
+  }
+  [data-testid='back-preview'] ul {
+    margin: var(--space-3) 0 var(--space-1);
+    border-top: 1px solid var(--line);
+  }
+  [data-testid='back-preview'] li {
+    border-bottom: 1px solid var(--line);
+  }
+  .many li {
+    display: block;
+    padding: 0;
+  }
+  .many {
+    display: grid;
+    gap: var(--space-1);
+  }
+  .many button {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    gap: 0 var(--space-3);
+    width: 100%;
+    padding: var(--space-2) var(--space-3);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    color: var(--text);
+    text-align: left;
+    cursor: pointer;
+  }
+  .many button:hover {
+    background: var(--surface-hover);
+  }
+  .more {
+    padding: var(--space-1) 0;
+    border: 0;
+    background: none;
+    color: var(--accent);
+    font-size: var(--size-s);
+    cursor: pointer;
+  }
+  .name {
+    overflow-wrap: anywhere;
+  }
+  .note {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    overflow-wrap: anywhere;
+  }
+  .fault {
+    color: var(--danger);
+  }
+</style>

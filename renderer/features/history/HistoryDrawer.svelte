@@ -1,0 +1,192 @@
+<script lang="ts">
+  /** The earlier versions of a key: what became of each since, and a way back to it. */
+  import { onDestroy, untrack } from 'svelte';
+  import { GitMerge, History, RotateCcw, TriangleAlert } from '@lucide/svelte';
+  import Banner from '../../ui/Banner.svelte';
+  import Button from '../../ui/Button.svelte';
+  import Drawer from '../../ui/Drawer.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import Kbd from '../../ui/Kbd.svelte';
+  import Spinner from '../../ui/Spinner.svelte';
+  import { emptyWords, historyNotes, listed } from '../../client/history-messages.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { writerOf, writerShort } from '../../client/writer.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { KeyHistory } from './key-history.svelte.ts';
+  import { trustPorts } from './trust-ports.ts';
+  import Comparison from './Comparison.svelte';
+  import VersionList from './VersionList.svelte';
+
+  interface Props {
+    bucket: string;
+    entryKey: string;
+    onClose: () => void;
+    /** Something was written: by a restore, or by taking one back. */
+    onWritten?: () => void;
+  }
+  let { bucket, entryKey, onClose, onWritten = () => undefined }: Props = $props();
+
+  const app = getApp();
+  const history = untrack(
+    () => new KeyHistory({ ...trustPorts(app), onWritten: () => onWritten() }, { bucket, key: entryKey }),
+  );
+  onDestroy(() => history.close());
+
+  const { loaded } = $derived(history);
+  const notes = $derived(
+    loaded === null ? [] : historyNotes(loaded.history, loaded.kept, (member) => app.nameOf(member)),
+  );
+  const empty = $derived(loaded === null ? null : emptyWords(loaded.history, loaded.kept, history.isDeleted));
+  const count = $derived(history.versions.length);
+  const description = $derived(
+    loaded === null || count === 0
+      ? `In ${visible(bucket)}`
+      : `${count === 1 ? 'One earlier version' : `${count} earlier versions`} in ${visible(bucket)}. Each was there from its time until the next change.`,
+  );
+
+  async function restore(): Promise<void> {
+    if (await history.restore()) onClose();
+  }
+
+  const STEPS: Readonly<Record<string, number>> = {
+    j: 1,
+    ArrowDown: 1,
+    k: -1,
+    ArrowUp: -1,
+    Home: -Infinity,
+    End: Infinity,
+  };
+
+  function onkeydown(event: KeyboardEvent): void {
+    // With and without Ctrl, as it is in the editor.
+    const isTurn = event.key.toLowerCase() === 'e' && !event.altKey && !event.defaultPrevented;
+    if (!isTurn && (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented)) return;
+    const by = STEPS[event.key];
+    const isInText = event.target instanceof Element && event.target.closest('[data-scrolls]') !== null;
+    if (isTurn) history.isPage = !history.isPage;
+    else if (by !== undefined && !(isInText && event.key.length > 1)) history.choose(history.index + by);
+    else if (event.key === 'r') void restore();
+    else return;
+    event.preventDefault();
+  }
+</script>
+
+<Drawer title={`History of ${visible(entryKey)}`} {description} {onkeydown} testid="history" {onClose}>
+  {#if history.error !== null && loaded !== null}
+    <Banner tone="warn" testid="history-stale"><strong>This may be old.</strong> {history.error}</Banner>
+  {/if}
+  {#each notes as note (note.kind)}
+    <Banner tone={note.kind === 'silent' ? 'warn' : 'info'} testid={`history-${note.kind}`}>{note.words}</Banner>
+  {/each}
+  {#if history.unfinished !== null}
+    <Banner tone="warn" testid="history-unfinished">
+      <strong>Not all versions are back.</strong> What was there before is still there, beside those that are.
+      {#snippet actions()}<Button
+          busy={history.restoring}
+          data-testid="history-go-on"
+          onclick={() => void history.goOn()}
+        >
+          Go on
+        </Button>{/snippet}
+    </Banner>
+  {:else if loaded?.history.merge !== undefined}
+    <Banner tone="info" testid="history-merged">
+      {#snippet icon()}<GitMerge />{/snippet}
+      <strong>Merged by itself.</strong>
+      {listed([...new Set(loaded.history.merge.versions.map((version) => writerShort(writerOf(version))))])} changed different
+      places at the same time.
+      {#snippet actions()}<Button
+          busy={history.restoring}
+          data-testid="history-apart"
+          onclick={() => void history.takeApart()}
+        >
+          Take it apart
+        </Button>{/snippet}
+    </Banner>
+  {/if}
+  {#if history.currentCount > 1}
+    <Banner tone="conflict" testid="history-conflict">
+      {history.currentCount} versions are there at once now. The newest is compared here; restoring replaces all {history.currentCount}.
+    </Banner>
+  {/if}
+  {#if loaded === null && history.error !== null}
+    <EmptyState title="The history cannot be read now" text={history.error}>
+      {#snippet icon()}<TriangleAlert />{/snippet}
+      {#snippet action()}<Button
+          busy={history.loading}
+          data-testid="history-retry"
+          onclick={() => void history.refresh()}
+        >
+          Try again
+        </Button>{/snippet}
+    </EmptyState>
+  {:else if loaded === null}
+    <div class="loading"><Spinner label="Asking those who keep it" /></div>
+  {:else if count === 0}
+    <EmptyState title={empty?.title ?? ''} text={empty?.text ?? ''}>
+      {#snippet icon()}<History />{/snippet}
+    </EmptyState>
+  {:else}
+    <div class={['body', { record: history.saves.size > 0 }]}>
+      <VersionList {history} />
+      <Comparison {history} />
+    </div>
+    <footer>
+      <p class="keys"><Kbd keys={['j']} /> <Kbd keys={['k']} /> to choose, <Kbd keys={['r']} /> to go back</p>
+      <Button
+        variant="primary"
+        busy={history.restoring}
+        disabled={!history.canRestore}
+        data-testid="history-restore"
+        onclick={() => void restore()}
+      >
+        <RotateCcw aria-hidden="true" />Go back to this
+      </Button>
+    </footer>
+  {/if}
+</Drawer>
+
+<style>
+  .loading {
+    display: grid;
+    flex: 1;
+    place-items: center;
+    color: var(--text-muted);
+  }
+  .body {
+    display: grid;
+    flex: 1;
+    grid-template-columns: minmax(13rem, 18rem) minmax(0, 1fr);
+    min-height: 0;
+  }
+  /* What people changed is the history; what is otherwise now stands beside it. */
+  .record {
+    grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
+  }
+  footer {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--space-3);
+    padding: var(--space-3) var(--space-5);
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+  }
+  /* The versions above, what is in the chosen one below. */
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    .body {
+      grid-template-rows: minmax(6rem, 2fr) minmax(0, 3fr);
+      grid-template-columns: minmax(0, 1fr);
+    }
+    .record {
+      grid-template-rows: minmax(6rem, 3fr) minmax(0, 2fr);
+    }
+    .keys {
+      display: none;
+    }
+  }
+  .keys {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+</style>

@@ -1,0 +1,86 @@
+<script lang="ts">
+  import { History, RotateCcw } from '@lucide/svelte';
+  import Avatar from '../../ui/Avatar.svelte';
+  import Button from '../../ui/Button.svelte';
+  import RelativeTime from '../../context/RelativeTime.svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { writerShort, writerWords } from '../../client/writer.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import type { DeletedRow, TeamTrash } from './team-trash.svelte.ts';
+
+  interface Props {
+    row: DeletedRow;
+    trash: TeamTrash;
+    isSelected: boolean;
+    /** Deletions of several folders stand here. */
+    showsFolder: boolean;
+    onLook: () => void;
+  }
+  let { row, trash, isSelected, showsFolder, onLook }: Props = $props();
+  const app = getApp();
+  const refusal = $derived(trash.refusalOf(row));
+  const writer = $derived(app.writerOf(row.writtenBy));
+  const by = $derived(row.writtenBy === app.status?.memberId ? 'you' : writerWords(writer));
+</script>
+
+<div
+  class={['row', { selected: isSelected }]}
+  aria-current={isSelected ? 'true' : undefined}
+  data-testid="trash-row"
+  data-key={row.key}
+>
+  <Avatar name={writerShort(writer)} />
+  <div class="words">
+    <span class="name">{visible(row.key)}</span>
+    <span class="by">
+      {showsFolder ? `${visible(row.bucket)} · ` : ''}Deleted by {by} · <RelativeTime at={row.writtenAt} />
+    </span>
+  </div>
+  <Button variant="ghost" data-testid="trash-history" onclick={onLook}>
+    <History aria-hidden="true" />History<span class="visually-hidden"> of {visible(row.key)}</span>
+  </Button>
+  <Button
+    busy={trash.isBringing(row)}
+    disabled={trash.isBusy}
+    data-testid="trash-undelete"
+    onclick={() => void trash.undelete(row)}
+  >
+    <RotateCcw aria-hidden="true" />Bring back<span class="visually-hidden"> {visible(row.key)}</span>
+  </Button>
+  {#if refusal !== null}<p class="refusal" role="alert" data-testid="trash-refusal">{refusal}</p>{/if}
+</div>
+
+<style>
+  .row {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr) auto auto;
+    gap: var(--space-1) var(--space-3);
+    align-items: center;
+    padding: var(--space-3) var(--space-5);
+    border-bottom: 1px solid var(--line);
+  }
+  .selected {
+    background: var(--surface-selected);
+    box-shadow: inset 3px 0 0 var(--accent);
+  }
+  .words {
+    display: grid;
+    min-width: 0;
+  }
+  .name {
+    overflow: hidden;
+    font-weight: var(--weight-medium);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .by {
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+    font-variant-numeric: tabular-nums;
+  }
+  .refusal {
+    grid-column: 2 / -1;
+    color: var(--warn);
+    font-size: var(--size-s);
+  }
+</style>

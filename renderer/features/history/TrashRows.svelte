@@ -1,0 +1,75 @@
+<script lang="ts">
+  /** The rows of the trash: only those in sight exist, however many there are. */
+  import { Virtualizer } from 'virtua/svelte';
+  import Button from '../../ui/Button.svelte';
+  import type { DeletedRow, TeamTrash } from './team-trash.svelte.ts';
+  import TrashItem from './TrashItem.svelte';
+
+  interface Props {
+    trash: TeamTrash;
+    showsFolder: boolean;
+    onLook: (row: DeletedRow) => void;
+  }
+  let { trash, showsFolder, onLook }: Props = $props();
+
+  const NEAR_END_PX = 400;
+  let list = $state<Virtualizer<DeletedRow>>();
+
+  function loadNearEnd(): void {
+    if (list === undefined) return;
+    const left = list.getScrollSize() - list.getScrollOffset() - list.getViewportSize();
+    if (left < NEAR_END_PX) void trash.loadMore();
+  }
+
+  /** Outside edge: the scroller follows the selection. */
+  $effect(() => {
+    if (trash.selected < trash.rows.length) list?.scrollToIndex(trash.selected, { align: 'nearest' });
+  });
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
+<div class="frame" tabindex="0" role="region" aria-label="Trash" data-testid="trash-rows">
+  <Virtualizer
+    bind:this={list}
+    data={trash.rows}
+    getKey={({ bucket, key }: DeletedRow) => JSON.stringify([bucket, key])}
+    as="ul"
+    item="li"
+    onscroll={loadNearEnd}
+  >
+    {#snippet children(row: DeletedRow, index: number)}
+      <TrashItem {row} {trash} isSelected={index === trash.selected} {showsFolder} onLook={() => onLook(row)} />
+    {/snippet}
+  </Virtualizer>
+  {#if trash.hasMore}
+    <p class="more">
+      <span>
+        Looked through {trash.seen.toLocaleString()} notes so far.{#if trash.error !== null}&nbsp;{trash.error}{/if}
+      </span>
+      <Button busy={trash.loading} data-testid="trash-more" onclick={() => void trash.loadMore()}>Look further</Button>
+    </p>
+  {/if}
+</div>
+
+<style>
+  .frame {
+    flex: 1;
+    min-height: 0;
+    overflow-y: auto;
+    overflow-anchor: none;
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+  }
+  .frame:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+  .more {
+    display: flex;
+    gap: var(--space-3);
+    align-items: center;
+    justify-content: center;
+    padding: var(--space-4);
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+</style>

@@ -1,0 +1,205 @@
+<script lang="ts">
+  /** Deleted records of one folder or of all: their authors and times, and a way back while history has their value. */
+  import { ArrowLeft, Trash2, TriangleAlert } from '@lucide/svelte';
+  import { onDestroy, untrack } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import Kbd from '../../ui/Kbd.svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import type { Route } from '../../context/screens.ts';
+  import { isForScreen } from '../../context/shortcuts.ts';
+  import { TeamTrash, type DeletedRow } from './team-trash.svelte.ts';
+  import { trustPorts } from './trust-ports.ts';
+  import HistoryDrawer from './HistoryDrawer.svelte';
+  import TrashRows from './TrashRows.svelte';
+  import Unanswered from '../../context/Unanswered.svelte';
+
+  interface Props {
+    /** Absent: all folders. */
+    bucket: string | undefined;
+  }
+  let { bucket }: Props = $props();
+
+  const app = getApp();
+  const trash = untrack(() => new TeamTrash(trustPorts(app), bucket === undefined ? app.allBuckets : [bucket]));
+  onDestroy(() => trash.close());
+  /** The record whose history is looked at. */
+  let looking = $state.raw<DeletedRow | null>(null);
+  const back = $derived<Route>(bucket === undefined ? { screen: 'keys' } : { screen: 'keys', bucket });
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (!isForScreen(app, event)) return;
+    if (act(event)) event.preventDefault();
+  }
+
+  /** True when the key meant something here. */
+  function act(event: KeyboardEvent): boolean {
+    const elsewhere = event.target instanceof Element && event.target.closest('button, a') !== null;
+    const row = trash.rows[trash.selected];
+    if (event.key === 'j' || event.key === 'ArrowDown') trash.select(trash.selected + 1);
+    else if (event.key === 'k' || event.key === 'ArrowUp') trash.select(trash.selected - 1);
+    else if (event.key === 'r' && row !== undefined) void trash.undelete(row);
+    else if (event.key === 'Enter' && row !== undefined && !elsewhere) looking = row;
+    else if (event.key === 'd' || event.key === 'Escape') app.router.go(back);
+    else return false;
+    return true;
+  }
+
+  const chosen = $derived(trash.rows[trash.selected]);
+  $effect(() =>
+    app.actions.offer([
+      {
+        id: 'bring-back',
+        label: 'Bring the chosen note back',
+        detail: 'Trash',
+        can: () => chosen !== undefined,
+        run: () => void (chosen !== undefined && trash.undelete(chosen)),
+      },
+      {
+        id: 'deleted-history',
+        label: 'History of the chosen note',
+        detail: 'Trash',
+        can: () => chosen !== undefined,
+        run: () => (looking = chosen ?? null),
+      },
+    ]),
+  );
+
+  const folders = $derived([...new Set([...app.allBuckets, ...(bucket === undefined ? [] : [bucket])])]);
+  const count = $derived(trash.rows.length);
+  const progress = $derived(`Looked through ${trash.seen.toLocaleString()} ${trash.seen === 1 ? 'note' : 'notes'}`);
+</script>
+
+<svelte:window {onkeydown} />
+
+<div class="trash" data-testid="trash">
+  <header>
+    {#if bucket !== undefined}
+      <a href={hrefOf(back)} aria-label={`Back to ${visible(bucket)}`} title="Back (d)" data-testid="trash-back">
+        <ArrowLeft size={16} aria-hidden="true" />
+      </a>
+    {/if}
+    <div class="words">
+      <h1>Trash</h1>
+      <p>What is deleted is gone for everybody, and can be brought back for about 30 days.</p>
+    </div>
+    {#if app.allBuckets.length > 1 || bucket !== undefined}
+      <label>
+        <span class="visually-hidden">Folder</span>
+        <select
+          value={bucket ?? ''}
+          onchange={({ currentTarget: { value } }) =>
+            app.router.go(value === '' ? { screen: 'trash' } : { screen: 'trash', bucket: value })}
+          data-testid="trash-folder"
+        >
+          <option value="">All folders</option>
+          {#each folders as folder (folder)}<option value={folder}>{visible(folder)}</option>{/each}
+        </select>
+      </label>
+    {/if}
+    {#if count > 0}<p class="keys">
+        <Kbd keys={['j']} />
+        <Kbd keys={['k']} /> to choose, <Kbd keys={['r']} /> to bring back, <Kbd keys={['Enter']} /> for the history
+      </p>{/if}
+  </header>
+  {#if count > 0}
+    <TrashRows {trash} showsFolder={bucket === undefined} onLook={(row) => (looking = row)} />
+  {:else if trash.loading || trash.error !== null}
+    <Unanswered
+      waiting={trash.seen === 0 ? 'Looking for what was deleted…' : `${progress}…`}
+      title="The trash could not be read"
+      trouble={trash.error}
+      onRetry={() => void trash.reload()}
+      busy={trash.loading}
+    />
+  {:else if trash.hasMore}
+    <EmptyState title="Nothing deleted so far" text={`${progress}; there are more.`}>
+      {#snippet icon()}<Trash2 />{/snippet}
+      {#snippet action()}<Button data-testid="trash-more" onclick={() => void trash.loadMore()}>
+          Look further
+        </Button>{/snippet}
+    </EmptyState>
+  {:else}
+    <EmptyState title="The trash is empty" text="What somebody deletes waits here, to be brought back.">
+      {#snippet icon()}<Trash2 />{/snippet}
+    </EmptyState>
+  {/if}
+  {#if trash.isPartial}
+    <p class="partial" role="status" data-testid="trash-partial">
+      <TriangleAlert size={14} aria-hidden="true" />
+      Something may be missing: it is on devices that are away now.
+    </p>
+  {/if}
+</div>
+
+{#if looking !== null}
+  <HistoryDrawer bucket={looking.bucket} entryKey={looking.key} onClose={() => (looking = null)} />
+{/if}
+
+<style>
+  .trash {
+    display: flex;
+    flex-direction: column;
+    height: 100%;
+  }
+  header {
+    display: flex;
+    align-items: center;
+    gap: var(--space-4);
+    padding: var(--space-5) var(--space-5) var(--space-4);
+  }
+  header a {
+    display: grid;
+    flex: none;
+    place-items: center;
+    width: var(--control-height);
+    height: var(--control-height);
+    border-radius: var(--radius-m);
+    color: var(--text-muted);
+  }
+  header a:hover {
+    background: var(--surface-hover);
+    color: var(--text);
+  }
+  .words {
+    display: grid;
+    flex: 1;
+    gap: var(--space-1);
+    min-width: 0;
+  }
+  h1 {
+    overflow: hidden;
+    font-size: var(--size-xl);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .words p,
+  .keys {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .partial {
+    display: flex;
+    gap: var(--space-2);
+    padding: var(--space-2) var(--space-5);
+    border-top: 1px solid var(--line);
+    background: var(--warn-soft);
+    color: var(--warn);
+    font-size: var(--size-xs);
+  }
+  select {
+    height: var(--control-height);
+    max-width: 12rem;
+    padding: 0 var(--space-2);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+  }
+  @media (max-width: 64rem) {
+    .keys {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,139 @@
+<script lang="ts">
+  /** The versions, newest first: who wrote each, on what device, when. */
+  import { GitMerge, Trash2 } from '@lucide/svelte';
+  import Avatar from '../../ui/Avatar.svelte';
+  import { momentWords } from '../../client/timestamps.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import type { KeyHistory } from './key-history.svelte.ts';
+  import ChangedFields from './ChangedFields.svelte';
+  import { writerOf, writerShort, writerWords } from '../../client/writer.ts';
+
+  interface Props {
+    history: KeyHistory;
+  }
+  let { history }: Props = $props();
+  const app = getApp();
+  const saveNow = $derived(history.saves.get(history.current?.dot ?? ''));
+</script>
+
+<div class="versions">
+  {#if history.current !== null}
+    <div class="now" data-testid="history-now">
+      <strong>Now</strong>
+      <span>
+        {history.isDeleted ? 'deleted by' : ''}
+        {writerWords(writerOf(history.current))}, {momentWords(history.current.writtenAt, app.clock.nowMs)}
+      </span>
+      {#if saveNow !== undefined}<ChangedFields save={saveNow} />{/if}
+    </div>
+  {/if}
+  <div
+    class="list"
+    role="listbox"
+    tabindex="0"
+    aria-label="Earlier versions, newest first"
+    aria-activedescendant={`version-${history.index}`}
+    data-testid="history-versions"
+    {@attach (node) => node.focus({ preventScroll: true })}
+  >
+    {#each history.versions as version, index (version.dot)}
+      {@const save = history.saves.get(version.dot)}
+      <!-- The keyboard way is in the drawer, which hears the keys. -->
+      <!-- svelte-ignore a11y_click_events_have_key_events -->
+      <div
+        class={['version', { chosen: index === history.index }]}
+        id={`version-${index}`}
+        role="option"
+        tabindex="-1"
+        aria-selected={index === history.index}
+        data-testid="history-version"
+        onclick={() => history.choose(index)}
+        {@attach (node) => {
+          if (index === history.index) node.scrollIntoView({ block: 'nearest' });
+        }}
+      >
+        <Avatar name={writerShort(writerOf(version))} size="small" />
+        <span class="when">{momentWords(version.writtenAt, app.clock.nowMs)}</span>
+        <span class="who" title={writerWords(writerOf(version))}>{writerWords(writerOf(version))}</span>
+        {#if version.origin === 'merged'}<span class="merged">
+            <GitMerge size={13} aria-hidden="true" />Merged by itself
+          </span>{/if}
+        {#if version.deleted}<span class="deleted"><Trash2 size={13} aria-hidden="true" />Deletion</span>{/if}
+        {#if save !== undefined}<ChangedFields {save} />{/if}
+      </div>
+    {/each}
+  </div>
+</div>
+
+<style>
+  .versions {
+    min-height: 0;
+    padding: var(--space-3) var(--space-2);
+    overflow-y: auto;
+    border-right: 1px solid var(--line);
+    background: var(--bg-sunken);
+  }
+  .list {
+    border-radius: var(--radius-m);
+  }
+  .list:focus-visible {
+    box-shadow: none;
+  }
+  .now {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: 0 var(--space-2);
+    margin: 0 var(--space-3) var(--space-2);
+    padding-bottom: var(--space-3);
+    border-bottom: 1px solid var(--line);
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .now strong {
+    color: var(--text);
+  }
+  .version {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    column-gap: var(--space-2);
+    align-items: center;
+    padding: var(--space-2) var(--space-3);
+    border-radius: var(--radius-m);
+    cursor: pointer;
+  }
+  .version:hover {
+    background: var(--surface-hover);
+  }
+  .chosen,
+  .chosen:hover {
+    background: var(--surface-selected);
+    box-shadow: inset 3px 0 0 var(--accent);
+  }
+  .list:focus-visible .chosen {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+  .when {
+    font-weight: var(--weight-medium);
+    font-variant-numeric: tabular-nums;
+  }
+  .who {
+    grid-column: 2;
+    overflow: hidden;
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .merged,
+  .deleted {
+    display: flex;
+    gap: var(--space-1);
+    align-items: center;
+    grid-column: 2;
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+  }
+  .deleted {
+    color: var(--danger);
+  }
+</style>

@@ -1,0 +1,94 @@
+/** Pure: two JSON values as a list of the fields that differ. Rows with ids are compared by id. */
+import { rowsById } from '../../../main/shared/merge/array-rows.ts';
+import { canonical, isArray, isObject, member, type Json } from '../../../main/shared/merge/json-value.ts';
+
+export interface FieldChange {
+  /** `meta › owner`, `parts › Lamp › count`; empty for the value itself. */
+  readonly path: string;
+  /** `undefined`: there was no such field. */
+  readonly before: Json | undefined;
+  readonly after: Json | undefined;
+}
+
+export interface FieldDiff {
+  readonly fields: readonly FieldChange[];
+  /** Fields beyond the bound, not shown. */
+  readonly cut: number;
+}
+
+export const FIELDS_MAX = 500;
+
+export function fieldDiff(before: Json, after: Json): FieldDiff {
+  const all: FieldChange[] = [];
+  walk([], before, after, all);
+  return { fields: all.slice(0, FIELDS_MAX), cut: Math.max(0, all.length - FIELDS_MAX) };
+}
+
+function walk(path: readonly string[], before: Json | undefined, after: Json | undefined, found: FieldChange[]): void {
+  if (before !== undefined && after !== undefined && canonical(before) === canonical(after)) return;
+  const names = namesIn(before, after);
+  if (names === undefined) {
+    found.push({ path: path.join(' › '), before, after });
+    return;
+  }
+  for (const { name, old, now } of names) walk([...path, name], old, now, found);
+}
+
+interface Pair {
+  readonly name: string;
+  readonly old: Json | undefined;
+  readonly now: Json | undefined;
+}
+
+/** The fields of both, to be compared one by one; `undefined` when they are to be shown whole. */
+function namesIn(before: Json | undefined, after: Json | undefined): readonly Pair[] | undefined {
+  if (isObject(before) && isObject(after)) {
+    const keys = new Set([...Object.keys(before), ...Object.keys(after)]);
+    return [...keys].map((name) => ({ name, old: member(before, name), now: member(after, name) }));
+  }
+  if (before === undefined || after === undefined || !isArray(before) || !isArray(after)) return undefined;
+  const [old, now] = [rowsById(before), rowsById(after)];
+  if (old !== undefined && now !== undefined && !isReordered([...old.keys()], [...now.keys()])) {
+    return [...new Set([...old.keys(), ...now.keys()])].map((id) => ({
+      name: titleIn(now.get(id) ?? old.get(id)) ?? `#${id}`,
+      old: old.get(id),
+      now: now.get(id),
+    }));
+  }
+  return itemsIn(before, after);
+}
+
+/** By their places: what came in or went between equal items is told apart from what changed; `undefined` where that is not clear. */
+function itemsIn(before: readonly Json[], after: readonly Json[]): readonly Pair[] | undefined {
+  const [old, now] = [before.map(canonical), after.map(canonical)];
+  const shorter = Math.min(old.length, now.length);
+  let start = 0;
+  while (start < shorter && old[start] === now[start]) start += 1;
+  let end = 0;
+  while (end < shorter - start && old.at(-1 - end) === now.at(-1 - end)) end += 1;
+  const [gone, come] = [before.slice(start, before.length - end), after.slice(start, after.length - end)];
+  if (gone.length !== come.length && gone.length > 0 && come.length > 0) return undefined;
+  const most = Math.max(gone.length, come.length);
+  return Array.from({ length: most }, (_, at) => ({
+    name: titleIn(come[at] ?? gone[at]) ?? `${start + at + 1}`,
+    old: gone[at],
+    now: come[at],
+  }));
+}
+
+const TITLES = ['name', 'title', 'text', 'label'] as const;
+const TITLE_CHARS_MAX = 60;
+
+/** What people call an item of a list. */
+function titleIn(item: Json | undefined): string | undefined {
+  if (!isObject(item)) return undefined;
+  return TITLES.map((name) => member(item, name)).find(
+    (title): title is string => typeof title === 'string' && title.trim() !== '' && title.length <= TITLE_CHARS_MAX,
+  );
+}
+
+function isReordered(before: readonly string[], after: readonly string[]): boolean {
+  const [old, now] = [new Set(before), new Set(after)];
+  const common = before.filter((id) => now.has(id));
+  return after.filter((id) => old.has(id)).some((id, index) => id !== common[index]);
+}

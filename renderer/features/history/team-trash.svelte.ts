@@ -1,0 +1,87 @@
+/** Deleted records of one folder or of all: the newest deletion first. */
+import type { KeyRow } from '../../../main/contract/index.ts';
+import { Trash, type TrashPorts } from './trash.svelte.ts';
+
+export interface DeletedRow extends KeyRow {
+  readonly bucket: string;
+}
+
+export class TeamTrash {
+  readonly #folders: readonly Trash[];
+  #selected = $state(0);
+
+  readonly rows: readonly DeletedRow[] = $derived.by(() =>
+    this.#folders
+      .flatMap(({ bucket, rows }) => rows.map((row) => ({ ...row, bucket })))
+      .sort((a, b) => Date.parse(b.writtenAt) - Date.parse(a.writtenAt) || (a.key < b.key ? -1 : 1)),
+  );
+
+  constructor(ports: TrashPorts, buckets: readonly string[]) {
+    this.#folders = buckets.map((bucket) => new Trash(ports, bucket));
+  }
+
+  close(): void {
+    for (const folder of this.#folders) folder.close();
+  }
+
+  /** Index of the row that the keyboard is at. */
+  get selected(): number {
+    return Math.max(0, Math.min(this.#selected, this.rows.length - 1));
+  }
+
+  select(index: number): void {
+    this.#selected = Math.max(0, Math.min(index, this.rows.length - 1));
+  }
+
+  /** Records looked through, those that are there included. */
+  get seen(): number {
+    return this.#folders.reduce((sum, { seen }) => sum + seen, 0);
+  }
+
+  get hasMore(): boolean {
+    return this.#folders.some(({ next }) => next !== undefined);
+  }
+
+  get isPartial(): boolean {
+    return this.#folders.some(({ partial }) => partial.length > 0);
+  }
+
+  get loading(): boolean {
+    return this.#folders.some(({ loading }) => loading);
+  }
+
+  get error(): string | null {
+    return this.#folders.find(({ error }) => error !== null)?.error ?? null;
+  }
+
+  /** Something is being brought back. */
+  get isBusy(): boolean {
+    return this.#folders.some(({ busy }) => busy !== null);
+  }
+
+  isBringing({ bucket, key }: DeletedRow): boolean {
+    return this.#of(bucket)?.busy === key;
+  }
+
+  /** Why it cannot be brought back, in words. */
+  refusalOf({ bucket, key }: DeletedRow): string | null {
+    const refusal = this.#of(bucket)?.refusal;
+    return refusal?.key === key ? refusal.words : null;
+  }
+
+  async reload(): Promise<void> {
+    await Promise.all(this.#folders.map((folder) => folder.reload()));
+  }
+
+  async loadMore(): Promise<void> {
+    await Promise.all(this.#folders.map((folder) => folder.loadMore()));
+  }
+
+  async undelete({ bucket, key }: DeletedRow): Promise<void> {
+    await this.#of(bucket)?.undelete(key);
+  }
+
+  #of(bucket: string): Trash | undefined {
+    return this.#folders.find((folder) => folder.bucket === bucket);
+  }
+}

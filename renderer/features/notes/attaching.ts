@@ -1,0 +1,153 @@
+/** Files that are pasted or dropped into a page: kept beside the note, and linked or shown where they were put. */
+import { StateEffect, StateField, type EditorState, type Extension } from '@codemirror/state';
+import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view';
+import { visible } from '../../../main/shared/visible.ts';
+import { lookOf } from './line-look.ts';
+
+const begin = StateEffect.define<{ readonly at: number; readonly widget: Waiting }>();
+const end = StateEffect.define<Waiting>();
+
+/** Files that were chosen for where one writes. */
+export const chosenFiles = StateEffect.define<readonly File[]>();
+
+/** What is on its way has a place in the text, and goes with it, without being a part of it. */
+const waiting = StateField.define<DecorationSet>({
+  create: () => Decoration.none,
+  update(found, { changes, effects }) {
+    let next = found.map(changes);
+    for (const effect of effects) {
+      if (effect.is(begin))
+        next = next.update({
+          add: [Decoration.widget({ widget: effect.value.widget, side: -1 }).range(effect.value.at)],
+        });
+      if (effect.is(end)) next = next.update({ filter: (_from, _to, { spec }) => spec.widget !== effect.value });
+    }
+    return next;
+  },
+  provide: (field) => EditorView.decorations.from(field),
+});
+
+class Waiting extends WidgetType {
+  readonly #name: string;
+
+  constructor(name: string) {
+    super();
+    this.#name = name;
+  }
+
+  override toDOM(): HTMLElement {
+    const words = document.createElement('span');
+    words.className = 'note-waiting';
+    words.textContent = `Adding ${visible(this.#name)}…`;
+    return words;
+  }
+}
+
+/** A text as it was when its window was left, and a place in it. */
+export interface Left {
+  readonly text: string;
+  readonly at: number;
+}
+
+export interface Attach {
+  /** Keeps a file and answers its Markdown; `null`: it could not, and somebody was told. */
+  readonly keep: (file: File) => Promise<string | null>;
+  /** The note was left, or could not be written in any more, before the file was there. */
+  readonly putLate: (left: Left, markdown: string) => void;
+}
+
+export function attaching(attach: Attach): Extension {
+  const take = (view: EditorView, files: readonly File[], at: number): void => {
+    const lines = linesFor(view.state, at, files.length);
+    if (lines === null) return files.forEach((file) => void putFile(view, file, at, attach));
+    const isWriting = view.state.selection.main.head === at;
+    view.dispatch({
+      changes: { from: at, insert: lines.insert },
+      ...(isWriting && { selection: { anchor: at + lines.insert.length } }),
+      userEvent: 'input.paste',
+      scrollIntoView: true,
+    });
+    for (const [index, file] of files.entries()) void putFile(view, file, at + lines.first + index, attach);
+  };
+  return [
+    waiting,
+    EditorView.updateListener.of(({ view, state, transactions }) => {
+      const chosen = transactions
+        .flatMap(({ effects }) => effects)
+        .flatMap((effect) => (effect.is(chosenFiles) ? effect.value : []));
+      // An update has to end before the next one begins.
+      if (chosen.length > 0) queueMicrotask(() => take(view, chosen, state.selection.main.head));
+    }),
+    EditorView.domEventHandlers({
+      paste(event, view) {
+        const files = [...(event.clipboardData?.files ?? [])];
+        // Spreadsheets and word processors bring a picture of the words beside the words.
+        if (files.length === 0 || view.state.readOnly || event.clipboardData?.types.includes('text/plain') === true)
+          return false;
+        event.preventDefault();
+        take(view, files, view.state.selection.main.head);
+        return true;
+      },
+      dragover(event, view) {
+        if (event.dataTransfer?.types.includes('Files') !== true || view.state.readOnly) return false;
+        event.preventDefault();
+        return true;
+      },
+      drop(event, view) {
+        const files = [...(event.dataTransfer?.files ?? [])];
+        if (files.length === 0 || view.state.readOnly) return false;
+        event.preventDefault();
+        event.stopPropagation();
+        take(view, files, view.posAtCoords({ x: event.clientX, y: event.clientY }) ?? view.state.doc.length);
+        return true;
+      },
+    }),
+  ];
+}
+
+/** Behind the words of a paragraph each file has a line of its own, and the writing goes on below; elsewhere it stands among the words. */
+function linesFor(
+  state: EditorState,
+  at: number,
+  files: number,
+): { readonly insert: string; readonly first: number } | null {
+  const line = state.doc.lineAt(at);
+  const { lead, block } = lookOf(state, line);
+  if (at !== line.to || lead.length > 0 || block !== 'text') return null;
+  const isBelowTable = line.number > 1 && lookOf(state, state.doc.line(line.number - 1)).block === 'table';
+  const before = line.text.trim() === '' && !isBelowTable ? '' : '\n';
+  return { insert: before + '\n'.repeat(files), first: before.length };
+}
+
+export async function putFile(view: EditorView, file: File, at: number, attach: Attach): Promise<void> {
+  const widget = new Waiting(file.name);
+  view.dispatch({ effects: begin.of({ at, widget }) });
+  const markdown = await attach.keep(file);
+  const { state } = view;
+  let place: number | undefined;
+  state
+    .field(waiting, false)
+    ?.between(0, state.doc.length, (from, _to, { spec }) => void (spec.widget === widget && (place = from)));
+  // The source has no such places: there it goes to where one writes.
+  const from = place ?? state.selection.main.head;
+  const line = state.doc.lineAt(from);
+  const insert =
+    markdown === null
+      ? ''
+      : from > line.from && !/\s$/.test(state.sliceDoc(line.from, from))
+        ? ` ${markdown}`
+        : markdown;
+  const isLeft = !view.dom.isConnected;
+  // Versions that wait to be merged may have come meanwhile: nothing that is put in here would be saved.
+  const isLate = isLeft || state.readOnly;
+  const changes = state.changes(insert === '' || isLate ? [] : { from, insert });
+  // Whoever writes where it comes in goes on behind it.
+  if (!isLeft)
+    view.dispatch({
+      effects: end.of(widget),
+      changes,
+      selection: state.selection.map(changes, 1),
+      userEvent: 'input.paste',
+    });
+  if (isLate && insert !== '') attach.putLate({ text: state.doc.toString(), at: from }, insert);
+}

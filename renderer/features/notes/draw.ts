@@ -1,0 +1,47 @@
+/** Pieces of a note as elements. Nothing of a value becomes markup: each is made by its name. */
+import type { Piece } from './pieces.ts';
+import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
+
+/** Each has the direction of its own letters. */
+const WRITTEN = new Set(['p', 'li', 'td', 'th', 'h1', 'h2', 'h3', 'h4', 'h5', 'h6', 'blockquote']);
+
+export interface DrawParts {
+  /** Makes an element lead where it says, or leaves it as words. */
+  readonly link: (element: HTMLAnchorElement, target: WrittenTarget) => void;
+  /** `null`: there is none to be shown, and its words stand for it. */
+  readonly picture: (target: WrittenTarget, words: string) => HTMLElement | null;
+}
+
+export function draw(pieces: readonly (Piece | string)[], parts: DrawParts): readonly (HTMLElement | string)[] {
+  return pieces.map((piece) => (typeof piece === 'string' ? piece : elementOf(piece, parts)));
+}
+
+function elementOf(piece: Piece, parts: DrawParts): HTMLElement {
+  const { tag, target, align, start, isDone, change } = piece;
+  if (tag === 'img') {
+    const words = String(piece.in[0] ?? '');
+    return (
+      (target === undefined ? null : parts.picture(target, words)) ??
+      Object.assign(document.createElement('span'), { textContent: words || (target?.target ?? '') })
+    );
+  }
+  const element = document.createElement(tag);
+  element.append(...draw(piece.in, parts));
+  if (WRITTEN.has(tag)) element.dir = 'auto';
+  if (element instanceof HTMLAnchorElement && target !== undefined) parts.link(element, target);
+  if (element instanceof HTMLOListElement && start !== undefined) element.start = start;
+  if (align !== undefined && align !== null) element.style.textAlign = align;
+  if (isDone !== undefined) {
+    element.dataset['done'] = String(isDone);
+    element.prepend(isDone ? '☑ ' : '☐ ');
+  }
+  if (change !== undefined) {
+    element.dataset['change'] = change;
+    // Words that are struck out or put in are told by their elements.
+    if (WRITTEN.has(tag) || tag === 'pre')
+      element.prepend(
+        Object.assign(document.createElement('span'), { className: 'visually-hidden', textContent: `${change}: ` }),
+      );
+  }
+  return element;
+}

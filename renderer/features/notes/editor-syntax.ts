@@ -1,0 +1,32 @@
+/** Looks up links and pictures in the editor's syntax tree. */
+import { markdown } from '@codemirror/lang-markdown';
+import { syntaxTree, type LanguageSupport } from '@codemirror/language';
+import type { EditorState } from '@codemirror/state';
+import type { SyntaxNode } from '@lezer/common';
+import { linkOf, pictureOf, type FoundLink, type FoundPicture } from '../../../main/shared/links/link-at.ts';
+import { MARKDOWN_EXTENSIONS } from '../../../main/shared/links/markdown.ts';
+
+/** Without its keys: those of a page and of its source differ. */
+export function markdownSupport(): LanguageSupport {
+  return markdown({ extensions: MARKDOWN_EXTENSIONS, completeHTMLTags: false, addKeymap: false });
+}
+
+/** The picture that ends at a place (`side` -1) or begins there. */
+export function pictureBeside(state: EditorState, at: number, side: -1 | 1): FoundPicture | null {
+  for (let node: SyntaxNode | null = syntaxTree(state).resolveInner(at, side); node !== null; node = node.parent) {
+    const picture = pictureOf(state, node);
+    if (picture !== null) return (side === -1 ? picture.to : picture.from) === at ? picture : null;
+  }
+  return null;
+}
+
+/** The link at a place, from its first character to behind its last. */
+export function linkAt(state: EditorState, at: number): FoundLink | null {
+  for (const side of [1, -1] as const) {
+    for (let node: SyntaxNode | null = syntaxTree(state).resolveInner(at, side); node !== null; node = node.parent) {
+      const link = linkOf(state, node);
+      if (link !== null) return link;
+    }
+  }
+  return null;
+}

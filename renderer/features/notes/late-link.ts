@@ -1,0 +1,65 @@
+/** A picture that arrives after its note was left is put into the note as it is by then. */
+import type { KeyName } from '../../../main/contract/index.ts';
+import { apply, changesOf, cross } from '../../../main/shared/merge/changes.ts';
+import { changesBetween, splicesBetween } from '../../../main/shared/merge/difference.ts';
+import { BYTE_ORDER_MARK } from '../../../main/shared/merge/json-source.ts';
+import type { Left } from './attaching.ts';
+import { toKept, toShown } from '../text/line-ends.ts';
+import type { Client } from '../../client/client.ts';
+import { readKey } from '../../client/reading.ts';
+import { asText } from '../../client/sibling.ts';
+import { putOrHere } from '../../client/writing.ts';
+
+type NoteClient = Pick<Client, 'get' | 'put'>;
+
+/** Pictures that were added together arrive one by one: each goes behind those before it. */
+let queue: Promise<unknown> = Promise.resolve();
+let before:
+  | { readonly note: string; readonly left: string; readonly now: string; readonly put: readonly Left[] }
+  | undefined;
+
+/** False: the note is gone, is no text, or has versions that wait to be merged. */
+export function putLate(client: NoteClient, note: KeyName, left: Left, markdown: string): Promise<boolean> {
+  const put = queue.then(() => putNext(client, note, left, markdown));
+  queue = put.catch(() => undefined);
+  return put;
+}
+
+async function putNext(
+  client: NoteClient,
+  { bucket, key }: KeyName,
+  { text, at }: Left,
+  markdown: string,
+): Promise<boolean> {
+  const note = JSON.stringify([bucket, key]);
+  const known = before?.note === note && before.left === text ? before : { now: text, put: [] };
+  const place = known.put.reduce((sum, one) => (one.at <= at ? sum + one.text.length : sum), at);
+  if (!(await putNow(client, { bucket, key }, { text: known.now, at: place }, markdown))) return false;
+  before = {
+    note,
+    left: text,
+    now: known.now.slice(0, place) + markdown + known.now.slice(place),
+    put: [...known.put, { text: markdown, at }],
+  };
+  return true;
+}
+
+async function putNow(
+  client: NoteClient,
+  { bucket, key }: KeyName,
+  { text, at }: Left,
+  markdown: string,
+): Promise<boolean> {
+  const { siblings, context } = await readKey(client, { bucket, key });
+  const [only, ...others] = siblings;
+  if (only === undefined || others.length > 0 || only.deleted) return false;
+  const { value, encoding, contentType } = asText(only);
+  if (value === null || encoding !== 'utf8') return false;
+  const mark = value.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : '';
+  const kept = value.slice(mark.length);
+  const now = toShown(kept);
+  const [, put] = cross(changesBetween(text, now), changesOf(text, [{ from: at, to: at, insert: markdown }]));
+  const next = apply(kept, toKept(kept, splicesBetween(now, apply(now, put))));
+  await putOrHere(client, { bucket, key, value: mark + next, encoding, contentType, context });
+  return true;
+}

@@ -1,0 +1,77 @@
+/** Links of notes in the window: what they open, and what one may link to. */
+import type { KeyName } from '../../../main/contract/index.ts';
+import { visible } from '../../../main/shared/visible.ts';
+import { destinationOf, titleOf, type WrittenTarget } from '../../../main/shared/links/targets.ts';
+import type { App } from '../../context/app.svelte.ts';
+import { notify } from '../../ui/notices.ts';
+import { questionOf } from '../../../main/shared/question.ts';
+import { readKey } from '../../client/reading.ts';
+
+const OFFERED_MAX = 12;
+
+type LinkApp = Pick<App, 'client' | 'router' | 'overlays'>;
+
+/** Opens the web outside, and a note here. One that is not there yet is begun: nothing is written before somebody writes. */
+export async function followLink(app: LinkApp, link: WrittenTarget, note: KeyName): Promise<void> {
+  const destination = destinationOf(link, note);
+  if (destination === null) return notify('info', 'This link leads nowhere.');
+  if (destination.to === 'web') return void window.open(destination.url, '_blank', 'noopener,noreferrer');
+  const [first] = destination.names;
+  const found = (await existing(app, destination.names)) ?? (await movedTo(app, first));
+  if (found === undefined) {
+    app.overlays.offerNote(first);
+    notify('info', `There is no “${visible(first.key)}” yet. Write, and it is there.`);
+  }
+  app.router.go({ screen: 'keys', ...(found ?? first) });
+}
+
+async function existing({ client }: LinkApp, names: readonly KeyName[]): Promise<KeyName | undefined> {
+  for (const name of names) {
+    // What cannot be read now is there all the same: its page says where.
+    const isThere = await readKey(client, name).then(
+      ({ siblings }) => siblings.some(({ deleted }) => !deleted),
+      () => true,
+    );
+    if (isThere) return name;
+  }
+  return undefined;
+}
+
+/** A link that was written elsewhere while the note moved: the only one of that title is meant. */
+async function movedTo({ client }: LinkApp, { key }: KeyName): Promise<KeyName | undefined> {
+  const title = titleOf(key);
+  const page = await client.search({ q: questionOf(title), limit: OFFERED_MAX }).catch(() => null);
+  const [only, ...others] = (page?.hits ?? []).filter((hit) => titleOf(hit.key) === title);
+  return only === undefined || others.length > 0 ? undefined : { bucket: only.bucket, key: only.key };
+}
+
+/** Notes by any word of their names and texts; without words, the first of the folder. */
+export async function notesFor(
+  { client }: Pick<App, 'client'>,
+  typed: string,
+  { bucket, key }: KeyName,
+): Promise<readonly KeyName[]> {
+  const words = typed.trim();
+  const [hits, names] = await Promise.all([
+    /[\p{L}\p{N}]/u.test(words)
+      ? client.search({ q: questionOf(words), limit: OFFERED_MAX }).then(
+          (page) => page.hits,
+          () => [],
+        )
+      : [],
+    client.keys({ bucket, prefix: words, limit: OFFERED_MAX }).then(
+      (page) => page.keys,
+      () => [],
+    ),
+  ]);
+  const all = [
+    ...hits.filter(({ where }) => where === 'name'),
+    ...names.map((row) => ({ bucket, key: row.key })),
+    ...hits,
+  ];
+  const found = new Map(
+    all.map((name) => [JSON.stringify([name.bucket, name.key]), { bucket: name.bucket, key: name.key }]),
+  );
+  found.delete(JSON.stringify([bucket, key]));
+  return [...found.values()].slice(0, OFFERED_MAX);
+}

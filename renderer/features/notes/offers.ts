@@ -1,0 +1,130 @@
+/** What a page offers while one types: other notes after `[[`, and what a line can become after `/`. */
+import {
+  autocompletion,
+  type Completion,
+  type CompletionContext,
+  type CompletionResult,
+} from '@codemirror/autocomplete';
+import { Prec, StateEffect, StateField, type EditorState, type Extension } from '@codemirror/state';
+import { keymap, type Command } from '@codemirror/view';
+import type { KeyName } from '../../../main/contract/index.ts';
+import { visible } from '../../../main/shared/visible.ts';
+import { insertCode, insertTable, setLines } from './commands.ts';
+import { lookOf } from './line-look.ts';
+import { linkTo, titleOf } from '../../../main/shared/links/targets.ts';
+
+export interface OfferParts {
+  readonly note: KeyName;
+  readonly notesFor: (typed: string) => Promise<readonly KeyName[]>;
+}
+
+const BLOCKS: readonly (readonly [string, string, Command])[] = [
+  ['Heading 1', 'title', setLines('h1')],
+  ['Heading 2', 'heading', setLines('h2')],
+  ['Heading 3', 'small heading', setLines('h3')],
+  ['List', 'bullets', setLines('bullet')],
+  ['Numbered list', '1. 2. 3.', setLines('number')],
+  ['List to tick off', 'to do', setLines('tick')],
+  ['Quote', '', setLines('quote')],
+  ['Table', 'rows and columns', insertTable],
+  ['Code', 'lines as they are', insertCode],
+];
+
+export function offers({ note, notesFor }: OfferParts): Extension {
+  const links = async (context: CompletionContext): Promise<CompletionResult | null> => {
+    const found = context.matchBefore(/\[\[[^[\]\n|]{0,200}$/);
+    if (found === null) return null;
+    const typed = found.text.slice(2);
+    const behind = context.state.sliceDoc(context.pos, context.pos + 2);
+    const names = await notesFor(typed);
+    const isNew =
+      typed.trim() !== '' && !names.some(({ key }) => titleOf(key).toLowerCase() === typed.trim().toLowerCase());
+    const options = [
+      ...names.map((name) => offer(visible(titleOf(name.key)), placeOf(name, note), linkTo(name, note))),
+      ...(isNew ? [offer(`New note “${visible(typed.trim())}”`, '', `[[${typed.trim()}]]`)] : []),
+    ];
+    return { from: found.from, to: context.pos + (behind === ']]' ? 2 : 0), options, filter: false };
+  };
+  return [
+    justTyped,
+    // Before the list, which closes at the same key.
+    Prec.highest(keymap.of([{ key: 'Escape', run: keepWords }])),
+    autocompletion({ override: [links, blocks], icons: false }),
+    Prec.high(keymap.of([{ key: 'Enter', run: beginBlock }])),
+  ];
+}
+
+const wordsKept = StateEffect.define();
+
+/** Where the latest typing ended, while the cursor is still there; -1: nowhere. Words that stood there before are a text. */
+export const justTyped = StateField.define<number>({
+  create: () => -1,
+  update(before, transaction) {
+    const { docChanged, changes, newSelection } = transaction;
+    const { head } = newSelection.main;
+    if (transaction.effects.some((effect) => effect.is(wordsKept))) return -1;
+    if (docChanged && (transaction.isUserEvent('input.type') || (before >= 0 && transaction.isUserEvent('delete'))))
+      return head;
+    return before >= 0 && changes.mapPos(before, 1) === head ? head : -1;
+  },
+});
+
+/** Whoever closes the list wants the words. The key goes on to the list. */
+export const keepWords: Command = (view) => {
+  if (view.state.field(justTyped, false) !== -1) view.dispatch({ effects: wordsKept.of(null) });
+  return false;
+};
+
+function offer(label: string, detail: string, link: string): Completion {
+  return { label, ...(detail !== '' && { detail }), apply: link };
+}
+
+/** The folders that a note is in, and its bucket where that is another. */
+function placeOf({ bucket, key }: KeyName, note: KeyName): string {
+  const folder = key.slice(0, key.lastIndexOf('/') + 1);
+  return visible((bucket === note.bucket ? '' : `${bucket}/`) + folder);
+}
+
+/** Whoever types `/table` and Enter faster than the list of offers opens means it all the same. */
+export const beginBlock: Command = (view) => {
+  const { main } = view.state.selection;
+  const asked = askedAt(view.state, main.head);
+  if (asked === undefined || !main.empty || main.head !== asked.to || view.state.field(justTyped, false) !== main.head)
+    return false;
+  const words = `${asked.words.trim().toLowerCase()} `;
+  const found = BLOCKS.find(([label]) => `${label.toLowerCase()} `.startsWith(words));
+  if (found === undefined) return false;
+  view.dispatch({ changes: asked, userEvent: 'input.complete' });
+  return found[2](view);
+};
+
+/** On a line with nothing else: elsewhere a slash is a slash. */
+function askedAt(
+  state: EditorState,
+  pos: number,
+): { readonly from: number; readonly to: number; readonly words: string } | undefined {
+  const line = state.doc.lineAt(pos);
+  const { textFrom, block } = lookOf(state, line);
+  const typed = state.sliceDoc(textFrom, line.to);
+  return /^\/[\p{L}\d ]{0,20}$/u.test(typed) && block === 'text'
+    ? { from: textFrom, to: line.to, words: typed.slice(1) }
+    : undefined;
+}
+
+function blocks(context: CompletionContext): CompletionResult | null {
+  const asked = askedAt(context.state, context.pos);
+  if (asked === undefined) return null;
+  const textFrom = asked.from;
+  return {
+    from: textFrom + 1,
+    options: BLOCKS.map(([label, detail, run]): Completion => ({
+      label,
+      ...(detail !== '' && { detail }),
+      apply(view, _completion, _from, to) {
+        view.dispatch({ changes: { from: textFrom, to }, userEvent: 'input.complete' });
+        run(view);
+      },
+    })),
+    validFor: /^[\p{L}\d ]*$/u,
+  };
+}

@@ -1,0 +1,127 @@
+/** A Markdown text as a page: the extension that an editor shows notes with. */
+import { syntaxTree } from '@codemirror/language';
+import { Prec, type Extension } from '@codemirror/state';
+import { EditorView, keymap, ViewPlugin, type Command, type DecorationSet, type ViewUpdate } from '@codemirror/view';
+import { visibleText } from '../../../main/shared/visible.ts';
+import { unseenPlaces } from './unseen-places.ts';
+import { attaching, type Attach } from './attaching.ts';
+import { formatsAt, toggleTick, type Formats } from './commands.ts';
+import { type FoundLink } from '../../../main/shared/links/link-at.ts';
+import type { DrawParts } from './draw.ts';
+import { isWritingIn, pageDecorations } from './marks.ts';
+import { offers, type OfferParts } from './offers.ts';
+import { pageKeys } from './page-keys.ts';
+import { pageTheme } from './page-theme.ts';
+import { pasting } from './pasting.ts';
+import { targetsIn } from '../../../main/shared/links/relink.ts';
+import { tables } from './tables.ts';
+import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
+import { linkAt } from './editor-syntax.ts';
+
+export interface PageParts extends OfferParts {
+  readonly onFormats: (formats: Formats) => void;
+  readonly onFollow: (target: WrittenTarget) => void;
+  readonly picture: DrawParts['picture'];
+  /** Keeps files beside the note. */
+  readonly attach: Attach;
+  /** Says what became of something that was pasted. */
+  readonly tell: (words: string) => void;
+}
+
+export function notePage({ onFormats, onFollow, picture, attach, tell, ...parts }: PageParts): Extension {
+  const link: DrawParts['link'] = (element, target) => {
+    element.className = 'note-link note-link-closed';
+    element.title = visibleText(target.target);
+    element.addEventListener('click', () => onFollow(target));
+  };
+  return [
+    tables({ link, picture }),
+    pageKeys,
+    EditorView.perLineTextDirection.of(true),
+    Prec.high(keymap.of([{ key: 'Alt-Enter', run: openLink(onFollow) }])),
+    pageTheme,
+    marks(picture),
+    attaching(attach),
+    pasting(attach, tell),
+    offers(parts),
+    unseenPlaces.of(targetsIn),
+    EditorView.contentAttributes.of({ spellcheck: 'true', autocorrect: 'on', autocapitalize: 'sentences' }),
+    EditorView.updateListener.of(({ state, selectionSet, docChanged }) => {
+      if (selectionSet || docChanged) onFormats(formatsAt(state));
+    }),
+    following(onFollow),
+  ];
+}
+
+const marks = (picture: PageParts['picture']): Extension =>
+  ViewPlugin.fromClass(
+    class {
+      decorations: DecorationSet;
+
+      constructor(view: EditorView) {
+        this.decorations = decorationsOf(view, picture);
+      }
+
+      update(update: ViewUpdate): void {
+        const isOther = update.docChanged || update.viewportChanged || update.selectionSet || update.focusChanged;
+        if (
+          isOther ||
+          update.startState.readOnly !== update.state.readOnly ||
+          syntaxTree(update.startState) !== syntaxTree(update.state)
+        ) {
+          this.decorations = decorationsOf(update.view, picture);
+        }
+      }
+    },
+    { decorations: (plugin) => plugin.decorations },
+  );
+
+function decorationsOf({ state, viewport, hasFocus }: EditorView, picture: PageParts['picture']): DecorationSet {
+  return pageDecorations({ state, from: viewport.from, to: viewport.to, hasFocus, picture });
+}
+
+/** The link that one writes in: for those who use no pointer. */
+function openLink(onFollow: PageParts['onFollow']): Command {
+  return ({ state }) => {
+    const link = linkAt(state, state.selection.main.head);
+    if (link !== null) onFollow(link);
+    return link !== null;
+  };
+}
+
+/** A click ticks a box and opens a link, unless somebody writes in that link. */
+function following(onFollow: PageParts['onFollow']): Extension {
+  const linkUnder = (event: MouseEvent, view: EditorView): FoundLink | null => {
+    const isLink =
+      event.button === 0 &&
+      !event.shiftKey &&
+      event.target instanceof Element &&
+      event.target.closest('.note-link-closed') !== null;
+    if (!isLink) return null;
+    const at = view.posAtDOM(event.target);
+    const link = linkAt(view.state, at);
+    return link === null || (view.hasFocus && isWritingIn(view.state.selection, link.from, link.to)) ? null : link;
+  };
+  return EditorView.domEventHandlers({
+    mousedown(event, view) {
+      if (!isTick(event.target) && linkUnder(event, view) === null) return false;
+      event.preventDefault();
+      return true;
+    },
+    click(event, view) {
+      if (isTick(event.target)) {
+        // The box shows what the text says.
+        event.preventDefault();
+        return toggleTick(view.posAtDOM(event.target))(view);
+      }
+      const link = linkUnder(event, view);
+      if (link !== null) onFollow(link);
+      return link !== null;
+    },
+  });
+}
+
+/** The room around a box belongs to it: a thumb needs more than the box. */
+function isTick(target: EventTarget | null): target is HTMLElement {
+  return target instanceof HTMLElement && target.closest('.note-tick') !== null;
+}

@@ -1,0 +1,243 @@
+/**
+ * Pure: a note as what is read of it, for paper, table cells and other programs. Lines stay lines, as
+ * on the page. HTML in it is text.
+ */
+import { Text } from '@codemirror/state';
+import type { SyntaxNode, Tree } from '@lezer/common';
+import { parser } from '@lezer/markdown';
+import { linkOf, pictureOf } from '../../../main/shared/links/link-at.ts';
+import { frontMatterEnd, MARKDOWN_EXTENSIONS } from '../../../main/shared/links/markdown.ts';
+import { cellAt, readTable, type Align } from './table-text.ts';
+import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
+
+export type Tag =
+  | 'h1'
+  | 'h2'
+  | 'h3'
+  | 'h4'
+  | 'h5'
+  | 'h6'
+  | 'p'
+  | 'ul'
+  | 'ol'
+  | 'li'
+  | 'blockquote'
+  | 'pre'
+  | 'hr'
+  | 'table'
+  | 'tr'
+  | 'th'
+  | 'td'
+  | 'em'
+  | 'strong'
+  | 'del'
+  | 'ins'
+  | 'code'
+  | 'a'
+  | 'img'
+  | 'br';
+
+export interface Piece {
+  readonly tag: Tag;
+  readonly in: readonly (Piece | string)[];
+  /** Of links and pictures. */
+  readonly target?: WrittenTarget;
+  readonly align?: Align;
+  /** The number of the first item. */
+  readonly start?: number;
+  /** Of an item that is ticked off, or not. */
+  readonly isDone?: boolean;
+  /** Between two versions: it stands in the earlier one alone, or in the later one. */
+  readonly change?: 'gone' | 'new';
+}
+
+const BLOCKS = [
+  'IndentedCode',
+  'FencedCode',
+  'Blockquote',
+  'HorizontalRule',
+  'BulletList',
+  'OrderedList',
+  'ATXHeading',
+  'HTMLBlock',
+  'SetextHeading',
+  'LinkReference',
+  'Table',
+  'TaskList',
+];
+const whole = parser.configure(MARKDOWN_EXTENSIONS);
+const spans = whole.configure({ remove: BLOCKS });
+
+const TAGS: Readonly<Record<string, Tag>> = {
+  Emphasis: 'em',
+  StrongEmphasis: 'strong',
+  Strikethrough: 'del',
+  InlineCode: 'code',
+};
+const MARKS = new Set([
+  'EmphasisMark',
+  'StrikethroughMark',
+  'CodeMark',
+  'HeaderMark',
+  'QuoteMark',
+  'ListMark',
+  'TaskMarker',
+]);
+
+/** All of a note. */
+export function piecesOf(text: string): readonly Piece[] {
+  const front = frontMatterEnd(text);
+  const rest = text.slice(front);
+  const pieces = new Reader(rest, whole.parse(rest)).all();
+  return front === 0 ? pieces : [{ tag: 'pre', in: [text.slice(0, front)] }, ...pieces];
+}
+
+/** Words that stand in one place, such as a cell. */
+export function wordsOf(text: string): readonly (Piece | string)[] {
+  const tree = spans.parse(text);
+  const reader = new Reader(text, tree);
+  return reader.inside(tree.topNode, 0, text.length);
+}
+
+class Reader {
+  readonly #text: string;
+  readonly #tree: Tree;
+  readonly #doc: { readonly doc: Text };
+
+  constructor(text: string, tree: Tree) {
+    this.#text = text;
+    this.#tree = tree;
+    this.#doc = { doc: Text.of(text.split('\n')) };
+  }
+
+  all(): readonly Piece[] {
+    return this.#blocks(this.#tree.topNode);
+  }
+
+  #blocks(parent: SyntaxNode): readonly Piece[] {
+    return childrenOf(parent).flatMap((node) => this.#block(node) ?? []);
+  }
+
+  #block(node: SyntaxNode): Piece | undefined {
+    const { name } = node;
+    const level = /^(?:ATX|Setext)Heading([1-6])$/.exec(name)?.[1];
+    if (level !== undefined)
+      return { tag: `h${Number(level) as 1 | 2 | 3 | 4 | 5 | 6}`, in: trimmed(this.inside(node, node.from, node.to)) };
+    if (MARKS.has(name)) return undefined;
+    switch (name) {
+      case 'Paragraph':
+        return { tag: 'p', in: this.inside(node, node.from, node.to) };
+      case 'Blockquote':
+        return { tag: 'blockquote', in: this.#blocks(node) };
+      case 'BulletList':
+      case 'OrderedList':
+        return this.#list(node);
+      case 'FencedCode':
+      case 'CodeBlock':
+        return {
+          tag: 'pre',
+          in: [
+            node
+              .getChildren('CodeText')
+              .map(({ from, to }) => this.#text.slice(from, to))
+              .join(''),
+          ],
+        };
+      case 'HorizontalRule':
+        return { tag: 'hr', in: [] };
+      case 'Table':
+        return this.#table(node);
+      default:
+        return { tag: 'pre', in: [this.#text.slice(node.from, node.to)] };
+    }
+  }
+
+  #list(node: SyntaxNode): Piece {
+    const items = childrenOf(node)
+      .filter(({ name }) => name === 'ListItem')
+      .map((item) => this.#item(item));
+    if (node.name === 'BulletList') return { tag: 'ul', in: items };
+    return { tag: 'ol', in: items, start: Number.parseInt(this.#text.slice(node.from, node.from + 9), 10) };
+  }
+
+  /** The first words stand beside the mark, not below it. */
+  #item(item: SyntaxNode): Piece {
+    const parts = childrenOf(item).filter(({ name }) => !MARKS.has(name));
+    const [first, ...others] = parts;
+    const mark = first?.name === 'Task' ? first.getChild('TaskMarker') : null;
+    const isWords = first?.name === 'Task' || first?.name === 'Paragraph';
+    const words =
+      first === undefined
+        ? []
+        : isWords
+          ? trimmed(this.inside(first, first.from, first.to))
+          : [this.#block(first) ?? ''];
+    const rest = others.flatMap((node) => this.#block(node) ?? []);
+    return {
+      tag: 'li',
+      in: [...words, ...rest],
+      ...(mark !== null && { isDone: /x/i.test(this.#text.slice(mark.from, mark.to)) }),
+    };
+  }
+
+  #table(node: SyntaxNode): Piece {
+    const text = this.#text.slice(node.from, node.to);
+    const table = readTable(text);
+    if (table === null) return { tag: 'pre', in: [text] };
+    const row = (at: number): Piece => ({
+      tag: 'tr',
+      in: table.aligns.map((align, column) => ({
+        tag: at === 0 ? 'th' : 'td',
+        align,
+        in: wordsOf(cellAt(table, at, column)),
+      })),
+    });
+    return { tag: 'table', in: table.rows.map((_, at) => row(at)) };
+  }
+
+  /** Words and what is among them, without the marks. */
+  inside(parent: SyntaxNode, from: number, to: number): readonly (Piece | string)[] {
+    const found: (Piece | string)[] = [];
+    let at = from;
+    const words = (end: number): void => {
+      const text = this.#text.slice(at, end).replaceAll(/\n[ \t]+/g, '\n');
+      if (text !== '') found.push(text);
+    };
+    const nodes = parent.name === 'Document' ? childrenOf(parent).flatMap(childrenOf) : childrenOf(parent);
+    for (const node of nodes.filter((one) => one.from >= from && one.to <= to)) {
+      words(node.from);
+      found.push(...this.#span(node));
+      at = node.name === 'QuoteMark' && this.#text[node.to] === ' ' ? node.to + 1 : node.to;
+    }
+    words(to);
+    return found;
+  }
+
+  #span(node: SyntaxNode): readonly (Piece | string)[] {
+    const { name, from, to } = node;
+    const tag = TAGS[name];
+    if (tag !== undefined) return [{ tag, in: this.inside(node, from, to) }];
+    if (MARKS.has(name)) return [];
+    if (name === 'Escape') return [this.#text.slice(from + 1, to)];
+    const target = pictureOf(this.#doc, node);
+    if (target !== null) return [{ tag: 'img', target, in: [target.words] }];
+    const link = linkOf(this.#doc, node);
+    if (link !== null) return [{ tag: 'a', target: link, in: this.inside(node, link.textFrom, link.textTo) }];
+    if (name === 'HardBreak' || /^<br\s*\/?>$/i.test(this.#text.slice(from, to))) return ['\n'];
+    return [this.#text.slice(from, to)];
+  }
+}
+
+function childrenOf(node: SyntaxNode): readonly SyntaxNode[] {
+  const found: SyntaxNode[] = [];
+  for (let child = node.firstChild; child !== null; child = child.nextSibling) found.push(child);
+  return found;
+}
+
+/** Without the blanks that stood beside a mark. */
+function trimmed(parts: readonly (Piece | string)[]): readonly (Piece | string)[] {
+  return parts
+    .map((part, at) => (typeof part !== 'string' ? part : at === 0 ? part.trimStart() : part))
+    .map((part, at) => (typeof part !== 'string' ? part : at === parts.length - 1 ? part.trimEnd() : part))
+    .filter((part) => part !== '');
+}

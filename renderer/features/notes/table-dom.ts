@@ -1,0 +1,417 @@
+/** A table as one fills it in: each cell is a field of its own, and the text of the note follows. */
+import { runScopeHandlers, type EditorView } from '@codemirror/view';
+import { trimmed, type Splice } from '../../../main/shared/merge/changes.ts';
+import { readBlock } from '../../ui/block.ts';
+import { draw, type DrawParts } from './draw.ts';
+import { LineBeside } from './line-beside.ts';
+import { inkOf } from '../../ui/hue.ts';
+import { wordsOf } from './pieces.ts';
+import { theirsWithin, type DrawnMark } from './their-marks.ts';
+import {
+  addColumn,
+  addRow,
+  cellAt,
+  toRead,
+  removeColumn,
+  removeRow,
+  rowAfter,
+  setCell,
+  withCells,
+  type Table,
+} from './table-text.ts';
+
+interface Place {
+  readonly row: number;
+  readonly column: number;
+}
+
+const ACTIONS = [
+  ['Row below', (table: Table, { row }: Place) => addRow(table, row), { row: 1, column: 0 }],
+  ['Column to the right', (table: Table, { column }: Place) => addColumn(table, column), { row: 0, column: 1 }],
+  ['Remove row', (table: Table, { row }: Place) => removeRow(table, row), { row: 0, column: 0 }],
+  ['Remove column', (table: Table, { column }: Place) => removeColumn(table, column), { row: 0, column: 0 }],
+] as const;
+
+export class TableDom {
+  readonly root = element('div', 'note-frame');
+  readonly #view: EditorView;
+  readonly #parts: DrawParts;
+  readonly #grid = element('table', '');
+  #table: Table;
+  #isReadOnly = false;
+  #theirs: readonly DrawnMark[] = [];
+  /** Something was typed while the text had changed and was not read yet. */
+  #isBehind = false;
+  /** Where one wrote last. */
+  #at: Place = { row: 0, column: 0 };
+  readonly #above: LineBeside;
+  readonly #below: LineBeside;
+
+  constructor(view: EditorView, table: Table, parts: DrawParts) {
+    this.#view = view;
+    this.#parts = parts;
+    this.#table = table;
+    const scroller = element('div', 'note-scroll');
+    scroller.append(this.#grid);
+    this.#above = new LineBeside(
+      view,
+      'above',
+      (words) => this.#writeBeside(-1, words),
+      () => this.#goTo(this.#at),
+    );
+    this.#below = new LineBeside(
+      view,
+      'below',
+      (words) => this.#writeBeside(1, words),
+      () => this.#goTo(this.#at),
+    );
+    this.root.append(this.#above.field, scroller, this.#bar(), this.#below.field);
+    this.#grid.addEventListener('keydown', (event) => this.#onKey(event));
+    this.#grid.addEventListener('beforeinput', (event) => this.#onBeforeInput(event));
+    this.#grid.addEventListener('input', () => this.#onInput());
+    this.#grid.addEventListener('paste', (event) => this.#onPaste(event));
+    this.#grid.addEventListener('focusin', (event) => (this.#at = placeOf(event.target) ?? this.#at));
+    this.#grid.addEventListener('mousedown', (event) => this.#onPress(event));
+    this.show(table, view.state.readOnly);
+  }
+
+  /** Draws what differs; the field that is written in stays, with its cursor. */
+  show(table: Table, isReadOnly: boolean): void {
+    const isSameSize =
+      this.#grid.rows.length === table.rows.length && this.#grid.rows[0]?.cells.length === table.aligns.length;
+    const before = this.#table;
+    this.#table = table;
+    this.#isReadOnly = isReadOnly;
+    if (this.#isBehind) queueMicrotask(() => this.#onInput());
+    if (!isSameSize) this.#resize(before);
+    this.#showCells();
+  }
+
+  #showCells(): void {
+    for (const [row, line] of [...this.#grid.rows].entries()) {
+      for (const [column, cell] of [...line.cells].entries()) this.#showCell(cell, { row, column });
+    }
+  }
+
+  /** Somebody who writes in a cell goes on there: without a field, letters are commands of the window. */
+  #resize(before: Table): void {
+    const { rows, aligns } = this.#table;
+    const isWriting = this.#grid.contains(document.activeElement);
+    const kept = isWriting && before.aligns.length === aligns.length ? this.#grid.rows[this.#at.row] : undefined;
+    const place = kept === undefined ? undefined : rowAfter(before, this.#table, this.#at.row);
+    if (kept === undefined || place === undefined) {
+      this.#grid.replaceChildren(...rows.map((_, row) => this.#row(row)));
+      if (isWriting) queueMicrotask(() => this.#goBack());
+      return;
+    }
+    for (const line of [...this.#grid.rows].filter((one) => one !== kept)) line.remove();
+    kept.before(...rows.slice(0, place).map((_, row) => this.#row(row)));
+    kept.after(...rows.slice(place + 1).map((_, row) => this.#row(place + 1 + row)));
+    this.#at = { row: place, column: this.#at.column };
+  }
+
+  /** Unless an edit of one's own chose a place since. */
+  #goBack(): void {
+    if (document.activeElement === document.body) this.#goTo(this.#at);
+  }
+
+  focus({ row, column }: Place, select: 'start' | 'end' | 'all' = 'end'): void {
+    const field = fieldIn(this.#grid.rows[Math.min(row, this.#grid.rows.length - 1)]?.cells[column]);
+    if (field === null) return;
+    field.focus();
+    const { length } = field.value;
+    field.setSelectionRange(select === 'end' ? length : 0, select === 'start' ? 0 : length);
+  }
+
+  /** The cell in which an offset of the table's text is. */
+  placeAt(offset: number): Place {
+    const row = Math.max(
+      0,
+      this.#table.rows.findIndex(({ to }) => offset <= to),
+    );
+    const column = this.#table.rows[row]?.parts.findIndex(({ to }) => offset <= to) ?? 0;
+    return { row, column: Math.max(0, column) };
+  }
+
+  /** Marks the cell with this offset of the table's text; `null`: none. */
+  showFound(offset: number | null): void {
+    this.#grid.querySelector('.note-found')?.classList.remove('note-found');
+    if (offset === null) return;
+    const { row, column } = this.placeAt(offset);
+    const cell = this.#grid.rows[row]?.cells[column];
+    cell?.classList.add('note-found');
+    cell?.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** @param marks What others type, as offsets of the table's text. */
+  showTheirs(marks: readonly DrawnMark[]): void {
+    if (marks.length === 0 && this.#theirs.length === 0) return;
+    this.#theirs = marks;
+    this.#showCells();
+  }
+
+  /** Where one writes, in the table's text. */
+  get offset(): number {
+    const { text, rows } = this.#table;
+    const part = rows[this.#at.row]?.parts[this.#at.column];
+    return part === undefined ? 0 : part.from + text.slice(part.from, part.to).trimEnd().length;
+  }
+
+  get lastRow(): number {
+    return this.#table.rows.length - 1;
+  }
+
+  #row(row: number): HTMLElement {
+    const line = element('tr', '');
+    line.append(
+      ...this.#table.aligns.map(() => {
+        const cell = element(row === 0 ? 'th' : 'td', '');
+        const field = element('textarea', '');
+        field.rows = 1;
+        const frame = element('div', 'note-cell');
+        frame.append(element('div', 'note-words'), field);
+        cell.append(frame);
+        return cell;
+      }),
+    );
+    return line;
+  }
+
+  #showCell(cell: HTMLTableCellElement, { row, column }: Place): void {
+    const field = fieldIn(cell);
+    const words = cell.querySelector<HTMLElement>('.note-words');
+    if (field === null || words === null) return;
+    const text = cellAt(this.#table, row, column);
+    const name = cellAt(this.#table, 0, column) || `Column ${column + 1}`;
+    field.ariaLabel = row === 0 ? `Name of column ${column + 1}` : `${name}, row ${row}`;
+    field.readOnly = this.#isReadOnly;
+    cell.style.textAlign = this.#table.aligns[column] ?? '';
+    // A blank that was typed last is no letter of the cell yet.
+    const isTyped = document.activeElement === field && (this.#isBehind || field.value.trim() === text);
+    if (!isTyped) setValue(field, text);
+    const part = this.#theirs.length === 0 ? undefined : this.#table.rows[row]?.parts[column];
+    const theirs = part && theirsWithin(this.#theirs, this.#table.text, part.from, part.to);
+    if (theirs !== undefined || cell.classList.contains('note-theirs')) markCell(cell, theirs?.name);
+    const seen = theirs === undefined ? text : toRead(theirs.text.trim());
+    if (words.dataset['of'] === seen) return;
+    words.dataset['of'] = seen;
+    words.replaceChildren(...draw(wordsOf(seen), this.#parts), '\u200b');
+  }
+
+  #bar(): HTMLElement {
+    const bar = element('div', 'note-table-bar');
+    for (const [label, edit, step] of ACTIONS) {
+      const button = element('button', '');
+      button.type = 'button';
+      button.textContent = label;
+      button.addEventListener('mousedown', (event) => event.preventDefault());
+      button.addEventListener('click', () => {
+        const { row, column } = this.#at;
+        if (this.#isReadOnly || !this.#edit(edit(this.#table, this.#at), 'input.table')) return;
+        this.#goTo({ row: row + step.row, column: column + step.column });
+      });
+      bar.append(button);
+    }
+    return bar;
+  }
+
+  /** False: there was nothing to change, or the text is another by now. */
+  #edit(splices: readonly Splice[], userEvent: string): boolean {
+    const { text } = this.#table;
+    const start = this.#view.posAtDOM(this.root);
+    if (splices.length === 0 || !this.#isRead) return false;
+    const changes = splices
+      .map((splice) => trimmed(text, splice))
+      .map(({ from, to, insert }) => ({ from: start + from, to: start + to, insert }));
+    this.#view.dispatch({ changes, userEvent });
+    return true;
+  }
+
+  /** The table here is the one of the text. */
+  get #isRead(): boolean {
+    const start = this.#view.posAtDOM(this.root);
+    return this.#view.state.sliceDoc(start, start + this.#table.text.length) === this.#table.text;
+  }
+
+  #goTo(place: Place, select: 'start' | 'end' | 'all' = 'end'): void {
+    const row = Math.min(place.row, this.lastRow);
+    this.focus({ row, column: Math.min(place.column, this.#table.aligns.length - 1) }, select);
+  }
+
+  #onInput(): void {
+    const field = fieldIn(this.#grid.rows[this.#at.row]?.cells[this.#at.column]);
+    this.#isBehind = !this.#isRead;
+    if (field !== null) this.#edit(setCell(this.#table, this.#at.row, this.#at.column, field.value), 'input.type');
+  }
+
+  /** The menu of the system undoes by this event: what one field would undo is not what was done last. */
+  #onBeforeInput(event: InputEvent): void {
+    if (event.inputType !== 'historyUndo' && event.inputType !== 'historyRedo') return;
+    event.preventDefault();
+    const key = event.inputType === 'historyUndo' ? 'z' : 'y';
+    runScopeHandlers(this.#view, new KeyboardEvent('keydown', { key, ctrlKey: true }), 'editor');
+  }
+
+  #onKey(event: KeyboardEvent): void {
+    const field = event.target;
+    if (!(field instanceof HTMLTextAreaElement) || event.isComposing) return;
+    const isCommand = event.ctrlKey || event.metaKey;
+    const isTurn = isCommand && !event.altKey && ['z', 'y'].includes(event.key.toLowerCase());
+    const isDone = isTurn
+      ? runScopeHandlers(this.#view, event, 'editor')
+      : !isCommand && !event.altKey && this.#move(event, field);
+    if (isDone) {
+      event.preventDefault();
+      event.stopPropagation();
+    }
+  }
+
+  #move({ key, shiftKey }: KeyboardEvent, field: HTMLTextAreaElement): boolean {
+    if (key === 'Tab') return this.#next(shiftKey ? -1 : 1, 'all');
+    if (key === 'Escape') return this.#leave(1);
+    if (shiftKey) return false;
+    return key === 'Enter' ? this.#down() : this.#byArrow(key, field);
+  }
+
+  /** Only from the edge of a cell: within one the arrows are the text's. */
+  #byArrow(key: string, { value, selectionStart, selectionEnd }: HTMLTextAreaElement): boolean {
+    const { row, column } = this.#at;
+    const [before, behind] = [value.slice(0, selectionStart), value.slice(selectionEnd)];
+    switch (key) {
+      case 'ArrowUp':
+        return !before.includes('\n') && (row === 0 ? this.#leave(-1) : this.#to({ row: row - 1, column }));
+      case 'ArrowDown':
+        return !behind.includes('\n') && (row === this.lastRow ? this.#leave(1) : this.#to({ row: row + 1, column }));
+      case 'ArrowLeft':
+        return before === '' && behind.length === value.length && this.#next(-1, 'end');
+      case 'ArrowRight':
+        return behind === '' && before.length === value.length && this.#next(1, 'start');
+      default:
+        return false;
+    }
+  }
+
+  #to(place: Place, select: 'start' | 'end' | 'all' = 'end'): boolean {
+    this.#goTo(place, select);
+    return true;
+  }
+
+  /** Behind the last cell comes a new row; before the first, the line above the table. */
+  #next(by: 1 | -1, select: 'start' | 'end' | 'all'): boolean {
+    const columns = this.#table.aligns.length;
+    const place = this.#at.row * columns + this.#at.column + by;
+    if (place < 0) return this.#leave(-1);
+    const isBeyond = place >= columns * this.#table.rows.length;
+    if (isBeyond && (select !== 'all' || this.#isReadOnly)) return this.#leave(1);
+    if (isBeyond) this.#edit(addRow(this.#table, this.lastRow), 'input.table');
+    return this.#to({ row: Math.floor(place / columns), column: place % columns }, select);
+  }
+
+  /** To the cell below, for which a row is made; from an empty last row out of the table, as at the end of a list. */
+  #down(): boolean {
+    const { row, column } = this.#at;
+    if (row < this.lastRow) return this.#to({ row: row + 1, column }, 'all');
+    if (this.#isReadOnly) return this.#leave(1);
+    const isEmpty = row > 0 && this.#table.aligns.every((_, at) => cellAt(this.#table, row, at) === '');
+    if (isEmpty) {
+      this.#edit(removeRow(this.#table, row), 'input.table');
+      return this.#leave(1);
+    }
+    this.#edit(addRow(this.#table, row), 'input.table');
+    return this.#to({ row: row + 1, column }, 'all');
+  }
+
+  /** To the text above or below; where there is none, to a place for it. */
+  #leave(by: 1 | -1): boolean {
+    const { state } = this.#view;
+    const start = this.#view.posAtDOM(this.root);
+    const end = start + this.#table.text.length;
+    const isAtEnd = by === 1 ? end >= state.doc.length : start === 0;
+    if (isAtEnd) return this.writeOn(by);
+    this.#view.dispatch({ selection: { anchor: by === 1 ? end + 1 : start - 1 }, scrollIntoView: true });
+    this.#view.focus();
+    return true;
+  }
+
+  /** Ready for a line above (-1) or below the table. False: nobody may write here. */
+  writeOn(by: 1 | -1): boolean {
+    if (this.#isReadOnly) return false;
+    (by === 1 ? this.#below : this.#above).focus();
+    return true;
+  }
+
+  /** Markdown takes words right below a table for a row of it: an empty line comes between them. */
+  #writeBeside(by: 1 | -1, words: string): void {
+    const start = this.#view.posAtDOM(this.root);
+    const from = by === 1 ? start + this.#table.text.length : start;
+    const insert = by === 1 ? `\n\n${words}` : `${words}\n\n`;
+    this.#view.dispatch({
+      changes: { from, insert },
+      selection: { anchor: from + words.length + (by === 1 ? 2 : 0) },
+      userEvent: 'input.table',
+      scrollIntoView: true,
+    });
+    this.#view.focus();
+  }
+
+  /** Cells of a spreadsheet fill cells, and make rows as they need them. */
+  #onPaste(event: ClipboardEvent): void {
+    const pasted = event.clipboardData?.getData('text/plain') ?? '';
+    event.stopPropagation();
+    if (!pasted.includes('\t') || this.#isReadOnly) return;
+    event.preventDefault();
+    const { row, column } = this.#at;
+    const { text } = this.#table;
+    this.#edit(
+      [{ from: 0, to: text.length, insert: withCells(this.#table, row, column, readBlock(pasted)) }],
+      'input.paste',
+    );
+    this.#goTo({ row, column });
+  }
+
+  /** Into the field under the pointer, at the letter that was meant; a link in it is for its own click. */
+  #onPress(event: MouseEvent): void {
+    const cell = event.target instanceof Element ? event.target.closest('td, th') : null;
+    const field = fieldIn(cell);
+    if (field === null || event.target === field || event.button !== 0) return;
+    event.preventDefault();
+    if (event.target instanceof Element && event.target.closest('a') !== null) return;
+    const at = document.caretPositionFromPoint?.(event.clientX, event.clientY);
+    const isPlain = at?.offsetNode.textContent?.replace('\u200b', '') === field.value;
+    field.focus();
+    const offset = at !== null && at !== undefined && isPlain ? at.offset : field.value.length;
+    field.setSelectionRange(offset, offset);
+  }
+}
+
+/** Somebody else is in the cell, or nobody any more. */
+function markCell(cell: HTMLElement, name: string | undefined): void {
+  cell.classList.toggle('note-theirs', name !== undefined);
+  cell.style.setProperty('--ink', name === undefined ? null : inkOf(name));
+  cell.title = name ?? '';
+}
+
+function setValue(field: HTMLTextAreaElement, text: string): void {
+  if (field.value === text) return;
+  const at = Math.min(field.selectionStart, text.length);
+  field.value = text;
+  if (document.activeElement === field) field.setSelectionRange(at, at);
+}
+
+function fieldIn(cell: Element | null | undefined): HTMLTextAreaElement | null {
+  return cell?.querySelector('textarea') ?? null;
+}
+
+function placeOf(target: EventTarget | null): Place | undefined {
+  const cell = target instanceof Element ? target.closest('td, th') : null;
+  const row = cell?.parentElement;
+  return cell instanceof HTMLTableCellElement && row instanceof HTMLTableRowElement
+    ? { row: row.rowIndex, column: cell.cellIndex }
+    : undefined;
+}
+
+function element<Name extends keyof HTMLElementTagNameMap>(name: Name, className: string): HTMLElementTagNameMap[Name] {
+  const made = document.createElement(name);
+  if (className !== '') made.className = className;
+  return made;
+}

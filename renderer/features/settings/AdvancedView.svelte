@@ -1,0 +1,76 @@
+<script lang="ts">
+  /** The engine room: where copies are, how folders are kept, the devices and their clocks, this device's key and addresses. */
+  import { ChevronRight, CircleDashed, FolderCog } from '@lucide/svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import DevicesSection from './DevicesSection.svelte';
+  import DeviceSection from './DeviceSection.svelte';
+  import KeySection from './KeySection.svelte';
+  import SettingsPage from './SettingsPage.svelte';
+
+  const app = getApp();
+  const folder = $derived(app.buckets?.[0]);
+</script>
+
+<SettingsPage title="Advanced" testid="advanced" above={{ route: { screen: 'settings' }, words: 'Settings' }}>
+  <nav aria-label="Advanced">
+    <a href={hrefOf({ screen: 'ring' })} data-testid="open-ring">
+      <CircleDashed size={18} aria-hidden="true" /><span>
+        <strong>Where copies are</strong><span class="text">Which device keeps what, and what is under way</span>
+      </span><ChevronRight size={16} aria-hidden="true" />
+    </a>
+    {#if folder === undefined}
+      <p data-testid="no-folder">
+        <FolderCog size={18} aria-hidden="true" /><span>
+          <strong>Folders</strong><span class="text">With the first note there is a folder to set up.</span>
+        </span>
+      </p>
+    {:else}
+      <a href={hrefOf({ screen: 'folder', bucket: folder })} data-testid="open-folder-settings">
+        <FolderCog size={18} aria-hidden="true" /><span>
+          <strong>Folders</strong><span class="text">
+            How many copies each gets, and who decides when two people change the same
+          </span>
+        </span><ChevronRight size={16} aria-hidden="true" />
+      </a>
+    {/if}
+  </nav>
+  <DevicesSection />
+  <KeySection />
+  <DeviceSection />
+</SettingsPage>
+
+<style>
+  nav {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(20rem, 100%), 1fr));
+    gap: var(--space-3);
+  }
+  nav > * {
+    display: flex;
+    align-items: center;
+    gap: var(--space-3);
+    padding: var(--space-3) var(--space-4);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+    color: var(--text);
+    text-decoration: none;
+  }
+  a:hover {
+    background: var(--surface-hover);
+  }
+  nav :global(svg) {
+    flex: none;
+    color: var(--text-muted);
+  }
+  nav > * > span {
+    flex: 1;
+    min-width: 0;
+  }
+  .text {
+    display: block;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+</style>

@@ -1,0 +1,165 @@
+<script lang="ts">
+  import type { BucketSettingsForm } from './bucket-settings.svelte.ts';
+  import { HISTORY_DAYS_MAX, HISTORY_VERSIONS_MAX, type BucketSettings } from './bucket-words.ts';
+  import SettingRow from './SettingRow.svelte';
+
+  interface Props {
+    form: BucketSettingsForm;
+    draft: BucketSettings;
+  }
+  let { form, draft }: Props = $props();
+
+  type Quorum = BucketSettings['w'];
+  const COPIES_OFFERED = 7;
+
+  /** The usual numbers, and the present one though it be unusual. */
+  const copies = $derived(numbers(draft.n === 'all' ? 0 : draft.n, COPIES_OFFERED));
+  const answers = $derived(numbers(0, draft.n === 'all' ? COPIES_OFFERED : Math.min(draft.n, COPIES_OFFERED)));
+  const reads = $derived(
+    options(draft.r, [
+      ['one', 'One copy'],
+      ['quorum', 'A majority of the copies'],
+      ['all', 'All copies'],
+    ]),
+  );
+  const writes = $derived(
+    options(draft.w, [
+      ['any', 'Any one device, even this one alone'],
+      ['one', 'One copy'],
+      ['quorum', 'A majority of the copies'],
+      ['all', 'All copies'],
+    ]),
+  );
+
+  function numbers(also: number, max: number): readonly number[] {
+    const offered = Array.from({ length: max }, (_, index) => index + 1);
+    return also === 0 || offered.includes(also) ? offered : [...offered, also];
+  }
+
+  function options(now: Quorum, words: readonly (readonly [string, string])[]): readonly (readonly [string, string])[] {
+    const counts = typeof now === 'number' && !answers.includes(now) ? [...answers, now] : answers;
+    return [
+      ...words,
+      ...counts.map((count) => [String(count), `Exactly ${count} ${count === 1 ? 'copy' : 'copies'}`] as const),
+    ];
+  }
+
+  /** A select holds text: what is a number in the contract becomes one again. */
+  function specOf<T extends number | string>(text: string): T {
+    return (/^\d+$/.test(text) ? Number(text) : text) as T;
+  }
+</script>
+
+<div class="fields">
+  <SettingRow label="Copies" short="n" error={form.problems.n}>
+    {#snippet control(ids)}
+      <select
+        {...ids}
+        bind:value={() => String(draft.n), (text) => form.change({ n: specOf<BucketSettings['n']>(text) })}
+        data-testid="setting-n"
+      >
+        {#each copies as count (count)}<option value={String(count)}>
+            {count === 1 ? 'One device' : `${count} devices`}
+          </option>{/each}
+        <option value="all">Every device</option>
+      </select>
+    {/snippet}
+  </SettingRow>
+  <SettingRow label="A save is done with" short="w" error={form.problems.w}>
+    {#snippet control(ids)}
+      <select
+        {...ids}
+        bind:value={() => String(draft.w), (text) => form.change({ w: specOf<BucketSettings['w']>(text) })}
+        data-testid="setting-w"
+      >
+        {#each writes as [value, words] (value)}<option {value}>{words}</option>{/each}
+      </select>
+    {/snippet}
+  </SettingRow>
+  <SettingRow label="Opening waits for" short="r" error={form.problems.r}>
+    {#snippet control(ids)}
+      <select
+        {...ids}
+        bind:value={() => String(draft.r), (text) => form.change({ r: specOf<BucketSettings['r']>(text) })}
+        data-testid="setting-r"
+      >
+        {#each reads as [value, words] (value)}<option {value}>{words}</option>{/each}
+      </select>
+    {/snippet}
+  </SettingRow>
+  <SettingRow label="While a device is away" short="sloppy">
+    {#snippet control(ids)}
+      <select
+        {...ids}
+        bind:value={() => (draft.sloppy ? 'sloppy' : 'strict'), (text) => form.change({ sloppy: text === 'sloppy' })}
+        data-testid="setting-sloppy"
+      >
+        <option value="sloppy">Another stands in for it</option>
+        <option value="strict">Nobody stands in (strict)</option>
+      </select>
+    {/snippet}
+  </SettingRow>
+  <SettingRow label="Edits at the same time" short="resolution">
+    {#snippet control(ids)}
+      <select
+        {...ids}
+        bind:value={
+          () => (draft.resolution === 'lww' ? 'lww' : draft.merging),
+          (choice) =>
+            form.change(choice === 'lww' ? { resolution: 'lww' } : { resolution: 'siblings', merging: choice })
+        }
+        data-testid="setting-resolution"
+      >
+        <option value="auto">Join them, ask where they contradict</option>
+        <option value="people">Keep both, people merge</option>
+        <option value="lww">The later save wins</option>
+      </select>
+    {/snippet}
+  </SettingRow>
+  <SettingRow label="Earlier versions" short="historyVersions" error={form.problems.historyVersions}>
+    {#snippet control(ids)}
+      <input
+        {...ids}
+        type="number"
+        min="0"
+        max={HISTORY_VERSIONS_MAX}
+        bind:value={() => draft.historyVersions, (count) => form.change({ historyVersions: count ?? NaN })}
+        data-testid="setting-history-versions"
+      />
+    {/snippet}
+  </SettingRow>
+  <SettingRow label="Kept for, in days" short="historyDays" error={form.problems.historyDays}>
+    {#snippet control(ids)}
+      <input
+        {...ids}
+        type="number"
+        min="1"
+        max={HISTORY_DAYS_MAX}
+        bind:value={() => draft.historyDays, (days) => form.change({ historyDays: days ?? NaN })}
+        data-testid="setting-history-days"
+      />
+    {/snippet}
+  </SettingRow>
+</div>
+
+<style>
+  .fields {
+    display: grid;
+    align-content: start;
+    gap: var(--space-1);
+    padding: var(--space-3) var(--space-4);
+  }
+  .fields :global(select),
+  .fields :global(input) {
+    width: 100%;
+    height: var(--control-height);
+    padding: 0 var(--space-2);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    color: var(--text);
+  }
+  .fields :global([aria-invalid='true']) {
+    border-color: var(--danger);
+  }
+</style>

@@ -1,0 +1,150 @@
+<script lang="ts">
+  /** Settings of the desktop app beside its window. */
+  import Button from '../../ui/Button.svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import type { Switch } from '../../context/desktop.svelte.ts';
+
+  const { desktop } = getApp();
+  interface Row {
+    readonly name: Switch;
+    readonly label: string;
+    readonly hint: string;
+    readonly disabled: boolean;
+  }
+  const rows = $derived.by((): readonly Row[] => {
+    const { state } = desktop;
+    if (state === null) return [];
+    const tray = state.tray
+      ? 'Your team’s changes keep arriving, and yours reach the others.'
+      : 'This desktop has no tray to stay in.';
+    return [
+      {
+        name: 'startAtLogin',
+        label: 'Start at login',
+        hint: state.tray ? 'Comes up in the tray, without a window.' : 'Comes up with its window.',
+        disabled: false,
+      },
+      {
+        name: 'closeToTray',
+        label: 'Keep running in the tray when the window is closed',
+        hint: tray,
+        disabled: !state.tray,
+      },
+      {
+        name: 'notifications',
+        label: 'Notify me when something is to merge',
+        hint: 'At most one a minute, and never of what you did yourself.',
+        disabled: false,
+      },
+      {
+        name: 'keyNames',
+        label: 'Show titles in notifications',
+        hint: 'Others may see your screen. Off, they are only counted.',
+        disabled: !state.notifications,
+      },
+      {
+        name: 'spelling',
+        label: 'Check spelling',
+        hint: 'From the next start on. On Windows and Linux, Chromium then fetches the dictionary of your language from Google, which sees your address and language; no word that you write is sent.',
+        disabled: false,
+      },
+    ];
+  });
+</script>
+
+{#if desktop.state !== null}
+  <section aria-labelledby="settings-desktop" data-testid="settings-desktop">
+    <h2 id="settings-desktop">Desktop</h2>
+    <ul>
+      {#each rows as { name, label, hint, disabled } (name)}
+        <li>
+          <label>
+            <input
+              type="checkbox"
+              role="switch"
+              checked={desktop.state[name] && !(name === 'closeToTray' && disabled)}
+              {disabled}
+              aria-describedby="desktop-{name}"
+              data-testid="desktop-{name}"
+              onchange={(event) => desktop.set(name, event.currentTarget.checked)}
+            />
+            <span>{label}</span>
+          </label>
+          <span class="hint" id="desktop-{name}">{hint}</span>
+        </li>
+      {/each}
+      <li class="actions">
+        <span class="hint">
+          Diagnostics hold versions, counts and the end of the log: no titles, texts, invitations or names.
+        </span>
+        <Button data-testid="desktop-show-log" onclick={() => desktop.ask({ type: 'show-log' })}>Show log</Button>
+        <Button data-testid="desktop-diagnostics" onclick={() => desktop.ask({ type: 'save-diagnostics' })}>
+          Save diagnostics…
+        </Button>
+      </li>
+    </ul>
+    <p role="status" data-testid="desktop-said">{desktop.state.said}</p>
+  </section>
+{:else if !desktop.isThere}
+  <section aria-labelledby="settings-desktop" data-testid="settings-no-desktop">
+    <h2 id="settings-desktop">Desktop</h2>
+    <p class="none">
+      This is Ringleaf in a browser. Only the desktop app can start with the computer, notify you, and save a file for
+      whoever helps you with a problem.
+    </p>
+  </section>
+{/if}
+
+<style>
+  h2 {
+    padding-bottom: var(--space-3);
+  }
+  ul {
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+    list-style: none;
+  }
+  li {
+    display: grid;
+    gap: var(--space-1);
+    padding: var(--space-3) var(--space-4);
+  }
+  li + li {
+    border-top: 1px solid var(--line);
+  }
+  .actions {
+    grid-template-columns: minmax(0, 1fr) auto auto;
+    gap: var(--space-3);
+    align-items: center;
+  }
+  label {
+    display: flex;
+    gap: var(--space-3);
+    align-items: center;
+    font-weight: var(--weight-medium);
+  }
+  input {
+    width: 1rem;
+    height: 1rem;
+    accent-color: var(--accent);
+  }
+  .hint,
+  p {
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+  }
+  li:not(.actions) .hint {
+    padding-left: calc(1rem + var(--space-3));
+  }
+  p {
+    padding-top: var(--space-2);
+  }
+  .none {
+    padding: var(--space-3) var(--space-4);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+    font-size: var(--size-s);
+  }
+</style>

@@ -1,0 +1,92 @@
+<script lang="ts">
+  /** The team's devices as the engine sees them: their share of the records, the way to them, their clocks. */
+  import { ClockAlert } from '@lucide/svelte';
+  import { clockWarning, clockWords, roundTripWords } from '../../client/doctor-messages.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+
+  const app = getApp();
+  const devices = $derived(app.members.filter(({ status }) => status !== 'left' && status !== 'removed'));
+</script>
+
+<section aria-labelledby="settings-devices" data-testid="settings-devices">
+  <h2 id="settings-devices">Devices</h2>
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls, so it takes the focus) -->
+  <div class="scroller" tabindex="0" role="region" aria-label="All devices">
+    <table>
+      <thead>
+        <tr>
+          <th scope="col">Device</th><th scope="col">Machine</th><th scope="col">Partitions</th><th scope="col">
+            Round trip
+          </th><th scope="col">Clock</th><th scope="col">Version</th><th scope="col">Address</th>
+        </tr>
+      </thead>
+      <tbody>
+        {#each devices as device (device.memberId)}
+          {@const isOff = !device.self && clockWarning(device) !== null}
+          <tr data-testid="device" data-member={device.memberId}>
+            <th scope="row">
+              {device.name}{#if device.self}<span class="self">this device</span>{/if}
+            </th>
+            <td>{device.machine}{device.zone === null ? '' : `, ${device.zone}`}</td>
+            <td>{device.partitionsOwned.toLocaleString()}</td>
+            <td data-testid="round-trip">{device.self ? '–' : roundTripWords(device.roundTripMs)}</td>
+            <td class={{ off: isOff }} data-testid="clock">
+              {#if isOff}<ClockAlert size={14} aria-hidden="true" />{/if}{device.self
+                ? '–'
+                : clockWords(device.clockOffsetMs)}
+            </td>
+            <td data-testid="release">{device.release ?? '–'}</td>
+            <td class="address">{device.address ?? (device.self ? 'here' : 'unknown')}</td>
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+  </div>
+</section>
+
+<style>
+  h2 {
+    padding-bottom: var(--space-3);
+  }
+  .scroller {
+    overflow-x: auto;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+  }
+  table {
+    width: 100%;
+    border-collapse: collapse;
+    font-size: var(--size-s);
+    font-variant-numeric: tabular-nums;
+  }
+  th,
+  td {
+    padding: var(--space-2) var(--space-3);
+    text-align: left;
+    vertical-align: top;
+    white-space: nowrap;
+  }
+  thead th {
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+    font-weight: var(--weight-medium);
+  }
+  tbody tr {
+    border-top: 1px solid var(--line);
+  }
+  .self {
+    display: block;
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+    font-weight: 400;
+  }
+  .address {
+    font-family: var(--font-mono);
+    font-size: var(--size-xs);
+  }
+  .off {
+    color: var(--warn);
+    font-weight: var(--weight-medium);
+  }
+</style>

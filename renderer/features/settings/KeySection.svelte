@@ -1,0 +1,167 @@
+<script lang="ts">
+  /** The protection of this device's key file, and the other choices. */
+  import { KeyRound, LockKeyhole, LockOpen } from '@lucide/svelte';
+  import Button from '../../ui/Button.svelte';
+  import ChoiceCard from '../../ui/ChoiceCard.svelte';
+  import Field from '../../ui/Field.svelte';
+  import { protectionChoices, type Protection } from './access-words.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { KeyProtection } from './key-protection.svelte.ts';
+
+  const app = getApp();
+  const protection = new KeyProtection(app);
+  const choices = $derived(protectionChoices(app.desktop.state?.keychain ?? null));
+
+  const ICONS = { nothing: LockOpen, keychain: LockKeyhole, passphrase: KeyRound } as const;
+  const STATES: Readonly<Record<Protection, string>> = {
+    nothing: 'This device’s key is not encrypted: whoever gets at the disk of this computer can be this device.',
+    keychain: 'This device’s key is encrypted, and this computer’s keychain opens it at each start.',
+    passphrase: 'This device’s key is encrypted by a passphrase. Ringleaf asks for it at each start.',
+  };
+  const button = $derived.by(() => {
+    if (protection.choice === 'nothing') return 'Take the protection off';
+    if (protection.choice === 'keychain') return 'Use the keychain';
+    return protection.now === 'passphrase' ? 'Change the passphrase' : 'Encrypt the key';
+  });
+  const hasButton = $derived(protection.choice === 'passphrase' || protection.choice !== protection.now);
+
+  function onsubmit(event: SubmitEvent): void {
+    event.preventDefault();
+    void protection.change();
+  }
+</script>
+
+{#if app.status !== null}
+  <section aria-labelledby="settings-key" data-testid="settings-key">
+    <h2 id="settings-key">Key protection</h2>
+    <div class="card">
+      <p data-testid="key-state">{STATES[protection.now]}</p>
+      <form {onsubmit} aria-busy={protection.isChanging}>
+        <fieldset disabled={protection.isChanging}>
+          <legend class="visually-hidden">Protect this device’s key with</legend>
+          {#each choices as { value, words, detail, canChoose } (value)}
+            {@const Icon = ICONS[value]}
+            {@const cannot = !canChoose && protection.now !== value}
+            <ChoiceCard
+              name="key-protection"
+              {value}
+              checked={protection.choice === value}
+              disabled={cannot}
+              {words}
+              {detail}
+              testid="key-by-{value}"
+              onChoose={() => protection.choose(value)}
+            >
+              {#snippet icon()}<Icon size={18} aria-hidden="true" />{/snippet}
+            </ChoiceCard>
+          {/each}
+        </fieldset>
+        {#if protection.choice === 'passphrase'}
+          <div class="fields">
+            <Field
+              type="password"
+              label={protection.now === 'passphrase' ? 'New passphrase' : 'Passphrase'}
+              bind:value={protection.passphrase}
+              error={protection.error}
+              disabled={protection.isChanging}
+              data-testid="key-passphrase"
+            />
+            <Field
+              type="password"
+              label="The same again"
+              bind:value={protection.again}
+              error={protection.differs ? 'These two differ.' : null}
+              disabled={protection.isChanging}
+              data-testid="key-again"
+            />
+          </div>
+        {:else if protection.error !== null}
+          <p class="error" role="alert" data-testid="key-error">{protection.error}</p>
+        {/if}
+        {#if hasButton}
+          <div class="actions">
+            <Button
+              type="submit"
+              busy={protection.isChanging}
+              disabled={!protection.canChange || app.link !== 'open'}
+              data-testid="key-protect"
+            >
+              {button}
+            </Button>
+          </div>
+        {/if}
+      </form>
+      {#if protection.choice === 'keychain'}
+        <p>
+          Where the keychain is reset, or the data folder goes to another account or computer, the key opens no more:
+          this device then has to join the team anew, with an invitation. The team’s records are on its other devices.
+          Only the desktop app starts Ringleaf on this folder then.
+        </p>
+      {:else if protection.choice === 'passphrase'}
+        <p>
+          Nobody can bring a lost passphrase back. This device then has to join the team anew, with an invitation; the
+          team’s records are on its other devices. While Ringleaf still runs, you can set another passphrase here or
+          take it off.
+        </p>
+      {/if}
+      <p>Records are not encrypted by this, nor are copies of the key that were made before.</p>
+    </div>
+    <p role="status" data-testid="key-said">{protection.said}</p>
+  </section>
+{/if}
+
+<style>
+  h2 {
+    padding-bottom: var(--space-3);
+  }
+  .card,
+  form {
+    display: grid;
+    gap: var(--space-3);
+  }
+  .card {
+    container-type: inline-size;
+    padding: var(--space-4);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+  }
+  fieldset,
+  .fields {
+    display: grid;
+    gap: var(--space-3);
+    align-items: start;
+  }
+  fieldset {
+    grid-template-columns: repeat(3, minmax(0, 1fr));
+    min-width: 0;
+    padding: 0;
+    border: 0;
+  }
+  .fields {
+    grid-template-columns: repeat(auto-fit, minmax(min(14rem, 100%), 1fr));
+  }
+  /* One below the other rather than two and one. */
+  @container (width < 44rem) {
+    fieldset {
+      grid-template-columns: minmax(0, 1fr);
+      gap: var(--space-2);
+    }
+  }
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+  p {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .error {
+    color: var(--danger);
+  }
+  section > p {
+    padding-top: var(--space-2);
+    font-size: var(--size-xs);
+  }
+</style>

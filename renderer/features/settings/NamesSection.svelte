@@ -1,0 +1,121 @@
+<script lang="ts">
+  /** The names by which the team knows this device and the person at it. */
+  import { untrack } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import Field from '../../ui/Field.svelte';
+  import { writerAt, writerWords } from '../../client/writer.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { errorOfField } from '../../client/field-error.ts';
+  import { notify } from '../../ui/notices.ts';
+  import { OwnNames } from './own-names.svelte.ts';
+
+  const app = getApp();
+  const names = new OwnNames({
+    client: app.client,
+    onSaved: () => {
+      notify('success', 'Your team sees it from now on');
+      void app.refreshTeam();
+    },
+  });
+  const personError = $derived(errorOfField(names.error, 'person'));
+  const nameError = $derived(errorOfField(names.error, 'name'));
+  const shown = $derived(app.self === null ? '' : writerWords(writerAt(app.self)));
+
+  // Outside edge: asked once there is an engine, and again when it is back.
+  $effect(() => {
+    const isOpen = app.link === 'open';
+    untrack(() => isOpen && void names.read());
+  });
+
+  function onsubmit(event: SubmitEvent): void {
+    event.preventDefault();
+    void names.save();
+  }
+</script>
+
+<section aria-labelledby="settings-names" data-testid="settings-names">
+  <h2 id="settings-names">You and this device</h2>
+  <form {onsubmit} aria-busy={names.busy}>
+    <div class="fields">
+      <Field
+        label="Your name"
+        bind:value={names.person}
+        placeholder="Anna Berg"
+        hint="Optional. Stands beside what you write."
+        error={personError}
+        disabled={!names.isKnown}
+        data-testid="own-person"
+      />
+      <Field
+        label="Name of this device"
+        bind:value={names.name}
+        placeholder="Front desk laptop"
+        hint="So that the team can tell its devices apart."
+        error={nameError}
+        disabled={!names.isKnown}
+        data-testid="own-name"
+      />
+    </div>
+    {#if names.error !== null && personError === null && nameError === null}<p
+        class="error"
+        role="alert"
+        data-testid="own-names-error"
+      >
+        {names.error}
+      </p>{/if}
+    <div class="foot">
+      <p data-testid="own-names-shown">
+        {#if shown !== ''}Your team sees <strong>{shown}</strong>.{/if}
+      </p>
+      <Button
+        type="submit"
+        variant="primary"
+        busy={names.busy && names.isChanged}
+        disabled={!names.isChanged}
+        data-testid="save-own-names"
+      >
+        Save
+      </Button>
+    </div>
+  </form>
+</section>
+
+<style>
+  h2 {
+    padding-bottom: var(--space-3);
+  }
+  form {
+    display: grid;
+    gap: var(--space-4);
+    padding: var(--space-4);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+  }
+  .fields {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(14rem, 1fr));
+    gap: var(--space-4);
+  }
+  .foot {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2) var(--space-4);
+    align-items: center;
+    justify-content: space-between;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .foot p {
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  strong {
+    color: var(--text);
+    font-weight: var(--weight-medium);
+  }
+  .error {
+    color: var(--danger);
+    font-size: var(--size-s);
+  }
+</style>

@@ -1,0 +1,53 @@
+<script lang="ts">
+  /** Settings that people choose for themselves. The engine room has one door, at the end. */
+  import { ChevronRight, Wrench } from '@lucide/svelte';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import DesktopSection from './DesktopSection.svelte';
+  import NamesSection from './NamesSection.svelte';
+  import SettingsPage from './SettingsPage.svelte';
+  import ThemeSection from './ThemeSection.svelte';
+</script>
+
+<SettingsPage title="Settings" testid="settings">
+  <NamesSection />
+  <ThemeSection />
+  <DesktopSection />
+  <a class="door" href={hrefOf({ screen: 'advanced' })} data-testid="open-advanced">
+    <Wrench size={18} aria-hidden="true" />
+    <span>
+      <strong>Advanced</strong><span class="text">
+        Copies, folders, addresses and the key of this device. Nobody needs it for everyday work.
+      </span>
+    </span>
+    <ChevronRight size={16} aria-hidden="true" />
+  </a>
+</SettingsPage>
+
+<style>
+  .door {
+    display: flex;
+    align-items: center;
+    gap: var(--space-3);
+    padding: var(--space-3) var(--space-4);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+    color: var(--text);
+    text-decoration: none;
+  }
+  .door:hover {
+    background: var(--surface-hover);
+  }
+  .door > :global(svg) {
+    flex: none;
+    color: var(--text-muted);
+  }
+  .door > span {
+    flex: 1;
+  }
+  .text {
+    display: block;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+</style>

@@ -1,0 +1,124 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import Kbd from '../../ui/Kbd.svelte';
+  import type { CellEditing } from './cell-editing.svelte.ts';
+  import { pasteOwnCells } from '../../ui/block.ts';
+
+  interface Props {
+    editing: CellEditing;
+    label: string;
+    onLeave: (event?: KeyboardEvent) => void;
+    onFill: () => void;
+  }
+  let { editing, label, onLeave, onFill }: Props = $props();
+  const id = $props.id();
+
+  const LEAVES = ['Enter', 'Tab', 'ArrowUp', 'ArrowDown'];
+
+  function onkeydown(event: KeyboardEvent): void {
+    // Enter that ends the writing of a character is no Enter.
+    if (event.isComposing) return;
+    const isHeld = event.ctrlKey || event.metaKey;
+    if (isHeld && event.key === 'Enter') {
+      event.preventDefault();
+      return onFill();
+    }
+    if (isHeld) return;
+    if (event.key === 'Escape') editing.cancel();
+    else if (!LEAVES.includes(event.key)) return;
+    else if (!editing.commit()) return event.preventDefault();
+    event.preventDefault();
+    onLeave(event);
+  }
+
+  /** Outside edge: one types at once, behind what stands there. */
+  function focus(input: HTMLInputElement): void {
+    input.focus();
+    const end = untrack(() => editing.typed?.length ?? 0);
+    input.setSelectionRange(end, end);
+  }
+</script>
+
+<input
+  type="text"
+  bind:value={() => editing.typed ?? '', (typed) => (editing.typed = typed)}
+  {onkeydown}
+  onblur={() => editing.commit() && onLeave()}
+  oninput={() => (editing.fault = null)}
+  onpaste={pasteOwnCells}
+  aria-label={label}
+  aria-invalid={editing.fault !== null}
+  aria-describedby={editing.fault === null ? undefined : `${id}-fault`}
+  autocomplete="off"
+  data-testid="cell-editor"
+  {@attach focus}
+/>
+{#if editing.fault === null && editing.chosenCells > 1}
+  <!-- The focus stays in the cell: what is typed would be saved there alone. -->
+  <button
+    type="button"
+    tabindex="-1"
+    data-testid="cell-fill"
+    onpointerdown={(event) => event.preventDefault()}
+    onmousedown={(event) => (event.preventDefault(), event.stopPropagation())}
+    onclick={onFill}
+  >
+    <Kbd keys={['Mod', 'Enter']} /> fills all {editing.chosenCells.toLocaleString()} cells
+  </button>
+{/if}
+{#if editing.fault !== null}<p id={`${id}-fault`} role="alert" data-testid="cell-fault">{editing.fault}</p>{/if}
+
+<style>
+  input {
+    display: block;
+    width: 100%;
+    height: calc(var(--row-height) - 1px);
+    padding: 0 var(--space-3);
+    border: 0;
+    background: var(--surface-raised);
+    text-align: inherit;
+  }
+  input:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+  input[aria-invalid='true'] {
+    box-shadow: inset 0 0 0 2px var(--danger);
+  }
+  button {
+    position: absolute;
+    top: 100%;
+    left: 0;
+    z-index: 3;
+    width: max-content;
+    padding: var(--space-1) var(--space-2);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    background: var(--surface-raised);
+    box-shadow: var(--shadow-m);
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    line-height: var(--line-body);
+    cursor: pointer;
+  }
+  button:hover {
+    color: var(--text);
+  }
+  p {
+    position: absolute;
+    top: 100%;
+    left: 0;
+    z-index: 3;
+    width: max-content;
+    max-width: 18rem;
+    padding: var(--space-2) var(--space-3);
+    border: 1px solid var(--danger);
+    border-radius: var(--radius-m);
+    background: var(--surface-raised);
+    box-shadow: var(--shadow-m);
+    color: var(--danger);
+    font-size: var(--size-s);
+    line-height: var(--line-body);
+    text-align: left;
+    white-space: normal;
+  }
+</style>

@@ -1,0 +1,196 @@
+<script lang="ts">
+  /** The values of a column to choose from; for days and numbers, from where to where. */
+  import { untrack } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import Field from '../../ui/Field.svelte';
+  import { today } from '../forms/today.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import type { RecordTable } from './record-table.svelte.ts';
+  import { endWords, typedEnd, valueChoices, type ColumnFilter } from './column-filter.ts';
+  import { kindIn, type Column } from './columns.ts';
+  import { hasWords } from './rows.ts';
+
+  interface Props {
+    table: RecordTable;
+    column: Column;
+  }
+  let { table, column }: Props = $props();
+
+  /** More are found by their words. */
+  const SHOWN_MAX = 100;
+  const SOON_DAYS = 30;
+  /** Fewer are seen at a glance. */
+  const SEARCHED_MIN = 8;
+
+  const filter = $derived(table.columnFilters.get(column.name));
+  const isOfDays = $derived(kindIn(table.rows, column.name) === 'date');
+  const days = $derived(filter?.kind === 'days' ? filter : { from: '', to: '' });
+  /** As they are typed. */
+  let numbers = $state.raw({ from: '', to: '' });
+  const begun = untrack(() => filter);
+  if (begun?.kind === 'numbers')
+    numbers = untrack(() => ({ from: endWords(begun.from, column), to: endWords(begun.to, column) }));
+  /** The fields that were left with something else than a number. */
+  let faults = $state.raw({ from: false, to: false });
+  const NO_NUMBER = 'This is no number.';
+  const values = $derived(filter?.kind === 'values' ? filter.values : new Set<string>());
+  const choices = $derived(isOfDays || column.isNumeric ? [] : valueChoices(table.rowsFor(column.name), column.name));
+  let sought = $state('');
+  const found = $derived(choices.filter(({ words }) => hasWords(words, sought)));
+
+  function set(next: ColumnFilter | null): void {
+    table.filterColumn(column.name, next);
+  }
+
+  function setDays(from: string, to: string): void {
+    set(from === '' && to === '' ? null : { kind: 'days', from, to });
+  }
+
+  function setNumbers(typed: { readonly from: string; readonly to: string }): void {
+    numbers = typed;
+    faults = { from: false, to: false };
+    const [from, to] = [typedEnd(typed.from, column) ?? null, typedEnd(typed.to, column) ?? null];
+    set(from === null && to === null ? null : { kind: 'numbers', from, to });
+  }
+
+  function checkNumbers(): void {
+    faults = { from: typedEnd(numbers.from, column) === undefined, to: typedEnd(numbers.to, column) === undefined };
+  }
+
+  function showAll(): void {
+    numbers = { from: '', to: '' };
+    faults = { from: false, to: false };
+    set(null);
+  }
+
+  function toggle(words: string): void {
+    const next = new Set(values);
+    if (!next.delete(words)) next.add(words);
+    set(next.size === 0 ? null : { kind: 'values', values: next });
+  }
+</script>
+
+<div class="card">
+  <h3>Show only</h3>
+  {#if isOfDays}
+    <div class="quick">
+      <Button data-testid="filter-due" onclick={() => setDays('', today())}>Until today</Button>
+      <Button onclick={() => setDays(today(), today(SOON_DAYS))}>Next {SOON_DAYS} days</Button>
+    </div>
+    <div class="range">
+      <Field
+        label="From"
+        type="date"
+        bind:value={() => days.from, (from) => setDays(from, days.to)}
+        data-testid="filter-from"
+      />
+      <Field
+        label="To"
+        type="date"
+        bind:value={() => days.to, (to) => setDays(days.from, to)}
+        data-testid="filter-to"
+      />
+    </div>
+  {:else if column.isNumeric}
+    <div class="range">
+      <Field
+        label="From"
+        inputmode="decimal"
+        bind:value={() => numbers.from, (from) => setNumbers({ ...numbers, from })}
+        onchange={checkNumbers}
+        error={faults.from ? NO_NUMBER : null}
+        data-testid="filter-from"
+      />
+      <Field
+        label="To"
+        inputmode="decimal"
+        bind:value={() => numbers.to, (to) => setNumbers({ ...numbers, to })}
+        onchange={checkNumbers}
+        error={faults.to ? NO_NUMBER : null}
+        data-testid="filter-to"
+      />
+    </div>
+  {:else}
+    {#if choices.length > SEARCHED_MIN}<Field label="Find a value" bind:value={sought} data-testid="filter-find" />{/if}
+    <ul>
+      {#each found.slice(0, SHOWN_MAX) as { words, count } (words)}
+        <li>
+          <label>
+            <input
+              type="checkbox"
+              checked={values.has(words)}
+              onchange={() => toggle(words)}
+              data-testid="filter-value"
+              data-value={words}
+            /><span class={['words', { empty: words === '' }]}>{words === '' ? 'Empty' : visible(words)}</span><span
+              class="count"
+            >
+              {count.toLocaleString()}
+            </span>
+          </label>
+        </li>
+      {/each}
+    </ul>
+    {#if found.length > SHOWN_MAX}<p class="count">
+        and {(found.length - SHOWN_MAX).toLocaleString()} more: type a part of the one you want
+      </p>{/if}
+  {/if}
+  {#if filter !== undefined}<Button variant="ghost" data-testid="filter-clear" onclick={showAll}>
+      Show all again
+    </Button>{/if}
+</div>
+
+<style>
+  .card {
+    display: grid;
+    gap: var(--space-3);
+  }
+  h3 {
+    font-size: var(--size-s);
+  }
+  .quick,
+  .range {
+    display: flex;
+    gap: var(--space-2);
+  }
+  .range > :global(*) {
+    flex: 1;
+    min-width: 0;
+  }
+  ul {
+    max-height: 16rem;
+    overflow-y: auto;
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    min-height: 1.75rem;
+    padding: 0 var(--space-1);
+    border-radius: var(--radius-s);
+    cursor: pointer;
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    label {
+      min-height: var(--control-height);
+    }
+  }
+  label:hover {
+    background: var(--surface-hover);
+  }
+  .words {
+    flex: 1;
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .empty,
+  .count {
+    color: var(--text-muted);
+  }
+  .count {
+    font-size: var(--size-s);
+    font-variant-numeric: tabular-nums;
+  }
+</style>

@@ -1,0 +1,61 @@
+<script lang="ts">
+  /** What the columns let through now, each to be taken away with a click. */
+  import { X } from '@lucide/svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import type { RecordTable } from './record-table.svelte.ts';
+  import { filterWords } from './column-filter.ts';
+
+  interface Props {
+    table: RecordTable;
+  }
+  let { table }: Props = $props();
+</script>
+
+<ul aria-label="Filters" data-testid="filter-chips">
+  {#each table.columnFilters as [name, filter] (name)}
+    {@const words = `${visible(name)}: ${visible(filterWords(filter))}`}
+    <li>
+      <button
+        type="button"
+        aria-label={`${words}. Take this filter away`}
+        title="Take this filter away"
+        onclick={() => table.filterColumn(name, null)}
+        data-testid="filter-chip"
+      >
+        {words}<X size={13} aria-hidden="true" />
+      </button>
+    </li>
+  {/each}
+</ul>
+
+<style>
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+    padding: var(--space-2) var(--space-4);
+    border-bottom: 1px solid var(--line);
+  }
+  button {
+    display: flex;
+    align-items: center;
+    gap: var(--space-1);
+    min-height: 1.5rem;
+    padding: 0 var(--space-2);
+    border: 0;
+    border-radius: var(--radius-round);
+    background: var(--accent-soft);
+    color: var(--accent);
+    font-size: var(--size-s);
+    cursor: pointer;
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    button {
+      min-height: 2.5rem;
+      padding: 0 var(--space-3);
+    }
+  }
+  button:hover {
+    color: var(--accent-hover);
+  }
+</style>

@@ -1,0 +1,225 @@
+<script lang="ts">
+  /** Many cells at once: what would change, how far it is, what came of it, and back. */
+  import { onDestroy } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
+  import Field from '../../ui/Field.svelte';
+  import Progress from '../../ui/Progress.svelte';
+  import { visible, visibleText } from '../../../main/shared/visible.ts';
+  import type { CellEditing, Told } from './cell-editing.svelte.ts';
+  import type { CellStep, StepPhase } from './cell-step.svelte.ts';
+  import type { RecordTable } from './record-table.svelte.ts';
+  import { kindIn } from './columns.ts';
+  import { changesOf, sharedValue, type CellAim } from './many-cells.ts';
+  import { cellWords, NAME_COLUMN, type TableRow } from './rows.ts';
+
+  interface Props {
+    table: RecordTable;
+    /** Remembers the change. */
+    editing: CellEditing;
+    /** Records that get one value in one field. */
+    rows: readonly TableRow[];
+    /** The field that one begins with. */
+    column: string;
+    /** Pasted cells: each has its own value. */
+    pasted: readonly CellAim[] | null;
+    /** Pasted cells that lie beyond the table, or on the names of records. */
+    beyond: number;
+    /** All of them are changed, and there is nothing else to say. */
+    onDone: (told: Told) => void;
+    onClose: () => void;
+  }
+  let { table, editing, rows, column, pasted, beyond, onDone, onClose }: Props = $props();
+
+  const SHOWN_MAX = 8;
+  const fields = $derived(table.columns.filter(({ name }) => name !== NAME_COLUMN).map(({ name }) => name));
+  let chosen = $state('');
+  let tried = $state(false);
+  let step = $state.raw<CellStep | null>(null);
+  const name = $derived(chosen === '' ? (column === NAME_COLUMN ? (fields[0] ?? '') : column) : chosen);
+  /** Begins with what all of them say. */
+  let typed = $derived(sharedValue(rows, name));
+  const aims = $derived.by(() => {
+    const kind = kindIn(table.rows, name);
+    return pasted ?? rows.map((row) => ({ row, column: name, kind, typed }));
+  });
+  const plan = $derived(changesOf(aims));
+  const phase = $derived<StepPhase>(step?.phase ?? 'review');
+  const count = (number: number, what: string): string =>
+    `${number.toLocaleString()} ${what}${number === 1 ? '' : 's'}`;
+  const TITLES: Readonly<Record<StepPhase, string>> = {
+    review: '',
+    running: 'Changing',
+    done: 'Changed',
+    undoing: 'Taking it back',
+    undone: 'Taken back',
+  };
+  const title = $derived(
+    phase !== 'review'
+      ? TITLES[phase]
+      : pasted === null
+        ? `Change ${count(rows.length, 'record')}`
+        : `Paste ${count(pasted.length, 'cell')}`,
+  );
+
+  onDestroy(() => step?.stop());
+
+  async function begin(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    tried = true;
+    if (plan.fault !== null || plan.changes.length === 0) return;
+    const begun = editing.stepOf(plan.changes);
+    step = begun;
+    const told = await editing.run(begun);
+    if (told !== null && begun.saved === begun.size) onDone(told);
+  }
+
+  function wordsOf(written: string | undefined): string {
+    return written === undefined || written === 'null' || written === '""'
+      ? 'empty'
+      : written.startsWith('"')
+        ? String(JSON.parse(written))
+        : written;
+  }
+</script>
+
+<Dialog
+  open
+  {title}
+  step={phase}
+  testid="many-dialog"
+  onClose={() => (step?.isRunning === true ? step.stop() : onClose())}
+>
+  {#if step === null}
+    <form id="many" onsubmit={begin}>
+      {#if pasted === null}
+        <label class="field">
+          Field
+          <select bind:value={() => name, (next) => (chosen = next)} data-testid="many-field">
+            {#each fields as field (field)}<option value={field}>{visible(field)}</option>{/each}
+          </select>
+        </label>
+        <Field
+          label="New value"
+          bind:value={typed}
+          error={tried ? plan.fault : null}
+          onfocus={({ currentTarget }) => currentTarget.select()}
+          data-testid="many-value"
+        />
+      {:else if plan.fault !== null}
+        <p class="fault" role="alert">{plan.fault}</p>
+      {/if}
+    </form>
+    <div data-testid="many-preview">
+      <ul>
+        {#each plan.changes.slice(0, SHOWN_MAX) as { seen, column: changed, written } (`${seen.key}\n${changed}`)}
+          <li>
+            <span class="name">{visible(seen.key)}</span><span class="value">
+              <del>{visibleText(cellWords(seen.fields.get(changed)) || 'empty')}</del> → {visibleText(wordsOf(written))}
+            </span>
+          </li>
+        {/each}
+      </ul>
+      {#if plan.changes.length > SHOWN_MAX}<p class="note">
+          and {(plan.changes.length - SHOWN_MAX).toLocaleString()} more
+        </p>{/if}
+      {#if plan.changes.length === 0 && plan.fault === null}<p class="note">
+          Nothing changes: it is there already.
+        </p>{/if}
+      {#if plan.leftOut > 0}<p class="note">
+          {count(plan.leftOut, 'cell')}
+          {plan.leftOut === 1 ? 'stays' : 'stay'}: to merge first, or edited in the record itself.
+        </p>{/if}
+      {#if beyond > 0}<p class="note">
+          {count(beyond, 'cell')}
+          {beyond === 1 ? 'lies' : 'lie'} beyond the table, or on the name of a record, and {beyond === 1
+            ? 'is'
+            : 'are'} left out. New records come in with a spreadsheet.
+        </p>{/if}
+    </div>
+  {:else if step.isRunning}
+    <Progress label={title} done={step.done} of={step.size} />
+  {:else}
+    <p role="status" data-testid="many-done">
+      {count(step.saved, 'cell')}
+      {phase === 'done' ? 'changed' : 'taken back'}.
+    </p>
+    {#if step.left.length > 0}<p data-testid="many-left">
+        Somebody else changed these meanwhile, so they stay: {step.left.slice(0, 20).map(visible).join(', ')}{step.left
+          .length > 20
+          ? ` and ${step.left.length - 20} more`
+          : ''}
+      </p>{/if}
+    {#if step.failed > 0}<p class="fault" role="alert">
+        {count(step.failed, 'cell')} could not be saved: {step.trouble}
+      </p>{/if}
+  {/if}
+  {#snippet footer()}
+    {#if step === null}
+      <Button onclick={onClose}>Cancel</Button>
+      <Button
+        variant="primary"
+        type="submit"
+        form="many"
+        disabled={plan.changes.length === 0 && plan.fault === null}
+        data-testid="many-run"
+      >
+        Change {count(plan.changes.length, 'cell')}
+      </Button>
+    {:else if step.isRunning}
+      <Button onclick={() => step?.stop()}>Stop</Button>
+    {:else}
+      {#if phase === 'done' && step.saved > 0}<Button
+          data-testid="many-undo"
+          onclick={() => void (step !== null && editing.takeBack(step))}
+        >
+          Undo
+        </Button>{/if}
+      <Button variant="primary" data-testid="many-close" onclick={onClose}>Close</Button>
+    {/if}
+  {/snippet}
+</Dialog>
+
+<style>
+  form {
+    display: grid;
+    gap: var(--space-3);
+  }
+  .field {
+    display: grid;
+    gap: var(--space-1);
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+  }
+  select {
+    height: 2.25rem;
+    padding: 0 var(--space-2);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    font-size: var(--size-m);
+  }
+  li {
+    display: flex;
+    gap: var(--space-3);
+    padding: var(--space-1) 0;
+  }
+  .name,
+  .value {
+    flex: 1;
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  del,
+  .note {
+    color: var(--text-muted);
+  }
+  .note {
+    font-size: var(--size-s);
+  }
+  .fault {
+    color: var(--danger);
+  }
+</style>

@@ -1,0 +1,132 @@
+<script lang="ts">
+  /** Below the last record, as in a spreadsheet, the next one is begun by its name. */
+  import Button from '../../ui/Button.svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { NewRowState } from './new-row.svelte.ts';
+  import { blockIn } from '../../ui/block.ts';
+
+  interface Props {
+    /** How the names are called. */
+    title: string;
+    /** @param block Records with what stands in their cells. @returns why the one that was typed is not there; `null`: it is. */
+    onAdd: (block: readonly (readonly string[])[]) => Promise<string | null>;
+    /** What was pasted, as records have it. */
+    meant: (block: readonly (readonly string[])[], data: DataTransfer | null) => readonly (readonly string[])[];
+    /** Counts cells that no record can take. */
+    beyond: (block: readonly (readonly string[])[]) => number;
+    /** Back to the records. */
+    onLeave: () => void;
+    field: HTMLInputElement | undefined;
+  }
+  let { title, onAdd, meant, beyond, onLeave, field = $bindable() }: Props = $props();
+
+  const row = new NewRowState({ add: (block) => onAdd(block), beyond: (block) => beyond(block) });
+  const count = (number: number, what: string): string =>
+    `${number.toLocaleString()} ${what}${number === 1 ? '' : 's'}`;
+
+  /** Rows that were copied in a spreadsheet are records. */
+  function onpaste(event: ClipboardEvent): void {
+    event.stopPropagation();
+    const block = blockIn(event.clipboardData) ?? [];
+    if (block.length < 2 && (block[0]?.length ?? 0) < 2) return;
+    event.preventDefault();
+    void row.paste(meant(block, event.clipboardData));
+  }
+
+  /** By itself, a browser is content with seeing the cursor. */
+  function onfocus(event: FocusEvent & { readonly currentTarget: HTMLInputElement }): void {
+    event.currentTarget.scrollIntoView({ block: 'nearest' });
+  }
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.isComposing) return;
+    const isNamed = row.name.trim() !== '';
+    if (event.key === 'Enter' || (event.key === 'Tab' && !event.shiftKey && isNamed)) {
+      if (isNamed) void row.begin();
+    } else if (event.key === 'Escape' || event.key === 'ArrowUp') {
+      if (event.key === 'Escape') row.cancel();
+      onLeave();
+    } else return;
+    event.preventDefault();
+  }
+</script>
+
+<div
+  class="new"
+  role="row"
+  tabindex="-1"
+  data-testid="new-row"
+  oncopy={(event) => event.stopPropagation()}
+  oncut={(event) => event.stopPropagation()}
+  {onpaste}
+>
+  <div role="gridcell" class="cell">
+    <input
+      bind:this={field}
+      bind:value={row.name}
+      {onfocus}
+      {onkeydown}
+      oninput={() => (row.fault = null)}
+      placeholder="New record"
+      aria-label={`${visible(title)} of a new record`}
+      aria-invalid={row.fault !== null}
+      autocomplete="off"
+      data-testid="new-record-name"
+    />
+    {#if row.fault !== null}<p class="fault" role="alert">{row.fault}</p>{/if}
+    {#if row.asked !== null}
+      <div class="asked">
+        <p role="status" data-testid="new-row-beyond">
+          {count(row.asked.beyond, 'cell')}
+          {row.asked.beyond === 1 ? 'lies' : 'lie'} beyond the last column. New columns come in with a spreadsheet.
+        </p>
+        <Button data-testid="new-row-accept" onclick={() => void row.accept()}>
+          Add {count(row.asked.block.length, 'record')} without {row.asked.beyond === 1 ? 'it' : 'them'}
+        </Button>
+        <Button variant="ghost" onclick={() => row.cancel()}>Cancel</Button>
+      </div>
+    {/if}
+  </div>
+</div>
+
+<style>
+  .new {
+    border-bottom: 1px solid var(--line);
+  }
+  .cell {
+    position: sticky;
+    left: 0;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--space-3);
+    align-items: center;
+    width: max-content;
+    max-width: 100cqi;
+  }
+  input {
+    width: 14rem;
+    height: calc(var(--row-height) - 1px);
+    padding: 0 var(--space-3);
+    border: 0;
+    background: none;
+  }
+  input:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+  input::placeholder {
+    color: var(--text-muted);
+  }
+  .asked {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2) var(--space-3);
+    align-items: center;
+    padding: var(--space-1) var(--space-3) var(--space-2);
+  }
+  p {
+    font-size: var(--size-s);
+  }
+  .fault {
+    color: var(--danger);
+  }
+</style>

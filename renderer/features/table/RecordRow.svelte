@@ -1,0 +1,231 @@
+<script lang="ts">
+  import { GitMerge, Unplug } from '@lucide/svelte';
+  import { visible, visibleText } from '../../../main/shared/visible.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import PeopleHere from '../../ui/PeopleHere.svelte';
+  import { inkOf } from '../../ui/hue.ts';
+  import type { FormMarks } from '../text/form-marks.ts';
+  import type { CellEditing } from './cell-editing.svelte.ts';
+  import type { Column } from './columns.ts';
+  import { cellWords, type TableRow } from './rows.ts';
+  import CellEditor from './CellEditor.svelte';
+
+  interface Props {
+    bucket: string;
+    row: TableRow;
+    index: number;
+    columns: readonly Column[];
+    /** Where one stands in it; -1: elsewhere. */
+    active: number;
+    /** The first and the last column that are chosen in it; none where there is one cell. */
+    chosen: readonly [left: number, right: number] | null;
+    isOpen: boolean;
+    /** What others type in it, and where. */
+    marks: FormMarks;
+    idOf: (index: number, column: number) => string;
+    editing: CellEditing;
+    /** The editor is left. */
+    onLeave: (event?: KeyboardEvent) => void;
+    /** What is typed goes into all cells that are chosen. */
+    onFill: () => void;
+  }
+  let { bucket, row, index, columns, active, chosen, isOpen, marks, idOf, editing, onLeave, onFill }: Props = $props();
+
+  const app = getApp();
+  const isChosen = (at: number): boolean => chosen !== null && at >= chosen[0] && at <= chosen[1];
+</script>
+
+<div
+  class={['row', { open: isOpen, conflict: row.inConflict }]}
+  role="row"
+  aria-rowindex={index + 2}
+  data-testid="record"
+  data-key={row.key}
+>
+  {#each columns as column, at (column.name)}
+    {#if at === 0}
+      <div
+        id={idOf(index, 0)}
+        class={['cell', 'name', { active: active === 0, chosen: isChosen(0) }]}
+        role="rowheader"
+        aria-selected={isChosen(0) || undefined}
+        data-row={index}
+        data-column="0"
+      >
+        <a
+          href={hrefOf({ screen: 'keys', bucket, key: row.key })}
+          tabindex="-1"
+          title={visible(row.key)}
+          data-testid="record-name"
+        >
+          {visible(row.key)}
+        </a>
+        {#if row.inConflict}
+          <a
+            class="mark"
+            href={hrefOf({ screen: 'merge', bucket, key: row.key })}
+            tabindex="-1"
+            data-testid="record-conflict"
+          >
+            <GitMerge size={13} aria-hidden="true" />To merge
+          </a>
+        {:else if row.text === undefined}
+          <span
+            class="away"
+            title="The devices that have it are not here. It fills in when they are."
+            data-testid="record-away"
+          >
+            <Unplug size={13} aria-hidden="true" />Not here now
+          </span>
+        {/if}
+      </div>
+    {:else}
+      {@const mark = marks.fields.get(column.name)}
+      {@const field = mark?.isGone ? undefined : (mark?.field ?? row.fields.get(column.name))}
+      {@const people = mark === undefined ? [] : app.othersAmong(mark.here)}
+      <div
+        id={idOf(index, at)}
+        class={[
+          'cell',
+          field?.kind,
+          {
+            active: active === at,
+            chosen: isChosen(at),
+            numeric: column.isNumeric,
+            theirs: mark?.by !== undefined,
+            others: people.length > 0,
+          },
+        ]}
+        style:--ink={people[0] === undefined ? undefined : inkOf(people[0])}
+        role="gridcell"
+        aria-selected={isChosen(at) || undefined}
+        data-row={index}
+        data-column={at}
+        data-testid="cell"
+      >
+        {#if active === at && editing.typed !== null}
+          <CellEditor {editing} label={`${visible(column.name)} of ${visible(row.key)}`} {onLeave} {onFill} />
+        {:else if people.length > 0}
+          <span class="words">{visibleText(cellWords(field))}</span><PeopleHere names={people} />
+        {:else}{visibleText(cellWords(field))}{/if}
+      </div>
+    {/if}
+  {/each}
+</div>
+
+<style>
+  .row {
+    display: grid;
+    grid-template-columns: var(--columns);
+    height: var(--row-height);
+    border-bottom: 1px solid var(--line);
+    background: var(--bg);
+  }
+  .row:hover {
+    background: var(--surface-hover);
+  }
+  .open {
+    background: var(--surface-selected);
+  }
+  .cell {
+    overflow: hidden;
+    padding: 0 var(--space-3);
+    border-right: 1px solid var(--line);
+    line-height: calc(var(--row-height) - 1px);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+    cursor: default;
+  }
+  .active {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+  .cell:has(> :global(input)) {
+    position: relative;
+    overflow: visible;
+    padding: 0;
+  }
+  .others {
+    display: flex;
+    align-items: center;
+    gap: var(--space-1);
+    padding-right: var(--space-1);
+    box-shadow: inset 0 0 0 2px var(--ink);
+  }
+  .words {
+    flex: 1;
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .chosen.chosen {
+    background: var(--surface-selected);
+  }
+  .numeric {
+    text-align: right;
+    font-variant-numeric: tabular-nums;
+  }
+  /* What is said below an editor at the right edge reaches to the left, where there is room. */
+  .cell:last-child > :global(button),
+  .cell:last-child > :global([role='alert']) {
+    right: 0;
+    left: auto;
+  }
+  .json {
+    color: var(--text-muted);
+    font-family: var(--font-mono);
+    font-size: var(--size-xs);
+  }
+  .name {
+    position: sticky;
+    left: 0;
+    z-index: 1;
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    background: inherit;
+    font-weight: var(--weight-medium);
+  }
+  .name a:first-child {
+    overflow: hidden;
+    color: var(--text);
+    text-decoration: none;
+    text-overflow: ellipsis;
+  }
+  .name a:first-child:hover {
+    color: var(--accent);
+    text-decoration: underline;
+  }
+  .mark,
+  .away {
+    display: inline-flex;
+    flex: none;
+    align-items: center;
+    gap: var(--space-1);
+    margin-left: auto;
+    padding: 0 var(--space-2);
+    border-radius: var(--radius-round);
+    background: var(--conflict-soft);
+    color: var(--conflict);
+    font-size: var(--size-xs);
+    line-height: 1.25rem;
+    text-decoration: none;
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    /* The name needs the room of the words. */
+    .mark {
+      position: relative;
+      gap: 0;
+      font-size: 0;
+    }
+    .mark::before {
+      position: absolute;
+      inset: -0.75rem 0;
+      content: '';
+    }
+  }
+  .away {
+    background: var(--warn-soft);
+    color: var(--warn);
+  }
+</style>

@@ -1,0 +1,110 @@
+<script lang="ts">
+  /** How much is shown, and what is not. */
+  import { Table2, TriangleAlert, Undo2 } from '@lucide/svelte';
+  import Button from '../../ui/Button.svelte';
+  import Spinner from '../../ui/Spinner.svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { ROWS_MAX, type RecordTable } from './record-table.svelte.ts';
+  import type { SavedState } from '../copies/saved-state.ts';
+  import SavedBadge from '../copies/SavedBadge.svelte';
+
+  interface Props {
+    table: RecordTable;
+    /** `null`: nothing was changed here. */
+    saved: SavedState | null;
+    /** Some rows are chosen: what is done goes for them. */
+    hasChosen: boolean;
+  }
+  let { table, saved, hasChosen }: Props = $props();
+
+  const app = getApp();
+  const count = (number: number, one: string, many: string): string =>
+    `${number.toLocaleString()} ${number === 1 ? one : many}`;
+  /** Later it is found under Changes. */
+  const IMPORT_MS = 3_600_000;
+  const imported = $derived(
+    app.wentBack.open.find(
+      ({ bucket, file, at }) => file !== null && bucket === table.bucket && app.clock.nowMs - at < IMPORT_MS,
+    ),
+  );
+  const isFiltered = $derived(table.shown.length < table.rows.length);
+</script>
+
+<footer>
+  <p role="status" data-testid="table-count">
+    {#if table.rows.length > 0 || !table.loading}{isFiltered ? `${table.shown.length.toLocaleString()} of ` : ''}{count(
+        table.rows.length,
+        'record',
+        'records',
+      )}{/if}
+  </p>
+  {#if isFiltered && !hasChosen && table.shown.length > 0 && !app.isPhone}
+    <Button
+      variant="ghost"
+      data-testid="save-shown"
+      onclick={() =>
+        app.overlays.showExport(
+          'xlsx',
+          table.shown.map(({ key }) => key),
+        )}
+    >
+      <Table2 />Save these as Excel…
+    </Button>
+  {/if}
+  {#if imported !== undefined}
+    <Button
+      variant="ghost"
+      data-testid="undo-import"
+      title={`${count(imported.written, 'record', 'records')} from ${visible(imported.file ?? '')}`}
+      onclick={() => app.overlays.undoImport(imported)}
+    >
+      <Undo2 />Undo import
+    </Button>
+  {/if}
+  {#if table.loading && table.rows.length > 0}<p><Spinner />Reading on…</p>{/if}
+  {#if table.others > 0}<p data-testid="table-others">
+      {count(table.others, 'note or file is', 'notes and files are')} in the list only
+    </p>{/if}
+  {#if table.columnsLeft > 0}<p>
+      {count(table.columnsLeft, 'more field', 'more fields')} in the records themselves
+    </p>{/if}
+  {#if table.isCut}<p class="warn">
+      <TriangleAlert size={14} aria-hidden="true" />Only the first {ROWS_MAX.toLocaleString()} are shown
+    </p>{/if}
+  {#if table.partial.length > 0}<p class="warn">
+      <TriangleAlert size={14} aria-hidden="true" />Some may be missing: devices that have them are not here
+    </p>{/if}
+  {#if table.error !== null && table.rows.length > 0}
+    <p class="warn"><TriangleAlert size={14} aria-hidden="true" />As last read: {table.error}</p>
+    <Button onclick={() => void table.reload()}>Try again</Button>
+  {/if}
+  {#if saved !== null}<div class="saved"><SavedBadge {saved} /></div>{/if}
+</footer>
+
+<style>
+  footer {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1) var(--space-4);
+    min-height: 2rem;
+    margin-top: auto;
+    padding: var(--space-1) var(--space-4);
+    border-top: 1px solid var(--line);
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    font-variant-numeric: tabular-nums;
+  }
+  p {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+  }
+  .saved {
+    margin-left: auto;
+  }
+  .warn {
+    color: var(--warn);
+  }
+</style>

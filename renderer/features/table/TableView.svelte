@@ -1,0 +1,163 @@
+<script lang="ts">
+  /** A folder of records as a table. */
+  import { Table2 } from '@lucide/svelte';
+  import { onDestroy, tick, untrack } from 'svelte';
+  import Banner from '../../ui/Banner.svelte';
+  import Button from '../../ui/Button.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { ChosenRecords } from './chosen-records.svelte.ts';
+  import type { Deletion } from '../history/deletion.svelte.ts';
+  import type { FolderView } from './folder-view.svelte.ts';
+  import { notify } from '../../ui/notices.ts';
+  import { isForScreen } from '../../context/shortcuts.ts';
+  import { TableSession } from './table-session.svelte.ts';
+  import { TableTyping } from './table-typing.svelte.ts';
+  import { NAME_COLUMN } from './rows.ts';
+  import RemoveFolder from '../folders/RemoveFolder.svelte';
+  import Unanswered from '../../context/Unanswered.svelte';
+  import ChosenBar from './ChosenBar.svelte';
+  import FilterChips from './FilterChips.svelte';
+  import ManyDialog from './ManyDialog.svelte';
+  import PrintedTable from './PrintedTable.svelte';
+  import RecordGrid from './RecordGrid.svelte';
+  import TableBar from './TableBar.svelte';
+  import TableFoot from './TableFoot.svelte';
+  import TableHeader from './TableHeader.svelte';
+  import { getUploads } from '../files/uploads.svelte.ts';
+
+  interface Props {
+    bucket: string;
+    openKey: string | undefined;
+    folder: FolderView;
+    deletion: Deletion;
+  }
+  let { bucket, openKey, folder, deletion }: Props = $props();
+
+  const app = getApp();
+  const uploads = getUploads();
+  const session = untrack(() =>
+    TableSession.open(app, bucket, {
+      look: folder.look,
+      tell: (words, saveAgain) => notify('error', words, { label: 'Save again', onClick: saveAgain }),
+      tellLater: ({ tone, text }, takeBack) =>
+        notify(tone, text, takeBack === null ? undefined : { label: 'Undo', onClick: takeBack }),
+      page: window,
+    }),
+  );
+  onDestroy(() => session.leave(app));
+  const { table, mark, saving, editing } = session;
+  const typing = untrack(() => new TableTyping(app, bucket));
+  onDestroy(() => typing.close());
+  /** Fewer are saved before one could read how far it is. */
+  const LONG_STEP = 200;
+  let scroller = $state<HTMLDivElement>();
+  let filterField = $state<HTMLInputElement>();
+  const records = untrack(() => new ChosenRecords(app, session, deletion, () => scroller?.focus()));
+
+  function onWindowKey(event: KeyboardEvent): void {
+    const isHeld =
+      (event.ctrlKey || event.metaKey) && !event.defaultPrevented && !app.layers.cover(event) && openKey === undefined;
+    const isFind = isHeld && event.key.toLowerCase() === 'f';
+    // After a dialog the focus may be on no cell.
+    const isTurn = isHeld && !(event.target instanceof HTMLInputElement) && records.turn(event);
+    if (!isTurn && !isFind && !isForScreen(app, event)) return;
+    if (isFind || event.key === '/') filterField?.focus();
+    else if (event.key === 'n') app.overlays.showNewKey(bucket, 'record');
+    else if (!isTurn) return;
+    event.preventDefault();
+  }
+
+  /** Outside edge: others see what is typed. */
+  $effect(() => {
+    const cell = editing.inCell;
+    if (cell !== null) typing.tell(cell);
+    else untrack(() => typing.leave((left) => table.rows.find(({ key }) => key === left)?.text));
+  });
+
+  /** Outside edge: whoever has imported a spreadsheet goes on in its first cell. */
+  $effect(() => {
+    const { arrivedIn, sheet } = app.overlays;
+    if (arrivedIn !== bucket || sheet !== null || scroller === undefined || table.shown.length === 0) return;
+    app.overlays.arrivedIn = null;
+    untrack(() => mark.set(0, 0));
+    // The dialog keeps the focus until it is gone.
+    void tick().then(() => scroller?.focus());
+  });
+
+  $effect(() => uploads.look({ bucket, folder: '' }));
+</script>
+
+<svelte:window onkeydown={onWindowKey} />
+<PrintedTable {table} isBeside={openKey !== undefined} />
+
+<section class="records" aria-label={`Records in ${visible(bucket)}`} data-testid="record-table">
+  <TableHeader {table} {folder} bind:filterField onLeave={() => scroller?.focus()} />
+  {#if table.columnFilters.size > 0}<FilterChips {table} />{/if}
+  {#if table.rows.length > 0}
+    <RecordGrid {session} {records} {typing} {folder} {openKey} bind:scroller />
+  {:else if table.loading || table.error !== null}
+    <Unanswered
+      waiting="Reading the records…"
+      title="The records could not be read"
+      trouble={table.error}
+      onRetry={() => void table.reload()}
+      busy={table.loading}
+    />
+  {:else}
+    <EmptyState
+      title="No records here yet"
+      text={table.others === 0
+        ? 'A record has fields with names. A spreadsheet can be dropped here as well.'
+        : 'A record has fields with names. Notes and files of this folder are in its list.'}
+    >
+      {#snippet icon()}<Table2 />{/snippet}
+      {#snippet action()}
+        <Button variant="primary" onclick={() => app.overlays.showNewKey(bucket, 'record')}>New record</Button>
+        <Button variant="ghost" onclick={() => folder.choose('list')}>Show the list</Button>
+        {#if table.others === 0}<RemoveFolder {bucket} />{/if}
+      {/snippet}
+    </EmptyState>
+  {/if}
+  {#if editing.failed > 0}
+    <Banner tone="danger" testid="table-unsaved">
+      {editing.failed === 1 ? 'A change is' : `${editing.failed.toLocaleString()} changes are`} not saved yet: {editing
+        .unsaved[0]?.trouble}
+      {#snippet actions()}<Button onclick={() => editing.tryAgain()}>Save again</Button>{/snippet}
+    </Banner>
+  {/if}
+  {#if editing.underWay !== null && editing.underWay.size >= LONG_STEP}
+    {@const step = editing.underWay}
+    <TableBar testid="many-progress">
+      <p>{step.done.toLocaleString()} of {step.size.toLocaleString()} cells are saved</p>
+      <Button onclick={() => step.stop()}>Stop</Button>
+    </TableBar>
+  {/if}
+  {#if records.count > 1}<ChosenBar {bucket} {records} />{/if}
+  <TableFoot
+    {table}
+    saved={saving.state({ isTyped: editing.isChanged, failed: editing.failed > 0 })}
+    hasChosen={records.count > 1}
+  />
+</section>
+{#if records.asked !== null}
+  <ManyDialog
+    {table}
+    {editing}
+    {...records.asked}
+    column={table.columns[mark.column]?.name ?? NAME_COLUMN}
+    onDone={(told) => records.changed(told)}
+    onClose={() => (records.asked = null)}
+  />
+{/if}
+
+<style>
+  .records {
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+    border-right: 1px solid var(--line);
+  }
+</style>

@@ -1,0 +1,206 @@
+/**
+ * Where one stands in a table, and what is chosen around that: records and columns by name, as both come and go.
+ * As in spreadsheets, one stays in the cell where the choice began, and what is typed goes there.
+ */
+import { NAME_COLUMN } from './rows.ts';
+import type { RecordTable } from './record-table.svelte.ts';
+
+const STEPS: Readonly<Record<string, readonly [rows: number, columns: number]>> = {
+  ArrowDown: [1, 0],
+  ArrowUp: [-1, 0],
+  ArrowRight: [0, 1],
+  ArrowLeft: [0, -1],
+};
+
+/** Rows and columns that are chosen, both ends included. */
+export interface Chosen {
+  readonly top: number;
+  readonly bottom: number;
+  readonly left: number;
+  readonly right: number;
+}
+
+interface Place {
+  readonly key: string;
+  readonly columnName: string;
+}
+
+/** Opposite corners of what is chosen, with the records and columns from one to the other. */
+interface Range {
+  readonly from: Place;
+  readonly to: Place;
+  /** The second corner was put there, cell by cell. */
+  readonly isMoving: boolean;
+  readonly keys: readonly string[];
+  readonly columnNames: readonly string[];
+}
+
+export class CellMark {
+  readonly #table: RecordTable;
+  #place = $state.raw<Place | null>(null);
+  /** `null`: the cell alone. */
+  #range = $state.raw<Range | null>(null);
+  /** Where the record was last: it seldom moves, and the table may be long. */
+  #at = 0;
+
+  readonly index = $derived.by(() => this.#find());
+  readonly column = $derived.by(() => this.#columnOf(this.#place));
+  readonly row = $derived.by(() => this.#table.shown[this.index]);
+  readonly #area = $derived.by(() => this.#areaOf(this.#range));
+  readonly chosen = $derived<Chosen>(
+    this.#area ?? { top: this.index, bottom: this.index, left: this.column, right: this.column },
+  );
+  readonly isRange = $derived(this.chosen.bottom > this.chosen.top || this.chosen.right > this.chosen.left);
+  readonly #corner = $derived(this.#area !== null && this.#range?.isMoving === true ? this.#range.to : null);
+  readonly #reachIndex = $derived(this.#corner === null ? this.index : this.#indexOf(this.#corner));
+  readonly #reachColumn = $derived(this.#corner === null ? this.column : this.#columnOf(this.#corner));
+
+  constructor(table: RecordTable) {
+    this.#table = table;
+  }
+
+  /** The cell that moves when the choice grows: it has to be in sight. Two numbers, so that it is as it was where only the rows are new. */
+  get reach(): { readonly index: number; readonly column: number } {
+    return { index: this.#reachIndex, column: this.#reachColumn };
+  }
+
+  /** @param isExtending What is chosen reaches from the cell where one stands to here. */
+  set(index: number, column: number, isExtending = false): void {
+    const to = this.#placeAt(index, column);
+    if (isExtending && this.#place !== null && to !== null) {
+      this.#range = this.#rangeOf(this.#place, to, true);
+      return;
+    }
+    this.#range = null;
+    this.#stand(to);
+  }
+
+  /** All that is shown. One stays where one is. */
+  chooseAll(): void {
+    this.#choose({ top: 0, bottom: this.#table.shown.length - 1, left: 0, right: this.#table.columns.length - 1 });
+  }
+
+  step(rows: number, columns: number, isExtending = false): void {
+    if (this.index < 0) return this.set(0, 0);
+    const from = isExtending ? this.reach : this;
+    this.set(from.index + rows, from.column + columns, isExtending);
+  }
+
+  /** Within what is chosen, the next cell follows the last of a row or column, and the first one the last. */
+  next({ isBack, isAlong }: { readonly isBack: boolean; readonly isAlong: boolean }): void {
+    const by = isBack ? -1 : 1;
+    if (!this.isRange) return this.step(isAlong ? 0 : by, isAlong ? by : 0);
+    const { top, bottom, right } = this.chosen;
+    // Nothing is typed over names.
+    const left = Math.min(Math.max(1, this.chosen.left), right);
+    if (this.column < left) return this.#stand(this.#placeAt(this.index, left));
+    const [height, width] = [bottom - top + 1, right - left + 1];
+    const [down, along] = [this.index - top, this.column - left];
+    const at = ((isAlong ? down * width + along : along * height + down) + by + width * height) % (width * height);
+    this.#stand(
+      isAlong
+        ? this.#placeAt(top + Math.floor(at / width), left + (at % width))
+        : this.#placeAt(top + (at % height), left + Math.floor(at / height)),
+    );
+  }
+
+  /** True where the key moves. */
+  move(event: KeyboardEvent, pageRows: number): boolean {
+    const [rows, columns] = STEPS[event.key] ?? [0, 0];
+    const isFar = event.ctrlKey || event.metaKey;
+    const last = this.#table.shown.length - 1;
+    const from = event.shiftKey ? this.reach : this;
+    if (rows !== 0 || columns !== 0)
+      this.step(isFar ? rows * last : rows, isFar ? columns * this.#table.columns.length : columns, event.shiftKey);
+    else if (isFar && event.key.toLowerCase() === 'a') this.chooseAll();
+    else if (isFar && event.key === ' ') this.#choose({ ...this.chosen, top: 0, bottom: last });
+    else if (event.shiftKey && event.key === ' ')
+      this.#choose({ ...this.chosen, left: 0, right: this.#table.columns.length - 1 });
+    else if (event.key === 'PageDown') this.step(pageRows, 0, event.shiftKey);
+    else if (event.key === 'PageUp') this.step(-pageRows, 0, event.shiftKey);
+    else if (event.key === 'Home') this.set(isFar ? 0 : from.index, 0, event.shiftKey);
+    else if (event.key === 'End') this.set(isFar ? last : from.index, this.#table.columns.length, event.shiftKey);
+    else return false;
+    return true;
+  }
+
+  #choose({ top, bottom, left, right }: Chosen): void {
+    if (this.#place === null) this.#stand(this.#placeAt(top, left));
+    const [from, to] = [this.#placeAt(top, left), this.#placeAt(bottom, right)];
+    if (from !== null && to !== null) this.#range = this.#rangeOf(from, to, false);
+  }
+
+  #stand(place: Place | null): void {
+    this.#place = place;
+    if (place !== null) this.#at = this.#table.shown.findIndex(({ key }) => key === place.key);
+  }
+
+  #placeAt(index: number, column: number): Place | null {
+    const { shown, columns } = this.#table;
+    const row = shown[Math.max(0, Math.min(index, shown.length - 1))];
+    return row === undefined
+      ? null
+      : { key: row.key, columnName: columns[Math.max(0, Math.min(column, columns.length - 1))]?.name ?? NAME_COLUMN };
+  }
+
+  #rangeOf(from: Place, to: Place, isMoving: boolean): Range {
+    const { top, bottom, left, right } = this.#between(from, to);
+    const { shown, columns } = this.#table;
+    const keys = shown.slice(top, bottom + 1).map(({ key }) => key);
+    return { from, to, isMoving, keys, columnNames: columns.slice(left, right + 1).map(({ name }) => name) };
+  }
+
+  /** `null` where others have come in between, as in another order: nobody has chosen those. */
+  #areaOf(range: Range | null): Chosen | null {
+    if (range === null) return null;
+    const area = this.#between(range.from, range.to);
+    const { shown, columns } = this.#table;
+    if (area.top < 0) return null;
+    const isAsChosen =
+      isPartOf(shown.slice(area.top, area.bottom + 1), ({ key }) => key, range.keys) &&
+      isPartOf(columns.slice(area.left, area.right + 1), ({ name }) => name, range.columnNames);
+    return isAsChosen ? area : null;
+  }
+
+  #between(from: Place, to: Place): Chosen {
+    const [rows, columns] = [
+      [this.#indexOf(from), this.#indexOf(to)],
+      [this.#columnOf(from), this.#columnOf(to)],
+    ];
+    return {
+      top: Math.min(...rows),
+      bottom: Math.max(...rows),
+      left: Math.min(...columns),
+      right: Math.max(...columns),
+    };
+  }
+
+  #indexOf(place: Place): number {
+    return this.#table.shown.findIndex(({ key }) => key === place.key);
+  }
+
+  #columnOf(place: Place | null): number {
+    return Math.max(
+      0,
+      this.#table.columns.findIndex(({ name }) => name === place?.columnName),
+    );
+  }
+
+  #find(): number {
+    const { shown } = this.#table;
+    const key = this.#place?.key;
+    if (key === undefined) return -1;
+    return shown[this.#at]?.key === key ? this.#at : shown.findIndex((row) => row.key === key);
+  }
+}
+
+/** Do all of these stand among the names, in that order? */
+function isPartOf<T>(things: readonly T[], nameOf: (thing: T) => string, names: readonly string[]): boolean {
+  let at = -1;
+  return things.every((thing) => {
+    const name = nameOf(thing);
+    do at += 1;
+    while (at < names.length && names[at] !== name);
+    return at < names.length;
+  });
+}

@@ -1,0 +1,252 @@
+/**
+ * One step of a person in a table: a cell, or many at once, shown at once, written record by record, and taken
+ * back or done again together. What somebody else changed meanwhile is left as it is, and named.
+ *
+ *   review ─▶ running ─▶ done ─▶ undoing ─▶ undone ─▶ running …
+ */
+import { withFields, writtenIn, type FieldChange, type FieldSwap, type Saved } from './save-field.ts';
+import type { CellWrites } from './cell-writes.ts';
+import { isCode, messageOf } from '../../client/client.ts';
+import type { LaidCell, RecordTable } from './record-table.svelte.ts';
+
+export type StepPhase = 'review' | 'running' | 'done' | 'undoing' | 'undone';
+
+interface Cell {
+  readonly change: FieldChange;
+  /** As it was shown: what an earlier step was still to save, where there is one. */
+  readonly before: string | undefined;
+  earlier?: { readonly cell: Cell; readonly isBack: boolean };
+  /** The change is written, and not taken back. */
+  isThere: boolean;
+  /** A later step changes it once more. */
+  isPassed: boolean;
+}
+
+/** A cell in one direction, as the table shows it until it is saved. */
+interface Changing {
+  readonly cell: Cell;
+  readonly laid: LaidCell;
+}
+
+interface Pass {
+  readonly isBack: boolean;
+  /** Done again, it leaves what somebody else wrote since, also where it was typed. */
+  readonly isFirst: boolean;
+  isStopped: boolean;
+  /** Neither saved yet nor left to somebody else. */
+  readonly owed: Set<Cell>;
+  /** Dealt with, by what came of it. A step may have many thousands of cells. */
+  readonly unsaved: Cell[];
+  readonly left: string[];
+  /** Why no other cell could be saved now, either. */
+  fault?: Error;
+}
+
+/** Failures of this device, and not of one record. */
+const FOR_ALL = ['ENGINE_UNREACHABLE', 'STORE_READ_ONLY'] as const;
+
+export class CellStep {
+  readonly #writes: CellWrites;
+  readonly #table: Pick<RecordTable, 'lay' | 'settle'>;
+  readonly #cells: readonly Cell[];
+  #pass: Pass = newPass(false, true);
+
+  phase = $state<StepPhase>('review');
+  /** Cells that are dealt with, in this direction. */
+  done = $state(0);
+  saved = $state(0);
+  /** Names of records whose field somebody else has changed meanwhile. */
+  left = $state.raw<readonly string[]>([]);
+  /** Cells that could not be saved. They are shown as changed, and can be saved again. */
+  failed = $state(0);
+  /** Why the last one that failed did. */
+  trouble = $state<string | null>(null);
+
+  constructor(table: Pick<RecordTable, 'lay' | 'settle'>, writes: CellWrites, changes: readonly FieldChange[]) {
+    [this.#table, this.#writes] = [table, writes];
+    this.#cells = changes.map((change) => ({
+      change,
+      before: writtenIn(change.seen, change.column),
+      isThere: false,
+      isPassed: false,
+    }));
+  }
+
+  get size(): number {
+    return this.#cells.length;
+  }
+
+  get isRunning(): boolean {
+    return this.phase === 'running' || this.phase === 'undoing';
+  }
+
+  /** @returns false where another direction was taken before it was done. */
+  run(): Promise<boolean> {
+    return this.#go(newPass(false, this.phase === 'review'), this.#cells);
+  }
+
+  undo(): Promise<boolean> {
+    return this.#go(newPass(true, false), this.#cells);
+  }
+
+  /** What could not be saved, once more. While others are still written, it waits: a pass that is overtaken keeps nothing. @returns as `left`. */
+  async tryAgain(): Promise<readonly string[]> {
+    if (this.isRunning) return [];
+    return (await this.#go(newPass(this.#pass.isBack, this.#pass.isFirst), this.#pass.unsaved)) ? this.left : [];
+  }
+
+  /** Nothing of it was ever saved, and later steps have changed all of it. */
+  get isPassed(): boolean {
+    return !this.isRunning && this.#cells.every(({ isPassed, isThere }) => isPassed && !isThere);
+  }
+
+  /** What is not saved yet, as changes that another window can make. */
+  get owed(): readonly FieldChange[] {
+    const { isBack, isFirst, owed } = this.#pass;
+    return [...owed].map((cell) => {
+      const { seen, column, written } = cell.change;
+      if (isBack) return { seen: withFields(seen, new Map([[column, written]])), column, written: savedBefore(cell) };
+      if (isFirst && cell.change.isTyped === true) return cell.change;
+      return { seen: withFields(seen, new Map([[column, savedBefore(cell)]])), column, written, isTyped: false };
+    });
+  }
+
+  /** What is not saved yet, and is changed once more by this step, is saved with this one alone. */
+  takeOver(earlier: CellStep): void {
+    const { isBack, owed } = earlier.#pass;
+    const open = new Map([...owed].map((cell) => [placeOf(cell), cell]));
+    for (const own of this.#cells) {
+      const cell = open.get(placeOf(own));
+      if (cell === undefined) continue;
+      own.earlier = { cell, isBack };
+      cell.isPassed = true;
+    }
+    if (!earlier.isRunning) earlier.#giveWay();
+  }
+
+  #giveWay(): void {
+    const unsaved = this.#pass.unsaved.filter(({ isPassed }) => !isPassed);
+    this.#pass = { ...this.#pass, unsaved, owed: new Set(unsaved) };
+    this.failed = unsaved.length;
+  }
+
+  /** Stops the writing. Cells that were written stay so. */
+  stop(): void {
+    this.#pass.isStopped = true;
+  }
+
+  /** All records ask for their turn at once: what is typed in one of them a moment later comes after it. */
+  async #go(pass: Pass, cells: readonly Cell[]): Promise<boolean> {
+    this.#pass = pass;
+    for (const cell of cells) pass.owed.add(cell);
+    [this.phase, this.done, this.saved, this.left, this.failed, this.trouble] = [
+      pass.isBack ? 'undoing' : 'running',
+      0,
+      0,
+      [],
+      0,
+      null,
+    ];
+    const changing = cells.map((cell) => ({ cell, laid: laidOf(cell, pass.isBack) }));
+    this.#table.lay(
+      changing.map(({ laid }) => laid),
+      pass.isFirst ? cells.find(({ change }) => change.isTyped)?.change.seen : undefined,
+    );
+    const byRecord = new Map<string, Changing[]>();
+    for (const one of changing) {
+      const inRecord = byRecord.get(one.laid.key);
+      if (inRecord === undefined) byRecord.set(one.laid.key, [one]);
+      else inRecord.push(one);
+    }
+    await Promise.all([...byRecord].map(([key, inRecord]) => this.#saveRecord(pass, key, inRecord)));
+    if (pass !== this.#pass) return false;
+    [this.phase, this.left] = [pass.isBack ? 'undone' : 'done', pass.left];
+    return true;
+  }
+
+  async #saveRecord(pass: Pass, key: string, cells: readonly Changing[]): Promise<void> {
+    const isTyped = ({ cell }: Changing): boolean => pass.isFirst && cell.change.isTyped === true;
+    const others = cells.filter((one) => !isTyped(one));
+    await Promise.all([
+      ...cells.filter(isTyped).map((one) => this.#save(pass, [one], () => this.#writes.save(one.cell.change))),
+      ...(others.length === 0
+        ? []
+        : [
+            this.#save(pass, others, (wanted) =>
+              this.#writes.swap(key, () => wanted().map(({ cell }) => swapOf(cell, pass.isBack))),
+            ),
+          ]),
+    ]);
+  }
+
+  /** @param write Asks for what is wanted when it is its turn: a step may be taken back while it is still written. */
+  async #save(
+    pass: Pass,
+    cells: readonly Changing[],
+    write: (wanted: () => readonly Changing[]) => Promise<Saved | undefined>,
+  ): Promise<void> {
+    let wanted = cells;
+    let saved: Saved | undefined;
+    let failure: unknown;
+    try {
+      saved = await write(() => {
+        wanted = pass.isStopped ? [] : cells.filter(({ cell }) => cell.isThere === pass.isBack);
+        if (wanted.length > 0 && pass.fault !== undefined) throw pass.fault;
+        return wanted;
+      });
+    } catch (error) {
+      failure = error;
+    }
+    const isNow = pass === this.#pass;
+    const unsaved = isNow && failure !== undefined ? wanted.filter(({ cell }) => !cell.isPassed) : [];
+    if (unsaved.length > 0) this.#keep(pass, unsaved, failure);
+    for (const one of cells) {
+      if (unsaved.includes(one)) continue;
+      const { cell, laid } = one;
+      const row = saved?.columns.includes(laid.column) === true ? saved.row : undefined;
+      this.#table.settle(laid, row);
+      pass.owed.delete(cell);
+      if (row !== undefined) cell.isThere = !pass.isBack;
+      if (!isNow || !wanted.includes(one)) continue;
+      this.done += 1;
+      if (row !== undefined) this.saved += 1;
+      else if (failure === undefined) pass.left.push(laid.key);
+    }
+  }
+
+  /** They are shown as changed until they are saved. */
+  #keep(pass: Pass, unsaved: readonly Changing[], failure: unknown): void {
+    if (failure instanceof Error && FOR_ALL.some((code) => isCode(failure, code))) pass.fault = failure;
+    for (const { cell } of unsaved) pass.unsaved.push(cell);
+    [this.failed, this.trouble, this.done] = [pass.unsaved.length, messageOf(failure), this.done + unsaved.length];
+  }
+}
+
+function placeOf({ change: { seen, column } }: Cell): string {
+  return JSON.stringify([seen.key, column]);
+}
+
+function laidOf(cell: Cell, isBack: boolean): LaidCell {
+  const { seen, column, written } = cell.change;
+  return { key: seen.key, column, written: isBack ? savedBefore(cell) : written };
+}
+
+function newPass(isBack: boolean, isFirst: boolean): Pass {
+  return { isBack, isFirst, isStopped: false, owed: new Set(), unsaved: [], left: [] };
+}
+
+function swapOf(cell: Cell, isBack: boolean): FieldSwap {
+  const { column, written } = cell.change;
+  return isBack ? { column, from: [written], to: savedBefore(cell) } : { column, from: mayStand(cell), to: written };
+}
+
+/** What an undo brings back: never what was not saved. */
+function savedBefore(cell: Cell): string | undefined {
+  return mayStand(cell).at(-1);
+}
+
+/** What may stand there before the change. An earlier step that could not be saved may have been, if the answer alone was lost. */
+function mayStand({ before, earlier }: Cell): readonly (string | undefined)[] {
+  if (earlier === undefined || earlier.cell.isThere !== earlier.isBack) return [before];
+  return [before, ...(earlier.isBack ? [earlier.cell.change.written] : mayStand(earlier.cell))];
+}

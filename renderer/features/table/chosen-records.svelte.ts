@@ -1,0 +1,228 @@
+/** What somebody does to the records and cells that are chosen in a table, and what there is to say of it. */
+import type { RecordField } from '../../../main/shared/fields/record.ts';
+import { blockIn, OWN_CELLS, writeBlock } from '../../ui/block.ts';
+import { typedOf } from './cell-edit.ts';
+import { sumOf } from './columns.ts';
+import { changesOf, type CellAim } from './many-cells.ts';
+import { numberShown, valuesFrom } from './pasted-values.ts';
+import { NAME_COLUMN, type TableRow } from './rows.ts';
+import type { App } from '../../context/app.svelte.ts';
+import type { Told } from './cell-editing.svelte.ts';
+import type { Deletion } from '../history/deletion.svelte.ts';
+import { addRecords, BegunRecords, type NewRecordPorts } from './new-record.ts';
+import { notify } from '../../ui/notices.ts';
+import { readKey } from '../../client/reading.ts';
+import type { TableSession } from './table-session.svelte.ts';
+
+/** Many cells that are about to change. */
+interface Asked {
+  readonly rows: readonly TableRow[];
+  readonly pasted: readonly CellAim[] | null;
+  readonly beyond: number;
+}
+
+export class ChosenRecords {
+  readonly #app: App;
+  readonly #session: TableSession;
+  readonly #deletion: Deletion;
+  /** Back to the cells. */
+  readonly #focus: () => void;
+  asked = $state.raw<Asked | null>(null);
+  readonly count = $derived.by(() => this.#session.mark.chosen.bottom - this.#session.mark.chosen.top + 1);
+  /** Of the numbers that are chosen. */
+  readonly sum = $derived.by(() => {
+    const { table, mark } = this.#session;
+    return this.count > 1 ? sumOf(this.rows, table.columns.slice(mark.chosen.left, mark.chosen.right + 1)) : null;
+  });
+
+  constructor(app: App, session: TableSession, deletion: Deletion, focus: () => void) {
+    [this.#app, this.#session, this.#deletion, this.#focus] = [app, session, deletion, focus];
+  }
+
+  get rows(): readonly TableRow[] {
+    const { table, mark } = this.#session;
+    return mark.chosen.top < 0 ? [] : table.shown.slice(mark.chosen.top, mark.chosen.bottom + 1);
+  }
+
+  get keys(): readonly string[] {
+    return this.rows.map(({ key }) => key);
+  }
+
+  async tell(telling: Promise<Told | null>): Promise<void> {
+    const told = await telling;
+    if (told === null) return;
+    const { tone, text, step } = told;
+    notify(
+      tone,
+      text,
+      step === undefined
+        ? undefined
+        : { label: 'Undo', onClick: () => void this.tell(this.#session.editing.takeBack(step)) },
+    );
+  }
+
+  /** Back, or on again. False: the key means something else. */
+  turn({ key, shiftKey }: KeyboardEvent): boolean {
+    const { editing } = this.#session;
+    const letter = key.toLowerCase();
+    if (letter === 'z' && !shiftKey) void this.tell(editing.undo());
+    else if (letter === 'y' || letter === 'z') void this.tell(editing.redo());
+    else return false;
+    return true;
+  }
+
+  /** In the cell, or where its value is edited else. */
+  edit(typed?: string): void {
+    const { editing, mark } = this.#session;
+    const begun = editing.begin(typed);
+    if (mark.row === undefined || begun === 'editing') return;
+    // A letter that was typed leads nowhere else by surprise.
+    if (typed !== undefined)
+      notify(
+        'info',
+        begun === 'in-conflict'
+          ? 'Two people changed this record. Enter leads to merging it.'
+          : 'This is edited in the record itself. Enter opens it.',
+      );
+    else
+      this.#app.router.go({
+        screen: begun === 'in-conflict' ? 'merge' : 'keys',
+        bucket: this.#session.table.bucket,
+        key: mark.row.key,
+      });
+  }
+
+  open(): void {
+    const { table, mark } = this.#session;
+    if (mark.row !== undefined)
+      this.#app.router.go({ screen: mark.row.inConflict ? 'merge' : 'keys', bucket: table.bucket, key: mark.row.key });
+  }
+
+  /** One field of all. */
+  change(): void {
+    this.asked = { rows: this.rows, pasted: null, beyond: 0 };
+  }
+
+  changed(told: Told): void {
+    this.asked = null;
+    this.#focus();
+    void this.tell(Promise.resolve(told));
+  }
+
+  /** What is typed goes into all cells that are chosen. */
+  fill(): void {
+    const told = this.#session.editing.commitToAll();
+    if (told === null) return;
+    this.#focus();
+    void this.tell(told);
+  }
+
+  move(): void {
+    const { keys } = this;
+    const [only = ''] = keys;
+    this.#app.moves.ask({
+      bucket: this.#session.table.bucket,
+      key: only,
+      isFolder: false,
+      ...(keys.length > 1 && { keys }),
+    });
+  }
+
+  /** Whole records; with their names, their cells may have been meant as well. */
+  delete(mayMeanCells: boolean): void {
+    const { table, mark, editing } = this.#session;
+    if (!editing.commit()) return;
+    const { bucket } = table;
+    const { top } = mark.chosen;
+    const { column } = mark;
+    this.#deletion.askAll(
+      this.keys.map((key) => ({ bucket, key })),
+      {
+        ...(mayMeanCells && {
+          instead: { label: 'Only empty their cells', run: () => void this.tell(editing.clear()) },
+        }),
+        // One goes on at what has taken their place, unless one is elsewhere by then.
+        onGone: (names) =>
+          void table.refresh(names.map(({ key }) => key)).then(
+            () => mark.index < 0 && mark.set(top, column),
+            () => undefined,
+          ),
+        onDeleted: (step) => {
+          editing.add(step);
+          return () => void this.tell(editing.takeBack(step));
+        },
+      },
+    );
+  }
+
+  /** With their names, whole records are chosen. */
+  empty(): void {
+    const { left, right } = this.#session.mark.chosen;
+    if (left === 0) this.delete(right > 0);
+    else void this.tell(this.#session.editing.clear());
+  }
+
+  copy(data: DataTransfer | null): boolean {
+    const { table, mark, editing } = this.#session;
+    const { left, right } = mark.chosen;
+    if (data === null || mark.chosen.top < 0 || editing.typed !== null) return false;
+    const columns = table.columns.slice(left, right + 1);
+    const cells = (valueOf: (field: RecordField | undefined) => string): string =>
+      writeBlock(
+        this.rows.map((row) =>
+          columns.map(({ name }) => (name === NAME_COLUMN ? row.key : valueOf(row.fields.get(name)))),
+        ),
+      );
+    data.setData(
+      'text/plain',
+      cells((field) => (field?.kind === 'number' ? numberShown(field.written) : typedOf(field))),
+    );
+    data.setData(OWN_CELLS, cells(typedOf));
+    return true;
+  }
+
+  cut(data: DataTransfer | null): boolean {
+    if (!this.copy(data)) return false;
+    void this.tell(this.#session.editing.clear());
+    return true;
+  }
+
+  /** What fits is there at once, as in spreadsheets; of anything else people see first what would become of it. */
+  paste(data: DataTransfer | null): boolean {
+    const { mark, editing } = this.#session;
+    const block = blockIn(data) ?? [];
+    const [first = []] = block;
+    const [only] = first;
+    if (mark.chosen.top < 0 || only === undefined || editing.typed !== null) return false;
+    // Names are not pasted over: with their fields beside them, they are a table of their own.
+    if (mark.chosen.left === 0 && block.length > 1 && first.length > 1) return false;
+    const { aims, beyond } = editing.pasted(block, valuesFrom(data, block));
+    const plan = changesOf(aims);
+    if (plan.fault === null && plan.leftOut === 0 && beyond === 0) void this.tell(editing.changeMany(plan));
+    else if (mark.isRange || block.length > 1 || first.length > 1) this.asked = { rows: [], pasted: aims, beyond };
+    else if (mark.column > 0) this.edit(only);
+    return true;
+  }
+
+  /** @param block A record each. @returns the first of them, and why one is not there. */
+  async add(
+    block: readonly (readonly string[])[],
+  ): Promise<{ readonly first: TableRow | undefined; readonly fault: string | null }> {
+    const { table, editing, saving } = this.#session;
+    const { client } = this.#app;
+    const ports: NewRecordPorts = { read: (wanted) => readKey(client, wanted), put: (params) => saving.put(params) };
+    const { rows, faults } = await addRecords(ports, table, block);
+    const [fault = null] = faults;
+    const first = table.shown.find(({ key }) => rows.some((row) => row.key === key));
+    if (first === undefined) return { first, fault };
+    const step = new BegunRecords({ ...ports, client }, table, rows);
+    editing.add(step);
+    if (block.length > 1)
+      notify(
+        fault === null ? 'success' : 'info',
+        `${rows.length.toLocaleString()} ${rows.length === 1 ? 'record' : 'records'} added.${fault === null ? '' : ` ${faults.length.toLocaleString()} not: ${fault}`}`,
+        { label: 'Undo', onClick: () => void this.tell(editing.takeBack(step)) },
+      );
+    return { first, fault: null };
+  }
+}

@@ -1,0 +1,196 @@
+/** Records that are begun in a table: they have the fields that their neighbours have, and are there at once. */
+import type { KeyName, Params, ReadResult, WriteResult } from '../../../main/contract/index.ts';
+import { fieldsIn, recordLike } from '../forms/neighbours.ts';
+import { visible } from '../../../main/shared/visible.ts';
+import { readCell, withField } from './cell-edit.ts';
+import { kindIn } from './columns.ts';
+import { rowOf, type TableRow } from './rows.ts';
+import { writtenIn } from './save-field.ts';
+import { messageOf, type Client } from '../../client/client.ts';
+import { eachLimit } from '../../../main/shared/each-limit.ts';
+import { nameFault } from '../../client/key-name.ts';
+import { readKey } from '../../client/reading.ts';
+import type { RecordTable } from './record-table.svelte.ts';
+import { deleteOrHere } from '../../client/writing.ts';
+import type { RecordStep, StepResult } from '../history/deleted-records.ts';
+
+const NEIGHBOURS = 20;
+const AT_ONCE = 8;
+
+export interface NewRecordPorts {
+  readonly read: (name: KeyName) => Promise<ReadResult>;
+  readonly put: (params: Params<'put'>) => Promise<WriteResult>;
+}
+
+export interface Added {
+  readonly rows: readonly TableRow[];
+  /** Why the others are not there, in words for people. */
+  readonly faults: readonly string[];
+}
+
+/** @param block A record each: its name, then what stands in the columns beside that. A cell that fits no value stays a text. */
+export async function addRecords(
+  ports: NewRecordPorts,
+  table: RecordTable,
+  block: readonly (readonly string[])[],
+): Promise<Added> {
+  const [rows, faults]: [TableRow[], string[]] = [[], []];
+  const like = recordLike(table.rows.slice(-NEIGHBOURS));
+  const begun = new Set<string>();
+  await eachLimit(
+    block.filter((cells) => cells.some((cell) => cell.trim() !== '')),
+    AT_ONCE,
+    async ([name = '', ...cells]) => {
+      const key = name.trim().normalize('NFC');
+      // Written at once, two of one name would be versions of one record.
+      if (begun.has(key)) return void faults.push(takenWords(key));
+      begun.add(key);
+      await addRecord(ports, table.bucket, { key, text: filled(like, table, [key, ...cells]) }).then(
+        (row) => rows.push(row),
+        (error: unknown) => faults.push(messageOf(error)),
+      );
+    },
+  );
+  table.take(rows);
+  return { rows, faults };
+}
+
+async function addRecord(
+  { read, put }: NewRecordPorts,
+  bucket: string,
+  { key, text }: { readonly key: string; readonly text: string },
+): Promise<TableRow> {
+  const fault = nameFault('key', key);
+  if (fault !== null) throw new Error(fault);
+  const { siblings, context } = await read({ bucket, key });
+  if (siblings.some(({ deleted }) => !deleted)) throw new Error(takenWords(key));
+  const result = await put({
+    bucket,
+    key,
+    value: text,
+    encoding: 'utf8',
+    contentType: 'application/json',
+    ...(context !== '' && { context }),
+  });
+  const row = rowOf({ key, text, context: result.context, siblings: result.siblings });
+  if (row === undefined) throw new Error(`${visible(key)} is not shown as a record.`);
+  return row;
+}
+
+/** Records that were begun together: out again, and in again, as often as somebody likes. */
+export class BegunRecords implements RecordStep {
+  readonly #ports: NewRecordPorts & { readonly client: Pick<Client, 'get' | 'delete'> };
+  readonly #table: RecordTable;
+  /** Those that are there, or that were taken out last. */
+  #rows: readonly TableRow[];
+
+  constructor(
+    ports: NewRecordPorts & { readonly client: Pick<Client, 'get' | 'delete'> },
+    table: RecordTable,
+    rows: readonly TableRow[],
+  ) {
+    [this.#ports, this.#table, this.#rows] = [ports, table, rows];
+  }
+
+  /** Changes of their cells may have been taken back before; any other change keeps its record. */
+  async undo(): Promise<StepResult | null> {
+    const asked = this.#rows.map(({ key }) => key);
+    const { rows, faults } = await takeOutRecords(this.#ports.client, this.#table.bucket, this.#rows);
+    this.#rows = rows;
+    await this.#table.refresh(asked).catch(() => undefined);
+    return toldOf(faults);
+  }
+
+  async redo(): Promise<StepResult | null> {
+    const [rows, faults]: [TableRow[], string[]] = [[], []];
+    await eachLimit(this.#rows, AT_ONCE, async ({ key, text = '{}' }) => {
+      await addRecord(this.#ports, this.#table.bucket, { key, text }).then(
+        (row) => rows.push(row),
+        (error: unknown) => faults.push(messageOf(error)),
+      );
+    });
+    this.#rows = rows;
+    this.#table.take(rows);
+    return toldOf(faults);
+  }
+}
+
+function toldOf([first]: readonly string[]): StepResult | null {
+  return first === undefined ? null : { tone: 'info', text: first };
+}
+
+/** @returns those that are gone, and why the others stay. */
+async function takeOutRecords(
+  client: Pick<Client, 'get' | 'delete'>,
+  bucket: string,
+  rows: readonly TableRow[],
+): Promise<Added> {
+  const [gone, faults]: [TableRow[], string[]] = [[], []];
+  await eachLimit(rows, AT_ONCE, async (row) => {
+    await takeOut(client, bucket, row).then(
+      (isOut) => isOut && gone.push(row),
+      (error: unknown) => faults.push(`${visible(row.key)} stays: ${messageOf(error)}`),
+    );
+  });
+  return { rows: gone, faults };
+}
+
+/** False where somebody has deleted it. */
+async function takeOut(client: Pick<Client, 'get' | 'delete'>, bucket: string, row: TableRow): Promise<boolean> {
+  const name = { bucket, key: row.key };
+  const { siblings, context } = await readKey(client, name);
+  if (siblings.every(({ deleted }) => deleted)) return false;
+  const isAsBegun = siblings.every(
+    ({ value }) => value !== null && isSame(row, rowOf({ key: row.key, text: value, context, siblings: 1 })),
+  );
+  if (!isAsBegun) throw new Error('it has been changed since.');
+  await deleteOrHere(client, { ...name, context });
+  return true;
+}
+
+function isSame(a: TableRow, b: TableRow | undefined): boolean {
+  return (
+    b !== undefined &&
+    a.fields.size === b.fields.size &&
+    [...a.fields.keys()].every((column) => writtenIn(a, column) === writtenIn(b, column))
+  );
+}
+
+function takenWords(key: string): string {
+  return `There is a “${visible(key)}” already.`;
+}
+
+/** Cells that no record can take: they lie to the right of the last column. */
+export function cellsBeyond({ columns }: Pick<RecordTable, 'columns'>, block: readonly (readonly string[])[]): number {
+  return block.reduce(
+    (sum, cells) => sum + cells.slice(Math.max(1, columns.length)).filter((cell) => cell.trim() !== '').length,
+    0,
+  );
+}
+
+/** Records out of a spreadsheet say their name in a field as well. */
+function filled(
+  record: string,
+  { rows, columns, nameTitle }: RecordTable,
+  [name = '', ...cells]: readonly string[],
+): string {
+  const fields = new Set(fieldsIn(record));
+  const isNameStepResult = fields.has(nameTitle) && columns.every((column) => column.name !== nameTitle);
+  const typed = [
+    ...(isNameStepResult ? [[nameTitle, name] as const] : []),
+    ...cells.flatMap((cell, at) =>
+      columns[at + 1] === undefined || cell === '' ? [] : [[columns[at + 1]?.name ?? '', cell] as const],
+    ),
+  ];
+  return typed.reduce((text, [column, cell]) => {
+    const read = readCell(cell, undefined, kindIn(rows, column));
+    const next = withField(
+      text,
+      { fields: new Map([...fields].map((field) => [field, null])) },
+      column,
+      'fault' in read ? JSON.stringify(cell) : read.written,
+    );
+    fields.add(column);
+    return next;
+  }, record);
+}

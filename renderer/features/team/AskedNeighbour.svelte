@@ -1,0 +1,84 @@
+<script lang="ts">
+  /** The neighbour that was asked: the words to compare, and how it goes on. */
+  import type { AskedNeighbour } from '../../../main/contract/index.ts';
+  import Button from '../../ui/Button.svelte';
+  import MemberWords from '../../ui/MemberWords.svelte';
+  import Spinner from '../../ui/Spinner.svelte';
+  import type { Neighbours } from './neighbours.svelte.ts';
+  import type { Welcome } from './team.svelte.ts';
+
+  interface Props {
+    neighbours: Neighbours;
+    asked: AskedNeighbour;
+    welcome: Welcome;
+  }
+  let { neighbours, asked, welcome }: Props = $props();
+  const there = $derived(asked.person ?? 'Your teammate');
+</script>
+
+<section aria-label="Asking to join" data-testid="asked-neighbour" data-state={asked.state}>
+  <div class="text" role="status">
+    {#if asked.state === 'reaching'}
+      <p><Spinner /> Asking <bdi>{there}</bdi>…</p>
+    {:else if asked.toConfirm}
+      <p class="lead">Does the screen of <bdi>{there}</bdi> show the same six words?</p>
+    {:else if asked.state === 'comparing'}
+      <p class="lead"><Spinner /> Waiting until <bdi>{there}</bdi> has let you in…</p>
+    {:else if asked.state === 'joining'}
+      <p><Spinner /> <bdi>{there}</bdi> has let you in. Joining…</p>
+    {:else}
+      <p class="error" role="alert">{asked.message}</p>
+    {/if}
+  </div>
+  {#if asked.words.length > 0 && asked.state !== 'failed'}
+    <div class="words"><MemberWords words={asked.words} large testid="asked-words" /></div>
+  {/if}
+  {#if asked.toConfirm}
+    <p class="hint">
+      Read them to each other. If one differs, or that screen shows none, choose “No”: somebody else has answered.
+    </p>
+  {/if}
+  <div class="actions">
+    {#if asked.state === 'failed'}
+      <Button data-testid="asked-back" onclick={() => void neighbours.stop()}>Back</Button>
+      <Button variant="primary" data-testid="ask-again" onclick={() => void neighbours.ask(asked, welcome.who)}>
+        Ask again
+      </Button>
+    {:else if asked.toConfirm}
+      <Button data-testid="stop-asking" onclick={() => void neighbours.stop()}>No</Button>
+      <Button variant="primary" data-testid="same-words" onclick={() => void neighbours.confirm()}>
+        Same words: join
+      </Button>
+    {:else if asked.state !== 'joining'}
+      <Button data-testid="stop-asking" onclick={() => void neighbours.stop()}>Stop</Button>
+    {/if}
+  </div>
+</section>
+
+<style>
+  section {
+    display: grid;
+    gap: var(--space-4);
+    text-align: center;
+  }
+  .lead {
+    font-size: var(--size-l);
+  }
+  .words {
+    /* The same picture on both screens, and room for the longest word on a phone. */
+    --words-across: 2;
+    --words-size: clamp(1.25rem, 6vw, var(--size-2xl));
+  }
+  .hint {
+    color: var(--text-muted);
+    text-wrap: pretty;
+  }
+  .error {
+    color: var(--danger);
+  }
+  .actions {
+    display: flex;
+    gap: var(--space-2);
+    justify-content: center;
+  }
+</style>

@@ -1,0 +1,89 @@
+<script lang="ts">
+  /** Between joining and being a member like any other: what is fetched, or why nothing comes. */
+  import { onDestroy, untrack, type Snippet } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import Progress from '../../ui/Progress.svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { Doctor } from '../diagnostics/doctor.svelte.ts';
+  import { firstSyncWords, getFirstSync } from './first-sync.svelte.ts';
+  import AddressForm from '../diagnostics/AddressForm.svelte';
+  import FindingList from '../diagnostics/FindingList.svelte';
+  import WelcomePage from './WelcomePage.svelte';
+  import { getIsolation } from '../copies/isolated.svelte.ts';
+
+  const LOOK_EVERY_MS = 1_000;
+
+  let { banners }: { banners: Snippet } = $props();
+  const app = getApp();
+  const isolation = getIsolation();
+  const firstSync = getFirstSync();
+  const timer = setInterval(() => void app.refreshTeam(), LOOK_EVERY_MS);
+  let doctor = $state.raw<Doctor | null>(null);
+  onDestroy(() => {
+    clearInterval(timer);
+    doctor?.close();
+  });
+
+  // Asked for only while nobody is reached.
+  $effect(() => {
+    const isWanted = isolation.isSo;
+    untrack(() => {
+      if (isWanted) doctor ??= new Doctor(app);
+      else {
+        doctor?.close();
+        doctor = null;
+      }
+    });
+  });
+</script>
+
+<WelcomePage {banners} title={`Joined ${app.status?.team?.name ?? ''}`} testid="first-sync" width="34rem">
+  {#snippet intro()}
+    {#if doctor === null}
+      <p>This device is fetching what your team has written.</p>
+    {:else}
+      <p>No other device is reached yet, so nothing can be fetched.</p>
+    {/if}
+  {/snippet}
+  {#if doctor === null}
+    <div class="progress">
+      <Progress label="First sync" done={firstSync.done} of={firstSync.most} />
+      <p role="status" data-testid="first-sync-words">
+        {firstSyncWords(firstSync)}
+      </p>
+    </div>
+  {:else}
+    <div class="doctor">
+      <h2 class="visually-hidden">Connection help</h2>
+      {#if doctor.canDial}<div class="address"><AddressForm {doctor} /></div>{/if}
+      <FindingList {doctor} />
+    </div>
+  {/if}
+  <p class="skip">
+    <Button data-testid="first-sync-skip" onclick={() => firstSync.skip()}>Open Ringleaf meanwhile</Button>
+  </p>
+</WelcomePage>
+
+<style>
+  .progress {
+    display: grid;
+    gap: var(--space-2);
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    font-variant-numeric: tabular-nums;
+    text-align: center;
+  }
+  .doctor {
+    padding: 0 var(--space-5);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+  }
+  .address {
+    padding: var(--space-4) 0 var(--space-3);
+    border-bottom: 1px solid var(--line);
+  }
+  .skip {
+    text-align: center;
+  }
+</style>

@@ -1,0 +1,140 @@
+<script lang="ts">
+  import { Check, Copy, UserCheck } from '@lucide/svelte';
+  import { onDestroy } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
+  import MemberWords from '../../ui/MemberWords.svelte';
+  import RelativeTime from '../../context/RelativeTime.svelte';
+  import Spinner from '../../ui/Spinner.svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { Invitation } from './invitation.svelte.ts';
+  import Later from '../../ui/Later.svelte';
+
+  const app = getApp();
+  const invitation = new Invitation(app.client);
+  void invitation.create();
+  onDestroy(app.onEvent(({ type }) => void (type === 'members' && invitation.look())));
+
+  const comer = $derived(app.members.find(({ memberId }) => memberId === invitation.used?.by) ?? null);
+  const qrCode = () => import('../../ui/qr/QrCode.svelte');
+</script>
+
+<Dialog
+  open
+  title={`Invite to ${app.status?.team?.name ?? 'the team'}`}
+  description="Send this link to one teammate on the same network, in a message that only they can read. Whoever has it can join."
+  testid="invite-dialog"
+  onClose={() => app.overlays.close()}
+>
+  {#if invitation.made !== null}
+    <div class="link">
+      <input
+        readonly
+        value={invitation.made.invite}
+        aria-label="Invitation link"
+        data-testid="invite-link"
+        onfocus={(event) => event.currentTarget.select()}
+      />
+      <Button variant="primary" data-testid="copy-invite" onclick={() => void invitation.copy()}>
+        {#if invitation.copied}<Check aria-hidden="true" />Copied{:else}<Copy aria-hidden="true" />Copy{/if}
+      </Button>
+    </div>
+    <div class="picture">
+      <div class="code">
+        <Later load={qrCode}>
+          {#snippet children(QrCode)}<QrCode
+              text={invitation.made?.invite ?? ''}
+              label="QR code of the invitation link"
+            />{/snippet}
+        </Later>
+      </div>
+      <p class="fine">
+        Or show this picture: a photo or a screenshot of it is enough to join. The part of the link after <code>
+          join/
+        </code> works alone, too.
+      </p>
+    </div>
+    {#if app.self !== null}
+      <section aria-labelledby="own-words">
+        <h3 id="own-words">Your teammate should see these words</h3>
+        <MemberWords words={app.self.words} large testid="own-words" />
+      </section>
+    {/if}
+    <div role="status">
+      {#if invitation.used === null}
+        <p class="fine" data-testid="invite-expiry">
+          It stops working <RelativeTime at={invitation.made.expiresAt} />. Keep this device on until your teammate is
+          in.
+        </p>
+      {:else}
+        <p class="came" data-testid="invite-used">
+          <UserCheck size={16} aria-hidden="true" /><span>
+            <strong>{comer?.name ?? 'Your teammate'}</strong> came in by it.
+          </span>
+        </p>
+        {#if comer !== null}<MemberWords words={comer.words} testid="comer-words" />{/if}
+      {/if}
+    </div>
+  {:else if invitation.error === null}
+    <p class="fine"><Spinner /> Making a link…</p>
+  {/if}
+  {#if invitation.error !== null}<p class="error" role="alert">{invitation.error}</p>{/if}
+  {#if invitation.used !== null}
+    <div class="again">
+      <Button data-testid="invite-another" onclick={() => void invitation.create()}>Invite another</Button>
+    </div>
+  {/if}
+</Dialog>
+
+<style>
+  .link {
+    display: flex;
+    gap: var(--space-2);
+  }
+  input {
+    flex: 1;
+    min-width: 0;
+    padding: 0 var(--space-3);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    background: var(--bg-sunken);
+    font-family: var(--font-mono);
+    font-size: var(--size-s);
+  }
+  .picture {
+    display: grid;
+    grid-template-columns: 14rem minmax(0, 1fr);
+    gap: var(--space-4);
+    align-items: center;
+  }
+  .code {
+    aspect-ratio: 1;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+  }
+  section {
+    display: grid;
+    gap: var(--space-2);
+  }
+  h3 {
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+  }
+  .fine {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .came {
+    display: flex;
+    gap: var(--space-2);
+    align-items: center;
+    color: var(--ok);
+  }
+  .again {
+    display: flex;
+    justify-content: flex-end;
+  }
+  .error {
+    color: var(--danger);
+  }
+</style>

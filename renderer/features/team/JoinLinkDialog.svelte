@@ -1,0 +1,77 @@
+<script lang="ts">
+  /** A `ringleaf://join/…` link was followed. Any page can hold one, so nothing happens by itself. */
+  import { untrack } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { Welcome } from './team.svelte.ts';
+  import InviteSaying from './InviteSaying.svelte';
+  import PersonField from './PersonField.svelte';
+
+  interface Props {
+    invite: string;
+  }
+  let { invite }: Props = $props();
+
+  const app = getApp();
+  const welcome = new Welcome(app);
+  const team = $derived(app.status?.membership?.status === 'removed' ? null : (app.status?.team ?? null));
+  const isOwn = $derived(team !== null && welcome.reading.facts?.teamId === team.teamId);
+  const close = (): void => app.router.dropInvite();
+  welcome.choose('join');
+  welcome.onDone = close;
+
+  welcome.invite = `ringleaf://join/${untrack(() => invite)}`;
+  welcome.readInvite();
+</script>
+
+<Dialog
+  open
+  title={team === null
+    ? 'Join a team with this link?'
+    : isOwn
+      ? 'This device is in that team already'
+      : 'This device is in a team already'}
+  description={team === null
+    ? 'A link asks this device to become a member of a team. Join only if a teammate gave it to you: all members can read and change what is written in a team.'
+    : isOwn
+      ? `The link leads into “${team.name}”. Open it on a device that is to join.`
+      : `It is a member of “${team.name}”, and a device is in one team at a time. To use the link, leave that team first.`}
+  testid="join-link-dialog"
+  onClose={close}
+>
+  {#if welcome.reading.facts !== null}
+    {#if !isOwn}<InviteSaying facts={welcome.reading.facts} />{/if}
+  {:else}
+    <p class="code">{invite.length > 48 ? `${invite.slice(0, 47)}…` : invite}</p>
+  {/if}
+  {#if team === null && welcome.reading.error === null}<PersonField {welcome} />{/if}
+  {#if welcome.reading.error !== null}<p class="error" role="alert">{welcome.reading.error}</p>{/if}
+  {#if welcome.error !== null}<p class="error" role="alert">{welcome.error}</p>{/if}
+  <p role="status">{welcome.busy ? 'Reaching the inviting device…' : ''}</p>
+  {#snippet footer()}
+    {#if team === null}<Button
+        variant="primary"
+        busy={welcome.busy}
+        data-testid="join-link-submit"
+        disabled={welcome.reading.error !== null}
+        onclick={() => void welcome.submit()}
+      >
+        Join the team
+      </Button>{/if}
+    <Button data-testid="join-link-cancel" onclick={close}>{team === null ? 'Not now' : 'Close'}</Button>
+  {/snippet}
+</Dialog>
+
+<style>
+  .code {
+    color: var(--text-muted);
+    font-family: var(--font-mono);
+    font-size: var(--size-xs);
+    overflow-wrap: anywhere;
+  }
+  .error {
+    color: var(--danger);
+    font-size: var(--size-s);
+  }
+</style>

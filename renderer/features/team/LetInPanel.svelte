@@ -1,0 +1,126 @@
+<script lang="ts">
+  /** Lets the computer of somebody nearby ask to join, and shows the words to compare. */
+  import { DoorOpen } from '@lucide/svelte';
+  import Button from '../../ui/Button.svelte';
+  import MemberWords from '../../ui/MemberWords.svelte';
+  import { writerAt, writerParts } from '../../client/writer.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { notify } from '../../ui/notices.ts';
+  import { getPairingHost } from './pairing-host.svelte.ts';
+
+  const app = getApp();
+  const pairingHost = getPairingHost();
+  const asking = $derived(pairingHost.info.asking);
+  const who = $derived(asking === null ? null : writerParts(writerAt(asking)));
+  const minutes = $derived(
+    Math.max(1, Math.ceil((Date.parse(pairingHost.info.openUntil ?? '') - app.clock.nowMs) / 60_000)),
+  );
+
+  async function answer(isWelcome: boolean): Promise<void> {
+    const name = await pairingHost.answer(isWelcome);
+    if (name !== null) notify('success', `${name} is let in.`);
+  }
+</script>
+
+<section class={{ asked: asking !== null }} aria-label="Let somebody in" data-testid="let-in">
+  <span class="icon" aria-hidden="true"><DoorOpen /></span>
+  <div class="text" role="status">
+    {#if asking !== null && who !== null}
+      <h2><bdi>{who.who}</bdi>{who.where} wants to join</h2>
+      <p>Look at that screen. Does it show the same six words?</p>
+    {:else if pairingHost.info.openUntil !== null}
+      <h2>Waiting for a computer nearby</h2>
+      <p>
+        It finds “{app.status?.team?.name}” under “Teams near you” when Ringleaf starts there. Open for {minutes} more {minutes ===
+        1
+          ? 'minute'
+          : 'minutes'}.
+      </p>
+    {:else}
+      <h2>Is somebody beside you?</h2>
+      <p>Their computer can join without a link, as long as both are in the same network.</p>
+    {/if}
+    {#if pairingHost.error !== null}<p class="error" role="alert" data-testid="let-in-error">
+        {pairingHost.error}
+      </p>{/if}
+  </div>
+  {#if asking !== null}
+    <div class="words"><MemberWords words={asking.words} large testid="let-in-words" /></div>
+    <p class="warning">If one word differs, or nobody you know is asking, choose “No”.</p>
+  {/if}
+  <div class="actions">
+    {#if asking !== null}
+      <Button data-testid="let-in-no" disabled={pairingHost.busy} onclick={() => void answer(false)}>No</Button>
+      <Button variant="primary" data-testid="let-in-yes" disabled={pairingHost.busy} onclick={() => void answer(true)}>
+        Same words: let in
+      </Button>
+    {:else if pairingHost.info.openUntil !== null}
+      <Button data-testid="let-in-stop" disabled={pairingHost.busy} onclick={() => void pairingHost.close()}>
+        Stop
+      </Button>
+    {:else}
+      <Button data-testid="let-in-open" busy={pairingHost.busy} onclick={() => void pairingHost.open()}>
+        Let somebody in
+      </Button>
+    {/if}
+  </div>
+</section>
+
+<style>
+  section {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr) auto;
+    gap: var(--space-3) var(--space-4);
+    align-items: center;
+    max-width: 60rem;
+    margin-top: var(--space-5);
+    padding: var(--space-3) var(--space-4);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+  }
+  .asked {
+    border-color: var(--accent);
+    box-shadow: var(--shadow-l);
+  }
+  .icon {
+    color: var(--accent);
+  }
+  h2 {
+    font-size: var(--size-m);
+    font-weight: var(--weight-strong);
+    overflow-wrap: anywhere;
+  }
+  .asked h2 {
+    font-size: var(--size-l);
+  }
+  p {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    text-wrap: pretty;
+  }
+  .error {
+    color: var(--danger);
+  }
+  .words {
+    grid-column: 1 / -1;
+    /* The same picture on both screens, and room for the longest word on a phone. */
+    --words-across: 2;
+    --words-size: clamp(1.25rem, 6vw, var(--size-2xl));
+  }
+  .asked .warning {
+    grid-column: 1 / 3;
+  }
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+    justify-content: flex-end;
+  }
+  @media (max-width: 40rem) {
+    .actions,
+    .asked .warning {
+      grid-column: 1 / -1;
+    }
+  }
+</style>

@@ -1,0 +1,66 @@
+<script lang="ts">
+  import { CircleCheck, CircleDashed, CircleHelp, CircleOff } from '@lucide/svelte';
+  import type { MemberInfo } from '../../../main/contract/index.ts';
+  import { seenWords } from '../../ui/time.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+
+  interface Props {
+    member: MemberInfo;
+  }
+  let { member }: Props = $props();
+
+  const looks = {
+    alive: { icon: CircleCheck, words: 'Here' },
+    suspect: { icon: CircleHelp, words: 'Not answering' },
+    down: { icon: CircleOff, words: 'Away' },
+  };
+  /** Whoever was just let in begins anew with its network: that is no trouble yet. */
+  const isComing = $derived(member.status === 'joining' && member.liveness === 'suspect');
+  const look = $derived(isComing ? { icon: CircleDashed, words: 'Connecting' } : looks[member.liveness]);
+  const app = getApp();
+  const heard = $derived.by(() => {
+    if (member.self || isComing || member.liveness === 'alive') return '';
+    return member.lastHeardMs === null
+      ? 'Not seen yet'
+      : `Last seen ${seenWords(app.clock.nowMs - member.lastHeardMs, app.clock.nowMs)}`;
+  });
+</script>
+
+<div class={['liveness', !isComing && member.liveness]}>
+  <look.icon size={16} aria-hidden="true" />
+  <span>
+    <span class="word" data-testid="liveness">{look.words}</span>
+    <span class="heard" data-testid="last-heard">{heard}</span>
+  </span>
+</div>
+
+<style>
+  .liveness {
+    display: flex;
+    gap: var(--space-2);
+    align-items: flex-start;
+    line-height: 1.35;
+  }
+  .liveness :global(svg) {
+    flex: none;
+    margin-top: 0.125rem;
+  }
+  .word {
+    display: block;
+    font-weight: var(--weight-medium);
+  }
+  .alive {
+    color: var(--ok);
+  }
+  .suspect {
+    color: var(--warn);
+  }
+  .down {
+    color: var(--danger);
+  }
+  .heard {
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+    font-variant-numeric: tabular-nums;
+  }
+</style>

@@ -1,0 +1,127 @@
+<script lang="ts">
+  import { UserMinus } from '@lucide/svelte';
+  import type { MemberInfo } from '../../../main/contract/index.ts';
+  import Avatar from '../../ui/Avatar.svelte';
+  import Badge from '../../ui/Badge.svelte';
+  import Button from '../../ui/Button.svelte';
+  import MemberWords from '../../ui/MemberWords.svelte';
+  import { clockWarning } from '../../client/doctor-messages.ts';
+  import { writerAt, writerParts, writerShort, writerWords } from '../../client/writer.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import Liveness from './Liveness.svelte';
+
+  interface Props {
+    member: MemberInfo;
+    /** Absent where nobody can be removed from. */
+    onRemove: (() => void) | undefined;
+  }
+  let { member, onRemove }: Props = $props();
+
+  const writer = $derived(writerAt(member));
+  const parts = $derived(writerParts(writer));
+  const statusWords = { joining: 'Joining', up: 'Member', leaving: 'Leaving', left: 'Left', removed: 'Removed' };
+  const warning = $derived(member.self ? null : clockWarning(member));
+  const hints = $derived(
+    member.hintsFor === 1 ? '1 change waits for it' : `${member.hintsFor.toLocaleString()} changes wait for it`,
+  );
+</script>
+
+<li data-testid="member" data-member={member.memberId} data-liveness={member.liveness}>
+  <Avatar name={writerShort(writer)} size="large" />
+  <div class="who">
+    <h2>
+      <span>{parts.who}<span class="device">{parts.where}</span></span>
+      {#if member.role === 'founder'}<Badge>Founder</Badge>{/if}
+      {#if member.self}<Badge tone="ok">This device</Badge>{/if}
+      {#if member.status !== 'up'}<Badge tone="warn">{statusWords[member.status]}</Badge>{/if}
+    </h2>
+    {#if member.self && member.person === null}<p class="nobody">
+        <a href={hrefOf({ screen: 'settings' })} data-testid="say-person">Add your name</a>
+      </p>{/if}
+  </div>
+  <div class="alive"><Liveness {member} /></div>
+  {#if warning !== null}<p class="warning" data-testid="clock-warning">{warning}</p>{/if}
+  <div class="rest">
+    {#if member.hintsFor > 0}<Badge tone="warn" data-testid="hints-for">{hints}</Badge>{/if}
+    {#if !member.self && onRemove !== undefined}
+      <Button
+        variant="ghost"
+        data-testid="remove-member"
+        aria-label={`Remove ${writerWords(writer)}…`}
+        onclick={onRemove}
+      >
+        <UserMinus aria-hidden="true" />Remove…
+      </Button>
+    {/if}
+  </div>
+  <div class="words"><MemberWords words={member.words} /></div>
+</li>
+
+<style>
+  li {
+    display: grid;
+    grid-template-columns: auto minmax(8rem, 1fr) 10rem auto;
+    gap: var(--space-3) var(--space-4);
+    align-items: center;
+    padding: var(--space-3) var(--space-4);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+  }
+  .who {
+    min-width: 0;
+  }
+  h2 {
+    display: flex;
+    flex-wrap: wrap;
+    overflow-wrap: anywhere;
+    align-items: center;
+    gap: var(--space-1) var(--space-2);
+  }
+  .device {
+    color: var(--text-muted);
+    font-weight: 400;
+  }
+  .nobody {
+    font-size: var(--size-s);
+  }
+  .rest {
+    display: flex;
+    flex-wrap: wrap;
+    grid-row: 1;
+    grid-column: 4;
+    align-items: center;
+    justify-content: flex-end;
+    gap: var(--space-1);
+    min-width: 8rem;
+  }
+  .words {
+    grid-column: 2 / -1;
+  }
+  .warning {
+    grid-column: 2 / -1;
+    color: var(--warn);
+    font-size: var(--size-s);
+  }
+  @media (max-width: 60rem) {
+    li {
+      grid-template-columns: auto minmax(8rem, 1fr) auto;
+      grid-auto-flow: dense;
+    }
+    .alive {
+      justify-self: end;
+    }
+    /* Beside the words. */
+    .rest {
+      grid-row: auto;
+      grid-column: 3;
+      min-width: 0;
+    }
+    .rest:empty {
+      display: none;
+    }
+    .words {
+      grid-column: 2;
+    }
+  }
+</style>

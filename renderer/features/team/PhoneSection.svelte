@@ -1,0 +1,116 @@
+<script lang="ts">
+  /** Phones in the same network, each with a key of its own that can be taken back. */
+  import { Smartphone } from '@lucide/svelte';
+  import { onDestroy } from 'svelte';
+  import Badge from '../../ui/Badge.svelte';
+  import Button from '../../ui/Button.svelte';
+  import RelativeTime from '../../context/RelativeTime.svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { PhoneList } from './phones.svelte.ts';
+  import PhoneDialog from './PhoneDialog.svelte';
+
+  const app = getApp();
+  const list = new PhoneList(app.client);
+  void list.refresh();
+  onDestroy(app.onEvent(({ type }) => void (type === 'phones' && list.refresh())));
+  onDestroy(app.onReconnect(() => void list.refresh()));
+  let isAdding = $state(false);
+  const phones = $derived(list.all?.phones ?? []);
+
+  $effect(() =>
+    app.actions.offer([{ id: 'use-phone', label: 'Use a phone…', detail: 'Team', run: () => (isAdding = true) }]),
+  );
+</script>
+
+<section aria-labelledby="phones" data-testid="phones">
+  <header>
+    <div>
+      <h2 id="phones">Phones</h2>
+      <p>
+        {phones.length === 0
+          ? 'A phone in this network can tick a list and add a photo, in its browser.'
+          : 'They come in through this device while it is on.'}
+      </p>
+    </div>
+    <Button data-testid="use-phone" onclick={() => (isAdding = true)}>
+      <Smartphone aria-hidden="true" />Use a phone…
+    </Button>
+  </header>
+  {#if list.all?.trouble}<p class="trouble" role="status">{list.all.trouble}</p>{/if}
+  {#if list.error !== null}<p class="error" role="alert">{list.error}</p>{/if}
+  {#if phones.length > 0}
+    <ul aria-label="Phones">
+      {#each phones as phone (phone.phoneId)}
+        <li data-testid="phone">
+          <strong>{visible(phone.name)}</strong>
+          <span class="seen">
+            {#if phone.isHere}<Badge tone="ok">Here</Badge>
+            {:else if phone.seenAt === null}Its code has not been scanned yet
+            {:else}Last there <RelativeTime at={phone.seenAt} />{/if}
+          </span>
+          <Button
+            variant="ghost"
+            busy={list.busy === phone.phoneId}
+            data-testid="take-phone-back"
+            aria-label={`Take back the key of ${visible(phone.name)}`}
+            onclick={() => void list.takeBack(phone)}
+          >
+            Take back its key
+          </Button>
+        </li>
+      {/each}
+    </ul>
+  {/if}
+</section>
+{#if isAdding}<PhoneDialog {list} onClose={() => (isAdding = false)} />{/if}
+
+<style>
+  section {
+    max-width: 60rem;
+    margin-top: var(--space-6);
+  }
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--space-2) var(--space-4);
+  }
+  h2 {
+    font-size: var(--size-l);
+  }
+  p,
+  .seen {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .trouble {
+    color: var(--warn);
+  }
+  .error {
+    color: var(--danger);
+  }
+  ul {
+    margin-top: var(--space-3);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+  }
+  li {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1) var(--space-3);
+    padding: var(--space-2) var(--space-2) var(--space-2) var(--space-4);
+  }
+  li + li {
+    border-top: 1px solid var(--line);
+  }
+  strong {
+    overflow-wrap: anywhere;
+  }
+  .seen {
+    flex: 1;
+  }
+</style>

@@ -1,0 +1,186 @@
+<script lang="ts">
+  import type { MemberInfo } from '../../../main/contract/index.ts';
+  import { Fingerprint, LogOut, MailOpen, Stethoscope, UserPlus } from '@lucide/svelte';
+  import { onDestroy, untrack } from 'svelte';
+  import Badge from '../../ui/Badge.svelte';
+  import Button from '../../ui/Button.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { Departure } from './departure.svelte.ts';
+  import { Invitations } from './invitation.svelte.ts';
+  import { notify } from '../../ui/notices.ts';
+  import { isForScreen } from '../../context/shortcuts.ts';
+  import DepartureDialog from './DepartureDialog.svelte';
+  import FormerMembers from './FormerMembers.svelte';
+  import LetInPanel from './LetInPanel.svelte';
+  import MemberRow from './MemberRow.svelte';
+  import PhoneSection from './PhoneSection.svelte';
+  import Unanswered from '../../context/Unanswered.svelte';
+
+  const app = getApp();
+  const departure = new Departure(app, (words) => notify('success', words));
+  const isFormer = (member: MemberInfo): boolean => member.status === 'left' || member.status === 'removed';
+  const members = $derived(app.members.filter((member) => !isFormer(member)));
+  const former = $derived(app.members.filter(isFormer));
+  const isOut = $derived(app.status?.membership?.status === 'removed');
+  const alone = $derived(members.length === 1);
+  const alive = $derived(members.filter((member) => member.liveness === 'alive').length);
+
+  /** Invitations by which somebody may come yet. */
+  const invitations = new Invitations({ client: app.client, onWithdrawn: () => undefined });
+  onDestroy(app.onEvent(({ type }) => void (type === 'members' && invitations.refresh())));
+  onDestroy(app.onReconnect(() => void invitations.refresh()));
+  /** A dialog that was open may have made or withdrawn one. */
+  $effect(() => void (app.overlays.open === null && untrack(() => void invitations.refresh())));
+  const open = $derived(invitations.all?.filter(({ used }) => used === null).length ?? 0);
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (!isForScreen(app, event)) return;
+    if (event.key === 'i' && !isOut) app.overlays.show('invite');
+    else if (event.key === 'a' && !isOut) app.overlays.show('invitations');
+    else if (event.key === 'd') app.overlays.show('doctor');
+    else return;
+    event.preventDefault();
+  }
+
+  $effect(() =>
+    app.actions.offer([
+      {
+        id: 'leave-team',
+        label: 'Leave the team…',
+        detail: 'Team',
+        can: () => !isOut,
+        run: () => departure.ask({ kind: 'leave' }),
+      },
+    ]),
+  );
+</script>
+
+<svelte:window {onkeydown} />
+
+<div class="team" data-testid="team">
+  <header>
+    <div>
+      <h1>{app.status?.team?.name}</h1>
+      {#if members.length > 0}<p>
+          {alive} of {members.length}
+          {members.length === 1 ? 'device' : 'devices'} here now
+        </p>{/if}
+    </div>
+    <div class="actions">
+      <Button variant="ghost" data-testid="open-doctor" onclick={() => app.overlays.show('doctor')}>
+        <Stethoscope aria-hidden="true" />Connection help
+      </Button>
+      {#if isOut}
+        <Button variant="primary" data-testid="rejoin" onclick={() => app.overlays.show('rejoin')}>
+          <UserPlus aria-hidden="true" />Join again…
+        </Button>
+      {:else}
+        <Button variant="ghost" data-testid="leave-team" onclick={() => departure.ask({ kind: 'leave' })}>
+          <LogOut aria-hidden="true" />Leave team…
+        </Button>
+        <Button variant="ghost" data-testid="open-invitations" onclick={() => app.overlays.show('invitations')}>
+          <MailOpen aria-hidden="true" />Invitations{#if open > 0}&nbsp;<Badge
+              tone="info"
+              data-testid="invitations-open"
+            >
+              {open} open
+            </Badge>{/if}
+        </Button>
+        <Button variant="primary" data-testid="invite" onclick={() => app.overlays.show('invite')}>
+          <UserPlus aria-hidden="true" />Invite
+        </Button>
+      {/if}
+    </div>
+  </header>
+  {#if !isOut}<LetInPanel />{/if}
+  {#if app.members.length === 0}
+    <Unanswered
+      waiting="Reading who is in the team…"
+      title="Who is in the team is not known"
+      trouble={app.trouble}
+      onRetry={() => void app.refreshTeam()}
+    />
+  {/if}
+  <ul aria-label="People and devices">
+    {#each members as member (member.memberId)}<MemberRow
+        {member}
+        onRemove={isOut ? undefined : () => departure.ask({ kind: 'remove', member })}
+      />{/each}
+  </ul>
+  {#if members.length > 0}
+    <p class="meaning" data-testid="words-meaning">
+      <Fingerprint size={14} aria-hidden="true" />The six words under a device are its own. Whoever joins sees those of
+      the device that invited, and can compare them with these.
+    </p>
+  {/if}
+  {#if former.length > 0}<FormerMembers members={former} />{/if}
+  {#if alone && !isOut}
+    <!-- No taller than its words: more follows below. -->
+    <div class="alone">
+      <EmptyState
+        title="You are alone so far"
+        text="With a second device, everything has a copy that survives this one. Invite a teammate, or your own other computer."
+      >
+        {#snippet icon()}<UserPlus />{/snippet}
+      </EmptyState>
+    </div>
+  {/if}
+  {#if !isOut}<PhoneSection />{/if}
+</div>
+<DepartureDialog {departure} team={app.status?.team?.name ?? 'the team'} />
+
+<style>
+  .team {
+    height: 100%;
+    padding: var(--space-5);
+    overflow: auto;
+  }
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: flex-start;
+    justify-content: space-between;
+    gap: var(--space-3) var(--space-4);
+  }
+  header > div:first-child {
+    flex: 1 1 14rem;
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  header,
+  ul {
+    max-width: 60rem;
+  }
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+  h1 {
+    font-size: var(--size-xl);
+  }
+  p {
+    color: var(--text-muted);
+    font-variant-numeric: tabular-nums;
+  }
+  .alone,
+  .meaning {
+    max-width: 60rem;
+  }
+  .meaning {
+    display: flex;
+    gap: var(--space-2);
+    padding-top: var(--space-3);
+    font-size: var(--size-s);
+  }
+  .meaning :global(svg) {
+    flex: none;
+    margin-top: 0.2em;
+  }
+  ul {
+    display: grid;
+    gap: var(--space-2);
+    padding-top: var(--space-5);
+  }
+</style>

@@ -1,0 +1,140 @@
+<script lang="ts">
+  import { Link, Users } from '@lucide/svelte';
+  import { onDestroy, type Snippet } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { Neighbours } from './neighbours.svelte.ts';
+  import { Welcome } from './team.svelte.ts';
+  import DoctorDrawer from '../diagnostics/DoctorDrawer.svelte';
+  import AskedNeighbour from './AskedNeighbour.svelte';
+  import NeighbourTeams from './NeighbourTeams.svelte';
+  import { personPlace, type PersonPlace } from './person-place.ts';
+  import WelcomeForm from './WelcomeForm.svelte';
+  import WelcomePage from './WelcomePage.svelte';
+
+  let { banners }: { banners: Snippet } = $props();
+  const app = getApp();
+  const welcome = new Welcome(app);
+  const neighbours = new Neighbours(app.client);
+  onDestroy(() => neighbours.close());
+  const asked = $derived(neighbours.info.asked);
+
+  /** Who joins is asked for a name above the first thing that it is for. Whoever is about to type below goes on there. */
+  let asksAbove = $state(false);
+  let place = $state.raw<PersonPlace>({ asksBelow: true, isNext: false });
+  let isTouched = false;
+  const touch = (): void => void (isTouched = true);
+  $effect(() => {
+    if (asksAbove || neighbours.info.neighbours.length === 0) return;
+    const field =
+      document.activeElement instanceof HTMLInputElement && document.activeElement.matches(':read-write')
+        ? document.activeElement
+        : null;
+    asksAbove = true;
+    place = personPlace(field, isTouched);
+  });
+
+  const ways = [
+    { mode: 'create', icon: Users, title: 'Start a team', text: 'You are the first; invite the others next.' },
+    { mode: 'join', icon: Link, title: 'Join a team', text: 'With a link or picture from a teammate.' },
+  ] as const;
+</script>
+
+<svelte:window onpointerdowncapture={touch} onkeydowncapture={touch} />
+
+<WelcomePage
+  {banners}
+  title={asked === null ? 'Welcome to Ringleaf' : `Join ${asked.team}`}
+  testid="welcome"
+  width="30rem"
+  compact={asked !== null || (welcome.mode === 'join' && welcome.reading.facts !== null)}
+>
+  {#snippet intro()}<p>
+      Your team's records, on your team's own devices. No server, no account, no lost edit.
+    </p>{/snippet}
+  {#if asked !== null}
+    <AskedNeighbour {neighbours} {asked} {welcome} />
+  {:else}
+    {#if neighbours.info.isLooking}<NeighbourTeams {neighbours} {welcome} {asksAbove} isNext={place.isNext} />{/if}
+    <fieldset>
+      <legend class="visually-hidden">How do you want to begin?</legend>
+      {#each ways as way (way.mode)}
+        <label class={{ chosen: welcome.mode === way.mode }}>
+          <input
+            type="radio"
+            name="way"
+            value={way.mode}
+            checked={welcome.mode === way.mode}
+            onchange={() => welcome.choose(way.mode)}
+            disabled={welcome.busy}
+            data-testid={`welcome-${way.mode}`}
+          />
+          <way.icon size={18} aria-hidden="true" />
+          <span><strong>{way.title}</strong><span class="text">{way.text}</span></span>
+        </label>
+      {/each}
+    </fieldset>
+    <WelcomeForm {welcome} asksBelow={place.asksBelow} />
+  {/if}
+  <p class="device">
+    This device is called <strong>{app.status?.name}</strong>. <Button
+      variant="ghost"
+      data-testid="welcome-doctor"
+      onclick={() => app.overlays.show('doctor')}
+    >
+      Connection help
+    </Button>
+  </p>
+</WelcomePage>
+{#if app.overlays.open === 'doctor'}<DoctorDrawer />{/if}
+
+<style>
+  .text,
+  .device {
+    color: var(--text-muted);
+  }
+  fieldset {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    gap: var(--space-3);
+    padding: 0;
+    border: 0;
+  }
+  label {
+    display: flex;
+    gap: var(--space-3);
+    padding: var(--space-4);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+    cursor: pointer;
+  }
+  label:hover {
+    background: var(--surface-hover);
+  }
+  label:focus-within {
+    box-shadow: var(--focus-ring);
+  }
+  .chosen {
+    border-color: var(--accent);
+    background: var(--accent-soft);
+  }
+  label :global(svg) {
+    flex: none;
+    margin-top: 0.125rem;
+    color: var(--accent);
+  }
+  label input {
+    position: absolute;
+    opacity: 0;
+  }
+  .text {
+    display: block;
+    font-size: var(--size-s);
+    line-height: 1.4;
+  }
+  .device {
+    font-size: var(--size-s);
+    text-align: center;
+  }
+</style>

@@ -1,0 +1,84 @@
+/** Leaving the team, and taking out a member that will not come back: each asks once, in words. */
+import type { MemberInfo } from '../../../main/contract/index.ts';
+import type { App } from '../../context/app.svelte.ts';
+import { isCode, messageOf } from '../../client/client.ts';
+
+/** The window is not held longer; a leave goes on by itself. */
+const LEAVE_WAITS_MS = 4_000;
+
+export type Departing = { readonly kind: 'leave' } | { readonly kind: 'remove'; readonly member: MemberInfo };
+
+export interface DeparturePorts extends Pick<App, 'members' | 'nameOf' | 'refresh'> {
+  readonly client: Pick<App['client'], 'leave' | 'removeMember'>;
+}
+
+/** Tells what has been done. */
+type Announce = (words: string) => void;
+
+export class Departure {
+  readonly #app: DeparturePorts;
+  readonly #announce: Announce;
+  asked = $state.raw<Departing | null>(null);
+  busy = $state(false);
+  error = $state<string | null>(null);
+  /** Nobody else stays: what this device keeps goes to nobody. Before the members are known, nobody can say so. */
+  readonly alone = $derived.by(
+    () =>
+      this.#app.members.length > 0 &&
+      !this.#app.members.some(({ self, status }) => !self && (status === 'up' || status === 'joining')),
+  );
+
+  constructor(app: DeparturePorts, announce: Announce) {
+    this.#app = app;
+    this.#announce = announce;
+  }
+
+  ask(departing: Departing): void {
+    this.error = null;
+    this.asked = departing;
+  }
+
+  cancel(): void {
+    if (!this.busy) this.asked = null;
+  }
+
+  async confirm(): Promise<void> {
+    const { asked } = this;
+    if (asked === null || this.busy) return;
+    this.busy = true;
+    this.error = null;
+    try {
+      if (asked.kind === 'leave') await this.#leave();
+      else await this.#remove(asked.member);
+      this.asked = null;
+      await this.#app.refresh();
+    } catch (error) {
+      this.error = messageOf(error);
+    } finally {
+      this.busy = false;
+    }
+  }
+
+  async #leave(): Promise<void> {
+    const { client } = this.#app;
+    const { alone } = this;
+    // Somebody may have joined whom this window does not know of yet: only the member can say that nobody stays.
+    const { status, setAside, waitingFor } = await client
+      .leave({ timeoutMs: LEAVE_WAITS_MS })
+      .catch((error: unknown) => {
+        if (!alone || !isCode(error, 'BAD_REQUEST')) throw error;
+        return client.leave({ force: true, timeoutMs: LEAVE_WAITS_MS });
+      });
+    if (status === 'left')
+      this.#announce(`You left the team. What this device kept is in ${setAside ?? 'its data folder'}.`);
+    else
+      this.#announce(
+        `Leaving: handing over to ${waitingFor.map((id) => this.#app.nameOf(id)).join(', ') || 'the others'}, as soon as they are here and have room.`,
+      );
+  }
+
+  async #remove({ memberId, name }: MemberInfo): Promise<void> {
+    await this.#app.client.removeMember({ member: memberId });
+    this.#announce(`${name} is no longer in the team`);
+  }
+}

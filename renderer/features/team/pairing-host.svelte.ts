@@ -1,0 +1,61 @@
+/** Letting in a device nearby: whether the door is open, and who asks. Known on every screen. */
+import type { DoorInfo } from '../../../main/contract/index.ts';
+import { writerAt, writerShort } from '../../client/writer.ts';
+import { isCode, messageOf, type Client } from '../../client/client.ts';
+import { createContext } from 'svelte';
+
+type DoorClient = Pick<Client, 'door' | 'openDoor' | 'closeDoor' | 'answerDoor'>;
+
+const CLOSED: DoorInfo = { openUntil: null, asking: null };
+
+export class LettingIn {
+  readonly #client: DoorClient;
+  info = $state.raw<DoorInfo>(CLOSED);
+  /** Why the last thing that was asked for was not done. */
+  error = $state<string | null>(null);
+  busy = $state(false);
+
+  constructor(client: DoorClient) {
+    this.#client = client;
+  }
+
+  /** Called at each news of the door. */
+  async look(): Promise<void> {
+    try {
+      this.info = await this.#client.door({});
+    } catch (error) {
+      if (isCode(error, 'NO_TEAM')) this.info = CLOSED;
+    }
+  }
+
+  open(): Promise<void> {
+    return this.#do(() => this.#client.openDoor({}));
+  }
+
+  close(): Promise<void> {
+    return this.#do(() => this.#client.closeDoor({}));
+  }
+
+  /** Returns who was let in, by a short name. */
+  async answer(isWelcome: boolean): Promise<string | null> {
+    const { asking } = this.info;
+    if (asking === null) return null;
+    await this.#do(() => this.#client.answerDoor({ member: asking.memberId, isWelcome }));
+    return isWelcome && this.error === null ? writerShort(writerAt(asking)) : null;
+  }
+
+  async #do(change: () => Promise<DoorInfo>): Promise<void> {
+    this.busy = true;
+    this.error = null;
+    try {
+      this.info = await change();
+    } catch (error) {
+      this.error = messageOf(error);
+    } finally {
+      this.busy = false;
+      await this.look();
+    }
+  }
+}
+
+export const [getPairingHost, setPairingHost] = createContext<LettingIn>();

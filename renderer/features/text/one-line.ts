@@ -1,0 +1,94 @@
+/**
+ * Two people who type in one line, or in one text of a form, while each sees the other's letters.
+ * In a note they stand in the line itself, so what both saw is kept, letter by letter. In a form
+ * they stand beside the field, and a value is more than its letters:
+ *
+ *     KD-55         KD-551, KD-553          people choose: KD-5513 is nobody's
+ *     a sentence    changed at both ends    both changes are kept
+ */
+import type { TypedSplice } from '../../../main/contract/index.ts';
+import { isProse } from '../../../main/shared/merge/by-itself.ts';
+import { ABSENT, cellOf, joinedOf, type Cell, type Decision } from '../../../main/shared/merge/decision.ts';
+import { modelOf, textOf } from '../../../main/shared/merge/merge-model.ts';
+import { columnOf } from '../../../main/shared/merge/versions.ts';
+import { joinedText, type Sides } from './joining.ts';
+import { laidOver } from './rebase.ts';
+import { applied, typedSplices } from './unsaved.ts';
+
+/** What is shorter may be a name, an address or an amount. */
+const SENTENCE_WORDS_MIN = 5;
+
+/**
+ * @param isFirst Where both put something in at one place, theirs stands first.
+ * @returns `undefined`: people decide.
+ */
+export function woven(
+  { common, mine, theirs, contentType }: Sides,
+  isJson: boolean,
+  isFirst: boolean,
+): string | undefined {
+  if (isJson) return wovenJson(common, mine, theirs);
+  const isNote = isProse(contentType) && (isSentence(common) || common.trim().includes('\n'));
+  return isNote ? wovenText(common, mine, theirs, isFirst) : undefined;
+}
+
+function wovenText(common: string, mine: string, theirs: string, isFirst: boolean): string {
+  const own = typedSplices(common, mine);
+  // An edit that both made is one edit: 10 changed to 9 by each is not 99.
+  const others = typedSplices(common, theirs).filter(
+    (one) => !own.some(({ from, to, insert }) => from === one.from && to === one.to && insert === one.insert),
+  );
+  return applied(
+    mine,
+    laidOver(
+      others.map((splice) => ({ ...splice, cursor: null })),
+      own,
+      isFirst,
+    ),
+  );
+}
+
+function wovenJson(common: string, mine: string, theirs: string): string | undefined {
+  const [base, ...columns] = [common, mine, theirs].map((value) =>
+    columnOf({ value, contentType: 'application/json', encoding: 'utf8', deleted: false, dot: '' }, 'json'),
+  );
+  if (base === undefined || [base, ...columns].some(({ json }) => json === undefined)) return undefined;
+  const model = modelOf({ kind: 'json', columns, base });
+  const cells = new Map(
+    model.decisions.map((decision) => [decision, joinedOf(decision.verdict) ?? wovenCell(decision)]),
+  );
+  if (model.body.kind !== 'json' || [...cells.values()].includes(undefined)) return undefined;
+  return textOf({ ...model, body: model.body }, (decision) => cells.get(decision) ?? ABSENT);
+}
+
+function wovenCell({ base, cells: [mine, theirs] }: Decision): Cell | undefined {
+  const [before, own, other] = [base, mine, theirs].map((cell) =>
+    cell?.is === 'value' && typeof cell.value === 'string' ? cell.value : undefined,
+  );
+  if (before === undefined || own === undefined || other === undefined || !isSentence(before)) return undefined;
+  const splices = typedSplices(before, other);
+  const isApart = typedSplices(before, own).every((one) => splices.every((two) => hasWordBetween(before, one, two)));
+  return isApart ? cellOf(wovenText(before, own, other, false)) : undefined;
+}
+
+function isSentence(text: string): boolean {
+  return text.split(/\s+/).filter((word) => /\p{L}/u.test(word)).length >= SENTENCE_WORDS_MIN;
+}
+
+/** Neighbouring words may be one thing, such as a name: a whole one that nobody changed has to part the changes. */
+function hasWordBetween(text: string, one: TypedSplice, two: TypedSplice): boolean {
+  const [first, second] = one.from <= two.from ? [one, two] : [two, one];
+  const [, ...rest] = text.slice(first.to, second.from).split(/\s+/);
+  return rest.slice(0, -1).some((word) => /[\p{L}\p{N}]/u.test(word));
+}
+
+/** What somebody has not saved contradicts what is typed here, if each saved it now, and would not if one saved after the other. */
+export function isShared(
+  { common, mine, contentType }: Omit<Sides, 'theirs'>,
+  splices: readonly TypedSplice[],
+  isJson: boolean,
+): boolean {
+  if (splices.length === 0) return false;
+  const sides = { common, mine, theirs: applied(common, splices), contentType };
+  return joinedText(sides) === undefined && woven(sides, isJson, true) !== undefined;
+}

@@ -1,0 +1,155 @@
+<script lang="ts">
+  /** A folder, or all of them, into one file. */
+  import { CircleCheck } from '@lucide/svelte';
+  import { onDestroy } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import ChoiceCard from '../../ui/ChoiceCard.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
+  import { saveFile } from '../../ui/save-file.ts';
+  import { sizeWords } from '../../ui/size.ts';
+  import Spinner from '../../ui/Spinner.svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { getApp, bucketIn } from '../../context/app.svelte.ts';
+  import { notify } from '../../ui/notices.ts';
+  import { FileExport, type ExportStage } from './file-export.svelte.ts';
+  import { missedWords } from '../../client/missed-words.ts';
+  import TroubleCard from './TroubleCard.svelte';
+
+  const app = getApp();
+  const bucket = bucketIn(app);
+  const file = new FileExport({ api: app.client, save: saveFile, now: () => new Date().toISOString() });
+  const format = app.overlays.exportFormat;
+  const keys = app.overlays.exportKeys;
+  let isWhole = $state(bucket === '');
+  // The menu has said already what of it and how.
+  if (format !== null) begin();
+
+  const TITLES: Readonly<Record<ExportStage, string>> = {
+    choose: 'Export records',
+    exporting: 'Exporting',
+    saving: 'Exported',
+    done: 'Exported',
+    unsaved: 'Not saved',
+    stopped: 'Stopped',
+    failed: 'Not exported',
+  };
+  const choices = $derived([
+    ...(bucket === '' ? [] : [{ whole: false, words: visible(bucket), detail: 'The folder that is open' }]),
+    { whole: true, words: 'The whole team', detail: 'Every folder, and the settings of those that have their own' },
+  ]);
+  const count = $derived(
+    `${file.keys.toLocaleString()} ${file.keys === 1 ? 'record' : 'records'}, ${sizeWords(file.bytes)}`,
+  );
+
+  const missed = $derived(missedWords(file.missed, (member) => app.nameOf(member)));
+
+  // A dialog that goes away midway would leave its export behind, which then asks where to out of nowhere.
+  onDestroy(() => file.stop());
+  $effect(() => (file.isRunning ? app.overlays.hold() : undefined));
+
+  /** While it runs, closing stops it first. */
+  function close(): void {
+    if (file.stage === 'exporting') file.stop();
+    else app.overlays.close();
+  }
+
+  function begin(event?: SubmitEvent): void {
+    event?.preventDefault();
+    void (format === null ? file.run(isWhole ? null : bucket) : saveTable(format));
+  }
+
+  /** The dialog stays only where it has more to say than where the table is. */
+  async function saveTable(as: 'csv' | 'xlsx'): Promise<void> {
+    await file.run(bucket, as, keys);
+    if (file.stage !== 'done' || missed !== '') return;
+    app.overlays.close();
+    notify('success', `${count} in ${file.path === '' ? file.name : visible(file.path)}`);
+  }
+</script>
+
+<Dialog open title={TITLES[file.stage]} step={file.stage} testid="export-dialog" onClose={close}>
+  {#if file.stage === 'choose'}
+    <form id="export" onsubmit={begin}>
+      <fieldset>
+        <legend class="visually-hidden">What to export</legend>
+        {#each choices as { whole, words, detail } (whole)}
+          {@const what = whole ? 'team' : 'bucket'}
+          <ChoiceCard
+            name="export-what"
+            value={what}
+            checked={isWhole === whole}
+            {words}
+            {detail}
+            testid="export-{what}"
+            onChoose={() => (isWhole = whole)}
+          />
+        {/each}
+      </fieldset>
+    </form>
+    <p class="hint">
+      One file that Ringleaf can read again, with all that waits to be merged and every deletion. Earlier versions are
+      not in it. Whoever has the file can read it.
+    </p>
+  {:else if file.stage === 'exporting'}
+    <p class="running" data-testid="export-progress"><Spinner />{count} so far</p>
+  {:else if file.stage === 'done'}
+    <p class="running" role="status" data-testid="export-done">
+      <span class="ok"><CircleCheck size={16} aria-hidden="true" /></span>{count} in {file.name}
+    </p>
+    <p class="hint" data-testid="export-place">
+      {file.path === '' ? 'It is with your downloads, or where you said.' : visible(file.path)}
+    </p>
+    {#if missed !== ''}<p class="hint" data-testid="export-missed">{missed}</p>{/if}
+  {:else if file.stage === 'saving'}
+    <p class="running" role="status" data-testid="export-saving"><Spinner />{count}: say where to save them</p>
+  {:else if file.stage === 'unsaved' && file.trouble === null}
+    <p role="status" data-testid="export-unsaved">Nobody said where to: {count} are ready to be saved.</p>
+  {:else if file.stage === 'stopped'}
+    <p role="status" data-testid="export-stopped">Nothing was saved.</p>
+  {:else if file.trouble !== null}
+    <TroubleCard trouble={file.trouble} testid="export-trouble" />
+  {/if}
+  {#snippet footer()}
+    {#if file.stage === 'choose'}
+      <Button onclick={close}>Cancel</Button>
+      <Button variant="primary" type="submit" form="export" data-testid="export-now">Export</Button>
+    {:else if file.stage === 'exporting'}
+      <Button data-testid="export-stop" onclick={close}>Stop</Button>
+    {:else if file.stage === 'unsaved'}
+      <Button data-testid="export-close" onclick={close}>Close</Button>
+      <Button variant="primary" data-testid="export-save-again" onclick={() => void file.save()}>Save…</Button>
+    {:else}
+      {#if file.stage === 'done'}
+        <Button data-testid="export-save-again" onclick={() => void file.save()}>Save again…</Button>
+      {:else if file.stage !== 'saving'}
+        <Button data-testid="export-again" onclick={() => begin()}>Export again</Button>
+      {/if}
+      <Button variant="primary" data-testid="export-close" onclick={close}>Close</Button>
+    {/if}
+  {/snippet}
+</Dialog>
+
+<style>
+  fieldset {
+    display: grid;
+    gap: var(--space-2);
+    min-width: 0;
+    padding: 0;
+    border: 0;
+  }
+  .hint {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .running {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    font-variant-numeric: tabular-nums;
+    overflow-wrap: anywhere;
+  }
+  .ok {
+    display: grid;
+    color: var(--ok);
+  }
+</style>

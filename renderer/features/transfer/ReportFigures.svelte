@@ -1,0 +1,112 @@
+<script lang="ts">
+  /** The result or the preview of an import in numbers, and the lines that it cannot use. */
+  import { CircleAlert } from '@lucide/svelte';
+  import type { ImportReport } from '../../../main/contract/index.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { besideWords, faultWords } from '../../client/missed-words.ts';
+  import { figuresOf, linesWords } from '../../client/transfer-messages.ts';
+
+  interface Props {
+    /** By which a button says what it is about. */
+    id: string;
+    report: ImportReport;
+    stopped: boolean;
+  }
+  let { id: reportId, report, stopped }: Props = $props();
+  const figures = $derived(figuresOf(report));
+  const app = getApp();
+  const beside = $derived(besideWords(report.away, (member) => app.nameOf(member)));
+</script>
+
+<div class="report" data-testid="import-report" data-dry={report.dryRun}>
+  <p class="lines">{linesWords(report.lines)}{stopped ? ' until it was stopped' : ''}</p>
+  <ul id={reportId}>
+    {#each figures as { id, count, words } (id)}
+      <li class={{ strong: id === 'written', bad: id === 'failures' }} data-testid="import-figure" data-figure={id}>
+        <span class="count">{count.toLocaleString()}</span>
+        <span class="words">
+          {#if id === 'failures'}<CircleAlert size={14} aria-hidden="true" />{/if}{words}
+        </span>
+      </li>
+    {/each}
+  </ul>
+  {#if beside !== ''}<p class="more" data-testid="import-beside">{beside}</p>{/if}
+  {#if report.failed.length > 0}
+    <!-- It scrolls, so it takes the focus. -->
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <div class="faults" role="group" tabindex="0" aria-label="Lines that cannot be used" data-testid="import-faults">
+      <ol>
+        {#each report.failed as { line, error } (line)}
+          <li>
+            <span class="number">Line {line.toLocaleString()}</span><span class="why">
+              {faultWords(error, (member) => app.nameOf(member))}
+            </span>
+          </li>
+        {/each}
+      </ol>
+      {#if report.failures > report.failed.length}<p class="more">
+          and {(report.failures - report.failed.length).toLocaleString()} more
+        </p>{/if}
+    </div>
+  {/if}
+</div>
+
+<style>
+  .report {
+    display: grid;
+    gap: var(--space-2);
+    min-width: 0;
+    font-variant-numeric: tabular-nums;
+  }
+  .lines,
+  .more {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  ul {
+    display: grid;
+    grid-template-columns: max-content minmax(0, 1fr);
+    gap: var(--space-1) var(--space-3);
+  }
+  ul li {
+    display: grid;
+    grid-template-columns: subgrid;
+    grid-column: 1 / -1;
+  }
+  .count {
+    text-align: right;
+    font-weight: var(--weight-medium);
+  }
+  .words {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+  }
+  .strong {
+    font-weight: var(--weight-strong);
+  }
+  .bad {
+    color: var(--danger);
+  }
+  .faults {
+    max-height: 11rem;
+    padding: var(--space-2) var(--space-3);
+    overflow: auto;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    font-size: var(--size-s);
+  }
+  ol li {
+    display: grid;
+    grid-template-columns: 5rem minmax(0, 1fr);
+    gap: var(--space-2);
+    padding: 0.125rem 0;
+  }
+  .number {
+    color: var(--text-muted);
+  }
+  .why {
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,161 @@
+<script lang="ts">
+  /** The kind that each column was taken for; people may know better. */
+  import { visible } from '../../../main/shared/visible.ts';
+  import type { ColumnWord, SheetImport } from './sheet-import.svelte.ts';
+
+  interface Props {
+    sheet: SheetImport;
+  }
+  let { sheet }: Props = $props();
+
+  const KINDS: readonly (readonly [ColumnWord, string])[] = [
+    ['text', 'Text'],
+    ['number', 'Number'],
+    ['boolean', 'Yes or no'],
+    ['date', 'Date'],
+    ['day-first', 'Date: day, month, year'],
+    ['month-first', 'Date: month, day, year'],
+  ];
+</script>
+
+<div class="key source">
+  {#if sheet.sheets.length > 1}
+    <label class="key">
+      Sheet
+      <select bind:value={() => sheet.sheet, (name) => void sheet.chooseSheet(name)} data-testid="sheet-name">
+        {#each sheet.sheets as name, at (at)}<option value={name}>{visible(name)}</option>{/each}
+      </select>
+    </label>
+  {/if}
+  <div class="key">
+    <label class="key">
+      <input
+        type="checkbox"
+        checked={sheet.hasHeadings}
+        onchange={({ currentTarget }) => void sheet.setHeadings(currentTarget.checked)}
+        data-testid="sheet-headings"
+      /> Headings
+    </label>
+    {#if sheet.hasHeadings}
+      <label class="key">
+        in row
+        <input
+          type="number"
+          min="1"
+          required
+          value={sheet.headerRow}
+          onchange={({ currentTarget }) =>
+            currentTarget.reportValidity() && void sheet.chooseHeaderRow(currentTarget.valueAsNumber)}
+          data-testid="sheet-header-row"
+        />
+      </label>
+    {/if}
+  </div>
+</div>
+<label class="key">
+  Each record is named by
+  <select
+    bind:value={
+      () => sheet.key,
+      (key) => {
+        sheet.key = key;
+        void sheet.checkAgain();
+      }
+    }
+    data-testid="sheet-key"
+  >
+    <option value="">what stands first in its row</option>
+    {#each sheet.columns as { name } (name)}<option value={name}>{visible(name)}</option>{/each}
+  </select>
+</label>
+<ul class={{ lower: sheet.charsets.length > 0 }} aria-label="Columns" data-testid="sheet-columns">
+  {#each sheet.columns as { name, kind, isEitherDate, examples } (name)}
+    <li>
+      <div class="column">
+        <span class="title">{visible(name)}</span>
+        <span class="examples">{examples.map(visible).join(' · ')}</span>
+        {#if isEitherDate}<span class="ask">Which number is the day? Until you say so it stays text.</span>{/if}
+      </div>
+      <select
+        aria-label={`Kind of ${visible(name)}`}
+        data-testid="sheet-kind"
+        data-column={name}
+        bind:value={() => sheet.choices.get(name) ?? kind, (word) => void sheet.choose(name, word)}
+      >
+        {#each KINDS as [word, label] (word)}<option value={word}>{label}</option>{/each}
+      </select>
+    </li>
+  {/each}
+</ul>
+
+<style>
+  .key {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2);
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+  }
+  .source {
+    column-gap: var(--space-4);
+  }
+  ul {
+    /* The buttons below stay in sight. */
+    max-height: clamp(8rem, 76vh - 28rem, 18rem);
+    overflow-y: auto;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+  }
+  .lower {
+    max-height: clamp(8rem, 76vh - 32rem, 18rem);
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: var(--space-3);
+    padding: var(--space-2) var(--space-3);
+  }
+  li + li {
+    border-top: 1px solid var(--line);
+  }
+  .column {
+    display: grid;
+    flex: 1;
+    min-width: 0;
+  }
+  .title,
+  .examples {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .title {
+    font-weight: var(--weight-medium);
+  }
+  .examples {
+    min-height: 1.125rem;
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+  }
+  .ask {
+    color: var(--warn);
+    font-size: var(--size-xs);
+  }
+  select,
+  [type='number'] {
+    flex: none;
+    max-width: 13rem;
+    height: var(--control-height);
+    padding: 0 var(--space-2);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+  }
+  [type='number'] {
+    width: 4.5rem;
+  }
+  .key select {
+    max-width: 100%;
+  }
+</style>

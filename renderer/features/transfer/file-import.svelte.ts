@@ -1,0 +1,130 @@
+/**
+ * A file on its way into the team: looked through first, then imported. It goes to the engine in
+ * pieces, the next one when there is room, so that a file of any size costs no more than a piece.
+ * Records that were set aside on this device come in the same way, and the engine reads them itself.
+ */
+import type { Api, ImportPart, ImportReport, SetAsideStore } from '../../../main/contract/index.ts';
+import { toBase64 } from '../../client/base64.ts';
+import { hopeless, codeTrouble, type Trouble } from '../../client/transfer-messages.ts';
+import { CallError, messageOf } from '../../client/client.ts';
+
+export type ImportStage = 'choose' | 'checking' | 'preview' | 'importing' | 'done' | 'stopped' | 'failed';
+export type ImportApi = Pick<Api, 'startImport' | 'feedImport' | 'stopImport'>;
+
+const PIECE_BYTES = 256 * 1024;
+
+export class FileImport {
+  readonly #api: ImportApi;
+  #source: File | SetAsideStore | null = null;
+  #isStopping = false;
+  stage = $state<ImportStage>('choose');
+  name = $state('');
+  bytes = $state(0);
+  /** Handed on so far. */
+  sent = $state(0);
+  report = $state.raw<ImportReport | null>(null);
+  /** The import also writes back records that were changed or deleted since the export. */
+  bringsBack = $state(false);
+  trouble = $state.raw<Trouble | null>(null);
+
+  constructor(api: ImportApi) {
+    this.#api = api;
+  }
+
+  get isRunning(): boolean {
+    return this.stage === 'checking' || this.stage === 'importing';
+  }
+
+  /** Looks a file through; writes nothing. */
+  async check(source: File | SetAsideStore): Promise<void> {
+    if (source !== this.#source) this.bringsBack = false;
+    this.#source = source;
+    [this.name, this.bytes] = 'folder' in source ? [source.folder, 0] : [source.name, source.size];
+    await this.#run('checking', 'preview');
+  }
+
+  async checkAgain(): Promise<void> {
+    if (this.#source !== null) await this.check(this.#source);
+  }
+
+  /** Looks up the consequences at once. */
+  async bringBack(isWanted: boolean): Promise<void> {
+    if (this.isRunning) return;
+    this.bringsBack = isWanted;
+    await this.checkAgain();
+  }
+
+  async importNow(): Promise<void> {
+    await this.#run('importing', 'done');
+  }
+
+  /** Takes no more of it; what was written stays. */
+  stop(): void {
+    this.#isStopping = this.isRunning;
+  }
+
+  async #run(during: 'checking' | 'importing', after: 'preview' | 'done'): Promise<void> {
+    const source = this.#source;
+    if (source === null || this.isRunning) return;
+    const file = 'folder' in source ? null : source;
+    [this.stage, this.sent, this.report, this.trouble, this.#isStopping] = [during, 0, null, null, false];
+    try {
+      const { transferId } = await this.#api.startImport({
+        dryRun: during === 'checking',
+        ...(this.bringsBack && { bringBack: true }),
+        ...('folder' in source && { from: source.folder }),
+      });
+      const end = await this.#send(file, transferId);
+      this.stage = end === 'whole' ? after : 'stopped';
+    } catch (error) {
+      this.trouble ??= troubleOf(error);
+      this.stage = 'failed';
+    }
+  }
+
+  /** @param file `null`: there is nothing to hand on. */
+  async #send(file: File | null, transferId: string): Promise<'whole' | 'stopped'> {
+    for (let part: ImportPart | null = null; ;) {
+      if (this.#isStopping) {
+        this.report = await this.#api.stopImport({ transferId });
+        return 'stopped';
+      }
+      const isWhole = part?.isDone === true;
+      if (part !== null) this.#take(part, isWhole);
+      if (this.trouble !== null) {
+        if (!isWhole) await this.#api.stopImport({ transferId }).catch(() => undefined);
+        throw new Error(this.trouble.title);
+      }
+      if (isWhole) return 'whole';
+      part = await this.#api.feedImport({
+        transferId,
+        ...(file !== null && (part === null || part.hasRoom) ? await this.#piece(file, transferId) : {}),
+      });
+    }
+  }
+
+  #take(part: ImportPart, isWhole: boolean): void {
+    this.report = part.report;
+    this.trouble = hopeless(part.report, isWhole);
+  }
+
+  async #piece(file: File, transferId: string): Promise<{ readonly bytes: string; readonly isLast: boolean }> {
+    try {
+      const piece = new Uint8Array(await file.slice(this.sent, this.sent + PIECE_BYTES).arrayBuffer());
+      this.sent += piece.length;
+      return { bytes: toBase64(piece), isLast: this.sent >= file.size };
+    } catch {
+      this.trouble = {
+        title: 'The file cannot be read',
+        text: 'It was moved, changed or locked meanwhile. Choose it again.',
+      };
+      await this.#api.stopImport({ transferId }).catch(() => undefined);
+      throw new Error(this.trouble.title);
+    }
+  }
+}
+
+function troubleOf(error: unknown): Trouble {
+  const known = error instanceof CallError ? codeTrouble(error.code) : null;
+  return known ?? { title: 'It did not work', text: messageOf(error) };
+}

@@ -1,0 +1,94 @@
+/** Gives a file to be saved: to the desktop shell, which asks where to and tells what becomes of it, or to the browser. */
+import type { DesktopRequest, FileSaved, FileSaving } from '../../main/contract/desktop.ts';
+import { blobUrl } from './blob-url.ts';
+
+/** `given`: to a browser, which tells nobody what it does with it. */
+export type SaveOutcome = { readonly outcome: 'given' } | Omit<FileSaved, 'url'>;
+
+export interface WhileSaving {
+  /** Bytes that were written; only of the desktop shell. */
+  readonly onProgress?: (bytes: number) => void;
+  /** It is not wanted any more. */
+  readonly signal?: AbortSignal;
+}
+
+const TAKEN_MS = 10_000;
+
+/** @param file Its bytes, or the address at which they are. */
+export async function saveFile(name: string, file: Blob | string, saving: WhileSaving = {}): Promise<SaveOutcome> {
+  return give(urlOf(file), name, saving);
+}
+
+/** Only in the desktop shell: opens it with the program that the system has for it. */
+export async function openFile(name: string, file: Blob | string, saving: WhileSaving = {}): Promise<SaveOutcome> {
+  const url = urlOf(file);
+  const hasHeard = heard('ringleaf-desktop-state');
+  ask({ type: 'open-file', url });
+  await hasHeard;
+  return give(url, name, saving);
+}
+
+function urlOf(file: Blob | string): string {
+  return typeof file === 'string' ? file : blobUrl(file);
+}
+
+async function give(url: string, name: string, saving: WhileSaving): Promise<SaveOutcome> {
+  const saved = window.ringleaf?.desktop === true ? fromShell(url, saving) : null;
+  const link = document.createElement('a');
+  link.href = url;
+  link.download = name;
+  link.click();
+  if (saved === null) {
+    setTimeout(() => URL.revokeObjectURL(url), TAKEN_MS);
+    return { outcome: 'given' };
+  }
+  const { url: _url, ...outcome } = await saved;
+  URL.revokeObjectURL(url);
+  return outcome;
+}
+
+function ask(request: DesktopRequest): void {
+  window.postMessage({ type: 'ringleaf-desktop-ask', request }, '/');
+}
+
+/** The next word of this type from the shell. */
+function heard(type: string): Promise<void> {
+  return new Promise((resolve) => {
+    const listen = ({ source, data }: MessageEvent<unknown>): void => {
+      if (source !== window || typeof data !== 'object' || data === null || !('type' in data) || data.type !== type)
+        return;
+      window.removeEventListener('message', listen);
+      resolve();
+    };
+    window.addEventListener('message', listen);
+  });
+}
+
+/** Waits for the shell's answer about the file at this address. */
+function fromShell(url: string, { onProgress, signal }: WhileSaving): Promise<FileSaved> {
+  return new Promise((resolve) => {
+    const stop = (): void => ask({ type: 'stop-file', url });
+    const listen = ({ source, data }: MessageEvent<unknown>): void => {
+      if (source !== window || !isFileWord(data) || data.detail.url !== url) return;
+      if (data.type === 'ringleaf-desktop-saving') return onProgress?.(data.detail.bytes);
+      window.removeEventListener('message', listen);
+      signal?.removeEventListener('abort', stop);
+      resolve(data.detail);
+    };
+    window.addEventListener('message', listen);
+    signal?.addEventListener('abort', stop);
+  });
+}
+
+type FileWord =
+  | { readonly type: 'ringleaf-desktop-saving'; readonly detail: FileSaving }
+  | { readonly type: 'ringleaf-desktop-saved'; readonly detail: FileSaved };
+
+function isFileWord(data: unknown): data is FileWord {
+  return (
+    typeof data === 'object' &&
+    data !== null &&
+    'type' in data &&
+    (data.type === 'ringleaf-desktop-saving' || data.type === 'ringleaf-desktop-saved')
+  );
+}

@@ -1,0 +1,353 @@
+/**
+ * Forms one group of commits into one LevelDB batch, and takes its effects over once the batch is
+ * on disk. Groups come one at a time, so the database shows all earlier groups, and `#pending`
+ * shows what the mutations before this one in the same group did.
+ */
+import { retained, withAdded } from '../p2p/causality/retention.ts';
+import { type AddedVersion, PARTS_BUCKET } from '../p2p/ports.ts';
+import type { KeyRef, MemberId } from '../p2p/types.ts';
+import { type Counters, CountersDraft, decodeCounters, encodeCounters, NO_COUNTERS } from './rows/counters.ts';
+import { type Database, type Operation, deleteOperation, putOperation } from './level/database.ts';
+import { unseal } from './base/envelope.ts';
+import { dropHint, hintLength, hintRows, type KeptHint } from './rows/hint-rows.ts';
+import {
+  familyRange,
+  hintKey,
+  hintPartsRange,
+  indexKey,
+  leavesRange,
+  marksKey,
+  parseObjectKey,
+  partsRange,
+  rowsRange,
+  systemKey,
+  versionKey,
+} from './base/keyspace.ts';
+import { type LeafDelta, type LeavesDraft, MerkleLeaves } from './rows/merkle-leaves.ts';
+import { dropObject, lostParts, objectIn, objectRows } from './rows/object-rows.ts';
+import type { PreparedCommit, PreparedMutation } from './prepared.ts';
+import { decodeMarks, decodeSummary, encodeMarks, hintBytes, type SlotMark } from './rows/records.ts';
+import {
+  ALL_UNCOUNTED,
+  CONFLICTS_UNCOUNTED,
+  countSlice,
+  isCounted,
+  KEYS_UNCOUNTED,
+  knowsHints,
+  type Uncounted,
+} from './recovery/recount.ts';
+
+const COUNTERS_KEY = systemKey('counters');
+
+type Prepared<Kind extends PreparedMutation['kind']> = Extract<PreparedMutation, { readonly kind: Kind }>;
+
+/** The operations of a group, before it is known to be durable. */
+export interface Draft {
+  readonly operations: Operation[];
+  readonly leaves: LeavesDraft;
+  readonly counters: CountersDraft;
+  uncounted: Uncounted | undefined;
+  /** By database key: hints, conflict rows and marks of versions as the group leaves them. */
+  readonly pending: Map<string, Operation>;
+}
+
+export class Former {
+  readonly leaves = new MerkleLeaves();
+  readonly #database: Database;
+  #counters: Counters = NO_COUNTERS;
+  /** Counters that are not known. */
+  #uncounted: Uncounted | undefined = ALL_UNCOUNTED;
+  /** The counters were counted anew, and are not on disk. */
+  #isUnsaved = false;
+  /** False as long as no conflict row can exist: then writes need not look for one. */
+  #conflictRows = false;
+
+  constructor(database: Database) {
+    this.#database = database;
+  }
+
+  get counters(): Counters {
+    return this.#counters;
+  }
+
+  /** The counters are not all known: slices of a count are to be formed. */
+  get isCounting(): boolean {
+    return this.#uncounted !== undefined;
+  }
+
+  get knowsHints(): boolean {
+    return knowsHints(this.#uncounted);
+  }
+
+  /**
+   * Reads what it keeps in memory: at start, and when the fate of a batch was unknown.
+   * @param hasLost Rows may be gone, or as they were earlier; that of the counters too.
+   */
+  async reload(hasLost: boolean): Promise<void> {
+    this.leaves.clear();
+    const saved = this.#database.get(COUNTERS_KEY);
+    // Taken away for good: that something was lost is forgotten before a long count ends.
+    if (hasLost && saved !== undefined) await this.#database.write([deleteOperation(COUNTERS_KEY)]);
+    const lost = hasLost ? await lostParts(this.#database, hintPartsRange()) : [];
+    if (lost.length > 0) await this.#database.write(lost);
+    const known = hasLost ? undefined : saved && decodeCounters(saved);
+    const hasKeysWrong =
+      known?.countsParts === true && (await this.#database.nextKey(rowsRange('i', PARTS_BUCKET, ''))) !== undefined;
+    // Conflicts are always recounted: LevelDB skips damaged batches of its log without an error.
+    this.#uncounted = known === undefined ? ALL_UNCOUNTED : hasKeysWrong ? KEYS_UNCOUNTED : CONFLICTS_UNCOUNTED;
+    this.#counters = { ...(known?.counters ?? NO_COUNTERS), ...(hasKeysWrong && { keys: 0 }) };
+    this.#isUnsaved = true;
+    // A small or new store is counted at once.
+    await this.write(await this.form([{ mutations: [{ kind: 'count' }], bytes: 0, rank: 'other' }]));
+    this.#conflictRows = (await this.#database.nextKey(familyRange('c'))) !== undefined;
+  }
+
+  /** Only reads: when it throws, everything is as it was. */
+  async form(group: readonly PreparedCommit[]): Promise<Draft> {
+    const mutations = group.flatMap((commit) => commit.mutations);
+    await this.#prefetch(mutations);
+    const { deltas, lost } = await this.#recount(mutations);
+    const draft: Draft = {
+      operations: [...lost],
+      leaves: this.leaves.draft(),
+      counters: new CountersDraft(this.#counters),
+      uncounted: this.#uncounted,
+      pending: new Map(),
+    };
+    const isSlice = mutations.some(({ kind }) => kind === 'count');
+    if (isSlice && draft.uncounted !== undefined)
+      draft.uncounted = await countSlice(this.#database, draft.uncounted, draft.counters);
+    for (const mutation of mutations) this.#form(draft, mutation);
+    for (const { partition, bucket, leaf, delta } of deltas) draft.leaves.fold(partition, bucket, leaf, delta);
+    draft.operations.push(...draft.leaves.operations());
+    const isNews = draft.counters.changed || this.#isUnsaved;
+    // Slices write nothing: they go on while the disk refuses writes. A row from before this count would deny the hints that came since.
+    if (isNews && draft.operations.length > 0) {
+      draft.operations.push(
+        draft.uncounted === undefined
+          ? putOperation(COUNTERS_KEY, encodeCounters(draft.counters))
+          : deleteOperation(COUNTERS_KEY),
+      );
+    }
+    return draft;
+  }
+
+  async write(draft: Draft): Promise<void> {
+    if (draft.operations.length > 0) await this.#database.write(draft.operations);
+    this.leaves.accept(draft.leaves);
+    this.#counters = draft.counters;
+    this.#uncounted = draft.uncounted;
+    if (draft.uncounted === undefined && draft.operations.length > 0) this.#isUnsaved = false;
+  }
+
+  /** All reads that cannot be synchronous, before anything is folded. */
+  async #prefetch(mutations: readonly PreparedMutation[]): Promise<void> {
+    const partitions = new Set<number>();
+    for (const mutation of mutations) {
+      if (mutation.kind === 'object' || mutation.kind === 'drop') partitions.add(mutation.from.ref.partition);
+      if (mutation.kind === 'load' || mutation.kind === 'recount') partitions.add(mutation.partition);
+    }
+    this.leaves.makeRoom();
+    const absent = [...partitions].filter((partition) => !this.leaves.has(partition));
+    await Promise.all(absent.map((partition) => this.leaves.load(this.#database, partition)));
+  }
+
+  /**
+   * What separates leaves from the good records under them, as the database shows both before this
+   * group: what the group folds besides holds either way. `lost`: parts of records that are gone.
+   */
+  async #recount(
+    mutations: readonly PreparedMutation[],
+  ): Promise<{ readonly deltas: readonly LeafDelta[]; readonly lost: readonly Operation[] }> {
+    const asked = new Map<string, Prepared<'recount'>>();
+    for (const mutation of mutations) {
+      if (mutation.kind === 'recount') asked.set(`${mutation.partition}/${mutation.leaf}`, mutation);
+    }
+    const found = await Promise.all(
+      [...asked.values()].map(async ({ partition, leaf }) => {
+        const hashes = await this.#database.collect(
+          leavesRange(partition, { first: leaf, last: leaf }),
+          Infinity,
+          (key, payload) => {
+            const [ref, record] = [parseObjectKey(key), objectIn(this.#database, key, payload)];
+            return ref && record && { bucket: ref.bucket, hash: record.hash };
+          },
+        );
+        return {
+          deltas: this.leaves.deltas(partition, leaf, hashes),
+          lost: await lostParts(this.#database, partsRange(partition, leaf)),
+        };
+      }),
+    );
+    return { deltas: found.flatMap(({ deltas }) => deltas), lost: found.flatMap(({ lost }) => lost) };
+  }
+
+  #form(draft: Draft, mutation: PreparedMutation): void {
+    switch (mutation.kind) {
+      case 'object':
+        return this.#formObject(draft, mutation);
+      case 'drop':
+        return this.#formDrop(draft, mutation);
+      case 'hint':
+        return this.#formHint(draft, mutation);
+      case 'hint-done':
+        return this.#formHintDone(draft, mutation);
+      case 'history':
+        return this.#formHistory(draft, mutation);
+      case 'system':
+        draft.operations.push(mutation.row);
+        return;
+      case 'recount':
+        if (mutation.replaced !== undefined) this.#uncount(draft, mutation.replaced);
+        return;
+      case 'load':
+      case 'count':
+        return;
+    }
+  }
+
+  #formObject(draft: Draft, prepared: Prepared<'object'>): void {
+    const { from, object, row, conflict } = prepared;
+    draft.operations.push(row);
+    draft.leaves.fold(from.ref.partition, from.ref.bucket, from.ref.leaf, from.leafDelta);
+    const wasInConflict = this.#isInConflict(draft, conflict.key);
+    count(draft, prepared, wasInConflict);
+    if (conflict.value !== undefined) this.#conflictRows = true;
+    if (conflict.value !== undefined || wasInConflict) push(draft, conflict);
+    // Only a key in conflict has parts, so no other write looks for them.
+    if (object !== undefined && !wasInConflict) {
+      draft.operations.push(object);
+      return;
+    }
+    for (const operation of objectRows(from, object, (key) => this.#find(draft, key))) push(draft, operation);
+  }
+
+  #formDrop(draft: Draft, prepared: Prepared<'drop'>): void {
+    const { from, object, row, conflict, note } = prepared;
+    draft.operations.push(row, note);
+    this.#dropHistory(draft, from.ref.id);
+    draft.leaves.fold(from.ref.partition, from.ref.bucket, from.ref.leaf, from.leafDelta);
+    const wasInConflict = this.#isInConflict(draft, conflict.key);
+    count(draft, prepared, wasInConflict);
+    if (!wasInConflict) {
+      draft.operations.push(object);
+      return;
+    }
+    push(draft, conflict);
+    for (const operation of dropObject(object.key, (key) => this.#find(draft, key))) push(draft, operation);
+  }
+
+  /** A row of the index that is damaged as well stood for a key; without one there was none. */
+  #uncount(draft: Draft, { id, bucket }: KeyRef): void {
+    const key = indexKey(id);
+    const row = this.#database.find(key);
+    const isKey = row !== undefined && (row === 'damaged' || decodeSummary(row).live > 0);
+    if (isKey && isCounted(draft.uncounted, key)) draft.counters.addKeys(bucket, -1);
+  }
+
+  #isInConflict(draft: Draft, key: Buffer): boolean {
+    return this.#conflictRows && this.#find(draft, key) !== undefined;
+  }
+
+  #formHint(draft: Draft, { from, row }: Prepared<'hint'>): void {
+    const key = hintKey(from.target, from.ref.id);
+    const kept = this.#hintNow(draft, from.target, key);
+    if (isCounted(draft.uncounted, key))
+      draft.counters.addHint(from.target, Number(kept === undefined), from.object.length - (kept?.bytes ?? 0));
+    for (const operation of hintRows(from, row, kept, (one) => this.#find(draft, one))) push(draft, operation);
+  }
+
+  #formHintDone(draft: Draft, { from, row }: Prepared<'hint-done'>): void {
+    const kept = this.#hintNow(draft, from.target, row.key);
+    const dropped = kept === undefined ? [] : dropHint(row.key, kept, from.object, (one) => this.#find(draft, one));
+    if (kept === undefined || dropped.length === 0) return;
+    if (isCounted(draft.uncounted, row.key)) draft.counters.addHint(from.target, -1, -kept.bytes);
+    for (const operation of dropped) push(draft, operation);
+  }
+
+  /** One look, whatever is kept: slots of what is dropped are written over by what is added. */
+  #formHistory(draft: Draft, { from }: Prepared<'history'>): void {
+    const { ref, added, keptAt, retention } = from;
+    const key = marksKey(ref.id);
+    const row = this.#now(draft, key);
+    const before: readonly SlotMark[] = row === undefined ? [] : decodeMarks(row);
+    const all = withAdded<SlotMark, AddedVersion>(before, added, keptAt);
+    const kept = retained(all, retention, keptAt);
+    const freed = new Set(before.map(({ slot }) => slot));
+    for (const mark of kept) if ('slot' in mark) freed.delete(mark.slot);
+    const slots = new FreeSlots(before, freed);
+    const marks = kept.map((mark): SlotMark => {
+      if ('slot' in mark) return mark;
+      const slot = slots.take();
+      draft.operations.push(putOperation(versionKey(ref.id, slot), mark.sibling));
+      return { dot: mark.dot, keptAt: mark.keptAt, slot };
+    });
+    for (const slot of slots.left()) draft.operations.push(deleteOperation(versionKey(ref.id, slot)));
+    if (all.length === before.length && marks.length === before.length) return;
+    push(draft, marks.length === 0 ? deleteOperation(key) : putOperation(key, encodeMarks(marks)));
+  }
+
+  #dropHistory(draft: Draft, id: KeyRef['id']): void {
+    const key = marksKey(id);
+    const row = this.#now(draft, key);
+    if (row === undefined) return;
+    for (const { slot } of decodeMarks(row)) draft.operations.push(deleteOperation(versionKey(id, slot)));
+    push(draft, deleteOperation(key));
+  }
+
+  /** A member that is known to have no hints needs no look into the database. */
+  #hintNow(draft: Draft, target: MemberId, key: Buffer): KeptHint | undefined {
+    if (!draft.counters.hints.has(target) && knowsHints(draft.uncounted)) return undefined;
+    const row = this.#now(draft, key);
+    if (row !== undefined) return { row, bytes: hintLength(row) };
+    const sealedBytes = draft.pending.has(key.toString('latin1')) ? undefined : this.#database.sizeOf(key);
+    return sealedBytes === undefined ? undefined : { row, bytes: hintBytes(sealedBytes) };
+  }
+
+  #now(draft: Draft, key: Buffer): Buffer | undefined {
+    const found = this.#find(draft, key);
+    return found === 'damaged' ? undefined : found;
+  }
+
+  #find(draft: Draft, key: Buffer): Buffer | 'damaged' | undefined {
+    const pending = draft.pending.get(key.toString('latin1'));
+    if (pending === undefined) return this.#database.find(key);
+    return pending.value === undefined ? undefined : unseal(key, pending.value);
+  }
+}
+
+/** The count of conflicts follows the stored conflict rows, which can differ from what the writer read. */
+function count(
+  draft: Draft,
+  { from, row, conflict }: Prepared<'object'> | Prepared<'drop'>,
+  wasInConflict: boolean,
+): void {
+  if (isCounted(draft.uncounted, row.key)) draft.counters.addKeys(from.ref.bucket, from.keysDelta);
+  if (isCounted(draft.uncounted, conflict.key))
+    draft.counters.addConflicts(from.ref.bucket, Number(conflict.value !== undefined) - Number(wasInConflict));
+}
+
+function push(draft: Draft, operation: Operation): void {
+  draft.operations.push(operation);
+  draft.pending.set(operation.key.toString('latin1'), operation);
+}
+
+/** Slots of a key for new versions: those that are freed first, then unused ones. */
+class FreeSlots {
+  readonly #freed: number[];
+  #next: number;
+
+  constructor(used: readonly SlotMark[], freed: ReadonlySet<number>) {
+    this.#freed = [...freed];
+    this.#next = used.reduce((next, { slot }) => Math.max(next, slot + 1), 0);
+  }
+
+  take(): number {
+    return this.#freed.pop() ?? this.#next++;
+  }
+
+  /** Freed and not taken again. */
+  left(): readonly number[] {
+    return this.#freed;
+  }
+}

@@ -1,0 +1,106 @@
+/** How many keys, conflicts and hints there are, and how large these are: kept in memory, saved with the batch that moves them. */
+import { PARTS_BUCKET } from '../../p2p/ports.ts';
+import type { BucketName, MemberId } from '../../p2p/types.ts';
+
+export interface Counters {
+  /** Without the parts of files: a file is one key. */
+  readonly keys: number;
+  /** By bucket, where there are any: some buckets show only the latest of their siblings. */
+  readonly conflicts: ReadonlyMap<BucketName, number>;
+  readonly hints: ReadonlyMap<MemberId, number>;
+  /** Bytes of the objects in them, for the same members. */
+  readonly hintBytes: ReadonlyMap<MemberId, number>;
+}
+
+export const NO_COUNTERS: Counters = { keys: 0, conflicts: new Map(), hints: new Map(), hintBytes: new Map() };
+
+/** Counters of a group that is being formed; thrown away when the group fails. */
+export class CountersDraft {
+  keys: number;
+  readonly conflicts: Map<BucketName, number>;
+  readonly hints: Map<MemberId, number>;
+  readonly hintBytes: Map<MemberId, number>;
+  #changed = false;
+
+  constructor(from: Counters) {
+    this.keys = from.keys;
+    this.conflicts = new Map(from.conflicts);
+    this.hints = new Map(from.hints);
+    this.hintBytes = new Map(from.hintBytes);
+  }
+
+  get changed(): boolean {
+    return this.#changed;
+  }
+
+  addKeys(bucket: BucketName, keys: number): void {
+    if (keys === 0 || bucket === PARTS_BUCKET) return;
+    this.keys = Math.max(0, this.keys + keys);
+    this.#changed = true;
+  }
+
+  addConflicts(bucket: BucketName, conflicts: number): void {
+    if (conflicts === 0) return;
+    const count = (this.conflicts.get(bucket) ?? 0) + conflicts;
+    if (count > 0) this.conflicts.set(bucket, count);
+    else this.conflicts.delete(bucket);
+    this.#changed = true;
+  }
+
+  /** @param hints -1, 0 (one was replaced) or 1. @param bytes By how much they grew. */
+  addHint(target: MemberId, hints: number, bytes: number): void {
+    const count = (this.hints.get(target) ?? 0) + hints;
+    if (count > 0) {
+      this.hints.set(target, count);
+      this.hintBytes.set(target, Math.max(0, (this.hintBytes.get(target) ?? 0) + bytes));
+    } else {
+      this.hints.delete(target);
+      this.hintBytes.delete(target);
+    }
+    this.#changed ||= hints !== 0 || bytes !== 0;
+  }
+}
+
+interface Saved {
+  readonly keys: number;
+  /** The total of all buckets. Only earlier releases read it. */
+  readonly conflicts: number;
+  readonly hints: readonly (readonly [MemberId, number])[];
+  /** Absent: saved by a release that did not bound hints. */
+  readonly hintBytes?: readonly (readonly [MemberId, number])[];
+  /** Absent: saved by a release that takes parts of files for keys. */
+  readonly withoutParts?: true;
+}
+
+function totalConflicts({ conflicts }: Pick<Counters, 'conflicts'>): number {
+  return [...conflicts.values()].reduce((sum, count) => sum + count, 0);
+}
+
+export function encodeCounters(counters: Counters): Buffer {
+  const { keys, hints, hintBytes } = counters;
+  const saved: Saved = {
+    keys,
+    conflicts: totalConflicts(counters),
+    hints: [...hints],
+    hintBytes: [...hintBytes],
+    withoutParts: true,
+  };
+  return Buffer.from(JSON.stringify(saved));
+}
+
+export interface SavedCounters {
+  /** Without conflicts, which are recounted at each opening. */
+  readonly counters: Counters;
+  /** True where parts of files, if there are any, count as keys. */
+  readonly countsParts: boolean;
+}
+
+/** `undefined`: they are not known. */
+export function decodeCounters(payload: Buffer): SavedCounters | undefined {
+  const { keys, hints, hintBytes, withoutParts = false } = JSON.parse(payload.toString()) as Saved;
+  if (hintBytes === undefined) return undefined;
+  return {
+    counters: { keys, conflicts: new Map(), hints: new Map(hints), hintBytes: new Map(hintBytes) },
+    countsParts: !withoutParts,
+  };
+}

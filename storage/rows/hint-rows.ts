@@ -1,0 +1,63 @@
+/** The object of a hint, in its row alone or in parts: found, and written anew. */
+import type { Mutation } from '../../p2p/ports.ts';
+import { type Database, type FindRow, type Operation, deleteOperation, putOperation } from '../level/database.ts';
+import { hintKey } from '../base/keyspace.ts';
+import { dropParts, findWhole, joinParts, lengthOf, PARTED_BYTES_MIN, partObject } from './chunked-objects.ts';
+import { hintManifestOf, hintObject, hintPrefix } from './records.ts';
+
+type HintMutation = Extract<Mutation, { readonly kind: 'hint' }>;
+
+export function mayHintHaveParts({ object }: HintMutation): boolean {
+  return object.length >= PARTED_BYTES_MIN;
+}
+
+export function wholeHint({ target, ref, object }: HintMutation): Operation {
+  return putOperation(hintKey(target, ref.id), hintPrefix(ref), object);
+}
+
+/** The hint of a row that a walk met: only a row with parts is read once more. `undefined` = damaged, or gone meanwhile. */
+export function hintIn(database: Database, key: Buffer, payload: Buffer): Uint8Array | undefined {
+  if (hintManifestOf(payload) === undefined) return hintObject(payload);
+  const found = findWhole(database, key, hintManifestOf);
+  return found === undefined || found === 'damaged' ? undefined : (found.joined ?? hintObject(found.row));
+}
+
+/** Bytes of the hint's object. */
+export function hintLength(payload: Buffer): number {
+  const manifest = hintManifestOf(payload);
+  return manifest === undefined ? hintObject(payload).length : lengthOf(manifest);
+}
+
+/** A hint as it was counted. */
+export interface KeptHint {
+  readonly bytes: number;
+  /** `undefined` = damaged. */
+  readonly row: Buffer | undefined;
+}
+
+/** @param whole The row of a hint that surely has no parts. */
+export function hintRows(
+  from: HintMutation,
+  whole: Operation | undefined,
+  kept: KeptHint | undefined,
+  find: FindRow,
+): readonly Operation[] {
+  const key = hintKey(from.target, from.ref.id);
+  const manifest = manifestIn(kept);
+  const parted = whole === undefined ? partObject(key, manifest, from.object, find) : undefined;
+  if (parted === undefined) return [whole ?? wholeHint(from), ...dropParts(key, manifest)];
+  return [putOperation(key, hintPrefix(from.ref, true), parted.manifest), ...parted.operations];
+}
+
+/** Takes a hint away, unless it is another object by now. One that is damaged goes as well: it can be given to nobody. */
+export function dropHint(key: Buffer, kept: KeptHint, object: Uint8Array, find: FindRow): readonly Operation[] {
+  const manifest = manifestIn(kept);
+  const current = kept.row && (manifest instanceof Uint8Array ? joinParts(key, manifest, find) : hintObject(kept.row));
+  if (current !== undefined && Buffer.compare(current, object) !== 0) return [];
+  return [deleteOperation(key), ...dropParts(key, manifest)];
+}
+
+function manifestIn(kept: KeptHint | undefined): Uint8Array | 'damaged' | undefined {
+  if (kept === undefined) return undefined;
+  return kept.row === undefined ? 'damaged' : hintManifestOf(kept.row);
+}

@@ -1,0 +1,76 @@
+/** The object of a key, in its row alone or in parts: found, and written anew. */
+import type { Mutation } from '../../p2p/ports.ts';
+import { type Database, type FindRow, type Operation, deleteOperation, putOperation } from '../level/database.ts';
+import { isHintKey, type KeyRange, objectKey, parsePartKey } from '../base/keyspace.ts';
+import { dropParts, findWhole, PARTED_BYTES_MIN, partObject, partsOf } from './chunked-objects.ts';
+import { hashOf, hintManifestOf, manifestOf, objectOf, objectPrefix } from './records.ts';
+
+const CHUNK_ROWS = 64;
+
+type ObjectMutation = Extract<Mutation, { readonly kind: 'object' }>;
+
+export interface FoundObject {
+  readonly hash: Uint8Array;
+  readonly object: Uint8Array;
+}
+
+/** Only siblings are kept apart, and only where they are many or large. */
+export function mayHaveParts({ object, summary }: ObjectMutation): boolean {
+  return summary.siblings > 1 && object.length >= PARTED_BYTES_MIN;
+}
+
+export function wholeObject({ ref, object, summary }: ObjectMutation): Operation {
+  return putOperation(objectKey(ref), objectPrefix(summary.hash), object);
+}
+
+export function findObject(database: Database, key: Buffer): FoundObject | 'damaged' | undefined {
+  const found = findWhole(database, key, manifestOf);
+  if (found === undefined || found === 'damaged') return found;
+  return { hash: hashOf(found.row), object: found.joined ?? objectOf(found.row) };
+}
+
+/** The same for a large object: whoever else wants to read need not wait until it has come from the disk. */
+export async function findLargeObject(database: Database, key: Buffer): Promise<FoundObject | 'damaged' | undefined> {
+  const row = await database.findLarge(key);
+  if (row === undefined || row === 'damaged') return row;
+  return manifestOf(row) === undefined ? { hash: hashOf(row), object: objectOf(row) } : findObject(database, key);
+}
+
+/** The object of a row that a walk met: only a row with parts is read once more. */
+export function objectIn(database: Database, key: Buffer, payload: Buffer): FoundObject | undefined {
+  if (manifestOf(payload) === undefined) return { hash: hashOf(payload), object: objectOf(payload) };
+  const found = findObject(database, key);
+  return found === 'damaged' ? undefined : found;
+}
+
+/** The rows of a key that is in conflict, or was. @param whole The row of an object that surely has no parts. */
+export function objectRows(from: ObjectMutation, whole: Operation | undefined, find: FindRow): readonly Operation[] {
+  const key = objectKey(from.ref);
+  const manifest = manifestNow(key, find);
+  const parted = whole === undefined ? partObject(key, manifest, from.object, find) : undefined;
+  if (parted === undefined) return [whole ?? wholeObject(from), ...dropParts(key, manifest)];
+  return [putOperation(key, objectPrefix(from.summary.hash, true), parted.manifest), ...parted.operations];
+}
+
+/** Takes away the object of a key that was in conflict. */
+export function dropObject(key: Buffer, find: FindRow): readonly Operation[] {
+  return [deleteOperation(key), ...dropParts(key, manifestNow(key, find))];
+}
+
+/** The end of parts to which no row leads: it was lost, or is damaged. */
+export async function lostParts(database: Database, range: KeyRange): Promise<readonly Operation[]> {
+  const lost: Operation[] = [];
+  await database.walk(range, CHUNK_ROWS, (key) => {
+    const { owner, part } = parsePartKey(key);
+    const row = database.get(owner);
+    const manifest = row && (isHintKey(owner) ? hintManifestOf(row) : manifestOf(row));
+    if (manifest === undefined || part > partsOf(manifest)) lost.push(deleteOperation(key));
+    return true;
+  });
+  return lost;
+}
+
+function manifestNow(key: Buffer, find: FindRow): Uint8Array | 'damaged' | undefined {
+  const row = find(key);
+  return row === undefined || row === 'damaged' ? row : manifestOf(row);
+}

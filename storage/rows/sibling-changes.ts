@@ -1,0 +1,93 @@
+/**
+ * The siblings of a key as a list of changes, each from one state to the next. How often a sibling is
+ * written again grows with the logarithm of their number, and so does the number of changes to read:
+ *
+ *     bytes of a change     40 │ 20 │ 9 │ 3       each at least twice as large as the next,
+ *     + 2                   40 │ 20 │ 9 │ 5       so a new one takes in those before it that are not
+ *
+ * The first one starts from nothing. Siblings are opaque here but for being the same or not.
+ */
+import { ByteReader } from '../../p2p/bytes/byte-reader.ts';
+import { ByteWriter } from '../../p2p/bytes/byte-writer.ts';
+import type { SiblingPiece } from '../../p2p/causality/object-pieces.ts';
+
+type Siblings = readonly SiblingPiece[];
+
+/** The result of a change, and its size. */
+export interface ChangedTo {
+  readonly siblings: Siblings;
+  readonly bytes: number;
+}
+
+export interface NextChange {
+  /** Earlier changes that stay. */
+  readonly kept: number;
+  readonly change: Uint8Array;
+}
+
+const NONE: Siblings = [];
+
+/** @param bytesMax For all changes together: above it they are mostly siblings that are gone, and all is written anew. */
+export function nextChange(before: readonly ChangedTo[], after: Siblings, bytesMax: number): NextChange {
+  const changeFrom = (kept: number): Uint8Array => encodeChange(before[kept - 1]?.siblings ?? NONE, after);
+  let kept = before.length;
+  let change = changeFrom(kept);
+  for (let last = before.at(-1); last !== undefined && last.bytes < 2 * change.length; last = before[kept - 1]) {
+    kept -= 1;
+    change = changeFrom(kept);
+  }
+  const bytes = before.slice(0, kept).reduce((sum, one) => sum + one.bytes, change.length);
+  return kept > 0 && bytes > bytesMax ? { kept: 0, change: changeFrom(0) } : { kept, change };
+}
+
+/** Runs of: how many stay, how many go, how many are new, and these. */
+export function encodeChange(before: Siblings, after: Siblings): Uint8Array {
+  const [isInBefore, isInAfter] = [isIn(before), isIn(after)];
+  const writer = new ByteWriter();
+  for (let [from, to] = [0, 0]; from < before.length || to < after.length;) {
+    const [keptFrom, keptTo] = [from, to];
+    while (isSame(before[from], after[to])) [from, to] = [from + 1, to + 1];
+    const [goneFrom, newFrom] = [from, to];
+    while (from < before.length && !isInAfter(before[from])) from += 1;
+    while (to < after.length && (from === before.length || !isInBefore(after[to]))) to += 1;
+    // Both have it, in another place or with other bytes.
+    if (from === keptFrom && to === keptTo)
+      [from, to] = [Math.min(from + 1, before.length), Math.min(to + 1, after.length)];
+    writer
+      .varint(goneFrom - keptFrom)
+      .varint(from - goneFrom)
+      .varint(to - newFrom);
+    for (const { dot, body } of after.slice(newFrom, to)) writer.bytes(dot).bytes(body);
+  }
+  return writer.finish();
+}
+
+/** @throws MalformedError for bytes that `encodeChange` did not write. */
+export function applyChange(before: Siblings, change: Uint8Array): Siblings {
+  const reader = new ByteReader(change);
+  const after: SiblingPiece[] = [];
+  for (let at = 0; reader.left > 0;) {
+    const stay = reader.varint();
+    for (const sibling of before.slice(at, at + stay)) after.push(sibling);
+    at += stay + reader.varint();
+    for (let added = reader.varint(); added > 0; added -= 1)
+      after.push({ dot: reader.bytes(Infinity), body: reader.bytes(Infinity) });
+  }
+  return after;
+}
+
+/** Most changes only add at the end, and need no names. */
+function isIn(siblings: Siblings): (sibling: SiblingPiece | undefined) => boolean {
+  let names: ReadonlySet<string> | undefined;
+  return (sibling) => sibling !== undefined && (names ??= new Set(siblings.map(nameOf))).has(nameOf(sibling));
+}
+
+function nameOf({ dot }: SiblingPiece): string {
+  return Buffer.from(dot.buffer, dot.byteOffset, dot.length).toString('latin1');
+}
+
+function isSame(a: SiblingPiece | undefined, b: SiblingPiece | undefined): boolean {
+  return (
+    a !== undefined && b !== undefined && Buffer.compare(a.dot, b.dot) === 0 && Buffer.compare(a.body, b.body) === 0
+  );
+}

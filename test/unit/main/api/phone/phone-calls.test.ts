@@ -1,0 +1,122 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { ApiError } from '../../../../../main/contract/api-error.ts';
+import type { ApiEvent, CallName, MemberInfo, Status } from '../../../../../main/contract/index.ts';
+import type { SessionDispatch } from '../../../../../main/api/socket/frames.ts';
+import { PARAMS } from '../../../../../main/formats/params.ts';
+import { PHONE_CALL_NAMES, phoneDispatch } from '../../../../../main/api/phone/phone-calls.ts';
+
+const DISK_FULL = 'the disk refuses writes: IO error: /home/ada/Ringleaf/store/000005.log: No space left on device';
+const STATUS = {
+  dataDir: '/home/ada/Ringleaf',
+  warnings: ['It was set aside: /home/ada/Ringleaf/store.foreign-1.'],
+  disk: { readOnly: DISK_FULL, corruptRecords: 0 },
+  closing: { verdict: 'read-only', words: 'Read only', detail: DISK_FULL },
+  listen: ['/ip4/192.168.1.20/tcp/4001'],
+  team: { name: 'Orchard' },
+  access: {
+    http: { address: 'http://127.0.0.1:4000', tokenFile: '/home/ada/Ringleaf/http-token' },
+    key: { file: '/home/ada/Ringleaf/identity.key', mode: '600', isProtected: false, protectedBy: null },
+  },
+} as unknown as Status;
+
+function fakeDispatch(answers: Readonly<Partial<Record<CallName, unknown>>> = {}) {
+  const asked: string[] = [];
+  const handlers: ((event: ApiEvent) => void)[] = [];
+  const dispatch = {
+    call: (name: CallName) => {
+      asked.push(name);
+      return Promise.resolve(answers[name] ?? {});
+    },
+    onEvent: (handler: (event: ApiEvent) => void) => {
+      handlers.push(handler);
+      return () => undefined;
+    },
+  } as unknown as SessionDispatch;
+  return { dispatch, asked, tell: (event: ApiEvent) => handlers.forEach((handler) => handler(event)) };
+}
+
+test('PH-2 a phone can call what its list names, and nothing else', async () => {
+  const { dispatch, asked } = fakeDispatch({ status: STATUS, members: [] });
+  const phone = phoneDispatch(dispatch, 'Ada’s phone', () => true);
+  const calls = Object.keys(PARAMS) as CallName[];
+  const refused: string[] = [];
+  for (const call of calls)
+    await phone.call(call, {}).catch(({ code }: { code: string }) => refused.push(`${call} ${code}`));
+  assert.deepEqual(
+    asked,
+    calls.filter((call) => PHONE_CALL_NAMES.includes(call)),
+  );
+  assert.deepEqual(
+    refused,
+    calls.filter((call) => !PHONE_CALL_NAMES.includes(call)).map((call) => `${call} FORBIDDEN`),
+  );
+  await assert.rejects(phone.call('constructor' as CallName, {}), { code: 'FORBIDDEN' });
+  assert.deepEqual([...PHONE_CALL_NAMES].sort(), [
+    'beginBucket',
+    'beginFile',
+    'buckets',
+    'conflicts',
+    'copies',
+    'delete',
+    'get',
+    'getBucket',
+    'history',
+    'keys',
+    'madeFolders',
+    'members',
+    'mergeItself',
+    'merging',
+    'placement',
+    'put',
+    'putFile',
+    'putPart',
+    'readFile',
+    'rows',
+    'sayMerging',
+    'sayTyping',
+    'search',
+    'status',
+    'summaries',
+  ]);
+});
+
+test('PH-2 answers do not say how the computer is set up', async () => {
+  const member = {
+    name: 'Front desk',
+    machine: 'a1',
+    zone: 'cellar',
+    address: '/ip4/192.168.1.20/tcp/4001',
+  } as MemberInfo;
+  const phone = phoneDispatch(fakeDispatch({ status: STATUS, members: [member] }).dispatch, 'Ada’s phone', () => true);
+  const answers = JSON.stringify([await phone.call('status', {}), await phone.call('members', {})]);
+  assert.match(answers, /the disk refuses writes.*Orchard.*Ada’s phone.*Front desk/);
+  assert.doesNotMatch(answers, /home|192\.168|127\.0|a1|cellar/);
+});
+
+test('PH-2 a refusal does not name the file that a disk refuses', async () => {
+  const failing = {
+    call: () => Promise.reject(new ApiError('STORE_READ_ONLY', DISK_FULL)),
+    onEvent: () => () => undefined,
+  } as unknown as SessionDispatch;
+  await assert.rejects(phoneDispatch(failing, 'Ada’s phone', () => true).call('put', {}), {
+    code: 'STORE_READ_ONLY',
+    message: 'the disk refuses writes',
+  });
+});
+
+test('PH-4 a key that is taken back during a call gets no answer', async () => {
+  let isLetIn = true;
+  const { dispatch, asked, tell } = fakeDispatch();
+  const phone = phoneDispatch(dispatch, 'Ada’s phone', () => isLetIn);
+  const heard: string[] = [];
+  phone.onEvent(({ type }) => heard.push(type));
+  tell({ type: 'members' });
+  tell({ type: 'phones' });
+  const answer = phone.call('keys', {});
+  isLetIn = false;
+  tell({ type: 'members' });
+  await assert.rejects(answer, { code: 'UNAUTHORIZED' });
+  await assert.rejects(phone.call('put', {}), { code: 'UNAUTHORIZED' });
+  assert.deepEqual([asked, heard], [['keys'], ['members']]);
+});

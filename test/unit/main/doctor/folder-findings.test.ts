@@ -1,8 +1,0 @@
-import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { placeFindings } from '../../../../main/doctor/folder-findings.ts';
-
-test('DR-8 the command for a read-only folder can be typed as it stands', () => {
-  const [finding] = placeFindings({ dataDir: '/media/old disk/data', folder: 'read-only', freeBytes: null });
-  assert.match(finding?.todo.join() ?? '', /--from (['"])\/media\/old disk\/data\1 --file/);
-});

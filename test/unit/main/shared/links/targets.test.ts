@@ -1,0 +1,67 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { addressTo, destinationOf, linkTo } from '../../../../../main/shared/links/targets.ts';
+
+const NOTE = { bucket: 'notes', key: 'meetings/monday.md' };
+const names = (target: string, kind: 'name' | 'address' = 'address'): readonly string[] => {
+  const destination = destinationOf({ kind, target }, NOTE);
+  return destination?.to === 'note' ? destination.names.map(({ bucket, key }) => `${bucket}:${key}`) : [];
+};
+
+test('NT-5 addresses are relative, names begin at the top', () => {
+  assert.deepEqual(names('tuesday.md'), ['notes:meetings/tuesday.md']);
+  assert.deepEqual(names('../plan%20B.md'), ['notes:plan B.md']);
+  assert.deepEqual(names('/desk/a/b'), ['desk:a/b', 'desk:a/b.md']);
+  assert.deepEqual(names('plan', 'name'), ['notes:plan', 'notes:plan.md']);
+  assert.deepEqual(names('C# notes', 'name'), ['notes:C# notes', 'notes:C# notes.md', 'notes:C', 'notes:C.md']);
+});
+
+test('NT-6 links lead to the web, mail and notes only', () => {
+  const url = (target: string): string | null => {
+    const destination = destinationOf({ kind: 'address', target }, NOTE);
+    return destination?.to === 'web' ? destination.url : null;
+  };
+  assert.equal(url('https://example.org/a b'), 'https://example.org/a%20b');
+  assert.equal(url('www.example.org'), 'https://www.example.org/');
+  assert.equal(url('ada@example.org'), 'mailto:ada@example.org');
+  for (const target of [
+    'javascript:alert(1)',
+    'JaVaScRiPt:alert(1)',
+    'file:///etc/passwd',
+    'data:text/html,x',
+    'ringleaf://join/x',
+    '//example.org',
+    'vbscript:x',
+    'https://',
+  ]) {
+    assert.equal(destinationOf({ kind: 'address', target }, NOTE), null, target);
+  }
+});
+
+test('NT-5 every key can be linked to', () => {
+  const odd = [
+    'plan.md',
+    'a/b',
+    'with [brackets].md',
+    'a|b',
+    '/leading',
+    'per%cent',
+    'hash#tag.md',
+    'ends.',
+    'ümlaut (2).md',
+    '.md',
+    'a/.md',
+  ];
+  for (const bucket of ['notes', 'other one']) {
+    for (const key of odd) {
+      const link = linkTo({ bucket, key }, NOTE);
+      const name = /^\[\[([^|\]]+)/.exec(link)?.[1];
+      const target = name ?? /\]\((.*)\)$/.exec(link)?.[1] ?? '';
+      assert.ok(
+        names(target, name === undefined ? 'address' : 'name').includes(`${bucket}:${key}`),
+        `${bucket}:${key} by ${link}`,
+      );
+    }
+  }
+  assert.equal(addressTo({ bucket: 'notes', key: 'a b/c.md' }), '/notes/a%20b/c.md');
+});

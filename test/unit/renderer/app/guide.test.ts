@@ -1,0 +1,38 @@
+/** The guide in the window is that of the documentation. */
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { piecesOf, type Piece } from '../../../../renderer/features/notes/pieces.ts';
+import { CONTENTS, pageOf, pagesByName, titled } from '../../../../renderer/app/pages.ts';
+
+const FOLDER = join(import.meta.dirname, '../../../../docs/guide');
+const pages = pagesByName(
+  Object.fromEntries(
+    readdirSync(FOLDER).map((file) => [`../../../docs/guide/${file}`, readFileSync(join(FOLDER, file), 'utf8')]),
+  ),
+);
+
+function linksIn(parts: readonly (Piece | string)[]): readonly string[] {
+  return parts.flatMap((part) =>
+    typeof part === 'string'
+      ? []
+      : [...(part.tag === 'a' && part.target !== undefined ? [part.target.target] : []), ...linksIn(part.in)],
+  );
+}
+
+test('WN-225 the contents of the guide lead to each of its pages', () => {
+  const led = linksIn(piecesOf(titled(pages.get(CONTENTS) ?? '').body)).map(pageOf);
+  assert.deepEqual([...new Set(led)].sort(), [...pages.keys()].filter((name) => name !== CONTENTS).sort());
+});
+
+test('WN-225 a page of the guide has a title, and text without pictures', () => {
+  for (const [name, text] of pages) {
+    const { title, body } = titled(text);
+    assert.match(title, /^[A-Z][^#]+$/, name);
+    assert.doesNotMatch(body, /!\[/, name);
+  }
+  assert.equal(pageOf('joining.md#invite-somebody'), 'joining');
+  assert.equal(pageOf('../limits.md'), null);
+  assert.equal(pageOf('https://example.org/joining.md'), null);
+});

@@ -1,0 +1,117 @@
+/** What Ctrl+K says that its list does not. */
+import '../svelte-modules.ts';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Api, SearchHit } from '../../../../main/contract/index.ts';
+import type { App } from '../../../../renderer/context/app.svelte.ts';
+import { CallError } from '../../../../renderer/client/client.ts';
+import { soon } from '../../../cluster/member-harness.ts';
+import type { Features } from '../../../../renderer/app/features.ts';
+
+const { Palette } = await import('../../../../renderer/app/palette.svelte.ts');
+
+async function ask(query: string, search: Api['search']): Promise<InstanceType<typeof Palette>> {
+  const none = {
+    keys: () => Promise.resolve({ keys: [] }),
+    summaries: () => Promise.resolve({ summaries: [{ key: 'Errands', isChecklist: true }] }),
+  };
+  const app = {
+    client: { ...none, search },
+    buckets: ['b'],
+    allBuckets: ['b'],
+    recent: { of: () => [] },
+    router: { route: { screen: 'keys' } },
+    status: null,
+    actions: { now: [] },
+    theme: { current: 'light', choice: 'light' },
+    desktop: {},
+    isPhone: false,
+    overlays: {},
+  } as unknown as App;
+  const palette = new Palette(app, { offlineDevices: { among: () => [] } } as unknown as Features);
+  palette.setQuery(query);
+  return palette;
+}
+
+const says = async (query: string, search: Api['search'], words: RegExp): Promise<void> => {
+  const palette = await ask(query, search);
+  assert.equal(palette.said, 'Searching…');
+  await soon(() => Promise.resolve().then(() => assert.match(palette.said, words)));
+  palette.close();
+};
+
+test('WN-140 only an answer tells that nothing is found', async () => {
+  await says(
+    'Heizkeller',
+    () => Promise.resolve({ hits: [], complete: true }),
+    /^Nothing on this device has “Heizkeller” in it\.$/,
+  );
+  await says(
+    'Heizkeller',
+    () => Promise.reject(new CallError('ENGINE_UNREACHABLE', 'Ringleaf is not reached.')),
+    /^Your notes could not be searched\. .*not reached/,
+  );
+  await says('Heizkeller', () => Promise.resolve({ hits: [], complete: false }), /^The index is being made/);
+  const asked = Promise.withResolvers<undefined>();
+  const palette = await ask('Heizkeller', () => (asked.resolve(undefined), new Promise(() => undefined)));
+  await asked.promise;
+  assert.equal(palette.said, 'Searching…');
+  palette.close();
+});
+
+test('WN-140 a long question is asked by its beginning', async () => {
+  const asked: string[] = [];
+  await says(
+    'Der Mieter meldet Schäden. '.repeat(20),
+    ({ q }) => (asked.push(q), Promise.resolve({ hits: [], complete: true })),
+    /^Nothing/,
+  );
+  assert.deepEqual(
+    asked.map((q) => q.length),
+    [256],
+  );
+});
+
+test('WN-140 the palette says that it lists only some of what has the words', async () => {
+  const hit: SearchHit = {
+    bucket: 'b',
+    key: 'Lamp',
+    contentType: 'text/markdown',
+    where: 'name',
+    snippet: '',
+    writtenAt: '',
+  };
+  await says(
+    'lamp',
+    () => Promise.resolve({ hits: [hit], next: '12', complete: true }),
+    /^More notes have these words than are listed/,
+  );
+});
+
+test('WN-140 an item that is found has no name of a field before it', async () => {
+  const found = {
+    bucket: 'b',
+    contentType: 'application/json',
+    where: 'field',
+    snippet: 'Milk',
+    writtenAt: '',
+  } as const;
+  const palette = await ask('milk', () =>
+    Promise.resolve({
+      hits: [
+        { ...found, key: 'Errands', field: 'text' },
+        { ...found, key: 'Order 7', field: 'article' },
+      ],
+      complete: true,
+    }),
+  );
+  await soon(() =>
+    Promise.resolve().then(() =>
+      assert.deepEqual(
+        palette.items.flatMap(({ line }) => line ?? []),
+        ['Milk', 'article: Milk'],
+      ),
+    ),
+  );
+  palette.close();
+});

@@ -1,0 +1,86 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { ClientFrame } from '../../../../main/contract/index.ts';
+import { CALL_TIMEOUT_MS, connect } from '../../../../renderer/client/client.ts';
+import { isElsewhere, lostWords } from '../../../../renderer/client/lost-words.ts';
+
+test('WN-13 calls reach the member by name and fail with it', async (t) => {
+  const page = Object.assign(new EventTarget(), { ringleaf: { desktop: true }, postMessage: () => undefined });
+  Object.assign(globalThis, { window: page });
+  const { port1, port2 } = new MessageChannel();
+  t.after(() => port1.close());
+  port1.onmessage = ({ data }: MessageEvent<ClientFrame>) => {
+    if ('call' in data && data.call !== 'members') port1.postMessage({ id: data.id, result: [data.call, data.params] });
+  };
+  // An `async` function may give the client, which is no promise.
+  const client = await (async () => connect())();
+  await assert.rejects(client.ring({}), { code: 'ENGINE_UNREACHABLE' });
+  page.dispatchEvent(
+    Object.assign(new Event('message'), { source: page, data: { type: 'ringleaf-port' }, ports: [port2] }),
+  );
+  assert.deepEqual(await client.ring({}), ['ring', {}]);
+  assert.deepEqual(await client.keys({ bucket: 'b' }), ['keys', { bucket: 'b' }]);
+  const unanswered = client.members({});
+  port1.close();
+  await assert.rejects(unanswered, { code: 'ENGINE_UNREACHABLE', message: 'Ringleaf has stopped on this computer.' });
+  client.explainLoss(() => lostWords({ phone: { name: 'Ada’s phone' }, name: 'Front desk' }));
+  await assert.rejects(client.members({}), { message: 'Front desk is not reached.' });
+});
+
+test('WN-13 screens read anew once a silent member answers again', async (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const page = Object.assign(new EventTarget(), { ringleaf: { desktop: true }, postMessage: () => undefined });
+  Object.assign(globalThis, { window: page });
+  const { port1, port2 } = new MessageChannel();
+  t.after(() => port1.close());
+  const seen: string[] = [];
+  const client = connect();
+  client.onEvent(({ type }) => void seen.push(type));
+  page.dispatchEvent(
+    Object.assign(new Event('message'), { source: page, data: { type: 'ringleaf-port' }, ports: [port2] }),
+  );
+  const unanswered = assert.rejects(client.members({}), { code: 'ENGINE_SILENT' });
+  t.mock.timers.tick(CALL_TIMEOUT_MS);
+  await unanswered;
+  port1.onmessage = ({ data }: MessageEvent<ClientFrame>) => {
+    if ('call' in data && data.call === 'ring') port1.postMessage({ id: data.id, result: [] });
+  };
+  await client.ring({});
+  await client.ring({});
+  assert.deepEqual(seen, ['missed']);
+});
+
+test('WN-13 what is too long for the connection is refused, and cuts nothing', async (t) => {
+  const page = Object.assign(new EventTarget(), { ringleaf: { desktop: true }, postMessage: () => undefined });
+  Object.assign(globalThis, { window: page });
+  const { port1, port2 } = new MessageChannel();
+  t.after(() => port1.close());
+  const sent: number[] = [];
+  port1.onmessage = ({ data }: MessageEvent<ClientFrame>) => {
+    if (!('call' in data)) return;
+    sent.push(JSON.stringify(data).length);
+    port1.postMessage({ id: data.id, result: {} });
+  };
+  const client = connect();
+  page.dispatchEvent(
+    Object.assign(new Event('message'), { source: page, data: { type: 'ringleaf-port' }, ports: [port2] }),
+  );
+  const put = (value: string) =>
+    client.put({ bucket: 'b', key: 'k', value, encoding: 'utf8', contentType: 'text/plain' });
+  await assert.rejects(put('€'.repeat(3_000_000)), {
+    code: 'VALUE_TOO_LARGE',
+    message: 'A text has at most 1 MB. Take it apart, or add it to the folder as a file.',
+  });
+  // Each character of the longest value may be escaped.
+  await put('\u0001'.repeat(1024 * 1024));
+  assert.equal(sent.length, 1);
+});
+
+test('PH-11 a phone without an answer yet speaks of another computer', () => {
+  const page = (address: string): URL => new URL(address);
+  for (const here of ['http://127.0.0.1:40001', 'http://localhost:40001', 'http://[::1]:40001', 'app://ringleaf/']) {
+    assert.equal(isElsewhere(page(here)), false, here);
+    assert.equal(lostWords(null, page(here)), 'Ringleaf has stopped on this computer.');
+  }
+  assert.equal(lostWords(null, page('http://192.168.1.20:40001')), 'The computer with your notes is not reached.');
+});

@@ -1,0 +1,35 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { besideWords, faultWords, missedWords } from '../../../../renderer/client/missed-words.ts';
+
+const nameOf = (member: string): string => ({ a: 'Attic', b: 'Barn' })[member] ?? 'a device';
+
+test('BK-102 a backup names the devices whose work it may lack', () => {
+  assert.equal(missedWords({}, nameOf), '');
+  assert.equal(
+    missedWords({ maybeStale: true, away: ['a', 'b'] }, nameOf),
+    'It may lack the latest work from Attic and Barn, which are off or out of reach.',
+  );
+  assert.equal(
+    missedWords({ maybeStale: true, withoutContents: 2 }, nameOf),
+    'It may lack the latest work from devices that are off. Of 2 files it has the names alone.',
+  );
+  assert.equal(missedWords({ withoutContents: 1 }, nameOf), 'Of one file it has the name alone.');
+});
+
+test('BK-103 an import names the devices that it was not compared with', () => {
+  assert.equal(besideWords(undefined, nameOf), '');
+  assert.match(
+    besideWords(['a'], nameOf),
+    /^The latest work from Attic, which is off or out of reach, is not known here/,
+  );
+});
+
+test('BK-16 a line that cannot be imported alone says who has it', () => {
+  const refused = { code: 'QUORUM_UNREACHABLE', message: '1 answers were needed, 0 came.' } as const;
+  assert.equal(
+    faultWords({ ...refused, silent: ['a', 'b'] }, nameOf),
+    'It is kept on Attic and Barn, which are off or out of reach. Import the file again when one of them is back.',
+  );
+  assert.equal(faultWords(refused, nameOf), refused.message);
+});

@@ -1,0 +1,139 @@
+/** WN-231: what a window asks before its own code is there, and who gets the answers. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { connect } from '../../../../renderer/client/client.ts';
+import { dialFirst, firstQuestions } from '../../../../renderer/client/preconnect.ts';
+import type { LinkState } from '../../../../renderer/client/connection.ts';
+import { NO_KEY_CODE } from '../../../../renderer/client/phone-code.ts';
+
+interface Sent {
+  readonly id: number;
+  readonly call: string;
+  readonly params: unknown;
+}
+
+class FakeSocket extends EventTarget {
+  static readonly CONNECTING = 0;
+  static readonly OPEN = 1;
+  static last: FakeSocket;
+  readyState = FakeSocket.CONNECTING;
+  readonly sent: Sent[] = [];
+  onopen: (() => void) | null = null;
+  onmessage: ((event: { readonly data: string }) => void) | null = null;
+  onclose: ((event: { readonly code: number }) => void) | null = null;
+
+  constructor() {
+    super();
+    FakeSocket.last = this;
+  }
+
+  send(text: string): void {
+    this.sent.push(JSON.parse(text) as Sent);
+  }
+
+  open(): void {
+    this.readyState = FakeSocket.OPEN;
+    this.dispatchEvent(new Event('open'));
+    this.onopen?.();
+  }
+
+  answer(id: number, result: unknown): void {
+    this.onmessage?.({ data: JSON.stringify({ id, result }) });
+  }
+}
+
+const memory = { getItem: () => null, setItem: () => undefined };
+Object.assign(globalThis, {
+  WebSocket: FakeSocket,
+  document: new EventTarget(),
+  history: { state: null, replaceState: () => undefined },
+  sessionStorage: memory,
+  localStorage: memory,
+  window: Object.assign(new EventTarget(), {
+    location: { href: 'http://127.0.0.1:1/?token=secret#/keys/stock', hash: '#/keys/stock', pathname: '/' },
+  }),
+});
+
+const FIRST_ROWS = { bucket: 'stock', limit: 200, here: true } as const;
+
+/** As the window does: it asks as soon as it is told that the link is open. */
+function openWindow(): {
+  readonly states: LinkState[];
+  readonly rows: Promise<unknown>[];
+  readonly client: ReturnType<typeof connect>;
+} {
+  const client = connect();
+  const states: LinkState[] = [];
+  const rows: Promise<unknown>[] = [];
+  client.onLink((state) => {
+    states.push(state);
+    if (state === 'open') rows.push(client.keys(FIRST_ROWS));
+  });
+  return { states, rows, client };
+}
+
+test('WN-231 the first rows may be there before the window asks', async () => {
+  dialFirst();
+  const socket = FakeSocket.last;
+  socket.open();
+  const asked = socket.sent.find(({ call }) => call === 'keys');
+  assert.deepEqual(asked?.params, FIRST_ROWS);
+  socket.answer(asked.id, { keys: ['early'] });
+  const { states, rows, client } = openWindow();
+  await Promise.resolve();
+  assert.deepEqual(states, ['connecting', 'open']);
+  assert.deepEqual(await Promise.all(rows), [{ keys: ['early'] }]);
+  assert.equal(FakeSocket.last, socket, 'one socket is enough');
+
+  const later = client.keys(FIRST_ROWS);
+  const again = socket.sent.at(-1);
+  assert.ok(
+    again !== undefined && again.call === 'keys' && again.id > asked.id,
+    'whoever asks later gets a newer answer',
+  );
+  socket.answer(again.id, { keys: ['late'] });
+  assert.deepEqual(await later, { keys: ['late'] });
+});
+
+test('WN-231 an answer that is on its way is waited for', async () => {
+  dialFirst();
+  const socket = FakeSocket.last;
+  const { rows } = openWindow();
+  socket.open();
+  const asked = socket.sent.filter(({ call }) => call === 'keys');
+  assert.equal(asked.length, 1);
+  socket.answer(asked[0]?.id ?? 0, { keys: [] });
+  assert.deepEqual(await Promise.all(rows), [{ keys: [] }]);
+});
+
+test('WN-231 a socket that was lost is dialled again', async () => {
+  dialFirst();
+  const lost = FakeSocket.last;
+  lost.onclose?.({ code: 1_006 });
+  const { rows } = openWindow();
+  const socket = FakeSocket.last;
+  assert.notEqual(socket, lost);
+  socket.open();
+  const asked = socket.sent.filter(({ call }) => call === 'keys');
+  assert.equal(asked.length, 1);
+  socket.answer(asked[0]?.id ?? 0, { keys: [] });
+  assert.deepEqual(await Promise.all(rows), [{ keys: [] }]);
+});
+
+test('WN-231 a phone whose key is void knocks once', async () => {
+  dialFirst();
+  const turnedAway = FakeSocket.last;
+  turnedAway.onclose?.({ code: NO_KEY_CODE });
+  const { states } = openWindow();
+  await Promise.resolve();
+  assert.deepEqual(states, ['connecting', 'refused']);
+  assert.equal(FakeSocket.last, turnedAway);
+});
+
+test('WN-231 the rows are those of the address', () => {
+  const bucketsIn = (hash: string): unknown[] =>
+    firstQuestions(hash).flatMap(({ call, params }) =>
+      call === 'keys' ? [(params as { readonly bucket: string }).bucket] : [],
+    );
+  assert.deepEqual(['#/keys/a%20b/c', '#/keys', '#/team', '', '#/keys/%'].map(bucketsIn), [['a b'], [], [], [], []]);
+});

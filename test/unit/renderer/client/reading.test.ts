@@ -1,0 +1,35 @@
+/** The window with a key that nobody can be asked about. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Params } from '../../../../main/contract/index.ts';
+import { CallError, type Client } from '../../../../renderer/client/client.ts';
+import { NOTHING_READ, readHistory, readOrBegin } from '../../../../renderer/client/reading.ts';
+
+const NAME = { bucket: 'b', key: 'k' };
+const failing = (code: 'QUORUM_UNREACHABLE' | 'QUARANTINED'): Client =>
+  ({ get: () => Promise.reject(new CallError(code, 'm')) }) as unknown as Client;
+
+test('QP-103 only a key that is begun as new opens unread', async () => {
+  assert.equal(await readOrBegin(failing('QUORUM_UNREACHABLE'), NAME, true), NOTHING_READ);
+  await assert.rejects(readOrBegin(failing('QUORUM_UNREACHABLE'), NAME, false), { code: 'QUORUM_UNREACHABLE' });
+  await assert.rejects(readOrBegin(failing('QUARANTINED'), NAME, true), { code: 'QUARANTINED' });
+});
+
+test('TS-125 a history without a quorum is what can be had', async () => {
+  const asked: unknown[] = [];
+  const versions = { context: 'c', versions: [], replies: [], partial: { silent: ['m2'], cut: false } };
+  const alone = {
+    history: (params: Params<'history'>) => (
+      asked.push(params),
+      params.r === 'one' ? Promise.resolve(versions) : Promise.reject(new CallError('QUORUM_UNREACHABLE', 'm'))
+    ),
+  };
+  assert.equal(await readHistory(alone, NAME), versions);
+  assert.deepEqual(asked, [
+    { ...NAME, withOlder: true },
+    { ...NAME, withOlder: true, r: 'one' },
+  ]);
+  await assert.rejects(readHistory({ history: () => Promise.reject(new CallError('QUARANTINED', 'm')) }, NAME), {
+    code: 'QUARANTINED',
+  });
+});

@@ -1,0 +1,59 @@
+/** Notes of a folder by their words. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Api, KeyRow, Params } from '../../../../main/contract/index.ts';
+import { rowsByWords } from '../../../../renderer/client/rows-by-words.ts';
+
+const row = (key: string): KeyRow => ({
+  key,
+  siblings: 1,
+  contentType: 'text/plain',
+  size: 1,
+  writtenBy: 'ada',
+  writtenAt: '2026-11-20T14:02:00.000Z',
+});
+
+test('WN-222 the search is of the folder, and says when there are more', async () => {
+  const asked: Params<'search'>[] = [];
+  const search: Api['search'] = (question) => {
+    asked.push(question);
+    return Promise.resolve({
+      hits: [
+        { bucket: 'b', key: '2019/minutes', contentType: 'text/plain', where: 'text', snippet: '', writtenAt: '' },
+      ],
+      complete: true,
+      next: '50',
+    });
+  };
+  const keys: Api['keys'] = ({ prefix = '' }) => Promise.resolve({ keys: [row(prefix)] });
+  const found = await rowsByWords({ search, keys }, { bucket: 'b', folder: '2019/', words: 'budget '.repeat(99) });
+  assert.deepEqual([found.rows.map(({ key }) => key), found.isMore, found.complete], [['2019/minutes'], true, true]);
+  assert.deepEqual(
+    asked.map(({ q, bucket, folder }) => [q.length, bucket, folder]),
+    [[256, 'b', '2019/']],
+  );
+});
+
+test('WN-222 a search that missed something says so', async () => {
+  const keys: Api['keys'] = () => Promise.resolve({ keys: [] });
+  const sought = { bucket: 'b', folder: '', words: 'budget' };
+  for (const search of [
+    () => Promise.resolve({ hits: [], complete: false }),
+    () => Promise.reject(new Error('busy')),
+  ]) {
+    assert.deepEqual(await rowsByWords({ search, keys }, sought), { rows: [], isMore: false, complete: false });
+  }
+  const hit = {
+    bucket: 'b',
+    key: 'minutes',
+    contentType: 'text/plain',
+    where: 'text' as const,
+    snippet: '',
+    writtenAt: '',
+  };
+  const lost = {
+    search: () => Promise.resolve({ hits: [hit], complete: true }),
+    keys: () => Promise.reject(new Error('busy')),
+  };
+  assert.equal((await rowsByWords(lost, sought)).complete, false, 'a row that could not be read');
+});

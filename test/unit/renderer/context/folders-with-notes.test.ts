@@ -1,0 +1,32 @@
+/** A folder with nothing in it is no folder to people. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { KeyPage, Params } from '../../../../main/contract/index.ts';
+import { FoldersWithNotes } from '../../../../renderer/context/folders-with-notes.ts';
+
+test('WN-167 empty folders are left out, and rechecked only after changes', async () => {
+  const asked: string[] = [];
+  const pages: Record<string, object> = {
+    full: { keys: [{}] },
+    empty: { keys: [] },
+    away: { keys: [], partial: [3] },
+    stale: { keys: [], maybeStale: true },
+  };
+  const folders = new FoldersWithNotes({
+    keys: ({ bucket }: Params<'keys'>) => (asked.push(bucket), Promise.resolve(pages[bucket] as KeyPage)),
+  });
+  const all = ['full', 'empty', 'away', 'stale'];
+  assert.deepEqual([folders.of(all), await folders.look(all), folders.of(all)], [all, true, ['full', 'away', 'stale']]);
+  assert.deepEqual(
+    [await folders.look(all), asked.slice(4)],
+    [false, ['away', 'stale']],
+    'and those that nobody could tell of',
+  );
+  folders.written('empty');
+  assert.deepEqual(folders.of(all), all);
+  folders.forget('full');
+  pages['full'] = { keys: [] };
+  assert.deepEqual([await folders.look(all), folders.of(all)], [true, ['empty', 'away', 'stale']]);
+  pages['stale'] = { keys: [] };
+  assert.deepEqual([await folders.look(all), folders.of(all)], [true, ['empty', 'away']], 'the others are back');
+});

@@ -1,0 +1,81 @@
+/** The window's side of a phone: its code, its keyboard, and what it offers. */
+import '../svelte-modules.ts';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { commandsOf, type CommandApp } from '../../../../renderer/app/commands.ts';
+import { heightAboveKeyboard } from '../../../../renderer/ui/keyboard.ts';
+import { isScreenOnPhone } from '../../../../renderer/context/on-phone.ts';
+import { KeyRenewal, takeCode } from '../../../../renderer/client/phone-code.ts';
+import { ALL_SCREENS } from '../../../../renderer/context/screens.ts';
+
+test('PH-2 a phone is offered only what its key opens', () => {
+  assert.deepEqual(ALL_SCREENS.map(({ screen }) => screen).filter(isScreenOnPhone), ['keys', 'merge', 'conflicts']);
+  const app = {
+    actions: {
+      now: [
+        { id: 'history', label: '', detail: '', run: () => undefined },
+        { id: 'leave-team', label: '', detail: '', run: () => undefined },
+      ],
+    },
+    buckets: ['notes'],
+    router: { route: { screen: 'keys', bucket: 'notes' } },
+    theme: { choice: 'system' },
+    status: { phone: { name: 'Ada’s phone' } },
+  } as unknown as CommandApp;
+  assert.deepEqual(
+    commandsOf(app, { open: () => Promise.resolve() }).map(({ id }) => id),
+    [
+      'bucket:notes',
+      'keys',
+      'conflicts',
+      'history',
+      'new-key',
+      'new-note',
+      'new-checklist',
+      'new-record',
+      'new-json',
+      'theme-light',
+      'theme-dark',
+    ],
+  );
+});
+
+test('PH-3 a code leaves the address as soon as it is read', () => {
+  const replaced: unknown[] = [];
+  const location = { hash: '#phone=dGhpcyBpcyBhIGNvZGU', pathname: '/' };
+  Object.assign(globalThis, {
+    window: { location },
+    history: { state: null, replaceState: (_state: unknown, _title: string, to: string) => replaced.push(to) },
+  });
+  assert.equal(takeCode(), 'dGhpcyBpcyBhIGNvZGU');
+  assert.deepEqual(replaced, ['/']);
+  for (const hash of ['', '#/keys/notes', '#phone=', `#phone=${'x'.repeat(65)}`, '#phone=a/b']) {
+    location.hash = hash;
+    assert.equal(takeCode(), null, hash);
+  }
+});
+
+test('PH-5 a page that stays open renews its key once a day', async (t) => {
+  const day = 24 * 3_600_000;
+  let isThere = true;
+  const { mock } = t.mock.method(globalThis, 'fetch', () =>
+    isThere ? Promise.resolve(new Response()) : Promise.reject(new Error('away')),
+  );
+  const renewal = new KeyRenewal();
+  for (const nowMs of [0, 4_000, day - 1]) renewal.look(nowMs);
+  assert.deepEqual(
+    mock.calls.map(({ arguments: asked }) => asked),
+    [['/', { method: 'HEAD' }]],
+  );
+  isThere = false;
+  renewal.look(day);
+  await new Promise((resolve) => setImmediate(resolve));
+  renewal.look(day + 4_000);
+  assert.equal(mock.callCount(), 3, 'nobody had answered');
+});
+
+test('PH-9 a keyboard is told from a browser’s bar and from a zoomed page', () => {
+  assert.equal(heightAboveKeyboard(844, { height: 508, scale: 1 }), 508);
+  assert.equal(heightAboveKeyboard(844, { height: 790, scale: 1 }), null);
+  assert.equal(heightAboveKeyboard(844, { height: 422, scale: 2 }), null);
+});

@@ -1,0 +1,75 @@
+/** What was open last, for the way back to it. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { KeyPage, Params } from '../../../../main/contract/index.ts';
+import { RecentPages, stillThere } from '../../../../renderer/context/recent-pages.ts';
+
+function storage(kept = new Map<string, string>()) {
+  return {
+    getItem: (name: string) => kept.get(name) ?? null,
+    setItem: (name: string, value: string) => void kept.set(name, value),
+    kept,
+  };
+}
+
+const keysOf = (recent: RecentPages, team = 't'): readonly string[] => recent.of(team).map(({ key }) => key);
+
+test('WN-227 what was opened last comes first, once', () => {
+  const there = storage();
+  const recent = new RecentPages(there);
+  for (const key of ['a', 'b', 'a', 'c']) recent.visit('t', { bucket: 'notes', key });
+  recent.visit('other', { bucket: 'notes', key: 'd' });
+  assert.deepEqual(keysOf(new RecentPages(there)), ['c', 'a', 'b']);
+  for (let at = 0; at < 100; at += 1) recent.visit('t', { bucket: 'notes', key: `n${at}` });
+  assert.equal(keysOf(recent).length, 30);
+});
+
+test('WN-227 a full or damaged storage opens no fewer notes', () => {
+  const full = {
+    getItem: () => '{"not": ["a list',
+    setItem: () => {
+      throw new Error('QuotaExceededError');
+    },
+  };
+  const recent = new RecentPages(full);
+  recent.visit('t', { bucket: 'notes', key: 'a' });
+  assert.deepEqual(keysOf(recent), []);
+  assert.deepEqual(
+    keysOf(
+      new RecentPages(
+        storage(new Map([['ringleaf.recent', '[1, {"team": "t"}, {"team": "t", "bucket": "b", "key": "k"}]']])),
+      ),
+    ),
+    ['k'],
+  );
+});
+
+test('WN-227 what is deleted is left out, what nobody can say is not', async () => {
+  const row = (key: string, contentType: string) => ({
+    key,
+    contentType,
+    siblings: 1,
+    size: 1,
+    writtenBy: 'ada',
+    writtenAt: '',
+  });
+  const pages: Readonly<Record<string, KeyPage>> = {
+    plan: { keys: [row('plan', 'application/json')] },
+    gone: { keys: [row('gone too', 'text/plain')] },
+    away: { keys: [], partial: [3] },
+  };
+  const keys = async ({ prefix = '' }: Params<'keys'>): Promise<KeyPage> =>
+    pages[prefix] ?? Promise.reject(new Error('nobody answers'));
+  const found = await stillThere(
+    { keys },
+    ['plan', 'gone', 'away', 'silent'].map((key) => ({ bucket: 'notes', key, contentType: 'text/markdown' })),
+  );
+  assert.deepEqual(
+    found.map(({ key, contentType }) => [key, contentType]),
+    [
+      ['plan', 'application/json'],
+      ['away', 'text/markdown'],
+      ['silent', 'text/markdown'],
+    ],
+  );
+});

@@ -1,0 +1,79 @@
+/** One key on one member, with the contract's rule: a write replaces what its context covers. */
+import type { Params, ReadResult, Sibling, WriteResult } from '../../../../../main/contract/index.ts';
+import type { WriteApi } from '../../../../../renderer/features/conflicts/model/saving.ts';
+import { reading, sibling } from './support.ts';
+
+export class FakeApi implements WriteApi {
+  read: ReadResult;
+  /** How the next writes fail before they are applied; `undefined`: that one does not. */
+  failures: ({ readonly code: string; readonly message: string } | undefined)[] = [];
+  /** So many of the next writes are applied, and nobody hears of it. */
+  lost = 0;
+  readonly writes: (Params<'put'> | Params<'delete'>)[] = [];
+  readonly others = new Map<string, Sibling[]>();
+  /** What each context covers. */
+  readonly #covers = new Map<string, readonly string[]>();
+  /** All versions there were, with what their writers had seen. */
+  readonly #versions: { readonly version: Sibling; readonly seen: readonly string[] }[] = [];
+  #counter = 0;
+
+  constructor(siblings: readonly Sibling[], base?: Sibling) {
+    this.read = reading(siblings, base);
+    const before = base === undefined ? [] : [base];
+    this.#versions.push(
+      ...before.map((version) => ({ version, seen: [] })),
+      ...siblings.map((version) => ({ version, seen: before.map(({ dot }) => dot) })),
+    );
+    this.#covers.set(
+      'c0',
+      this.#versions.map(({ version }) => version.dot),
+    );
+  }
+
+  get = (params: Params<'get'>): Promise<ReadResult> =>
+    params.key === 'k' ? Promise.resolve(this.read) : Promise.resolve(reading(this.others.get(params.key) ?? []));
+
+  put = (params: Params<'put'>): Promise<WriteResult> => this.#write(params, params.value, params.contentType);
+  delete = (params: Params<'delete'>): Promise<WriteResult> => this.#write(params, null, 'text/plain');
+
+  /** Somebody else writes with an older context: one more sibling. */
+  intrude(value: string, base?: Sibling): void {
+    const contentType = base?.contentType ?? 'text/plain';
+    const version = sibling(`zoe:${++this.#counter}`, value, { contentType });
+    this.#versions.push({ version, seen: base === undefined ? [] : [base.dot] });
+    this.#settle([...this.read.siblings, version]);
+  }
+
+  values(): (string | null)[] {
+    return this.read.siblings.map(({ value }) => value);
+  }
+
+  #write(params: Params<'put'> | Params<'delete'>, value: string | null, contentType: string): Promise<WriteResult> {
+    this.writes.push(params);
+    const failure = this.failures.shift();
+    if (failure !== undefined) return Promise.reject(Object.assign(new Error(failure.message), { code: failure.code }));
+    const written = sibling(`me:${++this.#counter}`, value, { contentType });
+    if (params.key !== 'k') this.others.set(params.key, [written]);
+    const covered = this.#covers.get(params.context ?? '') ?? [];
+    if (params.key === 'k') {
+      this.#versions.push({ version: written, seen: covered });
+      this.#settle([...this.read.siblings.filter(({ dot }) => !covered.includes(dot)), written]);
+    }
+    const isAlone = params.key === 'k' && this.read.siblings.length === 1;
+    const context = isAlone ? this.read.context : `w${this.#counter}`;
+    this.#covers.set(context, [...covered, written.dot]);
+    if (this.lost-- > 0)
+      return Promise.reject(Object.assign(new Error('Ringleaf has stopped.'), { code: 'ENGINE_UNREACHABLE' }));
+    const siblings = params.key === 'k' ? this.read.siblings.length : 1;
+    return Promise.resolve({ context, acks: 2, needed: 2, copies: [], siblings, hereOnly: params.w === 'any' });
+  }
+
+  #settle(siblings: readonly Sibling[]): void {
+    const context = `r${++this.#counter}`;
+    const now = this.#versions.filter(({ version }) => siblings.includes(version));
+    this.#covers.set(context, [...new Set(now.flatMap(({ version, seen }) => [...seen, version.dot]))]);
+    const common = this.#versions.filter(({ version }) => now.every(({ seen }) => seen.includes(version.dot)));
+    const [base, ...others] = common.filter(({ version }) => !common.some(({ seen }) => seen.includes(version.dot)));
+    this.read = { ...reading(siblings, base?.version), context, ...(others.length > 0 && { baseIsOld: true }) };
+  }
+}

@@ -1,0 +1,133 @@
+/** Who sees what is typed in an open key, and for whom it was out of sight. */
+import '../../svelte-modules.ts';
+import assert from 'node:assert/strict';
+import { test, type TestContext } from 'node:test';
+import type { ApiEvent, TypingWindow } from '../../../../../main/contract/index.ts';
+import { fingerprint } from '../../../../../renderer/client/fingerprint.ts';
+import type { App } from '../../../../../renderer/context/app.svelte.ts';
+import type { Entry } from '../../../../../renderer/features/editor/entry.svelte.ts';
+
+const { ALL_KEYS, LiveTyping } = await import('../../../../../renderer/features/editor/live-typing.svelte.ts');
+
+const COMMON = 'Call Ann\non Monday';
+const NOTHING = { over: [], cursor: null };
+const BEN: TypingWindow = { key: 'k', member: 'ben', window: 'w', unsaved: NOTHING };
+
+/** A window that has `k` open, and what the member tells it. */
+function openNote(context: TestContext, windows: readonly TypingWindow[]) {
+  let last = '';
+  const handlers = { event: (_: ApiEvent): void => undefined, reconnect: (): void => undefined };
+  const app = {
+    client: {
+      sayTyping: ({ unsaved }: { readonly unsaved: TypingWindow['unsaved'] | null }) => {
+        last = JSON.stringify(unsaved);
+        return Promise.resolve(windows);
+      },
+    },
+    status: { memberId: 'anna' },
+    onEvent: (handler: typeof handlers.event) => ((handlers.event = handler), () => undefined),
+    onReconnect: (handler: typeof handlers.reconnect) => ((handlers.reconnect = handler), () => undefined),
+  };
+  const entry = {
+    bucket: 'b',
+    key: 'k',
+    text: COMMON,
+    savedText: COMMON,
+    savingText: null as string | null,
+    current: null,
+    contentType: 'text/markdown',
+    draftRestored: false,
+  };
+  const live = new LiveTyping(app as unknown as App, entry as unknown as Entry);
+  context.after(() => live.close());
+  live.look();
+  const say = (key: string, unsaved: TypingWindow['unsaved'] | null): void =>
+    handlers.event({ type: 'typing', bucket: 'b', key, member: 'ben', window: 'w', unsaved });
+  /** Ben types and saves a word in the line that Anna writes in. */
+  const joined = (): string | undefined => {
+    const { savedText } = entry;
+    const end = savedText.length;
+    if (live.hasOthers)
+      say('k', {
+        over: [{ saved: fingerprint(savedText), splices: [{ from: end, to: end, insert: ' evening' }] }],
+        cursor: null,
+      });
+    return live.woven('ben', savedText, entry.text, `${savedText} evening`);
+  };
+  const reconnect = async (): Promise<void> => {
+    handlers.reconnect();
+    await new Promise(setImmediate);
+  };
+  const save = (): void => {
+    entry.savingText = entry.text;
+    live.look();
+    [entry.savedText, entry.savingText] = [entry.text, null];
+    live.look();
+  };
+  return { entry, live, say, joined, reconnect, save, told: () => last };
+}
+
+test('LV-43 what was typed while cut off is never joined by letters', async (context) => {
+  const { entry, live, joined, reconnect, save } = openNote(context, [BEN]);
+  await reconnect();
+  entry.text = `${COMMON} morning`;
+  live.look();
+  assert.notEqual(joined(), undefined, 'both see each other');
+  await reconnect();
+  assert.equal(joined(), undefined);
+  entry.text += ' at nine';
+  live.look();
+  assert.equal(joined(), undefined, 'it is not saved yet');
+  save();
+  entry.text += ', or ten';
+  live.look();
+  assert.notEqual(joined(), undefined, 'both see each other again');
+  entry.draftRestored = true;
+  assert.equal(joined(), undefined, 'a draft of an earlier day');
+});
+
+test('LV-43 who comes back is a stranger to what was typed meanwhile', (context) => {
+  const { entry, live, say, joined } = openNote(context, []);
+  say('k', NOTHING);
+  entry.text = `${COMMON} morning`;
+  live.look();
+  assert.notEqual(joined(), undefined);
+  say('k', null);
+  say('k', NOTHING);
+  assert.equal(joined(), undefined);
+});
+
+test('LV-43 what a phone saves beside an open window is nobody’s typing', (context) => {
+  const { entry, live, say, joined } = openNote(context, []);
+  say('k', NOTHING);
+  entry.text = `${COMMON} morning`;
+  live.look();
+  assert.equal(
+    live.woven('ben', COMMON, entry.text, `${COMMON} evening`),
+    undefined,
+    'the window of Ben has shown nothing of it',
+  );
+  assert.notEqual(joined(), undefined);
+});
+
+test('LV-43 what is being saved is told at once', (context) => {
+  const { entry, live, say, told } = openNote(context, []);
+  say('k', NOTHING);
+  for (const letters of [' m', ' mo']) {
+    entry.text = COMMON + letters;
+    live.look();
+  }
+  entry.savingText = entry.text;
+  live.look();
+  assert.ok(told().includes(' mo'), told());
+});
+
+test('LV-47 a table that leaves a cell still hears of the record', (context) => {
+  const { live, say } = openNote(context, []);
+  say(ALL_KEYS, NOTHING);
+  say('k', NOTHING);
+  say('k', null);
+  assert.equal(live.hasOthers, true);
+  say(ALL_KEYS, null);
+  assert.equal(live.hasOthers, false);
+});

@@ -1,0 +1,78 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { pageDecorations } from '../../../../../renderer/features/notes/marks.ts';
+import { noteState } from './notes.ts';
+
+/** The words that are read: what is hidden is left out, what is drawn instead is `▢`. */
+function read(marked: string, hasFocus = true): string {
+  const state = noteState(marked);
+  let [text, at] = ['', 0];
+  pageDecorations({ state, from: 0, to: state.doc.length, hasFocus, picture: () => null }).between(
+    0,
+    state.doc.length,
+    (from, to, { spec }) => {
+      const isReplaced = from < to && spec.class === undefined;
+      if (!isReplaced || from < at) return;
+      text += state.sliceDoc(at, from) + (spec.widget === undefined ? '' : '▢');
+      at = to;
+    },
+  );
+  return text + state.sliceDoc(at);
+}
+
+function classes(marked: string): readonly string[] {
+  const state = noteState(marked);
+  const found: string[] = [];
+  pageDecorations({ state, from: 0, to: state.doc.length, hasFocus: false, picture: () => null }).between(
+    0,
+    state.doc.length,
+    (from, to, { spec }) => {
+      if (from === to && typeof spec.class === 'string') found.push(`${state.doc.lineAt(from).number}: ${spec.class}`);
+    },
+  );
+  return found;
+}
+
+test('NT-2 marks are hidden, but for those that one writes in', () => {
+  const note = '# One **two** [three](four.md) `five` \\*\n- [x] six\n> seven';
+  assert.equal(read(note, false), 'One two three five *\n▢six\nseven');
+  assert.equal(read(note.replace('two', 'tw|o')), 'One **two** three five *\n▢six\nseven');
+  assert.equal(read(`|${note}`), '# One two three five *\n▢six\nseven');
+  assert.equal(
+    read(note.replace('One', '|One').replace('six', 'six|')),
+    'One two three five *\n▢six\nseven',
+    'who selects does not write',
+  );
+});
+
+test('NT-2 the address of a picture is hidden from who writes beside it', () => {
+  assert.equal(read('![a](b.png)|'), '▢');
+  assert.equal(read('![a](b|.png)'), '![a](b.png)');
+});
+
+test('NT-2 a dash that is just typed below words makes no heading', () => {
+  assert.deepEqual(classes('Present\n-|'), []);
+  assert.deepEqual(classes('Present|\n---'), ['1: note-h note-h2', '2: note-underline']);
+});
+
+test('NT-2 text that looks like a mark stays text', () => {
+  for (const text of ['#', '#tag', 'a * b * c', '[sic]', '24. December', '2 < 3 > 1', '    # code']) {
+    if (text !== '24. December') assert.equal(read(text, false), text);
+  }
+  assert.equal(read('24. December', false), '24. December', 'the number of a list is read too');
+  assert.equal(read('---\ntags: [a]\n---\n\n**b**', false), '---\ntags: [a]\n---\n\nb');
+});
+
+test('NT-2 each line looks like what it is', () => {
+  assert.deepEqual(classes('## A\n- b\n  - c\n    d\n> e\n\n```js\nf\n```\n\n***'), [
+    '1: note-h note-h2',
+    '2: note-item note-depth1',
+    '3: note-item note-depth2',
+    '4: note-in-item note-depth2',
+    '5: note-quote',
+    '7: note-code note-first',
+    '8: note-code',
+    '9: note-code note-last',
+    '11: note-rule',
+  ]);
+});

@@ -1,0 +1,43 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { piecesOf, type Piece } from '../../../../../renderer/features/notes/pieces.ts';
+
+/** As `<tag>…</tag>`, to be compared. */
+function written(pieces: readonly (Piece | string)[]): string {
+  return pieces
+    .map((piece) =>
+      typeof piece === 'string'
+        ? piece
+        : `<${piece.tag}${piece.isDone === undefined ? '' : ` ${piece.isDone ? '☑' : '☐'}`}>${written(piece.in)}</${piece.tag}>`,
+    )
+    .join('');
+}
+
+test('NT-8 paper has what the page shows, without its marks', () => {
+  const note =
+    '---\na: b\n---\n## Rounds ##\nMon *and* `Tue`\nWed\n\n- [x] one\n  two\n  1. three\n\n> four\n> five\n\n```js\nsix\nseven\n```\n\n| a | b |\n| - | - |\n| **c** | d\\|e |\n';
+  assert.equal(
+    written(piecesOf(note)),
+    '<pre>---\na: b\n---\n</pre><h2>Rounds</h2><p>Mon <em>and</em> <code>Tue</code>\nWed</p><ul><li ☑>one\ntwo<ol><li>three</li></ol></li></ul><blockquote><p>four\nfive</p></blockquote><pre>six\nseven</pre><table><tr><th>a</th><th>b</th></tr><tr><td><strong>c</strong></td><td>d|e</td></tr></table>',
+  );
+  assert.equal(
+    written(piecesOf('[a *b*](c.md) [[d/e]] ![f](g.png) ![[h.png]] \\* <b>i</b> <br>j')),
+    '<p><a>a <em>b</em></a> <a>e</a> <img>f</img> <img></img> * <b>i</b> \nj</p>',
+  );
+});
+
+test('NT-8 no word of a note is missing on paper', () => {
+  const root = new URL('../../../../../', import.meta.url);
+  for (const name of ['README.md', 'CONTRIBUTING.md', 'docs/reference/http.md', 'docs/limits.md']) {
+    const text = readFileSync(new URL(name, root), 'utf8');
+    const wordsIn = (of: string): ReadonlySet<string> => new Set(of.match(/[\p{L}\p{N}]{2,}/gu));
+    const shown = wordsIn(written(piecesOf(text)));
+    const addresses = wordsIn([...text.matchAll(/\]\([^)]*\)|^```\w+/gm)].join(' '));
+    assert.deepEqual(
+      [...wordsIn(text)].filter((word) => !shown.has(word) && !addresses.has(word)),
+      [],
+      name,
+    );
+  }
+});

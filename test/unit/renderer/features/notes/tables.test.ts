@@ -1,0 +1,16 @@
+/** Which tables of a note are drawn as such. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { EditorView } from '@codemirror/view';
+import { tables } from '../../../../../renderer/features/notes/tables.ts';
+import { noteState, parsed } from './notes.ts';
+
+test('NT-7 a table that an undo takes away is not drawn on', () => {
+  const parts = { link: () => undefined, picture: () => null };
+  const drawn = (state: ReturnType<typeof noteState>): number =>
+    state.facet(EditorView.decorations).reduce((sum, set) => sum + (typeof set === 'function' ? 0 : set.size), 0);
+  const empty = noteState('Words\n|', tables(parts));
+  const table = parsed(empty.update({ changes: { from: 6, insert: '| a | b |\n| --- | --- |\n| 1 | 2 |' } }).state);
+  assert.equal(drawn(table), 1);
+  assert.equal(drawn(table.update({ changes: { from: 6, to: table.doc.length } }).state), 0);
+});

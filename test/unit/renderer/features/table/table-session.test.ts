@@ -1,0 +1,287 @@
+/** Tables that somebody leaves while something in them is not saved. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Params } from '../../../../../main/contract/index.ts';
+import type { App } from '../../../../../renderer/context/app.svelte.ts';
+import type { OpenText } from '../../../../../renderer/context/moves.svelte.ts';
+import { soon } from '../../../../cluster/member-harness.ts';
+import { openTable } from './open-table.ts';
+
+const { CellEditing } = await import('../../../../../renderer/features/table/cell-editing.svelte.ts');
+const { leftTables, TableSession } = await import('../../../../../renderer/features/table/table-session.svelte.ts');
+
+/** A window over these records, on a device where Ringleaf has stopped. */
+async function stopped(records: Parameters<typeof openTable>[0]) {
+  const { ports, rows, values, table, changeElsewhere } = await openTable(records);
+  table.close();
+  const device = { isGone: true, comeBack: () => undefined as void };
+  const backs = new Set<() => void>();
+  device.comeBack = () => {
+    device.isGone = false;
+    for (const back of backs) back();
+  };
+  const get = (name: Params<'get'>) =>
+    device.isGone ? Promise.reject(new Error('Ringleaf has stopped.')) : ports.read(name);
+  const onReconnect = (back: () => void) => (backs.add(back), () => backs.delete(back));
+  const app = {
+    client: { rows, get, put: ports.put },
+    copiesByDefault: 1,
+    moves: { hold: () => () => undefined },
+    onEvent: () => () => undefined,
+    onReconnect,
+  } as unknown as App;
+  const told: string[] = [];
+  const kept = new Map<string, string>();
+  const room = { chars: Infinity };
+  const localStorage = {
+    get length() {
+      return kept.size;
+    },
+    key: (index: number) => [...kept.keys()][index] ?? null,
+    getItem: (name: string) => kept.get(name) ?? null,
+    setItem: (name: string, value: string) => {
+      if (value.length > room.chars) throw new Error('There is no room.');
+      kept.set(name, value);
+    },
+    removeItem: (name: string) => void kept.delete(name),
+  };
+  const held: { readonly name: string }[] = [];
+  const locks = {
+    request: (name: string) => (held.push({ name }), Promise.resolve()),
+    query: () => Promise.resolve({ held }),
+  };
+  const page = Object.assign(new EventTarget(), { localStorage, navigator: { locks } });
+  const open = (window = app) =>
+    TableSession.open(window, 'b', {
+      look: {},
+      tell: (words) => told.push(words),
+      tellLater: ({ text }) => told.push(text),
+      page: page,
+    });
+  /** The browser ends whatever the page was about. */
+  const closeWindow = (): void => {
+    page.dispatchEvent(new Event('pagehide'));
+    backs.clear();
+    held.length = 0;
+  };
+  const begin = async () => {
+    const session = open();
+    await soon(async () => assert.equal(session.table.loading, false));
+    return session;
+  };
+  return { app, device, backs, told, values, open, begin, kept, room, closeWindow, changeElsewhere };
+}
+
+test('TB-6 unsaved cells are there again when one comes back', async () => {
+  const { app, device, backs, told, values, open, begin } = await stopped({ a: { place: 'B12' } });
+  const first = await begin();
+  first.mark.set(0, 1);
+  first.editing.begin('Attic');
+  first.leave(app);
+  await soon(async () => assert.deepEqual(told, ['Not saved yet in b: 1 change. Ringleaf has stopped.']));
+  const again = open();
+  assert.deepEqual([again.table.shown[0]?.fields.get('place')?.text, again.editing.failed], ['Attic', 1]);
+  again.leave(app);
+  device.comeBack();
+  await soon(async () => assert.deepEqual([values(), leftTables(app).size, backs.size], [[{ place: 'Attic' }], 0, 0]));
+});
+
+test('TB-6 a table with all saved ends with its screen', async () => {
+  const { app, backs, begin } = await stopped({ a: { place: 'B12' } });
+  const first = await begin();
+  first.leave(app);
+  await soon(async () => assert.deepEqual([leftTables(app).size, backs.size], [0, 0]));
+  const second = await begin();
+  assert.notEqual(second, first);
+  second.leave(app);
+});
+
+test('TB-6 unsaved cells outlive their window', async () => {
+  const { app, device, told, values, open, begin, kept, closeWindow } = await stopped({
+    a: { place: 'B12', n: 1 },
+    b: { place: 'C3', n: 2 },
+  });
+  const first = await begin();
+  first.mark.set(0, 1);
+  first.mark.set(1, 1, true);
+  first.editing.begin('Attic');
+  await first.editing.commitToAll();
+  await soon(async () => assert.equal(kept.size, 1));
+  const beside = open({ ...app } as App);
+  await soon(async () => assert.equal(beside.table.loading, false));
+  first.mark.set(0, 2);
+  first.editing.begin('7');
+  closeWindow();
+  assert.equal(beside.editing.failed, 0, 'a window that lives saves what it owes');
+  const later = { ...app } as App;
+  const again = open(later);
+  await soon(async () =>
+    assert.deepEqual(
+      [
+        again.editing.failed,
+        again.table.shown.map(({ fields }) => [fields.get('place')?.text, fields.get('n')?.written]),
+      ],
+      [
+        3,
+        [
+          ['Attic', '7'],
+          ['Attic', '2'],
+        ],
+      ],
+    ),
+  );
+  device.comeBack();
+  await soon(async () =>
+    assert.deepEqual(
+      [values(), kept.size],
+      [
+        [
+          { place: 'Attic', n: 7 },
+          { place: 'Attic', n: 2 },
+        ],
+        0,
+      ],
+    ),
+  );
+  again.leave(later);
+  await soon(async () => assert.deepEqual([leftTables(later).size, told], [0, []]));
+});
+
+test('TB-6 unsaved cells stay where more of them have no room', async () => {
+  const { app, open, begin, kept, room, closeWindow } = await stopped({ a: { place: 'B12', n: 1 } });
+  const first = await begin();
+  first.mark.set(0, 1);
+  first.editing.begin('Attic');
+  first.editing.commit();
+  await soon(async () => assert.equal(kept.size, 1));
+  closeWindow();
+  const again = open({ ...app } as App);
+  await soon(async () => assert.equal(again.editing.failed, 1));
+  room.chars = 300;
+  again.mark.set(0, 1);
+  again.editing.begin('Cellar '.repeat(50));
+  closeWindow();
+  assert.match([...kept.values()].join(), /Attic/);
+});
+
+test('TB-6 cells of a closed window leave what others wrote since', async () => {
+  const { app, device, told, values, open, begin, closeWindow, changeElsewhere } = await stopped({
+    a: { place: 'B12', n: 1 },
+    b: { place: 'C3', n: 2 },
+  });
+  const first = await begin();
+  first.mark.set(0, 1);
+  first.mark.set(1, 1, true);
+  await first.editing.clear();
+  closeWindow();
+  await changeElsewhere('b', { place: 'theirs' });
+  device.isGone = false;
+  const later = { ...app } as App;
+  const again = open(later);
+  await soon(async () =>
+    assert.deepEqual(
+      [values(), told],
+      [
+        [
+          { place: '', n: 1 },
+          { place: 'theirs', n: 2 },
+        ],
+        ['A change that was not saved last time is now. 1 cell stays, changed by others since: b.'],
+      ],
+    ),
+  );
+  again.leave(later);
+  await soon(async () => assert.equal(leftTables(later).size, 0));
+});
+
+test('TB-12 cells that are saved later name those that others have changed', async () => {
+  for (const isClosed of [false, true]) {
+    const { app, device, told, values, open, begin, closeWindow, changeElsewhere } = await stopped({
+      a: { place: 'B12' },
+      b: { place: 'C3' },
+    });
+    const first = await begin();
+    first.mark.set(0, 1);
+    first.mark.set(1, 1, true);
+    await first.editing.clear();
+    for (const key of ['a', 'b']) await changeElsewhere(key, { place: 'theirs' });
+    if (isClosed) closeWindow();
+    device.comeBack();
+    const later = isClosed ? ({ ...app } as App) : app;
+    const session = isClosed ? open(later) : first;
+    await soon(async () =>
+      assert.deepEqual(
+        [told, values()],
+        [['2 cells stay, changed by others since: a, b.'], [{ place: 'theirs' }, { place: 'theirs' }]],
+      ),
+    );
+    session.leave(later);
+    await soon(async () => assert.equal(leftTables(later).size, 0));
+  }
+});
+
+test('TB-6 what is no value yet stands in its cell again in the next window', async () => {
+  const { app, device, told, values, open, begin, kept, closeWindow } = await stopped({
+    a: { bought: '2026-03-02' },
+    b: { bought: '2026-03-03' },
+  });
+  const first = await begin();
+  device.isGone = false;
+  first.mark.set(1, 1);
+  first.editing.begin('1.12.2026');
+  closeWindow();
+  const later = { ...app } as App;
+  const again = open(later);
+  await soon(async () => assert.equal(again.editing.typed, '1.12.2026'));
+  assert.deepEqual([again.mark.index, again.editing.fault === null, told], [1, false, []]);
+  again.editing.typed = '2026-12-01';
+  again.leave(later);
+  await soon(async () =>
+    assert.deepEqual(
+      [values(), leftTables(later).size, kept.size],
+      [[{ bought: '2026-03-02' }, { bought: '2026-12-01' }], 0, 0],
+    ),
+  );
+});
+
+test('TB-6 what is no value yet is told where its cell is gone', async () => {
+  const { app, told, open, begin, closeWindow } = await stopped({
+    a: { bought: '2026-03-02' },
+    b: { bought: '2026-03-03' },
+  });
+  const first = await begin();
+  first.mark.set(1, 1);
+  first.editing.begin('1.12.2026');
+  closeWindow();
+  const later = {
+    ...app,
+    client: {
+      ...app.client,
+      rows: async (params: Params<'rows'>) => ({ ...(await app.client.rows(params)), rows: [] }),
+    },
+  } as unknown as App;
+  const again = open(later);
+  await soon(async () =>
+    assert.deepEqual(told, ['“1.12.2026” was typed last time for bought of b, and is not saved.']),
+  );
+  again.leave(later);
+});
+
+test('WN-163 a cell is saved before its record moves or is deleted', async () => {
+  const { table, mark, ports, values } = await openTable({ a: { place: 'B12' } });
+  const answer = Promise.withResolvers<undefined>();
+  const texts = new Set<OpenText>();
+  const editing = new CellEditing(table, mark, {
+    ...ports,
+    put: (params) => answer.promise.then(() => ports.put(params)),
+    hold: (text) => (texts.add(text), () => texts.delete(text)),
+  });
+  mark.set(0, 1);
+  editing.begin('Attic');
+  editing.commit();
+  const [text] = texts;
+  assert.deepEqual([text?.bucket, text?.key, values()], ['b', 'a', [{ place: 'B12' }]]);
+  answer.resolve(undefined);
+  assert.equal(await text?.settle(), true);
+  assert.deepEqual([texts.size, values()], [0, [{ place: 'Attic' }]]);
+});
