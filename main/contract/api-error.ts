@@ -1,16 +1,20 @@
 /** Failures as clients see them: a stable code, a sentence, an HTTP status. Never a stack trace. */
 import type { ApiErrorBody, ErrorCode } from './index.ts';
+import type { Phrase } from './phrase.ts';
 
-type Facts = Omit<ApiErrorBody, 'code' | 'message'>;
+type Facts = Omit<ApiErrorBody, 'code' | 'message' | 'phrase'>;
 
 /** An expected failure of a call. */
 export class ApiError extends Error {
   override readonly name = 'ApiError';
   readonly code: ErrorCode;
   readonly facts: Facts;
+  /** Lets the window show the message in its own language. HTTP answers omit it. */
+  readonly phrase: Phrase | undefined;
 
-  constructor(code: ErrorCode, message: string, facts: Facts = {}) {
-    super(message);
+  constructor(code: ErrorCode, message: string | Phrase, facts: Facts = {}) {
+    super(typeof message === 'string' ? message : message.text);
+    this.phrase = typeof message === 'string' ? undefined : message;
     this.code = code;
     this.facts = facts;
   }

@@ -1,4 +1,5 @@
 /** Why a call was not carried out, in codes that stay. */
+import type { Phrase } from './phrase.ts';
 
 export type ErrorCode =
   | 'BAD_REQUEST'
@@ -30,6 +31,8 @@ export type ErrorCode =
 export interface ApiErrorBody {
   readonly code: ErrorCode;
   readonly message: string;
+  /** The message for translation. Only the window's socket carries it. */
+  readonly phrase?: Phrase;
   /** `QUORUM_UNREACHABLE`: what was asked for, what answered, what is on disk somewhere. */
   readonly needed?: number;
   readonly acks?: number;

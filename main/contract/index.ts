@@ -33,6 +33,7 @@ export type { AskedNeighbour, AskingDevice, DoorInfo, NeighbourInfo, NeighboursI
 export type { NewPhone, PhoneInfo, Phones } from './phones.ts';
 export type { RestoredKey, RestorePart, RestoreReport, UndoneApart } from './restore-report.ts';
 export type { RecordPage, RecordRow } from './record-page.ts';
+export type { Phrase } from './phrase.ts';
 export type { SearchHit, SearchPage } from './search.ts';
 export type { Summary } from './summary.ts';
 export type { LeaveResult, MembershipInfo, MemberStatus, RemovedBy } from './membership-status.ts';

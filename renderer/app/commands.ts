@@ -2,11 +2,10 @@
 import { TEMPLATES } from '../features/forms/templates.ts';
 import type { App } from '../context/app.svelte.ts';
 import { isCommandOnPhone } from '../context/on-phone.ts';
-import { ALL_SCREENS, routeTo } from '../context/screens.ts';
+import { ALL_SCREENS, routeTo, bucketIn } from '../context/screens.ts';
 import type { Thing } from '../../main/shared/content-type.ts';
 import type { ThemeChoice } from '../ui/theme.svelte.ts';
 import { visible } from '../../main/shared/visible.ts';
-import { bucketIn } from '../context/app.svelte.ts';
 import type { LettingIn } from '../features/team/pairing-host.svelte.ts';
 
 export interface Command {

@@ -22,7 +22,7 @@ import { Moves } from './moves.svelte.ts';
 import { notify } from '../ui/notices.ts';
 import { oneAtATime } from '../ui/one-at-a-time.ts';
 import { Overlays } from './overlays.svelte.ts';
-import { WentBack } from './restore/last-restore.svelte.ts';
+import { WentBack } from './restores.svelte.ts';
 import { KeyRenewal } from '../client/phone-code.ts';
 import { ReadAhead } from '../client/read-ahead.ts';
 import { RecentPages } from './recent-pages.ts';
@@ -303,9 +303,4 @@ export class App {
       this.troubles = { ...this.troubles, [what]: isTrouble ? messageOf(error) : undefined };
     }
   }
-}
-
-/** The bucket that one looks at; empty elsewhere. */
-export function bucketIn({ router: { route }, buckets }: Pick<App, 'router' | 'buckets'>): string {
-  return route.screen === 'keys' || route.screen === 'trash' ? (route.bucket ?? buckets?.[0] ?? '') : '';
 }

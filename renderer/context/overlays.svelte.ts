@@ -1,6 +1,6 @@
 /** The dialogs that can be opened from anywhere: at most one at a time. */
 import type { KeyName, SetAsideStore } from '../../main/contract/index.ts';
-import type { GoingBack } from './restore/restore.svelte.ts';
+import type { Restore } from './restores.svelte.ts';
 
 export type Overlay =
   | 'palette'
@@ -46,7 +46,7 @@ export class Overlays {
   back = $state.raw<{
     readonly bucket: string;
     readonly keys: readonly string[] | null;
-    readonly gone?: GoingBack;
+    readonly gone?: Restore;
   } | null>(null);
   /** What an import is to look through at once, instead of a file. */
   setAside = $state.raw<SetAsideStore | null>(null);
@@ -98,13 +98,13 @@ export class Overlays {
   }
 
   /** Asks whether what went back to a time is to be as before again. */
-  showGone(gone: GoingBack): void {
+  showGone(gone: Restore): void {
     this.showBack(gone.bucket, gone.keys);
     if (this.back !== null) this.back = { ...this.back, gone };
   }
 
   /** Takes a spreadsheet out again. */
-  undoImport(gone: GoingBack): void {
+  undoImport(gone: Restore): void {
     this.showGone(gone);
     if (this.back?.gone === gone) void gone.undo();
   }

@@ -72,3 +72,14 @@ export function routeTo(screen: Screen, bucket = '', key = ''): Route | null {
   const names = READ[SCREENS[screen].takes](bucket.normalize('NFC'), key.normalize('NFC'));
   return names === null ? null : ({ screen, ...names } as Route);
 }
+
+/** The bucket that one looks at; empty elsewhere. */
+export function bucketIn({
+  router: { route },
+  buckets,
+}: {
+  readonly router: { readonly route: Route };
+  readonly buckets: readonly string[] | null;
+}): string {
+  return route.screen === 'keys' || route.screen === 'trash' ? (route.bucket ?? buckets?.[0] ?? '') : '';
+}

@@ -65,7 +65,8 @@ export function openSession(
       answer({ id, result: await dispatch.call(call, params) });
     } catch (error) {
       if (!(error instanceof ApiError)) onUnexpected(error);
-      answer({ id, error: errorBody(error) });
+      const phrase = error instanceof ApiError ? error.phrase : undefined;
+      answer({ id, error: { ...errorBody(error), ...(phrase && { phrase }) } });
     } finally {
       inFlight -= 1;
     }

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** What somebody changed in a record, a line each: from what to what. */
-  import { valueWords } from '../../context/restore/change-words.ts';
+  import { valueWords } from './change-words.ts';
   import type { RecordSave } from './record-saves.ts';
   import { visible, visibleText } from '../../../main/shared/visible.ts';
 

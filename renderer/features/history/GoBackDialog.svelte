@@ -6,25 +6,26 @@
   import Field from '../../ui/Field.svelte';
   import Progress from '../../ui/Progress.svelte';
   import { momentWithin, momentWords, wholeMoment } from '../../client/timestamps.ts';
-  import { readMoment } from '../../context/restore/read-moment.ts';
+  import { readMoment } from './read-moment.ts';
   import { compareNames } from '../../ui/name-order.ts';
   import { visible, visibleText } from '../../../main/shared/visible.ts';
   import { writerShort } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { GoingBack, type BackPhase } from '../../context/restore/restore.svelte.ts';
+  import { GoingBack, type BackPhase } from './restore.svelte.ts';
   import { besideWords } from '../../client/missed-words.ts';
+  import type { Restore } from '../../context/restores.svelte.ts';
 
   interface Props {
     bucket: string;
     /** `null`: the whole folder. */
     keys: readonly string[] | null;
     /** It went back already, and may be taken back. */
-    gone?: GoingBack;
+    gone?: Restore;
   }
   let { bucket, keys, gone }: Props = $props();
 
   const app = getApp();
-  const back = untrack(() => gone ?? new GoingBack(app.client, bucket, keys));
+  const back = untrack(() => (gone instanceof GoingBack ? gone : new GoingBack(app.client, bucket, keys)));
   const SHOWN_STEP = 6;
   const HOUR_MS = 3_600_000;
   const AGO: readonly (readonly [string, number])[] = [

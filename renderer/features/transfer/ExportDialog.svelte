@@ -9,11 +9,12 @@
   import { sizeWords } from '../../ui/size.ts';
   import Spinner from '../../ui/Spinner.svelte';
   import { visible } from '../../../main/shared/visible.ts';
-  import { getApp, bucketIn } from '../../context/app.svelte.ts';
+  import { getApp } from '../../context/app.svelte.ts';
   import { notify } from '../../ui/notices.ts';
   import { FileExport, type ExportStage } from './file-export.svelte.ts';
   import { missedWords } from '../../client/missed-words.ts';
   import TroubleCard from './TroubleCard.svelte';
+  import { bucketIn } from '../../context/screens.ts';
 
   const app = getApp();
   const bucket = bucketIn(app);

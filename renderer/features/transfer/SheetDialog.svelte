@@ -11,7 +11,7 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { notify } from '../../ui/notices.ts';
-  import { GoingBack } from '../../context/restore/restore.svelte.ts';
+  import { GoingBack } from '../history/restore.svelte.ts';
   import { SheetImport, type SheetStage } from './sheet-import.svelte.ts';
   import { keepLook } from '../table/folder-memory.ts';
   import SheetColumns from './SheetColumns.svelte';

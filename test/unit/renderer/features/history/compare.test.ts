@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { valueWords } from '../../../../../renderer/context/restore/change-words.ts';
+import { valueWords } from '../../../../../renderer/features/history/change-words.ts';
 import { compare } from '../../../../../renderer/features/history/compare.ts';
 import { fieldDiff, FIELDS_MAX } from '../../../../../renderer/features/history/field-diff.ts';
 import { recordSaves } from '../../../../../renderer/features/history/record-saves.ts';

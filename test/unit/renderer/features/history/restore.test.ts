@@ -5,15 +5,15 @@ import { test } from 'node:test';
 import type { Params, RestoredKey, RestorePart } from '../../../../../main/contract/index.ts';
 import { sibling } from '../conflicts/support.ts';
 import { dateWriting } from '../../../../../renderer/ui/english-dates.ts';
-import { changeWords } from '../../../../../renderer/context/restore/change-words.ts';
-import { manyChanged, momentBefore } from '../../../../../renderer/context/restore/many-changed.ts';
+import { changeWords } from '../../../../../renderer/features/history/change-words.ts';
+import { manyChanged, momentBefore } from '../../../../../renderer/features/history/many-changed.ts';
 import { momentFormats, momentWords } from '../../../../../renderer/client/timestamps.ts';
-import { readMoment } from '../../../../../renderer/context/restore/read-moment.ts';
+import { readMoment } from '../../../../../renderer/features/history/read-moment.ts';
 
 const READ = { context: 'c', replies: [], needed: 1, acks: 1 } as const;
-const { GoingBack } = await import('../../../../../renderer/context/restore/restore.svelte.ts');
+const { GoingBack } = await import('../../../../../renderer/features/history/restore.svelte.ts');
 const { CallError } = await import('../../../../../renderer/client/client.ts');
-const { WentBack } = await import('../../../../../renderer/context/restore/last-restore.svelte.ts');
+const { WentBack } = await import('../../../../../renderer/context/restores.svelte.ts');
 
 const NOW = new Date(2026, 11, 21, 9, 30).getTime();
 const KEYS = Array.from({ length: 120 }, (_, at) => `k${String(at).padStart(3, '0')}`);

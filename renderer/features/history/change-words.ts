@@ -1,7 +1,7 @@
 /** What going back makes of one record, in a few words: "room: Store → A2 · owner: empty → Ben". */
 import type { Sibling } from '../../../main/contract/index.ts';
 import { isArray, member, type Json } from '../../../main/shared/merge/json-value.ts';
-import { compare } from '../../features/history/compare.ts';
+import { compare } from './compare.ts';
 
 const FIELDS_MAX = 3;
 const CHARS_MAX = 40;
