@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import Kbd from '../../ui/Kbd.svelte';
-  import type { CellEditing } from './cell-editing.svelte.ts';
+  import type { CellEditing } from './saving/cell-editing.svelte.ts';
   import { pasteOwnCells } from '../../ui/block.ts';
 
   interface Props {

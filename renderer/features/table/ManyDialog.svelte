@@ -6,8 +6,8 @@
   import Field from '../../ui/Field.svelte';
   import Progress from '../../ui/Progress.svelte';
   import { visible, visibleText } from '../../../main/shared/visible.ts';
-  import type { CellEditing, Told } from './cell-editing.svelte.ts';
-  import type { CellStep, StepPhase } from './cell-step.svelte.ts';
+  import type { CellEditing, Told } from './saving/cell-editing.svelte.ts';
+  import type { CellStep, StepPhase } from './saving/cell-step.svelte.ts';
   import type { RecordTable } from './record-table.svelte.ts';
   import { kindIn } from './columns.ts';
   import { changesOf, sharedValue, type CellAim } from './many-cells.ts';

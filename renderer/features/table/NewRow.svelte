@@ -2,7 +2,7 @@
   /** Below the last record, as in a spreadsheet, the next one is begun by its name. */
   import Button from '../../ui/Button.svelte';
   import { visible } from '../../../main/shared/visible.ts';
-  import { NewRowState } from './new-row.svelte.ts';
+  import { NewRowState } from './saving/new-row.svelte.ts';
   import { blockIn } from '../../ui/block.ts';
 
   interface Props {

@@ -8,9 +8,9 @@
   import { visible } from '../../../main/shared/visible.ts';
   import type { ChosenRecords } from './chosen-records.svelte.ts';
   import type { FolderView } from './folder-view.svelte.ts';
-  import { cellsBeyond } from './new-record.ts';
-  import type { TableSession } from './table-session.svelte.ts';
-  import type { TableTyping } from './table-typing.svelte.ts';
+  import { cellsBeyond } from './saving/new-record.ts';
+  import type { TableSession } from './saving/table-session.svelte.ts';
+  import type { TableTyping } from './saving/table-typing.svelte.ts';
   import { asRecords, valuesFrom } from './pasted-values.ts';
   import type { TableRow } from './rows.ts';
   import KeyMenu, { type MenuItem } from '../folders/KeyMenu.svelte';

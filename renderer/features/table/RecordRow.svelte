@@ -6,7 +6,7 @@
   import PeopleHere from '../../ui/PeopleHere.svelte';
   import { inkOf } from '../../ui/hue.ts';
   import type { FormMarks } from '../text/form-marks.ts';
-  import type { CellEditing } from './cell-editing.svelte.ts';
+  import type { CellEditing } from './saving/cell-editing.svelte.ts';
   import type { Column } from './columns.ts';
   import { cellWords, type TableRow } from './rows.ts';
   import CellEditor from './CellEditor.svelte';

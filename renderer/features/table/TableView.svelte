@@ -12,8 +12,8 @@
   import type { FolderView } from './folder-view.svelte.ts';
   import { notify } from '../../ui/notices.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
-  import { TableSession } from './table-session.svelte.ts';
-  import { TableTyping } from './table-typing.svelte.ts';
+  import { TableSession } from './saving/table-session.svelte.ts';
+  import { TableTyping } from './saving/table-typing.svelte.ts';
   import { NAME_COLUMN } from './rows.ts';
   import RemoveFolder from '../folders/RemoveFolder.svelte';
   import Unanswered from '../../context/Unanswered.svelte';

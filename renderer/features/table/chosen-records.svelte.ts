@@ -7,12 +7,12 @@ import { changesOf, type CellAim } from './many-cells.ts';
 import { numberShown, valuesFrom } from './pasted-values.ts';
 import { NAME_COLUMN, type TableRow } from './rows.ts';
 import type { App } from '../../context/app.svelte.ts';
-import type { Told } from './cell-editing.svelte.ts';
+import type { Told } from './saving/cell-editing.svelte.ts';
 import type { Deletion } from '../history/deletion.svelte.ts';
-import { addRecords, BegunRecords, type NewRecordPorts } from './new-record.ts';
+import { addRecords, BegunRecords, type NewRecordPorts } from './saving/new-record.ts';
 import { notify } from '../../ui/notices.ts';
 import { readKey } from '../../client/reading.ts';
-import type { TableSession } from './table-session.svelte.ts';
+import type { TableSession } from './saving/table-session.svelte.ts';
 
 /** Many cells that are about to change. */
 interface Asked {

@@ -7,9 +7,9 @@ import { CallError } from '../../../../../renderer/client/client.ts';
 import { asRecords, numberShown, valuesFrom } from '../../../../../renderer/features/table/pasted-values.ts';
 import { rowOf } from '../../../../../renderer/features/table/rows.ts';
 import { soon } from '../../../../cluster/member-harness.ts';
-import { openTable } from './open-table.ts';
+import { openTable } from './saving/open-table.ts';
 
-const { CellEditing } = await import('../../../../../renderer/features/table/cell-editing.svelte.ts');
+const { CellEditing } = await import('../../../../../renderer/features/table/saving/cell-editing.svelte.ts');
 const { watch } = await import('../../effects.svelte.ts');
 
 const THREE = { a: { place: 'B12', n: 1 }, b: { place: 'C3', n: 2 }, c: { place: 'C3', n: 3 } };

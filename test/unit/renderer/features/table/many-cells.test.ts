@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { readBlock, writeBlock } from '../../../../../renderer/ui/block.ts';
 import { changesOf, sharedValue } from '../../../../../renderer/features/table/many-cells.ts';
 import { rowOf, type TableRow } from '../../../../../renderer/features/table/rows.ts';
-import { openTable } from './open-table.ts';
+import { openTable } from './saving/open-table.ts';
 
 test('TB-11 a block is read and written like spreadsheets', () => {
   assert.deepEqual(readBlock('a\tb\r\n"two\nlines"\t"say ""hi"""\r\n'), [

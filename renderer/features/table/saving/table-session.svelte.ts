@@ -3,14 +3,14 @@
  * is not saved: that is shown again, and can be saved, when they come back.
  */
 import { untrack } from 'svelte';
-import { visible } from '../../../main/shared/visible.ts';
-import type { FolderLook } from './folder-memory.ts';
-import type { App } from '../../context/app.svelte.ts';
+import { visible } from '../../../../main/shared/visible.ts';
+import type { FolderLook } from '../folder-memory.ts';
+import type { App } from '../../../context/app.svelte.ts';
 import { CellEditing, type Told } from './cell-editing.svelte.ts';
 import { CellMark } from './cell-mark.svelte.ts';
 import { CellDrafts, type DraftPage } from './cell-drafts.ts';
-import { readKey } from '../../client/reading.ts';
-import { RecordTable } from './record-table.svelte.ts';
+import { readKey } from '../../../client/reading.ts';
+import { RecordTable } from '../record-table.svelte.ts';
 import { TableSaving } from './table-saving.svelte.ts';
 
 export interface TableOpening {

@@ -1,18 +1,18 @@
 /** Records that are begun in a table: they have the fields that their neighbours have, and are there at once. */
-import type { KeyName, Params, ReadResult, WriteResult } from '../../../main/contract/index.ts';
-import { fieldsIn, recordLike } from '../forms/neighbours.ts';
-import { visible } from '../../../main/shared/visible.ts';
-import { readCell, withField } from './cell-edit.ts';
-import { kindIn } from './columns.ts';
-import { rowOf, type TableRow } from './rows.ts';
-import { writtenIn } from './save-field.ts';
-import { messageOf, type Client } from '../../client/client.ts';
-import { eachLimit } from '../../../main/shared/each-limit.ts';
-import { nameFault } from '../../client/key-name.ts';
-import { readKey } from '../../client/reading.ts';
-import type { RecordTable } from './record-table.svelte.ts';
-import { deleteOrHere } from '../../client/writing.ts';
-import type { RecordStep, StepResult } from '../history/deleted-records.ts';
+import type { KeyName, Params, ReadResult, WriteResult } from '../../../../main/contract/index.ts';
+import { fieldsIn, recordLike } from '../../forms/neighbours.ts';
+import { visible } from '../../../../main/shared/visible.ts';
+import { readCell, withField } from '../cell-edit.ts';
+import { kindIn } from '../columns.ts';
+import { rowOf, type TableRow } from '../rows.ts';
+import { writtenIn } from '../save-field.ts';
+import { messageOf, type Client } from '../../../client/client.ts';
+import { eachLimit } from '../../../../main/shared/each-limit.ts';
+import { nameFault } from '../../../client/key-name.ts';
+import { readKey } from '../../../client/reading.ts';
+import type { RecordTable } from '../record-table.svelte.ts';
+import { deleteOrHere } from '../../../client/writing.ts';
+import type { RecordStep, StepResult } from '../../history/deleted-records.ts';
 
 const NEIGHBOURS = 20;
 const AT_ONCE = 8;

@@ -3,15 +3,15 @@
  * told to them. It is told as changes of the record's text, as from the record itself: so a table,
  * a form and a source of one record show each other's.
  */
-import type { Api, ApiEvent, TypingWindow } from '../../../main/contract/index.ts';
-import { offsetOf } from '../forms/places.ts';
-import { formMarks, NO_MARKS, type FormMarks } from '../text/form-marks.ts';
-import { NOTHING_TYPED, textsOf, unsavedOf, withSaved, type SavedText } from '../text/unsaved.ts';
-import { newWriteId } from '../../../main/shared/write-id.ts';
-import type { TableRow } from './rows.ts';
-import type { App } from '../../context/app.svelte.ts';
-import type { Unsubscribe } from '../../client/client.ts';
-import { ALL_KEYS, REPEAT_MS, TELL_MS } from '../editor/live-typing.svelte.ts';
+import type { Api, ApiEvent, TypingWindow } from '../../../../main/contract/index.ts';
+import { offsetOf } from '../../forms/places.ts';
+import { formMarks, NO_MARKS, type FormMarks } from '../../text/form-marks.ts';
+import { NOTHING_TYPED, textsOf, unsavedOf, withSaved, type SavedText } from '../../text/unsaved.ts';
+import { newWriteId } from '../../../../main/shared/write-id.ts';
+import type { TableRow } from '../rows.ts';
+import type { App } from '../../../context/app.svelte.ts';
+import type { Unsubscribe } from '../../../client/client.ts';
+import { ALL_KEYS, REPEAT_MS, TELL_MS } from '../../editor/live-typing.svelte.ts';
 
 /** A cell that is left is shown until its save has come to the others, so that it does not turn back for a moment. */
 const SAVED_MS = 2_000;

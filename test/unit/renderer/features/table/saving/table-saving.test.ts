@@ -1,11 +1,11 @@
 /** What a table says of its last change. */
-import '../../svelte-modules.ts';
+import '../../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ApiEvent, WriteResult } from '../../../../../main/contract/index.ts';
-import type { App } from '../../../../../renderer/context/app.svelte.ts';
+import type { ApiEvent, WriteResult } from '../../../../../../main/contract/index.ts';
+import type { App } from '../../../../../../renderer/context/app.svelte.ts';
 
-const { TableSaving } = await import('../../../../../renderer/features/table/table-saving.svelte.ts');
+const { TableSaving } = await import('../../../../../../renderer/features/table/saving/table-saving.svelte.ts');
 
 const copies = (...members: readonly string[]) =>
   members.map((member) => ({ member, role: 'primary' as const, durable: true }));

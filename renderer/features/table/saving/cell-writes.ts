@@ -2,9 +2,9 @@
  * The writes of a table. Those of one record follow each other in the order of the steps that a person took: at
  * once, they would be versions beside each other, and ask that person to merge their own steps.
  */
-import type { TableRow } from './rows.ts';
-import { saveField, swapFields, type FieldChange, type FieldPorts, type FieldSwap, type Saved } from './save-field.ts';
-import type { OpenText } from '../../context/moves.svelte.ts';
+import type { TableRow } from '../rows.ts';
+import { saveField, swapFields, type FieldChange, type FieldPorts, type FieldSwap, type Saved } from '../save-field.ts';
+import type { OpenText } from '../../../context/moves.svelte.ts';
 
 export interface CellPorts extends FieldPorts {
   /** Names a record that is to be written before it moves or is deleted. @returns how to end that. */

@@ -1,15 +1,16 @@
 /** Records that are begun in a table. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { FakeApi } from '../conflicts/fake-api.ts';
-import { reading } from '../conflicts/support.ts';
-import type { Client } from '../../../../../renderer/client/client.ts';
-import type { RecordTable } from '../../../../../renderer/features/table/record-table.svelte.ts';
-import { rowOf, type TableRow } from '../../../../../renderer/features/table/rows.ts';
+import { FakeApi } from '../../conflicts/fake-api.ts';
+import { reading } from '../../conflicts/support.ts';
+import type { Client } from '../../../../../../renderer/client/client.ts';
+import type { RecordTable } from '../../../../../../renderer/features/table/record-table.svelte.ts';
+import { rowOf, type TableRow } from '../../../../../../renderer/features/table/rows.ts';
 import { openTable } from './open-table.ts';
 
-const { addRecords, BegunRecords, cellsBeyond } = await import('../../../../../renderer/features/table/new-record.ts');
-const { NewRowState } = await import('../../../../../renderer/features/table/new-row.svelte.ts');
+const { addRecords, BegunRecords, cellsBeyond } =
+  await import('../../../../../../renderer/features/table/saving/new-record.ts');
+const { NewRowState } = await import('../../../../../../renderer/features/table/saving/new-row.svelte.ts');
 
 test('TB-17 a record is begun below the last one, like its neighbours', async () => {
   const { table, values, api } = await openTable({

@@ -2,10 +2,10 @@
  * Changed cells that are not saved outlive the window, as the drafts of notes do: one entry of its storage for each
  * window and folder. Two windows that show one folder so keep apart what each of them owes.
  */
-import { newWriteId } from '../../../main/shared/write-id.ts';
-import { rowOf } from './rows.ts';
-import { writtenIn, type FieldChange } from './save-field.ts';
-import { CELLS } from '../editor/drafts.ts';
+import { newWriteId } from '../../../../main/shared/write-id.ts';
+import { rowOf } from '../rows.ts';
+import { writtenIn, type FieldChange } from '../save-field.ts';
+import { CELLS } from '../../editor/drafts.ts';
 
 export interface DraftPage extends Pick<Window, 'addEventListener' | 'removeEventListener'> {
   readonly localStorage: Pick<Storage, 'length' | 'key' | 'getItem' | 'setItem' | 'removeItem'>;

@@ -1,5 +1,5 @@
 /** The row below the last record: a name that is typed there, or rows that are pasted, become records one after the other. */
-import { messageOf } from '../../client/client.ts';
+import { messageOf } from '../../../client/client.ts';
 
 /** Rows of cells. */
 type Block = readonly (readonly string[])[];

@@ -4,10 +4,10 @@
  *
  *   review ─▶ running ─▶ done ─▶ undoing ─▶ undone ─▶ running …
  */
-import { withFields, writtenIn, type FieldChange, type FieldSwap, type Saved } from './save-field.ts';
+import { withFields, writtenIn, type FieldChange, type FieldSwap, type Saved } from '../save-field.ts';
 import type { CellWrites } from './cell-writes.ts';
-import { isCode, messageOf } from '../../client/client.ts';
-import type { LaidCell, RecordTable } from './record-table.svelte.ts';
+import { isCode, messageOf } from '../../../client/client.ts';
+import type { LaidCell, RecordTable } from '../record-table.svelte.ts';
 
 export type StepPhase = 'review' | 'running' | 'done' | 'undoing' | 'undone';
 

@@ -1,11 +1,11 @@
 /** Cells that are saved while others write in the same records, while writing is slow, and while it fails. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { soon } from '../../../../cluster/member-harness.ts';
-import { writtenIn } from '../../../../../renderer/features/table/save-field.ts';
+import { soon } from '../../../../../cluster/member-harness.ts';
+import { writtenIn } from '../../../../../../renderer/features/table/save-field.ts';
 import { openTable } from './open-table.ts';
 
-const { CellEditing } = await import('../../../../../renderer/features/table/cell-editing.svelte.ts');
+const { CellEditing } = await import('../../../../../../renderer/features/table/saving/cell-editing.svelte.ts');
 
 test('TB-7 the next cell of a slow record overwrites nobody', async () => {
   const { table, mark, ports, changeElsewhere, values } = await openTable({ a: { place: 'B12', n: 'x' } });

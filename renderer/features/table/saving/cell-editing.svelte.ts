@@ -2,19 +2,19 @@
  * Editing in a table: the cell where one stands, saved as soon as one leaves it, or all that are chosen. The table
  * shows each change at once; what could not be saved is kept, and said, until it is.
  */
-import { visible, visibleText } from '../../../main/shared/visible.ts';
-import { cellKind, fitsCell, readCell, typedOf, withField } from './cell-edit.ts';
-import { kindIn } from './columns.ts';
-import { changesOf, filledDown, type CellAim, type Changes } from './many-cells.ts';
-import type { Meant } from './pasted-values.ts';
-import { NAME_COLUMN, type TableRow } from './rows.ts';
-import type { FieldChange } from './save-field.ts';
+import { visible, visibleText } from '../../../../main/shared/visible.ts';
+import { cellKind, fitsCell, readCell, typedOf, withField } from '../cell-edit.ts';
+import { kindIn } from '../columns.ts';
+import { changesOf, filledDown, type CellAim, type Changes } from '../many-cells.ts';
+import type { Meant } from '../pasted-values.ts';
+import { NAME_COLUMN, type TableRow } from '../rows.ts';
+import type { FieldChange } from '../save-field.ts';
 import type { CellMark } from './cell-mark.svelte.ts';
 import { CellStep } from './cell-step.svelte.ts';
 import { CellWrites, type CellPorts } from './cell-writes.ts';
-import type { RecordTable } from './record-table.svelte.ts';
+import type { RecordTable } from '../record-table.svelte.ts';
 import type { TypedCell } from './table-typing.svelte.ts';
-import type { RecordStep, StepResult } from '../history/deleted-records.ts';
+import type { RecordStep, StepResult } from '../../history/deleted-records.ts';
 
 export type Told = StepResult<Step>;
 

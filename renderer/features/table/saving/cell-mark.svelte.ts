@@ -2,8 +2,8 @@
  * Where one stands in a table, and what is chosen around that: records and columns by name, as both come and go.
  * As in spreadsheets, one stays in the cell where the choice began, and what is typed goes there.
  */
-import { NAME_COLUMN } from './rows.ts';
-import type { RecordTable } from './record-table.svelte.ts';
+import { NAME_COLUMN } from '../rows.ts';
+import type { RecordTable } from '../record-table.svelte.ts';
 
 const STEPS: Readonly<Record<string, readonly [rows: number, columns: number]>> = {
   ArrowDown: [1, 0],

@@ -1,18 +1,18 @@
 /** Cells that are edited: what is typed as a value, and how it is saved beside what others do. */
-import '../../svelte-modules.ts';
+import '../../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Params, RecordPage } from '../../../../../main/contract/index.ts';
-import { readCell } from '../../../../../renderer/features/table/cell-edit.ts';
-import { rowOf, type TableRow } from '../../../../../renderer/features/table/rows.ts';
-import { saveField } from '../../../../../renderer/features/table/save-field.ts';
-import { FakeApi } from '../conflicts/fake-api.ts';
-import { sibling } from '../conflicts/support.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import type { Params, RecordPage } from '../../../../../../main/contract/index.ts';
+import { readCell } from '../../../../../../renderer/features/table/cell-edit.ts';
+import { rowOf, type TableRow } from '../../../../../../renderer/features/table/rows.ts';
+import { saveField } from '../../../../../../renderer/features/table/save-field.ts';
+import { FakeApi } from '../../conflicts/fake-api.ts';
+import { sibling } from '../../conflicts/support.ts';
+import { soon } from '../../../../../cluster/member-harness.ts';
 
-const { RecordTable } = await import('../../../../../renderer/features/table/record-table.svelte.ts');
-const { CellMark } = await import('../../../../../renderer/features/table/cell-mark.svelte.ts');
-const { CellEditing } = await import('../../../../../renderer/features/table/cell-editing.svelte.ts');
+const { RecordTable } = await import('../../../../../../renderer/features/table/record-table.svelte.ts');
+const { CellMark } = await import('../../../../../../renderer/features/table/saving/cell-mark.svelte.ts');
+const { CellEditing } = await import('../../../../../../renderer/features/table/saving/cell-editing.svelte.ts');
 
 const JSON_TYPE = { contentType: 'application/json' };
 const RECORD =

@@ -1,10 +1,10 @@
 /** How far the changes that were made in a table have come: the words that the badge of a record has, for all of them. */
-import type { ApiEvent, CopyInfo, KeyName, Params, WriteResult } from '../../../main/contract/index.ts';
-import type { App } from '../../context/app.svelte.ts';
-import type { Unsubscribe } from '../../client/client.ts';
-import { CopiesWatch } from '../copies/copies-watch.ts';
-import { savedState, type SavedState } from '../copies/saved-state.ts';
-import { putOrHere } from '../../client/writing.ts';
+import type { ApiEvent, CopyInfo, KeyName, Params, WriteResult } from '../../../../main/contract/index.ts';
+import type { App } from '../../../context/app.svelte.ts';
+import type { Unsubscribe } from '../../../client/client.ts';
+import { CopiesWatch } from '../../copies/copies-watch.ts';
+import { savedState, type SavedState } from '../../copies/saved-state.ts';
+import { putOrHere } from '../../../client/writing.ts';
 
 export class TableSaving {
   readonly #app: App;

@@ -1,14 +1,14 @@
 /** A table over records that are played, with what edits it. */
-import '../../svelte-modules.ts';
+import '../../../svelte-modules.ts';
 import assert from 'node:assert/strict';
-import type { Params, RecordPage } from '../../../../../main/contract/index.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
-import { FakeApi } from '../conflicts/fake-api.ts';
-import { sibling } from '../conflicts/support.ts';
+import type { Params, RecordPage } from '../../../../../../main/contract/index.ts';
+import { soon } from '../../../../../cluster/member-harness.ts';
+import { FakeApi } from '../../conflicts/fake-api.ts';
+import { sibling } from '../../conflicts/support.ts';
 
-const { RecordTable } = await import('../../../../../renderer/features/table/record-table.svelte.ts');
-const { CellMark } = await import('../../../../../renderer/features/table/cell-mark.svelte.ts');
-const { CellEditing } = await import('../../../../../renderer/features/table/cell-editing.svelte.ts');
+const { RecordTable } = await import('../../../../../../renderer/features/table/record-table.svelte.ts');
+const { CellMark } = await import('../../../../../../renderer/features/table/saving/cell-mark.svelte.ts');
+const { CellEditing } = await import('../../../../../../renderer/features/table/saving/cell-editing.svelte.ts');
 
 /** @param records By name, in the order of their names. */
 export async function openTable(records: Readonly<Record<string, object>>) {

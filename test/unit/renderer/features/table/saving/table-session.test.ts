@@ -1,14 +1,15 @@
 /** Tables that somebody leaves while something in them is not saved. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Params } from '../../../../../main/contract/index.ts';
-import type { App } from '../../../../../renderer/context/app.svelte.ts';
-import type { OpenText } from '../../../../../renderer/context/moves.svelte.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import type { Params } from '../../../../../../main/contract/index.ts';
+import type { App } from '../../../../../../renderer/context/app.svelte.ts';
+import type { OpenText } from '../../../../../../renderer/context/moves.svelte.ts';
+import { soon } from '../../../../../cluster/member-harness.ts';
 import { openTable } from './open-table.ts';
 
-const { CellEditing } = await import('../../../../../renderer/features/table/cell-editing.svelte.ts');
-const { leftTables, TableSession } = await import('../../../../../renderer/features/table/table-session.svelte.ts');
+const { CellEditing } = await import('../../../../../../renderer/features/table/saving/cell-editing.svelte.ts');
+const { leftTables, TableSession } =
+  await import('../../../../../../renderer/features/table/saving/table-session.svelte.ts');
 
 /** A window over these records, on a device where Ringleaf has stopped. */
 async function stopped(records: Parameters<typeof openTable>[0]) {

@@ -1,13 +1,13 @@
 /** Two tables of one folder, and how each shows what is typed in the other's cells. */
-import '../../svelte-modules.ts';
+import '../../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import type { ApiEvent, Params, TypingWindow } from '../../../../../main/contract/index.ts';
-import type { TableTypingPorts } from '../../../../../renderer/features/table/table-typing.svelte.ts';
-import { withField } from '../../../../../renderer/features/table/cell-edit.ts';
-import { rowOf, type TableRow } from '../../../../../renderer/features/table/rows.ts';
+import type { ApiEvent, Params, TypingWindow } from '../../../../../../main/contract/index.ts';
+import type { TableTypingPorts } from '../../../../../../renderer/features/table/saving/table-typing.svelte.ts';
+import { withField } from '../../../../../../renderer/features/table/cell-edit.ts';
+import { rowOf, type TableRow } from '../../../../../../renderer/features/table/rows.ts';
 
-const { TableTyping } = await import('../../../../../renderer/features/table/table-typing.svelte.ts');
+const { TableTyping } = await import('../../../../../../renderer/features/table/saving/table-typing.svelte.ts');
 
 const LONG_MS = 5_000;
 
