@@ -22,6 +22,10 @@ export interface DesktopState {
 /** Requests of the page to the shell. */
 export type DesktopRequest =
   | { readonly type: 'state' | 'save-diagnostics' | 'show-log' }
+  /** The language chosen in Settings, as a `LanguageChoice`. The app also uses it for its menus, tray and dialogs. */
+  | { readonly type: 'language'; readonly choice: string }
+  /** The screens to list in the Go menu, labelled in the current language. */
+  | { readonly type: 'go-menu'; readonly entries: readonly GoMenuEntry[] }
   /** Whether files are on their way from the page into the team. */
   | { readonly type: 'adding'; readonly isAdding: boolean }
   /** What is at this address, which the page gives next, is to be opened with its program. The shell answers with its state. */
@@ -34,6 +38,12 @@ export type DesktopRequest =
         Pick<DesktopState, 'closeToTray' | 'startAtLogin' | 'notifications' | 'keyNames' | 'spelling'>
       >;
     };
+
+export interface GoMenuEntry {
+  readonly label: string;
+  /** For example `#/team`. */
+  readonly route: string;
+}
 
 /** A command of the shell's menu that the page carries out. */
 export type DesktopCommand = 'palette' | 'guide' | 'help' | 'new-key' | 'import' | 'export' | 'print';

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import type { DesktopRequest } from '../contract/desktop.ts';
 import { teamFileOf } from './team-files.ts';
+import { isLanguageChoice } from '../shared/i18n/languages.ts';
 
 const BLOB_URL_CHARS_MAX = 200;
 /** What the page may give to be written: a blob of its own, or a file of the team. */
@@ -15,10 +16,22 @@ const switches = v.strictObject({
   keyNames: v.optional(v.boolean()),
   spelling: v.optional(v.boolean()),
 });
+/** Each entry gets a digit as its shortcut. */
+const GO_MENU_ENTRIES_MAX = 9;
+const LABEL_CHARS_MAX = 100;
+const goMenuEntry = v.strictObject({
+  label: v.pipe(v.string(), v.maxLength(LABEL_CHARS_MAX)),
+  route: v.pipe(v.string(), v.regex(/^#\/[a-z-]{1,40}$/)),
+});
 const requestSchema = v.variant('type', [
   v.strictObject({ type: v.picklist(['state', 'save-diagnostics', 'show-log']) }),
   v.strictObject({ type: v.picklist(['open-file', 'stop-file']), url: fileUrl }),
   v.strictObject({ type: v.literal('adding'), isAdding: v.boolean() }),
+  v.strictObject({ type: v.literal('language'), choice: v.custom<string>(isLanguageChoice) }),
+  v.strictObject({
+    type: v.literal('go-menu'),
+    entries: v.pipe(v.array(goMenuEntry), v.maxLength(GO_MENU_ENTRIES_MAX)),
+  }),
   v.strictObject({ type: v.literal('change'), change: switches }),
 ]);
 
