@@ -1,7 +1,6 @@
 /**
- * One key as it was at a time. Nothing is taken back: what it held then is written over what it holds
- * now, as people would, so that it can be undone in the same way. What the history no longer has is
- * said, never guessed.
+ * Restores one key to its state at a given time. The old value is written as a new version, so a restore can be undone
+ * like any other write. If the history no longer covers that time, the result is `unknown`.
  */
 import type { BucketSettings, HistoryOutcome, ReadOutcome } from '../../p2p/index.ts';
 import type { Engine } from '../engine/engine.ts';
@@ -25,15 +24,18 @@ export class KeyRestorer {
   readonly #engine: Engine;
   readonly #reach: Reach;
   readonly #isHereEnough: boolean;
-  /** Devices that may have later work which nobody else has. */
+  /** Offline devices that may hold the only copy of a newer write. */
   readonly away = new Away();
 
-  /** @param isHereEnough While others are away, this device is enough. */
+  /** @param isHereEnough Use the offline fallback when no quorum answers. */
   constructor(engine: Engine, isHereEnough: boolean) {
     [this.#engine, this.#reach, this.#isHereEnough] = [engine, new Reach(engine, isHereEnough), isHereEnough];
   }
 
-  /** @param at Wall ms. @throws ApiError when the key cannot be read or written now. */
+  /**
+   * @param at Wall-clock time in milliseconds.
+   * @throws ApiError if the key cannot be read or written.
+   */
   async restore(name: KeyName, at: number, dryRun: boolean): Promise<KeyRestored> {
     const read = await this.#read(name).catch((error: unknown) => {
       if (this.#isHereEnough && error instanceof ApiError && error.code === 'QUORUM_UNREACHABLE') return undefined;
@@ -62,13 +64,15 @@ export class KeyRestorer {
     };
   }
 
-  /** False: somebody has written to the key since, or what was there before is no longer kept; it stays as it is. */
+  /**
+   * Returns false and leaves the key alone if it was written since the restore, or if its previous version has expired.
+   */
   async undo(bucket: string, { key, becomes, context, was, then }: RestoredKey): Promise<boolean> {
     const name = { bucket, key };
     const [history, now] = await this.#read(name);
-    // The history keeps no deletions.
+    // The history does not store deletions.
     const before = becomes === 'back' ? NOTHING : history.versions.find(({ dot }) => dot === was);
-    // An undo that broke off has been here, or the way back had not.
+    // An interrupted undo already handled this key, or the restore never reached it.
     const isBefore = now.siblings.length === 1 && now.siblings[0]?.dot === was;
     if (isBefore || (before !== undefined && isSame(now.siblings, before))) return true;
     const restored = becomes === 'deleted' ? 'absent' : history.versions.find(({ dot }) => dot === then);
@@ -79,29 +83,33 @@ export class KeyRestorer {
     return true;
   }
 
-  /** People merge a conflict; a time cannot decide it. */
+  /** A key in conflict is `unknown`: a timestamp cannot choose between siblings. */
   #stateAt(at: number, siblings: readonly Version[], history: HistoryOutcome, settings: BucketSettings): Then {
     const { versions } = history;
     const [now, ...others] = siblings;
     if (others.length > 0) return 'unknown';
     if (now !== undefined && now.writtenAt <= at) return now;
     const then = versions.find(({ writtenAt }) => writtenAt <= at);
-    // Between two versions that are kept there may have been others, or a deletion.
+    // The history is thinned, so other versions or a deletion may have existed between two retained versions.
     if (then !== undefined) return then.until !== undefined && at < then.until ? then : 'unknown';
     const first = versions.at(-1) ?? now;
     return first?.isFirst === true && this.#isAll(at, history, settings) ? 'absent' : 'unknown';
   }
 
-  /** Whether nothing was there before the first version that is kept. Its writer had seen nothing, but may not have looked. */
+  /**
+   * Whether the key did not exist before its oldest retained version. An empty context on that version is not proof,
+   * because its writer may not have read first.
+   */
   #isAll(
     at: number,
     { versions, unbroken, silent, isWhole }: HistoryOutcome,
     { resolution, historyVersions, historyDays }: BucketSettings,
   ): boolean {
-    // Versions of an earlier life, and its deletion, are forgotten by then.
+    // Before the retention period the key may have existed and been deleted without a trace.
     if (at < this.#engine.earliestMs() - historyDays * DAY_MS) return false;
     const hasAnswers = silent.length === 0 && isWhole;
-    // There a write replaces what its writer has not seen. Of what was replaced since, the oldest is always kept.
+    // In a last-writer-wins bucket a write also replaces unseen versions, but the oldest replaced version is always
+    // retained.
     if (resolution === 'lww') return hasAnswers && historyVersions > 0;
     return (hasAnswers && versions.length < historyVersions) || unbroken === versions.length;
   }

@@ -1,4 +1,4 @@
-/** A bucket, or some of its keys, as they were at a time: `restore-key.ts` says how. */
+/** Restores a bucket, or some of its keys, to a given time. `restore-key.ts` handles each key. */
 import type { IndexEntry } from '../../p2p/index.ts';
 import type { Engine } from '../engine/engine.ts';
 import { expect, toIso } from '../engine/answers.ts';
@@ -11,24 +11,27 @@ import { KeyRestorer, type KeyRestored } from './restore-key.ts';
 export interface Restoring {
   readonly bucket: string;
   readonly prefix: string;
-  /** Wall ms. */
+  /** Wall-clock time in milliseconds. */
   readonly at: number;
   readonly dryRun: boolean;
 }
 
-/** Keys that are named; all are counted. */
+/** A report lists at most this many keys by name, but counts all of them. */
 const NAMED_MAX = 1_000;
-/** Keys of one step of a window. */
+/** Keys per `restorePart` call. */
 const LISTED = 200;
 const AT_ONCE = 16;
 
-/** @throws ApiError when a key cannot be read or written: the same call again goes on. */
+/** @throws ApiError if a key cannot be read or written. Repeating the call resumes the restore. */
 export async function restoreBucket(engine: Engine, { bucket, prefix, at, dryRun }: Restoring): Promise<RestoreReport> {
   const counts = { restored: 0, unchanged: 0 };
   const unknown: string[] = [];
   const beganAt = Date.now();
   let undoAt = at;
-  /** By a clock that is ahead, or since this began: no time is after these writes and before those that replace them. */
+  /**
+   * Keys with a timestamp after the start of the restore, for example from a fast clock. No single `undoAt` time can
+   * undo them.
+   */
   const writtenAhead = new Set<string>();
   const undoApart: UndoneApart[] = [];
   const isLater = ({ key, writtenAt }: IndexEntry): boolean => {
@@ -52,7 +55,7 @@ export async function restoreBucket(engine: Engine, { bucket, prefix, at, dryRun
     if (found.is === 'unknown') unknown.push(key);
     else counts[found.is === 'changed' ? 'restored' : 'unchanged'] += 1;
     if (found.is !== 'changed') continue;
-    // The history keeps no deletions.
+    // The history does not store deletions.
     if (found.becomes === 'back') undoApart.push({ key, version: null });
     else if (writtenAhead.has(key)) undoApart.push({ key, version: found.was });
   }
@@ -70,11 +73,11 @@ export async function restoreBucket(engine: Engine, { bucket, prefix, at, dryRun
 
 export interface RestoringPart extends Omit<Restoring, 'prefix'> {
   readonly after?: string;
-  /** These keys alone. */
+  /** Restore only these keys. */
   readonly only?: readonly string[];
 }
 
-/** The next keys of a bucket, so that a window can say how far it is, and stop. While others are away, it goes on with what is here. */
+/** Restores the next page of keys, so that the window can show progress and stop. Uses the offline fallback. */
 export async function restorePart(
   engine: Engine,
   { bucket, at, dryRun, after, only }: RestoringPart,
@@ -114,7 +117,7 @@ export async function restorePart(
   };
 }
 
-/** @throws ApiError when a key cannot be read or written: the same call again goes on. */
+/** @throws ApiError if a key cannot be read or written. Repeating the call resumes the undo. */
 export async function undoRestore(
   engine: Engine,
   bucket: string,
@@ -134,7 +137,7 @@ interface Found {
   readonly found: KeyRestored;
 }
 
-/** Ends with the group in which one fails. What is done by then is told all the same. */
+/** Runs `act` in concurrent groups and stops after the first group with a failure. Returns the results so far. */
 async function inGroups<T, R>(
   all: readonly T[],
   act: (one: T) => Promise<R>,

@@ -1,4 +1,4 @@
-/** Automatic merges on the clock and engine of a running member. */
+/** Runs `AutomaticMerges` with the real clock and the member's engine. */
 import type { MemberId } from '../../p2p/index.ts';
 import type { KeyName } from '../contract/index.ts';
 import { AutomaticMerges } from './automatic-merges.ts';
@@ -43,7 +43,7 @@ export class MergingItself {
     this.#merges.stop();
   }
 
-  /** Now, whoever's turn it is. True: its versions are one. */
+  /** Merges the key immediately. Resolves to true if a single version remains. */
   merge(name: KeyName): Promise<boolean> {
     return new Promise((resolve) => this.#merges.merge(name, resolve));
   }

@@ -1,14 +1,14 @@
 /**
- * Concurrent versions that do not touch each other are merged by a member, whether a window is open
- * or not, in buckets that are set to it.
+ * Merges concurrent versions that do not overlap, in buckets with `merging: 'auto'`. It runs in the member, so it does
+ * not need an open window.
  *
- *     conflict ──▶ the device where the key is open, at once
- *              └─▶ else its owners in turn: 2 s, 5 s, 8 s … after they saw it
+ *     conflict ──▶ the device that has the key open merges immediately
+ *              └─▶ otherwise the owners try in turn, after 2 s, 5 s, 8 s …
  *
- * A merge replaces exactly the versions that it was made of; one that comes later is merged again.
- * Its write id follows from them and from what came out, so members that merge at once make one write.
+ * A merge replaces exactly the versions that it read; a later version causes another merge. The write id is derived
+ * from those versions and the result, so members that merge simultaneously produce the same write.
  *
- * Time and the engine are ports: the simulator runs this on virtual time.
+ * The clock and the engine are ports, so the simulator can run this class on virtual time.
  */
 import { createHash } from 'node:crypto';
 import { mergedByItself, type Merged } from '../shared/merge/by-itself.ts';
@@ -27,15 +27,15 @@ import { MERGED } from '../../p2p/write-id.ts';
 
 export interface MergePorts {
   readonly self: MemberId;
-  /** `undefined`: the member ended before it answered. */
+  /** Calls `done` with `undefined` if the member stopped before answering. */
   readonly execute: (command: Command, done: (outcome: Outcome | undefined) => void) => void;
   readonly bucketSettings: (bucket: string) => BucketSettings;
-  /** Those who keep the key and seem to be there, in the order of its preference list. */
+  /** The key's owners that appear to be online, in preference-list order. */
   readonly ownersOf: (bucket: string, key: string) => readonly MemberId[];
-  /** @returns Takes it back. */
+  /** Starts a timer and returns a function that cancels it. */
   readonly after: (ms: number, run: () => void) => () => void;
   readonly nowMs: () => number;
-  /** These versions broke the rules of merging: they wait for people, and others are merged on. */
+  /** Reports an exception in the merge code. That key stays in conflict; other keys are still merged. */
   readonly failed: (error: unknown) => void;
 }
 
@@ -43,28 +43,28 @@ type Done = (isOne: boolean) => void;
 type Job = (next: () => void) => void;
 type Get = Extract<Command, { readonly kind: 'get' }>;
 
-/** Whoever has the key open has merged it by then. */
+/** Delay before the first owner's turn. A window that has the key open merges within this time. */
 const FIRST_MS = 2_000;
-/** Between one owner's turn and the next one's. */
+/** Delay between the turns of two owners. */
 const TURN_MS = 3_000;
-/** In a large team the others need not look: what these leave is found later. */
+/** Only this many owners take a turn. The periodic scan finds any conflict that they miss. */
 const TURNS_MAX = 8;
-/** Conflicts of before the start, or of before the setting, are looked for. */
+/** The periodic scan finds conflicts that predate this start or the bucket's setting. */
 const LOOK_AFTER_MS = 15_000;
 const LOOK_AGAIN_MS = 10 * 60_000;
-/** Two releases that do not agree on a result would go on for ever. */
+/** Rate limit per key. Without it, two releases that merge differently could loop forever. */
 const MERGES_A_MINUTE = 10;
 const MINUTE_MS = 60_000;
-/** Keys that wait for their turn; the next look finds the others. */
+/** Limit on scheduled keys. The next scan picks up the rest. */
 const WAITING_MAX = 10_000;
 const PAGE = 1_000;
 
 export class AutomaticMerges {
   readonly #ports: MergePorts;
   readonly #waiting = new Map<string, () => void>();
-  /** When each key was merged here in the last minute. */
+  /** Times of the local merges of each key in the last minute. */
   readonly #merged = new Map<string, readonly number[]>();
-  /** One merge at a time; what somebody waits for goes first. */
+  /** Merges run one at a time. Requested merges go before scheduled ones. */
   readonly #asked: Job[] = [];
   readonly #queue: Job[] = [];
   #isMerging = false;
@@ -84,14 +84,14 @@ export class AutomaticMerges {
     this.#waiting.clear();
   }
 
-  /** A key has several versions, as its notice says. */
+  /** Schedules a merge for a key that has siblings. */
   found({ bucket, key }: KeyName): void {
     if (!this.#isWanted(bucket)) return;
     const turn = this.#turnOf({ bucket, key });
     if (turn !== undefined) this.#after(FIRST_MS + turn * TURN_MS, { bucket, key });
   }
 
-  /** Now, whoever's turn it is. @param done Are its versions one? */
+  /** Merges the key ahead of the schedule. `done` receives true if a single version remains. */
   merge(name: KeyName, done: Done): void {
     this.#inTurn(this.#asked, name, done, (answer) => this.#merge(name, answer));
   }
@@ -108,7 +108,7 @@ export class AutomaticMerges {
     this.#work();
   }
 
-  /** A loop: thousands of keys that are answered at once must not call each other. */
+  /** Drains the queues in a loop. Recursion would overflow the stack when thousands of jobs finish synchronously. */
   #work(): void {
     if (this.#isChoosing) return;
     this.#isChoosing = true;
@@ -146,7 +146,7 @@ export class AutomaticMerges {
     );
   }
 
-  /** This device's place among those who keep the key; the last one's where it keeps none. */
+  /** This device's position among the key's owners. A non-owner comes after all owners. */
   #turnOf({ bucket, key }: KeyName): number | undefined {
     const owners = this.#ports.ownersOf(bucket, key);
     const place = owners.indexOf(this.#ports.self);
@@ -154,7 +154,7 @@ export class AutomaticMerges {
     return turn < TURNS_MAX ? turn : undefined;
   }
 
-  /** Mostly somebody has merged it by now: the own copy says so, and asks nobody. */
+  /** Another member has usually merged the key by now. Checking the local copy first avoids a quorum read. */
   #mergeIfLeft(name: KeyName, done: Done): void {
     this.#read({ kind: 'get', ...name, r: 'one', isHere: true }, (own) => {
       if (own?.siblings.length === 1) done(true);
@@ -197,7 +197,9 @@ export class AutomaticMerges {
     this.#execute(get, { ...get, r: 'one' }, (read) => done(read?.kind === 'read' ? read : undefined));
   }
 
-  /** Where a quorum cannot be reached, with whoever is there: nothing is replaced that was not read. */
+  /**
+   * Runs `alone` if `command` finds no quorum. This is safe because a merge replaces only the versions that it read.
+   */
   #execute(command: Command, alone: Command, done: (outcome: Outcome | undefined) => void): void {
     this.#ports.execute(command, (outcome) => {
       if (outcome?.kind === 'unreachable') this.#ports.execute(alone, done);
@@ -253,7 +255,7 @@ function mergedInRounds(siblings: readonly ReadSibling[], rounds: readonly Merge
   return merged;
 }
 
-/** An id for the merged versions and their result: another result is another write. */
+/** Derives the write id from the merged dots and the result, so that a different result is a different write. */
 function idOfMerge(siblings: readonly ReadSibling[], { value, contentType }: Merged): string {
   const dots = siblings.map(({ dot }) => dot).sort();
   return (
@@ -270,7 +272,7 @@ function versionOf({ dot, value, contentType }: ReadSibling): Version {
   return text === undefined ? { ...known, value: '', encoding: 'base64' } : { ...known, value: text, encoding: 'utf8' };
 }
 
-/** `undefined`: not UTF-8, or bytes that would not come back the same. */
+/** Returns `undefined` unless the bytes are valid UTF-8. */
 function textIn(bytes: Uint8Array): string | undefined {
   try {
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);

@@ -1,6 +1,6 @@
 /**
- * How many keys on this device are in conflict, as a reader finds them. A last-writer-wins bucket keeps
- * the siblings of writes made apart until the key is written again, and shows the latest alone.
+ * Counts the local keys that a reader sees in conflict. Last-writer-wins buckets are excluded: they store siblings
+ * until the next write, but return only the latest.
  */
 import type { StoreCounts } from '../../p2p/index.ts';
 import type { Engine } from '../engine/engine.ts';

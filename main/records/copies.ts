@@ -1,4 +1,4 @@
-/** How many copies records have, for the rows of a list: each holder is asked, in one question of the window. */
+/** Counts the copies of several keys in one call, for the rows of a list. Every holder of each key is queried. */
 import { Turns } from '../files/turns.ts';
 import type { Engine } from '../engine/engine.ts';
 import { expect } from '../engine/answers.ts';
@@ -6,10 +6,10 @@ import { ApiError } from '../contract/api-error.ts';
 import type { KeyCopies } from '../contract/index.ts';
 import { executePatiently } from '../engine/backoff.ts';
 
-/** A screen of rows in a large team is thousands of questions to others, and people's own come first. */
+/** In a large team one screen of rows causes thousands of requests, which must not delay reads and writes. */
 const AT_ONCE = 8;
 
-/** One that nobody can tell of is left out. */
+/** Omits keys whose placement cannot be queried. */
 export async function readCopies(
   engine: Pick<Engine, 'execute'>,
   bucket: string,

@@ -1,6 +1,6 @@
 /**
- * Folders that are whole on every device: all that a window makes, and, once somebody has said so, those that
- * a team had before. Buckets that programs make keep their number of copies.
+ * Folders that are replicated to every device. This applies to all folders created in a window, and to older folders
+ * once the team agrees. Buckets created by programs keep their replica count.
  */
 import type { BucketSettings } from '../../p2p/index.ts';
 import { DEFAULT_SETTINGS, PARTS_BUCKET } from '../../p2p/index.ts';
@@ -9,16 +9,18 @@ import { expect } from '../engine/answers.ts';
 import type { EverywhereOffer } from '../contract/index.ts';
 import { KEYS_LIMIT_MAX } from '../formats/params.ts';
 
-/** On every device, and safe once two have it: a majority of fifty laptops is seldom awake. */
+/** The write quorum is two, because a majority of fifty laptops is seldom awake. */
 const EVERYWHERE = { n: 'all', w: 2 } as const;
-/** Its settings say that the team was asked. It never has a key, and is a name that every release reads. */
+/** An empty bucket whose settings record that the team has answered the offer. Every release accepts this name. */
 export const ASKED_BUCKET = 'Ringleaf: every device';
-/** For so long the size is counted. */
+/** Time limit for adding up the size of the folders. */
 const COUNT_MS = 3_000;
 
 type Commands = Pick<Engine, 'execute' | 'bucketSettings'>;
 
-/** Before the first write of a window to a bucket. One that is there, or has settings of its own, stays as it is. */
+/**
+ * Gives a new bucket the settings of a window's folder. A bucket that already has keys or settings is left unchanged.
+ */
 export async function beginBucket(engine: Commands, bucket: string): Promise<BucketSettings> {
   const { buckets, configured } = expect(await engine.execute({ kind: 'buckets' }), 'buckets');
   if (!buckets.includes(bucket) && !configured.some((one) => one.bucket === bucket)) {
@@ -28,7 +30,10 @@ export async function beginBucket(engine: Commands, bucket: string): Promise<Buc
   return engine.bucketSettings(bucket);
 }
 
-/** Buckets that could be kept on every device and are not; `null` where there are none, or the team has decided. */
+/**
+ * Describes the buckets that are not yet on every device. Returns `null` if there are none or the team has already
+ * answered.
+ */
 export async function everywhereOffer(engine: Commands & Pick<Engine, 'members'>): Promise<EverywhereOffer | null> {
   const { buckets, configured } = expect(await engine.execute({ kind: 'buckets' }), 'buckets');
   if (configured.some(({ bucket }) => bucket === ASKED_BUCKET)) return null;
@@ -46,14 +51,14 @@ export async function everywhereOffer(engine: Commands & Pick<Engine, 'members'>
   return { folders: partly.length, ...(await sizeOf(engine, partly)) };
 }
 
-/** Remembers the answer for the team. What is set for a bucket besides its copies stays. */
+/** Records the team's answer. On yes, only the replica count and quorums of each bucket change. */
 export async function answerEverywhere(engine: Commands, isWanted: boolean): Promise<void> {
   const { buckets } = expect(await engine.execute({ kind: 'buckets' }), 'buckets');
   for (const bucket of isWanted ? buckets : []) {
     const { n, r, w } = engine.bucketSettings(bucket);
-    // Files are large: their parts have as many copies as any bucket.
+    // File parts are large, so their bucket keeps its replica count.
     if (n === 'all' || bucket === PARTS_BUCKET) continue;
-    // All of three copies are three devices; all devices of a team are seldom awake.
+    // A quorum of `all` becomes the old replica count, because all devices of a team are seldom awake together.
     const settings = {
       n: EVERYWHERE.n,
       r: r === 'all' ? n : r,

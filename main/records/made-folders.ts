@@ -1,7 +1,7 @@
 /**
- * Folders that people make before anything is in them, and that stay when the last note is gone. A bucket is there as long as it
- * has keys, so settings of a name that never has one say that somebody made it: they reach every member, of each release, without
- * a quorum. Nothing of settings is ever deleted: a folder that is taken away has them changed.
+ * Folders that exist without notes. A bucket exists only while it has keys, so an empty folder is recorded as the
+ * settings of a marker bucket. Settings reach members of every release and need no quorum. They cannot be deleted, so
+ * removing a folder sets the marker's `sloppy` flag to false.
  */
 import { BUCKET_BYTES_MAX } from '../../p2p/bounds.ts';
 import type { Engine } from '../engine/engine.ts';
@@ -18,7 +18,7 @@ export function madeFolders(engine: Pick<Engine, 'bucketsWithSettings'>): readon
     .flatMap(({ bucket, settings }) => (bucket.startsWith(MARK) && settings.sloppy ? [bucket.slice(MARK.length)] : []));
 }
 
-/** @throws ApiError `BAD_REQUEST` for a name that leaves no room for the mark, `STORE_READ_ONLY`. */
+/** @throws ApiError `BAD_REQUEST` if the name is too long for the marker's prefix, or `STORE_READ_ONLY`. */
 export async function keepFolder(
   engine: Pick<Engine, 'execute' | 'bucketSettings'>,
   bucket: string,

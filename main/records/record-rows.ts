@@ -1,6 +1,6 @@
 /**
- * A page of a bucket with its values. A table of 20,000 records would else ask as many times, and
- * a window has one line to its member. Bounded by the bytes of the values, not by the rows alone.
+ * Pages of a bucket that include the values, so that a table of 20,000 records does not need 20,000 calls. A page is
+ * limited by bytes as well as by rows.
  */
 import type { Engine } from '../engine/engine.ts';
 import type { Command, IndexEntry, ReadOutcome } from '../../p2p/index.ts';
@@ -11,7 +11,7 @@ import type { KeyPage, RecordPage, RecordRow } from '../contract/index.ts';
 import { executePatiently } from '../engine/backoff.ts';
 import { encodeValue } from '../formats/values.ts';
 
-/** A page ends with the record that goes beyond it; each has at most 1 MiB. */
+/** A page ends with the first record that crosses this limit. One record has at most 1 MiB. */
 const PAGE_BYTES = 512 * 1024;
 const READ_AT_ONCE = 32;
 
@@ -42,10 +42,10 @@ export async function recordPage(
   };
 }
 
-/** These records as they are now; a key that is gone, or holds something else by now, is left out. */
+/** Reads the given records. Omits keys that are deleted or do not hold JSON. */
 export async function readRows(engine: Engine, bucket: string, keys: readonly string[]): Promise<readonly RecordRow[]> {
   const rows: RecordRow[] = [];
-  // Records on every device are read from this one: else a table of 20,000 rows would ask fifty members for each.
+  // Read locally if the bucket is on every device. Otherwise each row would query up to fifty members.
   const isHere = engine.bucketSettings(bucket).n === 'all';
   for (let from = 0; from < keys.length; from += READ_AT_ONCE) {
     const read = await Promise.all(
@@ -56,7 +56,7 @@ export async function readRows(engine: Engine, bucket: string, keys: readonly st
   return rows;
 }
 
-/** How many from the start make a page: at least one. */
+/** The number of leading entries that fit in a page; at least one. */
 function fitting(entries: Listed['entries']): number {
   let bytes = 0;
   const last = entries.findIndex(({ contentType, size }) => (bytes += isJson(contentType) ? size : 0) >= PAGE_BYTES);
@@ -80,7 +80,7 @@ async function readRow(
     : { key, text: value, context: read.context, siblings: read.siblings.length };
 }
 
-/** `undefined`: too few devices are there for it. */
+/** Returns `undefined` if no quorum answers. */
 async function attempt(engine: Engine, command: Command): Promise<ReadOutcome | undefined> {
   try {
     return expect(await executePatiently(engine, command), 'read');

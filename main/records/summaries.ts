@@ -1,6 +1,6 @@
 /**
- * What stands in records, a line each: the first words of a text, the fields of a record, what is left of
- * a checklist. A list shows it for the rows in sight; their whole values would be up to 1 MiB each.
+ * One-line summaries for the visible rows of a list: the start of a text, the fields of a record, or the open items of
+ * a checklist. They spare the window from fetching values of up to 1 MiB each.
  */
 import type { Engine } from '../engine/engine.ts';
 import { expect } from '../engine/answers.ts';
@@ -13,10 +13,10 @@ import type { Summary } from '../contract/summary.ts';
 const LINE_CHARS = 140;
 const FIELD_CHARS = 40;
 const FIELDS_MAX = 5;
-/** Beyond these a text is not looked through for its first words. */
+/** Only this many characters are searched for the first line of text. */
 const TEXT_CHARS_MAX = 20_000;
 
-/** In the order asked for. One that this device cannot read now is left out. */
+/** Returns summaries in the order of `keys`, omitting keys that cannot be read. */
 export async function readSummaries(
   engine: Engine,
   bucket: string,
@@ -37,7 +37,7 @@ async function readSummary(engine: Engine, bucket: string, key: string): Promise
   }
 }
 
-/** @param key What repeats the title says nothing new, and is passed over. */
+/** @param key Text that merely repeats the key's title is skipped. */
 export function summaryOf(key: string, bytes: Uint8Array, contentType: string): Omit<Summary, 'key'> {
   const text = readText(bytes, contentType)?.value;
   if (text === undefined) return { line: '' };
@@ -70,7 +70,10 @@ interface Item {
   readonly done: boolean;
 }
 
-/** Those of a checklist, `{"items": [{"text", "done"}]}` or that array alone; `undefined`: it is none. */
+/**
+ * Returns the items of a checklist, written as `{"items": [{"text", "done"}]}` or as the bare array; otherwise
+ * `undefined`.
+ */
 function itemsIn(value: object): readonly Item[] | undefined {
   const list: unknown = Array.isArray(value) ? value : (value as { readonly items?: unknown }).items;
   const isItem = (one: unknown): one is Item =>
@@ -96,7 +99,7 @@ function listLine(items: readonly Item[]): string {
   );
 }
 
-/** Fields in their order: whoever made the record put first what matters. */
+/** Shows the first fields, which are usually the most important. */
 function fieldsLine(record: object, title: string): string {
   if (Array.isArray(record)) return `${record.length} ${record.length === 1 ? 'entry' : 'entries'}`;
   const telling = Object.entries(record).flatMap(([name, value]: [string, unknown]) => {
@@ -121,7 +124,7 @@ function firstWords(text: string, title: string): string {
   return '';
 }
 
-/** Without the signs of Markdown, which say how a line looks and not what it says. */
+/** Strips Markdown syntax from a line. */
 function withoutMarks(line: string): string {
   return line
     .replace(/^\s*(?:#{1,6}\s+|>\s?|(?:[-*+]|\d+[.)])\s+)*(?:\[[ xX]\]\s+)?/, '')

@@ -1,10 +1,10 @@
 <script lang="ts">
-  /** Contents that are no text: what can be said of them in a line each. */
+  /** Compares two binary values by size, type and fingerprint. */
   import type { BytesFacts } from './compare.ts';
   import { sizeWords } from '../../ui/size.ts';
 
   interface Props {
-    /** `null`: deleted. */
+    /** `null` for a deletion. */
     then: BytesFacts | null;
     now: BytesFacts | null;
   }

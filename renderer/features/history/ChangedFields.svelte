@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What somebody changed in a record, a line each: from what to what. */
+  /** Lists the fields that one save changed, with their old and new values. */
   import { valueWords } from './change-words.ts';
   import type { RecordSave } from './record-saves.ts';
   import { visible, visibleText } from '../../../main/shared/visible.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The changes since the chosen version. */
+  /** Shows the changes since the selected version. */
   import type { KeyHistory } from './key-history.svelte.ts';
   import { writerOf, writerWords } from '../../client/writer.ts';
   import { momentWords } from '../../client/timestamps.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Two records, field by field: only those that differ. */
+  /** Shows the fields in which two records differ. */
   import type { FieldDiff } from './field-diff.ts';
   import { cellOf } from '../../../main/shared/merge/decision.ts';
   import ValueText from '../conflicts/ValueText.svelte';
@@ -12,7 +12,7 @@
 </script>
 
 <ul data-testid="history-fields">
-  <!-- A name may read like the path of another field. -->
+  <!-- Keyed by index, because a field's name can equal another field's path. -->
   {#each diff.fields as field, index (index)}
     <li data-testid="history-field" data-path={field.path}>
       <p class="name">{field.path === '' ? 'The whole value' : visible(field.path)}</p>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A folder, or some of its records, as they were at a time: what would change, how far it is, and back. */
+  /** Dialog for restoring a folder or some of its records to a time: preview, progress and undo. */
   import { onDestroy, untrack } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -17,9 +17,9 @@
 
   interface Props {
     bucket: string;
-    /** `null`: the whole folder. */
+    /** `null` for the whole folder. */
     keys: readonly string[] | null;
-    /** It went back already, and may be taken back. */
+    /** A finished restore or import to offer for undo. */
     gone?: Restore;
   }
   let { bucket, keys, gone }: Props = $props();
@@ -51,7 +51,7 @@
     undoing: 'Taking it back',
     undone: 'Taken back',
   };
-  /** What is typed, as it is understood: "last Monday" has a time, too. */
+  /** Shows how the typed text is interpreted, including the implied time of day. */
   const hint = $derived.by(() => {
     const at = readMoment(back.time, app.clock.nowMs);
     return typeof at === 'number' ? wholeMoment(at) : 'Such as “10 minutes ago”, “yesterday 16:40” or “last Monday”';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The earlier versions of a key: what became of each since, and a way back to it. */
+  /** Lists the earlier versions of a key, compares them with the current one, and restores one. */
   import { onDestroy, untrack } from 'svelte';
   import { GitMerge, History, RotateCcw, TriangleAlert } from '@lucide/svelte';
   import Banner from '../../ui/Banner.svelte';
@@ -21,7 +21,7 @@
     bucket: string;
     entryKey: string;
     onClose: () => void;
-    /** Something was written: by a restore, or by taking one back. */
+    /** Called after a restore or its undo has written the key. */
     onWritten?: () => void;
   }
   let { bucket, entryKey, onClose, onWritten = () => undefined }: Props = $props();
@@ -58,7 +58,7 @@
   };
 
   function onkeydown(event: KeyboardEvent): void {
-    // With and without Ctrl, as it is in the editor.
+    // E toggles the source view with or without Ctrl, as in the editor.
     const isTurn = event.key.toLowerCase() === 'e' && !event.altKey && !event.defaultPrevented;
     if (!isTurn && (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented)) return;
     const by = STEPS[event.key];
@@ -159,7 +159,7 @@
     grid-template-columns: minmax(13rem, 18rem) minmax(0, 1fr);
     min-height: 0;
   }
-  /* What people changed is the history; what is otherwise now stands beside it. */
+  /* For a record, the list of saves is the main content and gets the wider column. */
   .record {
     grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
   }
@@ -172,7 +172,7 @@
     border-top: 1px solid var(--line);
     background: var(--surface);
   }
-  /* The versions above, what is in the chosen one below. */
+  /* On narrow screens the version list is stacked above the comparison. */
   @media (max-width: 37.4375rem) and (min-height: 30rem) {
     .body {
       grid-template-rows: minmax(6rem, 2fr) minmax(0, 3fr);

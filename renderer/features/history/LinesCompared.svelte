@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Two texts, line by line: signs and colours say which line was there then, and which is there now. */
+  /** Shows a line diff, marking removed and added lines by sign and colour. */
   import { WrapText } from '@lucide/svelte';
   import type { LineDiff } from './line-diff.ts';
   import { visibleText } from '../../../main/shared/visible.ts';

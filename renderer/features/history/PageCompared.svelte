@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** An earlier version as the page that it was. What is gone since and what is new are marked in it. */
+  /** Shows an earlier version as a rendered page, with removed and added content marked. */
   import { onDestroy, untrack } from 'svelte';
   import type { Attachment } from 'svelte/attachments';
   import type { KeyName } from '../../../main/contract/index.ts';
@@ -18,11 +18,14 @@
   const pictures = untrack(() => new Pictures(app.client, name, (target) => void followLink(app, target, name)));
   onDestroy(() => pictures.close());
 
-  // Links are words here: whoever looks back is not on the way elsewhere.
+  // Links are not clickable in the history.
   const parts = { link: () => undefined, picture: pictures.element.bind(pictures) };
   let drawn = new Map<string, ChildNode[]>();
 
-  /** Somebody may write the note meanwhile. What stays the same keeps its element, so that a reader keeps the place and no picture blinks. */
+  /**
+   * Reuses the elements of unchanged blocks when the note changes, to keep the scroll position and avoid reloading
+   * pictures.
+   */
   const compared: Attachment<HTMLElement> = (node) => {
     const [before, isFirst] = [drawn, drawn.size === 0];
     drawn = new Map();
@@ -133,7 +136,7 @@
   article :global([data-change='new']) {
     background: var(--added-soft);
   }
-  /* Colours alone do not tell them apart for everybody. The words for a screen reader are in the page. */
+  /* Colour alone is not accessible. The page contains hidden labels for screen readers. */
   article :global([data-change='gone']:not(del, ins)::before) {
     content: '− ' / '';
     font-family: var(--font-mono);

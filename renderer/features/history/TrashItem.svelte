@@ -12,7 +12,7 @@
     row: DeletedRow;
     trash: TeamTrash;
     isSelected: boolean;
-    /** Deletions of several folders stand here. */
+    /** True if the list contains several folders. */
     showsFolder: boolean;
     onLook: () => void;
   }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The rows of the trash: only those in sight exist, however many there are. */
+  /** A virtualized list of the rows in the trash. */
   import { Virtualizer } from 'virtua/svelte';
   import Button from '../../ui/Button.svelte';
   import type { DeletedRow, TeamTrash } from './team-trash.svelte.ts';
@@ -21,7 +21,7 @@
     if (left < NEAR_END_PX) void trash.loadMore();
   }
 
-  /** Outside edge: the scroller follows the selection. */
+  /** Scrolls the selected row into view. */
   $effect(() => {
     if (trash.selected < trash.rows.length) list?.scrollToIndex(trash.selected, { align: 'nearest' });
   });

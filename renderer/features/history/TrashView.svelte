@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Deleted records of one folder or of all: their authors and times, and a way back while history has their value. */
+  /** The Trash screen. It lists deleted records and undeletes those whose value is still in the history. */
   import { ArrowLeft, Trash2, TriangleAlert } from '@lucide/svelte';
   import { onDestroy, untrack } from 'svelte';
   import Button from '../../ui/Button.svelte';
@@ -17,7 +17,7 @@
   import Unanswered from '../../context/Unanswered.svelte';
 
   interface Props {
-    /** Absent: all folders. */
+    /** `undefined` for all folders. */
     bucket: string | undefined;
   }
   let { bucket }: Props = $props();
@@ -25,7 +25,7 @@
   const app = getApp();
   const trash = untrack(() => new TeamTrash(trustPorts(app), bucket === undefined ? app.allBuckets : [bucket]));
   onDestroy(() => trash.close());
-  /** The record whose history is looked at. */
+  /** The row whose history drawer is open. */
   let looking = $state.raw<DeletedRow | null>(null);
   const back = $derived<Route>(bucket === undefined ? { screen: 'keys' } : { screen: 'keys', bucket });
 
@@ -34,7 +34,7 @@
     if (act(event)) event.preventDefault();
   }
 
-  /** True when the key meant something here. */
+  /** Returns true if the key press was handled. */
   function act(event: KeyboardEvent): boolean {
     const elsewhere = event.target instanceof Element && event.target.closest('button, a') !== null;
     const row = trash.rows[trash.selected];

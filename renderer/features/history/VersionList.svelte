@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The versions, newest first: who wrote each, on what device, when. */
+  /** Lists the versions, newest first, with author, device and time. */
   import { GitMerge, Trash2 } from '@lucide/svelte';
   import Avatar from '../../ui/Avatar.svelte';
   import { momentWords } from '../../client/timestamps.ts';
@@ -38,7 +38,7 @@
   >
     {#each history.versions as version, index (version.dot)}
       {@const save = history.saves.get(version.dot)}
-      <!-- The keyboard way is in the drawer, which hears the keys. -->
+      <!-- The drawer handles the keyboard for this list. -->
       <!-- svelte-ignore a11y_click_events_have_key_events -->
       <div
         class={['version', { chosen: index === history.index }]}

@@ -1,4 +1,4 @@
-/** What going back makes of one record, in a few words: "room: Store → A2 · owner: empty → Ben". */
+/** Summarizes how a restore would change one record: "room: Store → A2 · owner: empty → Ben". */
 import type { Sibling } from '../../../main/contract/index.ts';
 import { isArray, member, type Json } from '../../../main/shared/merge/json-value.ts';
 import { compare } from './compare.ts';
@@ -34,10 +34,10 @@ function lines(count: number): string {
   return count === 1 ? '1 line' : `${count} lines`;
 }
 
-/** As people say it, not as it is written. */
+/** Formats a JSON value for display, without quotes or brackets. */
 export function valueWords(value: Json | undefined, charsMax = CHARS_MAX): string {
   const text = wordsOf(value);
-  // Half a character would be marked as something hidden.
+  // Drop a lone surrogate, which would be displayed as a hidden character.
   return text.length > charsMax ? `${text.slice(0, charsMax).replace(/\p{Cs}$/u, '')}…` : text;
 }
 

@@ -1,4 +1,4 @@
-/** Pure: what became of a version since: from it to what is there now. */
+/** Compares an earlier version of a key with the current one. */
 import type { Sibling } from '../../../main/contract/index.ts';
 import { asText } from '../../client/sibling.ts';
 import { parseLossless, type Json } from '../../../main/shared/merge/json-value.ts';
@@ -6,10 +6,10 @@ import { fingerprint } from '../../client/fingerprint.ts';
 import { fieldDiff, type FieldDiff } from './field-diff.ts';
 import { lineDiff, type LineDiff } from './line-diff.ts';
 
-/** Bytes that are no text, as people can tell them apart. */
+/** Properties that identify a binary value. */
 export interface BytesFacts {
   readonly bytes: number;
-  /** 64 bits, hex: equal contents have equal ones. */
+  /** A 64-bit hash of the contents, in hex. */
   readonly hash: string;
   readonly contentType: string;
 }
@@ -18,18 +18,18 @@ export type Difference =
   | { readonly kind: 'same' }
   | ({ readonly kind: 'text' } & LineDiff)
   | ({ readonly kind: 'fields' } & FieldDiff)
-  /** `null`: deleted. */
+  /** A side is `null` if it is a deletion. */
   | { readonly kind: 'bytes'; readonly then: BytesFacts | null; readonly now: BytesFacts | null };
 
 export interface Comparison {
   readonly difference: Difference;
-  /** Set when the content type is another one now. */
+  /** Set if the content type changed. */
   readonly type: { readonly then: string; readonly now: string } | null;
   readonly thenDeleted: boolean;
   readonly nowDeleted: boolean;
 }
 
-/** @param now `null`: nothing was ever there. */
+/** @param current `null` if the key does not exist. */
 export function compare(older: Sibling, current: Sibling | null): Comparison {
   const [then, now] = [asText(older), current === null ? null : asText(current)];
   const nowDeleted = now === null || now.deleted;
@@ -64,7 +64,7 @@ function bytesDifference(then: Sibling, now: Sibling | null): Difference {
   return isSame ? { kind: 'same' } : { kind: 'bytes', then: before, now: after };
 }
 
-/** `''` for a deletion, `undefined` for what is no text. */
+/** Returns `''` for a deletion and `undefined` for a binary value. */
 function textOf({ deleted, encoding, value }: Sibling): string | undefined {
   if (deleted) return '';
   return encoding === 'utf8' ? (value ?? '') : undefined;

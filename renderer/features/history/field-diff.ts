@@ -1,18 +1,18 @@
-/** Pure: two JSON values as a list of the fields that differ. Rows with ids are compared by id. */
+/** Lists the fields in which two JSON values differ. Array items that have ids are matched by id. */
 import { rowsById } from '../../../main/shared/merge/array-rows.ts';
 import { canonical, isArray, isObject, member, type Json } from '../../../main/shared/merge/json-value.ts';
 
 export interface FieldChange {
-  /** `meta › owner`, `parts › Lamp › count`; empty for the value itself. */
+  /** For example `parts › Lamp › count`. Empty for the root value. */
   readonly path: string;
-  /** `undefined`: there was no such field. */
+  /** `undefined` if the field did not exist. */
   readonly before: Json | undefined;
   readonly after: Json | undefined;
 }
 
 export interface FieldDiff {
   readonly fields: readonly FieldChange[];
-  /** Fields beyond the bound, not shown. */
+  /** The number of changes omitted beyond `FIELDS_MAX`. */
   readonly cut: number;
 }
 
@@ -40,7 +40,7 @@ interface Pair {
   readonly now: Json | undefined;
 }
 
-/** The fields of both, to be compared one by one; `undefined` when they are to be shown whole. */
+/** Pairs up the children of both values. Returns `undefined` if the values can only be compared whole. */
 function namesIn(before: Json | undefined, after: Json | undefined): readonly Pair[] | undefined {
   if (isObject(before) && isObject(after)) {
     const keys = new Set([...Object.keys(before), ...Object.keys(after)]);
@@ -58,7 +58,9 @@ function namesIn(before: Json | undefined, after: Json | undefined): readonly Pa
   return itemsIn(before, after);
 }
 
-/** By their places: what came in or went between equal items is told apart from what changed; `undefined` where that is not clear. */
+/**
+ * Pairs items by position after skipping the common prefix and suffix. Returns `undefined` if the pairing is ambiguous.
+ */
 function itemsIn(before: readonly Json[], after: readonly Json[]): readonly Pair[] | undefined {
   const [old, now] = [before.map(canonical), after.map(canonical)];
   const shorter = Math.min(old.length, now.length);
@@ -79,7 +81,7 @@ function itemsIn(before: readonly Json[], after: readonly Json[]): readonly Pair
 const TITLES = ['name', 'title', 'text', 'label'] as const;
 const TITLE_CHARS_MAX = 60;
 
-/** What people call an item of a list. */
+/** The display name of an array item, if it has one. */
 function titleIn(item: Json | undefined): string | undefined {
   if (!isObject(item)) return undefined;
   return TITLES.map((name) => member(item, name)).find(

@@ -1,4 +1,4 @@
-/** The history of one key: what is there now, what was there before, and bringing that back. */
+/** State of the history drawer: the current and earlier versions of one key, and restoring one of them. */
 import type {
   Api,
   ApiEvent,
@@ -30,7 +30,7 @@ export interface HistoryPorts {
   readonly put: (params: Params<'put'>) => Promise<WriteResult>;
   readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
   readonly onReconnect: (handler: () => void) => () => void;
-  /** Something was written: by a restore, or by taking one back. */
+  /** Called after a restore or its undo has written the key. */
   readonly onWritten: () => void;
   readonly announce: (kind: 'success' | 'error', words: string, undo?: () => void) => void;
 }
@@ -38,30 +38,30 @@ export interface HistoryPorts {
 interface Loaded {
   readonly history: HistoryResult;
   readonly current: ReadResult;
-  /** History settings of the bucket; `null` while they are not known. */
+  /** The bucket's retention settings, or `null` if they could not be fetched. */
   readonly kept: BucketInfo | null;
 }
 
-/** What broke off while versions were being brought back, by window and key: it can go on once the history is opened again. */
+/** Interrupted undos by client and key. They outlive the drawer, so that reopening it can resume them. */
 const brokenOff = new WeakMap<RestoreApi, Map<string, Undo>>();
 
 export class KeyHistory {
   readonly name: KeyName;
   readonly #ports: HistoryPorts;
   readonly #closers: readonly (() => void)[];
-  /** `null` before the first answer. */
+  /** `null` until the first load finishes. */
   loaded = $state.raw<Loaded | null>(null);
   loading = $state(true);
-  /** Why the last answer did not come; what was known stays. */
+  /** The error of the last refresh. `loaded` keeps its previous value. */
   error = $state<string | null>(null);
   restoring = $state(false);
-  /** What is left to write of a merge that was being taken apart, or of a conflict that came back, when this broke off. */
+  /** The remaining writes of an interrupted undo that recreates siblings. */
   unfinished = $state.raw<Undo | null>(null);
-  /** Versions are shown as the pages that they were; else by the lines and fields of their source. */
+  /** True shows versions as rendered pages, false as source lines or fields. */
   isPage = $state(true);
   #chosen = $state.raw<Sibling | null>(null);
 
-  /** Newest first. The one that is looked at stays, though newer ones may have taken its place in the store. */
+  /** Newest first. The selected version stays in the list even after the store has dropped it. */
   readonly versions: readonly Sibling[] = $derived.by(() => {
     const versions = this.loaded?.history.versions ?? [];
     const chosen = this.#chosen;
@@ -69,7 +69,7 @@ export class KeyHistory {
     const older = versions.findIndex(({ writtenAt }) => writtenAt < chosen.writtenAt);
     return versions.toSpliced(older < 0 ? versions.length : older, 0, chosen);
   });
-  /** The version to compare with; of several, the newest by its writer's clock. */
+  /** The version to compare with. Among siblings, the one with the latest timestamp. */
   readonly current = $derived.by(() => {
     const siblings = this.loaded?.current.siblings ?? [];
     return newest(siblings.filter(({ deleted }) => !deleted)) ?? newest(siblings);
@@ -84,7 +84,7 @@ export class KeyHistory {
   );
   readonly chosen = $derived(this.versions[this.index] ?? null);
   readonly comparison = $derived(this.chosen === null ? null : compare(this.chosen, this.current));
-  /** What each save changed in the fields of a record; of anything else nothing. */
+  /** The fields changed by each save. Empty unless the key holds a record. */
   readonly saves = $derived(
     recordSaves(
       [...(this.current === null ? [] : [this.current]), ...this.versions],
@@ -107,12 +107,12 @@ export class KeyHistory {
     try {
       const [history, found, kept] = await Promise.all([
         readHistory(api, this.name),
-        // Where the disk has damaged the latest, and nobody else has it, an earlier one can be brought back.
+        // If the only copy of the current version is damaged, an earlier version can still be restored.
         read(this.name).catch((error: unknown) => (isCode(error, 'QUORUM_UNREACHABLE') ? null : Promise.reject(error))),
         api.getBucket({ bucket: this.name.bucket }).catch(() => null),
       ]);
       this.loaded = { history, current: found ?? NOTHING_READ, kept };
-      // Somebody has merged them since.
+      // The siblings were merged in the meantime, so the interrupted undo is obsolete.
       if (found !== null && found.siblings.length < 2 && !this.restoring) this.#keep(null);
       this.#chosen ??= history.versions[0] ?? null;
       this.error = null;
@@ -198,7 +198,7 @@ export class KeyHistory {
     }
   }
 
-  /** Writes the chosen version with the context of what is shown as current. @returns whether it was written. */
+  /** Writes the selected version over the versions shown as current. Returns false if nothing was written. */
   async restore(): Promise<boolean> {
     const { chosen, loaded } = this;
     if (chosen === null || loaded === null || !this.canRestore) return false;

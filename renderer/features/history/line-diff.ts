@@ -1,8 +1,8 @@
-/** Pure: two texts as the rows of one column, long runs of equal lines folded. */
+/** Builds a unified line diff of two texts, folding long runs of equal lines. */
 import { hunks, linesOf, wordDiff, type Hunk, type Part } from '../../../main/shared/merge/text-diff.ts';
 
 export type LineRow =
-  /** Line numbers begin at 1, in the text that has the line. */
+  /** `line` is the 1-based number in the text that contains the line. */
   | { readonly kind: 'same' | 'removed' | 'added'; readonly line: number; readonly parts: readonly Part[] }
   | { readonly kind: 'fold'; readonly lines: number };
 
@@ -10,11 +10,11 @@ export interface LineDiff {
   readonly rows: readonly LineRow[];
   readonly removed: number;
   readonly added: number;
-  /** Rows beyond the bound, not shown. */
+  /** The number of rows omitted beyond `ROWS_MAX`. */
   readonly cut: number;
 }
 
-/** Equal lines shown around a change. */
+/** Unchanged lines shown on each side of a change. */
 const CONTEXT_LINES = 3;
 export const ROWS_MAX = 2_000;
 
@@ -41,7 +41,7 @@ export function lineDiff(before: string, after: string): LineDiff {
 interface Run {
   readonly from: number;
   readonly to: number;
-  /** Nothing changed before it. */
+  /** True if the run precedes the first change. */
   readonly isFirst: boolean;
   readonly isLast: boolean;
 }
@@ -50,13 +50,13 @@ function pushSame(rows: LineRow[], lines: readonly string[], { from, to, isFirst
   const head = isFirst ? from : Math.min(to, from + CONTEXT_LINES);
   const tail = isLast ? to : Math.max(head, to - CONTEXT_LINES);
   for (let at = from; at < head; at += 1) rows.push(row('same', at, lines[at]));
-  // A fold of one line takes as much room as the line.
+  // Folding a single line would save no space.
   if (tail - head === 1) rows.push(row('same', head, lines[head]));
   else if (tail > head) rows.push({ kind: 'fold', lines: tail - head });
   for (let at = tail; at < to; at += 1) rows.push(row('same', at, lines[at]));
 }
 
-/** Lines that were changed one for one have their words compared. */
+/** If a hunk replaces lines one for one, each pair also gets a word diff. */
 function pushChange(
   rows: LineRow[],
   old: readonly string[],
@@ -79,7 +79,7 @@ function row(kind: 'same' | 'removed' | 'added', index: number, text = '', count
   const whole = [{ text: bare, changed: false }];
   if (counterpart === undefined) return { kind, line: index + 1, parts: whole };
   const parts = wordDiff(counterpart.replace(/\r?\n$/, ''), bare);
-  // Where next to nothing is left of a line, marks on all its words say nothing.
+  // Skip the word highlights if the lines have no word in common.
   const isLike = parts.some((part) => !part.changed && /\S/.test(part.text));
   return { kind, line: index + 1, parts: isLike ? parts : whole };
 }

@@ -1,16 +1,16 @@
-/** Times at which somebody changed many records of a folder at once: what people want to go back behind. */
+/** Finds bulk edits in a folder. The restore dialog suggests the time just before each of them. */
 import type { KeyRow } from '../../../main/contract/index.ts';
 
 export interface Work {
   readonly by: string;
-  /** Records. */
+  /** The number of records changed. */
   readonly count: number;
   readonly firstMs: number;
   readonly lastMs: number;
 }
 
 export interface ManyChanged extends Work {
-  /** The moment to go back to, wall ms. */
+  /** The suggested restore time, in wall-clock milliseconds. */
   readonly beforeMs: number;
 }
 
@@ -22,13 +22,16 @@ interface Write {
   readonly atMs: number;
 }
 
-/** Fewer are everyday work. */
+/** The minimum number of records in a bulk edit. */
 const COUNT_MIN = 5;
-/** Writes of one device further apart are different work. */
+/** A longer pause between a device's writes starts a new bulk edit. */
 const APART_MS = 10 * 60_000;
 const SHOWN_MAX = 4;
 
-/** Latest first. @param writes The latest one of each record, and earlier ones as far as they are known. */
+/**
+ * Returns bulk edits, latest first.
+ * @param writes The latest write of each record, plus any known earlier writes.
+ */
 export function manyChanged(writes: readonly KeyWrite[]): readonly Work[] {
   const found: Write[][] = [];
   for (const write of latestFirst(writes)) {
@@ -44,22 +47,22 @@ export function manyChanged(writes: readonly KeyWrite[]): readonly Work[] {
   return works.sort((a, b) => b.lastMs - a.lastMs).slice(0, SHOWN_MAX);
 }
 
-/** Records written since some work began: their latest write may hide a part of it. */
+/** Records written since `firstMs`. Their latest write may hide an earlier one that belongs to the bulk edit. */
 export function writtenSince<Row extends KeyWrite>(rows: readonly Row[], firstMs: number): readonly Row[] {
   return rows.filter(({ writtenAt }) => Date.parse(writtenAt) >= firstMs);
 }
 
 /**
- * The last moment before some work whose beginning may be hidden: the latest write of anybody before it. Nothing that is
- * known lies between, and what is hidden of the work does.
+ * A safe restore time for a bulk edit whose first writes may be hidden: the latest known write before it, by any
+ * device.
  */
 export function momentBefore({ firstMs }: Work, rows: readonly KeyWrite[]): number {
   return latestFirst(rows).find(({ atMs }) => atMs < firstMs && atMs > firstMs - APART_MS)?.atMs ?? firstMs - APART_MS;
 }
 
 /**
- * Who changes the same records again does other work. It is parted where most records stand on both sides, and of
- * several such places at the longest pause. Who changes one record after the other never has many on both sides.
+ * Splits repeated passes over the same records into separate bulk edits. The split is where the most records appear on
+ * both sides; ties go to the longest pause. Editing one record after another, as on the right, is never split.
  *
  *   a b c d e f │ a b c d e f        a a b b c c d d
  *

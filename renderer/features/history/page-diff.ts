@@ -1,6 +1,6 @@
 /**
- * Pure: a page as it was, with what is gone since and what came instead marked in it. Paragraphs, items and rows
- * that are much alike are compared word by word; others are gone, or new, as a whole.
+ * Builds a rendered page that marks removed and added content. Similar paragraphs, items and rows are compared word by
+ * word; others are marked as a whole.
  */
 import { hunks, type Hunk } from '../../../main/shared/merge/text-diff.ts';
 import type { Piece, Tag } from '../notes/pieces.ts';
@@ -8,7 +8,7 @@ import type { Piece, Tag } from '../notes/pieces.ts';
 type Part = Piece | string;
 type Change = NonNullable<Piece['change']>;
 
-/** Parts of these are marked, never they themselves: nothing but items may stand in a list. */
+/** Containers are never marked themselves, only their children, because a list may contain nothing but items. */
 const AROUND: ReadonlySet<Tag> = new Set(['ul', 'ol', 'table', 'tr', 'blockquote']);
 const BLOCKS: ReadonlySet<Tag> = new Set([
   ...AROUND,
@@ -25,7 +25,7 @@ const BLOCKS: ReadonlySet<Tag> = new Set([
   'th',
   'td',
 ]);
-/** Of the words of the shorter one; with fewer in common it is another paragraph. */
+/** Two blocks match if they share this fraction of the shorter one's words. */
 const ALIKE_SHARE = 0.5;
 const TOKEN = /[\p{L}\p{N}_]+|\s+|[^\p{L}\p{N}_\s]/gu;
 
@@ -40,7 +40,7 @@ export function pageDiff(then: readonly Part[], now: readonly Part[]): readonly 
   return wordsJoined([...found, ...old.slice(done)]);
 }
 
-/** Blocks that go on under another wording are compared inside. */
+/** Matches similar blocks and diffs their contents; marks the remaining blocks as removed or added. */
 function changed(old: readonly Part[], next: readonly Part[]): readonly Part[] {
   const found: Part[] = [];
   const gone: Part[] = [];
@@ -91,7 +91,7 @@ function marked(parts: readonly Part[], change: Change): readonly Part[] {
   return found;
 }
 
-/** Blanks and signs between two changes are a part of them: else a new sentence is a row of splinters. */
+/** Joins hunks separated only by spaces and punctuation, so that a rewritten sentence is one change. */
 function joinedHunks(old: readonly Part[], found: readonly Hunk[]): readonly Hunk[] {
   const joined: Hunk[] = [];
   for (const hunk of found) {
@@ -126,7 +126,7 @@ function wordsJoined(parts: readonly Part[]): readonly Part[] {
   return found;
 }
 
-/** A link or picture is the same wherever in its text it stands. */
+/** The identity of a part for diffing. It ignores the source offsets of links and pictures. */
 function idOf(part: Part): string {
   if (typeof part === 'string') return part;
   const { in: inside, target, ...rest } = part;

@@ -1,4 +1,4 @@
-/** Pure: an earlier version as people saw it, with what has changed since. */
+/** Renders an earlier version as a page, with the changes since then marked. */
 import type { Sibling } from '../../../main/contract/index.ts';
 import { BYTE_ORDER_MARK } from '../../../main/shared/merge/json-source.ts';
 import { shapeOf } from '../forms/shape.ts';
@@ -7,10 +7,10 @@ import { languageOf } from '../../../main/shared/content-type.ts';
 import { asText } from '../../client/sibling.ts';
 import { pageDiff } from './page-diff.ts';
 
-/** A longer text is compared by its lines, which are shown in part. */
+/** Longer texts get a line diff instead, which is truncated. */
 const CHARS_MAX = 200_000;
 
-/** `null`: it has no page, as a record or a file. */
+/** Returns `null` for values without a page view, such as records and files. */
 export function pageThen(older: Sibling, current: Sibling | null): readonly (Piece | string)[] | null {
   const [then, now] = [pageOf(older), current === null ? 'deleted' : pageOf(current)];
   if (then === null || now === null) return null;

@@ -1,6 +1,6 @@
 /**
- * Times of the past as people type them: "10 minutes ago", "last Monday", "21.12. 16:40", "Dec 3 at 4pm". The words are
- * English, as all of the window; weekdays, months and spans are also read in the reader's own language.
+ * Parses past times as people type them: "10 minutes ago", "last Monday", "21.12. 16:40", "Dec 3 at 4pm". English is
+ * always understood. Weekdays, months and relative times are also read in the languages of the system and the window.
  */
 import { isMonthFirst } from '../../ui/english-dates.ts';
 
@@ -9,12 +9,12 @@ const NO_SUCH = 'There is no such time.';
 const TO_COME = 'That is still to come.';
 const NOT_OVER = 'Today is not over: type a time as well, like “today 9:00”.';
 
-/** Histories are kept for ten years at most. */
+/** The longest retention period of a history. */
 const YEARS_MAX = 10;
 const MINUTE_MS = 60_000;
 const DAY_MS = 1_440 * MINUTE_MS;
 const MONTH_DAYS = 30;
-/** "mon" is Monday, "mo" may be a month. */
+/** The shortest accepted prefix of a name: "mon" is Monday, but "mo" could mean month. */
 const LETTERS_MIN = 3;
 
 type Unit = 'minute' | 'hour' | 'day' | 'week' | 'month' | 'year';
@@ -36,7 +36,7 @@ const AMOUNTS: Readonly<Record<string, number>> = {
   'a quarter of an': 0.25,
   'a couple of': 2,
 };
-/** "an hour and 10 minutes ago". */
+/** Matches "an hour and 10 minutes ago". */
 const TWO_SPANS = /^(.+?) and (?!a half)(.+ (?:ago|earlier))$/;
 const LAST_SPAN = /^(?:the )?(?:last|past) (week|month|year)$/;
 const SPAN = /^(?:about )?(.+?) ?([a-z]+)( and a half)? (?:ago|earlier)$/;
@@ -46,23 +46,23 @@ interface Clock {
   readonly minute: number;
   readonly second: number;
 }
-/** "16:40", "4.40 pm", "9am", "at 9", "9 Uhr". A number alone is none. */
+/** Matches "16:40", "4.40 pm", "9am", "at 9" and "9 Uhr". `splitClock` rejects a bare number. */
 const CLOCK = String.raw`(?:(at|um) )?(\d\d?)(?:[:.](\d\d)(?::(\d\d))?)?(?: ?(?:([ap])\.? ?m\.?|(uhr)))?`;
 const CLOCK_LAST = new RegExp(`(?:^|[ ,]+)${CLOCK}$`);
 const CLOCK_FIRST = new RegExp(`^${CLOCK}[ ,]+(?=\\D)`);
 const NAMED_CLOCK = /(?:^| )(?:at )?(noon|midnight)$/;
-/** "yesterday 16". */
+/** Matches "yesterday 16". */
 const BARE_HOUR = /^(\D+) (\d\d?)$/;
 
-/** "yesterday evening". */
+/** Matches "yesterday evening". */
 const PART_OF_DAY = /^(.+) (morning|afternoon|evening|night)$/;
-/** Without a time, a part of a day is meant as it ended. */
+/** Without a clock time, a part of the day means its end. */
 const PART_ENDS: Readonly<Record<string, number>> = { morning: 12, afternoon: 18, evening: 24, night: 24 };
 const NIGHT_OVER = 6;
-/** "20.12" is a day, "16.40" a time. */
+/** Ambiguous input: "20.12" is a date, but "16.40" is a time. */
 const POINTED = /^\d\d?\.\d\d?$/;
 
-/** What stands around the name of a day. */
+/** Filler words around the name of a day. */
 const AROUND = /(?:^| )(?:on|of|the|this|last|past|am|letzte[nr]?|vergangene[nr]?|le|dernier|el|pasado)(?= |$)/g;
 const IS_LAST = /(?:^| )(?:last|past|letzte[nr]?|vergangene[nr]?|dernier|pasado)(?= |$)/;
 const DAYS_AGO: Readonly<Record<string, number>> = {
@@ -77,7 +77,7 @@ const ISO_DAY = /^(\d{4})[-/.](\d\d?)[-/.](\d\d?)$/;
 const NUMBERED_DAY = /^(\d\d?)([./-])(\d\d?)(?:[./-](\d{4}|\d\d)?)?$/;
 const NAMED_DAY = /^(?:(\d\d?)\.? ?(\p{L}+)|(\p{L}+)\.? (\d\d?))\.?,?(?: (\d{4}))?$/u;
 
-/** @returns wall ms, or why it is no time in the past. */
+/** Returns wall-clock milliseconds, or an error message if the text is not a past time. */
 export function readMoment(text: string, nowMs: number, monthFirst = isMonthFirst()): number | string {
   const said = text
     .trim()
@@ -101,7 +101,7 @@ export function readMoment(text: string, nowMs: number, monthFirst = isMonthFirs
   return latestOf(days, clock, part, now);
 }
 
-/** The latest that is over, of the days that were meant. */
+/** Returns the latest candidate that lies in the past, or an error message. */
 function latestOf(
   days: readonly Date[],
   clock: Clock | undefined,
@@ -116,7 +116,7 @@ function latestOf(
   );
 }
 
-/** A day without a time is meant as it ended. */
+/** A day without a clock time means the end of that day. */
 function momentOf(day: Date, clock: Clock | undefined, part: string | undefined): number {
   const at = (hour: number, minute = 0, second = 0): number =>
     new Date(day.getFullYear(), day.getMonth(), day.getDate(), hour, minute, second).getTime();
@@ -124,13 +124,13 @@ function momentOf(day: Date, clock: Clock | undefined, part: string | undefined)
   return at(hourIn(part, clock.hour), clock.minute, clock.second);
 }
 
-/** "yesterday evening at 8"; a night ends on the next day. */
+/** Converts the hour in "yesterday evening at 8" to 24-hour time. The early hours of a night belong to the next day. */
 function hourIn(part: string | undefined, hour: number): number {
   if (part === undefined || part === 'morning' || hour >= 12) return hour;
   return part === 'night' && hour < NIGHT_OVER ? hour + 24 : hour + 12;
 }
 
-/** "2 hours ago", "half an hour ago", and as the reader's language has it. */
+/** Parses relative times such as "2 hours ago" and "half an hour ago". */
 function readSpan(said: string, now: Date): number | undefined {
   const last = LAST_SPAN.exec(said);
   if (last !== null) return readSpan(`a ${last[1] ?? ''} ago`, now);
@@ -150,7 +150,7 @@ function readSpan(said: string, now: Date): number | undefined {
   return own === undefined ? undefined : before(now, count, own);
 }
 
-/** Days are counted on the calendar: one may have 23 or 25 hours. */
+/** Uses calendar arithmetic for days, because a day may have 23 or 25 hours. */
 function before(now: Date, count: number, unit: Unit): number {
   if (unit === 'minute' || unit === 'hour') return now.getTime() - count * MINUTE_MS * (unit === 'hour' ? 60 : 1);
   const at = new Date(now);
@@ -162,7 +162,7 @@ function before(now: Date, count: number, unit: Unit): number {
   const months = count * (unit === 'year' ? 12 : 1);
   at.setDate(1);
   at.setMonth(at.getMonth() - Math.trunc(months));
-  // A month before 31 December is 30 November.
+  // Clamp the day: one month before 31 December is 30 November.
   at.setDate(Math.min(now.getDate(), new Date(at.getFullYear(), at.getMonth() + 1, 0).getDate()));
   at.setDate(at.getDate() - Math.round((months % 1) * MONTH_DAYS));
   return at.getTime();
@@ -175,7 +175,7 @@ function spansOf(count: number, unit: Unit): readonly string[] {
   return spans.map((format) => format.format(-count, unit).toLowerCase().replace(/\s+/gu, ' '));
 }
 
-/** @returns the words without their time of day. */
+/** Separates the time of day from the rest of the text. */
 function splitClock(said: string): { readonly rest: string; readonly clock: Clock | undefined } {
   const named = NAMED_CLOCK.exec(said);
   if (named !== null)
@@ -195,7 +195,7 @@ function splitClock(said: string): { readonly rest: string; readonly clock: Cloc
   return { rest: said, clock: undefined };
 }
 
-/** @param half "a" or "p"; an hour of the whole day has none. */
+/** @param half "a" for a.m., "p" for p.m., or `undefined` for 24-hour time. */
 function hourOf(hour: number, half: string | undefined): number {
   if (half === undefined) return hour;
   return hour > 12 ? Number.NaN : (hour % 12) + (half === 'p' ? 12 : 0);
@@ -205,7 +205,10 @@ function isTime({ hour, minute, second }: Clock): boolean {
   return hour < 24 && minute < 60 && second < 60;
 }
 
-/** @returns the days that may be meant, the latest first; none: there is no such day; `undefined`: these words name none. */
+/**
+ * Returns the candidate days, latest first. The list is empty for an invalid date, and `undefined` if the text is not a
+ * date.
+ */
 function readDay(said: string, now: Date, monthFirst: boolean): readonly Date[] | undefined {
   const words = said.replace(AROUND, '').trim();
   const ago = DAYS_AGO[words] ?? spokenAgo(words);
@@ -219,7 +222,7 @@ function readDay(said: string, now: Date, monthFirst: boolean): readonly Date[] 
   return span === undefined ? readDate(words, now, monthFirst) : [dayBefore(new Date(span), 0)];
 }
 
-/** "gestern", "anteayer". */
+/** Parses localized words such as "gestern" or "anteayer" as a number of days ago. Returns -1 for other text. */
 function spokenAgo(words: string): number {
   const said = new Intl.RelativeTimeFormat(undefined, { numeric: 'auto' });
   return [0, 1, 2].findIndex((ago) => said.format(-ago, 'day').toLowerCase() === words);
@@ -232,7 +235,7 @@ function readDate(words: string, now: Date, monthFirst: boolean): readonly Date[
   if (numbered !== null) {
     const [, first, mark, second, year] = numbered;
     const [a, b] = [Number(first), Number(second)];
-    // With dots the day is first, wherever people write so; a number over 12 is no month.
+    // Dates with dots always start with the day. A number above 12 cannot be the month.
     const isDaySecond = b > 12 || (mark !== '.' && monthFirst && a <= 12);
     return isDaySecond ? dayOn(now, b, a, year) : dayOn(now, a, b, year);
   }
@@ -241,7 +244,7 @@ function readDate(words: string, now: Date, monthFirst: boolean): readonly Date[
   return named === null || month < 0 ? undefined : dayOn(now, Number(named[1] ?? named[4]), month + 1, named[5]);
 }
 
-/** Without a year it is the latest such day. */
+/** Without a year, returns the most recent such date. */
 function dayOn(now: Date, day: number, month: number, written: string | undefined): readonly Date[] {
   const year = written === undefined ? now.getFullYear() : Number(written) + (written.length === 2 ? 2000 : 0);
   const date = new Date(year, month - 1, day);
@@ -250,14 +253,14 @@ function dayOn(now: Date, day: number, month: number, written: string | undefine
   return isThere ? [latest] : [];
 }
 
-/** At its beginning. @param days Below 0: later. */
+/** Midnight at the start of the day `days` before `date`. */
 function dayBefore(date: Date, days: number): Date {
   return new Date(date.getFullYear(), date.getMonth(), date.getDate() - days);
 }
 
 type Names = readonly (readonly string[])[];
 
-/** In English, and as the reader says them. */
+/** Lists the lowercase names of weekdays or months in each accepted language. */
 function namesOf(count: number, options: Intl.DateTimeFormatOptions, at: (index: number) => Date): () => Names {
   let names: Names | undefined;
   return () =>
@@ -272,7 +275,7 @@ const weekdays = namesOf(7, { weekday: 'long' }, (index) => new Date(2026, 1, 1 
 const shortWeekdays = namesOf(7, { weekday: 'short' }, (index) => new Date(2026, 1, 1 + index));
 const months = namesOf(12, { month: 'long' }, (index) => new Date(2026, index, 1));
 
-/** Two letters are enough where people write it so, as "Mo" in German. */
+/** Also accepts a language's own abbreviations, such as "Mo" in German. */
 function weekdayOf(word: string): number {
   const long = indexIn(weekdays, word);
   const isIt = (name: string): boolean => name.replace('.', '') === word.replace('.', '');
@@ -283,7 +286,7 @@ function weekdayOf(word: string): number {
         .find((index) => index >= 0) ?? -1);
 }
 
-/** @param word May be the beginning of a name. */
+/** @param word A name or a prefix of one. */
 function indexIn(names: () => Names, word: string): number {
   if (word.length < LETTERS_MIN) return -1;
   return (

@@ -1,20 +1,23 @@
-/** Pure: the history of a record as its people made it: what each of them changed, and not what it was as a whole. */
+/** Computes which fields each save of a record changed. */
 import type { Sibling } from '../../../main/contract/index.ts';
 import { compare } from './compare.ts';
 import type { FieldDiff } from './field-diff.ts';
 
 export interface RecordSave extends FieldDiff {
-  /** Only some versions of that time are kept: others may have changed some of it. */
+  /** True if the history is thinned here, so the diff may span several saves. */
   readonly isOfMany: boolean;
 }
 
-/** Versions that a merge has joined stand one after the other, though none was made of the other. */
+/**
+ * How far back to search for a version's parent. Merged siblings are adjacent in the history, but neither is the
+ * other's parent.
+ */
 const SIDES_MAX = 8;
 
 /**
- * @param versions What is there now, then the earlier ones, newest first.
- * @param keptEach So many earlier versions are kept one by one.
- * @returns by the dot of the version; none for the oldest, for what was merged by itself, and where a text or a file was.
+ * Returns the changes by dot. The oldest version, automatic merges, texts and files have no entry.
+ * @param versions The current version, then the earlier ones, newest first.
+ * @param keptEach The number of recent versions that are retained without gaps.
  */
 export function recordSaves(versions: readonly Sibling[], keptEach: number): ReadonlyMap<string, RecordSave> {
   const saves = new Map<string, RecordSave>();
@@ -28,7 +31,7 @@ export function recordSaves(versions: readonly Sibling[], keptEach: number): Rea
   return saves;
 }
 
-/** Compared with the version that it was made of, a save has changed the fewest fields. */
+/** Takes the earlier version with the fewest differing fields as the parent. */
 function leastChanged(version: Sibling, earlier: readonly Sibling[]): FieldDiff | undefined {
   const diffs = earlier.flatMap((before) => {
     const { difference } = compare(before, version);

@@ -1,11 +1,11 @@
 /**
- * A folder, or some of its records, on the way back to a time: looked through first, then written in
- * steps, and taken back together. What somebody changes meanwhile stays. A spreadsheet that has come in is taken
- * back in the same way.
+ * State of restoring a folder, or some of its records, to a given time. It previews the changes, writes them in
+ * batches, and can undo them together. Records changed in the meantime are skipped. Spreadsheet imports use the same
+ * undo.
  *
  *   choose ─▶ looking ─▶ review ─▶ running ─▶ done ─▶ undoing ─▶ undone
  *
- * An undo that is stopped, or breaks off, leads back to `done` with what is left of it.
+ * A stopped or failed undo returns to `done` with the remaining records.
  */
 import { SvelteMap } from 'svelte/reactivity';
 import type { Api, KeyRow, RestoredKey, RestorePart } from '../../../main/contract/index.ts';
@@ -20,55 +20,55 @@ export type BackPhase = 'choose' | 'looking' | 'review' | 'running' | 'done' | '
 
 type BackApi = Pick<Api, 'restorePart' | 'undoRestore' | 'keys' | 'get' | 'history'>;
 
-/** Each step says how far it is. */
+/** Progress is updated after each batch of this size. */
 const KEYS_A_STEP = 50;
-/** Rows that are looked through for work to go back behind. */
+/** The maximum number of rows scanned for bulk edits. */
 const ROWS_MAX = 5_000;
 const ROWS_A_PAGE = 1_000;
-/** Records whose earlier versions are asked for, to know when some work began. */
+/** The maximum number of histories fetched to find the start of a bulk edit. */
 const HISTORIES_MAX = 1_000;
 const HISTORIES_AT_ONCE = 16;
 
 export class GoingBack {
   readonly #api: BackApi;
   readonly bucket: string;
-  /** `null`: the whole folder. */
+  /** `null` for the whole folder. */
   readonly keys: readonly string[] | null;
-  /** Raised by each look: what is still asked for an earlier one says nothing of this one. */
+  /** Counts previews, so that late responses for an earlier preview can be ignored. */
   #looks = 0;
   #restored = $state.raw<readonly RestoredKey[]>([]);
   #isStopped = false;
 
-  /** The spreadsheet that came in; `null`: the records went back to a time. */
+  /** The name of the imported file, or `null` for a restore. */
   file: string | null = null;
 
   phase = $state<BackPhase>('choose');
-  /** As it is typed. */
+  /** The text of the time field. */
   time = $state('');
-  /** The time that was looked at, wall ms. What was typed may mean another one a minute later. */
+  /** The previewed time in wall-clock milliseconds. It is stored because "10 minutes ago" changes its meaning. */
   at = $state(0);
-  /** Why the time is none; said once somebody has tried. */
+  /** The validation error of the time field, set on submit. */
   fault = $state<string | null>(null);
-  /** Work that one may want to go back behind. */
+  /** Bulk edits to suggest as restore points. */
   many = $state.raw<readonly ManyChanged[]>([]);
-  /** By key, what becomes of a record that was asked about. */
+  /** The description of each record's change, by key. `describe()` fills it. */
   readonly words = new SvelteMap<string, string>();
-  /** What would change. */
+  /** The records that the restore would change. */
   found = $state.raw<readonly RestoredKey[]>([]);
-  /** Records of which nobody knows any more what they were. */
+  /** Records whose state at that time is unknown. */
   unknown = $state.raw<readonly string[]>([]);
-  /** Devices that were away, and may have later work that nobody else has. */
+  /** Offline devices that may hold the only copy of a newer write. */
   away = $state.raw<readonly string[]>([]);
   unchanged = $state(0);
-  /** Records that are looked through, written or taken back. */
+  /** The number of records processed in the current phase. */
   done = $state(0);
-  /** Records that somebody changed after the look: they were not written. */
+  /** Records skipped because they changed after the preview. */
   passed = $state.raw<readonly string[]>([]);
-  /** Records that a stopped or broken run did not come to the end of. */
+  /** The number of records that a stopped or failed restore did not reach. */
   unfinished = $state(0);
-  /** Records that are as before again. */
+  /** The number of records that the undo has reverted. */
   undone = $state(0);
-  /** Records that somebody has changed since: the undo left them. */
+  /** Records that the undo skipped because they changed after the restore. */
   left = $state.raw<readonly string[]>([]);
   trouble = $state<string | null>(null);
 
@@ -77,19 +77,19 @@ export class GoingBack {
     this.time = momentWords(new Date(Date.now() - 3_600_000).toISOString(), Date.now());
   }
 
-  /** Records that came in with a spreadsheet. */
+  /** Creates the finished state for a spreadsheet import, so that it can be undone. */
   static imported(api: BackApi, bucket: string, file: string, restored: readonly RestoredKey[]): GoingBack {
     const back = new GoingBack(api, bucket, null);
     [back.file, back.at, back.#restored, back.phase] = [file, Date.now(), restored, 'done'];
     return back;
   }
 
-  /** No `$derived`: it is asked for when the dialog that made this is gone. */
+  /** Not `$derived`, because it is read after the dialog that created this object is destroyed. */
   get isRunning(): boolean {
     return this.phase === 'looking' || this.phase === 'running' || this.phase === 'undoing';
   }
 
-  /** An aid: without it, a time is typed. */
+  /** Looks for bulk edits to suggest. Errors are ignored, since the user can still type a time. */
   async suggest(): Promise<void> {
     const rows: KeyRow[] = [];
     let isWhole = false;
@@ -109,8 +109,8 @@ export class GoingBack {
   }
 
   /**
-   * With the earlier versions of all that was written since the oldest work that is shown: what others or the same
-   * person did later hides it. @returns `null` where they are too many, or not all known.
+   * Finds the exact start of each bulk edit by fetching the histories of all records written since the oldest one.
+   * Returns `null` if there are too many histories or one cannot be read.
    */
   async #worksIn(rows: readonly KeyRow[]): Promise<readonly ManyChanged[] | null> {
     const writes: KeyWrite[] = [...rows];
@@ -148,7 +148,7 @@ export class GoingBack {
     return found;
   }
 
-  /** Looks up what becomes of some of the records that were found, one after the other. */
+  /** Fetches the change descriptions for the given records, one at a time. */
   async describe(found: readonly RestoredKey[]): Promise<void> {
     const looks = this.#looks;
     for (const { key, becomes, then } of found) {
@@ -163,7 +163,10 @@ export class GoingBack {
     }
   }
 
-  /** Writes nothing. @param at Wall ms; without it, what was typed. */
+  /**
+   * Previews the restore without writing.
+   * @param at Wall-clock milliseconds, or a validation error. Defaults to the parsed time field.
+   */
   async look(at: number | string = readMoment(this.time, Date.now())): Promise<void> {
     this.fault = typeof at === 'string' ? at : null;
     if (typeof at === 'string') return;
@@ -204,7 +207,7 @@ export class GoingBack {
     this.unfinished = this.found.length - this.done;
   }
 
-  /** @returns what went back, and why the others did not. */
+  /** Returns the restored records and, if the batch stopped early, the error message. */
   async #write(
     wanted: readonly RestoredKey[],
   ): Promise<{ readonly changed: readonly RestoredKey[]; readonly trouble?: string | undefined }> {
@@ -212,14 +215,15 @@ export class GoingBack {
       const { changed, fault } = await this.#part({ dryRun: false, only: wanted.map(({ key }) => key) });
       return { changed, trouble: fault?.message };
     } catch (error) {
-      // Who has the question goes on with it, also if the answer is lost. The undo finds out which records went back.
+      // The member may have finished the call although its answer was lost. Assume that it did; the undo checks each
+      // record.
       if (isCode(error, 'ENGINE_UNREACHABLE') || isCode(error, 'ENGINE_SILENT'))
         return { changed: wanted, trouble: messageOf(error) };
       throw error;
     }
   }
 
-  /** Only what was shown is replaced: people may talk about the preview for long. @returns it as it is now. */
+  /** Returns the records that are unchanged since the preview, which may have been open for a long time. */
   async #untouched(looked: readonly RestoredKey[]): Promise<readonly RestoredKey[]> {
     const { changed, unknown } = await this.#part({ dryRun: true, only: looked.map(({ key }) => key) });
     const shown = new Map(looked.map(({ key, was }) => [key, was]));
@@ -242,12 +246,12 @@ export class GoingBack {
     if (this.#restored.length > 0) this.phase = 'done';
   }
 
-  /** What is written stays, and can be taken back. */
+  /** Stops after the current batch. Records already written can be undone. */
   stop(): void {
     this.#isStopped = true;
   }
 
-  /** Records that are as they were then, and can be taken back. */
+  /** The number of restored records that can be undone. */
   get written(): number {
     return this.#restored.length;
   }
@@ -258,7 +262,7 @@ export class GoingBack {
       await act();
     } catch (error) {
       this.trouble = messageOf(error);
-      // Half a preview says nothing of the rest.
+      // Discard an incomplete preview.
       if (during === 'looking') this.phase = 'choose';
     }
     if (this.phase === during) this.phase = after;

@@ -1,7 +1,4 @@
-/**
- * Bringing an earlier version back, and taking that back. A restore is a write like any other: it
- * replaces exactly what was shown as current, so what others write meanwhile stays beside it.
- */
+/** Undoes restores and deletions by writing the replaced versions again. */
 import type { Api, KeyName, ReadResult, Sibling, WriteResult } from '../../../main/contract/index.ts';
 import { isUndone, undoOf, undoStep, type Content, type Undo } from '../conflicts/model/saving.ts';
 
@@ -26,7 +23,7 @@ export async function restore(put: Put, name: KeyName, version: Sibling, current
   return { result, undo: undoOfWrite(name, current, result, written) };
 }
 
-/** @param onStep Hears what is left after each write: from there it can go on if it breaks off. */
+/** @param onStep Receives the remaining work after each write, so that an interrupted undo can resume. */
 export async function takeBack(api: RestoreApi, undo: Undo, onStep?: (left: Undo) => void): Promise<void> {
   let left = undo;
   while (!isUndone(left)) {
@@ -39,7 +36,7 @@ export async function takeAllBack(api: RestoreApi, undos: readonly Undo[]): Prom
   for (const undo of undos) await takeBack(api, undo);
 }
 
-/** Of a write over all that was there: one value, or one deletion, is written again as it was; a conflict is laid out as it was. */
+/** Describes how to undo a write that replaced `current`. If `current` had siblings, the undo recreates them. */
 export function undoOfWrite(name: KeyName, current: ReadResult, { context }: WriteResult, value: Content): Undo {
   const { siblings } = current;
   return siblings.length === 0

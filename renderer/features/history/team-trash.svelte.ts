@@ -1,4 +1,4 @@
-/** Deleted records of one folder or of all: the newest deletion first. */
+/** The deleted records of one folder or of all folders, newest deletion first. */
 import type { KeyRow } from '../../../main/contract/index.ts';
 import { Trash, type TrashPorts } from './trash.svelte.ts';
 
@@ -24,7 +24,7 @@ export class TeamTrash {
     for (const folder of this.#folders) folder.close();
   }
 
-  /** Index of the row that the keyboard is at. */
+  /** The index of the row selected with the keyboard. */
   get selected(): number {
     return Math.max(0, Math.min(this.#selected, this.rows.length - 1));
   }
@@ -33,7 +33,7 @@ export class TeamTrash {
     this.#selected = Math.max(0, Math.min(index, this.rows.length - 1));
   }
 
-  /** Records looked through, those that are there included. */
+  /** The number of keys scanned, deleted or not. */
   get seen(): number {
     return this.#folders.reduce((sum, { seen }) => sum + seen, 0);
   }
@@ -54,7 +54,7 @@ export class TeamTrash {
     return this.#folders.find(({ error }) => error !== null)?.error ?? null;
   }
 
-  /** Something is being brought back. */
+  /** True while a record is being undeleted. */
   get isBusy(): boolean {
     return this.#folders.some(({ busy }) => busy !== null);
   }
@@ -63,7 +63,7 @@ export class TeamTrash {
     return this.#of(bucket)?.busy === key;
   }
 
-  /** Why it cannot be brought back, in words. */
+  /** The error message from the last attempt to undelete this row. */
   refusalOf({ bucket, key }: DeletedRow): string | null {
     const refusal = this.#of(bucket)?.refusal;
     return refusal?.key === key ? refusal.words : null;

@@ -1,6 +1,6 @@
 /**
- * The deleted keys of a bucket. A listing of them passes the living ones too, so it goes a bounded
- * number of pages at a time and says how far it has come.
+ * The deleted keys of one bucket. Finding them scans the live keys too, so each load reads a bounded number of pages
+ * and reports its progress.
  */
 import type {
   Api,
@@ -32,7 +32,7 @@ export interface TrashPorts {
   readonly announce: (kind: 'success' | 'error', words: string, undo?: () => void) => void;
 }
 
-/** Why a key cannot be brought back, in words. */
+/** A failed undelete and its error message. */
 export interface Refusal {
   readonly key: string;
   readonly words: string;
@@ -48,13 +48,13 @@ export class Trash {
   readonly #closers: readonly (() => void)[];
   #load = 0;
   rows = $state.raw<readonly KeyRow[]>([]);
-  /** Keys looked through, living ones included. */
+  /** The number of keys scanned, deleted or not. */
   seen = $state(0);
   next = $state<string | undefined>(undefined);
   partial = $state.raw<readonly number[]>([]);
   loading = $state(true);
   error = $state<string | null>(null);
-  /** The key that is being brought back. */
+  /** The key being undeleted. */
   busy = $state<string | null>(null);
   refusal = $state.raw<Refusal | null>(null);
 
@@ -70,7 +70,7 @@ export class Trash {
     this.#load += 1;
   }
 
-  /** From the beginning; what was listed stays in sight until its first page is there. */
+  /** Scans again from the start. The old rows stay visible until the first page arrives. */
   async reload(): Promise<void> {
     this.#load += 1;
     await this.#look(this.#load, { rows: [], seen: 0, next: undefined, partial: [] });
@@ -80,7 +80,7 @@ export class Trash {
     if (!this.loading && this.next !== undefined) await this.#look(this.#load, this);
   }
 
-  /** Brings the last value back, or says why that cannot be. */
+  /** Undeletes a key, or sets `refusal` to explain why that failed. */
   async undelete(key: string): Promise<void> {
     if (this.busy !== null) return;
     this.busy = key;
@@ -146,7 +146,7 @@ export class Trash {
     return this.#ports.api.keys({ bucket: this.bucket, limit, deleted: true, ...optional });
   }
 
-  /** The key itself is the first of all keys that it is a prefix of. */
+  /** Updates the row of a changed key. A key sorts first among all keys that have it as a prefix. */
   async #onEvent(event: ApiEvent): Promise<void> {
     if (!isChange(event) || event.bucket !== this.bucket) return;
     const { key } = event;

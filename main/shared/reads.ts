@@ -1,0 +1,37 @@
+/** Reads that fall back to one device when no quorum answers. The window and the member's record operations use them. */
+import type { Api, ErrorCode, HistoryResult, KeyName, ReadResult } from '../contract/index.ts';
+
+export const NOTHING_READ: ReadResult = { context: '', siblings: [], replies: [], needed: 0, acks: 0 };
+
+export interface ReadChoice {
+  readonly r?: 'one';
+  /** Answer from the local copy if there is one. The result may be marked `maybeStale` and should be read again. */
+  readonly here?: true;
+}
+
+/** Returns `NOTHING_READ` for a key that does not exist. */
+export async function readKey(api: Pick<Api, 'get'>, name: KeyName, choice: ReadChoice = {}): Promise<ReadResult> {
+  try {
+    return await api.get({ ...name, ...choice });
+  } catch (error) {
+    if (hasCode(error, 'NOT_FOUND')) return NOTHING_READ;
+    if (choice.r !== undefined || !hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
+    return readKey(api, name, { ...choice, r: 'one' });
+  }
+}
+
+/** Returns all retained versions, including those beyond the folder's limit. The result names devices that did not answer. */
+export async function readHistory(api: Pick<Api, 'history'>, { bucket, key }: KeyName): Promise<HistoryResult> {
+  const params = { bucket, key, withOlder: true } as const;
+  try {
+    return await api.history(params);
+  } catch (error) {
+    if (!hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
+  }
+  return api.history({ ...params, r: 'one' });
+}
+
+/** Matches both the member's `ApiError` and the window's `CallError`. */
+export function hasCode(error: unknown, code: ErrorCode): boolean {
+  return typeof error === 'object' && error !== null && 'code' in error && error.code === code;
+}
