@@ -53,6 +53,23 @@ export function addField(source: string, name: string, written: string): string 
   return insertMember(source, object, object.parts.length, name, written);
 }
 
+/** Sets or adds a field, or removes it if `written` is `undefined`. The rest of the source stays byte for byte. */
+export function withField(source: string, name: string, written: string | undefined): string {
+  if (written === undefined) return removeField(source, name);
+  const added = addField(source, name, written);
+  return added === source ? setField(source, name, written) : added;
+}
+
+/** The value as plain text: the content of a string, else its JSON. */
+export function textOf({ kind, text, written }: RecordField): string {
+  return kind === 'text' || kind === 'date' ? text : written;
+}
+
+/** Whether a click or the space bar flips the value between `true` and `false`. */
+export function isToggle(field: RecordField | undefined): boolean {
+  return field?.kind === 'yes-no';
+}
+
 /** Why no field may have this name, or `null`. */
 export function fieldNameFault(name: string, others: readonly string[]): string | null {
   if (name.trim() === '') return 'Give the field a name.';
