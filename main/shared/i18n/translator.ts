@@ -62,6 +62,17 @@ export function useLanguage(source: () => Language): void {
   currentLanguage = source;
 }
 
+/** Runs `format` with English as the current language, for text that is stored. */
+export function inEnglish<T>(format: () => T): T {
+  const source = currentLanguage;
+  currentLanguage = () => ENGLISH;
+  try {
+    return format();
+  } finally {
+    currentLanguage = source;
+  }
+}
+
 /** The BCP 47 tag of the current language. */
 export function languageTag(): string {
   return currentLanguage().tag;
