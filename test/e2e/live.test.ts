@@ -207,7 +207,9 @@ test('LV-44 each sees what the other types in a list, record and table', TIMEOUT
   await cell.filter({ hasText: '12' }).waitFor();
   await field(ben, 'seats').fill('14');
   await cell.filter({ hasText: '14' }).getByTestId('people-here').waitFor();
-  await cell.filter({ hasText: '14' }).dblclick();
+  // The cell shows Ben's unsaved 14 too, but edits the saved value. Two edits of 12 would conflict (LV-43, TB-7).
+  await cell.filter({ hasText: '14' }).and(anna.locator(':not(.theirs)')).dblclick();
+  assert.equal(await anna.getByTestId('cell-editor').inputValue(), '14');
   await anna.getByTestId('cell-editor').fill('140');
   await ben.getByTestId('their-words').filter({ hasText: '140' }).waitFor();
   await anna.keyboard.press('Enter');
