@@ -3,6 +3,7 @@
  * that are in sight, so a sheet of its own is put beside it while the system prints.
  */
 import type { Shape } from '../forms/shape.ts';
+import { textOf } from '../../../main/shared/fields/record.ts';
 import { visible } from '../../../main/shared/visible.ts';
 
 /** The styles of `[data-print-sheet]` are in base.css. */
@@ -27,10 +28,7 @@ export function bodyOf(text: string, shape: Shape | null): readonly HTMLElement[
     plain.dataset['plain'] = '';
     return [plain];
   }
-  const fields = shape.fields.flatMap(({ name, kind, text: words, written }) => [
-    element('dt', visible(name)),
-    element('dd', kind === 'text' || kind === 'date' ? words : written),
-  ]);
+  const fields = shape.fields.flatMap((field) => [element('dt', visible(field.name)), element('dd', textOf(field))]);
   const record = element('dl', '', ...fields);
   if (shape.form === 'record') return [record];
   const items = shape.items.map((item) => {

@@ -3,7 +3,8 @@
  * shows each change at once; what could not be saved is kept, and said, until it is.
  */
 import { visible, visibleText } from '../../../../main/shared/visible.ts';
-import { cellKind, fitsCell, readCell, typedOf, withField } from '../cell-edit.ts';
+import { cellKind, fitsCell, readCell, typedOf } from '../cell-edit.ts';
+import { isToggle, withField } from '../../../../main/shared/fields/record.ts';
 import { kindIn } from '../columns.ts';
 import { changesOf, filledDown, type CellAim, type Changes } from '../many-cells.ts';
 import type { Meant } from '../pasted-values.ts';
@@ -101,7 +102,7 @@ export class CellEditing {
     return {
       row: seen,
       column,
-      text: read === undefined || 'fault' in read ? text : withField(text, seen, column, read.written),
+      text: read === undefined || 'fault' in read ? text : withField(text, column, read.written),
     };
   }
 
@@ -160,10 +161,10 @@ export class CellEditing {
   toggle(): Promise<Told | null> {
     const { row } = this.#mark;
     const field = row?.fields.get(this.#column);
-    if (row === undefined || row.inConflict || field?.kind !== 'yes-no') return Promise.resolve(null);
-    const written = field.written === 'true' ? 'false' : 'true';
+    if (row === undefined || row.inConflict || !isToggle(field)) return Promise.resolve(null);
+    const written = field?.written === 'true' ? 'false' : 'true';
     const flags = this.#aimsWith('').filter(
-      (aim) => aim.row?.inConflict === false && aim.row.fields.get(aim.column)?.kind === 'yes-no',
+      (aim) => aim.row?.inConflict === false && isToggle(aim.row.fields.get(aim.column)),
     );
     const changes = flags.flatMap(({ row: seen, column }) =>
       seen === undefined || seen.fields.get(column)?.written === written ? [] : [{ seen, column, written }],

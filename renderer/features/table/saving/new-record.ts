@@ -2,7 +2,8 @@
 import type { KeyName, Params, ReadResult, WriteResult } from '../../../../main/contract/index.ts';
 import { fieldsIn, recordLike } from '../../forms/neighbours.ts';
 import { visible } from '../../../../main/shared/visible.ts';
-import { readCell, withField } from '../cell-edit.ts';
+import { withField } from '../../../../main/shared/fields/record.ts';
+import { readCell } from '../cell-edit.ts';
 import { kindIn } from '../columns.ts';
 import { rowOf, type TableRow } from '../rows.ts';
 import { writtenIn } from '../save-field.ts';
@@ -174,23 +175,15 @@ function filled(
   { rows, columns, nameTitle }: RecordTable,
   [name = '', ...cells]: readonly string[],
 ): string {
-  const fields = new Set(fieldsIn(record));
-  const isNameStepResult = fields.has(nameTitle) && columns.every((column) => column.name !== nameTitle);
+  const hasNameField = fieldsIn(record).includes(nameTitle) && columns.every((column) => column.name !== nameTitle);
   const typed = [
-    ...(isNameStepResult ? [[nameTitle, name] as const] : []),
+    ...(hasNameField ? [[nameTitle, name] as const] : []),
     ...cells.flatMap((cell, at) =>
       columns[at + 1] === undefined || cell === '' ? [] : [[columns[at + 1]?.name ?? '', cell] as const],
     ),
   ];
   return typed.reduce((text, [column, cell]) => {
     const read = readCell(cell, undefined, kindIn(rows, column));
-    const next = withField(
-      text,
-      { fields: new Map([...fields].map((field) => [field, null])) },
-      column,
-      'fault' in read ? JSON.stringify(cell) : read.written,
-    );
-    fields.add(column);
-    return next;
+    return withField(text, column, 'fault' in read ? JSON.stringify(cell) : read.written);
   }, record);
 }

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import type { ApiEvent, Params, TypingWindow } from '../../../../../../main/contract/index.ts';
 import type { TableTypingPorts } from '../../../../../../renderer/features/table/saving/table-typing.svelte.ts';
-import { withField } from '../../../../../../renderer/features/table/cell-edit.ts';
+import { withField } from '../../../../../../main/shared/fields/record.ts';
 import { rowOf, type TableRow } from '../../../../../../renderer/features/table/rows.ts';
 
 const { TableTyping } = await import('../../../../../../renderer/features/table/saving/table-typing.svelte.ts');
@@ -41,7 +41,7 @@ const recordOf = (text: string): TableRow => rowOf({ key: 'room', text, context:
 const typed = (row: TableRow, column: string, written: string) => ({
   row,
   column,
-  text: withField(row.text ?? '', row, column, written),
+  text: withField(row.text ?? '', column, written),
 });
 
 async function setUp(context: TestContext) {
