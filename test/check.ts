@@ -1,38 +1,64 @@
 /**
- * `npm run check`: types, linter, dependency law, dead code, the window's components, what is shipped, and
- * the platforms. Two run at a time, and all are told of: who mends one fault sees the others too.
+ * `npm run check`: runs every `check:*` script and reports all failures. A check whose inputs have not changed since it
+ * last passed is skipped; delete `.cache/checks` to run everything from scratch.
  */
 import { spawn } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { runPool } from './runner/pool.ts';
+import { findFiles, readCache, ROOT, updateCache } from './runner/project.ts';
 
-/** Those that take longest first. */
-const CHECKS = ['lint', 'types', 'svelte', 'law', 'format', 'dead', 'bundle', 'platforms'];
-const AT_ONCE = 2;
+const CONFIGURATION = ['*.{json,js,ts,yml}', '.*.{json,cjs}', 'build/node/package.json', 'test/lint/**'];
+const ALL_CODE = ['{p2p,storage,main,renderer,test}/**'];
+/** The contract imports types from `p2p`. */
+const WINDOW_CODE = ['{renderer,main/shared,main/contract,p2p}/**'];
 
+/** The inputs of each check in addition to `CONFIGURATION`, slowest check first. */
+const CHECKS: Readonly<Record<string, readonly string[]>> = {
+  components: WINDOW_CODE,
+  svelte: WINDOW_CODE,
+  lint: ALL_CODE,
+  law: ALL_CODE,
+  dead: ALL_CODE,
+  types: ALL_CODE,
+  bundle: [...WINDOW_CODE, 'docs/guide/**', 'main/scripts/**', 'test/e2e/bundle.test.ts'],
+  format: [...ALL_CODE, '.github/**', 'build/*.ts'],
+  platforms: ['test/e2e/platforms.test.ts'],
+};
+
+const CONCURRENCY = 2;
+const PASSED = 'checks/passed.json';
+
+const passed = readCache<string>(PASSED);
 const failed: string[] = [];
 
-async function check(name: string): Promise<void> {
-  const beganMs = performance.now();
-  const child = spawn('npm', ['run', '--silent', `check:${name}`], {
-    stdio: ['ignore', 'pipe', 'pipe'],
-    shell: process.platform === 'win32',
-  });
-  let said = '';
-  for (const stream of [child.stdout, child.stderr])
-    stream.setEncoding('utf8').on('data', (text: string) => (said += text));
-  const [code] = await once(child, 'close');
-  if (code !== 0) failed.push(name);
-  console.log(`${code === 0 ? '✔' : '✖'} check:${name} (${((performance.now() - beganMs) / 1_000).toFixed(0)} s)`);
-  if (code !== 0) console.log(said);
-}
-
-const left = [...CHECKS];
-await Promise.all(
-  Array.from({ length: AT_ONCE }, async () => {
-    for (let name = left.shift(); name !== undefined; name = left.shift()) await check(name);
-  }),
-);
+await runPool(Object.entries(CHECKS), CONCURRENCY, async ([name, inputs]) => {
+  const hash = hashFiles([...CONFIGURATION, ...inputs]);
+  if (passed[name] === hash) console.log(`✔ check:${name} (cached)`);
+  else if (await runCheck(name)) updateCache(PASSED, { [name]: hash });
+  else failed.push(name);
+});
 if (failed.length > 0) {
   console.log(`failed: ${failed.map((name) => `npm run check:${name}`).join(', ')}`);
   process.exitCode = 1;
+}
+
+function hashFiles(patterns: readonly string[]): string {
+  const hash = createHash('sha256');
+  for (const file of findFiles(patterns)) hash.update(`\0${file}\0`).update(readFileSync(join(ROOT, file)));
+  return hash.digest('hex');
+}
+
+async function runCheck(name: string): Promise<boolean> {
+  const startMs = performance.now();
+  const child = spawn(`npm run --silent check:${name}`, { cwd: ROOT, stdio: ['ignore', 'pipe', 'pipe'], shell: true });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding('utf8').on('data', (text: string) => (output += text));
+  const [code] = await once(child, 'close');
+  console.log(`${code === 0 ? '✔' : '✖'} check:${name} (${((performance.now() - startMs) / 1_000).toFixed(0)} s)`);
+  if (code !== 0) console.log(output);
+  return code === 0;
 }

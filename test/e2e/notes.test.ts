@@ -17,10 +17,7 @@ const stage = setStage(1);
 async function write(key: string, body: string | Buffer, type = 'text/markdown'): Promise<void> {
   const answer = await stage
     .member()
-    .ask('PUT', `/v1/buckets/notes/keys/${encodeURIComponent(key)}`, {
-      headers: { 'content-type': type },
-      body: body as string,
-    });
+    .ask('PUT', `/v1/buckets/notes/keys/${encodeURIComponent(key)}`, { headers: { 'content-type': type }, body });
   assert.equal(answer.status, 200, answer.text);
 }
 

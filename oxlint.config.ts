@@ -1,0 +1,97 @@
+/** Lint rules for TypeScript files. eslint.config.js applies the same rules to Svelte components. */
+import { defineConfig, type OxlintOverride } from 'oxlint';
+
+type Rules = NonNullable<OxlintOverride['rules']>;
+
+export const COMMON_RULES: Rules = {
+  'typescript/await-thenable': 'error',
+  'typescript/consistent-type-imports': ['error', { fixStyle: 'separate-type-imports' }],
+  'typescript/no-explicit-any': 'error',
+  'typescript/no-floating-promises': 'error',
+  'typescript/no-implied-eval': 'error',
+  'typescript/no-misused-promises': ['error', { checksVoidReturn: { attributes: false } }],
+  'typescript/no-non-null-assertion': 'error',
+  'typescript/no-unnecessary-type-assertion': 'error',
+  'typescript/only-throw-error': 'error',
+  'typescript/prefer-readonly': 'error',
+  'typescript/return-await': ['error', 'error-handling-correctness-only'],
+  'typescript/switch-exhaustiveness-check': ['error', { considerDefaultExhaustiveForUnions: true }],
+  complexity: ['error', 20],
+  eqeqeq: 'error',
+  'max-depth': ['error', 4],
+  'max-params': ['error', 5],
+  'no-eval': 'error',
+  'no-var': 'error',
+};
+
+export const WINDOW_RULES: Rules = {
+  'no-restricted-properties': [
+    'error',
+    {
+      object: 'URL',
+      property: 'createObjectURL',
+      message: 'A blob: URL has the origin of the window. Use renderer/ui/blob-url.ts.',
+    },
+  ],
+};
+
+export const TEXT_RULES: Rules = { 'ringleaf/no-bare-text': 'error', 'ringleaf/no-text-on-import': 'error' };
+
+/** The engine is `step(event) → effects`. Only its drivers may use clocks, randomness, promises or I/O. */
+const PURE_RULES: Rules = {
+  'no-restricted-globals': [
+    'error',
+    'Date',
+    'performance',
+    'setTimeout',
+    'setInterval',
+    'setImmediate',
+    'queueMicrotask',
+    'Promise',
+    'Buffer',
+    'process',
+    'console',
+    'fetch',
+    'crypto',
+  ],
+  'no-restricted-properties': ['error', { object: 'Math', property: 'random', message: 'Use the Random port.' }],
+  'node/no-top-level-await': 'error',
+  'oxc/no-async-await': 'error',
+};
+
+const TEST_RULES: Rules = {
+  'typescript/no-floating-promises': [
+    'error',
+    {
+      // The test runner awaits these calls.
+      allowForKnownSafeCalls: [
+        { from: 'package', package: 'node:test', name: ['test', 'it', 'describe', 'suite', 'before', 'after'] },
+      ],
+    },
+  ],
+  'typescript/no-non-null-assertion': 'off',
+  complexity: 'off',
+};
+
+export default defineConfig({
+  plugins: ['typescript', 'oxc', 'node'],
+  jsPlugins: ['./test/lint/text-rules.js'],
+  categories: { correctness: 'off' },
+  options: { typeAware: true, reportUnusedDisableDirectives: 'error' },
+  ignorePatterns: ['**/*.{svelte,js,cjs,d.ts}', 'build'],
+  rules: {
+    ...COMMON_RULES,
+    'no-unused-vars': ['error', { argsIgnorePattern: '^_', varsIgnorePattern: '^_' }],
+    'prefer-const': 'error',
+  },
+  overrides: [
+    { files: ['p2p/**'], excludeFiles: ['p2p/libp2p/**', 'p2p/node/driver.ts', 'p2p/ports.ts'], rules: PURE_RULES },
+    { files: ['renderer/**'], rules: WINDOW_RULES },
+    {
+      files: ['renderer/**', 'main/desktop/**', 'main/index.ts'],
+      excludeFiles: ['**/messages*.ts'],
+      rules: TEXT_RULES,
+    },
+    { files: ['test/**'], rules: TEST_RULES },
+  ],
+});
