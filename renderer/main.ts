@@ -1,7 +1,5 @@
 import './ui/styles/tokens.css';
 import './ui/styles/base.css';
-import './ui/styles/popover.css';
-import './ui/styles/theirs.css';
 import './ui/styles/phone.css';
 import { mount } from 'svelte';
 import Root from './app/Root.svelte';
@@ -10,15 +8,19 @@ import { connect } from './client/client.ts';
 import { followKeyboard } from './ui/keyboard.ts';
 import { followPlace } from './app/last-place.ts';
 import { Features } from './app/features.ts';
+import { WindowLanguage } from './ui/language.svelte.ts';
 
 const target = document.getElementById('app');
 if (target === null) throw new Error('index.html has no #app');
 followKeyboard();
 followPlace(window);
+const language = new WindowLanguage({ de: () => import('./app/german.ts') });
 const app = new App(connect());
 const features = new Features(app);
-// Answers that are here already are taken first, so that the first picture has them.
-setTimeout(() => {
-  target.replaceChildren();
-  mount(Root, { target, props: { app, features } });
-});
+// The timeout lets answers that have already arrived be handled first, so that the first paint shows them.
+void language.ready.then(() =>
+  setTimeout(() => {
+    target.replaceChildren();
+    mount(Root, { target, props: { app, features, language } });
+  }),
+);

@@ -11,16 +11,25 @@
   import WelcomeView from '../features/team/WelcomeView.svelte';
   import Banners from './Banners.svelte';
   import type { Features } from './features.ts';
+  import { setLanguage, type WindowLanguage } from '../ui/language.svelte.ts';
+  import { hrefOf } from '../context/router.svelte.ts';
+  import { MENU } from '../context/screens.ts';
 
   interface Props {
     app: App;
     features: Features;
+    language: WindowLanguage;
   }
-  let { app, features }: Props = $props();
+  let { app, features, language }: Props = $props();
   untrack(() => {
     setApp(app);
+    setLanguage(language);
     features.provide();
   });
+  $effect(() => app.desktop.setLanguage(language.choice));
+  // The desktop menu has Settings in its conventional place.
+  const goMenu = MENU.filter(({ line }) => line !== 'settings');
+  $effect(() => app.desktop.setGoMenu(goMenu.map(({ line, label }) => ({ label, route: hrefOf({ screen: line }) }))));
   const title = $derived(
     app.status?.team && app.link !== 'refused' ? `${app.status.team.name} · Ringleaf` : 'Ringleaf',
   );

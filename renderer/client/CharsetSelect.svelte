@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Lets people say in which encoding a text was saved, by what each makes of their own words. */
   import type { CharsetChoice } from './charsets.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     choices: readonly CharsetChoice[];
@@ -13,12 +14,12 @@
 
 <select
   value={chosen}
-  aria-label="Encoding of the text"
+  aria-label={t('encoding')}
   data-testid="charset"
   onchange={({ currentTarget }) => onChoose(currentTarget.value)}
 >
   {#if !choices.some(({ charset }) => charset === chosen)}<option value={chosen}>
-      {chosen === '' ? 'As it was guessed' : chosen}
+      {chosen === '' ? t('guessedEncoding') : chosen}
     </option>{/if}
   {#each choices as { charset, sample } (charset)}<option value={charset}>{sample} ({charset})</option>{/each}
 </select>

@@ -14,9 +14,10 @@ import type {
   ServerFrame,
 } from '../../main/contract/index.ts';
 import { withVisibleNames } from './visible-answers.ts';
-import { visible } from '../../main/shared/visible.ts';
+import { errorText } from './error-text.ts';
 import { lostWords } from './lost-words.ts';
 import { openLink, type LinkState } from './connection.ts';
+import { t } from './messages.ts';
 
 export type FailureCode = ErrorCode | 'ENGINE_UNREACHABLE' | 'ENGINE_SILENT';
 export type Unsubscribe = () => void;
@@ -92,20 +93,14 @@ export function connect(): Client {
     return (params) =>
       new Promise((resolve, reject) => {
         const call = nameOf(name, params);
-        if (isTooLong(call))
-          return void reject(
-            new CallError(
-              'VALUE_TOO_LARGE',
-              'A text has at most 1 MB. Take it apart, or add it to the folder as a file.',
-            ),
-          );
+        if (isTooLong(call)) return void reject(new CallError('VALUE_TOO_LARGE', t('textTooLong')));
         const first = asked.get(call);
         asked.delete(call);
         const id = first ?? ++lastId;
         const timer = setTimeout(() => {
           pending.delete(id);
           isOwed = true;
-          reject(new CallError('ENGINE_SILENT', 'Ringleaf did not answer in time.'));
+          reject(new CallError('ENGINE_SILENT', t('timedOut')));
         }, CALL_TIMEOUT_MS);
         pending.set(id, { resolve: (result) => resolve(withVisibleNames(name, result as Result<C>)), reject, timer });
         if (first === undefined && !link.send({ id, call: name, params })) rejectOne(pending, id, unreachable());
@@ -136,7 +131,7 @@ export function isChange(event: ApiEvent): event is ChangeEvent {
 /** A sentence for whatever a call threw. */
 export function messageOf(error: unknown): string {
   if (error instanceof Error) return error.message;
-  return 'Something went wrong.';
+  return t('unknownError');
 }
 
 export function isCode(error: unknown, code: FailureCode): boolean {
@@ -156,7 +151,7 @@ function settle(pending: Map<number, Pending>, frame: Exclude<ServerFrame, { eve
   const waiting = pending.get(frame.id);
   if (waiting === undefined) return;
   if ('error' in frame) {
-    rejectOne(pending, frame.id, new CallError(frame.error.code, visible(frame.error.message), frame.error));
+    rejectOne(pending, frame.id, new CallError(frame.error.code, errorText(frame.error), frame.error));
     return;
   }
   pending.delete(frame.id);

@@ -1,53 +1,65 @@
 /** Words for people about the doctor's layers and the members' state. Pure. */
 import type { Layer, MemberInfo, Severity } from '../../main/contract/index.ts';
 import { spanWords } from '../ui/time.ts';
+import { t } from './messages.ts';
 
 /** The doctor takes a clock for wrong at the same difference. */
 const CLOCK_OFF_MS = 60_000;
 const CLOCK_SAME_MS = 1_000;
 
-const LAYERS: Readonly<Record<Layer, string>> = {
-  process: 'Ringleaf',
-  folder: 'Data folder',
-  disk: 'Disk',
-  team: 'Team',
-  network: 'Network',
-  vpn: 'VPN',
-  mdns: 'Discovery (mDNS)',
-  firewall: 'Firewall or Wi-Fi isolation',
-  address: 'Address',
-  admission: 'Admission',
-  clock: 'Clock',
-  sync: 'Sync',
-  release: 'Version',
-};
+const LAYER_NAMES = {
+  process: 'layerProcess',
+  folder: 'layerFolder',
+  disk: 'layerDisk',
+  team: 'layerTeam',
+  network: 'layerNetwork',
+  vpn: 'layerVpn',
+  mdns: 'layerMdns',
+  firewall: 'layerFirewall',
+  address: 'layerAddress',
+  admission: 'layerAdmission',
+  clock: 'layerClock',
+  sync: 'layerSync',
+  release: 'layerRelease',
+} as const;
 
 export function layerWords(layer: Layer): string {
-  return LAYERS[layer];
+  return t(LAYER_NAMES[layer]);
 }
 
 export const SEVERITY_WORDS: Readonly<Record<Severity, string>> = {
-  ok: 'Well',
-  note: 'Note',
-  warning: 'Look at this',
-  problem: 'Problem',
+  get ok() {
+    return t('severityOk');
+  },
+  get note() {
+    return t('severityNote');
+  },
+  get warning() {
+    return t('severityWarning');
+  },
+  get problem() {
+    return t('severityProblem');
+  },
 };
 
 /** "0.4 ms", "12 ms", "1.3 s". */
 export function roundTripWords(ms: number | null): string {
   if (ms === null) return '–';
-  if (ms < 10) return `${ms.toFixed(1)} ms`;
-  return ms < 1_000 ? `${Math.round(ms)} ms` : `${(ms / 1_000).toFixed(1)} s`;
+  if (ms >= 1_000) return t('seconds', { amount: (ms / 1_000).toFixed(1) });
+  return t('milliseconds', { amount: ms.toFixed(ms < 10 ? 1 : 0) });
 }
 
 export function clockWords(offsetMs: number | null): string {
   if (offsetMs === null) return '–';
   const off = Math.abs(offsetMs);
-  return off < CLOCK_SAME_MS ? 'agrees' : `${spanWords(off)} ${offsetMs > 0 ? 'ahead' : 'behind'}`;
+  return off < CLOCK_SAME_MS
+    ? t('clockAgrees')
+    : t(offsetMs > 0 ? 'clockAhead' : 'clockBehind', { span: spanWords(off) });
 }
 
 /** In whole words, where the clock is so far off that it misleads; `null` where it is not. */
 export function clockWarning({ name, clockOffsetMs }: Pick<MemberInfo, 'name' | 'clockOffsetMs'>): string | null {
   if (clockOffsetMs === null || Math.abs(clockOffsetMs) <= CLOCK_OFF_MS) return null;
-  return `The clock of ${name} is ${clockWords(clockOffsetMs)}${clockOffsetMs > 0 ? ' of' : ''} this one: times of its changes are shown wrong.`;
+  const span = spanWords(Math.abs(clockOffsetMs));
+  return t(clockOffsetMs > 0 ? 'clockAheadWarning' : 'clockBehindWarning', { device: name, span });
 }

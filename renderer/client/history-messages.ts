@@ -1,5 +1,6 @@
 /** Pure: what a history does not show, and why, in words. */
 import type { BucketInfo, HistoryResult, Sibling } from '../../main/contract/index.ts';
+import { t } from './messages.ts';
 
 type Kept = Pick<BucketInfo, 'historyVersions' | 'historyDays'>;
 type Answer = Pick<HistoryResult, 'versions' | 'partial' | 'away'>;
@@ -18,17 +19,12 @@ export function historyNotes(
   const notes: HistoryNote[] = [];
   const silent = answer.partial?.silent ?? [];
   if (silent.length > 0) {
-    const they = silent.length === 1 ? 'It may' : 'They may';
-    const newer = (answer.away ?? []).length > 0 ? 'have newer changes, and ' : '';
-    notes.push({
-      kind: 'silent',
-      words: `${listed(silent.map(nameOf))} could not be asked. ${they} ${newer}keep versions that are not listed here.`,
-    });
+    const id = (answer.away ?? []).length > 0 ? 'historyStale' : 'historyPartial';
+    notes.push({ kind: 'silent', words: t(id, { devices: listed(silent.map(nameOf)), count: silent.length }) });
   }
-  if (answer.partial?.cut === true)
-    notes.push({ kind: 'cut', words: 'There are older versions than one answer holds.' });
+  if (answer.partial?.cut === true) notes.push({ kind: 'cut', words: t('historyCut') });
   const isFull = kept !== null && kept.historyVersions > 0 && answer.versions.length >= kept.historyVersions;
-  if (isFull) notes.push({ kind: 'bounded', words: `What was before these may be gone: ${ruleWords(kept)}` });
+  if (isFull) notes.push({ kind: 'bounded', words: t('historyFull', limitsOf(kept)) });
   return notes;
 }
 
@@ -37,9 +33,7 @@ export function gapWords(
   { gap, partial }: Pick<HistoryResult, 'gap' | 'partial'>,
   nameOf: (member: string) => string,
 ): string {
-  return gap === true
-    ? ` as this device last had it. ${listed((partial?.silent ?? []).map(nameOf))} may keep a newer version`
-    : '';
+  return gap === true ? ` ${t('restoredMaybeStale', { devices: listed((partial?.silent ?? []).map(nameOf)) })}` : '';
 }
 
 /** Why nothing is listed. */
@@ -49,34 +43,18 @@ export function emptyWords(
   isDeleted: boolean,
 ): { readonly title: string; readonly text: string } {
   if (kept?.historyVersions === 0) {
-    return {
-      title: 'This folder keeps no earlier versions',
-      text: 'How many are kept is a setting of the folder. What is kept from now on shows here.',
-    };
+    return { title: t('historyOff'), text: t('historyOffHint') };
   }
   if ((answer.partial?.silent ?? []).length > 0) {
-    return {
-      title: 'No earlier version at hand',
-      text: 'Those who could be asked keep none. Others may, once they are back.',
-    };
+    return { title: t('historyUnreachable'), text: t('historyUnreachableHint') };
   }
-  const rule = kept === null ? '' : ` ${sentence(ruleWords(kept))}`;
-  if (isDeleted)
-    return { title: 'No earlier version is left', text: `What was deleted is kept nowhere any more.${rule}` };
-  return { title: 'No earlier version', text: `Nothing was replaced yet, or it is too long ago.${rule}` };
+  const rule = kept === null ? '' : ` ${t('historyRule', limitsOf(kept))}`;
+  if (isDeleted) return { title: t('historyExpired'), text: t('historyExpiredHint') + rule };
+  return { title: t('historyEmpty'), text: t('historyEmptyHint') + rule };
 }
 
-/** "each device keeps the last 10 versions that it saw replaced, and older ones further and further apart, for 30 days." */
-function ruleWords({ historyVersions, historyDays }: Kept): string {
-  const versions = historyVersions === 1 ? 'the last version' : `the last ${historyVersions} versions`;
-  const days = historyDays === 1 ? 'one day' : `${historyDays} days`;
-  return historyVersions === 0
-    ? 'no earlier versions are kept in this folder.'
-    : `each device keeps ${versions} that it saw replaced, and older ones further and further apart, for ${days}.`;
-}
-
-function sentence(words: string): string {
-  return words.charAt(0).toUpperCase() + words.slice(1);
+function limitsOf({ historyVersions, historyDays }: Kept): { readonly versions: number; readonly days: number } {
+  return { versions: historyVersions, days: historyDays };
 }
 
 /** The newest version that has a value: what undeleting brings back. */
@@ -86,6 +64,8 @@ export function lastValue(versions: readonly Sibling[]): Sibling | null {
 
 /** "Ben", "Ben and Cleo", "Ben, Cleo and 2 more". */
 export function listed(names: readonly string[], most = 3): string {
-  if (names.length > most) return `${names.slice(0, most - 1).join(', ')} and ${names.length - most + 1} more`;
-  return names.length < 2 ? (names[0] ?? 'nobody') : `${names.slice(0, -1).join(', ')} and ${names.at(-1) ?? ''}`;
+  if (names.length > most)
+    return t('listOfSome', { names: names.slice(0, most - 1).join(', '), count: names.length - most + 1 });
+  const last = names.at(-1) ?? t('nobody');
+  return names.length < 2 ? last : t('listOfAll', { names: names.slice(0, -1).join(', '), last });
 }

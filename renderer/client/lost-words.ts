@@ -1,5 +1,6 @@
 import type { Status } from '../../main/contract/index.ts';
 import { visible } from '../../main/shared/visible.ts';
+import { t } from './messages.ts';
 
 type Page = Pick<Location, 'protocol' | 'hostname'>;
 
@@ -12,8 +13,6 @@ export function isElsewhere({ protocol, hostname }: Page): boolean {
 
 /** Why nothing is answered. A phone's member runs on another device, which may be well. */
 export function lostWords(status: Pick<Status, 'phone' | 'name'> | null, page?: Page): string {
-  if (status?.phone !== undefined) return `${visible(status.name)} is not reached.`;
-  return page !== undefined && isElsewhere(page)
-    ? 'The computer with your notes is not reached.'
-    : 'Ringleaf has stopped on this computer.';
+  if (status?.phone !== undefined) return t('deviceUnreachable', { device: visible(status.name) });
+  return page !== undefined && isElsewhere(page) ? t('computerUnreachable') : t('stopped');
 }

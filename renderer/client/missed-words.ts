@@ -1,6 +1,8 @@
 /** What exports, imports and ways back may lack because devices were away, in words. */
 import type { ApiErrorBody, ExportPart } from '../../main/contract/index.ts';
 import { listed } from './history-messages.ts';
+import { errorText } from './error-text.ts';
+import { t } from './messages.ts';
 
 type NameOf = (member: string) => string;
 
@@ -9,30 +11,22 @@ export function missedWords(
   { maybeStale, away = [], withoutContents = 0 }: Pick<ExportPart, 'maybeStale' | 'away' | 'withoutContents'>,
   nameOf: NameOf,
 ): string {
-  const who = away.length === 0 ? 'devices that are off' : whoIsOff(away, nameOf);
-  const work = maybeStale === true ? [`It may lack the latest work from ${who}.`] : [];
-  const files =
-    withoutContents === 1
-      ? ['Of one file it has the name alone.']
-      : withoutContents > 1
-        ? [`Of ${withoutContents} files it has the names alone.`]
-        : [];
+  const work = maybeStale === true ? [t('exportMaybeStale', devicesOf(away, nameOf))] : [];
+  const files = withoutContents > 0 ? [t('exportWithoutContents', { count: withoutContents })] : [];
   return [...work, ...files].join(' ');
 }
 
 /** Of what was compared with the records that are there; empty where nobody was missing. */
 export function besideWords(away: readonly string[] = [], nameOf: NameOf): string {
-  return away.length === 0
-    ? ''
-    : `The latest work from ${whoIsOff(away, nameOf)}, is not known here. It is kept, and may stand beside this.`;
+  return away.length === 0 ? '' : t('notCompared', devicesOf(away, nameOf));
 }
 
 /** Why a line of a file was not imported. */
-export function faultWords({ message, silent = [] }: ApiErrorBody, nameOf: NameOf): string {
-  if (silent.length === 0) return message;
-  return `It is kept on ${whoIsOff(silent, nameOf)}. Import the file again when ${silent.length === 1 ? 'that device' : 'one of them'} is back.`;
+export function faultWords(error: ApiErrorBody, nameOf: NameOf): string {
+  const { silent = [] } = error;
+  return silent.length === 0 ? errorText(error) : t('lineOnOfflineDevices', devicesOf(silent, nameOf));
 }
 
-function whoIsOff(away: readonly string[], nameOf: NameOf): string {
-  return `${listed(away.map(nameOf))}, which ${away.length === 1 ? 'is' : 'are'} off or out of reach`;
+function devicesOf(members: readonly string[], nameOf: NameOf): { readonly devices: string; readonly count: number } {
+  return { devices: listed(members.map(nameOf)), count: members.length };
 }

@@ -1,7 +1,7 @@
 /** Times of the past in words. Days are those of this device, and the clock is that of its reader. */
 import { dateFormat, type DateWriting } from '../ui/english-dates.ts';
-
-const DAY_MS = 86_400_000;
+import { calendarDaysBetween } from '../ui/time.ts';
+import { t } from './messages.ts';
 
 interface Formats {
   readonly clock: Intl.DateTimeFormat;
@@ -19,13 +19,9 @@ export function momentFormats(writing?: DateWriting): Formats {
   };
 }
 
-const READERS = momentFormats();
-
 /** "Yesterday, 16:40", or "Yesterday, 4:40 PM" by the clock of the reader. */
-export function momentWords(at: string, nowMs: number, formats = READERS): string {
-  const date = new Date(at);
-  if (Number.isNaN(date.getTime())) return 'Unknown time';
-  return `${dayWords(date, new Date(nowMs), formats)}, ${formats.clock.format(date)}`;
+export function momentWords(at: string, nowMs: number, formats = momentFormats()): string {
+  return format(new Date(at), nowMs, formats, 'start');
 }
 
 /** "Monday, 14 December 2026 at 23:59": what somebody has typed. */
@@ -35,18 +31,15 @@ export function wholeMoment(ms: number): string {
 
 /** The same within a sentence: "as of yesterday, 16:40". */
 export function momentWithin(at: string, nowMs: number): string {
-  return momentWords(at, nowMs).replace(/^(?:Today|Yesterday|Unknown)/, (word) => word.toLowerCase());
+  return format(new Date(at), nowMs, momentFormats(), 'inside');
 }
 
-function dayWords(date: Date, now: Date, { weekday, thisYear, longAgo }: Formats): string {
-  // A day may have 23 or 25 hours.
-  const days = Math.round((startOf(now) - startOf(date)) / DAY_MS);
-  if (days === 0) return 'Today';
-  if (days === 1) return 'Yesterday';
-  if (days > 1 && days < 7) return weekday.format(date);
-  return (date.getFullYear() === now.getFullYear() ? thisYear : longAgo).format(date);
-}
-
-function startOf(date: Date): number {
-  return new Date(date.getFullYear(), date.getMonth(), date.getDate()).getTime();
+function format(date: Date, nowMs: number, formats: Formats, position: 'start' | 'inside'): string {
+  if (Number.isNaN(date.getTime())) return t('unknownTime', { position });
+  const time = formats.clock.format(date);
+  const days = calendarDaysBetween(date.getTime(), nowMs);
+  if (days === 0 || days === 1) return t(days === 0 ? 'today' : 'yesterday', { position, time });
+  if (days > 1 && days < 7) return `${formats.weekday.format(date)}, ${time}`;
+  const isThisYear = date.getFullYear() === new Date(nowMs).getFullYear();
+  return `${(isThisYear ? formats.thisYear : formats.longAgo).format(date)}, ${time}`;
 }

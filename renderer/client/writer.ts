@@ -5,6 +5,8 @@
  * members say of themselves: two writers are never said alike, though both may call themselves Anna.
  */
 import type { MemberInfo, Sibling } from '../../main/contract/index.ts';
+import { listed } from './history-messages.ts';
+import { t } from './messages.ts';
 
 export interface Writer {
   readonly memberId: string;
@@ -46,10 +48,10 @@ export function writerWords(writer: Writer): string {
 
 /** The same, where who it is stands out from where: `who` is never empty. */
 export function writerParts(writer: Writer): { readonly who: string; readonly where: string } {
-  if (writer.device === '') return { who: `a device not known here (${idWords(writer)})`, where: '' };
+  if (writer.device === '') return { who: t('unknownDevice', { id: idWords(writer) }), where: '' };
   return writer.person === null
     ? { who: writer.device, where: '' }
-    : { who: writer.person, where: ` on ${writer.device}` };
+    : { who: writer.person, where: ` ${t('onDevices', { devices: writer.device })}` };
 }
 
 /** Where there is little room: "Anna Berg", or the device. Whoever shows it has the full words at hand, as a title. */
@@ -60,12 +62,12 @@ export function writerShort(writer: Writer): string {
 
 /** "Ada", "Ada and Bo", "Ada, Bo and 2 more": each writer once, in short, and in full who would be taken for another. */
 export function writersShort(writers: readonly Writer[], most = 3): string {
-  return listed(apart(writers, [writerShort, writerWords]), most);
+  return listedOrUnknown(apart(writers, [writerShort, writerWords]), most);
 }
 
 /** The same in full: "Ada on Front desk and Bo on Workshop". */
 export function writersWords(writers: readonly Writer[], most = 3): string {
-  return listed(apart(writers, [writerWords]), most);
+  return listedOrUnknown(apart(writers, [writerWords]), most);
 }
 
 /** Each writer by the shortest name that no other of them has, by its member id. */
@@ -79,7 +81,7 @@ export function devicesWords(writers: readonly Writer[]): string {
   const devices = each(writers)
     .filter(({ device, person }) => device !== '' && person !== null)
     .map(({ device }) => device);
-  return devices.length === 0 ? '' : `on ${listed([...new Set(devices)], 3)}`;
+  return devices.length === 0 ? '' : t('onDevices', { devices: listed([...new Set(devices)]) });
 }
 
 /** Each writer once. */
@@ -98,9 +100,8 @@ function apart(writers: readonly Writer[], ways: readonly ((writer: Writer) => s
   });
 }
 
-function listed(names: readonly string[], most: number): string {
-  if (names.length > most) return `${names.slice(0, most - 1).join(', ')} and ${names.length - most + 1} more`;
-  return names.length < 2 ? (names[0] ?? 'unknown') : `${names.slice(0, -1).join(', ')} and ${names.at(-1) ?? ''}`;
+function listedOrUnknown(names: readonly string[], most: number): string {
+  return names.length === 0 ? t('unknownWriter') : listed(names, most);
 }
 
 /** The end of its id: the beginnings are alike. */

@@ -1,8 +1,9 @@
 /** Messages between the desktop shell and its page. A browser has neither. */
-import type { DesktopCommand, DesktopRequest, DesktopState } from '../../main/contract/desktop.ts';
+import type { DesktopCommand, DesktopRequest, DesktopState, GoMenuEntry } from '../../main/contract/desktop.ts';
 import type { Actions } from './actions.svelte.ts';
 import type { Overlays } from './overlays.svelte.ts';
 import { printOpen } from './printing.ts';
+import type { LanguageChoice } from '../../main/shared/i18n/languages.ts';
 
 export type Switch = 'closeToTray' | 'startAtLogin' | 'notifications' | 'keyNames' | 'spelling';
 
@@ -32,6 +33,15 @@ export class Desktop {
   /** The shell waits for files before it quits. */
   tellAdding(isAdding: boolean): void {
     if (this.isThere) this.ask({ type: 'adding', isAdding });
+  }
+
+  /** Sets the language of the tray, the menus and the notifications. */
+  setLanguage(choice: LanguageChoice): void {
+    if (this.isThere) this.ask({ type: 'language', choice });
+  }
+
+  setGoMenu(entries: readonly GoMenuEntry[]): void {
+    if (this.isThere) this.ask({ type: 'go-menu', entries });
   }
 
   ask(request: DesktopRequest): void {

@@ -2,6 +2,7 @@
   import { X } from '@lucide/svelte';
   import { Dialog } from 'bits-ui';
   import { untrack, type Snippet } from 'svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     open: boolean;
@@ -50,7 +51,7 @@
     >
       <header>
         <Dialog.Title class="dialog-title" level={2}>{title}</Dialog.Title>
-        <Dialog.Close class="dialog-close" aria-label="Close"><X size={16} aria-hidden="true" /></Dialog.Close>
+        <Dialog.Close class="dialog-close" aria-label={t('close')}><X size={16} aria-hidden="true" /></Dialog.Close>
       </header>
       {#if description !== undefined}
         <Dialog.Description class="dialog-description">{description}</Dialog.Description>

@@ -3,6 +3,7 @@
   import { X } from '@lucide/svelte';
   import { Dialog } from 'bits-ui';
   import type { Snippet } from 'svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     title: string;
@@ -26,7 +27,7 @@
           <Dialog.Title class="drawer-title" level={2}>{title}</Dialog.Title>
           <Dialog.Description class="drawer-description">{description}</Dialog.Description>
         </div>
-        <Dialog.Close class="drawer-close" aria-label="Close"><X size={16} aria-hidden="true" /></Dialog.Close>
+        <Dialog.Close class="drawer-close" aria-label={t('close')}><X size={16} aria-hidden="true" /></Dialog.Close>
       </header>
       {@render children()}
     </Dialog.Content>

@@ -5,6 +5,7 @@
   import EmptyState from './EmptyState.svelte';
   import Spinner from './Spinner.svelte';
   import type { Chunk } from './lazy-import.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     load: Chunk<{ readonly default: View }>;
@@ -14,14 +15,11 @@
 </script>
 
 {#await load()}
-  <div class="loading"><Spinner label="Opening" /></div>
+  <div class="loading"><Spinner label={t('opening')} /></div>
 {:then { default: view }}
   {@render children(view)}
 {:catch}
-  <EmptyState
-    title="This screen could not be loaded"
-    text="Its files may have changed since the window was opened. Close the window and open it again."
-  >
+  <EmptyState title={t('loadFailed')} text={t('loadFailedHint')}>
     {#snippet icon()}<TriangleAlert />{/snippet}
   </EmptyState>
 {/await}

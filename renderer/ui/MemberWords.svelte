@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The six words of a device's key: a quiet line, or large enough to be read to somebody. */
   import { Fingerprint } from '@lucide/svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     words: readonly string[];
@@ -16,7 +17,9 @@
   </ol>
 {:else}
   <span class="line" data-testid={testid}>
-    <Fingerprint size={14} aria-hidden="true" /><span class="visually-hidden">Words: </span>{words.join(' ')}
+    <Fingerprint size={14} aria-hidden="true" /><span class="visually-hidden">{`${t('sixWords')} `}</span>{words.join(
+      ' ',
+    )}
   </span>
 {/if}
 

@@ -1,12 +1,13 @@
 <script lang="ts">
   /** Who else is in a place: their initials, and their names for ears and pointers. */
   import Avatar from './Avatar.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     names: readonly string[];
   }
   let { names }: Props = $props();
-  const words = $derived(`${names.join(', ')} ${names.length === 1 ? 'is' : 'are'} here`);
+  const words = $derived(t('peopleHere', { names: names.join(', '), count: names.length }));
 </script>
 
 {#if names[0] !== undefined}

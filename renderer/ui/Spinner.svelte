@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Something goes on; from one second on it says for how long. */
   import { onDestroy } from 'svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     /** Said to a screen reader; without it the spinner is decoration beside words. */
@@ -20,7 +21,9 @@
   aria-label={label}
   aria-hidden={label === undefined}
 ></span>
-{#if seconds > 0}<span class="seconds" aria-hidden="true" data-testid="seconds">{seconds} s</span>{/if}
+{#if seconds > 0}<span class="seconds" aria-hidden="true" data-testid="seconds">
+    {t('seconds', { count: seconds })}
+  </span>{/if}
 
 <style>
   .spinner {

@@ -2,6 +2,7 @@
  * URLs for the bytes of files. A `blob:` URL has the window's origin but not its content security policy: opened in a new tab, an
  * HTML, XML or SVG blob would run its scripts with access to drafts and token. No other module calls `URL.createObjectURL`.
  */
+import { t } from './messages.ts';
 
 const SVG = 'image/svg+xml';
 /** Types that no browser parses as markup. Excludes `+xml`, and parameters or lists, which can hide a second type. */
@@ -20,7 +21,7 @@ export async function previewUrl(blob: Blob): Promise<string> {
   return new Promise((resolve, reject) => {
     const reader = new FileReader();
     reader.onload = () => resolve(reader.result as string);
-    reader.onerror = () => reject(reader.error ?? new Error('The picture cannot be read.'));
+    reader.onerror = () => reject(reader.error ?? new Error(t('pictureUnreadable')));
     reader.readAsDataURL(blob);
   });
 }

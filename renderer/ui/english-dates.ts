@@ -1,30 +1,39 @@
 /**
- * Dates in the sentences of the window. Their words are English, as all others are, or one would read "last
- * seen on Montag". The clock, and for whoever reads English also the order, are those of the reader.
+ * Date formats. Names of days and months follow the window's language, so that they match the sentence around them.
+ * The hour cycle is the system's, and so is the field order if the system uses the same language.
  */
+import { languageTag } from '../../main/shared/i18n/translator.ts';
+
 export interface DateWriting {
   readonly locale: string;
   readonly hourCycle: Intl.DateTimeFormatOptions['hourCycle'];
 }
 
-/** @param language BCP 47, of the reader. */
-export function dateWriting(language: string): DateWriting {
-  const { hourCycle } = new Intl.DateTimeFormat(language, { hour: 'numeric' }).resolvedOptions();
-  return { locale: /^en\b/i.test(language) ? language : 'en-GB', hourCycle };
+/** @param systemLocale A BCP 47 tag. */
+export function dateWriting(systemLocale: string): DateWriting {
+  const { hourCycle } = new Intl.DateTimeFormat(systemLocale, { hour: 'numeric' }).resolvedOptions();
+  const language = languageTag();
+  if (new Intl.Locale(systemLocale).language === language) return { locale: systemLocale, hourCycle };
+  // Plain `en` would put the month first, which few non-English systems do.
+  return { locale: language === 'en' ? 'en-GB' : language, hourCycle };
 }
 
-/** Of dates in numbers: 12/21, not 21/12. @param language BCP 47; without it, that of the reader. */
-export function isMonthFirst(language?: string): boolean {
-  const parts = new Intl.DateTimeFormat(language, { day: 'numeric', month: 'numeric' }).formatToParts();
+/** Whether numeric dates are written 12/21 rather than 21/12. @param locale Defaults to the system's. */
+export function isMonthFirst(locale?: string): boolean {
+  const parts = new Intl.DateTimeFormat(locale, { day: 'numeric', month: 'numeric' }).formatToParts();
   return parts.findIndex(({ type }) => type === 'month') < parts.findIndex(({ type }) => type === 'day');
 }
 
-/** Found at the first use: it takes as long as all rows of a list. */
-let reader: DateWriting | undefined;
+/** Constructing a format takes as long as rendering a whole list. */
+const formats = new Map<string, Intl.DateTimeFormat>();
 
-export function dateFormat(
-  options: Intl.DateTimeFormatOptions,
-  { locale, hourCycle }: DateWriting = (reader ??= dateWriting(new Intl.DateTimeFormat().resolvedOptions().locale)),
-): Intl.DateTimeFormat {
-  return new Intl.DateTimeFormat(locale, { ...options, hourCycle });
+/** Returns a cached format for the current language. Do not keep it: the language can change. */
+export function dateFormat(options: Intl.DateTimeFormatOptions, writing?: DateWriting): Intl.DateTimeFormat {
+  const id = JSON.stringify([writing ?? languageTag(), options]);
+  const cached = formats.get(id);
+  if (cached !== undefined) return cached;
+  const { locale, hourCycle } = writing ?? dateWriting(new Intl.DateTimeFormat().resolvedOptions().locale);
+  const format = new Intl.DateTimeFormat(locale, { ...options, hourCycle });
+  formats.set(id, format);
+  return format;
 }

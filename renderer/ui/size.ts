@@ -1,8 +1,11 @@
+import { t } from './messages.ts';
+
 /** "412 B", "3.2 KB", with the decimal sign of the reader. */
 export function sizeWords(bytes: number): string {
-  if (bytes < 1_000) return `${bytes} B`;
-  if (bytes < 1_000_000) return `${rounded(bytes / 1_000, bytes < 10_000 ? 1 : 0)} KB`;
-  return bytes < 1_000_000_000 ? `${rounded(bytes / 1_000_000, 1)} MB` : `${rounded(bytes / 1_000_000_000, 1)} GB`;
+  if (bytes < 1_000) return t('bytes', { size: bytes });
+  if (bytes < 1_000_000) return t('kilobytes', { size: rounded(bytes / 1_000, bytes < 10_000 ? 1 : 0) });
+  if (bytes < 1_000_000_000) return t('megabytes', { size: rounded(bytes / 1_000_000, 1) });
+  return t('gigabytes', { size: rounded(bytes / 1_000_000_000, 1) });
 }
 
 function rounded(value: number, digits: number): string {

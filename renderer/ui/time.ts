@@ -1,58 +1,58 @@
+/** Relative times and durations as text. */
 import { dateFormat } from './english-dates.ts';
+import { t } from './messages.ts';
 
-/** Times in words. Writers' clocks may be off, so the near future is "just now" as well. */
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
+const DAY_MS = 24 * HOUR_MS;
+/** Applies to the near future too, because the writer's clock may be ahead. */
+const JUST_NOW_MS = 45_000;
 
-/** The narrow units of `Intl.RelativeTimeFormat`: to make one takes as long as all rows of a list. */
-const STEPS: readonly (readonly [unit: string, seconds: number, last?: string, next?: string])[] = [
-  ['y', 365 * 86_400, 'last yr.', 'next yr.'],
-  ['mo', 30 * 86_400, 'last mo.', 'next mo.'],
-  ['w', 7 * 86_400, 'last wk.', 'next wk.'],
-  ['d', 86_400, 'yesterday', 'tomorrow'],
-  ['h', 3_600],
-  ['m', 60],
-];
-const NOW_S = 45;
-const DAY_MS = 86_400_000;
-
-/** Made at the first use, for the same reason. */
-let exact: Intl.DateTimeFormat | undefined;
+/** Messages replace `Intl.RelativeTimeFormat`, which takes as long to construct as a whole list takes to render. */
+const MINUTES = { unitMs: MINUTE_MS, past: 'minutesAgo', future: 'inMinutes' } as const;
+const UNITS = [
+  { unitMs: 365 * DAY_MS, past: 'yearsAgo', future: 'inYears' },
+  { unitMs: 30 * DAY_MS, past: 'monthsAgo', future: 'inMonths' },
+  { unitMs: 7 * DAY_MS, past: 'weeksAgo', future: 'inWeeks' },
+  { unitMs: DAY_MS, past: 'daysAgo', future: 'inDays' },
+  { unitMs: HOUR_MS, past: 'hoursAgo', future: 'inHours' },
+] as const;
 
 export function relativeTime(atMs: number, nowMs: number): string {
-  if (Number.isNaN(atMs)) return 'unknown time';
-  const seconds = (atMs - nowMs) / 1000;
-  if (Math.abs(seconds) < NOW_S) return 'just now';
-  const [unit, size, last, next] = STEPS.find(([, length]) => Math.abs(seconds) >= length) ?? ['m', 60];
-  const count = Math.round(seconds / size);
-  if (count < 0) return (count === -1 ? last : undefined) ?? `${-count}${unit} ago`;
-  return (count === 1 ? next : undefined) ?? `in ${count}${unit}`;
+  if (Number.isNaN(atMs)) return t('unknownTime');
+  const offsetMs = atMs - nowMs;
+  if (Math.abs(offsetMs) < JUST_NOW_MS) return t('justNow');
+  const { unitMs, past, future } = UNITS.find((unit) => Math.abs(offsetMs) >= unit.unitMs) ?? MINUTES;
+  return t(offsetMs < 0 ? past : future, { count: Math.abs(Math.round(offsetMs / unitMs)) });
 }
 
 export function exactTime(at: string): string {
   const date = new Date(at);
-  if (Number.isNaN(date.getTime())) return at;
-  exact ??= dateFormat({ dateStyle: 'full', timeStyle: 'medium' });
-  return exact.format(date);
+  return Number.isNaN(date.getTime()) ? at : dateFormat({ dateStyle: 'full', timeStyle: 'medium' }).format(date);
 }
 
-/** "4 s", "3 min", for silences. */
+/** Formats a duration in its largest unit: "4 s", "3 min". */
 export function spanWords(ms: number): string {
-  if (ms < 1_000) return 'under 1 s';
-  if (ms < 60_000) return `${Math.round(ms / 1_000)} s`;
-  if (ms < 3_600_000) return `${Math.round(ms / 60_000)} min`;
-  if (ms < 86_400_000) return `${Math.round(ms / 3_600_000)} h`;
-  return `${Math.round(ms / 86_400_000)} d`;
+  if (ms < 1_000) return t('underASecond');
+  if (ms < MINUTE_MS) return t('seconds', { count: Math.round(ms / 1_000) });
+  if (ms < HOUR_MS) return t('minutes', { count: Math.round(ms / MINUTE_MS) });
+  if (ms < DAY_MS) return t('hours', { count: Math.round(ms / HOUR_MS) });
+  return t('days', { count: Math.round(ms / DAY_MS) });
 }
 
-/** When somebody was here last, as one would say it: "at 14:02", "yesterday", "on Monday", "on 3 March". */
+/** Formats a past time to follow "Last seen": "at 14:02", "yesterday", "on Monday", "on 3 March". */
 export function seenWords(atMs: number, nowMs: number): string {
-  const [at, now] = [new Date(atMs), new Date(nowMs)];
-  const days = Math.round((startOfDay(now) - startOfDay(at)) / DAY_MS);
-  if (days <= 0) return `at ${dateFormat({ timeStyle: 'short' }).format(at)}`;
-  if (days === 1) return 'yesterday';
-  if (days < 7) return `on ${dateFormat({ weekday: 'long' }).format(at)}`;
-  return `on ${dateFormat({ day: 'numeric', month: 'long', ...(days > 300 && { year: 'numeric' }) }).format(at)}`;
+  const days = calendarDaysBetween(atMs, nowMs);
+  if (days <= 0) return t('atTime', { time: dateFormat({ timeStyle: 'short' }).format(atMs) });
+  if (days === 1) return t('daysAgo', { count: 1 });
+  const format =
+    days < 7
+      ? dateFormat({ weekday: 'long' })
+      : dateFormat({ day: 'numeric', month: 'long', ...(days > 300 && { year: 'numeric' }) });
+  return t('onDay', { day: format.format(atMs) });
 }
 
-function startOfDay(date: Date): number {
-  return new Date(date.getFullYear(), date.getMonth(), date.getDate()).getTime();
+/** Counts in the local time zone. The result is rounded because a day can have 23 or 25 hours. */
+export function calendarDaysBetween(fromMs: number, toMs: number): number {
+  return Math.round((new Date(toMs).setHours(0, 0, 0, 0) - new Date(fromMs).setHours(0, 0, 0, 0)) / DAY_MS);
 }

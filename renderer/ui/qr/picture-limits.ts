@@ -1,3 +1,5 @@
+import { t } from '../messages.ts';
+
 /**
  * What a picture says of its size in its first bytes, before anything decodes it: a file of a few
  * kilobytes can claim to be gigabytes of pixels.
@@ -20,11 +22,10 @@ export interface PictureSize {
 
 /** Why a picture is not read, in words; `undefined` when it may be. `head`: its first bytes. */
 export function pictureProblem(bytes: number, head: Uint8Array): string | undefined {
-  if (bytes > PICTURE_BYTES_MAX) return 'This file is too large for a picture of a QR code.';
+  if (bytes > PICTURE_BYTES_MAX) return t('qrFileTooLarge');
   const size = pictureSize(head);
-  if (size === undefined) return 'This is no PNG or JPEG picture.';
-  if (size.width * size.height === 0 || size.width * size.height > PIXELS_MAX)
-    return 'This picture has too many pixels. Cut out the QR code.';
+  if (size === undefined) return t('qrWrongFormat');
+  if (size.width * size.height === 0 || size.width * size.height > PIXELS_MAX) return t('qrTooManyPixels');
   return undefined;
 }
 

@@ -1,6 +1,7 @@
 /** The text of the QR code in a picture that a person chose or pasted. Its file is hostile. */
 import { decodeQR } from 'qr/decode.js';
 import { PICTURE_HEAD_BYTES, pictureProblem } from './picture-limits.ts';
+import { t } from '../messages.ts';
 
 /** A dense code is still read at this; more pixels only take longer. */
 const SIDE_MAX = 2_048;
@@ -18,13 +19,13 @@ export async function readPicture(file: Blob): Promise<string> {
   try {
     return decodeQR(pixels, { timeLimit: DECODE_MS_MAX });
   } catch {
-    throw new PictureError('No QR code was found in this picture. Take all of it in, straight and sharp.');
+    throw new PictureError(t('qrNotFound'));
   }
 }
 
 async function pixelsOf(file: Blob): Promise<ImageData> {
   const picture = await createImageBitmap(file).catch(() => {
-    throw new PictureError('This picture is damaged.');
+    throw new PictureError(t('pictureDamaged'));
   });
   try {
     const scale = Math.min(1, SIDE_MAX / Math.max(picture.width, picture.height));
@@ -33,7 +34,7 @@ async function pixelsOf(file: Blob): Promise<ImageData> {
       Math.max(1, Math.round(picture.height * scale)),
     ];
     const context = new OffscreenCanvas(width, height).getContext('2d');
-    if (context === null) throw new PictureError('This window cannot read pictures.');
+    if (context === null) throw new PictureError(t('picturesUnsupported'));
     // Transparent parts are paper, not ink.
     context.fillStyle = '#fff';
     context.fillRect(0, 0, width, height);

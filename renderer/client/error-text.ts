@@ -1,0 +1,23 @@
+import type { ApiErrorBody, ErrorCode } from '../../main/contract/index.ts';
+import { languageTag, translate } from '../../main/shared/i18n/translator.ts';
+import { visible } from '../../main/shared/visible.ts';
+import { t } from './messages.ts';
+
+/** These codes have many causes, which only the member's English message tells apart. */
+const VAGUE_CODES: ReadonlySet<ErrorCode> = new Set([
+  'BAD_REQUEST',
+  'FORBIDDEN',
+  'VALUE_TOO_LARGE',
+  'STORE_READ_ONLY',
+  'INVITE_REFUSED',
+  'CANNOT_LISTEN',
+  'KEYCHAIN_UNAVAILABLE',
+  'INTERNAL',
+]);
+
+/** Describes an error of the member in the window's language. */
+export function errorText({ code, message, phrase }: ApiErrorBody): string {
+  if (phrase !== undefined) return visible(translate(phrase));
+  if (languageTag() === 'en') return visible(message);
+  return VAGUE_CODES.has(code) ? `${t(code)} ${visible(message)}` : t(code);
+}
