@@ -9,8 +9,8 @@ import { drawSwarm } from './swarm.ts';
 import { runSeed } from './sweep.ts';
 import { sweepInParallel } from './workers.ts';
 
-/** As many as a test run has minutes for; `npm run sim -- sweep` runs more. */
-const SEEDS = 700;
+/** `npm test` runs fewer seeds, and `npm run sim -- sweep` runs more. */
+const SEEDS = Number(process.env['SIM_SEEDS'] ?? 700);
 const WORKERS = 2;
 
 test(`seeds 1 to ${SEEDS} keep every invariant`, async () => {

@@ -1,0 +1,159 @@
+/** The test tiers, and what `npm test` leaves to `npm run test:full`. A file that is not listed here runs in both. */
+
+export interface Tier {
+  /** The folder below `test/`. */
+  readonly name: string;
+  /** Files that run at once. Every file has its own ports, folders, displays and namespaces. */
+  readonly concurrency: number;
+  /** Assumed duration of a file that has never run here. */
+  readonly typicalSeconds: number;
+  /** Starts real members and browsers, and mostly waits for them. */
+  readonly usesProcesses?: boolean;
+  /** Runs on simulated time, so it can yield the CPU to tests that have real timeouts. */
+  readonly lowPriority?: boolean;
+}
+
+export const TIERS: readonly Tier[] = [
+  { name: 'unit', concurrency: 2, typicalSeconds: 1 },
+  { name: 'property', concurrency: 2, typicalSeconds: 2, lowPriority: true },
+  { name: 'contract', concurrency: 2, typicalSeconds: 1 },
+  { name: 'scenarios', concurrency: 2, typicalSeconds: 3, lowPriority: true },
+  { name: 'sim', concurrency: 2, typicalSeconds: 5, lowPriority: true },
+  { name: 'cluster', concurrency: 3, typicalSeconds: 20, usesProcesses: true },
+  { name: 'e2e', concurrency: 3, typicalSeconds: 40, usesProcesses: true },
+];
+
+/** These start first while there are no recorded timings, as in CI. */
+export const SLOW: readonly string[] = [
+  'test/sim/mutants.test.ts',
+  'test/sim/sim.test.ts',
+  'test/cluster/lan.test.ts',
+  'test/cluster/departures.test.ts',
+  'test/cluster/ring-change.test.ts',
+  'test/cluster/copies.test.ts',
+  'test/e2e/installing.test.ts',
+  'test/e2e/pages.test.ts',
+  'test/e2e/states.test.ts',
+  'test/e2e/live.test.ts',
+  'test/e2e/table.test.ts',
+];
+
+/** These measure load or cause it, so they run one at a time after the rest of their tier. */
+export const SERIAL: readonly string[] = ['test/cluster/flooding-peer.test.ts', 'test/cluster/large-team.test.ts'];
+
+export const FULL_ONLY: readonly { readonly reason: string; readonly files: readonly string[] }[] = [
+  {
+    reason: 'unit tests that start a process for each case, wait for real timeouts or search many inputs',
+    files: [
+      'test/unit/main/cli/cli.test.ts',
+      'test/unit/main/member/own-records.test.ts',
+      'test/unit/p2p/libp2p/device-key.test.ts',
+      'test/unit/p2p/libp2p/host.test.ts',
+      'test/unit/p2p/ring/seed-choice.test.ts',
+    ],
+  },
+  {
+    reason: 'the longest directed simulations; the random seeds check the same invariants',
+    files: [
+      'test/sim/pending-owners.test.ts',
+      'test/sim/raise-proofs.test.ts',
+      'test/sim/reaping-damage.test.ts',
+      'test/sim/reaping.test.ts',
+      'test/sim/ring-change.test.ts',
+      'test/sim/shrink.test.ts',
+      'test/sim/slow-links.test.ts',
+      'test/sim/version-transfer.test.ts',
+    ],
+  },
+  {
+    reason: 'clusters that wait for ring changes or failure detection in real time; the simulator covers the logic',
+    files: [
+      'test/cluster/copies.test.ts',
+      'test/cluster/departures.test.ts',
+      'test/cluster/old-backup.test.ts',
+      'test/cluster/ring-change.test.ts',
+    ],
+  },
+  {
+    reason: 'unusual networks, load and rare administration',
+    files: [
+      'test/cluster/address-kinds.test.ts',
+      'test/cluster/doctor.test.ts',
+      'test/cluster/firewall.test.ts',
+      'test/cluster/flooding-peer.test.ts',
+      'test/cluster/key-protection.test.ts',
+      'test/cluster/lan.test.ts',
+      'test/cluster/large-team.test.ts',
+      'test/cluster/subnets.test.ts',
+    ],
+  },
+  {
+    reason: 'installing, packaging and developer commands',
+    files: [
+      'test/cluster/documented-commands.test.ts',
+      'test/e2e/installing.test.ts',
+      'test/e2e/packed-app.test.ts',
+      'test/e2e/packed-platforms.test.ts',
+    ],
+  },
+  {
+    reason: 'desktop integration beyond starting, merging and recovering from a crash',
+    files: [
+      'test/e2e/electron-desktop.test.ts',
+      'test/e2e/electron-keychain.test.ts',
+      'test/e2e/electron-shell.test.ts',
+      'test/e2e/electron-transfer.test.ts',
+      'test/e2e/electron-unlock.test.ts',
+    ],
+  },
+  {
+    reason: 'single features of the window in depth; unit tests cover their state classes',
+    files: [
+      'test/e2e/doctor.test.ts',
+      'test/e2e/editing.test.ts',
+      'test/e2e/everywhere.test.ts',
+      'test/e2e/files.test.ts',
+      'test/e2e/forms.test.ts',
+      'test/e2e/hostile.test.ts',
+      'test/e2e/inviting.test.ts',
+      'test/e2e/layers.test.ts',
+      'test/e2e/merging.test.ts',
+      'test/e2e/names.test.ts',
+      'test/e2e/neighbours.test.ts',
+      'test/e2e/pages.test.ts',
+      'test/e2e/screens.test.ts',
+      'test/e2e/states.test.ts',
+      'test/e2e/transfer.test.ts',
+      'test/e2e/trust.test.ts',
+    ],
+  },
+];
+
+export interface Shortening {
+  readonly reason: string;
+  readonly env?: Readonly<Record<string, string>>;
+  /** Runs only the tests whose title contains one of these strings. A string that matches no test fails the file. */
+  readonly only?: readonly string[];
+}
+
+/** Files of which `npm test` runs a part. */
+export const SHORTENED: Readonly<Record<string, Shortening>> = {
+  'test/sim/sim.test.ts': { reason: 'the first 60 random seeds, and all regression seeds', env: { SIM_SEEDS: '60' } },
+  'test/sim/mutants.test.ts': {
+    reason: 'one quickly caught mutant for each invariant',
+    only: [
+      'a key is called absent by too few owners', // I1
+      'what others say of members is ignored', // I2
+      'deletions are reaped at the first consent', // I3
+      'a large merge remembers one of its replaced writes', // I4
+      'a copy is reported that was not made', // I5
+      'an object is merged into another key', // I6
+      'a joiner claims everything before its disk has it', // I7
+      'requests that were given up are kept', // I8
+      'a merge replaces none of the versions it joins', // I9
+      'all stores write under one actor', // dots
+      'requests are answered twice', // replies
+      'every invariant has a mutant',
+    ],
+  },
+};

@@ -1,0 +1,83 @@
+/** Runs one test file in its own process, and measures it. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
+import type { Shortening } from './plan.ts';
+import { CACHE, ROOT } from './project.ts';
+
+export interface Timing {
+  readonly wallSeconds: number;
+  /** User and system time, including child processes that were waited for. Not measured on Windows. */
+  readonly cpuSeconds: number | undefined;
+}
+
+export interface FileResult extends Timing {
+  readonly ok: boolean;
+  /** The reporter's output without its summary. */
+  readonly output: string;
+  readonly passed: number;
+  readonly failed: number;
+  readonly skipped: number;
+}
+
+export interface FileOptions {
+  readonly shortening?: Shortening | undefined;
+  readonly lowPriority?: boolean | undefined;
+}
+
+/** A member starts twice as fast from the bundle as from source, and faster still with Node's compile cache. */
+const ENV = { TEST_LAUNCHER: join(ROOT, 'dist/main/cli.js'), NODE_COMPILE_CACHE: join(CACHE, 'compiled') };
+const SEED = new URL('../seed.ts', import.meta.url).href;
+const SUMMARY_LINE = /^ℹ (?:tests|suites|pass|fail|skipped|cancelled|todo|duration_ms) [\d.]+$/;
+/** Node does not report a child's CPU time. The shell's `times` does, here on file descriptor 3. */
+const TIMED = ['sh', '-c', '"$@" 3>&-; code=$?; times >&3; exit $code', 'sh'];
+
+export async function runFile(file: string, { shortening, lowPriority }: FileOptions = {}): Promise<FileResult> {
+  const only = shortening?.only ?? [];
+  const [program = '', ...args] = [
+    ...(process.platform === 'win32' ? [] : [...TIMED, ...(lowPriority ? ['nice'] : [])]),
+    process.execPath,
+    '--test-reporter=spec',
+    ...(readFileSync(file, 'utf8').includes('fast-check') ? ['--import', SEED] : []),
+    ...only.map((title) => `--test-name-pattern=${title.replaceAll(/[\\^$.*+?()[\]{}|/]/g, '\\$&')}`),
+    file,
+  ];
+  const startMs = performance.now();
+  const child = spawn(program, args, {
+    env: { ...process.env, ...ENV, ...shortening?.env, NODE_TEST_CONTEXT: undefined },
+    stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
+  });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr])
+    stream?.setEncoding('utf8').on('data', (chunk: string) => (output += chunk));
+  const [[code], times] = await Promise.all([
+    once(child, 'close'),
+    child.stdio[3] instanceof Readable ? text(child.stdio[3]) : '',
+  ]);
+
+  const count = (kind: string): number => Number(new RegExp(`^ℹ ${kind} (\\d+)$`, 'm').exec(output)?.[1] ?? 0);
+  const lines = output.split('\n').filter((line) => line !== '' && !SUMMARY_LINE.test(line));
+  const unmatched = only.filter((title) => !lines.some((line) => line.includes(title)));
+  const failed = count('fail') + count('cancelled');
+  return {
+    ok: code === 0 && failed === 0 && unmatched.length === 0,
+    output: [...lines, ...unmatched.map((title) => `✖ test/runner/plan.ts names a missing test: ${title}`)].join('\n'),
+    passed: count('pass'),
+    failed,
+    skipped: count('skipped') + count('todo'),
+    wallSeconds: Math.round((performance.now() - startMs) / 100) / 10,
+    cpuSeconds: parseTimes(times),
+  };
+}
+
+/** Sums the output of `times`, such as `0m1.25s 0m0.10s`. */
+function parseTimes(times: string): number | undefined {
+  if (times === '') return undefined;
+  let total = 0;
+  for (const [, minutes, seconds = ''] of times.matchAll(/(\d+)m([\d.,]+)s/g))
+    total += Number(minutes) * 60 + Number(seconds.replace(',', '.'));
+  return Math.round(total * 10) / 10;
+}
