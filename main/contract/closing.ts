@@ -1,25 +1,34 @@
+import type { Phrase } from './phrase.ts';
+
 /**
- * "Safe to close this device?": are the writes that were made here on enough other machines? Enough
- * is the w of their bucket, or all others where there are fewer.
- * - `safe` they are, and nothing waits here; `covered` they are, and copies for members that are away wait here
- * - `saving` some are being copied at this moment; `waiting` some are on too few, or all others have just joined; `here-only` some are on none
- * - `alone` nobody else is in the team, or this device is in none; `read-only` the disk refuses
+ * Whether this device's writes are on enough other machines to turn it off. Enough is the bucket's `w`, or all other
+ * machines if there are fewer.
+ * - `safe`: all writes are replicated, and no hints are queued.
+ * - `covered`: all writes are replicated, but hints for offline members are queued.
+ * - `saving`: some writes are being replicated.
+ * - `waiting`: some writes are on too few machines, or all other members are still joining.
+ * - `here-only`: some writes are on no other machine.
+ * - `alone`: this device is the only member, or is in no team.
+ * - `read-only`: the disk rejects writes.
  */
 export type ClosingVerdict = 'safe' | 'covered' | 'saving' | 'waiting' | 'here-only' | 'alone' | 'read-only';
 
 export interface Closing {
   readonly verdict: ClosingVerdict;
-  /** True for `safe`, `covered`, and for `alone`: then waiting would change nothing. */
+  /** True for `safe`, `covered` and `alone`, where waiting would change nothing. */
   readonly isSafe: boolean;
-  /** A few words for a badge, and sentences that say what waits for whom. */
+  /** Short text for a badge. */
   readonly words: string;
+  /** Explains which copies are waiting for which devices. */
   readonly detail: string;
-  /** Writes that are being copied, and are not on enough other machines yet. */
+  /** Translatable forms of `words` and `detail`. A disk's error message has none. */
+  readonly phrases?: { readonly words: Phrase; readonly detail?: Phrase };
+  /** Writes in flight that have not reached enough other machines. */
   readonly underWay: number;
-  /** Keys written here since the start whose latest write is on too few other machines. */
+  /** Keys written here since startup whose latest write is on too few other machines. */
   readonly unconfirmed: number;
-  /** The part of them that is on no other machine. */
+  /** The unconfirmed keys that are on no other machine. */
   readonly hereOnly: number;
-  /** At most so many copies waited here already at the start: where else they are is not known. */
+  /** Upper bound on the hints left from before startup, whose replication state is unknown. */
   readonly inherited: number;
 }

@@ -1,5 +1,6 @@
 /** The network doctor's report: faults, how they are seen, and what to do about them. */
 import type { DialOutcome, DoctorFacts, FolderFacts } from './doctor-facts.ts';
+import type { Phrase } from './phrase.ts';
 
 export type Severity = 'ok' | 'note' | 'warning' | 'problem';
 
@@ -19,16 +20,21 @@ export type Layer =
   | 'sync'
   | 'release';
 
-export interface Finding {
-  /** Stable: for programs. */
+export interface FindingTexts<Text> {
+  readonly title: Text;
+  /** Observations, one sentence each. */
+  readonly seen: readonly Text[];
+  /** Steps that may fix the problem. */
+  readonly todo: readonly Text[];
+}
+
+export interface Finding extends FindingTexts<string> {
+  /** Stable identifier for programs. */
   readonly id: string;
   readonly severity: Severity;
   readonly layer: Layer;
-  readonly title: string;
-  /** How it is seen, a sentence each. */
-  readonly seen: readonly string[];
-  /** Steps that help. */
-  readonly todo: readonly string[];
+  /** Translatable forms of the texts. */
+  readonly phrases?: FindingTexts<Phrase | string>;
 }
 
 export interface DoctorReport {

@@ -6,6 +6,7 @@ import type { KeyChoice } from '../contract/index.ts';
 import type { KeyOpeners, KeyProtection } from '../engine/engine.ts';
 import { KEYCHAIN_FORGOT } from './keychain-messages.ts';
 import { StartError } from '../engine/start-error.ts';
+import { t } from '../shared/messages/membership.ts';
 
 /** Asked as long as the device's key does not open. Rejects when there is no answer to be had. */
 export type AskPassphrase = KeyOpeners['passphrase'];
@@ -49,11 +50,7 @@ export function openersOf({ passphrase, keychain }: KeyAsking, dataDir: string):
 export async function protectionOf(choice: KeyChoice, keychain: Keychain | undefined): Promise<KeyProtection | null> {
   if ('passphrase' in choice)
     return choice.passphrase === null ? null : { by: 'passphrase', passphrase: choice.passphrase };
-  if (keychain === undefined)
-    throw new ApiError(
-      'KEYCHAIN_UNAVAILABLE',
-      'Only the desktop app can use the keychain of this computer. A passphrase works everywhere.',
-    );
+  if (keychain === undefined) throw new ApiError('KEYCHAIN_UNAVAILABLE', t.phrase('keychainNeedsDesktop'));
   const secret = new Uint8Array(randomBytes(KEYCHAIN_SECRET_BYTES));
   try {
     return { by: 'keychain', secret, sealed: await keychain.seal(secret) };

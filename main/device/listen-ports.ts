@@ -6,6 +6,7 @@
 import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
 import { ApiError } from '../contract/api-error.ts';
+import { t } from '../shared/messages/membership.ts';
 
 const LISTEN = /^\/(ip4|ip6)\/([^/]+)\/tcp\/(\d+)$/;
 /** Below the ports of outgoing connections (from 32,768 on Linux, 49,152 elsewhere): one of those may hold a port at the next start. */
@@ -49,13 +50,10 @@ export async function mustListen(listen: readonly string[]): Promise<void> {
     const [, , host, port] = LISTEN.exec(address) ?? [];
     const obstacle = host === undefined || port === '0' ? undefined : await obstacleAt(host, Number(port));
     if (obstacle === undefined) continue;
-    const why =
-      'code' in obstacle && obstacle.code === 'EADDRINUSE'
-        ? 'something else listens there. Stop it'
-        : `${obstacle.message}. Mend that`;
+    const isInUse = 'code' in obstacle && obstacle.code === 'EADDRINUSE';
     throw new ApiError(
       'CANNOT_LISTEN',
-      `This device cannot listen on ${address}: ${why}, or start Ringleaf with another --listen.`,
+      isInUse ? t.phrase('portInUse', { address }) : t.phrase('cannotListen', { address, reason: obstacle.message }),
     );
   }
 }

@@ -7,6 +7,7 @@ import { access, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Mutation, Store } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
+import { t } from '../shared/messages/membership.ts';
 
 /** Where the charter stands: in the store, and in a file beside it. */
 export const CHARTER_ROW = 'team';
@@ -47,10 +48,7 @@ export function mustBeFormer(
   teamId: string | undefined,
 ): void {
   if (former === undefined || former.id === teamId) return;
-  throw new ApiError(
-    'FOREIGN_RECORDS',
-    `This data folder holds records of the team "${former.name}". Join that team again, or start with an empty folder and import what "ringleaf export --from" makes of this one.`,
-  );
+  throw new ApiError('FOREIGN_RECORDS', t.phrase('foreignRecords', { team: former.name }));
 }
 
 async function rowsOf(store: Store, row: string): Promise<readonly Uint8Array[]> {

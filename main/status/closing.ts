@@ -4,6 +4,9 @@
  * were made here since the start, and copies that wait here for members that are away.
  */
 import type { ClosingVerdict, Closing } from '../contract/closing.ts';
+import type { Phrase } from '../contract/phrase.ts';
+import { t } from '../shared/messages/closing.ts';
+import { nameList, plainCount, sentences } from '../shared/phrases.ts';
 
 export interface ClosingFacts {
   /** Why the disk refuses, or `null`. */
@@ -32,7 +35,9 @@ export function closingOf(facts: ClosingFacts): Closing {
   const { underWay, unconfirmed, hereOnly, inherited } = facts.writes;
   const verdict = verdictOf(facts);
   const isSafe = verdict === 'safe' || verdict === 'covered' || verdict === 'alone';
-  return { verdict, isSafe, ...wordsOf(verdict, facts), underWay, unconfirmed, hereOnly, inherited };
+  const phrases = phrasesOf(verdict, facts);
+  const detail = phrases.detail?.text ?? facts.readOnly ?? '';
+  return { verdict, isSafe, words: phrases.words.text, detail, phrases, underWay, unconfirmed, hereOnly, inherited };
 }
 
 /** The worst that is true. */
@@ -42,81 +47,66 @@ function verdictOf(facts: ClosingFacts): ClosingVerdict {
   if (!isMember || members <= 1) return 'alone';
   if (writes.hereOnly > 0) return 'here-only';
   if (writes.underWay > 0) return 'saving';
-  if (writes.unconfirmed > 0 || writes.inherited > 0 || !writes.isWhole || isOnlyWhole(facts)) return 'waiting';
+  if (writes.unconfirmed > 0 || writes.inherited > 0 || !writes.isWhole || areAllOthersJoining(facts)) return 'waiting';
   return hints.some(({ count }) => count > 0) ? 'covered' : 'safe';
 }
 
 /** What was here before anybody else joined is on no other device until the first of them has fetched it. */
-function isOnlyWhole({ members, joining }: ClosingFacts): boolean {
+function areAllOthersJoining({ members, joining }: ClosingFacts): boolean {
   return members > 1 && joining.length === members - 1;
 }
 
-function wordsOf(verdict: ClosingVerdict, facts: ClosingFacts): { readonly words: string; readonly detail: string } {
-  const { underWay, unconfirmed, hereOnly, isWhole, inherited } = facts.writes;
-  const orMore = isWhole ? '' : ' or more';
+function phrasesOf(verdict: ClosingVerdict, facts: ClosingFacts): NonNullable<Closing['phrases']> {
+  const { underWay, hereOnly, isWhole } = facts.writes;
   switch (verdict) {
     case 'read-only':
-      return { words: 'Read only', detail: facts.readOnly ?? '' };
+      return { words: t.phrase('readOnly') };
     case 'alone':
-      if (!facts.isMember)
-        return { words: 'In no team', detail: 'This device is in no team, so it hands nothing over.' };
-      return { words: 'On this device only', detail: 'Nobody else is in the team yet, so no other device has a copy.' };
-    case 'here-only':
-      return {
-        words: `${hereOnly}${orMore} only here`,
-        detail: `${keys(hereOnly, orMore)} changed here ${hereOnly === 1 ? 'is' : 'are'} on no other device yet. ${handOver(facts)} Keep this device on until then.`,
-      };
+      return facts.isMember
+        ? { words: t.phrase('alone'), detail: t.phrase('aloneDetail') }
+        : { words: t.phrase('noTeam'), detail: t.phrase('noTeamDetail') };
+    case 'here-only': {
+      const records = recordCount(hereOnly, isWhole);
+      const detail = sentences(t.phrase('localOnlyDetail', records), ...queuedHints(facts), t.phrase('keepOn'));
+      return { words: t.phrase('localOnly', records), detail };
+    }
     case 'saving':
       return {
-        words: `Copying ${underWay}…`,
-        detail: `${underWay === 1 ? 'One write is' : `${underWay} writes are`} on the way to other devices. That takes a moment.`,
+        words: t.phrase('copying', { digits: String(underWay) }),
+        detail: t.phrase('copyingDetail', plainCount(underWay)),
       };
     case 'waiting':
-      if (unconfirmed === 0 && inherited === 0 && isWhole) {
-        return {
-          words: 'Not on enough devices',
-          detail: `${joinedNames(facts.joining)} still fetching what is here. Keep this device on until then.`,
-        };
-      }
-      return {
-        words: 'Not on enough devices',
-        detail: `${tooFew(unconfirmed, orMore, inherited)} ${handOver(facts)}`.trim(),
-      };
+      return { words: t.phrase('tooFew'), detail: waitingDetail(facts) };
     case 'covered':
-      return { words: 'Safe to close', detail: `What was written here is on enough other devices. ${handOver(facts)}` };
+      return { words: t.phrase('safe'), detail: sentences(t.phrase('coveredDetail'), ...queuedHints(facts)) };
     case 'safe':
-      return {
-        words: 'Safe to close',
-        detail: 'What was written here is on enough other devices, and nothing waits to be handed over.',
-      };
+      return { words: t.phrase('safe'), detail: t.phrase('safeDetail') };
   }
 }
 
-function tooFew(unconfirmed: number, orMore: string, inherited: number): string {
-  if (unconfirmed > 0 || orMore !== '')
-    return `Without this device ${keys(unconfirmed, orMore).toLowerCase()} changed here ${unconfirmed === 1 ? 'is' : 'are'} on fewer devices than the bucket asks for.`;
-  const copies = inherited === 1 ? 'A copy' : `${inherited} copies`;
-  return `${copies} from before the last start ${inherited === 1 ? 'waits' : 'wait'} here; how many others have ${inherited === 1 ? 'it' : 'them'} is not known.`;
+function waitingDetail(facts: ClosingFacts): Phrase {
+  const { unconfirmed, isWhole, inherited } = facts.writes;
+  if (unconfirmed > 0 || !isWhole)
+    return sentences(t.phrase('tooFewDetail', recordCount(unconfirmed, isWhole)), ...queuedHints(facts));
+  if (inherited > 0) return sentences(t.phrase('inheritedHints', plainCount(inherited)), ...queuedHints(facts));
+  const names = nameList(facts.joining.slice(0, NAMES_MAX));
+  return sentences(t.phrase('stillJoining', { names, count: facts.joining.length }), t.phrase('keepOn'));
 }
 
-function handOver({ hints }: ClosingFacts): string {
-  const waiting = hints.filter(({ count }) => count > 0);
-  const copies = waiting.reduce((sum, { count }) => sum + count, 0);
-  if (copies === 0) return '';
-  const names = waiting.slice(0, NAMES_MAX).map(({ name }) => name);
-  const more = waiting.length - names.length;
-  const whom = more > 0 ? `${names.join(', ')} and ${more} more` : listed(names);
-  return `${copies === 1 ? 'A copy waits' : `${copies} copies wait`} here for ${whom}, and ${copies === 1 ? 'goes' : 'go'} there as soon as ${waiting.length === 1 ? 'it is' : 'they are'} reachable.`;
+function queuedHints({ hints }: ClosingFacts): readonly Phrase[] {
+  const targets = hints.filter(({ count }) => count > 0);
+  if (targets.length === 0) return [];
+  const copies = targets.reduce((sum, { count }) => sum + count, 0);
+  const names = nameList(
+    targets.map(({ name }) => name),
+    NAMES_MAX,
+  );
+  return [t.phrase(targets.length === 1 ? 'hintsForOne' : 'hintsForSeveral', { names, ...plainCount(copies) })];
 }
 
-function joinedNames(names: readonly string[]): string {
-  return `${listed(names.slice(0, NAMES_MAX))} ${names.length === 1 ? 'is' : 'are'}`;
-}
-
-function listed(names: readonly string[]): string {
-  return names.length < 2 ? (names[0] ?? '') : `${names.slice(0, -1).join(', ')} and ${names.at(-1) ?? ''}`;
-}
-
-function keys(count: number, orMore: string): string {
-  return count === 1 && orMore === '' ? 'One record' : `${count}${orMore} records`;
+function recordCount(
+  count: number,
+  isExact: boolean,
+): { readonly amount: number | 'atLeast'; readonly digits: string } {
+  return { amount: isExact ? count : 'atLeast', digits: String(count) };
 }

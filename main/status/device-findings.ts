@@ -1,151 +1,110 @@
-/** Finds faults of this device itself: its disk, its clock, its release. Pure. */
+/** Checks this device's disk, clock, machine id and release. */
 import { RESERVE_BYTES } from '../../p2p/bounds.ts';
 import type { DoctorFacts, MemberFact } from '../contract/doctor-facts.ts';
 import type { Finding } from '../contract/doctor-report.ts';
-import { count, listed, megabytes, span } from '../formats/dial-messages.ts';
+import { t } from '../shared/messages/findings.ts';
+import { duration, nameList, plainCount } from '../shared/phrases.ts';
+import { finding, SHOWN_MAX, subjectOf } from './finding.ts';
 
-/** A clock that is further off than this misleads people. */
+/** A larger clock offset makes displayed times misleading. */
 export const CLOCK_OFF_MS = 60_000;
 
 export function deviceFindings(facts: DoctorFacts): readonly Finding[] {
-  return [...diskFindings(facts), ...clockFindings(facts), ...machineFindings(facts), ...releaseFindings(facts)];
+  return [diskSpace, peerDiskSpace, damage, clocks, machines, releases].flatMap((check) => check(facts) ?? []);
 }
 
-function diskFindings({ disk, lowPeerDisks = [] }: DoctorFacts): readonly Finding[] {
-  const { readOnly, corruptRecords, refusedRecords, freeBytes } = disk;
-  const found: Finding[] = [];
+function diskSpace({ disk: { readOnly, freeBytes } }: DoctorFacts): Finding | undefined {
   const isLow = freeBytes !== null && freeBytes < RESERVE_BYTES;
-  const left = isLow ? [`${megabytes(freeBytes)} are left on its disk.`] : [];
+  const space = isLow ? [t.phrase('diskSpaceSeen', { megabytes: String(Math.floor(freeBytes / 1_000_000)) })] : [];
   if (readOnly !== null) {
-    const title = isLow
-      ? 'The disk is full: this device takes no writes'
-      : 'The disk refuses: this device takes no writes';
-    found.push({
-      id: isLow ? 'disk-full' : 'read-only',
-      severity: 'problem',
-      layer: 'disk',
-      title,
-      seen: [readOnly, ...left],
-      todo: ['Make room on the disk that holds the data folder, or see why it refuses. It goes on by itself.'],
-    });
-  } else if (isLow) {
-    found.push({
-      id: 'disk-low',
-      severity: 'warning',
-      layer: 'disk',
-      title: 'The disk is almost full',
-      seen: [...left, 'This device stores no files or large values for its teammates.'],
-      todo: ['Make room on the disk that holds the data folder, before it refuses.'],
+    return finding(isLow ? 'disk-full' : 'read-only', 'problem', 'disk', {
+      title: t.phrase(isLow ? 'diskFull' : 'diskReadOnly'),
+      seen: [readOnly, ...space],
+      todo: [t.phrase('diskReadOnlyTodo')],
     });
   }
-  if (lowPeerDisks.length > 0) {
-    const title = `${count(lowPeerDisks.length, 'other device')} ${lowPeerDisks.length === 1 ? 'is' : 'are'} low on disk space`;
-    found.push({
-      id: 'teammate-disk-low',
-      severity: 'warning',
-      layer: 'disk',
-      title,
-      seen: lowPeerDisks,
-      todo: ['Free space there. What was refused is then copied automatically.'],
-    });
-  }
+  if (!isLow) return undefined;
+  return finding('disk-low', 'warning', 'disk', {
+    title: t.phrase('diskLow'),
+    seen: [...space, t.phrase('diskLowSeen')],
+    todo: [t.phrase('diskLowTodo')],
+  });
+}
+
+function peerDiskSpace({ lowPeerDisks: seen = [] }: DoctorFacts): Finding | undefined {
+  if (seen.length === 0) return undefined;
+  const title = t.phrase('peerDiskLow', { count: seen.length });
+  return finding('teammate-disk-low', 'warning', 'disk', { title, seen, todo: [t.phrase('peerDiskLowTodo')] });
+}
+
+function damage({ disk: { corruptRecords, refusedRecords } }: DoctorFacts): Finding | undefined {
   if (refusedRecords > 0) {
-    found.push({
-      id: 'damaged-records',
-      severity: 'warning',
-      layer: 'disk',
-      title: `${count(refusedRecords, 'record')} on this disk ${refusedRecords === 1 ? 'is' : 'are'} damaged`,
-      seen: ['What is damaged is never shown; nobody who is reached has it whole.'],
-      todo: [
-        'Bring the devices back that keep it: it is fetched from them by itself.',
-        'If it happens again, have the disk checked.',
-      ],
-    });
-  } else if (corruptRecords > 0) {
-    found.push({
-      id: 'mended-records',
-      severity: 'note',
-      layer: 'disk',
-      title: `${count(corruptRecords, 'row')} on this disk ${corruptRecords === 1 ? 'was' : 'were'} found damaged`,
-      seen: ['What was damaged is fetched again from the others.'],
-      todo: ['If it happens again, have the disk checked.'],
+    return finding('damaged-records', 'warning', 'disk', {
+      title: t.phrase('damaged', plainCount(refusedRecords)),
+      seen: [t.phrase('damagedSeen')],
+      todo: [t.phrase('damagedTodo'), t.phrase('checkDiskTodo')],
     });
   }
-  return found;
+  if (corruptRecords === 0) return undefined;
+  return finding('mended-records', 'note', 'disk', {
+    title: t.phrase('repaired', plainCount(corruptRecords)),
+    seen: [t.phrase('repairedSeen')],
+    todo: [t.phrase('checkDiskTodo')],
+  });
 }
 
-function clockFindings({ members }: DoctorFacts): readonly Finding[] {
-  const known = members.flatMap((member) =>
-    member.self || member.clockOffsetMs === null ? [] : [{ ...member, off: member.clockOffsetMs }],
+function clocks({ members }: DoctorFacts): Finding | undefined {
+  const known = members.flatMap(({ self, name, clockOffsetMs: offsetMs }) =>
+    self || offsetMs === null ? [] : [{ name, offsetMs }],
   );
-  const wrong = known.filter(({ off }) => Math.abs(off) > CLOCK_OFF_MS);
+  const wrong = known.filter(({ offsetMs }) => Math.abs(offsetMs) > CLOCK_OFF_MS);
   const [first] = wrong;
-  if (first === undefined) return [];
-  const seen = wrong.map(
-    ({ name, off }) => `The clock of ${name} is ${span(off)} ${off > 0 ? 'ahead of' : 'behind'} this one.`,
-  );
-  const todo = (whose: string): readonly string[] => [
-    `Let ${whose} set its time from the network. Nothing is lost by a wrong clock, but times are shown wrong, and in buckets that keep the latest write it may win wrongly.`,
-  ];
-  const doAgree = wrong.every(({ off }) => Math.abs(off - first.off) <= CLOCK_OFF_MS);
-  if (known.length > 1 && wrong.length === known.length && doAgree) {
-    return [
-      {
-        id: 'own-clock-off',
-        severity: 'warning',
-        layer: 'clock',
-        title: `The clock of this device is ${span(first.off)} ${first.off > 0 ? 'behind' : 'ahead of'} the others`,
-        seen,
-        todo: todo('this device'),
-      },
-    ];
-  }
-  const names = listed(wrong.map(({ name }) => name));
-  const title =
-    known.length === 1
-      ? `The clocks of this device and ${names} differ by ${span(first.off)}`
-      : `${wrong.length === 1 ? 'The clock' : 'The clocks'} of ${names} ${wrong.length === 1 ? 'is' : 'are'} wrong`;
-  return [
-    {
-      id: 'clock-off',
-      severity: 'warning',
-      layer: 'clock',
-      title,
+  if (first === undefined) return undefined;
+  const offset = (ms: number) => ({ span: duration(ms), direction: ms > 0 ? 'ahead' : 'behind' });
+  const seen = wrong.map(({ name, offsetMs }) => t.phrase('clockSeen', { name, ...offset(offsetMs) }));
+  const { names, count } = subjectOf(wrong);
+  const doOthersAgree = wrong.every(({ offsetMs }) => Math.abs(offsetMs - first.offsetMs) <= CLOCK_OFF_MS);
+  if (known.length > 1 && wrong.length === known.length && doOthersAgree) {
+    const todo = [t.phrase('clockTodo', { whose: 'own', names })];
+    return finding('own-clock-off', 'warning', 'clock', {
+      title: t.phrase('ownClock', offset(-first.offsetMs)),
       seen,
-      todo: todo(known.length === 1 ? 'the device that is wrong' : names),
-    },
-  ];
+      todo,
+    });
+  }
+  // With only two clocks, either may be the wrong one.
+  const isPair = known.length === 1;
+  const title = isPair
+    ? t.phrase('clocksDiffer', { names, span: duration(first.offsetMs) })
+    : t.phrase('clocksWrong', { names, count });
+  const todo = [t.phrase('clockTodo', { whose: isPair ? 'unknown' : 'other', names })];
+  return finding('clock-off', 'warning', 'clock', { title, seen, todo });
 }
 
-/** A cloned image takes its id along: two computers then count as one, and a record has fewer copies than is said. */
-function machineFindings({ members }: DoctorFacts): readonly Finding[] {
-  const present = members.filter(({ status }) => status === 'joining' || status === 'up' || status === 'leaving');
-  const twins = present.filter((member) =>
-    present.some((other) => other !== member && other.machine === member.machine && areApart(other, member)),
+/** Computers cloned from one disk image share a machine id. They count as one, so records get fewer copies. */
+function machines({ members }: DoctorFacts): Finding | undefined {
+  const active = members.filter(({ status }) => status === 'joining' || status === 'up' || status === 'leaving');
+  const clones = active
+    .filter((member) =>
+      active.some(
+        (other) => other !== member && other.machine === member.machine && areOnDifferentHosts(other, member),
+      ),
+    )
+    .slice(0, SHOWN_MAX);
+  if (clones.length === 0) return undefined;
+  const hosts = clones.map((member) =>
+    t.phrase('sameMachineHostSeen', { name: member.name, hosts: nameList([...hostsOf(member)].slice(0, 3)) }),
   );
-  if (twins.length === 0) return [];
-  const seen = twins.slice(0, 8).map((member) => `${member.name} is at ${listed([...hostsOf(member)].slice(0, 3))}.`);
-  return [
-    {
-      id: 'same-machine',
-      severity: 'warning',
-      layer: 'team',
-      title: `${listed(twins.slice(0, 8).map(({ name }) => name))} count as one computer, and seem to be several`,
-      seen: [
-        ...seen,
-        'They have one machine id, as computers that were cloned from one image have. A record is kept by one of them only.',
-      ],
-      todo: [
-        'If they are several computers, give each an id of its own (on Linux: remove /etc/machine-id and run systemd-machine-id-setup), or start them with --machine and a name that no other has.',
-      ],
-    },
-  ];
+  return finding('same-machine', 'warning', 'team', {
+    title: t.phrase('sameMachine', { names: subjectOf(clones).names }),
+    seen: [...hosts, t.phrase('sameMachineSeen')],
+    todo: [t.phrase('sameMachineTodo')],
+  });
 }
 
-/** Both can be reached from outside, and nowhere is an address of both. */
-function areApart(a: MemberFact, b: MemberFact): boolean {
-  const [ofA, ofB] = [hostsOf(a), hostsOf(b)];
-  return ofA.size > 0 && ofB.size > 0 && [...ofA].every((host) => !ofB.has(host));
+function areOnDifferentHosts(a: MemberFact, b: MemberFact): boolean {
+  const [hostsA, hostsB] = [hostsOf(a), hostsOf(b)];
+  return hostsA.size > 0 && hostsB.size > 0 && [...hostsA].every((host) => !hostsB.has(host));
 }
 
 function hostsOf({ addresses }: MemberFact): ReadonlySet<string> {
@@ -153,20 +112,16 @@ function hostsOf({ addresses }: MemberFact): ReadonlySet<string> {
   return new Set(hosts.filter((host) => !host.startsWith('127.') && host !== '::1'));
 }
 
-function releaseFindings({ members, release }: DoctorFacts): readonly Finding[] {
-  const differing = members.filter((member) => !member.self && member.release !== null && member.release !== release);
-  if (differing.length === 0) return [];
-  const seen = differing
-    .slice(0, 8)
-    .map((member: MemberFact) => `${member.name} runs ${member.release ?? ''}, this device ${release}.`);
-  return [
-    {
-      id: 'other-release',
-      severity: 'note',
-      layer: 'release',
-      title: 'Not all devices run the same release',
-      seen,
-      todo: ['They work together. Bring the older ones up to date when it suits.'],
-    },
-  ];
+function releases({ members, release: own }: DoctorFacts): Finding | undefined {
+  const seen = members
+    .flatMap(({ self, name, release }) =>
+      self || release === null || release === own ? [] : [t.phrase('otherReleaseSeen', { name, release, own })],
+    )
+    .slice(0, SHOWN_MAX);
+  if (seen.length === 0) return undefined;
+  return finding('other-release', 'note', 'release', {
+    title: t.phrase('otherRelease'),
+    seen,
+    todo: [t.phrase('otherReleaseTodo')],
+  });
 }

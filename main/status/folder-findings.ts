@@ -2,7 +2,6 @@
 import { shellWord } from '../formats/shell-word.ts';
 import type { FolderFacts } from '../contract/doctor-facts.ts';
 import { byGravity, type Finding } from '../contract/doctor-report.ts';
-import { megabytes } from '../formats/dial-messages.ts';
 
 /** Below it a store cannot even start. */
 const DISK_FULL_BYTES = 16_000_000;
@@ -66,7 +65,7 @@ function disk({ freeBytes }: Pick<FolderFacts, 'freeBytes'>): readonly Finding[]
       severity: 'problem',
       layer: 'disk',
       title: 'The disk is full',
-      seen: [`${megabytes(freeBytes)} are left.`],
+      seen: [`${Math.floor(freeBytes / 1_000_000)} MB are left.`],
       todo: ['Make room on the disk that holds the data folder.'],
     },
   ];

@@ -1,482 +1,326 @@
 /**
- * Why others are not reached, from the wire outwards. While nobody is reached each sign of a cause is
- * a finding; while somebody is, whoever is missing is most likely switched off, and only what speaks
- * against that is more than a note. Pure.
+ * Explains why other members are unreachable. If no member is reachable, every possible cause is reported. If some
+ * are, the missing ones are probably switched off, and only evidence to the contrary ranks above a note.
  */
 import type { DialFact, DialOutcome, DoctorFacts, MemberFact, NetworkFacts } from '../contract/doctor-facts.ts';
-import { hasPlace, othersIn } from './place.ts';
-import type { Finding, Layer, Severity } from '../contract/doctor-report.ts';
+import type { Finding, Severity } from '../contract/doctor-report.ts';
+import type { Phrase } from '../contract/phrase.ts';
+import { t } from '../shared/messages/findings.ts';
+import { duration, nameList, permissionAdvice } from '../shared/phrases.ts';
+import { finding, isInTeam, otherMembers, SHOWN_MAX, subjectOf } from './finding.ts';
 import { ipOf, isElsewhere, isLoopback, tunnels } from './subnets.ts';
-import { count, listed, outcomeWords, permissionAdvice, span } from '../formats/dial-messages.ts';
 
-/** Before this nobody can be expected to have been found. */
+/** Time allowed for discovery after startup. */
 export const SETTLING_MS = 10_000;
-/** mDNS asks every ten seconds: who is silent through three of them is not there. */
+/** mDNS queries go out every ten seconds. A device that misses three is considered absent. */
 const MDNS_SILENT_MS = 35_000;
-/** Others passed on a sign of life within this, though it is not reached from here. */
-const HEARD_LATELY_MS = 30_000;
-const STRANGER_LATELY_MS = 10 * 60_000;
-const SHOWN_MAX = 8;
-/** Between taking the others for heard and the network's start. */
+/** A member counts as running if gossip carried its heartbeat within this time. */
+const RECENT_HEARTBEAT_MS = 30_000;
+const RECENT_STRANGER_MS = 10 * 60_000;
+/** Allowance for the time between the start of the failure detector and the start of the network. */
 const START_MS = 2_000;
-/** A connection that is neither let in nor ended by then. */
-const KNOCKED_MS = 10_000;
+/** A connection that is neither admitted nor closed after this time counts as silent. */
+const ADMISSION_MS = 10_000;
 
-interface Scene {
+interface Situation {
   readonly facts: DoctorFacts;
   readonly network: NetworkFacts;
   readonly others: readonly MemberFact[];
-  /** Not alive, and nobody says why. */
+  /** Members that are not alive and have not refused this device. */
   readonly missing: readonly MemberFact[];
-  /** And it is not too early to say so. */
-  readonly isNobodyReached: boolean;
+  /** No other member is reachable. */
+  readonly isIsolated: boolean;
+  /** The severity of a possible cause. */
+  readonly severity: Severity;
 }
+
+type Check = (situation: Situation) => Finding | readonly Finding[];
+
+const CHECKS: readonly Check[] = [
+  noNetwork,
+  portTaken,
+  listening,
+  nobodyReached,
+  refusals,
+  failedDials,
+  discovery,
+  otherNetworks,
+  absentMembers,
+  manualAddresses,
+  otherTeams,
+];
 
 export function networkFindings(facts: DoctorFacts): readonly Finding[] {
   const { network } = facts;
-  if (network === null || !hasPlace(facts)) return [];
-  const others = othersIn(facts);
+  if (network === null || !isInTeam(facts)) return [];
+  const others = otherMembers(facts);
   const refusing = new Set(network.refusals.map(({ member }) => member));
   const absent = others.filter(({ liveness }) => liveness !== 'alive');
-  const isNobody = others.length > 0 && absent.length === others.length;
-  if (isNobody && network.sinceMs < SETTLING_MS && refusing.size === 0) return [looking(network)];
-  const scene: Scene = {
-    facts,
-    network,
-    others,
-    missing: absent.filter(({ memberId }) => !refusing.has(memberId)),
-    isNobodyReached: isNobody,
-  };
-  return [
-    ...ownNetwork(scene),
-    ...nobodyReached(scene),
-    ...refusals(scene),
-    ...causesByDial(scene),
-    ...discovery(scene),
-    ...otherNetworks(scene),
-    ...away(scene),
-    ...byHand(scene),
-    ...otherTeams(scene),
-  ];
-}
-
-function ownNetwork({ facts, network, missing, isNobodyReached }: Scene): readonly Finding[] {
-  const { interfaces, listen } = facts;
-  const isUrgent = missing.length > 0;
-  const found: Finding[] = [];
-  const hasNetwork = interfaces.some(({ internal }) => !internal);
-  if (!hasNetwork && isNobodyReached) {
-    found.push({
-      id: 'no-network',
-      severity: 'problem',
-      layer: 'network',
-      title: 'This device is in no network',
-      seen: ['No cable, no Wi-Fi: it has no address but its own.'],
-      todo: ['Connect it to the network that the others are in.'],
-    });
-  }
-  if (network.portsLost.length > 0) {
-    const now = listed(listen.map(withoutPeer).slice(0, SHOWN_MAX));
-    found.push({
-      id: 'port-taken',
-      severity: isNobodyReached ? 'warning' : 'note',
-      layer: 'address',
-      title: 'Another program has taken the port of this device',
-      seen: [`Others knew it at port ${listed(network.portsLost.map(String))}. It listens on ${now} now.`],
-      todo: [
-        'Others learn the new address from each other or by mDNS. If they do not, enter it there, or end the other program and start Ringleaf again.',
-      ],
-    });
-  }
-  const ips = listen.map(ipOf).filter((ip) => ip !== undefined);
-  if (listen.length === 0) {
-    found.push({
-      id: 'not-listening',
-      severity: isUrgent ? 'problem' : 'note',
-      layer: 'address',
-      title: 'This device listens nowhere',
-      seen: ['Others cannot connect to it; it can connect to them.'],
-      todo: ['Start it with "--listen /ip4/0.0.0.0/tcp/0", or without "--listen".'],
-    });
-  } else if (ips.length > 0 && ips.length === listen.length && ips.every(isLoopback) && hasNetwork) {
-    found.push({
-      id: 'loopback-only',
-      severity: isUrgent ? 'warning' : 'note',
-      layer: 'address',
-      title: 'Only this device itself can connect to it',
-      seen: [`It listens on ${listed(listen.map(withoutPeer))}.`],
-      todo: ['Start it without "--listen", or with "--listen /ip4/0.0.0.0/tcp/0", so that the others can reach it.'],
-    });
-  }
-  return found;
-}
-
-function looking({ sinceMs }: NetworkFacts): Finding {
-  return {
-    id: 'looking',
-    severity: 'note',
-    layer: 'network',
-    title: 'Looking for the others',
-    seen: [`It started ${span(sinceMs)} ago.`],
-    todo: ['Ask again in a moment.'],
-  };
-}
-
-function nobodyReached({ network, others, isNobodyReached }: Scene): readonly Finding[] {
-  if (!isNobodyReached) return [];
-  return [
-    {
-      id: 'nobody-reached',
-      severity: 'problem',
-      layer: 'network',
-      title: 'No other device of the team is reached',
-      seen: others
-        .slice(0, SHOWN_MAX)
-        .map((member) => `${member.name}: ${lastHeard(network, member)}${dialWords(network, member)}.`),
-      todo: [
-        'See that another device is on, runs Ringleaf and is in the same network.',
-        'Or enter the address that it shows under Settings, Advanced, in the window or with "ringleaf dial ADDRESS".',
-      ],
-    },
-  ];
-}
-
-function refusals({ network, facts }: Scene): readonly Finding[] {
-  const nameOf = namesIn(facts);
-  const by = (reason: 'removed' | 'copy'): readonly string[] =>
-    network.refusals.filter((one) => one.reason === reason).map(({ member }) => nameOf(member));
-  const found: Finding[] = [];
-  if (by('removed').length > 0) {
-    found.push({
-      id: 'refused-as-removed',
-      severity: 'problem',
-      layer: 'admission',
-      title: `${listed(by('removed'))} ${by('removed').length === 1 ? 'refuses' : 'refuse'} this device: it was removed`,
-      seen: ['A signed removal was shown.'],
-      todo: ['Ask a teammate for a new invitation.'],
-    });
-  }
-  if (by('copy').length > 0) {
-    found.push({
-      id: 'refused-as-copy',
-      severity: 'problem',
-      layer: 'admission',
-      title: `${listed(by('copy'))} ${by('copy').length === 1 ? 'refuses' : 'refuse'} this device: it seems to run twice`,
-      seen: ['Another device with a copy of this data folder was seen.'],
-      todo: ['Stop one of the two. To keep both, start one with "ringleaf start --new-identity --join INVITE".'],
-    });
-  }
-  return found;
-}
-
-interface Cause {
-  readonly layer: Layer;
-  /** @param isOne Whether `names` has a single one. */
-  readonly title: (names: string, isOne: boolean) => string;
-  readonly todo: readonly string[];
-}
-
-/** The likely cause of a failed dial. */
-const CAUSES: Partial<Readonly<Record<DialOutcome, Cause>>> = {
-  refused: {
-    layer: 'address',
-    title: (names, isOne) => `Nothing listens where ${names} ${isOne ? 'was' : 'were'} last`,
-    todo: [
-      'Start Ringleaf there. If it runs, its port has changed: enter the address that it shows under Settings, Advanced.',
-    ],
-  },
-  'timed-out': {
-    layer: 'firewall',
-    title: (names, isOne) => `No answer from where ${names} ${isOne ? 'was' : 'were'} last`,
-    todo: [
-      'If the device is on, a firewall drops the connection: let Ringleaf through the firewall, here and there.',
-      'On a guest Wi-Fi, devices are often kept apart (client or AP isolation): use another network, or a cable.',
-    ],
-  },
-  unreachable: {
-    layer: 'network',
-    title: (names) => `No way leads to ${names}`,
-    todo: [
-      'Switch the device on, and bring both into the same network or join the two networks by a router.',
-      'If it is on and in this network, let Ringleaf through its firewall.',
-    ],
-  },
-  'no-such-name': {
-    layer: 'address',
-    title: (names) => `The address of ${names} is a name that nobody here knows`,
-    todo: ['Enter its number address instead.'],
-  },
-  'other-peer': {
-    layer: 'address',
-    title: (names, isOne) => `Somebody else is where ${names} ${isOne ? 'was' : 'were'} last`,
-    todo: ['Its address has changed: enter the one that it shows under Settings, Advanced.'],
-  },
-  'not-ringleaf': {
-    layer: 'address',
-    title: (names, isOne) => `Where ${names} ${isOne ? 'was' : 'were'} last, something else answers`,
-    todo: ['Its address has changed: enter the one that it shows under Settings, Advanced.'],
-  },
-  'turned-away': {
-    layer: 'admission',
-    title: (names, isOne) => `${names} ${isOne ? 'answers, and does' : 'answer, and do'} not let this device in`,
-    todo: ['See there, under Team, whether this device is still a member. If not, ask for a new invitation.'],
-  },
-  silent: {
-    layer: 'process',
-    title: (names, isOne) => `${names} ${isOne ? 'is connected, and says' : 'are connected, and say'} nothing`,
-    todo: ['Ringleaf may hang there: start it again.'],
-  },
-  'no-address': {
-    layer: 'address',
-    title: (names) => `No address of ${names} is known`,
-    todo: ['Enter the one that it shows under Settings, Advanced.'],
-  },
-  failed: {
-    layer: 'network',
-    title: (names) => `The connection to ${names} fails`,
-    todo: ['Enter the address that it shows under Settings, Advanced, and see what comes of it.'],
-  },
-};
-
-/** While nobody is reached: one finding for each way in which dials end. */
-function causesByDial({ facts, network, missing, isNobodyReached }: Scene): readonly Finding[] {
-  if (!isNobodyReached) return [];
-  const outcomes = new Set(missing.map((member) => lastDial(network, member)?.outcome));
-  return [...outcomes].flatMap((outcome): readonly Finding[] => {
-    const members = missing.filter((member) => lastDial(network, member)?.outcome === outcome);
-    const cause = outcome === undefined ? undefined : CAUSES[settled(outcome)];
-    if (outcome === undefined || cause === undefined) return [];
-    const seen = members
-      .slice(0, SHOWN_MAX)
-      .map((member) => `${member.name}${dialWords(network, member, '')}${atAddresses(lastDial(network, member))}.`);
+  const isIsolated = others.length > 0 && absent.length === others.length;
+  if (isIsolated && network.sinceMs < SETTLING_MS && refusing.size === 0) {
+    const seen = [t.phrase('lookingSeen', { span: duration(network.sinceMs) })];
     return [
-      {
-        id: `dial-${settled(outcome)}`,
-        severity: 'warning',
-        layer: cause.layer,
-        title: cause.title(listed(members.map(({ name }) => name)), members.length === 1),
-        seen,
-        todo: [...cause.todo, ...permissionAdvice(outcome, facts.platform)],
-      },
+      finding('looking', 'note', 'network', { title: t.phrase('looking'), seen, todo: [t.phrase('lookingTodo')] }),
     ];
+  }
+  const missing = absent.filter(({ memberId }) => !refusing.has(memberId));
+  const severity = isIsolated ? 'warning' : 'note';
+  return CHECKS.flatMap((check) => check({ facts, network, others, missing, isIsolated, severity }));
+}
+
+function noNetwork({ facts, isIsolated }: Situation): Finding | [] {
+  if (hasNetwork(facts) || !isIsolated) return [];
+  return finding('no-network', 'problem', 'network', {
+    title: t.phrase('noNetwork'),
+    seen: [t.phrase('noNetworkSeen')],
+    todo: [t.phrase('noNetworkTodo')],
   });
 }
 
-function discovery({ network, isNobodyReached, others }: Scene): readonly Finding[] {
-  const { mdns, sinceMs } = network;
-  if (others.length === 0) return [];
-  const severity: Severity = isNobodyReached ? 'warning' : 'note';
-  if (!mdns.on) {
-    return [
-      {
-        id: 'mdns-off',
-        severity,
-        layer: 'mdns',
-        title: 'This device does not look for others by mDNS',
-        seen: ['It was started with "--no-mdns": it finds others by the addresses that it knows.'],
-        todo: ['Start it without "--no-mdns", or enter an address.'],
-      },
-    ];
+function portTaken({ facts, network, severity }: Situation): Finding | [] {
+  if (network.portsLost.length === 0) return [];
+  const ports = nameList(network.portsLost.map(String));
+  const addresses = nameList(facts.listen.map(withoutPeer).slice(0, SHOWN_MAX));
+  return finding('port-taken', severity, 'address', {
+    title: t.phrase('portTaken'),
+    seen: [t.phrase('portTakenSeen', { ports, addresses })],
+    todo: [t.phrase('portTakenTodo')],
+  });
+}
+
+function listening({ facts, missing }: Situation): Finding | [] {
+  const { listen } = facts;
+  const isUrgent = missing.length > 0;
+  if (listen.length === 0) {
+    return finding('not-listening', isUrgent ? 'problem' : 'note', 'address', {
+      title: t.phrase('notListening'),
+      seen: [t.phrase('notListeningSeen')],
+      todo: [t.phrase('notListeningTodo')],
+    });
   }
-  if (isNobodyReached && mdns.deafOn.length > 0) {
-    return [
-      {
-        id: 'mdns-deaf',
-        severity,
-        layer: 'mdns',
-        title: 'This device is deaf to mDNS',
-        seen: [`Not even its own questions come back by ${listed(mdns.deafOn)}.`],
-        todo: [
-          'Let UDP port 5353 through the firewall of this device, in both directions. Until then, enter an address.',
-        ],
-      },
-    ];
+  if (!hasNetwork(facts) || !listen.every((address) => isLoopback(ipOf(address) ?? ''))) return [];
+  return finding('loopback-only', isUrgent ? 'warning' : 'note', 'address', {
+    title: t.phrase('loopbackOnly'),
+    seen: [t.phrase('loopbackOnlySeen', { addresses: nameList(listen.map(withoutPeer)) })],
+    todo: [t.phrase('loopbackOnlyTodo')],
+  });
+}
+
+function nobodyReached({ network, others, isIsolated }: Situation): Finding | [] {
+  if (!isIsolated) return [];
+  return finding('nobody-reached', 'problem', 'network', {
+    title: t.phrase('nobodyReached'),
+    seen: describeAbsent(network, others),
+    todo: [t.phrase('nobodyReachedTodo'), t.phrase('nobodyReachedDialTodo')],
+  });
+}
+
+function refusals({ network, facts }: Situation): readonly Finding[] {
+  const names = new Map(facts.members.map(({ memberId, name }) => [memberId, name]));
+  return (['removed', 'copy'] as const).flatMap((reason) => {
+    const members = network.refusals
+      .filter((refusal) => refusal.reason === reason)
+      .map(({ member }) => ({ name: names.get(member) ?? `…${member.slice(-8)}` }));
+    if (members.length === 0) return [];
+    const id = reason === 'removed' ? 'refusedAsRemoved' : 'refusedAsCopy';
+    return finding(`refused-as-${reason}`, 'problem', 'admission', {
+      title: t.phrase(id, subjectOf(members)),
+      seen: [t.phrase(`${id}Seen`)],
+      todo: [t.phrase(`${id}Todo`)],
+    });
+  });
+}
+
+/** The likely cause of each kind of failed dial. */
+const CAUSES = {
+  reached: undefined,
+  self: undefined,
+  refused: { layer: 'address', title: 'dialRefused', todo: ['dialRefusedTodo'] },
+  'timed-out': { layer: 'firewall', title: 'dialTimedOut', todo: ['dialTimedOutTodo', 'guestWifiTodo'] },
+  unreachable: {
+    layer: 'network',
+    title: 'dialUnreachable',
+    todo: ['dialUnreachableTodo', 'dialUnreachableFirewallTodo'],
+  },
+  'no-such-name': { layer: 'address', title: 'dialNoSuchName', todo: ['dialNoSuchNameTodo'] },
+  'other-peer': { layer: 'address', title: 'dialOtherPeer', todo: ['addressChangedTodo'] },
+  'not-ringleaf': { layer: 'address', title: 'dialNotRingleaf', todo: ['addressChangedTodo'] },
+  'turned-away': { layer: 'admission', title: 'dialTurnedAway', todo: ['dialTurnedAwayTodo'] },
+  silent: { layer: 'process', title: 'dialSilent', todo: ['dialSilentTodo'] },
+  'no-address': { layer: 'address', title: 'dialNoAddress', todo: ['dialNoAddressTodo'] },
+  failed: { layer: 'network', title: 'dialFailed', todo: ['dialFailedTodo'] },
+} as const;
+
+/** Returns one finding per dial outcome, if this device is isolated. */
+function failedDials({ facts, network, missing, isIsolated }: Situation): readonly Finding[] {
+  if (!isIsolated) return [];
+  const outcomes = new Set(missing.flatMap((member) => lastDial(network, member)?.outcome ?? []));
+  return [...outcomes].flatMap((outcome) => {
+    const cause = CAUSES[settled(outcome)];
+    if (cause === undefined) return [];
+    const members = missing.filter((member) => lastDial(network, member)?.outcome === outcome);
+    return finding(`dial-${settled(outcome)}`, 'warning', cause.layer, {
+      title: t.phrase(cause.title, subjectOf(members)),
+      seen: members.slice(0, SHOWN_MAX).map((member) => describeDial(member.name, lastDial(network, member))),
+      todo: [...cause.todo.map((id) => t.phrase(id)), ...permissionAdvice(outcome, facts.platform)],
+    });
+  });
+}
+
+function discovery({ network: { mdns, sinceMs }, isIsolated, others, severity }: Situation): Finding | [] {
+  if (others.length === 0) return [];
+  if (!mdns.on)
+    return finding('mdns-off', severity, 'mdns', {
+      title: t.phrase('mdnsOff'),
+      seen: [t.phrase('mdnsOffSeen')],
+      todo: [t.phrase('mdnsOffTodo')],
+    });
+  if (isIsolated && mdns.deafOn.length > 0) {
+    const seen = [t.phrase('mdnsDeafSeen', { addresses: nameList(mdns.deafOn) })];
+    return finding('mdns-deaf', severity, 'mdns', {
+      title: t.phrase('mdnsDeaf'),
+      seen,
+      todo: [t.phrase('mdnsDeafTodo')],
+    });
   }
   const isSilent = mdns.lastAgoMs === null || mdns.lastAgoMs > MDNS_SILENT_MS;
   if (isSilent && sinceMs > MDNS_SILENT_MS) {
-    return [
-      {
-        id: 'mdns-silent',
-        severity,
-        layer: 'mdns',
-        title: 'Nobody is heard by mDNS',
-        seen: [
-          mdns.lastAgoMs === null
-            ? `None has been since it started ${span(sinceMs)} ago.`
-            : `The last one was heard ${span(mdns.lastAgoMs)} ago.`,
-        ],
-        todo: [
-          'Let UDP port 5353 through the firewall. Guest Wi-Fi, VPNs and many routers do not pass it on (AP isolation): then enter an address.',
-        ],
-      },
-    ];
-  }
-  if (isSilent || !isNobodyReached) return [];
-  return [
-    {
-      id: 'heard-not-connected',
-      severity: 'warning',
-      layer: 'firewall',
-      title: 'Others are heard, and cannot be connected to',
-      seen: [`${count(mdns.heard, 'device')} of the team ${mdns.heard === 1 ? 'was' : 'were'} heard by mDNS.`],
-      todo: ['Discovery works, so something keeps connections out: let Ringleaf through the firewall, here and there.'],
-    },
-  ];
-}
-
-function otherNetworks({ facts, missing, isNobodyReached }: Scene): readonly Finding[] {
-  const elsewhere = missing.filter(({ addresses }) => isElsewhere(addresses, facts.interfaces));
-  if (elsewhere.length === 0) return [];
-  const vpn = tunnels(facts.interfaces);
-  const seen = elsewhere
-    .slice(0, SHOWN_MAX)
-    .map(
-      ({ name, addresses }) =>
-        `${name} was last at ${listed(addresses.map((address) => ipOf(address) ?? address).slice(0, 3))}, which is in no network of this device.`,
-    );
-  const severity: Severity = isNobodyReached ? 'warning' : 'note';
-  if (vpn.length > 0) {
-    return [
-      {
-        id: 'vpn',
-        severity,
-        layer: 'vpn',
-        title: 'A VPN may lead past the others',
-        seen: [...seen, `A tunnel is up here: ${listed(vpn)}.`],
-        todo: ['Switch the VPN off, or allow it to reach the local network; on both devices.'],
-      },
-    ];
-  }
-  return [
-    {
-      id: 'other-network',
-      severity,
-      layer: 'network',
-      title: `${listed(elsewhere.map(({ name }) => name))} ${elsewhere.length === 1 ? 'was' : 'were'} last in another network`,
+    const span = duration(mdns.lastAgoMs ?? sinceMs);
+    const seen = [t.phrase(mdns.lastAgoMs === null ? 'mdnsNeverSeen' : 'mdnsLastSeen', { span })];
+    return finding('mdns-silent', severity, 'mdns', {
+      title: t.phrase('mdnsSilent'),
       seen,
-      todo: ['Bring both into the same network. A VPN on the other device can look like this too.'],
-    },
-  ];
+      todo: [t.phrase('mdnsSilentTodo')],
+    });
+  }
+  if (isSilent || !isIsolated) return [];
+  return finding('heard-not-connected', 'warning', 'firewall', {
+    title: t.phrase('discoveredOnly'),
+    seen: [t.phrase('discoveredOnlySeen', { count: mdns.heard })],
+    todo: [t.phrase('discoveredOnlyTodo')],
+  });
 }
 
-/** While somebody is reached: who is missing, and who lives but is not reached from here. */
-function away({ network, missing, isNobodyReached }: Scene): readonly Finding[] {
-  if (isNobodyReached || missing.length === 0 || network.sinceMs < SETTLING_MS) return [];
-  const isHeard = ({ lastHeardMs }: MemberFact): boolean =>
-    lastHeardMs !== null && lastHeardMs < HEARD_LATELY_MS && lastHeardMs < network.sinceMs - SETTLING_MS;
-  const apart = missing.filter((member) => isHeard(member) && (lastDial(network, member)?.failures ?? 0) > 1);
-  const gone = missing.filter((member) => !apart.includes(member));
-  const sentences = (members: readonly MemberFact[]): readonly string[] =>
-    members
-      .slice(0, SHOWN_MAX)
-      .map((member) => `${member.name}: ${lastHeard(network, member)}${dialWords(network, member)}.`);
-  return [
-    ...(apart.length === 0
-      ? []
-      : [
-          {
-            id: 'not-reached-from-here',
-            severity: 'warning' as const,
-            layer: 'firewall' as const,
-            title: `${listed(apart.map(({ name }) => name))} ${apart.length === 1 ? 'is' : 'are'} on, and not reached from here`,
-            seen: ['Others have heard of it just now.', ...sentences(apart)],
-            todo: [
-              'Let Ringleaf through the firewall of both devices. What it writes arrives by way of the others meanwhile.',
-            ],
-          },
-        ]),
-    ...(gone.length === 0
-      ? []
-      : [
-          {
-            id: 'away',
-            severity: 'note' as const,
-            layer: 'network' as const,
-            title: `${listed(gone.map(({ name }) => name))} ${gone.length === 1 ? 'is' : 'are'} away`,
-            seen: sentences(gone),
-            todo: ['Nothing, if switched off: what is written meanwhile is kept for it.'],
-          },
-        ]),
-  ];
+function otherNetworks({ facts, missing, severity }: Situation): Finding | [] {
+  const remote = missing.filter(({ addresses }) => isElsewhere(addresses, facts.interfaces));
+  if (remote.length === 0) return [];
+  const seen = remote.slice(0, SHOWN_MAX).map(({ name, addresses }) => {
+    const ips = addresses.map((address) => ipOf(address) ?? address).slice(0, 3);
+    return t.phrase('otherNetworkSeen', { name, addresses: nameList(ips) });
+  });
+  const vpn = tunnels(facts.interfaces);
+  if (vpn.length > 0) {
+    return finding('vpn', severity, 'vpn', {
+      title: t.phrase('vpn'),
+      seen: [...seen, t.phrase('vpnSeen', { tunnels: nameList(vpn) })],
+      todo: [t.phrase('vpnTodo')],
+    });
+  }
+  return finding('other-network', severity, 'network', {
+    title: t.phrase('otherNetwork', subjectOf(remote)),
+    seen,
+    todo: [t.phrase('otherNetworkTodo')],
+  });
 }
 
-function byHand({ network, facts }: Scene): readonly Finding[] {
+/** Separates members that are offline from members that other devices can reach but this one cannot. */
+function absentMembers({ network, missing, isIsolated }: Situation): readonly Finding[] {
+  if (isIsolated || network.sinceMs < SETTLING_MS) return [];
+  const isRunning = ({ lastHeardMs }: MemberFact): boolean =>
+    lastHeardMs !== null && lastHeardMs < RECENT_HEARTBEAT_MS && lastHeardMs < network.sinceMs - SETTLING_MS;
+  const blocked = missing.filter((member) => isRunning(member) && (lastDial(network, member)?.failures ?? 0) > 1);
+  const offline = missing.filter((member) => !blocked.includes(member));
+  const found: Finding[] = [];
+  if (blocked.length > 0) {
+    const title = t.phrase('blocked', subjectOf(blocked));
+    const seen = [t.phrase('blockedSeen'), ...describeAbsent(network, blocked)];
+    found.push(
+      finding('not-reached-from-here', 'warning', 'firewall', { title, seen, todo: [t.phrase('blockedTodo')] }),
+    );
+  }
+  if (offline.length > 0) {
+    const title = t.phrase('offline', subjectOf(offline));
+    const seen = describeAbsent(network, offline);
+    found.push(finding('away', 'note', 'network', { title, seen, todo: [t.phrase('offlineTodo')] }));
+  }
+  return found;
+}
+
+const WRONG_ADDRESS: readonly DialOutcome[] = ['turned-away', 'other-peer', 'not-ringleaf', 'self'];
+
+function manualAddresses({ network, facts }: Situation): Finding | [] {
   const alive = new Set(facts.members.filter(({ liveness }) => liveness === 'alive').map(({ memberId }) => memberId));
   const failing = network.dials.filter(
     (dial) => dial.byHand && dial.failures > 0 && !(dial.member !== null && alive.has(dial.member)),
   );
   if (failing.length === 0) return [];
-  const isWrong = failing.some(
-    ({ outcome }) =>
-      outcome === 'turned-away' || outcome === 'other-peer' || outcome === 'not-ringleaf' || outcome === 'self',
-  );
-  return [
-    {
-      id: 'address-by-hand',
-      severity: isWrong ? 'warning' : 'note',
-      layer: 'address',
-      title:
-        failing.length === 1
-          ? 'An address that was entered leads nowhere'
-          : `${failing.length} addresses that were entered lead nowhere`,
-      seen: failing
-        .slice(0, SHOWN_MAX)
-        .map((dial) => `What is at ${dial.addresses[0] ?? ''} ${outcomeWords(dial.outcome)}.`),
-      todo: [
-        'Check it, or take it out: under Connection help, with "ringleaf dial ADDRESS --forget", or from "--peer".',
-      ],
-    },
-  ];
+  const isWrong = failing.some(({ outcome }) => WRONG_ADDRESS.includes(outcome));
+  const seen = failing
+    .slice(0, SHOWN_MAX)
+    .map(({ addresses: [address = ''], outcome }) =>
+      t.phrase('badAddressSeen', { address, outcome: t.phrase('outcome', { outcome }) }),
+    );
+  return finding('address-by-hand', isWrong ? 'warning' : 'note', 'address', {
+    title: t.phrase('badAddress', { count: failing.length }),
+    seen,
+    todo: [t.phrase('badAddressTodo')],
+  });
 }
 
-function otherTeams({ network, isNobodyReached }: Scene): readonly Finding[] {
+function otherTeams({ network, severity }: Situation): Finding | [] {
   const { devices, lastAgoMs } = network.otherTeams;
-  if (devices === 0 || lastAgoMs === null || lastAgoMs > STRANGER_LATELY_MS) return [];
-  return [
-    {
-      id: 'other-team',
-      severity: isNobodyReached ? 'warning' : 'note',
-      layer: 'admission',
-      title: `${count(devices, 'device')} of another team knocked`,
-      seen: [`The last one ${span(lastAgoMs)} ago. It was told nothing.`],
-      todo: ['If it should be in this team, invite it; it has to leave its own first.'],
-    },
-  ];
+  if (devices === 0 || lastAgoMs === null || lastAgoMs > RECENT_STRANGER_MS) return [];
+  return finding('other-team', severity, 'admission', {
+    title: t.phrase('otherTeam', { count: devices }),
+    seen: [t.phrase('otherTeamSeen', { span: duration(lastAgoMs) })],
+    todo: [t.phrase('otherTeamTodo')],
+  });
 }
 
-/** The latest dial that was for this member. */
+function describeAbsent(network: NetworkFacts, members: readonly MemberFact[]): readonly Phrase[] {
+  return members.slice(0, SHOWN_MAX).map((member) => {
+    const values = { name: member.name, contact: lastContact(network, member) };
+    const outcome = failureOf(lastDial(network, member));
+    return outcome === undefined ? t.phrase('absentSeen', values) : t.phrase('absentDialSeen', { ...values, outcome });
+  });
+}
+
+function describeDial(name: string, dial: DialFact | undefined): Phrase {
+  const outcome = failureOf(dial);
+  const subject = outcome === undefined ? name : t.phrase('nameAndOutcome', { name, outcome });
+  const addresses = (dial?.addresses ?? []).map(withoutPeer).slice(0, 3);
+  return addresses.length === 0
+    ? t.phrase('dialSeen', { subject })
+    : t.phrase('dialAtSeen', { subject, addresses: nameList(addresses) });
+}
+
+/** The failure detector marks every member as heard at startup, so a contact of that age proves nothing. */
+function lastContact({ sinceMs }: NetworkFacts, { lastHeardMs }: MemberFact): Phrase {
+  if (lastHeardMs === null) return t.phrase('noContact');
+  return lastHeardMs > sinceMs - START_MS
+    ? t.phrase('noContactSinceStart')
+    : t.phrase('lastContact', { span: duration(lastHeardMs) });
+}
+
+function failureOf(dial: DialFact | undefined): Phrase | undefined {
+  const isPending = dial?.outcome === 'knocking' && dial.agoMs < ADMISSION_MS;
+  if (dial === undefined || dial.outcome === 'reached' || isPending) return undefined;
+  return t.phrase('outcome', { outcome: settled(dial.outcome) });
+}
+
 function lastDial({ dials }: NetworkFacts, { memberId }: MemberFact): DialFact | undefined {
   return dials.filter(({ member }) => member === memberId).toSorted((a, b) => a.agoMs - b.agoMs)[0];
 }
 
-/** Connected for that long, and still not let in. */
-function settled(outcome: DialOutcome): DialOutcome {
+/** A connection that is still waiting for admission is reported as silent. */
+function settled(outcome: DialOutcome): Exclude<DialOutcome, 'knocking'> {
   return outcome === 'knocking' ? 'silent' : outcome;
 }
 
-/** At its start a member takes the others for heard, so what is as old as the start is no sign of life. */
-function lastHeard({ sinceMs }: NetworkFacts, { lastHeardMs }: MemberFact): string {
-  if (lastHeardMs === null) return 'not heard of yet';
-  return lastHeardMs > sinceMs - START_MS ? 'not heard since the start' : `last heard ${span(lastHeardMs)} ago`;
-}
-
-function dialWords(network: NetworkFacts, member: MemberFact, before = ';'): string {
-  const dial = lastDial(network, member);
-  if (dial === undefined || dial.outcome === 'reached' || (dial.outcome === 'knocking' && dial.agoMs < KNOCKED_MS))
-    return '';
-  return `${before} ${outcomeWords(settled(dial.outcome))}`;
-}
-
-function atAddresses(dial: DialFact | undefined): string {
-  const places = (dial?.addresses ?? []).map(withoutPeer);
-  return places.length === 0 ? '' : ` (${listed(places.slice(0, 3))})`;
+function hasNetwork({ interfaces }: DoctorFacts): boolean {
+  return interfaces.some(({ internal }) => !internal);
 }
 
 function withoutPeer(address: string): string {
   return address.replace(/\/p2p\/.*$/, '');
-}
-
-function namesIn({ members }: DoctorFacts): (memberId: string) => string {
-  const names = new Map(members.map(({ memberId, name }) => [memberId, name]));
-  return (memberId) => names.get(memberId) ?? `…${memberId.slice(-8)}`;
 }

@@ -11,6 +11,7 @@ import type { MemberId, Store } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { INVITE_ID_BYTES, INVITE_SECRET_BYTES } from '../../p2p/libp2p/invite.ts';
 import type { InviteRecord } from '../engine/answers.ts';
+import { t } from '../shared/messages/membership.ts';
 
 export interface NewInvite {
   /** Hex. */
@@ -112,13 +113,8 @@ export class Invites {
     return this.#inTurn(async () => {
       const name = nameOf(inviteId);
       const row = await this.#find(name);
-      if (row === undefined)
-        throw new ApiError('NOT_FOUND', 'There is no open invitation with this id: it expired, or was withdrawn.');
-      if (row.usedBy !== null)
-        throw new ApiError(
-          'INVITE_USED',
-          'This invitation was used already: who came by it can only be removed from the team.',
-        );
+      if (row === undefined) throw new ApiError('NOT_FOUND', t.phrase('inviteNotFound'));
+      if (row.usedBy !== null) throw new ApiError('INVITE_USED', t.phrase('inviteUsed'));
       await this.#store.commit([{ kind: 'meta', name, bytes: undefined }]);
     });
   }
@@ -143,7 +139,7 @@ export class Invites {
     const rows = await this.#store.meta(ROWS);
     const expired = rows.filter(({ bytes }) => (decodeRow(bytes)?.expiresAt ?? 0) <= this.#wallMs());
     if (rows.length - expired.length >= INVITES_MAX)
-      throw new ApiError('OVERLOADED', `${INVITES_MAX} invitations are open: withdraw some first.`);
+      throw new ApiError('OVERLOADED', t.phrase('tooManyInvites', { max: String(INVITES_MAX) }));
     if (expired.length === 0) return;
     await this.#store.commit(expired.map(({ name }) => ({ kind: 'meta', name, bytes: undefined })));
   }

@@ -3,8 +3,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { ApiError } from '../contract/api-error.ts';
 import type { AskedNeighbour, NeighboursInfo, TeamInfo } from '../contract/index.ts';
 import { wordsOf } from '../formats/member-words.ts';
-import { joinAdvice } from '../formats/dial-messages.ts';
+import { joinAdvicePhrase } from '../formats/dial-messages.ts';
 import type { Asker, Identity, Log, Neighbour, PairingEnd, Parts } from '../engine/engine.ts';
+import { t } from '../shared/messages/membership.ts';
 
 export interface NewcomerInit {
   readonly parts: Pick<Parts, 'searchNeighbours' | 'askToBeLetIn' | 'readInvite'>;
@@ -59,8 +60,7 @@ export class Newcomer {
    */
   async ask(id: string, person: string | null | undefined, confirms = false): Promise<NeighboursInfo> {
     const neighbour = this.#search?.all.find(({ member }) => member === id);
-    if (neighbour === undefined)
-      throw new ApiError('NOT_FOUND', 'Nobody nearby lets you in under this id now. Look at the list again.');
+    if (neighbour === undefined) throw new ApiError('NOT_FOUND', t.phrase('hostNotFound'));
     this.stopAsking();
     this.#stopping = new AbortController();
     const { signal } = this.#stopping;
@@ -98,8 +98,10 @@ export class Newcomer {
       (error: unknown) => {
         if (!(error instanceof ApiError) && !signal.aborted)
           this.#init.log('warn', 'A neighbour was asked in vain.', { err: error });
+        const phrase = error instanceof ApiError ? error.phrase : t.phrase('pairingFailed');
         say('failed', {
-          message: error instanceof ApiError ? error.message : 'Something went wrong. Ask again, or use a link.',
+          message: error instanceof ApiError ? error.message : t.phrase('pairingFailed').text,
+          ...(phrase && { phrase }),
         });
         reject(error);
       },
@@ -161,7 +163,7 @@ export class Newcomer {
     const reading = parts.readInvite(end.invite);
     // The words were those of this very device.
     if (!reading.ok || reading.inviter !== neighbour.member)
-      throw new ApiError('INVITE_REFUSED', 'The answer of the other device is not sound.');
+      throw new ApiError('INVITE_REFUSED', t.phrase('hostAnswerInvalid'));
     await shown;
     onJoining();
     await join({ invite: end.invite, ...(person !== undefined && { person }) });
@@ -187,19 +189,10 @@ function failureOf(end: Exclude<PairingEnd, { readonly kind: 'invited' }>): ApiE
   if (end.kind === 'unreachable')
     return new ApiError(
       'INVITER_UNREACHABLE',
-      `The other device cannot be reached. ${joinAdvice(end.outcome, process.platform)}`,
+      t.phrase('hostUnreachable', { advice: joinAdvicePhrase(end.outcome, process.platform) }),
     );
-  if (end.kind === 'closed')
-    return new ApiError('INVITER_UNREACHABLE', 'The other device does not answer, or lets nobody in any more.');
-  if (end.kind === 'unanswered')
-    return new ApiError(
-      'INVITER_UNREACHABLE',
-      'Nobody has answered on the other device. Ask again when somebody is there.',
-    );
-  if (end.why === 'busy')
-    return new ApiError('OVERLOADED', 'Another device is asking just now. Try again in a moment.');
-  return new ApiError(
-    'INVITE_REFUSED',
-    'The other device does not let you in. It hears you again after two minutes; a link works at once.',
-  );
+  if (end.kind === 'closed') return new ApiError('INVITER_UNREACHABLE', t.phrase('hostClosed'));
+  if (end.kind === 'unanswered') return new ApiError('INVITER_UNREACHABLE', t.phrase('hostUnattended'));
+  if (end.why === 'busy') return new ApiError('OVERLOADED', t.phrase('hostBusy'));
+  return new ApiError('INVITE_REFUSED', t.phrase('hostRefused'));
 }

@@ -6,6 +6,7 @@ import { ApiError } from '../contract/api-error.ts';
 import type { DoorInfo } from '../contract/index.ts';
 import { wordsOf } from '../formats/member-words.ts';
 import type { Asked, Log, Offer, RunningHost } from '../engine/engine.ts';
+import { t } from '../shared/messages/membership.ts';
 
 export interface LettingInInit {
   /** @throws ApiError where nobody can be let in. */
@@ -89,8 +90,7 @@ export class LettingIn {
 
   /** @throws ApiError `NOT_FOUND` when this device does not ask any more. */
   answer(joiner: MemberId, isWelcome: boolean): DoorInfo {
-    if (this.#pending?.asked.member !== joiner)
-      throw new ApiError('NOT_FOUND', 'This device does not ask any more. It can ask again.');
+    if (this.#pending?.asked.member !== joiner) throw new ApiError('NOT_FOUND', t.phrase('guestGone'));
     this.#pending.decide(isWelcome);
     return this.info;
   }

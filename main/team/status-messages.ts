@@ -3,6 +3,8 @@ import { toRemovedBy, whoIn } from '../engine/answers.ts';
 import type { MembershipInfo } from '../contract/index.ts';
 import { whoWrote } from '../formats/who-wrote.ts';
 import type { Engine } from '../engine/engine.ts';
+import type { Phrase } from '../contract/phrase.ts';
+import { t } from '../shared/messages/membership.ts';
 
 export function standingOf(engine: Engine): MembershipInfo {
   const { status, removal } = engine.standing();
@@ -10,10 +12,11 @@ export function standingOf(engine: Engine): MembershipInfo {
   return { status, removed: toRemovedBy(removal, whoIn(engine)) };
 }
 
-export function removedText({ removed }: MembershipInfo): string {
-  const by =
-    removed === null
-      ? 'the device that let it in had been removed before'
-      : `removed from the team by ${whoWrote({ id: removed.by, name: removed.byName, person: removed.byPerson })}`;
-  return `This device is no longer in the team: ${by}. It keeps what it has, to be read and exported; join again with a new invite.`;
+export function removedPhrase({ removed }: MembershipInfo): Phrase {
+  if (removed === null) return t.phrase('removedWithInviter');
+  return t.phrase('removedBy', { name: whoWrote({ id: removed.by, name: removed.byName, person: removed.byPerson }) });
+}
+
+export function removedText(membership: MembershipInfo): string {
+  return removedPhrase(membership).text;
 }

@@ -4,13 +4,14 @@ import { test } from 'node:test';
 import { diagnose } from '../../../../main/status/diagnose.ts';
 import type { DialOutcome, DoctorFacts } from '../../../../main/contract/doctor-facts.ts';
 import { reportOf, type Finding, type Severity } from '../../../../main/contract/doctor-report.ts';
-import { answerWords, joinAdvice, listed, span } from '../../../../main/formats/dial-messages.ts';
+import { answerWords, joinAdvice, span } from '../../../../main/formats/dial-messages.ts';
 import { apart, changed, dialFact, memberFact, WELL } from './support.ts';
+import { english, nameList } from '../../../../main/shared/phrases.ts';
 
 const ALL = ['ben', 'cleo'];
 const found = (facts: DoctorFacts, id: string): Finding | undefined =>
   diagnose(facts).find((finding) => finding.id === id);
-const text = (finding: Finding | undefined): string => JSON.stringify(finding);
+const text = (finding: Finding | undefined): string => JSON.stringify({ ...finding, phrases: undefined });
 const member = (id: string, over: object = {}) =>
   WELL.members.map((one) => (one.memberId === id ? { ...one, ...over } : one));
 
@@ -420,7 +421,7 @@ test('DR-1 a wrong clock is told apart, after a minute', () => {
 
 test('DR-1 words cover lists, spans and every dial outcome', () => {
   assert.deepEqual(
-    [listed([]), listed(['a']), listed(['a', 'b']), listed(['a', 'b', 'c', 'd', 'e', 'f'])],
+    [[], ['a'], ['a', 'b'], ['a', 'b', 'c', 'd', 'e', 'f']].map((names) => english(nameList(names))),
     ['', 'a', 'a and b', 'a, b, c, d and 2 more'],
   );
   assert.deepEqual([0, 59_000, -120_000, 7_200_000, 3 * 86_400_000].map(span), [

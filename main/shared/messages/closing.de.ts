@@ -1,0 +1,50 @@
+import type { Translation } from '../i18n/translator.ts';
+import type { t } from './closing.ts';
+
+export default {
+  closing: {
+    readOnly: 'Nur lesen',
+    noTeam: 'In keinem Team',
+    noTeamDetail: 'Dieses Gerät ist in keinem Team und übergibt deshalb nichts.',
+    alone: 'Nur auf diesem Gerät',
+    aloneDetail: 'Noch ist niemand sonst im Team, deshalb hat kein anderes Gerät eine Kopie.',
+    localOnly: `{ $amount ->
+      [atLeast] Mindestens { $digits } nur hier
+     *[other] { $digits } nur hier
+    }`,
+    localOnlyDetail: `{ $amount ->
+      [one] Ein hier geänderter Eintrag ist noch auf keinem anderen Gerät.
+      [atLeast] Mindestens { $digits } hier geänderte Einträge sind noch auf keinem anderen Gerät.
+     *[other] { $digits } hier geänderte Einträge sind noch auf keinem anderen Gerät.
+    }`,
+    keepOn: 'Lassen Sie dieses Gerät so lange eingeschaltet.',
+    copying: 'Kopiert { $digits }…',
+    copyingDetail: `{ $count ->
+      [one] Eine Änderung ist auf dem Weg zu anderen Geräten.
+     *[other] { $digits } Änderungen sind auf dem Weg zu anderen Geräten.
+    } Das dauert einen Moment.`,
+    tooFew: 'Auf zu wenigen Geräten',
+    tooFewDetail: `{ $amount ->
+      [one] Ohne dieses Gerät ist ein hier geänderter Eintrag auf weniger Geräten, als der Ordner verlangt.
+      [atLeast] Ohne dieses Gerät sind mindestens { $digits } hier geänderte Einträge auf weniger Geräten, als der Ordner verlangt.
+     *[other] Ohne dieses Gerät sind { $digits } hier geänderte Einträge auf weniger Geräten, als der Ordner verlangt.
+    }`,
+    stillJoining: `{ $count ->
+      [one] { $names } holt noch die Daten von hier.
+     *[other] { $names } holen noch die Daten von hier.
+    }`,
+    inheritedHints: `{ $count ->
+      [one] Hier wartet eine Kopie aus der Zeit vor dem letzten Start; wie viele andere sie haben, ist unbekannt.
+     *[other] Hier warten { $digits } Kopien aus der Zeit vor dem letzten Start; wie viele andere sie haben, ist unbekannt.
+    }`,
+    hintsForOne: `{ $count ->
+      [one] Eine Kopie wartet hier auf { $names } und wird übergeben, sobald das Gerät erreichbar ist.
+     *[other] { $digits } Kopien warten hier auf { $names } und werden übergeben, sobald das Gerät erreichbar ist.
+    }`,
+    hintsForSeveral:
+      '{ $digits } Kopien warten hier auf { $names } und werden übergeben, sobald die Geräte erreichbar sind.',
+    safe: 'Kann beendet werden',
+    coveredDetail: 'Was hier geschrieben wurde, ist auf genug anderen Geräten.',
+    safeDetail: 'Was hier geschrieben wurde, ist auf genug anderen Geräten, und nichts wartet auf die Übergabe.',
+  },
+} satisfies Translation<typeof t>;

@@ -1,0 +1,46 @@
+import { translator } from '../i18n/translator.ts';
+
+export const t = translator('closing', {
+  readOnly: 'Read only',
+  noTeam: 'In no team',
+  noTeamDetail: 'This device is in no team, so it hands nothing over.',
+  alone: 'On this device only',
+  aloneDetail: 'Nobody else is in the team yet, so no other device has a copy.',
+  localOnly: `{ $amount ->
+    [atLeast] { $digits } or more only here
+   *[other] { $digits } only here
+  }`,
+  localOnlyDetail: `{ $amount ->
+    [one] One record changed here is on no other device yet.
+    [atLeast] { $digits } or more records changed here are on no other device yet.
+   *[other] { $digits } records changed here are on no other device yet.
+  }`,
+  keepOn: 'Keep this device on until then.',
+  copying: 'Copying { $digits }…',
+  copyingDetail: `{ $count ->
+    [one] One write is on the way to other devices.
+   *[other] { $digits } writes are on the way to other devices.
+  } That takes a moment.`,
+  tooFew: 'Not on enough devices',
+  tooFewDetail: `{ $amount ->
+    [one] Without this device one record changed here is on fewer devices than the bucket asks for.
+    [atLeast] Without this device { $digits } or more records changed here are on fewer devices than the bucket asks for.
+   *[other] Without this device { $digits } records changed here are on fewer devices than the bucket asks for.
+  }`,
+  stillJoining: `{ $count ->
+    [one] { $names } is still fetching what is here.
+   *[other] { $names } are still fetching what is here.
+  }`,
+  inheritedHints: `{ $count ->
+    [one] A copy from before the last start waits here; how many others have it is not known.
+   *[other] { $digits } copies from before the last start wait here; how many others have them is not known.
+  }`,
+  hintsForOne: `{ $count ->
+    [one] A copy waits here for { $names }, and goes there as soon as it is reachable.
+   *[other] { $digits } copies wait here for { $names }, and go there as soon as it is reachable.
+  }`,
+  hintsForSeveral: '{ $digits } copies wait here for { $names }, and go there as soon as they are reachable.',
+  safe: 'Safe to close',
+  coveredDetail: 'What was written here is on enough other devices.',
+  safeDetail: 'What was written here is on enough other devices, and nothing waits to be handed over.',
+});
