@@ -11,7 +11,7 @@ import { Features } from './app/features.ts';
 import { WindowLanguage } from './ui/language.svelte.ts';
 
 const target = document.getElementById('app');
-if (target === null) throw new Error('index.html has no #app');
+if (target === null) throw new TypeError('index.html has no #app');
 followKeyboard();
 followPlace(window);
 const language = new WindowLanguage({ de: () => import('./app/german.ts') });

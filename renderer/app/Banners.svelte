@@ -15,6 +15,7 @@
   import { getPairingHost } from '../features/team/pairing-host.svelte.ts';
   import { getIsolation } from '../features/copies/isolated.svelte.ts';
   import { getFirstSync } from '../features/team/first-sync.svelte.ts';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const firstSync = getFirstSync();
@@ -59,7 +60,7 @@
   async function answer(isWanted: boolean): Promise<void> {
     try {
       await everywhere.answer(isWanted);
-      if (isWanted) notify('success', 'Every device gets its copies now.');
+      if (isWanted) notify('success', t('everywhereAccepted'));
     } catch (error) {
       notify('error', messageOf(error));
     }
@@ -69,10 +70,8 @@
 {#if app.link !== 'open'}
   <Banner tone="danger" testid="engine-lost">
     <strong>{app.lostWords}</strong>
-    {app.isPhone
-      ? 'What you type is kept on this phone. It goes on by itself once both are in one network.'
-      : 'What you type is kept here. It is started again by itself.'}
-    {#snippet actions()}<Button onclick={() => app.client.retryNow()}>Try now</Button>{/snippet}
+    {app.isPhone ? t('lostOnPhone') : t('lostOnComputer')}
+    {#snippet actions()}<Button onclick={() => app.client.retryNow()}>{t('tryNow')}</Button>{/snippet}
   </Banner>
 {:else if app.trouble !== null}
   <Banner tone="warn" testid="trouble">{app.trouble}</Banner>
@@ -80,14 +79,14 @@
 {#if asking !== null && app.router.route.screen !== 'team'}
   <Banner tone="info" testid="asks-in">
     {#snippet icon()}<DoorOpen />{/snippet}
-    <strong>{writerWords(writerAt(asking))} wants to join.</strong>
+    <strong>{t('wantsToJoin', { person: writerWords(writerAt(asking)) })}</strong>
     {#snippet actions()}<Button data-testid="asks-in-look" onclick={() => app.router.go({ screen: 'team' })}>
-        Compare words
+        {t('compareWords')}
       </Button>{/snippet}
   </Banner>
 {/if}
 {#if app.status?.disk.readOnly}
-  <Banner tone="danger" testid="read-only">This device takes no writes now: {app.status.disk.readOnly}</Banner>
+  <Banner tone="danger" testid="read-only">{t('readOnly', { reason: app.status.disk.readOnly })}</Banner>
 {/if}
 {#if app.status?.quarantine}
   <Banner tone="danger" testid="quarantine">{app.status.quarantine}</Banner>
@@ -95,11 +94,11 @@
 {#if app.link === 'open' && isolation.isShown && !firstSync.isShown && !app.isPhone}
   <Banner tone="warn" testid="nobody-reached">
     {#snippet icon()}<Unplug />{/snippet}
-    <strong>No other device is reached.</strong>
-    What you write is kept here, and goes out as soon as one is.
+    <strong>{t('isolated')}</strong>
+    {t('isolatedHint')}
     {#snippet actions()}
-      <Button data-testid="find-out-why" onclick={() => app.overlays.show('doctor')}>Find out why</Button>
-      <IconButton label="Put this away" onclick={() => isolation.putAway()}><X /></IconButton>
+      <Button data-testid="find-out-why" onclick={() => app.overlays.show('doctor')}>{t('findOutWhy')}</Button>
+      <IconButton label={t('dismiss')} onclick={() => isolation.putAway()}><X /></IconButton>
     {/snippet}
   </Banner>
 {/if}
@@ -107,45 +106,43 @@
 {#if offer !== null && !firstSync.isShown && !isolation.isSo}
   <Banner tone="info" testid="everywhere">
     {#snippet icon()}<Copy />{/snippet}
-    <strong>Keep everything on every device? {offer.isWhole ? '' : 'Over '}{sizeWords(offer.bytes)}</strong>
-    Then all of it opens and can be changed while others are off. The answer is for the whole team.
+    <strong>{t(offer.isWhole ? 'everywhereOffer' : 'everywhereOfferAtLeast', { size: sizeWords(offer.bytes) })}</strong>
+    {t('everywhereHint')}
     {#snippet actions()}
       <Button disabled={everywhere.isAnswering} data-testid="everywhere-yes" onclick={() => void answer(true)}>
-        Keep everything
+        {t('everywhereAccept')}
       </Button>
       <Button disabled={everywhere.isAnswering} data-testid="everywhere-no" onclick={() => void answer(false)}>
-        Leave it as it is
+        {t('everywhereDecline')}
       </Button>
-      <IconButton label="Ask me later" onclick={() => everywhere.putAway()}><X /></IconButton>
+      <IconButton label={t('askLater')} onclick={() => everywhere.putAway()}><X /></IconButton>
     {/snippet}
   </Banner>
 {/if}
 {#if firstUnsaved !== undefined}
   <Banner tone="warn" testid="left-drafts">
     <strong>
-      What you typed in {visible(firstUnsaved.key || firstUnsaved.bucket)}{unsaved.length === 1
-        ? ''
-        : ` and ${(unsaved.length - 1).toLocaleString()} more`} was not saved before Ringleaf was closed.
+      {t('unsavedDrafts', { title: visible(firstUnsaved.key || firstUnsaved.bucket), others: unsaved.length - 1 })}
     </strong>
     {#snippet actions()}<Button
         data-testid="left-drafts-open"
         onclick={() => app.router.go({ screen: 'keys', ...firstUnsaved })}
       >
-        Open it
+        {t('openDraft')}
       </Button>{/snippet}
   </Banner>
 {/if}
 {#if found !== undefined && !firstSync.isShown}
   <Banner tone="warn" testid="set-aside">
     {#snippet icon()}<ArchiveRestore />{/snippet}
-    <strong>This computer has records from before{found.team === null ? '' : `, of the team “${found.team}”`}.</strong>
-    {app.status?.team === null
-      ? 'They are kept. Start a team or join one: then they can be brought back.'
-      : 'Some of them may be nowhere else.'}
+    <strong>{found.team === null ? t('archived') : t('archivedOfTeam', { team: found.team })}</strong>
+    {app.status?.team === null ? t('archivedWithoutTeam') : t('archivedHint')}
     {#snippet actions()}
       {#if app.status?.team !== null}
-        <Button data-testid="set-aside-look" onclick={() => app.overlays.showSetAside(found)}>Bring them back…</Button>
-        <IconButton label="Leave them where they are" onclick={() => leave(found.folder)}><X /></IconButton>
+        <Button data-testid="set-aside-look" onclick={() => app.overlays.showSetAside(found)}>
+          {t('restoreArchived')}
+        </Button>
+        <IconButton label={t('dismissArchived')} onclick={() => leave(found.folder)}><X /></IconButton>
       {/if}
     {/snippet}
   </Banner>
@@ -155,8 +152,8 @@
 {/each}
 {#if newer !== null && newer.release !== putAway && !app.isPhone}
   <Banner tone="info" testid="newer-release">
-    {newer.words}. Install it here too when it suits you; nothing is lost meanwhile.
-    {#snippet actions()}<IconButton label="Put this away" onclick={() => putUpdateAway(newer.release)}>
+    {t('newerRelease', { summary: newer.words })}
+    {#snippet actions()}<IconButton label={t('dismiss')} onclick={() => putUpdateAway(newer.release)}>
         <X />
       </IconButton>{/snippet}
   </Banner>

@@ -6,6 +6,7 @@
   import { hrefOf } from '../context/router.svelte.ts';
   import KeyMenu, { type MenuItem } from '../features/folders/KeyMenu.svelte';
   import NavLink from './NavLink.svelte';
+  import { t } from './messages.ts';
 
   const app = getApp();
   let list = $state<HTMLElement>();
@@ -19,7 +20,7 @@
   let picked = $state('');
   const menu = $derived.by((): readonly MenuItem[] => {
     const bucket = picked;
-    const begin = { id: 'new-note', label: 'New note', key: 'n', run: () => app.overlays.showNewKey(bucket) };
+    const begin = { id: 'new-note', label: t('newNote'), key: 'n', run: () => app.overlays.showNewKey(bucket) };
     return app.isPhone ? [begin] : [begin, ...folderActions(app, bucket)];
   });
 
@@ -43,7 +44,7 @@
         {#snippet icon()}<Folder />{/snippet}
       </NavLink>
     {:else}
-      {#if app.buckets !== null}<li class="none">None yet</li>{/if}
+      {#if app.buckets !== null}<li class="none">{t('noFolders')}</li>{/if}
     {/each}
   </ul>
 </KeyMenu>

@@ -15,6 +15,9 @@
   import Later from '../ui/Later.svelte';
   import Unanswered from '../context/Unanswered.svelte';
   import { getOfflineDevices } from '../features/copies/offline-devices.svelte.ts';
+  import { SCREENS } from '../context/screens.ts';
+  import { t } from './messages.ts';
+  import Message from '../ui/Message.svelte';
 
   interface Props {
     bucket: string | undefined;
@@ -48,31 +51,28 @@
   }
 </script>
 
-<h1 class="visually-hidden">Notes & lists</h1>
+<h1 class="visually-hidden">{SCREENS.keys.label()}</h1>
 {#if shown === undefined && !isNew}
   {#if app.buckets === null}
     <Unanswered
-      waiting="Reading the folders…"
-      title="The folders could not be read"
+      waiting={t('foldersLoading')}
+      title={t('foldersFailed')}
       trouble={app.troubles.buckets ?? null}
       onRetry={() => void app.refreshBuckets()}
     />
   {:else}
-    <EmptyState
-      title="Write your team's first note"
-      text="It saves itself, and is on your teammates' devices a moment later. Spreadsheets and files can be dropped here too."
-    >
+    <EmptyState title={t('firstNote')} text={t('firstNoteHint')}>
       {#snippet icon()}<FilePlus />{/snippet}
       {#snippet action()}
         <Button variant="primary" data-testid="new-key" onclick={() => app.overlays.showNewKey('')}>
-          Write a note
+          {t('writeNote')}
         </Button>
         {#if !app.isPhone}<Button
             variant="ghost"
             data-testid="import-first"
             onclick={() => app.overlays.show('import')}
           >
-            Import a file…
+            {t('importFirstFile')}
           </Button>{/if}
       {/snippet}
     </EmptyState>
@@ -107,12 +107,15 @@
           />{/key}
       {:else if !isTable}
         <div class="rest">
-          <EmptyState title="Nothing is open" text="Choose a note from the list, or begin a new one.">
+          <EmptyState title={t('nothingOpen')} text={t('nothingOpenHint')}>
             {#snippet icon()}<FileText />{/snippet}
             {#snippet action()}
               <p class="hints">
-                <Kbd keys={['j']} />
-                <Kbd keys={['k']} /> to choose, <Kbd keys={['Enter']} /> to open, <Kbd keys={['n']} /> for a new one
+                <Message parts={t.rich('listKeys')}>
+                  {#snippet choose()}<Kbd keys={['j']} /> <Kbd keys={['k']} />{/snippet}
+                  {#snippet open()}<Kbd keys={['Enter']} />{/snippet}
+                  {#snippet create()}<Kbd keys={['n']} />{/snippet}
+                </Message>
               </p>
             {/snippet}
           </EmptyState>

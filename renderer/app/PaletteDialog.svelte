@@ -8,13 +8,13 @@
   import ThingIcon from '../features/folders/ThingIcon.svelte';
   import { getOfflineDevices } from '../features/copies/offline-devices.svelte.ts';
   import { getPairingHost } from '../features/team/pairing-host.svelte.ts';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const pairingHost = getPairingHost();
   const offlineDevices = getOfflineDevices();
   const palette = new Palette(app, { offlineDevices, pairingHost });
   onDestroy(() => palette.close());
-  const icons = { screen: ArrowRight, action: Zap };
 
   function onkeydown(event: KeyboardEvent): void {
     if (event.key === 'ArrowDown') palette.move(1);
@@ -29,7 +29,7 @@
   <Dialog.Portal>
     <Dialog.Overlay class="dialog-scrim" />
     <Dialog.Content class="dialog palette" data-testid="palette">
-      <Dialog.Title class="visually-hidden" level={2}>Search and commands</Dialog.Title>
+      <Dialog.Title class="visually-hidden" level={2}>{t('palette')}</Dialog.Title>
       <div class="query">
         <Search size={18} aria-hidden="true" />
         <input
@@ -37,17 +37,17 @@
           {onkeydown}
           type="text"
           role="combobox"
-          aria-label="Search and commands"
+          aria-label={t('palette')}
           aria-expanded="true"
           aria-controls="palette-list"
           aria-activedescendant={palette.items.length > 0 ? `palette-${palette.active}` : undefined}
-          placeholder="Find any word, or do something…"
+          placeholder={t('palettePlaceholder')}
           autocomplete="off"
           spellcheck="false"
           data-testid="palette-input"
         />
       </div>
-      <div class="items" id="palette-list" role="listbox" aria-label="Results" aria-busy={palette.isSearching}>
+      <div class="items" id="palette-list" role="listbox" aria-label={t('results')} aria-busy={palette.isSearching}>
         {#each palette.items as item, index (item.id)}
           <!-- The keyboard way is in the field above, which keeps the focus. -->
           <!-- svelte-ignore a11y_click_events_have_key_events -->
@@ -65,10 +65,10 @@
               if (index === palette.active) node.scrollIntoView({ block: 'nearest' });
             }}
           >
-            {#if item.kind === 'key'}
-              <ThingIcon thing={item.thing ?? 'Note'} size={15} />
-            {:else}
-              {@const Icon = icons[item.kind]}
+            {#if item.thing !== undefined}
+<ThingIcon thing={item.thing} size={15} />
+{:else}
+              {@const Icon = item.kind === 'screen' ? ArrowRight : Zap}
               <Icon size={15} aria-hidden="true" />
             {/if}
             <span class="label">

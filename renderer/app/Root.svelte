@@ -12,8 +12,7 @@
   import Banners from './Banners.svelte';
   import type { Features } from './features.ts';
   import { setLanguage, type WindowLanguage } from '../ui/language.svelte.ts';
-  import { hrefOf } from '../context/router.svelte.ts';
-  import { MENU } from '../context/screens.ts';
+  import { goMenuEntries } from '../context/router.svelte.ts';
 
   interface Props {
     app: App;
@@ -27,9 +26,7 @@
     features.provide();
   });
   $effect(() => app.desktop.setLanguage(language.choice));
-  // The desktop menu has Settings in its conventional place.
-  const goMenu = MENU.filter(({ line }) => line !== 'settings');
-  $effect(() => app.desktop.setGoMenu(goMenu.map(({ line, label }) => ({ label, route: hrefOf({ screen: line }) }))));
+  $effect(() => app.desktop.setGoMenu(goMenuEntries()));
   const title = $derived(
     app.status?.team && app.link !== 'refused' ? `${app.status.team.name} · Ringleaf` : 'Ringleaf',
   );

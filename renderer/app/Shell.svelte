@@ -13,7 +13,7 @@
   import NewFolderDialog from '../features/folders/NewFolderDialog.svelte';
   import UploadList from '../features/files/UploadList.svelte';
   import Banners from './Banners.svelte';
-  import HelpDialog from './HelpDialog.svelte';
+  import HelpDialog from './help/HelpDialog.svelte';
   import PaletteDialog from './PaletteDialog.svelte';
   import Sidebar from './Sidebar.svelte';
 
@@ -41,7 +41,7 @@
   const moving = () => import('../features/folders/MoveDialog.svelte');
   const exporting = () => import('../features/transfer/ExportDialog.svelte');
   const importing = () => import('../features/transfer/ImportDialog.svelte');
-  const guide = () => import('./GuideDrawer.svelte');
+  const guide = () => import('./help/GuideDrawer.svelte');
   const goingBack = () => import('../features/history/GoBackDialog.svelte');
   const sheet = () => import('../features/transfer/SheetDialog.svelte');
 </script>

@@ -1,55 +1,45 @@
 <script lang="ts">
-  import { CircleHelp, FileText, GitMerge, History, Plus, Search, Settings, Trash2, Users } from '@lucide/svelte';
+  import { CircleHelp, Monitor, Moon, Plus, Search, Sun } from '@lucide/svelte';
   import IconButton from '../ui/IconButton.svelte';
   import Kbd from '../ui/Kbd.svelte';
   import { getApp } from '../context/app.svelte.ts';
   import { isLineOnPhone } from '../context/on-phone.ts';
   import { hrefOf } from '../context/router.svelte.ts';
-  import { MENU, SCREENS, type MenuLine } from '../context/screens.ts';
+  import { MENU, SCREENS } from '../context/screens.ts';
   import BucketLinks from './BucketLinks.svelte';
   import Leaf from '../ui/Leaf.svelte';
   import NavLink from './NavLink.svelte';
   import StatusFooter from './StatusFooter.svelte';
-  import ThemeButton from './ThemeButton.svelte';
+
+  import { VIEWS } from './views.ts';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const menu = $derived(app.isPhone ? MENU.filter(({ line }) => isLineOnPhone(line)) : MENU);
-  const ICONS: Readonly<Record<MenuLine, typeof FileText>> = {
-    keys: FileText,
-    conflicts: GitMerge,
-    activity: History,
-    team: Users,
-    trash: Trash2,
-    settings: Settings,
-  };
+  const ThemeIcon = $derived({ system: Monitor, light: Sun, dark: Moon }[app.theme.choice]);
 </script>
 
-<nav class="sidebar" aria-label="Main" data-testid="sidebar">
+<nav class="sidebar" aria-label={t('mainNavigation')} data-testid="sidebar">
   <p class="brand">
     <span class="mark"><Leaf /></span>
     <span class="team" title={app.status?.team?.name}>{app.status?.team?.name}</span>
   </p>
 
-  <button
-    class="search"
-    title="Search and commands"
-    data-testid="open-palette"
-    onclick={() => app.overlays.show('palette')}
-  >
+  <button class="search" title={t('palette')} data-testid="open-palette" onclick={() => app.overlays.show('palette')}>
     <Search size={15} aria-hidden="true" />
-    <span>Search</span>
+    <span>{t('search')}</span>
     <Kbd keys={['Mod', 'K']} />
   </button>
 
   <ul class={{ few: menu.length < MENU.length }}>
     {#each menu as { line, label } (line)}
-      {@const Icon = ICONS[line]}
+      {@const Icon = VIEWS[line].icon}
       <NavLink
         href={hrefOf({ screen: line })}
-        {label}
+        label={label()}
         current={SCREENS[app.router.route.screen].menu === line}
         count={line === 'conflicts' ? app.conflictCount : ''}
-        countWords="to merge"
+        countWords={t('conflictCountUnit')}
         testid={`nav-${line}`}
       >
         {#snippet icon()}<Icon />{/snippet}
@@ -58,9 +48,9 @@
   </ul>
 
   <div class="section">
-    <h2>Folders</h2>
+    <h2>{t('folders')}</h2>
     {#if !app.isPhone}<IconButton
-        label="New folder"
+        label={t('newFolder')}
         data-testid="new-bucket"
         onclick={() => app.overlays.show('new-folder')}
       >
@@ -73,8 +63,14 @@
     <!-- It says whether the computer can be closed, which is not in the hand. -->
     {#if !app.isPhone}<StatusFooter />{/if}
     <div class="tools">
-      <ThemeButton />
-      <IconButton label="How do I …?" data-testid="open-guide" onclick={() => app.overlays.show('guide')}>
+      <IconButton
+        label={t('switchTheme', { theme: app.theme.choice })}
+        data-testid="theme-toggle"
+        onclick={() => app.theme.next()}
+      >
+        <ThemeIcon />
+      </IconButton>
+      <IconButton label={t('guide')} data-testid="open-guide" onclick={() => app.overlays.show('guide')}>
         <CircleHelp />
       </IconButton>
     </div>

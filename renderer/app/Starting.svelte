@@ -6,6 +6,7 @@
   import { getApp } from '../context/app.svelte.ts';
   import { isElsewhere } from '../client/lost-words.ts';
   import Leaf from '../ui/Leaf.svelte';
+  import { t } from './messages.ts';
 
   const app = getApp();
   function retry(): void {
@@ -22,17 +23,14 @@
   {#if failed}
     <EmptyState
       title={app.lostWords.slice(0, -1)}
-      text={app.trouble ??
-        (isAway
-          ? 'It has to be on, and in the same network as this device. It is tried again by itself.'
-          : 'It is tried again by itself. If this stays, start Ringleaf anew.')}
+      text={app.trouble ?? (isAway ? t('startFailedOnPhone') : t('startFailed'))}
     >
       {#snippet icon()}<Unplug />{/snippet}
-      {#snippet action()}<Button onclick={retry}>Try again now</Button>{/snippet}
+      {#snippet action()}<Button onclick={retry}>{t('tryAgainNow')}</Button>{/snippet}
     </EmptyState>
   {:else}
     <Leaf size={32} stroke={1.5} />
-    <p><Spinner label="Starting Ringleaf" /></p>
+    <p><Spinner label={t('starting')} /></p>
   {/if}
 </main>
 

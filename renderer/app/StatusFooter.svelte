@@ -3,6 +3,7 @@
   import { Popover } from 'bits-ui';
   import { getApp } from '../context/app.svelte.ts';
   import ClosingCard from '../features/copies/ClosingCard.svelte';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const counts = $derived(app.status?.counts);
@@ -21,27 +22,21 @@
 </script>
 
 <Popover.Root>
-  <Popover.Trigger
-    class="status-trigger"
-    title="Safe to close this device?"
-    data-testid="status-footer"
-    data-safety={verdict}
-  >
+  <Popover.Trigger class="status-trigger" title={t('safeToClose')} data-testid="status-footer" data-safety={verdict}>
     <span class={['icon', verdict]}><Icon size={16} aria-hidden="true" /></span>
     <span class="words" role="status">
-      <span class="first" data-testid="safety">{closing?.words ?? 'Ringleaf has stopped'}</span>
+      <span class="first" data-testid="safety">{closing?.words ?? t('stopped')}</span>
       <span class="second" data-testid="members-alive">
-        {counts?.alive ?? 0} of {counts?.members ?? 0}
-        {counts?.members === 1 ? 'device' : 'devices'} here
+        {t('devicesOnline', { online: counts?.alive ?? 0, count: counts?.members ?? 0 })}
       </span>
     </span>
-    <span class="visually-hidden">Safe to close this device?</span>
+    <span class="visually-hidden">{t('safeToClose')}</span>
   </Popover.Trigger>
   <Popover.Portal>
     <Popover.Content
       class="popover"
       role="dialog"
-      aria-label="Safe to close this device?"
+      aria-label={t('safeToClose')}
       side="top"
       align="start"
       sideOffset={8}
@@ -51,8 +46,7 @@
     >
       {#if closing === undefined}
         <p class="lost-words" data-testid="closing-lost">
-          Ringleaf has stopped on this computer, so this is not known. What was saved is on this disk; copies that
-          waited go out once it runs again.
+          {t('stoppedHint')}
         </p>
       {:else}
         <ClosingCard {closing} />

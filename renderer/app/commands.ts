@@ -7,6 +7,7 @@ import type { Thing } from '../../main/shared/content-type.ts';
 import type { ThemeChoice } from '../ui/theme.svelte.ts';
 import { visible } from '../../main/shared/visible.ts';
 import type { LettingIn } from '../features/team/pairing-host.svelte.ts';
+import { t } from './messages.ts';
 
 export interface Command {
   readonly id: string;
@@ -23,11 +24,7 @@ export interface Command {
 type PairingHost = Pick<LettingIn, 'open'>;
 export type CommandApp = Pick<App, 'actions' | 'buckets' | 'router' | 'overlays' | 'theme' | 'status'>;
 
-const THEMES: readonly (readonly [ThemeChoice, string])[] = [
-  ['light', 'Light theme'],
-  ['dark', 'Dark theme'],
-  ['system', 'Theme of the system'],
-];
+const THEMES: readonly ThemeChoice[] = ['light', 'dark', 'system'];
 
 export function commandsOf(app: CommandApp, pairingHost: PairingHost): readonly Command[] {
   const bucket = bucketIn(app);
@@ -50,8 +47,8 @@ function screens({ router }: CommandApp, open: string): readonly Command[] {
     return [
       {
         id: screen,
-        label,
-        detail: takes === 'bucket' ? visible(open) : 'Go to',
+        label: label(),
+        detail: takes === 'bucket' ? visible(open) : t('goTo'),
         kind: 'screen',
         run: () => router.go(route),
       },
@@ -73,34 +70,32 @@ function anywhere(
     run,
   });
   return [
-    action('new-key', 'New note', 'Write', () => overlays.showNewKey(bucket)),
-    ...TEMPLATES.map(({ kind, label }) =>
-      action(`new-${kind}`, `New ${kind === 'json' ? label : label.toLowerCase()}`, 'Write', () =>
-        overlays.showNewKey(bucket, kind),
-      ),
+    action('new-key', t('newNote'), t('writeGroup'), () => overlays.showNewKey(bucket)),
+    ...TEMPLATES.map(({ kind }) =>
+      action(`new-${kind}`, t('newOfKind', { kind }), t('writeGroup'), () => overlays.showNewKey(bucket, kind)),
     ),
-    action('new-folder', 'New folder', 'Write', () => overlays.show('new-folder')),
-    action('export', 'Export to a file', 'Everything, or a folder', () => overlays.show('export')),
+    action('new-folder', t('newFolder'), t('writeGroup'), () => overlays.show('new-folder')),
+    action('export', t('exportFile'), t('exportFileDetail'), () => overlays.show('export')),
     ...(bucket === ''
       ? []
-      : [action('go-back', 'Go back to a time', visible(bucket), () => overlays.showBack(bucket, null))]),
-    action('import', 'Import a file', 'From an export', () => overlays.show('import')),
+      : [action('go-back', t('restoreToTime'), visible(bucket), () => overlays.showBack(bucket, null))]),
+    action('import', t('importFile'), t('importFileDetail'), () => overlays.show('import')),
     ...(isOut
-      ? [action('rejoin', 'Join the team again', 'Team', () => overlays.show('rejoin'))]
+      ? [action('rejoin', t('rejoin'), t('teamGroup'), () => overlays.show('rejoin'))]
       : [
-          action('invite', 'Invite to the team', 'Team', () => overlays.show('invite')),
-          action('let-in', 'Let somebody in', 'From a computer nearby', () => {
+          action('invite', t('invite'), t('teamGroup'), () => overlays.show('invite')),
+          action('let-in', t('letIn'), t('letInDetail'), () => {
             router.go({ screen: 'team' });
             void pairingHost.open();
           }),
-          action('invitations', 'Open invitations', 'Team', () => overlays.show('invitations')),
+          action('invitations', t('openInvitations'), t('teamGroup'), () => overlays.show('invitations')),
         ]),
-    ...THEMES.filter(([choice]) => choice !== theme.choice).map(([choice, label]) =>
-      action(`theme-${choice}`, label, 'Look', () => theme.set(choice)),
+    ...THEMES.filter((choice) => choice !== theme.choice).map((choice) =>
+      action(`theme-${choice}`, t('setTheme', { theme: choice }), t('appearanceGroup'), () => theme.set(choice)),
     ),
-    action('doctor', 'Connection help', 'Why do changes not arrive?', () => overlays.show('doctor')),
-    action('guide', 'How do I …? The guide', 'Help', () => overlays.show('guide')),
-    action('help', 'Keyboard shortcuts', 'Help', () => overlays.show('help')),
+    action('doctor', t('connectionHelp'), t('connectionHelpDetail'), () => overlays.show('doctor')),
+    action('guide', t('openGuide'), t('helpGroup'), () => overlays.show('guide')),
+    action('help', t('shortcuts'), t('helpGroup'), () => overlays.show('help')),
   ];
 }
 
@@ -108,7 +103,7 @@ function folders({ buckets, router }: CommandApp): readonly Command[] {
   return (buckets ?? []).map((bucket) => ({
     id: `bucket:${bucket}`,
     label: visible(bucket),
-    detail: 'Folder',
+    detail: t('folderGroup'),
     kind: 'screen',
     run: () => router.go({ screen: 'keys', bucket }),
   }));
@@ -117,8 +112,8 @@ function folders({ buckets, router }: CommandApp): readonly Command[] {
 function folderSettings({ buckets, router }: CommandApp): readonly Command[] {
   return (buckets ?? []).map((bucket) => ({
     id: `settings:${bucket}`,
-    label: `How ${visible(bucket)} is kept`,
-    detail: 'Advanced',
+    label: t('folderSettings', { folder: visible(bucket) }),
+    detail: t('advancedGroup'),
     kind: 'screen',
     run: () => router.go({ screen: 'folder', bucket }),
   }));

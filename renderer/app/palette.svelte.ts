@@ -9,6 +9,7 @@ import { questionOf } from '../../main/shared/question.ts';
 import { stillThere } from '../context/recent-pages.ts';
 import { thingsOf, type Typed } from '../features/folders/things.ts';
 import type { Features } from './features.ts';
+import { t } from './messages.ts';
 
 const PAUSE_MS = 120;
 /** The index has not taken in all that was written: it is asked again after this. */
@@ -62,11 +63,11 @@ export class Palette {
   /** What the list does not say by itself. Only after an answer is it known that there is nothing. */
   readonly said = $derived.by(() => {
     const isEmpty = this.items.length === 0;
-    if (this.isSearching) return isEmpty ? 'Searching…' : '';
-    if (this.#trouble !== '') return `Your notes could not be searched. ${this.#trouble}`;
-    if (!this.#isComplete) return 'The index is being made: there may be more in a minute.';
-    if (this.#isMore) return 'More notes have these words than are listed: one more word finds them.';
-    return isEmpty ? `Nothing on this device has “${visible(this.query)}” in it.` : '';
+    if (this.isSearching) return isEmpty ? t('searching') : '';
+    if (this.#trouble !== '') return t('searchFailed', { reason: this.#trouble });
+    if (!this.#isComplete) return t('indexing');
+    if (this.#isMore) return t('moreResults');
+    return isEmpty ? t('noResults', { query: visible(this.query) }) : '';
   });
 
   constructor(app: App, features: PaletteFeatures) {
@@ -184,7 +185,7 @@ export class Palette {
 
   async #asCommands(hits: readonly Hit[]): Promise<readonly Command[]> {
     const things = await thingsOf(this.#app.client, hits);
-    return hits.map((hit, at) => this.#open(hit, things[at] ?? 'Note'));
+    return hits.map((hit, at) => this.#open(hit, things[at] ?? thingOf(hit.contentType)));
   }
 
   #open({ bucket, key, line, field, words }: Hit, thing: Thing): Command {

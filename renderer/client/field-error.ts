@@ -1,9 +1,16 @@
-/** Pure: whose fault a refusal is. The member begins its words with the parameter that it refuses: "person: …". */
+import { languageTag } from '../../main/shared/i18n/translator.ts';
+import { CallError, messageOf } from './client.ts';
 
-/** The fault of `field`, as a sentence; `null` where the refusal is about something else, or there is none. */
-export function errorOfField(error: string | null, field: string): string | null {
-  const start = `${field}: `;
-  if (error?.startsWith(start) !== true) return null;
-  const words = error.slice(start.length);
-  return `${words.charAt(0).toUpperCase()}${words.slice(1)}.`;
+/**
+ * Describes an error if the member rejected the parameter `field`, and returns `null` for any other error. The member
+ * starts its English message with the name of the parameter: "person: …".
+ */
+export function errorOfField(error: unknown, field: string): string | null {
+  const prefix = `${field}: `;
+  const shown = typeof error === 'string' ? error : messageOf(error);
+  const english = (error instanceof CallError ? error.body?.message : undefined) ?? shown;
+  if (!english.startsWith(prefix)) return null;
+  if (languageTag() !== 'en') return shown;
+  const reason = shown.slice(prefix.length);
+  return `${reason.charAt(0).toUpperCase()}${reason.slice(1)}.`;
 }

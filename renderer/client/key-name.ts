@@ -2,6 +2,7 @@
 import { t } from './messages.ts';
 
 /** Where a team's first note or file goes, unless somebody names another folder. */
+// eslint-disable-next-line ringleaf/no-bare-text -- A stored name.
 export const FIRST_FOLDER = 'Notes';
 
 const BYTES_MAX = { bucket: 128, key: 1024 } as const;

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { Toaster } from 'svelte-sonner';
   import { getApp } from './app.svelte.ts';
+  import { t } from './messages.ts';
 
   const app = getApp();
   /** Above the buttons that a screen has at its foot. */
@@ -13,4 +14,6 @@
   offset={OFFSET}
   mobileOffset={OFFSET}
   closeButton
+  containerAriaLabel={t('notifications')}
+  closeButtonAriaLabel={t('closeNotification')}
 />

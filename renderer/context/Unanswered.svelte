@@ -5,6 +5,7 @@
   import EmptyState from '../ui/EmptyState.svelte';
   import Spinner from '../ui/Spinner.svelte';
   import { getApp } from './app.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     /** While it is awaited: "Reading the notes…". */
@@ -24,13 +25,13 @@
 </script>
 
 {#if app.link !== 'open'}
-  <EmptyState {title} text={`${app.lostWords} This fills in by itself once it is back.`}>
+  <EmptyState {title} text={`${app.lostWords} ${t('reloadsWhenBack')}`}>
     {#snippet icon()}<Unplug />{/snippet}
   </EmptyState>
 {:else if trouble !== null}
   <EmptyState {title} text={trouble}>
     {#snippet icon()}{#if isCalm}<Laptop />{:else}<TriangleAlert />{/if}{/snippet}
-    {#snippet action()}<Button {busy} data-testid={testid} onclick={onRetry}>Try again</Button>{/snippet}
+    {#snippet action()}<Button {busy} data-testid={testid} onclick={onRetry}>{t('tryAgain')}</Button>{/snippet}
   </EmptyState>
 {:else}
   <p role="status" data-testid="waiting"><Spinner />{waiting}</p>

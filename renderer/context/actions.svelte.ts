@@ -24,4 +24,11 @@ export class Actions {
     untrack(() => (this.#offers = [actions, ...this.#offers]));
     return () => untrack(() => (this.#offers = this.#offers.filter((one) => one !== actions)));
   }
+
+  /** Runs the open view's `print` action, which prints all of its content. Without one, prints the page. */
+  print(): void {
+    const action = this.now.find(({ id }) => id === 'print');
+    if (action === undefined) window.print();
+    else action.run();
+  }
 }

@@ -4,11 +4,11 @@
  */
 import type { ApiEvent, ConflictPage, MemberInfo, Status } from '../../main/contract/index.ts';
 import { createContext, untrack } from 'svelte';
+import { createSubscriber } from 'svelte/reactivity';
 import { compareNames } from '../ui/name-order.ts';
 import { writerAt, writerShort, type Writer } from '../client/writer.ts';
 import { Actions } from './actions.svelte.ts';
 import { isChange, isCode, messageOf, type Client, type Unsubscribe } from '../client/client.ts';
-import { Clock } from '../ui/clock.svelte.ts';
 import { conflictCountWords } from './conflict-count.ts';
 import { Desktop } from './desktop.svelte.ts';
 import { CONFLICTS_SHOWN } from '../client/preconnect.ts';
@@ -29,6 +29,7 @@ import { RecentPages } from './recent-pages.ts';
 import { Router } from './router.svelte.ts';
 import { Theme } from '../ui/theme.svelte.ts';
 import { WindowLife } from '../client/window-life.ts';
+import { t } from './messages.ts';
 
 export const [getApp, setApp] = createContext<App>();
 
@@ -41,6 +42,21 @@ const AFTER_WRITE_MS = 800;
 
 /** `all` follows a connection or a change of team; the other parts are also polled. */
 type RefreshedPart = 'status' | 'members' | 'all';
+
+const CLOCK_TICK_MS = 15_000;
+
+/** A reactive clock for relative times. It ticks only while the page reads it. */
+class Clock {
+  readonly #subscribe = createSubscriber((update) => {
+    const timer = setInterval(update, CLOCK_TICK_MS);
+    return () => clearInterval(timer);
+  });
+
+  get nowMs(): number {
+    this.#subscribe();
+    return Date.now();
+  }
+}
 
 export class App {
   readonly client: Client;
@@ -57,7 +73,7 @@ export class App {
   readonly layers = new Layers();
   readonly actions = new Actions();
   readonly moves = new Moves(this, (kind, words, undo) =>
-    notify(kind, words, undo && { label: 'Undo', onClick: undo }),
+    notify(kind, words, undo && { label: t('undo'), onClick: undo }),
   );
   readonly #folders: FoldersWithNotes;
   readonly #phoneKey = new KeyRenewal();

@@ -2,7 +2,6 @@
 import type { DesktopCommand, DesktopRequest, DesktopState, GoMenuEntry } from '../../main/contract/desktop.ts';
 import type { Actions } from './actions.svelte.ts';
 import type { Overlays } from './overlays.svelte.ts';
-import { printOpen } from './printing.ts';
 import type { LanguageChoice } from '../../main/shared/i18n/languages.ts';
 
 export type Switch = 'closeToTray' | 'startAtLogin' | 'notifications' | 'keyNames' | 'spelling';
@@ -15,13 +14,14 @@ export class Desktop {
   readonly isThere = window.ringleaf?.desktop === true;
 
   /** @param folder The one that is open: what the menu begins goes there. */
-  constructor(overlays: Overlays, actions: Pick<Actions, 'now'>, folder: () => string) {
+  constructor(overlays: Overlays, actions: Pick<Actions, 'print'>, folder: () => string) {
     if (!this.isThere) return;
     window.addEventListener('message', (event: MessageEvent<unknown>) => {
       if (event.source !== window || !isFromShell(event.data)) return;
       if (event.data.type === 'ringleaf-desktop-state') this.state = event.data.detail as DesktopState;
       else if (event.data.detail === 'new-key') overlays.showNewKey(folder());
-      else run(event.data.detail as DesktopCommand, overlays, actions);
+      else if (event.data.detail === 'print') actions.print();
+      else overlays.show(event.data.detail as Exclude<DesktopCommand, 'print'>);
     });
     this.ask({ type: 'state' });
   }
@@ -47,11 +47,6 @@ export class Desktop {
   ask(request: DesktopRequest): void {
     window.postMessage({ type: 'ringleaf-desktop-ask', request }, '/');
   }
-}
-
-function run(command: DesktopCommand, overlays: Overlays, actions: Pick<Actions, 'now'>): void {
-  if (command === 'print') printOpen(actions);
-  else overlays.show(command);
 }
 
 function isFromShell(data: unknown): data is { readonly type: string; readonly detail: unknown } {

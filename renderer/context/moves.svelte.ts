@@ -12,6 +12,7 @@ import type { MadeFolders } from './made-folders.svelte.ts';
 import { AT_ONCE, followMoved, type Carried, type Moved } from './relink-moved.ts';
 import { copyRecord, moveRecord } from './moving.ts';
 import type { Router } from './router.svelte.ts';
+import { t } from './messages.ts';
 
 /** A record, or with `isFolder` all whose titles begin with `key`; with an empty one the whole bucket. */
 export interface Movable extends KeyName {
@@ -43,7 +44,6 @@ interface FolderNames {
 type Announce = (kind: 'success' | 'info' | 'error', words: string, undo?: () => void) => void;
 
 const PAGE_ROWS = 1_000;
-const BUSY = 'Other notes are being moved. Try again in a moment.';
 
 export class Moves {
   readonly #app: MovePorts;
@@ -99,7 +99,7 @@ export class Moves {
   async go(what: Movable, typed: KeyName): Promise<boolean> {
     const to = { bucket: typed.bucket.normalize('NFC'), key: typed.key.normalize('NFC') };
     if (this.progress !== null) {
-      this.error = BUSY;
+      this.error = t('moveBusy');
       return false;
     }
     [this.error, this.#isStopped, this.progress, this.#moving] = [null, false, { done: 0, of: 1 }, what];
@@ -115,8 +115,11 @@ export class Moves {
       const isWhole = what.isFolder && what.key === '';
       const words =
         keys !== undefined
-          ? `${keys.length.toLocaleString()} ${keys.length === 1 ? 'record is' : 'records are'} in ${visible(to.bucket)} now`
-          : `${visible(isWhole ? what.bucket : what.key)} is now ${visible(isWhole ? to.bucket : to.key)}`;
+          ? t('recordsMoved', { count: keys.length, folder: visible(to.bucket) })
+          : t('renamed', {
+              from: visible(isWhole ? what.bucket : what.key),
+              to: visible(isWhole ? to.bucket : to.key),
+            });
       // All files of a folder move with it anyway.
       const move = what.isFolder ? (one: Moved) => this.#move(one) : (one: Moved) => this.#carry(one);
       await this.#run(moves, move, { words, folder: isWhole ? { from: what.bucket, to: to.bucket } : null });
@@ -151,12 +154,12 @@ export class Moves {
   async #settle(): Promise<void> {
     for (const text of this.#texts) {
       if (this.isMoving(text) && !(await text.settle()))
-        throw new Error(`What is typed in ${visible(text.key)} is not saved yet, so it keeps its title for now.`);
+        throw new Error(t('moveUnsaved', { title: visible(text.key) }));
     }
   }
 
   async #inFolder({ bucket, key: prefix }: KeyName, to: KeyName): Promise<readonly Moved[]> {
-    if (bucket === to.bucket && to.key.startsWith(prefix)) throw new Error('A folder cannot go into itself.');
+    if (bucket === to.bucket && to.key.startsWith(prefix)) throw new Error(t('moveIntoItself'));
     const found: Moved[] = [];
     for (let after: string | undefined, isFirst = true; isFirst || after !== undefined; isFirst = false) {
       const page = await this.#app.client.keys({
@@ -165,8 +168,7 @@ export class Moves {
         ...(prefix !== '' && { prefix }),
         ...(after !== undefined && { after }),
       });
-      if ((page.partial ?? []).length > 0)
-        throw new Error('Some of this folder is on devices that are away. Move it when they are back.');
+      if ((page.partial ?? []).length > 0) throw new Error(t('movePartial'));
       found.push(
         ...page.keys.map(({ key }) => ({
           from: { bucket, key },
@@ -176,7 +178,7 @@ export class Moves {
       after = page.next;
     }
     if (found.length === 0 && (prefix !== '' || !this.#app.made.all.includes(bucket)))
-      throw new Error('There is nothing in this folder.');
+      throw new Error(t('folderEmpty'));
     return found;
   }
 
@@ -185,7 +187,7 @@ export class Moves {
     await this.#app.refreshBuckets();
     if (!isFolder || key !== '') return this.#app.beginBucket(into);
     const { keys: there } = await this.#app.client.keys({ bucket: into, limit: 1 });
-    if (there.length > 0) throw new Error('There is a folder of that name. Choose another one.');
+    if (there.length > 0) throw new Error(t('folderExists'));
     const { n, r, w, sloppy, resolution, historyVersions, historyDays, merging } = await this.#app.client.getBucket({
       bucket,
     });
@@ -235,9 +237,7 @@ export class Moves {
     if (folder !== null) await this.#renamed(folder, done.length);
     const links = await this.#follow(done);
     const outcome =
-      stayed.length === 0
-        ? `${words}.`
-        : `${done.length.toLocaleString()} moved, ${stayed.length.toLocaleString()} stayed. ${why}`;
+      stayed.length === 0 ? words : `${t('partlyMoved', { moved: done.length, stayed: stayed.length })} ${why}`;
     this.#announce(stayed.length === 0 ? 'success' : 'info', outcome + links, () => void this.#back(done, folder));
   }
 
@@ -281,7 +281,7 @@ export class Moves {
 
   async #back(moved: readonly Moved[], folder: FolderNames | null): Promise<void> {
     const again = (rest: readonly Moved[]) => (): void => void this.#back(rest, folder);
-    if (this.progress !== null) return this.#announce('info', BUSY, again(moved));
+    if (this.progress !== null) return this.#announce('info', t('moveBusy'), again(moved));
     [this.#isStopped, this.progress, this.#returning] = [
       false,
       { done: 0, of: moved.length },
@@ -294,7 +294,7 @@ export class Moves {
       const { done: back, stayed, why } = await this.#each(moved, (one) => this.#takeBack(one));
       if (folder !== null) {
         const named = this.#renamed({ from: folder.to, to: folder.from }, moved.length);
-        await named.catch((error: unknown) => this.#announce('error', `Could not take it back: ${messageOf(error)}`));
+        await named.catch((error: unknown) => this.#announce('error', `${t('undoFailed')}: ${messageOf(error)}`));
       }
       if (back.length > 0) {
         this.#leaveEmptied(back);
@@ -302,12 +302,10 @@ export class Moves {
       }
       if (stayed.length === 0) return;
       const words =
-        back.length === 0
-          ? 'Could not take it back'
-          : `${back.length.toLocaleString()} are back, ${stayed.length.toLocaleString()} are not`;
+        back.length === 0 ? t('undoFailed') : t('partlyUndone', { undone: back.length, stayed: stayed.length });
       this.#announce('error', `${words}${why === '' ? '' : `: ${why}`}`, again(stayed));
     } catch (error) {
-      this.#announce('error', `Could not take it back: ${messageOf(error)}`, again(moved));
+      this.#announce('error', `${t('undoFailed')}: ${messageOf(error)}`, again(moved));
     } finally {
       [this.progress, this.#returning] = [null, []];
       void this.#app.refreshBuckets();
@@ -320,16 +318,15 @@ export class Moves {
       notes: 0,
       isPartial: true,
     }));
-    const links =
-      notes === 0 ? '' : ` The links in ${notes === 1 ? 'one note' : `${notes.toLocaleString()} notes`} follow.`;
-    return `${links}${isPartial ? ' Some links may still have the old name.' : ''}`;
+    const links = notes === 0 ? '' : ` ${t('linksUpdated', { count: notes })}`;
+    return `${links}${isPartial ? ` ${t('linksMaybeStale')}` : ''}`;
   }
 
   /** What is open keeps its place when somebody else renames it: whoever writes in it writes on. */
   placeOf(name: KeyName): string {
     const id = idOf(name);
     if (id === this.#followed?.id) return this.#followed.place;
-    return id === this.#followed?.place ? `${id} again` : id;
+    return id === this.#followed?.place ? `${id}:again` : id;
   }
 
   /** Somebody else has renamed or moved what is open here. @returns false where it is open no more. */
@@ -337,10 +334,8 @@ export class Moves {
     if (!this.#isOpen(from)) return false;
     this.#followed = { id: idOf(to), place: this.placeOf(from) };
     this.#app.router.replace({ screen: 'keys', ...to });
-    this.#announce(
-      'info',
-      `${by} ${from.bucket === to.bucket ? 'renamed' : 'moved'} ${visible(from.key)}: it is ${visible(to.key)}${from.bucket === to.bucket ? '' : ` in ${visible(to.bucket)}`} now.`,
-    );
+    const names = { person: by, from: visible(from.key), to: visible(to.key), folder: visible(to.bucket) };
+    this.#announce('info', t(from.bucket === to.bucket ? 'renamedByOther' : 'movedByOther', names));
     return true;
   }
 

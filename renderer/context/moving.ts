@@ -11,6 +11,7 @@ import { readKey, readTarget } from '../client/reading.ts';
 import { commonOf } from '../client/sibling.ts';
 import { deleteOrHere, putOrHere } from '../client/writing.ts';
 import { APART } from '../../p2p/write-id.ts';
+import { t } from './messages.ts';
 
 type MoveClient = Pick<Client, 'get' | 'put' | 'delete' | 'getBucket'>;
 type Version = Pick<Sibling, 'value' | 'encoding' | 'contentType' | 'deleted' | 'origin'>;
@@ -56,10 +57,10 @@ export async function copyRecord(
   { rewrite = (version) => version, isInFolder = false }: MoveOptions = {},
 ): Promise<Copied> {
   const [read, there] = await Promise.all([readKey(client, from), readTarget(client, to)]);
-  if (!isThere(read)) throw new Error('It is not there any more: somebody deleted or renamed it.');
+  if (!isThere(read)) throw new Error(t('moveSourceGone'));
   const isTaken = isThere(there) && leftOver.get(idOf(to)) !== contentsOf(there);
   const hadLike = isTaken && isInFolder && contentsOf(read) === contentsOf(there);
-  if (isTaken && !hadLike) throw new Error('That title is taken. Choose another one.');
+  if (isTaken && !hadLike) throw new Error(t('titleTaken'));
   await refuseWhereLatestWins(client, read, to);
   const written = {
     ...read,
@@ -73,7 +74,7 @@ export async function copyRecord(
 /** There, each version would replace the one before it, and nobody would be asked. */
 async function refuseWhereLatestWins(client: MoveClient, { siblings }: ReadResult, { bucket }: KeyName): Promise<void> {
   if (siblings.length < 2 || (await client.getBucket({ bucket })).resolution !== 'lww') return;
-  throw new Error(`It waits to be merged, and ${visible(bucket)} keeps only the later of two edits. Merge it first.`);
+  throw new Error(t('mergeBeforeMove', { folder: visible(bucket) }));
 }
 
 export interface Copied {
@@ -99,9 +100,7 @@ async function takeBack(
     for (const context of copies) await deleteOrHere(client, { ...to, context });
   } catch {
     if (!hadLike) leftOver.set(idOf(to), contentsOf(written));
-    throw new Error(
-      `It is there under both titles, because the old one could not be deleted. Try it again. ${messageOf(why)}`,
-    );
+    throw new Error(`${t('oldTitleRemains')} ${messageOf(why)}`);
   }
   throw why;
 }

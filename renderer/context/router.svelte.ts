@@ -1,5 +1,6 @@
 /** Hash routes: the screen's address, then the names that it takes, as in `#/conflicts/<bucket>/<key>`. */
-import { ALL_SCREENS, routeTo, SCREENS, type Route } from './screens.ts';
+import type { GoMenuEntry } from '../../main/contract/desktop.ts';
+import { ALL_SCREENS, MENU, routeTo, SCREENS, type Route } from './screens.ts';
 
 export class Router {
   route = $state.raw<Route>(parseRoute(window.location.hash));
@@ -48,6 +49,12 @@ export function hrefOf(route: Route): string {
     route;
   const names = [bucket, key].filter((name) => name !== undefined && name !== '');
   return `#/${[SCREENS[screen].address, ...names].map((name) => encodeURIComponent(name ?? '')).join('/')}`;
+}
+
+/** The sidebar's screens for the desktop app's Go menu. Settings has its conventional place in another menu. */
+export function goMenuEntries(): readonly GoMenuEntry[] {
+  const lines = MENU.filter(({ line }) => line !== 'settings');
+  return lines.map(({ line, label }) => ({ label: label(), route: hrefOf({ screen: line }) }));
 }
 
 /** An unknown address leads to the keys. */

@@ -2,9 +2,7 @@
  * Every screen of the window, one entry each. Router, menu, palette, shortcuts and help read this table.
  * views/Screen.svelte shows the screens and does not compile while one of them has no view there.
  */
-
-/** A line of the menu, named after the screen that it leads to. */
-export type MenuLine = 'keys' | 'conflicts' | 'activity' | 'team' | 'trash' | 'settings';
+import { t } from './messages.ts';
 
 /** The names that may follow the screen in an address: `#/trash/<bucket>`, `#/conflicts/<bucket>/<key>`. */
 interface NamesOf {
@@ -16,33 +14,41 @@ interface NamesOf {
   readonly 'bucket? key?': { readonly bucket?: string; readonly key?: string };
 }
 
-interface ScreenEntry {
+interface ScreenEntry<Line = MenuLine> {
   /** The first part of the address. If two screens share it, the first whose names are there is shown. */
   readonly address: string;
   readonly takes: keyof NamesOf;
   /** Its name in menu, palette and help; `null` if only other screens lead there. */
-  readonly label: string | null;
+  readonly label: (() => string) | null;
   /** The key that leads there after `g`. */
   readonly letter: string | null;
   /** The line of the menu that is marked while the screen is open. The menu has the order of this table. */
-  readonly menu: MenuLine | null;
+  readonly menu: Line | null;
 }
 
 export const SCREENS = {
   welcome: { address: 'welcome', takes: 'nothing', label: null, letter: null, menu: null },
-  keys: { address: 'keys', takes: 'bucket? key?', label: 'Notes & lists', letter: 'k', menu: 'keys' },
+  keys: { address: 'keys', takes: 'bucket? key?', label: () => t('notesScreen'), letter: 'k', menu: 'keys' },
   merge: { address: 'conflicts', takes: 'key', label: null, letter: null, menu: 'conflicts' },
-  conflicts: { address: 'conflicts', takes: 'nothing', label: 'To merge', letter: 'c', menu: 'conflicts' },
-  activity: { address: 'activity', takes: 'nothing', label: 'Changes', letter: 'a', menu: 'activity' },
-  team: { address: 'team', takes: 'nothing', label: 'Team', letter: 't', menu: 'team' },
-  trash: { address: 'trash', takes: 'bucket?', label: 'Trash', letter: 'd', menu: 'trash' },
-  folder: { address: 'settings', takes: 'bucket', label: 'How this folder is kept', letter: null, menu: 'settings' },
-  settings: { address: 'settings', takes: 'nothing', label: 'Settings', letter: 's', menu: 'settings' },
-  advanced: { address: 'advanced', takes: 'nothing', label: 'Advanced settings', letter: 'v', menu: 'settings' },
-  ring: { address: 'ring', takes: 'key?', label: 'Where copies are', letter: 'r', menu: 'settings' },
-} as const satisfies Readonly<Record<string, ScreenEntry>> & Readonly<Record<MenuLine, ScreenEntry>>;
+  conflicts: {
+    address: 'conflicts',
+    takes: 'nothing',
+    label: () => t('conflictsScreen'),
+    letter: 'c',
+    menu: 'conflicts',
+  },
+  activity: { address: 'activity', takes: 'nothing', label: () => t('activityScreen'), letter: 'a', menu: 'activity' },
+  team: { address: 'team', takes: 'nothing', label: () => t('teamScreen'), letter: 't', menu: 'team' },
+  trash: { address: 'trash', takes: 'bucket?', label: () => t('trashScreen'), letter: 'd', menu: 'trash' },
+  folder: { address: 'settings', takes: 'bucket', label: () => t('folderScreen'), letter: null, menu: 'settings' },
+  settings: { address: 'settings', takes: 'nothing', label: () => t('settingsScreen'), letter: 's', menu: 'settings' },
+  advanced: { address: 'advanced', takes: 'nothing', label: () => t('advancedScreen'), letter: 'v', menu: 'settings' },
+  ring: { address: 'ring', takes: 'key?', label: () => t('ringScreen'), letter: 'r', menu: 'settings' },
+} as const satisfies Readonly<Record<string, ScreenEntry<string>>>;
 
 export type Screen = keyof typeof SCREENS;
+/** A menu entry, named after the screen it opens. */
+export type MenuLine = NonNullable<(typeof SCREENS)[Screen]['menu']>;
 export type Route = { readonly [S in Screen]: { readonly screen: S } & NamesOf[(typeof SCREENS)[S]['takes']] }[Screen];
 
 /** The entries in their order, for code that treats all screens alike. */

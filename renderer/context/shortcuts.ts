@@ -1,7 +1,6 @@
 /** Shortcuts that work on every screen. Single letters rest while somebody types. */
 import type { App } from './app.svelte.ts';
 import { isTyping } from '../ui/layers.ts';
-import { printOpen } from './printing.ts';
 import { ALL_SCREENS, routeTo } from './screens.ts';
 
 const SEQUENCE_MS = 1_200;
@@ -19,7 +18,7 @@ export function globalShortcuts(app: App): (event: KeyboardEvent) => void {
     // The desktop app has no printing of a browser behind it.
     if (letter === 'p' && !event.shiftKey) {
       event.preventDefault();
-      return printOpen(app.actions);
+      return app.actions.print();
     }
     if (!isForScreen(app, event)) return;
     const target = event.timeStamp < goUntilMs ? ALL_SCREENS.find(({ letter }) => letter === event.key) : undefined;

@@ -7,29 +7,31 @@
   import DeviceSection from './DeviceSection.svelte';
   import KeySection from './KeySection.svelte';
   import SettingsPage from './SettingsPage.svelte';
+  import { SCREENS } from '../../context/screens.ts';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const folder = $derived(app.buckets?.[0]);
 </script>
 
-<SettingsPage title="Advanced" testid="advanced" above={{ route: { screen: 'settings' }, words: 'Settings' }}>
-  <nav aria-label="Advanced">
+<SettingsPage title={t('advanced')} testid="advanced" above={{ route: { screen: 'settings' }, words: t('settings') }}>
+  <nav aria-label={t('advanced')}>
     <a href={hrefOf({ screen: 'ring' })} data-testid="open-ring">
       <CircleDashed size={18} aria-hidden="true" /><span>
-        <strong>Where copies are</strong><span class="text">Which device keeps what, and what is under way</span>
+        <strong>{SCREENS.ring.label()}</strong><span class="text">{t('ringHint')}</span>
       </span><ChevronRight size={16} aria-hidden="true" />
     </a>
     {#if folder === undefined}
       <p data-testid="no-folder">
         <FolderCog size={18} aria-hidden="true" /><span>
-          <strong>Folders</strong><span class="text">With the first note there is a folder to set up.</span>
+          <strong>{t('folders')}</strong><span class="text">{t('noFolderYet')}</span>
         </span>
       </p>
     {:else}
       <a href={hrefOf({ screen: 'folder', bucket: folder })} data-testid="open-folder-settings">
         <FolderCog size={18} aria-hidden="true" /><span>
-          <strong>Folders</strong><span class="text">
-            How many copies each gets, and who decides when two people change the same
+          <strong>{t('folders')}</strong><span class="text">
+            {t('foldersHint')}
           </span>
         </span><ChevronRight size={16} aria-hidden="true" />
       </a>

@@ -2,6 +2,7 @@
   import type { BucketSettingsForm } from './bucket-settings.svelte.ts';
   import { HISTORY_DAYS_MAX, HISTORY_VERSIONS_MAX, type BucketSettings } from './bucket-words.ts';
   import SettingRow from './SettingRow.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     form: BucketSettingsForm;
@@ -17,17 +18,17 @@
   const answers = $derived(numbers(0, draft.n === 'all' ? COPIES_OFFERED : Math.min(draft.n, COPIES_OFFERED)));
   const reads = $derived(
     options(draft.r, [
-      ['one', 'One copy'],
-      ['quorum', 'A majority of the copies'],
-      ['all', 'All copies'],
+      ['one', t('quorumOne')],
+      ['quorum', t('quorumMajority')],
+      ['all', t('quorumAll')],
     ]),
   );
   const writes = $derived(
     options(draft.w, [
-      ['any', 'Any one device, even this one alone'],
-      ['one', 'One copy'],
-      ['quorum', 'A majority of the copies'],
-      ['all', 'All copies'],
+      ['any', t('quorumAny')],
+      ['one', t('quorumOne')],
+      ['quorum', t('quorumMajority')],
+      ['all', t('quorumAll')],
     ]),
   );
 
@@ -38,10 +39,7 @@
 
   function options(now: Quorum, words: readonly (readonly [string, string])[]): readonly (readonly [string, string])[] {
     const counts = typeof now === 'number' && !answers.includes(now) ? [...answers, now] : answers;
-    return [
-      ...words,
-      ...counts.map((count) => [String(count), `Exactly ${count} ${count === 1 ? 'copy' : 'copies'}`] as const),
-    ];
+    return [...words, ...counts.map((count) => [String(count), t('quorumExact', { count })] as const)];
   }
 
   /** A select holds text: what is a number in the contract becomes one again. */
@@ -51,7 +49,7 @@
 </script>
 
 <div class="fields">
-  <SettingRow label="Copies" short="n" error={form.problems.n}>
+  <SettingRow label={t('copies')} short="n" error={form.problems.n}>
     {#snippet control(ids)}
       <select
         {...ids}
@@ -59,13 +57,13 @@
         data-testid="setting-n"
       >
         {#each copies as count (count)}<option value={String(count)}>
-            {count === 1 ? 'One device' : `${count} devices`}
+            {t('deviceCount', { count })}
           </option>{/each}
-        <option value="all">Every device</option>
+        <option value="all">{t('everyDevice')}</option>
       </select>
     {/snippet}
   </SettingRow>
-  <SettingRow label="A save is done with" short="w" error={form.problems.w}>
+  <SettingRow label={t('writeQuorum')} short="w" error={form.problems.w}>
     {#snippet control(ids)}
       <select
         {...ids}
@@ -76,7 +74,7 @@
       </select>
     {/snippet}
   </SettingRow>
-  <SettingRow label="Opening waits for" short="r" error={form.problems.r}>
+  <SettingRow label={t('readQuorum')} short="r" error={form.problems.r}>
     {#snippet control(ids)}
       <select
         {...ids}
@@ -87,19 +85,19 @@
       </select>
     {/snippet}
   </SettingRow>
-  <SettingRow label="While a device is away" short="sloppy">
+  <SettingRow label={t('whileOffline')} short="sloppy">
     {#snippet control(ids)}
       <select
         {...ids}
         bind:value={() => (draft.sloppy ? 'sloppy' : 'strict'), (text) => form.change({ sloppy: text === 'sloppy' })}
         data-testid="setting-sloppy"
       >
-        <option value="sloppy">Another stands in for it</option>
-        <option value="strict">Nobody stands in (strict)</option>
+        <option value="sloppy">{t('sloppy')}</option>
+        <option value="strict">{t('strict')}</option>
       </select>
     {/snippet}
   </SettingRow>
-  <SettingRow label="Edits at the same time" short="resolution">
+  <SettingRow label={t('concurrentEdits')} short="resolution">
     {#snippet control(ids)}
       <select
         {...ids}
@@ -110,13 +108,13 @@
         }
         data-testid="setting-resolution"
       >
-        <option value="auto">Join them, ask where they contradict</option>
-        <option value="people">Keep both, people merge</option>
-        <option value="lww">The later save wins</option>
+        <option value="auto">{t('mergeAutomatically')}</option>
+        <option value="people">{t('mergeByHand')}</option>
+        <option value="lww">{t('lastWriteWins')}</option>
       </select>
     {/snippet}
   </SettingRow>
-  <SettingRow label="Earlier versions" short="historyVersions" error={form.problems.historyVersions}>
+  <SettingRow label={t('historyVersions')} short="historyVersions" error={form.problems.historyVersions}>
     {#snippet control(ids)}
       <input
         {...ids}
@@ -128,7 +126,7 @@
       />
     {/snippet}
   </SettingRow>
-  <SettingRow label="Kept for, in days" short="historyDays" error={form.problems.historyDays}>
+  <SettingRow label={t('historyDays')} short="historyDays" error={form.problems.historyDays}>
     {#snippet control(ids)}
       <input
         {...ids}

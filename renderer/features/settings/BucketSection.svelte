@@ -11,6 +11,7 @@
   import BucketFields from './BucketFields.svelte';
   import FolderFiles from './FolderFiles.svelte';
   import Unanswered from '../../context/Unanswered.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     bucket: string;
@@ -20,7 +21,7 @@
   const app = getApp();
   const form = new BucketSettingsForm({
     api: app.client,
-    onSaved: (saved) => notify('success', `Settings of ${visible(saved)} saved. Every device follows them.`),
+    onSaved: (saved) => notify('success', t('folderSettingsSaved', { folder: visible(saved) })),
   });
   onDestroy(app.onReconnect(() => void form.refresh()));
   // The address says which bucket is shown.
@@ -48,9 +49,9 @@
 
 <section aria-labelledby="settings-bucket" data-testid="settings-bucket">
   <header>
-    <h2 id="settings-bucket">How records are kept</h2>
+    <h2 id="settings-bucket">{t('folderSettings')}</h2>
     <label>
-      Folder
+      {t('folder')}
       <select
         bind:value={() => bucket, (name) => app.router.go({ screen: 'folder', bucket: name })}
         data-testid="settings-bucket-select"
@@ -62,8 +63,8 @@
 
   {#if form.draft === null || words === null}
     <Unanswered
-      waiting="Asking for the settings…"
-      title="The settings are not known"
+      waiting={t('folderSettingsLoading')}
+      title={t('folderSettingsFailed')}
       trouble={form.error}
       onRetry={() => void form.refresh()}
       testid="settings-retry"
@@ -72,7 +73,7 @@
     <form {onsubmit} aria-labelledby="settings-bucket">
       <BucketFields {form} draft={form.draft} />
       <div class="meaning" aria-live="polite" data-testid="settings-meaning">
-        <h3><Info size={15} aria-hidden="true" />What that means</h3>
+        <h3><Info size={15} aria-hidden="true" />{t('meaning')}</h3>
         <ul>
           {#each words.meaning as sentence, index (index)}<li>{sentence}</li>{/each}
         </ul>
@@ -84,9 +85,9 @@
       </div>
       <footer>
         {#if form.error !== null}<p class="error" role="alert">{form.error}</p>{/if}
-        {#if app.link !== 'open'}<p class="quiet">Not reachable now: what you change here waits.</p>{/if}
+        {#if app.link !== 'open'}<p class="quiet">{t('changesWait')}</p>{/if}
         <Button disabled={!form.isChanged || form.saving} data-testid="settings-discard" onclick={() => form.discard()}>
-          Discard changes
+          {t('discardChanges')}
         </Button>
         <Button
           type="submit"
@@ -95,7 +96,7 @@
           disabled={!form.canSave || app.link !== 'open'}
           data-testid="settings-save"
         >
-          Save for the team
+          {t('saveForTeam')}
         </Button>
       </footer>
     </form>

@@ -3,6 +3,7 @@
   import Button from '../../ui/Button.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import type { Switch } from '../../context/desktop.svelte.ts';
+  import { t } from './messages.ts';
 
   const { desktop } = getApp();
   interface Row {
@@ -14,47 +15,30 @@
   const rows = $derived.by((): readonly Row[] => {
     const { state } = desktop;
     if (state === null) return [];
-    const tray = state.tray
-      ? 'Your team’s changes keep arriving, and yours reach the others.'
-      : 'This desktop has no tray to stay in.';
+    const tray = state.tray ? t('closeToTrayHint') : t('noTray');
     return [
       {
         name: 'startAtLogin',
-        label: 'Start at login',
-        hint: state.tray ? 'Comes up in the tray, without a window.' : 'Comes up with its window.',
+        label: t('startAtLogin'),
+        hint: state.tray ? t('startsInTray') : t('startsWithWindow'),
         disabled: false,
       },
-      {
-        name: 'closeToTray',
-        label: 'Keep running in the tray when the window is closed',
-        hint: tray,
-        disabled: !state.tray,
-      },
-      {
-        name: 'notifications',
-        label: 'Notify me when something is to merge',
-        hint: 'At most one a minute, and never of what you did yourself.',
-        disabled: false,
-      },
+      { name: 'closeToTray', label: t('closeToTray'), hint: tray, disabled: !state.tray },
+      { name: 'notifications', label: t('notifications'), hint: t('notificationsHint'), disabled: false },
       {
         name: 'keyNames',
-        label: 'Show titles in notifications',
-        hint: 'Others may see your screen. Off, they are only counted.',
+        label: t('notificationTitles'),
+        hint: t('notificationTitlesHint'),
         disabled: !state.notifications,
       },
-      {
-        name: 'spelling',
-        label: 'Check spelling',
-        hint: 'From the next start on. On Windows and Linux, Chromium then fetches the dictionary of your language from Google, which sees your address and language; no word that you write is sent.',
-        disabled: false,
-      },
+      { name: 'spelling', label: t('spelling'), hint: t('spellingHint'), disabled: false },
     ];
   });
 </script>
 
 {#if desktop.state !== null}
   <section aria-labelledby="settings-desktop" data-testid="settings-desktop">
-    <h2 id="settings-desktop">Desktop</h2>
+    <h2 id="settings-desktop">{t('desktop')}</h2>
     <ul>
       {#each rows as { name, label, hint, disabled } (name)}
         <li>
@@ -75,11 +59,11 @@
       {/each}
       <li class="actions">
         <span class="hint">
-          Diagnostics hold versions, counts and the end of the log: no titles, texts, invitations or names.
+          {t('diagnosticsHint')}
         </span>
-        <Button data-testid="desktop-show-log" onclick={() => desktop.ask({ type: 'show-log' })}>Show log</Button>
+        <Button data-testid="desktop-show-log" onclick={() => desktop.ask({ type: 'show-log' })}>{t('showLog')}</Button>
         <Button data-testid="desktop-diagnostics" onclick={() => desktop.ask({ type: 'save-diagnostics' })}>
-          Save diagnostics…
+          {t('saveDiagnostics')}
         </Button>
       </li>
     </ul>
@@ -87,10 +71,9 @@
   </section>
 {:else if !desktop.isThere}
   <section aria-labelledby="settings-desktop" data-testid="settings-no-desktop">
-    <h2 id="settings-desktop">Desktop</h2>
+    <h2 id="settings-desktop">{t('desktop')}</h2>
     <p class="none">
-      This is Ringleaf in a browser. Only the desktop app can start with the computer, notify you, and save a file for
-      whoever helps you with a problem.
+      {t('inBrowser')}
     </p>
   </section>
 {/if}

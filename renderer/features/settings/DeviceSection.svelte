@@ -5,63 +5,49 @@
   import { httpWords, keyWords } from './access-words.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { notify } from '../../ui/notices.ts';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const rows = $derived.by(() => {
     const { status, self } = app;
     if (status === null) return [];
     return [
+      { label: t('machine'), value: self?.machine ?? '', hint: t('machineHint'), copies: false },
+      { label: t('team'), value: status.team?.name ?? '', hint: '', copies: false },
+      { label: t('dataFolder'), value: status.dataDir, hint: t('dataFolderHint'), copies: true },
+      { label: t('key'), ...keyWords(status.access), copies: true },
+      { label: t('httpAccess'), ...httpWords(status.access), copies: status.access.http !== null },
+      { label: t('deviceId'), value: status.memberId, hint: '', copies: true },
+      { label: t('sixWords'), value: self?.words.join(' ') ?? '', hint: t('sixWordsHint'), copies: false },
       {
-        label: 'Machine',
-        value: self?.machine ?? '',
-        hint: 'Copies go to different machines. Two members on one machine count as one.',
-        copies: false,
-      },
-      { label: 'Team', value: status.team?.name ?? '', hint: '', copies: false },
-      {
-        label: 'Data folder',
-        value: status.dataDir,
-        hint: 'Everything that this device keeps, with its key. Do not run two copies of it.',
-        copies: true,
-      },
-      { label: 'Key', ...keyWords(status.access), copies: true },
-      { label: 'HTTP access', ...httpWords(status.access), copies: status.access.http !== null },
-      { label: 'Device id', value: status.memberId, hint: '', copies: true },
-      {
-        label: 'Words',
-        value: self?.words.join(' ') ?? '',
-        hint: 'Of this device’s key. Whoever sees the same words elsewhere sees this device.',
-        copies: false,
-      },
-      {
-        label: 'Addresses',
+        label: t('addresses'),
         value: status.listen.join('\n'),
-        hint: status.listen.length === 0 ? 'Others cannot reach this device now.' : '',
+        hint: status.listen.length === 0 ? t('noAddresses') : '',
         copies: status.listen.length > 0,
       },
-      { label: 'Version', value: status.version, hint: '', copies: false },
+      { label: t('version'), value: status.version, hint: '', copies: false },
     ];
   });
 
   async function copy(label: string, value: string): Promise<void> {
     try {
       await navigator.clipboard.writeText(value);
-      notify('success', `${label} copied`);
+      notify('success', t('copied', { label }));
     } catch {
-      notify('error', 'The system did not let it be copied. Select the text instead.');
+      notify('error', t('copyFailed'));
     }
   }
 </script>
 
 <section aria-labelledby="settings-device" data-testid="settings-device">
-  <h2 id="settings-device">This device</h2>
+  <h2 id="settings-device">{t('thisDevice')}</h2>
   <dl>
     {#each rows as { label, value, hint, copies } (label)}
       <div>
         <dt>{label}</dt>
         <dd>
           <span class={['value', { code: copies }]}>{value === '' ? '–' : value}</span>
-          {#if copies}<IconButton label={`Copy: ${label}`} onclick={() => void copy(label, value)}>
+          {#if copies}<IconButton label={t('copy', { label })} onclick={() => void copy(label, value)}>
               <Copy />
             </IconButton>{/if}
           {#if hint !== ''}<span class="hint">{hint}</span>{/if}

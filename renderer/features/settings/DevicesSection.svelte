@@ -3,21 +3,24 @@
   import { ClockAlert } from '@lucide/svelte';
   import { clockWarning, clockWords, roundTripWords } from '../../client/doctor-messages.ts';
   import { getApp } from '../../context/app.svelte.ts';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const devices = $derived(app.members.filter(({ status }) => status !== 'left' && status !== 'removed'));
 </script>
 
 <section aria-labelledby="settings-devices" data-testid="settings-devices">
-  <h2 id="settings-devices">Devices</h2>
+  <h2 id="settings-devices">{t('devices')}</h2>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls, so it takes the focus) -->
-  <div class="scroller" tabindex="0" role="region" aria-label="All devices">
+  <div class="scroller" tabindex="0" role="region" aria-label={t('allDevices')}>
     <table>
       <thead>
         <tr>
-          <th scope="col">Device</th><th scope="col">Machine</th><th scope="col">Partitions</th><th scope="col">
-            Round trip
-          </th><th scope="col">Clock</th><th scope="col">Version</th><th scope="col">Address</th>
+          <th scope="col">{t('device')}</th><th scope="col">{t('machine')}</th><th scope="col">{t('partitions')}</th><th
+            scope="col"
+          >
+            {t('roundTrip')}
+          </th><th scope="col">{t('clock')}</th><th scope="col">{t('version')}</th><th scope="col">{t('address')}</th>
         </tr>
       </thead>
       <tbody>
@@ -25,7 +28,7 @@
           {@const isOff = !device.self && clockWarning(device) !== null}
           <tr data-testid="device" data-member={device.memberId}>
             <th scope="row">
-              {device.name}{#if device.self}<span class="self">this device</span>{/if}
+              {device.name}{#if device.self}<span class="self">{t('ownDevice')}</span>{/if}
             </th>
             <td>{device.machine}{device.zone === null ? '' : `, ${device.zone}`}</td>
             <td>{device.partitionsOwned.toLocaleString()}</td>
@@ -36,7 +39,7 @@
                 : clockWords(device.clockOffsetMs)}
             </td>
             <td data-testid="release">{device.release ?? '–'}</td>
-            <td class="address">{device.address ?? (device.self ? 'here' : 'unknown')}</td>
+            <td class="address">{device.address ?? t(device.self ? 'ownAddress' : 'unknownAddress')}</td>
           </tr>
         {/each}
       </tbody>

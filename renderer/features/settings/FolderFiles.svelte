@@ -6,6 +6,7 @@
   import { sizeWords } from '../../ui/size.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { messageOf } from '../../client/client.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     bucket: string;
@@ -47,18 +48,18 @@
 </script>
 
 <form {onsubmit} data-testid="folder-files">
-  <p>{files === null ? 'Files' : `Its files take ${sizeWords(files.bytes)}.`}</p>
-  <label for={id}>At most, in MB</label>
+  <p>{files === null ? t('files') : t('filesSize', { size: sizeWords(files.bytes) })}</p>
+  <label for={id}>{t('filesLimit')}</label>
   <input
     {id}
     type="number"
     min="0"
     step="any"
-    placeholder="no limit"
+    placeholder={t('noLimit')}
     bind:value={megabytes}
     data-testid="folder-files-max"
   />
-  <Button type="submit" disabled={!canSave} data-testid="folder-files-save">Limit its files</Button>
+  <Button type="submit" disabled={!canSave} data-testid="folder-files-save">{t('limitFiles')}</Button>
   {#if trouble !== ''}<p class="trouble" role="alert">{trouble}</p>{/if}
 </form>
 

@@ -2,6 +2,7 @@
   /** How one folder is kept. */
   import BucketSection from './BucketSection.svelte';
   import SettingsPage from './SettingsPage.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     bucket: string;
@@ -9,6 +10,10 @@
   let { bucket }: Props = $props();
 </script>
 
-<SettingsPage title="Folders" testid="settings-folder" above={{ route: { screen: 'advanced' }, words: 'Advanced' }}>
+<SettingsPage
+  title={t('folders')}
+  testid="settings-folder"
+  above={{ route: { screen: 'advanced' }, words: t('advanced') }}
+>
   <BucketSection {bucket} />
 </SettingsPage>

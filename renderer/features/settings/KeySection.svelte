@@ -4,24 +4,20 @@
   import Button from '../../ui/Button.svelte';
   import ChoiceCard from '../../ui/ChoiceCard.svelte';
   import Field from '../../ui/Field.svelte';
-  import { protectionChoices, type Protection } from './access-words.ts';
+  import { protectionChoices } from './access-words.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { KeyProtection } from './key-protection.svelte.ts';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const protection = new KeyProtection(app);
   const choices = $derived(protectionChoices(app.desktop.state?.keychain ?? null));
 
   const ICONS = { nothing: LockOpen, keychain: LockKeyhole, passphrase: KeyRound } as const;
-  const STATES: Readonly<Record<Protection, string>> = {
-    nothing: 'This device’s key is not encrypted: whoever gets at the disk of this computer can be this device.',
-    keychain: 'This device’s key is encrypted, and this computer’s keychain opens it at each start.',
-    passphrase: 'This device’s key is encrypted by a passphrase. Ringleaf asks for it at each start.',
-  };
   const button = $derived.by(() => {
-    if (protection.choice === 'nothing') return 'Take the protection off';
-    if (protection.choice === 'keychain') return 'Use the keychain';
-    return protection.now === 'passphrase' ? 'Change the passphrase' : 'Encrypt the key';
+    if (protection.choice === 'nothing') return t('removeProtection');
+    if (protection.choice === 'keychain') return t('useKeychain');
+    return protection.now === 'passphrase' ? t('changePassphrase') : t('encryptKey');
   });
   const hasButton = $derived(protection.choice === 'passphrase' || protection.choice !== protection.now);
 
@@ -33,12 +29,12 @@
 
 {#if app.status !== null}
   <section aria-labelledby="settings-key" data-testid="settings-key">
-    <h2 id="settings-key">Key protection</h2>
+    <h2 id="settings-key">{t('keyProtection')}</h2>
     <div class="card">
-      <p data-testid="key-state">{STATES[protection.now]}</p>
+      <p data-testid="key-state">{t('keyState', { protection: protection.now })}</p>
       <form {onsubmit} aria-busy={protection.isChanging}>
         <fieldset disabled={protection.isChanging}>
-          <legend class="visually-hidden">Protect this device’s key with</legend>
+          <legend class="visually-hidden">{t('protectKeyWith')}</legend>
           {#each choices as { value, words, detail, canChoose } (value)}
             {@const Icon = ICONS[value]}
             {@const cannot = !canChoose && protection.now !== value}
@@ -60,7 +56,7 @@
           <div class="fields">
             <Field
               type="password"
-              label={protection.now === 'passphrase' ? 'New passphrase' : 'Passphrase'}
+              label={protection.now === 'passphrase' ? t('newPassphrase') : t('passphrase')}
               bind:value={protection.passphrase}
               error={protection.error}
               disabled={protection.isChanging}
@@ -68,9 +64,9 @@
             />
             <Field
               type="password"
-              label="The same again"
+              label={t('repeatPassphrase')}
               bind:value={protection.again}
-              error={protection.differs ? 'These two differ.' : null}
+              error={protection.differs ? t('passphrasesDiffer') : null}
               disabled={protection.isChanging}
               data-testid="key-again"
             />
@@ -93,18 +89,14 @@
       </form>
       {#if protection.choice === 'keychain'}
         <p>
-          Where the keychain is reset, or the data folder goes to another account or computer, the key opens no more:
-          this device then has to join the team anew, with an invitation. The team’s records are on its other devices.
-          Only the desktop app starts Ringleaf on this folder then.
+          {t('keychainWarning')}
         </p>
       {:else if protection.choice === 'passphrase'}
         <p>
-          Nobody can bring a lost passphrase back. This device then has to join the team anew, with an invitation; the
-          team’s records are on its other devices. While Ringleaf still runs, you can set another passphrase here or
-          take it off.
+          {t('passphraseWarning')}
         </p>
       {/if}
-      <p>Records are not encrypted by this, nor are copies of the key that were made before.</p>
+      <p>{t('protectionLimits')}</p>
     </div>
     <p role="status" data-testid="key-said">{protection.said}</p>
   </section>

@@ -5,20 +5,19 @@
   import Field from '../../ui/Field.svelte';
   import { writerAt, writerWords } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { errorOfField } from '../../client/field-error.ts';
   import { notify } from '../../ui/notices.ts';
   import { OwnNames } from './own-names.svelte.ts';
+  import { t } from './messages.ts';
+  import Message from '../../ui/Message.svelte';
 
   const app = getApp();
   const names = new OwnNames({
     client: app.client,
     onSaved: () => {
-      notify('success', 'Your team sees it from now on');
+      notify('success', t('namesSaved'));
       void app.refreshTeam();
     },
   });
-  const personError = $derived(errorOfField(names.error, 'person'));
-  const nameError = $derived(errorOfField(names.error, 'name'));
   const shown = $derived(app.self === null ? '' : writerWords(writerAt(app.self)));
 
   // Outside edge: asked once there is an engine, and again when it is back.
@@ -34,29 +33,29 @@
 </script>
 
 <section aria-labelledby="settings-names" data-testid="settings-names">
-  <h2 id="settings-names">You and this device</h2>
+  <h2 id="settings-names">{t('names')}</h2>
   <form {onsubmit} aria-busy={names.busy}>
     <div class="fields">
       <Field
-        label="Your name"
+        label={t('personName')}
         bind:value={names.person}
-        placeholder="Anna Berg"
-        hint="Optional. Stands beside what you write."
-        error={personError}
+        placeholder={t('personNameExample')}
+        hint={t('personNameHint')}
+        error={names.personError}
         disabled={!names.isKnown}
         data-testid="own-person"
       />
       <Field
-        label="Name of this device"
+        label={t('deviceName')}
         bind:value={names.name}
-        placeholder="Front desk laptop"
-        hint="So that the team can tell its devices apart."
-        error={nameError}
+        placeholder={t('deviceNameExample')}
+        hint={t('deviceNameHint')}
+        error={names.nameError}
         disabled={!names.isKnown}
         data-testid="own-name"
       />
     </div>
-    {#if names.error !== null && personError === null && nameError === null}<p
+    {#if names.error !== null && names.personError === null && names.nameError === null}<p
         class="error"
         role="alert"
         data-testid="own-names-error"
@@ -65,7 +64,7 @@
       </p>{/if}
     <div class="foot">
       <p data-testid="own-names-shown">
-        {#if shown !== ''}Your team sees <strong>{shown}</strong>.{/if}
+        {#if shown !== ''}<Message parts={t.rich('shownAs', { name: shown })} />{/if}
       </p>
       <Button
         type="submit"
@@ -74,7 +73,7 @@
         disabled={!names.isChanged}
         data-testid="save-own-names"
       >
-        Save
+        {t('save')}
       </Button>
     </div>
   </form>
@@ -110,7 +109,7 @@
     min-width: 0;
     overflow-wrap: anywhere;
   }
-  strong {
+  .foot :global(strong) {
     color: var(--text);
     font-weight: var(--weight-medium);
   }

@@ -5,18 +5,19 @@
   import DesktopSection from './DesktopSection.svelte';
   import NamesSection from './NamesSection.svelte';
   import SettingsPage from './SettingsPage.svelte';
-  import ThemeSection from './ThemeSection.svelte';
+  import AppearanceSection from './AppearanceSection.svelte';
+  import { t } from './messages.ts';
 </script>
 
-<SettingsPage title="Settings" testid="settings">
+<SettingsPage title={t('settings')} testid="settings">
   <NamesSection />
-  <ThemeSection />
+  <AppearanceSection />
   <DesktopSection />
   <a class="door" href={hrefOf({ screen: 'advanced' })} data-testid="open-advanced">
     <Wrench size={18} aria-hidden="true" />
     <span>
-      <strong>Advanced</strong><span class="text">
-        Copies, folders, addresses and the key of this device. Nobody needs it for everyday work.
+      <strong>{t('advanced')}</strong><span class="text">
+        {t('advancedHint')}
       </span>
     </span>
     <ChevronRight size={16} aria-hidden="true" />

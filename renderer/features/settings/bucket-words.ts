@@ -1,5 +1,6 @@
 /** Pure: what a bucket's settings mean, in the words of whoever keeps notes in it. */
 import type { BucketInfo, QuorumWord } from '../../../main/contract/index.ts';
+import { t } from './messages.ts';
 
 export type BucketSettings = Omit<BucketInfo, 'bucket'>;
 
@@ -38,13 +39,12 @@ export function settingsWords(settings: BucketSettings, machines: number): Setti
   const meaning = [
     copiesWords(n, machines, copies),
     w === 'any'
-      ? 'Saving is done as soon as any one device has it, even if that is this one alone.'
-      : `Saving is done when ${devices(saved, copies)} on disk.${awayWords(saved, copies, sloppy, 'saving')}`,
-    `Opening waits for ${heard} of ${copies} ${copies === 1 ? 'copy' : 'copies'}.${awayWords(asked, copies, sloppy, 'opening')}`,
+      ? t('savesAnywhere')
+      : t(saved === copies ? 'savesOnAll' : 'savesOnSome', { needed: saved, copies }) +
+        toleranceText(saved, copies, sloppy, 'save'),
+    t('openingWaits', { needed: heard, copies }) + toleranceText(asked, copies, sloppy, 'open'),
     freshWords(settings, saved + heard > copies),
-    sloppy
-      ? 'While a device is away, another stands in for it and hands over later.'
-      : 'Nobody stands in: only the devices that keep a record take part.',
+    sloppy ? t('sloppyMeaning') : t('strictMeaning'),
     edits(settings),
     historyWords(settings),
   ];
@@ -52,43 +52,30 @@ export function settingsWords(settings: BucketSettings, machines: number): Setti
 }
 
 function edits({ resolution, merging }: BucketSettings): string {
-  if (resolution === 'lww') return 'When two people edit at the same time, the later save wins.';
-  if (merging === 'people')
-    return 'When two people edit at the same time, both versions are kept until somebody merges them.';
-  return 'When two people edit at the same time, their edits are joined. Only where both changed the same line or field, both versions are kept until somebody merges them.';
+  if (resolution === 'lww') return t('lastWriteWinsMeaning');
+  if (merging === 'people') return t('mergeByHandMeaning');
+  return t('mergeAutomaticallyMeaning');
 }
 
 function copiesWords(n: number | 'all', machines: number, copies: number): string {
-  if (n === 'all') return `Every device keeps every record: ${copies} now.`;
-  if (machines < n)
-    return `Each record is to be on ${n} devices. The team has ${machines}, so on ${machines === 1 ? 'that one' : 'all of them'} for now.`;
-  return `Each record is kept on ${n} ${n === 1 ? 'device' : 'different devices'}.`;
+  if (n === 'all') return t('keptEverywhere', { copies });
+  return machines < n ? t('keptOnFewer', { wanted: n, machines }) : t('keptOn', { copies: n });
 }
 
-function devices(count: number, copies: number): string {
-  if (copies === 1) return 'its one device has it';
-  return count === copies
-    ? `all ${copies} of its devices have it`
-    : `${count} of its ${copies} devices ${count === 1 ? 'has' : 'have'} it`;
-}
-
-function awayWords(needed: number, copies: number, sloppy: boolean, what: string): string {
-  const away = copies - needed;
-  if (away > 0) return ` That works while ${away === 1 ? 'one of them is' : `${away} of them are`} away.`;
-  return sloppy ? '' : ` While ${copies === 1 ? 'it' : 'one of them'} is away, ${what} fails.`;
+/** A sentence, with a leading space, on how many devices may be offline. Empty if fallbacks make up for them. */
+function toleranceText(needed: number, copies: number, sloppy: boolean, operation: 'save' | 'open'): string {
+  if (copies > needed) return ` ${t('toleratesOffline', { count: copies - needed })}`;
+  return sloppy ? '' : ` ${t(operation === 'save' ? 'savingFails' : 'openingFails', { copies })}`;
 }
 
 function freshWords({ w, sloppy }: BucketSettings, overlaps: boolean): string {
-  if (!overlaps || w === 'any') return 'Who opens a record right after a save may still see the version before.';
-  return sloppy
-    ? 'Who opens a record after a save sees it, unless stand-ins had to take it.'
-    : 'Who opens a record after a save sees it.';
+  if (!overlaps || w === 'any') return t('readsMayBeStale');
+  return sloppy ? t('readsUsuallyFresh') : t('readsFresh');
 }
 
 function historyWords({ historyVersions, historyDays }: BucketSettings): string {
-  if (historyVersions === 0) return 'Earlier versions are not kept.';
-  const versions = historyVersions === 1 ? 'The version before' : `The last ${historyVersions} versions before`;
-  return `${versions} can be brought back, for ${historyDays === 1 ? 'a day' : `${historyDays} days`}.`;
+  if (historyVersions === 0) return t('noHistory');
+  return t('historyMeaning', { versions: historyVersions, days: historyDays });
 }
 
 function warningsOf(
@@ -98,19 +85,11 @@ function warningsOf(
   asked: number,
 ): readonly string[] {
   const warnings: string[] = [];
-  if (n === 1) warnings.push('With one copy, losing that device loses the record.');
-  else if (w === 'any' || (saved === 1 && copies > 1))
-    warnings.push(
-      'A save may be on one device only for a moment. If that device breaks before it has handed it over, the save is lost.',
-    );
-  if (!sloppy && copies > 1 && (saved === copies || asked === copies))
-    warnings.push('One device that is switched off stops the others.');
-  if (resolution === 'lww')
-    warnings.push(
-      'The earlier of two edits at the same time is dropped, and nobody is asked. Clocks decide which one is earlier.',
-    );
-  if (resolution === 'lww' && historyVersions === 0)
-    warnings.push('Without earlier versions a dropped edit cannot be brought back.');
+  if (n === 1) warnings.push(t('singleCopyWarning'));
+  else if (w === 'any' || (saved === 1 && copies > 1)) warnings.push(t('singleWriteWarning'));
+  if (!sloppy && copies > 1 && (saved === copies || asked === copies)) warnings.push(t('strictWarning'));
+  if (resolution === 'lww') warnings.push(t('lastWriteWinsWarning'));
+  if (resolution === 'lww' && historyVersions === 0) warnings.push(t('noHistoryWarning'));
   return warnings;
 }
 
@@ -120,13 +99,11 @@ export function problemsOf({ n, r, w, historyVersions, historyDays }: BucketSett
   const isOff = (value: number, min: number, max: number): boolean =>
     !Number.isInteger(value) || value < min || value > max;
   return {
-    ...(tooMany(r) && { r: `There are only ${n} copies to ask.` }),
-    ...(tooMany(w) && { w: `There are only ${n} copies to wait for.` }),
+    ...(tooMany(r) && { r: t('readQuorumTooLarge', { copies: n }) }),
+    ...(tooMany(w) && { w: t('writeQuorumTooLarge', { copies: n }) }),
     ...(isOff(historyVersions, 0, HISTORY_VERSIONS_MAX) && {
-      historyVersions: `A whole number from 0 to ${HISTORY_VERSIONS_MAX}.`,
+      historyVersions: t('outOfRange', { min: 0, max: HISTORY_VERSIONS_MAX }),
     }),
-    ...(isOff(historyDays, 1, HISTORY_DAYS_MAX) && {
-      historyDays: `A whole number from 1 to ${HISTORY_DAYS_MAX.toLocaleString()}.`,
-    }),
+    ...(isOff(historyDays, 1, HISTORY_DAYS_MAX) && { historyDays: t('outOfRange', { min: 1, max: HISTORY_DAYS_MAX }) }),
   };
 }

@@ -3,15 +3,10 @@ import type { KeyChoice } from '../../../main/contract/index.ts';
 import type { Protection } from './access-words.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { messageOf } from '../../client/client.ts';
+import { t } from './messages.ts';
 
 export type KeyProtectionPorts = Pick<App, 'status' | 'refreshTeam'> & {
   readonly client: Pick<App['client'], 'protectKey'>;
-};
-
-const DONE: Readonly<Record<Protection, string>> = {
-  nothing: 'The key is no longer encrypted. Ringleaf starts without asking.',
-  keychain: 'The key is encrypted. This computer’s keychain opens it from now on.',
-  passphrase: 'The key is encrypted. Ringleaf asks for the passphrase at its next start.',
 };
 
 export class KeyProtection {
@@ -59,7 +54,7 @@ export class KeyProtection {
       this.again = '';
       await this.#ports.refreshTeam();
       this.#chosen = null;
-      this.said = DONE[choice];
+      this.said = t('protectionChanged', { protection: choice });
     } catch (error) {
       this.error = messageOf(error);
     } finally {

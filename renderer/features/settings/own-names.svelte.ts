@@ -1,6 +1,7 @@
 /** The names of this device and of the person at it, while somebody changes them. */
 import type { Params } from '../../../main/contract/index.ts';
 import { messageOf, type Client } from '../../client/client.ts';
+import { errorOfField } from '../../client/field-error.ts';
 
 export interface OwnNamesInit {
   readonly client: Pick<Client, 'rename'>;
@@ -13,7 +14,10 @@ export class OwnNames {
   name = $state('');
   person = $state('');
   busy = $state(false);
-  error = $state<string | null>(null);
+  #failure = $state.raw<unknown>(null);
+  readonly error = $derived(this.#failure === null ? null : messageOf(this.#failure));
+  readonly personError = $derived(errorOfField(this.#failure, 'person'));
+  readonly nameError = $derived(errorOfField(this.#failure, 'name'));
   /** The names in the engine's spelling, and not as they are shown; `null` before it has said so. */
   #known = $state.raw<{ readonly name: string; readonly person: string } | null>(null);
 
@@ -49,10 +53,10 @@ export class OwnNames {
       const isTyping = Object.keys(change).length === 0 && this.isChanged;
       this.#known = { name, person: person ?? '' };
       if (!isTyping) [this.name, this.person] = [name, person ?? ''];
-      this.error = null;
+      this.#failure = null;
       return true;
     } catch (error) {
-      this.error = messageOf(error);
+      this.#failure = error;
       return false;
     } finally {
       this.busy = false;

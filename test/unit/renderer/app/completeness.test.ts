@@ -2,15 +2,16 @@
 import '../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { test } from 'node:test';
 import { TEMPLATES } from '../../../../renderer/features/forms/templates.ts';
 import { commandsOf, type CommandApp } from '../../../../renderer/app/commands.ts';
 import { ALL_SCREENS, type Route } from '../../../../renderer/context/screens.ts';
-import { SHORTCUTS } from '../../../../renderer/app/shortcut-list.ts';
+import { shortcutGroups } from '../../../../renderer/app/help/shortcut-list.ts';
 
 const { Actions } = await import('../../../../renderer/context/actions.svelte.ts');
 
+const SHORTCUTS = shortcutGroups();
 const RENDERER = join(import.meta.dirname, '../../../../renderer');
 const sources = new Map(
   readdirSync(RENDERER, { recursive: true, withFileTypes: true })
@@ -19,62 +20,34 @@ const sources = new Map(
     .map((path) => [path.slice(RENDERER.length + 1), readFileSync(path, 'utf8')] as const),
 );
 
-/** Which group of the help tells of the keys that a file listens to. */
-const TOLD_IN: Readonly<Record<string, readonly string[]>> = {
+/** The help groups that must list the keys a file handles. The longest matching path prefix applies. */
+const GROUPS_BY_PATH: Readonly<Record<string, readonly string[]>> = {
   'context/shortcuts.ts': ['Everywhere'],
-  'features/editor/EditorPane.svelte': ['Editor'],
-  'features/editor/EntryBody.svelte': ['Editor'],
-  'features/editor/TitleField.svelte': ['Editor'],
-  'features/editor/codemirror.ts': ['Editor'],
-  'features/notes/offers.ts': ['Note'],
-  'features/notes/page.ts': ['Note'],
-  'features/notes/page-keys.ts': ['Note'],
-  'features/notes/table-dom.ts': ['Note'],
-  'features/notes/tables.ts': ['Note'],
-  'features/editor/text-find.svelte.ts': ['Editor'],
-  'features/editor/FindBar.svelte': ['Editor'],
-  'features/editor/TextArea.svelte': ['Editor'],
-  'features/editor/forms/FormArea.svelte': ['Editor'],
-  'features/editor/forms/ChecklistForm.svelte': ['Checklist'],
-  'features/editor/forms/ChecklistRow.svelte': ['Checklist'],
-  'ui/turning.ts': ['Editor'],
-  'features/folders/NewPage.svelte': ['Notes & lists'],
-  'features/folders/KeyList.svelte': ['Notes & lists'],
-  'features/folders/KeyListHeader.svelte': ['Notes & lists'],
-  'features/table/saving/cell-mark.svelte.ts': ['Table'],
-  'features/table/chosen-records.svelte.ts': ['Table'],
-  'features/table/CellEditor.svelte': ['Table'],
-  'features/table/NewRow.svelte': ['Table'],
-  'features/table/RecordGrid.svelte': ['Table'],
-  'features/table/TableHead.svelte': ['Table'],
-  'features/table/TableHeader.svelte': ['Table'],
-  'features/table/TableView.svelte': ['Table'],
-  'features/history/HistoryDrawer.svelte': ['History and trash'],
-  'features/history/TrashView.svelte': ['History and trash'],
-  'features/conflicts/ConflictRows.svelte': ['To merge'],
-  'features/conflicts/ConflictsView.svelte': ['To merge'],
-  'features/conflicts/MergeView.svelte': ['Merging'],
-  'features/conflicts/merge-keys.ts': ['Merging'],
-  'features/conflicts/PassageCard.svelte': ['Merging'],
-  'features/diagnostics/LookupForm.svelte': ['Where copies are'],
-  'features/diagnostics/RingDrawing.svelte': ['Where copies are'],
-  'features/diagnostics/RingView.svelte': ['Where copies are'],
-  'features/team/TeamView.svelte': ['Team'],
-  'features/diagnostics/ActivityView.svelte': ['Changes'],
-  // Parts with the keys that such parts have everywhere.
   'ui/Drawer.svelte': ['Everywhere'],
+  'ui/turning.ts': ['Editor'],
   'app/PaletteDialog.svelte': [],
+  'features/editor/': ['Editor'],
   'features/editor/typed-ahead.ts': [],
+  'features/editor/forms/Checklist': ['Checklist'],
+  'features/notes/': ['Note'],
+  'features/folders/': ['Notes & lists'],
+  'features/table/': ['Table'],
+  'features/history/': ['History and trash'],
+  'features/conflicts/': ['Merging'],
+  'features/conflicts/Conflict': ['To merge'],
+  'features/diagnostics/': ['Where copies are'],
+  'features/diagnostics/ActivityView.svelte': ['Changes'],
+  'features/team/': ['Team'],
 };
-/** Keys of a part as such: a list in a dialog, the focus in a drawer. */
-const OF_THE_PART: Readonly<Record<string, readonly string[]>> = {
-  'ui/Drawer.svelte': ['Escape', 'Tab'],
-  'features/editor/typed-ahead.ts': ['Escape', 'Tab'],
-  'features/editor/TitleField.svelte': ['Enter'],
-  'app/PaletteDialog.svelte': ['ArrowDown', 'ArrowUp', 'Enter'],
-  'features/editor/codemirror.ts': ['Enter'],
-  'features/editor/FindBar.svelte': ['Enter'],
-  'features/folders/NewPage.svelte': ['Enter'],
+/** Keys that every control of its kind handles, by file name. The help does not list them. */
+const STANDARD_KEYS: Readonly<Record<string, readonly string[]>> = {
+  'Drawer.svelte': ['Escape', 'Tab'],
+  'typed-ahead.ts': ['Escape', 'Tab'],
+  'TitleField.svelte': ['Enter'],
+  'PaletteDialog.svelte': ['ArrowDown', 'ArrowUp', 'Enter'],
+  'codemirror.ts': ['Enter'],
+  'FindBar.svelte': ['Enter'],
+  'NewPage.svelte': ['Enter'],
 };
 const WRITTEN: Readonly<Record<string, string>> = {
   ArrowUp: '↑',
@@ -116,11 +89,12 @@ test('FM-8 every key that a view handles is in the help', () => {
   );
   assert.ok(listening.length > 15, 'they were found');
   for (const [file, text] of listening) {
-    const groups = TOLD_IN[file];
+    const prefixes = Object.keys(GROUPS_BY_PATH).filter((prefix) => file.startsWith(prefix));
+    const groups = GROUPS_BY_PATH[prefixes.toSorted().at(-1) ?? ''];
     assert.ok(groups !== undefined, `${file} listens to keys, and no group of the help is named for it`);
     const told = new Set(groups.flatMap(toldIn));
     for (const key of keysIn(text)) {
-      if (OF_THE_PART[file]?.includes(key)) continue;
+      if (STANDARD_KEYS[basename(file)]?.includes(key)) continue;
       const last = key.replace(/^.*-(?=.)/, '');
       const word = WRITTEN[key] ?? WRITTEN[last] ?? last;
       assert.ok(

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { piecesOf, type Piece } from '../../../../renderer/features/notes/pieces.ts';
-import { CONTENTS, pageOf, pagesByName, titled } from '../../../../renderer/app/pages.ts';
+import { CONTENTS, pageOf, pagesByName, titled } from '../../../../renderer/app/help/guide-pages.ts';
 
 const FOLDER = join(import.meta.dirname, '../../../../docs/guide');
 const pages = pagesByName(

@@ -2,11 +2,10 @@
 import '../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { GO_MENU } from '../../../../main/desktop/go-menu.ts';
 import { ALL_SCREENS, MENU, routeTo, type Route } from '../../../../renderer/context/screens.ts';
 
 Object.assign(globalThis, { window: { location: { hash: '' }, addEventListener: () => undefined } });
-const { hrefOf, parseRoute } = await import('../../../../renderer/context/router.svelte.ts');
+const { goMenuEntries, hrefOf, parseRoute } = await import('../../../../renderer/context/router.svelte.ts');
 
 test('WN-5 the address of every screen leads back to it', () => {
   for (const { screen } of ALL_SCREENS) {
@@ -42,9 +41,10 @@ test('FM-8 no two screens have the same letter or menu line', () => {
 });
 
 test('FM-8 the app menu has the screens of the window menu', () => {
-  const screens = MENU.filter(({ line }) => line !== 'settings').map(({ line, label }) => ({
-    label,
+  const expected = MENU.filter(({ line }) => line !== 'settings').map(({ line, label }) => ({
+    label: label(),
     route: hrefOf({ screen: line }),
   }));
-  assert.deepEqual(GO_MENU, screens);
+  assert.deepEqual(goMenuEntries(), expected);
+  assert.deepEqual(expected[0], { label: 'Notes & lists', route: '#/keys' });
 });

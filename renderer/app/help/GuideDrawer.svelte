@@ -1,16 +1,18 @@
 <script lang="ts">
   /** How to do things, for people: the guide of the documentation, which needs no network here. */
   import { ChevronLeft, Keyboard } from '@lucide/svelte';
-  import Button from '../ui/Button.svelte';
-  import Drawer from '../ui/Drawer.svelte';
-  import { draw, type DrawParts } from '../features/notes/draw.ts';
-  import { piecesOf } from '../features/notes/pieces.ts';
-  import { getApp } from '../context/app.svelte.ts';
-  import { CONTENTS, pageOf, pagesByName, titled } from './pages.ts';
+  import Button from '../../ui/Button.svelte';
+  import Drawer from '../../ui/Drawer.svelte';
+  import { draw, type DrawParts } from '../../features/notes/draw.ts';
+  import { piecesOf } from '../../features/notes/pieces.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { CONTENTS, pageOf, pagesByName, titled } from './guide-pages.ts';
+  import { languageTag } from '../../../main/shared/i18n/translator.ts';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const pages = pagesByName(
-    import.meta.glob<string>('../../docs/guide/*.md', { query: '?raw', import: 'default', eager: true }),
+    import.meta.glob<string>('../../../docs/guide/*.md', { query: '?raw', import: 'default', eager: true }),
   );
   let name = $state(CONTENTS);
   const page = $derived(titled(pages.get(name) ?? ''));
@@ -36,23 +38,30 @@
 </script>
 
 <Drawer
-  title={name === CONTENTS ? 'How do I …?' : page.title}
-  description="The guide. It is here without a network, too."
+  title={name === CONTENTS ? t('guide') : page.title}
+  description={t(languageTag() === 'en' ? 'guideDescription' : 'guideIsEnglish')}
   width="narrow"
   testid="guide"
   onClose={() => app.overlays.close()}
 >
   <!-- It scrolls, so the keyboard has to reach it. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <article tabindex="0" aria-label={page.title} data-testid="guide-page" data-page={name} {@attach show}></article>
+  <article
+    lang="en"
+    tabindex="0"
+    aria-label={page.title}
+    data-testid="guide-page"
+    data-page={name}
+    {@attach show}
+  ></article>
   <footer>
     {#if name === CONTENTS}
       <Button variant="ghost" data-testid="guide-keys" onclick={() => app.overlays.show('help')}>
-        <Keyboard aria-hidden="true" />Keyboard shortcuts
+        <Keyboard aria-hidden="true" />{t('shortcuts')}
       </Button>
     {:else}
       <Button variant="ghost" data-testid="guide-back" onclick={() => (name = CONTENTS)}>
-        <ChevronLeft aria-hidden="true" />All questions
+        <ChevronLeft aria-hidden="true" />{t('allQuestions')}
       </Button>
     {/if}
   </footer>

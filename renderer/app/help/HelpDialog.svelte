@@ -1,8 +1,9 @@
 <script lang="ts">
-  import Dialog from '../ui/Dialog.svelte';
-  import Kbd from '../ui/Kbd.svelte';
-  import { getApp } from '../context/app.svelte.ts';
-  import { SHORTCUTS, type ShortcutGroup } from './shortcut-list.ts';
+  import Dialog from '../../ui/Dialog.svelte';
+  import Kbd from '../../ui/Kbd.svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { shortcutGroups, type ShortcutGroup } from './shortcut-list.ts';
+  import { t } from './messages.ts';
 
   const app = getApp();
 
@@ -16,9 +17,9 @@
   }
 </script>
 
-<Dialog open title="Keyboard shortcuts" testid="help" onClose={() => app.overlays.close()}>
+<Dialog open title={t('shortcuts')} testid="help" onClose={() => app.overlays.close()}>
   <div class="groups">
-    {#each SHORTCUTS as group (group.title)}
+    {#each shortcutGroups() as group (group.title)}
       <section>
         <h3>{group.title}</h3>
         <dl>
@@ -26,7 +27,9 @@
             <div>
               <dt>{words}</dt>
               <dd>
-                {#each ways as keys, index (index)}{#if index > 0}<span class="or">or</span>{/if}<Kbd {keys} />{/each}
+                {#each ways as keys, index (index)}{#if index > 0}<span class={t('or')}>{t('or')}</span>{/if}<Kbd
+                    {keys}
+                  />{/each}
               </dd>
             </div>
           {/each}

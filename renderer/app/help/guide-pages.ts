@@ -8,7 +8,7 @@ export function pageOf(target: string): string | null {
   return /^([\w-]+)\.md(?:#.*)?$/.exec(target)?.[1] ?? null;
 }
 
-/** `../../docs/guide/joining.md` → `joining` */
+/** `../../../docs/guide/joining.md` → `joining` */
 export function pagesByName(files: Readonly<Record<string, string>>): ReadonlyMap<string, string> {
   return new Map(
     Object.entries(files).map(([path, text]) => [path.slice(path.lastIndexOf('/') + 1, -'.md'.length), text]),

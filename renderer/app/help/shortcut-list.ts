@@ -1,0 +1,208 @@
+/**
+ * Every key that means something, for the help. A test holds it to the code that listens, and each
+ * `command` to the palette.
+ */
+/* eslint-disable ringleaf/no-bare-text -- Key names are not translated. */
+import { ALL_SCREENS, SCREENS } from '../../context/screens.ts';
+import { t } from './messages.ts';
+
+export interface Shortcut {
+  /** `Mod` is Ctrl, or ⌘ on a Mac. */
+  readonly keys: readonly string[];
+  readonly words: string;
+  /** The command of the palette that does the same; absent: it goes with the place one writes or stands at. */
+  readonly command?: string;
+}
+
+export interface ShortcutGroup {
+  readonly title: string;
+  readonly rows: readonly Shortcut[];
+}
+
+const row = (keys: string, words: string, command?: string): Shortcut => ({
+  keys: keys.split(' '),
+  words,
+  ...(command === undefined ? {} : { command }),
+});
+
+export const shortcutGroups = (): readonly ShortcutGroup[] => [
+  {
+    title: t('everywhere'),
+    rows: [
+      row('Mod K', t('search')),
+      row('Mod P', t('print'), 'print'),
+      ...ALL_SCREENS.flatMap(({ screen, label, letter }) =>
+        label === null || letter === null ? [] : [row(`g ${letter}`, t('goTo', { screen: label() }), screen)],
+      ),
+      row('?', t('thisHelp'), 'help'),
+    ],
+  },
+  {
+    title: t('editor'),
+    rows: [
+      row('Mod S', t('save'), 'save'),
+      row('Mod Z', t('undo')),
+      row('Mod Shift Z', t('redo')),
+      row('Mod Y', t('redo')),
+      row('Mod E', t('toggleSource'), 'form-or-source'),
+      row('Mod F', t('findAndReplace'), 'find-in-text'),
+      row('F3', t('nextMatch')),
+      row('Mod G', t('nextMatch')),
+      row('Shift F3', t('previousMatch')),
+      row('Ctrl H', t('history'), 'history'),
+      row('F2', t('rename'), 'rename'),
+      row('Esc', t('backToList')),
+    ],
+  },
+  {
+    title: t('note'),
+    rows: [
+      row('Mod B', t('bold')),
+      row('Mod I', t('italic')),
+      row('Mod Shift X', t('strikethrough')),
+      row('Mod Shift K', t('link')),
+      row('Mod Alt 1', t('heading')),
+      row('Mod Alt 0', t('plainText')),
+      row('Mod Shift 7', t('numberedList')),
+      row('Mod Shift 8', t('bulletList')),
+      row('Mod Shift 9', t('taskList')),
+      row('Mod Enter', t('toggleTick')),
+      row('Alt Enter', t('openLink')),
+      row('/', t('insertMenu')),
+      row('Enter', t('nextItemOrRow')),
+      row('Tab', t('indentOrNextCell')),
+      row('↑ ↓ ← →', t('moveInTable')),
+      row('Esc', t('leaveTable')),
+      row('Backspace', t('clearLineFormat')),
+      row('Del', t('joinLines')),
+      row('Home', t('lineStart')),
+      row('←', t('lineAbove')),
+    ],
+  },
+  {
+    title: t('checklist'),
+    rows: [
+      row('Enter', t('nextItem')),
+      row('Shift Enter', t('lineBreakInItem')),
+      row('Mod Enter', t('toggleTick')),
+      row('Alt ↑', t('moveUp')),
+      row('Alt ↓', t('moveDown')),
+      row('↑ ↓', t('itemAboveOrBelow')),
+      row('Backspace', t('removeEmptyItem')),
+      row('Del', t('removeEmptyItem')),
+      row('Mod Shift Backspace', t('removeItem')),
+    ],
+  },
+  {
+    title: SCREENS.keys.label(),
+    rows: [
+      row('/', t('findInFolder')),
+      row('j', t('next')),
+      row('k', t('previous')),
+      row('Home', t('first')),
+      row('End', t('last')),
+      row('Enter', t('open')),
+      row('Esc', t('clearSearch')),
+      row('Backspace', t('parentFolder'), 'folder-above'),
+      row('F2', t('renameOrMove'), 'move'),
+      row('n', t('newNote'), 'new-key'),
+      row('Del', t('delete'), 'delete'),
+      row('c', t('showCopies'), 'copies'),
+      row('d', SCREENS.trash.label(), 'trash'),
+    ],
+  },
+  {
+    title: t('table'),
+    rows: [
+      row('Enter', t('editCellOrOpen')),
+      row('F2', t('editCell')),
+      row('Tab', t('saveAndNextCell')),
+      row('Esc', t('cancelOrClearFilter')),
+      row('Mod Enter', t('fillSelection')),
+      row('Space', t('toggleCell')),
+      row('Del', t('clearCells')),
+      row('Mod D', t('fillDown')),
+      row('Mod Z', t('undo')),
+      row('Mod Y', t('redoInTable')),
+      row('← →', t('cellLeftOrRight')),
+      row('↑ ↓', t('rowAboveOrBelow')),
+      row('PgUp PgDn', t('pageUpOrDown')),
+      row('Home End', t('firstOrLastCell')),
+      row('Mod A', t('selectAll')),
+      row('Mod Space', t('selectColumn')),
+      row('Alt ← →', t('resizeColumn')),
+      row('/', t('filterByText')),
+      row('Mod F', t('filterByText')),
+      row('n', t('newRecord'), 'new-record'),
+    ],
+  },
+  {
+    title: t('historyAndTrash'),
+    rows: [
+      row('j', t('next')),
+      row('k', t('previous')),
+      row('Home', t('first')),
+      row('End', t('last')),
+      row('e', t('toggleVersionSource')),
+      row('r', t('restore'), 'bring-back'),
+      row('Enter', t('deletedHistory'), 'deleted-history'),
+      row('d', t('backToNotes'), 'keys'),
+      row('Esc', t('back'), 'keys'),
+    ],
+  },
+  {
+    title: SCREENS.conflicts.label(),
+    rows: [
+      row('j', t('next')),
+      row('k', t('previous')),
+      row('PgUp PgDn', t('eightUpOrDown')),
+      row('Home End', t('firstOrLast')),
+      row('a', t('mergeAllSafe'), 'apply-all-safe'),
+    ],
+  },
+  {
+    title: t('merging'),
+    rows: [
+      row('1 – 9', t('takeVersion')),
+      row('0', t('takeBase')),
+      row('Shift 1 – 9', t('takeWholeVersion')),
+      row('b', t('takeAll')),
+      row('s', t('takeSum')),
+      row('x', t('leaveOut')),
+      row('e', t('editResult')),
+      row('Backspace', t('resetChoice')),
+      row('j', t('next')),
+      row('k', t('previous')),
+      row('← →', t('versionLeftOrRight')),
+      row('Enter', t('unfoldPassage')),
+      row('n', t('nextQuestion'), 'merge-question'),
+      row('v', t('toggleLayout'), 'merge-layout'),
+      row('a', t('mergeRest'), 'merge-safe'),
+      row('[', t('previousConflict'), 'merge-previous'),
+      row(']', t('nextConflict'), 'merge-next'),
+      row('u', t('undo'), 'merge-undo'),
+      row('Mod Enter', t('save'), 'merge-save'),
+      row('Esc', t('leaveMerge'), 'conflicts'),
+    ],
+  },
+  {
+    title: SCREENS.ring.label(),
+    rows: [
+      row('/', t('lookUpRecord')),
+      row('t', t('toggleRingTable'), 'ring-table'),
+      row('← →', t('moveAroundRing')),
+      row('PgUp PgDn', t('skipAroundRing')),
+      row('Home End', t('firstOrLastPartition')),
+      row('Esc', t('clearSelection')),
+    ],
+  },
+  {
+    title: SCREENS.team.label(),
+    rows: [
+      row('i', t('invite'), 'invite'),
+      row('a', t('openInvitations'), 'invitations'),
+      row('d', t('connectionHelp'), 'doctor'),
+    ],
+  },
+  { title: SCREENS.activity.label(), rows: [row('f', t('filter')), row('Esc', t('clearFilter'))] },
+];

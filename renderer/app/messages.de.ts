@@ -1,0 +1,125 @@
+import type { Translation } from '../../main/shared/i18n/translator.ts';
+import type { t } from './messages.ts';
+
+export default {
+  app: {
+    everywhereAccepted: 'Jedes Gerät erhält jetzt seine Kopien.',
+    lostOnPhone:
+      'Ihre Eingaben bleiben auf diesem Handy. Es geht von selbst weiter, sobald beide im selben Netzwerk sind.',
+    lostOnComputer: 'Ihre Eingaben bleiben erhalten. Es wird von selbst neu gestartet.',
+    tryNow: 'Jetzt versuchen',
+    wantsToJoin: '{ $person } möchte beitreten.',
+    compareWords: 'Wörter vergleichen',
+    readOnly: 'Dieses Gerät kann zurzeit nicht speichern: { $reason }',
+    isolated: 'Kein anderes Gerät ist erreichbar.',
+    isolatedHint: 'Was Sie schreiben, bleibt hier und wird gesendet, sobald eines erreichbar ist.',
+    findOutWhy: 'Ursache finden',
+    dismiss: 'Ausblenden',
+    everywhereOffer: 'Alles auf jedem Gerät aufbewahren? { $size }',
+    everywhereOfferAtLeast: 'Alles auf jedem Gerät aufbewahren? Über { $size }',
+    everywhereHint:
+      'Dann lässt sich alles öffnen und ändern, auch wenn andere Geräte aus sind. Die Antwort gilt für das ganze Team.',
+    everywhereAccept: 'Alles aufbewahren',
+    everywhereDecline: 'So lassen',
+    askLater: 'Später fragen',
+    unsavedDrafts: `{ $others ->
+      [0] Ihre Eingaben in { $title } wurden vor dem Schließen von Ringleaf nicht gespeichert.
+      [one] Ihre Eingaben in { $title } und einer weiteren Notiz wurden vor dem Schließen von Ringleaf nicht gespeichert.
+     *[other] Ihre Eingaben in { $title } und { $others } weiteren Notizen wurden vor dem Schließen von Ringleaf nicht gespeichert.
+    }`,
+    openDraft: 'Öffnen',
+    archived: 'Auf diesem Computer liegen Einträge von früher.',
+    archivedOfTeam: 'Auf diesem Computer liegen frühere Einträge des Teams „{ $team }“.',
+    archivedWithoutTeam:
+      'Sie bleiben erhalten. Gründen Sie ein Team oder treten Sie einem bei, um sie wiederherzustellen.',
+    archivedHint: 'Manche davon gibt es vielleicht nur hier.',
+    restoreArchived: 'Wiederherstellen…',
+    dismissArchived: 'Dort lassen',
+    newerRelease: '{ $summary }. Aktualisieren Sie bei Gelegenheit auch hier; bis dahin geht nichts verloren.',
+
+    newNote: 'Neue Notiz',
+    noFolders: 'Noch keine',
+
+    foldersLoading: 'Ordner werden gelesen…',
+    foldersFailed: 'Die Ordner konnten nicht gelesen werden',
+    firstNote: 'Schreiben Sie die erste Notiz Ihres Teams',
+    firstNoteHint:
+      'Sie speichert sich selbst und ist kurz darauf auf den Geräten Ihres Teams. Auch Tabellendateien und andere Dateien können Sie hierher ziehen.',
+    writeNote: 'Notiz schreiben',
+    importFirstFile: 'Datei importieren…',
+    nothingOpen: 'Nichts geöffnet',
+    nothingOpenHint: 'Wählen Sie eine Notiz aus der Liste oder beginnen Sie eine neue.',
+    listKeys: '<choose/> zum Auswählen, <open/> zum Öffnen, <create/> für eine neue',
+
+    palette: 'Suche und Befehle',
+    palettePlaceholder: 'Wort suchen oder Befehl ausführen…',
+    results: 'Ergebnisse',
+
+    searching: 'Suche läuft…',
+    searchFailed: 'Ihre Notizen konnten nicht durchsucht werden. { $reason }',
+    indexing: 'Der Index wird erstellt: Gleich gibt es vielleicht mehr Treffer.',
+    moreResults: 'Es gibt mehr Treffer als angezeigt: Ein weiteres Wort grenzt sie ein.',
+    noResults: 'Nichts auf diesem Gerät enthält „{ $query }“.',
+
+    mainNavigation: 'Hauptmenü',
+    search: 'Suchen',
+    conflictCountUnit: 'zusammenzuführen',
+    folders: 'Ordner',
+    newFolder: 'Neuer Ordner',
+    guide: 'Wie geht …?',
+    switchTheme: `{ $theme ->
+      [light] Design: hell. Wechseln
+      [dark] Design: dunkel. Wechseln
+     *[system] Design: wie das System. Wechseln
+    }`,
+
+    startFailedOnPhone:
+      'Er muss eingeschaltet und im selben Netzwerk wie dieses Gerät sein. Es wird von selbst erneut versucht.',
+    startFailed: 'Es wird von selbst erneut versucht. Wenn das so bleibt, starten Sie Ringleaf neu.',
+    tryAgainNow: 'Jetzt erneut versuchen',
+    starting: 'Ringleaf wird gestartet',
+
+    safeToClose: 'Kann dieses Gerät ausgeschaltet werden?',
+    stopped: 'Ringleaf läuft nicht',
+    devicesOnline: `{ $count ->
+      [one] { $online } von 1 Gerät da
+     *[other] { $online } von { $count } Geräten da
+    }`,
+    stoppedHint:
+      'Ringleaf läuft auf diesem Computer nicht, daher ist das unbekannt. Gespeichertes liegt auf dieser Festplatte; wartende Kopien werden gesendet, sobald es wieder läuft.',
+
+    setTheme: `{ $theme ->
+      [light] Helles Design
+      [dark] Dunkles Design
+     *[system] Design des Systems
+    }`,
+    newOfKind: `{ $kind ->
+      [checklist] Neue Checkliste
+      [record] Neuer Eintrag
+      [json] Neues JSON
+     *[note] Neue Notiz
+    }`,
+    goTo: 'Gehe zu',
+    writeGroup: 'Schreiben',
+    teamGroup: 'Team',
+    appearanceGroup: 'Aussehen',
+    helpGroup: 'Hilfe',
+    folderGroup: 'Ordner',
+    advancedGroup: 'Erweitert',
+    exportFile: 'In eine Datei exportieren',
+    exportFileDetail: 'Alles oder einen Ordner',
+    restoreToTime: 'Auf einen Zeitpunkt zurücksetzen',
+    importFile: 'Datei importieren',
+    importFileDetail: 'Aus einem Export',
+    rejoin: 'Dem Team wieder beitreten',
+    invite: 'Ins Team einladen',
+    letIn: 'Jemanden hereinlassen',
+    letInDetail: 'Von einem Computer in der Nähe',
+    openInvitations: 'Offene Einladungen',
+    connectionHelp: 'Verbindungshilfe',
+    connectionHelpDetail: 'Warum kommen Änderungen nicht an?',
+    openGuide: 'Wie geht …? Die Anleitung',
+    shortcuts: 'Tastenkürzel',
+    folderSettings: 'Wie { $folder } aufbewahrt wird',
+  },
+} satisfies Translation<typeof t>;

@@ -1,0 +1,117 @@
+import { translator } from '../../main/shared/i18n/translator.ts';
+
+export const t = translator('app', {
+  everywhereAccepted: 'Every device gets its copies now.',
+  lostOnPhone: 'What you type is kept on this phone. It goes on by itself once both are in one network.',
+  lostOnComputer: 'What you type is kept here. It is started again by itself.',
+  tryNow: 'Try now',
+  wantsToJoin: '{ $person } wants to join.',
+  compareWords: 'Compare words',
+  readOnly: 'This device takes no writes now: { $reason }',
+  isolated: 'No other device is reached.',
+  isolatedHint: 'What you write is kept here, and goes out as soon as one is.',
+  findOutWhy: 'Find out why',
+  dismiss: 'Put this away',
+  everywhereOffer: 'Keep everything on every device? { $size }',
+  everywhereOfferAtLeast: 'Keep everything on every device? Over { $size }',
+  everywhereHint: 'Then all of it opens and can be changed while others are off. The answer is for the whole team.',
+  everywhereAccept: 'Keep everything',
+  everywhereDecline: 'Leave it as it is',
+  askLater: 'Ask me later',
+  unsavedDrafts: `{ $others ->
+    [0] What you typed in { $title } was not saved before Ringleaf was closed.
+   *[other] What you typed in { $title } and { $others } more was not saved before Ringleaf was closed.
+  }`,
+  openDraft: 'Open it',
+  archived: 'This computer has records from before.',
+  archivedOfTeam: 'This computer has records from before, of the team “{ $team }”.',
+  archivedWithoutTeam: 'They are kept. Start a team or join one: then they can be brought back.',
+  archivedHint: 'Some of them may be nowhere else.',
+  restoreArchived: 'Bring them back…',
+  dismissArchived: 'Leave them where they are',
+  newerRelease: '{ $summary }. Install it here too when it suits you; nothing is lost meanwhile.',
+
+  newNote: 'New note',
+  noFolders: 'None yet',
+
+  foldersLoading: 'Reading the folders…',
+  foldersFailed: 'The folders could not be read',
+  firstNote: "Write your team's first note",
+  firstNoteHint:
+    "It saves itself, and is on your teammates' devices a moment later. Spreadsheets and files can be dropped here too.",
+  writeNote: 'Write a note',
+  importFirstFile: 'Import a file…',
+  nothingOpen: 'Nothing is open',
+  nothingOpenHint: 'Choose a note from the list, or begin a new one.',
+  listKeys: '<choose/> to choose, <open/> to open, <create/> for a new one',
+
+  palette: 'Search and commands',
+  palettePlaceholder: 'Find any word, or do something…',
+  results: 'Results',
+
+  searching: 'Searching…',
+  searchFailed: 'Your notes could not be searched. { $reason }',
+  indexing: 'The index is being made: there may be more in a minute.',
+  moreResults: 'More notes have these words than are listed: one more word finds them.',
+  noResults: 'Nothing on this device has “{ $query }” in it.',
+
+  mainNavigation: 'Main',
+  search: 'Search',
+  conflictCountUnit: 'to merge',
+  folders: 'Folders',
+  newFolder: 'New folder',
+  guide: 'How do I …?',
+  switchTheme: `{ $theme ->
+    [light] Theme: light. Switch
+    [dark] Theme: dark. Switch
+   *[system] Theme: as the system. Switch
+  }`,
+
+  startFailedOnPhone: 'It has to be on, and in the same network as this device. It is tried again by itself.',
+  startFailed: 'It is tried again by itself. If this stays, start Ringleaf anew.',
+  tryAgainNow: 'Try again now',
+  starting: 'Starting Ringleaf',
+
+  safeToClose: 'Safe to close this device?',
+  stopped: 'Ringleaf has stopped',
+  devicesOnline: `{ $count ->
+    [one] { $online } of 1 device here
+   *[other] { $online } of { $count } devices here
+  }`,
+  stoppedHint:
+    'Ringleaf has stopped on this computer, so this is not known. What was saved is on this disk; copies that waited go out once it runs again.',
+
+  setTheme: `{ $theme ->
+    [light] Light theme
+    [dark] Dark theme
+   *[system] Theme of the system
+  }`,
+  newOfKind: `{ $kind ->
+    [checklist] New checklist
+    [record] New record
+    [json] New JSON
+   *[note] New note
+  }`,
+  goTo: 'Go to',
+  writeGroup: 'Write',
+  teamGroup: 'Team',
+  appearanceGroup: 'Look',
+  helpGroup: 'Help',
+  folderGroup: 'Folder',
+  advancedGroup: 'Advanced',
+  exportFile: 'Export to a file',
+  exportFileDetail: 'Everything, or a folder',
+  restoreToTime: 'Go back to a time',
+  importFile: 'Import a file',
+  importFileDetail: 'From an export',
+  rejoin: 'Join the team again',
+  invite: 'Invite to the team',
+  letIn: 'Let somebody in',
+  letInDetail: 'From a computer nearby',
+  openInvitations: 'Open invitations',
+  connectionHelp: 'Connection help',
+  connectionHelpDetail: 'Why do changes not arrive?',
+  openGuide: 'How do I …? The guide',
+  shortcuts: 'Keyboard shortcuts',
+  folderSettings: 'How { $folder } is kept',
+});

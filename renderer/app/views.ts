@@ -1,0 +1,77 @@
+/** The view and the menu icon of every screen in `context/screens.ts`. A screen without an entry does not compile. */
+import FileText from '@lucide/svelte/icons/file-text';
+import GitMerge from '@lucide/svelte/icons/git-merge';
+import History from '@lucide/svelte/icons/history';
+import Settings from '@lucide/svelte/icons/settings';
+import Trash2 from '@lucide/svelte/icons/trash-2';
+import Users from '@lucide/svelte/icons/users';
+import type { Component } from 'svelte';
+import type { App } from '../context/app.svelte.ts';
+import type { MenuLine, Route, Screen } from '../context/screens.ts';
+import TeamView from '../features/team/TeamView.svelte';
+import type { Chunk } from '../ui/lazy-import.ts';
+import KeysView from './KeysView.svelte';
+
+export interface View<R extends Route = Route> {
+  readonly load: Chunk<{ readonly default: Component<object> }>;
+  readonly propsOf: (route: R) => object;
+  /** The component is created anew when the result changes. */
+  readonly identityOf?: (route: R, app: App) => unknown;
+}
+
+type Views = {
+  readonly [S in Screen]: View<Extract<Route, { screen: S }>> &
+    (S extends MenuLine ? { readonly icon: Component } : unknown);
+};
+
+export const VIEWS: Views = {
+  welcome: view(
+    () => ({ default: KeysView }),
+    () => ({ bucket: undefined, entryKey: undefined }),
+  ),
+  keys: {
+    ...view(
+      () => ({ default: KeysView }),
+      ({ bucket, key }) => ({ bucket, entryKey: key }),
+    ),
+    icon: FileText,
+  },
+  merge: {
+    ...view(
+      () => import('../features/conflicts/MergeView.svelte'),
+      ({ bucket, key }) => ({ bucket, key }),
+    ),
+    identityOf: ({ bucket, key }) => [bucket, key],
+  },
+  conflicts: { ...view(() => import('../features/conflicts/ConflictsView.svelte')), icon: GitMerge },
+  activity: { ...view(() => import('../features/diagnostics/ActivityView.svelte')), icon: History },
+  team: { ...view(() => ({ default: TeamView })), icon: Users },
+  trash: {
+    ...view(
+      () => import('../features/history/TrashView.svelte'),
+      ({ bucket }) => ({ bucket }),
+    ),
+    identityOf: ({ bucket }, app) => bucket ?? app.allBuckets,
+    icon: Trash2,
+  },
+  folder: view(
+    () => import('../features/settings/FolderView.svelte'),
+    ({ bucket }) => ({ bucket }),
+  ),
+  settings: { ...view(() => import('../features/settings/SettingsView.svelte')), icon: Settings },
+  advanced: view(() => import('../features/settings/AdvancedView.svelte')),
+  ring: view(
+    () => import('../features/diagnostics/RingView.svelte'),
+    ({ bucket, key }) => ({ bucket, entryKey: key }),
+  ),
+};
+
+type PropsOf<R, Props> = (route: R) => NoInfer<Props>;
+
+/** Pairs a component with the props that its route gives it. Only a component without props may omit `propsOf`. */
+function view<R extends Route, Props extends object>(
+  load: Chunk<{ readonly default: Component<Props> }>,
+  ...[propsOf]: Record<string, never> extends Props ? [propsOf?: PropsOf<R, Props>] : [propsOf: PropsOf<R, Props>]
+): View<R> {
+  return { load: load as View['load'], propsOf: propsOf ?? (() => ({})) };
+}
