@@ -66,8 +66,8 @@
             }}
           >
             {#if item.thing !== undefined}
-<ThingIcon thing={item.thing} size={15} />
-{:else}
+              <ThingIcon thing={item.thing} size={15} />
+            {:else}
               {@const Icon = item.kind === 'screen' ? ArrowRight : Zap}
               <Icon size={15} aria-hidden="true" />
             {/if}

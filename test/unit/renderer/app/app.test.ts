@@ -17,7 +17,7 @@ registerHooks({
 });
 
 async function openApp(context: TestContext, calls: Readonly<Partial<Record<string, unknown>>>) {
-  context.mock.timers.enable({ apis: ['setInterval'] });
+  context.mock.timers.enable({ apis: ['setInterval', 'setTimeout'] });
   const page = {
     location: { hash: '' },
     history: {},
