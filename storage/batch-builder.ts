@@ -1,7 +1,7 @@
 /**
- * Forms one group of commits into one LevelDB batch, and takes its effects over once the batch is
- * on disk. Groups come one at a time, so the database shows all earlier groups, and `#pending`
- * shows what the mutations before this one in the same group did.
+ * Turns a group of commits into one LevelDB batch, and updates the in-memory state once the batch is durable. Groups
+ * are processed one at a time, so the database reflects all earlier groups. `Draft.pending` reflects the earlier
+ * mutations of the current group.
  */
 import { retained, withAdded } from '../p2p/causality/retention.ts';
 import { type AddedVersion, PARTS_BUCKET } from '../p2p/ports.ts';
@@ -41,13 +41,13 @@ const COUNTERS_KEY = systemKey('counters');
 
 type Prepared<Kind extends PreparedMutation['kind']> = Extract<PreparedMutation, { readonly kind: Kind }>;
 
-/** The operations of a group, before it is known to be durable. */
+/** The effects of a group that has not been written yet. */
 export interface Draft {
   readonly operations: Operation[];
   readonly leaves: LeavesDraft;
   readonly counters: CountersDraft;
   uncounted: Uncounted | undefined;
-  /** By database key: hints, conflict rows and marks of versions as the group leaves them. */
+  /** The group's writes so far to hints, conflict rows and version lists, by database key. */
   readonly pending: Map<string, Operation>;
 }
 
@@ -55,11 +55,11 @@ export class Former {
   readonly leaves = new MerkleLeaves();
   readonly #database: Database;
   #counters: Counters = NO_COUNTERS;
-  /** Counters that are not known. */
+  /** The position of the running recount, or `undefined` if all counters are valid. */
   #uncounted: Uncounted | undefined = ALL_UNCOUNTED;
-  /** The counters were counted anew, and are not on disk. */
+  /** True if the counters were recounted and have not been saved yet. */
   #isUnsaved = false;
-  /** False as long as no conflict row can exist: then writes need not look for one. */
+  /** While false, no conflict row exists, and writes skip the lookup for one. */
   #conflictRows = false;
 
   constructor(database: Database) {
@@ -70,7 +70,7 @@ export class Former {
     return this.#counters;
   }
 
-  /** The counters are not all known: slices of a count are to be formed. */
+  /** True while the recount needs more slices. */
   get isCounting(): boolean {
     return this.#uncounted !== undefined;
   }
@@ -80,13 +80,13 @@ export class Former {
   }
 
   /**
-   * Reads what it keeps in memory: at start, and when the fate of a batch was unknown.
-   * @param hasLost Rows may be gone, or as they were earlier; that of the counters too.
+   * Loads the in-memory state. Called at startup and after a batch with an unknown outcome.
+   * @param hasLost Rows may be missing or stale, including the row of the counters.
    */
   async reload(hasLost: boolean): Promise<void> {
     this.leaves.clear();
     const saved = this.#database.get(COUNTERS_KEY);
-    // Taken away for good: that something was lost is forgotten before a long count ends.
+    // Delete the saved counters now, because the loss flag may be cleared before a long recount ends.
     if (hasLost && saved !== undefined) await this.#database.write([deleteOperation(COUNTERS_KEY)]);
     const lost = hasLost ? await lostParts(this.#database, hintPartsRange()) : [];
     if (lost.length > 0) await this.#database.write(lost);
@@ -97,12 +97,12 @@ export class Former {
     this.#uncounted = known === undefined ? ALL_UNCOUNTED : hasKeysWrong ? KEYS_UNCOUNTED : CONFLICTS_UNCOUNTED;
     this.#counters = { ...(known?.counters ?? NO_COUNTERS), ...(hasKeysWrong && { keys: 0 }) };
     this.#isUnsaved = true;
-    // A small or new store is counted at once.
+    // The first slice counts a small or new store completely.
     await this.write(await this.form([{ mutations: [{ kind: 'count' }], bytes: 0, rank: 'other' }]));
     this.#conflictRows = (await this.#database.nextKey(familyRange('c'))) !== undefined;
   }
 
-  /** Only reads: when it throws, everything is as it was. */
+  /** Builds the batch without changing any state, so it is safe for this method to throw. */
   async form(group: readonly PreparedCommit[]): Promise<Draft> {
     const mutations = group.flatMap((commit) => commit.mutations);
     await this.#prefetch(mutations);
@@ -121,7 +121,8 @@ export class Former {
     for (const { partition, bucket, leaf, delta } of deltas) draft.leaves.fold(partition, bucket, leaf, delta);
     draft.operations.push(...draft.leaves.operations());
     const isNews = draft.counters.changed || this.#isUnsaved;
-    // Slices write nothing: they go on while the disk refuses writes. A row from before this count would deny the hints that came since.
+    // A recount slice alone writes nothing, so it can run on a read-only disk. During a recount the saved counters are
+    // deleted, because they would miss newer hints.
     if (isNews && draft.operations.length > 0) {
       draft.operations.push(
         draft.uncounted === undefined
@@ -140,7 +141,7 @@ export class Former {
     if (draft.uncounted === undefined && draft.operations.length > 0) this.#isUnsaved = false;
   }
 
-  /** All reads that cannot be synchronous, before anything is folded. */
+  /** Loads the Merkle leaves that the group needs, so that the rest of the batch can be built synchronously. */
   async #prefetch(mutations: readonly PreparedMutation[]): Promise<void> {
     const partitions = new Set<number>();
     for (const mutation of mutations) {
@@ -153,8 +154,8 @@ export class Former {
   }
 
   /**
-   * What separates leaves from the good records under them, as the database shows both before this
-   * group: what the group folds besides holds either way. `lost`: parts of records that are gone.
+   * Computes the differences between stored Merkle leaves and the intact records under them. Both are read before this
+   * group, so the group's own deltas still apply. `lost` deletes orphaned chunks.
    */
   async #recount(
     mutations: readonly PreparedMutation[],
@@ -214,7 +215,7 @@ export class Former {
     count(draft, prepared, wasInConflict);
     if (conflict.value !== undefined) this.#conflictRows = true;
     if (conflict.value !== undefined || wasInConflict) push(draft, conflict);
-    // Only a key in conflict has parts, so no other write looks for them.
+    // Only keys with siblings are chunked, so other writes skip the lookup for chunks.
     if (object !== undefined && !wasInConflict) {
       draft.operations.push(object);
       return;
@@ -237,7 +238,7 @@ export class Former {
     for (const operation of dropObject(object.key, (key) => this.#find(draft, key))) push(draft, operation);
   }
 
-  /** A row of the index that is damaged as well stood for a key; without one there was none. */
+  /** Removes a replaced record from the key count. A damaged index row counts as a key; a missing one does not. */
   #uncount(draft: Draft, { id, bucket }: KeyRef): void {
     const key = indexKey(id);
     const row = this.#database.find(key);
@@ -265,7 +266,7 @@ export class Former {
     for (const operation of dropped) push(draft, operation);
   }
 
-  /** One look, whatever is kept: slots of what is dropped are written over by what is added. */
+  /** Updates a key's history with a single read. New versions reuse the slots of dropped ones. */
   #formHistory(draft: Draft, { from }: Prepared<'history'>): void {
     const { ref, added, keptAt, retention } = from;
     const key = marksKey(ref.id);
@@ -295,7 +296,7 @@ export class Former {
     push(draft, deleteOperation(key));
   }
 
-  /** A member that is known to have no hints needs no look into the database. */
+  /** Skips the database lookup if the target is known to have no hints. */
   #hintNow(draft: Draft, target: MemberId, key: Buffer): KeptHint | undefined {
     if (!draft.counters.hints.has(target) && knowsHints(draft.uncounted)) return undefined;
     const row = this.#now(draft, key);
@@ -332,7 +333,7 @@ function push(draft: Draft, operation: Operation): void {
   draft.pending.set(operation.key.toString('latin1'), operation);
 }
 
-/** Slots of a key for new versions: those that are freed first, then unused ones. */
+/** Allocates version slots for one key: freed slots first, then new ones. */
 class FreeSlots {
   readonly #freed: number[];
   #next: number;
@@ -346,7 +347,7 @@ class FreeSlots {
     return this.#freed.pop() ?? this.#next++;
   }
 
-  /** Freed and not taken again. */
+  /** The freed slots that were not reused. */
   left(): readonly number[] {
     return this.#freed;
   }

@@ -1,4 +1,4 @@
-/** The Store port over classic-level: the parts of this room, put together. */
+/** Implements the `Store` port on classic-level. */
 import { statfsSync } from 'node:fs';
 import { statfs } from 'node:fs/promises';
 import { performance } from 'node:perf_hooks';
@@ -39,42 +39,42 @@ import { TableChecks } from './tables/table-checks.ts';
 import { findHintTargets } from './recovery/recount.ts';
 
 export interface StoreOptions {
-  /** The folder, made when it is not there. Nothing else may be kept in it. */
+  /** The store's directory. It is created if missing and must contain nothing else. */
   readonly dir: string;
   /**
-   * Counters reserved at once. More means fewer synced leases and a larger gap after a restart;
-   * counters are plentiful (2^53).
+   * The number of dot counters reserved by one lease. A larger block needs fewer synced writes and skips more counters
+   * after a restart, which is harmless with 2^53 of them.
    */
   readonly leaseBlock?: number;
-  /** Bytes of tables that are checked at each opening. */
+  /** The number of table bytes checked on each open. */
   readonly checkedBytes?: number;
-  /** Free space that a disk must have for a purge. */
+  /** The free disk space required for a purge. */
   readonly purgeRoomBytes?: number;
-  /** How long to leave a disk alone that refused a write. */
+  /** The delay before retrying a disk that refused a write. */
   readonly reopenIntervalMs?: number;
-  /** Monotonic ms, for the interval only. */
+  /** A monotonic clock in milliseconds, used only for `reopenIntervalMs`. */
   readonly nowMs?: () => number;
-  /** Replaces LevelDB itself, so that tests can make it fail. */
+  /** Lets tests substitute a LevelDB that fails. */
   readonly createLevel?: LevelFactory;
-  /** Reads tables, so that tests can have a disk that fails. */
+  /** Lets tests simulate read errors in table files. */
   readonly readAt?: ReadAt;
-  /** A sync that this system needs beyond LevelDB's own. */
+  /** An extra sync after each write, for systems where LevelDB's own is not durable. */
   readonly flushDrive?: FlushDrive;
 }
 
 const LEASE_BLOCK = 1000;
 const REOPEN_INTERVAL_MS = 3000;
-/** Between slices of a count: other work goes on. */
+/** The pause between recount slices, which leaves time for other work. */
 const COUNT_REST_MS = 20;
-/** After one that failed. */
+/** The pause after a failed slice. */
 const COUNT_RETRY_MS = 1_000;
 const FREE_SPACE_VALID_MS = 1_000;
 const NOTHING = new Uint8Array();
 
 /**
- * On a full disk the store opens read-only, and becomes writable by itself once there is space.
- * @throws StoreLockedError when another process has it, StoreSchemaError when it is too new, and
- * LevelDB's own error when the machine is to blame (permissions, no space for a new store or a repair).
+ * Opens the store. On a full disk it opens read-only, and becomes writable once there is space.
+ * @throws StoreLockedError if another process has it open, StoreSchemaError if a newer release wrote it, or LevelDB's
+ * error for missing permissions or no space to create or repair the store.
  */
 export async function openStore(options: StoreOptions): Promise<Store> {
   const create = options.createLevel ?? createLevel;
@@ -111,7 +111,7 @@ async function openWritable(options: StoreOptions, create: LevelFactory, checks:
   const database = new Database(options.dir, create, level, options.flushDrive);
   try {
     await checkSchema(database);
-    // Later checks go on to add to the same list.
+    // Modify the array in place, because later checks append to it.
     checks.warnings.unshift(...warnings);
     const opening = await newOpening(options.dir, database, checks);
     const saved = await saveOpening(options.dir, database, opening);
@@ -132,7 +132,7 @@ interface Parts {
   readonly identity: StoreIdentity;
   readonly saved: SavedIdentity;
   readonly asides: readonly string[];
-  /** The error of a full disk, if the store was opened read-only and `saved` is not written yet. */
+  /** The disk-full error if the store was opened read-only. In that case `saved` has not been written yet. */
   readonly refusal?: unknown;
 }
 
@@ -146,11 +146,11 @@ class ClassicLevelStore extends Readings implements Store {
   readonly #groups: GroupCommit<PreparedCommit>;
   readonly #leaseBlock: number;
   readonly #purgeRoomBytes: number;
-  /** The damaged folders that `identity.warnings` tells of. */
+  /** The archived store directories mentioned in `identity.warnings`. */
   readonly #asides: readonly string[];
-  /** The identity that is on disk. */
+  /** The identity as last written to disk. */
   #saved: SavedIdentity;
-  /** The highest lease asked for, on disk or on its way there. */
+  /** The highest lease requested so far, whether or not it is durable yet. */
   #leasing = 0;
   #isCountingAnew = false;
   #isOpeningSaved: boolean;
@@ -180,8 +180,8 @@ class ClassicLevelStore extends Readings implements Store {
     this.#isOpeningSaved = refusal === undefined;
     if (refusal !== undefined) this.#gate.shut(refusal);
     void this.#countAnew();
-    // A state that came back under an earlier release gives way to the newer one below it. If that
-    // cannot be done now, the next opening tries again.
+    // An earlier release may have left a stale row above a newer one. A purge fixes that; if it fails, the next open
+    // retries.
     if (!checks.hasOneState) void this.purge().catch(() => undefined);
   }
 
@@ -189,19 +189,19 @@ class ClassicLevelStore extends Readings implements Store {
     if (batch.length > 0) await this.#submit(prepare(batch));
   }
 
-  /** Damaged ones are taken out: nobody can be given them, and as long as they are here they count. */
+  /** Returns hints, and deletes damaged ones, which cannot be delivered but would still be counted. */
   async hints(query: HintsQuery): Promise<readonly StoredHint[]> {
     const { hints, damaged } = await this.hintsOf(query);
-    // A disk that refuses is asked again when they are looked through the next time.
+    // If the disk refuses the deletion, the next call retries it.
     if (damaged.length > 0) await this.commit(damaged.map((id) => hintGone(query.target, id))).catch(() => undefined);
     return hints;
   }
 
   async leaseDots(through: number): Promise<void> {
     if (through <= this.#saved.leasedThrough) return;
-    // Leases of the same time are written one after another: none may take the bound back.
+    // Concurrent leases are written in sequence, and none may lower the bound.
     this.#leasing = Math.max(this.#leasing, through + this.#leaseBlock);
-    // The lease must contain the marker, which a store that was opened read-only writes with its first commit.
+    // The lease must include the marker. A store that was opened read-only writes it with its first commit.
     if (!this.#isOpeningSaved) await this.#submitRows([NO_ROW]);
     const saved = { ...this.#saved, leasedThrough: this.#leasing };
     await this.#submitIdentity(saved);
@@ -218,7 +218,7 @@ class ClassicLevelStore extends Readings implements Store {
   async scan(from: LeafPlace | undefined, recordsMax: number): Promise<ScanPage> {
     const isFirstPage = from === undefined;
     await this.#checks.beforeReadingAll(isFirstPage);
-    // After all commits so far: if any was refused, it may be the one that notes where the scrub is.
+    // Wait for earlier commits. If one was refused, it may have been the one that saved the scrub's position.
     if (isFirstPage || this.#checks.hasFenced) await this.#submit({ mutations: [], bytes: 0, rank: 'other' });
     if (isFirstPage) this.#checks.scrubBegins(!this.#gate.hasRefused);
     return scan(this.#database, (partition) => this.leaves(partition), from ?? { partition: 0, leaf: 0 }, recordsMax);
@@ -229,7 +229,7 @@ class ClassicLevelStore extends Readings implements Store {
     if (bavail * bsize < this.#purgeRoomBytes)
       throw new StoreUnavailableError('the disk has too little room for a purge');
     await this.#checks.beforeReadingAll(true);
-    // In a group: it takes out what was found.
+    // An empty commit removes the damaged blocks that the check has fenced.
     await this.#submitRows([NO_ROW]);
     const { openings } = this.#database;
     await this.#database.flush();
@@ -237,7 +237,7 @@ class ClassicLevelStore extends Readings implements Store {
     if (tables === undefined) throw new StoreUnavailableError('the list of tables cannot be read');
     await this.#submitRows(touch(tables));
     await this.#database.compact(slicesOf(tables));
-    // A write shows whether all went well, unless the database was opened again in between.
+    // LevelDB reports a failed compaction only by refusing the next write. A reopen in between would hide that.
     await this.#submitRows([NO_ROW]);
     if (this.#database.openings !== openings) throw new StoreUnavailableError('the store was opened again');
     this.#checks.purged();
@@ -287,10 +287,9 @@ class ClassicLevelStore extends Readings implements Store {
     await this.#checks.stop();
     await this.#groups.idle();
     noteTold(this.#asides);
-    // Dots of a refused commit or a lost record may live on elsewhere: the next opening must not
-    // go on from them.
+    // Do not mark the close as clean after a refused commit or a lost record: their dots may exist on other members.
     if (!this.#gate.hasRefused && this.#database.corrupt === 0) {
-      // A disk that refuses takes this from the next opening, and nothing else.
+      // If this write fails, the next open merely sees an unclean close.
       await closeIdentity(this.#dir, this.#database, this.#saved).catch(() => undefined);
     }
     await this.#database.close();
@@ -305,7 +304,7 @@ class ClassicLevelStore extends Readings implements Store {
     void this.#countAnew();
   }
 
-  /** Slice by slice, until all is known or the store is closed. */
+  /** Runs recount slices until the counters are complete or the store closes. */
   async #countAnew(): Promise<void> {
     if (this.#isCountingAnew) return;
     this.#isCountingAnew = true;
@@ -338,9 +337,9 @@ class ClassicLevelStore extends Readings implements Store {
 
   async #write(group: readonly PreparedCommit[]): Promise<void> {
     if (this.#checks.hasFenced && this.#gate.reason === undefined) await this.#takeOut();
-    // Loading leaves is a read: it goes on while the disk refuses writes.
+    // Groups that only load leaves are reads, and continue while the disk refuses writes.
     if (group.some((commit) => commit.bytes > 0)) await this.#gate.enter();
-    // A read that fails fails this group. Only a write that fails says that the disk refuses writes.
+    // A read error fails only this group. Only a write error makes the store read-only.
     const draft = await this.#former.form(group);
     try {
       await this.#former.write(draft);
@@ -350,7 +349,7 @@ class ClassicLevelStore extends Readings implements Store {
     }
   }
 
-  /** Takes out fenced tables between two groups: no write meets a closed database. Reads wait. */
+  /** Removes fenced blocks between two groups, so that no write meets a closed database. Reads wait meanwhile. */
   async #takeOut(): Promise<void> {
     try {
       await this.#database.reopen(() => this.#checks.hollowFenced());
@@ -361,7 +360,9 @@ class ClassicLevelStore extends Readings implements Store {
   }
 }
 
-/** Brings memory in line with what is on disk, and that with what was lost of it. While nothing else writes. */
+/**
+ * Invalidates stale rows exposed by lost blocks, then reloads the in-memory state. No other write may run meanwhile.
+ */
 async function reload(database: Database, former: Former, checks: TableChecks): Promise<void> {
   await refuseOlderStates(database, checks.lostRows);
   checks.olderStatesRefused();
@@ -378,7 +379,7 @@ function freeBytesOf(dir: string): number {
   }
 }
 
-/** Good for a damaged row alone: no hint is empty. */
+/** A mutation that deletes a hint only if it is damaged. No intact hint matches the empty object. */
 function hintGone(target: MemberId, id: KeyRef['id']): Mutation {
   return {
     kind: 'hint-done',

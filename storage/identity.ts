@@ -1,17 +1,15 @@
 /**
- * Who this store is.
+ * The identity of a store.
  *
- * A dot (actor, counter) names one write for ever: two writes under one dot, and one of them dies
- * with no trace. And a context says "all writes of this actor up to n", which is true only where
- * the actor's own disk holds each of them. Dots leave the machine before they are durable here,
- * and a disk can come back older than what was sent, or twice: killed before the sync, put back
- * from a backup, copied, cloned as a whole machine. Nothing that is written on a disk tells its
- * copy from itself, so nothing on the disk decides: every opening takes a new, random actor (the
- * epoch actors of Riak's vnodes, taken to their end). What it costs: one entry, in the contexts of
- * the keys that are coordinated here between this opening and the next.
+ * A dot (actor, counter) must name exactly one write forever; if two writes share a dot, one is silently lost. A
+ * context also claims "all writes of this actor up to n", which holds only if the actor's disk has all of them. But
+ * dots are sent before they are durable locally, and a disk can go back in time or be duplicated: by a crash before the
+ * sync, a restored backup, a copied folder or a cloned machine. No data on the disk can distinguish it from its copy,
+ * so every open takes a new random actor. This extends the epoch actors of Riak's vnodes. The cost is one more entry in
+ * the context of each key that this member coordinates until the next open.
  *
- * The marker file still tells the plain cases of a copied or restored folder, at once and without
- * the team: not for the dots, but because such a store may lack what it once had.
+ * The marker file still detects ordinary copies and restores immediately, without asking peers. Dots do not depend on
+ * it; it shows that the store may be missing data that it once had.
  */
 import { createHash, randomBytes } from 'node:crypto';
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -24,21 +22,21 @@ import type { TableChecks } from './tables/table-checks.ts';
 
 const IDENTITY_KEY = systemKey('identity');
 const ID_BYTES = 8;
-/** Followed by the number of an opening that could not write its identity. */
+/** The prefix of a file whose name records the number of an open that could not write its identity. */
 const BOOT_FILE = 'ringleaf-boot-';
 
 /** The identity row. */
 export interface SavedIdentity {
   readonly actor: string;
   readonly boots: number;
-  /** Every counter of the actor that was or may be minted is at most this. */
+  /** An upper bound on every counter that this actor has issued or may issue. */
   readonly leasedThrough: number;
-  /** Set by `close`, taken away at open. */
+  /** Set by `close` and cleared on open. */
   readonly clean: boolean;
   readonly marker: string | undefined;
-  /** The former marker, in case a crash came before the new one was in its place. */
+  /** The previous marker, which is still valid if a crash prevented the new one from being renamed into place. */
   readonly formerMarker?: string | undefined;
-  /** The latest opening, by `boots`, at which the folder turned out to have been copied or put back. */
+  /** The value of `boots` when the directory was last detected as copied or restored. */
   readonly restoredAt?: number;
 }
 
@@ -47,7 +45,7 @@ export interface Opening {
   readonly saved: SavedIdentity;
 }
 
-/** Takes a new actor. `saveOpening` must follow before anything is minted. */
+/** Chooses a new actor. Call `saveOpening` before issuing any dot. */
 export async function newOpening(
   dir: string,
   database: Database,
@@ -57,7 +55,7 @@ export async function newOpening(
   const isRestored = before === undefined ? await isDamaged(database) : isCopied(before, readMarker(dir));
   const boots =
     Math.max(before?.boots ?? 0, ...bootFiles(dir).map((name) => Number(name.slice(BOOT_FILE.length)) || 0)) + 1;
-  // The marker is right again from here on: what it told must not be forgotten with this opening.
+  // This open writes a new marker, so the detected restore must be recorded in the identity.
   const restoredAt = isRestored ? boots : (before?.restoredAt ?? 0);
   const bootNonce = randomBytes(ID_BYTES).toString('base64url');
   const saved: SavedIdentity = {
@@ -72,7 +70,7 @@ export async function newOpening(
   return { identity: { actor, nextCounter: 1, boots, bootNonce, restoredAt, hasLost, hasGaps, warnings }, saved };
 }
 
-/** Makes the actor and "open, not closed cleanly" durable. */
+/** Durably records the actor and that the store is open. */
 export async function saveOpening(
   dir: string,
   database: Database,
@@ -83,12 +81,15 @@ export async function saveOpening(
   return marked;
 }
 
-/** Records the number of an opening on a full disk, in the name of an empty file. Peers take a repeated number for a restored backup. */
+/**
+ * Records the number of an open on a full disk, in the name of an empty file. Peers would treat a repeated number as a
+ * restored backup.
+ */
 export function noteBoot(dir: string, { identity }: Opening): void {
   try {
     writeFileSync(join(dir, `${BOOT_FILE}${identity.boots}`), '', { mode: 0o600 });
   } catch {
-    // The next opening then compares everything with its peers, which is safe.
+    // If this fails too, the next open compares everything with its peers, which is safe.
   }
 }
 
@@ -96,7 +97,7 @@ function bootFiles(dir: string): readonly string[] {
   return readdirSync(dir).filter((name) => name.startsWith(BOOT_FILE));
 }
 
-/** The last word of an opening: it was closed, and this is the folder that it was closed in. */
+/** Records a clean close, together with a new marker for this directory. */
 export async function closeIdentity(dir: string, database: Database, saved: SavedIdentity): Promise<void> {
   await remember(dir, database, { ...saved, clean: true }, `${saved.actor} closed`);
 }
@@ -118,7 +119,7 @@ export function identityOperation(saved: SavedIdentity): Operation {
   return putOperation(IDENTITY_KEY, Buffer.from(JSON.stringify(saved)));
 }
 
-/** Virtual machines that were cloned while they ran may draw the same random bytes: time differs. */
+/** Mixes in the time, because virtual machines cloned while running may generate the same random bytes. */
 function newActor(): string {
   const moment = `${process.pid} ${Date.now()} ${process.hrtime.bigint()}`;
   return createHash('sha256')
@@ -134,13 +135,13 @@ function readIdentity(database: Database): SavedIdentity | undefined {
   return payload === undefined ? undefined : (JSON.parse(payload.toString()) as SavedIdentity);
 }
 
-/** Records without an identity: its row was lost to damage. */
+/** Called when the identity row is missing. If the store has records, damage must have destroyed that row. */
 async function isDamaged(database: Database): Promise<boolean> {
   const rows = await database.first(familyRange('o'), () => true);
   return rows !== undefined || database.corrupt > 0;
 }
 
-/** Is this another folder than the one that was open last, or an older state of it? */
+/** Whether this directory is a copy, or an older state, of the one that was last open. */
 function isCopied(before: SavedIdentity, marker: string | undefined): boolean {
   return marker === undefined || (before.marker !== marker && before.formerMarker !== marker);
 }

@@ -1,4 +1,4 @@
-/** The only door of the storage room. */
+/** The public API of `storage/`. */
 export { openStore, type StoreOptions } from './classic-level-store.ts';
 export { NOTE_FILE } from './recovery/archive.ts';
 export { readAt, readTable, type ReadAt } from './tables/read-table.ts';

@@ -1,16 +1,15 @@
 /**
- * A small file beside the tables that tells this folder from a copy of it, and from an older state
- * of itself. It is made anew at each opening and each close, and the database remembers the inodes and
- * birth times of it and of its folder, and the random text in it:
- *   - a copied or cloned folder has another inode or birth time, if only of the folder itself;
- *   - a backup that is put back in place, with the file, writes its old text into the present file,
- *     and its old database expects the file of then;
- *   - a backup that leaves the file alone brings an older database, which expects an older text.
+ * A marker file that distinguishes the store's directory from a copy or an older state of itself. It is recreated on
+ * each open and close. The database stores the file's random text, and the inodes and birth times of the file and the
+ * directory:
+ * - A copied or cloned directory has a different inode or birth time.
+ * - A backup restored in place writes its old text into the current file, while its old database expects the old file.
+ * - A backup restored without the file brings an older database, which expects an older text.
  *
- * Nothing here changes with modes, owners, links or other attributes: backup tools, virus scanners and
- * `chmod -R` touch every file of a folder, and that makes no copy of it.
+ * Modes, owners and link counts are deliberately ignored, because backup tools, virus scanners and `chmod -R` change
+ * them without making a copy.
  *
- *     next file made, on disk ── database remembers it, and the one before ── next takes the place
+ *     write and sync the next file ── save both markers in the database ── rename the next file into place
  */
 import { closeSync, fsyncSync, openSync, readFileSync, renameSync, statSync, writeSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -18,12 +17,12 @@ import { dirname, join } from 'node:path';
 const FILE = 'ringleaf-store';
 const NEXT = 'ringleaf-store.next';
 
-/** Reads as one string, to be compared as a whole. `undefined` when there is no marker. */
+/** Returns the marker as one opaque string, or `undefined` if there is no marker file. */
 export function readMarker(dir: string): string | undefined {
   return markerOf(join(dir, FILE));
 }
 
-/** Makes the next file, durably, and answers what `readMarker` will say once it is placed. */
+/** Durably writes the next marker file. Returns the value that `readMarker` will return after `placeMarker`. */
 export function prepareMarker(dir: string, text: string): string | undefined {
   const path = join(dir, NEXT);
   const file = openSync(path, 'w', 0o600);
@@ -36,7 +35,7 @@ export function prepareMarker(dir: string, text: string): string | undefined {
   return markerOf(path);
 }
 
-/** To be called when the database knows both: whichever of them is there after a crash is right. */
+/** Call this after the database has saved both markers, so that either file is valid after a crash. */
 export function placeMarker(dir: string): void {
   renameSync(join(dir, NEXT), join(dir, FILE));
 }

@@ -1,6 +1,6 @@
 /**
- * Opens LevelDB, and decides what a failure to open means: in use, damaged, or the machine's own
- * trouble (full disk, no file handles, no permission), which must never cost a folder its place.
+ * Opens LevelDB and classifies a failure: locked, damaged, or an environment error such as a full disk or missing
+ * permissions. Only damage may cause the directory to be archived.
  */
 import { existsSync, mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,22 +14,22 @@ import type { TableChecks } from './tables/table-checks.ts';
 
 export interface Opened {
   readonly level: Level;
-  /** Damaged stores that people are still to be told of. */
+  /** Archived stores that have not been reported to the user yet. */
   readonly asides: readonly string[];
-  /** One for each. */
+  /** One warning for each archived store. */
   readonly warnings: readonly string[];
 }
 
 /**
- * Opens `dir`. A damaged folder is moved aside as `<dir>.damaged-<n>`; a store with all rows that can be read of it,
- * or an empty one, takes its place.
- * @throws StoreLockedError, or LevelDB's error when the folder is not to blame.
+ * Opens `dir`. A damaged directory is renamed to `<dir>.damaged-<n>` and replaced by a store with all of its readable
+ * rows, or by an empty store.
+ * @throws StoreLockedError, or LevelDB's error if the directory is not damaged.
  */
 export async function openOrSetAside(dir: string, create: LevelFactory, checks: TableChecks): Promise<Opened> {
   await refuseInUse(dir);
   await finishMending(dir, create);
   await checks.beforeOpening();
-  // LevelDB would create a new, empty database where only CURRENT is missing.
+  // If only CURRENT is missing, LevelDB would silently create an empty database.
   if (hasDataWithoutCurrent(dir)) return openAnew(dir, create, checks, 'its CURRENT file is missing');
   const level = create(dir);
   try {
@@ -50,7 +50,7 @@ async function openAnew(dir: string, create: LevelFactory, checks: TableChecks, 
   return opened(dir, level, { aside, why });
 }
 
-/** For an empty store. */
+/** Archives the directory and creates an empty one in its place. */
 function makeRoom(dir: string): string {
   const aside = setAside(dir);
   mkdirSync(dir, { mode: 0o700 });
@@ -73,13 +73,16 @@ function inWords(aside: string, why: string): string {
   return `made a damaged store anew from its own files, with ${records} record${records === 1 ? '' : 's'}; the files as they were: ${aside}${why}`;
 }
 
-/** LevelDB's texts are in the language of the system, so a failed read is looked into by the codes of another one. */
+/**
+ * LevelDB's error messages are localized, so an I/O error is classified by reading the manifest and checking Node's
+ * error code.
+ */
 function isDamage(dir: string, code: string): boolean {
   if (code === 'LEVEL_CORRUPTION') return true;
   return code === 'LEVEL_IO_ERROR' && !hasManifest(dir);
 }
 
-/** False when it is missing or the disk cannot read it; any other trouble is the machine's. */
+/** Returns false only if the manifest is missing or physically unreadable. Other errors are not damage. */
 function hasManifest(dir: string): boolean {
   try {
     readFileSync(join(dir, readFileSync(join(dir, 'CURRENT'), 'utf8').trimEnd()));

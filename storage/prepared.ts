@@ -1,6 +1,6 @@
 /**
- * The part of a commit that needs no knowledge of the database: keys and sealed values. It is made
- * when the commit arrives, while the group before it is being synced.
+ * Computes the keys and sealed values of a commit, which do not depend on the database. This work overlaps with the
+ * sync of the previous group.
  */
 import { laneOfBucket, type Mutation } from '../p2p/ports.ts';
 import type { KeyRef, PartitionId } from '../p2p/types.ts';
@@ -14,12 +14,12 @@ import { mayHaveParts, wholeObject } from './rows/object-rows.ts';
 
 type Of<Kind extends Mutation['kind']> = Extract<Mutation, { readonly kind: Kind }>;
 
-/** One mutation with its operations. `row` is always written; the rest is decided while forming. */
+/** A mutation with its precomputed operations. `row` is always written; `BatchBuilder` decides on the others. */
 export type PreparedMutation =
   | {
       readonly kind: 'object';
       readonly from: Of<'object'>;
-      /** `undefined`: it may have parts, and which of them are written depends on what is there. */
+      /** `undefined` if the object may be chunked, because the chunks to write depend on the stored ones. */
       readonly object: Operation | undefined;
       readonly row: Operation;
       readonly conflict: Operation;
@@ -33,14 +33,14 @@ export type PreparedMutation =
       readonly note: Operation;
     }
   | { readonly kind: 'recount'; readonly partition: PartitionId; readonly leaf: number; readonly replaced?: KeyRef }
-  /** `row` is `undefined` where it may have parts, as for an object. */
+  /** `row` is `undefined` if the hint may be chunked. */
   | { readonly kind: 'hint'; readonly from: Of<'hint'>; readonly row: Operation | undefined }
   | { readonly kind: 'hint-done'; readonly from: Of<'hint-done'>; readonly row: Operation }
-  /** Its operations depend on the versions that are kept already. */
+  /** The operations depend on the versions already stored. */
   | { readonly kind: 'history'; readonly from: Of<'history'> }
   | { readonly kind: 'system'; readonly row: Operation }
   | { readonly kind: 'load'; readonly partition: PartitionId }
-  /** A slice of a count that is under way: `uncounted.ts`. */
+  /** One slice of a running recount; see `recount.ts`. */
   | { readonly kind: 'count' };
 
 export interface PreparedCommit extends Commit {
@@ -57,7 +57,7 @@ export function prepare(batch: readonly Mutation[]): PreparedCommit {
   return { mutations, bytes, rank: rankOf(batch) };
 }
 
-/** What is not of a key may say something about all writes before it: it keeps its place. */
+/** A mutation that is not tied to a key may refer to all earlier writes, so its commit keeps its order. */
 function rankOf(batch: readonly Mutation[]): Commit['rank'] {
   let rank: Commit['rank'] = 'other';
   for (const mutation of batch) {
@@ -136,7 +136,7 @@ function mustBeLeafDelta(delta: Uint8Array): void {
   if (delta.length !== LEAF_BYTES) throw new RangeError(`a leaf delta of ${delta.length} bytes`);
 }
 
-/** Never 0 for what is written. */
+/** Returns 0 only for mutations that write nothing. */
 function preparedBytes(prepared: PreparedMutation): number {
   switch (prepared.kind) {
     case 'object':
@@ -147,7 +147,7 @@ function preparedBytes(prepared: PreparedMutation): number {
       return prepared.from.object.length + prepared.from.ref.id.length;
     case 'drop':
       return operationBytes(prepared.row);
-    // A leaf that is made anew is written, however little the batch says of it.
+    // A recount may rewrite the leaf, so it counts as a write.
     case 'recount':
       return LEAF_BYTES;
     case 'load':

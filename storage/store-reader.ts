@@ -1,4 +1,4 @@
-/** The reading half of the port: ranges of the keyspace, decoded. Nothing here writes. */
+/** The read-only methods of the `Store` port. */
 import type {
   ConflictsQuery,
   DeletionNote,
@@ -19,7 +19,7 @@ import { findLargeObject, findObject, objectIn } from './rows/object-rows.ts';
 import { decodeMarks, decodeNotedAt, decodeSummary, hintRef, plain } from './rows/records.ts';
 
 const CHUNK_ROWS = 256;
-/** Damaged rows told of at once. */
+/** The maximum number of damaged hints reported by one call. */
 const DAMAGED_MAX = 1_000;
 
 type ListQuery = Parameters<Store['list']>[0];
@@ -38,7 +38,8 @@ export class Readings {
       laneOfBucket(ref.bucket) === 'bulk'
         ? await findLargeObject(this.#database, key)
         : findObject(this.#database, key);
-    // A block that was taken out leaves no trace of a record but its index row. One that was written between the two looks is there now.
+    // An index row without a record means that the record's block was removed. Read again first, in case the key was
+    // written between the two reads.
     if (found === undefined && this.#database.get(keyspace.indexKey(ref.id)) !== undefined)
       found = findObject(this.#database, key) ?? this.#database.noteDamaged(key);
     if (found === 'damaged')
@@ -90,7 +91,7 @@ export class Readings {
     });
   }
 
-  /** `damaged`: what follows the target in the keys of rows that were passed over, or of the first of them. */
+  /** `damaged` lists the ids of skipped hint rows, up to `DAMAGED_MAX`. */
   protected async hintsOf({
     target,
     afterId,
@@ -124,7 +125,7 @@ export class Readings {
     let bytes = 0;
     for (const { slot, keptAt, dot } of (row === undefined ? [] : decodeMarks(row)).toReversed()) {
       if (except.some(({ actor, counter }) => actor === dot.actor && counter === dot.counter)) continue;
-      // A damaged version is counted and left out; it hides no other.
+      // A damaged version is counted and skipped, so that the other versions stay readable.
       const version = this.#database.get(keyspace.versionKey(ref.id, slot));
       if (version === undefined) continue;
       bytes += version.length;

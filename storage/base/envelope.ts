@@ -1,9 +1,9 @@
 /**
- * The checksum around every value in the database: [crc32:4][payload].
+ * Wraps every database value in a checksum: [crc32:4][payload].
  *
- * LevelDB as classic-level opens it does not verify its own checksums on reads, and a flipped byte
- * in a table comes back as a wrong value with no error. The checksum covers the database key too,
- * so a value that ended up under another key, or a key that was damaged, fails as well.
+ * classic-level opens LevelDB without checksum verification, so a flipped byte in a table would be returned as a wrong
+ * value without an error. The checksum also covers the database key, which detects a damaged key or a value stored
+ * under the wrong key.
  */
 import { crc32 } from 'node:zlib';
 
@@ -22,14 +22,14 @@ export function seal(key: Buffer, ...parts: readonly Uint8Array[]): Buffer {
   return sealed;
 }
 
-/** The payload (a view), or `undefined` when the checksum does not hold. */
+/** Returns a view of the payload, or `undefined` if the checksum does not match. */
 export function unseal(key: Buffer, sealed: Buffer): Buffer | undefined {
   if (sealed.length < CRC_BYTES) return undefined;
   const payload = sealed.subarray(CRC_BYTES);
   return crc32(payload, crc32(key)) === sealed.readUInt32BE(0) ? payload : undefined;
 }
 
-/** The row as it is, under a checksum that does not hold: from now on it is damaged. */
+/** Seals the payload with an inverted checksum, so that every reader treats the row as damaged. */
 export function refusedRow(key: Buffer, payload: Buffer): Buffer {
   const sealed = seal(key, payload);
   for (let at = 0; at < CRC_BYTES; at += 1) sealed[at] = (sealed[at] ?? 0) ^ 0xff;

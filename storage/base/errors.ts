@@ -1,21 +1,21 @@
-/** Errors of a store as a whole. Refused writes are `StoreReadOnlyError` of the port. */
+/** Errors that concern the whole store. A refused write throws the port's `StoreReadOnlyError` instead. */
 
 /** Another process has this store open. */
 export class StoreLockedError extends Error {
   readonly code = 'STORE_LOCKED';
 }
 
-/** A newer version of this program wrote the store: reading it with this one could lose data. */
+/** The store was written by a newer release. Opening it with this one could lose data. */
 export class StoreSchemaError extends Error {
   readonly code = 'STORE_SCHEMA_NEWER';
 }
 
-/** The store was closed, or could not be opened again after the disk failed. Retry later. */
+/** The store is closed, or could not be reopened after a disk failure. Retry later. */
 export class StoreUnavailableError extends Error {
   readonly code = 'STORE_UNAVAILABLE';
 }
 
-/** The code and text of whatever was thrown; a `cause` knows more than its wrapper. */
+/** Returns the code and message of a thrown value, taken from its innermost `cause`. */
 export function describeError(error: unknown): { readonly code: string; readonly message: string } {
   if (!(error instanceof Error)) return { code: '', message: String(error) };
   if (error.cause instanceof Error) return describeError(error.cause);

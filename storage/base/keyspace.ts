@@ -1,27 +1,26 @@
 /**
- * Where everything is, in one ordered space of byte strings.
+ * The layout of the database keys. The first byte names the row family.
  *
- *   o partition:2 leaf:1 position:16 bucket \0 key      an object, with its clock hash
- *   p database key \0 part:1                            a part of the object under that key (`parted-objects.ts`)
- *   i bucket \0 key                                     its index row (a summary, never a value)
- *   c bucket \0 key                                     the same row again while siblings conflict
- *   h target \0 bucket \0 key                           an object kept for a member that is away
- *   w bucket \0 key                                     which earlier versions there are, oldest first
- *   v bucket \0 key \0 slot:2                           one of them; slots are used again
- *   d bucket \0 key                                     a note that only deletions are left of it
+ *   o partition:2 leaf:1 position:16 bucket \0 key      an object and its clock hash
+ *   p database key \0 chunk:1                           a chunk of that key's object (`chunked-objects.ts`)
+ *   i bucket \0 key                                     the index row: a summary without the value
+ *   c bucket \0 key                                     a copy of the index row while the key has siblings
+ *   h target \0 bucket \0 key                           a hint for an offline member
+ *   w bucket \0 key                                     the list of earlier versions, oldest first
+ *   v bucket \0 key \0 slot:2                           one earlier version; slots are reused
+ *   d bucket \0 key                                     marks a key that has only tombstones
  *   l partition:2 bucket \0 leaf:1                      a Merkle leaf of a bucket
- *   m name                                              a named fact of the core
- *   s name                                              what the store knows of itself
+ *   m name                                              metadata of the engine
+ *   s name                                              metadata of the store
  *
- * LevelDB compares bytes, and UTF-8 keeps the order of code points, so a bucket, a prefix, a
- * partition and a leaf are each one range. Names and keys hold no control characters (validated
- * where they enter), so `\0` ends them: no bucket's rows fall into the range of another whose name
- * it begins with. Numbers are big endian, so their bytes sort as they do.
+ * LevelDB sorts by bytes and UTF-8 preserves code point order, so each bucket, prefix, partition and leaf is one
+ * contiguous range. Names and keys cannot contain control characters, so `\0` terminates them and the ranges of two
+ * buckets never overlap. Numbers are big-endian so that they sort numerically.
  */
 import type { LeafSpan } from '../../p2p/ports.ts';
 import type { BucketName, KeyRef, MemberId, PartitionId } from '../../p2p/types.ts';
 
-/** Keys from `gte`, up to but without `lt`. */
+/** A half-open range of keys. */
 export interface KeyRange {
   readonly gte: Buffer;
   readonly lt: Buffer;
@@ -63,7 +62,7 @@ export function leafRowKey(partition: PartitionId, bucket: BucketName, leaf: num
   return Buffer.concat([numbered('l', partition), Buffer.from(`${bucket}\0`), Buffer.of(leaf)]);
 }
 
-/** The bucket and leaf of a row in `leafRowsRange`. */
+/** Parses a key from `leafRowsRange`. */
 export function parseLeafRowKey(key: Buffer): { readonly bucket: BucketName; readonly leaf: number } | undefined {
   const end = key.length - 2;
   if (end < LEAF_ROW_HEADER_BYTES || key[end] !== 0) return undefined;
@@ -78,7 +77,7 @@ export const indexKey = (id: string): Buffer => Buffer.from(`i${id}`);
 export const deletionKey = (id: string): Buffer => Buffer.from(`d${id}`);
 export const conflictKey = (id: string): Buffer => Buffer.from(`c${id}`);
 
-/** Rows of a bucket whose key begins with `prefix`; `family` is the index or the conflicts. */
+/** The index rows (`i`) or conflict rows (`c`) of a bucket whose keys start with `prefix`. */
 export function rowsRange(family: 'i' | 'c', bucket: string, prefix: string): KeyRange {
   return prefixRange(Buffer.from(`${family}${bucket}\0${prefix}`));
 }
@@ -87,14 +86,14 @@ export function familyRange(family: 'i' | 'c' | 'd' | 'o' | 'p' | 'h' | 'w' | 'l
   return prefixRange(Buffer.from(family));
 }
 
-/** May there be objects between two keys, or parts of such, whomever they are kept for? */
+/** Whether an inclusive key range can contain objects, hints or their chunks. */
 export function mayHaveObjects({ from, to }: { readonly from: Buffer; readonly to: Buffer }): boolean {
   return (['h', 'o', 'p'] as const)
     .map(familyRange)
     .some(({ gte, lt }) => from.compare(lt) < 0 && to.compare(gte) >= 0);
 }
 
-/** Reads the key of an index row, a conflict row, a note of a deletion or a row that names earlier versions. */
+/** Parses a key of the families `i`, `c`, `d` and `w`. */
 export function parseRowKey(key: Buffer): { readonly bucket: string; readonly key: string } | undefined {
   return splitId(key.toString('utf8', 1));
 }
@@ -107,7 +106,7 @@ export function hintsRange(target: MemberId): KeyRange {
   return prefixRange(Buffer.from(`h${target}\0`));
 }
 
-/** The member that a hint is for. */
+/** Returns the target member of a hint's key. */
 export function targetOf(key: Buffer): MemberId {
   const end = key.indexOf(0);
   return key.toString('utf8', 1, end < 0 ? key.length : end);
@@ -132,7 +131,7 @@ export function parsePartKey(key: Buffer): { readonly owner: Buffer; readonly pa
   return { owner: key.subarray(1, -2), part: key.at(-1) ?? 0 };
 }
 
-/** Parts of the objects in a leaf. */
+/** The chunks of all objects in a leaf. */
 export function partsRange(partition: PartitionId, leaf: number): KeyRange {
   return prefixRange(Buffer.concat([Buffer.from('p'), numbered('o', partition, leaf)]));
 }
@@ -144,14 +143,14 @@ export const metaKey = (name: string): Buffer => Buffer.from(`m${name}`);
 export const metaRange = (prefix: string): KeyRange => prefixRange(Buffer.from(`m${prefix}`));
 export const systemKey = (name: string): Buffer => Buffer.from(`s${name}`);
 
-/** The least key above `key`. */
+/** The smallest key greater than `key`. */
 export function justAfter(key: Buffer): Buffer {
   return Buffer.concat([key, Buffer.alloc(1)]);
 }
 
 /**
- * All keys that begin with `prefix`. The end is the prefix with its last byte raised; 0xff bytes
- * cannot be raised, so they are cut off first. The family letter never is 0xff.
+ * The range of all keys that start with `prefix`. The upper bound is the prefix with its last byte incremented, after
+ * dropping trailing 0xff bytes. The family letter is never 0xff.
  */
 export function prefixRange(prefix: Buffer): KeyRange {
   let length = prefix.length;
@@ -161,7 +160,7 @@ export function prefixRange(prefix: Buffer): KeyRange {
   return { gte: prefix, lt: end };
 }
 
-/** Keys of a partition, or of a leaf of it, begin with this. */
+/** The key prefix of a partition, or of one of its leaves. */
 export function numbered(family: 'o' | 'l', partition: PartitionId, leaf?: number): Buffer {
   const key = Buffer.allocUnsafe(leaf === undefined ? 3 : 4);
   key.write(family);

@@ -1,15 +1,14 @@
 /**
- * Whether another process has a store, found out with nothing of the store read or written: LevelDB
- * keeps a lock while it is open, and one that is asked to fail where a database exists, or does not,
- * takes this lock, fails, and lets go of it.
+ * Detects whether another process has the store open, without reading or writing its data. An open with options that
+ * must fail still takes LevelDB's lock first, and releases it afterwards.
  */
 import { existsSync } from 'node:fs';
 import { ClassicLevel } from 'classic-level';
 import { StoreLockedError, describeError } from './errors.ts';
 
 /**
- * Not to be called by who has it open: on POSIX systems that would give the lock away.
- * @throws StoreLockedError, or the machine's own trouble
+ * Do not call this in the process that has the store open: on POSIX systems it would release that lock.
+ * @throws StoreLockedError, or an I/O error.
  */
 export async function refuseInUse(dir: string): Promise<void> {
   if (!existsSync(dir)) return;
@@ -20,7 +19,7 @@ export async function refuseInUse(dir: string): Promise<void> {
   }
 }
 
-/** Turns a failure to open into its own error if the store is in use. */
+/** Converts LevelDB's lock error to `StoreLockedError` and returns other errors unchanged. */
 export function lockedOr(error: unknown, dir: string): unknown {
   if (describeError(error).code !== 'LEVEL_LOCKED') return error;
   return new StoreLockedError(`another process uses the store in ${dir}`, { cause: error });

@@ -1,6 +1,6 @@
 /**
- * LevelDB with the envelopes on: what leaves here has a checksum that holds. Bad records are
- * counted, once each, and told of as damaged or left out; an error of the machine is thrown. Reads wait while the database is being opened again.
+ * LevelDB with checksummed values. Every payload returned from here is verified. Damaged rows are counted once each,
+ * and are reported as `damaged` or skipped; I/O errors are thrown. Reads wait while the database is being reopened.
  */
 import { StoreUnavailableError, describeError } from '../base/errors.ts';
 import { seal, unseal } from '../base/envelope.ts';
@@ -11,13 +11,13 @@ import type { Level, LevelFactory } from './level.ts';
 import { Snapshots } from './snapshots.ts';
 import { FileReader } from '../tables/file-reader.ts';
 
-/** One change of the database; `value` is sealed, `undefined` deletes. */
+/** One change to the database. `value` is a sealed payload, or `undefined` for a deletion. */
 export interface Operation {
   readonly key: Buffer;
   readonly value: Buffer | undefined;
 }
 
-/** The payload of a row; `undefined`: there is none. */
+/** Looks up the payload of a row. Returns `undefined` if the row does not exist. */
 export type FindRow = (key: Buffer) => Buffer | 'damaged' | undefined;
 
 export const putOperation = (key: Buffer, ...parts: readonly Uint8Array[]): Operation => ({
@@ -26,25 +26,25 @@ export const putOperation = (key: Buffer, ...parts: readonly Uint8Array[]): Oper
 });
 export const deleteOperation = (key: Buffer): Operation => ({ key, value: undefined });
 
-/** The rest of a walk. */
+/** The unvisited remainder of a walk. */
 interface Part {
   readonly range: KeyRange;
   readonly chunkRows: number;
 }
 
 const CHUNK_ROWS = 256;
-/** Rows that are read in one step, up to the one that passes it: a write may wait for that long. */
+/** The approximate size of one iterator read. A write may have to wait for one such read. */
 const CHUNK_BYTES = 64 * 1024;
 const LOWEST = Buffer.of(0);
 const HIGHEST = Buffer.of(0xff);
-/** Beyond this many the count stands still rather than let memory grow. */
+/** Bounds memory. Damaged rows beyond this number are not counted. */
 const CORRUPT_KEYS_MAX = 100_000;
 
 export class Database {
   readonly #dir: string;
   readonly #create: LevelFactory;
   readonly #flushDrive: FlushDrive | undefined;
-  /** Rows found damaged, and not written since: so that each counts once, and for nothing else. */
+  /** Rows found damaged and not rewritten since. The set only prevents counting a row twice. */
   readonly #corruptKeys = new Set<string>();
   readonly #snapshots = new Snapshots();
   #corrupt = 0;
@@ -60,7 +60,7 @@ export class Database {
     this.#flushDrive = flushDrive;
   }
 
-  /** Rows found damaged since opening, each once, those written anew since included. */
+  /** The number of distinct rows found damaged since the open, including those rewritten since. */
   get corrupt(): number {
     return this.#corrupt;
   }
@@ -74,10 +74,7 @@ export class Database {
     if (this.#level.status !== 'open') throw new StoreUnavailableError('the store is not open');
   }
 
-  /**
-   * Synchronous on purpose: a get from memory or the page cache takes 3 to 7 µs here, a quarter of
-   * what the way through the thread pool costs.
-   */
+  /** Synchronous on purpose: a cached read takes 3 to 7 µs, a quarter of the cost of using the thread pool. */
   find(key: Buffer): Buffer | 'damaged' | undefined {
     let sealed: Buffer | undefined;
     try {
@@ -89,7 +86,10 @@ export class Database {
     return sealed === undefined ? undefined : (this.#unseal(key, sealed) ?? 'damaged');
   }
 
-  /** The same on a thread: for large rows that may have to come from the disk. One at a time, so that writes find a thread too. */
+  /**
+   * Like `find`, but on the thread pool, for large rows that may not be cached. Runs one at a time to leave threads for
+   * writes.
+   */
   async findLarge(key: Buffer): Promise<Buffer | 'damaged' | undefined> {
     const found = this.#lastLarge.then(() => this.#findOnThread(key));
     this.#lastLarge = found.then(
@@ -99,7 +99,7 @@ export class Database {
     return found;
   }
 
-  /** Size of the stored row, good or damaged, with its checksum; 0 where not even that can be read. */
+  /** The size of the stored row including its checksum, even if it is damaged. Returns 0 if the row is unreadable. */
   sizeOf(key: Buffer): number | undefined {
     try {
       return this.#level.getSync(key)?.length;
@@ -109,21 +109,21 @@ export class Database {
     }
   }
 
-  /** Good rows that do not fit together. */
+  /** Counts a row as damaged because it is inconsistent with other rows, although its checksum matches. */
   noteDamaged(key: Buffer): 'damaged' {
     this.#countCorrupt(key);
     return 'damaged';
   }
 
-  /** A good row: for those who go on without a damaged one as if there were none. */
+  /** Like `find`, but treats a damaged row as missing. */
   get(key: Buffer): Buffer | undefined {
     const found = this.find(key);
     return found === 'damaged' ? undefined : found;
   }
 
   /**
-   * Up to `limit` decoded rows of a range. `decode` may pass a row over by answering `undefined`;
-   * such rows and bad ones do not use up the limit.
+   * Returns up to `limit` decoded rows of a range. Damaged rows, and rows for which `decode` returns `undefined`, do
+   * not count toward the limit.
    */
   async collect<Row>(
     range: KeyRange,
@@ -141,10 +141,11 @@ export class Database {
   }
 
   /**
-   * Every row of a range, damaged ones without their payload, as long as `visit` answers true. A
-   * block that LevelDB itself cannot read takes its own rows out and no others: the error comes with
-   * the last rows before the end, so those are asked for again one by one. A write that waits for the
-   * iterator's end (`snapshots.ts`) and a reopening cut a walk off; it then goes on behind the last row.
+   * Calls `visit` for each row of a range until it returns false. Damaged rows are visited without a payload.
+   *
+   * An unreadable block hides only its own rows. LevelDB reports the error together with the last chunk of the range,
+   * so that chunk is read again row by row. A waiting write (`snapshots.ts`) or a reopen interrupts the iterator, and
+   * the walk resumes after the last visited row.
    */
   async walk(
     range: KeyRange,
@@ -155,7 +156,7 @@ export class Database {
     while (part !== undefined) part = await this.#walkPart(part, visit);
   }
 
-  /** With one iterator. @returns what is left */
+  /** Walks as far as one iterator can, and returns the remainder. */
   async #walkPart(
     { range, chunkRows }: Part,
     visit: (key: Buffer, payload: Buffer | undefined) => boolean,
@@ -192,12 +193,12 @@ export class Database {
     }
   }
 
-  /** The first good row of a range: one seek. */
+  /** Returns the first intact row of a range, with one seek. */
   async first<Row>(range: KeyRange, decode: (key: Buffer, payload: Buffer) => Row): Promise<Row | undefined> {
     return (await this.collect(range, 1, decode))[0];
   }
 
-  /** The first key of a range, whatever is under it: one seek. */
+  /** Returns the first key of a range, even if its row is damaged, with one seek. */
   async nextKey(range: KeyRange): Promise<Buffer | undefined> {
     let found: Buffer | undefined;
     await this.walk(range, 1, (key) => {
@@ -207,7 +208,7 @@ export class Database {
     return found;
   }
 
-  /** Atomic, and on disk when it resolves. */
+  /** Writes atomically. The operations are durable when the promise resolves. */
   async write(operations: readonly Operation[]): Promise<void> {
     await this.#snapshots.write(async () => {
       await this.ready();
@@ -222,21 +223,23 @@ export class Database {
     if (this.#corruptKeys.size > 0) for (const { key } of operations) this.#corruptKeys.delete(key.toString('latin1'));
   }
 
-  /** LevelDB keeps refusing writes after a failed one until it is closed and opened; between these comes `whileClosed`. */
+  /**
+   * Closes and reopens LevelDB, which otherwise refuses all writes after one has failed. `whileClosed` runs in between.
+   */
   async reopen(whileClosed: () => Promise<void>): Promise<void> {
     this.#reopening ??= this.#openAgain(whileClosed).finally(() => (this.#reopening = undefined));
     await this.#reopening;
   }
 
-  /** All that was written is in tables. */
+  /** Moves all writes from the log into tables. */
   async flush(): Promise<void> {
     await this.compactRange(LOWEST, LOWEST);
   }
 
   /**
-   * Compacts all tables, up to each of these keys in turn. LevelDB says nothing of one that fails: it
-   * refuses the next write.
-   * @throws StoreUnavailableError when the database was closed or opened again meanwhile
+   * Compacts all tables, in slices that end at the given keys. LevelDB reports a failed compaction only by refusing the
+   * next write.
+   * @throws StoreUnavailableError if the database was closed or reopened meanwhile.
    */
   async compact(ends: readonly Buffer[]): Promise<void> {
     await this.ready();
@@ -250,7 +253,7 @@ export class Database {
     }
   }
 
-  /** All states of the rows in a range, the ends included, come together. */
+  /** Compacts an inclusive range, leaving only the newest entry of each row. */
   async compactRange(from: Buffer, end: Buffer): Promise<void> {
     await this.#snapshots.compact(async () => {
       await this.ready();

@@ -1,7 +1,7 @@
 /**
- * On macOS `fsync`, which LevelDB calls, hands data to the drive, and a power cut takes what its cache
- * holds. Node's `fsync` asks with `F_FULLFSYNC`, and the drive then writes its whole cache, whichever file
- * is named. So the newest log is enough, also where LevelDB has begun another one since the write.
+ * On macOS, LevelDB's `fsync` only passes data to the drive's cache, which a power cut erases. Node's `fsync` uses
+ * `F_FULLFSYNC`, which flushes the drive's whole cache regardless of the file. Syncing the newest log is therefore
+ * enough, even if LevelDB has started a new log since the write.
  */
 import { open, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { describeError } from '../base/errors.ts';
 
 export type FlushDrive = (dir: string) => Promise<void>;
 
-/** LevelDB may take a log away between the look into the folder and the opening, but hardly ever twice. */
+/** LevelDB may delete a log between `readdir` and `open`, but this rarely happens twice in a row. */
 const ATTEMPTS = 5;
 
 export const flushDrive: FlushDrive = async (dir) => {

@@ -1,25 +1,24 @@
 /**
- * Joins concurrent commits into one synced write.
+ * Combines concurrent commits into one synced write.
  *
  *   commit ─┐                       ┌─ resolve all
  *   commit ─┼─ waiting ─ one group ─ write(group) + fsync
- *   commit ─┘     ▲ the next ones wait here meanwhile
+ *   commit ─┘     ▲ later commits wait here meanwhile
  *
- * An fsync costs about a millisecond however much it carries, so commits a second grow with the
- * number in flight. Groups are written strictly one after another: what decides over a group reads
- * a database in which all earlier groups are complete.
+ * An fsync takes about a millisecond regardless of size, so throughput grows with concurrency. Groups are written
+ * strictly in sequence, so each group is built against a database that contains all earlier groups.
  *
- * Parts of files would fill each group, and a person's write would wait for megabytes before it and beside it.
- * So a group has few of them, and what people write passes the others:
+ * File parts could fill every group and delay an interactive write by megabytes. A group therefore takes only a few
+ * parts, and ordinary writes overtake the rest:
  *
  *     waiting   part part part part write write      next group   part part write write
  *
- * Nothing passes the parts before a commit that may speak of them. Whoever waits behind that waits for all of them
- * either way, and for one sync in place of several: so they go together.
+ * A commit of rank `other` may refer to earlier parts, so it never overtakes them. It has to wait for all of them
+ * anyway, so they share one group and one sync.
  */
 export interface Commit {
   readonly bytes: number;
-  /** `part` of a file; `write` of a person's key, which may pass parts; all others keep their place. */
+  /** A `write` of an ordinary key may overtake a file `part`. All `other` commits keep their order. */
   readonly rank: 'part' | 'write' | 'other';
 }
 
@@ -29,9 +28,9 @@ interface Waiting<Item> {
   readonly reject: (error: unknown) => void;
 }
 
-/** Above this a group is sent off, so that one giant batch does not hold up all. */
+/** Limits the size of a group, so that one huge batch does not delay every commit. */
 const GROUP_MAX_BYTES = 8 * 1024 * 1024;
-/** Parts of a group, up to the one that passes it: for so long a person's write waits, twice at most. */
+/** The approximate amount of file parts in one group. An ordinary write waits for at most two such groups. */
 const GROUP_PART_BYTES = 768 * 1024;
 
 export class GroupCommit<Item extends Commit> {
@@ -39,7 +38,7 @@ export class GroupCommit<Item extends Commit> {
   readonly #waiting: Waiting<Item>[] = [];
   #running: Promise<void> | undefined;
 
-  /** @param write makes a group durable; when it throws, every commit of the group fails with it. */
+  /** @param write Makes a group durable. If it throws, every commit in the group fails. */
   constructor(write: (group: readonly Item[]) => Promise<void>) {
     this.#write = write;
   }
@@ -51,13 +50,13 @@ export class GroupCommit<Item extends Commit> {
     });
   }
 
-  /** Resolves when nothing waits and nothing is being written. */
+  /** Resolves when no commit is queued or being written. */
   async idle(): Promise<void> {
     while (this.#running !== undefined) await this.#running;
   }
 
   async #run(): Promise<void> {
-    // At the end of the turn: what peers and clients have sent together joins the first group.
+    // Wait until the end of this event loop turn, so that commits that arrived together share the first group.
     await new Promise(setImmediate);
     while (this.#waiting.length > 0) await this.#writeGroup(this.#takeGroup());
     this.#running = undefined;

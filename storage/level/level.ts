@@ -5,13 +5,16 @@ export type Level = ClassicLevel<Buffer, Buffer>;
 export type LevelFactory = (dir: string) => Level;
 
 const MIB = 1024 * 1024;
-/** Two may be in memory; more means fewer compactions under load and a longer replay at start. */
+/**
+ * LevelDB keeps up to two write buffers in memory. A larger buffer means fewer compactions but a longer log replay at
+ * startup.
+ */
 export const WRITE_BUFFER_BYTES = 16 * MIB;
-/** Uncompressed blocks. A team's hot records fit; a desktop app must stay small beside others. */
+/** The cache of uncompressed blocks. It fits a team's active records while keeping the app small. */
 const CACHE_BYTES = 32 * MIB;
-/** Fewer, larger tables than the default 2 MiB: fewer files to hold open. */
+/** Larger than the default of 2 MiB, so that fewer files are open. */
 const TABLE_BYTES = 8 * MIB;
-/** A laptop allows 1024 handles: LevelDB's default of 1000 would leave nothing for sockets. */
+/** Laptops allow 1024 file descriptors, so LevelDB's default of 1000 would leave none for sockets. */
 const OPEN_FILES_MAX = 256;
 
 export const createLevel: LevelFactory = (dir) =>

@@ -1,26 +1,29 @@
 /**
- * What LevelDB still has of a row once it was overwritten or deleted: its earlier states, in older
- * tables, until a compaction meets them. Damage to the newer table shows them again. To be rid of them
- * all tables are compacted. LevelDB does not rewrite the deepest level, where one table may have several
- * states of a row, unless something comes down to it: so the end of a row that never was is written
- * into the range of each table first, and goes down to where it meets that.
+ * Removes the old entries of overwritten and deleted rows. LevelDB keeps them in older tables until a compaction
+ * reaches them, and damage to a newer table would expose them again.
+ *
+ * A purge compacts all tables. LevelDB rewrites a table of the deepest level only when something is compacted into it,
+ * so the purge first deletes a nonexistent key within the range of each table.
  */
 import { type Operation, deleteOperation } from './database.ts';
 import type { LiveTable } from '../tables/manifest.ts';
 
-/** Between two of them the database can be closed. */
+/** The database can be closed between two slices. */
 const SLICE_BYTES = 16 * 1024 * 1024;
-/** Space that a compaction may take before it gives anything back, and more: a full disk would stop people's writes. */
+/** A generous bound on the temporary space that a compaction needs. A full disk would block all writes. */
 export const PURGE_ROOM_BYTES = 512 * 1024 * 1024;
-/** There never is such a row. Its end beside a row makes a table of two keys, and shows whether LevelDB takes writes. */
+/** Deletes a key that never exists. Writing it tests whether LevelDB accepts writes, and gives a table a second key. */
 export const NO_ROW = deleteOperation(Buffer.of(0));
 
-/** @param tables All that there are, with nothing but these operations in memory above them. */
+/**
+ * Returns one harmless deletion within the range of each table.
+ * @param tables All live tables. The memtable must be empty.
+ */
 export function touch(tables: readonly LiveTable[]): readonly Operation[] {
   return tables.map(({ lastKey }) => deleteOperation(justBefore(lastKey)));
 }
 
-/** Keys that cut the store into parts of some size, in order. */
+/** Returns sorted keys that divide the store into slices of about `SLICE_BYTES`. */
 export function slicesOf(tables: readonly LiveTable[]): readonly Buffer[] {
   const ends: Buffer[] = [];
   let bytes = 0;
@@ -33,7 +36,7 @@ export function slicesOf(tables: readonly LiveTable[]): readonly Buffer[] {
   return ends;
 }
 
-/** Below the key and above all others below it that there can be: no row ends with this byte. */
+/** Returns a key between `key` and its predecessor. It cannot be a real key, because no row ends with 0xff. */
 function justBefore(key: Buffer): Buffer {
   const last = key.at(-1) ?? 0;
   return last === 0 ? key.subarray(0, -1) : Buffer.concat([key.subarray(0, -1), Buffer.of(last - 1, 0xff)]);

@@ -1,8 +1,7 @@
 /**
- * What happens when the disk refuses a write. LevelDB then refuses all writes until it is opened
- * again, also when space is free again, and its reads go on. So: say why, refuse commits, and on a
- * later commit, at most once an interval, look whether the disk takes as much as an opening may
- * need, and only then open again. Opening on a full disk would fail and cost the reads too.
+ * Handles a disk that refuses writes. After a failed write LevelDB still serves reads, but rejects all writes until it
+ * is reopened. The gate records the reason and rejects commits. At most once per interval, a commit probes whether the
+ * disk has enough space and only then reopens the database, because a failed reopen would also stop reads.
  */
 import { closeSync, fsyncSync, openSync, rmSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +12,7 @@ import { WRITE_BUFFER_BYTES } from './level.ts';
 
 const PROBE_FILE = 'ringleaf-probe';
 const PROBE_CHUNK = Buffer.alloc(1024 * 1024);
-/** An opening may write the whole replayed log to a table, and a new manifest. */
+/** An open may write the whole replayed log to a table, plus a new manifest. */
 const PROBE_BYTES = WRITE_BUFFER_BYTES + PROBE_CHUNK.length;
 
 export interface ReadOnlyOptions {
@@ -21,9 +20,12 @@ export interface ReadOnlyOptions {
   readonly database: Database;
   readonly retryMs: number;
   readonly nowMs: () => number;
-  /** While the database is closed. @param isDamage It stumbled over some, and would stumble over it again. */
+  /**
+   * Runs while the database is closed.
+   * @param isDamage The write failed because of corruption, and would fail again without a repair.
+   */
   readonly checkTables: (isDamage: boolean) => Promise<void>;
-  /** Brings memory in line with what turned out to be on disk. */
+  /** Reloads the in-memory state from the disk. */
   readonly reload: () => Promise<void>;
 }
 
@@ -58,12 +60,12 @@ export class ReadOnlyGate {
     }
   }
 
-  /** Some commit since opening was refused: what it held may live on at other members only. */
+  /** True if any commit was refused since the open. Its data may exist only on other members. */
   get hasRefused(): boolean {
     return this.#hasRefused;
   }
 
-  /** A write failed. */
+  /** Makes the store read-only after a failed write, and returns the error to throw. */
   shut(error: unknown): StoreReadOnlyError {
     const { code, message } = describeError(error);
     this.#hasRefused = true;
@@ -74,7 +76,7 @@ export class ReadOnlyGate {
   }
 }
 
-/** @returns The error of a disk that has too little space for LevelDB to open; `undefined` for any other disk. */
+/** Returns the disk-full error if there is too little space for LevelDB to open, otherwise `undefined`. */
 export function lackOfSpace(dir: string): unknown {
   try {
     probe(dir);

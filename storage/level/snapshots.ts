@@ -1,31 +1,30 @@
 /**
- * Keeps open iterators and writes in such an order that LevelDB never needs two states of one row.
+ * Orders iterators and writes so that LevelDB never has to keep two entries for one row.
  *
- * An iterator of classic-level holds a snapshot. A compaction keeps every state of a row that is newer
- * than the oldest open snapshot, and may end a table between two of them. LevelDB 1.20 later moves one
- * of these tables to a deeper level alone (google/leveldb#320): when it takes the newer state along, the
- * older one is read again, although the newer one was synced.
+ * Each classic-level iterator holds a snapshot. A compaction keeps every entry newer than the oldest open snapshot, and
+ * may split two entries of one row across two tables. LevelDB 1.20 can later move just one of these tables to a deeper
+ * level (google/leveldb#320). If it moves the newer entry, reads return the older one, although the newer one was
+ * synced.
  *
- *     write 1 ──── write 2 ──── write 3        A write may begin a new memory table. The old one, with
- *        └─ snapshot ─── ends here ┘           all writes before it, becomes a table that can be compacted.
+ *     write 1 ──── write 2 ──── write 3        A write may start a new memtable. The old one, with all
+ *        └─ snapshot ─── ends here ┘           earlier writes, becomes a table that can be compacted.
  *
- * So: when a write begins, no open snapshot is older than the write before it. Then every snapshot
- * that is open during a compaction is at least as new as all rows in all tables, and the compaction
- * keeps one state of each. Walks over many rows give their iterator up when a write waits for it, and
- * go on with a new one.
+ * Invariant: when a write begins, no open snapshot is older than the previous write. Every snapshot that is open during
+ * a compaction is then at least as new as all tables, so the compaction keeps one entry per row. Long walks close their
+ * iterator when a write is waiting, and resume with a new one.
  *
- * `compactRange` begins a new memory table as well, at a moment that nobody is told. While it runs,
- * snapshots and writes therefore exclude each other.
+ * `compactRange` also starts a new memtable, at an unpredictable time. While it runs, snapshots and writes exclude each
+ * other.
  */
 export interface Snapshot {
-  /** A write waits: end it as soon as possible. */
+  /** True if a write is waiting for this snapshot to end. */
   readonly isAwaited: boolean;
   readonly end: () => void;
 }
 
 class OpenSnapshot implements Snapshot {
   isAwaited = false;
-  /** Writes that had ended when this one was opened. */
+  /** The number of writes that had finished when this snapshot was opened. */
   readonly writes: number;
   readonly ended: Promise<void>;
   readonly end: () => void;
@@ -44,7 +43,7 @@ export class Snapshots {
   #writing: Promise<void> | undefined;
   #compactions = 0;
 
-  /** To be called right before an iterator is opened. */
+  /** Call this immediately before opening an iterator. */
   async begin(): Promise<Snapshot> {
     while (this.#compactions > 0 && this.#writing !== undefined) await this.#writing;
     const snapshot = new OpenSnapshot(this.#writes);
@@ -53,7 +52,7 @@ export class Snapshots {
     return snapshot;
   }
 
-  /** Runs a write, after those that were begun earlier. */
+  /** Runs a write after all earlier writes. */
   async write(run: () => Promise<void>): Promise<void> {
     while (this.#writing !== undefined) await this.#writing;
     const { promise, resolve } = Promise.withResolvers<void>();
@@ -72,7 +71,7 @@ export class Snapshots {
   async compact(run: () => Promise<void>): Promise<void> {
     this.#compactions += 1;
     try {
-      // Ends the write and the snapshots that were begun under the weaker rule.
+      // Waits for the write and the snapshots that began before the mutual exclusion applied.
       await this.write(() => Promise.resolve());
       await run();
     } finally {

@@ -1,21 +1,23 @@
 /**
- * Damaged stores that were put out of the way, as `<dir>.damaged-<n>`, and whether people were told.
- * That is told by the opening of the store that comes in their place, which may not come about at
- * once: the disk that damaged one may refuse the next. So what is noted is that it was told, not that it
- * is to be: a full disk cannot lose that.
+ * Archives damaged stores as `<dir>.damaged-<n>` and tracks whether the user has been notified.
+ *
+ * The replacement store reports the archive when it opens, which may fail at first on the same bad disk. A marker file
+ * therefore records that the notice was given, not that it is pending, so a full disk cannot lose the notice.
  */
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** In a folder that was set aside: people know of it. */
+/** Exists in an archived store once the user has been notified. */
 const TOLD_FILE = 'ringleaf-told';
-/** In one whose records are in the store that took its place: how many they were. */
+/** Contains the number of records that were salvaged from an archived store. */
 const MENDED_FILE = 'ringleaf-mended';
 
-/** Of whoever opens stores: whose records are in the folder, and whether people are to be asked about them. */
+/**
+ * A file that the member keeps in the store: which team the records belong to, and whether to ask the user about them.
+ */
 export const NOTE_FILE = 'ringleaf.json';
 
-/** The note stays with the records. One that cannot be read is there all the same. */
+/** Copies the member's note to the replacement store. An unreadable note is copied as an empty file. */
 export function carryNote(from: string, to: string): void {
   if (existsSync(join(from, NOTE_FILE)))
     writeFileSync(join(to, NOTE_FILE), readNote(from), { mode: 0o600, flush: true });
@@ -29,14 +31,14 @@ function readNote(dir: string): Buffer {
   }
 }
 
-/** Renames the folder. @returns its new path. */
+/** Renames the directory to the next free archive name, and returns that path. */
 export function setAside(dir: string): string {
   const aside = asides(dir).free;
   renameSync(dir, aside);
   return aside;
 }
 
-/** Folders that nobody was told of yet. */
+/** The archived stores that have not been reported to the user yet. */
 export function untold(dir: string): readonly string[] {
   return asides(dir).taken.filter((aside) => !existsSync(join(aside, TOLD_FILE)));
 }
@@ -45,29 +47,29 @@ export function noteMended(damaged: string, records: number): void {
   writeFileSync(join(damaged, MENDED_FILE), String(records), { mode: 0o600 });
 }
 
-/** What is set aside may be marked by a mending that ended too soon. */
+/** Removes a salvage count left behind by an interrupted repair. */
 export function forgetMended(damaged: string): void {
   rmSync(join(damaged, MENDED_FILE), { force: true });
 }
 
-/** How many records of the folder are in the store that took its place; `undefined` if it was not read. */
+/** The number of records salvaged from an archived store, or `undefined` if it was not repaired. */
 export function mendedRecords(aside: string): number | undefined {
   const file = join(aside, MENDED_FILE);
   return existsSync(file) ? Number(readFileSync(file, 'utf8')) : undefined;
 }
 
-/** They have been told of for as long as a store was open. */
+/** Marks the archives as reported. Called on close, after their warnings were shown for a whole run. */
 export function noteTold(asideDirs: readonly string[]): void {
   for (const aside of asideDirs) {
     try {
       writeFileSync(join(aside, TOLD_FILE), '', { mode: 0o600 });
     } catch {
-      // Then it is told once more.
+      // The warning is then shown once more.
     }
   }
 }
 
-/** They are numbered from 1 on. */
+/** Lists the existing archive names, numbered from 1, and the next free one. */
 function asides(dir: string): { readonly taken: readonly string[]; readonly free: string } {
   const taken: string[] = [];
   for (;;) {

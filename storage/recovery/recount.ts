@@ -1,15 +1,13 @@
 /**
- * Counts anew how many keys, conflicts and hints there are, where the row of counters is lost, or may
- * be an older one because a part of a table was taken out. Until a family is counted its number is not
- * known, which is another thing than none: who decides by it looks at the rows.
+ * Recounts keys, conflicts and hints when the counters row is missing or may be stale. Until a family has been counted,
+ * its count is unknown rather than zero, and callers that depend on it read the rows instead.
  *
  *     rows   h h h h h │ h h h   i i i i i   c c c
- *            counted   │ not yet: a change of one of these will be counted with it
+ *            counted   │ not yet counted: the recount will see any change here
  *
- * A slice at a time, between two groups of commits: each begins where the last one ended, and a
- * change counts by itself only where its row was counted already. So the sum is right at the end,
- * whatever is written meanwhile, and no commit waits for more than a slice. Hints come first, for they decide;
- * conflicts last, because every opening recounts them, usually alone.
+ * The recount runs in slices between commit groups. A commit updates a counter only if its row has already been
+ * counted, so the final sum is exact despite concurrent writes, and no commit waits for more than one slice. Hints come
+ * first because decisions depend on their count. Conflicts come last because every open recounts them, usually alone.
  */
 import type { MemberId } from '../../p2p/types.ts';
 import type { CountersDraft } from '../rows/counters.ts';
@@ -20,11 +18,11 @@ import { decodeSummary, hintBytes } from '../rows/records.ts';
 
 const FAMILIES = ['h', 'i', 'c'] as const;
 
-/** Rows of a slice, some ms. */
+/** The rows per slice, which take a few milliseconds. */
 export const SLICE_ROWS = 1_024;
 const CHUNK_ROWS = 256;
 
-/** Counted are rows of earlier families, and those of this one below `from`. */
+/** The position of a recount. All earlier families, and the rows of this family before `from`, have been counted. */
 export interface Uncounted {
   readonly family: number;
   readonly from: Buffer;
@@ -34,19 +32,22 @@ export const ALL_UNCOUNTED: Uncounted = { family: 0, from: familyRange(FAMILIES[
 export const KEYS_UNCOUNTED: Uncounted = { family: 1, from: familyRange(FAMILIES[1]).gte };
 export const CONFLICTS_UNCOUNTED: Uncounted = { family: 2, from: familyRange(FAMILIES[2]).gte };
 
-/** Does a change of this row change the counters? @param uncounted `undefined`: all is counted. */
+/**
+ * Whether a change to this row must update the counters.
+ * @param uncounted `undefined` if no recount is running.
+ */
 export function isCounted(uncounted: Uncounted | undefined, key: Buffer): boolean {
   if (uncounted === undefined) return true;
   const family = FAMILIES.findIndex((letter) => letter.charCodeAt(0) === key[0]);
   return family < uncounted.family || (family === uncounted.family && key.compare(uncounted.from) < 0);
 }
 
-/** Is it known which hints there are? */
+/** Whether the hint counts are complete. */
 export function knowsHints(uncounted: Uncounted | undefined): boolean {
   return uncounted === undefined || uncounted.family > 0;
 }
 
-/** Adds the next rows, up to `SLICE_ROWS`, to the counters. @returns Where to go on; `undefined` at the end. */
+/** Adds up to `SLICE_ROWS` rows to the counters. Returns the next position, or `undefined` when finished. */
 export async function countSlice(
   database: Database,
   uncounted: Uncounted,
@@ -68,7 +69,7 @@ export async function countSlice(
   return undefined;
 }
 
-/** A damaged row, without a payload, counts as what it was, as it does for whoever writes it anew. */
+/** A damaged row is counted too, because the write that replaces it assumes that it was counted. */
 function countRow(
   database: Database,
   counters: CountersDraft,
@@ -91,7 +92,7 @@ function countRow(
   }
 }
 
-/** Members for whom there is a hint. Cost: one seek a member. */
+/** Lists the members that have hints here, with one seek per member. */
 export async function findHintTargets(database: Database): Promise<readonly MemberId[]> {
   const targets: MemberId[] = [];
   let range = familyRange('h');

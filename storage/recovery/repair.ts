@@ -1,15 +1,16 @@
 /**
- * Makes a store anew from the files of one that LevelDB cannot open, as after a power cut that took its `CURRENT`
- * or its manifest. Nobody else may have these records.
+ * Rebuilds a store that LevelDB cannot open, for example after a power cut destroyed `CURRENT` or the manifest. It may
+ * hold the only copy of its records.
  *
- *     store ──── sound copies ──► store.mending/files ──── LevelDB's repair, all rows ──► store.mending/new
+ *     store ── readable copies ──► store.mending/files ──── LevelDB's repair, all rows ──► store.mending/new
  *       └──────► store.damaged-N                                          store ◄──────────────────┘
  *
- * The repaired copy itself is no store to go on with: repair puts all tables on one level, where a read of one row
- * takes the state in the latest file, which may be an older one. A walk over all rows finds the latest state of each.
+ * The output of LevelDB's repair cannot be used directly. It puts all tables on one level, where a point read returns
+ * the entry from the newest file, which may be stale. Iterating returns the newest entry of each row, so the rows are
+ * copied to a new store.
  *
- * The damaged store keeps its place until the new one is whole, so a process that ends in between begins again. The
- * new one has no marker file: it counts as restored, because a table may be missing that nobody knows of.
+ * The damaged store stays in place until the new one is complete, so an interrupted repair starts over. The new store
+ * has no marker file and therefore counts as restored, because a table may be missing undetected.
  */
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { statfs } from 'node:fs/promises';
@@ -30,7 +31,10 @@ import { copySound, linkOrCopy } from '../tables/sound-table.ts';
 const BATCH_BYTES = 4 * 1024 * 1024;
 const MIB = 1024 * 1024;
 
-/** Takes up what a process that ended has left. Costs one look where there is nothing. @throws StoreLockedError */
+/**
+ * Completes or cleans up an interrupted repair. Normally this costs one `stat`.
+ * @throws StoreLockedError
+ */
 export async function finishMending(dir: string, create: LevelFactory): Promise<void> {
   const { work, ready } = foldersOf(dir);
   if (!existsSync(work)) return;
@@ -41,9 +45,10 @@ export async function finishMending(dir: string, create: LevelFactory): Promise<
 }
 
 /**
- * @param beforeSwap Called when the new store is whole, and not in its place yet; also where there is none because nothing could be read.
- * @returns where the damaged files are now; `undefined`, with nothing changed, if they hold no record.
- * @throws when the machine is to blame: no room, no permission. Then nothing has changed either.
+ * @param beforeSwap Called before the new store replaces the old one, and also if unreadable blocks left nothing to
+ * salvage.
+ * @returns The path of the archived store, or `undefined` if it held no records and was left unchanged.
+ * @throws On an environment error such as no space or no permission. The store is then unchanged.
  */
 export async function mend(
   dir: string,
@@ -62,7 +67,7 @@ export async function mend(
     carryNote(dir, fresh);
     renameSync(fresh, ready);
     beforeSwap(hasGaps);
-    // Before the rename: the next start tells what became of the folder, also where this one ends here.
+    // Write the count before the rename, so that the next start can report it even if this process dies.
     noteMended(dir, records);
     const aside = setAside(dir);
     renameSync(ready, dir);
@@ -89,7 +94,7 @@ function foldersOf(dir: string): Folders {
   };
 }
 
-/** The damaged store has no lock that holds while it is read, so an empty database beside it stands for it. */
+/** Runs `work` exclusively. The damaged store cannot be locked, so an empty database next to it serves as the lock. */
 async function alone<Result>(
   dir: string,
   create: LevelFactory,
@@ -105,12 +110,12 @@ async function alone<Result>(
     return await work(folders);
   } finally {
     await lock.close();
-    // A new store that could not take its place has all records: the next start puts it there.
+    // If the final rename failed, keep the new store. The next start moves it into place.
     if (existsSync(dir) || !existsSync(folders.ready)) rmSync(folders.work, { recursive: true, force: true });
   }
 }
 
-/** The files that hold rows. @returns whether any of these could not be read. */
+/** Copies the logs and the readable parts of the tables. Returns true if objects were lost to unreadable blocks. */
 async function gather(dir: string, files: string, read: ReadAt): Promise<boolean> {
   rmSync(files, { recursive: true, force: true });
   mkdirSync(files, { mode: 0o700 });
@@ -127,7 +132,7 @@ async function gather(dir: string, files: string, read: ReadAt): Promise<boolean
   return hasGaps;
 }
 
-/** Repair passes over a log for which the disk has no room. */
+/** Checks the free space first, because LevelDB's repair silently skips a log that does not fit. */
 async function mustFit(dir: string, bytes: number): Promise<void> {
   const { bavail, bsize } = await statfs(dir);
   const free = bavail * bsize;
@@ -138,7 +143,7 @@ async function mustFit(dir: string, bytes: number): Promise<void> {
 }
 
 interface Copied {
-  /** Objects, also those for other devices, which may be all that there is. */
+  /** The number of objects, including hints, which may be all that the store holds. */
   readonly kept: number;
   readonly records: number;
 }
@@ -150,7 +155,7 @@ async function copyRepaired(create: LevelFactory, files: string, fresh: string):
   return copyRows(create(files), create(fresh), fresh);
 }
 
-/** Rows go as they are, checksums included: one that is damaged stays a damaged one, and no absent one. */
+/** Copies rows verbatim with their checksums, so that a damaged row stays damaged instead of becoming absent. */
 async function copyRows(from: Level, to: Level, dir: string): Promise<Copied> {
   let [kept, records, bytes] = [0, 0, 0];
   rmSync(dir, { recursive: true, force: true });
@@ -176,7 +181,7 @@ async function copyRows(from: Level, to: Level, dir: string): Promise<Copied> {
   }
 }
 
-/** A row of the index that people see as a record. */
+/** Whether this is the index row of a live record, excluding file parts. */
 function isRecord(key: Buffer, sealed: Buffer): boolean {
   if (key[0] !== 0x69 || parseRowKey(key)?.bucket === PARTS_BUCKET) return false;
   const payload = unseal(key, sealed);

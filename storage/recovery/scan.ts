@@ -1,9 +1,9 @@
 /**
- * A look at every record, some leaves at a time: its checksum, its row in the index, and whether the
- * Merkle leaf is the sum of what is under it. The sum also tells of what cannot be seen: rows in a
- * block that LevelDB cannot read, and rows whose key is damaged.
+ * Verifies every record, a few leaves at a time: its checksum, its index row, and whether its Merkle leaf equals the
+ * XOR of the records under it. The leaf check also detects invisible losses, such as rows in an unreadable block or
+ * rows with a damaged key.
  *
- * A leaf is read apart from writes: one that is written meanwhile may seem to be miscounted.
+ * The scan does not block writes, so a concurrently written leaf may be reported as miscounted.
  */
 import type { BucketLeaves, LeafPlace, ScanPage } from '../../p2p/ports.ts';
 import { LEAVES_PER_PARTITION } from '../../p2p/ports.ts';
@@ -20,12 +20,12 @@ interface Page {
   records: number;
   readonly damaged: KeyRef[];
   readonly unlisted: KeyRef[];
-  /** Keys among them whose record and index row are of different writes: one of them is an overwritten state. */
+  /** The unlisted keys whose record and index row come from different writes, which means that one of them is stale. */
   readonly outdated: KeyRef[];
   readonly miscounted: LeafPlace[];
 }
 
-/** The sums of the good records of a partition, bucket by bucket, leaf by leaf. */
+/** The computed Merkle leaves of a partition's intact records, by bucket. */
 type Sums = Map<BucketName, Uint8Array>;
 
 type LeavesOf = (partition: PartitionId) => Promise<readonly BucketLeaves[]>;
@@ -38,7 +38,7 @@ export async function scan(
 ): Promise<ScanPage> {
   const { outdated, ...page } = await look(database, leavesOf, from, recordsMax);
   if (outdated.length === 0) return page;
-  // Where LevelDB still has the newer state, in a deeper table, a compaction of the row brings it up again.
+  // If a deeper table still has the newer entry, compacting the row makes it visible again.
   for (const key of outdated.flatMap((ref) => [keyspace.objectKey(ref), keyspace.indexKey(ref.id)]))
     await database.compactRange(key, key);
   const { outdated: _, ...again } = await look(database, leavesOf, from, recordsMax);
@@ -63,7 +63,9 @@ async function look(
   return { ...page, next: undefined };
 }
 
-/** Up to the end of the partition, or of the leaf in which there were enough. @returns the first leaf that is left. */
+/**
+ * Scans to the end of the partition, or of the leaf in which `recordsMax` is reached. Returns the first unscanned leaf.
+ */
 async function sumUp(
   database: Database,
   page: Page,
@@ -82,7 +84,7 @@ async function sumUp(
     current = ref.leaf;
     page.records += 1;
     const record = payload && objectIn(database, key, payload);
-    // Damage to a Bloom filter hides a good row from whoever looks for it by name.
+    // A damaged Bloom filter hides an intact row from point lookups, so look it up by key as well.
     const found = record && database.get(key);
     if (found === undefined) page.damaged.push(ref);
     if (record !== undefined) {
@@ -124,7 +126,7 @@ function compare(
   }
 }
 
-/** The next partition with a record or a leaf. */
+/** Finds the next partition that has a record or a leaf. */
 async function nextPlace(database: Database, { partition }: LeafPlace): Promise<LeafPlace | undefined> {
   const found = await Promise.all(
     (['o', 'l'] as const).map((family) =>

@@ -1,19 +1,19 @@
 /**
- * Releases before `snapshots.ts` left tables in which two states of a row are parted: the newer one ends
- * a table, the older one begins the next table of the same level.
+ * Repairs rows whose entries are split across two tables. Releases without `snapshots.ts` could leave the newer entry
+ * at the end of one table and the older entry at the start of the next.
  *
  *     level 2   [ a … k@9 ] [ k@4 … z ]      reads find k@9
- *     level 2               [ k@4 … z ]      the first table went down alone: reads find k@4
+ *     level 2               [ k@4 … z ]      the first table moved down alone: reads find k@4
  *     level 3   [ a … k@9 ]
  *
- * Such a row is written once more before anything else happens: a state above both tables takes the place
- * of each, however they move. Where the first table went down already, a purge brings the newer state up.
+ * Such a row is rewritten right after the open, so that the new entry shadows both tables however they move. If the
+ * first table has already moved down, a purge restores the newer entry.
  */
 import { describeError } from '../base/errors.ts';
 import type { Level } from '../level/level.ts';
 import { type LiveTable, liveTables } from '../tables/manifest.ts';
 
-/** Keys of which two tables of a level have a state. */
+/** Returns the keys that appear in two tables of the same level. */
 export function splitRows(tables: readonly LiveTable[]): readonly Buffer[] {
   const inOrder = tables
     .filter(({ level }) => level > 0)
@@ -26,7 +26,7 @@ export function splitRows(tables: readonly LiveTable[]): readonly Buffer[] {
   return [...keys.values()];
 }
 
-/** LevelDB compacts from its opening on, so only what is still in place afterwards was read as it should be. */
+/** LevelDB starts compacting on open, so a value is trusted only if its row is still split after the read. */
 export async function joinSplitRows(dir: string, level: Level): Promise<void> {
   const rows = splitRows(liveTables(dir) ?? []).flatMap((key) => readRow(level, key));
   if (rows.length === 0) return;
@@ -39,7 +39,7 @@ export async function joinSplitRows(dir: string, level: Level): Promise<void> {
   await batch.write({ sync: true });
 }
 
-/** Nothing for a row in a damaged block: the checks of tables deal with it. */
+/** Skips a row in a damaged block, which the table checks handle. */
 function readRow(level: Level, key: Buffer): readonly { readonly key: Buffer; readonly sealed: Buffer | undefined }[] {
   try {
     return [{ key, sealed: level.getSync(key) }];

@@ -1,14 +1,13 @@
 /**
- * Where a part of a table was taken out, older tables show earlier states of its rows. One that was served would undo
- * what was written since. A record and its index row are always written together, so their clock hashes differ
- * where one of them has fallen back:
+ * Invalidates stale records. When a damaged block is removed, older tables expose earlier entries of its rows, and
+ * serving one would undo later writes. A record and its index row are always written together, so differing clock
+ * hashes show that one of them is stale:
  *
- *     index row   intact            the record is the earlier state: refused, until a copy replaces it
- *                 may have fallen   the leaf is the sum of the records as they were: it tells which of the two is earlier
- *                 back as well
+ *     index row intact          the record is stale, and is invalidated until a replica replaces it
+ *     index row possibly stale  the Merkle leaf, the XOR of the true records, shows which of the two is stale
  *
- * A refused row keeps its bytes under a checksum that does not hold, so each release takes it for damaged, also after the
- * emptied part is gone. No read has to compare anything for it.
+ * An invalidated row keeps its bytes under a wrong checksum. Every release then treats it as damaged, even after the
+ * emptied block is compacted away, and reads need no extra check.
  */
 import type { Database, Operation } from '../level/database.ts';
 import { refusedRow } from '../base/envelope.ts';
@@ -20,7 +19,10 @@ import type { RowSpan } from '../tables/table-format.ts';
 
 const CHUNK_ROWS = 64;
 
-/** Call while nothing else writes. @param lost Where rows were taken out. */
+/**
+ * No other write may run meanwhile.
+ * @param lost The key ranges of the removed blocks.
+ */
 export async function refuseOlderStates(database: Database, lost: readonly RowSpan[]): Promise<void> {
   const refused = new Map<string, Operation>();
   const records = keyspace.familyRange('o');
@@ -28,7 +30,7 @@ export async function refuseOlderStates(database: Database, lost: readonly RowSp
     const range = { gte: higher(from, records.gte), lt: lower(keyspace.justAfter(to), records.lt) };
     for (const { ref, key, payload } of range.gte.compare(range.lt) < 0 ? await differing(database, range) : []) {
       const row = keyspace.indexKey(ref.id);
-      // A compaction may have passed meanwhile, and the index row can be read again.
+      // Check again, because a compaction may have made the index row readable in the meantime.
       if (isSameWrite(database.find(row), payload) || (isWithin(lost, row) && (await isCounted(database, ref))))
         continue;
       refused.set(key.toString('latin1'), { key, value: refusedRow(key, payload) });
@@ -43,7 +45,7 @@ interface Differing {
   readonly payload: Buffer;
 }
 
-/** Records that are of another write than their index row, as far as that can be read. */
+/** Finds records whose index row is damaged or comes from a different write. */
 async function differing(database: Database, range: keyspace.KeyRange): Promise<readonly Differing[]> {
   const found: Differing[] = [];
   await database.walk(range, CHUNK_ROWS, (key, payload) => {
@@ -55,12 +57,12 @@ async function differing(database: Database, range: keyspace.KeyRange): Promise<
   return found;
 }
 
-/** Nothing tells of a record without an index row: a scan lists it anew. */
+/** A record without an index row is accepted; the scan will index it again. */
 function isSameWrite(row: Buffer | 'damaged' | undefined, payload: Buffer): boolean {
   return row === undefined || (row !== 'damaged' && Buffer.compare(decodeSummary(row).hash, hashOf(payload)) === 0);
 }
 
-/** Is the leaf, in the key's bucket, the sum of the records as they are? One that is lost as well says nothing against them. */
+/** Whether the bucket's Merkle leaf matches the current records. A damaged leaf counts as matching. */
 async function isCounted(database: Database, { partition, leaf, bucket }: KeyRef): Promise<boolean> {
   if (database.find(keyspace.leafRowKey(partition, bucket, leaf)) === 'damaged') return true;
   const leaves = new MerkleLeaves();

@@ -1,12 +1,13 @@
 /**
- * An object with many siblings in several rows, so that a write stores what is new and not all of them again.
+ * Stores an object with many siblings in several rows, so that a write stores only the new siblings.
  *
- *     its row  how many parts · length and checksum of the object · its head (the context)
- *     part 1   all siblings at some time
- *     part 2   what has changed since          `sibling-changes.ts`
- *     part 3   what has changed since that
+ *     main row  chunk count · length and checksum of the object · its context
+ *     chunk 1   all siblings at some point in time
+ *     chunk 2   the changes since chunk 1 (`sibling-changes.ts`)
+ *     chunk 3   the changes since chunk 2
  *
- * The checksum over the whole tells parts of different writes apart. A row that is not parted holds the object.
+ * The checksum of the whole object detects chunks from different writes. An object that is not chunked is stored in its
+ * main row.
  */
 import { crc32 } from 'node:zlib';
 import { ByteReader, MalformedError } from '../../p2p/bytes/byte-reader.ts';
@@ -17,15 +18,15 @@ import { partKey } from '../base/keyspace.ts';
 import { schemaOfParts } from './schema.ts';
 import { applyChange, type ChangedTo, nextChange } from './sibling-changes.ts';
 
-/** A smaller object is written whole: parts would cost more than they save. */
+/** Smaller objects are stored whole, because chunks would cost more than they save. */
 export const PARTED_BYTES_MIN = 16 * 1024;
-/** Each part is at least twice as large as the next, so there are never more, whatever the object's size. */
+/** Each chunk is at least twice the size of the next, so no object can have more chunks. */
 const PARTS_MAX = 48;
 const CRC_BYTES = 4;
 
 export interface FoundRow {
   readonly row: Buffer;
-  /** The object, if it was in parts. */
+  /** The reassembled object, if it was chunked. */
   readonly joined: Uint8Array | undefined;
 }
 
@@ -42,8 +43,8 @@ export interface PartedObject {
 }
 
 /**
- * @param manifest What the row has now, if it is parted; `damaged`: that is not known.
- * @returns `undefined` for an object that is better kept whole.
+ * @param manifest The row's current manifest if it is chunked, or `damaged` if that is unknown.
+ * @returns `undefined` if the object should be stored whole.
  */
 export function partObject(
   key: Buffer,
@@ -66,7 +67,7 @@ export function partObject(
   };
 }
 
-/** The end of all parts behind the first `kept`. */
+/** Deletes all chunks after the first `kept`. */
 export function dropParts(key: Buffer, manifest: Uint8Array | 'damaged' | undefined, kept = 0): readonly Operation[] {
   const parts = manifest === undefined ? 0 : manifest === 'damaged' ? PARTS_MAX : decodeManifest(manifest).parts;
   return Array.from({ length: Math.max(0, parts - kept) }, (_, index) =>
@@ -75,8 +76,8 @@ export function dropParts(key: Buffer, manifest: Uint8Array | 'damaged' | undefi
 }
 
 /**
- * A row with its object put together: damaged as soon as one part is.
- * @param manifestOf What it has instead of an object, if that is in parts.
+ * Reads a row and reassembles its object. One damaged chunk makes the whole row damaged.
+ * @param manifestOf Extracts the manifest from a chunked row.
  */
 export function findWhole(
   database: Database,
@@ -93,12 +94,12 @@ export function findWhole(
     if (read !== undefined) return { row, joined: read.object };
     const again = database.find(key);
     if (Buffer.isBuffer(again) && again.equals(row)) return database.noteDamaged(key);
-    // A commit became visible between two of the reads.
+    // A commit changed the row between the reads, so retry.
     row = again;
   }
 }
 
-/** `undefined`: it cannot be put together. */
+/** Returns `undefined` if the chunks cannot be reassembled. */
 export function joinParts(key: Buffer, manifest: Uint8Array, find: FindRow): Uint8Array | undefined {
   const read = readParts(key, manifest, find);
   return read === 'damaged' ? undefined : read?.object;
@@ -107,7 +108,7 @@ export function joinParts(key: Buffer, manifest: Uint8Array, find: FindRow): Uin
 export const lengthOf = (manifest: Uint8Array): number => decodeManifest(manifest).length;
 export const partsOf = (manifest: Uint8Array): number => decodeManifest(manifest).parts;
 
-/** @returns `damaged` for a part that is; `undefined` for parts that are not there, or of another write. */
+/** Returns `damaged` if a chunk is damaged, and `undefined` if chunks are missing or come from another write. */
 function readParts(
   key: Buffer,
   manifest: Uint8Array,

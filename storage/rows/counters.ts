@@ -1,20 +1,23 @@
-/** How many keys, conflicts and hints there are, and how large these are: kept in memory, saved with the batch that moves them. */
+/**
+ * Counts of keys, conflicts and hints, and the size of the hints. They are kept in memory and saved with each batch
+ * that changes them.
+ */
 import { PARTS_BUCKET } from '../../p2p/ports.ts';
 import type { BucketName, MemberId } from '../../p2p/types.ts';
 
 export interface Counters {
-  /** Without the parts of files: a file is one key. */
+  /** Excludes file parts, so a file counts as one key. */
   readonly keys: number;
-  /** By bucket, where there are any: some buckets show only the latest of their siblings. */
+  /** Counted by bucket, because last-writer-wins buckets hide their siblings. */
   readonly conflicts: ReadonlyMap<BucketName, number>;
   readonly hints: ReadonlyMap<MemberId, number>;
-  /** Bytes of the objects in them, for the same members. */
+  /** The total size of the hinted objects for each member. */
   readonly hintBytes: ReadonlyMap<MemberId, number>;
 }
 
 export const NO_COUNTERS: Counters = { keys: 0, conflicts: new Map(), hints: new Map(), hintBytes: new Map() };
 
-/** Counters of a group that is being formed; thrown away when the group fails. */
+/** The counters of a group that is being built. The draft is discarded if the group fails. */
 export class CountersDraft {
   keys: number;
   readonly conflicts: Map<BucketName, number>;
@@ -47,7 +50,10 @@ export class CountersDraft {
     this.#changed = true;
   }
 
-  /** @param hints -1, 0 (one was replaced) or 1. @param bytes By how much they grew. */
+  /**
+   * @param hints The change in the count: -1, 0 for a replaced hint, or 1.
+   * @param bytes The change in size.
+   */
   addHint(target: MemberId, hints: number, bytes: number): void {
     const count = (this.hints.get(target) ?? 0) + hints;
     if (count > 0) {
@@ -66,9 +72,9 @@ interface Saved {
   /** The total of all buckets. Only earlier releases read it. */
   readonly conflicts: number;
   readonly hints: readonly (readonly [MemberId, number])[];
-  /** Absent: saved by a release that did not bound hints. */
+  /** Missing in rows saved by releases without a hint limit. */
   readonly hintBytes?: readonly (readonly [MemberId, number])[];
-  /** Absent: saved by a release that takes parts of files for keys. */
+  /** Missing in rows saved by releases that counted file parts as keys. */
   readonly withoutParts?: true;
 }
 
@@ -89,13 +95,13 @@ export function encodeCounters(counters: Counters): Buffer {
 }
 
 export interface SavedCounters {
-  /** Without conflicts, which are recounted at each opening. */
+  /** Excludes conflicts, which are recounted on each open. */
   readonly counters: Counters;
-  /** True where parts of files, if there are any, count as keys. */
+  /** True if `keys` includes file parts. */
   readonly countsParts: boolean;
 }
 
-/** `undefined`: they are not known. */
+/** Returns `undefined` for a row from an earlier release that lacks some counters. */
 export function decodeCounters(payload: Buffer): SavedCounters | undefined {
   const { keys, hints, hintBytes, withoutParts = false } = JSON.parse(payload.toString()) as Saved;
   if (hintBytes === undefined) return undefined;

@@ -1,4 +1,4 @@
-/** The object of a hint, in its row alone or in parts: found, and written anew. */
+/** Reads and writes the object of a hint, whole or chunked. */
 import type { Mutation } from '../../p2p/ports.ts';
 import { type Database, type FindRow, type Operation, deleteOperation, putOperation } from '../level/database.ts';
 import { hintKey } from '../base/keyspace.ts';
@@ -15,27 +15,30 @@ export function wholeHint({ target, ref, object }: HintMutation): Operation {
   return putOperation(hintKey(target, ref.id), hintPrefix(ref), object);
 }
 
-/** The hint of a row that a walk met: only a row with parts is read once more. `undefined` = damaged, or gone meanwhile. */
+/**
+ * Returns the hinted object of a row found by a walk, rereading the row only if it is chunked. Returns `undefined` if
+ * it is damaged or gone.
+ */
 export function hintIn(database: Database, key: Buffer, payload: Buffer): Uint8Array | undefined {
   if (hintManifestOf(payload) === undefined) return hintObject(payload);
   const found = findWhole(database, key, hintManifestOf);
   return found === undefined || found === 'damaged' ? undefined : (found.joined ?? hintObject(found.row));
 }
 
-/** Bytes of the hint's object. */
+/** The size of the hinted object in bytes. */
 export function hintLength(payload: Buffer): number {
   const manifest = hintManifestOf(payload);
   return manifest === undefined ? hintObject(payload).length : lengthOf(manifest);
 }
 
-/** A hint as it was counted. */
+/** A stored hint, with the size under which it was counted. */
 export interface KeptHint {
   readonly bytes: number;
-  /** `undefined` = damaged. */
+  /** `undefined` if the row is damaged. */
   readonly row: Buffer | undefined;
 }
 
-/** @param whole The row of a hint that surely has no parts. */
+/** @param whole The prepared row, if the hint is too small to be chunked. */
 export function hintRows(
   from: HintMutation,
   whole: Operation | undefined,
@@ -49,7 +52,10 @@ export function hintRows(
   return [putOperation(key, hintPrefix(from.ref, true), parted.manifest), ...parted.operations];
 }
 
-/** Takes a hint away, unless it is another object by now. One that is damaged goes as well: it can be given to nobody. */
+/**
+ * Deletes a hint unless it has been replaced by another object. A damaged hint is deleted too, since it cannot be
+ * delivered.
+ */
 export function dropHint(key: Buffer, kept: KeptHint, object: Uint8Array, find: FindRow): readonly Operation[] {
   const manifest = manifestIn(kept);
   const current = kept.row && (manifest instanceof Uint8Array ? joinParts(key, manifest, find) : hintObject(kept.row));

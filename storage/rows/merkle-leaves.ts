@@ -1,12 +1,11 @@
 /**
- * Merkle leaves in memory, a partition at a time, bucket by bucket: buckets differ in how many
- * copies they keep, so members compare those of equal `n`, whatever the `n` of a bucket is today.
- * A leaf is the XOR of one 8-byte digest a key, so a write folds in O(1) with no scan. A partition
- * is loaded before the first fold into it; from then on the cache is the truth, and each fold
- * writes the resulting row in the same batch.
+ * Caches Merkle leaves by partition and bucket. Leaves are kept per bucket because buckets have different replica
+ * counts, which can change, and members compare only buckets with equal `n`.
  *
- * A group folds into copies that take effect when the group is on disk, so a failed one leaves no
- * trace.
+ * A leaf is the XOR of one 8-byte digest per key, so a write updates it in O(1). A partition is loaded before its first
+ * update. From then on the cache is authoritative, and each update writes the leaf's row in the same batch.
+ *
+ * A group updates copies that take effect once it is durable, so a failed group changes nothing.
  */
 import type { BucketLeaves } from '../../p2p/ports.ts';
 import { LEAVES_PER_PARTITION } from '../../p2p/ports.ts';
@@ -16,12 +15,12 @@ import { leafRowKey, leafRowsRange, parseLeafRowKey } from '../base/keyspace.ts'
 
 export const LEAF_BYTES = 8;
 const LEAVES_BYTES = LEAVES_PER_PARTITION * LEAF_BYTES;
-/** Leaves of all partitions together take 64 MiB. Beyond it those loaded first are read again when needed. */
+/** Limits the cache to 64 MiB. Beyond that, the oldest partitions are evicted. */
 const BUCKETS_KEPT_MAX = (64 * 1024 * 1024) / LEAVES_BYTES;
 
 type Buckets = ReadonlyMap<BucketName, Uint8Array>;
 
-/** The change of a leaf. */
+/** A value to XOR into a leaf. */
 export interface LeafDelta {
   readonly partition: PartitionId;
   readonly bucket: BucketName;
@@ -33,7 +32,7 @@ export class MerkleLeaves {
   readonly #loaded = new Map<PartitionId, Buckets>();
   #kept = 0;
 
-  /** Copies, or `undefined` when the partition is not loaded. */
+  /** Returns copies of the leaves, or `undefined` if the partition is not loaded. */
   get(partition: PartitionId): readonly BucketLeaves[] | undefined {
     const buckets = this.#loaded.get(partition);
     if (buckets === undefined) return undefined;
@@ -46,7 +45,7 @@ export class MerkleLeaves {
     return this.#loaded.has(partition);
   }
 
-  /** Only between groups: a row read while a group changes it would be stale. */
+  /** Call this only between groups, since a running group would make the loaded rows stale. */
   async load(database: Database, partition: PartitionId): Promise<void> {
     const buckets = new Map<BucketName, Uint8Array>();
     await database.collect(leafRowsRange(partition), Infinity, (key, payload) => {
@@ -60,7 +59,7 @@ export class MerkleLeaves {
     this.#keep(partition, buckets);
   }
 
-  /** Forgets what was loaded first, before a group loads what it needs. */
+  /** Evicts the oldest partitions. Call this before a group loads the partitions that it needs. */
   makeRoom(): void {
     for (const [partition, buckets] of this.#loaded) {
       if (this.#kept <= BUCKETS_KEPT_MAX) return;
@@ -69,7 +68,7 @@ export class MerkleLeaves {
     }
   }
 
-  /** From the leaf as it is kept to the XOR of these hashes, bucket by bucket. */
+  /** Returns, per bucket, the delta that turns the cached leaf into the XOR of `hashes`. */
   deltas(
     partition: PartitionId,
     leaf: number,
@@ -123,7 +122,7 @@ export class LeavesDraft {
     this.#changed.set(`${partition}/${leaf}/${bucket}`, { partition, bucket, leaf });
   }
 
-  /** A leaf without a key has no row. */
+  /** An empty leaf has no row. */
   operations(): Operation[] {
     return [...this.#changed.values()].map(({ partition, bucket, leaf }) => {
       const row = this.#copy(partition, bucket).subarray(leaf * LEAF_BYTES, (leaf + 1) * LEAF_BYTES);
@@ -153,7 +152,7 @@ export class LeavesDraft {
   }
 }
 
-/** Folds eight bytes in. */
+/** XORs an 8-byte delta into `target` at `offset`. */
 export function xorInto(target: Uint8Array, offset: number, delta: Uint8Array): void {
   for (let index = 0; index < LEAF_BYTES; index += 1) {
     target[offset + index] = (target[offset + index] ?? 0) ^ (delta[index] ?? 0);

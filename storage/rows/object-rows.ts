@@ -1,4 +1,4 @@
-/** The object of a key, in its row alone or in parts: found, and written anew. */
+/** Reads and writes the object of a key, whole or chunked. */
 import type { Mutation } from '../../p2p/ports.ts';
 import { type Database, type FindRow, type Operation, deleteOperation, putOperation } from '../level/database.ts';
 import { isHintKey, type KeyRange, objectKey, parsePartKey } from '../base/keyspace.ts';
@@ -14,7 +14,7 @@ export interface FoundObject {
   readonly object: Uint8Array;
 }
 
-/** Only siblings are kept apart, and only where they are many or large. */
+/** Only large objects with several siblings are chunked. */
 export function mayHaveParts({ object, summary }: ObjectMutation): boolean {
   return summary.siblings > 1 && object.length >= PARTED_BYTES_MIN;
 }
@@ -29,21 +29,24 @@ export function findObject(database: Database, key: Buffer): FoundObject | 'dama
   return { hash: hashOf(found.row), object: found.joined ?? objectOf(found.row) };
 }
 
-/** The same for a large object: whoever else wants to read need not wait until it has come from the disk. */
+/** Like `findObject`, but reads on the thread pool so that a large object does not block other reads. */
 export async function findLargeObject(database: Database, key: Buffer): Promise<FoundObject | 'damaged' | undefined> {
   const row = await database.findLarge(key);
   if (row === undefined || row === 'damaged') return row;
   return manifestOf(row) === undefined ? { hash: hashOf(row), object: objectOf(row) } : findObject(database, key);
 }
 
-/** The object of a row that a walk met: only a row with parts is read once more. */
+/** Returns the object of a row found by a walk, rereading the row only if it is chunked. */
 export function objectIn(database: Database, key: Buffer, payload: Buffer): FoundObject | undefined {
   if (manifestOf(payload) === undefined) return { hash: hashOf(payload), object: objectOf(payload) };
   const found = findObject(database, key);
   return found === 'damaged' ? undefined : found;
 }
 
-/** The rows of a key that is in conflict, or was. @param whole The row of an object that surely has no parts. */
+/**
+ * Returns the operations for a key that has or had siblings.
+ * @param whole The prepared row, if the object cannot be chunked.
+ */
 export function objectRows(from: ObjectMutation, whole: Operation | undefined, find: FindRow): readonly Operation[] {
   const key = objectKey(from.ref);
   const manifest = manifestNow(key, find);
@@ -52,12 +55,12 @@ export function objectRows(from: ObjectMutation, whole: Operation | undefined, f
   return [putOperation(key, objectPrefix(from.summary.hash, true), parted.manifest), ...parted.operations];
 }
 
-/** Takes away the object of a key that was in conflict. */
+/** Deletes the object of a key that had siblings, including its chunks. */
 export function dropObject(key: Buffer, find: FindRow): readonly Operation[] {
   return [deleteOperation(key), ...dropParts(key, manifestNow(key, find))];
 }
 
-/** The end of parts to which no row leads: it was lost, or is damaged. */
+/** Returns deletions for orphaned chunks, whose main row is lost or damaged. */
 export async function lostParts(database: Database, range: KeyRange): Promise<readonly Operation[]> {
   const lost: Operation[] = [];
   await database.walk(range, CHUNK_ROWS, (key) => {

@@ -1,12 +1,12 @@
 /**
- * What is inside the envelopes.
+ * The payload formats inside the checksum envelope.
  *
- *   object   hash length:1, clock hash, object      (the hash first, so that leaves need no decoder)
- *            128 + hash length:1, clock hash, parts: `parted-objects.ts`
- *   hint     partition:2 leaf:1 position:16, object (bucket and key are in the database key); 128 + leaf: parts
- *   marks    count, then for each earlier version, oldest first: actor, counter, keptAt, slot
- *   note     since when, wall ms
- *   summary  the fields of KeySummary in order, see `encodeSummary`
+ *   object    hash length:1, clock hash, object (the hash comes first, so that leaves need no decoder)
+ *             or 128 + hash length:1, clock hash, chunk manifest (`chunked-objects.ts`)
+ *   hint      partition:2 leaf:1 position:16, object; with 128 + leaf, a chunk manifest instead
+ *   marks     count, then for each earlier version, oldest first: actor, counter, keptAt, slot
+ *   deletion  the wall-clock time in milliseconds since which the key has only tombstones
+ *   summary   the fields of KeySummary in order; see `encodeSummary`
  */
 import type { KeySummary } from '../../p2p/ports.ts';
 import type { VersionMark } from '../../p2p/causality/retention.ts';
@@ -30,7 +30,7 @@ export function objectPrefix(hash: Uint8Array, isParted = false): Buffer {
   return prefix;
 }
 
-/** The object alone, as plain bytes, or what tells of its parts. */
+/** Returns the object's bytes, or its manifest if it is chunked. */
 export function objectOf(payload: Buffer): Uint8Array {
   return plain(payload.subarray(1 + hashLength(payload)));
 }
@@ -39,7 +39,7 @@ export function hashOf(payload: Buffer): Uint8Array {
   return plain(payload.subarray(1, 1 + hashLength(payload)));
 }
 
-/** The manifest of the object's parts, if it has any. */
+/** Returns the chunk manifest, or `undefined` if the object is stored whole. */
 export function manifestOf(payload: Buffer): Uint8Array | undefined {
   return ((payload[0] ?? 0) & IS_PARTED) === 0 ? undefined : objectOf(payload);
 }
@@ -56,7 +56,7 @@ export function hintPrefix(ref: KeyRef, isParted = false): Buffer {
   return prefix;
 }
 
-/** The object alone, or what tells of its parts. */
+/** Returns the hinted object's bytes, or its manifest if it is chunked. */
 export function hintObject(payload: Buffer): Uint8Array {
   return plain(payload.subarray(HINT_HEADER_BYTES));
 }
@@ -65,12 +65,12 @@ export function hintManifestOf(payload: Buffer): Uint8Array | undefined {
   return ((payload[2] ?? 0) & IS_PARTED) === 0 ? undefined : hintObject(payload);
 }
 
-/** Bytes of the object in a hint's row of so many. */
+/** Returns the object size, given the size of its hint row. */
 export function hintBytes(sealedBytes: number): number {
   return Math.max(0, sealedBytes - CRC_BYTES - HINT_HEADER_BYTES);
 }
 
-/** `id` is what follows the target in the hint's database key. */
+/** `id` is the part of the hint's database key after the target. */
 export function hintRef(id: string, payload: Buffer): KeyRef | undefined {
   const name = parseRowKey(Buffer.from(`h${id}`));
   if (name === undefined || payload.length < HINT_HEADER_BYTES) return undefined;
@@ -114,7 +114,7 @@ export function decodeSummary(payload: Uint8Array): KeySummary {
   return summary;
 }
 
-/** An earlier version, and where its bytes are. */
+/** An earlier version and the slot that stores it. */
 export interface SlotMark extends VersionMark {
   readonly slot: number;
 }
@@ -137,7 +137,7 @@ export function decodeMarks(payload: Uint8Array): readonly SlotMark[] {
   return marks;
 }
 
-/** A view without Buffer's own methods: the port speaks of bytes. */
+/** Returns a plain `Uint8Array` view of a Buffer, as the port requires. */
 export function plain(buffer: Buffer): Uint8Array {
   return new Uint8Array(buffer.buffer, buffer.byteOffset, buffer.length);
 }

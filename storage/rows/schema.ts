@@ -1,6 +1,6 @@
 /**
- * The version of what is on disk. A store is of version 1, which every release reads, until a key in it
- * has so many siblings that they are kept in parts.
+ * The version of the on-disk format. A store stays at version 1, which every release reads, until its first object is
+ * chunked.
  */
 import { type Database, type FindRow, type Operation, putOperation } from '../level/database.ts';
 import { StoreSchemaError } from '../base/errors.ts';
@@ -10,11 +10,11 @@ const FIRST = 1;
 const WITH_PARTS = 2;
 const SCHEMA_KEY = systemKey('schema');
 
-/** @throws StoreSchemaError when a newer program wrote the store. Nothing was changed then. */
+/** @throws StoreSchemaError if a newer release wrote the store. The store is left unchanged. */
 export async function checkSchema(database: Database): Promise<void> {
   const version = savedVersion((key) => database.find(key));
   if (version === undefined) {
-    // A new store, or one that lost the row.
+    // The store is new, or its version row was lost.
     const hasParts = (await database.nextKey(familyRange('p'))) !== undefined;
     await database.write([schemaOperation(hasParts ? WITH_PARTS : FIRST)]);
   } else if (version > WITH_PARTS) {
@@ -24,7 +24,7 @@ export async function checkSchema(database: Database): Promise<void> {
   }
 }
 
-/** To be written with the parts of an object. */
+/** Returns the version upgrade that must accompany a write of chunks, if it is still needed. */
 export function schemaOfParts(find: FindRow): readonly Operation[] {
   return savedVersion(find) === WITH_PARTS ? [] : [schemaOperation(WITH_PARTS)];
 }

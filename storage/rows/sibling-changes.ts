@@ -1,11 +1,11 @@
 /**
- * The siblings of a key as a list of changes, each from one state to the next. How often a sibling is
- * written again grows with the logarithm of their number, and so does the number of changes to read:
+ * Encodes the siblings of a key as a sequence of deltas, the first of which starts from an empty list. Both the number
+ * of deltas and the number of times a sibling is rewritten grow logarithmically:
  *
- *     bytes of a change     40 │ 20 │ 9 │ 3       each at least twice as large as the next,
- *     + 2                   40 │ 20 │ 9 │ 5       so a new one takes in those before it that are not
+ *     bytes per delta       40 │ 20 │ 9 │ 3       each delta is at least twice the size of the next,
+ *     + 2                   40 │ 20 │ 9 │ 5       so a new delta absorbs predecessors that are too small
  *
- * The first one starts from nothing. Siblings are opaque here but for being the same or not.
+ * Siblings are opaque here; they are only compared for equality.
  */
 import { ByteReader } from '../../p2p/bytes/byte-reader.ts';
 import { ByteWriter } from '../../p2p/bytes/byte-writer.ts';
@@ -13,21 +13,24 @@ import type { SiblingPiece } from '../../p2p/causality/object-pieces.ts';
 
 type Siblings = readonly SiblingPiece[];
 
-/** The result of a change, and its size. */
+/** The siblings after applying a delta, and the size of that delta. */
 export interface ChangedTo {
   readonly siblings: Siblings;
   readonly bytes: number;
 }
 
 export interface NextChange {
-  /** Earlier changes that stay. */
+  /** The number of existing deltas to keep. */
   readonly kept: number;
   readonly change: Uint8Array;
 }
 
 const NONE: Siblings = [];
 
-/** @param bytesMax For all changes together: above it they are mostly siblings that are gone, and all is written anew. */
+/**
+ * @param bytesMax The limit for all deltas together. Beyond it they mostly hold removed siblings, so they are replaced
+ * by a single delta.
+ */
 export function nextChange(before: readonly ChangedTo[], after: Siblings, bytesMax: number): NextChange {
   const changeFrom = (kept: number): Uint8Array => encodeChange(before[kept - 1]?.siblings ?? NONE, after);
   let kept = before.length;
@@ -40,7 +43,7 @@ export function nextChange(before: readonly ChangedTo[], after: Siblings, bytesM
   return kept > 0 && bytes > bytesMax ? { kept: 0, change: changeFrom(0) } : { kept, change };
 }
 
-/** Runs of: how many stay, how many go, how many are new, and these. */
+/** Encodes a delta as runs of: siblings to keep, siblings to drop, siblings to add, then the added siblings. */
 export function encodeChange(before: Siblings, after: Siblings): Uint8Array {
   const [isInBefore, isInAfter] = [isIn(before), isIn(after)];
   const writer = new ByteWriter();
@@ -50,7 +53,7 @@ export function encodeChange(before: Siblings, after: Siblings): Uint8Array {
     const [goneFrom, newFrom] = [from, to];
     while (from < before.length && !isInAfter(before[from])) from += 1;
     while (to < after.length && (from === before.length || !isInBefore(after[to]))) to += 1;
-    // Both have it, in another place or with other bytes.
+    // The sibling exists on both sides, but at another position or with other bytes. Replace it.
     if (from === keptFrom && to === keptTo)
       [from, to] = [Math.min(from + 1, before.length), Math.min(to + 1, after.length)];
     writer
@@ -76,7 +79,7 @@ export function applyChange(before: Siblings, change: Uint8Array): Siblings {
   return after;
 }
 
-/** Most changes only add at the end, and need no names. */
+/** Builds the set of dots lazily, because most deltas only append. */
 function isIn(siblings: Siblings): (sibling: SiblingPiece | undefined) => boolean {
   let names: ReadonlySet<string> | undefined;
   return (sibling) => sibling !== undefined && (names ??= new Set(siblings.map(nameOf))).has(nameOf(sibling));

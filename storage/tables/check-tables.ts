@@ -1,8 +1,7 @@
 /**
- * Goes through tables of a database, one after the other, and sees to it that LevelDB can live with
- * what is damaged (`inspect-table.ts`). A file is copied beside the store before it is changed, and
- * none is changed while another process has the store. One that the disk does not give whole is replaced
- * by what can be read of it: the disk would refuse to change a part of a sector that it cannot read.
+ * Checks table files one by one and patches damage so that LevelDB can still use them (`inspect-table.ts`). A file is
+ * backed up before it is changed, and is never changed while another process has the store open. A file with unreadable
+ * sectors is replaced by a copy of its readable bytes, because the disk would refuse a partial write to such a sector.
  */
 import {
   closeSync,
@@ -30,27 +29,27 @@ import { type ReadAt, readAt, readTable } from './read-table.ts';
 import type { RowSpan } from './table-format.ts';
 
 export interface Fenced {
-  /** Tables in which something is fenced that is to be hollowed out. */
+  /** Tables with fenced blocks that still have to be hollowed out. */
   readonly lost: readonly LiveTable[];
-  /** Where the rows of these parts are. */
+  /** The key ranges of those blocks. */
   readonly lostRows: readonly RowSpan[];
   readonly warnings: readonly string[];
 }
 
-/** Limit for all copies together. Damage beyond it is dealt with without a copy. */
+/** The size limit for all backups together. Beyond it, damaged files are patched without a backup. */
 const COPIES_BYTES_MAX = 64 * 1024 * 1024;
 
-/** While people work, after each MiB, which takes 2 ms of a processor. */
+/** The pause after each MiB while the store is open. Checking one MiB takes about 2 ms. */
 const REST_MS = 10;
 
-/** How to go about a database. */
+/** Hooks that differ between checking an open and a closed database. */
 export interface Access {
-  /** Lets others have their turn. It alone keeps no process alive. */
+  /** Yields to other work, without keeping the process alive. */
   readonly breathe: () => Promise<unknown>;
-  /** Right before a file is changed: whoever does not have the database open must know that nobody has. */
+  /** Called before a file is changed. Throws if the store belongs to another process or is closing. */
   readonly claim: (dir: string) => Promise<void>;
 }
-/** @param isOver The database is about to be closed: no file is looked at or changed from then on. */
+/** @param isOver Returns true once the database is closing. After that no file is read or changed. */
 export function whileOpen(isOver: () => boolean = () => false): Access {
   const goOn = (): void => {
     if (isOver()) throw new StoreUnavailableError('the store is being closed');
@@ -62,7 +61,10 @@ export function whileOpen(isOver: () => boolean = () => false): Access {
 }
 export const WHILE_CLOSED: Access = { breathe: () => turn(), claim: refuseInUse };
 
-/** Mends or fences what is damaged, a byte each: LevelDB may read the files meanwhile. @throws StoreLockedError */
+/**
+ * Repairs or fences each damaged block by writing a single byte, so LevelDB may read the files concurrently.
+ * @throws StoreLockedError
+ */
 export async function fenceTables(
   dir: string,
   tables: readonly LiveTable[],
@@ -88,7 +90,7 @@ export async function fenceTables(
       );
       warnings.push(inWords(basename(path), fresh, copy));
     } catch (error) {
-      // A disk that takes no byte: what can be read still is, as long as that lasts.
+      // The disk refuses the patch. The undamaged blocks remain readable.
       warnings.push(
         `a damaged file of the store cannot be changed: ${basename(path)} (${describeError(error).message})`,
       );
@@ -97,13 +99,16 @@ export async function fenceTables(
   return { lost, lostRows, warnings };
 }
 
-/** Takes out what is fenced, for good. The database has to be closed. @throws StoreLockedError, or when the disk takes no change */
+/**
+ * Permanently replaces fenced blocks with empty ones. The database must be closed.
+ * @throws StoreLockedError, or an I/O error if the disk refuses the change.
+ */
 export async function hollowTables(dir: string, tables: readonly LiveTable[], read = readAt): Promise<void> {
   for (const table of tables) {
     const { path, findings } = await inspect(dir, table, WHILE_CLOSED, read);
     if (findings.length === 0) continue;
     await WHILE_CLOSED.claim(dir);
-    // A file that is too short, or too long, gets the length that LevelDB looks for its end at.
+    // Also restores the file's length, because LevelDB looks for the footer at the size in the manifest.
     writePatches(
       path,
       findings.map(({ mended, hollow, fence }) => mended ?? hollow ?? fence),
@@ -123,7 +128,7 @@ async function inspect(dir: string, { number, size }: LiveTable, { breathe }: Ac
   return { path, file: file?.bytes ?? Buffer.alloc(0), hasGaps: file?.hasGaps ?? false, findings };
 }
 
-/** Tables that the disk does not give whole. Nothing of them is checked. */
+/** Returns the tables that have unreadable sectors. Their checksums are not verified. */
 export async function unreadable(
   dir: string,
   tables: readonly LiveTable[],
@@ -153,7 +158,7 @@ function inWords(name: string, findings: readonly Finding[], copy: string | unde
   return `${what} of the store cannot be read; what was in it is damaged: ${name}${kept}`;
 }
 
-/** @returns where it is; `undefined` when there is no room, or the disk takes none. */
+/** Backs up a table and returns the backup's path, or `undefined` if there is no room or the write fails. */
 function keepCopy(
   dir: string,
   path: string,
@@ -165,7 +170,7 @@ function keepCopy(
     const kept = readdirSync(folder).map((name) => statSync(join(folder, name)).size);
     if (kept.reduce((sum, size) => sum + size, bytes) > COPIES_BYTES_MAX) return undefined;
     const copy = join(folder, `${kept.length + 1}-${basename(path)}`);
-    // Sectors that the disk may give another time stay where they are, and no other file gets them.
+    // A hard link keeps the bad sectors allocated: they may become readable again, and no other file reuses them.
     if (hasGaps) linkSync(path, copy);
     else copyFileSync(path, copy, constants.COPYFILE_EXCL);
     return copy;
@@ -174,7 +179,10 @@ function keepCopy(
   }
 }
 
-/** Whole or not at all; LevelDB takes a half of it away by its name. An open database goes on with the old file. */
+/**
+ * Replaces the file atomically. LevelDB deletes a leftover `.dbtmp` file, and an open database keeps using the old
+ * file.
+ */
 function replaceTable(path: string, bytes: Buffer): void {
   if (!existsSync(path)) return;
   const next = path.replace(/ldb$/, 'dbtmp');
@@ -182,7 +190,7 @@ function replaceTable(path: string, bytes: Buffer): void {
   renameSync(next, path);
 }
 
-/** Durable when it returns. A file that went away meanwhile needs nothing. */
+/** Writes the patches durably. Does nothing if a compaction has deleted the file. */
 function writePatches(path: string, patches: readonly Patch[], size?: number): void {
   if (!existsSync(path)) return;
   const file = openSync(path, 'r+');

@@ -1,13 +1,13 @@
 /**
- * CRC-32C (Castagnoli), the checksum of LevelDB's blocks and log records; Node's `zlib.crc32` is
- * another polynomial. Eight bytes a step (Intel's slicing-by-8), some 2 times as fast as one.
+ * CRC-32C (Castagnoli), the checksum of LevelDB's blocks and log records. Node's `zlib.crc32` uses a different
+ * polynomial. Intel's slicing-by-8 makes this about twice as fast as a bytewise loop.
  */
 const POLYNOMIAL = 0x82f63b78;
 const MASK_DELTA = 0xa282ead8;
 const STEP = 8;
 
 const TABLES = Array.from({ length: STEP }, () => new Int32Array(256));
-/** The table's entries by their highest byte, which is another for each. */
+/** Maps the highest byte of a table entry, which is unique, to its index. */
 const BY_HIGHEST_BYTE = new Uint8Array(256);
 fillTables();
 const [T0, T1, T2, T3, T4, T5, T6, T7] = TABLES as [
@@ -43,7 +43,7 @@ export function crc32c(bytes: Uint8Array, from = 0, to = bytes.length): number {
   return ~crc >>> 0;
 }
 
-/** LevelDB stores checksums in this form, because a checksum of bytes that hold their own checksum tells little. */
+/** LevelDB stores checksums masked, because the CRC of data that contains its own CRC is weak. */
 export function masked(crc: number): number {
   return (((crc >>> 15) | (crc << 17)) + MASK_DELTA) >>> 0;
 }
@@ -54,10 +54,10 @@ export function unmasked(stored: number): number {
 }
 
 /**
- * Where one wrong byte explains that `length` bytes have the checksum `actual` and not `expected`.
- * The difference of the two depends only on what was turned over and how far from the end, and a
- * step over a byte can be taken back: so the way back from the difference passes the wrong byte.
- * @returns every explanation: an offset and the bits that were turned over.
+ * Finds single-byte errors that would turn the checksum `expected` into `actual`. The XOR of the two checksums depends
+ * only on the flipped bits and their distance from the end, and each CRC step is reversible, so running it backwards
+ * passes the wrong byte.
+ * @returns Every candidate, as an offset and the flipped bits.
  */
 export function wrongBytes(
   actual: number,

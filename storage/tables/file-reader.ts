@@ -13,7 +13,7 @@ import { type LiveTable, logRecords, readManifest } from './manifest.ts';
 import * as format from './table-format.ts';
 import { readVarint } from './varint.ts';
 
-/** One state of a row; `value` is `undefined` for a deletion. */
+/** One entry of a row. `value` is `undefined` for a deletion. */
 interface Row {
   readonly key: Buffer;
   readonly sequence: number;
@@ -64,7 +64,7 @@ export class FileReader {
     return Promise.resolve().then(() => this.getSync(key));
   }
 
-  /** Skips damaged blocks, as LevelDB does. A chunk ends with the row that passes `highWaterMarkBytes`. */
+  /** Skips damaged blocks, as LevelDB does. A chunk ends with the row that crosses `highWaterMarkBytes`. */
   iterator(range: KeyRange & { readonly highWaterMarkBytes: number }): {
     nextv(rows: number): Promise<[Buffer, Buffer][]>;
     close(): Promise<void>;

@@ -1,21 +1,21 @@
 /**
- * What is wrong with one table, and what can be done about it.
+ * Finds the damage in one table and computes patches for it.
  *
- * classic-level opens LevelDB without the checks of its own checksums and with its assertions on: a
- * wrong byte can decode to a key of less than eight bytes, which ends the process, at each start
- * again. So blocks are checked here, and what cannot be right is written over:
+ * classic-level opens LevelDB with checksum verification off and assertions on. A wrong byte can decode to a key
+ * shorter than eight bytes, which aborts the process on every start. Blocks are therefore verified here, and damaged
+ * ones are overwritten:
  *
- *   one wrong byte   found by the checksum (`wrongBytes`) and put right. Chance would find such a
- *                    byte for one damaged block in some thousand; rows have checksums of their own.
- *   a data block     hollowed out: looked into by a key it is corrupt, walked through it is empty.
- *                    An unknown type would do for reads, but a compaction that meets an error
- *                    makes the database refuse writes, and meets it again after each opening.
- *   filter, its name fenced: LevelDB then does without
- *   index, footer    a hollow index takes the place, as for a data block
+ *   one wrong byte    located by the checksum (`wrongBytes`) and corrected. About one damaged block in
+ *                     several thousand yields a false match; the rows' own checksums catch those.
+ *   data block        hollowed out: a lookup in it reports corruption, and an iteration finds it empty.
+ *                     An invalid block type is not enough, because a compaction that hits an error makes
+ *                     the database refuse writes, again after every open.
+ *   filter, metaindex fenced; LevelDB then works without the filter
+ *   index, footer     replaced by a hollow index
  *
- * While LevelDB may be reading only single bytes are written, so that no read sees half of a change: a
- * block gets an unknown type first (it is fenced), and is hollowed out once the database is closed,
- * which is to be soon, because of compactions. What older tables have of the rows then shows again.
+ * While LevelDB may be reading, only single bytes are written, so that no read sees a partial change. A block is first
+ * fenced by giving it an invalid type, and is hollowed out once the database is closed. That must happen before a
+ * compaction reaches it. Older entries of its rows then become visible again (`stale-rows.ts`).
  */
 import { crc32c, masked, unmasked, wrongBytes } from './crc32c.ts';
 import { unseal } from '../base/envelope.ts';
@@ -23,7 +23,7 @@ import * as format from './table-format.ts';
 import type { Footer, Handle, RowSpan } from './table-format.ts';
 import { varint } from './varint.ts';
 
-/** Bytes that take the place of others. */
+/** Bytes to write at an offset in the file. */
 export interface Patch {
   readonly offset: number;
   readonly bytes: Uint8Array;
@@ -31,15 +31,15 @@ export interface Patch {
 
 export interface Finding {
   readonly part: 'data' | 'filter' | 'table';
-  /** The one wrong byte as it was written, if it could be found. */
+  /** Restores the single wrong byte, if it could be located. */
   readonly mended: Patch | undefined;
-  /** Makes LevelDB answer that it is corrupt, or do without. */
+  /** Makes LevelDB report the block as corrupt, or ignore it if it is a filter. */
   readonly fence: Patch;
-  /** The fence was there already. */
+  /** True if an earlier check has already fenced the block. */
   readonly isFenced: boolean;
-  /** Takes the place of the table while the database is closed. */
+  /** Replaces the damaged part with an empty one. Apply it only while the database is closed. */
   readonly hollow: Patch | undefined;
-  /** Of a data block: between which keys its rows are. */
+  /** The key range of a data block. */
   readonly rows?: RowSpan;
 }
 
@@ -49,8 +49,8 @@ const VALUE = 1;
 const BREATH_BYTES = 1024 * 1024;
 
 /**
- * @param size As the manifest has it; the file may be shorter.
- * @returns a generator of findings, with an `undefined` now and then, at which others may have a turn.
+ * Yields the findings, and `undefined` at intervals so that the caller can yield to other work.
+ * @param size The size according to the manifest. The file may be shorter.
  */
 export function* inspectTable(file: Buffer, size: number): Generator<Finding | undefined> {
   const table = Buffer.alloc(size);
@@ -86,7 +86,7 @@ interface Expected {
   readonly rows?: RowSpan;
 }
 
-/** @returns what the block says, if it is good or could be put right. */
+/** Returns the block's content if it is intact or could be corrected. */
 function* inspectBlock(
   table: Buffer,
   handle: Handle,
@@ -106,7 +106,7 @@ function* inspectBlock(
 const isIndex = (content: Buffer): boolean => format.readIndex(content) !== undefined;
 const isNames = (content: Buffer): boolean => format.readEntries(content) !== undefined;
 
-/** A footer has no checksum, but places that must fit, the one into the other. */
+/** A footer has no checksum, so it is validated by checking that its block handles are adjacent. */
 function* findFooter(table: Buffer): Generator<Finding, Footer | undefined> {
   const offset = table.length - format.FOOTER_BYTES;
   const bytes = table.subarray(offset);
@@ -135,7 +135,7 @@ function* findFooter(table: Buffer): Generator<Finding, Footer | undefined> {
   return undefined;
 }
 
-/** An offset that is wrong by as much as a size is fits too, so both of the blocks have to be there. */
+/** An offset and a size can be wrong by the same amount and still be adjacent, so verify both blocks too. */
 function isRight(table: Buffer, { metaindex, index }: Footer): boolean {
   const names = format.blockAt(table, metaindex);
   return (
@@ -143,7 +143,7 @@ function isRight(table: Buffer, { metaindex, index }: Footer): boolean {
   );
 }
 
-/** The one byte that explains the checksum, when what the block then says makes sense. */
+/** Returns the single-byte correction that matches the checksum, if it is unique and the block then parses. */
 function mendBlock(block: Buffer, { offset }: Handle, isSense: (content: Buffer) => boolean): Patch | undefined {
   const checked = block.length - 4;
   const actual = crc32c(block, 0, checked);
@@ -165,7 +165,7 @@ function mendBlock(block: Buffer, { offset }: Handle, isSense: (content: Buffer)
   return patches.length === 1 ? patches[0] : undefined;
 }
 
-/** Each row of a data block holds its own checksum; a deletion holds nothing. */
+/** Verifies the checksum of each row in a data block. A deletion must have an empty value. */
 function hasGoodRows(content: Buffer): boolean {
   const entries = format.readEntries(content);
   if (entries === undefined) return false;
@@ -182,8 +182,8 @@ function typeFence({ offset, size }: Handle): Patch {
 }
 
 /**
- * No entries and two restarts, both where entries end. A walk begins at the first and is through
- * without an error; a search compares the entry at the second one, and finds the block corrupt.
+ * Builds a block without entries and with two restart points at its end. An iteration finishes without an error, while
+ * a lookup decodes the second restart point and reports corruption.
  */
 function hollowBlock({ offset, size }: Handle): Patch {
   const block = Buffer.alloc(size + format.TRAILER_BYTES);
@@ -198,7 +198,7 @@ function hollowBlock({ offset, size }: Handle): Patch {
 const HOLLOW_BYTES = 12;
 const NO_NAMES_BYTES = 4;
 
-/** The end of a table that has no filter and finds nothing: to a search all of it is corrupt. */
+/** Builds an empty metaindex, a hollow index and a footer. Every lookup in the table then reports corruption. */
 function hollowTail(size: number): Patch {
   const index: Handle = {
     offset: size - format.FOOTER_BYTES - format.TRAILER_BYTES - HOLLOW_BYTES,

@@ -1,9 +1,9 @@
 /**
- * Which tables a database consists of, and how large each is: LevelDB's manifest, a log of changes.
- * Only these are looked at: a compaction that was killed leaves half a table that means nothing.
+ * Reads LevelDB's manifest, a log of edits that lists the live tables and their sizes. Only live tables are checked,
+ * because a killed compaction can leave a partial table that LevelDB ignores.
  *
- *     log     blocks of 32 KiB, of records: masked crc32c:4, length:2, type:1 (1 whole, 2 first, 3 middle, 4 last)
- *     change  (tag, fields) …: a table that was added or deleted, and facts that are passed over here
+ *     log   32 KiB blocks of records: masked crc32c:4, length:2, type:1 (1 whole, 2 first, 3 middle, 4 last)
+ *     edit  (tag, fields) …: added and deleted tables, and other fields that are skipped here
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -17,7 +17,7 @@ const WHOLE = 1;
 const FIRST = 2;
 const LAST = 4;
 
-/** How a change is written, by tag: `n` a number, `b` bytes behind their length. */
+/** The fields of an edit by tag: `n` is a varint, `b` is length-prefixed bytes. */
 const FIELDS: ReadonlyMap<number, string> = new Map([
   [1, 'b'],
   [2, 'n'],
@@ -35,18 +35,18 @@ const ADDED = 7;
 export interface LiveTable {
   readonly number: number;
   readonly size: number;
-  /** Tables of level 0 may overlap, those of a deeper one only at a row that is in both. */
+  /** Tables of level 0 may overlap. Tables of a deeper level share at most a boundary key. */
   readonly level: number;
   readonly firstKey: Buffer;
   readonly lastKey: Buffer;
 }
 
-/** By number. @returns `undefined` where LevelDB itself has to say what is wrong with the folder. */
+/** Returns the live tables sorted by number, or `undefined` if the manifest is unreadable. */
 export function liveTables(dir: string): readonly LiveTable[] | undefined {
   return readManifest(dir)?.tables;
 }
 
-/** `logNumber`: logs with a lower number are in the tables already. */
+/** Logs numbered below `logNumber` have already been written to tables. */
 export function readManifest(
   dir: string,
 ): { readonly tables: readonly LiveTable[]; readonly logNumber: number } | undefined {
@@ -63,7 +63,7 @@ export function readManifest(
   return { ...state, tables: [...state.tables.values()].sort((a, b) => a.number - b.number) };
 }
 
-/** Up to where the log ends, or is still being written; `undefined` for a damaged block, the rest of which is skipped. */
+/** Yields the complete records of a log. Yields `undefined` for a damaged block and skips the rest of that block. */
 export function* logRecords(log: Buffer): Generator<Buffer | undefined> {
   let parts: Buffer[] | undefined;
   let offset = 0;
@@ -89,7 +89,7 @@ export function* logRecords(log: Buffer): Generator<Buffer | undefined> {
   }
 }
 
-/** @returns false for a change that this does not understand. */
+/** Applies one manifest edit. Returns false if it cannot be parsed. */
 function apply(state: { readonly tables: Map<number, LiveTable>; logNumber: number }, record: Buffer): boolean {
   const { tables } = state;
   let offset = 0;

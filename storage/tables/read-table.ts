@@ -1,26 +1,29 @@
 /**
- * Reads a file of the store although the disk may not give all of it. LevelDB maps its tables into memory,
- * where a sector that cannot be read ends the process; an ordinary read answers with an error instead.
+ * Reads a table file that may have unreadable sectors. LevelDB memory-maps its tables, so such a sector kills the
+ * process, whereas an ordinary read returns an error.
  */
 import { type FileHandle, open } from 'node:fs/promises';
 import { describeError } from '../base/errors.ts';
 
-/** Fills `into` from a place in a file. @returns how many bytes there were; 0 at the end. @throws EIO */
+/**
+ * Reads into `into` from `offset`. Returns the number of bytes read, which is 0 at the end of the file.
+ * @throws EIO
+ */
 export type ReadAt = (file: FileHandle, into: Buffer, offset: number) => Promise<number>;
 
 export const readAt: ReadAt = async (file, into, offset) => (await file.read(into, 0, into.length, offset)).bytesRead;
 
 const CHUNK_BYTES = 1024 * 1024;
-/** Disks lose whole sectors, and systems read whole pages. */
+/** The granularity of read errors: disks lose whole sectors, and the kernel reads whole pages. */
 const SECTOR_BYTES = 4096;
 
 export interface Read {
   readonly bytes: Buffer;
-  /** Zeros stand where the disk gave nothing. */
+  /** True if unreadable sectors were replaced with zeros. */
   readonly hasGaps: boolean;
 }
 
-/** @returns `undefined` for a file that is not there, as after a compaction, and for other trouble than the disk's. */
+/** Returns `undefined` if the file is missing, as after a compaction, or on any error other than EIO. */
 export async function readTable(path: string, read: ReadAt): Promise<Read | undefined> {
   const file = await open(path).catch(() => undefined);
   if (file === undefined) return undefined;

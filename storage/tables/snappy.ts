@@ -1,12 +1,12 @@
 /**
- * Decodes Snappy (google/snappy, format_description.txt), in which LevelDB may write a block: the
- * length, then literals and copies of what was decoded before.
+ * Decodes Snappy (google/snappy, format_description.txt), which LevelDB uses to compress blocks. The stream is the
+ * decoded length, followed by literals and copies of earlier output.
  *
- *     tag & 3   0 literal   1 copy, 11 bits back   2 copy, 16 bits back   3 copy, 32 bits back
+ *     tag & 3   0 literal   1 copy, 11-bit offset   2 copy, 16-bit offset   3 copy, 32-bit offset
  */
 import { readVarint } from './varint.ts';
 
-/** @returns `undefined` when it is no Snappy, or would take more than `bytesMax`. */
+/** Returns `undefined` if the input is invalid or would decode to more than `bytesMax`. */
 export function snappyDecode(bytes: Uint8Array, bytesMax: number): Buffer | undefined {
   const length = readVarint(bytes, 0);
   if (length === undefined || length.value > bytesMax) return undefined;
@@ -21,7 +21,7 @@ export function snappyDecode(bytes: Uint8Array, bytesMax: number): Buffer | unde
       from = element.end + element.length;
     } else {
       if (element.back > to) return undefined;
-      // Byte by byte: a copy may reach into what it writes itself.
+      // Copy byte by byte, because a copy may overlap its own output.
       for (let index = 0; index < element.length; index += 1)
         decoded[to + index] = decoded[to + index - element.back] ?? 0;
       from = element.end;
@@ -33,7 +33,7 @@ export function snappyDecode(bytes: Uint8Array, bytesMax: number): Buffer | unde
 
 interface Element {
   readonly length: number;
-  /** How far back a copy begins; 0 = a literal, that follows. */
+  /** The distance back to the source of a copy, or 0 for a literal. */
   readonly back: number;
   readonly end: number;
 }

@@ -1,6 +1,6 @@
 /**
- * LevelDB's repair reads tables without their checksums, and ends the process at a key that damage has made too
- * short, or at a table without a row. So it is given copies that it can read from end to end.
+ * Prepares tables for LevelDB's repair, which ignores checksums and aborts the process on a truncated key or an empty
+ * table. It therefore gets patched copies that are readable throughout.
  */
 import { constants, copyFileSync, linkSync, writeFileSync } from 'node:fs';
 import { setImmediate as turn } from 'node:timers/promises';
@@ -10,12 +10,13 @@ import { inspectTable } from './inspect-table.ts';
 import { type ReadAt, readTable } from './read-table.ts';
 import { FOOTER_BYTES, blockAt, contentOf, readEntries, readFooter, readIndex } from './table-format.ts';
 
-/** What has a row is longer: it has blocks beside its footer. */
+/** A shorter file cannot hold a row in addition to its footer. */
 const LENGTH_MIN = 2 * FOOTER_BYTES;
 
 /**
- * Puts a table at `to` with all rows of intact blocks, if there is any. The file at `from` stays as it is.
- * @returns whether objects are left out. A file without an end says nothing: a compaction that was killed leaves such.
+ * Writes a table with the rows of all intact blocks to `to`, unless there are none. The source is unchanged.
+ * @returns Whether objects were lost. A file without a footer does not count, because a killed compaction leaves such
+ * files.
  */
 export async function copySound(from: string, to: string, read: ReadAt): Promise<boolean> {
   const table = await readTable(from, read);
@@ -39,12 +40,12 @@ export async function copySound(from: string, to: string, read: ReadAt): Promise
   return leavesOut;
 }
 
-/** LevelDB never changes a file that it has written, so both folders can have it. */
+/** LevelDB never modifies a finished file, so two directories can share it. */
 export function linkOrCopy(from: string, to: string): void {
   try {
     linkSync(from, to);
   } catch {
-    // Some file systems have no links.
+    // Some file systems do not support hard links.
     copyFileSync(from, to, constants.COPYFILE_FICLONE);
   }
 }

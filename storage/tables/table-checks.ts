@@ -1,16 +1,15 @@
 /**
- * When tables are checked, and what is remembered of it beside the store:
+ * Schedules the table checks and keeps their state in a file next to the store.
  *
- *   at each opening    a bounded part of them, beginning where the last opening ended, so that a
- *                      start stays short and every table has its turn; all of them when the store
- *                      did not end cleanly twice in a row, for then a table may be why
- *   after an unclean   those that have no turn are read, no more: a sector that the disk cannot read may
- *   end                have ended the process
- *   before a scrub     all of them, while LevelDB is open; it is opened again when something is lost
- *   before a purge     the same
- *   at each reopening  all of them, when damage is why the database refused to write
+ *   on each open        a bounded share of the tables, continuing from the previous open, so that startup
+ *                       stays fast; all tables after two unclean exits in a row, since one may be the cause
+ *   after an unclean    the remaining tables are also read, without verification, because an unreadable
+ *   exit                sector may have killed the process
+ *   before a scrub      all tables, while LevelDB is open; it is reopened if blocks were lost
+ *   before a purge      the same
+ *   on a reopen         all tables, if corruption made the database refuse writes
  *
- * Nothing is written before it is known that no other process has the store.
+ * Nothing is written until it is certain that no other process has the store open.
  */
 import { closeSync, fsyncSync, openSync, readFileSync, renameSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -20,26 +19,28 @@ import { type LiveTable, liveTables } from './manifest.ts';
 import type { ReadAt } from './read-table.ts';
 import type { RowSpan } from './table-format.ts';
 
-/** Some 0.3 s of a processor, which checks 450 MB/s here. */
+/** About 0.3 s of CPU time at a measured 450 MB/s. */
 const AT_OPENING_BYTES = 128 * 1024 * 1024;
 const UNCLEAN_ENDS_MAX = 2;
-/** Later ones are not told: those before them say enough. */
+/** Further warnings are dropped. */
 const WARNINGS_MAX = 20;
 
 interface Remembered {
-  /** The number of the table with which the next opening begins. */
+  /** The number of the first table to check on the next open. */
   readonly next: number;
-  /** Openings in a row, up to this one, that were not closed. */
+  /** The number of consecutive opens without a clean close, including the current one. */
   readonly uncleanEnds: number;
-  /** Something was or is to be taken out, so records may be gone without a trace, and no scrub has begun since. */
+  /** True if blocks were removed or fenced since the last scrub began, so records may be missing undetected. */
   readonly hasLost: boolean;
-  /** Objects may have been in what was taken out. */
+  /** True if the removed blocks may have contained objects. */
   readonly hasGaps: boolean;
-  /** Where rows were lost, and earlier states of them may show that are not refused yet. */
+  /** The key ranges of lost blocks whose stale rows have not been invalidated yet. */
   readonly lostRows: readonly RowSpan[];
-  /** No table is of a release under which an overwritten row could come back (`snapshots.ts`), or all were compacted since. */
+  /**
+   * True if no table can contain a split row (`snapshots.ts`): the store is newer than that fix or was purged since.
+   */
   readonly hasOneState: boolean;
-  /** Findings since the store was last closed: a run that was cut short may have told nobody. */
+  /** Warnings since the last clean close. An interrupted run may not have shown them. */
   readonly warnings: readonly string[];
 }
 
@@ -52,13 +53,13 @@ const NOTHING: Remembered = {
   hasOneState: false,
   warnings: [],
 };
-/** Every key begins with the letter of its family. */
+/** Covers every key, since each begins with a family letter. */
 const ALL_ROWS: RowSpan = { from: Buffer.of(0), to: Buffer.of(0xff) };
 
 export class TableChecks {
-  /** Told when something is taken out. */
+  /** Called before damaged blocks are removed. */
   onLoss: () => void = () => undefined;
-  /** Findings, in words. */
+  /** Messages for the user about the damage found. */
   readonly warnings: string[] = [];
   readonly #dir: string;
   readonly #file: string;
@@ -66,12 +67,12 @@ export class TableChecks {
   readonly #readAt: ReadAt | undefined;
   #remembered = NOTHING;
   #isAllChecked = false;
-  /** The check of an open database that is under way: one at a time. */
+  /** The running check of the open database. Checks run one at a time. */
   #running: Promise<void> = Promise.resolve();
   #isStopped = false;
-  /** Under an open database, and not hollowed out yet. */
+  /** Tables fenced while the database was open, and not hollowed out yet. */
   #fenced: readonly LiveTable[] = [];
-  /** All that is remembered is in the file. */
+  /** True if the state file is up to date. */
   #isNoted = false;
 
   constructor(dir: string, openingBytes = AT_OPENING_BYTES, readAt?: ReadAt) {
@@ -97,7 +98,7 @@ export class TableChecks {
     return this.#remembered.hasOneState;
   }
 
-  /** While nobody has the store open. */
+  /** No process may have the store open. */
   async beforeOpening(): Promise<void> {
     this.#remembered = recall(this.#file);
     const { next, uncleanEnds, hasOneState, warnings } = this.#remembered;
@@ -117,13 +118,16 @@ export class TableChecks {
     );
   }
 
-  /** While LevelDB is closed, because it stumbled over damage. */
+  /** Checks all tables while LevelDB is closed after a corruption error. */
   async beforeReopening(): Promise<void> {
     this.#fenced = [];
     await this.#takeOut(await this.#fence(liveTables(this.#dir) ?? [], WHILE_CLOSED));
   }
 
-  /** Before all tables are read: none of them may be what ends the process. @param isAnew Also those that were checked already. */
+  /**
+   * Checks all tables before a full scan, so that none of them can abort the process.
+   * @param isAnew Check again even if all tables were already checked in this run.
+   */
   async beforeReadingAll(isAnew: boolean): Promise<void> {
     if (!isAnew && this.#isAllChecked) return;
     this.#isAllChecked = true;
@@ -139,45 +143,54 @@ export class TableChecks {
     await this.#running;
   }
 
-  /** Before the store is closed: its files may be another's a moment later. */
+  /** Stops the running check. Call this before closing, since another process may then open the store. */
   async stop(): Promise<void> {
     this.#isStopped = true;
     await this.#running.catch(() => undefined);
   }
 
-  /** A compaction that meets a fence makes the database refuse writes: it is to be closed soon, and `hollowFenced`. */
+  /**
+   * If true, close the database soon and call `hollowFenced`: a compaction that reaches a fenced block makes LevelDB
+   * refuse writes.
+   */
   get hasFenced(): boolean {
     return this.#fenced.length > 0;
   }
 
-  /** While LevelDB is closed. A disk that takes no change leaves the fence, until all tables are checked again. */
+  /** LevelDB must be closed. If the disk refuses the change, the blocks stay fenced until the next full check. */
   async hollowFenced(): Promise<void> {
     const fenced = this.#fenced;
     this.#fenced = [];
     await this.#takeOut(fenced).catch(() => undefined);
   }
 
-  /** @param isNoted That it begins anew is durable, so it need not be told to begin anew. */
+  /**
+   * Clears the loss flags, since the scrub will find the missing records.
+   * @param isNoted Whether the scrub's restart has been saved durably.
+   */
   scrubBegins(isNoted: boolean): void {
     if (isNoted && this.hasLost) this.#note({ hasLost: false, hasGaps: false });
   }
 
-  /** The store was made anew from files of which some may be missing. @param hasGaps Parts of them could not be read. */
+  /**
+   * Records that the store was rebuilt from files that may be incomplete.
+   * @param hasGaps Some blocks were unreadable.
+   */
   mended(hasGaps: boolean): void {
     this.#note({ hasLost: true, hasGaps, lostRows: [ALL_ROWS], next: 0 });
   }
 
-  /** No earlier state of a lost row is served from now on. */
+  /** Records that the stale rows in the lost ranges have been invalidated. */
   olderStatesRefused(): void {
     if (this.lostRows.length > 0) this.#note({ lostRows: [] });
   }
 
-  /** All tables were compacted. */
+  /** Records that all tables were compacted. */
   purged(): void {
     if (!this.hasOneState) this.#note({ hasOneState: true });
   }
 
-  /** For as long as a store was open, people have been told. */
+  /** Records a clean close. The warnings were shown during this run, so they are cleared. */
   closed(): void {
     this.#note({ uncleanEnds: 0, warnings: [] });
   }
@@ -195,7 +208,10 @@ export class TableChecks {
     return lost;
   }
 
-  /** Tables whose loss cannot be remembered stay fenced. @throws when the disk takes no change */
+  /**
+   * Hollows out the tables, unless their loss could not be recorded; then they stay fenced.
+   * @throws If the disk refuses the change.
+   */
   async #takeOut(tables: readonly LiveTable[]): Promise<void> {
     if (!this.#isNoted || tables.length === 0) return;
     this.onLoss();
@@ -208,16 +224,13 @@ export class TableChecks {
       replaceFile(this.#file, textOf(this.#remembered), this.hasLost);
       this.#isNoted = true;
     } catch {
-      // A full disk: the next opening begins where this one did.
+      // The disk is full. The next open starts at the same table as this one.
       this.#isNoted = false;
     }
   }
 }
 
-/**
- * Whole, whenever the process dies. Only a loss is worth a sync: a machine that dies proves nothing
- * else that is noted here.
- */
+/** Replaces the file atomically. Only a recorded loss needs a sync; the other fields may be lost in a power cut. */
 function replaceFile(path: string, text: string, isDurable: boolean): void {
   const next = `${path}.next`;
   const file = openSync(next, 'w', 0o600);
@@ -228,7 +241,7 @@ function replaceFile(path: string, text: string, isDurable: boolean): void {
     closeSync(file);
   }
   renameSync(next, path);
-  // Windows keeps its directories itself.
+  // Directories cannot be synced on Windows.
   if (isDurable && process.platform !== 'win32') syncFolder(dirname(path));
 }
 
@@ -241,7 +254,7 @@ function syncFolder(path: string): void {
   }
 }
 
-/** From `next` on and around, as many as are `bytesMax` together, and one at least. */
+/** Selects tables from number `next` onward, wrapping around, up to `bytesMax` in total but at least one. */
 function takeTurns(tables: readonly LiveTable[], next: number, bytesMax: number): readonly LiveTable[] {
   const first = Math.max(
     tables.findIndex(({ number }) => number >= next),
@@ -256,7 +269,7 @@ function takeTurns(tables: readonly LiveTable[], next: number, bytesMax: number)
   return end < 0 ? inTurn : inTurn.slice(0, end);
 }
 
-/** Keys are bytes: they are written in hex. */
+/** The state as it is saved, with keys in hex. */
 type Written = Omit<Remembered, 'lostRows'> & {
   readonly lostRows: readonly { readonly from: string; readonly to: string }[];
 };
@@ -289,7 +302,7 @@ function recall(file: string): Remembered {
       warnings: texts,
     };
   } catch {
-    // None yet, or one that was cut short: every table has its turn all the same.
+    // The file is missing or truncated. Starting from the first table is safe.
     return NOTHING;
   }
 }

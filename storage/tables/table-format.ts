@@ -1,14 +1,14 @@
 /**
- * A table of LevelDB (leveldb, doc/table_format.md), as far as a check needs it.
+ * The parts of LevelDB's table format (leveldb, doc/table_format.md) that the checks need.
  *
- *     data block … filter block, metaindex block, index block, footer
+ *     table   data block … filter block, metaindex block, index block, footer
  *     block   content, type:1 (0 plain, 1 Snappy), masked crc32c of both:4
- *     content entries, restart:4 …, how many restarts:4
- *     entry   bytes shared with the key before, bytes of its own, bytes of the value; key, value
- *     footer  handle of the metaindex, handle of the index, zeros; 40 bytes, then magic:8
+ *     content entries, restart:4 …, restart count:4
+ *     entry   shared key length, unshared key length, value length, key suffix, value
+ *     footer  metaindex handle, index handle, zero padding to 40 bytes, magic:8
  *
- * One builder writes all of it, so each part begins where the one before ends. That says of a footer
- * and of an index whether they are right, beyond their checksum or where they have none.
+ * A table is written sequentially, so each part starts where the previous one ends. This validates the footer, which
+ * has no checksum, and the index.
  */
 import { crc32c, unmasked } from './crc32c.ts';
 import { snappyDecode } from './snappy.ts';
@@ -20,10 +20,10 @@ export const PLAIN = 0;
 const SNAPPY = 1;
 const HANDLES_BYTES = 40;
 export const MAGIC = Buffer.from('57fb808b247547db', 'hex');
-/** A copy takes two bytes or more and stands for 64 at most: what claims to be larger is no Snappy. */
+/** A Snappy copy takes at least two bytes and yields at most 64, so a higher ratio is invalid. */
 const SNAPPY_RATIO_MAX = 32;
 
-/** Where the content of a block is; its trailer follows. */
+/** The position of a block's content. The trailer follows it. */
 export interface Handle {
   readonly offset: number;
   readonly size: number;
@@ -41,7 +41,7 @@ export interface Entry {
 
 export const endOf = ({ offset, size }: Handle): number => offset + size + TRAILER_BYTES;
 
-/** @returns `undefined` when it is not the footer of a table of `size` bytes. */
+/** Returns `undefined` if this is not a valid footer for a table of `size` bytes. */
 export function readFooter(footer: Buffer, size: number): Footer | undefined {
   if (footer.length !== FOOTER_BYTES || !footer.subarray(HANDLES_BYTES).equals(MAGIC)) return undefined;
   const metaindex = readHandle(footer, 0);
@@ -60,7 +60,7 @@ export function readHandle(
   return offset && size && { handle: { offset: offset.value, size: size.value }, end: size.end };
 }
 
-/** The block with its trailer. */
+/** Returns the block including its trailer. */
 export function blockAt(table: Buffer, handle: Handle): Buffer {
   return table.subarray(handle.offset, endOf(handle));
 }
@@ -70,7 +70,7 @@ export function isWhole(block: Buffer): boolean {
   return crc32c(block, 0, checked) === unmasked(block.readUInt32LE(checked));
 }
 
-/** Content of a block, uncompressed. */
+/** Returns the uncompressed content of a block. */
 export function contentOf(block: Buffer): Buffer | undefined {
   const content = block.subarray(0, block.length - TRAILER_BYTES);
   const type = block[content.length];
@@ -78,7 +78,7 @@ export function contentOf(block: Buffer): Buffer | undefined {
   return type === SNAPPY ? snappyDecode(content, content.length * SNAPPY_RATIO_MAX) : undefined;
 }
 
-/** @returns `undefined` when a part of the content is no entry. */
+/** Returns `undefined` if any entry is malformed. */
 export function readEntries(content: Buffer): readonly Entry[] | undefined {
   const restarts = content.length < 4 ? Infinity : content.readUInt32LE(content.length - 4);
   const limit = content.length - 4 - 4 * restarts;
@@ -100,7 +100,7 @@ export function readEntries(content: Buffer): readonly Entry[] | undefined {
   return entries;
 }
 
-/** Rows between two keys, both included. */
+/** An inclusive range of keys. */
 export interface RowSpan {
   readonly from: Buffer;
   readonly to: Buffer;
@@ -108,10 +108,10 @@ export interface RowSpan {
 
 export type DataBlock = Handle & RowSpan;
 
-/** Behind each key of a table: a sequence number and a type. */
+/** Each key in a table is followed by a sequence number and a type. */
 export const KEY_TRAILER_BYTES = 8;
 
-/** The data blocks that an index block names. @returns `undefined` when they do not follow each other from the beginning. */
+/** Returns the data blocks listed in an index block, or `undefined` unless they are contiguous from offset 0. */
 export function readIndex(content: Buffer): readonly DataBlock[] | undefined {
   const entries = readEntries(content);
   if (entries === undefined) return undefined;

@@ -1,12 +1,12 @@
-/** LevelDB's numbers of variable length: seven bits a byte, lowest first. */
+/** LevelDB's variable-length integers: seven bits per byte, least significant first. */
 
-/** A number as read, and where the next thing begins. */
+/** A decoded number and the offset after it. */
 export interface Varint {
   readonly value: number;
   readonly end: number;
 }
 
-/** @returns `undefined` where there is none, or one that is no safe integer. */
+/** Returns `undefined` if the varint is truncated or not a safe integer. */
 export function readVarint(bytes: Uint8Array, offset: number): Varint | undefined {
   let value = 0;
   let unit = 1;
