@@ -1,6 +1,7 @@
 /** The result of importing a spreadsheet. */
 import type { ErrorCode } from './error-code.ts';
 import type { RestoredKey } from './restore-report.ts';
+import type { Phrase } from './phrase.ts';
 
 /** The part of the file that was read. */
 export interface SheetSource {
@@ -12,11 +13,16 @@ export interface SheetSource {
   readonly headerRow: number;
 }
 
-export interface SheetWarning {
+/** A message about one row of the file. */
+export interface RowMessage<Code> {
   readonly row: number;
-  readonly code: 'TOO_MANY_CELLS' | 'STRAY_QUOTE';
+  readonly code: Code;
   readonly message: string;
+  /** The same message for translation. HTTP responses omit it. */
+  readonly phrase?: Phrase;
 }
+
+export type SheetWarning = RowMessage<'TOO_MANY_CELLS' | 'STRAY_QUOTE'>;
 
 export interface SheetReport extends SheetSource {
   readonly dryRun: boolean;
@@ -29,7 +35,7 @@ export interface SheetReport extends SheetSource {
   readonly later?: number;
   readonly columns: readonly SheetColumn[];
   /** Rows that were not imported, numbered as in the spreadsheet; the first 100 of them. */
-  readonly failures: readonly { readonly row: number; readonly code: ErrorCode; readonly message: string }[];
+  readonly failures: readonly RowMessage<ErrorCode>[];
   /** All of them. */
   readonly failed: number;
   /** The first 100 warnings about rows that look wrong. A warning does not keep its row out. */
@@ -63,7 +69,8 @@ export interface SheetReport extends SheetSource {
 
 export interface SheetColumn {
   readonly name: string;
-  readonly kind: 'text' | 'number' | 'date' | 'boolean';
+  /** The name of one of `COLUMN_KINDS` in `shared/fields/kinds.ts`, such as `text` or `boolean`. */
+  readonly kind: string;
   /** Its dates do not say which number is the day and which the month, so they stay text. */
   readonly isEitherDate?: true;
 }

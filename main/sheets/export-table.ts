@@ -15,8 +15,10 @@ import type { ListOutcome, ReadOutcome } from '../../p2p/index.ts';
 import { PackedRows } from './packed-rows.ts';
 import { cellOf, recordIn } from './record-row.ts';
 import { KEY_COLUMN, madeName } from './row-keys.ts';
-import { spell, type Cell, type Rows } from './sheet.ts';
+import { spell, type Cell } from '../shared/fields/cell.ts';
+import type { Rows } from './sheet.ts';
 import { saysTotal } from './total-row.ts';
+import { t } from '../shared/messages/sheets.ts';
 
 /** Limits of a sheet of Excel. */
 const ROWS_MAX = 1_048_576;
@@ -78,16 +80,13 @@ export async function exportTable(
     if (siblings.length > 1) inConflict += 1;
     bytes += siblings.reduce((sum, { value }) => sum + (value?.length ?? 0), 0);
     if (bytes > BYTES_MAX)
-      throw new ApiError(
-        'VALUE_TOO_LARGE',
-        `The records come to more than ${BYTES_MAX / 1024 ** 2} MiB: export them as a backup.`,
-      );
+      throw new ApiError('VALUE_TOO_LARGE', t.phrase('exportTooLarge', { mib: BYTES_MAX / 1024 ** 2 }));
     for (const name of fields.keys()) columns.add(name);
     count += 1;
     if (count >= ROWS_MAX || columns.size >= COLUMNS_MAX)
       throw new ApiError(
         'VALUE_TOO_LARGE',
-        `A sheet holds ${ROWS_MAX} rows and ${COLUMNS_MAX} columns, and this is more.`,
+        t.phrase('exportTooManyCells', { rows: String(ROWS_MAX), columns: String(COLUMNS_MAX) }),
       );
     records.add([key, ...Array.from(columns, (name) => fields.get(name) ?? null)]);
     if (onRecord?.() === false) break;

@@ -9,8 +9,9 @@
  *     Chair    4       B2             x      sold
  */
 import { numberOf } from '../shared/merge/amounts.ts';
-import { isEmpty, spell, type Cell, type TableRow } from './sheet.ts';
-import { dateOf } from './spellings.ts';
+import { isEmpty, spell, type Cell } from '../shared/fields/cell.ts';
+import type { TableRow } from './sheet.ts';
+import { dateOf } from '../shared/fields/spellings.ts';
 
 /** Rows among which the names of the columns are looked for. */
 const HEAD_ROWS_MAX = 20;

@@ -16,6 +16,7 @@ import { calledAsIn, changedRecord, datedAsIn, newRecord } from './record-row.ts
 import type { KeyedRow, KeyedTable } from './row-keys.ts';
 import { ROWS_TOLD_MAX } from './sheet.ts';
 import type { Column } from './table.ts';
+import { t } from '../shared/messages/sheets.ts';
 
 const ROWS_AT_ONCE = 16;
 /** Rows whose records tell how fields are called, and which number of a date is the day. */
@@ -75,7 +76,8 @@ export async function importTable(
         counts.later += Number(isLater);
       } catch (error) {
         const { code, message } = errorBody(error);
-        failures.push({ row: row.number, code, message });
+        const phrase = error instanceof ApiError ? error.phrase : undefined;
+        failures.push({ row: row.number, code, message, ...(phrase && { phrase }) });
       }
       if (onRow?.() === false) return;
     }
@@ -126,7 +128,7 @@ function presentOf(
 ): { readonly there: ReadOutcome['siblings'][number] | undefined; readonly before: string | undefined } {
   const [there, ...others] = siblings.filter(({ value }) => value !== undefined);
   if (others.length > 0)
-    throw new ApiError('BAD_REQUEST', `"${key}" has ${others.length + 1} versions: merge them first.`);
+    throw new ApiError('BAD_REQUEST', t.phrase('recordInConflict', { key, count: others.length + 1 }));
   const text = there?.value === undefined ? undefined : encodeValue(there.value);
   return { there, before: text?.encoding === 'base64' ? '' : text?.value };
 }
@@ -172,13 +174,10 @@ async function importRow(
   const { own, isLater } =
     before !== undefined && keepsLater ? await ownChanges(reach, { bucket, key }, before, columns, cells) : all;
   const after = before === undefined ? newRecord(columns, cells) : changedRecord(before, own, cells);
-  if (after === undefined) throw new ApiError('BAD_REQUEST', `"${key}" is there already, and is no record.`);
+  if (after === undefined) throw new ApiError('BAD_REQUEST', t.phrase('notARecord', { key }));
   if (after === before) return { is: 'unchanged', isLater };
   if (isNumbered === true && before !== undefined)
-    throw new ApiError(
-      'BAD_REQUEST',
-      `Several rows begin with the same words, so "${key}" may be another record: choose the column that names the records.`,
-    );
+    throw new ApiError('BAD_REQUEST', t.phrase('ambiguousName', { key }));
   if (dryRun) return { is: 'written', isLater };
   const covered = await reach.write({
     bucket,

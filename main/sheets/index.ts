@@ -15,6 +15,7 @@ import { warningsOf } from './warnings.ts';
 import { readWorkbookInWorker } from './workbook-thread.ts';
 import { writeCsv } from './write-csv.ts';
 import { writeWorkbook } from './xlsx/write-workbook.ts';
+import { t } from '../shared/messages/sheets.ts';
 
 export { exportTable, withoutKeys } from './export-table.ts';
 
@@ -39,6 +40,8 @@ export interface SheetImport extends TableOptions {
   readonly keepsLater?: boolean;
   /** A row called `7` is about the record `007`, if there is no other. Where nobody has said so, such rows are only named; after a `false`, only by a dry run. */
   readonly findsRespelled?: boolean;
+  /** Adds a translatable `phrase` to failures and warnings, for the window. */
+  readonly withPhrases?: boolean;
   /** Called when the file is read, before the first row. */
   readonly onTable?: (table: Table, source: SheetSource) => void;
   /** Called after each row; `false` begins no more. */
@@ -59,7 +62,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     total === undefined
       ? whole
       : await readTable({ ...sheet, rows: sheet.rows.filter(({ number }) => number < total) }, request);
-  if (table.columns.length === 0) throw new ApiError('BAD_REQUEST', 'This table is empty.');
+  if (table.columns.length === 0) throw new ApiError('BAD_REQUEST', t.phrase('tableEmpty'));
   const source = { ...sheet.workbook, headerRow: table.head?.number ?? 0 };
   const named = withPlainKeys(keyRows(table, keyColumn));
   const keyed = sheet.hasWrongBytes === true ? withoutDamaged(named) : named;
@@ -80,10 +83,15 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     ...request,
     onColumns,
   });
+  const warnings = warningsOf(sheet, table);
   return {
     ...report,
     ...source,
-    ...warningsOf(sheet, table),
+    ...warnings,
+    ...(request.withPhrases !== true && {
+      failures: report.failures.map(({ row, code, message }) => ({ row, code, message })),
+      warnings: warnings.warnings.map(({ row, code, message }) => ({ row, code, message })),
+    }),
     ...remarksOn(sheet, table.above, total),
     ...(respelled.length > 0 && { respelled: respelled.slice(0, ROWS_TOLD_MAX) }),
   };
@@ -106,15 +114,10 @@ function respelledIn(
 
 function readSheet(bytes: Uint8Array, { contentType, sheet }: SheetImport): Promise<Sheet> {
   const begins = (mark: readonly number[]): boolean => mark.every((byte, at) => bytes[at] === byte);
-  if (begins(COMPOUND))
-    throw new ApiError(
-      'BAD_REQUEST',
-      'This workbook is protected by a password, or of Excel 2003 or older: save it as XLSX or CSV.',
-    );
+  if (begins(COMPOUND)) throw new ApiError('BAD_REQUEST', t.phrase('oldOrProtected'));
   // By the file itself: what a program says of it is often wrong.
   if (begins(ZIP)) return readWorkbookInWorker({ bytes, sheet });
-  if (sheet !== undefined)
-    throw new ApiError('BAD_REQUEST', `There is no sheet "${sheet}": only an XLSX workbook has sheets.`);
+  if (sheet !== undefined) throw new ApiError('BAD_REQUEST', t.phrase('noSheets', { sheet }));
   return readCsv(bytes, contentType);
 }
 
@@ -141,10 +144,7 @@ function remarksOn(
 
 /** Rows in which a letter is lost are named, and not written: nobody would notice among thousands. */
 function withoutDamaged(table: KeyedTable): KeyedTable {
-  const lost = new ApiError(
-    'BAD_REQUEST',
-    'A letter in this row is damaged (a byte that is not UTF-8): save the file as CSV UTF-8 or XLSX.',
-  );
+  const lost = new ApiError('BAD_REQUEST', t.phrase('damagedCharacter'));
   const isWhole = (cell: unknown): boolean => typeof cell !== 'string' || !cell.includes('\uFFFD');
   return { ...table, rows: table.rows.map((row) => (row.cells.every(isWhole) ? row : { ...row, key: lost })) };
 }

@@ -14,7 +14,7 @@ import type { Reach } from '../engine/offline-fallback.ts';
 import type { KeyName } from '../contract/index.ts';
 import { encodeValue } from '../formats/values.ts';
 import { differing } from './record-row.ts';
-import type { Cell } from './sheet.ts';
+import type { Cell } from '../shared/fields/cell.ts';
 import type { Column } from './table.ts';
 
 /** @returns The columns in which the row changes the record `text`, and whether others stay, where the row says what stood there earlier. */

@@ -12,7 +12,9 @@ import type { SheetReport } from '../contract/sheet-report.ts';
 import type { Engine } from '../engine/engine.ts';
 import { readingsOfCell, readingsOfText } from './text-readings.ts';
 import type { KeyedRow, KeyedTable } from './row-keys.ts';
-import { spell } from './sheet.ts';
+import { spell } from '../shared/fields/cell.ts';
+import { t } from '../shared/messages/sheets.ts';
+import type { PhraseValue } from '../contract/phrase.ts';
 
 const NAMES_TOLD_MAX = 3;
 /** One more tells that there are others. */
@@ -98,14 +100,12 @@ export function withNamesThere(table: KeyedTable, respelled: readonly Respelled[
 }
 
 function doubt(name: string, keys: readonly string[]): ApiError {
-  const told = keys
+  const records = keys
     .slice(0, NAMES_TOLD_MAX)
-    .map((key) => `"${key}"`)
-    .join(' or ');
-  return new ApiError(
-    'BAD_REQUEST',
-    `"${name}" may be the record ${told}${keys.length > NAMES_TOLD_MAX ? ' or another one' : ''}, as spreadsheets write such names: save the file as XLSX, or write the whole name.`,
-  );
+    .map((key): PhraseValue => t.phrase('quoted', { name: key }))
+    .reduce((first, second) => t.phrase('either', { first, second }));
+  const id = keys.length > NAMES_TOLD_MAX ? 'nameMatchesMany' : 'nameMatchesSome';
+  return new ApiError('BAD_REQUEST', t.phrase(id, { name, records }));
 }
 
 function nameIn({ cells, namedBy }: KeyedRow): string {

@@ -4,7 +4,8 @@
  */
 import { deserialize, serialize } from 'node:v8';
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
-import { revived, type Cell } from './sheet.ts';
+import type { Cell } from '../shared/fields/cell.ts';
+import { revived } from './sheet.ts';
 
 /** A cell counts as one character plus those of its text. */
 const BATCH_CHARS = 64 * 1024;

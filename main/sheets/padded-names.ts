@@ -8,7 +8,7 @@
  */
 import type { ReadOutcome } from '../../p2p/index.ts';
 import { madeName, type KeyedRow, type KeyedTable } from './row-keys.ts';
-import { spell } from './sheet.ts';
+import { spell } from '../shared/fields/cell.ts';
 
 /** The rows with the other names that their records may have. A name that another row has is none of them. */
 export function withPlainKeys(table: KeyedTable): KeyedTable {

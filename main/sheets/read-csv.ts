@@ -6,6 +6,7 @@ import { csvRows, LINE_END } from './csv-rows.ts';
 import { unguarded } from './guard.ts';
 import { drawnRows } from './ascii-table.ts';
 import type { Sheet, TableRow } from './sheet.ts';
+import { t } from '../shared/messages/sheets.ts';
 
 const TAB = '\t';
 /** The comma comes last: it also stands in numbers and addresses. */
@@ -17,15 +18,15 @@ const SAMPLE_CHARS = 64 * 1024;
 /** The first line of Excel that names the separator; it is no row. */
 const SEPARATOR_LINE = /^sep=(.)\r?\n/i;
 /** What programs save under the name of a table, though it is none: web pages as XLS, and reports. */
-const OTHERS: readonly (readonly [begin: RegExp, what: string])[] = [
+const OTHERS = [
   // Names of columns may stand in angle brackets, too: a separator follows the first one then, and cells may have parts of pages in them.
   [
     /^\s*<(?:!doctype html|html[\s>]|\?xml\s|(?![^<>]*>(?:[,;|]|\t(?!\s*<t[rdh][\s>])))[^]*<\/t(?:able|r|d)>)/i,
-    'a web page, whatever its name says',
+    'isWebPage',
   ],
-  [/^%PDF-/, 'a PDF'],
-  [/^\{\\rtf/, 'a text document'],
-];
+  [/^%PDF-/, 'isPdf'],
+  [/^\{\\rtf/, 'isRtf'],
+] as const;
 const OPENING_FENCE = /^\s*(`{3,})\w* *\r?\n/;
 const NUMBER = /^ *[-+]?[\d.,]+ *$/;
 
@@ -33,10 +34,9 @@ const NUMBER = /^ *[-+]?[\d.,]+ *$/;
 export async function readCsv(bytes: Uint8Array, contentType: string): Promise<Sheet> {
   // Where Excel is installed, browsers take a CSV file for a workbook, and programs save text as XLS.
   const reading = readText(bytes, /^\s*text\//i.test(contentType) ? contentType : contentType.replace(/^[^;]*/, ''));
-  if (reading === undefined) throw new ApiError('BAD_REQUEST', 'This file is no text: save the table as CSV or XLSX.');
+  if (reading === undefined) throw new ApiError('BAD_REQUEST', t.phrase('notText'));
   const [, other] = OTHERS.find(([begin]) => begin.test(reading.value)) ?? [];
-  if (other !== undefined)
-    throw new ApiError('BAD_REQUEST', `This file is ${other}: open it in a spreadsheet, and save it as XLSX or CSV.`);
+  if (other !== undefined) throw new ApiError('BAD_REQUEST', t.phrase(other));
   const content = unfenced(reading.value);
   const told = SEPARATOR_LINE.exec(content);
   const text = content.slice(told?.[0].length ?? 0);

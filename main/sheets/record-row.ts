@@ -2,14 +2,18 @@
  * A row of a table as a record, and a record as a row. A record that is there changes only where the
  * row says something else than it: what reads the same stays as it is written, whatever its type.
  */
-import { amountOf, hasSameDigits, isShownSo, isSpelledSo, readingsOf, type Amount } from '../shared/merge/amounts.ts';
+import { hasSameDigits, isShownSo, isSpelledSo, readingsOf, type Amount } from '../shared/merge/amounts.ts';
 import { appendMembers, insertMember, replaceAll, type Edit } from '../shared/merge/json-edit.ts';
 import { hasRepeatedNames, parseSource, type SourceNode, type SourceObject } from '../shared/merge/json-source.ts';
 import { ApiError } from '../contract/api-error.ts';
-import { booleanOf, dateOf } from './spellings.ts';
-import { CalendarDate, isEmpty, isFault, spell, type Cell } from './sheet.ts';
+import { booleanOf } from '../shared/fields/spellings.ts';
+import { isEmpty, spell, type Cell } from '../shared/fields/cell.ts';
+import { isFault } from './sheet.ts';
 import type { Column } from './table.ts';
 import { momentsIn, saysText } from './text-readings.ts';
+import { columnKindNamed, kindOf } from '../shared/fields/kinds.ts';
+import { valueOfNode } from '../shared/fields/record.ts';
+import { t } from '../shared/messages/sheets.ts';
 
 type Value = string | number | boolean | null;
 
@@ -34,10 +38,7 @@ export function changedRecord(text: string, columns: readonly Column[], cells: r
     const cell = cells[column.index];
     if (saysTheSame(there, text, cell, column)) continue;
     if (there !== undefined && isFault(cell))
-      throw new ApiError(
-        'BAD_REQUEST',
-        `"${column.name}" could not be calculated (${cell.trim()}): mend it in the spreadsheet.`,
-      );
+      throw new ApiError('BAD_REQUEST', t.phrase('formulaError', { column: column.name, error: cell.trim() }));
     if (there === undefined) added.push([column.field ?? column.name, JSON.stringify(valueOf(cell, column))]);
     else replaced.push({ from: there.from, to: there.to, written: writtenLike(there, cell, column) });
   }
@@ -114,23 +115,10 @@ export function recordIn(text: string): SourceObject | undefined {
 }
 
 /** A value of a record as a cell. Lists and objects stand there as JSON. */
-export function cellOf(node: SourceNode, text: string): Cell {
-  switch (node.kind) {
-    case 'string':
-      return dateOf(node.text) === node.text ? new CalendarDate(node.text) : node.text;
-    case 'number':
-      // A number that a double does not keep stays as it is spelled.
-      return Number.isInteger(node.value) && !Number.isSafeInteger(node.value)
-        ? text.slice(node.from, node.to)
-        : node.value;
-    case 'boolean':
-      return node.flag;
-    case 'null':
-      return null;
-    case 'object':
-    case 'array':
-      return text.slice(node.from, node.to);
-  }
+export function cellOf(node: SourceNode, source: string): Cell {
+  const text = node.kind === 'string' ? node.text : source.slice(node.from, node.to);
+  const { toCell } = kindOf(valueOfNode(node));
+  return toCell === undefined ? text : toCell(text);
 }
 
 function saysTheSame(node: SourceNode | undefined, text: string, cell: Cell | undefined, column: Column): boolean {
@@ -142,8 +130,7 @@ function saysTheSame(node: SourceNode | undefined, text: string, cell: Cell | un
   if (node.kind === 'boolean') return booleanOf(said) === node.flag;
   if (node.kind === 'number') return isNumberShown(node.value, cell, column);
   if (node.kind !== 'string') return false;
-  if ((column.kind === 'date' && dateOf(said, column.dayOrder) === node.text) || saysText(cell, column, node.text))
-    return true;
+  if (valueOf(cell, column) === node.text || saysText(cell, column, node.text)) return true;
   // A workbook's text is meant as it stands there, but for a number that the reader could not keep as one.
   const isNumber = typeof cell === 'number' || !column.isTyped || Math.abs(Number(said)) > Number.MAX_SAFE_INTEGER;
   return isNumber && isRespelled(node.text, cell, column);
@@ -185,24 +172,24 @@ function writtenLike(node: SourceNode, cell: Cell | undefined, column: Column): 
   if (node.kind !== 'array' && node.kind !== 'object') return JSON.stringify(valueLike(node, cell, column));
   const text = spell(cell).trim();
   if (text === '' || 'fault' in parseSource(text))
-    throw new ApiError('BAD_REQUEST', `"${column.name}" is a list or an object here, and its cell is no JSON.`);
+    throw new ApiError('BAD_REQUEST', t.phrase('cellNotJson', { column: column.name }));
   return text;
 }
 
 /** The cell in the form of the value that it replaces: a text stays one, also where the whole column looks like numbers. */
 function valueLike(node: SourceNode, cell: Cell | undefined, column: Column): Value {
   if (node.kind !== 'string' || typeof cell !== 'string') return valueOf(cell, column);
-  const isText = column.kind === 'number' || column.kind === 'boolean';
-  return isText ? cell : (momentLike(node.text, cell, column) ?? valueOf(cell, column));
+  if (!columnKindNamed(column.kind).isString) return cell;
+  return momentLike(node.text, cell, column) ?? valueOf(cell, column);
 }
 
 /** A date or a moment in ISO 8601 stays one, also where not all of the column are dates. @throws ApiError where nobody knows its month. */
 function momentLike(there: string, cell: string, column: Column): string | undefined {
   const [moment, other] = column.isTyped || !MOMENT.test(there) ? [] : momentsIn(cell.trim(), column.dayOrder);
-  if (other !== undefined && column.hasEitherDates === true) {
+  if (moment !== undefined && other !== undefined && column.hasEitherDates === true) {
     throw new ApiError(
       'BAD_REQUEST',
-      `"${column.name}" is a date here, and "${cell.trim()}" may be ${moment} or ${other}: say which number is the day, or save the file as XLSX.`,
+      t.phrase('ambiguousDate', { column: column.name, cell: cell.trim(), first: moment, second: other }),
     );
   }
   return other === undefined ? moment?.replace(' ', there.charAt(10) || ' ') : undefined;
@@ -222,29 +209,19 @@ function numberLike(there: number, cell: string, column: Column): string {
   const [amount, other] = isDoubtful ? either : readingsOf(text, column.decimalMark);
   const isCut = amount?.isExact === false && EXPONENT.test(text);
   if (amount !== undefined && (other !== undefined || isCut)) {
-    const why = other === undefined ? 'is no exact one' : `may be ${amount.value} or ${other.value}`;
-    throw new ApiError(
-      'BAD_REQUEST',
-      `"${column.name}" is a number here, and "${text}" ${why}: save the file as XLSX.`,
-    );
+    const values = { column: column.name, cell: text };
+    const message =
+      other === undefined
+        ? t.phrase('inexactNumber', values)
+        : t.phrase('ambiguousNumber', { ...values, first: String(amount.value), second: String(other.value) });
+    throw new ApiError('BAD_REQUEST', message);
   }
   return JSON.stringify(amount?.isExact === true ? amount.value : valueOf(cell, column));
 }
 
 /** A cell that is not what people said of its column stays the text that it is. */
-function valueOf(cell: Cell | undefined, { kind, decimalMark, dayOrder }: Column): Value {
-  if (isEmpty(cell)) return kind === 'text' ? spell(cell) : null;
-  const text = spell(cell).trim();
-  switch (kind) {
-    case 'number':
-      return typeof cell === 'number' ? cell : (amountOf(text, decimalMark) ?? spell(cell));
-    case 'boolean':
-      return typeof cell === 'boolean' ? cell : (booleanOf(text) ?? spell(cell));
-    case 'date': {
-      const date = cell instanceof CalendarDate ? cell.iso : dateOf(text, dayOrder);
-      return date === undefined || date === 'either' ? spell(cell) : date;
-    }
-    case 'text':
-      return spell(cell);
-  }
+function valueOf(cell: Cell | undefined, column: Column): Value {
+  const text = spell(cell);
+  if (isEmpty(cell)) return column.kind === 'text' ? text : null;
+  return columnKindNamed(column.kind).fromCell(cell ?? null, text.trim(), column) ?? text;
 }

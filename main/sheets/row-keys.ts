@@ -5,8 +5,10 @@
 import { KEY_BYTES_MAX } from '../../p2p/bounds.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { toKey } from '../formats/names.ts';
-import { isEmpty, spell, type TableRow } from './sheet.ts';
+import { isEmpty, spell } from '../shared/fields/cell.ts';
+import type { TableRow } from './sheet.ts';
 import type { Column, Table } from './table.ts';
+import { t } from '../shared/messages/sheets.ts';
 
 /** The column that an export puts first. */
 export const KEY_COLUMN = 'key';
@@ -37,7 +39,10 @@ export function keyRows(table: Table, chosen?: string): KeyedTable {
   const named = table.columns.find(({ name }) => name === (chosen ?? KEY_COLUMN));
   if (named === undefined && chosen !== undefined) {
     const names = table.columns.map(({ name }) => `"${name}"`).join(', ');
-    throw new ApiError('BAD_REQUEST', `There is no column "${chosen}"; there are ${names || 'none'}.`);
+    throw new ApiError(
+      'BAD_REQUEST',
+      names === '' ? t.phrase('noColumns', { column: chosen }) : t.phrase('noSuchColumn', { column: chosen, names }),
+    );
   }
   if (named === undefined) return { columns: table.columns, rows: madeKeys(table) };
   const isOfExport = named.name === KEY_COLUMN;
@@ -52,7 +57,9 @@ export function keyRows(table: Table, chosen?: string): KeyedTable {
       ...row,
       namedBy: named,
       key:
-        before === undefined ? key : new ApiError('BAD_REQUEST', `Row ${before} has the same "${named.name}": ${key}`),
+        before === undefined
+          ? key
+          : new ApiError('BAD_REQUEST', t.phrase('duplicateKey', { row: String(before), column: named.name, key })),
     };
   });
   return { columns, rows };
@@ -67,7 +74,7 @@ function asExported(column: Column): Column {
 
 function givenKey(row: TableRow, column: Column, isExact: boolean): string {
   const text = spell(row.cells[column.index]);
-  if (isEmpty(text)) throw new ApiError('BAD_REQUEST', `The column "${column.name}" is empty in this row.`);
+  if (isEmpty(text)) throw new ApiError('BAD_REQUEST', t.phrase('keyMissing', { column: column.name }));
   return toKey(isExact ? text : text.trim());
 }
 

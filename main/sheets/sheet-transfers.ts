@@ -1,12 +1,14 @@
 /** Spreadsheets of windows, in and out in pieces, with word of how far each is. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Engine } from '../engine/engine.ts';
-import { spell, type TableRow } from './sheet.ts';
+import { spell } from '../shared/fields/cell.ts';
+import type { TableRow } from './sheet.ts';
 import type { ExportPart, RestoredKey, SheetPart, SheetReport, SheetSource } from '../contract/index.ts';
 import { beginBucket } from '../records/everywhere.ts';
 import type { Transfer } from '../engine/open-transfers.ts';
 import type { Checked } from '../formats/params.ts';
-import { tooLarge } from '../formats/values.ts';
+import { ApiError } from '../contract/api-error.ts';
+import { t } from '../shared/messages/sheets.ts';
 
 /** So often a person is told how far it is. */
 const PART_MS = 500;
@@ -39,7 +41,8 @@ export class SheetImportTransfer implements Transfer {
   async feed(bytes: Uint8Array | undefined, isLast: boolean): Promise<SheetPart> {
     const { SHEET_BYTES_MAX } = await sheets();
     this.#bytes += bytes?.length ?? 0;
-    if (this.#bytes > SHEET_BYTES_MAX) throw tooLarge('spreadsheet', SHEET_BYTES_MAX);
+    if (this.#bytes > SHEET_BYTES_MAX)
+      throw new ApiError('VALUE_TOO_LARGE', t.phrase('fileTooLarge', { bytes: String(SHEET_BYTES_MAX) }));
     if (bytes !== undefined) this.#pieces.push(bytes);
     if (isLast) this.#running ??= this.#run();
     await withinPart(this.#running);
@@ -86,6 +89,7 @@ export class SheetImportTransfer implements Transfer {
       dryRun,
       isHereEnough: true,
       keepsLater: !overwrites,
+      withPhrases: true,
       findsRespelled: respelled,
       choices: new Map(columns.map(({ name, ...choice }) => [name, choice])),
       keyColumn: key,

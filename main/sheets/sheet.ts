@@ -1,20 +1,9 @@
 /** A table as a file has it, whatever the format: rows of cells, before anything is made of them. */
 import type { TextReading } from '../contract/index.ts';
+import { CalendarDate, type Cell } from '../shared/fields/cell.ts';
 
 /** A report names no more rows than these, of each kind. */
 export const ROWS_TOLD_MAX = 100;
-
-/** A point on the calendar without a zone, as ISO 8601: `2026-03-02`, or `2026-03-02T14:30`. */
-export class CalendarDate {
-  readonly iso: string;
-
-  constructor(iso: string) {
-    this.iso = iso;
-  }
-}
-
-/** `null`: nothing in it. */
-export type Cell = string | number | boolean | CalendarDate | null;
 
 /** A table to export, with the heading row first. It can be iterated more than once. */
 export type Rows = Iterable<readonly Cell[]>;
@@ -53,20 +42,11 @@ export interface TableRow {
   readonly unpadded?: ReadonlyMap<number, string>;
 }
 
-export const isEmpty = (cell: Cell | undefined): boolean =>
-  cell === undefined || cell === null || (typeof cell === 'string' && cell.trim() === '');
-
 /** What stands in a cell that could not be calculated, in English, German and French. */
 const FAULT =
   /^#(?:DIV\/0!|N\/A|NV|(?:NAME|NOM)\?|(?:CALC|NULL?|NUM|REF|SPILL|VALUE|BEZUG|WERT|ZAHL|ÜBERLAUF|NOMBRE|PROPAGATION|VALEUR)!)$/;
 
 export const isFault = (cell: Cell | undefined): cell is string => typeof cell === 'string' && FAULT.test(cell.trim());
-
-/** A cell as people read it. */
-export function spell(cell: Cell | undefined): string {
-  if (cell === undefined || cell === null) return '';
-  return cell instanceof CalendarDate ? cell.iso : String(cell);
-}
 
 /** The name of a column in spreadsheets: A to Z, AA and on. */
 export function columnLetters(index: number): string {

@@ -2,31 +2,30 @@
  * What a sheet says: the row with the names of its columns, the rows below it, and what each column
  * holds. People put titles above, leave rows and columns empty, and name two columns alike.
  */
-import { decimalMarkIn, haveFormat, numberOf, type DecimalMark } from '../shared/merge/amounts.ts';
+import { decimalMarkIn, haveFormat } from '../shared/merge/amounts.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { givingWay } from '../engine/backoff.ts';
 import { columnName, headOf, rowsAbove } from './heading.ts';
-import { booleanOf, dateOf, orderOf, withoutTime, type DayOrder } from './spellings.ts';
-import { CalendarDate, columnLetters, isEmpty, isFault, spell, type Cell, type Sheet, type TableRow } from './sheet.ts';
+import { dateOf, orderOf, withoutTime, type DayOrder } from '../shared/fields/spellings.ts';
+import { isEmpty, spell } from '../shared/fields/cell.ts';
+import { columnLetters, isFault, type Sheet, type TableRow } from './sheet.ts';
+import type { CellNotation } from '../shared/fields/kind.ts';
+import { COLUMN_KINDS, type ColumnKindName } from '../shared/fields/kinds.ts';
+import { t } from '../shared/messages/sheets.ts';
 
-export type ColumnKind = 'text' | 'number' | 'date' | 'boolean';
-
-export interface Column {
+export interface Column extends CellNotation {
   readonly name: string;
   /** The name to the letter, if no other column has it: a field of a record may be called so. */
   readonly heading?: string;
   /** What a new field is called, unless it is `name`. */
   readonly field?: string;
-  readonly kind: ColumnKind;
-  /** A text in it is one, and no number that was spelled. */
-  readonly isTyped: boolean;
+  readonly kind: ColumnKindName;
+
   /** Where it stands in a row. */
   readonly index: number;
-  /** `undefined`: none of its numbers tells it. */
-  readonly decimalMark: DecimalMark | undefined;
+
   /** Its numbers look as if a format had given them their decimals, and may be rounded. */
   readonly isFormatted: boolean;
-  readonly dayOrder?: DayOrder;
   /** Its dates can be read in two ways, so they stay text until somebody says which. */
   readonly isEitherDate?: true;
   /** Some of its dates are such ones. */
@@ -44,7 +43,7 @@ export interface Table {
 
 /** Choices of people for a column, instead of what its cells suggest. */
 export interface ColumnChoice {
-  readonly kind?: ColumnKind;
+  readonly kind?: ColumnKindName;
   readonly dayOrder?: DayOrder;
 }
 
@@ -101,11 +100,10 @@ async function headingRow(
   const head = rows.find(({ number }) => number === headerRow);
   if (head !== undefined) return head;
   const nearest = rows.find(({ number }) => number > headerRow) ?? rows.at(-1);
-  const hint =
-    nearest === undefined
-      ? ''
-      : ` Row ${nearest.number} is the ${nearest.number > headerRow ? 'next' : 'last'} one with values.`;
-  throw new ApiError('BAD_REQUEST', `Row ${headerRow} is empty, so it cannot have the headings.${hint}`);
+  const row = String(headerRow);
+  if (nearest === undefined) throw new ApiError('BAD_REQUEST', t.phrase('headingEmpty', { row }));
+  const id = nearest.number > headerRow ? 'headingEmptyNext' : 'headingEmptyLast';
+  throw new ApiError('BAD_REQUEST', t.phrase(id, { row, nearest: String(nearest.number) }));
 }
 
 async function usedColumns(rows: readonly TableRow[]): Promise<readonly number[]> {
@@ -135,7 +133,7 @@ type Nature = Omit<Column, 'name' | 'index'>;
 
 function natureOf(rows: readonly TableRow[], index: number, isTyped: boolean, choice: ColumnChoice = {}): Nature {
   // A cell that could not be calculated says nothing of the others.
-  const cells = rows.map((row) => row.cells[index]).filter((cell) => !isEmpty(cell) && !isFault(cell));
+  const cells = rows.map((row) => row.cells[index] ?? null).filter((cell) => !isEmpty(cell) && !isFault(cell));
   const texts = cells.map((cell) => spell(cell).trim());
   const spelled = texts.filter((_, at) => typeof cells[at] === 'string');
   const decimalMark = decimalMarkIn(spelled);
@@ -148,22 +146,12 @@ function natureOf(rows: readonly TableRow[], index: number, isTyped: boolean, ch
   } as const;
   if (choice.kind !== undefined) return { kind: choice.kind, ...nature };
   if (cells.length === 0) return { kind: 'text', ...nature };
-  const all = (is: (cell: Cell | undefined, text: string) => boolean): boolean =>
-    cells.every((cell, at) => is(cell, texts[at] ?? ''));
-  const isSpelled = (cell: Cell | undefined): boolean => typeof cell === 'string' && !isTyped;
-  if (all((cell) => typeof cell === 'boolean') || all((cell, text) => isSpelled(cell) && booleanOf(text) !== undefined))
-    return { kind: 'boolean', ...nature };
-  if (all((cell, text) => typeof cell === 'number' || (isSpelled(cell) && numberOf(text, decimalMark) !== undefined)))
-    return { kind: 'number', ...nature };
-  const dates = texts.map((text, at) =>
-    cells[at] instanceof CalendarDate ? text : isSpelled(cells[at]) ? dateOf(text, dayOrder) : undefined,
+  const matching = COLUMN_KINDS.findLast(({ matchesCell }) =>
+    cells.every((cell, at) => matchesCell(cell, texts[at] ?? '', nature)),
   );
+  const kind = matching?.name ?? 'text';
   const hasEitherDates = !isTyped && texts.some((text) => dateOf(withoutTime(text), dayOrder) === 'either');
-  if (!dates.includes(undefined) && !hasEitherDates) return { kind: 'date', ...nature };
-  return {
-    kind: 'text',
-    ...nature,
-    ...(hasEitherDates && { hasEitherDates }),
-    ...(!dates.includes(undefined) && { isEitherDate: true }),
-  };
+  if (!hasEitherDates) return { kind, ...nature };
+  const isEitherDate = texts.every((text) => dateOf(text, dayOrder) !== undefined);
+  return { kind, ...nature, hasEitherDates, ...(isEitherDate && { isEitherDate }) };
 }

@@ -11,8 +11,8 @@
  *     true                a truth value     TRUE, WAHR
  */
 import { numberOf, readingsOf } from '../shared/merge/amounts.ts';
-import { CalendarDate, spell, type Cell } from './sheet.ts';
-import { booleanOf, dateOf, dayAndMonth, withWholeYear, type DayOrder } from './spellings.ts';
+import { CalendarDate, spell, type Cell } from '../shared/fields/cell.ts';
+import { booleanOf, dateOf, dayAndMonth, withWholeYear, type DayOrder } from '../shared/fields/spellings.ts';
 
 const NUMBER = /^[-+]?[\d.,]+(?:e[-+]?\d+)?$/i;
 /** With an exponent, or with zeros for the digits that a spreadsheet does not keep. */

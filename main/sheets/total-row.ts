@@ -1,6 +1,7 @@
 /** The last row of a list often adds up those above it. As a record it would be a thing that nobody has. */
 import { readAmount, type DecimalMark } from '../shared/merge/amounts.ts';
-import { isEmpty, spell, type Cell, type TableRow } from './sheet.ts';
+import { isEmpty, spell, type Cell } from '../shared/fields/cell.ts';
+import type { TableRow } from './sheet.ts';
 import type { Table } from './table.ts';
 
 /** In English, German and French. */

@@ -1,17 +1,16 @@
 /** Rows of a text file that can be imported, but look wrong. */
 import type { SheetReport, SheetWarning } from '../contract/sheet-report.ts';
-import { isEmpty, ROWS_TOLD_MAX, type Sheet, type TableRow } from './sheet.ts';
+import { isEmpty } from '../shared/fields/cell.ts';
+import { ROWS_TOLD_MAX, type Sheet, type TableRow } from './sheet.ts';
 import type { Table } from './table.ts';
+import { t } from '../shared/messages/sheets.ts';
+import type { Phrase } from '../contract/phrase.ts';
 
 export function warningsOf(
   { isTyped, strayQuotes = [] }: Sheet,
   table: Table,
 ): Pick<SheetReport, 'warnings' | 'warned'> {
-  const quotes = strayQuotes.map((row): SheetWarning => ({
-    row,
-    code: 'STRAY_QUOTE',
-    message: 'A quote is never closed, and is read as a character.',
-  }));
+  const quotes = strayQuotes.map((row) => warning(row, 'STRAY_QUOTE', t.phrase('strayQuote')));
   const all = [...quotes, ...(isTyped ? [] : longRows(table))].sort((a, b) => a.row - b.row);
   return { warnings: all.slice(0, ROWS_TOLD_MAX), warned: all.length };
 }
@@ -25,9 +24,15 @@ function longRows({ head, rows }: Table): readonly SheetWarning[] {
     cells.length > Math.max(expected, usual) || !cells.slice(expected).every(isEmpty);
   return rows
     .filter(isLong)
-    .map(({ number, cells }) => ({
-      row: number,
-      code: 'TOO_MANY_CELLS',
-      message: `This row has ${cells.length} cells instead of ${expected}, so its values may be in the wrong columns. A value that contains the separator needs quotes.`,
-    }));
+    .map(({ number, cells }) =>
+      warning(
+        number,
+        'TOO_MANY_CELLS',
+        t.phrase('tooManyCells', { count: String(cells.length), expected: String(expected) }),
+      ),
+    );
+}
+
+function warning(row: number, code: SheetWarning['code'], phrase: Phrase): SheetWarning {
+  return { row, code, message: phrase.text, phrase };
 }

@@ -5,6 +5,7 @@ import { ApiError } from '../contract/api-error.ts';
 import type { ApiErrorBody } from '../contract/error-code.ts';
 import { givingWay } from '../engine/backoff.ts';
 import { revived, type Sheet, type TableRow } from './sheet.ts';
+import { t } from '../shared/messages/sheets.ts';
 
 export interface ReadJob {
   readonly bytes: Uint8Array;
@@ -35,7 +36,7 @@ export async function readWorkbookInWorker(job: ReadJob, heapMibMax = HEAP_MIB_M
     () => undefined,
   );
   const reply = await running;
-  if ('error' in reply) throw new ApiError(reply.error.code, reply.error.message);
+  if ('error' in reply) throw new ApiError(reply.error.code, reply.error.phrase ?? reply.error.message);
   const rows: TableRow[] = [];
   const giveWay = givingWay();
   for (let batch = reply.batches.shift(); batch !== undefined; batch = reply.batches.shift()) {
@@ -53,12 +54,7 @@ function runWorker(job: ReadJob, heapMibMax: number): Promise<ReadReply> {
     worker.once('error', (error: NodeJS.ErrnoException) => {
       const isOutOfMemory = error.code === 'ERR_WORKER_OUT_OF_MEMORY';
       reject(
-        isOutOfMemory
-          ? new ApiError(
-              'VALUE_TOO_LARGE',
-              `Reading this workbook takes more than ${heapMibMax} MiB of memory: split it into smaller files.`,
-            )
-          : error,
+        isOutOfMemory ? new ApiError('VALUE_TOO_LARGE', t.phrase('outOfMemory', { mib: String(heapMibMax) })) : error,
       );
     });
     worker.once('exit', () => reject(new Error('The workbook worker exited without a result.')));

@@ -1,6 +1,7 @@
 /** Tables as CSV that Excel, LibreOffice and Google Sheets open as it is meant. */
 import { guarded } from './guard.ts';
-import { spell, type Cell, type Rows } from './sheet.ts';
+import { spell, type Cell } from '../shared/fields/cell.ts';
+import type { Rows } from './sheet.ts';
 
 /** Without it Excel takes UTF-8 for the code page of its system. */
 const MARK = '\uFEFF';

@@ -182,7 +182,7 @@ test('the keyboard edits a record, and faults hold back saving', TIMEOUT, async 
   await soon(async () =>
     assert.deepEqual(
       await page.getByTestId('field').evaluateAll((rows) => rows.map((row) => row.getAttribute('data-kind'))),
-      ['text', 'number', 'number', 'date', 'yes-no', 'json', 'empty'],
+      ['text', 'number', 'number', 'date', 'boolean', 'json', 'empty'],
     ),
   );
   await screenshotThemes(page, 'record');

@@ -303,7 +303,7 @@ test('FM-2 FM-3 an edited field reads back, and others stay', () => {
 });
 
 test('FM-6 a field changes its kind only without loss', () => {
-  const kinds: readonly FieldKind[] = ['text', 'number', 'yes-no', 'date', 'empty', 'json'];
+  const kinds: readonly FieldKind[] = ['text', 'number', 'boolean', 'date', 'empty', 'json'];
   fc.assert(
     fc.property(record, fc.constantFrom(...kinds), (source, kind) => {
       for (const field of fieldsOf(source)) {
@@ -313,7 +313,7 @@ test('FM-6 a field changes its kind only without loss', () => {
         const wordsOf = (one: RecordField): string =>
           (['text', 'date'].includes(one.kind) ? one.text : one.written).trim().toLowerCase();
         const isNothing = ['', 'null'].includes(wordsOf(field)) || /^[[{]\s*[\]}]$/.test(field.written);
-        if (isNothing || (kind === 'yes-no' && field.kind !== 'yes-no')) continue;
+        if (isNothing || (kind === 'boolean' && field.kind !== 'boolean')) continue;
         assert.equal(wordsOf(changed!), wordsOf(field));
       }
     }),

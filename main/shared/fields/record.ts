@@ -11,8 +11,11 @@ import {
   type SourceObject,
 } from '../merge/json-source.ts';
 import { fitsField } from './text-field.ts';
+import { kindNamed, kindOf, type FieldKind } from './kinds.ts';
+import { t } from './messages.ts';
 
-export type FieldKind = 'text' | 'number' | 'yes-no' | 'date' | 'empty' | 'json';
+export type { FieldKind };
+export { isDay } from './kinds/date.ts';
 
 export interface RecordField {
   readonly name: string;
@@ -24,8 +27,7 @@ export interface RecordField {
   readonly text: string;
 }
 
-const DAY = /^\d{4}-\d{2}-\d{2}$/;
-const NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
+export type ParsedInput = { readonly written: string } | { readonly fault: string };
 
 /** `undefined`: no record, or a name stands in it twice. */
 export function readRecord(source: string, root: SourceNode): readonly RecordField[] | undefined {
@@ -62,104 +64,69 @@ export function withField(source: string, name: string, written: string | undefi
 
 /** The value as plain text: the content of a string, else its JSON. */
 export function textOf({ kind, text, written }: RecordField): string {
-  return kind === 'text' || kind === 'date' ? text : written;
+  return kindNamed(kind).isString ? text : written;
 }
 
 /** Whether a click or the space bar flips the value between `true` and `false`. */
 export function isToggle(field: RecordField | undefined): boolean {
-  return field?.kind === 'yes-no';
+  return field !== undefined && kindNamed(field.kind).control === 'switch';
 }
 
 /** Why no field may have this name, or `null`. */
 export function fieldNameFault(name: string, others: readonly string[]): string | null {
-  if (name.trim() === '') return 'Give the field a name.';
-  return others.includes(name) ? 'Another field has this name.' : null;
+  if (name.trim() === '') return t('nameMissing');
+  return others.includes(name) ? t('nameTaken') : null;
 }
 
-/** A number as it is typed, or why it is none. */
-export function numberFault(typed: string): string | null {
-  if (NUMBER.test(typed.trim())) return null;
-  if (typed.trim() === '') return 'Write a number, or choose another kind.';
-  return /^-?\d+,\d+$/.test(typed.trim())
-    ? 'Write a point for the decimals: 1.5.'
-    : 'This is no number: write 12, -0.5 or 2e3.';
+/** Parses the input of a form's single-line control. A kind that is stored as a string may be left blank. */
+export function parseInput(kind: FieldKind, typed: string): ParsedInput {
+  const { parse, isString, mistyped } = kindNamed(kind);
+  const input = typed.trim();
+  const written = input === '' && isString ? '""' : parse(input);
+  return written === undefined ? { fault: mistyped?.message(input) ?? t('valueInvalid') } : { written };
 }
 
-/** A day as it is typed, or why it is none. Read alike everywhere: no order of day and month to guess. */
-export function dayFault(typed: string): string | null {
-  return typed.trim() === '' || isDay(typed.trim())
-    ? null
-    : 'Write year, month and day, as 2026-12-01, or choose the day in the calendar.';
-}
+export const numberFault = (typed: string): string | null => faultOf(parseInput('number', typed));
+export const dayFault = (typed: string): string | null => faultOf(parseInput('date', typed));
+const faultOf = (parsed: ParsedInput): string | null => ('fault' in parsed ? parsed.fault : null);
 
 /** Converts the value to another kind; `undefined` when something of it would be lost. */
 export function convert(field: RecordField, kind: FieldKind, today: string): string | undefined {
   if (kind === 'json' || kind === field.kind) return field.written;
   if (isNothing(field)) return startOf(kind, today);
-  const words = field.kind === 'text' || field.kind === 'date' ? field.text : field.written;
-  switch (kind) {
-    case 'text':
-      return fitsField(words) && !words.startsWith('"') ? JSON.stringify(words) : undefined;
-    case 'number':
-      return NUMBER.test(words.trim()) ? words.trim() : undefined;
-    case 'yes-no':
-      return flagOf(words);
-    case 'date':
-      return isDay(words) ? JSON.stringify(words) : undefined;
-    case 'empty':
-      return undefined;
-  }
+  const { parse, convert: fromText = parse } = kindNamed(kind);
+  return fromText(textOf(field));
 }
 
 /** The value of a new field of a kind. */
 export function startOf(kind: FieldKind, today: string): string {
-  return { text: '""', number: '0', 'yes-no': 'false', date: JSON.stringify(today), empty: 'null', json: '{}' }[kind];
+  return kindNamed(kind).initial(today);
 }
 
 /** May a field keep showing as `kind` what it holds now? So that it does not change while one types in it. */
 export function staysAs(kind: FieldKind, field: RecordField): boolean {
   if (kind === 'json' || kind === field.kind) return true;
-  if (kind === 'text') return field.kind === 'date';
-  return kind === 'date' && field.kind === 'text' && field.text === '';
+  if (kind === 'text') return kindNamed(field.kind).isString;
+  return kindNamed(kind).isString && field.kind === 'text' && field.text === '';
 }
 
-function fieldOf(name: string, value: SourceNode, written: string): RecordField {
-  const plain = { name, written, text: '' };
-  switch (value.kind) {
-    case 'string':
-      if (!fitsField(value.text)) return { ...plain, kind: 'json' };
-      return { ...plain, kind: isDay(value.text) ? 'date' : 'text', text: value.text };
-    case 'number':
-      return { ...plain, kind: 'number' };
-    case 'boolean':
-      return { ...plain, kind: 'yes-no' };
-    case 'null':
-      return { ...plain, kind: 'empty' };
-    case 'object':
-    case 'array':
-      return { ...plain, kind: 'json' };
-  }
+/** A node as `kindOf` expects it. An object or an array is represented by its node. */
+export function valueOfNode(node: SourceNode): unknown {
+  if (node.kind === 'string') return node.text;
+  if (node.kind === 'number') return node.value;
+  if (node.kind === 'boolean') return node.flag;
+  return node.kind === 'null' ? null : node;
+}
+
+function fieldOf(name: string, node: SourceNode, written: string): RecordField {
+  const text = node.kind === 'string' ? node.text : '';
+  if (!fitsField(text)) return { name, written, text: '', kind: 'json' };
+  return { name, written, text, kind: kindOf(valueOfNode(node)).name };
 }
 
 /** A value that says nothing yet, so nothing is lost with it. */
 function isNothing({ kind, text, written }: RecordField): boolean {
   return kind === 'empty' || (kind === 'text' && text === '') || /^[[{]\s*[\]}]$/.test(written);
-}
-
-function flagOf(words: string): string | undefined {
-  return { true: 'true', yes: 'true', '1': 'true', false: 'false', no: 'false', '0': 'false' }[
-    words.trim().toLowerCase()
-  ];
-}
-
-/** A day that the calendar has: not 2026-02-30. */
-export function isDay(text: string): boolean {
-  if (!DAY.test(text)) return false;
-  const [month, day] = [Number(text.slice(5, 7)), Number(text.slice(8))];
-  // Every month has these; the calendar is slow, and tables ask it for each cell.
-  if (month >= 1 && month <= 12 && day >= 1 && day <= 28) return true;
-  const at = new Date(`${text}T00:00:00Z`);
-  return !Number.isNaN(at.getTime()) && at.toISOString().startsWith(text);
 }
 
 function objectIn(source: string): SourceObject | undefined {

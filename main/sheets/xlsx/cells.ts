@@ -1,10 +1,12 @@
 /** The cells of a worksheet and their values, in the order of the file (ECMA-376, part 1, 18.3.1.4 and 18.18.11). */
 import { unguarded } from '../guard.ts';
-import { columnAt, columnLetters, type Cell } from '../sheet.ts';
+import type { Cell } from '../../shared/fields/cell.ts';
+import { columnAt, columnLetters } from '../sheet.ts';
 import { fromIso, fromSerial } from './dates.ts';
 import { formatCode, type NumberFormat } from './number-formats.ts';
 import { damaged, type Attributes, type XmlVisitor } from './package.ts';
 import { decodeText, RichText } from './strings.ts';
+import { t } from '../../shared/messages/sheets.ts';
 
 /** The parts of a workbook that give cells their meaning. */
 export interface CellContext {
@@ -113,7 +115,7 @@ export class CellReader implements XmlVisitor {
   #sharedString(index: string): string {
     const text = this.#context.strings[Number(index)];
     if (text === undefined)
-      throw damaged(`the text of cell ${referenceOf({ row: this.#row, column: this.#column })} is missing`);
+      throw damaged(t.phrase('causeTextMissing', { cell: referenceOf({ row: this.#row, column: this.#column }) }));
     return text;
   }
 }

@@ -1,5 +1,5 @@
 /** Dates, times and durations of a workbook: serial numbers that count days, or ISO 8601 (ECMA-376, part 1, 18.17.4). None has a time zone. */
-import { CalendarDate, type Cell } from '../sheet.ts';
+import { CalendarDate, type Cell } from '../../shared/fields/cell.ts';
 import type { TimeFormat } from './number-formats.ts';
 
 const DAY_MS = 86_400_000;

@@ -8,6 +8,8 @@ import { crc32 } from 'node:zlib';
 import { Parser } from 'htmlparser2';
 import { fromBufferPromise, type Entry, type ZipFile } from 'yauzl';
 import { ApiError } from '../../contract/api-error.ts';
+import { t } from '../../shared/messages/sheets.ts';
+import type { Phrase } from '../../contract/phrase.ts';
 
 const MIB = 1024 ** 2;
 const INFLATED_BYTES_MAX = 512 * MIB;
@@ -36,8 +38,8 @@ export interface Relationship {
   readonly target: string;
 }
 
-export function damaged(cause: string): ApiError {
-  return new ApiError('BAD_REQUEST', `This XLSX file cannot be read, because it is damaged: ${cause}.`);
+export function damaged(cause: Phrase): ApiError {
+  return new ApiError('BAD_REQUEST', t.phrase('damaged', { cause }));
 }
 
 export class Package {
@@ -60,7 +62,7 @@ export class Package {
       for await (const entry of zip.eachEntry()) entries.set(normalized(entry.fileNameRaw.toString()), entry);
       return new Package(zip, entries);
     } catch {
-      throw damaged('its zip directory is missing or invalid, as after an incomplete download');
+      throw damaged(t.phrase('causeZip'));
     }
   }
 
@@ -98,18 +100,17 @@ export class Package {
 
   async *#inflate(part: string): AsyncGenerator<Buffer, void> {
     const entry = this.#entries.get(normalized(part));
-    if (entry === undefined) throw damaged(`${part} is missing`);
-    if (entry.isEncrypted())
-      throw new ApiError('BAD_REQUEST', 'This workbook is protected by a password: save it without one.');
+    if (entry === undefined) throw damaged(t.phrase('causePartMissing', { part }));
+    if (entry.isEncrypted()) throw new ApiError('BAD_REQUEST', t.phrase('protected'));
     const { compressedSize, uncompressedSize } = entry;
     if (uncompressedSize > BOMB.bytes && uncompressedSize > BOMB.ratio * compressedSize) {
       throw new ApiError(
         'VALUE_TOO_LARGE',
-        `${part} of this workbook unpacks to ${Math.round(uncompressedSize / MIB)} MiB, more than ${BOMB.ratio} times its size in the file.`,
+        t.phrase('compressionBomb', { part, mib: String(Math.round(uncompressedSize / MIB)), ratio: BOMB.ratio }),
       );
     }
     if (this.#inflatedBytes + uncompressedSize > INFLATED_BYTES_MAX)
-      throw new ApiError('VALUE_TOO_LARGE', `Unpacked, this workbook is larger than ${INFLATED_BYTES_MAX / MIB} MiB.`);
+      throw new ApiError('VALUE_TOO_LARGE', t.phrase('unpackedTooLarge', { mib: INFLATED_BYTES_MAX / MIB }));
     let checksum = 0;
     try {
       // The stream fails as soon as it exceeds the declared size.
@@ -119,10 +120,10 @@ export class Package {
         yield chunk;
       }
     } catch (error) {
-      throw damaged(`${part} cannot be unpacked (${error instanceof Error ? error.message : String(error)})`);
+      throw damaged(t.phrase('causeInflate', { part, reason: error instanceof Error ? error.message : String(error) }));
     }
     // A writer that computes no checksum leaves zero.
-    if (entry.crc32 !== 0 && checksum !== entry.crc32) throw damaged(`the checksum of ${part} is wrong`);
+    if (entry.crc32 !== 0 && checksum !== entry.crc32) throw damaged(t.phrase('causeChecksum', { part }));
   }
 }
 
@@ -146,7 +147,7 @@ class XmlStream {
         onopentag: (tag, attributes) => {
           const name = tag.slice(tag.indexOf(':') + 1);
           visitor.open?.(name, attributes, path.at(-1) ?? '');
-          if (path.push(name) > DEPTH_MAX) throw damaged(`${part} nests more than ${DEPTH_MAX} elements`);
+          if (path.push(name) > DEPTH_MAX) throw damaged(t.phrase('causeDepth', { part, depth: DEPTH_MAX }));
           this.#hasRoot = true;
           this.#endToken();
         },
@@ -166,7 +167,7 @@ class XmlStream {
   write(chunk: Buffer): void {
     this.#tokenBytes += chunk.length;
     if (this.#tokenBytes > TOKEN_BYTES_MAX)
-      throw damaged(`${this.#part} has a tag or a text of more than ${TOKEN_BYTES_MAX / MIB} MiB`);
+      throw damaged(t.phrase('causeToken', { part: this.#part, mib: TOKEN_BYTES_MAX / MIB }));
     this.#decoder ??= new TextDecoder(encodingOf(chunk));
     const text = this.#pending + this.#decoder.decode(chunk, { stream: true });
     this.#pending = text.endsWith('\r') ? '\r' : '';
@@ -175,8 +176,9 @@ class XmlStream {
   }
 
   end(): void {
-    if (!this.#hasRoot) throw damaged(`${this.#part} is not XML`);
-    if (this.#path.length > 0) throw damaged(`${this.#part} ends inside <${this.#path.at(-1)}>`);
+    if (!this.#hasRoot) throw damaged(t.phrase('causeNotXml', { part: this.#part }));
+    if (this.#path.length > 0)
+      throw damaged(t.phrase('causeTruncated', { part: this.#part, tag: `<${this.#path.at(-1)}>` }));
   }
 
   #endToken(): void {

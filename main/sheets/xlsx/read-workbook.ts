@@ -1,11 +1,13 @@
 /** Chooses one sheet of an XLSX file and reads it (ECMA-376, part 1, 18.2). */
 import { ApiError } from '../../contract/api-error.ts';
-import { isEmpty, type Sheet } from '../sheet.ts';
+import { isEmpty } from '../../shared/fields/cell.ts';
+import type { Sheet } from '../sheet.ts';
 import { CellReader, isTrue, type CellContext } from './cells.ts';
 import { readNumberFormats } from './number-formats.ts';
 import { damaged, Package, relationshipId, type Relationship } from './package.ts';
 import { decodeText, readSharedStrings } from './strings.ts';
 import { readWorksheet } from './worksheet.ts';
+import { t } from '../../shared/messages/sheets.ts';
 
 interface SheetEntry {
   readonly name: string;
@@ -53,22 +55,23 @@ async function readWorkbookPart(
       (part) => part !== undefined && archive.has(part),
     );
   const part = partOf(await archive.relationships(''), 'officeDocument', 'xl/workbook.xml');
-  if (part === undefined && archive.has('xl/_rels/workbook.xml.rels')) throw damaged('xl/workbook.xml is missing');
-  if (part === undefined) throw notXlsx('one of LibreOffice (ODS) or Numbers');
-  if (part.endsWith('.bin')) throw notXlsx('a binary workbook (XLSB)');
+  if (part === undefined && archive.has('xl/_rels/workbook.xml.rels'))
+    throw damaged(t.phrase('causePartMissing', { part: 'xl/workbook.xml' }));
+  if (part === undefined) throw new ApiError('BAD_REQUEST', t.phrase('isOds'));
+  if (part.endsWith('.bin')) throw new ApiError('BAD_REQUEST', t.phrase('isXlsb'));
   const relationships = await archive.relationships(part);
   const entries: SheetEntry[] = [];
   let is1904 = false;
   await archive.parse(part, {
     open(element, attributes, parent) {
-      if (parent === '' && element !== 'workbook') throw notXlsx('a text document or a presentation');
+      if (parent === '' && element !== 'workbook') throw new ApiError('BAD_REQUEST', t.phrase('isDocument'));
       if (element === 'workbookPr' && parent === 'workbook') is1904 = isTrue(attributes.date1904);
       if (element !== 'sheet' || parent !== 'sheets') return;
       const name = decodeText(attributes.name ?? '');
       const id = relationshipId(attributes);
       const relationship = relationships.get(id);
       // Macro modules are listed as sheets without an id.
-      if (relationship === undefined && id !== '') throw damaged(`the sheet "${name}" is missing`);
+      if (relationship === undefined && id !== '') throw damaged(t.phrase('causeSheetMissing', { sheet: name }));
       if (relationship?.type === 'worksheet')
         entries.push({ name, part: relationship.target, isHidden: /hidden/i.test(attributes.state ?? '') });
     },
@@ -78,10 +81,6 @@ async function readWorkbookPart(
   const strings = stringsPart === undefined ? [] : await readSharedStrings(archive, stringsPart);
   const formats = stylesPart === undefined ? [] : await readNumberFormats(archive, stylesPart);
   return { entries, context: { strings, formats, is1904 } };
-}
-
-function notXlsx(example: string): ApiError {
-  return new ApiError('BAD_REQUEST', `This file is no XLSX workbook, such as ${example}: save it as XLSX or CSV.`);
 }
 
 /** Reads only as far as the answer needs. */
@@ -102,8 +101,9 @@ function sheetNamed(wanted: string, entries: readonly SheetEntry[]): SheetEntry 
   const entry =
     entries.find(({ name }) => name === wanted) ?? entries.find(({ name }) => folded(name) === folded(wanted));
   if (entry !== undefined) return entry;
+  const names = entries.map(({ name }) => `"${name}"`).join(', ');
   throw new ApiError(
     'BAD_REQUEST',
-    `There is no sheet "${wanted}"; there are ${entries.map(({ name }) => `"${name}"`).join(', ') || 'none'}.`,
+    names === '' ? t.phrase('noWorksheets', { sheet: wanted }) : t.phrase('noSuchSheet', { sheet: wanted, names }),
   );
 }

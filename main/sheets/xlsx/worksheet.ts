@@ -1,8 +1,10 @@
 /** One worksheet as a table of the rows and columns that have a value. Its declared dimension is ignored. */
 import { ApiError } from '../../contract/api-error.ts';
-import { isEmpty, ROWS_TOLD_MAX, spell, type Cell, type Sheet } from '../sheet.ts';
+import { isEmpty, spell, type Cell } from '../../shared/fields/cell.ts';
+import { ROWS_TOLD_MAX, type Sheet } from '../sheet.ts';
 import { CellReader, positionOf, referenceOf, type CellContext, type Position, type WorksheetCell } from './cells.ts';
 import { damaged, relationshipId, type Package } from './package.ts';
+import { t } from '../../shared/messages/sheets.ts';
 
 /** Rows times columns: each record gets a field for each column. */
 const CELLS_MAX = 32_000_000;
@@ -86,7 +88,11 @@ class Grid {
     if (this.#rows.size * this.#slots.size > CELLS_MAX) {
       throw new ApiError(
         'VALUE_TOO_LARGE',
-        `This sheet has more than ${CELLS_MAX.toLocaleString('en')} cells: at least ${this.#rows.size} rows of ${this.#slots.size} columns.`,
+        t.phrase('sheetTooManyCells', {
+          max: CELLS_MAX.toLocaleString('en'),
+          rows: String(this.#rows.size),
+          columns: String(this.#slots.size),
+        }),
       );
     }
     this.#set(row, slot, value);
@@ -129,7 +135,7 @@ class Grid {
         const row = rows[index];
         if (row === undefined || row.number > last.row) break;
         unvisited -= 1;
-        if (unvisited < 0) throw damaged('its merged cells overlap');
+        if (unvisited < 0) throw damaged(t.phrase('causeMerges'));
         if (!isEmpty(row.cells[slot])) continue;
         this.#set(row, slot, value);
         (row.repeated ??= []).push(slot);
@@ -142,7 +148,7 @@ class Grid {
     if (this.#chars > CHARS_MAX)
       throw new ApiError(
         'VALUE_TOO_LARGE',
-        `The cells of this sheet have more than ${CHARS_MAX.toLocaleString('en')} characters.`,
+        t.phrase('sheetTooManyCharacters', { max: CHARS_MAX.toLocaleString('en') }),
       );
     row.cells[slot] = value;
   }

@@ -5,7 +5,9 @@ import { ApiError } from '../../contract/api-error.ts';
 import { givingWay } from '../../engine/backoff.ts';
 import { inChunks } from '../chunks.ts';
 import { guardedInWorkbook } from '../guard.ts';
-import { CalendarDate, columnLetters, spell, type Cell, type Rows } from '../sheet.ts';
+import { CalendarDate, spell, type Cell } from '../../shared/fields/cell.ts';
+import { columnLetters, type Rows } from '../sheet.ts';
+import { t } from '../../shared/messages/sheets.ts';
 
 const CELL_CHARS_MAX = 32_767;
 /** Spreadsheets disagree on the serial numbers of earlier dates, so those are written as text. */
@@ -114,7 +116,7 @@ async function checkedRange(rows: Rows): Promise<string> {
       if (chars > CELL_CHARS_MAX)
         throw new ApiError(
           'VALUE_TOO_LARGE',
-          `A cell of a workbook holds ${CELL_CHARS_MAX} characters, and one has ${chars}: export as CSV.`,
+          t.phrase('cellTooLong', { max: String(CELL_CHARS_MAX), count: String(chars) }),
         );
     }
   }

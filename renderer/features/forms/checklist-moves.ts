@@ -9,6 +9,7 @@ import {
   type ChecklistItem,
   type NewItem,
 } from './checklist.ts';
+import { t } from './messages.ts';
 
 export interface Caret {
   readonly from: number;
@@ -36,10 +37,10 @@ export function enter(
   const focus = { key: JSON.stringify(id), at: 0 };
   if (from === 0 && to === 0 && text !== '') {
     const before = insertItems(source, items[index - 1]?.key ?? null, [{ id, text: '', done: false }]);
-    return { source: before, focus, said: 'New item above' };
+    return { source: before, focus, said: t('itemAddedAbove') };
   }
   const kept = from === text.length ? source : setItemText(source, key, text.slice(0, from));
-  return { source: insertItems(kept, key, [{ id, text: text.slice(to), done: false }]), focus, said: 'New item' };
+  return { source: insertItems(kept, key, [{ id, text: text.slice(to), done: false }]), focus, said: t('itemAdded') };
 }
 
 /** Several lines into an item, or into the field that adds (`key` null): the first goes on there, each other is an item. */
@@ -50,7 +51,7 @@ export function paste(
   caret: Caret,
   fresh: readonly NewItem[],
 ): Move {
-  const said = `${fresh.length} items pasted`;
+  const said = t('itemsPasted', { count: String(fresh.length) });
   const last = fresh.at(-1);
   const focus = { key: JSON.stringify(last?.id ?? ''), at: last?.text.length ?? 0 };
   const item = items[indexOf(items, key)];
@@ -74,7 +75,7 @@ export function remove(
   const [before, behind] = [shown[index - 1], shown[index + 1]];
   const next = towards === 'before' ? (before ?? behind) : (behind ?? before);
   const at = next === before ? (next?.text.length ?? 0) : 0;
-  return { source: removeItem(source, key), focus: { key: next?.key ?? null, at }, said: 'Item removed' };
+  return { source: removeItem(source, key), focus: { key: next?.key ?? null, at }, said: t('itemRemoved') };
 }
 
 /** Past the next one that can be seen; `undefined` at the end. */
@@ -91,7 +92,7 @@ export function shift(
 
 /** "Place 2 of 5". */
 export function placeWords(items: readonly ChecklistItem[], key: string): string {
-  return `Place ${indexOf(items, key) + 1} of ${items.length}`;
+  return t('itemPosition', { position: String(indexOf(items, key) + 1), count: String(items.length) });
 }
 
 function indexOf(items: readonly ChecklistItem[], key: string | null): number {

@@ -2,18 +2,10 @@
 import type { RecordRow } from '../../../main/contract/index.ts';
 import { shapeOf } from './shape.ts';
 import type { FieldKind, RecordField } from '../../../main/shared/fields/record.ts';
+import { kindNamed } from '../../../main/shared/fields/kinds.ts';
 
 /** Of the neighbours; what fewer have is theirs alone. */
 const SHARE = 0.5;
-
-const EMPTY: Readonly<Record<FieldKind, string>> = {
-  text: '""',
-  date: 'null',
-  number: 'null',
-  'yes-no': 'false',
-  empty: 'null',
-  json: 'null',
-};
 
 /** @returns the text of a record; `{}` without neighbours. */
 export function recordLike(rows: readonly { readonly text?: string | undefined }[]): string {
@@ -29,7 +21,7 @@ export function recordLike(rows: readonly { readonly text?: string | undefined }
   }
   const shared = [...found].filter(([, { count }]) => count >= records.length * SHARE);
   if (shared.length === 0) return '{}';
-  return `{\n${shared.map(([name, { kind }]) => `  ${JSON.stringify(name)}: ${EMPTY[kind]}`).join(',\n')}\n}`;
+  return `{\n${shared.map(([name, { kind }]) => `  ${JSON.stringify(name)}: ${kindNamed(kind).blank ?? 'null'}`).join(',\n')}\n}`;
 }
 
 /** Names of the fields in what a new record begins with. */

@@ -1,5 +1,6 @@
 /** The templates for a new key. */
 import type { KeyKind } from '../../context/overlays.svelte.ts';
+import { t } from './messages.ts';
 
 export interface Template {
   readonly kind: KeyKind;
@@ -9,15 +10,26 @@ export interface Template {
   readonly text: string;
 }
 
-export const TEMPLATES: readonly Template[] = [
-  { kind: 'note', label: 'Note', words: 'Text with headings, lists, tables and pictures', text: '' },
-  { kind: 'checklist', label: 'Checklist', words: 'Things to tick off', text: '{\n  "items": []\n}' },
-  { kind: 'record', label: 'Record', words: 'Fields with names', text: '{}' },
-  { kind: 'json', label: 'JSON', words: 'As source', text: '{\n  \n}' },
-];
+const FIRST_TEXTS: Readonly<Record<KeyKind, string>> = {
+  note: '',
+  checklist: '{\n  "items": []\n}',
+  record: '{}',
+  json: '{\n  \n}',
+};
+
+export const TEMPLATES: readonly Template[] = (['note', 'checklist', 'record', 'json'] as const).map(templateOf);
 
 export function templateOf(kind: KeyKind): Template {
-  return TEMPLATES.find((template) => template.kind === kind) ?? { kind, label: kind, words: '', text: '' };
+  return {
+    kind,
+    get label() {
+      return t(kind);
+    },
+    get words() {
+      return t(`${kind}Description`);
+    },
+    text: FIRST_TEXTS[kind],
+  };
 }
 
 /** The kind that a name suggests: `.json` is JSON, all else a note. */

@@ -3,6 +3,8 @@
   import Kbd from '../../ui/Kbd.svelte';
   import type { CellEditing } from './saving/cell-editing.svelte.ts';
   import { pasteOwnCells } from '../../ui/block.ts';
+  import { t } from './messages.ts';
+  import Message from '../../ui/Message.svelte';
 
   interface Props {
     editing: CellEditing;
@@ -63,7 +65,9 @@
     onmousedown={(event) => (event.preventDefault(), event.stopPropagation())}
     onclick={onFill}
   >
-    <Kbd keys={['Mod', 'Enter']} /> fills all {editing.chosenCells.toLocaleString()} cells
+    <Message parts={t.rich('fillAll', { count: editing.chosenCells })}>
+      {#snippet keys()}<Kbd keys={['Mod', 'Enter']} />{/snippet}
+    </Message>
   </button>
 {/if}
 {#if editing.fault !== null}<p id={`${id}-fault`} role="alert" data-testid="cell-fault">{editing.fault}</p>{/if}

@@ -4,6 +4,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import type { ChosenRecords } from './chosen-records.svelte.ts';
   import TableBar from './TableBar.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     bucket: string;
@@ -16,21 +17,21 @@
 
 <TableBar testid="many">
   <p role="status" data-testid="many-count">
-    {records.count.toLocaleString()} records are chosen{records.sum === null
-      ? ''
-      : `, together ${records.sum.toLocaleString()}`}
+    {records.sum === null
+      ? t('selected', { count: records.count })
+      : t('selectedWithSum', { count: records.count, sum: records.sum })}
   </p>
   {#if !app.isPhone}<Button
       variant="ghost"
       data-testid="save-chosen"
       onclick={() => app.overlays.showExport('xlsx', records.keys)}
     >
-      Save them as Excel…
+      {t('exportSelected')}
     </Button>{/if}
-  <Button data-testid="many-open" onclick={() => records.change()}>Change a field of all…</Button>
+  <Button data-testid="many-open" onclick={() => records.change()}>{t('changeAll')}</Button>
   {#if !app.isPhone}<Button data-testid="many-back" onclick={() => app.overlays.showBack(bucket, records.keys)}>
-      Go back to a time…
+      {t('restoreSelected')}
     </Button>{/if}
-  <Button data-testid="many-move" onclick={() => records.move()}>Move…</Button>
-  <Button data-testid="many-delete" onclick={() => records.delete(false)}>Delete…</Button>
+  <Button data-testid="many-move" onclick={() => records.move()}>{t('move')}</Button>
+  <Button data-testid="many-delete" onclick={() => records.delete(false)}>{t('delete')}</Button>
 </TableBar>

@@ -6,6 +6,7 @@
   import type { RecordTable } from './record-table.svelte.ts';
   import type { Column } from './columns.ts';
   import ColumnFilterCard from './ColumnFilterCard.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     table: RecordTable;
@@ -14,7 +15,7 @@
   let { table, column }: Props = $props();
 
   const isSet = $derived(table.columnFilters.has(column.name));
-  const label = $derived(`Show only some of ${visible(column.name)}`);
+  const label = $derived(t('filterColumn', { column: visible(column.name) }));
 </script>
 
 <Popover.Root>

@@ -9,6 +9,8 @@
   import { endWords, typedEnd, valueChoices, type ColumnFilter } from './column-filter.ts';
   import { kindIn, type Column } from './columns.ts';
   import { hasWords } from './rows.ts';
+  import { kindNamed } from '../../../main/shared/fields/kinds.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     table: RecordTable;
@@ -23,7 +25,7 @@
   const SEARCHED_MIN = 8;
 
   const filter = $derived(table.columnFilters.get(column.name));
-  const isOfDays = $derived(kindIn(table.rows, column.name) === 'date');
+  const isOfDays = $derived(kindNamed(kindIn(table.rows, column.name)).filter === 'days');
   const days = $derived(filter?.kind === 'days' ? filter : { from: '', to: '' });
   /** As they are typed. */
   let numbers = $state.raw({ from: '', to: '' });
@@ -32,7 +34,7 @@
     numbers = untrack(() => ({ from: endWords(begun.from, column), to: endWords(begun.to, column) }));
   /** The fields that were left with something else than a number. */
   let faults = $state.raw({ from: false, to: false });
-  const NO_NUMBER = 'This is no number.';
+
   const values = $derived(filter?.kind === 'values' ? filter.values : new Set<string>());
   const choices = $derived(isOfDays || column.isNumeric ? [] : valueChoices(table.rowsFor(column.name), column.name));
   let sought = $state('');
@@ -71,21 +73,21 @@
 </script>
 
 <div class="card">
-  <h3>Show only</h3>
+  <h3>{t('filterTitle')}</h3>
   {#if isOfDays}
     <div class="quick">
-      <Button data-testid="filter-due" onclick={() => setDays('', today())}>Until today</Button>
-      <Button onclick={() => setDays(today(), today(SOON_DAYS))}>Next {SOON_DAYS} days</Button>
+      <Button data-testid="filter-due" onclick={() => setDays('', today())}>{t('untilToday')}</Button>
+      <Button onclick={() => setDays(today(), today(SOON_DAYS))}>{t('nextDays', { count: SOON_DAYS })}</Button>
     </div>
     <div class="range">
       <Field
-        label="From"
+        label={t('from')}
         type="date"
         bind:value={() => days.from, (from) => setDays(from, days.to)}
         data-testid="filter-from"
       />
       <Field
-        label="To"
+        label={t('to')}
         type="date"
         bind:value={() => days.to, (to) => setDays(days.from, to)}
         data-testid="filter-to"
@@ -94,24 +96,28 @@
   {:else if column.isNumeric}
     <div class="range">
       <Field
-        label="From"
+        label={t('from')}
         inputmode="decimal"
         bind:value={() => numbers.from, (from) => setNumbers({ ...numbers, from })}
         onchange={checkNumbers}
-        error={faults.from ? NO_NUMBER : null}
+        error={faults.from ? t('notANumber') : null}
         data-testid="filter-from"
       />
       <Field
-        label="To"
+        label={t('to')}
         inputmode="decimal"
         bind:value={() => numbers.to, (to) => setNumbers({ ...numbers, to })}
         onchange={checkNumbers}
-        error={faults.to ? NO_NUMBER : null}
+        error={faults.to ? t('notANumber') : null}
         data-testid="filter-to"
       />
     </div>
   {:else}
-    {#if choices.length > SEARCHED_MIN}<Field label="Find a value" bind:value={sought} data-testid="filter-find" />{/if}
+    {#if choices.length > SEARCHED_MIN}<Field
+        label={t('findValue')}
+        bind:value={sought}
+        data-testid="filter-find"
+      />{/if}
     <ul>
       {#each found.slice(0, SHOWN_MAX) as { words, count } (words)}
         <li>
@@ -122,21 +128,19 @@
               onchange={() => toggle(words)}
               data-testid="filter-value"
               data-value={words}
-            /><span class={['words', { empty: words === '' }]}>{words === '' ? 'Empty' : visible(words)}</span><span
-              class="count"
-            >
+            /><span class={['words', { empty: words === '' }]}>
+              {words === '' ? t('emptyChoice') : visible(words)}
+            </span><span class="count">
               {count.toLocaleString()}
             </span>
           </label>
         </li>
       {/each}
     </ul>
-    {#if found.length > SHOWN_MAX}<p class="count">
-        and {(found.length - SHOWN_MAX).toLocaleString()} more: type a part of the one you want
-      </p>{/if}
+    {#if found.length > SHOWN_MAX}<p class="count">{t('moreValues', { count: found.length - SHOWN_MAX })}</p>{/if}
   {/if}
   {#if filter !== undefined}<Button variant="ghost" data-testid="filter-clear" onclick={showAll}>
-      Show all again
+      {t('clearFilter')}
     </Button>{/if}
 </div>
 

@@ -4,6 +4,7 @@
   import { visible } from '../../../main/shared/visible.ts';
   import type { RecordTable } from './record-table.svelte.ts';
   import { filterWords } from './column-filter.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     table: RecordTable;
@@ -11,14 +12,14 @@
   let { table }: Props = $props();
 </script>
 
-<ul aria-label="Filters" data-testid="filter-chips">
+<ul aria-label={t('filters')} data-testid="filter-chips">
   {#each table.columnFilters as [name, filter] (name)}
     {@const words = `${visible(name)}: ${visible(filterWords(filter))}`}
     <li>
       <button
         type="button"
-        aria-label={`${words}. Take this filter away`}
-        title="Take this filter away"
+        aria-label={`${words}. ${t('removeFilter')}`}
+        title={t('removeFilter')}
         onclick={() => table.filterColumn(name, null)}
         data-testid="filter-chip"
       >

@@ -12,6 +12,7 @@
   import { kindIn } from './columns.ts';
   import { changesOf, sharedValue, type CellAim } from './many-cells.ts';
   import { cellWords, NAME_COLUMN, type TableRow } from './rows.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     table: RecordTable;
@@ -32,6 +33,7 @@
   let { table, editing, rows, column, pasted, beyond, onDone, onClose }: Props = $props();
 
   const SHOWN_MAX = 8;
+  const NAMES_MAX = 20;
   const fields = $derived(table.columns.filter(({ name }) => name !== NAME_COLUMN).map(({ name }) => name));
   let chosen = $state('');
   let tried = $state(false);
@@ -45,22 +47,11 @@
   });
   const plan = $derived(changesOf(aims));
   const phase = $derived<StepPhase>(step?.phase ?? 'review');
-  const count = (number: number, what: string): string =>
-    `${number.toLocaleString()} ${what}${number === 1 ? '' : 's'}`;
-  const TITLES: Readonly<Record<StepPhase, string>> = {
-    review: '',
-    running: 'Changing',
-    done: 'Changed',
-    undoing: 'Taking it back',
-    undone: 'Taken back',
-  };
-  const title = $derived(
-    phase !== 'review'
-      ? TITLES[phase]
-      : pasted === null
-        ? `Change ${count(rows.length, 'record')}`
-        : `Paste ${count(pasted.length, 'cell')}`,
-  );
+  const TITLES = { running: 'changing', done: 'changed', undoing: 'undoing', undone: 'undone' } as const;
+  const title = $derived.by(() => {
+    if (phase !== 'review') return t(TITLES[phase]);
+    return pasted === null ? t('changeRecords', { count: rows.length }) : t('pasteCells', { count: pasted.length });
+  });
 
   onDestroy(() => step?.stop());
 
@@ -75,11 +66,14 @@
   }
 
   function wordsOf(written: string | undefined): string {
-    return written === undefined || written === 'null' || written === '""'
-      ? 'empty'
-      : written.startsWith('"')
-        ? String(JSON.parse(written))
-        : written;
+    if (written === undefined || written === 'null' || written === '""') return t('empty');
+    return written.startsWith('"') ? String(JSON.parse(written)) : written;
+  }
+
+  function skippedText(keys: readonly string[]): string {
+    const names = keys.slice(0, NAMES_MAX).map(visible).join(', ');
+    const count = keys.length - NAMES_MAX;
+    return count > 0 ? t('changedByOthersAndMore', { names, count: String(count) }) : t('changedByOthers', { names });
   }
 </script>
 
@@ -94,13 +88,12 @@
     <form id="many" onsubmit={begin}>
       {#if pasted === null}
         <label class="field">
-          Field
-          <select bind:value={() => name, (next) => (chosen = next)} data-testid="many-field">
+          {t('field')}<select bind:value={() => name, (next) => (chosen = next)} data-testid="many-field">
             {#each fields as field (field)}<option value={field}>{visible(field)}</option>{/each}
           </select>
         </label>
         <Field
-          label="New value"
+          label={t('newValue')}
           bind:value={typed}
           error={tried ? plan.fault : null}
           onfocus={({ currentTarget }) => currentTarget.select()}
@@ -115,48 +108,36 @@
         {#each plan.changes.slice(0, SHOWN_MAX) as { seen, column: changed, written } (`${seen.key}\n${changed}`)}
           <li>
             <span class="name">{visible(seen.key)}</span><span class="value">
-              <del>{visibleText(cellWords(seen.fields.get(changed)) || 'empty')}</del> → {visibleText(wordsOf(written))}
+              <del>{visibleText(cellWords(seen.fields.get(changed)) || t('empty'))}</del> → {visibleText(
+                wordsOf(written),
+              )}
             </span>
           </li>
         {/each}
       </ul>
       {#if plan.changes.length > SHOWN_MAX}<p class="note">
-          and {(plan.changes.length - SHOWN_MAX).toLocaleString()} more
+          {t('andMore', { count: plan.changes.length - SHOWN_MAX })}
         </p>{/if}
-      {#if plan.changes.length === 0 && plan.fault === null}<p class="note">
-          Nothing changes: it is there already.
-        </p>{/if}
-      {#if plan.leftOut > 0}<p class="note">
-          {count(plan.leftOut, 'cell')}
-          {plan.leftOut === 1 ? 'stays' : 'stay'}: to merge first, or edited in the record itself.
-        </p>{/if}
-      {#if beyond > 0}<p class="note">
-          {count(beyond, 'cell')}
-          {beyond === 1 ? 'lies' : 'lie'} beyond the table, or on the name of a record, and {beyond === 1
-            ? 'is'
-            : 'are'} left out. New records come in with a spreadsheet.
-        </p>{/if}
+      {#if plan.changes.length === 0 && plan.fault === null}<p class="note">{t('nothingChanges')}</p>{/if}
+      {#if plan.leftOut > 0}<p class="note">{t('cellsSkipped', { count: plan.leftOut })}</p>{/if}
+      {#if beyond > 0}<p class="note">{t('cellsOutside', { count: beyond })}</p>{/if}
     </div>
   {:else if step.isRunning}
     <Progress label={title} done={step.done} of={step.size} />
   {:else}
     <p role="status" data-testid="many-done">
-      {count(step.saved, 'cell')}
-      {phase === 'done' ? 'changed' : 'taken back'}.
+      {t(phase === 'done' ? 'cellsChanged' : 'cellsUndone', { count: step.saved })}
     </p>
     {#if step.left.length > 0}<p data-testid="many-left">
-        Somebody else changed these meanwhile, so they stay: {step.left.slice(0, 20).map(visible).join(', ')}{step.left
-          .length > 20
-          ? ` and ${step.left.length - 20} more`
-          : ''}
+        {skippedText(step.left)}
       </p>{/if}
     {#if step.failed > 0}<p class="fault" role="alert">
-        {count(step.failed, 'cell')} could not be saved: {step.trouble}
+        {t('cellsFailed', { count: step.failed, reason: step.trouble ?? '' })}
       </p>{/if}
   {/if}
   {#snippet footer()}
     {#if step === null}
-      <Button onclick={onClose}>Cancel</Button>
+      <Button onclick={onClose}>{t('cancel')}</Button>
       <Button
         variant="primary"
         type="submit"
@@ -164,18 +145,18 @@
         disabled={plan.changes.length === 0 && plan.fault === null}
         data-testid="many-run"
       >
-        Change {count(plan.changes.length, 'cell')}
+        {t('changeCells', { count: plan.changes.length })}
       </Button>
     {:else if step.isRunning}
-      <Button onclick={() => step?.stop()}>Stop</Button>
+      <Button onclick={() => step?.stop()}>{t('stop')}</Button>
     {:else}
       {#if phase === 'done' && step.saved > 0}<Button
           data-testid="many-undo"
           onclick={() => void (step !== null && editing.takeBack(step))}
         >
-          Undo
+          {t('undo')}
         </Button>{/if}
-      <Button variant="primary" data-testid="many-close" onclick={onClose}>Close</Button>
+      <Button variant="primary" data-testid="many-close" onclick={onClose}>{t('close')}</Button>
     {/if}
   {/snippet}
 </Dialog>

@@ -4,6 +4,7 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { NewRowState } from './saving/new-row.svelte.ts';
   import { blockIn } from '../../ui/block.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     /** How the names are called. */
@@ -21,8 +22,6 @@
   let { title, onAdd, meant, beyond, onLeave, field = $bindable() }: Props = $props();
 
   const row = new NewRowState({ add: (block) => onAdd(block), beyond: (block) => beyond(block) });
-  const count = (number: number, what: string): string =>
-    `${number.toLocaleString()} ${what}${number === 1 ? '' : 's'}`;
 
   /** Rows that were copied in a spreadsheet are records. */
   function onpaste(event: ClipboardEvent): void {
@@ -67,8 +66,8 @@
       {onfocus}
       {onkeydown}
       oninput={() => (row.fault = null)}
-      placeholder="New record"
-      aria-label={`${visible(title)} of a new record`}
+      placeholder={t('newRecord')}
+      aria-label={t('newRecordName', { column: visible(title) })}
       aria-invalid={row.fault !== null}
       autocomplete="off"
       data-testid="new-record-name"
@@ -76,14 +75,11 @@
     {#if row.fault !== null}<p class="fault" role="alert">{row.fault}</p>{/if}
     {#if row.asked !== null}
       <div class="asked">
-        <p role="status" data-testid="new-row-beyond">
-          {count(row.asked.beyond, 'cell')}
-          {row.asked.beyond === 1 ? 'lies' : 'lie'} beyond the last column. New columns come in with a spreadsheet.
-        </p>
+        <p role="status" data-testid="new-row-beyond">{t('cellsAfterLastColumn', { count: row.asked.beyond })}</p>
         <Button data-testid="new-row-accept" onclick={() => void row.accept()}>
-          Add {count(row.asked.block.length, 'record')} without {row.asked.beyond === 1 ? 'it' : 'them'}
+          {t(row.asked.beyond === 1 ? 'addWithoutCell' : 'addWithoutCells', { count: row.asked.block.length })}
         </Button>
-        <Button variant="ghost" onclick={() => row.cancel()}>Cancel</Button>
+        <Button variant="ghost" onclick={() => row.cancel()}>{t('cancel')}</Button>
       </div>
     {/if}
   </div>

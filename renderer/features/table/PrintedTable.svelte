@@ -2,7 +2,10 @@
   /** A table on paper: every row that its filters leave, in its order. The page itself draws only those in sight. */
   import { getApp } from '../../context/app.svelte.ts';
   import type { RecordTable } from './record-table.svelte.ts';
-  import { tableSheet } from './table-sheet.ts';
+  import { visible, visibleText } from '../../../main/shared/visible.ts';
+  import { printSheet } from '../editor/print-sheet.ts';
+  import { cellWords, NAME_COLUMN, type TableRow } from './rows.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     table: RecordTable;
@@ -11,13 +14,16 @@
   }
   let { table, isBeside }: Props = $props();
 
+  /** A table with more columns is printed in landscape. */
+  const UPRIGHT_COLUMNS_MAX = 6;
+
   const app = getApp();
   let sheet: HTMLElement | undefined;
   let isAsked = $state(false);
 
   $effect(() =>
     app.actions.offer([
-      { id: 'print', label: 'Print', detail: 'Table', can: () => !isBeside, run: () => (isAsked = true) },
+      { id: 'print', label: t('print'), detail: t('table'), can: () => !isBeside, run: () => (isAsked = true) },
     ]),
   );
 
@@ -39,6 +45,36 @@
 
   function clearAway(): void {
     sheet?.remove();
+  }
+
+  function tableSheet({ bucket, columns, shown, rows, nameTitle }: RecordTable): HTMLElement {
+    const made = document.createElement('table');
+    made.toggleAttribute('data-wide', columns.length > UPRIGHT_COLUMNS_MAX);
+    const addLine = (to: HTMLElement, tag: 'th' | 'td', words: readonly string[]): void => {
+      const line = document.createElement('tr');
+      for (const [at, text] of words.entries()) {
+        const cell = document.createElement(tag);
+        cell.textContent = text;
+        if (columns[at]?.isNumeric === true) cell.dataset['numeric'] = '';
+        line.append(cell);
+      }
+      to.append(line);
+    };
+    addLine(
+      made.createTHead(),
+      'th',
+      columns.map(({ name }) => visible(name === NAME_COLUMN ? nameTitle : name)),
+    );
+    const body = made.createTBody();
+    const wordsIn = ({ key, fields }: TableRow): readonly string[] =>
+      columns.map(({ name }) => (name === NAME_COLUMN ? visible(key) : visibleText(cellWords(fields.get(name)))));
+    for (const row of shown) addLine(body, 'td', wordsIn(row));
+    return printSheet(
+      shown.length < rows.length
+        ? t('printedPart', { folder: bucket, shown: String(shown.length), count: String(rows.length) })
+        : bucket,
+      [made],
+    );
   }
 </script>
 

@@ -17,6 +17,8 @@
   import NewRow from './NewRow.svelte';
   import RecordRow from './RecordRow.svelte';
   import TableHead from './TableHead.svelte';
+  import { isToggle } from '../../../main/shared/fields/record.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     session: TableSession;
@@ -59,21 +61,13 @@
   const menu = $derived.by((): readonly MenuItem[] => {
     if (mark.row === undefined) return [];
     const { count } = records;
-    const isOne = count === 1;
+
     return [
-      isOne
-        ? { id: 'open', label: 'Open', run: () => records.open() }
-        : { id: 'change', label: 'Change a field of all…', run: () => records.change() },
-      {
-        id: 'rename',
-        label: isOne ? 'Rename or move…' : `Move ${count.toLocaleString()} records…`,
-        run: () => records.move(),
-      },
-      {
-        id: 'delete',
-        label: isOne ? 'Delete the record…' : `Delete ${count.toLocaleString()} records…`,
-        run: () => records.delete(false),
-      },
+      count === 1
+        ? { id: 'open', label: t('open'), run: () => records.open() }
+        : { id: 'change', label: t('changeAll'), run: () => records.change() },
+      { id: 'rename', label: t('moveRecords', { count }), run: () => records.move() },
+      { id: 'delete', label: t('deleteRecords', { count }), run: () => records.delete(false) },
     ];
   });
 
@@ -119,7 +113,7 @@
     else if (event.key === 'Enter' || event.key === 'F2') records.edit();
     else if (event.key === 'Delete' || event.key === 'Backspace') records.empty();
     else if (mark.column === 0) return false;
-    else if (event.key === ' ' && mark.row.fields.get(table.columns[mark.column]?.name ?? '')?.kind === 'yes-no')
+    else if (event.key === ' ' && isToggle(mark.row.fields.get(table.columns[mark.column]?.name ?? '')))
       void records.tell(editing.toggle());
     else if (event.key.length === 1) records.edit(event.key);
     else return false;
@@ -204,7 +198,7 @@
     role="grid"
     tabindex="0"
     aria-multiselectable="true"
-    aria-label={`Records in ${visible(bucket)}`}
+    aria-label={t('recordsIn', { folder: visible(bucket) })}
     aria-rowcount={table.shown.length + 1}
     aria-colcount={table.columns.length}
     aria-activedescendant={mark.index < 0 ? undefined : idOf(mark.index, mark.column)}
@@ -262,13 +256,10 @@
     </div>
   </div>
   {#if isNoneLike}
-    <EmptyState
-      title="No record is like this"
-      text={`${table.rows.length.toLocaleString()} records were looked through.`}
-    >
+    <EmptyState title={t('noMatch')} text={t('noMatchText', { count: table.rows.length })}>
       {#snippet icon()}<SearchX />{/snippet}
       {#snippet action()}<Button data-testid="show-all" onclick={() => table.showAll()}>
-          Show all records
+          {t('showAll')}
         </Button>{/snippet}
     </EmptyState>
   {/if}

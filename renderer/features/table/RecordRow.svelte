@@ -10,6 +10,7 @@
   import type { Column } from './columns.ts';
   import { cellWords, type TableRow } from './rows.ts';
   import CellEditor from './CellEditor.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     bucket: string;
@@ -68,15 +69,11 @@
             tabindex="-1"
             data-testid="record-conflict"
           >
-            <GitMerge size={13} aria-hidden="true" />To merge
+            <GitMerge size={13} aria-hidden="true" />{t('conflict')}
           </a>
         {:else if row.text === undefined}
-          <span
-            class="away"
-            title="The devices that have it are not here. It fills in when they are."
-            data-testid="record-away"
-          >
-            <Unplug size={13} aria-hidden="true" />Not here now
+          <span class="away" title={t('offlineTitle')} data-testid="record-away">
+            <Unplug size={13} aria-hidden="true" />{t('offline')}
           </span>
         {/if}
       </div>
@@ -105,7 +102,12 @@
         data-testid="cell"
       >
         {#if active === at && editing.typed !== null}
-          <CellEditor {editing} label={`${visible(column.name)} of ${visible(row.key)}`} {onLeave} {onFill} />
+          <CellEditor
+            {editing}
+            label={t('cellLabel', { column: visible(column.name), record: visible(row.key) })}
+            {onLeave}
+            {onFill}
+          />
         {:else if people.length > 0}
           <span class="words">{visibleText(cellWords(field))}</span><PeopleHere names={people} />
         {:else}{visibleText(cellWords(field))}{/if}

@@ -8,6 +8,7 @@
   import { ROWS_MAX, type RecordTable } from './record-table.svelte.ts';
   import type { SavedState } from '../copies/saved-state.ts';
   import SavedBadge from '../copies/SavedBadge.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     table: RecordTable;
@@ -19,8 +20,7 @@
   let { table, saved, hasChosen }: Props = $props();
 
   const app = getApp();
-  const count = (number: number, one: string, many: string): string =>
-    `${number.toLocaleString()} ${number === 1 ? one : many}`;
+
   /** Later it is found under Changes. */
   const IMPORT_MS = 3_600_000;
   const imported = $derived(
@@ -33,11 +33,9 @@
 
 <footer>
   <p role="status" data-testid="table-count">
-    {#if table.rows.length > 0 || !table.loading}{isFiltered ? `${table.shown.length.toLocaleString()} of ` : ''}{count(
-        table.rows.length,
-        'record',
-        'records',
-      )}{/if}
+    {#if table.rows.length > 0 || !table.loading}{isFiltered
+        ? t('recordsShown', { shown: table.shown.length, count: table.rows.length })
+        : t('records', { count: table.rows.length })}{/if}
   </p>
   {#if isFiltered && !hasChosen && table.shown.length > 0 && !app.isPhone}
     <Button
@@ -49,35 +47,31 @@
           table.shown.map(({ key }) => key),
         )}
     >
-      <Table2 />Save these as Excel…
+      <Table2 />{t('exportShown')}
     </Button>
   {/if}
   {#if imported !== undefined}
     <Button
       variant="ghost"
       data-testid="undo-import"
-      title={`${count(imported.written, 'record', 'records')} from ${visible(imported.file ?? '')}`}
+      title={t('importedFrom', { count: imported.written, file: visible(imported.file ?? '') })}
       onclick={() => app.overlays.undoImport(imported)}
     >
-      <Undo2 />Undo import
+      <Undo2 />{t('undoImport')}
     </Button>
   {/if}
-  {#if table.loading && table.rows.length > 0}<p><Spinner />Reading on…</p>{/if}
-  {#if table.others > 0}<p data-testid="table-others">
-      {count(table.others, 'note or file is', 'notes and files are')} in the list only
-    </p>{/if}
-  {#if table.columnsLeft > 0}<p>
-      {count(table.columnsLeft, 'more field', 'more fields')} in the records themselves
-    </p>{/if}
+  {#if table.loading && table.rows.length > 0}<p><Spinner />{t('loadingMore')}</p>{/if}
+  {#if table.others > 0}<p data-testid="table-others">{t('notRecords', { count: table.others })}</p>{/if}
+  {#if table.columnsLeft > 0}<p>{t('hiddenFields', { count: table.columnsLeft })}</p>{/if}
   {#if table.isCut}<p class="warn">
-      <TriangleAlert size={14} aria-hidden="true" />Only the first {ROWS_MAX.toLocaleString()} are shown
+      <TriangleAlert size={14} aria-hidden="true" />{t('truncated', { count: ROWS_MAX })}
     </p>{/if}
   {#if table.partial.length > 0}<p class="warn">
-      <TriangleAlert size={14} aria-hidden="true" />Some may be missing: devices that have them are not here
+      <TriangleAlert size={14} aria-hidden="true" />{t('partial')}
     </p>{/if}
   {#if table.error !== null && table.rows.length > 0}
-    <p class="warn"><TriangleAlert size={14} aria-hidden="true" />As last read: {table.error}</p>
-    <Button onclick={() => void table.reload()}>Try again</Button>
+    <p class="warn"><TriangleAlert size={14} aria-hidden="true" />{t('stale', { reason: table.error })}</p>
+    <Button onclick={() => void table.reload()}>{t('retry')}</Button>
   {/if}
   {#if saved !== null}<div class="saved"><SavedBadge {saved} /></div>{/if}
 </footer>

@@ -8,6 +8,7 @@
   import type { RecordTable } from './record-table.svelte.ts';
   import { NAME_COLUMN } from './rows.ts';
   import ColumnFilterButton from './ColumnFilterButton.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     table: RecordTable;
@@ -101,7 +102,7 @@
     >
       <button
         type="button"
-        title={`${words}: sort. Alt+← and Alt+→: narrower, wider; with Shift: to the left, to the right`}
+        title={t('columnTitle', { column: words })}
         draggable={column.name !== NAME_COLUMN}
         onclick={() => sort(column.name)}
         onkeydown={(event) => onkeydown(event, column, place)}

@@ -9,6 +9,7 @@
   import BucketMenu from '../folders/BucketMenu.svelte';
   import FolderChoice from '../folders/FolderChoice.svelte';
   import ViewSwitch from '../folders/ViewSwitch.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     table: RecordTable;
@@ -34,16 +35,20 @@
   <h2>{visible(table.bucket)}</h2>
   <div class="filter">
     <SearchField
-      label="Filter the records by words"
+      label={t('searchLabel')}
       bind:field={filterField}
       bind:value={table.filter}
       {onkeydown}
-      placeholder="Filter by words"
+      placeholder={t('searchPlaceholder')}
       data-testid="table-filter"
     />
   </div>
-  <Button data-testid="new-key" title="New record (n)" onclick={() => app.overlays.showNewKey(table.bucket, 'record')}>
-    <Plus />New
+  <Button
+    data-testid="new-key"
+    title={t('newRecordTitle')}
+    onclick={() => app.overlays.showNewKey(table.bucket, 'record')}
+  >
+    <Plus />{t('new')}
   </Button>
   <ViewSwitch {folder} />
   <BucketMenu bucket={table.bucket} />

@@ -26,6 +26,7 @@
   import TableFoot from './TableFoot.svelte';
   import TableHeader from './TableHeader.svelte';
   import { getUploads } from '../files/uploads.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     bucket: string;
@@ -40,9 +41,9 @@
   const session = untrack(() =>
     TableSession.open(app, bucket, {
       look: folder.look,
-      tell: (words, saveAgain) => notify('error', words, { label: 'Save again', onClick: saveAgain }),
+      tell: (words, saveAgain) => notify('error', words, { label: t('saveAgain'), onClick: saveAgain }),
       tellLater: ({ tone, text }, takeBack) =>
-        notify(tone, text, takeBack === null ? undefined : { label: 'Undo', onClick: takeBack }),
+        notify(tone, text, takeBack === null ? undefined : { label: t('undo'), onClick: takeBack }),
       page: window,
     }),
   );
@@ -92,46 +93,40 @@
 <svelte:window onkeydown={onWindowKey} />
 <PrintedTable {table} isBeside={openKey !== undefined} />
 
-<section class="records" aria-label={`Records in ${visible(bucket)}`} data-testid="record-table">
+<section class="records" aria-label={t('recordsIn', { folder: visible(bucket) })} data-testid="record-table">
   <TableHeader {table} {folder} bind:filterField onLeave={() => scroller?.focus()} />
   {#if table.columnFilters.size > 0}<FilterChips {table} />{/if}
   {#if table.rows.length > 0}
     <RecordGrid {session} {records} {typing} {folder} {openKey} bind:scroller />
   {:else if table.loading || table.error !== null}
     <Unanswered
-      waiting="Reading the records…"
-      title="The records could not be read"
+      waiting={t('loading')}
+      title={t('loadFailed')}
       trouble={table.error}
       onRetry={() => void table.reload()}
       busy={table.loading}
     />
   {:else}
-    <EmptyState
-      title="No records here yet"
-      text={table.others === 0
-        ? 'A record has fields with names. A spreadsheet can be dropped here as well.'
-        : 'A record has fields with names. Notes and files of this folder are in its list.'}
-    >
+    <EmptyState title={t('noRecords')} text={t(table.others === 0 ? 'noRecordsText' : 'noRecordsBesideNotes')}>
       {#snippet icon()}<Table2 />{/snippet}
       {#snippet action()}
-        <Button variant="primary" onclick={() => app.overlays.showNewKey(bucket, 'record')}>New record</Button>
-        <Button variant="ghost" onclick={() => folder.choose('list')}>Show the list</Button>
+        <Button variant="primary" onclick={() => app.overlays.showNewKey(bucket, 'record')}>{t('newRecord')}</Button>
+        <Button variant="ghost" onclick={() => folder.choose('list')}>{t('showList')}</Button>
         {#if table.others === 0}<RemoveFolder {bucket} />{/if}
       {/snippet}
     </EmptyState>
   {/if}
   {#if editing.failed > 0}
     <Banner tone="danger" testid="table-unsaved">
-      {editing.failed === 1 ? 'A change is' : `${editing.failed.toLocaleString()} changes are`} not saved yet: {editing
-        .unsaved[0]?.trouble}
-      {#snippet actions()}<Button onclick={() => editing.tryAgain()}>Save again</Button>{/snippet}
+      {t('unsaved', { count: editing.failed, reason: editing.unsaved[0]?.trouble ?? '' })}
+      {#snippet actions()}<Button onclick={() => editing.tryAgain()}>{t('saveAgain')}</Button>{/snippet}
     </Banner>
   {/if}
   {#if editing.underWay !== null && editing.underWay.size >= LONG_STEP}
     {@const step = editing.underWay}
     <TableBar testid="many-progress">
-      <p>{step.done.toLocaleString()} of {step.size.toLocaleString()} cells are saved</p>
-      <Button onclick={() => step.stop()}>Stop</Button>
+      <p>{t('savingCells', { done: step.done, count: step.size })}</p>
+      <Button onclick={() => step.stop()}>{t('stop')}</Button>
     </TableBar>
   {/if}
   {#if records.count > 1}<ChosenBar {bucket} {records} />{/if}

@@ -4,7 +4,7 @@ import { blockIn, OWN_CELLS, writeBlock } from '../../ui/block.ts';
 import { typedOf } from './cell-edit.ts';
 import { sumOf } from './columns.ts';
 import { changesOf, type CellAim } from './many-cells.ts';
-import { numberShown, valuesFrom } from './pasted-values.ts';
+import { clipboardText, valuesFrom } from './pasted-values.ts';
 import { NAME_COLUMN, type TableRow } from './rows.ts';
 import type { App } from '../../context/app.svelte.ts';
 import type { Told } from './saving/cell-editing.svelte.ts';
@@ -13,6 +13,7 @@ import { addRecords, BegunRecords, type NewRecordPorts } from './saving/new-reco
 import { notify } from '../../ui/notices.ts';
 import { readKey } from '../../client/reading.ts';
 import type { TableSession } from './saving/table-session.svelte.ts';
+import { t } from './messages.ts';
 
 /** Many cells that are about to change. */
 interface Asked {
@@ -57,7 +58,7 @@ export class ChosenRecords {
       text,
       step === undefined
         ? undefined
-        : { label: 'Undo', onClick: () => void this.tell(this.#session.editing.takeBack(step)) },
+        : { label: t('undo'), onClick: () => void this.tell(this.#session.editing.takeBack(step)) },
     );
   }
 
@@ -77,13 +78,7 @@ export class ChosenRecords {
     const begun = editing.begin(typed);
     if (mark.row === undefined || begun === 'editing') return;
     // A letter that was typed leads nowhere else by surprise.
-    if (typed !== undefined)
-      notify(
-        'info',
-        begun === 'in-conflict'
-          ? 'Two people changed this record. Enter leads to merging it.'
-          : 'This is edited in the record itself. Enter opens it.',
-      );
+    if (typed !== undefined) notify('info', t(begun === 'in-conflict' ? 'editConflict' : 'editInRecord'));
     else
       this.#app.router.go({
         screen: begun === 'in-conflict' ? 'merge' : 'keys',
@@ -138,9 +133,7 @@ export class ChosenRecords {
     this.#deletion.askAll(
       this.keys.map((key) => ({ bucket, key })),
       {
-        ...(mayMeanCells && {
-          instead: { label: 'Only empty their cells', run: () => void this.tell(editing.clear()) },
-        }),
+        ...(mayMeanCells && { instead: { label: t('clearInstead'), run: () => void this.tell(editing.clear()) } }),
         // One goes on at what has taken their place, unless one is elsewhere by then.
         onGone: (names) =>
           void table.refresh(names.map(({ key }) => key)).then(
@@ -173,10 +166,7 @@ export class ChosenRecords {
           columns.map(({ name }) => (name === NAME_COLUMN ? row.key : valueOf(row.fields.get(name)))),
         ),
       );
-    data.setData(
-      'text/plain',
-      cells((field) => (field?.kind === 'number' ? numberShown(field.written) : typedOf(field))),
-    );
+    data.setData('text/plain', cells(clipboardText));
     data.setData(OWN_CELLS, cells(typedOf));
     return true;
   }
@@ -220,8 +210,10 @@ export class ChosenRecords {
     if (block.length > 1)
       notify(
         fault === null ? 'success' : 'info',
-        `${rows.length.toLocaleString()} ${rows.length === 1 ? 'record' : 'records'} added.${fault === null ? '' : ` ${faults.length.toLocaleString()} not: ${fault}`}`,
-        { label: 'Undo', onClick: () => void this.tell(editing.takeBack(step)) },
+        fault === null
+          ? t('recordsAdded', { count: rows.length })
+          : t('recordsPartlyAdded', { count: rows.length, failed: faults.length, reason: fault }),
+        { label: t('undo'), onClick: () => void this.tell(editing.takeBack(step)) },
       );
     return { first, fault: null };
   }

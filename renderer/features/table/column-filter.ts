@@ -2,7 +2,9 @@
 import { compareNames } from '../../ui/name-order.ts';
 import { amountOf } from '../../../main/shared/fields/amounts.ts';
 import type { Column } from './columns.ts';
-import { dayWords, valueIn, type TableRow } from './rows.ts';
+import { formatValue, valueIn, type TableRow } from './rows.ts';
+import { dateKind } from '../../../main/shared/fields/kinds/date.ts';
+import { t } from './messages.ts';
 
 export type ColumnFilter =
   /** As `valueWords` gives them; `''` lets empty cells through. */
@@ -72,23 +74,22 @@ export function filterWords(filter: ColumnFilter): string {
   switch (filter.kind) {
     case 'values':
       return filter.values.size > NAMED_MAX
-        ? `${filter.values.size} values`
-        : [...filter.values].map((words) => words || 'empty').join(', ');
+        ? t('filterValues', { count: filter.values.size })
+        : [...filter.values].map((words) => words || t('empty')).join(', ');
     case 'days':
-      return rangeWords(filter.from && dayWords(filter.from), filter.to && dayWords(filter.to));
+      return rangeWords(filter.from && dateKind.format(filter.from), filter.to && dateKind.format(filter.to));
     case 'numbers':
       return rangeWords(filter.from?.toLocaleString() ?? '', filter.to?.toLocaleString() ?? '');
   }
 }
 
 function rangeWords(from: string, to: string): string {
-  if (from === '') return `until ${to}`;
-  return to === '' ? `from ${from}` : `${from} to ${to}`;
+  if (from === '') return t('filterUntil', { to });
+  return to === '' ? t('filterFrom', { from }) : t('filterRange', { from, to });
 }
 
 /** Blanks at the ends are nothing that one sees. */
 function valueWords(value: unknown): string {
-  if (value === undefined || value === null) return '';
   if (typeof value === 'string') return value.trim();
-  return typeof value === 'boolean' ? (value ? 'Yes' : 'No') : JSON.stringify(value);
+  return typeof value === 'object' && value !== null ? JSON.stringify(value) : formatValue(value);
 }

@@ -1,8 +1,9 @@
 /** The columns of a table: the fields that its records have, in the order in which they are met. */
 import type { DecimalMark } from '../../../main/shared/merge/amounts.ts';
-import { isDay, type FieldKind } from '../../../main/shared/fields/record.ts';
+import { kindNamed, type FieldKind } from '../../../main/shared/fields/kinds.ts';
 import { amountOf, decimalMarkOf } from '../../../main/shared/fields/amounts.ts';
-import { dayWords, NAME_COLUMN, valueIn, type TableRow } from './rows.ts';
+import { formatValue, NAME_COLUMN, valueIn, type TableRow } from './rows.ts';
+import { t } from './messages.ts';
 
 export interface Column {
   /** `NAME_COLUMN`, or the name of a field. */
@@ -72,7 +73,9 @@ export function widenedColumns(
 /** Of a column in which nothing of these rows is cut off. */
 export function fittingWidth(name: string, rows: readonly TableRow[]): number {
   const cells = rows.reduce((most, row) => Math.max(most, charactersIn(row, name)), 0);
-  return bounded(Math.max((name.length || 'Name'.length) * CHARACTER_PX + HEAD_PX, cells * CHARACTER_PX + PADDING_PX));
+  return bounded(
+    Math.max((name.length || t('name').length) * CHARACTER_PX + HEAD_PX, cells * CHARACTER_PX + PADDING_PX),
+  );
 }
 
 /** As somebody placed them. The names stay first, and columns that are new since come last. */
@@ -123,7 +126,7 @@ function columnOf(name: string, sample: readonly TableRow[], rows: readonly Tabl
   const decimalMark = kind === 'text' && texts.length > 0 ? decimalMarkOf(texts) : undefined;
   return {
     name,
-    isNumeric: kind === 'number' || decimalMark !== undefined,
+    isNumeric: kindNamed(kind).filter === 'numbers' || decimalMark !== undefined,
     widthPx,
     ...(decimalMark !== undefined && { decimalMark }),
   };
@@ -137,8 +140,6 @@ function firstWidth(name: string, rows: readonly TableRow[]): number {
 const WIDE = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff00-\uff60]/g;
 
 function charactersIn(row: TableRow, name: string): number {
-  const value = name === NAME_COLUMN ? row.key : valueIn(row, name);
-  if (value === undefined || value === null) return 0;
-  const words = typeof value === 'string' ? (isDay(value) ? dayWords(value) : value) : JSON.stringify(value);
+  const words = name === NAME_COLUMN ? row.key : formatValue(valueIn(row, name));
   return words.length + (words.match(WIDE)?.length ?? 0);
 }

@@ -30,6 +30,7 @@ import {
 import type { App } from '../../context/app.svelte.ts';
 import { isChange, messageOf, type Unsubscribe } from '../../client/client.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
+import { t } from './messages.ts';
 
 /** Rows that fill a screen, so that something is there at once. */
 const FIRST_ROWS = 100;
@@ -89,8 +90,8 @@ export class RecordTable {
   #telling = $state.raw<ReadonlySet<string>>(new Set());
   readonly columns = $derived.by(() => this.#columnsInSight());
   readonly columnsLeft = $derived(this.#telling.size - this.columns.length);
-  /** The heading of the names: the field that says the same, such as "Inventory no.". */
-  readonly nameTitle = $derived(this.#allColumns.find(({ name }) => !this.#telling.has(name))?.name ?? 'Name');
+  /** The heading of the name column: the field that repeats the records' names, such as "Inventory no.". */
+  readonly nameTitle = $derived(this.#allColumns.find(({ name }) => !this.#telling.has(name))?.name ?? t('name'));
   readonly shown = $derived.by(() => this.#matching());
   readonly isFiltered = $derived(this.#filter.trim() !== '' || this.#columnFilters.size > 0);
 

@@ -2,9 +2,12 @@
 import type { RecordRow } from '../../../main/contract/index.ts';
 import type { DecimalMark } from '../../../main/shared/merge/amounts.ts';
 import { BYTE_ORDER_MARK, parseSource } from '../../../main/shared/merge/json-source.ts';
-import { isDay, readRecord, type RecordField } from '../../../main/shared/fields/record.ts';
+import { readRecord, textOf, type RecordField } from '../../../main/shared/fields/record.ts';
 import { compareNames } from '../../ui/name-order.ts';
 import { amountOf } from '../../../main/shared/fields/amounts.ts';
+import { kindOf, kindNamed } from '../../../main/shared/fields/kinds.ts';
+import { emptyKind } from '../../../main/shared/fields/kinds/empty.ts';
+import { numberKind } from '../../../main/shared/fields/kinds/number.ts';
 
 export interface TableRow {
   readonly key: string;
@@ -43,9 +46,7 @@ export function rowOf({ key, text, context, siblings }: RecordRow): TableRow | u
   if (flat !== undefined) return new FlatRow({ ...plain, text }, flat);
   const fields = fieldsIn(text);
   if (fields === undefined) return undefined;
-  const words = [...fields.values()].map((field) =>
-    field.kind === 'date' ? `${field.text} ${cellWords(field)}` : cellWords(field),
-  );
+  const words = [...fields.values()].map((field) => searchText(field.text, cellWords(field)));
   return {
     ...plain,
     fields,
@@ -101,8 +102,8 @@ function readFlat(text: string): Flat | undefined {
     const at = text.indexOf(quoted);
     // It may be the name of two fields, or a value as well.
     if (text.includes(quoted, at + 1)) return undefined;
-    if (typeof value === 'string') words.push(isDay(value) ? `${value} ${dayWords(value)}` : value);
-    else if (typeof value === 'boolean') words.push(flagWords(value));
+    if (typeof value === 'string') words.push(searchText(value, formatValue(value)));
+    else if (typeof value === 'boolean') words.push(formatValue(value));
     else if (typeof value === 'number') {
       WRITTEN.lastIndex = at + quoted.length;
       words.push(WRITTEN.exec(text)?.[1] ?? '');
@@ -128,40 +129,21 @@ function fieldsIn(text: string): ReadonlyMap<string, RecordField> | undefined {
 
 /** The text of a cell. */
 export function cellWords(field: RecordField | undefined): string {
-  switch (field?.kind) {
-    case undefined:
-    case 'empty':
-      return '';
-    case 'text':
-      return field.text;
-    case 'number':
-      return field.written;
-    case 'yes-no':
-      return flagWords(field.written === 'true');
-    case 'date':
-      return dayWords(field.text);
-    case 'json':
-      return field.written.replace(/\s+/g, ' ');
-  }
+  return field === undefined ? '' : kindNamed(field.kind).format(textOf(field));
 }
 
-function flagWords(flag: boolean): string {
-  return flag ? 'Yes' : 'No';
+/** The text of a cell, given its parsed value. */
+export function formatValue(value: unknown): string {
+  return kindOf(value).format(plainText(value));
 }
 
-let days: Intl.DateTimeFormat | undefined;
-/** Records share their days, and to format one takes as long as to read a record. */
-const daysInWords = new Map<string, string>();
-const DAYS_KEPT_MAX = 20_000;
+function plainText(value: unknown): string {
+  return typeof value === 'string' ? value : JSON.stringify(value ?? null);
+}
 
-/** In the reader's language. @param day ISO 8601. */
-export function dayWords(day: string): string {
-  const known = daysInWords.get(day);
-  if (known !== undefined) return known;
-  days ??= new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeZone: 'UTC' });
-  const words = days.format(new Date(`${day}T00:00:00Z`));
-  if (daysInWords.size < DAYS_KEPT_MAX) daysInWords.set(day, words);
-  return words;
+/** A string can be found both as it is stored and as it is displayed. */
+function searchText(stored: string, displayed: string): string {
+  return stored === '' || stored === displayed ? displayed : `${stored} ${displayed}`;
 }
 
 /** Every word has to stand somewhere in the row; case and accents do not count. */
@@ -200,13 +182,10 @@ export function comparing({ column, isDown }: Order, decimalMark?: DecimalMark):
   return (a, b) => {
     const [left, right] = [placeOf(a), placeOf(b)];
     if (left.rank !== right.rank)
-      return left.rank === EMPTY || right.rank === EMPTY ? left.rank - right.rank : sign * (left.rank - right.rank);
-    const by =
-      left.rank === NUMBERS
-        ? left.number - right.number
-        : left.rank === DAYS
-          ? Number(left.text > right.text) - Number(left.text < right.text)
-          : compareNames(left.text, right.text);
+      return Math.max(left.rank, right.rank) === emptyKind.sortRank
+        ? left.rank - right.rank
+        : sign * (left.rank - right.rank);
+    const by = typeof left.key === 'number' ? left.key - Number(right.key) : compareNames(left.key, String(right.key));
     return sign * by || byName(a, b);
   };
 }
@@ -243,19 +222,15 @@ export function inserted(
 /** Where a value stands in a column: values of one rank are compared with each other. */
 interface Place {
   readonly rank: number;
-  readonly number: number;
-  readonly text: string;
+  readonly key: number | string;
 }
 
-const [NUMBERS, DAYS, TEXTS, FLAGS, NESTED, EMPTY] = [0, 1, 2, 3, 4, 5];
-
 function placeFor(value: unknown, decimalMark: DecimalMark | undefined): Place {
-  const place = (rank: number, text = '', number = 0): Place => ({ rank, text, number });
   const amount = amountOf(value, decimalMark);
-  if (amount !== undefined) return place(NUMBERS, '', amount);
-  if (value === undefined || value === null || value === '') return place(EMPTY);
-  if (typeof value === 'string') return place(isDay(value) ? DAYS : TEXTS, value);
-  return typeof value === 'boolean' ? place(FLAGS, flagWords(value)) : place(NESTED, JSON.stringify(value));
+  if (amount !== undefined) return { rank: numberKind.sortRank, key: amount };
+  const { sortRank, sortKey } = kindOf(value === '' ? null : value);
+  const text = plainText(value === '' ? null : value);
+  return { rank: sortRank, key: sortKey?.(text) ?? text };
 }
 
 function folded(text: string): string {

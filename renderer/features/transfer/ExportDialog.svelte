@@ -11,10 +11,11 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { notify } from '../../ui/notices.ts';
-  import { FileExport, type ExportStage } from './file-export.svelte.ts';
+  import { FileExport } from './file-export.svelte.ts';
   import { missedWords } from '../../client/missed-words.ts';
   import TroubleCard from './TroubleCard.svelte';
   import { bucketIn } from '../../context/screens.ts';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const bucket = bucketIn(app);
@@ -25,22 +26,20 @@
   // The menu has said already what of it and how.
   if (format !== null) begin();
 
-  const TITLES: Readonly<Record<ExportStage, string>> = {
-    choose: 'Export records',
-    exporting: 'Exporting',
-    saving: 'Exported',
-    done: 'Exported',
-    unsaved: 'Not saved',
-    stopped: 'Stopped',
-    failed: 'Not exported',
-  };
+  const TITLES = {
+    choose: 'exportTitle',
+    exporting: 'exporting',
+    saving: 'exported',
+    done: 'exported',
+    unsaved: 'notSaved',
+    stopped: 'stopped',
+    failed: 'notExported',
+  } as const;
   const choices = $derived([
-    ...(bucket === '' ? [] : [{ whole: false, words: visible(bucket), detail: 'The folder that is open' }]),
-    { whole: true, words: 'The whole team', detail: 'Every folder, and the settings of those that have their own' },
+    ...(bucket === '' ? [] : [{ whole: false, words: visible(bucket), detail: t('openFolder') }]),
+    { whole: true, words: t('wholeTeam'), detail: t('wholeTeamDetail') },
   ]);
-  const count = $derived(
-    `${file.keys.toLocaleString()} ${file.keys === 1 ? 'record' : 'records'}, ${sizeWords(file.bytes)}`,
-  );
+  const amount = $derived({ count: file.keys, size: sizeWords(file.bytes) });
 
   const missed = $derived(missedWords(file.missed, (member) => app.nameOf(member)));
 
@@ -64,15 +63,15 @@
     await file.run(bucket, as, keys);
     if (file.stage !== 'done' || missed !== '') return;
     app.overlays.close();
-    notify('success', `${count} in ${file.path === '' ? file.name : visible(file.path)}`);
+    notify('success', t('exportDone', { ...amount, file: file.path === '' ? file.name : visible(file.path) }));
   }
 </script>
 
-<Dialog open title={TITLES[file.stage]} step={file.stage} testid="export-dialog" onClose={close}>
+<Dialog open title={t(TITLES[file.stage])} step={file.stage} testid="export-dialog" onClose={close}>
   {#if file.stage === 'choose'}
     <form id="export" onsubmit={begin}>
       <fieldset>
-        <legend class="visually-hidden">What to export</legend>
+        <legend class="visually-hidden">{t('exportWhat')}</legend>
         {#each choices as { whole, words, detail } (whole)}
           {@const what = whole ? 'team' : 'bucket'}
           <ChoiceCard
@@ -87,45 +86,45 @@
         {/each}
       </fieldset>
     </form>
-    <p class="hint">
-      One file that Ringleaf can read again, with all that waits to be merged and every deletion. Earlier versions are
-      not in it. Whoever has the file can read it.
-    </p>
+    <p class="hint">{t('exportHint')}</p>
   {:else if file.stage === 'exporting'}
-    <p class="running" data-testid="export-progress"><Spinner />{count} so far</p>
+    <p class="running" data-testid="export-progress"><Spinner />{t('exportProgress', amount)}</p>
   {:else if file.stage === 'done'}
     <p class="running" role="status" data-testid="export-done">
-      <span class="ok"><CircleCheck size={16} aria-hidden="true" /></span>{count} in {file.name}
+      <span class="ok"><CircleCheck size={16} aria-hidden="true" /></span>{t('exportDone', {
+        ...amount,
+        file: file.name,
+      })}
     </p>
     <p class="hint" data-testid="export-place">
-      {file.path === '' ? 'It is with your downloads, or where you said.' : visible(file.path)}
+      {file.path === '' ? t('exportInDownloads') : visible(file.path)}
     </p>
     {#if missed !== ''}<p class="hint" data-testid="export-missed">{missed}</p>{/if}
   {:else if file.stage === 'saving'}
-    <p class="running" role="status" data-testid="export-saving"><Spinner />{count}: say where to save them</p>
+    <p class="running" role="status" data-testid="export-saving"><Spinner />{t('exportChoosePlace', amount)}</p>
   {:else if file.stage === 'unsaved' && file.trouble === null}
-    <p role="status" data-testid="export-unsaved">Nobody said where to: {count} are ready to be saved.</p>
+    <p role="status" data-testid="export-unsaved">{t('exportNoPlace', amount)}</p>
   {:else if file.stage === 'stopped'}
-    <p role="status" data-testid="export-stopped">Nothing was saved.</p>
+    <p role="status" data-testid="export-stopped">{t('nothingSaved')}</p>
   {:else if file.trouble !== null}
     <TroubleCard trouble={file.trouble} testid="export-trouble" />
   {/if}
   {#snippet footer()}
     {#if file.stage === 'choose'}
-      <Button onclick={close}>Cancel</Button>
-      <Button variant="primary" type="submit" form="export" data-testid="export-now">Export</Button>
+      <Button onclick={close}>{t('cancel')}</Button>
+      <Button variant="primary" type="submit" form="export" data-testid="export-now">{t('export')}</Button>
     {:else if file.stage === 'exporting'}
-      <Button data-testid="export-stop" onclick={close}>Stop</Button>
+      <Button data-testid="export-stop" onclick={close}>{t('stop')}</Button>
     {:else if file.stage === 'unsaved'}
-      <Button data-testid="export-close" onclick={close}>Close</Button>
-      <Button variant="primary" data-testid="export-save-again" onclick={() => void file.save()}>Save…</Button>
+      <Button data-testid="export-close" onclick={close}>{t('close')}</Button>
+      <Button variant="primary" data-testid="export-save-again" onclick={() => void file.save()}>{t('save')}</Button>
     {:else}
       {#if file.stage === 'done'}
-        <Button data-testid="export-save-again" onclick={() => void file.save()}>Save again…</Button>
+        <Button data-testid="export-save-again" onclick={() => void file.save()}>{t('saveAgain')}</Button>
       {:else if file.stage !== 'saving'}
-        <Button data-testid="export-again" onclick={() => begin()}>Export again</Button>
+        <Button data-testid="export-again" onclick={() => begin()}>{t('exportAgain')}</Button>
       {/if}
-      <Button variant="primary" data-testid="export-close" onclick={close}>Close</Button>
+      <Button variant="primary" data-testid="export-close" onclick={close}>{t('close')}</Button>
     {/if}
   {/snippet}
 </Dialog>

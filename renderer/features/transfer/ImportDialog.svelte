@@ -9,10 +9,11 @@
   import { isSpreadsheet } from '../files/kinds.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { FileImport, type ImportStage } from './file-import.svelte.ts';
+  import { FileImport } from './file-import.svelte.ts';
   import { changesOf, linesWords } from '../../client/transfer-messages.ts';
   import ReportFigures from './ReportFigures.svelte';
   import TroubleCard from './TroubleCard.svelte';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const file = new FileImport(app.client);
@@ -21,41 +22,40 @@
   let input = $state<HTMLInputElement>();
   const changes = $derived(file.report === null ? 0 : changesOf(file.report));
 
-  const TITLES: Readonly<Record<ImportStage, string>> = {
-    choose: 'Import records',
-    checking: 'Looking through the file',
-    preview: 'Import this file?',
-    importing: 'Importing',
-    done: 'Imported',
-    stopped: 'Stopped',
-    failed: 'Not imported',
-  };
-  const OWN_TITLES: Readonly<Partial<Record<ImportStage, string>>> = {
-    checking: 'Looking through the records',
-    preview: 'Bring these records back?',
-    importing: 'Bringing them back',
-    done: 'They are back',
-  };
-  const ownTitle = $derived(setAside === null ? undefined : OWN_TITLES[file.stage]);
-  const title = $derived(
-    ownTitle ??
-      (file.stage === 'failed' && changes > 0 && file.report?.dryRun === false
-        ? 'Not wholly imported'
-        : TITLES[file.stage]),
-  );
-  const OWN_TEXTS: Readonly<Partial<Record<ImportStage, string>>> = {
-    preview: 'Nothing is written yet. What the team has changed since stays as it is.',
-  };
-  const TEXTS: Readonly<Partial<Record<ImportStage, string>>> =
-    setAside !== null
-      ? OWN_TEXTS
-      : {
-          choose:
-            'A spreadsheet (CSV, Excel), or an export of Ringleaf. It is looked through before anything is written.',
-          checking: 'Nothing is written yet.',
-          preview: 'Nothing is written yet.',
-          done: 'Importing the same file again changes nothing.',
-        };
+  const TITLES = {
+    choose: 'importTitle',
+    checking: 'checkingFile',
+    preview: 'importConfirm',
+    importing: 'importing',
+    done: 'imported',
+    stopped: 'stopped',
+    failed: 'notImported',
+  } as const;
+  const ARCHIVE_TITLES = {
+    ...TITLES,
+    checking: 'checkingArchive',
+    preview: 'archiveConfirm',
+    importing: 'archiveRestoring',
+    done: 'archiveRestored',
+  } as const;
+  const title = $derived.by(() => {
+    if (file.stage === 'failed' && changes > 0 && file.report?.dryRun === false) return t('partlyImported');
+    return t((setAside === null ? TITLES : ARCHIVE_TITLES)[file.stage]);
+  });
+  const description = $derived.by(() => {
+    if (setAside !== null) return file.stage === 'preview' ? t('archivePreview') : undefined;
+    if (file.stage === 'choose') return t('importHint');
+    if (file.stage === 'checking' || file.stage === 'preview') return t('nothingWrittenYet');
+    return file.stage === 'done' ? t('importRepeatable') : undefined;
+  });
+  const progress = $derived.by(() => {
+    const lines = linesWords(file.report?.lines ?? 0);
+    const read =
+      setAside === null ? t('importRead', { lines, sent: sizeWords(file.sent), size: sizeWords(file.bytes) }) : lines;
+    return file.stage === 'importing'
+      ? `${read}\u00a0· ${t('importWritten', { count: file.report?.written ?? 0 })}`
+      : read;
+  });
 
   onDestroy(() => file.stop());
   $effect(() => (file.isRunning ? app.overlays.hold() : undefined));
@@ -77,13 +77,15 @@
 </script>
 
 {#snippet other()}
-  {#if setAside === null}<Button data-testid="import-other" onclick={() => input?.click()}>Another file…</Button>{/if}
+  {#if setAside === null}<Button data-testid="import-other" onclick={() => input?.click()}>
+      {t('otherFile')}
+    </Button>{/if}
 {/snippet}
 
 <Dialog
   open
   {title}
-  {...TEXTS[file.stage] === undefined ? {} : { description: TEXTS[file.stage] }}
+  {...description === undefined ? {} : { description }}
   step={file.stage}
   testid="import-dialog"
   onClose={close}
@@ -106,12 +108,10 @@
   {/if}
   {#if file.isRunning}
     <div class="progress">
-      {#if setAside === null}<Progress label={TITLES[file.stage]} done={file.sent} of={file.bytes} />{/if}
+      {#if setAside === null}<Progress label={title} done={file.sent} of={file.bytes} />{/if}
       <!-- Not announced at each step: the bar above says it to whoever asks. -->
       <p data-testid="import-progress">
-        {linesWords(file.report?.lines ?? 0)}{#if setAside === null}, {sizeWords(file.sent)} of {sizeWords(
-            file.bytes,
-          )}{/if}{#if file.stage === 'importing'}&nbsp;· {(file.report?.written ?? 0).toLocaleString()} written{/if}
+        {progress}
       </p>
     </div>
   {:else if file.trouble !== null}
@@ -128,18 +128,18 @@
         data-testid="import-back"
         onchange={({ currentTarget }) => void file.bringBack(currentTarget.checked)}
       />
-      Bring back what was changed or deleted since. What is there now stays in the history.
+      {t('bringBack')}
     </label>
   {/if}
   {#if file.stage === 'preview' && changes === 0}
-    <p data-testid="import-nothing">There is nothing in it to write.</p>
+    <p data-testid="import-nothing">{t('nothingToWrite')}</p>
   {/if}
   {#snippet footer()}
     {#if file.isRunning}
-      <Button data-testid="import-stop" onclick={() => file.stop()}>Stop</Button>
+      <Button data-testid="import-stop" onclick={() => file.stop()}>{t('stop')}</Button>
     {:else if file.stage === 'choose'}
-      <Button onclick={close}>Cancel</Button>
-      <Button variant="primary" data-testid="import-choose" onclick={() => input?.click()}>Choose a file…</Button>
+      <Button onclick={close}>{t('cancel')}</Button>
+      <Button variant="primary" data-testid="import-choose" onclick={() => input?.click()}>{t('chooseFile')}</Button>
     {:else if file.stage === 'preview' && changes > 0}
       {@render other()}
       <Button
@@ -148,18 +148,18 @@
         data-testid="import-now"
         onclick={() => void file.importNow()}
       >
-        Import
+        {t('import')}
       </Button>
     {:else if file.stage === 'failed' || file.stage === 'stopped'}
       {@render other()}
-      <Button data-testid="import-again" onclick={() => void file.checkAgain()}>Check it again</Button>
+      <Button data-testid="import-again" onclick={() => void file.checkAgain()}>{t('checkAgain')}</Button>
       <Button variant="primary" aria-describedby="import-figures" data-testid="import-close" onclick={close}>
-        Close
+        {t('close')}
       </Button>
     {:else}
       {@render other()}
       <Button variant="primary" aria-describedby="import-figures" data-testid="import-close" onclick={close}>
-        Close
+        {t('close')}
       </Button>
     {/if}
   {/snippet}

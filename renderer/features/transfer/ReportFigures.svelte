@@ -5,6 +5,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { besideWords, faultWords } from '../../client/missed-words.ts';
   import { figuresOf, linesWords } from '../../client/transfer-messages.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     /** By which a button says what it is about. */
@@ -14,12 +15,13 @@
   }
   let { id: reportId, report, stopped }: Props = $props();
   const figures = $derived(figuresOf(report));
+  const lines = $derived(linesWords(report.lines));
   const app = getApp();
   const beside = $derived(besideWords(report.away, (member) => app.nameOf(member)));
 </script>
 
 <div class="report" data-testid="import-report" data-dry={report.dryRun}>
-  <p class="lines">{linesWords(report.lines)}{stopped ? ' until it was stopped' : ''}</p>
+  <p class="lines">{stopped ? t('linesUntilStopped', { lines }) : lines}</p>
   <ul id={reportId}>
     {#each figures as { id, count, words } (id)}
       <li class={{ strong: id === 'written', bad: id === 'failures' }} data-testid="import-figure" data-figure={id}>
@@ -34,18 +36,18 @@
   {#if report.failed.length > 0}
     <!-- It scrolls, so it takes the focus. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <div class="faults" role="group" tabindex="0" aria-label="Lines that cannot be used" data-testid="import-faults">
+    <div class="faults" role="group" tabindex="0" aria-label={t('failedLines')} data-testid="import-faults">
       <ol>
         {#each report.failed as { line, error } (line)}
           <li>
-            <span class="number">Line {line.toLocaleString()}</span><span class="why">
+            <span class="number">{t('line', { line })}</span><span class="why">
               {faultWords(error, (member) => app.nameOf(member))}
             </span>
           </li>
         {/each}
       </ol>
       {#if report.failures > report.failed.length}<p class="more">
-          and {(report.failures - report.failed.length).toLocaleString()} more
+          {t('andMore', { count: report.failures - report.failed.length })}
         </p>{/if}
     </div>
   {/if}

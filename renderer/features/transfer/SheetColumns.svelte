@@ -1,28 +1,23 @@
 <script lang="ts">
   /** The kind that each column was taken for; people may know better. */
   import { visible } from '../../../main/shared/visible.ts';
-  import type { ColumnWord, SheetImport } from './sheet-import.svelte.ts';
+  import type { SheetImport } from './sheet-import.svelte.ts';
+  import { COLUMN_KINDS } from '../../../main/shared/fields/kinds.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     sheet: SheetImport;
   }
   let { sheet }: Props = $props();
-
-  const KINDS: readonly (readonly [ColumnWord, string])[] = [
-    ['text', 'Text'],
-    ['number', 'Number'],
-    ['boolean', 'Yes or no'],
-    ['date', 'Date'],
-    ['day-first', 'Date: day, month, year'],
-    ['month-first', 'Date: month, day, year'],
-  ];
 </script>
 
 <div class="key source">
   {#if sheet.sheets.length > 1}
     <label class="key">
-      Sheet
-      <select bind:value={() => sheet.sheet, (name) => void sheet.chooseSheet(name)} data-testid="sheet-name">
+      {t('sheet')}<select
+        bind:value={() => sheet.sheet, (name) => void sheet.chooseSheet(name)}
+        data-testid="sheet-name"
+      >
         {#each sheet.sheets as name, at (at)}<option value={name}>{visible(name)}</option>{/each}
       </select>
     </label>
@@ -34,12 +29,12 @@
         checked={sheet.hasHeadings}
         onchange={({ currentTarget }) => void sheet.setHeadings(currentTarget.checked)}
         data-testid="sheet-headings"
-      /> Headings
+      />
+      {t('headings')}
     </label>
     {#if sheet.hasHeadings}
       <label class="key">
-        in row
-        <input
+        {t('headingRow')}<input
           type="number"
           min="1"
           required
@@ -53,8 +48,7 @@
   </div>
 </div>
 <label class="key">
-  Each record is named by
-  <select
+  {t('keyColumn')}<select
     bind:value={
       () => sheet.key,
       (key) => {
@@ -64,25 +58,31 @@
     }
     data-testid="sheet-key"
   >
-    <option value="">what stands first in its row</option>
+    <option value="">{t('keyFirstCell')}</option>
     {#each sheet.columns as { name } (name)}<option value={name}>{visible(name)}</option>{/each}
   </select>
 </label>
-<ul class={{ lower: sheet.charsets.length > 0 }} aria-label="Columns" data-testid="sheet-columns">
+<ul class={{ lower: sheet.charsets.length > 0 }} aria-label={t('columns')} data-testid="sheet-columns">
   {#each sheet.columns as { name, kind, isEitherDate, examples } (name)}
     <li>
       <div class="column">
         <span class="title">{visible(name)}</span>
         <span class="examples">{examples.map(visible).join(' · ')}</span>
-        {#if isEitherDate}<span class="ask">Which number is the day? Until you say so it stays text.</span>{/if}
+        {#if isEitherDate}<span class="ask">{t('dayOrderUnknown')}</span>{/if}
       </div>
       <select
-        aria-label={`Kind of ${visible(name)}`}
+        aria-label={t('columnKind', { name: visible(name) })}
         data-testid="sheet-kind"
         data-column={name}
         bind:value={() => sheet.choices.get(name) ?? kind, (word) => void sheet.choose(name, word)}
       >
-        {#each KINDS as [word, label] (word)}<option value={word}>{label}</option>{/each}
+        {#each COLUMN_KINDS as option (option.name)}
+          <option value={option.name}>{option.label()}</option>
+          {#if option.name === 'date'}
+            <option value="day-first">{t('dayFirst')}</option>
+            <option value="month-first">{t('monthFirst')}</option>
+          {/if}
+        {/each}
       </select>
     </li>
   {/each}

@@ -12,11 +12,14 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { notify } from '../../ui/notices.ts';
   import { GoingBack } from '../history/restore.svelte.ts';
-  import { SheetImport, type SheetStage } from './sheet-import.svelte.ts';
+  import { SheetImport } from './sheet-import.svelte.ts';
   import { keepLook } from '../table/folder-memory.ts';
   import SheetColumns from './SheetColumns.svelte';
   import TroubleCard from './TroubleCard.svelte';
   import { getUploads } from '../files/uploads.svelte.ts';
+  import { t } from './messages.ts';
+  import { translate } from '../../../main/shared/i18n/translator.ts';
+  import type { RowMessage } from '../../../main/contract/sheet-report.ts';
 
   const app = getApp();
   const uploads = getUploads();
@@ -27,29 +30,23 @@
   /** The folder that was open when it was dropped or chosen. */
   const place = uploads.place;
 
-  const TITLES: Readonly<Record<SheetStage, string>> = {
-    choose: 'Import a spreadsheet',
-    preview: 'Import this spreadsheet?',
-    importing: 'Importing',
-    done: 'Imported',
-    stopped: 'Stopped',
-    failed: 'Not imported',
-  };
-  const TEXTS: Readonly<Partial<Record<SheetStage, string>>> = {
-    choose: 'CSV, TSV or Excel (XLSX). You see how it is understood before anything is written.',
-    preview: 'Nothing is written yet. Each row becomes a record with a field for each column.',
-  };
-  const count = (number: number, what: string): string =>
-    `${number.toLocaleString()} ${what}${number === 1 ? '' : 's'}`;
-  const cellList = (cells: readonly string[]): string =>
-    `${cells.slice(0, 5).map(visible).join(', ')}${cells.length > 5 ? ' and more' : ''}`;
+  const TITLES = {
+    choose: 'sheetTitle',
+    preview: 'sheetConfirm',
+    importing: 'importing',
+    done: 'imported',
+    stopped: 'stopped',
+    failed: 'notImported',
+  } as const;
+  const description = $derived.by(() => {
+    if (sheet.stage === 'choose') return t('sheetHint');
+    return sheet.stage === 'preview' ? t('sheetPreview') : undefined;
+  });
   const isBusy = $derived(sheet.stage === 'importing');
   const changes = $derived(sheet.report?.written ?? 0);
   const later = $derived(sheet.report?.later ?? 0);
   const same = $derived(sheet.report?.unchanged ?? 0);
-  const written = $derived(
-    `${count(changes, 'record')} written${same > 0 ? `, ${same.toLocaleString()} were the same already` : ''}.`,
-  );
+  const written = $derived(same > 0 ? t('writtenAndSame', { count: changes, same }) : t('written', { count: changes }));
 
   onDestroy(() => sheet.stop());
   $effect(() => (isBusy ? app.overlays.hold() : undefined));
@@ -60,6 +57,15 @@
     if (chosen !== undefined) void sheet.check(chosen);
     // The same file may be chosen again.
     currentTarget.value = '';
+  }
+
+  function cellList(cells: readonly string[]): string {
+    const list = cells.slice(0, 5).map(visible).join(', ');
+    return cells.length > 5 ? t('listAndMore', { list }) : list;
+  }
+
+  function rowText({ row, message, phrase }: RowMessage<string>): string {
+    return t('rowMessage', { row: String(row), message: visible(phrase === undefined ? message : translate(phrase)) });
   }
 
   function close(): void {
@@ -100,7 +106,7 @@
     notify(
       'success',
       written,
-      taken === null ? undefined : { label: 'Undo import', onClick: () => app.overlays.undoImport(taken) },
+      taken === null ? undefined : { label: t('undoImport'), onClick: () => app.overlays.undoImport(taken) },
     );
   }
 </script>
@@ -110,43 +116,38 @@
   {#if sheet.report?.leftOut !== undefined}
     {@const { above = [], totalRow, sheets = [], links, comments } = sheet.report.leftOut}
     <div class="left" data-testid="sheet-left">
-      {#if above.length > 0}<p>
-          {above.length === 1 ? 'Row' : 'Rows'}
-          {above.join(', ')}: above the names of the columns, so left out.
-        </p>{/if}
-      {#if totalRow !== undefined}<p>
-          Row {totalRow.toLocaleString()} adds up those above it, so it is no record.
-        </p>{/if}
-      {#if sheets.length > 0}<p>One sheet is imported at a time. Left out: {sheets.map(visible).join(', ')}</p>{/if}
-      {#if links !== undefined}<p>Link addresses are left out: {cellList(links)}</p>{/if}
-      {#if comments !== undefined}<p>Comments are left out: {cellList(comments)}</p>{/if}
+      {#if above.length > 0}<p>{t('rowsAbove', { count: above.length, rows: above.join(', ') })}</p>{/if}
+      {#if totalRow !== undefined}<p>{t('totalRow', { row: totalRow })}</p>{/if}
+      {#if sheets.length > 0}<p>{t('sheetsLeftOut', { names: sheets.map(visible).join(', ') })}</p>{/if}
+      {#if links !== undefined}<p>{t('linksLeftOut', { cells: cellList(links) })}</p>{/if}
+      {#if comments !== undefined}<p>{t('commentsLeftOut', { cells: cellList(comments) })}</p>{/if}
     </div>
   {/if}
   {#if sheet.report !== null && sheet.report.warned > 0}
     <div class="failed" data-testid="sheet-warnings">
       <ul>
-        {#each sheet.report.warnings.slice(0, 3) as { row, code, message } (`${row} ${code}`)}<li>
-            Row {row}: {message}
+        {#each sheet.report.warnings.slice(0, 3) as warning (`${warning.row} ${warning.code}`)}<li>
+            {rowText(warning)}
           </li>{/each}
       </ul>
-      {#if sheet.report.warned > 3}<p>and {count(sheet.report.warned - 3, 'more warning')}</p>{/if}
+      {#if sheet.report.warned > 3}<p>{t('moreWarnings', { count: sheet.report.warned - 3 })}</p>{/if}
     </div>
   {/if}
   {#if sheet.report !== null && sheet.report.failed > 0}
     <div class="failed" data-testid="sheet-failures">
-      <p>{count(sheet.report.failed, 'row')} cannot be imported:</p>
+      <p>{t('rowsFailed', { count: sheet.report.failed })}</p>
       <ul>
-        {#each sheet.report.failures.slice(0, 5) as { row, message } (row)}<li>Row {row}: {visible(message)}</li>{/each}
+        {#each sheet.report.failures.slice(0, 5) as failure (failure.row)}<li>{rowText(failure)}</li>{/each}
       </ul>
-      {#if sheet.report.failed > 5}<p>and {(sheet.report.failed - 5).toLocaleString()} more</p>{/if}
+      {#if sheet.report.failed > 5}<p>{t('andMore', { count: sheet.report.failed - 5 })}</p>{/if}
     </div>
   {/if}
 {/snippet}
 
 <Dialog
   open
-  title={TITLES[sheet.stage]}
-  {...TEXTS[sheet.stage] === undefined ? {} : { description: TEXTS[sheet.stage] }}
+  title={t(TITLES[sheet.stage])}
+  {...description === undefined ? {} : { description }}
   step={sheet.stage}
   returnsFocus={sheet.stage !== 'done'}
   testid="sheet-dialog"
@@ -167,7 +168,7 @@
       <FileSpreadsheet size={16} aria-hidden="true" /><span>{visible(sheet.name)}</span>{#if sheet.rows > 0}<span
           class="rows"
         >
-          {count(sheet.rows, 'row')}
+          {t('rows', { count: sheet.rows })}
         </span>{/if}
     </p>
   {/if}
@@ -175,7 +176,7 @@
   {#if sheet.stage === 'preview'}
     <form id="sheet" onsubmit={(event) => (event.preventDefault(), void importNow())}>
       <Field
-        label="Into the folder"
+        label={t('targetFolder')}
         bind:value={sheet.folder}
         error={sheet.folderFault}
         data-testid="sheet-folder"
@@ -185,7 +186,8 @@
     </form>
     {#if sheet.charsets.length > 0}
       <label class="letters">
-        Letters look right as <CharsetSelect
+        {t('charset')}
+        <CharsetSelect
           choices={sheet.charsets}
           chosen={sheet.charset}
           onChoose={(charset) => void sheet.chooseCharset(charset)}
@@ -196,71 +198,66 @@
     {#if sheet.columns.length > 0}<SheetColumns {sheet} />{/if}
     <div class="outcome" role="status" data-testid="sheet-outcome">
       {#if sheet.isChecking}
-        <Progress label="Comparing with the records that are there" done={sheet.done} of={sheet.rows} />
+        <Progress label={t('comparing')} done={sheet.done} of={sheet.rows} />
       {:else if sheet.report !== null}
-        {count(changes, 'record')} to write{same > 0 ? `, ${same.toLocaleString()} already there and the same` : ''}
+        {same > 0 ? t('toWriteAndSame', { count: changes, same }) : t('toWrite', { count: changes })}
       {/if}
     </div>
     {#if sheet.report?.respelled !== undefined}
       {@const [first] = sheet.report.respelled}
       <div class="later" data-testid="sheet-respelled">
-        <p>
-          A spreadsheet seems to have written names of records otherwise, such as {visible(first?.name ?? '')} for {visible(
-            first?.keys[0] ?? '',
-          )}.
-        </p>
+        <p>{t('namesNormalized', { name: visible(first?.name ?? ''), key: visible(first?.keys[0] ?? '') })}</p>
         <label>
           <input
             type="checkbox"
             checked={sheet.respelled}
             onchange={({ currentTarget }) => void sheet.findRespelled(currentTarget.checked)}
-          /> These rows are about the records that are there
+          />
+          {t('matchNormalized')}
         </label>
       </div>
     {/if}
     {#if later > 0 || sheet.overwrites}
       <div class="later" data-testid="sheet-later">
-        {#if later > 0}<p>
-            In {count(later, 'record')} the file says what stood there earlier. What stands there now stays, and what was
-            deleted stays deleted.
-          </p>{/if}
+        {#if later > 0}<p>{t('changedSince', { count: later })}</p>{/if}
         <label>
           <input
             type="checkbox"
             checked={sheet.overwrites}
             onchange={({ currentTarget }) => void sheet.overwrite(currentTarget.checked)}
-          /> Write the file’s values there too
+          />
+          {t('overwrite')}
         </label>
       </div>
     {/if}
   {:else if isBusy}
-    <Progress label="Importing" done={sheet.done} of={sheet.rows} />
-    <p class="numbers" data-testid="sheet-progress">{sheet.done.toLocaleString()} of {count(sheet.rows, 'row')}</p>
+    <Progress label={t('importing')} done={sheet.done} of={sheet.rows} />
+    <p class="numbers" data-testid="sheet-progress">{t('rowsProgress', { done: sheet.done, count: sheet.rows })}</p>
   {:else if sheet.stage === 'stopped'}
-    <p role="status">{count(sheet.done, 'row')} were dealt with, and stay. Import the file again for the others.</p>
+    <p role="status">{t('sheetStopped', { count: sheet.done })}</p>
   {:else if sheet.stage === 'done' && sheet.report !== null}
     <p role="status" data-testid="sheet-done">{written}</p>
   {/if}
   {#if sheet.stage !== 'preview'}{@render told()}{/if}
   {#snippet footer()}
     {#if sheet.stage === 'choose'}
-      <Button onclick={close}>Cancel</Button>
-      <Button variant="primary" data-testid="sheet-choose" onclick={() => input?.click()}>Choose a file…</Button>
+      <Button onclick={close}>{t('cancel')}</Button>
+      <Button variant="primary" data-testid="sheet-choose" onclick={() => input?.click()}>{t('chooseFile')}</Button>
     {:else if isBusy}
-      <Button data-testid="sheet-stop" onclick={() => sheet.stop()}>Stop</Button>
+      <Button data-testid="sheet-stop" onclick={() => sheet.stop()}>{t('stop')}</Button>
     {:else if sheet.stage === 'done'}
-      <Button variant="primary" data-testid="sheet-open" onclick={close}>See the table</Button>
+      <Button variant="primary" data-testid="sheet-open" onclick={close}>{t('showTable')}</Button>
     {:else}
       {#if place !== null && (sheet.stage === 'preview' || sheet.stage === 'failed')}
         <Button
           data-testid="sheet-keep"
-          title={`Into ${visible(place.bucket)}, with its formulas and sheets`}
+          title={t('keepFileTitle', { folder: visible(place.bucket) })}
           onclick={keepFile}
         >
-          Keep it as a file
+          {t('keepFile')}
         </Button>
       {/if}
-      <Button onclick={() => input?.click()}>Another file…</Button>
+      <Button onclick={() => input?.click()}>{t('otherFile')}</Button>
       {#if sheet.stage === 'preview'}
         <Button
           variant="primary"
@@ -269,10 +266,10 @@
           disabled={changes === 0 || sheet.folderFault !== null}
           data-testid="sheet-import"
         >
-          Import
+          {t('import')}
         </Button>
       {:else}
-        <Button variant="primary" onclick={close}>Close</Button>
+        <Button variant="primary" onclick={close}>{t('close')}</Button>
       {/if}
     {/if}
   {/snippet}

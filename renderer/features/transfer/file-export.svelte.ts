@@ -6,6 +6,7 @@ import type { Api, ExportPart } from '../../../main/contract/index.ts';
 import type { SaveOutcome } from '../../ui/save-file.ts';
 import { codeTrouble, exportName, notWritten, type Trouble } from '../../client/transfer-messages.ts';
 import { CallError, messageOf } from '../../client/client.ts';
+import { t } from './messages.ts';
 
 /** `saving`: it is whole, and somebody is asked where to. `unsaved`: it is whole, and stands nowhere. */
 export type ExportStage = 'choose' | 'exporting' | 'saving' | 'done' | 'unsaved' | 'stopped' | 'failed';
@@ -116,25 +117,16 @@ export class FileExport {
 }
 
 function troubleOf(error: unknown): Trouble {
-  if (!(error instanceof CallError)) return { title: 'It did not work', text: messageOf(error) };
+  if (!(error instanceof CallError)) return { title: t('failed'), text: messageOf(error) };
   switch (error.code) {
     case 'QUORUM_UNREACHABLE':
-      return {
-        title: 'Too few devices are reachable',
-        text: 'An export has everything or is none, and some records cannot be read whole now. Bring more devices on, or wait until they are back, and export again.',
-      };
+      return { title: t('unreachableTitle'), text: t('unreachableText') };
     case 'ENGINE_UNREACHABLE':
     case 'ENGINE_SILENT':
-      return {
-        title: 'Ringleaf stopped on this computer',
-        text: 'Nothing was saved: half an export must not look like a whole one. Export again once it is back.',
-      };
+      return { title: t('engineStoppedTitle'), text: t('engineStoppedText') };
     case 'NOT_FOUND':
-      return {
-        title: 'It was given up',
-        text: 'Ringleaf has started anew, or was not asked for a minute. Export again.',
-      };
+      return { title: t('expiredTitle'), text: t('expiredText') };
     default:
-      return codeTrouble(error.code) ?? { title: 'It did not work', text: error.message };
+      return codeTrouble(error.code) ?? { title: t('failed'), text: messageOf(error) };
   }
 }

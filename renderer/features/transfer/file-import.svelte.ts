@@ -7,6 +7,7 @@ import type { Api, ImportPart, ImportReport, SetAsideStore } from '../../../main
 import { toBase64 } from '../../client/base64.ts';
 import { hopeless, codeTrouble, type Trouble } from '../../client/transfer-messages.ts';
 import { CallError, messageOf } from '../../client/client.ts';
+import { t } from './messages.ts';
 
 export type ImportStage = 'choose' | 'checking' | 'preview' | 'importing' | 'done' | 'stopped' | 'failed';
 export type ImportApi = Pick<Api, 'startImport' | 'feedImport' | 'stopImport'>;
@@ -114,10 +115,7 @@ export class FileImport {
       this.sent += piece.length;
       return { bytes: toBase64(piece), isLast: this.sent >= file.size };
     } catch {
-      this.trouble = {
-        title: 'The file cannot be read',
-        text: 'It was moved, changed or locked meanwhile. Choose it again.',
-      };
+      this.trouble = { title: t('unreadableTitle'), text: t('unreadableText') };
       await this.#api.stopImport({ transferId }).catch(() => undefined);
       throw new Error(this.trouble.title);
     }
@@ -126,5 +124,5 @@ export class FileImport {
 
 function troubleOf(error: unknown): Trouble {
   const known = error instanceof CallError ? codeTrouble(error.code) : null;
-  return known ?? { title: 'It did not work', text: messageOf(error) };
+  return known ?? { title: t('failed'), text: messageOf(error) };
 }

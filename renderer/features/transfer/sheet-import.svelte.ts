@@ -16,10 +16,9 @@ import { charsetChoices, type CharsetChoice } from '../../client/charsets.ts';
 import { codeTrouble, type Trouble } from '../../client/transfer-messages.ts';
 import { CallError, messageOf } from '../../client/client.ts';
 import { nameFault } from '../../client/key-name.ts';
+import { t } from './messages.ts';
 
 export type SheetStage = 'choose' | 'preview' | 'importing' | 'done' | 'stopped' | 'failed';
-/** The kind of a column, as it is chosen from a list. */
-export type ColumnWord = SheetColumnSeen['kind'] | 'day-first' | 'month-first';
 
 type SheetApi = Pick<Api, 'startSheet' | 'feedSheet' | 'stopSheet'>;
 type Source = Pick<Params<'startSheet'>, 'sheet' | 'headerRow' | 'headings'>;
@@ -63,7 +62,8 @@ export class SheetImport {
   #source: Source = {};
   /** A row called `7` is about the record `007`. */
   respelled = $state(true);
-  choices = $state.raw<ReadonlyMap<string, ColumnWord>>(new Map());
+  /** By column: the name of a kind, or `day-first` or `month-first` for a date. */
+  choices = $state.raw<ReadonlyMap<string, string>>(new Map());
   /** In which encoding a text may have been saved; empty where the file itself says it. */
   charsets = $state.raw<readonly CharsetChoice[]>([]);
   /** The one that a person named. */
@@ -118,8 +118,8 @@ export class SheetImport {
     if (this.folderFault === null) await this.#send('preview');
   }
 
-  async choose(column: string, word: ColumnWord): Promise<void> {
-    this.choices = new Map([...this.choices, [column, word]]);
+  async choose(column: string, option: string): Promise<void> {
+    this.choices = new Map([...this.choices, [column, option]]);
     await this.checkAgain();
   }
 
@@ -199,7 +199,7 @@ export class SheetImport {
 
   /** `null`: another run has begun, or somebody stopped it. */
   async #feed(file: File, run: number, dryRun: boolean, written: RestoredKey[]): Promise<SheetPart | null> {
-    const columns = [...this.choices].map(([name, word]) => choiceOf(name, word));
+    const columns = [...this.choices].map(([name, option]) => choiceOf(name, option));
     // Whoever has chosen a column has seen whether headings name it.
     const key = this.key === '' ? {} : { key: this.key, headerRow: this.headerRow };
     const contentType = this.charset === '' ? file.type : `text/csv; charset=${this.charset}`;
@@ -251,11 +251,13 @@ function folderOf(fileName: string): string {
     .trim();
 }
 
-function choiceOf(name: string, word: ColumnWord): SheetColumnChoice {
-  return word === 'day-first' || word === 'month-first' ? { name, kind: 'date', dayOrder: word } : { name, kind: word };
+function choiceOf(name: string, option: string): SheetColumnChoice {
+  return option === 'day-first' || option === 'month-first'
+    ? { name, kind: 'date', dayOrder: option }
+    : { name, kind: option };
 }
 
 function troubleOf(error: unknown): Trouble {
   const known = error instanceof CallError ? codeTrouble(error.code) : null;
-  return known ?? { title: 'This file cannot be used', text: messageOf(error) };
+  return known ?? { title: t('unusable'), text: messageOf(error) };
 }

@@ -7,6 +7,7 @@
   import { templateOf } from '../../forms/templates.ts';
   import type { Form } from '../form.svelte.ts';
   import { getTypedAhead } from '../typed-ahead.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     form: Form;
@@ -17,10 +18,7 @@
   const begin = (kind: 'checklist' | 'record'): void => form.edit('all', () => templateOf(kind).text);
 </script>
 
-<EmptyState
-  title="Nothing is written yet"
-  text="Begin with a checklist or with fields; or write the source as you like."
->
+<EmptyState title={t('blankTitle')} text={t('blankText')}>
   {#snippet icon()}<Shapes />{/snippet}
   {#snippet action()}
     <div class="choices">
@@ -30,10 +28,12 @@
         data-testid="begin-checklist"
         onclick={() => begin('checklist')}
       >
-        Checklist
+        {t('checklist')}
       </Button>
-      <Button disabled={form.entry.readOnly} data-testid="begin-record" onclick={() => begin('record')}>Record</Button>
-      <Button onclick={() => form.show('source')}>Source</Button>
+      <Button disabled={form.entry.readOnly} data-testid="begin-record" onclick={() => begin('record')}>
+        {t('record')}
+      </Button>
+      <Button onclick={() => form.show('source')}>{t('source')}</Button>
     </div>
   {/snippet}
 </EmptyState>

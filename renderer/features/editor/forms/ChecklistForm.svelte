@@ -12,6 +12,7 @@
   import RecordForm from './RecordForm.svelte';
   import TheirItem from './TheirItem.svelte';
   import { getTypedAhead } from '../typed-ahead.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     form: Form;
@@ -84,8 +85,9 @@
   async function toggle(item: ChecklistItem, of: 'textarea' | 'input'): Promise<void> {
     const place = shown.indexOf(item);
     const wasDone = isDone(item);
+    // eslint-disable-next-line ringleaf/no-bare-text -- an id that is never shown
     form.choose(`done ${item.key}`, (source) => setItemDone(source, item.key, !wasDone));
-    form.said = wasDone ? 'To do again' : 'Done';
+    form.said = t(wasDone ? 'undone' : 'done');
     await tick();
     if (shown.some(({ key }) => key === item.key)) return;
     const next = shown[Math.min(place, shown.length - 1)];
@@ -100,6 +102,7 @@
     event.currentTarget.value = '';
     if (text.trim() === '') return;
     const id = form.newId();
+    // eslint-disable-next-line ringleaf/no-bare-text -- an id that is never shown
     form.edit(`text ${JSON.stringify(id)}`, (source) => appendItems(source, [{ id, text, done: false }]));
     await tick();
     write(JSON.stringify(id), text.length);
@@ -131,7 +134,7 @@
 
   function clearDone(): void {
     form.edit('items', removeDone);
-    form.said = done === 1 ? '1 item removed' : `${done} items removed`;
+    form.said = t('itemsRemoved', { count: done });
     adder?.focus();
   }
 
@@ -155,12 +158,12 @@
   {/each}
 {/snippet}
 
-<section aria-label="Checklist" data-testid="checklist">
+<section aria-label={t('checklist')} data-testid="checklist">
   <header>
     <div class="progress">
-      {#if items.length > 0}<progress max={items.length} value={done} aria-label="Done"></progress>{/if}
+      {#if items.length > 0}<progress max={items.length} value={done} aria-label={t('done')}></progress>{/if}
       <span data-testid="checklist-count">
-        {items.length === 0 ? 'Nothing to do yet' : `${done} of ${items.length} done`}
+        {items.length === 0 ? t('noItems') : t('progress', { done: String(done), count: String(items.length) })}
       </span>
     </div>
     {#if done > 0}
@@ -170,10 +173,12 @@
         data-testid="hide-done"
         onclick={() => (form.hidesDone = !form.hidesDone)}
       >
-        {#if form.hidesDone}<Eye aria-hidden="true" />Show done{:else}<EyeOff aria-hidden="true" />Hide done{/if}
+        {#if form.hidesDone}<Eye aria-hidden="true" />{t('showDone')}{:else}<EyeOff aria-hidden="true" />{t(
+            'hideDone',
+          )}{/if}
       </Button>
       <Button variant="ghost" disabled={readOnly} data-testid="remove-done" onclick={clearDone}>
-        <Sparkle aria-hidden="true" />Clear done
+        <Sparkle aria-hidden="true" />{t('clearDone')}
       </Button>
     {/if}
   </header>
@@ -203,8 +208,8 @@
       <textarea
         bind:this={adder}
         rows="1"
-        placeholder={items.length === 0 ? 'What is to be done?' : 'Add an item'}
-        aria-label="Add an item"
+        placeholder={t(items.length === 0 ? 'firstItem' : 'addItem')}
+        aria-label={t('addItem')}
         data-testid="add-item"
         oninput={add}
         oncompositionend={add}
@@ -213,11 +218,11 @@
     </div>
   {/if}
   {#if items.length === 0 && !readOnly}
-    <p class="hint">Write, and press Enter for the next. A list that you paste becomes an item a line.</p>
+    <p class="hint">{t('checklistHint')}</p>
   {/if}
 </section>
 {#if fields.length > 0}
-  <div class="beside"><RecordForm {form} {fields} title="Beside the items" /></div>
+  <div class="beside"><RecordForm {form} {fields} title={t('otherFields')} /></div>
 {/if}
 
 <style>

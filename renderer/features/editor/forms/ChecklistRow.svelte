@@ -12,6 +12,7 @@
   import type { Form } from '../form.svelte.ts';
   import { showing } from './showing.ts';
   import TheirWords from './TheirWords.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     form: Form;
@@ -40,7 +41,7 @@
   const mark = $derived(form.marks.items.get(item.key));
   const isDone = $derived(mark?.done ?? item.done);
   const people = $derived(app.othersAmong(mark?.here ?? []));
-  const label = $derived(item.text.trim() === '' ? 'Empty item' : item.text);
+  const label = $derived(item.text.trim() === '' ? t('emptyItem') : item.text);
 
   function onrowkey(event: KeyboardEvent): void {
     const by = event.key === 'ArrowUp' ? -1 : event.key === 'ArrowDown' ? 1 : undefined;
@@ -160,7 +161,7 @@
       class="grip"
       draggable="true"
       role="presentation"
-      title="Drag, or Alt ↑ ↓"
+      title={t('dragItem')}
       ondragstart={carry}
       ondragend={() => onCarry(null)}
     >
@@ -171,7 +172,7 @@
     type="checkbox"
     checked={isDone}
     disabled={form.entry.readOnly}
-    aria-label={`Done: ${label}`}
+    aria-label={t('itemDone', { item: label })}
     data-testid="item-done"
     onchange={toggle}
   />
@@ -184,10 +185,11 @@
       onfocus={() => (isWriting = true)}
       onblur={() => (isWriting = false)}
       readonly={readOnly}
-      aria-label={`Item ${place}`}
+      aria-label={t('item', { position: String(place) })}
       data-testid="item-text"
       oninput={(event) => {
         const typed = fromField(event.currentTarget.value, item.text);
+        // eslint-disable-next-line ringleaf/no-bare-text -- an id that is never shown
         form.edit(`text ${item.key}`, (source) => setItemText(source, item.key, typed), true);
       }}
       onkeydown={onfieldkey}
@@ -195,16 +197,16 @@
     <TheirWords {isRemoved} beside={besideOf(mark, mark?.text, isWriting)} />
   </div>
   {#if item.more.length > 0}
-    <span class="more" title={`Also kept with this item: ${item.more.join(', ')}. Show the source to edit it.`}>
-      +{item.more.length}<span class="visually-hidden"> more: {item.more.join(', ')}</span>
+    <span class="more" title={t('extraFieldsTitle', { names: item.more.join(', ') })}>
+      +{item.more.length}<span class="visually-hidden"> {t('extraFields', { names: item.more.join(', ') })}</span>
     </span>
   {/if}
   {#if !readOnly}
     <button
       type="button"
       tabindex="-1"
-      aria-label={`Remove: ${label}`}
-      title="Remove (Ctrl Shift Backspace)"
+      aria-label={t('removeItem', { item: label })}
+      title={t('removeItemTitle')}
       data-testid="item-remove"
       onclick={() => void go(remove(form.entry.text, shown, item.key, 'behind'))}
     >

@@ -2,6 +2,7 @@
   import { CircleAlert } from '@lucide/svelte';
   import Button from '../../../ui/Button.svelte';
   import { faultWords, type SourceFault } from '../../../../main/shared/merge/json-source.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     text: string;
@@ -14,7 +15,7 @@
 <div class="fault" data-testid="json-fault">
   <CircleAlert size={16} aria-hidden="true" />
   <p role="status">{faultWords(text, fault)}</p>
-  <Button variant="ghost" data-testid="json-fault-go" onclick={onGo}>Go there</Button>
+  <Button variant="ghost" data-testid="json-fault-go" onclick={onGo}>{t('goToError')}</Button>
 </div>
 
 <style>

@@ -2,11 +2,12 @@
   import { Plus } from '@lucide/svelte';
   import { onMount } from 'svelte';
   import Button from '../../../ui/Button.svelte';
-  import { NEW_FIELD_KINDS } from '../../forms/kinds.ts';
+  import { COLUMN_KINDS } from '../../../../main/shared/fields/kinds.ts';
   import { addField, fieldNameFault, startOf, type FieldKind } from '../../../../main/shared/fields/record.ts';
   import type { Form } from '../form.svelte.ts';
   import { typeInto, getTypedAhead } from '../typed-ahead.ts';
   import { today } from '../../forms/today.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     form: Form;
@@ -40,7 +41,7 @@
     if (fieldNameFault(name, taken) !== null) return field?.focus();
     const added = name;
     form.turnField(added, kind, (source) => addField(source, added, startOf(kind, today())));
-    form.said = `Field ${added} added`;
+    form.said = t('fieldAdded', { name: added });
     [name, tried] = ['', false];
     onAdded(added);
   }
@@ -51,18 +52,18 @@
     bind:this={field}
     bind:value={name}
     type="text"
-    placeholder="New field"
-    aria-label="Name of the new field"
+    placeholder={t('newField')}
+    aria-label={t('newFieldName')}
     aria-invalid={why !== null}
     aria-describedby={why === null ? undefined : `${id}-why`}
     autocomplete="off"
     spellcheck="false"
     data-testid="add-field-name"
   />
-  <select bind:value={kind} aria-label="Kind of the new field" data-testid="add-field-kind">
-    {#each NEW_FIELD_KINDS as one (one.kind)}<option value={one.kind}>{one.label}</option>{/each}
+  <select bind:value={kind} aria-label={t('newFieldKind')} data-testid="add-field-kind">
+    {#each COLUMN_KINDS as option (option.name)}<option value={option.name}>{option.label()}</option>{/each}
   </select>
-  <Button type="submit" data-testid="add-field"><Plus aria-hidden="true" />Add field</Button>
+  <Button type="submit" data-testid="add-field"><Plus aria-hidden="true" />{t('addField')}</Button>
   {#if why !== null}<p id={`${id}-why`} role="alert">{why}</p>{/if}
 </form>
 

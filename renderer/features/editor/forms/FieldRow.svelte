@@ -4,7 +4,7 @@
   import PeopleHere from '../../../ui/PeopleHere.svelte';
   import { inkOf } from '../../../ui/hue.ts';
   import type { ShownField } from '../../forms/field-memory.ts';
-  import { FIELD_KINDS } from '../../forms/kinds.ts';
+  import { KINDS } from '../../../../main/shared/fields/kinds.ts';
   import {
     convert,
     fieldNameFault,
@@ -17,6 +17,7 @@
   import type { Form } from '../form.svelte.ts';
   import FieldValue from './FieldValue.svelte';
   import { today } from '../../forms/today.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     form: Form;
@@ -34,7 +35,9 @@
   const mark = $derived(form.marks.fields.get(field.name));
   const people = $derived(app.othersAmong(mark?.here ?? []));
   const readOnly = $derived(form.entry.readOnly || isRemoved);
+  // eslint-disable-next-line ringleaf/no-bare-text -- an id that is never shown
   const namePlace = $derived(`name of ${field.key}`);
+  // eslint-disable-next-line ringleaf/no-bare-text -- an id that is never shown
   const valuePlace = $derived(`value of ${field.key}`);
   const heldName = $derived(form.heldAt(namePlace));
   const heldValue = $derived(form.heldAt(valuePlace));
@@ -50,7 +53,7 @@
   function remove(): void {
     form.release(namePlace, valuePlace);
     form.edit('fields', (source) => removeField(source, field.name));
-    form.said = `Field ${visible(field.name)} removed`;
+    form.said = t('fieldRemoved', { name: visible(field.name) });
     onRemoved();
   }
 
@@ -79,7 +82,7 @@
       type="text"
       value={heldName?.typed ?? field.name}
       readonly={readOnly}
-      aria-label="Name of the field"
+      aria-label={t('fieldName')}
       aria-invalid={heldName !== undefined}
       aria-describedby={heldName === undefined ? undefined : `${id}-why`}
       autocomplete="off"
@@ -95,20 +98,20 @@
   <select
     bind:value={() => field.shown, turnInto}
     disabled={form.entry.readOnly}
-    aria-label={`Kind of ${visible(field.name)}`}
+    aria-label={t('fieldKind', { name: visible(field.name) })}
     data-testid="field-kind"
   >
-    {#each FIELD_KINDS as { kind, label } (kind)}
+    {#each KINDS as { name: kind, label } (kind)}
       <option value={kind} disabled={kind !== field.shown && convert(field, kind, '2000-01-01') === undefined}>
-        {label}
+        {label()}
       </option>
     {/each}
   </select>
   <button
     type="button"
     disabled={readOnly}
-    aria-label={`Remove the field ${visible(field.name)}`}
-    title="Remove the field"
+    aria-label={t('removeField', { name: visible(field.name) })}
+    title={t('removeFieldTitle')}
     data-testid="field-remove"
     onclick={remove}
   >

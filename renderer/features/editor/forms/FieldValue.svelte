@@ -2,7 +2,8 @@
   import { CalendarDays } from '@lucide/svelte';
   import type { ShownField } from '../../forms/field-memory.ts';
   import { faultWords, parseSource } from '../../../../main/shared/merge/json-source.ts';
-  import { dayFault, numberFault, setField } from '../../../../main/shared/fields/record.ts';
+  import { kindNamed } from '../../../../main/shared/fields/kinds.ts';
+  import { parseInput, setField, textOf } from '../../../../main/shared/fields/record.ts';
   import { fromField, toField } from '../../../../main/shared/fields/text-field.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
@@ -10,12 +11,13 @@
   import { keepAllBeside } from '../../files/attach.ts';
   import { notify } from '../../../ui/notices.ts';
   import { pasteOwnCells } from '../../../ui/block.ts';
-  import { besideOf, wordsOf } from '../../text/form-marks.ts';
+  import { besideOf } from '../../text/form-marks.ts';
   import FieldPicture from '../../files/FieldPicture.svelte';
 
   import { showing } from './showing.ts';
   import TheirWords from './TheirWords.svelte';
   import { getUploads } from '../../files/uploads.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     form: Form;
@@ -31,12 +33,14 @@
   const app = getApp();
   const uploads = getUploads();
   let calendar = $state<HTMLInputElement>();
+  const kind = $derived(kindNamed(field.shown));
+  const isNumeric = $derived(kind.filter === 'numbers');
   const held = $derived(form.heldAt(place));
   let isWriting = $state(false);
   const mark = $derived(form.marks.fields.get(field.name));
   /** As it is with what others have typed and not saved. */
   const now = $derived(mark?.field ?? field);
-  const words = $derived(isWriting ? undefined : mark?.field && wordsOf(mark.field));
+  const words = $derived(isWriting ? undefined : mark?.field && textOf(mark.field));
   const readOnly = $derived(form.entry.readOnly || isRemoved);
   const common = $derived({
     'aria-label': visible(field.name),
@@ -63,21 +67,16 @@
     form.choose(place, (source) => setField(source, name, wanted));
   }
 
-  function writeNumber(typed: string): void {
-    const why = numberFault(typed);
-    if (why === null) write(typed.trim());
-    else form.hold(place, typed, why, field.name);
+  function writeLine(typed: string): void {
+    const parsed = parseInput(field.shown, typed);
+    if ('written' in parsed) write(parsed.written);
+    else form.hold(place, typed, parsed.fault, field.name);
   }
 
   function writeJson(typed: string): void {
     const parsed = parseSource(typed);
-    if ('root' in parsed) write(fromField(typed, field.written).slice(...ends(fromField(typed, field.written))));
+    if ('root' in parsed) write(fromField(typed, field.written).trim());
     else form.hold(place, typed, faultWords(typed, parsed.fault), field.name);
-  }
-
-  /** Without the blanks around it. */
-  function ends(text: string): [number, number] {
-    return [text.length - text.trimStart().length, text.trimEnd().length];
   }
 
   /** Pictures and other files: kept beside the record, and named where the cursor is. */
@@ -98,20 +97,9 @@
       return true;
     });
   }
-
-  /**
-   * A date that is taken away leaves an empty text, which stays a date to fill in. It is typed as
-   * text: the field that browsers have for dates takes what is typed in the order of their language,
-   * and makes the year 61201 of 2026-12-01.
-   */
-  function writeDate(typed: string): void {
-    const why = dayFault(typed);
-    if (why === null) write(JSON.stringify(typed.trim()));
-    else form.hold(place, typed, why, field.name);
-  }
 </script>
 
-{#if field.shown === 'text'}
+{#if kind.control === 'textarea'}
   <textarea
     {...common}
     rows="1"
@@ -121,40 +109,33 @@
     onpaste={(event) => take(event, event.clipboardData)}
     ondrop={(event) => take(event, event.dataTransfer)}></textarea>
   <FieldPicture text={field.text} record={form.entry} />
-{:else if field.shown === 'number'}
-  <input
-    {...common}
-    type="text"
-    inputmode="decimal"
-    class={['number', common.class]}
-    {@attach showing(held?.typed ?? words ?? field.written)}
-    readonly={readOnly}
-    oninput={(event) => writeNumber(event.currentTarget.value)}
-    onpaste={pasteOwnCells}
-  />
-{:else if field.shown === 'date'}
-  <div class="date">
+{:else if kind.control === 'line' || kind.control === 'calendar'}
+  <div class="line">
+    <!-- A date is typed as text too: a browser's date input expects the order of its locale, and turns 2026-12-01 into
+         the year 61201. -->
     <input
       {...common}
       type="text"
-      placeholder="2026-12-01"
-      {@attach showing(held?.typed ?? words ?? field.text)}
+      inputmode={isNumeric ? 'decimal' : undefined}
+      placeholder={kind.placeholder}
+      {@attach showing(held?.typed ?? words ?? textOf(field))}
       readonly={readOnly}
-      oninput={(event) => writeDate(event.currentTarget.value)}
+      oninput={(event) => writeLine(event.currentTarget.value)}
+      onpaste={isNumeric ? pasteOwnCells : undefined}
     />
-    {#if !readOnly}
+    {#if kind.control === 'calendar' && !readOnly}
       <input
         bind:this={calendar}
         type="date"
         tabindex="-1"
         aria-hidden="true"
         value={field.text}
-        oninput={(event) => writeDate(event.currentTarget.value)}
+        oninput={(event) => writeLine(event.currentTarget.value)}
       />
       <button
         type="button"
-        aria-label={`Choose a day for ${visible(field.name)}`}
-        title="Calendar"
+        aria-label={t('chooseDay', { name: visible(field.name) })}
+        title={t('calendar')}
         data-testid="field-calendar"
         onclick={() => calendar?.showPicker()}
       >
@@ -162,7 +143,7 @@
       </button>
     {/if}
   </div>
-{:else if field.shown === 'yes-no'}
+{:else if kind.control === 'switch'}
   <label class="flag">
     <input
       type="checkbox"
@@ -173,10 +154,10 @@
       data-testid="field-value"
       onchange={turn}
     />
-    <span aria-hidden="true">{now.written === 'true' ? 'Yes' : 'No'}</span>
+    <span aria-hidden="true">{kind.format(now.written)}</span>
   </label>
-{:else if field.shown === 'empty'}
-  <p class="empty">Empty. Choose a kind to fill it in.</p>
+{:else if kind.control === 'none'}
+  <p class="empty">{t('emptyField')}</p>
 {:else}
   <textarea
     {...common}
@@ -187,7 +168,7 @@
     readonly={readOnly}
     oninput={(event) => writeJson(event.currentTarget.value)}></textarea>
 {/if}
-<TheirWords {isRemoved} beside={besideOf(mark, mark?.field && wordsOf(mark.field), isWriting)} />
+<TheirWords {isRemoved} beside={besideOf(mark, mark?.field && textOf(mark.field), isWriting)} />
 
 <style>
   textarea,
@@ -211,22 +192,19 @@
     field-sizing: content;
     overflow-wrap: anywhere;
   }
-  .number,
-  .date {
+  .line {
+    position: relative;
     max-width: 14rem;
     font-variant-numeric: tabular-nums;
   }
-  .date {
-    position: relative;
-  }
   /** Opens its calendar at its place; nobody types in it. */
-  .date input[type='date'] {
+  .line input[type='date'] {
     position: absolute;
     inset: 0;
     opacity: 0;
     pointer-events: none;
   }
-  .date button {
+  .line button {
     position: absolute;
     inset: 0 0 0 auto;
     display: grid;
@@ -238,7 +216,7 @@
     color: var(--text-muted);
     cursor: pointer;
   }
-  .date button:hover {
+  .line button:hover {
     color: var(--text);
   }
   .json {
@@ -290,7 +268,7 @@
     input:not([type='checkbox']) {
       padding: 0.625rem;
     }
-    .date button {
+    .line button {
       width: 2.75rem;
     }
   }

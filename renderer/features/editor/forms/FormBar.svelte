@@ -4,6 +4,7 @@
   import Kbd from '../../../ui/Kbd.svelte';
   import type { Form } from '../form.svelte.ts';
   import ContentTypeSelect from '../ContentTypeSelect.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     form: Form;
@@ -15,13 +16,10 @@
   const name = $props.id();
   const isChecklist = $derived(form.shape?.form === 'checklist');
   const why = $derived.by(() => {
-    if (form.entry.heldBack !== null) return 'Not ready to save';
+    if (form.entry.heldBack !== null) return t('invalidInput');
     if (form.shape?.form !== 'none') return '';
-    return form.shape.is === 'unfit'
-      ? form.shape.why
-      : form.shape.is === 'fault'
-        ? 'The form comes back once this is valid JSON.'
-        : '';
+    if (form.shape.is === 'unfit') return form.shape.why;
+    return form.shape.is === 'fault' ? t('invalidJson') : '';
   });
 
   function choose(event: MouseEvent, view: 'form' | 'source'): void {
@@ -33,7 +31,7 @@
 
 <div class="bar">
   <fieldset class="switch">
-    <legend class="visually-hidden">Show as</legend>
+    <legend class="visually-hidden">{t('showAs')}</legend>
     <label class={{ off: !form.hasForm }}>
       <input
         type="radio"
@@ -44,10 +42,9 @@
         disabled={!form.hasForm}
         data-testid="view-form"
       />
-      {#if isChecklist}<ListChecks aria-hidden="true" />Checklist{:else}<Rows3 aria-hidden="true" />{form.shape
-          ?.form === 'record'
-          ? 'Record'
-          : 'Form'}{/if}
+      {#if isChecklist}<ListChecks aria-hidden="true" />{t('checklist')}{:else}<Rows3 aria-hidden="true" />{t(
+          form.shape?.form === 'record' ? 'record' : 'form',
+        )}{/if}
     </label>
     <label>
       <input
@@ -58,7 +55,7 @@
         onclick={(event) => choose(event, 'source')}
         data-testid="view-source"
       />
-      <Braces aria-hidden="true" />Source
+      <Braces aria-hidden="true" />{t('source')}
     </label>
   </fieldset>
   <Kbd keys={['Mod', 'E']} />

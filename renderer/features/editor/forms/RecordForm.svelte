@@ -2,8 +2,8 @@
   import { onMount, tick } from 'svelte';
   import PeopleHere from '../../../ui/PeopleHere.svelte';
   import { inkOf } from '../../../ui/hue.ts';
-  import type { RecordField } from '../../../../main/shared/fields/record.ts';
-  import { wordsOf } from '../../text/form-marks.ts';
+  import { textOf, type RecordField } from '../../../../main/shared/fields/record.ts';
+
   import { visible, visibleText } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import type { Form } from '../form.svelte.ts';
@@ -11,6 +11,7 @@
   import { typeInto, getTypedAhead } from '../typed-ahead.ts';
   import FieldAdder from './FieldAdder.svelte';
   import FieldRow from './FieldRow.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     form: Form;
@@ -46,7 +47,7 @@
 
   $effect(() => {
     for (const { field, typed } of form.takeUp(shown))
-      notify('info', `“${visibleText(typed)}” was typed for ${visible(field)}, and is not saved: that field is gone.`);
+      notify('info', t('inputLost', { input: visibleText(typed), name: visible(field) }));
   });
 
   async function focusField(name: string): Promise<void> {
@@ -70,7 +71,7 @@
   }
 </script>
 
-<section aria-label={title ?? 'Record'} data-testid="record">
+<section aria-label={title ?? t('record')} data-testid="record">
   {#if title !== undefined}<h3>{title}</h3>{/if}
   <div bind:this={rows}>
     {#each shown as field, index (field.key)}
@@ -88,11 +89,11 @@
     <p class="added" style:--ink={people[0] === undefined ? undefined : inkOf(people[0])} data-testid="their-field">
       <span class="who"><PeopleHere names={people} /></span>
       <span class="name">{visible(field.name)}</span>
-      <span class="theirs">{visibleText(wordsOf(field))}</span>
+      <span class="theirs">{visibleText(textOf(field))}</span>
     </p>
   {/each}
   {#if fields.length === 0}
-    <p class="hint">No fields yet. Give the first one a name, such as “owner” or “room”.</p>
+    <p class="hint">{t('recordHint')}</p>
   {/if}
   {#if !form.entry.readOnly}
     <FieldAdder

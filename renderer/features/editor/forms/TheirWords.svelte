@@ -5,6 +5,7 @@
   import { visibleText } from '../../../../main/shared/visible.ts';
   import type { PlaceMark } from '../../text/form-marks.ts';
   import { getApp } from '../../../context/app.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     /** By somebody else, while one is in it. */
@@ -15,7 +16,7 @@
   const app = getApp();
 </script>
 
-{#if isRemoved}<p class="removed" role="status" data-testid="removed-here">Somebody has removed this.</p>{/if}
+{#if isRemoved}<p class="removed" role="status" data-testid="removed-here">{t('removedByOther')}</p>{/if}
 {#each beside as { member, text } (member)}
   {@const name = writerShort(app.writerOf(member))}
   <p style:--ink={inkOf(name)} data-testid="their-words"><span>{name}</span> {visibleText(text)}</p>

@@ -3,7 +3,8 @@ import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { exportTable, importSheet, withoutKeys, writeTable } from '../../../../main/sheets/index.ts';
-import { CalendarDate, type Rows } from '../../../../main/sheets/sheet.ts';
+import { CalendarDate } from '../../../../main/shared/fields/cell.ts';
+import type { Rows } from '../../../../main/sheets/sheet.ts';
 import { OneBucket } from './one-bucket.ts';
 
 const OPTIONS = { bucket: 'b', contentType: 'text/csv', dryRun: false };

@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import writeWorkbookFile from 'write-excel-file/node';
+import { ApiError } from '../../../../main/contract/api-error.ts';
 import type { SheetReport } from '../../../../main/contract/index.ts';
 import { importSheet, type SheetImport } from '../../../../main/sheets/index.ts';
 import type { Command, Outcome } from '../../../../p2p/index.ts';
@@ -515,4 +516,26 @@ test('SH-4 a cell that could not be calculated takes no value away', async () =>
     await take(fresh, file, { keyColumn: 'id' });
     assert.deepEqual(fresh.json('a'), { id: 'a', price: 1.5, sum: '#DIV/0!' });
   }
+});
+
+test('only a report for the window has phrases, which repeat the English messages', async () => {
+  const file = 'Name,Room\nLamp,"B12\n,C3\n';
+  const plain = await take(new OneBucket(), file, { keyColumn: 'Name' });
+  const forWindow = await take(new OneBucket(), file, { keyColumn: 'Name', withPhrases: true });
+  assert.deepEqual([...plain.failures, ...plain.warnings].map(Object.keys), [
+    ['row', 'code', 'message'],
+    ['row', 'code', 'message'],
+  ]);
+  assert.deepEqual(
+    [...forWindow.failures, ...forWindow.warnings].map(({ phrase }) => phrase?.text),
+    [...plain.failures, ...plain.warnings].map(({ message }) => message),
+  );
+});
+
+test('an error keeps its phrase on the way out of the workbook worker', async () => {
+  const notAWorkbook = zipSync({ 'content.xml': strToU8('<document/>') });
+  await assert.rejects(
+    take(new OneBucket(), notAWorkbook),
+    (error) => error instanceof ApiError && error.phrase?.id === 'isOds',
+  );
 });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { strToU8, zipSync } from 'fflate';
 import { importSheet, type SheetImport } from '../../../../main/sheets/index.ts';
-import { spell } from '../../../../main/sheets/sheet.ts';
+import { spell } from '../../../../main/shared/fields/cell.ts';
 import { readWorkbookInWorker } from '../../../../main/sheets/workbook-thread.ts';
 import { readWorkbook } from '../../../../main/sheets/xlsx/read-workbook.ts';
 import { OneBucket } from './one-bucket.ts';

@@ -162,7 +162,7 @@ test('FM-7 each kind of field accepts its own values', () => {
   const kinds = fieldsOf(
     '{"a":"x","b":"2026-02-28","c":"2026-02-30","d":-1.50e3,"e":true,"f":null,"g":{"h":[]},"i":"\\u0007"}',
   ).map(({ kind }) => kind);
-  assert.deepEqual(kinds, ['text', 'date', 'text', 'number', 'yes-no', 'empty', 'json', 'json']);
+  assert.deepEqual(kinds, ['text', 'date', 'text', 'number', 'boolean', 'empty', 'json', 'json']);
   for (const number of ['0', '-1.50', '2e3', ' 7 ', '12345678901234567890'])
     assert.equal(numberFault(number), null, number);
   assert.match(numberFault('1,5') ?? '', /point/);
@@ -179,7 +179,7 @@ test('FM-6 a change of kind loses nothing', () => {
     convert(fieldsOf(`{"x":${written}}`)[0]!, kind, '2026-11-20');
   assert.deepEqual([to('"12"', 'number'), to('"twelve"', 'number'), to('1.0', 'text')], ['12', undefined, '"1.0"']);
   assert.deepEqual(
-    [to('"Yes"', 'yes-no'), to('"maybe"', 'yes-no'), to('true', 'text'), to('0', 'yes-no')],
+    [to('"Yes"', 'boolean'), to('"maybe"', 'boolean'), to('true', 'text'), to('0', 'boolean')],
     ['true', undefined, '"true"', 'false'],
   );
   assert.deepEqual(
@@ -203,7 +203,7 @@ test('FM-6 a field keeps its place and kind while edited', () => {
   assert.deepEqual(look('{"a":"x","c":2}'), [first, second]);
   memory.choose('a', 'date');
   assert.deepEqual(look('{"a":"","c":2}')[0], [first?.[0], 'date'], 'a date that is taken away can be filled in again');
-  assert.deepEqual(look('{"a":true,"c":2}')[0], [first?.[0], 'yes-no'], 'what somebody else wrote is shown as it is');
+  assert.deepEqual(look('{"a":true,"c":2}')[0], [first?.[0], 'boolean'], 'what somebody else wrote is shown as it is');
   memory.choose('d', 'json');
   assert.deepEqual(look('{"a":true,"d":1}')[1]?.[1], 'json');
   assert.equal(new Set([...look('{"a":1,"c":2,"d":3}').map(([key]) => key)]).size, 3);

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { blockIn, OWN_CELLS, pasteOwnCells } from '../../../../../renderer/ui/block.ts';
 import { changesOf } from '../../../../../renderer/features/table/many-cells.ts';
 import { CallError } from '../../../../../renderer/client/client.ts';
-import { asRecords, numberShown, valuesFrom } from '../../../../../renderer/features/table/pasted-values.ts';
+import { asRecords, clipboardText, valuesFrom } from '../../../../../renderer/features/table/pasted-values.ts';
 import { rowOf } from '../../../../../renderer/features/table/rows.ts';
 import { soon } from '../../../../cluster/member-harness.ts';
 import { openTable } from './saving/open-table.ts';
@@ -178,13 +178,15 @@ test('TB-11 dates and truth values of a spreadsheet are pasted', () => {
     'the others tell which is the month',
   );
   assert.equal(valuesFrom(SHEET, [['02/03/2026'], ['12/31/2026']], GERMAN)('02/03/2026', 'date', 0), '2026-02-03');
-  assert.equal(valuesFrom(SHEET, [], GERMAN)('FALSCH', 'yes-no', 0), 'no');
+  assert.equal(valuesFrom(SHEET, [], GERMAN)('FALSCH', 'boolean', 0), 'no');
   assert.equal(valuesFrom(SHEET, [], GERMAN)('02.03.2026', 'text', 0), '02.03.2026');
 });
 
 test('TB-11 copied numbers are those of the reader’s spreadsheet, and come back as they were', () => {
   assert.deepEqual(
-    ['3.5', '-12.50', '7', '2e3'].map((written) => numberShown(written, GERMAN)),
+    ['3.5', '-12.50', '7', '2e3'].map((written) =>
+      clipboardText({ name: 'n', kind: 'number', text: '', written }, GERMAN),
+    ),
     ['3,5', '-12,50', '7', '2e3'],
   );
   const data = new Map([

@@ -9,7 +9,7 @@ const TRUE_FALSE: readonly (readonly [string, string])[] = [
   ['vrai', 'faux'],
 ];
 const YEAR_FIRST = /^(\d{4})([-/.])(\d{1,2})\2(\d{1,2})$/;
-const YEAR_LAST = /^(\d{1,2})([-/.])(\d{1,2})\2(\d{4})$/;
+export const YEAR_LAST = /^(\d{1,2})([-/.])(\d{1,2})\2(\d{4})$/;
 const SHORT_YEAR = /^(\d{1,2}([-/.])\d{1,2}\2)(\d{2})(?!\d)/;
 const TIME_BEHIND = / \d{1,2}:\d{2}(?::\d{2})?$/;
 /** Spreadsheets take 29 for 2029, and 30 for 1930. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { booleanOf, dateOf, orderOf } from '../../../../main/sheets/spellings.ts';
+import { booleanOf, dateOf, orderOf } from '../../../../../main/shared/fields/spellings.ts';
 
 test('SH-3 dates are read in English, German and French', () => {
   const dates = [

@@ -1,0 +1,81 @@
+/**
+ * The interface of a field kind. A record is plain JSON without a schema, so a field's kind follows from its value.
+ * To add a kind, implement `ColumnKind` in `kinds/` and list it in `kinds.ts`.
+ *
+ * `text` is a value as plain text: the content of a string, or the JSON source of any other value.
+ */
+import type { DecimalMark } from '../merge/amounts.ts';
+import type { Cell } from './cell.ts';
+import type { DayOrder } from './spellings.ts';
+
+export interface Kind<Name extends string = string> {
+  /** The name in calls and import reports. */
+  readonly name: Name;
+  readonly label: () => string;
+  /** Whether a parsed JSON value has this kind. It runs for every cell of a table, so it must be fast. */
+  readonly recognizes: (value: unknown) => boolean;
+  /** Whether values are stored as JSON strings. */
+  readonly isString: boolean;
+  /** The JSON of a field that is added in a form. @param today ISO 8601. */
+  readonly initial: (today: string) => string;
+  /** The JSON of this field in a new record that copies the fields of other records. Default: `null`. */
+  readonly blank?: string;
+
+  /** Turns trimmed input into JSON, or returns `undefined` if the input is not of this kind. */
+  readonly parse: (input: string) => string | undefined;
+  /** Turns the text of another kind into JSON, or returns `undefined` if that would lose data. Default: `parse`. */
+  readonly convert?: (text: string) => string | undefined;
+  /** Input that `parse` refuses is an error if it matches `pattern`. A table cell stores other input as text. */
+  readonly mistyped?: { readonly pattern: RegExp; readonly message: (input: string) => string };
+  /** The value as a table displays it. */
+  readonly format: (text: string) => string;
+  /** The value as a cell editor starts with it. Default: `text`. */
+  readonly toInput?: (text: string) => string;
+
+  /** Orders the kinds within a mixed column, lowest first. Each kind has its own rank. */
+  readonly sortRank: number;
+  /** Orders the values of this kind. Default: the collation of the system's language. */
+  readonly sortKey?: (text: string) => number;
+  /** The column filter: a list of values, a range of days or a range of numbers. */
+  readonly filter: 'values' | 'days' | 'numbers';
+  /** The form control. `calendar` is a `line` with a date picker, and `source` edits JSON. */
+  readonly control: 'textarea' | 'line' | 'calendar' | 'switch' | 'source' | 'none';
+  /** An example that an empty `line` or `calendar` shows. */
+  readonly placeholder?: string;
+
+  /** Turns a pasted, trimmed cell into input for `parse`. `undefined` leaves the cell unchanged. */
+  readonly fromClipboard?: (cell: string, notation: PastedNotation) => string | undefined;
+  /** The value as a spreadsheet with this notation reads it. Default: `toInput`. */
+  readonly toClipboard?: (text: string, notation: Notation) => string;
+  /** The cell of an exported spreadsheet. Default: `text`. */
+  readonly toCell?: (text: string) => Cell;
+}
+
+/** A kind that can be chosen for a new field and for a column of an imported spreadsheet. */
+export interface ColumnKind<Name extends string = string> extends Kind<Name> {
+  /** The importer proposes this kind if every filled cell of a column matches. `text` is the trimmed cell. */
+  readonly matchesCell: (cell: Cell, text: string, column: CellNotation) => boolean;
+  /** The value to store for a filled cell. `undefined` stores the cell as text. */
+  readonly fromCell: (cell: Cell, text: string, column: CellNotation) => string | number | boolean | undefined;
+}
+
+/** How a locale writes numbers and dates. */
+export interface Notation {
+  readonly decimalMark: DecimalMark;
+  readonly isMonthFirst: boolean;
+}
+
+/** The notation of one pasted column. */
+export interface PastedNotation extends Notation {
+  /** The numbers are formatted for display, so `1.250` may have a thousands separator. */
+  readonly isFormatted: boolean;
+}
+
+/** The notation of one imported column. */
+export interface CellNotation {
+  /** The file declares the type of each cell, as a workbook does, so a string is never a number or a date. */
+  readonly isTyped: boolean;
+  /** `undefined` if no number in the column reveals the mark. */
+  readonly decimalMark: DecimalMark | undefined;
+  readonly dayOrder?: DayOrder;
+}

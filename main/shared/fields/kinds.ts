@@ -1,0 +1,29 @@
+/** The list of field kinds. Table, form, importer and exporter read it. */
+import type { ColumnKind, Kind } from './kind.ts';
+import { booleanKind } from './kinds/boolean.ts';
+import { dateKind } from './kinds/date.ts';
+import { emptyKind } from './kinds/empty.ts';
+import { jsonKind } from './kinds/json.ts';
+import { numberKind } from './kinds/number.ts';
+import { textKind } from './kinds/text.ts';
+
+/** In menu order. If several kinds recognize a value or match a column, the last one wins, so text is first. */
+export const COLUMN_KINDS = [textKind, numberKind, booleanKind, dateKind] as const;
+
+export type ColumnKindName = (typeof COLUMN_KINDS)[number]['name'];
+export type FieldKind = ColumnKindName | 'json' | 'empty';
+
+export const KINDS: readonly Kind<FieldKind>[] = [...COLUMN_KINDS, jsonKind, emptyKind];
+
+export function kindNamed(name: FieldKind): Kind<FieldKind> {
+  return KINDS.find((kind) => kind.name === name) ?? jsonKind;
+}
+
+export function columnKindNamed(name: ColumnKindName): ColumnKind<ColumnKindName> {
+  return COLUMN_KINDS.find((kind) => kind.name === name) ?? textKind;
+}
+
+/** The kind of a parsed JSON value. A missing value is empty. */
+export function kindOf(value: unknown): Kind<FieldKind> {
+  return KINDS.findLast((kind) => kind.recognizes(value)) ?? jsonKind;
+}

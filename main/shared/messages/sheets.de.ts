@@ -1,0 +1,88 @@
+import type { Translation } from '../i18n/translator.ts';
+import type { t } from './sheets.ts';
+
+export default {
+  sheets: {
+    fileTooLarge: 'Eine Tabellendatei darf höchstens { $bytes } Bytes groß sein.',
+    tableEmpty: 'Diese Tabelle ist leer.',
+    notText: 'Diese Datei enthält keinen Text. Speichern Sie die Tabelle als CSV oder XLSX.',
+    isWebPage:
+      'Diese Datei ist trotz ihres Namens eine Webseite. Öffnen Sie sie in einer Tabellenkalkulation und speichern Sie sie als XLSX oder CSV.',
+    isPdf:
+      'Diese Datei ist ein PDF. Öffnen Sie sie in einer Tabellenkalkulation und speichern Sie sie als XLSX oder CSV.',
+    isRtf:
+      'Diese Datei ist ein Textdokument. Öffnen Sie sie in einer Tabellenkalkulation und speichern Sie sie als XLSX oder CSV.',
+    isOds:
+      'Diese Datei ist keine XLSX-Arbeitsmappe, sondern vielleicht eine von LibreOffice (ODS) oder Numbers. Speichern Sie sie als XLSX oder CSV.',
+    isXlsb:
+      'Diese Datei ist keine XLSX-Arbeitsmappe, sondern vielleicht eine binäre (XLSB). Speichern Sie sie als XLSX oder CSV.',
+    isDocument:
+      'Diese Datei ist keine XLSX-Arbeitsmappe, sondern vielleicht ein Textdokument oder eine Präsentation. Speichern Sie sie als XLSX oder CSV.',
+    oldOrProtected:
+      'Diese Arbeitsmappe ist mit einem Passwort geschützt oder stammt aus Excel 2003 oder älter. Speichern Sie sie als XLSX oder CSV.',
+    protected: 'Diese Arbeitsmappe ist mit einem Passwort geschützt. Speichern Sie sie ohne Passwort.',
+    outOfMemory:
+      'Diese Arbeitsmappe braucht mehr als { $mib } MiB Arbeitsspeicher. Teilen Sie sie in kleinere Dateien auf.',
+    compressionBomb:
+      '{ $part } in dieser Arbeitsmappe ist entpackt { $mib } MiB groß, mehr als { $ratio }-mal so groß wie in der Datei.',
+    unpackedTooLarge: 'Entpackt ist diese Arbeitsmappe größer als { $mib } MiB.',
+    sheetTooManyCells:
+      'Dieses Blatt hat mehr als { $max } Zellen: mindestens { $rows } Zeilen mit { $columns } Spalten.',
+    sheetTooManyCharacters: 'Die Zellen dieses Blatts enthalten mehr als { $max } Zeichen.',
+
+    damaged: 'Diese XLSX-Datei ist beschädigt und lässt sich nicht lesen: { $cause }.',
+    causeZip: 'Das ZIP-Verzeichnis fehlt oder ist ungültig, etwa nach einem abgebrochenen Download',
+    causePartMissing: '{ $part } fehlt',
+    causeSheetMissing: 'Das Blatt „{ $sheet }“ fehlt',
+    causeTextMissing: 'Der Text der Zelle { $cell } fehlt',
+    causeInflate: '{ $part } lässt sich nicht entpacken ({ $reason })',
+    causeChecksum: 'Die Prüfsumme von { $part } ist falsch',
+    causeDepth: '{ $part } verschachtelt mehr als { $depth } Elemente',
+    causeToken: '{ $part } enthält ein Tag oder einen Text von mehr als { $mib } MiB',
+    causeNotXml: '{ $part } ist kein XML',
+    causeTruncated: '{ $part } endet mitten in { $tag }',
+    causeMerges: 'Verbundene Zellen überlappen sich',
+
+    noSheets: 'Es gibt kein Blatt „{ $sheet }“. Nur XLSX-Arbeitsmappen haben Blätter.',
+    noSuchSheet: 'Es gibt kein Blatt „{ $sheet }“, nur { $names }.',
+    noWorksheets: 'Es gibt kein Blatt „{ $sheet }“ und auch kein anderes.',
+    noSuchColumn: 'Es gibt keine Spalte „{ $column }“, nur { $names }.',
+    noColumns: 'Es gibt keine Spalte „{ $column }“ und auch keine andere.',
+    headingEmpty: 'Zeile { $row } ist leer und kann keine Überschriften enthalten.',
+    headingEmptyNext:
+      'Zeile { $row } ist leer und kann keine Überschriften enthalten. Die nächste Zeile mit Werten ist { $nearest }.',
+    headingEmptyLast:
+      'Zeile { $row } ist leer und kann keine Überschriften enthalten. Die letzte Zeile mit Werten ist { $nearest }.',
+
+    strayQuote: 'Ein Anführungszeichen wird nicht geschlossen und als normales Zeichen gelesen.',
+    tooManyCells:
+      'Diese Zeile hat { $count } statt { $expected } Zellen. Ihre Werte stehen vielleicht in den falschen Spalten. Ein Wert mit dem Trennzeichen braucht Anführungszeichen.',
+    damagedCharacter:
+      'Ein Zeichen in dieser Zeile ist beschädigt (kein UTF-8). Speichern Sie die Datei als CSV UTF-8 oder XLSX.',
+    keyMissing: 'Die Spalte „{ $column }“ ist in dieser Zeile leer.',
+    duplicateKey: 'Zeile { $row } hat denselben Wert in „{ $column }“: { $key }',
+    recordInConflict: '„{ $key }“ hat { $count } Versionen. Führen Sie sie zuerst zusammen.',
+    notARecord: '„{ $key }“ gibt es schon, und es ist kein Eintrag.',
+    ambiguousName:
+      'Mehrere Zeilen beginnen gleich, daher kann „{ $key }“ ein anderer Eintrag sein. Wählen Sie die Spalte, die die Einträge benennt.',
+    nameMatchesSome:
+      '„{ $name }“ kann der Eintrag { $records } sein, weil Tabellenkalkulationen solche Namen umschreiben. Speichern Sie die Datei als XLSX, oder schreiben Sie den Namen aus.',
+    nameMatchesMany:
+      '„{ $name }“ kann der Eintrag { $records } oder ein anderer sein, weil Tabellenkalkulationen solche Namen umschreiben. Speichern Sie die Datei als XLSX, oder schreiben Sie den Namen aus.',
+    quoted: '„{ $name }“',
+    either: '{ $first } oder { $second }',
+    formulaError: '„{ $column }“ ließ sich nicht berechnen ({ $error }). Korrigieren Sie das in der Tabellendatei.',
+    cellNotJson: '„{ $column }“ ist hier eine Liste oder ein Objekt, aber die Zelle enthält kein JSON.',
+    ambiguousDate:
+      '„{ $column }“ ist hier ein Datum, und „{ $cell }“ kann { $first } oder { $second } sein. Geben Sie an, welche Zahl der Tag ist, oder speichern Sie die Datei als XLSX.',
+    ambiguousNumber:
+      '„{ $column }“ ist hier eine Zahl, und „{ $cell }“ kann { $first } oder { $second } sein. Speichern Sie die Datei als XLSX.',
+    inexactNumber: '„{ $column }“ ist hier eine Zahl, und „{ $cell }“ ist gerundet. Speichern Sie die Datei als XLSX.',
+
+    exportTooLarge: 'Die Einträge sind zusammen größer als { $mib } MiB. Exportieren Sie sie als Sicherung.',
+    exportTooManyCells:
+      'Ein Blatt fasst höchstens { $rows } Zeilen und { $columns } Spalten. Diese Tabelle ist größer.',
+    cellTooLong:
+      'Eine Zelle einer Arbeitsmappe fasst { $max } Zeichen, aber eine hat { $count }. Exportieren Sie als CSV.',
+  },
+} satisfies Translation<typeof t>;

@@ -1,0 +1,74 @@
+/** Errors and warnings of spreadsheet import and export. HTTP and the command line show the English text. */
+import { translator } from '../i18n/translator.ts';
+
+export const t = translator('sheets', {
+  fileTooLarge: 'A spreadsheet has at most { $bytes } bytes.',
+  tableEmpty: 'This table is empty.',
+  notText: 'This file is no text: save the table as CSV or XLSX.',
+  isWebPage: 'This file is a web page, whatever its name says: open it in a spreadsheet, and save it as XLSX or CSV.',
+  isPdf: 'This file is a PDF: open it in a spreadsheet, and save it as XLSX or CSV.',
+  isRtf: 'This file is a text document: open it in a spreadsheet, and save it as XLSX or CSV.',
+  isOds: 'This file is no XLSX workbook, such as one of LibreOffice (ODS) or Numbers: save it as XLSX or CSV.',
+  isXlsb: 'This file is no XLSX workbook, such as a binary workbook (XLSB): save it as XLSX or CSV.',
+  isDocument: 'This file is no XLSX workbook, such as a text document or a presentation: save it as XLSX or CSV.',
+  oldOrProtected: 'This workbook is protected by a password, or of Excel 2003 or older: save it as XLSX or CSV.',
+  protected: 'This workbook is protected by a password: save it without one.',
+  outOfMemory: 'Reading this workbook takes more than { $mib } MiB of memory: split it into smaller files.',
+  compressionBomb:
+    '{ $part } of this workbook unpacks to { $mib } MiB, more than { $ratio } times its size in the file.',
+  unpackedTooLarge: 'Unpacked, this workbook is larger than { $mib } MiB.',
+  sheetTooManyCells: 'This sheet has more than { $max } cells: at least { $rows } rows of { $columns } columns.',
+  sheetTooManyCharacters: 'The cells of this sheet have more than { $max } characters.',
+
+  damaged: 'This XLSX file cannot be read, because it is damaged: { $cause }.',
+  causeZip: 'its zip directory is missing or invalid, as after an incomplete download',
+  causePartMissing: '{ $part } is missing',
+  causeSheetMissing: 'the sheet "{ $sheet }" is missing',
+  causeTextMissing: 'the text of cell { $cell } is missing',
+  causeInflate: '{ $part } cannot be unpacked ({ $reason })',
+  causeChecksum: 'the checksum of { $part } is wrong',
+  causeDepth: '{ $part } nests more than { $depth } elements',
+  causeToken: '{ $part } has a tag or a text of more than { $mib } MiB',
+  causeNotXml: '{ $part } is not XML',
+  causeTruncated: '{ $part } ends inside { $tag }',
+  causeMerges: 'its merged cells overlap',
+
+  noSheets: 'There is no sheet "{ $sheet }": only an XLSX workbook has sheets.',
+  noSuchSheet: 'There is no sheet "{ $sheet }"; there are { $names }.',
+  noWorksheets: 'There is no sheet "{ $sheet }"; there are none.',
+  noSuchColumn: 'There is no column "{ $column }"; there are { $names }.',
+  noColumns: 'There is no column "{ $column }"; there are none.',
+  headingEmpty: 'Row { $row } is empty, so it cannot have the headings.',
+  headingEmptyNext:
+    'Row { $row } is empty, so it cannot have the headings. Row { $nearest } is the next one with values.',
+  headingEmptyLast:
+    'Row { $row } is empty, so it cannot have the headings. Row { $nearest } is the last one with values.',
+
+  strayQuote: 'A quote is never closed, and is read as a character.',
+  tooManyCells:
+    'This row has { $count } cells instead of { $expected }, so its values may be in the wrong columns. A value that contains the separator needs quotes.',
+  damagedCharacter: 'A letter in this row is damaged (a byte that is not UTF-8): save the file as CSV UTF-8 or XLSX.',
+  keyMissing: 'The column "{ $column }" is empty in this row.',
+  duplicateKey: 'Row { $row } has the same "{ $column }": { $key }',
+  recordInConflict: '"{ $key }" has { $count } versions: merge them first.',
+  notARecord: '"{ $key }" is there already, and is no record.',
+  ambiguousName:
+    'Several rows begin with the same words, so "{ $key }" may be another record: choose the column that names the records.',
+  nameMatchesSome:
+    '"{ $name }" may be the record { $records }, as spreadsheets write such names: save the file as XLSX, or write the whole name.',
+  nameMatchesMany:
+    '"{ $name }" may be the record { $records } or another one, as spreadsheets write such names: save the file as XLSX, or write the whole name.',
+  quoted: '"{ $name }"',
+  either: '{ $first } or { $second }',
+  formulaError: '"{ $column }" could not be calculated ({ $error }): mend it in the spreadsheet.',
+  cellNotJson: '"{ $column }" is a list or an object here, and its cell is no JSON.',
+  ambiguousDate:
+    '"{ $column }" is a date here, and "{ $cell }" may be { $first } or { $second }: say which number is the day, or save the file as XLSX.',
+  ambiguousNumber:
+    '"{ $column }" is a number here, and "{ $cell }" may be { $first } or { $second }: save the file as XLSX.',
+  inexactNumber: '"{ $column }" is a number here, and "{ $cell }" is no exact one: save the file as XLSX.',
+
+  exportTooLarge: 'The records come to more than { $mib } MiB: export them as a backup.',
+  exportTooManyCells: 'A sheet holds { $rows } rows and { $columns } columns, and this is more.',
+  cellTooLong: 'A cell of a workbook holds { $max } characters, and one has { $count }: export as CSV.',
+});

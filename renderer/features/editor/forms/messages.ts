@@ -1,0 +1,56 @@
+import { translator } from '../../../../main/shared/i18n/translator.ts';
+
+export const t = translator('formViews', {
+  showAs: 'Show as',
+  form: 'Form',
+  checklist: 'Checklist',
+  record: 'Record',
+  source: 'Source',
+  invalidInput: 'Not ready to save',
+  invalidJson: 'The form comes back once this is valid JSON.',
+  goToError: 'Go there',
+  blankTitle: 'Nothing is written yet',
+  blankText: 'Begin with a checklist or with fields; or write the source as you like.',
+  removedByOther: 'Somebody has removed this.',
+
+  noItems: 'Nothing to do yet',
+  progress: '{ $done } of { $count } done',
+  done: 'Done',
+  undone: 'To do again',
+  showDone: 'Show done',
+  hideDone: 'Hide done',
+  clearDone: 'Clear done',
+  itemsRemoved: `{ $count ->
+     [one] 1 item removed
+    *[other] { $count } items removed
+  }`,
+  firstItem: 'What is to be done?',
+  addItem: 'Add an item',
+  checklistHint: 'Write, and press Enter for the next. A list that you paste becomes an item a line.',
+  otherFields: 'Beside the items',
+  item: 'Item { $position }',
+  emptyItem: 'Empty item',
+  itemDone: 'Done: { $item }',
+  dragItem: 'Drag, or Alt ↑ ↓',
+  removeItem: 'Remove: { $item }',
+  removeItemTitle: 'Remove (Ctrl Shift Backspace)',
+  // Screen readers read this after the number of fields, as in "+2 more: owner, due".
+  extraFields: 'more: { $names }',
+  extraFieldsTitle: 'Also kept with this item: { $names }. Show the source to edit it.',
+
+  recordHint: 'No fields yet. Give the first one a name, such as “owner” or “room”.',
+  newField: 'New field',
+  newFieldName: 'Name of the new field',
+  newFieldKind: 'Kind of the new field',
+  addField: 'Add field',
+  fieldAdded: 'Field { $name } added',
+  fieldName: 'Name of the field',
+  fieldKind: 'Kind of { $name }',
+  removeField: 'Remove the field { $name }',
+  removeFieldTitle: 'Remove the field',
+  fieldRemoved: 'Field { $name } removed',
+  emptyField: 'Empty. Choose a kind to fill it in.',
+  calendar: 'Calendar',
+  chooseDay: 'Choose a day for { $name }',
+  inputLost: '“{ $input }” was typed for { $name }, and is not saved: that field is gone.',
+});

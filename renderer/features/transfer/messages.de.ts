@@ -1,0 +1,163 @@
+import type { Translation } from '../../../main/shared/i18n/translator.ts';
+import type { t } from './messages.ts';
+
+export default {
+  transfer: {
+    cancel: 'Abbrechen',
+    close: 'Schließen',
+    stop: 'Anhalten',
+    stopped: 'Angehalten',
+    failed: 'Das hat nicht geklappt',
+    andMore: 'und { $count } weitere',
+
+    exportTitle: 'Einträge exportieren',
+    exportWhat: 'Was exportiert wird',
+    openFolder: 'Der geöffnete Ordner',
+    wholeTeam: 'Das ganze Team',
+    wholeTeamDetail: 'Alle Ordner samt ihren eigenen Einstellungen',
+    exportHint:
+      'Eine Datei, die Ringleaf wieder einlesen kann, mit allen Konflikten und Löschungen. Frühere Versionen enthält sie nicht. Wer die Datei hat, kann sie lesen.',
+    export: 'Exportieren',
+    exportAgain: 'Erneut exportieren',
+    exporting: 'Export läuft',
+    exported: 'Exportiert',
+    notExported: 'Nicht exportiert',
+    notSaved: 'Nicht gespeichert',
+    save: 'Speichern…',
+    saveAgain: 'Erneut speichern…',
+    exportProgress: `{ $count ->
+       [one] Bisher 1 Eintrag, { $size }
+      *[other] Bisher { $count } Einträge, { $size }
+    }`,
+    exportDone: `{ $count ->
+       [one] 1 Eintrag, { $size } in { $file }
+      *[other] { $count } Einträge, { $size } in { $file }
+    }`,
+    exportChoosePlace: `{ $count ->
+       [one] 1 Eintrag, { $size }: Wählen Sie einen Speicherort
+      *[other] { $count } Einträge, { $size }: Wählen Sie einen Speicherort
+    }`,
+    exportNoPlace: `{ $count ->
+       [one] Kein Speicherort gewählt: 1 Eintrag ({ $size }) ist bereit zum Speichern.
+      *[other] Kein Speicherort gewählt: { $count } Einträge ({ $size }) sind bereit zum Speichern.
+    }`,
+    exportInDownloads: 'Die Datei liegt in Ihren Downloads oder am gewählten Ort.',
+    nothingSaved: 'Es wurde nichts gespeichert.',
+    unreachableTitle: 'Zu wenige Geräte sind erreichbar',
+    unreachableText:
+      'Ein Export muss vollständig sein, und einige Einträge lassen sich gerade nicht ganz lesen. Schalten Sie weitere Geräte ein oder warten Sie auf sie, und exportieren Sie dann erneut.',
+    engineStoppedTitle: 'Ringleaf wurde auf diesem Computer beendet',
+    engineStoppedText:
+      'Der Export war unvollständig und wurde nicht gespeichert. Exportieren Sie erneut, sobald Ringleaf wieder läuft.',
+    expiredTitle: 'Der Export wurde abgebrochen',
+    expiredText:
+      'Ringleaf wurde neu gestartet oder hat eine Minute lang keine Anfrage erhalten. Exportieren Sie erneut.',
+
+    importTitle: 'Einträge importieren',
+    importHint:
+      'Eine Tabellendatei (CSV, Excel) oder ein Export von Ringleaf. Die Datei wird geprüft, bevor etwas geschrieben wird.',
+    chooseFile: 'Datei wählen…',
+    otherFile: 'Andere Datei…',
+    checkingFile: 'Datei wird geprüft',
+    checkAgain: 'Erneut prüfen',
+    importConfirm: 'Diese Datei importieren?',
+    nothingWrittenYet: 'Noch wurde nichts geschrieben.',
+    nothingToWrite: 'Es gibt darin nichts zu schreiben.',
+    bringBack: 'Wiederherstellen, was seitdem geändert oder gelöscht wurde. Der jetzige Stand bleibt im Verlauf.',
+    import: 'Importieren',
+    importing: 'Import läuft',
+    importRead: '{ $lines }, { $sent } von { $size }',
+    importWritten: '{ $count } geschrieben',
+    imported: 'Importiert',
+    importRepeatable: 'Dieselbe Datei erneut zu importieren ändert nichts.',
+    notImported: 'Nicht importiert',
+    partlyImported: 'Nur teilweise importiert',
+    linesUntilStopped: '{ $lines } bis zum Anhalten',
+    failedLines: 'Unbrauchbare Zeilen',
+    line: 'Zeile { $line }',
+    unreadableTitle: 'Die Datei lässt sich nicht lesen',
+    unreadableText: 'Sie wurde inzwischen verschoben, geändert oder gesperrt. Wählen Sie sie erneut.',
+    checkingArchive: 'Einträge werden geprüft',
+    archiveConfirm: 'Diese Einträge wiederherstellen?',
+    archivePreview: 'Noch wurde nichts geschrieben. Was das Team seitdem geändert hat, bleibt erhalten.',
+    archiveRestoring: 'Einträge werden wiederhergestellt',
+    archiveRestored: 'Wiederhergestellt',
+
+    sheetTitle: 'Tabellendatei importieren',
+    sheetHint: 'CSV, TSV oder Excel (XLSX). Sie sehen eine Vorschau, bevor etwas geschrieben wird.',
+    sheetConfirm: 'Diese Tabellendatei importieren?',
+    sheetPreview: 'Noch wurde nichts geschrieben. Jede Zeile wird ein Eintrag mit einem Feld je Spalte.',
+    unusable: 'Diese Datei lässt sich nicht verwenden',
+    rows: `{ $count ->
+       [one] 1 Zeile
+      *[other] { $count } Zeilen
+    }`,
+    targetFolder: 'In den Ordner',
+    charset: 'Die Zeichen stimmen mit',
+    sheet: 'Blatt',
+    headings: 'Überschriften',
+    headingRow: 'in Zeile',
+    keyColumn: 'Name jedes Eintrags',
+    keyFirstCell: 'erste Zelle der Zeile',
+    columns: 'Spalten',
+    columnKind: 'Art von { $name }',
+    dayFirst: 'Datum: Tag, Monat, Jahr',
+    monthFirst: 'Datum: Monat, Tag, Jahr',
+    dayOrderUnknown: 'Welche Zahl ist der Tag? Ohne Ihre Angabe bleibt es Text.',
+    rowsAbove: `{ $count ->
+       [one] Zeile { $rows } steht über den Spaltennamen und wird ausgelassen.
+      *[other] Die Zeilen { $rows } stehen über den Spaltennamen und werden ausgelassen.
+    }`,
+    totalRow: 'Zeile { $row } ist eine Summenzeile und wird kein Eintrag.',
+    sheetsLeftOut: 'Es wird jeweils ein Blatt importiert. Ausgelassen: { $names }',
+    linksLeftOut: 'Linkadressen werden ausgelassen: { $cells }',
+    commentsLeftOut: 'Kommentare werden ausgelassen: { $cells }',
+    listAndMore: '{ $list } und weitere',
+    rowMessage: 'Zeile { $row }: { $message }',
+    moreWarnings: `{ $count ->
+       [one] und 1 weitere Warnung
+      *[other] und { $count } weitere Warnungen
+    }`,
+    rowsFailed: `{ $count ->
+       [one] 1 Zeile lässt sich nicht importieren:
+      *[other] { $count } Zeilen lassen sich nicht importieren:
+    }`,
+    comparing: 'Vergleich mit den vorhandenen Einträgen',
+    toWrite: `{ $count ->
+       [one] 1 Eintrag zu schreiben
+      *[other] { $count } Einträge zu schreiben
+    }`,
+    toWriteAndSame: `{ $count ->
+       [one] 1 Eintrag zu schreiben, { $same } unverändert
+      *[other] { $count } Einträge zu schreiben, { $same } unverändert
+    }`,
+    namesNormalized:
+      'Eine Tabellenkalkulation hat offenbar Namen von Einträgen umgeschrieben, etwa { $name } statt { $key }.',
+    matchNormalized: 'Diese Zeilen gehören zu den vorhandenen Einträgen',
+    changedSince: `{ $count ->
+       [one] Für 1 Eintrag enthält die Datei frühere Werte. Die jetzigen Werte bleiben, und Gelöschtes bleibt gelöscht.
+      *[other] Für { $count } Einträge enthält die Datei frühere Werte. Die jetzigen Werte bleiben, und Gelöschtes bleibt gelöscht.
+    }`,
+    overwrite: 'Auch dort die Werte der Datei schreiben',
+    keepFile: 'Als Datei ablegen',
+    keepFileTitle: 'In { $folder }, mit Formeln und Blättern',
+    rowsProgress: `{ $count ->
+       [one] { $done } von 1 Zeile
+      *[other] { $done } von { $count } Zeilen
+    }`,
+    sheetStopped: `{ $count ->
+       [one] 1 Zeile wurde übernommen und bleibt. Importieren Sie die Datei erneut für die übrigen.
+      *[other] { $count } Zeilen wurden übernommen und bleiben. Importieren Sie die Datei erneut für die übrigen.
+    }`,
+    written: `{ $count ->
+       [one] 1 Eintrag geschrieben.
+      *[other] { $count } Einträge geschrieben.
+    }`,
+    writtenAndSame: `{ $count ->
+       [one] 1 Eintrag geschrieben, { $same } unverändert.
+      *[other] { $count } Einträge geschrieben, { $same } unverändert.
+    }`,
+    showTable: 'Zur Tabelle',
+    undoImport: 'Import rückgängig machen',
+  },
+} satisfies Translation<typeof t>;

@@ -1,0 +1,157 @@
+import { translator } from '../../../main/shared/i18n/translator.ts';
+
+export const t = translator('transfer', {
+  cancel: 'Cancel',
+  close: 'Close',
+  stop: 'Stop',
+  stopped: 'Stopped',
+  failed: 'It did not work',
+  andMore: 'and { $count } more',
+
+  exportTitle: 'Export records',
+  exportWhat: 'What to export',
+  openFolder: 'The folder that is open',
+  wholeTeam: 'The whole team',
+  wholeTeamDetail: 'Every folder, and the settings of those that have their own',
+  exportHint:
+    'One file that Ringleaf can read again, with all that waits to be merged and every deletion. Earlier versions are not in it. Whoever has the file can read it.',
+  export: 'Export',
+  exportAgain: 'Export again',
+  exporting: 'Exporting',
+  exported: 'Exported',
+  notExported: 'Not exported',
+  notSaved: 'Not saved',
+  save: 'Save…',
+  saveAgain: 'Save again…',
+  exportProgress: `{ $count ->
+     [one] 1 record, { $size } so far
+    *[other] { $count } records, { $size } so far
+  }`,
+  exportDone: `{ $count ->
+     [one] 1 record, { $size } in { $file }
+    *[other] { $count } records, { $size } in { $file }
+  }`,
+  exportChoosePlace: `{ $count ->
+     [one] 1 record, { $size }: say where to save them
+    *[other] { $count } records, { $size }: say where to save them
+  }`,
+  exportNoPlace: `{ $count ->
+     [one] Nobody said where to: 1 record, { $size } are ready to be saved.
+    *[other] Nobody said where to: { $count } records, { $size } are ready to be saved.
+  }`,
+  exportInDownloads: 'It is with your downloads, or where you said.',
+  nothingSaved: 'Nothing was saved.',
+  unreachableTitle: 'Too few devices are reachable',
+  unreachableText:
+    'An export has everything or is none, and some records cannot be read whole now. Bring more devices on, or wait until they are back, and export again.',
+  engineStoppedTitle: 'Ringleaf stopped on this computer',
+  engineStoppedText: 'Nothing was saved: half an export must not look like a whole one. Export again once it is back.',
+  expiredTitle: 'It was given up',
+  expiredText: 'Ringleaf has started anew, or was not asked for a minute. Export again.',
+
+  importTitle: 'Import records',
+  importHint: 'A spreadsheet (CSV, Excel), or an export of Ringleaf. It is looked through before anything is written.',
+  chooseFile: 'Choose a file…',
+  otherFile: 'Another file…',
+  checkingFile: 'Looking through the file',
+  checkAgain: 'Check it again',
+  importConfirm: 'Import this file?',
+  nothingWrittenYet: 'Nothing is written yet.',
+  nothingToWrite: 'There is nothing in it to write.',
+  bringBack: 'Bring back what was changed or deleted since. What is there now stays in the history.',
+  import: 'Import',
+  importing: 'Importing',
+  importRead: '{ $lines }, { $sent } of { $size }',
+  importWritten: '{ $count } written',
+  imported: 'Imported',
+  importRepeatable: 'Importing the same file again changes nothing.',
+  notImported: 'Not imported',
+  partlyImported: 'Not wholly imported',
+  linesUntilStopped: '{ $lines } until it was stopped',
+  failedLines: 'Lines that cannot be used',
+  line: 'Line { $line }',
+  unreadableTitle: 'The file cannot be read',
+  unreadableText: 'It was moved, changed or locked meanwhile. Choose it again.',
+  checkingArchive: 'Looking through the records',
+  archiveConfirm: 'Bring these records back?',
+  archivePreview: 'Nothing is written yet. What the team has changed since stays as it is.',
+  archiveRestoring: 'Bringing them back',
+  archiveRestored: 'They are back',
+
+  sheetTitle: 'Import a spreadsheet',
+  sheetHint: 'CSV, TSV or Excel (XLSX). You see how it is understood before anything is written.',
+  sheetConfirm: 'Import this spreadsheet?',
+  sheetPreview: 'Nothing is written yet. Each row becomes a record with a field for each column.',
+  unusable: 'This file cannot be used',
+  rows: `{ $count ->
+     [one] 1 row
+    *[other] { $count } rows
+  }`,
+  targetFolder: 'Into the folder',
+  charset: 'Letters look right as',
+  sheet: 'Sheet',
+  headings: 'Headings',
+  // Follows the checkbox "Headings", before a row number.
+  headingRow: 'in row',
+  keyColumn: 'Each record is named by',
+  keyFirstCell: 'what stands first in its row',
+  columns: 'Columns',
+  columnKind: 'Kind of { $name }',
+  dayFirst: 'Date: day, month, year',
+  monthFirst: 'Date: month, day, year',
+  dayOrderUnknown: 'Which number is the day? Until you say so it stays text.',
+  rowsAbove: `{ $count ->
+     [one] Row { $rows }: above the names of the columns, so left out.
+    *[other] Rows { $rows }: above the names of the columns, so left out.
+  }`,
+  totalRow: 'Row { $row } adds up those above it, so it is no record.',
+  sheetsLeftOut: 'One sheet is imported at a time. Left out: { $names }',
+  linksLeftOut: 'Link addresses are left out: { $cells }',
+  commentsLeftOut: 'Comments are left out: { $cells }',
+  listAndMore: '{ $list } and more',
+  rowMessage: 'Row { $row }: { $message }',
+  moreWarnings: `{ $count ->
+     [one] and 1 more warning
+    *[other] and { $count } more warnings
+  }`,
+  rowsFailed: `{ $count ->
+     [one] 1 row cannot be imported:
+    *[other] { $count } rows cannot be imported:
+  }`,
+  comparing: 'Comparing with the records that are there',
+  toWrite: `{ $count ->
+     [one] 1 record to write
+    *[other] { $count } records to write
+  }`,
+  toWriteAndSame: `{ $count ->
+     [one] 1 record to write, { $same } already there and the same
+    *[other] { $count } records to write, { $same } already there and the same
+  }`,
+  namesNormalized: 'A spreadsheet seems to have written names of records otherwise, such as { $name } for { $key }.',
+  matchNormalized: 'These rows are about the records that are there',
+  changedSince: `{ $count ->
+     [one] In 1 record the file says what stood there earlier. What stands there now stays, and what was deleted stays deleted.
+    *[other] In { $count } records the file says what stood there earlier. What stands there now stays, and what was deleted stays deleted.
+  }`,
+  overwrite: 'Write the file’s values there too',
+  keepFile: 'Keep it as a file',
+  keepFileTitle: 'Into { $folder }, with its formulas and sheets',
+  rowsProgress: `{ $count ->
+     [one] { $done } of 1 row
+    *[other] { $done } of { $count } rows
+  }`,
+  sheetStopped: `{ $count ->
+     [one] 1 row were dealt with, and stay. Import the file again for the others.
+    *[other] { $count } rows were dealt with, and stay. Import the file again for the others.
+  }`,
+  written: `{ $count ->
+     [one] 1 record written.
+    *[other] { $count } records written.
+  }`,
+  writtenAndSame: `{ $count ->
+     [one] 1 record written, { $same } were the same already.
+    *[other] { $count } records written, { $same } were the same already.
+  }`,
+  showTable: 'See the table',
+  undoImport: 'Undo import',
+});
