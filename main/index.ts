@@ -15,32 +15,32 @@ import {
   session,
   shell,
 } from 'electron';
-import type { DesktopCommand } from './contract/desktop.ts';
+import type { DesktopCommand, GoMenuEntry } from './contract/desktop.ts';
 import { type DeepLink, deepLinkIn, parseDeepLink, welcomeRoute } from './desktop/deep-link.ts';
 import { cliArgsOf } from './desktop/cli-mode.ts';
-import { closeMove } from './desktop/close-move.ts';
+import { closeMove } from './desktop/quit-plan.ts';
 import { Companion } from './desktop/companion.ts';
-import { offerContextMenu } from './desktop/context-menu-host.ts';
+import { type MenuActions, offerContextMenu, setMenu } from './desktop/menu.ts';
 import { SystemKeychain } from './desktop/keychain.ts';
 import { MemberLink } from './desktop/member-link.ts';
 import { exitLikeNode } from './desktop/node-exit.ts';
 import { keepForGood, sweepCopies } from './desktop/opening.ts';
 import { pageRequestOf } from './desktop/page-request.ts';
-import { quitPage } from './desktop/quit-page.ts';
+import { quitPage, RETRY_URL, safeModePage, SHOW_DATA_URL, unlockPage } from './desktop/pages.ts';
 import { Quitting } from './desktop/quitting.ts';
 import { type Saving, watchSaving } from './desktop/saving.ts';
-import { ShellLog } from './desktop/shell-log.ts';
+import { ShellLog } from './desktop/log-file.ts';
 import { TeamFiles } from './desktop/team-files.ts';
 import { Unlocking } from './desktop/unlocking.ts';
 import { folderRefusal } from './status/folder.ts';
 import { argsAnew, type Launch, launchOf } from './desktop/launch.ts';
 import { MemberHost } from './desktop/member-host.ts';
 import { linkPortOf, spawnMember, systemClock } from './desktop/member-utility.ts';
-import { setMenu } from './desktop/menu.ts';
-import { RETRY_URL, safeModePage, SHOW_DATA_URL } from './desktop/safe-mode.ts';
 import { closeSession, hardenWebContents, isTrustedSender, registerAppScheme, serveApp } from './desktop/security.ts';
-import { unlockPage } from './desktop/unlock-page.ts';
 import { bringToFront, forgetUnlock, openWindow, showHome, showSafeMode, showUnlock } from './desktop/window.ts';
+import { applyLanguage } from './desktop/language.ts';
+import { t } from './desktop/messages.ts';
+import { translate } from './shared/i18n/translator.ts';
 
 const built = import.meta.dirname;
 const CHANGED_COPIES_LISTED = 10;
@@ -57,6 +57,8 @@ class Desktop {
   readonly #unlocking: Unlocking;
   #window: BrowserWindow | null = null;
   #pageListens = false;
+  /** The entries of the Go menu, as sent by the page. */
+  #screens: readonly GoMenuEntry[] = [];
   #saving: Saving | null = null;
   /** The page is adding files. */
   #isAdding = false;
@@ -94,6 +96,7 @@ class Desktop {
       icons: join(built, 'tray'),
       onOpen: (route) => this.reopen(route),
       onQuit: () => app.quit(),
+      onLanguageChange: () => this.#setMenu(),
       onState: (state) => this.#toPage('ringleaf-desktop-state', state),
     });
     this.#quitting = new Quitting({
@@ -106,6 +109,7 @@ class Desktop {
   }
 
   async start(): Promise<void> {
+    applyLanguage(this.#companion.language, app.getPreferredSystemLanguages());
     closeSession(session.defaultSession, { spelling: this.#companion.checksSpelling });
     const changedCopies = sweepCopies(this.#copies);
     const teamFiles = new TeamFiles((params) => this.#companion.watch.readFile(params));
@@ -124,11 +128,7 @@ class Desktop {
     serveApp(session.defaultSession, {
       root: join(built, '..', 'renderer'),
       safeModePage: (nonce) =>
-        safeModePage({
-          reason: this.#safeModeReason ?? 'None any more: try again.',
-          dataDir: this.#launch.dataDir,
-          nonce,
-        }),
+        safeModePage({ reason: this.#safeModeReason ?? t('noReason'), dataDir: this.#launch.dataDir, nonce }),
       quitPage: (nonce) => quitPage({ ...this.#quitting.shown, nonce }),
       unlockPage: (nonce) => unlockPage({ phase: this.#unlocking.phase, nonce }),
       onPassphrase: (passphrase) => this.#unlocking.onPassphrase(passphrase),
@@ -144,15 +144,13 @@ class Desktop {
       if (request?.type === 'open-file') saving.opens(request.url);
       if (request?.type === 'stop-file') saving.stop(request.url);
       if (request?.type === 'adding') this.#isAdding = request.isAdding;
+      if (request?.type === 'go-menu') {
+        this.#screens = request.entries;
+        this.#setMenu();
+      }
       if (request !== null && this.#window !== null) this.#companion.onRequest(request, this.#window);
     });
-    setMenu({
-      icon: join(built, 'tray/window.png'),
-      onRoute: (route) => this.show(route),
-      onCommand: (command) => this.#command(command),
-      onSaveDiagnostics: () => void this.#companion.saveDiagnostics(this.#window),
-      onShowLog: () => this.#companion.showLog(),
-    });
+    this.#setMenu();
     powerMonitor.on('shutdown', () => this.#quitting.begin(false));
     this.#host.start();
     // The window comes up hidden only if there is a tray to open it from.
@@ -209,9 +207,9 @@ class Desktop {
     if (paths.length === 0) return;
     const { response } = await dialog.showMessageBox({
       type: 'info',
-      message: 'Files that you opened from Ringleaf were changed',
-      detail: `Your team does not have these changes. To share them, add the files to Ringleaf again. They stay here until you delete them:\n\n${paths.slice(0, CHANGED_COPIES_LISTED).join('\n')}${paths.length > CHANGED_COPIES_LISTED ? '\n…' : ''}`,
-      buttons: ['Show the files', 'Remind me at the next start'],
+      message: t('copiesChanged'),
+      detail: `${t('copiesChangedDetail')}\n\n${paths.slice(0, CHANGED_COPIES_LISTED).join('\n')}${paths.length > CHANGED_COPIES_LISTED ? '\n…' : ''}`,
+      buttons: [t('showFiles'), t('remindLater')],
       cancelId: 1,
       noLink: true,
     });
@@ -247,6 +245,17 @@ class Desktop {
     if (this.#safeModeReason !== null) showSafeMode(window);
     else if (this.#unlocking.isShown) showUnlock(window);
     else this.#showHome();
+  }
+
+  #setMenu(): void {
+    const actions: MenuActions = {
+      icon: join(built, 'tray/window.png'),
+      onRoute: (route) => this.show(route),
+      onCommand: (command) => this.#command(command),
+      onSaveDiagnostics: () => void this.#companion.saveDiagnostics(this.#window),
+      onShowLog: () => this.#companion.showLog(),
+    };
+    setMenu(actions, this.#screens);
   }
 
   #onPageGone(): void {
@@ -389,10 +398,11 @@ function troubleWith(folder: string): unknown {
 
 async function refuseFolder(folder: string, trouble: unknown): Promise<void> {
   useScratch();
-  const words = `The data folder cannot be used: ${await folderRefusal(folder, trouble)}`;
-  console.error(`ringleaf: ${words}`);
+  const detail = t.phrase('dataFolderUnusable', { reason: await folderRefusal(folder, trouble) });
+  console.error(`ringleaf: ${detail.text}`);
   await app.whenReady();
-  await dialog.showMessageBox({ type: 'error', message: 'Ringleaf cannot start on this device', detail: words });
+  applyLanguage('system', app.getPreferredSystemLanguages());
+  await dialog.showMessageBox({ type: 'error', message: t('cannotStart'), detail: translate(detail) });
   app.exit(5);
 }
 

@@ -1,3 +1,4 @@
+/* eslint-disable ringleaf/no-bare-text -- the content of a desktop entry file */
 /**
  * Start at login on Linux: a file as the freedesktop.org Autostart and Desktop Entry specifications
  * say. Elsewhere Electron does it (`app.setLoginItemSettings`).

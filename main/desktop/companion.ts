@@ -9,11 +9,15 @@ import { type ConflictKey, notificationWords } from './conflict-news.ts';
 import { diagnosticsText, LOG_TAIL_BYTES } from './diagnostics.ts';
 import { setStartsAtLogin, startsAtLogin } from './login-item.ts';
 import { MemberWatch } from './member-watch.ts';
-import { SettingsFile } from './settings.ts';
-import { errorFacts, type ShellLog } from './shell-log.ts';
-import { TrayIcon } from './tray.ts';
-import { hasTrayHost } from './tray-host.ts';
+import { type DesktopSettings, SettingsFile } from './settings.ts';
+import { errorFacts, type ShellLog } from './log-file.ts';
+import { TrayIcon, hasTrayHost } from './tray.ts';
 import { type TrayAction, trayModel } from './tray-model.ts';
+import type { Phrase } from '../contract/phrase.ts';
+import { isLanguageChoice, type LanguageChoice } from '../shared/i18n/languages.ts';
+import { translate } from '../shared/i18n/translator.ts';
+import { applyLanguage } from './language.ts';
+import { t } from './messages.ts';
 
 const NOTIFICATIONS_KEPT = 8;
 
@@ -26,6 +30,7 @@ export interface CompanionParts {
   /** Brings the window up, at a route or where it was. */
   readonly onOpen: (route: string | null) => void;
   readonly onQuit: () => void;
+  readonly onLanguageChange: () => void;
   /** The page's switches changed, or something was done for it. */
   readonly onState: (state: DesktopState) => void;
 }
@@ -52,6 +57,10 @@ export class Companion {
     return this.#settings.now.closeToTray;
   }
 
+  get language(): LanguageChoice {
+    return this.#settings.now.language;
+  }
+
   /** Looks for a tray. Without one nothing is missing but the icon. */
   async start(): Promise<void> {
     if (!(await hasTrayHost(process.platform))) return;
@@ -64,10 +73,9 @@ export class Companion {
   async askCloseToTray(window: BrowserWindow): Promise<boolean | null> {
     const { response } = await dialog.showMessageBox(window, {
       type: 'question',
-      message: 'Keep Ringleaf running when its window is closed?',
-      detail:
-        'It stays in the tray, so that your team’s changes keep arriving and yours reach the others. You can change this under Settings.',
-      buttons: ['Keep running', 'Quit when closed', 'Cancel'],
+      message: t('closeToTray'),
+      detail: t('closeToTrayDetail'),
+      buttons: [t('keepRunning'), t('quitWhenClosed'), t('cancel')],
       defaultId: 0,
       cancelId: 2,
       noLink: true,
@@ -98,6 +106,7 @@ export class Companion {
   onRequest(request: DesktopRequest, window: BrowserWindow): void {
     if (request.type === 'change') this.#change(request.change);
     if (request.type === 'state' || request.type === 'open-file') this.#tell();
+    if (request.type === 'language' && isLanguageChoice(request.choice)) this.#setLanguage(request.choice);
     if (request.type === 'show-log') this.showLog();
     if (request.type === 'save-diagnostics') void this.saveDiagnostics(window);
   }
@@ -109,7 +118,7 @@ export class Companion {
   async saveDiagnostics(window: BrowserWindow | null): Promise<void> {
     const at = new Date();
     const options = {
-      title: 'Save diagnostics',
+      title: t('diagnosticsTitle'),
       defaultPath: join(app.getPath('documents'), `ringleaf-diagnostics-${at.toISOString().slice(0, 10)}.json`),
       filters: [{ name: 'JSON', extensions: ['json'] }],
     };
@@ -119,9 +128,9 @@ export class Companion {
     if (canceled || filePath === '') return;
     try {
       await writeFile(filePath, await this.#diagnostics(at), { mode: 0o600 });
-      this.#tell('The diagnostics were saved. Look through them before you pass them on.');
+      this.#tell(t('diagnosticsSaved'));
     } catch (error) {
-      this.#failed('The diagnostics could not be saved.', error);
+      this.#failed(t.phrase('diagnosticsFailed'), error);
     }
   }
 
@@ -141,20 +150,27 @@ export class Companion {
     });
   }
 
-  #change({ startAtLogin, ...settings }: Partial<Omit<DesktopState, 'tray' | 'keychain' | 'said'>>): void {
+  #setLanguage(language: LanguageChoice): void {
+    if (language === this.language) return;
+    applyLanguage(language, app.getPreferredSystemLanguages());
+    this.#change({ language });
+    this.#parts.onLanguageChange();
+  }
+
+  #change({ startAtLogin, ...settings }: Partial<DesktopSettings & { readonly startAtLogin: boolean }>): void {
     try {
       if (startAtLogin !== undefined) setStartsAtLogin(startAtLogin, this.#parts.launch.dataDirArgs);
       if (Object.keys(settings).length > 0) this.#settings.change(settings);
       this.#tell('');
     } catch (error) {
-      this.#failed('The setting could not be kept.', error);
+      this.#failed(t.phrase('settingFailed'), error);
     }
     this.#drawTray();
   }
 
-  #failed(words: string, error: unknown): void {
-    this.#parts.log.say('error', words, errorFacts(error));
-    this.#tell(`${words} ${error instanceof Error ? error.message : String(error)}`);
+  #failed(summary: Phrase, error: unknown): void {
+    this.#parts.log.say('error', summary.text, errorFacts(error));
+    this.#tell(`${translate(summary)} ${error instanceof Error ? error.message : String(error)}`);
   }
 
   #tell(said = this.#said): void {
@@ -185,7 +201,7 @@ export class Companion {
     const notification = new Notification({ title, body });
     notification.on('click', () => this.#parts.onOpen(route));
     // On macOS, every notification of an unsigned app fails.
-    notification.on('failed', (_event, reason) => this.#failed('The system did not show a notification.', reason));
+    notification.on('failed', (_event, reason) => this.#failed(t.phrase('notificationFailed'), reason));
     // A notification that nobody holds is collected, and its click with it.
     this.#shownNotifications.push(notification);
     this.#shownNotifications.splice(0, this.#shownNotifications.length - NOTIFICATIONS_KEPT);

@@ -7,6 +7,7 @@
  * there are never two within `QUIET_MS`. A key that was told of is not told of again until it was
  * resolved.
  */
+import { t } from './messages.ts';
 
 /** By then members have merged all that they can by themselves, and nobody is told of it. */
 export const GATHER_MS = 10_000;
@@ -93,10 +94,10 @@ export function notificationWords(keys: readonly ConflictKey[], showNames: boole
   const route = isOne
     ? `#/conflicts/${encodeURIComponent(first.bucket)}/${encodeURIComponent(first.key)}`
     : '#/conflicts';
-  const title = isOne ? 'A record was changed by two people' : `${keys.length} records were changed by two people`;
-  if (!showNames) return { title, body: 'Open Ringleaf to merge.', route };
+  const title = t('conflictTitle', { count: keys.length });
+  if (!showNames) return { title, body: t('conflictBody'), route };
   const named = keys.slice(0, NAMED_MAX).map(({ bucket, key }) => shortened(`${bucket} / ${key}`));
-  const more = keys.length > NAMED_MAX ? [`and ${keys.length - NAMED_MAX} more`] : [];
+  const more = keys.length > NAMED_MAX ? [t('conflictMore', { count: keys.length - NAMED_MAX })] : [];
   return { title, body: [...named, ...more].join('\n'), route };
 }
 

@@ -1,4 +1,5 @@
 /** Pure: what the menu under the pointer offers. A browser has such a menu; Electron has none. */
+import { t } from './messages.ts';
 
 /** What Chromium tells of the place. */
 export interface MenuPlace {
@@ -50,25 +51,25 @@ export function contextLines(
     misspelledWord === ''
       ? []
       : [
-          ...(suggestions.length > 0 ? suggestions : [{ type: 'none', label: 'No suggestions' } as const]),
+          ...(suggestions.length > 0 ? suggestions : [{ type: 'none', label: t('noSuggestions') } as const]),
           { type: 'learn', word: misspelledWord },
         ];
   const shown = words.length > SHOWN_CHARS_MAX ? `${words.slice(0, SHOWN_CHARS_MAX)}…` : words;
   const lookUp: readonly MenuLine[] =
-    platform === 'darwin' && words !== '' ? [{ type: 'look-up', label: `Look up “${shown}”` }] : [];
+    platform === 'darwin' && words !== '' ? [{ type: 'look-up', label: t('lookUp', { text: shown }) }] : [];
   const editing: readonly MenuLine[] = [
-    role('cut', 'Cut', editFlags.canCut),
-    role('copy', 'Copy', editFlags.canCopy),
-    role('paste', 'Paste', editFlags.canPaste),
-    role('pasteAndMatchStyle', 'Paste without format', editFlags.canPaste),
+    role('cut', t('cut'), editFlags.canCut),
+    role('copy', t('copy'), editFlags.canCopy),
+    role('paste', t('paste'), editFlags.canPaste),
+    role('pasteAndMatchStyle', t('contextPastePlain'), editFlags.canPaste),
     { type: 'line' },
-    role('selectAll', 'Select all', true),
+    role('selectAll', t('contextSelectAll'), true),
   ];
   const groups = isEditable
     ? [spelling, lookUp, editing]
     : words === ''
       ? []
-      : [lookUp, [role('copy', 'Copy', editFlags.canCopy)]];
+      : [lookUp, [role('copy', t('copy'), editFlags.canCopy)]];
   return groups
     .filter((group) => group.length > 0)
     .flatMap((group, index): readonly MenuLine[] => (index === 0 ? group : [{ type: 'line' }, ...group]));

@@ -1,3 +1,4 @@
+/* eslint-disable ringleaf/no-bare-text -- the bundle is for developers */
 /**
  * The diagnostics bundle: one JSON file that a person can read before sending it to somebody.
  * Nothing is cut out of it by looking for secrets: only what is named here gets in. So no key,

@@ -3,8 +3,17 @@ import * as v from 'valibot';
 import { mergedByItself } from '../shared/merge/by-itself.ts';
 import type { Waiting } from './quit-plan.ts';
 import type { DesktopFacts, MemberPhase } from './tray-model.ts';
+import { t } from './messages.ts';
+import type { Phrase } from '../contract/phrase.ts';
+import { closingText } from '../shared/phrases.ts';
 
 const count = v.pipe(v.number(), v.minValue(0));
+const phraseSchema: v.GenericSchema<Phrase> = v.object({
+  catalog: v.string(),
+  id: v.string(),
+  values: v.record(v.string(), v.union([v.string(), v.number(), v.lazy(() => phraseSchema)])),
+  text: v.string(),
+});
 const statusSchema = v.object({
   memberId: v.string(),
   team: v.nullable(v.object({ name: v.string() })),
@@ -18,6 +27,7 @@ const statusSchema = v.object({
     isSafe: v.boolean(),
     words: v.string(),
     detail: v.string(),
+    phrases: v.exactOptional(v.object({ words: phraseSchema, detail: v.exactOptional(phraseSchema) })),
     underWay: count,
   }),
 });
@@ -46,16 +56,15 @@ export function factsOf({ phase, status, conflicts, safeModeReason }: SeenNow): 
     alive: status?.counts.alive ?? 0,
     waiting: hintsOf(status),
     isFetching: status?.membership?.status === 'joining',
-    notSafe: status === null || status.closing.isSafe ? null : status.closing.words,
+    notSafe: status === null || status.closing.isSafe ? null : closingText(status.closing).words,
     problem: problemOf(status, safeModeReason),
   };
 }
 
 function problemOf(status: StatusSeen | null, safeModeReason: string | null): string | null {
-  if (safeModeReason !== null) return 'Ringleaf cannot start on this device';
-  if (status?.membership?.status === 'removed') return 'This device was removed from its team';
-  if (status !== null && (status.disk.readOnly ?? status.quarantine ?? null) !== null)
-    return 'This device takes no writes now';
+  if (safeModeReason !== null) return t('cannotStart');
+  if (status?.membership?.status === 'removed') return t('removed');
+  if (status !== null && (status.disk.readOnly ?? status.quarantine ?? null) !== null) return t('readOnly');
   return null;
 }
 
@@ -71,7 +80,8 @@ export function waitingOf(status: StatusSeen, members: unknown): Waiting {
   );
   const reachable =
     known.success && known.output.some(({ memberId, liveness }) => liveness === 'alive' && targets.has(memberId));
-  const { verdict, isSafe, words, detail, underWay } = status.closing;
+  const { verdict, isSafe, underWay } = status.closing;
+  const { words, detail } = closingText(status.closing);
   return { underWay, isSafe, isReadOnly: verdict === 'read-only', hints: hintsOf(status), reachable, words, detail };
 }
 

@@ -1,6 +1,9 @@
 import { KEYCHAIN_SEALED_BYTES_MAX, KEYCHAIN_SECRET_BYTES } from '../../p2p/bounds.ts';
 import { KEYCHAIN_FORGOT, type KeychainAnswer, type KeychainAsk } from '../device/keychain-messages.ts';
 import type { KeychainStanding } from '../contract/desktop.ts';
+import { t } from './messages.ts';
+import type { Phrase } from '../contract/phrase.ts';
+import { translate } from '../shared/i18n/translator.ts';
 
 /** The asynchronous calls of Electron's `safeStorage`. They also decrypt what the synchronous calls encrypted. */
 export interface AsyncEncryption {
@@ -21,20 +24,23 @@ export type SafeStorage = (AsyncEncryption | SyncEncryption) & {
   getSelectedStorageBackend(): string;
 };
 
+type NameId = 'keyring' | 'kwallet' | 'macKeychain' | 'windowsKeychain';
+
 /** Names of the keychains of Linux, by the backends that Electron finds. Any other is none. */
-const ON_LINUX: ReadonlyMap<string, string> = new Map([
-  ['gnome_libsecret', 'the keyring of this session'],
-  ['kwallet', 'KWallet'],
-  ['kwallet5', 'KWallet'],
-  ['kwallet6', 'KWallet'],
+const ON_LINUX: ReadonlyMap<string, NameId> = new Map([
+  ['gnome_libsecret', 'keyring'],
+  ['kwallet', 'kwallet'],
+  ['kwallet5', 'kwallet'],
+  ['kwallet6', 'kwallet'],
 ]);
-const ELSEWHERE: ReadonlyMap<string, string> = new Map([
-  ['darwin', 'the keychain of macOS'],
-  ['win32', 'the data protection of Windows'],
+const ELSEWHERE: ReadonlyMap<string, NameId> = new Map([
+  ['darwin', 'macKeychain'],
+  ['win32', 'windowsKeychain'],
 ]);
 /** Chromium's mark of what it encrypted on Linux under a password that stands in its source. */
 const NO_PROTECTION = 'v10';
 /** In Electron's error message when the keychain is locked or access was denied. */
+// eslint-disable-next-line ringleaf/no-bare-text -- matched, not shown
 const LOCKED = 'temporarily unavailable';
 
 type Done = { readonly bytes: Uint8Array } | { readonly refusal: string };
@@ -55,22 +61,17 @@ export class SystemKeychain {
 
   /** Its state, as far as it can be known without asking it. */
   get standing(): KeychainStanding {
-    const name =
-      this.#platform === 'linux'
-        ? ON_LINUX.get(this.#storage.getSelectedStorageBackend())
-        : ELSEWHERE.get(this.#platform);
-    if (name !== undefined) return { isUsable: true, words: name };
-    return { isUsable: false, words: 'No keychain was found in this desktop session.' };
+    const name = this.#name;
+    return { isUsable: name !== undefined, words: t(name ?? 'noKeychain') };
   }
 
   async answer({ id, verb, bytes }: KeychainAsk): Promise<KeychainAnswer> {
-    const { standing } = this;
-    if (!standing.isUsable) return { type: 'keychain', id, refusal: standing.words };
-    const denied = {
-      type: 'keychain',
-      id,
-      refusal: `No access was given to ${standing.words}: it does not run, is locked, or somebody said no.`,
-    } as const;
+    // The window shows a refusal to seal. A refusal to open becomes part of the member's startup error, which is logged.
+    const refusal = (phrase: Phrase) =>
+      ({ type: 'keychain', id, refusal: verb === 'seal' ? translate(phrase) : phrase.text }) as const;
+    const name = this.#name;
+    if (name === undefined) return refusal(t.phrase('noKeychain'));
+    const denied = refusal(t.phrase('keychainDenied', { keychain: t.phrase(name) }));
     try {
       const encryption = asyncEncryptionOf(this.#storage);
       if (!(await encryption.isAsyncEncryptionAvailable())) return denied;
@@ -79,12 +80,14 @@ export class SystemKeychain {
     } catch (error) {
       if (error instanceof Error && error.message.includes(LOCKED)) return denied;
       // The text of the error may contain the secret.
-      return {
-        type: 'keychain',
-        id,
-        refusal: verb === 'open' ? KEYCHAIN_FORGOT : 'It took nothing. Try again, or choose a passphrase.',
-      };
+      return { type: 'keychain', id, refusal: verb === 'open' ? KEYCHAIN_FORGOT : t('keychainFailed') };
     }
+  }
+
+  get #name(): NameId | undefined {
+    return this.#platform === 'linux'
+      ? ON_LINUX.get(this.#storage.getSelectedStorageBackend())
+      : ELSEWHERE.get(this.#platform);
   }
 
   /** Decrypts the result once, so that a keychain that loses secrets is refused before it locks the device out. */
@@ -96,9 +99,7 @@ export class SystemKeychain {
       sealed.byteLength > 0 &&
       sealed.byteLength <= KEYCHAIN_SEALED_BYTES_MAX &&
       (await encryption.decryptStringAsync(sealed)).result === textOf(secret);
-    return isFeigned || !isWhole
-      ? { refusal: 'It did not keep what it was given. Choose a passphrase.' }
-      : { bytes: new Uint8Array(sealed) };
+    return isFeigned || !isWhole ? { refusal: t('keychainUnreliable') } : { bytes: new Uint8Array(sealed) };
   }
 
   async #open(encryption: AsyncEncryption, sealed: Uint8Array): Promise<Done> {

@@ -1,6 +1,7 @@
 import { homedir } from 'node:os';
 import { app } from 'electron';
 import { autostartDir, HIDDEN_SWITCH, isAutostartOn, setAutostart, windowsArgument } from './autostart.ts';
+import { t } from './messages.ts';
 
 /** The command that starts this very app again, as it was installed. */
 function ownCommand(dataDirArgs: readonly string[]): readonly string[] {
@@ -25,7 +26,6 @@ export function setStartsAtLogin(on: boolean, dataDirArgs: readonly string[]): v
   if (process.platform === 'linux')
     return setAutostart(autostartDir(process.env, homedir()), on ? ownCommand(dataDirArgs) : null);
   // macOS starts an app without arguments: it would open the usual folder.
-  if (process.platform === 'darwin' && on && dataDirArgs.length > 0)
-    throw new Error('macOS starts only the usual data folder at login');
+  if (process.platform === 'darwin' && on && dataDirArgs.length > 0) throw new Error(t('loginNeedsDefaultFolder'));
   app.setLoginItemSettings({ openAtLogin: on, args: entryArgs(dataDirArgs) });
 }

@@ -164,6 +164,7 @@ export function memberMessageOf(raw: unknown): MemberMessage | null {
   if (raw.type !== 'failed') return null;
   const exitCode = 'exitCode' in raw && Number.isInteger(raw.exitCode) ? Number(raw.exitCode) : -1;
   const said = 'message' in raw && typeof raw.message === 'string' ? raw.message : '';
+  // eslint-disable-next-line ringleaf/no-bare-text -- a log entry
   const message = said === '' ? 'it gave no reason' : said.slice(0, MESSAGE_CHARS_MAX);
   return { type: 'failed', exitCode, message };
 }

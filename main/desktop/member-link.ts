@@ -1,3 +1,4 @@
+/* eslint-disable ringleaf/no-bare-text -- internal errors */
 /** The shell as one more client of the member: the same calls and events that the window has. */
 import type { ApiEvent, CallName } from '../contract/index.ts';
 

@@ -12,6 +12,7 @@ export interface MemberEntry {
 
 /** Starts the member in a process of its own, without a window's or the shell's memory. */
 export function spawnMember(entry: MemberEntry, events: MemberEvents): MemberProcess<MessagePortMain> {
+  // eslint-disable-next-line ringleaf/no-bare-text -- a process name
   const child = utilityProcess.fork(entry.file, [...entry.args], { serviceName: 'Ringleaf member', stdio: 'pipe' });
   for (const stream of [child.stdout, child.stderr])
     stream?.on('data', (bytes: Buffer) => entry.onOutput(bytes.toString('utf8')));

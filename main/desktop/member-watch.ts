@@ -21,6 +21,7 @@ import {
 import type { MemberLink } from './member-link.ts';
 import type { Waiting } from './quit-plan.ts';
 import type { DesktopFacts, MemberPhase } from './tray-model.ts';
+import { t } from './messages.ts';
 
 const POLL_MS = 10_000;
 /** Many events make one question. */
@@ -126,7 +127,7 @@ export class MemberWatch {
   }): Promise<Buffer> {
     const answer: unknown = await this.#link?.call('readFile', params, PART_TIMEOUT_MS);
     if (typeof answer !== 'object' || answer === null || !('bytes' in answer) || typeof answer.bytes !== 'string')
-      throw new Error('Ringleaf is starting. Try again.');
+      throw new Error(t('memberStarting'));
     return Buffer.from(answer.bytes, 'base64');
   }
 

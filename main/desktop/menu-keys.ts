@@ -1,14 +1,7 @@
-/** Keys of the app's menus that the system does not bring. */
+/** Access keys and extra shortcuts of the application menu. */
+import { t } from './messages.ts';
 
-/** A letter behind & opens the menu with Alt. */
-export const MENU_NAMES = {
-  file: '&File',
-  edit: '&Edit',
-  view: '&View',
-  go: '&Go',
-  window: '&Window',
-  help: '&Help',
-} as const;
+export const MENUS = ['file', 'edit', 'view', 'go', 'window', 'help'] as const;
 
 /** As in a browser: the plus of many keyboards needs Shift, and the keypad has keys of its own. */
 export const ZOOM_KEYS = [
@@ -19,7 +12,7 @@ export const ZOOM_KEYS = [
 ] as const;
 
 /** macOS has another way to its menus, and no such letters. */
-export function menuName(menu: keyof typeof MENU_NAMES, platform: string): string {
-  const name = MENU_NAMES[menu];
+export function menuName(menu: (typeof MENUS)[number], platform: string): string {
+  const name = t(`${menu}Menu`);
   return platform === 'darwin' ? name.replace('&', '') : name;
 }

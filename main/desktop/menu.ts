@@ -1,10 +1,14 @@
-import { app, Menu, type MenuItemConstructorOptions } from 'electron';
-import type { DesktopCommand } from '../contract/desktop.ts';
-import { GO_MENU } from './go-menu.ts';
+import { app, Menu, type MenuItemConstructorOptions, type WebContents } from 'electron';
+import type { DesktopCommand, GoMenuEntry } from '../contract/desktop.ts';
+import { contextLines, type MenuLine } from './context-menu.ts';
 import { menuName, ZOOM_KEYS } from './menu-keys.ts';
+import { t } from './messages.ts';
+
+type Item = MenuItemConstructorOptions;
+type Role = NonNullable<Item['role']> & keyof typeof t.english;
 
 export interface MenuActions {
-  /** Of the app, for its About box. */
+  /** Path of the icon for the About box. */
   readonly icon: string;
   readonly onRoute: (route: string) => void;
   readonly onCommand: (command: DesktopCommand) => void;
@@ -12,104 +16,140 @@ export interface MenuActions {
   readonly onShowLog: () => void;
 }
 
-/** The OS's commands with their standard roles, and the app's own with their shortcuts. */
-export function setMenu(actions: MenuActions): void {
-  const isMac = process.platform === 'darwin';
+const { platform } = process;
+const IS_MAC = platform === 'darwin';
+const SEPARATOR: Item = { type: 'separator' };
+
+/** Builds the application menu in the current language. */
+export function setMenu(actions: MenuActions, screens: readonly GoMenuEntry[]): void {
   app.setAboutPanelOptions({
     applicationName: 'Ringleaf',
     applicationVersion: app.getVersion(),
-    copyright: 'Free software under the MIT licence',
+    copyright: t('licence'),
     iconPath: actions.icon,
   });
-  const settings: MenuItemConstructorOptions = {
-    label: 'Settings…',
-    accelerator: 'CmdOrCtrl+,',
-    click: () => actions.onRoute('#/settings'),
-  };
-  const macApp: MenuItemConstructorOptions = {
-    role: 'appMenu',
-    submenu: [
-      { role: 'about' },
-      { type: 'separator' },
-      settings,
-      { type: 'separator' },
-      { role: 'services' },
-      { type: 'separator' },
-      { role: 'hide' },
-      { role: 'hideOthers' },
-      { role: 'unhide' },
-      { type: 'separator' },
-      { role: 'quit' },
-    ],
-  };
-  const file: MenuItemConstructorOptions[] = [
-    { label: 'New Note', accelerator: 'CmdOrCtrl+N', click: () => actions.onCommand('new-key') },
-    { label: 'Import Records…', click: () => actions.onCommand('import') },
-    { label: 'Export Records…', click: () => actions.onCommand('export') },
-    {
-      label: 'Print…',
-      accelerator: 'CmdOrCtrl+P',
-      registerAccelerator: false,
-      click: () => actions.onCommand('print'),
-    },
-    { type: 'separator' },
-    ...(isMac
-      ? [{ role: 'close' } as const]
-      : [settings, { type: 'separator' } as const, { role: 'close' } as const, { role: 'quit' } as const]),
-  ];
   Menu.setApplicationMenu(
     Menu.buildFromTemplate([
-      ...(isMac ? [macApp] : []),
-      { role: 'fileMenu', label: menuName('file', process.platform), submenu: file },
-      { role: 'editMenu', label: menuName('edit', process.platform) },
-      { label: menuName('view', process.platform), submenu: viewMenu() },
-      { label: menuName('go', process.platform), submenu: goMenu(actions) },
-      { role: 'windowMenu', label: menuName('window', process.platform) },
-      { role: 'help', label: menuName('help', process.platform), submenu: helpMenu(actions) },
+      ...(IS_MAC ? [{ role: 'appMenu', submenu: appMenu(actions) } as const] : []),
+      { role: 'fileMenu', label: menuName('file', platform), submenu: fileMenu(actions) },
+      { role: 'editMenu', label: menuName('edit', platform), submenu: editMenu() },
+      { label: menuName('view', platform), submenu: viewMenu() },
+      { label: menuName('go', platform), submenu: goMenu(actions, screens) },
+      { role: 'windowMenu', label: menuName('window', platform), submenu: windowMenu() },
+      { role: 'help', label: menuName('help', platform), submenu: helpMenu(actions) },
     ]),
   );
 }
 
-function viewMenu(): MenuItemConstructorOptions[] {
-  const zoomKeys = ZOOM_KEYS.map(([role, accelerator]): MenuItemConstructorOptions => ({
-    role,
-    accelerator,
-    visible: false,
-  }));
-  const view: MenuItemConstructorOptions[] = [
-    { role: 'resetZoom' },
-    { role: 'zoomIn' },
-    { role: 'zoomOut' },
-    ...zoomKeys,
-    { role: 'togglefullscreen' },
+function appMenu(actions: MenuActions): Item[] {
+  return [
+    ...roles('about', '-'),
+    settingsItem(actions),
+    ...roles('-', 'services', '-', 'hide', 'hideOthers', 'unhide', '-', 'quit'),
   ];
-  return app.isPackaged ? view : [...view, { role: 'reload' }, { role: 'toggleDevTools' }];
 }
 
-/** The page listens to these keys itself, so the items only show them. */
-function goMenu({ onRoute, onCommand }: MenuActions): MenuItemConstructorOptions[] {
+function fileMenu(actions: MenuActions): Item[] {
+  const { onCommand } = actions;
   return [
-    { label: 'Find or Do…', accelerator: 'CmdOrCtrl+K', registerAccelerator: false, click: () => onCommand('palette') },
-    { type: 'separator' },
-    // A single & would underline the next letter.
-    ...GO_MENU.map(({ label, route }, at) => ({
-      label: label.replace('&', '&&'),
-      accelerator: `CmdOrCtrl+${at + 1}`,
+    { label: t('newNote'), accelerator: 'CmdOrCtrl+N', click: () => onCommand('new-key') },
+    { label: t('importRecords'), click: () => onCommand('import') },
+    { label: t('exportRecords'), click: () => onCommand('export') },
+    { label: t('print'), accelerator: 'CmdOrCtrl+P', registerAccelerator: false, click: () => onCommand('print') },
+    SEPARATOR,
+    ...(IS_MAC ? roles('close') : [settingsItem(actions), ...roles('-', 'close', 'quit')]),
+  ];
+}
+
+function editMenu(): Item[] {
+  const common = roles('undo', 'redo', '-', 'cut', 'copy', 'paste');
+  if (!IS_MAC) return [...common, ...roles('delete', '-', 'selectAll')];
+  const substitutions = roles(
+    'showSubstitutions',
+    '-',
+    'toggleSmartQuotes',
+    'toggleSmartDashes',
+    'toggleTextReplacement',
+  );
+  return [
+    ...common,
+    ...roles('pasteAndMatchStyle', 'delete', 'selectAll', '-'),
+    { label: t('substitutions'), submenu: substitutions },
+    { label: t('speech'), submenu: roles('startSpeaking', 'stopSpeaking') },
+  ];
+}
+
+function viewMenu(): Item[] {
+  return [
+    ...roles('resetZoom', 'zoomIn', 'zoomOut'),
+    ...ZOOM_KEYS.map(([role, accelerator]) => ({ role, accelerator, visible: false })),
+    ...roles('togglefullscreen'),
+    ...(app.isPackaged ? [] : roles('reload', 'toggleDevTools')),
+  ];
+}
+
+function goMenu({ onRoute, onCommand }: MenuActions, screens: readonly GoMenuEntry[]): Item[] {
+  return [
+    // The page handles this shortcut itself; the item only displays it.
+    { label: t('palette'), accelerator: 'CmdOrCtrl+K', registerAccelerator: false, click: () => onCommand('palette') },
+    SEPARATOR,
+    ...screens.map(({ label, route }, index) => ({
+      // A single & would mark an access key.
+      label: label.replaceAll('&', '&&'),
+      accelerator: `CmdOrCtrl+${index + 1}`,
       click: () => onRoute(route),
     })),
   ];
 }
 
-function helpMenu({ onCommand, onSaveDiagnostics, onShowLog }: MenuActions): MenuItemConstructorOptions[] {
+function windowMenu(): Item[] {
+  return IS_MAC ? roles('minimize', 'zoom', '-', 'front') : roles('minimize', 'zoom', 'close');
+}
+
+function helpMenu({ onCommand, onSaveDiagnostics, onShowLog }: MenuActions): Item[] {
   return [
-    { label: 'How Do I …?', click: () => onCommand('guide') },
-    { label: 'Keyboard Shortcuts', click: () => onCommand('help') },
-    { type: 'separator' },
-    { label: 'Save Diagnostics…', click: onSaveDiagnostics },
-    { label: 'Show Log', click: onShowLog },
-    // macOS has it in the menu of the app.
-    ...(process.platform === 'darwin'
-      ? []
-      : [{ type: 'separator' } as const, { role: 'about', label: 'About Ringleaf' } as const]),
+    { label: t('guide'), click: () => onCommand('guide') },
+    { label: t('shortcuts'), click: () => onCommand('help') },
+    SEPARATOR,
+    { label: t('saveDiagnostics'), click: onSaveDiagnostics },
+    { label: t('showLog'), click: onShowLog },
+    ...(IS_MAC ? [] : roles('-', 'about')),
   ];
+}
+
+function settingsItem({ onRoute }: MenuActions): Item {
+  return { label: t('settings'), accelerator: 'CmdOrCtrl+,', click: () => onRoute('#/settings') };
+}
+
+/** Standard items with translated labels. `-` is a separator. */
+function roles(...names: readonly (Role | '-')[]): Item[] {
+  return names.map((role) => (role === '-' ? SEPARATOR : { role, label: t(role, { platform }) }));
+}
+
+/** Shows the context menu wherever the page does not show its own. */
+export function offerContextMenu(contents: WebContents): void {
+  contents.on('context-menu', (_event, place) => {
+    const lines = contextLines(place, process.platform);
+    if (lines.length === 0) return;
+    // The menu key asks for it at the cursor of the text, and the pointer may be anywhere.
+    const at = place.menuSourceType === 'keyboard' ? { x: place.x, y: place.y } : {};
+    Menu.buildFromTemplate(lines.map((line) => itemOf(line, contents))).popup(at);
+  });
+}
+
+function itemOf(line: MenuLine, contents: WebContents): MenuItemConstructorOptions {
+  switch (line.type) {
+    case 'line':
+      return { type: 'separator' };
+    case 'replace':
+      return { label: line.word, click: () => contents.replaceMisspelling(line.word) };
+    case 'learn':
+      return { label: t('addToDictionary'), click: () => contents.session.addWordToSpellCheckerDictionary(line.word) };
+    case 'look-up':
+      return { label: line.label, click: () => contents.showDefinitionForSelection() };
+    case 'none':
+      return { label: line.label, enabled: false };
+    case 'role':
+      return { role: line.role, label: line.label, enabled: line.enabled };
+  }
 }

@@ -10,6 +10,7 @@
  *     draining ──(SILENT_MS)──→ shown ──handed over, deadline, "Quit anyway"──→ quit
  *                                 └── "Keep Ringleaf open" ──→ back to work
  */
+import { t } from './messages.ts';
 
 /** So long a person sees nothing but the window: most hand-overs take less. */
 export const SILENT_MS = 700;
@@ -77,19 +78,16 @@ export function waitOn(run: QuitRun, now: number): QuitRun {
  */
 export function quitMove(run: QuitRun, waiting: Waiting | null, now: number, hasFiles = false): QuitMove {
   if (now >= run.deadlineAt) return { kind: 'quit' };
+  const limit = formatLimit(run.limitMs);
   const elapsedMs = now - run.askedAt;
   if (hasFiles && run.visible)
     return elapsedMs < SILENT_MS
       ? { kind: 'wait' }
-      : { kind: 'show', words: 'Files are still on their way', detail: filesWords(run.limitMs) };
+      : { kind: 'show', words: t('filesInTransit'), detail: t('filesInTransitDetail', { limit }) };
   if (waiting === null) return elapsedMs >= ANSWER_MAX_MS ? { kind: 'quit' } : { kind: 'wait' };
   if (isDone(run, waiting)) return { kind: 'quit' };
   if (!run.visible || elapsedMs < SILENT_MS) return { kind: 'wait' };
-  return {
-    kind: 'show',
-    words: waiting.words,
-    detail: `${waiting.detail} Ringleaf quits by itself within ${limitWords(run.limitMs)}; what is left is kept here, and handed over at the next start.`,
-  };
+  return { kind: 'show', words: waiting.words, detail: `${waiting.detail} ${t('quitDeadline', { limit })}` };
 }
 
 /** Copies that nobody is here to take are not waited for without a person who could turn something on. */
@@ -99,11 +97,26 @@ function isDone({ visible }: QuitRun, { underWay, isSafe, isReadOnly, hints, rea
   return isReadOnly || (nothingGoes && (isSafe || !visible));
 }
 
-function filesWords(limitMs: number): string {
-  return `What is not whole when Ringleaf quits has to be added or saved again. It quits by itself as soon as they are whole, and within ${limitWords(limitMs)} at the latest.`;
+function formatLimit(limitMs: number): string {
+  const limitS = limitMs / 1_000;
+  return limitS > 90 ? t('minutes', { count: Math.round(limitS / 60) }) : t('seconds', { count: limitS });
 }
 
-function limitWords(limitMs: number): string {
-  const limitS = limitMs / 1_000;
-  return limitS > 90 ? `${Math.round(limitS / 60)} minutes` : `${limitS} seconds`;
+/** The facts that decide what closing the window does. */
+export interface CloseFacts {
+  readonly hasTray: boolean;
+  /** `null` = nobody was asked yet. */
+  readonly closeToTray: boolean | null;
+  /** The app is on its way out already. */
+  readonly quitting: boolean;
+  /** The page is adding files, and would end with its window. */
+  readonly isAdding: boolean;
+}
+
+/** Without a tray to come back from, a window is never hidden. */
+export function closeMove({ hasTray, closeToTray, quitting, isAdding }: CloseFacts): 'close' | 'hide' | 'ask' | 'quit' {
+  if (quitting) return 'close';
+  if (hasTray && closeToTray !== false) return closeToTray === null ? 'ask' : 'hide';
+  // Quitting waits for the files.
+  return isAdding ? 'quit' : 'close';
 }

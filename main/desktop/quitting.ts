@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { BrowserWindow } from 'electron';
-import { QUIT_NOW_URL, QUIT_STAY_URL, QUIT_URL, QUIT_WAIT_URL } from './quit-page.ts';
+import { QUIT_NOW_URL, QUIT_STAY_URL, QUIT_URL, QUIT_WAIT_URL } from './pages.ts';
 import {
   afterFiles,
   ANSWER_MAX_MS,
@@ -11,6 +11,7 @@ import {
   waitOn,
   type Waiting,
 } from './quit-plan.ts';
+import { t } from './messages.ts';
 
 const POLL_MS = 250;
 /** One question may take this long; then the last answer counts, for `ANSWER_MAX_MS`. */
@@ -47,7 +48,7 @@ export class Quitting {
   }
 
   get shown(): { readonly words: string; readonly detail: string } {
-    return this.#shown ?? { words: 'Quitting…', detail: '' };
+    return this.#shown ?? { words: t('quitting'), detail: '' };
   }
 
   /** @param visible `false`: nobody looks on, and there is little time (SIGTERM, end of the session). */
@@ -120,7 +121,7 @@ export class Quitting {
       minimizable: false,
       maximizable: false,
       autoHideMenuBar: true,
-      title: 'Quitting Ringleaf',
+      title: t('quitTitle'),
       webPreferences: { contextIsolation: true, sandbox: true, nodeIntegration: false, javascript: false },
     });
     window.removeMenu();

@@ -1,3 +1,4 @@
+/* eslint-disable ringleaf/no-bare-text -- the reasons are log entries */
 /**
  * When the member process is started, stopped, killed and started again; and when the desktop gives
  * up and says why. Pure: the caller brings the time, which never runs backwards.

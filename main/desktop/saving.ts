@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import type { Event, FileFilter, SaveDialogOptions } from 'electron';
 import type { FileSaved, FileSaving } from '../contract/desktop.ts';
 import { openAt, placeToOpen, type OpeningParts } from './opening.ts';
+import { t } from './messages.ts';
 
 /** The parts of Electron's `DownloadItem` that are used here. */
 export interface SavingItem {
@@ -62,7 +63,7 @@ export function watchSaving(
       // Without a title the dialog has the address of the blob for one.
       else
         item.setSaveDialogOptions({
-          title: `Save ${name}`,
+          title: t('saveFile', { name }),
           defaultPath: join(folder(), name),
           filters: filtersOf(name),
         });
@@ -101,5 +102,6 @@ function filtersOf(name: string): FileFilter[] {
   const [, extension] = /\.([a-z0-9]+)$/.exec(name) ?? [];
   return extension === undefined
     ? []
-    : [{ name: extension === 'jsonl' ? 'JSON Lines' : extension.toUpperCase(), extensions: [extension] }];
+    : // eslint-disable-next-line ringleaf/no-bare-text -- the name of a format
+      [{ name: extension === 'jsonl' ? 'JSON Lines' : extension.toUpperCase(), extensions: [extension] }];
 }

@@ -1,13 +1,12 @@
+/* eslint-disable ringleaf/no-bare-text -- HTTP status texts */
 import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { app, protocol, shell, type Session, type WebContents, type WebFrameMain } from 'electron';
 import { APP_SCHEME, appFileOf, isAppUrl, isHomeUrl, isOutsideUrl } from './app-files.ts';
 import { contentSecurityPolicy, SCRIPT_POLICY, withNonce } from '../api/http/csp.ts';
-import { QUIT_URL } from './quit-page.ts';
+import { QUIT_URL, SAFE_MODE_URL, passphraseIn, UNLOCK_BODY_BYTES_MAX, UNLOCK_URL } from './pages.ts';
 import type { TeamFiles } from './team-files.ts';
-import { SAFE_MODE_URL } from './safe-mode.ts';
-import { passphraseIn, UNLOCK_BODY_BYTES_MAX, UNLOCK_URL } from './unlock-page.ts';
 
 const NONCE_BYTES = 18;
 

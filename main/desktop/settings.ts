@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { textOf, writeWhole } from './whole-file.ts';
+import { isLanguageChoice, type LanguageChoice } from '../shared/i18n/languages.ts';
 
 /** A person's choices for the desktop on this device; kept in `desktop.json` of the data folder. */
 export interface DesktopSettings {
@@ -10,6 +11,8 @@ export interface DesktopSettings {
   readonly closeToTray: boolean | null;
   /** Whether words are checked. On macOS the system does it; elsewhere Chromium fetches a dictionary first, so somebody has to ask for it. */
   readonly spelling: boolean;
+  /** A copy of the window's choice, for the menus and pages that appear before the window loads. */
+  readonly language: LanguageChoice;
 }
 
 export const SETTINGS_DEFAULT: DesktopSettings = {
@@ -17,6 +20,7 @@ export const SETTINGS_DEFAULT: DesktopSettings = {
   keyNames: true,
   closeToTray: null,
   spelling: process.platform === 'darwin',
+  language: 'system',
 };
 
 const settingsSchema = v.object({
@@ -24,6 +28,7 @@ const settingsSchema = v.object({
   keyNames: v.fallback(v.boolean(), SETTINGS_DEFAULT.keyNames),
   closeToTray: v.fallback(v.nullable(v.boolean()), SETTINGS_DEFAULT.closeToTray),
   spelling: v.fallback(v.boolean(), SETTINGS_DEFAULT.spelling),
+  language: v.fallback(v.custom<LanguageChoice>(isLanguageChoice), SETTINGS_DEFAULT.language),
 });
 
 /** A broken file is the defaults; a broken field is its default. */

@@ -4,6 +4,7 @@
  */
 import type { FileLinkParts } from '../contract/desktop.ts';
 import { isAppUrl } from './app-files.ts';
+import { t } from './messages.ts';
 
 /** Bytes from `offset` to the end of a part of the file. */
 export type ReadPart = (params: {
@@ -54,6 +55,7 @@ export class TeamFiles {
         'Content-Type': contentType,
         'Content-Length': String(end - start),
         'Accept-Ranges': 'bytes',
+        // eslint-disable-next-line ringleaf/no-bare-text -- an HTTP header
         ...(range !== null && { 'Content-Range': `bytes ${start}-${end - 1}/${size}` }),
         // What is in a file never becomes a page of the window.
         'Content-Disposition': 'attachment',
@@ -132,7 +134,7 @@ async function* piecesOf(
     while (ahead.length < count && at + ahead.length * partBytes < end)
       ahead.push(quiet(read(at + ahead.length * partBytes)));
     const piece = await ahead.shift();
-    if (piece === undefined || piece.length === 0) throw new Error('The file has ended before its end.');
+    if (piece === undefined || piece.length === 0) throw new Error(t('fileTruncated'));
     if (at === 0 || at > start) partBytes = piece.length;
     yield piece.subarray(0, end - at);
     at += piece.length;

@@ -1,4 +1,5 @@
 /** The content of the tray and its menu. Pure: `tray.ts` draws it. */
+import { t } from './messages.ts';
 
 export type MemberPhase = 'starting' | 'running' | 'stopped';
 
@@ -56,22 +57,20 @@ const TOOLTIP_CHARS_MAX = 120;
 export function trayModel(facts: DesktopFacts, pausedNotifications: boolean): TrayModel {
   const words = stateWords(facts);
   const name = facts.team === null ? 'Ringleaf' : `Ringleaf: ${facts.team}`;
+  const toMerge = t('trayConflicts', { count: facts.conflicts });
   const conflicts: readonly TrayItem[] =
-    facts.conflicts === 0 ? [] : [{ kind: 'action', action: 'conflicts', label: conflictWords(facts.conflicts) }];
+    facts.conflicts === 0 ? [] : [{ kind: 'action', action: 'conflicts', label: toMerge }];
   return {
     state: trayState(facts),
-    tooltip: `${name}\n${facts.conflicts === 0 ? words : `${conflictWords(facts.conflicts)}. ${words}`}`.slice(
-      0,
-      TOOLTIP_CHARS_MAX,
-    ),
+    tooltip: `${name}\n${facts.conflicts === 0 ? words : `${toMerge}. ${words}`}`.slice(0, TOOLTIP_CHARS_MAX),
     items: [
-      { kind: 'action', action: 'open', label: 'Open Ringleaf' },
+      { kind: 'action', action: 'open', label: t('trayOpen') },
       ...conflicts,
       { kind: 'words', label: words },
       { kind: 'separator' },
-      { kind: 'action', action: 'notifications', label: 'Pause notifications', checked: pausedNotifications },
+      { kind: 'action', action: 'notifications', label: t('trayPause'), checked: pausedNotifications },
       { kind: 'separator' },
-      { kind: 'action', action: 'quit', label: 'Quit' },
+      { kind: 'action', action: 'quit', label: t('trayQuit') },
     ],
   };
 }
@@ -86,21 +85,13 @@ export function trayState(facts: DesktopFacts): TrayState {
 /** How far what was written here has got, in a few words. */
 export function stateWords(facts: DesktopFacts): string {
   if (facts.problem !== null) return facts.problem;
-  if (facts.phase === 'starting') return 'Starting…';
-  if (facts.phase === 'stopped') return 'Stopped';
-  if (facts.team === null) return 'Not in a team yet';
-  if (facts.waiting > 0) return `${counted(facts.waiting, 'copy', 'copies')} waiting for a device that is away`;
-  if (facts.members <= 1) return 'Nobody else is in the team yet';
-  if (facts.alive <= 1) return 'No other device is here';
-  if (facts.isFetching) return 'Fetching what the team has written';
+  if (facts.phase === 'starting') return t('starting');
+  if (facts.phase === 'stopped') return t('stopped');
+  if (facts.team === null) return t('noTeam');
+  if (facts.waiting > 0) return t('hintsQueued', { count: facts.waiting });
+  if (facts.members <= 1) return t('alone');
+  if (facts.alive <= 1) return t('isolated');
+  if (facts.isFetching) return t('fetching');
   if (facts.notSafe !== null) return facts.notSafe;
-  return `In step with ${counted(facts.alive - 1, 'other device', 'other devices')}`;
-}
-
-function conflictWords(conflicts: number): string {
-  return `${conflicts} to merge`;
-}
-
-export function counted(count: number, one: string, many: string): string {
-  return `${count} ${count === 1 ? one : many}`;
+  return t('inSync', { count: facts.alive - 1 });
 }

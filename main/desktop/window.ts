@@ -1,8 +1,7 @@
 import { join } from 'node:path';
 import { BrowserWindow, nativeImage, screen } from 'electron';
 import { APP_ORIGIN, isHomeUrl } from './app-files.ts';
-import { SAFE_MODE_URL } from './safe-mode.ts';
-import { UNLOCK_URL } from './unlock-page.ts';
+import { SAFE_MODE_URL, UNLOCK_URL } from './pages.ts';
 import { textOf, writeWhole } from './whole-file.ts';
 import { WINDOW_DEFAULT, WINDOW_HEIGHT_MIN, WINDOW_WIDTH_MIN, windowStateOf, windowStateText } from './window-state.ts';
 

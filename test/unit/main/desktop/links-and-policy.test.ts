@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { contentSecurityPolicy, withNonce } from '../../../../main/api/http/csp.ts';
 import { parseDeepLink, welcomeRoute } from '../../../../main/desktop/deep-link.ts';
 import { launchOf } from '../../../../main/desktop/launch.ts';
-import { safeModePage } from '../../../../main/desktop/safe-mode.ts';
+import { safeModePage } from '../../../../main/desktop/pages.ts';
 import { windowStateOf, windowStateText } from '../../../../main/desktop/window-state.ts';
 
 const NONCE = 'AAAAAAAAAAAAAAAAAAAAAAAA';

@@ -1,11 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { MENU_NAMES, menuName, ZOOM_KEYS } from '../../../../main/desktop/menu-keys.ts';
+import { MENUS, menuName, ZOOM_KEYS } from '../../../../main/desktop/menu-keys.ts';
+import { applyLanguage } from '../../../../main/desktop/language.ts';
 
 test('DM-21 each menu has a letter of its own, except on macOS', () => {
-  const letters = Object.values(MENU_NAMES).map((name) => /&(\w)/.exec(name)?.[1]?.toLowerCase());
-  assert.equal(letters.includes(undefined), false);
-  assert.equal(new Set(letters).size, letters.length);
+  for (const language of ['de', 'en'] as const) {
+    applyLanguage(language, []);
+    const letters = MENUS.map((menu) => /&(\w)/.exec(menuName(menu, 'linux'))?.[1]?.toLowerCase());
+    assert.equal(letters.includes(undefined), false);
+    assert.equal(new Set(letters).size, letters.length);
+  }
   assert.equal(menuName('go', 'linux'), '&Go');
   assert.equal(menuName('go', 'darwin'), 'Go');
 });

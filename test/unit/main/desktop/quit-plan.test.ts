@@ -12,7 +12,7 @@ import {
   type Waiting,
   waitOn,
 } from '../../../../main/desktop/quit-plan.ts';
-import { quitPage } from '../../../../main/desktop/quit-page.ts';
+import { quitPage } from '../../../../main/desktop/pages.ts';
 
 const SAFE: Waiting = {
   underWay: 0,

@@ -31,11 +31,18 @@ test('DM-12 the page may ask only for its own buttons', () => {
     change: { keyNames: false },
   });
   assert.deepEqual(pageRequestOf({ type: 'adding', isAdding: true }), { type: 'adding', isAdding: true });
+  for (const good of [
+    { type: 'language', choice: 'de' },
+    { type: 'go-menu', entries: [{ label: 'Team', route: '#/team' }] },
+  ])
+    assert.deepEqual(pageRequestOf(good), good);
   for (const bad of [
     null,
     'state',
     {},
     { type: 'quit' },
+    { type: 'language', choice: 'tlh' },
+    { type: 'go-menu', entries: [{ label: 'Team', route: 'https://example.org' }] },
     { type: 'change' },
     { type: 'change', change: { path: '/x' } },
     { type: 'change', change: { keyNames: 1 } },

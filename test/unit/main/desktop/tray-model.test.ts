@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { closeMove } from '../../../../main/desktop/close-move.ts';
+import { closeMove } from '../../../../main/desktop/quit-plan.ts';
 import { factsOf, statusSeen, waitingOf } from '../../../../main/desktop/facts.ts';
 import {
   type DesktopFacts,
@@ -9,6 +9,8 @@ import {
   trayModel,
   trayState,
 } from '../../../../main/desktop/tray-model.ts';
+import { applyLanguage } from '../../../../main/desktop/language.ts';
+import { closingOf } from '../../../../main/status/closing.ts';
 
 const FINE: DesktopFacts = { ...FACTS_UNKNOWN, phase: 'running', team: 'Orchard', members: 3, alive: 3 };
 
@@ -125,4 +127,14 @@ test('DM-6 copies are handed only to their present owners', () => {
   });
   assert.equal(waitingOf(seen, [member('ben', 'down'), member('cleo', 'alive')]).reachable, false);
   assert.equal(waitingOf(seen, 'nonsense').reachable, false);
+});
+
+test('DM-1 the tray follows the system language, including the member’s phrases', (context) => {
+  context.after(() => applyLanguage('en', []));
+  applyLanguage('system', ['fr-FR', 'de-AT']);
+  const writes = { underWay: 0, unconfirmed: 2, hereOnly: 2, isWhole: true, inherited: 0 };
+  const closing = closingOf({ readOnly: null, isMember: true, members: 3, joining: [], hints: [], writes });
+  const status = statusSeen({ ...STATUS, hints: {}, closing });
+  const facts = factsOf({ phase: 'running', status, conflicts: 1, safeModeReason: null });
+  assert.equal(trayModel(facts, false).tooltip, 'Ringleaf: Orchard\n1 Konflikt. 2 nur hier');
 });

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { contentSecurityPolicy } from '../../../../main/api/http/csp.ts';
 import { Unlocking } from '../../../../main/desktop/unlocking.ts';
 import { memberMessageOf } from '../../../../main/desktop/member-host.ts';
-import { passphraseIn, UNLOCK_BODY_BYTES_MAX, unlockPage } from '../../../../main/desktop/unlock-page.ts';
+import { passphraseIn, UNLOCK_BODY_BYTES_MAX, unlockPage } from '../../../../main/desktop/pages.ts';
 
 const NONCE = 'c29tZXRoaW5nIHJhbmRvbSE=';
 
