@@ -1,15 +1,17 @@
 /**
- * Bounds of the nouns of this product, one set for all that meets them: the doors where people and
- * programs come in, the encoders, and the decoders of what a peer or a disk hands over. What a door
- * lets in and no decoder accepts would be lost, and its member with it. Bounds of frames stand in
- * `wire/limits.ts`. Bytes are those of UTF-8.
+ * Limits shared by the public interfaces, the encoders, and the decoders of data from peers and from disk. They must
+ * agree: input that an interface accepts but a decoder rejects would be lost, and would take its member down. Frame
+ * limits are in `wire/limits.ts`. Text sizes are in UTF-8 bytes.
  */
 
-/** Copies of a key that a bucket may ask for; so also the largest r and w. */
+/** Largest `n` of a bucket, and therefore also the largest `r` and `w`. */
 export const COPIES_MAX = 100;
-/** The most partitions of a team that decoders accept. */
+/** Largest partition count that decoders accept. */
 export const PARTITIONS_MAX = 65_536;
-/** The most partitions of a new team. Placement is computed in one step after each change of the ring: more would take over a second. */
+/**
+ * Largest partition count of a new team. Placement is recomputed in one step after each ring change, which would take
+ * over a second with more.
+ */
 export const PARTITIONS_FOUNDED_MAX = 4_096;
 export const TEAM_NAME_BYTES_MAX = 128;
 export const BUCKET_BYTES_MAX = 128;
@@ -17,61 +19,66 @@ export const KEY_BYTES_MAX = 1_024;
 export const CONTENT_TYPE_BYTES_MAX = 255;
 export const WRITE_ID_BYTES_MAX = 64;
 export const ACTOR_BYTES_MAX = 32;
-/** A context as text: a key that was written in some 4,400 openings. */
+/** Length of a context token. Enough for a key that was written in about 4,400 boots. */
 export const TOKEN_CHARS_MAX = 64 * 1_024;
-/** One value that a user writes. Repair and transfer take larger ones. */
+/** Largest value that a user may write. Repair and transfer accept larger values. */
 export const VALUE_BYTES_MAX = 1_024 * 1_024;
 
-/** Text that a window has typed and not saved yet, and the name that the window gives itself. */
+/** Limits for live typing: a window's unsaved text, and the window's name. */
 export const UNSAVED_BYTES_MAX = 32 * 1_024;
 export const WINDOW_NAME_BYTES_MAX = 32;
 
-/** A member's id, its name, the person at it, its machine, its zone. */
+/** Limits for the fields of a member record. */
 export const MEMBER_BYTES_MAX = 128;
 export const MEMBER_NAME_BYTES_MAX = 128;
 export const PERSON_BYTES_MAX = 128;
 export const MACHINE_BYTES_MAX = 128;
 export const ZONE_BYTES_MAX = 128;
 export const WEIGHT_MAX = 64;
-/** Addresses that a record may hold. */
+/** Most addresses that a member record may contain. */
 export const RECORD_ADDRESSES_MAX = 32;
-/** Addresses that a member tells, and that others dial: more make its record long and are tried by nobody. */
+/** Most addresses that a member advertises and that peers dial. More would only make its record longer. */
 export const ADDRESSES_TOLD_MAX = 16;
 export const ADDRESS_BYTES_MAX = 256;
 
-/** By which a member's key signs what it says. */
 export const SIGNATURE_BYTES_MAX = 128;
 
-/** For so long a person lets devices nearby ask to be let in, at most. */
+/** Longest time for which a member accepts pairing requests from nearby devices. */
 export const DOOR_OPEN_MAX_MS = 10 * 60_000;
 
 /** Length of the passphrase that protects a device's key. */
 export const PASSPHRASE_CHARS_MIN = 8;
 export const PASSPHRASE_CHARS_MAX = 1_024;
-/** The secret that a computer's keychain keeps for a device's key. */
+/** Size of the secret, stored in the system keychain, that encrypts the device key. */
 export const KEYCHAIN_SECRET_BYTES = 32;
-/** The same secret as keychains seal it: some 60 bytes. */
+/** Size limit for that secret once the keychain has encrypted it; typically about 60 bytes. */
 export const KEYCHAIN_SEALED_BYTES_MAX = 512;
 
 /*
- * Numbers that only rise, and that a member makes above those that it hears: what a peer says must leave
- * room to go on, or one word of it would end the other.
+ * The limits below apply to monotonic counters that a member advances past any value it receives. Received values must
+ * leave headroom, or a single message could exhaust a member's counter.
  */
-/** Openings of a store, of which word from others is believed. A device that starts hourly takes a century. */
+/** Highest boot number accepted from a peer. A device that starts hourly needs a century to reach it. */
 export const BOOTS_MAX = 1_000_000;
-/** A boot of fifteen years at a beat a second, after a start that copies do not share. */
+/**
+ * Heartbeat range of one boot: fifteen years at one per second, after a random start offset that differs between
+ * clones.
+ */
 export const HEARTBEATS_A_BOOT = 1_000_000_000;
-/** Records that a boot signs: one at each change of address, status or name. */
+/** Member records that one boot may sign. Each change of address, status or name uses one. */
 export const INCARNATIONS_A_BOOT = 1_000;
-/** The share of them for a name that people or programs change: the others keep a member found. */
+/** How many of those may be spent on name changes. The rest are reserved to keep the member reachable. */
 export const RENAMINGS_A_BOOT = 500;
-/** Room for the boots that follow the last one that is believed. */
+/** Leaves headroom for boots beyond `BOOTS_MAX`. */
 export const HEARTBEAT_MAX = 4 * BOOTS_MAX * HEARTBEATS_A_BOOT;
 export const INCARNATION_MAX = 4 * BOOTS_MAX * INCARNATIONS_A_BOOT;
-/** Changes of a bucket's settings. */
+/** Highest version of a bucket's settings. */
 export const SETTINGS_VERSION_MAX = 2 ** 40;
-/** Reapings of a team. */
+/** Highest tombstone collection epoch. */
 export const EPOCH_MAX = 2 ** 40;
 
-/** Free disk space that files and large values leave to notes, whether they are uploaded here or come from teammates. */
+/**
+ * Free disk space reserved for small values such as notes. Files and large values may not use it, whether they are
+ * written locally or replicated.
+ */
 export const RESERVE_BYTES = 256 * 1024 * 1024;

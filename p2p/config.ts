@@ -1,80 +1,90 @@
-/** The knobs of a member's engine, each with its trade-off. */
+/** Engine settings and their trade-offs. */
 
 export interface DetectorConfig {
-  /** Silence before requests prefer others. Shorter notices sooner, and errs more on bad Wi-Fi. */
+  /**
+   * Silence after which a member is suspected and requests prefer others. Lower values detect failures sooner, but
+   * cause more false positives on bad Wi-Fi.
+   */
   readonly suspectAfterMs: number;
-  /** Silence before a member counts as away and fallbacks take its writes without asking it. */
+  /** Silence after which a member is considered down, and its writes go straight to fallbacks. */
   readonly downAfterMs: number;
-  /** Up to this many members, everybody is to be connected to everybody. */
+  /** Teams up to this size keep a full mesh of connections. */
   readonly connectedMembersMax: number;
 }
 
 export interface NodeConfig extends DetectorConfig {
-  /** Between heartbeats, each with exchanges with a few peers. Shorter spreads news sooner and costs idle traffic. */
+  /** Interval between gossip rounds. Lower values spread changes sooner, but increase idle traffic. */
   readonly gossipIntervalMs: number;
-  /** Between Merkle exchanges with a random peer. Shorter repairs sooner, costs background reads. */
+  /**
+   * Interval between Merkle exchanges with a random peer. Lower values repair sooner, but cause more background reads.
+   */
   readonly exchangeIntervalMs: number;
-  /** Between attempts to hand hints to their targets, beside the one at each return. */
+  /** Interval between hinted handoff attempts. Handoff also starts whenever a target comes back online. */
   readonly hintIntervalMs: number;
-  /** Between pages of keys looked through for versions that are too old. Sooner costs reads. */
+  /** Interval between pages of the sweep for expired versions. Lower values cause more reads. */
   readonly historySweepIntervalMs: number;
-  /** Between two walks through all of them: how much longer than its days a version may stay. */
+  /** Pause between complete history sweeps. A version may outlive its retention period by this long. */
   readonly historySweepRestMs: number;
-  /** Between pages of records that the scrub looks at, 64 each. Sooner finds damage earlier, costs reads. */
+  /** Interval between scrub pages of 64 records. Lower values find damage sooner, but cause more reads. */
   readonly scrubIntervalMs: number;
-  /** Between two walks through all of them. */
+  /** Pause between complete scrubs. */
   readonly scrubRestMs: number;
-  /** Days for which a deletion is kept at least; as long as its bucket keeps history if that is longer. */
+  /** Minimum number of days that a tombstone is kept. The bucket's history period applies if it is longer. */
   readonly reapAfterDays: number;
-  /** Length of a day, ms: tests have shorter ones. */
+  /** Length of a day. Tests shorten it. */
   readonly dayMs: number;
-  /** How many times as fast as time the date may follow a clock that was set. More believes a wrong clock sooner. */
+  /**
+   * How many times faster than real time the engine's date may catch up with a changed wall clock. Higher values trust
+   * a wrong clock sooner.
+   */
   readonly dateFollowsBy: number;
-  /** Between two looks for deletions that are old enough. */
+  /** Interval between scans for collectable tombstones. */
   readonly reapIntervalMs: number;
-  /** From the consent of all to the next: longer than any request, so that none is refused by it. */
+  /**
+   * Pause between the unanimous vote and the next collection phase. It outlasts any request, so that the new epoch
+   * rejects none.
+   */
   readonly reapQuietMs: number;
-  /** A request that nobody limits gives up after this. */
+  /** Timeout of requests that do not specify their own. */
   readonly requestTimeoutMs: number;
-  /** No write runs longer, whatever it asks for: copies of stand-ins stay at least as long after it. */
+  /** Upper limit on any write's timeout. Fallbacks keep their copies at least this long after a write. */
   readonly requestTimeoutMaxMs: number;
-  /** A replica that is silent this long is probed, and a fallback is asked as well. */
+  /** A replica that has not replied after this long is probed, and the request is hedged to a fallback. */
   readonly hedgeAfterMs: number;
   /**
-   * A replica that left a request unanswered is asked whether it hears us, and is doubted if it
-   * has not answered by then. Longer than any round trip of a healthy network.
+   * A replica that fails to answer a probe within this time is suspected. Must exceed any round trip on a healthy
+   * network.
    */
   readonly probeTimeoutMs: number;
   /**
-   * Client requests under way at once, also answered ones of which the own disk has something to do
-   * still; more are refused as overloaded. Each waits for those before it, so this bounds how long an
-   * accepted one takes: at 4,000 writes a second, 256 wait 64 ms.
+   * Most concurrent client requests, including answered ones with pending local disk work. Further requests are
+   * rejected as overloaded. This bounds queueing delay: at 4,000 writes per second, 256 requests wait 64 ms.
    */
   readonly requestsMax: number;
-  /** Memory that those requests may take for their values and for what the disk has not taken yet. One always fits. */
+  /** Memory budget of client requests, for their values and uncommitted data. A single request is always admitted. */
   readonly requestsBytesMax: number;
   /**
-   * Requests of one peer under way here, of those that its people wait for and, counted apart, of its
-   * repair, hints and transfers; more are answered as overloaded. Twice what its own clients may ask
-   * at once: it also passes on what others forward to it.
+   * Most concurrent requests from one peer; further requests are rejected as overloaded. Foreground and background
+   * requests (repair, hints, transfers) are counted separately. Twice `requestsMax`, because a peer also coordinates
+   * requests forwarded to it.
    */
   readonly peerRequestsMax: number;
-  /** Memory that the requests of a peer may take, in each of the two accounts. */
+  /** Memory budget of one peer's requests, for foreground and background each. */
   readonly peerBytesMax: number;
-  /** The same for all peers together. Each may have one request all the same. */
+  /** Memory budget of all peers together. Each peer is still allowed one request. */
   readonly peersBytesMax: number;
   /**
-   * What hints may take of the disk, bytes, before this member refuses to stand in for others. More
-   * lets a team go on longer while many are away, and takes as much of each device's disk.
+   * Disk quota for hints, beyond which this member refuses to act as a fallback. Higher values let a team keep writing
+   * longer while many members are offline, at the cost of disk space on each device.
    */
   readonly hintBytesMax: number;
-  /** Largest value of a user's write, bytes. */
+  /** Largest value that a user may write. */
   readonly valueBytesMax: number;
-  /** A user's write that would make a key's object larger than this is refused, bytes. */
+  /** A user write is rejected if it would make the key's object larger than this. */
   readonly objectBytesMax: number;
-  /** A user's write beside as many siblings, none of which it has seen, is refused. */
+  /** A user write is rejected if it would leave this many unseen siblings in place. */
   readonly siblingsMax: number;
-  /** Dots reserved at a time: larger asks the disk less often, and skips more after a crash. */
+  /** Number of dots reserved at a time. Larger leases need fewer disk writes, but skip more counters after a crash. */
   readonly dotLease: number;
 }
 

@@ -1,4 +1,4 @@
-/** The only door of the engine. */
+/** The engine's public API. */
 export { DEFAULT_CONFIG } from './config.ts';
 export type { NodeConfig } from './config.ts';
 export * from './ports.ts';

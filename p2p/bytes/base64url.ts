@@ -3,7 +3,7 @@ import { utf8Decode, utf8Encode } from './utf8.ts';
 
 const LETTERS = utf8Encode('ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_');
 const NO_LETTER = 64;
-/** By character code: its value, or that it has none. */
+/** Maps a character code to its 6-bit value, or to `NO_LETTER`. */
 const VALUES = new Uint8Array(128).fill(NO_LETTER);
 for (const [value, letter] of LETTERS.entries()) VALUES[letter] = value;
 
@@ -18,7 +18,7 @@ export function toBase64url(bytes: Uint8Array): string {
   return utf8Decode(letters);
 }
 
-/** `undefined` for anything that `toBase64url` would not have written. */
+/** Returns `undefined` unless the text is a canonical output of `toBase64url`. */
 export function fromBase64url(text: string): Uint8Array | undefined {
   const bytes = new Uint8Array(Math.floor((text.length * 3) / 4));
   let word = 0;
@@ -34,6 +34,6 @@ export function fromBase64url(text: string): Uint8Array | undefined {
       bytes[length++] = (word >> bits) & 0xff;
     }
   }
-  // A letter too many, and bits that stand for nothing, have another form.
+  // Reject non-canonical input: a surplus character or non-zero padding bits.
   return bits < 6 && (word & ((1 << bits) - 1)) === 0 ? bytes : undefined;
 }

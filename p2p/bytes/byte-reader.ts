@@ -1,10 +1,10 @@
 /**
- * Reads what `ByteWriter` wrote, from bytes that a stranger may have made: every length is checked
- * against its limit and against what is left before anything is allocated.
+ * Reads the format of `ByteWriter` from untrusted input. Every length is checked against its limit and against the
+ * remaining bytes before anything is allocated.
  */
 import { utf8Decode } from './utf8.ts';
 
-/** The bytes are not what they should be. Caught where hostile bytes enter, never past it. */
+/** The input could not be decoded. Always caught at the boundary where untrusted bytes enter. */
 export class MalformedError extends Error {
   readonly code = 'MALFORMED';
 }
@@ -15,7 +15,7 @@ export class ByteReader {
   readonly #bytes: Uint8Array;
   #offset = 0;
 
-  /** A subclass (Node's Buffer, whose `slice` copies nothing) is read through a plain view. */
+  /** Subclasses are wrapped in a plain view, because `slice` on Node's Buffer does not copy. */
   constructor(bytes: Uint8Array) {
     const isPlain = Object.getPrototypeOf(bytes) === Uint8Array.prototype;
     this.#bytes = isPlain ? bytes : new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
@@ -32,7 +32,7 @@ export class ByteReader {
     return value;
   }
 
-  /** @throws MalformedError above `max`, and for a longer form than the writer's. */
+  /** @throws MalformedError if the value exceeds `max` or is not in its shortest encoding. */
   varint(max = Number.MAX_SAFE_INTEGER): number {
     let value = 0;
     let scale = 1;
@@ -61,7 +61,7 @@ export class ByteReader {
     return float.getFloat64(0);
   }
 
-  /** A view, not a copy. */
+  /** Returns a view into the input, without copying. */
   raw(length: number): Uint8Array {
     const from = this.#skip(length);
     return this.#bytes.subarray(from, this.#offset);
@@ -80,12 +80,12 @@ export class ByteReader {
     }
   }
 
-  /** @throws MalformedError when something is left over. */
+  /** @throws MalformedError if unread bytes remain. */
   end(): void {
     if (this.left > 0) throw new MalformedError(`${this.left} bytes left over`);
   }
 
-  /** @returns where they begin. */
+  /** @returns the offset of the first skipped byte. */
   #skip(length: number): number {
     if (length > this.left) throw new MalformedError('ended early');
     const from = this.#offset;

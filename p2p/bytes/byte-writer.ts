@@ -8,13 +8,13 @@ import { sharedCopy } from './shared-copy.ts';
 import { utf8Encode } from './utf8.ts';
 
 const INITIAL_BYTES = 2_048;
-/** Buffers kept for the next writers: the hot path writes several times a request. */
+/** Size of the buffer pool. Each request creates several writers. */
 const SPARE_MAX = 8;
 const SPARE_BYTES_MAX = 64 * 1024;
 const spare: Uint8Array[] = [];
-/** Of a buffer that is given away. */
+/** Most unused bytes that a buffer may have when `finish` returns it without copying. */
 const UNUSED_BYTES_MAX = 4 * 1024;
-/** Longer text is left to the encoder. */
+/** Longer text goes through `TextEncoder`. */
 const ASCII_MAX = 256;
 const NONE = new Uint8Array();
 const float = new DataView(new ArrayBuffer(8));
@@ -30,7 +30,7 @@ export class ByteWriter {
     return this;
   }
 
-  /** @throws RangeError above `max`: no reader with the same bound takes it. */
+  /** @throws RangeError above `max`, since a reader with the same limit would reject the value. */
   varint(value: number, max = Number.MAX_SAFE_INTEGER): this {
     if (!Number.isSafeInteger(value) || value < 0 || value > max)
       throw new RangeError(`not a varint up to ${max}: ${value}`);
@@ -56,32 +56,34 @@ export class ByteWriter {
     return this;
   }
 
-  /** @throws RangeError when there are more than `max`. */
+  /** @throws RangeError if the length exceeds `max`. */
   bytes(bytes: Uint8Array, max?: number): this {
     return this.varint(bytes.length, max).raw(bytes);
   }
 
-  /** @throws RangeError when it has more than `maxBytes`. */
+  /** @throws RangeError if the encoded text exceeds `maxBytes`. */
   text(text: string, maxBytes?: number): this {
     return isShortAscii(text) ? this.#ascii(text, maxBytes) : this.bytes(utf8Encode(text), maxBytes);
   }
 
-  /** What was written. The writer is empty again afterwards. A large buffer is given away and not copied, if it is as good as full. */
+  /** Returns the written bytes and resets the writer. A large, nearly full buffer is returned without copying. */
   finish(): Uint8Array {
-    const isGivenAway = this.#buffer.length > SPARE_BYTES_MAX && this.#buffer.length - this.#length < UNUSED_BYTES_MAX;
-    return this.use(isGivenAway ? (written) => written : sharedCopy);
+    const isZeroCopy = this.#buffer.length > SPARE_BYTES_MAX && this.#buffer.length - this.#length < UNUSED_BYTES_MAX;
+    return this.use(isZeroCopy ? (written) => written : sharedCopy);
   }
 
-  /** Hands over what was written as it lies there, to be looked at within the call. The writer is empty again afterwards. */
-  use<T>(look: (written: Uint8Array) => T): T {
-    const result = look(this.#buffer.subarray(0, this.#length));
+  /**
+   * Passes a view of the written bytes to the callback, then resets the writer. The view is valid only during the call.
+   */
+  use<T>(read: (written: Uint8Array) => T): T {
+    const result = read(this.#buffer.subarray(0, this.#length));
     if (spare.length < SPARE_MAX && this.#buffer.length <= SPARE_BYTES_MAX) spare.push(this.#buffer);
     this.#buffer = NONE;
     this.#length = 0;
     return result;
   }
 
-  /** Names, ids and most keys: written in place, without an encoder's buffer in between. */
+  /** Fast path for names, ids and most keys: writes in place, with no intermediate buffer. */
   #ascii(text: string, max: number | undefined): this {
     this.varint(text.length, max);
     this.#reserve(text.length);
@@ -92,7 +94,7 @@ export class ByteWriter {
   #reserve(more: number): void {
     const needed = this.#length + more;
     if (needed <= this.#buffer.length) return;
-    // After a large value come a few short fields: for them it need not grow once more, and be copied.
+    // Add slack, so that the short fields after a large value do not force another copy.
     const larger = new Uint8Array(Math.max(needed + UNUSED_BYTES_MAX / 2, this.#buffer.length * 2));
     larger.set(this.#buffer.subarray(0, this.#length));
     this.#buffer = larger;

@@ -1,4 +1,4 @@
-/** A bug in this program, never something that a peer or a person sent. Stops the node. */
+/** Signals a bug in this program, never bad input from a peer or a user. Stops the node. */
 export class InvariantError extends Error {
   readonly code = 'INVARIANT';
 }

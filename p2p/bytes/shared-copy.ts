@@ -1,12 +1,12 @@
 /**
- * Copies of short bytes, many to a buffer, as Node's own pool has them: a buffer of its own costs several times
- * what copying into it does, and the collector has to count it. A copy keeps its neighbours' buffer alive, so
- * what is kept for long by itself is copied with `slice`.
+ * Copies short byte arrays into a shared slab, like Node's Buffer pool. Allocating a separate buffer costs several
+ * times as much as the copy, and adds work for the garbage collector. Each copy keeps its whole slab alive, so use
+ * `slice` for long-lived data.
  */
 const BUFFER_BYTES = 16 * 1024;
-/** Longer ones would leave much of a buffer empty. */
+/** Longer arrays would waste too much of a slab. */
 const LONG_BYTES = 4 * 1024;
-/** The engine keeps arrays up to here in its own memory: they cost no buffer. */
+/** V8 stores arrays up to this size on its own heap, without a backing buffer. */
 const TINY_BYTES = 64;
 
 let buffer = new Uint8Array(BUFFER_BYTES);

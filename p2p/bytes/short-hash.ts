@@ -1,6 +1,6 @@
 /**
- * SHA-256 of a few bytes, as each request makes several: with two hashers that are used again, since
- * making one takes longer than hashing with it.
+ * Truncated SHA-256 of short inputs. Each request computes several, and creating a hasher costs more than using it, so
+ * two hashers are reused.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 
@@ -9,7 +9,7 @@ const fresh = sha256.create();
 const used = sha256.create();
 const digest = new Uint8Array(SHA256_BYTES);
 
-/** @returns its first `length` bytes. */
+/** @returns the first `length` bytes of the digest. */
 export function shortHash(bytes: Uint8Array, length: number): Uint8Array {
   fresh._cloneInto(used).update(bytes).digestInto(digest);
   return digest.slice(0, length);

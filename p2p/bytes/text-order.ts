@@ -1,6 +1,6 @@
 /**
- * The order of keys: by UTF-8 bytes, which is the order of code points. JavaScript's `<` compares
- * UTF-16 units and puts U+E000 to U+FFFF after the astral planes.
+ * Key order: by UTF-8 bytes, which equals code point order. JavaScript's `<` compares UTF-16 units instead, and sorts
+ * U+E000 to U+FFFF after the astral planes.
  */
 export function compareText(a: string, b: string): number {
   const shared = Math.min(a.length, b.length);

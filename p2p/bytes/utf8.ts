@@ -1,10 +1,10 @@
 /**
- * UTF-8, both ways. The encoder and decoder are plain functions of ECMAScript hosts (browsers,
- * Node, Electron); they are declared here because the pure rooms compile without host types.
+ * UTF-8 encoding and decoding. `TextEncoder` and `TextDecoder` exist in every host (browsers, Node, Electron); they are
+ * declared here because the engine compiles without host types.
  *
- * A message names a bucket, a key and members, an object its type and its writer: short text, nearly all of it
- * ASCII, and mostly what the message before said. A call of the host costs more than such a text takes, and a
- * new string has to be hashed for each map that it is looked up in.
+ * Most strings in messages and objects (buckets, keys, member ids, content types) are short, ASCII and repetitive. For
+ * those, calling the host costs more than the conversion, and each new string must be hashed again for map lookups.
+ * Short strings therefore have a fast path and a cache.
  */
 declare const TextEncoder: new () => { encode(text: string): Uint8Array };
 declare const TextDecoder: new (
@@ -15,11 +15,11 @@ declare const TextDecoder: new (
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
-/** Longer text is left to the host. */
+/** Longer text goes through the host's codec. */
 const SHORT_MAX = 64;
-/** Texts that were read last, each at a place that follows from its bytes. A power of two. */
-const PLACES = 1_024;
-const texts: string[] = Array.from({ length: PLACES }, () => '');
+/** Size of the direct-mapped cache of recently decoded strings. Must be a power of two. */
+const CACHE_SLOTS = 1_024;
+const cache: string[] = Array.from({ length: CACHE_SLOTS }, () => '');
 
 export function utf8Encode(text: string): Uint8Array {
   if (text.length > SHORT_MAX) return encoder.encode(text);
@@ -43,11 +43,11 @@ export function utf8Decode(bytes: Uint8Array, from = 0, to: number = bytes.lengt
     bits |= byte;
   }
   if (bits >= 0x80) return decoder.decode(bytes.subarray(from, to));
-  const place = (hash ^ (hash >>> 16)) & (PLACES - 1);
-  const known = texts[place] ?? '';
+  const slot = (hash ^ (hash >>> 16)) & (CACHE_SLOTS - 1);
+  const known = cache[slot] ?? '';
   if (isText(known, bytes, from, to)) return known;
   const text = decoder.decode(bytes.subarray(from, to));
-  texts[place] = text;
+  cache[slot] = text;
   return text;
 }
 

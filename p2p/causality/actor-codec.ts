@@ -1,10 +1,10 @@
 /**
- * Actors as bytes. A context has one for each opening of a store in which its key was written, so
- * their size is what a key costs that is written for years. The usual name, base64url of 8 bytes,
- * is written as those; any other as text. Each name has one form.
+ * Encoding of actor ids. A context has one actor for each boot in which its key was written, so actor size dominates
+ * the overhead of a long-lived key. The usual id, the base64url form of 8 bytes, is stored as those bytes; any other id
+ * is stored as text. Each id has exactly one encoding.
  *
  *     0 · 8 bytes          "AAECAwQFBgc"
- *     length ≥ 1 · UTF-8   any other name
+ *     length ≥ 1 · UTF-8   any other id
  */
 import { ACTOR_BYTES_MAX } from '../bounds.ts';
 import { fromBase64url, toBase64url } from '../bytes/base64url.ts';
@@ -17,11 +17,11 @@ import type { ActorId } from '../types.ts';
 
 export const PACKED_BYTES = 8;
 const PACKED_CHARS = 11;
-/** Names of this process's time: each object on the hot path names the same few. */
+/** Size of the encoding cache. Objects on the hot path all use the same few actors. */
 const KNOWN_MAX = 4_096;
 const known = new Map<ActorId, Uint8Array>();
-/** The same the other way, each at a place that follows from its bytes. A power of two. */
-const PLACES = 1_024;
+/** Size of the direct-mapped decoding cache. Must be a power of two. */
+const CACHE_SLOTS = 1_024;
 const named: { readonly packed: Uint8Array; readonly actor: ActorId }[] = [];
 
 export function writeActor(writer: ByteWriter, actor: ActorId): void {
@@ -41,11 +41,11 @@ export function readActor(reader: ByteReader): ActorId {
 }
 
 function nameOf(packed: Uint8Array): ActorId {
-  const place = ((packed[0] ?? 0) | ((packed[1] ?? 0) << 8)) & (PLACES - 1);
-  const before = named[place];
+  const slot = ((packed[0] ?? 0) | ((packed[1] ?? 0) << 8)) & (CACHE_SLOTS - 1);
+  const before = named[slot];
   if (before !== undefined && bytesEqual(before.packed, packed)) return before.actor;
   const actor = toBase64url(packed);
-  named[place] = { packed: packed.slice(), actor };
+  named[slot] = { packed: packed.slice(), actor };
   return actor;
 }
 

@@ -1,30 +1,27 @@
 /**
- * A causal context: exactly which writes of one key were seen.
+ * A causal context: the exact set of writes to one key that have been seen.
  *
- * Purpose. A version vector says "all writes of actor a up to n". A write's answer must cover what
- * its writer handed in plus the new write, but not a sibling that the writer never saw, nor what only
- * such a sibling has replaced, although their dots may lie below. So a context is a version vector
- * with exceptions:
+ * A plain version vector can only express "all writes of actor a up to n". The context returned for a write must cover
+ * the client's context plus the new write. It must not cover a sibling that the client never saw, nor writes that only
+ * such a sibling replaced, even if their counters are lower. A context is therefore a version vector with exceptions:
  *
  *     upper { a: 8 }, except { (a, 4..5) }   =   every write of a up to 8, but not (a,4) and (a,5)
  *
  *     counter   1  2  3  4  5  6  7  8  9
  *     a         ●  ●  ●  ○  ○  ●  ●  ●  ·        ● seen   ○ exception   · not seen
  *
- * Source: version vectors with exceptions, Malkhi and Terry, "Concise Version Vectors in WinFS"
- * (2005), section 4; dots as in Almeida et al., "Scalable and Accurate Causality Tracking for
- * Eventually Consistent Stores" (2014), section 5.
+ * Sources: Malkhi and Terry, "Concise Version Vectors in WinFS" (2005), section 4, for exceptions; Almeida et al.,
+ * "Scalable and Accurate Causality Tracking for Eventually Consistent Stores" (2014), section 5, for dots.
  *
- * Invariants: `except` is in the order of actors and counters; its ranges lie below their actor's
- * upper bound, apart from each other, none next to another one. So a set of writes has one form.
- * Union and difference are those of sets. Counters of a device may have gaps: a bound says nothing
- * of numbers that were never minted for the key.
+ * Invariants: `except` is sorted by actor and counter. Its ranges lie below their actor's upper bound and neither
+ * overlap nor touch, so each set of writes has one canonical form. Union and difference are the set operations. An
+ * actor's counters may have gaps: an upper bound implies nothing about counters that were never used for this key.
  */
 import type { ActorId, Dot } from '../types.ts';
 import type { Span } from './dot-span.ts';
 import { differenceOfSpans, overlapOfSpans, unionOfSpans } from './dot-span.ts';
 
-/** Writes of one actor in a row. */
+/** A range of consecutive counters of one actor. */
 export interface DotRange extends Span {
   readonly actor: ActorId;
 }
@@ -42,7 +39,6 @@ export function covers(context: CausalContext, dot: Dot): boolean {
   return !context.except.some(({ actor, from, to }) => actor === dot.actor && from <= dot.counter && dot.counter <= to);
 }
 
-/** The writes that either has seen. */
 export function union(a: CausalContext, b: CausalContext): CausalContext {
   if (a.except.length > 0 || b.except.length > 0) return unionOf([a, b]);
   const upper = new Map(a.upper);
@@ -52,33 +48,33 @@ export function union(a: CausalContext, b: CausalContext): CausalContext {
   return { upper, except: [] };
 }
 
-/** The writes that any has seen: in one go, as they may be a thousand. */
+/** Unites many contexts in a single pass; there may be a thousand. */
 export function unionOf(contexts: readonly CausalContext[]): CausalContext {
-  return inOneForm([...allSpans(contexts)].map(([actor, spans]) => [actor, unionOfSpans(spans)]));
+  return canonical([...allSpans(contexts)].map(([actor, spans]) => [actor, unionOfSpans(spans)]));
 }
 
-/** The writes that two or more have seen, in one go as well. */
+/** The writes covered by at least two of the contexts, computed in a single pass. */
 export function seenTwice(contexts: readonly CausalContext[]): CausalContext {
-  return inOneForm([...allSpans(contexts)].map(([actor, spans]) => [actor, overlapOfSpans(spans)]));
+  return canonical([...allSpans(contexts)].map(([actor, spans]) => [actor, overlapOfSpans(spans)]));
 }
 
-/** The writes that `context` has seen, and `less` has not. */
+/** The writes covered by `context` but not by `less`. */
 export function difference(context: CausalContext, less: CausalContext): CausalContext {
   const gone = new Map(spansByActor(less));
-  return inOneForm(
+  return canonical(
     spansByActor(context).map(([actor, spans]) => [actor, differenceOfSpans(spans, gone.get(actor) ?? [])]),
   );
 }
 
-/** Just this write. */
+/** A context that covers exactly one write. */
 export function only({ actor, counter }: Dot): CausalContext {
-  return inOneForm([[actor, [{ from: counter, to: counter }]]]);
+  return canonical([[actor, [{ from: counter, to: counter }]]]);
 }
 
-/** The part of the context that is about the dot's actor, up to the dot. */
+/** Restricts the context to the dot's actor, and to counters up to the dot's. */
 export function upTo({ upper, except }: CausalContext, { actor, counter }: Dot): CausalContext {
   const to = Math.min(counter, upper.get(actor) ?? 0);
-  return inOneForm([
+  return canonical([
     [
       actor,
       differenceOfSpans(
@@ -89,7 +85,7 @@ export function upTo({ upper, except }: CausalContext, { actor, counter }: Dot):
   ]);
 }
 
-/** `context` after its holder, which knows each write of the dot's actor to the key, made that write. */
+/** Adds a new write to `context`. The caller must know all of that actor's writes to the key. */
 export function withWrite(context: CausalContext, { actor, counter }: Dot): CausalContext {
   const before = context.upper.get(actor) ?? 0;
   if (counter > before) return { upper: new Map(context.upper).set(actor, counter), except: context.except };
@@ -137,7 +133,7 @@ function add(all: Map<ActorId, Span[]>, actor: ActorId, span: Span): void {
   else known.push(span);
 }
 
-function inOneForm(seen: readonly SpansOfActor[]): CausalContext {
+function canonical(seen: readonly SpansOfActor[]): CausalContext {
   const upper = new Map<ActorId, number>();
   const except: DotRange[] = [];
   for (const [actor, spans] of seen) {

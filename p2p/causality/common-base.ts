@@ -1,8 +1,7 @@
 /**
- * The version that concurrent siblings have in common: what a three-way merge starts from. Each
- * sibling carries what its writer had seen, so an ancestor is known even where the versions
- * between were never kept. Of several the causally latest counts, whatever clocks say; only among
- * concurrent ones the later time decides.
+ * Finds the common ancestor of concurrent siblings, which is the base of a three-way merge. Each sibling carries its
+ * writer's context, so an ancestor is recognized even if the versions in between were not retained. The causally latest
+ * ancestor wins regardless of timestamps; wall time only breaks ties between concurrent ancestors.
  *
  *     v1 ── v2 ──┬── s1 (seen v1, v2)              both have seen v1 and v2;
  *                └── v3 ── s2 (seen v1, v2, v3)    the newest of them is the base: v2
@@ -13,7 +12,10 @@ import { covers, difference, EMPTY_CONTEXT, seenTwice, unionOf, upperEntries, wi
 import { onePerWrite } from './replaced-writes.ts';
 import type { StoredSibling } from './sibling.ts';
 
-/** @param versions Retained earlier versions. `undefined` when none is an ancestor of all. */
+/**
+ * @param versions Retained earlier versions.
+ * @returns `undefined` if no version is an ancestor of all siblings.
+ */
 export function commonBase(
   siblings: readonly StoredSibling[],
   versions: readonly StoredSibling[],
@@ -24,7 +26,7 @@ export function commonBase(
   );
 }
 
-/** The same for siblings of which only what they had seen is known. */
+/** Like `commonBase`, given only the contexts of the siblings' writers. */
 export function latestCommon(
   contexts: readonly CausalContext[],
   versions: readonly StoredSibling[],
@@ -32,7 +34,7 @@ export function latestCommon(
   return latestOf(allLatestCommon(contexts, versions));
 }
 
-/** Those that no other common version has seen, with all attempts of each write. */
+/** The common ancestors that no other common ancestor descends from, including retried duplicates. */
 export function allLatestCommon(
   contexts: readonly CausalContext[],
   versions: readonly StoredSibling[],
@@ -48,16 +50,22 @@ function latestOf(versions: readonly StoredSibling[]): StoredSibling | undefined
   );
 }
 
-/** What siblings come from. */
+/** The merge base of a set of siblings. */
 export interface Base {
   readonly version: StoredSibling;
-  /** They, or some of them, have more in common, which this version has not: compared with it, an edit that went back to it looks like none. */
+  /**
+   * Some or all siblings share a later ancestor than `version`. An edit that reverted to `version` would then look like
+   * no change.
+   */
   readonly isOld: boolean;
-  /** How to merge them all the same, where only some have more in common and each such version is known. */
+  /**
+   * A plan for merging in rounds. Present if only some siblings share a later ancestor, and each such
+   * ancestor is known.
+   */
   readonly rounds?: readonly BasedRound[];
 }
 
-/** What is merged at once, and the version that it comes from. */
+/** The siblings merged in one round, and their base. */
 export interface BasedRound {
   readonly of: readonly Dot[];
   readonly base: StoredSibling;
@@ -66,19 +74,21 @@ export interface BasedRound {
 export function baseOf(contexts: readonly CausalContext[], versions: readonly StoredSibling[]): Base | undefined {
   const latest = allLatestCommon(contexts, versions);
   const version = latestOf(latest);
-  // Members that merge at once make several versions of one write, and whoever reads one has seen them all.
+  // Members that auto-merge concurrently create duplicates of one write; a reader of any duplicate has effectively seen
+  // them all.
   return version && { version, isOld: onePerWrite(latest).length > 1 || !areLatestPossible(latest, contexts) };
 }
 
-/** What is merged at once. In later rounds, what came of it stands in the place of the first. */
+/** The siblings merged in one round. In later rounds, the first sibling's dot represents the result. */
 export type Round = readonly Pick<StoredSibling, 'dot' | 'writeId' | 'seen'>[];
 
 /**
- * Some siblings may have a later version in common than all have. Compared with the one of all, an edit that one of
- * them took back looks like none, and the others would bring it back. So those that have most in common are merged first:
+ * Orders a merge of many siblings into rounds. Some siblings may share a later ancestor than the whole set does.
+ * Against the older ancestor, an edit that one sibling reverted looks like no change, and the others would reintroduce
+ * it. The most closely related siblings are therefore merged first:
  *
- *     v1 ──┬── v2 ──┬── s1          1. s1 and s2, which come from v2
- *          │        └── s2          2. what came of them and s3, which come from v1
+ *     v1 ──┬── v2 ──┬── s1          1. s1 and s2, with base v2
+ *          │        └── s2          2. that result and s3, with base v1
  *          └── s3
  */
 export function roundsOf(siblings: Round): readonly Round[] {
@@ -95,7 +105,7 @@ export function roundsOf(siblings: Round): readonly Round[] {
   return rounds;
 }
 
-/** Siblings of which no two have more in common than all of these: all, if that holds for them. */
+/** A subset in which no two siblings share more history than the whole subset does. May be all of the siblings. */
 export function closestOf(siblings: Round): Round {
   const contexts = siblings.map(({ seen }) => seen);
   const [more] = upperEntries(difference(seenTwice(contexts), commonTo(contexts)));
@@ -108,7 +118,7 @@ function commonTo([first = EMPTY_CONTEXT, ...others]: readonly CausalContext[]):
   return others.reduce((all, one) => difference(all, difference(all, one)), first);
 }
 
-/** All that two of the siblings have seen, the writers of this write had seen: nothing later can be common. */
+/** Whether these versions cover every write that any two siblings share, so that no later common ancestor can exist. */
 function areLatestPossible(attempts: readonly StoredSibling[], contexts: readonly CausalContext[]): boolean {
   const common = seenTwice(contexts);
   const known = unionOf(attempts.map(({ seen, dot }) => withWrite(seen, dot)));

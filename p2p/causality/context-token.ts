@@ -1,24 +1,25 @@
 /**
- * Contexts as clients carry them: opaque base64url text, bound to one key, guarded against a
- * mangled copy, and sealed by the team.
+ * Context tokens: causal contexts in the form that clients receive. A token is opaque base64url text, bound to one key,
+ * checksummed, and authenticated ("sealed") by the team.
  *
  *     version · first 8 bytes of the key's position · context · stamp · writes · check · seal
  *
- *     check   first 4 bytes of SHA-256 of what is before: any team can tell a mangled copy
- *     seal    first 8 bytes of an HMAC of the same, under a key that the members of the team share
+ *     check   first 4 bytes of the SHA-256 of the preceding fields; any team can detect corruption
+ *     seal    first 8 bytes of an HMAC of the same fields, under a key shared by the team
  *
- * A context says "seen", and what is seen may be dropped. One that claims writes that are still to
- * be made would let them vanish at a merge, wherever somebody makes them before it gets there. Only
- * members can seal, and they seal what they hold, so what a client hands back was seen by somebody.
+ * Writes covered by a context may be discarded. A forged context that covered future writes would make them vanish in a
+ * merge. Only members can seal a token, and they seal only what they store, so a sealed token covers only writes that
+ * exist.
  *
- * The stamp is the latest that was seen (development versions of before gave 0 in buckets of siblings): the
- * coordinator of the write that follows may not hold what its client has read, and its clock may be late. One
- * above `STAMP_TOLD_MAX` was made up: it is never written, and not read.
+ * `stamp` is the latest stamp that the client saw (early development versions used 0 in sibling buckets). The
+ * coordinator of the next write needs it, because it may not store what the client read, and its clock may be behind. A
+ * stamp above `CLIENT_STAMP_MAX` is never encoded, and is rejected when decoding.
  *
- * Writes are the newest with ids that the context covers (`replaced-writes.ts`), some eleven bytes each,
- * eight at most: who coordinates the write that replaces them may never have held them, and has to
- * know them when one of them is tried again. The text depends on what was read alone, on no clock: clients
- * compare it. A token without any is as tokens were before there were writes in them.
+ * `writes` lists up to eight of the newest covered writes that have ids, about eleven bytes each (see
+ * `replaced-writes.ts`). The next coordinator may never have stored them, yet must recognize their retries. Tokens
+ * without such writes use format version 2.
+ *
+ * A token depends only on the data that was read, never on a clock, because clients compare tokens.
  */
 import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
@@ -45,7 +46,7 @@ const SEAL_BYTES = 8;
 const PURPOSE = utf8Encode('ringleaf context');
 
 export type TokenReading =
-  /** `isSealed`: by the team that was asked about. */
+  /** `isSealed` is true if the token's seal matches the given team's. */
   | {
       readonly kind: 'context';
       readonly context: CausalContext;
@@ -54,13 +55,13 @@ export type TokenReading =
       readonly isSealed: boolean;
     }
   | { readonly kind: 'malformed' }
-  /** It is a token, of another key. */
+  /** A valid token for a different key. */
   | { readonly kind: 'mismatch' };
 
-/** Over the body of a token: SEAL_BYTES. */
+/** Computes the `SEAL_BYTES` long MAC of a token's body. */
 export type Seal = (body: Uint8Array) => Uint8Array;
 
-/** Under a key of the team's nonce, which whoever joins is given, and nobody else. */
+/** Derives the MAC key from the team's nonce, which only members receive. */
 export function sealOf({ nonce }: Pick<Team, 'nonce'>): Seal {
   const keyed = hmac.create(sha256, hmac(sha256, nonce, PURPOSE));
   const used = keyed.clone();
@@ -71,10 +72,9 @@ export function sealOf({ nonce }: Pick<Team, 'nonce'>): Seal {
   };
 }
 
-/** The fields of a token beside its context. */
 export interface TokenExtras {
   readonly stamp?: number;
-  /** The newest last; those that the context does not cover are left out. */
+  /** Oldest first. Writes that the context does not cover are omitted. */
   readonly writes?: readonly ReplacedWrite[] | undefined;
 }
 
@@ -86,7 +86,7 @@ export function contextToken(
 ): string {
   const covered = writes.filter(({ dot }) => covers(context, dot));
   const token = encodeToken(ref, context, seal, stamp, covered);
-  // A context that fills a token goes without: better no retry recognised than no read.
+  // If the token is too long, omit the writes: missing a retry is better than failing the read.
   return token.length <= TOKEN_CHARS_MAX || covered.length === 0 ? token : encodeToken(ref, context, seal, stamp, []);
 }
 
@@ -107,7 +107,7 @@ function encodeToken(
   return toBase64url(new ByteWriter().raw(body).raw(checkOf(body)).raw(seal(body)).finish());
 }
 
-/** The actor of a covered write is one of the context's, by its number there. */
+/** Encodes each write's actor as an index into the context's actors. */
 function writeWrites(writer: ByteWriter, context: CausalContext, writes: readonly ReplacedWrite[]): void {
   const actors = upperEntries(context).map(([actor]) => actor);
   writer.varint(writes.length);

@@ -1,14 +1,14 @@
 /**
- * Sets of counters of one actor, as spans: sorted, apart from each other, none of them next to
- * another one. So each set has one form, and a million counters in a row cost as much as one.
+ * Sets of one actor's counters, stored as sorted spans that neither overlap nor touch. Each set has one canonical form,
+ * and a million consecutive counters cost as much as one.
  */
 export interface Span {
   readonly from: number;
-  /** Included. */
+  /** Inclusive. */
   readonly to: number;
 }
 
-/** The set of all of these, in whatever order. */
+/** The input may be unsorted and may overlap. */
 export function unionOfSpans(spans: readonly Span[]): readonly Span[] {
   const joined: Span[] = [];
   for (const span of [...spans].sort((one, other) => one.from - other.from)) {
@@ -19,7 +19,7 @@ export function unionOfSpans(spans: readonly Span[]): readonly Span[] {
   return joined;
 }
 
-/** What is in two of these or more, in whatever order. */
+/** The counters contained in at least two of the spans. The input may be unsorted. */
 export function overlapOfSpans(spans: readonly Span[]): readonly Span[] {
   const shared: Span[] = [];
   let reached = 0;

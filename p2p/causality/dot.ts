@@ -1,14 +1,14 @@
-/** Dots: names of single writes (Preguiça et al., Dotted Version Vectors, 2010, section 4). */
+/** A dot uniquely identifies one write (Preguiça et al., Dotted Version Vectors, 2010, section 4). */
 import { ACTOR_BYTES_MAX } from '../bounds.ts';
 import { utf8Decode, utf8Encode } from '../bytes/utf8.ts';
 import type { Dot } from '../types.ts';
 
-/** `actor:counter`, as people and clients see it. */
+/** Formats a dot as `actor:counter`, the form shown to users and clients. */
 export function dotName(dot: Dot): string {
   return `${dot.actor}:${dot.counter}`;
 }
 
-/** The dot of that name; `undefined` for anything that `dotName` would not have written. */
+/** The inverse of `dotName`. Returns `undefined` for invalid or non-canonical input. */
 export function parseDot(name: string): Dot | undefined {
   const cut = name.lastIndexOf(':');
   const [actor, digits] = [name.slice(0, Math.max(0, cut)), name.slice(cut + 1)];
@@ -18,7 +18,7 @@ export function parseDot(name: string): Dot | undefined {
   return { actor, counter };
 }
 
-/** Well-formed, and no longer than a stored dot may have it. */
+/** Whether the name is well-formed Unicode and within the size limit for actors. */
 function isActor(name: string): boolean {
   const bytes = utf8Encode(name);
   return bytes.length <= ACTOR_BYTES_MAX && utf8Decode(bytes) === name;

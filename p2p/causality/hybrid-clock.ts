@@ -1,25 +1,26 @@
 /**
- * This member's hybrid clock: gives the stamps of writes (`stamp.ts`).
+ * This member's hybrid logical clock, which issues the stamps of writes (`stamp.ts`).
  *
  *     wall clock ───────────────── 60 s ──────────────────── 120 s ─────────────►
- *     somebody else's stamp:  pulls along │ does not
- *     the last one given here:            goes on from there │ is forgotten
+ *     a remote stamp:     advances the clock │ is ignored
+ *     the last local stamp:                   is continued from │ is discarded
  *
- * It does not go back by itself, but stays near the wall clock (the bound of Kulkarni et al.,
- * section 5), be what is far ahead somebody else's or given here before a wrong clock was set right: a
- * device that was a month ahead must neither take everybody with it nor win for a month. To fall back
- * is safe, and so nothing is kept for the next run: no two writes have one dot, which tells equal stamps
- * apart, and a write is above what it has seen in any case, or it would be acknowledged and lost. Then its
- * own stamp is ahead, and the clock is not.
+ * The clock is monotonic as long as it stays near the wall clock (the bound of Kulkarni et al., section 5). A stamp far
+ * in the future is not followed, whether it is remote or was issued here before a wrong wall clock was corrected. A
+ * device that was a month ahead must neither drag the team along nor win every conflict for a month.
+ *
+ * Stepping back is safe, so the clock is not persisted. Unique dots break ties between equal stamps, and a write is
+ * always stamped above everything it has seen; otherwise it could be acknowledged and then lost. In that case the
+ * write's stamp is ahead, but the clock is not.
  */
 import { STAMP_MAX, stampOfWall } from './stamp.ts';
 
-/** Clocks of machines that ask a time server differ by less. */
+/** Machines that use a time server differ by less than this. */
 export const SKEW_MAX_MS = 60_000;
-/** So that a clock that is set back by less than the skew does not forget by whom it was pulled along. */
+/** Twice the skew, so that setting the wall clock back by less than the skew does not discard an observed stamp. */
 const AHEAD_MAX_MS = 2 * SKEW_MAX_MS;
 
-/** Wall time of the running step, ms. */
+/** Provides the wall time of the current step. */
 interface Clock {
   readonly now: { readonly wallMs: number };
 }
@@ -33,20 +34,23 @@ export class HybridClock {
     this.#clock = clock;
   }
 
-  /** A stamp above `seen`, and above the last that this member gave, unless that is far ahead. */
+  /** Issues a stamp above `seen`, and above this member's previous stamp unless that is far in the future. */
   stamp(seen: number): number {
     this.observe(seen);
     this.#last = Math.max(this.#last + 1, stampOfWall(this.#clock.now.wallMs));
     return Math.min(STAMP_MAX, Math.max(this.#last, seen + 1));
   }
 
-  /** Somebody's stamp came by. */
+  /** Advances the clock to a remote stamp, unless the stamp is too far ahead. */
   observe(stamp: number): void {
     this.#fallBack();
     if (stamp <= stampOfWall(this.#clock.now.wallMs + SKEW_MAX_MS)) this.#last = Math.max(this.#last, stamp);
   }
 
-  /** Promises that the next stamps of this run are above it, whatever the clock is set to; false = it cannot. */
+  /**
+   * Guarantees that all later stamps of this boot exceed `stamp`, even if the wall clock is set back. Returns false if
+   * the clock has not passed `stamp` yet.
+   */
   promisePast(stamp: number): boolean {
     this.#fallBack();
     const isPast = stamp <= Math.max(this.#last, stampOfWall(this.#clock.now.wallMs) - 1);
@@ -54,7 +58,7 @@ export class HybridClock {
     return isPast;
   }
 
-  /** The wall clock was ahead, and was set right since. */
+  /** Steps back if the wall clock was far ahead and has since been corrected. */
   #fallBack(): void {
     if (this.#last > stampOfWall(this.#clock.now.wallMs + AHEAD_MAX_MS)) this.#last = this.#promised;
   }

@@ -1,24 +1,24 @@
 /**
- * What a backup of a key means to the key as it is now. A backup is an old state, and the file that
- * holds it may have been changed, so it is never merged as a replica's state would be: what is
- * lacking is written anew, each sibling under a fresh dot. For each sibling of the backup:
+ * Plans the import of one key from a backup. A backup is an old state in a file that may have been edited, so it is
+ * never merged like a replica's state. Instead, each missing sibling is rewritten under a fresh dot. For each sibling
+ * in the backup:
  *
- *     its dot is not known now      → written; replaces what the backup had seen, but not the
- *                                     backup's other siblings, so siblings stay siblings
- *     known, and still there        → present
- *     known, there with other bytes → the file was changed: written beside, replacing nothing
- *     known, no longer there        → replaced since by a write that had seen it: superseded
+ *     dot unknown here             → written; replaces what the backup had seen, except the
+ *                                    backup's other siblings, which remain siblings
+ *     dot known, value present     → present
+ *     dot known, different bytes   → the file was edited: written as a sibling, replacing nothing
+ *     dot known, value gone        → superseded by a later write
  *
  *     backup  context {x:3}    siblings x2, x3       now  context {x:2, y:1}  siblings y1
  *     x2: known, gone → superseded                   x3: unknown → written as z1, seen {x:2}
  *     afterwards  context {x:2, y:1, z:1} and x3 covered: a second import finds nothing to do
  *
- * The result is what a merge would give, and a fresh dot can not name two values (I4).
- * In a last-writer-wins bucket only a sibling that is later than all others is written: one that was changed in the file
- * has the time of the write that it comes from, so it is told apart and left out.
+ * The result equals that of a merge, and fresh dots ensure that no dot identifies two values (I4). In a
+ * last-writer-wins bucket, a sibling is written only if it is later than all others. A sibling edited in the file still
+ * has its original timestamp, so it is counted separately and skipped.
  *
- * Invariants: the backup's context covers its siblings; no write of the plan replaces another one; applied to its own result the plan
- * has nothing to write.
+ * Invariants: the backup's context covers its siblings; no planned write replaces another; planning again after the
+ * import yields no writes.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { toBase64url } from '../bytes/base64url.ts';
@@ -32,17 +32,17 @@ import type { KeyObject, StoredSibling } from './sibling.ts';
 import { isLater, stampOf } from './stamp.ts';
 
 export interface PlannedWrite {
-  /** The sibling of the backup. Its dot is replaced by a fresh one when it is written. */
+  /** The sibling from the backup. It gets a fresh dot when it is written. */
   readonly sibling: StoredSibling;
   readonly replaces: CausalContext;
-  /** The dot that the key has seen once this is written. `undefined` = it has seen it already. */
+  /** The original dot, which the write adds to the key's context. `undefined` if the context already covers it. */
   readonly origin: Dot | undefined;
 }
 
 export interface ImportPlan {
   readonly present: number;
   readonly superseded: number;
-  /** Writes to a last-writer-wins bucket whose value differs from that of the write that they name, and is no later. */
+  /** Last-writer-wins only: siblings skipped because their value was edited in the file but their stamp is no later. */
   readonly changed: number;
   readonly writes: readonly PlannedWrite[];
 }
@@ -97,7 +97,7 @@ function asChanged(sibling: StoredSibling): PlannedWrite {
   };
 }
 
-/** The id tells retries of one write apart from other writes: under one id there is one value. */
+/** Picks a write id that no different value uses, because equal ids mark retries of the same write. */
 function writeIdOf(now: KeyObject, backup: KeyObject, sibling: StoredSibling): string {
   const { writeId } = sibling;
   const namesakes = [...now.siblings, ...backup.siblings].filter((other) => other.writeId === writeId);
@@ -108,7 +108,7 @@ function hashOf(sibling: StoredSibling): string {
   return toBase64url(sha256(encodeSibling(sibling)).subarray(0, WRITE_ID_HASH_BYTES));
 }
 
-/** By its dot, or, where it came by an import, by its id. */
+/** Matches by dot, or by write id, since an import assigns a new dot. */
 function isSameWrite(a: StoredSibling, b: StoredSibling): boolean {
   return sameDot(a.dot, b.dot) || (a.writeId !== '' && a.writeId === b.writeId);
 }

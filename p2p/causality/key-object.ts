@@ -1,21 +1,20 @@
 /**
- * The object of a key: its causal context and its siblings, each with its own dot. A dotted version
+ * The object stored under a key: a causal context and siblings, each with its own dot. This is a dotted version vector
  * set as in Riak's `dvvset.erl`, with explicit dots as in an observed-remove set.
  *
- *     merge keeps a sibling that both have, or that the other's context does not cover
+ *     merge keeps a sibling if both sides have it, or if the other side's context does not cover it
  *
  *       A: context {x:2}  siblings x2          B: context {x:1, y:1}  siblings x1, y1
  *       x2: B has not seen it  → kept          x1: A has seen it and dropped it → dropped
  *       y1: A has not seen it  → kept          A ⊔ B: context {x:2, y:1}, siblings x2, y1
  *
- * Invariants: the context covers every sibling's dot; siblings are in the order of their dots, each
- * once; a dot names one write for ever, so equal clocks mean equal objects. A deletion is a
- * sibling without a value. `merge` is commutative, associative and idempotent.
+ * Invariants: the context covers every sibling's dot; siblings are unique and sorted by dot; a dot identifies one write
+ * forever, so equal clocks imply equal objects. A deletion is a sibling without a value. `merge` is commutative,
+ * associative and idempotent.
  *
- * A last-writer-wins bucket stores and merges the same way, so its setting may change to and fro while
- * members are away: no merge drops what no write has replaced. The setting decides two things. A
- * write replaces all that its coordinator holds (`writeLatest`), and a reading shows the
- * latest of the siblings that are there (`latestOnly`).
+ * Last-writer-wins buckets store and merge objects the same way: a merge drops only what a write has replaced. A
+ * bucket's setting can therefore change freely while members are offline. The setting has two effects: a write replaces
+ * everything its coordinator stores (`writeLatest`), and a read returns only the latest sibling (`latestOnly`).
  */
 import type { ActorId, Dot } from '../types.ts';
 import type { CausalContext } from './causal-context.ts';
@@ -28,8 +27,9 @@ import { isLater } from './stamp.ts';
 export const EMPTY_OBJECT: KeyObject = { context: EMPTY_CONTEXT, siblings: [] };
 
 /**
- * Shows something where either one did. That each has seen and dropped what the other one kept no writes can bring about;
- * development versions of before left it behind where a bucket changed its resolution while a member was away.
+ * The result has a sibling whenever either input has one. No sequence of writes can make each side drop the other's
+ * siblings, but early development versions left such states when a bucket changed its resolution while a member was
+ * offline. The latest sibling is kept in that case.
  */
 export function merge(a: KeyObject, b: KeyObject): KeyObject {
   const siblings = [
@@ -43,24 +43,22 @@ export function merge(a: KeyObject, b: KeyObject): KeyObject {
 
 export interface WriteOptions {
   /**
-   * What the sibling says of its origin, when that is less than what it replaces: a sibling of a
-   * backup replaces what the whole backup had seen.
+   * The context recorded in the new sibling, if it is smaller than the context being replaced. An imported sibling, for
+   * example, replaces what the whole backup had seen.
    */
   readonly writerSaw?: CausalContext;
-  /** Writes that `seen` covers, by the writer's token: more than is known here. */
+  /** Covered writes listed in the client's token, which this replica may never have stored. */
   readonly told?: readonly ReplacedWrite[];
 }
 
 export interface Written {
   readonly object: KeyObject;
-  /** The context of the answer: what the writer handed in, and the new write. */
+  /** The context to return to the client: its own context plus the new write. */
   readonly context: CausalContext;
   readonly replaced: readonly StoredSibling[];
 }
 
-/**
- * A write as its coordinator makes it: replaces exactly what `seen` covers, adds one sibling.
- */
+/** Applies a write on its coordinator: replaces exactly the siblings that `seen` covers, and adds one sibling. */
 export function write(
   object: KeyObject,
   seen: CausalContext,
@@ -79,14 +77,15 @@ export function write(
 }
 
 /**
- * What the answer to a write covers: what its writer handed in, and the write. Of the earlier writes of its
- * actor, which would be a list of holes, also those that are replaced whatever becomes of the siblings
- * that the writer has not seen: the disk that alone has such a sibling may be lost, and with the answer
- * in hand its writer would then replace what only that sibling had.
+ * The context returned for a write: the client's context plus the new dot.
+ *
+ * To avoid a long list of exceptions, it also covers the actor's earlier writes, except for unseen siblings and the
+ * writes that those siblings replaced. Such a sibling may exist on one disk only. If that disk is lost, the client's
+ * next write must not replace versions that only the lost sibling had superseded.
  */
 export function answerTo({ context, siblings }: KeyObject, seen: CausalContext, dot: Dot): CausalContext {
   const unseen = siblings.filter((sibling) => !sameDot(sibling.dot, dot) && !covers(seen, sibling.dot));
-  // Nearly always: nobody else has written, or the writer has seen it all.
+  // Common case: the client has seen every other sibling.
   if (unseen.length === 0 && context.except.length === 0 && covers(context, dot))
     return union(seen, { upper: new Map([[dot.actor, dot.counter]]), except: [] });
   const theirs = unionOf(unseen.flatMap((sibling) => [upTo(sibling.seen, dot), only(sibling.dot)]));
@@ -95,8 +94,8 @@ export function answerTo({ context, siblings }: KeyObject, seen: CausalContext, 
 }
 
 /**
- * A write of a last-writer-wins bucket: replaces all that its coordinator holds and that is earlier. One
- * of now has a stamp above all of that; an old one, out of a backup, leaves what is later beside it.
+ * Applies a write in a last-writer-wins bucket: replaces every earlier sibling on the coordinator. A new write is
+ * stamped above all of them; an imported write keeps its old stamp and leaves later siblings in place.
  */
 export function writeLatest(
   object: KeyObject,
@@ -118,12 +117,12 @@ export function superseded(before: KeyObject, after: KeyObject): readonly Stored
   return before.siblings.filter(({ dot }) => !holds(after, dot));
 }
 
-/** A last-writer-wins bucket shows the latest write by (stamp, dot), which is the same at every replica. */
+/** Keeps only the latest sibling by (stamp, dot), for last-writer-wins reads. Every replica picks the same one. */
 export function latestOnly(object: KeyObject): KeyObject {
   return object.siblings.length < 2 ? object : { context: object.context, siblings: lastOf(object.siblings) };
 }
 
-/** Does it show a value? One that another sibling has replaced, the retry of a write that came late, shows nowhere. */
+/** Whether a read would return a value. A late retry of a write that another sibling has replaced does not count. */
 export function isLive({ siblings }: KeyObject): boolean {
   return distinctWrites(siblings).some(({ value }) => value !== undefined);
 }
@@ -132,7 +131,7 @@ export function liveSiblings(object: KeyObject): readonly StoredSibling[] {
   return object.siblings.filter(({ value }) => value !== undefined);
 }
 
-/** Was anything replaced on the way to this? */
+/** Whether any earlier version of this key has been replaced. */
 export function hasPast({ context, siblings }: KeyObject): boolean {
   const isNow = (actor: ActorId, counter: number): boolean =>
     siblings.some(({ dot }) => dot.actor === actor && dot.counter === counter);

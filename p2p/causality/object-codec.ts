@@ -1,11 +1,10 @@
 /**
- * Objects as bytes: the same on disk and on the wire, so that a replica serves a read without
- * decoding what it stores.
+ * Encoding of objects. Disk and wire use the same format, so a replica can serve a read without decoding.
  *
  *     version · clocks (context, dots) · siblings (meta, value) in the order of their dots
  *
- * The clocks stand first: their hash tells whether two replicas hold the same siblings, because a
- * dot names one value for ever.
+ * The clocks come first. Because a dot identifies one value forever, their hash shows whether two replicas have the
+ * same siblings.
  */
 import { CONTENT_TYPE_BYTES_MAX, MEMBER_BYTES_MAX, WRITE_ID_BYTES_MAX } from '../bounds.ts';
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
@@ -25,7 +24,7 @@ export const VERSION = 1;
 export const HASH_BYTES = 8;
 /** Most actors, exceptions or siblings that a decoder accepts. */
 const ENTRIES_MAX = 65_536;
-/** Largest value that repair and transfer accept, whatever the limit for users' writes. */
+/** Largest value that repair and transfer accept, independent of the limit for user writes. */
 const STORED_VALUE_BYTES_MAX = 64 * 1024 * 1024;
 export const HAS_STAMP = 1;
 export const HAS_REPLACED = 2;
@@ -50,7 +49,7 @@ export function decodeObject(bytes: Uint8Array): KeyObject {
   return { context, siblings };
 }
 
-/** 8 bytes over the key and its clocks. Equal hashes = equal siblings. */
+/** An 8-byte hash of the key and its clocks. Equal hashes imply equal siblings. */
 export function clockHash(ref: KeyRef, object: KeyObject): Uint8Array {
   const writer = new ByteWriter().text(ref.id);
   writeClocks(writer, object);
@@ -93,7 +92,10 @@ export function readContext(reader: ByteReader): CausalContext {
   return { upper, except: readRanges(reader, upper) };
 }
 
-/** A range of one write as its dot; a longer one as the dot 0, which none is, its first and how many follow that. */
+/**
+ * A range of one write is encoded as its dot. A longer range is encoded as counter 0, which no dot uses, followed by
+ * `from` and `to - from`.
+ */
 function writeRanges(writer: ByteWriter, ranges: readonly DotRange[]): void {
   writer.varint(ranges.length);
   for (const { actor, from, to } of ranges) {
@@ -116,7 +118,7 @@ function readRanges(reader: ByteReader, upper: CausalContext['upper']): readonly
     if (before !== undefined && compareRanges(before, range) >= 0) throw new MalformedError('exceptions out of order');
     if (before?.actor === range.actor && range.from <= before.to) throw new MalformedError('exceptions overlap');
     if (range.to > (upper.get(range.actor) ?? 0)) throw new MalformedError('an exception is above its bound');
-    // Stores of before have each write of a row by itself.
+    // Older stores encode consecutive exceptions one by one; join them.
     if (before?.actor === range.actor && range.from === before.to + 1)
       ranges[ranges.length - 1] = { ...before, to: range.to };
     else ranges.push(range);
@@ -199,14 +201,14 @@ function writeDot(writer: ByteWriter, dot: Dot): void {
   writer.varint(dot.counter);
 }
 
-/** Counters begin at 1: a context of nothing would cover a dot of 0. */
+/** Counters start at 1, because even an empty context would cover counter 0. */
 function readDot(reader: ByteReader): Dot {
   const [actor, counter] = [readActor(reader), reader.varint()];
   if (counter === 0) throw new MalformedError('a counter is 0');
   return { actor, counter };
 }
 
-/** One form for each set of dots: equal clocks have to have equal bytes. */
+/** Enforces the canonical order: equal clocks must have equal encodings. */
 function mustBeInOrder(dots: readonly Dot[]): void {
   for (let index = 1; index < dots.length; index += 1) {
     const [before, dot] = [dots[index - 1], dots[index]];

@@ -1,10 +1,10 @@
 /**
- * An encoded object, cut where its siblings begin and end and not decoded further: a store that keeps
- * the siblings of a key apart writes only the new ones.
+ * Splits an encoded object at its sibling boundaries without decoding it, so that a store that keeps siblings in
+ * separate rows can write only the new ones.
  *
- *     head (version, context) · number of siblings · their dots · the siblings      as `object-codec.ts` writes it
+ *     head (version, context) · number of siblings · their dots · the siblings      see `object-codec.ts`
  *
- * Numbers have one form, so the pieces join to the same bytes.
+ * The encoding is canonical, so joining the pieces reproduces the original bytes.
  */
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
@@ -17,13 +17,13 @@ export interface ObjectPieces {
   readonly siblings: readonly SiblingPiece[];
 }
 
-/** Views into the object. */
+/** Both fields are views into the encoded object. */
 export interface SiblingPiece {
   readonly dot: Uint8Array;
   readonly body: Uint8Array;
 }
 
-/** @returns `undefined` for bytes that `encodeObject` did not write. */
+/** @returns `undefined` if the bytes are not an encoded object. */
 export function cutObject(bytes: Uint8Array): ObjectPieces | undefined {
   try {
     return cut(bytes);

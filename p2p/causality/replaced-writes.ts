@@ -1,18 +1,19 @@
 /**
- * Which writes a sibling has replaced, by their write ids: a retry may come when the write that it
- * repeats is gone already, at a coordinator that never held it. The list travels in the sibling
- * that replaced it, so whoever knows the one recognises the other.
+ * Records, by write id, which writes a sibling has replaced. A retry may arrive after the original write was replaced,
+ * at a coordinator that never stored it. The list travels with the replacing sibling, so any replica that has the
+ * sibling recognizes the retry.
  *
  *     W (id 7) ── replaced by ──► M, replaced: [7 → dot of W] ── replaced by ──► N, replaced: [7, …]
- *     retry of 7 where N is known: answered with W's dot, nothing is written
- *     retry of 7 where nothing is known: a second dot, not shown once it meets M or N
+ *     retry of 7 on a replica with N:       returns W's dot and writes nothing
+ *     retry of 7 on a replica with neither: gets a second dot, hidden once it is merged with M or N
  *
- * A stand-in that replaces W may never have held it. So the token of a reading tells what it covers
- * (`context-token.ts`), and the write that comes with it remembers that as well.
+ * A fallback may replace W without ever having stored it. A read's token therefore lists the writes it covers
+ * (`context-token.ts`), and a write made with that token records them too.
  *
- * Only writes whose client or forwarder gave an id can be retried elsewhere; the newest few are kept.
- * Ids of others begin with a mark: they name a write in exports, and only the coordinator that made it
- * repeats it, which knows its dot. An id that comes with something else to write is another write.
+ * Only writes whose id came from a client or forwarder can be retried on another coordinator, and only the newest few
+ * are recorded. All other ids start with `NO_RETRY`: they identify a write in exports, and only the original
+ * coordinator, which knows the dot, retries them. An id that is reused with a different value denotes a different
+ * write.
  */
 import { bytesEqual } from '../bytes/bytes.ts';
 import { shortHash } from '../bytes/short-hash.ts';
@@ -20,22 +21,22 @@ import { utf8Encode } from '../bytes/utf8.ts';
 import type { Dot } from '../types.ts';
 import type { KeyObject, ReplacedWrite, StoredSibling } from './sibling.ts';
 
-/** Replacements that a retry may come late by. */
+/** A retry is recognized until this many further writes have been replaced. */
 export const REPLACED_MAX = 8;
 export const WRITE_TAG_BYTES = 8;
-/** The first bytes of a tag name the write; the others tell what was written. */
+/** The first bytes of a tag hash the write id; the rest are a checksum of the value. */
 const ID_BYTES = 6;
 
-/** Begins the id of a write that no other coordinator is ever given; no client's id may. */
+/** Prefix of write ids that are never sent to another coordinator. Client ids must not start with it. */
 export const NO_RETRY = '~';
 
-/** A write that a client asks for under an id. */
+/** The fields that identify a write across retries. */
 export type Attempt = Pick<StoredSibling, 'writeId' | 'value' | 'contentType'>;
 type Replaceable = Attempt & Pick<StoredSibling, 'dot' | 'replaced'>;
 
 /**
- * What a write that replaces `gone` remembers: the newest last. `undefined` = nothing.
- * @param told What its writer was told of them, who may have seen more than is here.
+ * The `replaced` list for a write that replaces `gone`, oldest first; `undefined` if it would be empty.
+ * @param told Writes listed in the client's token, which this replica may not have seen.
  */
 export function replacedBy(
   gone: readonly Replaceable[],
@@ -51,9 +52,8 @@ export function replacedBy(
 }
 
 /**
- * The lists as one: the newest of each, then those before them, and each write once. What siblings
- * remember in common would otherwise take a place for each of them, and many siblings with ids all
- * places: what was replaced before them could come back.
+ * Merges the lists round-robin from their newest entries, without duplicates. Otherwise entries shared by many
+ * siblings, or the siblings' own ids, would fill every slot, and older replaced writes could reappear.
  */
 function newestOf(lists: readonly (readonly ReplacedWrite[])[]): readonly ReplacedWrite[] {
   const newest: ReplacedWrite[] = [];
@@ -68,27 +68,30 @@ function newestOf(lists: readonly (readonly ReplacedWrite[])[]): readonly Replac
   return newest.reverse();
 }
 
-/** The dot of a write that this object holds or knows to be replaced. */
+/** The dot of the attempt's original write, if the object contains that write or records it as replaced. */
 export function dotOfWrite({ siblings }: KeyObject, attempt: Attempt): Dot | undefined {
   if (attempt.writeId === '') return undefined;
   const held = siblings.find((sibling) => isSameWrite(sibling, attempt));
-  return held?.dot ?? knownOf(siblings, attempt.writeId).findLast(({ tag }) => tells(tag, attempt))?.dot;
+  return held?.dot ?? knownOf(siblings, attempt.writeId).findLast(({ tag }) => matchesValue(tag, attempt))?.dot;
 }
 
-/** The id was given to a write of something else, which this object holds or knows to be replaced. */
+/**
+ * Whether the object contains, or records as replaced, any write with this id. Call it after `dotOfWrite` found no
+ * match.
+ */
 export function isReused({ siblings }: KeyObject, { writeId }: Attempt): boolean {
   if (writeId === '') return false;
   return siblings.some((sibling) => sibling.writeId === writeId) || knownOf(siblings, writeId).length > 0;
 }
 
-/** Two attempts of one write have one id and say the same. */
+/** Two attempts are the same write if their id, content type and value are equal. */
 export function isSameWrite(a: Attempt, b: Attempt): boolean {
   if (a.writeId !== b.writeId || a.contentType !== b.contentType) return false;
   if (a.value === undefined || b.value === undefined) return a.value === b.value;
   return bytesEqual(a.value, b.value);
 }
 
-/** Remembered under this id, whatever was written. */
+/** The recorded replaced writes with this id, regardless of their value. */
 function knownOf(siblings: readonly StoredSibling[], writeId: string): readonly ReplacedWrite[] {
   const known = siblings.flatMap(({ replaced }) => replaced ?? []);
   if (known.length === 0) return known;
@@ -96,13 +99,13 @@ function knownOf(siblings: readonly StoredSibling[], writeId: string): readonly 
   return known.filter(({ tag }) => idOf(tag) === id);
 }
 
-/** One sibling for each write, and none of a write that another sibling has replaced. */
+/** Removes duplicates created by retries, and retries of writes that another sibling has replaced. */
 export function distinctWrites(siblings: readonly StoredSibling[]): readonly StoredSibling[] {
   if (siblings.length < 2) return siblings;
   return onePerWrite(siblings.some(({ replaced }) => replaced !== undefined) ? withoutReplaced(siblings) : siblings);
 }
 
-/** One version for each write, the first of those that a retry doubled. */
+/** Keeps the first version of each write and drops duplicates created by retries. */
 export function onePerWrite<T extends Attempt>(versions: readonly T[]): readonly T[] {
   const seen = new Map<string, T[]>();
   return versions.filter((version) => {
@@ -114,7 +117,7 @@ export function onePerWrite<T extends Attempt>(versions: readonly T[]): readonly
   });
 }
 
-/** Looks each id up once: a list of a thousand siblings is read as often as one of two. */
+/** Indexes the tags by id to avoid quadratic time: a key may have a thousand siblings. */
 function withoutReplaced(siblings: readonly StoredSibling[]): readonly StoredSibling[] {
   const remembered = new Map<number, Remembered[]>();
   for (const by of siblings) {
@@ -139,10 +142,12 @@ function replacersOf(
 ): readonly StoredSibling[] {
   if (!isRetryable(sibling)) return [];
   const named = remembered.get(idOf(hashOf(sibling.writeId))) ?? [];
-  return named.filter(({ by, tag }) => by.writeId !== sibling.writeId && tells(tag, sibling)).map(({ by }) => by);
+  return named
+    .filter(({ by, tag }) => by.writeId !== sibling.writeId && matchesValue(tag, sibling))
+    .map(({ by }) => by);
 }
 
-/** The id in a tag, as a number: 48 bits fit. */
+/** The 48-bit id part of a tag, as a number. */
 function idOf(tag: Uint8Array): number {
   let id = 0;
   for (let at = 0; at < ID_BYTES; at += 1) id = id * 256 + (tag[at] ?? 0);
@@ -155,22 +160,25 @@ function isRetryable({ writeId }: Attempt): boolean {
 
 function tagOf(attempt: Attempt): Uint8Array {
   const tag = hashOf(attempt.writeId);
-  tag.set(sumOf(attempt), ID_BYTES);
+  tag.set(checksumOf(attempt), ID_BYTES);
   return tag;
 }
 
-/** Does the tag have the id of the attempt? In older stores its last bytes belong to the id too, and say nothing of the value. */
-function tells(tag: Uint8Array, attempt: Attempt): boolean {
+/**
+ * Whether the tag's checksum matches the attempt. In older stores the last bytes continue the id hash instead; those
+ * tags match any value.
+ */
+function matchesValue(tag: Uint8Array, attempt: Attempt): boolean {
   const rest = tag.subarray(ID_BYTES);
-  return bytesEqual(rest, sumOf(attempt)) || bytesEqual(rest, hashOf(attempt.writeId).subarray(ID_BYTES));
+  return bytesEqual(rest, checksumOf(attempt)) || bytesEqual(rest, hashOf(attempt.writeId).subarray(ID_BYTES));
 }
 
 function hashOf(writeId: string): Uint8Array {
   return shortHash(utf8Encode(writeId), WRITE_TAG_BYTES);
 }
 
-/** FNV-1a, folded: quick over a large value, and nobody gains by meeting it. */
-function sumOf({ value, contentType }: Attempt): Uint8Array {
+/** FNV-1a, folded to 16 bits. It is fast on large values, and forging a collision gains nothing. */
+function checksumOf({ value, contentType }: Attempt): Uint8Array {
   let sum = value === undefined ? 0x811c9dc4 : 0x811c9dc5;
   for (const bytes of [utf8Encode(contentType), value ?? new Uint8Array()]) {
     for (let index = 0; index < bytes.length; index += 1) sum = Math.imul(sum ^ (bytes[index] ?? 0), 0x01000193);

@@ -1,74 +1,78 @@
 /**
- * Which earlier versions of a key a store keeps: the newest, so many as are asked for; of what is
- * older a few landmarks; none that was replaced too long ago; and always the base of a conflict as
- * long as it is open.
+ * Decides which earlier versions of a key a store retains: the configured number of newest versions, and a few older
+ * landmarks. Versions replaced too long ago expire. The merge base of an open conflict is always retained.
  *
  *     replaced   v1 ── v2 ── v3 ── v4        siblings s1, s2, which both have seen v1 and v2
  *                       ▲
- *                       the latest that all siblings come from: kept whatever count and age say
+ *                       their latest common ancestor: retained regardless of count and age
  *
- * Landmarks are the older versions that stood longest for their age. They serve a restore to a time, and as a common
- * version of two devices that saved often while they were apart.
+ * Landmarks are the older versions that stayed current longest relative to their age. They support point-in-time
+ * restore, and provide a merge base for two devices that saved often while disconnected.
  *
  *     replaced at   ││││                      ││ │││    │ │││││││ now
- *     kept          L   └──── stood long ─────L         L   nnnnn          L landmark, n one of the newest
+ *     retained      L   └──── long-lived ─────L         L   nnnnn          L landmark, n one of the newest
  *
- * A store records only when each version was replaced. The time since the previous kept version was replaced, its gap, is
- * therefore an upper bound of how long a version stood. Of too many landmarks, the one with the lowest ratio
- * r = gap / (age + 1 minute) is dropped. Gaps do not overlap, so ages grow by a factor of at least 1 + r from one landmark to
- * the next, and (1 + r)^13 ≤ 1 + the oldest age in minutes. For 30 days that gives r < 1.28: a replaced version stays for at
- * least three quarters of the time that it stood, less a minute.
+ * A store records only when each version was replaced. A version's gap, the time since the previous retained version
+ * was replaced, is therefore an upper bound on how long it was current. When there are too many landmarks, the one with
+ * the lowest ratio r = gap / (age + 1 minute) is dropped. Gaps do not overlap, so ages grow by a factor of at least 1 +
+ * r from one landmark to the next, and (1 + r)^13 ≤ 1 + the oldest age in minutes. For 30 days that gives r < 1.28: a
+ * replaced version is retained for at least three quarters of the time it was current, less a minute.
  *
- * Versions stand in the order in which this device saw them replaced. That order agrees with
- * causality, because a version is replaced before its successor is, and it needs nobody's clock.
+ * Versions are ordered by when this device saw them replaced. That order respects causality, because a version is
+ * replaced before its successor is, and it does not depend on any clock.
  */
 import type { Dot } from '../types.ts';
 import type { CausalContext } from './causal-context.ts';
 import { covers } from './causal-context.ts';
 import { sameDot } from './dot.ts';
 
-/** The facts that a store keeps of an earlier version beside its bytes. */
+/** Metadata stored with each earlier version. */
 export interface VersionMark {
   readonly dot: Dot;
-  /** Wall ms of this device when the version was replaced here. */
+  /** Local wall time in ms at which the version was replaced on this device. */
   readonly keptAt: number;
 }
 
 export interface Retention {
-  /** Newest versions to keep, beside landmarks; 0 = none but the base. */
+  /** Number of newest versions to keep, in addition to landmarks. With 0, only the merge base is kept. */
   readonly versions: number;
-  /** Wall ms of this device: what was replaced before is dropped. */
+  /** Versions replaced before this local wall time (ms) are dropped. */
   readonly keptSince: number;
   /** The context of each sibling's writer; empty when there is no conflict. */
   readonly siblings: readonly CausalContext[];
-  /** Wall ms of this device at which it parted from others, the latest first. */
+  /** Local wall times (ms) at which this device lost contact with peers, newest first. */
   readonly parted: readonly number[];
 }
 
-/** A version with a shorter gap is no landmark. */
+/** A version with a shorter gap cannot be a landmark. */
 const GAP_MIN_MS = 60_000;
 
-/** The oldest version is one of them. */
+/** Includes the oldest version. */
 export const LANDMARKS_MAX = 13;
-/** Of many partings the latest count; those without a write between them share their versions. */
-const PARTED_MAX = 16;
-/** No key keeps more versions besides its newest. */
-export const EXTRAS_MAX = LANDMARKS_MAX + PARTED_MAX + 1;
+/**
+ * Most versions kept for disconnections, newest first. Disconnections with no write between them share their versions.
+ */
+const DISCONNECTION_VERSIONS_MAX = 16;
+/** Most versions that a key retains in addition to its newest ones. */
+export const EXTRAS_MAX = LANDMARKS_MAX + DISCONNECTION_VERSIONS_MAX + 1;
 
-/** A version that is new to a store. */
-interface News {
+/** A version to add to a key's history. */
+interface NewVersion {
   readonly dot: Dot;
   readonly keptAt?: number;
-  /** What its writer had seen, if it was replaced before it came. Absent where the latest write wins: there it says nothing of what came before. */
+  /**
+   * The writer's context, if the version was already replaced when it arrived. Absent in last-writer-wins buckets,
+   * where the context does not determine the order.
+   */
   readonly seen?: CausalContext;
 }
 
 /**
- * What is new put among what is kept, oldest first. A dot that is kept already stays as it is.
- * @param added With the time at which another device saw it replaced; without one, it was replaced here and now.
- * @param nowMs Wall ms of this device.
+ * Inserts new versions into a history, which is ordered oldest first. Dots already present are left unchanged.
+ * @param added `keptAt` is when another device saw the version replaced; it defaults to `nowMs`.
+ * @param nowMs Local wall time.
  */
-export function withAdded<Mark extends VersionMark, Added extends News>(
+export function withAdded<Mark extends VersionMark, Added extends NewVersion>(
   marks: readonly Mark[],
   added: readonly Added[],
   nowMs: number,
@@ -82,16 +86,19 @@ export function withAdded<Mark extends VersionMark, Added extends News>(
     );
 }
 
-/** Last. One that came late stands right behind what its writer had seen, and so before all that replaced it: devices that were away saw others replaced later. */
-function placeOf({ seen, keptAt }: News, marks: readonly VersionMark[]): number {
+/**
+ * The insertion index, normally the end. A late arrival goes right after the versions its writer had seen, and thus
+ * before its successors. Its time is unreliable, because devices that were offline see replacements late.
+ */
+function placeOf({ seen, keptAt }: NewVersion, marks: readonly VersionMark[]): number {
   if (seen !== undefined) return marks.findLastIndex(({ dot }) => covers(seen, dot)) + 1;
   return keptAt === undefined ? marks.length : marks.findLastIndex((mark) => mark.keptAt <= keptAt) + 1;
 }
 
 /**
  * @param marks Oldest first.
- * @param nowMs Wall ms of this device, from which ages are taken.
- * @returns Those that are kept, in the same order.
+ * @param nowMs Local wall time, from which ages are measured.
+ * @returns The retained marks, in the same order.
  */
 export function retained<Mark extends VersionMark>(
   marks: readonly Mark[],
@@ -102,13 +109,16 @@ export function retained<Mark extends VersionMark>(
   const base =
     siblings.length === 0 ? undefined : marks.findLast(({ dot }) => siblings.every((seen) => covers(seen, dot)));
   if (versions === 0) return base === undefined ? [] : [base];
-  const required = new Set([...marks.slice(-versions), ...partedAt(marks, parted)]);
+  const required = new Set([...marks.slice(-versions), ...atDisconnections(marks, parted)]);
   const unexpired = marks.filter(({ keptAt }) => keptAt >= keptSince);
   const kept = thinned(unexpired, (mark) => mark === base || required.has(mark), nowMs);
   return marks.filter((mark) => mark === base || kept.has(mark));
 }
 
-/** The required marks and the landmarks among the others. The first mark always stays: a restore needs it to tell when the key was created. */
+/**
+ * Selects the required marks plus the landmarks. The first mark always stays: a restore needs it to determine when the
+ * key was created.
+ */
 function thinned<Mark extends VersionMark>(
   marks: readonly Mark[],
   isRequired: (mark: Mark) => boolean,
@@ -133,15 +143,22 @@ function gapMs(previous: VersionMark | undefined, { keptAt }: VersionMark): numb
   return previous === undefined ? Infinity : keptAt - previous.keptAt;
 }
 
-/** What stood at each parting, and the next one: it may have arrived though its answer did not. */
-function partedAt<Mark extends VersionMark>(marks: readonly Mark[], parted: readonly number[]): ReadonlySet<Mark> {
+/**
+ * The version that was current at each disconnection, plus its successor, which the peer may have received without its
+ * acknowledgement arriving here.
+ */
+function atDisconnections<Mark extends VersionMark>(
+  marks: readonly Mark[],
+  parted: readonly number[],
+): ReadonlySet<Mark> {
   const common = new Set<Mark>();
   let at = marks.length;
   for (const atMs of parted) {
-    if (common.size >= PARTED_MAX) break;
+    if (common.size >= DISCONNECTION_VERSIONS_MAX) break;
     const before = at;
     while ((marks[at - 1]?.keptAt ?? Number.NEGATIVE_INFINITY) >= atMs) at -= 1;
-    for (const mark of at < before ? marks.slice(at, at + 2) : []) if (common.size < PARTED_MAX) common.add(mark);
+    for (const mark of at < before ? marks.slice(at, at + 2) : [])
+      if (common.size < DISCONNECTION_VERSIONS_MAX) common.add(mark);
   }
   return common;
 }

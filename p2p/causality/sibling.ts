@@ -1,32 +1,32 @@
-/** The state of a key, as `key-object.ts` merges it. */
+/** The types of a key's state. The operations are in `key-object.ts`. */
 import type { Dot, MemberId } from '../types.ts';
 import type { CausalContext } from './causal-context.ts';
 
 export interface ReplacedWrite {
-  /** First 6 bytes of the SHA-256 of the write id, then 2 of a sum of what was written. */
+  /** The first 6 bytes of the write id's SHA-256, then a 2-byte checksum of the value. */
   readonly tag: Uint8Array;
   readonly dot: Dot;
 }
 
 export interface StoredSibling {
   readonly dot: Dot;
-  /** `undefined` = a deletion. */
+  /** `undefined` for a deletion. */
   readonly value: Uint8Array | undefined;
   readonly contentType: string;
   readonly writtenBy: MemberId;
-  /** Wall ms of the coordinator, once a write: for display. */
+  /** The coordinator's wall time in ms, taken once per write. For display. */
   readonly writtenAt: number;
-  /** The same for every retry of one write, so that a retry is recognised. Empty = not known. */
+  /** Shared by all retries of a write, so that they can be recognized. Empty if unknown. */
   readonly writeId: string;
-  /** The writer's context: it leads to the common ancestor of siblings. */
+  /** The writer's context, used to find the common ancestor of siblings. */
   readonly seen: CausalContext;
-  /** Its place among concurrent writes, should its bucket show the latest only: `stamp.ts`. Writes of before have none. */
+  /** Orders concurrent writes in last-writer-wins buckets (`stamp.ts`). Absent in data from early versions. */
   readonly stamp?: number;
-  /** The writes that it replaced, so that a late retry is recognised: `replaced-writes.ts`. At least one. */
+  /** The writes this one replaced, for recognizing late retries (`replaced-writes.ts`). Never empty. */
   readonly replaced?: readonly ReplacedWrite[];
 }
 
-/** A sibling as its coordinator describes it: what it replaces is found out. */
+/** A sibling before it is written; `write` fills in the omitted fields. */
 export type NewSibling = Omit<StoredSibling, 'seen' | 'replaced'>;
 
 export interface KeyObject {

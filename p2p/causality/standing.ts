@@ -1,25 +1,25 @@
 /**
- * Until when an earlier version was the current one. Many are dropped between those that are kept, so the next one in the
- * list need not be the next one that there was:
+ * Determines until when an earlier version was current. Retention drops many versions, so the next retained version
+ * need not be the direct successor:
  *
- *     written      v1 ─────────────── v2 v3 v4 … v50         v2 to v49 are dropped
- *     stood until                     │                      this device saw v1 replaced then, before it had v50
+ *     written        v1 ─────────────── v2 v3 v4 … v50       v2 to v49 are dropped
+ *     current until                     │                    when this device saw v1 replaced
  *
- * Nothing is known between then and the next version. A program that writes without reading replaces versions that it has
- * not seen, so what its write has seen says nothing of those.
+ * The state between that time and the next retained version is unknown. A blind write replaces versions that it has not
+ * seen, so its context gives no information about them.
  */
 import { covers } from './causal-context.ts';
 import { SKEW_MAX_MS } from './hybrid-clock.ts';
 import type { StoredSibling } from './sibling.ts';
 import { isExplained } from './unbroken.ts';
 
-/** A write reaches every device that is there within this time. Where clocks differ by more, the end is unknown. */
-const ARRIVES_MS = 2_000;
+/** A write reaches every online device within this time. If clocks differ by more, the end time is unknown. */
+const PROPAGATION_MS = 2_000;
 
 /**
- * @param later What follows the version among those that are kept, and what is current: newest first.
- * @param replacedAt When this device saw the version replaced, wall ms, if it did.
- * @returns wall ms; `undefined` = nobody knows.
+ * @param later The retained and current versions that follow this one, newest first.
+ * @param replacedAt Wall time (ms) at which this device saw the version replaced, if it did.
+ * @returns Wall time in ms, or `undefined` if unknown.
  */
 export function stoodUntil(
   { dot }: StoredSibling,
@@ -32,8 +32,8 @@ export function stoodUntil(
     successor !== undefined && replacedAt !== undefined && replacedAt < successor.writtenAt - SKEW_MAX_MS;
   if (successor !== undefined && !isBetween && isExplained(successor, known)) return successor.writtenAt;
   const next = successor ?? later.at(-1);
-  // A device that was away saw both at once, and what was between them not at all.
-  return next !== undefined && replacedAt !== undefined && next.writtenAt > replacedAt - ARRIVES_MS
+  // A device that was offline received both versions together and missed any in between.
+  return next !== undefined && replacedAt !== undefined && next.writtenAt > replacedAt - PROPAGATION_MS
     ? replacedAt
     : undefined;
 }

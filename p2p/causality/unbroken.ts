@@ -1,17 +1,18 @@
 /**
- * Which earlier versions are known to follow each other up to the current ones. A device that was away lacks versions
- * that others replaced meanwhile; whoever looks for the state at a time must not take an older one for it.
+ * Finds the earlier versions that form a gapless chain up to the current ones. A device that was offline lacks the
+ * versions that were replaced meanwhile, and a point-in-time lookup must not mistake an older version for a missing
+ * one.
  *
- *     current (seen a5, b2) ── a5 (seen b2) ── b2 (seen a4) ──?── a1      b2 has seen a4, which nobody here has
- *     └──────────────── follow each other ────────────────┘
+ *     current (seen a5, b2) ── a5 (seen b2) ── b2 (seen a4) ──?── a1      b2 has seen a4, which is missing
+ *     └────────────────── gapless chain ──────────────────┘
  */
 import { covers } from './causal-context.ts';
 import type { StoredSibling } from './sibling.ts';
 
 /**
  * @param earlier Newest first.
- * @param known All versions that are at hand, also those that are not asked about.
- * @returns the first of `earlier`.
+ * @param known All available versions, including those not in `earlier`.
+ * @returns A prefix of `earlier`.
  */
 export function unbrokenOf(
   current: readonly StoredSibling[],
@@ -23,7 +24,7 @@ export function unbrokenOf(
   return gap === -1 ? earlier : earlier.slice(0, gap + 1);
 }
 
-/** Whether the latest writes that the version's writer had seen are all among the known ones, or seen by these. */
+/** Whether the latest writes in the version's context are all in `known`, or covered by a known ancestor. */
 export function isExplained({ seen }: Pick<StoredSibling, 'seen'>, known: readonly StoredSibling[]): boolean {
   const before = known.filter(({ dot }) => covers(seen, dot));
   return [...seen.upper].every(([actor, counter]) =>

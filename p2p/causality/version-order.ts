@@ -1,7 +1,7 @@
 /**
- * Versions newest first: a version stands before all that its writer had seen, and concurrent ones
- * stand by time. Times alone would lie: each is of another device's clock (Kahn, "Topological
- * Sorting of Large Networks", 1962, with the latest time taken first).
+ * Sorts versions newest first: each precedes everything its writer had seen, and concurrent versions are ordered by
+ * wall time. Wall time alone is unreliable, since it comes from different devices. This is Kahn's algorithm
+ * ("Topological Sorting of Large Networks", 1962), taking the latest timestamp first.
  */
 import { covers } from './causal-context.ts';
 import { compareDots } from './dot.ts';
@@ -9,7 +9,7 @@ import type { StoredSibling } from './sibling.ts';
 
 interface Open {
   readonly version: StoredSibling;
-  /** Versions not placed yet whose writers had seen this one. */
+  /** Number of unplaced versions whose writers had seen this one. */
   later: number;
 }
 

@@ -1,22 +1,23 @@
 /**
- * Detects that this store is cloned or older than the team remembers.
+ * Detects that this store is a clone, or is older than the state the team has seen.
  *
- * A boot is one opening of a store. It has a number that rises and a random nonce. Heartbeats and incarnations of a boot
- * begin above those of all earlier boots. If others have heard of a later boot than ours, this store is not its own newest state:
+ * A boot is one opening of a store, identified by an increasing number and a random nonce. The heartbeats and
+ * incarnations of a boot start above those of all earlier boots. If peers report a later boot than ours, this store is
+ * not this member's newest state:
  *
- *     stale    a backup was restored, or the folder was copied. The store fetches all that it should keep
- *              (`handoff/partition-fetcher.ts`), hands nothing on until then, and goes on above the later boot.
- *     cloned   the other boot goes on: it passes the number above which we have gone, or a member refuses us because it
- *              sees two runs. This one then takes no writes and exchanges only gossip, until the other has been
+ *     stale    A backup was restored or the folder was copied. The member jumps past the later boot, refetches
+ *              its partitions (`handoff/partition-fetcher.ts`), and hands off nothing until that is done.
+ *     cloned   The other boot is still running: it overtakes us again, or a peer rejects us because it sees two
+ *              instances. This instance rejects writes and exchanges only gossip until the other has been
  *              silent for `QUIET_MS`.
  *
- * A heartbeat shows either only if this member's own key signed that boot (`signed-boots.ts`). Without a signature, this
- * member merely goes on above it, for those who believe it.
+ * A heartbeat is evidence of either only if this member's own key signed that boot (`signed-boots.ts`). Without a
+ * signature the member only jumps past the heartbeat, so that peers who accepted it still see progress.
  *
- *     clone A   beats 5·10⁹+…            hears B's 6·10⁹+7 → goes on at 7·10⁹
- *     clone B   beats 6·10⁹+…, hears A's 7·10⁹+1 → goes on at 8·10⁹; A hears that: B is running
+ *     clone A   heartbeat 5·10⁹+…   receives B's 6·10⁹+7 → jumps to 7·10⁹
+ *     clone B   heartbeat 6·10⁹+…   receives A's 7·10⁹+1 → jumps to 8·10⁹; A sees that B is running
  *
- * No write is at risk in either case: each boot writes under an actor of its own (`storage/identity.ts`).
+ * No write is at risk in either case, because each boot writes under its own actor (`storage/identity.ts`).
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { HEARTBEATS_A_BOOT, INCARNATIONS_A_BOOT, BOOTS_MAX } from '../bounds.ts';
@@ -30,30 +31,30 @@ import type { CollectionEpoch } from './collection-epoch.ts';
 import { SignedBoots } from './signed-boots.ts';
 
 const STARTS = HEARTBEATS_A_BOOT / 2;
-/** Longer than the pause between two attempts of the other copy to be let in anywhere. */
+/** Must exceed the pause between the other clone's connection attempts. */
 export const QUIET_MS = 60_000;
-/** Two copies overtake each other no more often than this, so that both keep hearing of the other. */
+/** Minimum interval between overtakes, so that each clone keeps seeing the other's heartbeats. */
 const OVERTAKE_EVERY_MS = 20_000;
-/** Other boots remembered: a person starts a handful. */
+/** Most other boots to track. In practice there are only a handful. */
 const OTHERS_MAX = 16;
 export const BOOT_ROW = 'self/life';
 
 export class CloneDetector {
-  /** The disk may hold an older state than the one that this member had before. */
+  /** The store may be older than an earlier state of this member. */
   isStale = false;
-  /** Called when it turns out so. */
+  /** Called when the store is found to be stale. */
   onStale: () => void = () => undefined;
   readonly proofs: SignedBoots;
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   readonly #epoch: CollectionEpoch;
-  /** Heartbeats of boots for which nobody has shown a signature yet. */
+  /** Heartbeats of boots whose signature has not been received yet, by nonce. */
   readonly #claims = new Map<string, number>();
-  /** Added to the store's own number of openings. */
+  /** Added to the store's boot count to get the current boot number. */
   #offset = 0;
-  /** The part of it that follows from what this member's key has signed. */
+  /** The part of the offset that is justified by this member's own signatures. */
   #knownOffset = 0;
-  /** For each other boot, by its nonce: its latest heartbeat, and the one by which we passed it. */
+  /** For each other boot, by nonce: its latest heartbeat, and our heartbeat when we overtook it. */
   readonly #others = new Map<string, { latest: number; passedAt: number }>();
   #copySeenMs: number | undefined;
   #overtakenMs: number | undefined;
@@ -78,29 +79,32 @@ export class CloneDetector {
     if (this.#epoch.wasRestored) this.#becomeStale('its folder was copied or put back');
   }
 
-  /** The roster is read: who is alone in the team has nobody to be behind. */
+  /** Call once the roster is loaded. The only member of a team cannot be stale. */
   settle(): void {
     if (this.#team.peers().length === 0) this.isStale = false;
   }
 
-  /** The least incarnation of a record of this boot. */
+  /** The lowest incarnation that a record of this boot may have. */
   get firstIncarnation(): number {
     return this.#knownNumber * INCARNATIONS_A_BOOT;
   }
 
-  /** No device is started as often as the others say: somebody made it up, and we could not go on above it. */
+  /**
+   * Rejects heartbeats with an impossibly high boot number. They are forged, and overtaking them would exhaust the
+   * counter.
+   */
   isCredible(heartbeat: number): boolean {
     return heartbeat / HEARTBEATS_A_BOOT < BOOTS_MAX + 1;
   }
 
-  /** Somebody has this of our heartbeat, from the boot `nonce`. */
+  /** Handles a heartbeat that a peer attributes to this member's boot `nonce`. */
   heard(from: MemberId, heartbeat: number, nonce: string): void {
     const { identity } = this.#kernel;
     const { heartbeats, self } = this.#team;
     if (nonce === identity.bootNonce || heartbeat <= heartbeats.of(self) || !this.isCredible(heartbeat)) return;
     const number = Math.floor(heartbeat / HEARTBEATS_A_BOOT);
     if (this.proofs.isProven(nonce, number)) {
-      this.#believe(heartbeat, nonce);
+      this.#acceptProven(heartbeat, nonce);
       return;
     }
     put(this.#claims, nonce, Math.max(heartbeat, this.#claims.get(nonce) ?? 0));
@@ -113,11 +117,11 @@ export class CloneDetector {
     const isShown = heartbeat !== undefined && this.proofs.isProven(nonce, Math.floor(heartbeat / HEARTBEATS_A_BOOT));
     if (!isShown) return;
     this.#claims.delete(nonce);
-    this.#believe(heartbeat, nonce);
+    this.#acceptProven(heartbeat, nonce);
   }
 
-  /** It is of another boot of this member, which may be over or not. */
-  #believe(heartbeat: number, nonce: string): void {
+  /** Handles a proven heartbeat from another boot of this member, which may still be running. */
+  #acceptProven(heartbeat: number, nonce: string): void {
     const { heartbeats, self } = this.#team;
     const other = this.#others.get(nonce);
     const isAlive = other !== undefined && heartbeat > other.passedAt;
@@ -126,7 +130,7 @@ export class CloneDetector {
     const number = Math.floor(heartbeat / HEARTBEATS_A_BOOT);
     if (number >= this.#number && (!this.isCloned || !this.#isTooSoon)) this.#overtake(number + 1);
     this.#knownOffset = this.#offset;
-    this.#keep();
+    this.#persist();
     put(this.#others, nonce, { latest: heartbeat, passedAt: other?.passedAt ?? heartbeats.of(self) });
   }
 
@@ -134,22 +138,22 @@ export class CloneDetector {
     return this.#overtakenMs !== undefined && this.#kernel.now.nowMs - this.#overtakenMs < OVERTAKE_EVERY_MS;
   }
 
-  /** A peer that connects is shown which boot of this member it has met. */
+  /** Sends the current signed boot to a newly connected peer. */
   met(peer: MemberId): void {
     this.proofs.show(peer, this.#number);
   }
 
-  /** A record of this member came back that this store has not signed. */
+  /** Handles a record of this member that this store did not sign. */
   recordSeen(incarnation: number): void {
     const number = Math.floor(incarnation / INCARNATIONS_A_BOOT);
     if (number <= this.#knownNumber || number > BOOTS_MAX) return;
     this.#becomeStale('the team has a later record of it');
     this.#overtake(Math.max(number + 1, this.#number));
     this.#knownOffset = this.#offset;
-    this.#keep();
+    this.#persist();
   }
 
-  /** There are two of us. */
+  /** Records evidence that a clone of this member is running. */
   seenCopy(reason: string): void {
     if (!this.isCloned) {
       this.#kernel.emit({ kind: 'trace', event: { kind: 'copied', reason } });
@@ -158,7 +162,7 @@ export class CloneDetector {
     this.#copySeenMs = this.#kernel.now.nowMs;
   }
 
-  /** At each beat: the other may have been stopped. */
+  /** Called every gossip round. Clears the cloned state once the other instance has been silent long enough. */
   watch(): void {
     const { now } = this.#kernel;
     const { detector } = this.#team;
@@ -170,11 +174,11 @@ export class CloneDetector {
     this.#kernel.notify(() => ({ kind: 'members' }));
   }
 
-  /** All that this member is to keep has been fetched. */
+  /** Call when all of this member's partitions have been refetched. */
   caughtUp(): void {
     if (!this.isStale || this.isCloned) return;
     this.isStale = false;
-    this.#keep();
+    this.#persist();
     this.#kernel.emit({ kind: 'trace', event: { kind: 'caught-up' } });
   }
 
@@ -182,23 +186,26 @@ export class CloneDetector {
     return this.#kernel.identity.boots + this.#offset;
   }
 
-  /** Above all boots that this member's key has signed. */
+  /** The boot number justified by signatures: above every other boot that this member's key is known to have signed. */
   get #knownNumber(): number {
     return this.#kernel.identity.boots + this.#knownOffset;
   }
 
-  /** Two copies that were started together would beat in step, and neither hear of a later one. */
+  /**
+   * Adds an offset derived from the nonce. Otherwise two clones started together would count in lockstep, and neither
+   * would see a higher heartbeat.
+   */
   get #firstHeartbeat(): number {
     const [a = 0, b = 0, c = 0, d = 0] = sha256(utf8Encode(this.#kernel.identity.bootNonce));
     return this.#number * HEARTBEATS_A_BOOT + (((a * 256 + b) * 65_536 + c * 256 + d) % STARTS);
   }
 
   #becomeStale(reason: string): void {
-    // A store that was opened for the first time has nothing to be older than.
+    // A store on its first boot cannot be stale.
     if (this.isStale || (this.#kernel.identity.boots === 1 && !this.#epoch.wasRestored)) return;
     this.isStale = true;
     this.#epoch.doubt();
-    this.#keep();
+    this.#persist();
     this.#kernel.emit({ kind: 'trace', event: { kind: 'stale', reason } });
     this.onStale();
   }
@@ -208,7 +215,7 @@ export class CloneDetector {
     this.#overtakenMs = this.#kernel.now.nowMs;
     this.#team.heartbeats.merge(this.#team.self, this.#firstHeartbeat, this.#kernel.identity.bootNonce);
     this.proofs.showAll(number);
-    this.#keep();
+    this.#persist();
   }
 
   #restore(bytes: Uint8Array): void {
@@ -216,11 +223,11 @@ export class CloneDetector {
     const offset = reader.varint();
     this.#offset = offset > BOOTS_MAX ? 0 : offset;
     this.isStale = reader.flag();
-    // Rows of before end here: all that they went above was believed.
+    // Older rows lack this field; their whole offset counts as proven.
     this.#knownOffset = reader.left === 0 ? this.#offset : reader.varint();
   }
 
-  #keep(): void {
+  #persist(): void {
     const bytes = new ByteWriter()
       .varint(Math.max(0, this.#offset))
       .u8(this.isStale ? 1 : 0)
@@ -230,7 +237,7 @@ export class CloneDetector {
   }
 }
 
-/** The oldest boot goes if there are too many. */
+/** Evicts the oldest boot when the map is full. */
 function put<V>(boots: Map<string, V>, nonce: string, value: V): void {
   const [oldest] = boots.keys();
   if (!boots.has(nonce) && boots.size >= OTHERS_MAX && oldest !== undefined) boots.delete(oldest);

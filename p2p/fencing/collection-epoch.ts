@@ -1,25 +1,27 @@
 /**
- * How far this store has taken part in tombstone collection (`tombstones/collection-votes.ts`). Two epochs that only
- * rise, each on disk before anybody counts on it:
+ * This store's progress in tombstone collection (`tombstones/collection-votes.ts`). It consists of two monotonic
+ * epochs, each made durable before any peer relies on it:
  *
- *     readEpoch   goes with every object that is read here from then on, in memory and in flight
- *     minEpoch    objects that were read before somebody raised to it are refused here
+ *     readEpoch   tags every object read from this store, in memory and in flight
+ *     minEpoch    objects tagged with a lower epoch are rejected
  *
- * A tombstone is dropped only after every member has raised first its `readEpoch`, while it held nothing older of the
- * key, and then its `minEpoch`. So no timeout has to be long enough: a late frame, a slow disk, a request that hangs and
- * a fallback that slept all bring objects of an earlier epoch, which are refused.
+ * A tombstone is dropped only after every member has raised first its `readEpoch`, while storing nothing older for the
+ * key, and then its `minEpoch`. Safety therefore depends on no timeout: objects from a delayed frame, a slow disk, a
+ * stuck request or a suspended fallback all carry an earlier epoch and are rejected.
  *
- * A store below the `minEpoch` of another member was not there when the team collected: it is a backup, a copy, or an old
- * state of a virtual machine, and may hold deleted values whose deletion nobody remembers. It is set aside, and this
- * member begins anew with an empty one. This needs a proof that it was there, signed by itself (`signed-epochs.ts`),
- * because a minimum is only what one member says. What it wrote alone meanwhile is offered to people (`own-writes.ts`).
+ * A store below another member's `minEpoch` missed a collection. It is a backup, a copy or an old VM snapshot, and may
+ * contain deleted values whose tombstones are gone. Such a store is archived, and the member restarts with an empty
+ * one. Since `minEpoch` is only a peer's claim, archiving requires this member's own signature for that epoch
+ * (`signed-epochs.ts`). Writes that the store made in isolation are offered to the user (`own-writes.ts`).
  *
- *     blank    an empty store in an existing team: takes over both epochs of a member that is sure
- *     unsure   copied or restored: waits for a member that is sure, or until all were heard
- *     behind   heard a `minEpoch` above its own `readEpoch`, and has signed that it was there: is set aside
+ *     sure     up to date; takes part normally
+ *     blank    an empty store in an existing team; adopts both epochs from a sure member
+ *     unsure   copied or restored; waits for a sure member, or for reports from all members
+ *     behind   saw a `minEpoch` above its `readEpoch`, backed by its own signature; is archived
  *
- * If such a minimum is told for `UNSIGNED_BEATS` and nobody shows that signature, those who collected did not know this
- * member, as after a disk lost its admission. Then it raises its epoch and keeps what it has, which others refused until then.
+ * If a peer reports a higher `minEpoch` for `UNSIGNED_BEATS` rounds and no such signature appears, the collectors did
+ * not know this member, for example because a disk lost its admission. The member then raises its epoch and keeps its
+ * data, which peers rejected until then.
  */
 import { ByteReader } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
@@ -29,19 +31,19 @@ import type { MemberId } from '../types.ts';
 import { OwnWrites } from './own-writes.ts';
 import { SignedEpochs } from './signed-epochs.ts';
 
-/** All of a store's part in tombstone collection. */
+/** Prefix of all meta rows that belong to tombstone collection. */
 export const COLLECTION_ROWS = 'reaping/';
-/** Not among the rows of a member's own identity: a folder that takes a new identity keeps it. */
+/** Stored outside the identity rows, so that it survives when the folder takes a new identity. */
 export const EPOCH_ROW = 'reaping/horizon';
 
-/** The part of a member's beat that is about collection epochs. */
-interface Told {
+/** The epoch fields of a peer's gossip message. */
+interface PeerEpochs {
   readonly raised: number;
   readonly minEpoch: number;
   readonly isSure: boolean;
 }
 
-/** By then, whoever tells a minimum epoch would long have shown what this member signed. */
+/** Gossip rounds to wait for our signature. A peer that had it would have sent it well before. */
 const UNSIGNED_BEATS = 10;
 
 type EpochState = 'sure' | 'blank' | 'unsure' | 'behind';
@@ -49,22 +51,22 @@ type EpochState = 'sure' | 'blank' | 'unsure' | 'behind';
 export class CollectionEpoch {
   readEpoch = 0;
   minEpoch = 0;
-  /** The store was copied or put back, and it is not known yet what that means. */
+  /** The store was copied or restored, and has not been checked against the team since. */
   wasRestored = false;
-  /** Called when this member may take part. */
+  /** Called when the state becomes `sure`. */
   onSure: () => void = () => undefined;
   readonly proofs: SignedEpochs;
   readonly ownWrites: OwnWrites;
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   #state: EpochState = 'sure';
-  /** The epoch that is being raised to, until it is durable. */
+  /** The target of a raise that may not be durable yet. */
   #rising = 0;
-  /** The latest opening, by the store's count, of which it is known where it stands. */
+  /** The latest boot, by the store's count, in which the state became `sure`. */
   #settledBoots = 0;
-  /** Minimum epochs of those who are not sure themselves. */
-  readonly #heard = new Map<MemberId, number>();
-  /** Since when members tell a minimum above our epoch that we have not signed. */
+  /** The `minEpoch` that each peer reported while this store was not sure. */
+  readonly #peerMinEpochs = new Map<MemberId, number>();
+  /** When each peer began reporting a `minEpoch` above our epoch without our signature. */
   readonly #unsigned = new Map<MemberId, number>();
   #isCatchingUp = false;
 
@@ -79,43 +81,46 @@ export class CollectionEpoch {
     return this.#state;
   }
 
-  /** It may speak of what it holds, and take more. */
+  /** Whether the store may serve and accept data. */
   get isSure(): boolean {
     return this.#state === 'sure';
   }
 
-  /** Before anything else is committed. @param isNew The store was never in a team that others began. */
+  /**
+   * Call before any other commit.
+   * @param isNew The store is empty and joins an existing team.
+   */
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[], isNew: boolean): void {
     this.proofs.start(remembered);
     this.ownWrites.start(remembered);
     const row = remembered.find(({ name }) => name === EPOCH_ROW);
-    if (row !== undefined) this.#recall(row.bytes);
+    if (row !== undefined) this.#restore(row.bytes);
     else if (isNew) this.#state = 'blank';
     this.wasRestored = this.#kernel.identity.restoredAt > this.#settledBoots;
     if (this.wasRestored && this.#state !== 'blank') this.#state = 'unsure';
     if (this.#state === 'blank') this.flush();
   }
 
-  /** The roster is read, or has changed: who is alone has nobody to be behind. */
+  /** Call when the roster is loaded or may have changed. The only member of a team is always sure. */
   settle(): void {
     this.ownWrites.settle();
     if (this.isSure || this.#state === 'behind') return;
     if (this.#team.peers().length === 0) this.#becomeSure();
   }
 
-  /** The store turns out to be older than what the team remembers of it. */
+  /** Call when the store is found to be older than the state the team has seen. */
   doubt(): void {
     if (this.isSure) this.#state = 'unsure';
   }
 
-  /** A member has told how far it is. */
-  heard(from: MemberId, { raised, minEpoch, isSure }: Told): void {
+  /** Handles the epochs reported by a peer. */
+  heard(from: MemberId, { raised, minEpoch, isSure }: PeerEpochs): void {
     if (this.#state === 'behind') return;
     this.proofs.heard(from, raised, isSure);
     const signed = this.proofs.epochOf(this.#team.self);
     if (this.#state === 'blank' && isSure) {
       this.minEpoch = Math.max(this.minEpoch, minEpoch);
-      // Where nothing is, nothing is older than what this member signed with a store that it had before.
+      // An empty store has no old data, so it can adopt any epoch that this member signed with a previous store.
       this.readEpoch = Math.max(this.readEpoch, raised, signed);
       this.#becomeSure();
       return;
@@ -127,13 +132,15 @@ export class CollectionEpoch {
     if (isSure && minEpoch <= this.readEpoch) this.ownWrites.heard(from);
     this.#catchUp(from, minEpoch);
     if (this.isSure) return;
-    this.#heard.set(from, minEpoch);
-    // When nobody is sure, the latest of all stores is the team's.
-    const isLatest = this.#team.peers().every((peer) => (this.#heard.get(peer) ?? Infinity) <= this.readEpoch);
+    this.#peerMinEpochs.set(from, minEpoch);
+    // If no member is sure, the most advanced store defines the team's state.
+    const isLatest = this.#team.peers().every((peer) => (this.#peerMinEpochs.get(peer) ?? Infinity) <= this.readEpoch);
     if ((isSure && minEpoch <= this.readEpoch) || isLatest) this.#becomeSure();
   }
 
-  /** Nobody refuses for ever what this member brings, because it was not known when the team collected. */
+  /**
+   * Raises our epoch if the team collected without knowing this member. Otherwise peers would reject our data forever.
+   */
   #catchUp(from: MemberId, minEpoch: number): void {
     if (minEpoch <= this.readEpoch || this.#state === 'blank') {
       this.#unsigned.delete(from);
@@ -149,17 +156,17 @@ export class CollectionEpoch {
     });
   }
 
-  /** Was it read before a collection that is sealed here? */
+  /** Whether an object with this read epoch predates a collection sealed here. */
   isBefore(readEpoch: number): boolean {
     return readEpoch < this.minEpoch;
   }
 
-  /** No epoch that was begun here is above it. */
+  /** The highest epoch raised here, durable or not. */
   get highest(): number {
     return Math.max(this.readEpoch, this.#rising);
   }
 
-  /** To an epoch above `highest`: a store that is at it was there when it was raised. */
+  /** `epoch` must exceed `highest`, so that having an epoch proves that the store took part in raising it. */
   raise(epoch: number, done: (isDurable: boolean) => void): void {
     this.#rising = epoch;
     this.flush((isDurable) => {
@@ -169,13 +176,13 @@ export class CollectionEpoch {
     });
   }
 
-  /** Refuses from now on; `done` when that outlives the process. */
+  /** Rejects older objects immediately, and calls `done` once the new minimum is durable. */
   seal(epoch: number, done: (isDurable: boolean) => void): void {
     this.minEpoch = Math.max(this.minEpoch, epoch);
     this.flush(done);
   }
 
-  /** `done` when all that was committed before is on disk as well. */
+  /** Persists the epochs. Calls `done` once all earlier commits are durable too. */
   flush(done: (isDurable: boolean) => void = () => undefined): void {
     const isBlank = this.#state === 'blank' ? 1 : 0;
     const bytes = new ByteWriter()
@@ -191,7 +198,7 @@ export class CollectionEpoch {
     if (this.isSure) return;
     this.#state = 'sure';
     this.#settledBoots = this.#kernel.identity.boots;
-    this.#heard.clear();
+    this.#peerMinEpochs.clear();
     this.flush((isDurable) => {
       if (isDurable && this.readEpoch > 0) this.proofs.sign(this.readEpoch);
     });
@@ -199,7 +206,7 @@ export class CollectionEpoch {
     this.onSure();
   }
 
-  /** @param of Whoever told it. */
+  /** @param of The peer that reported the higher `minEpoch`. */
   #fallBehind(of: MemberId): void {
     this.#state = 'behind';
     this.#kernel.emit({ kind: 'trace', event: { kind: 'behind' } });
@@ -207,7 +214,7 @@ export class CollectionEpoch {
     this.#kernel.emit({ kind: 'set-aside', writes: this.ownWrites.since(of) });
   }
 
-  #recall(bytes: Uint8Array): void {
+  #restore(bytes: Uint8Array): void {
     const reader = new ByteReader(bytes);
     this.readEpoch = reader.varint();
     this.minEpoch = reader.varint();

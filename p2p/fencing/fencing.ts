@@ -1,6 +1,6 @@
 /**
- * May this store take part? Not if it is one of two copies, nor while it is not known whether the team has
- * forgotten deletions since it was written. Then it says and takes nothing but gossip.
+ * Decides whether this store may take part in replication. It may not while a clone of it is running, or while it is
+ * unknown whether it missed a tombstone collection. A quarantined member exchanges only gossip.
  */
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
@@ -31,7 +31,7 @@ const BEHIND =
 export class Fencing {
   readonly epoch: CollectionEpoch;
   readonly clones: CloneDetector;
-  /** Members that are seen running twice, with the time of the last sign of it (monotonic ms). */
+  /** Members seen running twice, with the monotonic time (ms) of the latest evidence. */
   readonly clonedMembers = new Map<MemberId, number>();
   readonly #kernel: Kernel;
   readonly #team: TeamState;
@@ -47,14 +47,14 @@ export class Fencing {
     return this.clones.isCloned || !this.epoch.isSure;
   }
 
-  /** Why this member takes no changes now, and what to do. */
+  /** A user-facing explanation of the quarantine and its remedy. */
   get reason(): string {
     if (this.clones.isCloned) return COPIED;
     const { state } = this.epoch;
     return state === 'behind' ? BEHIND : state === 'blank' ? BLANK : UNSURE;
   }
 
-  /** Warnings of this moment for status, command line and window. */
+  /** Current warnings, shown in the status, the command line and the window. */
   get warnings(): readonly string[] {
     const { nowMs } = this.#kernel.now;
     const cloned = [...this.clonedMembers]

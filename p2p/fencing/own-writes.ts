@@ -1,16 +1,17 @@
 /**
- * Which writes were made here since each other member was last heard.
+ * Tracks which local writes were made since the last contact with each peer.
  *
- * Purpose. No file tells that a machine was put back to an earlier snapshot. Its store takes writes until it hears a member
- * that has collected deletions since, and is then set aside (`collection-epoch.ts`). Of all that is in it, only those writes
- * are sure to be news. That member was last heard before the machine was put back, or the store would have been set aside then. Others
- * that were heard since prove nothing: they may have been put back as well.
+ * A machine that was rolled back to a snapshot cannot detect that from its files. Its store accepts writes until it
+ * meets a peer that has collected tombstones since, and is then archived (`collection-epoch.ts`). Only the writes made
+ * after the last contact with that peer are certain to be new. That contact preceded the rollback, or the store would
+ * have been archived then. Later contacts with other peers prove nothing, since they may have been rolled back too.
  *
- *     writes    a1 a2 a3     b1 b2     c1           a, b, c: the actors of three openings
- *     heard          └ Ben      └ Ada               set aside when Ben comes: a3, b1, b2, c1; when Ada comes: b2, c1
+ *     writes    a1 a2 a3     b1 b2     c1           a, b, c: the actors of three boots
+ *     contact        └ Ben      └ Ada               new if Ben causes archiving: a3, b1, b2, c1; if Ada: b2, c1
  *
- * Invariant: the row on disk may name writes that a member has long had, and never lacks one. So it says that more may come before the
- * first write is committed. A minute later it says which was the last, if somebody was heard since.
+ * Invariant: the stored row may include writes that a peer already has, but never omits a write. It is therefore marked
+ * open-ended before the first write is committed. A minute later it is closed at the last write, if there has been
+ * contact with a peer since.
  */
 import { ACTOR_BYTES_MAX, MEMBER_BYTES_MAX } from '../bounds.ts';
 import { ByteReader } from '../bytes/byte-reader.ts';
@@ -20,16 +21,16 @@ import type { TeamState } from '../membership/team-state.ts';
 import type { ActorId, Dot, MemberId, WritesOfActor } from '../types.ts';
 
 export const OWN_WRITES_ROW = 'reaping/own-writes';
-/** Above all counters of an opening. So writes of all openings are in one order, by `boots * COUNTERS + counter`. */
+/** Exceeds every counter of a boot, so `boots * COUNTERS + counter` orders the writes of all boots. */
 const COUNTERS = 2 ** 32;
-/** Openings with writes that are remembered: some months of a device that is alone all that time. The oldest goes. */
+/** Most boots with writes to track; the oldest is evicted. Covers several months of isolation. */
 const ACTORS_MAX = 256;
-const KEEP_EVERY_MS = 60_000;
+const PERSIST_EVERY_MS = 60_000;
 
 interface Span {
   readonly actor: ActorId;
   readonly boots: number;
-  /** No write of the actor comes later in the order. */
+  /** Upper bound on the position of this actor's writes in that order. */
   readonly last: number;
 }
 
@@ -37,12 +38,12 @@ export class OwnWrites {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   #spans: readonly Span[] = [];
-  /** The last write that was made before each member was last heard. */
-  readonly #heard = new Map<MemberId, number>();
+  /** For each peer, the last local write before the most recent contact. */
+  readonly #lastAtContact = new Map<MemberId, number>();
   #last = 0;
-  /** The row says that the last actor may have written more. */
+  /** The stored row is open-ended: the last actor may have made further writes. */
   #isOpen = false;
-  #keptMs = 0;
+  #persistedMs = 0;
 
   constructor(kernel: Kernel, team: TeamState) {
     this.#kernel = kernel;
@@ -52,7 +53,7 @@ export class OwnWrites {
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): void {
     this.#last = this.#kernel.identity.boots * COUNTERS;
     const row = remembered.find(({ name }) => name === OWN_WRITES_ROW);
-    if (row !== undefined) this.#recall(row.bytes);
+    if (row !== undefined) this.#restore(row.bytes);
   }
 
   /** Call before the write is committed. */
@@ -65,26 +66,26 @@ export class OwnWrites {
       this.#isOpen = true;
     }
     this.#last = Math.max(this.#last, boots * COUNTERS + counter);
-    if (!isNamed) this.#keep();
+    if (!isNamed) this.#persist();
   }
 
-  /** A member that takes part finds this store recent enough. */
+  /** Records contact with a sure peer that accepts this store's epoch. */
   heard(member: MemberId): void {
-    this.#heard.set(member, this.#last);
+    this.#lastAtContact.set(member, this.#last);
   }
 
-  /** At each beat. */
+  /** Called every gossip round. Closes the stored row when that is due. */
   settle(): void {
-    const isDue = this.#isOpen && this.#kernel.now.nowMs - this.#keptMs >= KEEP_EVERY_MS;
-    if (!isDue || ![...this.#heard.values()].includes(this.#last)) return;
+    const isDue = this.#isOpen && this.#kernel.now.nowMs - this.#persistedMs >= PERSIST_EVERY_MS;
+    if (!isDue || ![...this.#lastAtContact.values()].includes(this.#last)) return;
     this.#spans = this.#closed();
     this.#isOpen = false;
-    this.#keep();
+    this.#persist();
   }
 
-  /** Made since `member` was last heard; all that are remembered if it never was. */
+  /** The writes made since the last contact with `member`, or all tracked writes if there was none. */
   since(member: MemberId): readonly WritesOfActor[] {
-    const heard = this.#heard.get(member) ?? 0;
+    const heard = this.#lastAtContact.get(member) ?? 0;
     return this.#closed()
       .filter(({ last }) => last > heard)
       .map(({ actor, boots }) => ({ actor, after: Math.max(0, heard - boots * COUNTERS) }));
@@ -96,23 +97,23 @@ export class OwnWrites {
       : this.#spans;
   }
 
-  #keep(): void {
-    this.#keptMs = this.#kernel.now.nowMs;
-    const heard = [...this.#heard].filter(([member]) => this.#team.roster.isMember(member));
+  #persist(): void {
+    this.#persistedMs = this.#kernel.now.nowMs;
+    const heard = [...this.#lastAtContact].filter(([member]) => this.#team.roster.isMember(member));
     const writer = new ByteWriter().varint(this.#spans.length);
     for (const { actor, boots, last } of this.#spans) writer.text(actor).varint(boots).varint(last);
     writer.varint(heard.length);
     for (const [member, last] of heard) writer.text(member).varint(last);
-    // The request with the first write takes no longer for it.
+    // Commit outside the current request's reservation, so that the first write does not wait for this row.
     this.#kernel.reservations.within(undefined, () => {
       this.#kernel.commit([{ kind: 'meta', name: OWN_WRITES_ROW, bytes: writer.finish() }], ({ ok }) => {
-        // The next write asks the disk again.
+        // After a failure, the next write retries the commit.
         this.#isOpen &&= ok;
       });
     });
   }
 
-  #recall(bytes: Uint8Array): void {
+  #restore(bytes: Uint8Array): void {
     const reader = new ByteReader(bytes);
     this.#spans = Array.from({ length: reader.varint() }, () => ({
       actor: reader.text(ACTOR_BYTES_MAX),
@@ -120,6 +121,6 @@ export class OwnWrites {
       last: reader.varint(),
     }));
     for (let left = reader.varint(); left > 0; left -= 1)
-      this.#heard.set(reader.text(MEMBER_BYTES_MAX), reader.varint());
+      this.#lastAtContact.set(reader.text(MEMBER_BYTES_MAX), reader.varint());
   }
 }

@@ -1,11 +1,10 @@
 /**
- * Boots (openings of a store) of each member, signed by its key. A heartbeat names its boot, and anybody can invent one.
- * So a member that hears of a later boot of itself believes it only with a signature, which a clone of its folder can
- * give and nobody else (`clone-detector.ts`).
+ * Each member's boots, signed with its key. Any peer can forge a heartbeat, so a member accepts a later boot of itself
+ * only with a signature, which only a clone of its folder can produce (`clone-detector.ts`).
  *
- *     on connecting          a member shows its boot, and again when it goes on above another
- *     on an unknown boot     it asks whoever told it, who has the signature or asks the members that it is connected to,
- *                            one of which has met that boot, and hands on what that one says
+ *     on connecting       a member sends its signed boot, and sends it again after overtaking another boot
+ *     on an unknown boot  it queries the peer that reported the boot; if that peer lacks the signature, it
+ *                         forwards the query to its connected peers and relays the reply
  */
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -15,16 +14,16 @@ import type { MemberId, Team } from '../types.ts';
 import type { MessageOf } from '../wire/message.ts';
 
 const PURPOSE = 'ringleaf life';
-/** Boots that are remembered for each member; the oldest goes. */
-const LIVES_KEPT = 4;
-/** Questions are passed on no more often than this. */
-const PASS_ON_EVERY_MS = 2_000;
+/** Boots kept per member; the oldest is evicted. */
+const BOOTS_KEPT = 4;
+/** Minimum interval between forwarded queries. */
+const FORWARD_EVERY_MS = 2_000;
 
 export interface SignedBoot {
   readonly member: MemberId;
-  /** Its boot nonce. */
+  /** The boot's nonce. */
   readonly boot: string;
-  /** Its heartbeats are below those of the next number. */
+  /** The boot number. Its heartbeats are below those of the next number. */
   readonly number: number;
   readonly signature: Uint8Array;
 }
@@ -44,23 +43,23 @@ export class SignedBoots {
   readonly #proven: (boot: string) => void;
   readonly #proofs = new Map<MemberId, Map<string, SignedBoot>>();
   #own: SignedBoot | undefined;
-  #passedOnMs = Number.NEGATIVE_INFINITY;
-  /** Who asked last for what was not known here. */
-  #asking: { readonly member: MemberId; readonly boot: string } | undefined;
+  #forwardedMs = Number.NEGATIVE_INFINITY;
+  /** The most recent forwarded query, whose reply must be relayed. */
+  #forwarded: { readonly member: MemberId; readonly boot: string } | undefined;
 
-  /** @param proven Told of each other boot of this member that is proven. */
+  /** @param proven Called for each other boot of this member whose signature is verified. */
   constructor(kernel: Kernel, team: TeamState, proven: (boot: string) => void) {
     this.#kernel = kernel;
     this.#team = team;
     this.#proven = proven;
   }
 
-  /** Has this member's own key signed this boot, and that it got so far? */
+  /** Whether this member's own key signed this boot with at least this number. */
   isProven(boot: string, number: number): boolean {
     return (this.#find(this.#team.self, boot)?.number ?? -1) >= number;
   }
 
-  /** To somebody who has come. @param number Of this member's boot. */
+  /** Sends this member's signed boot to a peer. */
   show(to: MemberId, number: number): void {
     const { identity } = this.#kernel;
     const team = this.#team;
@@ -69,7 +68,7 @@ export class SignedBoots {
     this.#kernel.send(to, 'quorum', { kind: 'gossip-life', ...this.#own, isPassedOn: false });
   }
 
-  /** To all connected members: this one is above another boot now. */
+  /** Sends the signed boot to all connected peers, after overtaking another boot. */
   showAll(number: number): void {
     for (const member of this.#team.peers()) if (this.#team.detector.isConnected(member)) this.show(member, number);
   }
@@ -87,27 +86,27 @@ export class SignedBoots {
 
   heard(from: MemberId, { member, boot, number, isPassedOn, signature }: MessageOf<'gossip-life'>): void {
     if (signature !== undefined) {
-      this.#take({ member, boot, number, signature: signature.slice() });
+      this.#accept({ member, boot, number, signature: signature.slice() });
       return;
     }
     const proof = this.#find(member, boot);
     if (proof !== undefined && proof.number >= number)
       this.#kernel.send(from, 'quorum', { kind: 'gossip-life', ...proof, isPassedOn });
-    else if (!isPassedOn) this.#passOn(from, { member, boot, number });
+    else if (!isPassedOn) this.#forward(from, { member, boot, number });
   }
 
-  #passOn(asking: MemberId, question: Omit<SignedBoot, 'signature'>): void {
+  #forward(requester: MemberId, query: Omit<SignedBoot, 'signature'>): void {
     const { now } = this.#kernel;
     const { detector } = this.#team;
-    if (now.nowMs - this.#passedOnMs < PASS_ON_EVERY_MS) return;
-    this.#passedOnMs = now.nowMs;
-    this.#asking = { member: asking, boot: question.boot };
-    const others = this.#team.peers().filter((member) => member !== asking && detector.isConnected(member));
+    if (now.nowMs - this.#forwardedMs < FORWARD_EVERY_MS) return;
+    this.#forwardedMs = now.nowMs;
+    this.#forwarded = { member: requester, boot: query.boot };
+    const others = this.#team.peers().filter((member) => member !== requester && detector.isConnected(member));
     for (const member of others)
-      this.#kernel.send(member, 'quorum', { kind: 'gossip-life', ...question, isPassedOn: true, signature: undefined });
+      this.#kernel.send(member, 'quorum', { kind: 'gossip-life', ...query, isPassedOn: true, signature: undefined });
   }
 
-  #take(proof: SignedBoot): void {
+  #accept(proof: SignedBoot): void {
     const { identity } = this.#kernel;
     const team = this.#team;
     const { roster, self, signer } = team;
@@ -118,12 +117,12 @@ export class SignedBoots {
     const ofMember = this.#proofs.get(member) ?? new Map<string, SignedBoot>();
     ofMember.delete(boot);
     const [oldest] = ofMember.keys();
-    if (ofMember.size >= LIVES_KEPT && oldest !== undefined) ofMember.delete(oldest);
+    if (ofMember.size >= BOOTS_KEPT && oldest !== undefined) ofMember.delete(oldest);
     this.#proofs.set(member, ofMember.set(boot, proof));
     if (member === self) this.#proven(boot);
-    if (this.#asking?.boot !== boot) return;
-    this.#kernel.send(this.#asking.member, 'quorum', { kind: 'gossip-life', ...proof, isPassedOn: true });
-    this.#asking = undefined;
+    if (this.#forwarded?.boot !== boot) return;
+    this.#kernel.send(this.#forwarded.member, 'quorum', { kind: 'gossip-life', ...proof, isPassedOn: true });
+    this.#forwarded = undefined;
   }
 
   #find(member: MemberId, boot: string): SignedBoot | undefined {

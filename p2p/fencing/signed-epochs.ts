@@ -1,13 +1,13 @@
 /**
- * What each member has signed of its part in tombstone collection: "my epoch is raised to this". A minimum epoch that
- * somebody tells sets a store aside only if the member of that store has signed that it was there (`collection-epoch.ts`).
- * No other member can invent that, even if its own key is stolen or its program is wrong.
+ * Each member's signed statement that it has raised its collection epoch. A peer's `minEpoch` causes a store to be
+ * archived only if the store's own member signed that epoch (`collection-epoch.ts`). No other member can forge this,
+ * even if it is compromised or buggy.
  *
- *     hold    a member raises its epoch, signs it, then agrees; the proposer keeps the signature
- *     seal    first the proposer passes all signatures on: nobody seals without those of every other member
- *     later   a member that says less than it has signed is shown its signature
+ *     hold    a member raises its epoch, signs it, then votes yes; the proposer keeps the signature
+ *     seal    the proposer first distributes all signatures; a member seals only if it has every peer's
+ *     later   a member that reports a lower epoch than it signed is sent its own signature
  *
- * So whoever has a minimum epoch can prove it to each member that was there, and keeps the proof on its disk.
+ * Any member with a `minEpoch` can therefore prove it to every participant. The proofs are persisted.
  */
 import { SIGNATURE_BYTES_MAX } from '../bounds.ts';
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
@@ -24,7 +24,7 @@ const PURPOSE = 'ringleaf raised';
 
 export type SignedEpoch = MessageOf<'gossip-raised'>['proofs'][number];
 
-/** Says of its signer's store that its epoch is raised to `epoch`. */
+/** Signs the statement that the signer's store has raised its epoch to `epoch`. */
 export function signEpoch({ id }: Pick<Team, 'id'>, signer: Signer, epoch: number): SignedEpoch {
   return { member: signer.member, epoch, signature: signer.sign(signedBytes(id, signer.member, epoch)) };
 }
@@ -32,10 +32,10 @@ export function signEpoch({ id }: Pick<Team, 'id'>, signer: Signer, epoch: numbe
 export class SignedEpochs {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
-  /** The highest of each member. */
+  /** The highest signed epoch of each member. */
   readonly #proofs = new Map<MemberId, SignedEpoch>();
-  /** The epoch of our own that each peer was shown. */
-  readonly #shown = new Map<MemberId, number>();
+  /** The highest of our own signed epochs sent to each peer. */
+  readonly #sent = new Map<MemberId, number>();
 
   constructor(kernel: Kernel, team: TeamState) {
     this.#kernel = kernel;
@@ -47,21 +47,21 @@ export class SignedEpochs {
       const proof = name.startsWith(SIGNED_EPOCH_ROW)
         ? decodeProof(name.slice(SIGNED_EPOCH_ROW.length), bytes)
         : undefined;
-      if (proof !== undefined && this.#holds(proof)) this.#proofs.set(proof.member, proof);
+      if (proof !== undefined && this.#isValid(proof)) this.#proofs.set(proof.member, proof);
     }
   }
 
-  /** 0 = it has signed nothing that is known here. */
+  /** Returns 0 if no signature from the member is known. */
   epochOf(member: MemberId): number {
     return this.#proofs.get(member)?.epoch ?? 0;
   }
 
-  /** Has every other member signed that it has raised its epoch so far? */
+  /** Whether every peer has signed at least this epoch. */
   coverTeam(epoch: number): boolean {
     return this.#team.peers().every((member) => this.epochOf(member) >= epoch);
   }
 
-  /** Our own, which is durable. */
+  /** Signs our own epoch, which must already be durable. */
   sign(epoch: number): void {
     const team = this.#team;
     const { self, signer } = team;
@@ -71,22 +71,22 @@ export class SignedEpochs {
   take(proofs: readonly SignedEpoch[]): void {
     for (const { member, epoch, signature } of proofs) {
       const proof = { member, epoch, signature: signature.slice() };
-      if (epoch > this.epochOf(member) && this.#team.roster.isMember(member) && this.#holds(proof)) this.#keep(proof);
+      if (epoch > this.epochOf(member) && this.#team.roster.isMember(member) && this.#isValid(proof)) this.#keep(proof);
     }
   }
 
-  /** A peer has told how far it is: it is shown what it lacks. */
+  /** Handles the epoch reported by a peer, and sends it any proofs it lacks. */
   heard(from: MemberId, raised: number, isSure: boolean): void {
     const own = this.epochOf(this.#team.self);
-    // Whoever begins anew, or does not know how old its store is, has to get to know all.
+    // A blank or unsure store needs all the proofs.
     if (!isSure) this.show(from, 'quorum');
     else if (this.epochOf(from) > raised) this.#send(from, 'quorum', [from]);
-    if (own <= (this.#shown.get(from) ?? 0)) return;
-    this.#shown.set(from, own);
+    if (own <= (this.#sent.get(from) ?? 0)) return;
+    this.#sent.set(from, own);
     this.#send(from, 'quorum', [this.#team.self]);
   }
 
-  /** @param lane What is said after it on the same lane comes after it. */
+  /** Sends all proofs. They arrive before any later message on the same lane. */
   show(to: MemberId, lane: Lane): void {
     this.#send(to, lane, [...this.#proofs.keys()]);
   }
@@ -108,7 +108,7 @@ export class SignedEpochs {
     this.#kernel.commit([{ kind: 'meta', name: `${SIGNED_EPOCH_ROW}${proof.member}`, bytes }], () => undefined);
   }
 
-  #holds({ member, epoch, signature }: SignedEpoch): boolean {
+  #isValid({ member, epoch, signature }: SignedEpoch): boolean {
     const team = this.#team;
     const { signer } = team;
     return signer.verify(member, signedBytes(team.id, member, epoch), signature);
@@ -119,7 +119,7 @@ function signedBytes(teamId: string, member: MemberId, epoch: number): Uint8Arra
   return new ByteWriter().text(PURPOSE).text(teamId).text(member).varint(epoch).finish();
 }
 
-/** A row that cannot be read says nothing: its member will show it again. */
+/** An unreadable row is ignored; its member will send the proof again. */
 function decodeProof(member: MemberId, bytes: Uint8Array): SignedEpoch | undefined {
   try {
     const reader = new ByteReader(bytes);

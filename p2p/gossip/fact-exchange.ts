@@ -1,15 +1,15 @@
 /**
- * Brings two members whose roots differ to the same facts (Demers et al., "Epidemic Algorithms for
- * Replicated Database Maintenance", 1987, section 1.3, push-pull), in bytes that follow the
- * difference and not the size of the team:
+ * Reconciles the facts of two members whose root hashes differ (push-pull; Demers et al., "Epidemic Algorithms for
+ * Replicated Database Maintenance", 1987, section 1.3). Traffic is proportional to the difference, not to the team
+ * size:
  *
- *     A ── ranges: 256 hashes ────────────────────────────────────► B   (left out in a small team)
+ *     A ── ranges: 256 hashes ────────────────────────────────────► B   (skipped in a small team)
  *     A ◄── briefs: name and hash of each fact in ranges that differ ── B
  *     A ── delta: facts that B lacks; wanted: those that A lacks ──► B
  *     A ◄── delta: what A wanted ──────────────────────────────────── B
  *
- * Each message is bounded; a difference that is larger takes further rounds, each after one that
- * brought something.
+ * Messages are bounded in size. A larger difference takes further rounds, which continue as long as each makes
+ * progress.
  */
 import { bytesEqual } from '../bytes/bytes.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -24,7 +24,7 @@ import type { MemberId, MemberRecord } from '../types.ts';
 import { BRIEFS_MAX, FACT_RANGES, RECORDS_IN_DELTA } from '../wire/limits.ts';
 import type { MessageOf } from '../wire/message.ts';
 
-/** So few facts are compared one by one at once. */
+/** Up to this many facts, the range hashes are skipped and facts are compared directly. */
 const SMALL_TEAM_FACTS = 32;
 const DELTA_BYTES_MAX = 256 * 1024;
 
@@ -44,7 +44,7 @@ export class FactExchange {
     this.#sink = sink;
   }
 
-  /** The peer's root is another than ours. */
+  /** Starts an exchange with a peer whose root hash differs from ours. */
   begin(peer: MemberId): void {
     const { facts } = this.#team;
     if (facts.size <= SMALL_TEAM_FACTS) this.#sendBriefs(peer, [], facts.all());
@@ -57,7 +57,7 @@ export class FactExchange {
     const byRange = new Map<number, Fact[]>([...differing].map((range) => [range, []]));
     for (const fact of this.#team.facts.all(differing)) byRange.get(fact.range)?.push(fact);
     const [ranges, briefs]: [number[], Fact[]] = [[], []];
-    // From anywhere: what does not fit is then not the same each time.
+    // Start at a random range, so that the size limit does not always cut off the same ranges.
     const start = this.#kernel.random.uint32() % FACT_RANGES;
     for (let step = 0; step < FACT_RANGES; step += 1) {
       const range = (start + step) % FACT_RANGES;

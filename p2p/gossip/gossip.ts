@@ -1,16 +1,16 @@
 /**
- * Who lives, and what the team agrees on, spread in bounded bytes a member however large the team.
- * At each beat a member begins an exchange with a few peers, the longest not asked first, so that
- * all have their turn (SWIM, Das et al., 2002, section 4.3):
+ * Spreads liveness and team state, with bounded traffic per member at any team size. In each round (a "beat"), a member
+ * contacts a few peers, least recently contacted first, so that every peer gets a turn (SWIM, Das et al., 2002, section
+ * 4.3):
  *
- *     A ── heartbeat, root of all facts, news of others ──► B
- *     A ◄── the same of B ─────────────────────────────────── B        roots differ: fact-exchange.ts
+ *     A ── heartbeat, root hash of all facts, news ──► B
+ *     A ◄── the same from B ─────────────────────────── B        if the roots differ: fact-exchange.ts
  *
- * News are a random sample of heartbeats and, in a team too large to be connected each to each,
- * rumours: a member that somebody lost its connection to, until a later heartbeat contradicts.
+ * The news is a random sample of other members' heartbeats. In teams too large for a full mesh it also carries rumours,
+ * each stating that a member's connection was lost, until a later heartbeat refutes it.
  *
- * A broadcast is a hint that may be lost: a heartbeat now and then, and at once what a member
- * changed about itself. The exchange is the truth.
+ * Broadcasts are a best-effort shortcut: they carry an occasional heartbeat, and changes to a member's own record
+ * immediately. Correctness relies only on the exchanges.
  */
 import { bytesEqual } from '../bytes/bytes.ts';
 import type { Fencing } from '../fencing/fencing.ts';
@@ -28,10 +28,11 @@ import { HEARTBEATS_IN_MESSAGE, paceOf } from './pace.ts';
 import { Rumours } from './rumours.ts';
 
 /**
- * A root that lacks nothing but the setting `merging` is mostly that of an earlier release, which cannot learn it. It may
- * be that of a member that heard of the bucket through such a one: so one such contact in so many compares the facts.
+ * A root that differs only by the `merging` setting usually belongs to an older release, which cannot store it. It may
+ * also belong to a current member that learned of the bucket from such a release, so one in this many contacts still
+ * compares facts.
  */
-const CONTACTS_A_MERGING = 32;
+const CONTACTS_PER_MERGING_CHECK = 32;
 
 type GossipMessage = MessageOf<
   'heartbeat' | 'gossip-beat' | 'gossip-ranges' | 'gossip-briefs' | 'gossip-delta' | 'gossip-raised' | 'gossip-life'
@@ -46,8 +47,11 @@ export class Gossip {
   readonly #fencing: Fencing;
   readonly #sink: FactSink;
   readonly #rumours = new Rumours();
-  /** When we last began an exchange with a peer: theirs with us do not show that it hears us. */
-  readonly #askedMs = new Map<MemberId, number>();
+  /**
+   * When we last initiated an exchange with each peer. Inbound exchanges do not prove that the peer receives our
+   * messages.
+   */
+  readonly #contactedMs = new Map<MemberId, number>();
   #announced: MemberRecord | undefined;
   #broadcastAt = 0;
   #beats = 0;
@@ -65,7 +69,7 @@ export class Gossip {
     this.#beat();
   }
 
-  /** @returns whether it was a message of gossip. */
+  /** @returns whether the message was a gossip message. */
   receive(from: MemberId, message: Message): message is GossipMessage {
     switch (message.kind) {
       case 'heartbeat':
@@ -94,14 +98,14 @@ export class Gossip {
     }
   }
 
-  /** A broadcast, which its author signed and others passed on. */
+  /** Handles a broadcast, which its author signed and other peers relayed. */
   #heartbeat(from: MemberId, message: MessageOf<'heartbeat'>): void {
     if (message.member !== from) return;
-    this.#heard(from, from, message.heartbeat, message.boot);
+    this.#receiveHeartbeat(from, from, message.heartbeat, message.boot);
     if (message.record !== undefined) this.#sink.records([decodeRecord(message.record.slice())]);
   }
 
-  /** Somebody begins an exchange. */
+  /** Replies to an exchange initiated by a peer. */
   #answer(from: MemberId, message: MessageOf<'gossip-beat'>): void {
     this.#learn(from, message);
     this.#kernel.send(from, 'quorum', {
@@ -112,9 +116,9 @@ export class Gossip {
     });
   }
 
-  /** An exchange now, with somebody who has just come or is due. */
+  /** Starts an exchange with a peer that has just connected or is due. */
   contact(peer: MemberId): void {
-    this.#askedMs.set(peer, this.#kernel.now.nowMs);
+    this.#contactedMs.set(peer, this.#kernel.now.nowMs);
     this.#team.detector.asked(peer, this.#kernel.now.nowMs);
     const id = this.#kernel.request(peer, 'quorum', { kind: 'gossip-beat', ...this.#ownBeat() }, (reply) => {
       this.#kernel.timers.cancel(timer);
@@ -125,13 +129,16 @@ export class Gossip {
     const timer = this.#kernel.after(this.#kernel.config.requestTimeoutMs, () => this.#kernel.forget(id));
   }
 
-  /** A connection closed, or a peer fell silent: those who are not connected to it cannot know. */
+  /**
+   * Handles a closed connection or a silent peer. In a large team this starts a rumour, for the members that have no
+   * connection to that peer.
+   */
   lost(member: MemberId): void {
     const { now } = this.#kernel;
     const { heartbeats, detector, roster } = this.#team;
-    if (!detector.isConnected(member)) this.#askedMs.delete(member);
-    if (this.#isTight || !roster.isMember(member)) return;
-    if (detector.rumoured(member, heartbeats.of(member), now.nowMs)) this.#tell(member);
+    if (!detector.isConnected(member)) this.#contactedMs.delete(member);
+    if (this.#isFullMesh || !roster.isMember(member)) return;
+    if (detector.rumoured(member, heartbeats.of(member), now.nowMs)) this.#spread(member);
   }
 
   #beat(): void {
@@ -151,14 +158,16 @@ export class Gossip {
       answerMs: pace.answerBeats * config.gossipIntervalMs,
     });
     this.#broadcast(pace);
-    this.#dropMute();
+    this.#dropUnresponsive();
     for (const peer of this.#due(pace.contacts)) this.contact(peer);
     this.liveness.look();
     this.#kernel.after(config.gossipIntervalMs, () => this.#beat());
   }
 
-  /** A connection to a machine that moved, slept or hangs may stand for minutes and carry nothing. */
-  #dropMute(): void {
+  /**
+   * Drops unresponsive connections. After a machine moves, sleeps or hangs, its connection can stay open for minutes.
+   */
+  #dropUnresponsive(): void {
     const { now } = this.#kernel;
     const { detector } = this.#team;
     for (const member of detector.connectedMembers()) {
@@ -187,13 +196,13 @@ export class Gossip {
     });
   }
 
-  /** Up to half are peers that owe an answer; the others are those not asked for longest. */
+  /** Picks this round's peers: up to half with an outstanding reply, then the least recently contacted. */
   #due(contacts: number): readonly MemberId[] {
     const { random } = this.#kernel;
     const { detector } = this.#team;
     const peers = [...detector.connectedMembers()]
       .filter((member) => this.#team.isPeer(member))
-      .map((member) => ({ member, askedMs: this.#askedMs.get(member) ?? 0, tie: random.uint32() }))
+      .map((member) => ({ member, askedMs: this.#contactedMs.get(member) ?? 0, tie: random.uint32() }))
       .sort((a, b) => a.askedMs - b.askedMs || a.tie - b.tie)
       .map(({ member }) => member);
     const owing = peers.filter((member) => detector.owesAnswer(member)).slice(0, Math.ceil(contacts / 2));
@@ -218,12 +227,12 @@ export class Gossip {
     };
   }
 
-  /** The root to compare with that of a peer: its own where there is nothing to compare. */
+  /** The root hash to compare with a peer's. Returns the peer's own root when the comparison should be skipped. */
   #rootFor(theirs: Uint8Array): Uint8Array {
     const { facts } = this.#team;
     const root = facts.root();
     if (bytesEqual(theirs, root) || !bytesEqual(theirs, facts.rootWithoutMerging())) return root;
-    return this.#kernel.random.uint32() % CONTACTS_A_MERGING === 0 ? root : theirs;
+    return this.#kernel.random.uint32() % CONTACTS_PER_MERGING_CHECK === 0 ? root : theirs;
   }
 
   #news(): Beat['news'] {
@@ -236,7 +245,7 @@ export class Gossip {
       if (notOwner && heartbeats.of(member) > 0) members.add(member);
     }
     return [...members].map((member) => {
-      const lostAt = this.#isTight ? undefined : detector.rumourOf(member);
+      const lostAt = this.#isFullMesh ? undefined : detector.rumourOf(member);
       return {
         member,
         heartbeat: lostAt ?? heartbeats.of(member),
@@ -247,16 +256,16 @@ export class Gossip {
   }
 
   #learn(from: MemberId, beat: Beat): void {
-    this.#heard(from, from, beat.heartbeat, beat.boot);
+    this.#receiveHeartbeat(from, from, beat.heartbeat, beat.boot);
     for (const { member, heartbeat, boot, isLost } of beat.news) {
-      if (isLost) this.#heardLost(from, member, heartbeat, boot);
-      else this.#heard(from, member, heartbeat, boot);
+      if (isLost) this.#receiveRumour(from, member, heartbeat, boot);
+      else this.#receiveHeartbeat(from, member, heartbeat, boot);
     }
-    // Last: the news may have told this member that its store is an old one.
+    // Handle epochs last, because the news may have revealed that this store is stale.
     this.#fencing.epoch.heard(from, beat);
   }
 
-  #heard(from: MemberId, member: MemberId, heartbeat: number, boot: string): void {
+  #receiveHeartbeat(from: MemberId, member: MemberId, heartbeat: number, boot: string): void {
     const { now } = this.#kernel;
     const { self, roster, heartbeats, detector } = this.#team;
     if (member === self) {
@@ -265,37 +274,40 @@ export class Gossip {
     }
     if (!roster.isMember(member) || !heartbeats.merge(member, heartbeat, boot)) return;
     detector.heardOf(member, now.nowMs);
-    if (detector.contradicted(member, heartbeat)) this.#tell(member);
+    if (detector.contradicted(member, heartbeat)) this.#spread(member);
   }
 
-  /** Passed on, unless we know better; and who is connected asks it, so that it can contradict. */
-  #heardLost(from: MemberId, member: MemberId, heartbeat: number, boot: string): void {
+  /**
+   * Handles a rumour. It is relayed unless we have a newer heartbeat, and a connected member is contacted so that it
+   * can refute it.
+   */
+  #receiveRumour(from: MemberId, member: MemberId, heartbeat: number, boot: string): void {
     const { identity, now } = this.#kernel;
     const { self, roster, heartbeats, detector } = this.#team;
-    if (this.#isTight) return;
+    if (this.#isFullMesh) return;
     if (member === self) {
       this.#fencing.clones.heard(from, heartbeat, boot);
       heartbeats.merge(self, heartbeats.of(self) + 1, identity.bootNonce);
-      this.#tell(self);
+      this.#spread(self);
       return;
     }
     if (!roster.isMember(member)) return;
     if (heartbeat < heartbeats.of(member) && detector.rumourOf(member) === undefined) {
-      this.#tell(member);
+      this.#spread(member);
       return;
     }
     heartbeats.merge(member, heartbeat, boot);
     if (!detector.rumoured(member, heartbeat, now.nowMs)) return;
-    this.#tell(member);
+    this.#spread(member);
     if (detector.isConnected(member)) this.contact(member);
   }
 
-  #tell(member: MemberId): void {
+  #spread(member: MemberId): void {
     this.#rumours.tell(member, this.#team.roster.size);
   }
 
-  /** Everybody is connected to everybody: no rumour tells more than one's own connection. */
-  get #isTight(): boolean {
+  /** Whether the team is a full mesh, in which case rumours add nothing to direct observation. */
+  get #isFullMesh(): boolean {
     return this.#team.roster.size <= this.#kernel.config.connectedMembersMax;
   }
 }

@@ -1,19 +1,17 @@
 /**
- * What people type in a key that others have open, while it is not saved yet.
+ * Shares unsaved text with other members that have the same key open.
  *
- * It is told to the members where somebody has the same key open, and kept in memory alone: the
- * saves that follow are what counts. Each telling holds the whole of what a window has not saved, so
- * the next one makes up for any that got lost.
+ * The text is kept in memory only; the saves that follow are authoritative. Each update contains a window's entire
+ * unsaved text, so the next update makes up for a lost one.
  *
- *     Ada opens the key ── open ──► everybody
- *     Ada ◄── what Ben has typed ── Ben, who has it open too
- *     each letter ──────────────── only between these two
+ *     Ada opens the key ── open ──► all members
+ *     Ada ◄── Ben's unsaved text ── Ben, who also has it open
+ *     each keystroke ────────────── only between these two
  *
- * A table shows many records at once. It opens the bucket instead, under `ALL_KEYS`, and then hears
- * what is typed in each of its keys.
+ * A table shows many records at once, so it opens the whole bucket under `ALL_KEYS` and receives updates for every key.
  *
- * Invariants: nothing is held of keys that nobody has open here; at most `WINDOWS_PER_KEY_MAX`
- * windows of a key, and `WINDOWS_PER_MEMBER_MAX` of each member.
+ * Invariants: no state is kept for keys that are not open locally; there are at most `WINDOWS_PER_KEY_MAX` windows per
+ * key and `WINDOWS_PER_MEMBER_MAX` per member.
  */
 import type { OpenWindow } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -21,15 +19,15 @@ import type { TeamState } from '../membership/team-state.ts';
 import type { BucketName, KeyRef, MemberId } from '../types.ts';
 import type { MessageOf } from '../wire/message.ts';
 
-/** In place of a key: all keys of the bucket. No key has this name, so releases that do not know it ignore it. */
+/** A wildcard for all keys of a bucket. No real key is empty, so older releases ignore it. */
 export const ALL_KEYS = '';
-/** How often a window says again that it has a key open. */
+/** How often a window reannounces an open key. */
 export const OPEN_SAY_MS = 10_000;
-/** One telling may get lost. */
+/** Long enough to tolerate one lost announcement. */
 export const OPEN_FORGET_MS = 25_000;
 export const WINDOWS_PER_KEY_MAX = 16;
 export const WINDOWS_PER_MEMBER_MAX = 32;
-/** Faster changes are joined: a window shows no more pictures than that. */
+/** Faster updates are coalesced, since a window cannot render more frames. */
 export const TYPING_TELL_MS = 20;
 
 interface Watched {
@@ -39,9 +37,9 @@ interface Watched {
   readonly window: string;
   unsaved: string;
   saidMs: number;
-  /** When everybody was told of it; of windows here. */
+  /** For local windows: when the window was last announced to all peers. */
   announcedMs: number;
-  /** When the windows here were told. */
+  /** When local windows were last notified of this window's text. */
   toldMs: number;
   isOwed: boolean;
 }
@@ -57,7 +55,11 @@ export class LiveTyping {
     this.#team = team;
   }
 
-  /** @param unsaved `undefined`: the window has closed the key. @returns the other windows that have it open, or a key of the bucket, or the bucket. */
+  /**
+   * Publishes a local window's unsaved text.
+   * @param unsaved `undefined` if the window has closed the key.
+   * @returns The other windows that have the same key open, with `ALL_KEYS` matching any key.
+   */
   say(ref: KeyRef, window: string, unsaved: string | undefined): readonly OpenWindow[] {
     const { self } = this.#team;
     const id = idOf(ref, self, window);
@@ -79,8 +81,8 @@ export class LiveTyping {
       if (openAt.has(member)) this.#send(member, own);
       else if (!isAnnounced) this.#send(member, { ...own, unsaved: '' });
     }
-    if (!isSame || known === undefined) this.#tellOwn(own, others);
-    this.#lookLater();
+    if (!isSame || known === undefined) this.#notifyLocal(own, others);
+    this.#scheduleExpiry();
     return others.map(({ key, member, window: other, unsaved: typed }) => ({
       key,
       member,
@@ -110,7 +112,7 @@ export class LiveTyping {
     const isNews = known === undefined || known.unsaved !== unsaved;
     Object.assign(other, { unsaved, saidMs: nowMs });
     this.#windows.set(id, other);
-    if (isNews) this.#tellSoon(other);
+    if (isNews) this.#notifyThrottled(other);
     if (known === undefined) for (const one of own) this.#send(from, one);
   }
 
@@ -128,7 +130,7 @@ export class LiveTyping {
           unsaved: '',
         });
     }
-    if (others.some(({ member }) => member === own.member)) this.#tell(own, undefined);
+    if (others.some(({ member }) => member === own.member)) this.#notify(own, undefined);
     for (const other of others)
       if (!this.#isWatched(other)) this.#windows.delete(idOf(other, other.member, other.window));
   }
@@ -141,24 +143,24 @@ export class LiveTyping {
     this.#kernel.send(to, 'quorum', { kind: 'typing', bucket, key, window, isOpen: true, unsaved });
   }
 
-  /** Another window of this device may have the key open. */
-  #tellOwn(own: Watched, others: readonly Watched[]): void {
-    if (others.some(({ member }) => member === own.member)) this.#tellSoon(own);
+  /** Notifies other local windows that have the key open. */
+  #notifyLocal(own: Watched, others: readonly Watched[]): void {
+    if (others.some(({ member }) => member === own.member)) this.#notifyThrottled(own);
   }
 
-  /** At once after a pause; of what comes faster, the latest. */
-  #tellSoon(one: Watched): void {
+  /** Throttles notifications: the first is immediate, and later ones are coalesced. */
+  #notifyThrottled(one: Watched): void {
     if (one.isOwed) return;
     const waitMs = one.toldMs + TYPING_TELL_MS - this.#kernel.now.nowMs;
-    if (waitMs <= 0) return this.#tell(one, one.unsaved);
+    if (waitMs <= 0) return this.#notify(one, one.unsaved);
     one.isOwed = true;
     this.#kernel.after(waitMs, () => {
       one.isOwed = false;
-      if (this.#windows.get(idOf(one, one.member, one.window)) === one) this.#tell(one, one.unsaved);
+      if (this.#windows.get(idOf(one, one.member, one.window)) === one) this.#notify(one, one.unsaved);
     });
   }
 
-  #tell(one: Watched, unsaved: string | undefined): void {
+  #notify(one: Watched, unsaved: string | undefined): void {
     const { bucket, key, member, window } = one;
     one.toldMs = this.#kernel.now.nowMs;
     this.#kernel.notify(() => ({ kind: 'typing', bucket, key, member, window, unsaved }));
@@ -166,10 +168,10 @@ export class LiveTyping {
 
   #forget(id: string, one: Watched): void {
     this.#windows.delete(id);
-    this.#tell(one, undefined);
+    this.#notify(one, undefined);
   }
 
-  /** The windows that hear what is typed there, and those that a window there hears. */
+  /** The windows open on this key, with `ALL_KEYS` on either side matching any key. */
   #of({ bucket, key }: KeyName): readonly Watched[] {
     return [...this.#windows.values()].filter(
       (one) => one.bucket === bucket && (one.key === key || one.key === ALL_KEYS || key === ALL_KEYS),
@@ -182,14 +184,14 @@ export class LiveTyping {
     return count;
   }
 
-  /** One timer for all, and only while somebody has a key open here. */
-  #lookLater(): void {
+  /** Schedules the single expiry timer, which runs only while a key is open locally. */
+  #scheduleExpiry(): void {
     if (this.#isTimed) return;
     this.#isTimed = true;
     this.#kernel.after(OPEN_SAY_MS, () => {
       this.#isTimed = false;
       for (const [id, one] of this.#windows) if (!this.#isOpen(one)) this.#drop(id, one);
-      if (this.#windows.size > 0) this.#lookLater();
+      if (this.#windows.size > 0) this.#scheduleExpiry();
     });
   }
 

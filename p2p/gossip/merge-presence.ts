@@ -1,27 +1,26 @@
 /**
- * Who merges which key at this moment, so that two people do not do the same work without knowing.
+ * Tracks who is currently merging which key, so that two people do not unknowingly do the same work.
  *
- * A courtesy and nothing more: it is told to the members that are here, once and best effort, is
- * never stored, and no write looks at it. A window says it again for as long as it merges; what
- * was not said for `MERGING_FORGET_MS` is over, so nobody is believed to merge for ever.
+ * Presence is advisory: it is sent best-effort to online members, is never stored, and affects no write. A window
+ * repeats its announcement while it merges, and an entry expires after `MERGING_FORGET_MS` without one.
  *
- * Invariant: at most `MERGING_PER_MEMBER_MAX` keys of each member that is in the team.
+ * Invariant: at most `MERGING_PER_MEMBER_MAX` keys per current member.
  */
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { BucketName, KeyRef, MemberId } from '../types.ts';
 import type { MessageOf } from '../wire/message.ts';
 
-/** How often a window says that it still merges. */
+/** How often a window reannounces that it is merging. */
 export const MERGING_SAY_MS = 10_000;
-/** Two tellings may get lost. */
+/** Long enough to tolerate two lost announcements. */
 export const MERGING_FORGET_MS = 35_000;
 export const MERGING_PER_MEMBER_MAX = 16;
 
 export interface MergingKey {
   readonly bucket: BucketName;
   readonly key: string;
-  /** Members besides this one, in the order in which they began. */
+  /** The peers merging this key, in the order they started. */
   readonly by: readonly MemberId[];
 }
 
@@ -43,7 +42,10 @@ export class MergePresence {
     this.#team = team;
   }
 
-  /** A person here begins, goes on, or is done. @returns who else merges this key. */
+  /**
+   * Announces that a local user has started, continues or has finished merging.
+   * @returns The peers merging the same key.
+   */
   say({ bucket, key }: KeyRef, isOn: boolean): readonly MemberId[] {
     for (const member of this.#team.alivePeers())
       this.#kernel.send(member, 'quorum', { kind: 'merging', bucket, key, isOn });
@@ -54,7 +56,7 @@ export class MergePresence {
     const id = idOf(bucket, key, from);
     const known = this.#mergers.get(id);
     if (!isOn) {
-      if (this.#mergers.delete(id)) this.#tell(bucket, key);
+      if (this.#mergers.delete(id)) this.#notify(bucket, key);
       return;
     }
     if (known !== undefined) {
@@ -63,8 +65,8 @@ export class MergePresence {
     }
     if (this.#keysOf(from) >= MERGING_PER_MEMBER_MAX) return;
     this.#mergers.set(id, { bucket, key, member: from, saidMs: this.#kernel.now.nowMs });
-    this.#tell(bucket, key);
-    this.#lookLater();
+    this.#notify(bucket, key);
+    this.#scheduleExpiry();
   }
 
   by(bucket: BucketName, key: string): readonly MemberId[] {
@@ -102,14 +104,14 @@ export class MergePresence {
     return count;
   }
 
-  /** One timer for all, and only while somebody merges. */
-  #lookLater(): void {
+  /** Schedules the single expiry timer, which runs only while a peer is merging. */
+  #scheduleExpiry(): void {
     if (this.#isTimed) return;
     this.#isTimed = true;
     this.#kernel.after(MERGING_SAY_MS, () => {
       this.#isTimed = false;
       this.#forgetSilent();
-      if (this.#mergers.size > 0) this.#lookLater();
+      if (this.#mergers.size > 0) this.#scheduleExpiry();
     });
   }
 
@@ -117,11 +119,11 @@ export class MergePresence {
     for (const [id, merger] of this.#mergers) {
       if (this.#isOn(merger)) continue;
       this.#mergers.delete(id);
-      this.#tell(merger.bucket, merger.key);
+      this.#notify(merger.bucket, merger.key);
     }
   }
 
-  #tell(bucket: BucketName, key: string): void {
+  #notify(bucket: BucketName, key: string): void {
     this.#kernel.notify(() => ({ kind: 'merging', bucket, key, by: this.by(bucket, key) }));
   }
 }

@@ -1,71 +1,78 @@
 /**
- * How often a member speaks, and how much silence is then no sign, as the team grows. What one
- * member sends and receives stays bounded, so the gap between two signs of another one grows:
+ * Scales gossip frequency and failure timeouts with the team size. Traffic per member is bounded, so the time between
+ * two signs of life from a given peer grows with the team:
  *
- *     connected: `contacts` exchanges a beat, taken in turn by all that are connected
- *     not connected: a sample of heartbeats in each exchange reaches everybody in time, by chance
- *     broadcasts: all receive all, so each member sends its own more rarely
+ *     connected peers:    `contacts` exchanges per round, rotating through all connected peers
+ *     unconnected peers:  each exchange carries a random sample of heartbeats, which eventually reach everyone
+ *     broadcasts:         every member receives every broadcast, so each member sends less often
  *
- * The times that a person sets hold as they are while a turn is short (some dozen members), and are
- * stretched by the length of the turn after that. Pure and tested as a table.
+ * The configured timeouts apply unchanged while a rotation is short (a few dozen members). Beyond that they are
+ * stretched by the length of a rotation.
  */
 
 export interface Pace {
-  /** Exchanges that a member begins at each beat; it answers about as many. */
+  /** Exchanges that a member initiates per round. It answers about as many. */
   readonly contacts: number;
-  /** Beats between two broadcasts of a member. */
+  /** Rounds between a member's broadcasts. */
   readonly broadcastBeats: number;
-  /** Silence is no sign until this many beats, of a member that is connected. */
+  /** Rounds of silence tolerated from a connected peer. */
   readonly connectedBeats: number;
-  /** The same of one that is not, and is known by the heartbeats that others pass on. */
+  /** Rounds of silence tolerated from an unconnected peer, whose heartbeats are relayed by others. */
   readonly distantBeats: number;
-  /** An answer is not late until this many, though it is asked for at each beat. */
+  /** Rounds to wait for a reply, while repeating the request every round. */
   readonly answerBeats: number;
 }
 
-/** More notice sooner, and cost more while idle. */
+/** More contacts detect failures sooner, but increase idle traffic. */
 const CONTACTS_MAX = 4;
-/** Each member is spoken with at least this often in a small team. */
-const CONNECTED_A_CONTACT = 3;
-/** Turns without a sign before it counts as silence: one may fall out, or meet a busy moment. */
+/** In a small team, each peer is contacted at least once in this many rounds. */
+const PEERS_PER_CONTACT = 3;
+/** Silent rotations tolerated. A single exchange may be lost or hit a busy peer. */
 const TURNS_MISSED = 3;
-/** Beats in a row, each with a question, before it counts as no answer. */
+/** Consecutive unanswered rounds tolerated. */
 const ANSWERS_MISSED = 5;
-/** Fewer would save little, and an announcement that was lost would wait longer. */
+/** Broadcasting less often would save little, and would delay recovery from a lost announcement. */
 const BROADCAST_BEATS_MIN = 5;
-/** Each costs the check of a signature, the greater part of what an idle member does. */
-const BROADCASTS_HEARD_A_BEAT = 2;
-/** Heartbeats of others in each message, both ways. */
+/** Each received broadcast costs a signature check, which is most of an idle member's work. */
+const BROADCASTS_RECEIVED_PER_BEAT = 2;
+/** Heartbeats of other members piggybacked on each request and reply. */
 export const HEARTBEATS_IN_MESSAGE = 8;
-/** Half of what arrives is older than what is known, or named twice in a message. */
+/** The fraction of received heartbeats that are new. The rest are outdated or duplicates. */
 const NEWS_SHARE = 0.5;
 /**
- * Gaps without news before it counts as silence. Gaps are by chance: with every tenth message lost,
- * some 3·10⁻⁷ of all pairs are in one this many times the mean, and 2,500 times fewer in five more.
+ * Silence tolerated, in multiples of the mean gap between updates. Gaps are random: at 10% message loss, about 3·10⁻⁷
+ * of all pairs are in a gap this long, and five more multiples make that 2,500 times rarer.
  */
 const GAPS_MISSED = 10;
-/** In a team ten times as large a hundred times as many pairs may err. */
-const GAPS_A_DECADE = 5;
+/**
+ * Added for each tenfold growth of the team, which has a hundred times as many pairs that could see a false positive.
+ */
+const GAPS_PER_DECADE = 5;
 const DECADES_FROM_MEMBERS = 100;
 
-/** @param members All of the team. @param connected Those with a connection to this one. */
+/**
+ * @param members The team size.
+ * @param connected The number of connected peers.
+ */
 export function paceOf(members: number, connected: number): Pace {
-  const contacts = Math.max(1, Math.min(CONTACTS_MAX, Math.ceil(connected / CONNECTED_A_CONTACT)));
-  // Both sides begin exchanges, and each is a sign of life for both.
+  const contacts = Math.max(1, Math.min(CONTACTS_MAX, Math.ceil(connected / PEERS_PER_CONTACT)));
+  // Both sides initiate exchanges, and each exchange is a sign of life for both.
   const turnBeats = connected / (2 * contacts);
-  // Patience for up to ten members. The more there are to err about, the more of it.
-  const patience = Math.max(1, Math.log10(members));
+  // The factor is 1 for up to ten members. It grows with the team, as does the chance of a false positive.
+  const tolerance = Math.max(1, Math.log10(members));
   const decades = Math.max(0, Math.log10(members / DECADES_FROM_MEMBERS));
   return {
     contacts,
-    broadcastBeats: Math.max(BROADCAST_BEATS_MIN, Math.ceil(members / BROADCASTS_HEARD_A_BEAT)),
-    connectedBeats: TURNS_MISSED * patience * turnBeats,
-    answerBeats: ANSWERS_MISSED * patience,
-    distantBeats: (GAPS_MISSED + GAPS_A_DECADE * decades) * newsGapBeats(members, contacts),
+    broadcastBeats: Math.max(BROADCAST_BEATS_MIN, Math.ceil(members / BROADCASTS_RECEIVED_PER_BEAT)),
+    connectedBeats: TURNS_MISSED * tolerance * turnBeats,
+    answerBeats: ANSWERS_MISSED * tolerance,
+    distantBeats: (GAPS_MISSED + GAPS_PER_DECADE * decades) * newsGapBeats(members, contacts),
   };
 }
 
-/** Mean beats between two news of a member: of each exchange, begun here or there, one message comes here. */
+/**
+ * Mean rounds between two updates about a given member. Each exchange, inbound or outbound, delivers one message here.
+ */
 export function newsGapBeats(members: number, contacts: number): number {
   return members / (2 * contacts * HEARTBEATS_IN_MESSAGE * NEWS_SHARE);
 }

@@ -1,12 +1,12 @@
 /**
- * A bucket that gets more copies is read while they are made: who is to keep a key now, and has not
- * fetched its partition yet, fetches the key first from those who kept it before, and then answers.
+ * Serves reads while a bucket's `n` is being increased. A new primary that has not yet fetched its partition fetches
+ * the requested key from the former owners before it replies.
  *
- *     read as a primary ──► owed, as `n` grew ──► the former owners' objects ──► merged, on disk ──► answered
- *                                                       └── too few give it ──► refused
+ *     read as a primary ──► transfer pending ──► fetch from former owners ──► merge, commit ──► reply
+ *                                                       └── too few replies ──► refuse
  *
- * Otherwise a quorum of many new owners could not be met before all is transferred. A majority of the
- * former owners has what was acknowledged, as for a whole partition (`pending-transfers.ts`).
+ * Otherwise a quorum that needs many new owners could not be met until the whole transfer finished. As with whole
+ * partitions (`pending-transfers.ts`), a majority of the former owners has every acknowledged write.
  */
 import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -20,7 +20,7 @@ export class FirstCopies {
   readonly #kernel: Kernel;
   readonly #partitionFetcher: PartitionFetcher;
   readonly #replica: Replica;
-  /** By key id: who waits for the fetch that is under way. Two members that came to wait for each other would give up in time. */
+  /** Callbacks waiting for a running fetch, by key id. The fetch timeout breaks any deadlock between two members. */
   readonly #fetches = new Map<string, Done[]>();
 
   constructor(kernel: Kernel, partitionFetcher: PartitionFetcher, replica: Replica) {
@@ -29,7 +29,7 @@ export class FirstCopies {
     this.#replica = replica;
   }
 
-  /** @param done Is told at once where nothing is owed, or nothing can be fetched by the key. */
+  /** @param done Called immediately if no transfer is pending, or if the key cannot be fetched individually. */
   have(ref: KeyRef, done: Done): void {
     if (!this.#partitionFetcher.owesKey(ref)) {
       done(true);
@@ -53,7 +53,7 @@ export class FirstCopies {
       members,
       members.length,
       (member, next) =>
-        this.#take(ref, member, (isTaken) => {
+        this.#fetchFrom(ref, member, (isTaken) => {
           given += Number(isTaken);
           next();
         }),
@@ -64,8 +64,8 @@ export class FirstCopies {
     );
   }
 
-  /** Gives all that this member has of the key, merged here and on disk; also if that is nothing. */
-  #take(ref: KeyRef, member: MemberId, done: Done): void {
+  /** Fetches the key from one member, then merges and commits it. Also succeeds if the member does not have the key. */
+  #fetchFrom(ref: KeyRef, member: MemberId, done: Done): void {
     const { bucket, key } = ref;
     const id = this.#kernel.request(
       member,

@@ -1,9 +1,9 @@
 /**
- * Hands hints to those they are for (Dynamo, 2007, section 4.6): a few at a time, deleted in one batch
- * once the target has them on disk. A hint replaced meanwhile by a newer one stays.
+ * Hinted handoff (Dynamo, 2007, section 4.6). Hints are sent to their target a page at a time, and deleted in one batch
+ * once the target has them on disk. A hint that was replaced by a newer one in the meantime is kept.
  *
- * A hint for somebody who left or was removed is kept, from then on, for those who are primaries of
- * its key now: the same object, other addresses, and nothing is deleted before that is on disk.
+ * Hints for a member that left or was removed are readdressed to the key's current primaries. The old hint is deleted
+ * only after the new ones are durable.
  */
 import { decodeObject } from '../causality/object-codec.ts';
 import type { Fencing } from '../fencing/fencing.ts';
@@ -17,13 +17,13 @@ import type { Replica } from '../replica/replica.ts';
 import type { MemberId } from '../types.ts';
 import type { Confirmations } from '../writes/confirmations.ts';
 
-/** Hints under way to one member: bounds what a returning member has to swallow at once, and what is in memory here. */
+/** Limits the hints in flight to one member. This bounds both the load on a returning member and memory use here. */
 const WINDOW = { limit: 32, bytesMax: 8 * 1024 * 1024 };
 
-/** Does with one hint what there is to do, then says whether it has done its work. */
+/** Processes one hint, and reports whether it can be deleted. */
 type Handle = (hint: ReadHint, settle: (isDone: boolean) => void) => void;
 
-/** With this member's epoch of before it was read. */
+/** A hint tagged with this member's epoch from before it was read. */
 type ReadHint = StoredHint & { readonly readEpoch: number };
 
 export class HintedHandoff {
@@ -33,7 +33,7 @@ export class HintedHandoff {
   readonly #replica: Replica;
   readonly #confirmations: Confirmations;
   readonly #draining = new Set<MemberId>();
-  /** Those of them for whom hints had gathered. */
+  /** The draining targets that are still receiving their backlog. */
   readonly #handing = new Set<MemberId>();
 
   constructor(kernel: Kernel, team: TeamState, fencing: Fencing, replica: Replica, confirmations: Confirmations) {
@@ -53,12 +53,12 @@ export class HintedHandoff {
   }
 
   drain(target: MemberId): void {
-    // Hints of a store that is behind may bring back what was deleted since.
+    // Hints from a stale store could resurrect deleted values.
     if (this.#fencing.clones.isStale) return;
     this.#begin(target, (hint, settle) => this.#deliver(hint, settle));
   }
 
-  /** Are the hints that had gathered on their way to it? What they bring need not go there in other ways too. */
+  /** Whether the target's backlog of hints is being delivered. If so, other mechanisms need not send the same data. */
   isHanding(target: MemberId): boolean {
     return this.#handing.has(target);
   }
@@ -79,8 +79,11 @@ export class HintedHandoff {
     this.#page(target, undefined, handle, true);
   }
 
-  /** @param isGathered What comes behind a page that was not full is new: with a slow target that may never end, and nothing waits for it. */
-  #page(target: MemberId, afterId: string | undefined, handle: Handle, isGathered: boolean): void {
+  /**
+   * @param isGathered Whether this page is still part of the backlog. Hints after a partial page are new; with a slow
+   * target they may never end, so nothing waits for them.
+   */
+  #page(target: MemberId, afterId: string | undefined, handle: Handle, isBacklog: boolean): void {
     const { readEpoch } = this.#fencing.epoch;
     this.#kernel.query({ kind: 'hints', target, afterId, ...WINDOW }, (answer) => {
       const hints = answer?.kind === 'hints' ? answer.hints : [];
@@ -89,7 +92,7 @@ export class HintedHandoff {
         this.#end(target);
         return;
       }
-      if (isGathered) this.#handing.add(target);
+      if (isBacklog) this.#handing.add(target);
       else this.#handing.delete(target);
       const done: Mutation[] = [];
       forEachLimit(
@@ -104,7 +107,7 @@ export class HintedHandoff {
         () =>
           this.#settle(done, (isSettled) => {
             if (isSettled && done.length === hints.length)
-              this.#page(target, last.ref.id, handle, isGathered && isFull(hints));
+              this.#page(target, last.ref.id, handle, isBacklog && isFull(hints));
             else this.#end(target);
           }),
       );
@@ -154,7 +157,7 @@ export class HintedHandoff {
   }
 }
 
-/** The next one may have been too large for the rest of it. */
+/** A page over half the byte limit counts as full, since the next hint may not have fit. */
 function isFull(hints: readonly StoredHint[]): boolean {
   return (
     hints.length === WINDOW.limit || hints.reduce((sum, { object }) => sum + object.length, 0) > WINDOW.bytesMax / 2

@@ -1,11 +1,12 @@
 /**
- * Which of its partitions this member has, and which it still has to fetch: see `pending-transfers.ts`
- * for the arithmetic. It fetches by exchange, a few sources at a time, so a transfer that breaks
- * off goes on where it was, with another source or after a crash.
+ * Tracks which of its partitions this member has yet to fetch, and fetches them. `pending-transfers.ts` computes the
+ * set. Fetching uses Merkle exchanges with a few sources at a time, so an interrupted transfer resumes where it
+ * stopped, with another source or after a crash.
  *
- *     ring or n changes ──► debts grow ──► kept in the store
- *     a source gave all it had of a partition ──► enough of them? ──► paid ──► on disk ──► announced
- *     owed: reads as a primary are refused, writes are taken
+ *     ring or n changes ──► pending transfers added ──► persisted
+ *     a source sent a whole partition ──► enough sources? ──► complete ──► persisted ──► announced
+ *
+ * While a partition is pending, this member accepts writes to it but refuses reads as a primary.
  */
 import { MalformedError } from '../bytes/byte-reader.ts';
 import type { Fencing } from '../fencing/fencing.ts';
@@ -29,41 +30,40 @@ import {
   sourcesOf,
 } from './pending-transfers.ts';
 
-/** The meta row that it keeps. */
+/** The meta row that stores the pending transfers. */
 export const OWNERSHIP_ROW = 'ownership/ledger';
-/** Between looks for something to fetch: also how late a source that came back is asked. */
+/** Polling interval, and thus the longest delay before a returning source is contacted. */
 const WORK_EVERY_MS = 1_000;
-/** Sources fetched from at once. */
 const SOURCES_AT_ONCE = 3;
-/** Partitions asked of one source at a time: what a break costs at most. */
+/** Partitions requested from one source at a time. Bounds the work lost to an interruption. */
 const PARTITIONS_AT_ONCE = 64;
-/** A source that owes a partition itself is asked again after this. */
-const ASK_AGAIN_MS = 5_000;
-/** One that has not given it, after this: at the next look it is another's turn. */
+/** Retry delay for a source that is itself still fetching the partition. */
+const RETRY_PARTIAL_MS = 5_000;
+/** Retry delay for a source that failed to deliver. It spans a poll, so that another source gets a turn. */
 const ASK_OTHERS_MS = 2 * WORK_EVERY_MS;
 /** Replaces `ASK_OTHERS_MS` for a partition with keys that this disk has no space for. */
 const ASK_WHILE_LOW_MS = 60_000;
-/** Nothing has come for so long: fetching is at a standstill, and others may as well send what they have. */
+/** After this long without progress, fetching counts as stalled and peers may push their data instead. */
 const STANDSTILL_MS = 15_000;
 
-/** A transfer that goes on now. */
+/** A transfer in progress. */
 export interface Transfer {
   readonly peer: MemberId;
   readonly direction: 'in' | 'out';
   readonly partitions: number;
 }
 
-/** The owners that a key had before this member was to keep it. */
+/** A key's owners before this member became one. */
 export interface FormerOwners {
   readonly members: readonly MemberId[];
-  /** So many of them have, together, what was acknowledged. */
+  /** How many of them together have every acknowledged write. */
   readonly needed: number;
 }
 
 interface SourceProgress {
   readonly whole: Set<MemberId>;
   readonly partial: Map<MemberId, number>;
-  /** Members that were asked and gave nothing, and when: others are asked first. */
+  /** When each source last failed to deliver. Other sources are tried first. */
   readonly silent: Map<MemberId, number>;
   /** The last comparison found keys that did not arrive. */
   isIncomplete?: boolean;
@@ -76,19 +76,19 @@ export class PartitionFetcher {
   readonly #antiEntropy: AntiEntropy;
   readonly #reserve: DiskReserve;
   readonly #settled: () => void;
-  readonly #hearings = new Map<string, SourceProgress>();
-  /** By source: what is being fetched from it. */
+  readonly #progress = new Map<string, SourceProgress>();
+  /** The partitions being fetched, by source. */
   readonly #fetching = new Map<MemberId, ReadonlySet<string>>();
-  #stand: PlacementSnapshot | undefined;
+  #snapshot: PlacementSnapshot | undefined;
   #revision = 0;
-  /** When the debts last grew, or a source last gave something. */
+  /** When pending transfers were last added, or a source last delivered. */
   #progressMs = 0;
   #debts: readonly PendingTransfer[] = [];
   #isNew = false;
   #isUnsaved = false;
   #isSaving = false;
 
-  /** @param settled Called whenever nothing is owed, and the disk knows. */
+  /** @param settled Called whenever no transfer is pending and that state is durable. */
   constructor(
     kernel: Kernel,
     team: TeamState,
@@ -104,32 +104,32 @@ export class PartitionFetcher {
     this.#settled = settled;
   }
 
-  /** After the roster and the settings are known. */
+  /** Call after the roster and the bucket settings are loaded. */
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): void {
     const row = remembered.find(({ name }) => name === OWNERSHIP_ROW);
     if (
       row === undefined ||
       this.#fencing.epoch.wasRestored ||
       this.#fencing.clones.isStale ||
-      !this.#recall(row.bytes)
+      !this.#restore(row.bytes)
     )
       this.lost();
     this.#tick();
   }
 
-  /** The store does not have what it had, or never had anything: everything is to be fetched. */
+  /** Marks every owned partition as pending, because the store is new or has lost data. */
   lost(): void {
-    this.#stand = this.#standNow();
+    this.#snapshot = this.#currentSnapshot();
     this.#revision = this.#team.buckets.revision;
-    this.#debts = debtsOfNothing(this.#stand, this.#team.self);
+    this.#debts = debtsOfNothing(this.#snapshot, this.#team.self);
     this.#isNew = true;
-    this.#hearings.clear();
+    this.#progress.clear();
     this.#grown();
   }
 
-  /** Is something of this scope lacking here? Of a class: its own debts; of a bucket: also its class's. */
+  /** Whether the partition is still pending in this scope. For a bucket, pending transfers of its class count too. */
   owes(scope: Scope, partition: PartitionId): boolean {
-    // Out of the team there is nobody to fetch from: what is here is all there is.
+    // A member that has left the team has no sources to fetch from.
     if (this.#team.departed !== undefined) return false;
     this.#refresh();
     return this.#debts.some((debt) => isIn(debt, scope, partition));
@@ -140,7 +140,10 @@ export class PartitionFetcher {
     return this.owes({ n: classOf(this.#team.buckets.settings(bucket).n), bucket }, partition);
   }
 
-  /** The former owners of a key that is owed; `undefined` where more is lacking than copies that its bucket did not have before. */
+  /**
+   * The former owners of a pending key. `undefined` unless the only reason it is pending is that its bucket's `n`
+   * increased.
+   */
   formerOwners({ bucket, partition }: KeyRef): FormerOwners | undefined {
     const scope = { n: classOf(this.#team.buckets.settings(bucket).n), bucket };
     const [debt, ...others] = this.#debts.filter((one) => isIn(one, scope, partition));
@@ -149,13 +152,13 @@ export class PartitionFetcher {
     return { members, needed: enoughOf(debt, partition, members) };
   }
 
-  /** Nothing is owed. */
+  /** Whether no transfer is pending. */
   get isSettled(): boolean {
     this.#refresh();
     return this.#debts.length === 0;
   }
 
-  /** Owed partitions are on their way, because this member asked for them. */
+  /** Whether transfers are pending and making progress. */
   get isFetching(): boolean {
     const progressMs = Math.max(
       this.#progressMs,
@@ -164,10 +167,12 @@ export class PartitionFetcher {
     return this.#debts.length > 0 && this.#kernel.now.nowMs - progressMs < STANDSTILL_MS;
   }
 
-  /** Partitions owed, each counted once a scope, also those that a change of the ring brought since the last look. */
+  /** Number of pending partitions, counted once per scope. Includes ring changes since the last poll. */
   get owed(): number {
     return countOf(
-      this.#stand !== undefined && this.#isStale() ? this.#debtsAfter(this.#stand, this.#standNow()) : this.#debts,
+      this.#snapshot !== undefined && this.#isStale()
+        ? this.#debtsAfter(this.#snapshot, this.#currentSnapshot())
+        : this.#debts,
     );
   }
 
@@ -175,7 +180,7 @@ export class PartitionFetcher {
     return [...this.#fetching].map(([peer, { size }]) => ({ peer, direction: 'in', partitions: size }));
   }
 
-  /** Somebody came, or something changed: look for something to fetch at once. */
+  /** Starts any possible fetches now. Call when a peer connects or the placement changes. */
   work(): void {
     if (this.#team.departed !== undefined) return;
     this.#refresh();
@@ -195,22 +200,22 @@ export class PartitionFetcher {
   #isStale(): boolean {
     const { placement, pendingPlacement, buckets } = this.#team;
     return (
-      this.#stand?.current !== placement ||
-      this.#stand.pending !== pendingPlacement ||
+      this.#snapshot?.current !== placement ||
+      this.#snapshot.pending !== pendingPlacement ||
       this.#revision !== buckets.revision
     );
   }
 
   #refresh(): void {
-    if (!this.#isStale() || this.#stand === undefined) return;
-    const before = this.#stand;
-    this.#stand = this.#standNow();
+    if (!this.#isStale() || this.#snapshot === undefined) return;
+    const before = this.#snapshot;
+    this.#snapshot = this.#currentSnapshot();
     this.#revision = this.#team.buckets.revision;
     const hadBefore = countOf(this.#debts);
     if (this.#debts.length === 0 && this.#sawAllCome(before)) this.#isNew = false;
-    this.#debts = this.#debtsAfter(before, this.#stand);
-    // Partitions that nobody can give are no longer owed at once: until the next look, reads would be refused.
-    this.#payUp();
+    this.#debts = this.#debtsAfter(before, this.#snapshot);
+    // Clear partitions that have no source right away, or reads would be refused until the next poll.
+    this.#clearCompleted();
     if (countOf(this.#debts) > hadBefore) this.#grown();
     else this.#isUnsaved = true;
   }
@@ -222,8 +227,8 @@ export class PartitionFetcher {
   }
 
   /**
-   * A store that began empty and alone, and finds a team in which others are up already: they have
-   * not come, they have been there, and what this device had is gone.
+   * Whether a store that started empty and alone has found a team whose members are already up. Those members did not
+   * just join, so this device must have lost its data.
    */
   #isForgotten(before: PlacementSnapshot): boolean {
     return (
@@ -233,7 +238,9 @@ export class PartitionFetcher {
     );
   }
 
-  /** Those who are up joined while this member was there and owed nothing: what there is, they have from it. */
+  /**
+   * Whether all active members joined while this member was present and complete, and therefore got their data from it.
+   */
   #sawAllCome(before: PlacementSnapshot): boolean {
     const known = this.#othersIn(before);
     const others = this.#team.placement.members.filter(({ member }) => member !== this.#team.self);
@@ -246,7 +253,7 @@ export class PartitionFetcher {
     return known;
   }
 
-  #standNow(): PlacementSnapshot {
+  #currentSnapshot(): PlacementSnapshot {
     const { placement, pendingPlacement, buckets } = this.#team;
     return {
       current: placement,
@@ -262,12 +269,15 @@ export class PartitionFetcher {
     this.#kernel.emit({ kind: 'trace', event: { kind: 'owed', partitions: countOf(this.#debts) } });
   }
 
-  /** One batch of partitions that this peer can give, and that no other is giving: two would send the same keys. */
+  /**
+   * Fetches one batch of partitions from this peer. Skips those in flight from other peers, which would send the same
+   * keys.
+   */
   #fetch(peer: MemberId): void {
     const underWay = new Set([...this.#fetching.values()].flatMap((names) => [...names]));
     for (const debt of this.#debts) {
       const partitions = [...debt.partitions]
-        .filter((partition) => !underWay.has(nameOf(debt.scope, partition)) && this.#isToAsk(debt, partition, peer))
+        .filter((partition) => !underWay.has(nameOf(debt.scope, partition)) && this.#shouldFetch(debt, partition, peer))
         .slice(0, PARTITIONS_AT_ONCE);
       if (partitions.length === 0) continue;
       partitions.sort((a, b) => a - b);
@@ -278,16 +288,16 @@ export class PartitionFetcher {
         { peer, scope, partitions, onPartition: (outcome) => outcomes.push(outcome) },
         (result, isComplete) => {
           this.#fetching.delete(peer);
-          for (const outcome of outcomes) this.#heard(scope, peer, outcome);
+          for (const outcome of outcomes) this.#recordOutcome(scope, peer, outcome);
           const given = new Set(outcomes.filter(({ isTaken }) => isTaken).map(({ partition }) => partition));
           for (const partition of partitions)
-            if (!given.has(partition)) this.#hearing(scope, partition).silent.set(peer, this.#kernel.now.nowMs);
+            if (!given.has(partition)) this.#progressOf(scope, partition).silent.set(peer, this.#kernel.now.nowMs);
           this.#kernel.emit({
             kind: 'trace',
             event: { kind: 'transfer', peer, partitions: outcomes.length, keys: result.repaired },
           });
           this.#settle();
-          // The next look asks again for whatever did not come.
+          // Otherwise the next poll retries the missing partitions.
           if (isComplete && outcomes.some(({ isTaken }) => isTaken)) this.work();
         },
       );
@@ -295,14 +305,14 @@ export class PartitionFetcher {
     }
   }
 
-  #isToAsk(debt: PendingTransfer, partition: PartitionId, peer: MemberId): boolean {
+  #shouldFetch(debt: PendingTransfer, partition: PartitionId, peer: MemberId): boolean {
     if (!this.#sources(debt, partition).includes(peer)) return false;
-    const hearing = this.#hearings.get(nameOf(debt.scope, partition));
-    if (hearing?.whole.has(peer) === true) return false;
-    const isRefused = hearing?.isIncomplete === true && this.#reserve.level !== 'ample';
+    const progress = this.#progress.get(nameOf(debt.scope, partition));
+    if (progress?.whole.has(peer) === true) return false;
+    const isRefused = progress?.isIncomplete === true && this.#reserve.level !== 'ample';
     return (
-      this.#isOver(hearing?.partial.get(peer), ASK_AGAIN_MS) &&
-      this.#isOver(hearing?.silent.get(peer), isRefused ? ASK_WHILE_LOW_MS : ASK_OTHERS_MS)
+      this.#isOver(progress?.partial.get(peer), RETRY_PARTIAL_MS) &&
+      this.#isOver(progress?.silent.get(peer), isRefused ? ASK_WHILE_LOW_MS : ASK_OTHERS_MS)
     );
   }
 
@@ -314,36 +324,36 @@ export class PartitionFetcher {
     return sourcesOf(debt, partition, this.#team.self, (member) => this.#team.roster.isMember(member));
   }
 
-  #heard(scope: Scope, peer: MemberId, { partition, isTaken, isOwing }: PartitionOutcome): void {
-    const hearing = this.#hearing(scope, partition);
-    hearing.isIncomplete = !isTaken;
+  #recordOutcome(scope: Scope, peer: MemberId, { partition, isTaken, isOwing }: PartitionOutcome): void {
+    const progress = this.#progressOf(scope, partition);
+    progress.isIncomplete = !isTaken;
     if (!isTaken) return;
     this.#progressMs = this.#kernel.now.nowMs;
-    if (isOwing) hearing.partial.set(peer, this.#kernel.now.nowMs);
-    else hearing.whole.add(peer);
+    if (isOwing) progress.partial.set(peer, this.#kernel.now.nowMs);
+    else progress.whole.add(peer);
   }
 
-  #hearing(scope: Scope, partition: PartitionId): SourceProgress {
+  #progressOf(scope: Scope, partition: PartitionId): SourceProgress {
     const name = nameOf(scope, partition);
-    const known = this.#hearings.get(name);
+    const known = this.#progress.get(name);
     if (known !== undefined) return known;
-    const hearing: SourceProgress = { whole: new Set(), partial: new Map(), silent: new Map() };
-    this.#hearings.set(name, hearing);
-    return hearing;
+    const progress: SourceProgress = { whole: new Set(), partial: new Map(), silent: new Map() };
+    this.#progress.set(name, progress);
+    return progress;
   }
 
   #settle(): void {
-    this.#payUp();
+    this.#clearCompleted();
     if (this.#debts.length === 0) this.#settledAll();
   }
 
-  #payUp(): void {
+  #clearCompleted(): void {
     const before = this.#debts;
     for (const debt of before) {
       const done = new Set<PartitionId>();
       for (const partition of debt.partitions) {
-        const hearing = this.#hearings.get(nameOf(debt.scope, partition));
-        const heard = { whole: hearing?.whole ?? new Set<MemberId>(), partial: new Set(hearing?.partial.keys()) };
+        const progress = this.#progress.get(nameOf(debt.scope, partition));
+        const heard = { whole: progress?.whole ?? new Set<MemberId>(), partial: new Set(progress?.partial.keys()) };
         if (isPaid(debt, partition, this.#sources(debt, partition), heard)) done.add(partition);
       }
       if (done.size > 0) this.#debts = paid(this.#debts, this.#debts.find((one) => one === debt) ?? debt, done);
@@ -352,16 +362,17 @@ export class PartitionFetcher {
   }
 
   /**
-   * Nobody hears that this member has everything before its disk knows: started again it would owe it,
-   * and those it took it from may be away.
+   * Announces completion only once it is durable. Otherwise a restart would mark the partitions pending again, when
+   * their sources may be offline.
    */
   #settledAll(): void {
-    this.#hearings.clear();
+    this.#progress.clear();
     if (this.#isNew) {
       const { placement: current, pendingPlacement: pending, self, roster } = this.#team;
-      // Where it knows of nobody, it cannot tell whether there was nothing to fetch or nobody to fetch it from.
+      // With no known peers, "nothing to fetch" cannot be distinguished from "no source known yet".
       if (roster.all().length <= 1) return;
-      // If those it knew are gone it goes on alone, and owes everything to others who turn out to have been there.
+      // If all known peers are gone, the store stays new, so that it fetches everything from any members it discovers
+      // later.
       if (ringOf({ current, pending }).members.some(({ member }) => member !== self)) {
         this.#isNew = false;
         this.#isUnsaved = true;
@@ -371,10 +382,10 @@ export class PartitionFetcher {
     else if (!this.#isSaving) this.#settled();
   }
 
-  #recall(bytes: Uint8Array): boolean {
+  #restore(bytes: Uint8Array): boolean {
     try {
       const { stand, debts, isNew } = decodeLedger(bytes, this.#team.partitions);
-      this.#stand = stand;
+      this.#snapshot = stand;
       this.#revision = -1;
       this.#debts = debts;
       this.#isNew = isNew;
@@ -386,14 +397,14 @@ export class PartitionFetcher {
   }
 
   #save(): void {
-    if (!this.#isUnsaved || this.#isSaving || this.#stand === undefined) return;
+    if (!this.#isUnsaved || this.#isSaving || this.#snapshot === undefined) return;
     this.#isUnsaved = false;
     this.#isSaving = true;
-    const bytes = encodeLedger({ stand: this.#stand, debts: this.#debts, isNew: this.#isNew });
+    const bytes = encodeLedger({ stand: this.#snapshot, debts: this.#debts, isNew: this.#isNew });
     this.#kernel.commit([{ kind: 'meta', name: OWNERSHIP_ROW, bytes }], (result) => {
       this.#isSaving = false;
       this.#isUnsaved ||= !result.ok;
-      // The next look tries again if the disk refuses.
+      // If the commit failed, the next poll retries it.
       if (!result.ok) return;
       this.#refresh();
       if (this.#debts.length === 0) this.#settledAll();

@@ -1,13 +1,12 @@
 /**
- * Gives away what does not belong here: keys that a ring change left behind, copies that a stand-in
- * kept after its hint was delivered, and, when this member leaves, all that it has.
+ * Hands off data that this member does not own: keys left behind by a ring change, copies that a fallback kept after
+ * delivering its hint, and everything when this member leaves.
  *
- *     keys here that are not ours ──exchange──► every owner, now and next ──all have the same──► dropped
+ *     foreign keys ──exchange──► every current and pending owner ──all hashes match──► dropped
  *
- * A key is dropped only when every owner has shown the very clock hash that this member noted before
- * it asked the first of them, and only if the key still has it: what changes meanwhile stays. What an
- * owner has shown holds for as long as its connection: behind another one may be another disk.
- * Earlier versions are in no hash: `version-offers.ts` sees to them.
+ * Before contacting any owner, this member records each key's clock hash. A key is dropped only if every owner reported
+ * that exact hash and the key is still unchanged. An owner's report is valid only for the lifetime of its connection,
+ * since it may reconnect with a different disk. Earlier versions are not hashed; `version-offers.ts` hands them off.
  */
 import { bytesEqual } from '../bytes/bytes.ts';
 import type { Fencing } from '../fencing/fencing.ts';
@@ -29,11 +28,11 @@ import type { KeyRef, MemberId, PartitionId } from '../types.ts';
 import type { Transfer } from './partition-fetcher.ts';
 import type { VersionOffers } from './version-offers.ts';
 
-/** Partitions handed over together: bounds what is noted of them in memory. */
+/** Partitions handed off per batch. Bounds the memory for recorded hashes. */
 const PARTITIONS_AT_ONCE = 16;
 const READS_AT_ONCE = 16;
 const DROPS_AT_ONCE = 32;
-/** A leaver looks this often; others with every exchange. */
+/** Handoff interval while leaving. Otherwise `exchangeIntervalMs` applies. */
 const LEAVING_EVERY_MS = 1_000;
 
 export interface PartitionHandoffParts {
@@ -44,13 +43,13 @@ export interface PartitionHandoffParts {
   readonly versions: VersionOffers;
 }
 
-/** Partitions of one scope on their way to their owners. */
+/** Partitions of one scope that are handed off together. */
 interface Batch {
   readonly scope: Scope;
   readonly partitions: readonly PartitionId[];
-  /** The keys that were here before the first owner was asked. */
+  /** The local keys and hashes, recorded before the first owner was contacted. */
   readonly noted: Map<PartitionId, readonly Entry[]>;
-  /** Owners that were compared with, and ids of keys that one of them did not have just so. */
+  /** The result of the comparison with each owner, including the keys that differed. */
   readonly outcomes: Map<PartitionId, Map<MemberId, PartitionOutcome>>;
 }
 
@@ -59,15 +58,15 @@ export class PartitionHandoff {
   readonly #team: TeamState;
   readonly #fencing: Fencing;
   readonly #parts: PartitionHandoffParts;
-  /** Meetings with each member since the start. */
-  readonly #meetings = new Map<MemberId, number>();
-  /** On its way to its owners. */
+  /** Counts each peer's connection changes, to detect a reconnection during an exchange. */
+  readonly #connectionChanges = new Map<MemberId, number>();
+  /** The batch being handed off. */
   #batch: Batch | undefined;
   #isRunning = false;
   #transfers: readonly Transfer[] = [];
-  /** Owners that were compared with in this round, and do not have all. */
+  /** Owners found to be missing data in this round. */
   readonly #lacking = new Set<MemberId>();
-  /** The ring whose owners have all earlier versions that a leaver keeps. */
+  /** While leaving: the hash of the placement whose owners have received all our earlier versions. */
   #offeredTo: Uint8Array | undefined;
 
   constructor(kernel: Kernel, team: TeamState, fencing: Fencing, parts: PartitionHandoffParts) {
@@ -92,36 +91,40 @@ export class PartitionHandoff {
     return this.#transfers;
   }
 
-  /** A connection has begun, ended, or given way to another. */
+  /** Call when a peer's connection opens, closes or is replaced. Invalidates its reports. */
   met(peer: MemberId): void {
-    this.#meetings.set(peer, this.#meetingsOf(peer) + 1);
+    this.#connectionChanges.set(peer, this.#connectionChangesOf(peer) + 1);
     for (const ofPartition of this.#batch?.outcomes.values() ?? []) ofPartition.delete(peer);
   }
 
-  #meetingsOf(peer: MemberId): number {
-    return this.#meetings.get(peer) ?? 0;
+  #connectionChangesOf(peer: MemberId): number {
+    return this.#connectionChanges.get(peer) ?? 0;
   }
 
   run(): void {
-    // A store that has met nobody yet does not know either what others say of its member: they would not believe that it leaves.
+    // Wait for contact with the team. Until then this store may lack its member's latest record, and peers would ignore
+    // its departure.
     if (this.#isRunning || this.#fencing.clones.isStale || !this.#fencing.epoch.isSure) return;
     this.#isRunning = true;
     const round = (): void =>
       this.#round((isGiven) => {
         this.#isRunning = false;
         this.#transfers = [];
-        this.#judge(isGiven);
+        this.#advanceDeparture(isGiven);
       });
-    // Once all that it took is on its disk, a look finds all that it was ever counted for.
+    // Wait until all accepted writes are on disk, so that the round sees every write this member acknowledged.
     if (this.#parts.departures.isClosed) this.#parts.replica.settled(round);
     else round();
   }
 
-  /** A leaver whose successors lack nothing takes no more, and looks once more. */
-  #judge(isGiven: boolean): void {
+  /**
+   * Advances a departure. Once its successors have everything, the member stops accepting writes and runs a final
+   * round.
+   */
+  #advanceDeparture(isGiven: boolean): void {
     const { departures } = this.#parts;
     if (!isGiven) {
-      // What it sees replaced while others are away, they do not.
+      // Offline owners miss the versions replaced in the meantime, so the offer must be repeated.
       this.#offeredTo = undefined;
       departures.lacking = [...this.#lacking];
       departures.open();
@@ -135,7 +138,10 @@ export class PartitionHandoff {
     }
   }
 
-  /** Before it closes: it takes longer than people wait for a write. What is replaced from then on, others see replaced as well. */
+  /**
+   * Runs before the member stops accepting writes, because it takes longer than clients wait. Versions replaced after
+   * this point are seen by the other owners too.
+   */
   #offerVersions(done: () => void): void {
     const view = this.#team.placementHash();
     if (this.#offeredTo !== undefined && bytesEqual(this.#offeredTo, view)) {
@@ -155,7 +161,9 @@ export class PartitionHandoff {
     });
   }
 
-  /** `isGiven`: others have all that is here, if it leaves, and it keeps no hint for anybody who is here. */
+  /**
+   * `isGiven` is true if this member is leaving, the owners have all its data, and it has no hints for online peers.
+   */
   #round(done: (isGiven: boolean) => void): void {
     const isLeaving = this.#parts.departures.isLeaving;
     const view = this.#team.placementHash();
@@ -174,13 +182,13 @@ export class PartitionHandoff {
           done(false);
           return;
         }
-        // Those that were asked first may not be all who are to have it by now.
+        // If the placement changed during the round, some owners may not have been contacted.
         this.#hasHints((hasHints) => done(isWhole && !hasHints && bytesEqual(view, this.#team.placementHash())));
       },
     );
   }
 
-  /** `isGiven`: every owner has all that is here of this class. */
+  /** `isGiven` is true if every owner has all local data of this class. */
   #class(scope: Scope, isLeaving: boolean, done: (isGiven: boolean) => void): void {
     const { self } = this.#team;
     const n = copiesOf(scope);
@@ -202,7 +210,7 @@ export class PartitionHandoff {
         batchesOf(held, PARTITIONS_AT_ONCE),
         1,
         (partitions, next) =>
-          this.#give({ scope, partitions, noted: new Map(), outcomes: new Map() }, (isBatchGiven) => {
+          this.#handOff({ scope, partitions, noted: new Map(), outcomes: new Map() }, (isBatchGiven) => {
             isGiven &&= isBatchGiven;
             next();
           }),
@@ -211,10 +219,10 @@ export class PartitionHandoff {
     });
   }
 
-  #give(batch: Batch, done: (isGiven: boolean) => void): void {
+  #handOff(batch: Batch, done: (isGiven: boolean) => void): void {
     const { scope, partitions } = batch;
     this.#batch = batch;
-    // A leaver drops nothing, so it has nothing to note.
+    // A leaving member drops nothing, so it records no hashes.
     const toDrop = this.#parts.departures.isLeaving ? [] : partitions;
     forEachLimit(
       toDrop,
@@ -226,7 +234,7 @@ export class PartitionHandoff {
         forEachLimit(
           reachable,
           1,
-          (owner, next) => this.#giveTo(batch, owner, next),
+          (owner, next) => this.#handOffTo(batch, owner, next),
           () => {
             const isGiven = partitions.every((partition) =>
               this.#ownersOf(scope, partition).every(
@@ -248,12 +256,12 @@ export class PartitionHandoff {
     );
   }
 
-  #giveTo({ scope, partitions, outcomes }: Batch, peer: MemberId, done: () => void): void {
+  #handOffTo({ scope, partitions, outcomes }: Batch, peer: MemberId, done: () => void): void {
     const theirs = partitions.filter((partition) => this.#ownersOf(scope, partition).includes(peer));
     this.#transfers = [{ peer, direction: 'out', partitions: theirs.length }];
-    const meeting = this.#meetingsOf(peer);
+    const changes = this.#connectionChangesOf(peer);
     const onPartition = (outcome: PartitionOutcome): void => {
-      if (this.#meetingsOf(peer) !== meeting) return;
+      if (this.#connectionChangesOf(peer) !== changes) return;
       const ofPartition = outcomes.get(outcome.partition) ?? new Map<MemberId, PartitionOutcome>();
       outcomes.set(outcome.partition, ofPartition.set(peer, outcome));
     };
@@ -268,7 +276,7 @@ export class PartitionHandoff {
     });
   }
 
-  /** Everybody who is to have the partition, but for this member. */
+  /** The partition's owners, excluding this member. */
   #ownersOf({ n }: Pick<Scope, 'n'>, partition: PartitionId): readonly MemberId[] {
     const owners = this.#parts.departures.isLeaving
       ? this.#team.pendingPlacement.preferenceList(partition, copiesOf({ n })).primaries
@@ -300,7 +308,7 @@ export class PartitionHandoff {
     const { scope, noted, outcomes } = batch;
     const owners = this.#ownersOf(scope, partition);
     const compared = owners.map((owner) => outcomes.get(partition)?.get(owner));
-    // A copy that somebody was told of, or is about to be, stays for longer than its request may run.
+    // Keep a copy that was or may yet be acknowledged for longer than its request can run.
     const { requestTimeoutMaxMs, requestTimeoutMs } = this.#kernel.config;
     const isQuiet = this.#parts.trees.quietMs(partition) >= requestTimeoutMaxMs + requestTimeoutMs;
     if (owners.length === 0 || this.#isOurs(partition, copiesOf(scope)) || !isQuiet || compared.includes(undefined)) {
@@ -326,7 +334,7 @@ export class PartitionHandoff {
       entries,
       DROPS_AT_ONCE,
       ({ ref, hash }, next) => {
-        // The bucket may have more copies by now than when it was compared, and an owner another disk.
+        // Since the comparison, the bucket's `n` may have grown, or an owner may have reconnected with another disk.
         const hasShown = (owner: MemberId): boolean => outcomes.get(partition)?.has(owner) ?? false;
         const isKept = (): boolean =>
           this.#isOurs(partition, this.#team.buckets.settings(ref.bucket).n) || !owners.every(hasShown);
@@ -342,7 +350,7 @@ export class PartitionHandoff {
     );
   }
 
-  /** A leaver keeps what it has to its last moment: it still answers for it. */
+  /** A leaving member keeps all its data, because it serves requests until it has left. */
   #isOurs(partition: PartitionId, n: number | 'all'): boolean {
     return this.#parts.departures.isLeaving || this.#team.isOwner(this.#team.self, partition, n);
   }

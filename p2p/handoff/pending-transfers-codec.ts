@@ -1,8 +1,8 @@
 /**
- * What a member stands for and owes, as one small row of its store:
+ * Encodes a member's placement snapshot and pending transfers as one small row:
  *
- *     version · isNew · rings (members each) · current, pending (number of a ring) · classes · debts
- *     debt = scope · number of its source ring · class of the source · a bit a partition
+ *     version · isNew · rings (member lists) · current, pending (ring indexes) · classes · transfers
+ *     transfer = scope · index of the source ring · source class · bitmap of partitions
  */
 import { COPIES_MAX } from '../bounds.ts';
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
@@ -15,7 +15,7 @@ import type { PendingTransfer, PlacementSnapshot } from './pending-transfers.ts'
 export interface Ledger {
   readonly stand: PlacementSnapshot;
   readonly debts: readonly PendingTransfer[];
-  /** The store began empty and never had everything. */
+  /** The store started empty and has never been complete. */
   readonly isNew: boolean;
 }
 
@@ -55,7 +55,10 @@ export function encodeLedger({ stand, debts, isNew }: Ledger): Uint8Array {
   return writer.finish();
 }
 
-/** @param partitions Q of the team. @throws MalformedError */
+/**
+ * @param partitions The team's partition count.
+ * @throws MalformedError
+ */
 export function decodeLedger(bytes: Uint8Array, partitions: number): Ledger {
   const reader = new ByteReader(bytes);
   if (reader.u8() !== VERSION) throw new MalformedError('a ledger of another version');

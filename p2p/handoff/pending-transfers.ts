@@ -1,16 +1,16 @@
 /**
- * What a member owes: partitions that are its own by the ring and that it has not fetched yet. A
- * pure function of what it stood for before and what it stands for now (Dynamo, 2007, section 6.2:
- * nodes that gain ranges take them over from those who had them).
+ * Computes a member's pending transfers ("debts"): the partitions that it owns but has not fetched yet. They are a pure
+ * function of the placement before and after a change (Dynamo, 2007, section 6.2: a node that gains a range takes it
+ * over from the previous owners).
  *
- *     gained = owned(after) − owned(before)          owned = primary now, or once the ring changes
- *     source = the primaries of `before`: they have what was acknowledged
+ *     gained = owned(after) − owned(before)          owned = primary in the current or the pending ring
+ *     source = the primaries of `before`, which have the acknowledged writes
  *
- * A debt that is open when the ring changes again keeps its source; what is owned no more is owed
- * no more. Buckets that move to another `n` gain and carry debts of their own.
+ * If the ring changes again, a pending transfer keeps its source, and partitions that are no longer owned are removed
+ * from it. A bucket whose `n` changes gets pending transfers of its own.
  *
- * A partition is paid when enough of its sources have given everything: a majority of them, or all
- * who are left. Sources that owe it themselves do not count, unless nobody else is left to ask.
+ * A partition is complete when a majority of its sources, or all that remain, have sent everything. Sources that are
+ * themselves still fetching it count only if no other source is left.
  */
 import { DEFAULT_SETTINGS } from '../membership/bucket-registry.ts';
 import type { Placement } from '../ring/placement.ts';
@@ -18,7 +18,7 @@ import type { Scope } from '../ring/scope.ts';
 import { classOf, copiesOf, scopeName } from '../ring/scope.ts';
 import type { BucketName, MemberId, PartitionId } from '../types.ts';
 
-/** The placement that follows from the rings and settings of one moment. */
+/** The rings and bucket classes at one point in time. */
 export interface PlacementSnapshot {
   readonly current: Placement;
   readonly pending: Placement;
@@ -28,22 +28,22 @@ export interface PlacementSnapshot {
 
 export interface PendingTransfer {
   readonly scope: Scope;
-  /** The ring whose primaries at this class are asked. */
+  /** The ring whose primaries, at `sourceClass`, are the sources. */
   readonly source: Placement;
   readonly sourceClass: number;
   readonly partitions: ReadonlySet<PartitionId>;
 }
 
 export interface Heard {
-  /** Gave everything, and owe nothing of it. */
+  /** Sources that sent everything and are complete themselves. */
   readonly whole: ReadonlySet<MemberId>;
-  /** Gave everything that they had. */
+  /** Sources that sent everything they had, but are still fetching. */
   readonly partial: ReadonlySet<MemberId>;
 }
 
 const DEFAULT_CLASS = classOf(DEFAULT_SETTINGS.n);
 
-/** Partitions that a member keeps, or is about to keep, at this class. */
+/** The partitions that a member owns at this class, in the current or the pending ring. */
 export function owned({ current, pending }: PlacementSnapshot, member: MemberId, n: number): ReadonlySet<PartitionId> {
   const copies = copiesOf({ n });
   const partitions = new Set<PartitionId>();
@@ -54,7 +54,7 @@ export function owned({ current, pending }: PlacementSnapshot, member: MemberId,
   return partitions;
 }
 
-/** A store that has nothing owes all that it owns. */
+/** The pending transfers of an empty store: every partition it owns. */
 export function debtsOfNothing(stand: PlacementSnapshot, member: MemberId): readonly PendingTransfer[] {
   return joined(
     classesOf(stand).map((n) => ({
@@ -66,7 +66,10 @@ export function debtsOfNothing(stand: PlacementSnapshot, member: MemberId): read
   );
 }
 
-/** @param isNew the store began empty and never had everything: settings that it learns are no change. */
+/**
+ * @param isNew The store started empty and has never been complete, so newly learned settings are not treated as
+ * changes.
+ */
 export function grow(
   debts: readonly PendingTransfer[],
   before: PlacementSnapshot,
@@ -91,12 +94,12 @@ export function grow(
   return joined([...carried, ...gained, ...moved]);
 }
 
-/** Members that are up hold everything, or, when all are joining, all of them together. */
+/** The ring that holds the data: the current one, or the pending one if all members are still joining. */
 export function ringOf({ current, pending }: Pick<PlacementSnapshot, 'current' | 'pending'>): Placement {
   return current.members.length > 0 ? current : pending;
 }
 
-/** Without this partition. */
+/** Removes completed partitions from a pending transfer. */
 export function paid(
   debts: readonly PendingTransfer[],
   debt: PendingTransfer,
@@ -106,7 +109,7 @@ export function paid(
   return left.filter((one) => one.partitions.size > 0);
 }
 
-/** Those who can be asked for a partition, as far as they are members still. */
+/** A partition's sources that are still members of the team. */
 export function sourcesOf(
   debt: PendingTransfer,
   partition: PartitionId,
@@ -127,12 +130,12 @@ export function isPaid(
   return sources.every((source) => heard.whole.has(source) || heard.partial.has(source));
 }
 
-/** A majority of those who had it, or all who are left. */
+/** The number of sources required: a majority of the former owners, or all that remain. */
 export function enoughOf(debt: PendingTransfer, partition: PartitionId, sources: readonly MemberId[]): number {
   return Math.min(Math.floor(primariesOf(debt, partition).length / 2) + 1, sources.length);
 }
 
-/** Is it owed as its bucket got more copies, by a member that kept none before? */
+/** Whether the partition is pending because the bucket's `n` grew, on a member that was not an owner before. */
 export function isOfMoreCopies(debt: PendingTransfer, partition: PartitionId, member: MemberId): boolean {
   return debt.scope.bucket !== undefined && !primariesOf(debt, partition).includes(member);
 }
@@ -141,7 +144,7 @@ function primariesOf({ source, sourceClass }: PendingTransfer, partition: Partit
   return source.preferenceList(partition, copiesOf({ n: sourceClass })).primaries;
 }
 
-/** The rest of a debt, under the scopes that its keys have now. */
+/** Carries a pending transfer over a placement change, under the scopes that its keys now belong to. */
 function carry(
   debt: PendingTransfer,
   before: PlacementSnapshot,
@@ -183,7 +186,7 @@ function classesOf({ classes }: PlacementSnapshot): readonly number[] {
   return [...new Set([DEFAULT_CLASS, ...classes.values()])].sort((a, b) => a - b);
 }
 
-/** Debts of one scope and source together; empty ones are gone. */
+/** Merges transfers with the same scope and source, and drops empty ones. */
 function joined(debts: readonly PendingTransfer[]): readonly PendingTransfer[] {
   const known = new Map<string, PendingTransfer>();
   for (const debt of debts) {

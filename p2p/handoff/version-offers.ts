@@ -1,8 +1,8 @@
 /**
- * Who gives a key up first sees to it that its owners have what it saw replaced. Trees compare what is current alone: a
- * device that got a key by a write, and lost its power before it had asked for the versions, looks as if it had all.
+ * Before a member gives up a key, it makes sure that the owners have the key's earlier versions. Merkle trees cover
+ * only current state, so a device that received a write and lost power before fetching the history would look complete.
  *
- *     dropping, or leaving ──the writes of its versions──► owner ──asks for those that it lacks──► answers
+ *     dropping or leaving member ──dots of its versions──► owner ──fetches the missing ones──► replies
  */
 import { sameDot } from '../causality/dot.ts';
 import { batchesOf } from '../kernel/batches.ts';
@@ -16,12 +16,12 @@ import type { KeyRef, MemberId } from '../types.ts';
 import { KEYS_IN_FETCH, VERSIONS_IN_REPLY } from '../wire/limits.ts';
 import type { MessageOf } from '../wire/message.ts';
 
-/** Whether an owner knows offers is asked four times before its silence counts. */
-const ASK_AGAIN_MS = 3_000;
+/** Interval between probes for whether an owner supports offers. Four go unanswered before it is assumed not to. */
+const PROBE_EVERY_MS = 3_000;
 
 type OwnersOf = (ref: KeyRef) => readonly MemberId[];
 
-/** @param lacking Owners that have not said that they have all, or this member if its disk does not say what there is. */
+/** @param lacking The owners that did not confirm, or this member if its store query failed. */
 type Offered = (lacking: readonly MemberId[]) => void;
 
 export class VersionOffers {
@@ -34,16 +34,16 @@ export class VersionOffers {
     this.#kernel = kernel;
     this.#team = team;
     this.#versions = versions;
-    // There is time: versions would be lost with a leaver that took a busy owner for one of an earlier release.
-    this.#peers = new KnownQuestion(kernel, { kind: 'versions-offer', keys: [] }, { repeatMs: ASK_AGAIN_MS });
+    // Probe patiently: mistaking a busy owner for an older release would lose the leaving member's versions.
+    this.#peers = new KnownQuestion(kernel, { kind: 'versions-offer', keys: [] }, { repeatMs: PROBE_EVERY_MS });
   }
 
-  /** It has connected, perhaps with another release. */
+  /** Call when a peer connects, since it may now run a different release. */
   met(peer: MemberId): void {
     this.#peers.forget(peer);
   }
 
-  /** Of some keys. */
+  /** Offers the versions of the given keys. */
   offer(refs: readonly KeyRef[], ownersOf: OwnersOf, done: Offered): void {
     let lacking: readonly MemberId[] = [];
     const run = (page: readonly KeyRef[], next: () => void): void => {
@@ -57,7 +57,10 @@ export class VersionOffers {
     forEachLimit(batchesOf(refs, KEYS_IN_FETCH), 1, run, () => done(lacking));
   }
 
-  /** Of all keys that have any here. @param first Those who did not take them last time: while they do not, others are spared. */
+  /**
+   * Offers the versions of every key that has any.
+   * @param first Owners that failed last time. The others are not contacted until these succeed.
+   */
   offerAll(ownersOf: OwnersOf, first: readonly MemberId[], done: Offered): void {
     const toOthers = (): void =>
       this.#offerFrom(undefined, (ref) => ownersOf(ref).filter((owner) => !first.includes(owner)), done);
@@ -107,7 +110,7 @@ export class VersionOffers {
     });
   }
 
-  /** One of an earlier release has what it asked for. */
+  /** An online owner running an older release counts as complete, since it cannot accept offers. */
   #offerTo(owner: MemberId, keys: MessageOf<'versions-offer'>['keys'], done: (isTaken: boolean) => void): void {
     this.#peers.reconsider(owner);
     this.#peers.whenHeard(owner, (isKnown) => {
@@ -117,10 +120,11 @@ export class VersionOffers {
     });
   }
 
-  /** Our part of another member's offer. Without an answer it keeps what it has, and offers it again. */
-  answer(from: MemberId, { id, keys }: MessageOf<'versions-offer'>, say: Answer): void {
-    // It asks whether this release knows offers: a disk that hangs must not say no.
-    if (keys.length === 0) return this.#versions.offered([], from, () => say({ kind: 'versions-offer-reply', id }));
+  /** Handles a peer's offer. If we do not reply, the peer keeps its versions and offers them again. */
+  answer(from: MemberId, { id, keys }: MessageOf<'versions-offer'>, respond: Answer): void {
+    // An empty offer probes for support. Reply without querying the store, so that a stalled disk does not look like an
+    // older release.
+    if (keys.length === 0) return this.#versions.offered([], from, () => respond({ kind: 'versions-offer-reply', id }));
     const refs = keys.map(({ bucket, key }) => this.#team.keyRef(bucket, key));
     this.#kernel.query({ kind: 'version-dots', refs }, (answer) => {
       const dots = answer?.kind === 'version-dots' ? answer.dots : [];
@@ -128,7 +132,7 @@ export class VersionOffers {
         keys[index]?.kept.some((dot) => !dots[index]?.some((here) => sameDot(here, dot))),
       );
       this.#versions.offered(lacking, from, (isWhole) =>
-        say(isWhole ? { kind: 'versions-offer-reply', id } : undefined),
+        respond(isWhole ? { kind: 'versions-offer-reply', id } : undefined),
       );
     });
   }

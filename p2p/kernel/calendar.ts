@@ -1,14 +1,14 @@
 /**
- * The date, for what is dropped after days. A clock may be a month ahead for a minute: a wrong year was typed, a battery is
- * empty, a virtual machine woke up. What was deleted or overwritten would then be old enough at once, and gone for good.
- * So a date of its own follows the wall clock, a day in an hour at most:
+ * A rate-limited date for expiring data. The wall clock can briefly be a month ahead: a mistyped year, a dead battery,
+ * a resumed virtual machine. Tombstones and history would then expire at once and be lost for good. The engine
+ * therefore keeps its own date, which follows the wall clock by at most one day per hour:
  *
- *     wall clock       ──────────┐          ┌──────────    set back after a while
+ *     wall clock       ──────────┐          ┌──────────    corrected after a while
  *                                │  a month │
- *     followed date    ──────────┴╌╌╌╌╌╌╌╌╌╌┴──────────    hardly moved meanwhile
+ *     followed date    ──────────┴╌╌╌╌╌╌╌╌╌╌┴──────────    barely moved in the meantime
  *
- * What is noted gets the later of both, and is compared with the earlier one: so it is kept for its days, and
- * sometimes longer. After a month of being off, the followed date catches up in 30 hours of running.
+ * Data is timestamped with the later of the two and expired against the earlier, so it is kept for at least its
+ * retention period. After a month switched off, the followed date catches up in 30 hours of running.
  */
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
@@ -16,13 +16,13 @@ import type { NodeConfig } from '../config.ts';
 import type { Mutation } from '../ports.ts';
 import type { Now } from './events.ts';
 
-/** Name of the row in which the next run finds the date. */
+/** The meta row that persists the date across restarts. */
 export const CALENDAR_ROW = 'self/calendar';
-/** Many look into their notes for minutes only, and their days pass as well. */
-const KEPT_EVERY_MS = 5 * 60_000;
+/** Short, so that the date also advances for users who run the app only for minutes at a time. */
+const PERSIST_EVERY_MS = 5 * 60_000;
 
-/** What it needs of the kernel. */
-interface Ground {
+/** The parts of the kernel that the calendar uses. */
+interface CalendarHost {
   readonly now: Now;
   readonly config: Pick<NodeConfig, 'dateFollowsBy'>;
   readonly after: (delayMs: number, run: () => void) => unknown;
@@ -30,28 +30,28 @@ interface Ground {
 }
 
 export class Calendar {
-  readonly #kernel: Ground;
+  readonly #kernel: CalendarHost;
   #followedMs: number | undefined;
   #atMs = 0;
 
-  constructor(kernel: Ground) {
+  constructor(kernel: CalendarHost) {
     this.#kernel = kernel;
   }
 
-  /** @param remembered Rows of an earlier run. */
+  /** @param remembered The meta rows loaded at startup. */
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): void {
     const row = remembered.find(({ name }) => name === CALENDAR_ROW);
     this.#followedMs = row && decodeDate(row.bytes);
     this.#atMs = this.#kernel.now.nowMs;
-    this.#kernel.after(KEPT_EVERY_MS, () => this.#keep());
+    this.#kernel.after(PERSIST_EVERY_MS, () => this.#persist());
   }
 
-  /** For what is noted: wall ms. */
+  /** The wall time (ms) for timestamping data. */
   get latestMs(): number {
     return Math.max(this.#kernel.now.wallMs, this.#follow());
   }
 
-  /** For what may be too old: wall ms. */
+  /** The wall time (ms) for deciding whether data has expired. */
   get earliestMs(): number {
     return Math.min(this.#kernel.now.wallMs, this.#follow());
   }
@@ -68,14 +68,14 @@ export class Calendar {
     return this.#followedMs;
   }
 
-  #keep(): void {
+  #persist(): void {
     const bytes = new ByteWriter().f64(this.#follow()).finish();
     this.#kernel.commit([{ kind: 'meta', name: CALENDAR_ROW, bytes }], () => undefined);
-    this.#kernel.after(KEPT_EVERY_MS, () => this.#keep());
+    this.#kernel.after(PERSIST_EVERY_MS, () => this.#persist());
   }
 }
 
-/** A row that cannot be read is none: the wall clock counts. */
+/** An unreadable row is ignored, and the wall clock is used. */
 function decodeDate(bytes: Uint8Array): number | undefined {
   try {
     const reader = new ByteReader(bytes);

@@ -1,6 +1,5 @@
 /**
- * What a client of this member can ask of the core, and what it hears back. An expected failure
- * is an outcome, never an exception.
+ * The commands that clients send to the engine, and their outcomes. Expected failures are outcomes, never exceptions.
  */
 import type { IndexEntry } from '../ports.ts';
 import type { BucketName, BucketSettings, Copy, MemberId, PartitionId, QuorumSpec, WriteQuorumSpec } from '../types.ts';
@@ -13,11 +12,11 @@ export type Command =
       readonly r?: QuorumSpec;
       readonly sloppy?: boolean;
       readonly timeoutMs?: number;
-      /** Answers at once with this device's copy, if it holds a value: whoever asks so reads again for what others wrote. */
+      /** Return the local copy immediately if it has a value. The caller should read again to see remote writes. */
       readonly isHere?: boolean;
       /**
-       * Says that nothing is there also where a write may have been acknowledged by devices that are away alone. By
-       * default so in buckets where one copy is enough.
+       * Report "not found" even if offline devices alone may have acknowledged a write. This is the default in buckets
+       * where one copy suffices.
        */
       readonly acceptsMiss?: boolean;
     }
@@ -25,12 +24,12 @@ export type Command =
       readonly kind: 'put';
       readonly bucket: BucketName;
       readonly key: string;
-      /** `undefined` deletes. */
+      /** `undefined` deletes the key. */
       readonly value: Uint8Array | undefined;
       readonly contentType: string;
-      /** The token of a read. Without one the write adds a sibling. */
+      /** The context token from a read. Without it, the write adds a sibling. */
       readonly context?: string;
-      /** The same for every retry of one write: it then makes one sibling, not two. */
+      /** Shared by all retries of a write, so that they create only one sibling. */
       readonly writeId?: string;
       readonly w?: WriteQuorumSpec;
       readonly sloppy?: boolean;
@@ -42,14 +41,14 @@ export type Command =
       readonly prefix: string;
       readonly after?: string;
       readonly limit: number;
-      /** Keys of which only deletions are left, too. */
+      /** Include keys whose only siblings are tombstones. */
       readonly withDeleted?: boolean;
-      /** Asks a majority of owners at least, and everybody who is there: for a backup. */
+      /** Query every online owner, and at least a majority. Used for backups. */
       readonly isThorough?: boolean;
-      /** Lists what this device holds, if it keeps the whole bucket. */
+      /** List only local data, if this device stores the whole bucket. */
       readonly isHere?: boolean;
     }
-  /** `isHere`: as of a list. */
+  /** `isHere` means the same as in `list`. */
   | {
       readonly kind: 'conflicts';
       readonly bucket?: BucketName;
@@ -58,7 +57,7 @@ export type Command =
       readonly isHere?: boolean;
     }
   | { readonly kind: 'buckets' }
-  /** `withOlder`: also versions beyond the number that the bucket keeps, as far as they are there. */
+  /** `withOlder` also returns retained versions beyond the bucket's configured number. */
   | {
       readonly kind: 'history';
       readonly bucket: BucketName;
@@ -68,39 +67,45 @@ export type Command =
       readonly withOlder?: boolean;
     }
   | { readonly kind: 'placement'; readonly bucket: BucketName; readonly key: string }
-  /** Hand over and go. `force`: at once, whatever others lack. */
+  /** Hands off all data and leaves the team. `force` leaves immediately, without waiting for the handoff. */
   | { readonly kind: 'leave'; readonly force: boolean }
   | { readonly kind: 'remove-member'; readonly member: MemberId }
-  /** This device, and who works at it, are called so from now on. */
+  /** Sets the names of this device and its user. */
   | { readonly kind: 'rename'; readonly name: string; readonly person: string | undefined }
   | { readonly kind: 'set-bucket'; readonly bucket: BucketName; readonly settings: Partial<BucketSettings> }
-  /** All of a key, for a backup: read from every primary that is there, and from a majority at least, or with `acceptsStale` from whoever has it. */
+  /**
+   * Reads a key's full state for a backup, from every online primary and at least a majority. With `acceptsStale`, any
+   * replica suffices.
+   */
   | { readonly kind: 'export'; readonly bucket: BucketName; readonly key: string; readonly acceptsStale?: boolean }
-  /** Writes what a key lacks of its backup, and never takes anything back. */
+  /** Writes the siblings of a backup that the key lacks. Never reverts newer writes. */
   | {
       readonly kind: 'import';
       readonly bucket: BucketName;
       readonly key: string;
-      /** Context of the backup: it covers `siblings`. */
+      /** The backup's context token, which covers `siblings`. */
       readonly context: string;
       readonly siblings: readonly BackupSibling[];
-      /** Says what would be written, and writes nothing. */
+      /** Report what would be written, without writing. */
       readonly dryRun: boolean;
-      /** Where too few owners are there, the key is compared with what can be had, and written as far as it goes. */
+      /** If too few owners are online, compare with and write to the available replicas. */
       readonly acceptsStale?: boolean;
-      /** A list has just told that nobody keeps anything of the key: it is not read once more. */
+      /** Skip the read, because a listing has just shown that the key does not exist. */
       readonly isNew?: boolean;
     }
-  /** Settings of a backup: taken where the bucket has none of its own. */
+  /** Applies a backup's settings, unless the bucket already has its own. */
   | {
       readonly kind: 'import-bucket';
       readonly bucket: BucketName;
       readonly settings: BucketSettings;
       readonly dryRun: boolean;
     }
-  /** A person at this device merges this key now, or no more: told to the others. */
+  /** Announces to peers that the local user has started or stopped merging this key. */
   | { readonly kind: 'say-merging'; readonly bucket: BucketName; readonly key: string; readonly isOn: boolean }
-  /** A window of this device has a key open, and has typed `unsaved`; `undefined`: it has closed it. */
+  /**
+   * Announces that a local window has this key open, with its unsaved text. `undefined` means the window closed the
+   * key.
+   */
   | {
       readonly kind: 'say-typing';
       readonly bucket: BucketName;
@@ -108,42 +113,42 @@ export type Command =
       readonly window: string;
       readonly unsaved: string | undefined;
     }
-  /** Compares everything, or one bucket, with everybody who is alive, now. Takes as long as it takes. */
+  /** Runs anti-entropy now with every live peer, for all buckets or one. Has no timeout. */
   | { readonly kind: 'repair'; readonly bucket?: BucketName };
 
 /** A window that has a key open, or all keys of a bucket. */
 export interface OpenWindow {
-  /** `''`: all. */
+  /** Empty for all keys. */
   readonly key: string;
   readonly member: MemberId;
-  /** Chosen by the window. */
+  /** An id chosen by the window. */
   readonly window: string;
-  /** Unsaved text, as windows write it; may be empty. */
+  /** Unsaved text, in a format defined by the window. May be empty. */
   readonly unsaved: string;
 }
 
 export interface ReadSibling {
-  /** `undefined` = deleted. */
+  /** `undefined` for a deletion. */
   readonly value: Uint8Array | undefined;
   readonly contentType: string;
   /** `actor:counter`. */
   readonly dot: string;
   readonly writtenBy: MemberId;
-  /** Wall ms of the writer. */
+  /** The writer's wall time, in ms. */
   readonly writtenAt: number;
-  /** Its writer had seen nothing under this key. */
+  /** The writer had seen no earlier version of this key. */
   readonly isFirst?: true;
-  /** Merged by a member without asking anybody, or taken apart again by a person; absent = written as any. */
+  /** `merged`: an automatic merge. `apart`: a user undid such a merge. Absent for ordinary writes. */
   readonly origin?: 'merged' | 'apart';
 }
 
-/** A sibling with all that makes it the same sibling elsewhere. */
+/** A sibling with all the metadata needed to recreate it elsewhere. */
 export interface BackupSibling extends ReadSibling {
-  /** The same for every retry of one write; empty when it is not known. */
+  /** Shared by all retries of a write. Empty if unknown. */
   readonly writeId: string;
-  /** The token of what its writer had seen; empty for nothing. */
+  /** The writer's context as a token. Empty if it had seen nothing. */
   readonly seen: string;
-  /** Its place among the writes of a last-writer-wins bucket; absent = by `writtenAt`. */
+  /** Orders writes in a last-writer-wins bucket. If absent, `writtenAt` is used. */
   readonly stamp?: number;
 }
 
@@ -158,9 +163,12 @@ export type Refusal =
   | { readonly kind: 'too-large'; readonly message: string }
   | { readonly kind: 'overloaded'; readonly message: string }
   | { readonly kind: 'read-only'; readonly message: string }
-  /** Another device runs with a copy of this one's data folder. */
+  /** The store is fenced, for example because another device runs a copy of its data folder. */
   | { readonly kind: 'quarantined'; readonly message: string }
-  /** `durable` > 0: the write may survive all the same. `silent`, of a read: owners that did not answer, and may have the key. */
+  /**
+   * The quorum was not met. If `durable` > 0, the write may still survive. For reads, `silent` lists the owners that
+   * did not reply and may have the key.
+   */
   | {
       readonly kind: 'unreachable';
       readonly needed: number;
@@ -169,7 +177,7 @@ export type Refusal =
       readonly silent?: readonly MemberId[];
     };
 
-/** Why a command about members, or any from outside the team, was not carried out. */
+/** Failures of membership commands, and of any command once this device is outside its team. */
 export type MemberRefusal =
   /** This device has left its team, or was removed from it. */
   { readonly kind: 'no-team'; readonly message: string } | { readonly kind: 'not-found'; readonly message: string };
@@ -178,49 +186,57 @@ export interface ReadOutcome {
   readonly kind: 'read';
   readonly context: string;
   readonly siblings: readonly ReadSibling[];
-  /** The latest version that is kept anywhere of those that all siblings come from. */
+  /** The siblings' latest common ancestor that any replica retains. */
   readonly base: ReadSibling | undefined;
-  /** All or some of them have a later one in common: nothing may be merged by this one. */
+  /** Some or all siblings share a later ancestor, so `base` is not a safe merge base. */
   readonly isBaseOld?: boolean;
-  /** Where only some have, and each such version is known: how all are merged, one round after the other. */
+  /**
+   * A plan for merging in rounds. Present if only some siblings share a later ancestor, and each such ancestor is
+   * known.
+   */
   readonly rounds?: readonly MergeRound[];
   readonly replies: readonly ReplyFrom[];
   readonly needed: number;
   readonly acks: number;
-  /** Less evidence than `needed`, or so many owners away that they may have a later write. */
+  /** There were fewer than `needed` replies, or enough owners are offline that they may have a later write. */
   readonly isMaybeStale: boolean;
-  /** Those owners. */
+  /** The offline owners that may have a later write. */
   readonly away?: readonly MemberId[];
 }
 
 export interface MergeRound {
-  /** Dots of what is merged. What comes of it takes the place of the first in later rounds. */
+  /** Dots of the siblings to merge. In later rounds, the first dot represents the result. */
   readonly of: readonly string[];
   readonly base: ReadSibling;
 }
 
 export interface EarlierVersion extends ReadSibling {
-  /** Wall ms until which it was the current one; absent where nobody knows. */
+  /** Wall time (ms) until which this version was current. Absent if unknown. */
   readonly until?: number;
 }
 
 export interface HistoryOutcome {
   readonly kind: 'history';
-  /** Covers the current siblings, none of which is among the versions. */
+  /** Covers the current siblings, which are not included in `versions`. */
   readonly context: string;
   /** Newest first. */
   readonly versions: readonly EarlierVersion[];
-  /** So many of the newest follow each other up to the current ones: no version is missing between, not even a deletion. */
+  /**
+   * How many of the newest versions form a gapless chain up to the current siblings, with not even a deletion missing.
+   */
   readonly unbroken: number;
-  /** The members that told what is current. */
+  /** The members that replied with the current state. */
   readonly replies: readonly ReplyFrom[];
-  /** Replicas that were asked for versions and did not answer: they may hold more. */
+  /** Replicas that did not reply to the request for versions. They may have more. */
   readonly silent: readonly MemberId[];
-  /** False when a replica holds more than fits its answer. */
+  /** False if a replica has more versions than fit in its reply. */
   readonly isWhole: boolean;
-  /** Owners that are away, if they are so many that they may have a later write. */
+  /** Offline owners, if there are enough of them to have a later write. */
   readonly away?: readonly MemberId[];
-  /** The versions from which a member merged the current one by itself, if all of them are still kept. `context` covers them, and not the merge. */
+  /**
+   * The inputs of the automatic merge that produced the current version, if all are still retained. `context` covers
+   * the inputs but not the merge.
+   */
   readonly merge?: {
     readonly versions: readonly ReadSibling[];
     readonly base: ReadSibling;
@@ -236,23 +252,23 @@ export interface WriteOutcome {
   readonly needed: number;
   readonly acks: number;
   readonly siblings: number;
-  /** `w=any` was asked and only fallbacks or this device hold it. */
+  /** The write used `w=any`, and only fallbacks or this device have it. */
   readonly hereOnly: boolean;
 }
 
 export interface ListOutcome {
   readonly kind: 'listed';
-  /** By the key's UTF-8 bytes; those with `live` 0 only when they were asked for. */
+  /** Sorted by the key's UTF-8 bytes. Entries with `live` 0 appear only with `withDeleted`. */
   readonly entries: readonly IndexEntry[];
   readonly next: string | undefined;
   readonly partial: readonly PartitionId[];
-  /** Fewer owners of some partition answered than a read needs: keys that only others have are missing. */
+  /** Some partition had fewer replies than a read quorum, so keys may be missing. */
   readonly isMaybeStale?: boolean;
-  /** Owners that did not answer, and are so many that they may have acknowledged a write alone. */
+  /** Owners that did not reply, if there are enough of them to have acknowledged a write on their own. */
   readonly away?: readonly MemberId[];
 }
 
-/** A row's place among those of all buckets. */
+/** Identifies a key across all buckets. */
 export interface RowName {
   readonly bucket: BucketName;
   readonly key: string;
@@ -260,7 +276,7 @@ export interface RowName {
 
 export interface ConflictsOutcome {
   readonly kind: 'conflicts';
-  /** By bucket, then by key. */
+  /** Sorted by bucket, then by key. */
   readonly entries: readonly { readonly bucket: BucketName; readonly entry: IndexEntry }[];
   readonly next: RowName | undefined;
   readonly partial: readonly PartitionId[];
@@ -273,30 +289,32 @@ export interface BucketsOutcome {
   /** Buckets that have settings of their own. */
   readonly configured: readonly { readonly bucket: BucketName; readonly settings: BucketSettings }[];
   readonly partial: readonly PartitionId[];
-  /** This device has not fetched all that it is to keep, and too few others are there: an export can only have what is here. */
+  /** This device is still fetching its partitions and too few peers are online, so an export may be incomplete. */
   readonly isMaybeStale?: boolean;
 }
 
-/** No siblings: nothing is stored under the key. */
+/** `siblings` is empty if the key does not exist. */
 export interface ExportOutcome {
   readonly kind: 'exported';
   readonly context: string;
-  /** Every one that is stored: retries that a read shows as one, and deletions, too. */
+  /** All stored siblings, including tombstones and the duplicate retries that a read hides. */
   readonly siblings: readonly BackupSibling[];
-  /** Owners that did not answer, and are so many that they may have acknowledged a write alone. */
+  /** Owners that did not reply, if there are enough of them to have acknowledged a write on their own. */
   readonly away?: readonly MemberId[];
 }
 
-/** Siblings of the backup, by what became of them. */
+/** Counts the backup's siblings by result. */
 export interface ImportOutcome {
   readonly kind: 'imported';
   readonly written: number;
   readonly present: number;
   /** Replaced since the backup by writes that had seen them. */
   readonly superseded: number;
-  /** Changed in the backup, and no later than what is there, where the latest counts. */
+  /** Last-writer-wins only: edited in the backup file, but no later than the stored value. */
   readonly changed: number;
-  /** Owners that did not answer, and are so many that they may have acknowledged a write alone: it was not compared with. */
+  /**
+   * Owners that did not reply, if there are enough of them to have acknowledged a write that the import did not see.
+   */
   readonly away?: readonly MemberId[];
 }
 
@@ -312,24 +330,24 @@ export interface PlacementOutcome {
     readonly dots: readonly string[];
     readonly durable: boolean;
   }[];
-  /** All dots that the holders have together, without those that one of them knows to be replaced. */
+  /** The union of the holders' dots, minus those that any holder has seen replaced. */
   readonly dots: readonly string[];
-  /** Asked, and did not answer: they may have it or not. */
+  /** Members that did not reply, and may or may not have the key. */
   readonly silent: readonly MemberId[];
-  /** A write of the key that this device made since its start has reached no other machine. */
+  /** A write to this key, made here since startup, has not reached another machine. */
   readonly hereOnly?: true;
 }
 
 export interface RepairOutcome {
   readonly kind: 'repaired';
-  /** Partitions of this member that were compared with somebody, each counted once a class of `n`. */
+  /** This member's partitions that were compared with a peer, counted once per class of `n`. */
   readonly partitions: number;
-  /** Comparisons of a partition with a peer. */
+  /** Number of (partition, peer) comparisons. */
   readonly exchanged: number;
-  /** Keys that were not the same, and those of them that are now. */
+  /** Keys that differed; `repaired` counts those that now match. */
   readonly differing: number;
   readonly repaired: number;
-  /** Members that were alive and not compared with, or not in everything: they exchanged with others, or did not answer. */
+  /** Live members that were not fully compared, because they were busy with other exchanges or did not reply. */
   readonly leftOut?: readonly MemberId[];
 }
 
@@ -346,45 +364,47 @@ export type Outcome =
   | PlacementOutcome
   | RepairOutcome
   | { readonly kind: 'settings'; readonly settings: BucketSettings }
-  /** Other members that merge this key. */
+  /** The peers that are merging this key. */
   | { readonly kind: 'merging'; readonly by: readonly MemberId[] }
   /** The other windows that have the key open. */
   | { readonly kind: 'typing'; readonly windows: readonly OpenWindow[] }
-  /** The leave has begun; the member's own record says how far it is. */
+  /** The departure has started. The member's own record shows its progress. */
   | { readonly kind: 'departing' }
   | { readonly kind: 'removed'; readonly member: MemberId }
   | { readonly kind: 'renamed' }
   | Refusal
   | MemberRefusal;
 
-/** News that the core tells its listeners, unasked. */
+/** Notifications that the engine pushes to its listeners. */
 export type Notice =
   | {
       readonly kind: 'put' | 'delete' | 'conflict' | 'resolved';
       readonly bucket: BucketName;
       readonly key: string;
-      /** The token of what is there now: made for whoever wants it, since every write passes here. */
+      /** The key's current context token. Computed lazily, because every write emits a notice. */
       readonly context: () => string;
-      /** The writer of the latest version that is there now, and the wall time by that writer's clock, ms. */
+      /** The author of the latest sibling. `writtenAt` is that author's wall time in ms. */
       readonly by: MemberId;
       readonly writtenAt: number;
-      /** That version was merged by the rules alone: nobody chose it. */
+      /** The latest sibling is an automatic merge. */
       readonly isMergedByItself?: true;
     }
   | {
       readonly kind: 'copies';
       readonly bucket: BucketName;
       readonly key: string;
-      /** The write. Each of the copies has it, or one that replaced it; what else the context covers may be missing there. */
+      /**
+       * The write's dot. Every copy has this write or a successor, but may lack other writes that the context covers.
+       */
       readonly dot: string;
-      /** Made for whoever wants it, as above. */
+      /** Computed lazily. */
       readonly context: () => string;
       readonly copies: readonly Copy[];
       readonly needed: number;
     }
-  /** Another member began to merge a key, or has stopped. */
+  /** A peer started or stopped merging a key. */
   | { readonly kind: 'merging'; readonly bucket: BucketName; readonly key: string; readonly by: readonly MemberId[] }
-  /** Somebody types in a key that is open here; `undefined`: that window has closed it. */
+  /** Another window typed in a key that is open here. `undefined` means that it closed the key. */
   | {
       readonly kind: 'typing';
       readonly bucket: BucketName;

@@ -1,6 +1,6 @@
 /**
- * The whole language between the core and the world: `step(event) → effects`. The driver performs
- * the effects over the real ports, the simulator over its own; neither knows what they mean.
+ * The engine's entire interface to the outside: `step(event) → effects`. The driver performs the effects on real ports
+ * and the simulator on simulated ones; neither interprets them.
  */
 import type {
   BucketLeaves,
@@ -22,10 +22,10 @@ import type { Message } from '../wire/message.ts';
 import type { Command, Notice, Outcome } from './commands.ts';
 import type { TraceEvent } from './trace.ts';
 
-/** Names an answer that the core waits for; unique a boot. */
+/** Matches a result to the operation that requested it. Unique within a boot. */
 export type Token = number;
 
-/** Questions to the store. They do not change what it would answer. */
+/** Store queries. None of them changes the store's logical contents. */
 export type StoreQuery =
   | {
       readonly kind: 'list';
@@ -47,9 +47,9 @@ export type StoreQuery =
       readonly limit: number;
       readonly bytesMax: number;
     }
-  /** Members that hints are kept for. */
+  /** Lists the members that have hints here. */
   | { readonly kind: 'hint-targets' }
-  /** Bytes of all hints. */
+  /** Total size of all hints. */
   | { readonly kind: 'hint-bytes' }
   | { readonly kind: 'history'; readonly ref: KeyRef; readonly bytesMax: number; readonly except?: readonly Dot[] }
   | { readonly kind: 'version-dots'; readonly refs: readonly KeyRef[] }
@@ -79,9 +79,10 @@ export type StoreAnswer =
   | { readonly kind: 'purged' };
 
 /**
- * `damaged`: the record fails its checksum, and stays so. `read-only`: the disk refuses writes.
- * `transient`: anything else, such as no file handle, an I/O error, a store that is being opened
- * again: it says nothing of what is on the disk.
+ * - `damaged`: the record permanently fails its checksum.
+ * - `read-only`: the disk refuses writes.
+ * - `transient`: any other failure, such as no free file handle, an I/O error, or a store being reopened. It implies
+ *   nothing about the data on disk.
  */
 export type StoreFailure = 'damaged' | 'read-only' | 'transient';
 
@@ -96,20 +97,20 @@ export type Event =
   | { readonly kind: 'store-failed'; readonly token: Token; readonly failure: StoreFailure; readonly message: string }
   | { readonly kind: 'leased'; readonly through: number }
   | { readonly kind: 'lease-failed' }
-  /** Rows of the store may be gone, or as they were earlier. */
+  /** Rows may have been lost, or reverted to an earlier state. */
   | { readonly kind: 'rows-lost' }
   /** Free space on the store's disk has changed. */
   | { readonly kind: 'free-space'; readonly bytes: number }
-  /** Where peers can reach us, as the host now knows it. */
+  /** The host's current listening addresses. */
   | { readonly kind: 'addresses'; readonly addresses: readonly string[] }
-  /** The credentials that a peer showed when it connected. */
+  /** The credentials that a peer presented when it connected. */
   | { readonly kind: 'credentials'; readonly from: MemberId; readonly bytes: Uint8Array }
   | { readonly kind: 'wake' };
 
 export type Effect =
   | { readonly kind: 'send'; readonly to: MemberId; readonly lane: Lane; readonly message: Message }
   | { readonly kind: 'broadcast'; readonly message: Message }
-  /** Its connection stands and nothing is answered on it. */
+  /** Closes the connection to an unresponsive member. */
   | { readonly kind: 'drop'; readonly member: MemberId }
   | {
       readonly kind: 'introduce';
@@ -121,13 +122,15 @@ export type Effect =
   | { readonly kind: 'lease'; readonly through: number }
   | { readonly kind: 'reply'; readonly token: Token; readonly outcome: Outcome }
   | { readonly kind: 'notify'; readonly notice: Notice }
-  /** This store is an old one: put it out of the way, unharmed, and start again with an empty one. `writes` may be in it alone. */
+  /**
+   * Archives this outdated store intact and restarts with an empty one. `writes` may exist only in the archived store.
+   */
   | { readonly kind: 'set-aside'; readonly writes: readonly WritesOfActor[] }
-  /** Send a `wake` event at or after this monotonic time; only the latest counts. */
+  /** Requests a `wake` event at or after this monotonic time. Replaces any earlier request. */
   | { readonly kind: 'wake-at'; readonly atMs: number }
   | { readonly kind: 'trace'; readonly event: TraceEvent };
 
-/** Both clocks at the moment of an event. */
+/** Both clocks at the time of an event. */
 export interface Now {
   /** Monotonic ms. */
   readonly nowMs: number;

@@ -1,6 +1,6 @@
 /**
- * Works through a list with at most `window` items under way, then calls `done`. An item that
- * finishes before `run` returns is as good as one that finishes in a later step.
+ * Runs `run` on each item with at most `window` in flight, then calls `done`. An item may finish synchronously or in a
+ * later step.
  */
 export function forEachLimit<T>(
   items: readonly T[],

@@ -1,7 +1,7 @@
 /**
- * The ground that every mechanism of a node stands on: the time of the running step, timers, and the
- * ways to ask a peer or the store for something and go on when the answer comes. It knows no mechanism,
- * and none holds an effect back: each appends to the list that the running `step` returns.
+ * The services shared by all parts of a node: the current step's time, timers, and callback-based requests to peers and
+ * to the store. The kernel has no knowledge of those parts. They never buffer effects; each effect is appended to the
+ * list that the current `step` returns.
  *
  * Invariants: a token is answered at most once; a continuation runs only inside a step.
  */
@@ -33,17 +33,17 @@ export interface KernelInit {
   readonly config: NodeConfig;
 }
 
-/** The kernel knows nothing of peers, and asks through these. */
+/** Hooks through which the kernel reaches membership and fencing, which are higher layers. */
 export interface PeerHooks {
-  /** A store that may not take part says little. */
+  /** Filters outgoing messages while the store is quarantined. */
   readonly maySend: (message: Pick<Message, 'kind'>) => boolean;
   readonly isConnected: (member: MemberId) => boolean;
   readonly replied: (member: MemberId, kind: ReplyMessage['kind'], tookMs: number) => void;
 }
 
 /**
- * Why a record was not read. `damaged`: it is lost here, and others may have it. `unreadable`: nobody
- * knows what is there, so it is neither absent nor damaged.
+ * Why a read failed. `damaged`: the local record is lost, though peers may have it. `unreadable`: its state is unknown,
+ * so it must be treated as neither absent nor damaged.
  */
 export type ReadFailure = 'damaged' | 'unreadable';
 export type ReadDone = (object: Uint8Array | undefined, failure: ReadFailure | undefined) => void;
@@ -53,10 +53,10 @@ type Continuation =
   | { readonly kind: 'query'; readonly done: (answer: StoreAnswer | undefined) => void }
   | { readonly kind: 'commit'; readonly done: (result: CommitResult) => void };
 
-/** `undefined`: the peer is lost, or too much of ours is under way there and nothing was done. */
+/** `reply` is `undefined` if the peer was lost, or if it rejected the request as overloaded. */
 export type Replied = (reply: ReplyMessage | undefined, isOverloaded: boolean) => void;
 
-/** Says the reply to a peer, once; without one there is nothing to say. Either way the request is done with. */
+/** Completes a peer's request, sending the reply if there is one. Call exactly once. */
 export type Answer = (reply?: ReplyMessage) => void;
 
 interface PendingRequest {
@@ -67,27 +67,27 @@ interface PendingRequest {
   readonly done: Replied;
 }
 
-/** So long after a request of people this member counts as serving them. */
-const PEOPLE_FOR_MS = 100;
+/** How long after a foreground request this member counts as busy. */
+const FOREGROUND_BUSY_MS = 100;
 
 export class Kernel {
   readonly config: NodeConfig;
-  /** Identity of the store, as it was opened. */
+  /** The store's identity at the time it was opened. */
   readonly identity: StoreIdentity;
   readonly random: Random;
   readonly timers = new TimerQueue();
   readonly reservations = new Reservations();
   readonly clock = new HybridClock(this);
   readonly calendar = new Calendar(this);
-  /** Why the store takes no writes now. */
+  /** Why the store currently rejects writes, if it does. */
   readOnly: string | undefined;
-  /** Somebody listens to notices. */
+  /** Whether any listener is subscribed to notices. */
   isWatched = false;
   now: Now = { nowMs: 0, wallMs: 0 };
-  /** Counts people's requests, here and of peers: repair makes way for them. */
+  /** Counts foreground requests from clients and peers. Repair yields to them. */
   foreground = 0;
-  #peopleMs = Number.NEGATIVE_INFINITY;
-  /** Told of each batch before the store is. */
+  #foregroundMs = Number.NEGATIVE_INFINITY;
+  /** Called with each batch before it is sent to the store. */
   onBatch: (batch: readonly Mutation[]) => void = () => undefined;
   readonly #peers: PeerHooks;
   #effects: Effect[] = [];
@@ -95,7 +95,7 @@ export class Kernel {
   #request: number;
   readonly #waiting = new Map<Token, Continuation>();
   readonly #requests = new Map<number, PendingRequest>();
-  /** When what takes long on the way to or from a peer was last seen to get on. */
+  /** When a long transfer to or from each peer last made progress. */
   readonly #movingMs = new Map<MemberId, number>();
 
   constructor({ config, identity, random }: KernelInit, peers: PeerHooks) {
@@ -106,7 +106,7 @@ export class Kernel {
     this.#request = random.uint32();
   }
 
-  /** Requests to peers, questions to the store and timers that are under way. */
+  /** Counts the pending peer requests, store operations and timers. */
   load(): { readonly requests: number; readonly storeOperations: number; readonly timers: number } {
     return { requests: this.#requests.size, storeOperations: this.#waiting.size, timers: this.timers.size };
   }
@@ -115,7 +115,7 @@ export class Kernel {
     this.#effects.push(effect);
   }
 
-  /** Hands over the effects of this step so far. */
+  /** Returns and clears the effects of the current step. */
   takeEffects(): Effect[] {
     const effects = this.#effects;
     this.#effects = [];
@@ -130,7 +130,7 @@ export class Kernel {
     this.emit({ kind: 'reply', token, outcome });
   }
 
-  /** Says a notice to whoever listens; it is not even made when nobody does. */
+  /** Emits a notice. It is built only if there is a listener. */
   notify(notice: () => Notice): void {
     if (this.isWatched) this.emit({ kind: 'notify', notice: notice() });
   }
@@ -151,7 +151,7 @@ export class Kernel {
     this.emit({ kind: 'commit', token, batch });
   }
 
-  /** Asks a peer. The caller sets its own timer. */
+  /** Sends a request to a peer. The caller is responsible for the timeout. */
   request(to: MemberId, lane: Lane, message: RequestBody, done: Replied): number {
     this.#request += 1;
     const id = this.#request;
@@ -161,25 +161,25 @@ export class Kernel {
     return id;
   }
 
-  /** What was asked, while its answer is wanted. */
+  /** The body of a request that is still pending. */
   asked(requestId: number): RequestBody | undefined {
     return this.#requests.get(requestId)?.message;
   }
 
-  /** The answer is no longer wanted. */
+  /** Cancels a request without calling its callback. */
   forget(requestId: number): void {
     this.#requests.delete(requestId);
   }
 
-  /** Somebody waits for this. */
+  /** Records a foreground request. */
   servePeople(): void {
     this.foreground += 1;
-    this.#peopleMs = this.now.nowMs;
+    this.#foregroundMs = this.now.nowMs;
   }
 
-  /** Did people ask for something just now? */
+  /** Whether there was a foreground request very recently. */
   get servesPeople(): boolean {
-    return this.now.nowMs - this.#peopleMs < PEOPLE_FOR_MS;
+    return this.now.nowMs - this.#foregroundMs < FOREGROUND_BUSY_MS;
   }
 
   /** Calls `run` in a later step, once. */
@@ -187,12 +187,12 @@ export class Kernel {
     return this.timers.set(this.now.nowMs + delayMs, this.reservations.bound(run));
   }
 
-  /** A long transfer to or from a peer makes progress, for whoever waits for it (`request-with-retry.ts`). */
+  /** Records progress of a long transfer to or from a peer (see `request-with-retry.ts`). */
   moving(peer: MemberId): void {
     this.#movingMs.set(peer, this.now.nowMs);
   }
 
-  /** When it was seen last that it does. */
+  /** When a long transfer to or from the peer last made progress. */
   movingMs(peer: MemberId): number {
     return this.#movingMs.get(peer) ?? Number.NEGATIVE_INFINITY;
   }
@@ -217,7 +217,7 @@ export class Kernel {
     continuation.done(result);
   }
 
-  /** A store operation of any kind failed. */
+  /** Fails a pending store operation of any kind. */
   failStore(token: Token, failure: StoreFailure, message: string): void {
     this.emit({ kind: 'trace', event: { kind: 'store-failed', message } });
     const kind = this.#waiting.get(token)?.kind;
@@ -226,7 +226,7 @@ export class Kernel {
     else if (kind === 'commit') this.finishCommit(token, { ok: false, readOnly: failure === 'read-only', message });
   }
 
-  /** A reply from a peer: runs what waited for it, if it is the peer that was asked. */
+  /** Runs the callback of a request, provided the reply comes from the peer it was sent to. */
   finishRequest(from: MemberId, reply: ReplyMessage): void {
     const pending = this.#requests.get(reply.id);
     if (pending === undefined || pending.to !== from) return;
@@ -238,24 +238,27 @@ export class Kernel {
       pending.done(isOverloaded ? undefined : reply, isOverloaded);
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error;
-      // Continuations decode before they do anything else: it is as if there had been no answer.
+      // Continuations decode before any side effect, so a malformed reply can be treated as no reply.
       this.emit({ kind: 'trace', event: { kind: 'rejected', from, reason: error.message } });
       pending.done(undefined, false);
     }
   }
 
-  /** A peer answered what cannot be used. */
+  /** Fails a request whose reply was unusable. */
   abandon(from: MemberId, requestId: number): void {
     if (this.#requests.get(requestId)?.to === from) this.#lose(requestId);
   }
 
-  /** One of several connections of a peer is gone, and what was on it with it. A request that arrives twice does what it does once. */
+  /**
+   * Resends pending requests after one of a peer's several connections closed. Requests are idempotent, so duplicates
+   * are harmless.
+   */
   askAgain(member: MemberId): void {
     for (const [id, { to, lane, message }] of this.#requests)
       if (to === member) this.send(to, lane, { ...message, id });
   }
 
-  /** Everything asked of a peer whose connection is gone will not be answered. */
+  /** Fails all pending requests to a disconnected peer. */
   failRequestsTo(member: MemberId): void {
     const lost = [...this.#requests].filter(([, { to }]) => to === member);
     for (const [id] of lost) this.#lose(id);

@@ -1,30 +1,35 @@
 /**
- * Requests of repair, hints and transfers, which nobody waits for. A large object takes minutes on a
- * slow link, and to ask again meanwhile sends it again: so an answer is waited for as long as what
- * is on the way to or from the peer gets on, and some seconds more.
+ * Background requests for repair, hints and transfers. A large object takes minutes on a slow link, and retrying early
+ * would send it twice. The timeout is therefore extended as long as a transfer to or from the peer makes progress.
  *
- *     asked ──── gets on ─ gets on ─ gets on ──── quiet for REPLY_WITHIN_MS ──► given up
- *              each moves the end on, up to WHOLE_MAX_MS
+ *     sent ──── progress ─ progress ─ progress ──── idle for REPLY_WITHIN_MS ──► timeout
+ *               each extends the deadline, up to WHOLE_MAX_MS
  *
- * Whose frame a lane carries is not told: one that waits behind another's is as good as under way, and
- * one that was dropped is asked for again once the lane is quiet, not into the throng.
+ * Progress is tracked per peer, not per frame. A frame queued behind another counts as in progress, and a dropped frame
+ * is retried only once the lane is idle, which avoids adding to congestion.
  */
 import type { MemberId } from '../types.ts';
 import { FRAME_BYTES, FRAME_TIME_MAX_MS } from '../wire/limits.ts';
 import type { Kernel, ReplyMessage, RequestBody } from './kernel.ts';
 
-/** Repair and transfer are patient: a peer under load answers late. */
+/** Generous, because a peer under load replies late. */
 const REPLY_WITHIN_MS = 10_000;
-/** Two of the largest frames, one behind the other, and the answer. Less than `reapQuietMs`. */
+/** Time for two maximum-size frames in sequence, plus the reply. Must be less than `reapQuietMs`. */
 const WHOLE_MAX_MS = 2 * FRAME_TIME_MAX_MS + REPLY_WITHIN_MS;
-/** Bytes that have left may be in buffers of the system, where nobody sees their progress: so many, at this pace. */
+/**
+ * Up to this many sent bytes may sit in OS buffers, where progress is invisible. They are assumed to drain at the
+ * slowest rate.
+ */
 const UNSEEN_BYTES_MAX = 4 * 1024 * 1024;
-const SLOWEST_BYTES_A_MS = FRAME_BYTES / FRAME_TIME_MAX_MS;
-/** A peer with too much under way is asked again after this, then after twice that, and so on. */
+const SLOWEST_BYTES_PER_MS = FRAME_BYTES / FRAME_TIME_MAX_MS;
+/** Exponential backoff for an overloaded peer. */
 const BACK_OFF_MIN_MS = 50;
 const BACK_OFF_MAX_MS = 2_000;
 
-/** A request on the bulk lane with a timer of its own, asked again while the peer is overloaded. `undefined` = no answer. */
+/**
+ * Sends a request on the bulk lane, and retries while the peer is overloaded. `done` receives `undefined` if there is
+ * no reply.
+ */
 export function requestWithRetry(
   kernel: Kernel,
   peer: MemberId,
@@ -32,21 +37,21 @@ export function requestWithRetry(
   done: (reply: ReplyMessage | undefined) => void,
 ): void {
   const startMs = kernel.now.nowMs;
-  const patienceMs = REPLY_WITHIN_MS + unseenMs(message);
+  const idleTimeoutMs = REPLY_WITHIN_MS + unseenMs(message);
   let again: ReturnType<Kernel['after']> | undefined;
   let id = 0;
   let waitMs = BACK_OFF_MIN_MS;
-  const look = (): void => {
-    const endMs = Math.min(startMs + WHOLE_MAX_MS, Math.max(startMs, kernel.movingMs(peer)) + patienceMs);
+  const checkDeadline = (): void => {
+    const endMs = Math.min(startMs + WHOLE_MAX_MS, Math.max(startMs, kernel.movingMs(peer)) + idleTimeoutMs);
     if (kernel.now.nowMs < endMs) {
-      timer = kernel.after(endMs - kernel.now.nowMs, look);
+      timer = kernel.after(endMs - kernel.now.nowMs, checkDeadline);
       return;
     }
     kernel.forget(id);
     kernel.timers.cancel(again);
     done(undefined);
   };
-  let timer = kernel.after(patienceMs, look);
+  let timer = kernel.after(idleTimeoutMs, checkDeadline);
   const send = (): void => {
     id = kernel.request(peer, 'bulk', message, (reply, isOverloaded) => {
       if (isOverloaded) {
@@ -63,6 +68,6 @@ export function requestWithRetry(
 
 function unseenMs(message: RequestBody): number {
   return 'object' in message && message.object !== undefined
-    ? Math.min(message.object.length, UNSEEN_BYTES_MAX) / SLOWEST_BYTES_A_MS
+    ? Math.min(message.object.length, UNSEEN_BYTES_MAX) / SLOWEST_BYTES_PER_MS
     : 0;
 }

@@ -1,33 +1,36 @@
 /**
- * How long a request takes room here: until it is answered, and until the own disk owes nothing of
- * what it was asked for it. Others may make up a quorum while this disk stands still: what it is
- * to keep waits in memory, so no more of that is taken on than there is room for.
+ * Accounts for the memory of requests. A request holds its reservation until it has been answered and all its local
+ * disk operations have finished. Peers can complete a quorum while the local disk is stalled; the uncommitted data then
+ * waits in memory, and must count against the budget.
  *
- *     request ── room ──┬─► answered ───────────────────┐
- *                       ├─► reads, commits ─► all done ─┴─► room again
- *                       └─► waits behind another write of its key, or for a dot
+ *     request ── reserve ─┬─► answered ───────────────────┐
+ *                         ├─► reads, commits ─► all done ─┴─► release
+ *                         └─► waits behind another write to its key, or for a dot
  *
- * Which request a question to the disk is for is told by the step in which it is asked: one that
- * serves the request, or goes on with it after an answer, a timer or a word of a peer.
+ * A disk operation is attributed to the current request: the one whose handler or continuation (after a store result,
+ * timer or peer reply) is running.
  *
- * Invariants: room is given back once, and a request that has given it back takes none any more.
+ * Invariants: a reservation is released once, and cannot grow or be held again afterwards.
  */
 
-/** The share of this member that requests of one kind, or of one peer, take. */
+/** The resources used by the requests of one kind, or of one peer. */
 export interface Usage {
   requests: number;
   bytes: number;
 }
 
-/** The room of one request. */
+/** One request's share of the budget. */
 export class Reservation {
   readonly #loads: readonly Usage[];
   readonly #freed: () => void;
   #bytes = 0;
-  /** The answer is owed. */
+  /** Starts with one hold, for the reply. */
   #holds = 1;
 
-  /** @param loads To which it counts. @param freed Called once it counts no more. */
+  /**
+   * @param loads The accounts to charge.
+   * @param freed Called when the reservation is released.
+   */
   constructor(bytes: number, loads: readonly Usage[], freed: () => void = () => undefined) {
     this.#loads = loads;
     this.#freed = freed;
@@ -35,7 +38,7 @@ export class Reservation {
     this.grow(bytes);
   }
 
-  /** It holds more than was thought when it came. */
+  /** Charges additional bytes to the reservation. */
   grow(bytes: number): void {
     if (this.#holds === 0) return;
     this.#bytes += bytes;
@@ -59,12 +62,12 @@ export class Reservation {
 }
 
 export class Reservations {
-  /** Reservation of the request that is worked on now. */
+  /** The reservation of the request being processed. */
   #current: Reservation | undefined;
 
-  within(room: Reservation | undefined, work: () => void): void {
+  within(reservation: Reservation | undefined, work: () => void): void {
     const before = this.#current;
-    this.#current = room;
+    this.#current = reservation;
     try {
       work();
     } finally {
@@ -72,26 +75,29 @@ export class Reservations {
     }
   }
 
-  /** For a continuation that waits for this disk: the request keeps its room until it has run. To be called once. */
+  /**
+   * Wraps a continuation that waits for the local disk, holding the reservation until it has run. Call the result
+   * exactly once.
+   */
   held<Given extends unknown[]>(done: (...given: Given) => void): (...given: Given) => void {
-    const room = this.#current;
-    room?.hold();
+    const reservation = this.#current;
+    reservation?.hold();
     return (...given) => {
       try {
-        this.within(room, () => done(...given));
+        this.within(reservation, () => done(...given));
       } finally {
-        room?.release();
+        reservation?.release();
       }
     };
   }
 
-  /** For a continuation that waits for something else: it belongs to the request, and keeps no room meanwhile. */
+  /** Wraps any other continuation. It runs as part of the request, but does not hold the reservation while waiting. */
   bound<Given extends unknown[]>(done: (...given: Given) => void): (...given: Given) => void {
-    const room = this.#current;
-    return room === undefined ? done : (...given) => this.within(room, () => done(...given));
+    const reservation = this.#current;
+    return reservation === undefined ? done : (...given) => this.within(reservation, () => done(...given));
   }
 
-  /** The request that is worked on holds as much more. */
+  /** Charges additional bytes to the current request. */
   grow(bytes: number): void {
     this.#current?.grow(bytes);
   }

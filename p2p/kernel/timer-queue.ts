@@ -1,15 +1,14 @@
 /**
- * Things to do later, by virtual or real time: a binary heap with lazy cancellation. A request that is
- * answered cancels a timer that was set for seconds ahead; so that these do not pile up with the rate,
- * the heap is made anew when they are the most of it.
+ * Timers in a binary heap with lazy cancellation. Every answered request cancels a timer set seconds ahead, so the heap
+ * is rebuilt once cancelled timers are the majority.
  */
 
-/** Cancelled timers that are not worth a tidy. */
+/** Up to this many cancelled timers never trigger a rebuild. */
 const CANCELLED_KEPT = 1_024;
 
 export interface Timer {
   readonly atMs: number;
-  /** Makes equal times fire in the order in which they were set. */
+  /** Breaks ties, so that timers with equal times fire in the order they were set. */
   readonly sequence: number;
   run: (() => void) | undefined;
 }
@@ -19,7 +18,7 @@ export class TimerQueue {
   #sequence = 0;
   #cancelled = 0;
 
-  /** With some cancelled ones: no more than there are others, and `CANCELLED_KEPT`. */
+  /** Includes cancelled timers, up to the larger of the live count and `CANCELLED_KEPT`. */
   get size(): number {
     return this.#heap.length;
   }
@@ -43,22 +42,22 @@ export class TimerQueue {
     if (timer?.run === undefined) return;
     timer.run = undefined;
     this.#cancelled += 1;
-    if (this.#cancelled > CANCELLED_KEPT && this.#cancelled > this.#heap.length / 2) this.#tidy();
+    if (this.#cancelled > CANCELLED_KEPT && this.#cancelled > this.#heap.length / 2) this.#rebuild();
   }
 
-  /** The next that is due, taken out. */
+  /** Removes the next due timer and returns its callback. */
   due(nowMs: number): (() => void) | undefined {
     const next = this.nextMs;
     if (next === undefined || next > nowMs) return undefined;
     const timer = this.#pop();
     const run = timer?.run;
-    // Whoever cancels it from now on cancels nothing.
+    // Makes a later `cancel` a no-op.
     if (timer !== undefined) timer.run = undefined;
     return run;
   }
 
-  /** Only those that are to run: a list in order is a heap. */
-  #tidy(): void {
+  /** Drops cancelled timers. A sorted array is a valid heap. */
+  #rebuild(): void {
     this.#heap = this.#heap
       .filter(({ run }) => run !== undefined)
       .sort((a, b) => a.atMs - b.atMs || a.sequence - b.sequence);

@@ -1,4 +1,4 @@
-/** Events inside a member, typed: the log, the Activity screen and tests read them. */
+/** Typed trace events, consumed by the log, the Activity screen and tests. */
 import type {
   BucketName,
   Copy,
@@ -11,24 +11,24 @@ import type {
 } from '../types.ts';
 import type { Refusal } from './commands.ts';
 
-/** The knowledge of a write's coordinator when it answered. */
+/** The state of a write when its coordinator replied. */
 export interface WriteEvidence {
   readonly bucket: BucketName;
   readonly key: string;
   readonly w: WriteQuorumSpec;
-  /** Machines that had to have it on disk, and those that had. */
+  /** Machines required to have the write on disk; `acks` counts those that did. */
   readonly needed: number;
   readonly acks: number;
-  /** Each has it on disk. Members on one machine are one ack. */
+  /** The members with the write on disk. Members on the same machine count as one ack. */
   readonly counted: readonly {
     readonly member: MemberId;
     readonly machine: MachineId;
     readonly role: Copy['role'];
     readonly standsFor?: MemberId;
   }[];
-  /** Owners of the key without an ack. `not asked`: down, or not to be reached. */
+  /** Owners that did not acknowledge. `not asked` means down or unreachable. */
   readonly missing: readonly { readonly member: MemberId; readonly reason: 'not asked' | 'no answer yet' | 'failed' }[];
-  /** Present while the ring changes: the same of those who keep the key afterwards. */
+  /** During a ring change: the same counts for the key's pending owners. */
   readonly nextOwners?: { readonly needed: number; readonly acks: number };
 }
 
@@ -42,10 +42,10 @@ export type TraceEvent =
     }
   | { readonly kind: 'member'; readonly member: MemberId; readonly status: MemberStatus; readonly incarnation: number }
   | { readonly kind: 'ring'; readonly version: string; readonly members: number }
-  /** This member coordinated a write, and this is why its client was answered so. */
+  /** This member coordinated a write; the evidence explains the result. */
   | { readonly kind: 'write-acknowledged'; readonly evidence: WriteEvidence }
   | { readonly kind: 'write-refused'; readonly refusal: Refusal['kind']; readonly evidence: WriteEvidence }
-  /** Another member coordinated the write: it has traced why. */
+  /** Another member coordinated the write, and traces its evidence. */
   | { readonly kind: 'write-forwarded'; readonly to: MemberId; readonly bucket: BucketName; readonly key: string }
   | { readonly kind: 'hint-stored'; readonly target: MemberId; readonly key: string }
   | { readonly kind: 'hint-delivered'; readonly target: MemberId; readonly key: string }
@@ -57,30 +57,30 @@ export type TraceEvent =
       readonly differing: number;
       readonly repaired: number;
     }
-  /** This member has to fetch more: so many partitions until it is complete. */
+  /** New transfers became pending; `partitions` is the total left to fetch. */
   | { readonly kind: 'owed'; readonly partitions: number }
-  /** Partitions were fetched from a peer, or handed over to it; `keys` of them moved. */
+  /** Partitions were fetched from or handed off to a peer; `keys` counts the keys transferred. */
   | { readonly kind: 'transfer'; readonly peer: MemberId; readonly partitions: number; readonly keys: number }
   | { readonly kind: 'dropped'; readonly partition: PartitionId; readonly keys: number }
   | { readonly kind: 'refused'; readonly from: MemberId; readonly key: string }
-  /** A peer has too much under way here: a request of it was not taken. */
+  /** A peer's request was rejected because the peer exceeded its limits. */
   | { readonly kind: 'overloaded'; readonly from: MemberId }
-  /** Hints have all their room here: this member does not stand in for `target`, as it was asked to. */
+  /** The hint quota is full, so this member declined to act as a fallback for `target`. */
   | { readonly kind: 'hints-full'; readonly from: MemberId; readonly target: MemberId }
   | { readonly kind: 'rejected'; readonly from: MemberId; readonly reason: string }
-  /** This store is not the newest state of itself: it pulls, and hands nothing on, until `caught-up`. */
+  /** This store is stale. It fetches data but hands off nothing until `caught-up`. */
   | { readonly kind: 'stale'; readonly reason: string }
   | { readonly kind: 'caught-up' }
-  /** Deletions that everybody agreed to forget are gone here. */
+  /** Tombstones were collected from this store. */
   | { readonly kind: 'reaped'; readonly keys: number }
-  /** This store is older than a collection of tombstones: it is set aside. */
+  /** This store missed a tombstone collection and is being archived. */
   | { readonly kind: 'behind' }
-  /** Another run of this member goes on beside this one, until `alone-again`. */
+  /** A clone of this member is running, until `alone-again`. */
   | { readonly kind: 'copied'; readonly reason: string }
   | { readonly kind: 'alone-again' }
-  /** A record fails its checksum: it is refused until it is `mended`. */
+  /** A record failed its checksum, and is not served until `mended`. */
   | { readonly kind: 'damaged'; readonly key: string }
   | { readonly kind: 'mended'; readonly key: string }
-  /** Every record was looked at once more; `records` of them since the start. */
+  /** A scrub pass finished; `records` is the total checked since startup. */
   | { readonly kind: 'scrubbed'; readonly records: number }
   | { readonly kind: 'store-failed'; readonly message: string };

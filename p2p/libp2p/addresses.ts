@@ -1,11 +1,11 @@
-/** Addresses out of records, invites and the command line: text that others wrote. */
+/** Parses untrusted addresses from member records, invites and the command line. */
 import { multiaddr } from '@multiformats/multiaddr';
 import type { Multiaddr } from '@multiformats/multiaddr';
 import { ADDRESS_BYTES_MAX, ADDRESSES_TOLD_MAX } from '../bounds.ts';
 import type { MemberId } from '../types.ts';
 import { publicKeyOf } from './identity.ts';
 
-/** Undefined for what is no multiaddr, or names no place to dial (multiaddr accepts empty text). */
+/** Returns `undefined` if the text is not a multiaddr or has nothing to dial (multiaddr accepts empty text). */
 export function parseAddress(text: string): Multiaddr | undefined {
   if (text.length > ADDRESS_BYTES_MAX) return undefined;
   try {
@@ -22,16 +22,16 @@ export function memberOf(address: Multiaddr): MemberId | undefined {
   return address.getComponents().findLast((part) => part.name === 'p2p')?.value;
 }
 
-/** The IP address or name that an address begins with; all of it where it has none. */
+/** The address's IP address or host name, or the whole address if it has neither. */
 export function hostOf(address: Multiaddr): string {
   const host = address.getComponents().find(({ name }) => name === 'ip4' || name === 'ip6' || name.startsWith('dns'));
   return host?.value ?? address.toString();
 }
 
-/** The part of an address that belongs to one person as a rule: an IPv6 network of 64 bits, else the host. */
+/** The part of an address that one party typically controls: the /64 prefix for IPv6, otherwise the host. */
 export function networkOf(address: Multiaddr): string {
   const host = hostOf(address);
-  // IPv4 in the guise of IPv6 has all of its own address in the second half.
+  // An IPv4-mapped address is identified by its last bits, not by its prefix.
   if (!host.includes(':') || host.startsWith('::ffff:')) return host;
   const [head = '', tail = ''] = host.split('::');
   const [before, after] = [head, tail].map((part) => (part === '' ? [] : part.split(':'))) as [string[], string[]];
@@ -39,7 +39,7 @@ export function networkOf(address: Multiaddr): string {
   return `${[...before, ...zeros, ...after].slice(0, 4).join(':')}::/64`;
 }
 
-/** The usable addresses of one member, each with its `/p2p/…`; those of somebody else are left out. */
+/** A member's usable addresses, each ending in its `/p2p/…`. Addresses that name another peer are dropped. */
 export function memberMultiaddrs(member: MemberId, addresses: readonly string[]): Multiaddr[] {
   // multiaddr accepts any text after /p2p/; the dial would throw on it later.
   if (publicKeyOf(member) === undefined) return [];

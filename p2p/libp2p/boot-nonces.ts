@@ -1,10 +1,10 @@
 /**
- * Tells a restart from a copy. Each run of a process has its own boot nonce. A restarted member
- * moves from one nonce to the next and never returns; a copied data directory that runs twice
- * alternates. A nonce that comes back therefore means two live copies of one key.
+ * Distinguishes a restart from a clone. Each run of a process has its own boot nonce. A restarted member moves to a new
+ * nonce and never reuses an old one, whereas two running copies of a data directory alternate. A nonce that reappears
+ * therefore means that two instances share one key.
  *
- *     knocks   p  q  p  → copied: p and q are refused while both knock
- *              p  p  p  → q has not knocked for `RESOLVED_AFTER_MS`: it was stopped, p is let in
+ *     connections   p  q  p  → cloned: p and q are refused while both keep connecting
+ *                   p  p  p  → q was silent for `RESOLVED_AFTER_MS`: it has stopped, and p is admitted
  */
 import type { MemberId } from '../types.ts';
 import { BOOT_NONCES_KEPT, PEER_BOOK_MAX, RESOLVED_AFTER_MS } from './limits.ts';
@@ -14,10 +14,10 @@ export type BootVerdict = 'same-run' | 'new-run' | 'copied';
 export class BootNonces {
   /** Nonces of a member, oldest first; the last one is the current run. */
   readonly #seen = new Map<MemberId, readonly string[]>();
-  /** For each member that runs twice, when each of its runs knocked last. */
+  /** For each cloned member, when each of its instances last tried to connect. */
   readonly #copied = new Map<MemberId, Map<string, number>>();
 
-  /** A run whose credentials held. */
+  /** Records a connection whose credentials were valid. */
   observe(member: MemberId, nonce: string, nowMs: number): BootVerdict {
     const seen = this.#seen.get(member) ?? [];
     const current = seen.at(-1);
@@ -37,11 +37,11 @@ export class BootNonces {
     return 'new-run';
   }
 
-  /** A member that was seen twice knocks: is another run of it still there? */
+  /** Records a connection attempt, and returns whether another instance of this cloned member is still active. */
   isRefused(member: MemberId, nonce: string, nowMs: number): boolean {
     const runs = this.#copied.get(member);
     if (runs === undefined) return false;
-    for (const [run, knockedMs] of runs) if (nowMs - knockedMs > RESOLVED_AFTER_MS) runs.delete(run);
+    for (const [run, attemptedMs] of runs) if (nowMs - attemptedMs > RESOLVED_AFTER_MS) runs.delete(run);
     if (runs.size < BOOT_NONCES_KEPT) runs.set(nonce, nowMs);
     if (runs.size > 1) return true;
     this.#copied.delete(member);

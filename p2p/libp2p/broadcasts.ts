@@ -1,4 +1,4 @@
-/** Gossip among members on the team's topic. Lossy, unordered, deduplicated for two minutes. */
+/** Gossipsub broadcasts on the team's topic. They are lossy and unordered, and deduplicated for two minutes. */
 import type { GossipSub } from '@chainsafe/libp2p-gossipsub';
 import { TopicValidatorResult } from '@chainsafe/libp2p-gossipsub';
 import type { Gate } from '../ports.ts';
@@ -15,7 +15,7 @@ export interface BroadcastsInit {
   readonly onFrame: (from: MemberId, frame: Uint8Array) => void;
 }
 
-/** Subscribes; returns the way to publish, which never throws. */
+/** Subscribes to the topic, and returns a publish function that never throws. */
 export function startBroadcasts(init: BroadcastsInit): (frame: Uint8Array) => void {
   const { pubsub, topic, gate, log } = init;
   pubsub.topicValidators.set(topic, (_relay, message) => {

@@ -1,8 +1,8 @@
 /**
- * The file `identity.key`: plain, or encrypted by a passphrase, or by a secret that this computer's
- * keychain has sealed and that stands, sealed, in the same file (`wrapped-key.ts`). Each change is one
- * file that takes the place of another (`durable-file.ts`): a crash leaves a key that opens as it did
- * before, or as it does after. An attempt to open it writes nothing.
+ * The `identity.key` file. It is either unencrypted, or encrypted with a passphrase or with a secret that the system
+ * keychain has sealed and that is stored in the same file (`wrapped-key.ts`). Every change replaces the file atomically
+ * (`durable-file.ts`), so a crash leaves either the old or the new protection. An attempt to unlock the key writes
+ * nothing.
  */
 import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -15,27 +15,27 @@ import { isWrapped, keychainLock, passphraseLock, readWrapped, type ScryptCost }
 import type { KeyLock, Unwrapped, WrappedKey } from './wrapped-key.ts';
 
 /**
- * Who can open an encrypted key. Each is asked for as long as it does not open, and rejects when there
- * is no answer to be had. `wasWrong`: whether the last answer was.
+ * Callbacks that supply the secret for an encrypted key. Each is called until the key opens, and rejects if it cannot
+ * supply one. `wasWrong` is true if the previous answer failed.
  */
 export interface KeyOpeners {
   passphrase(wasWrong: boolean): Promise<string>;
-  /** Returns the secret that the keychain has sealed. */
+  /** Unseals the secret with the system keychain. */
   keychain(sealed: Uint8Array, wasWrong: boolean): Promise<Uint8Array>;
 }
 
-/** How the file of the key is encrypted from now on. */
+/** How to encrypt the key file. */
 export type KeyProtection =
-  /** `cost`: less than usual only in tests, which have no half seconds to spend. */
+  /** Only tests lower `cost`, for speed. */
   | { readonly by: 'passphrase'; readonly passphrase: string; readonly cost?: ScryptCost }
-  /** `sealed`: what the keychain made of `secret`. */
+  /** `sealed` is `secret` as encrypted by the keychain. */
   | { readonly by: 'keychain'; readonly secret: Uint8Array; readonly sealed: Uint8Array };
 
 const KEY_FILE = 'identity.key';
-/** Many times what a key takes, encrypted or not. */
+/** Far larger than any key file, encrypted or not. */
 const KEY_FILE_BYTES_MAX = 4_096;
-/** A file of `writeDurably` that a crash left. */
-const LEFT_ASIDE = /^identity\.key\.[0-9a-f]{12}$/;
+/** Matches temporary files that `writeDurably` left behind in a crash. */
+const TEMP_FILE = /^identity\.key\.[0-9a-f]{12}$/;
 
 interface Opened {
   readonly identity: Identity;
@@ -46,7 +46,7 @@ export class DeviceKey {
   readonly #path: string;
   #identity: Identity;
   #lock: KeyLock | undefined;
-  /** The last change: changes come one after another. */
+  /** The most recent change. Changes are serialized. */
   #changing: Promise<unknown> = Promise.resolve();
 
   private constructor(path: string, { identity, lock }: Opened) {
@@ -56,8 +56,8 @@ export class DeviceKey {
   }
 
   /**
-   * Reads the key of a data directory, or makes one at the first start. Call with the store's lock held.
-   * @throws when the file is there but holds no key: a new identity would be another member.
+   * Reads the data directory's key, or generates one on first start. Call with the store's lock held.
+   * @throws if the file exists but contains no key, since a new identity would be a different member.
    */
   static async open(dataDir: string, openers: KeyOpeners): Promise<DeviceKey> {
     const path = join(dataDir, KEY_FILE);
@@ -66,7 +66,7 @@ export class DeviceKey {
       stored === undefined
         ? { identity: await madeIn(dataDir, path), lock: undefined }
         : await openStored(stored, path, openers);
-    await clearAside(dataDir);
+    await removeTempFiles(dataDir);
     return new DeviceKey(path, opened);
   }
 
@@ -74,12 +74,12 @@ export class DeviceKey {
     return this.#identity;
   }
 
-  /** `null`: by nothing. */
+  /** `null` if the key is unencrypted. */
   get protectedBy(): KeyLock['by'] | null {
     return this.#lock?.by ?? null;
   }
 
-  /** Encrypts the file by this from now on; `null`: no longer. */
+  /** Re-encrypts the key file. `null` removes the encryption. */
   protect(protection: KeyProtection | null): Promise<void> {
     return this.#inTurn(async () => {
       const lock = protection === null ? undefined : await lockBy(protection);
@@ -88,7 +88,7 @@ export class DeviceKey {
         await writeDurably(this.#path, bytes);
         this.#lock = lock;
       } catch (error) {
-        // It may have taken its place before something failed.
+        // The rename may have succeeded before the failure.
         if (Buffer.from(bytes).equals((await readIfThere(this.#path)) ?? new Uint8Array())) this.#lock = lock;
         throw error;
       }
@@ -96,19 +96,20 @@ export class DeviceKey {
   }
 
   /**
-   * Makes `identity` that of the data directory, as protected as the former, which is kept beside it.
-   * @param why A word of the name under which it is kept. @returns that path.
+   * Replaces the data directory's identity, keeping the same protection. The old key file is archived next to it.
+   * @param why A label for the archived file's name.
+   * @returns The archived file's path.
    */
   replace(identity: Identity, why: string): Promise<string> {
     return this.#inTurn(async () => {
       let n = 1;
       while ((await readIfThere(`${this.#path}.${why}-${n}`)) !== undefined) n += 1;
-      const aside = `${this.#path}.${why}-${n}`;
+      const archived = `${this.#path}.${why}-${n}`;
       const former = await readIfThere(this.#path);
-      if (former !== undefined) await writeDurably(aside, former);
+      if (former !== undefined) await writeDurably(archived, former);
       await writeDurably(this.#path, bytesOf(identity, this.#lock));
       this.#identity = identity;
-      return aside;
+      return archived;
     });
   }
 
@@ -148,10 +149,10 @@ async function lockBy(protection: KeyProtection): Promise<KeyLock> {
     : keychainLock(protection.secret, protection.sealed);
 }
 
-/** A file that a crash left may hold the key as it was before somebody protected it. */
-async function clearAside(dataDir: string): Promise<void> {
+/** Deletes leftover temporary files, which may contain the key unencrypted. */
+async function removeTempFiles(dataDir: string): Promise<void> {
   for (const name of await readdir(dataDir)) {
-    if (LEFT_ASIDE.test(name)) await rm(join(dataDir, name), { force: true });
+    if (TEMP_FILE.test(name)) await rm(join(dataDir, name), { force: true });
   }
 }
 
@@ -165,7 +166,7 @@ function decodeKey(bytes: Uint8Array, path: string): Ed25519PrivateKey {
     const key = privateKeyFromProtobuf(bytes);
     if (key.type === 'Ed25519') return key;
   } catch {
-    // Falls through to the one message below: the cause would only print key material.
+    // Fall through to the generic error, because the cause could contain key material.
   }
   throw noKeyIn(path);
 }

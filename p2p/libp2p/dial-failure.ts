@@ -1,14 +1,17 @@
 /**
- * What became of a dial, in the few kinds that a person can do something about. The errors come from
- * the socket, the encryption or the dial queue, alone or several in one.
+ * Classifies dial failures into a few outcomes that a user can act on. The errors come from the socket, the encryption
+ * layer or the dial queue, and may be aggregated.
  */
 import { AddressError } from './dial-first.ts';
 import { isOwnAddress } from './own-addresses.ts';
 
 /**
- * `knocking`: connected, not admitted yet. `reached`: admitted by both sides. `turned-away`: it is
- * Ringleaf and lets us not in. `silent`: it is connected and says nothing. `other-peer`: somebody else
- * answers at this address. `not-ringleaf`: something else answers.
+ * - `knocking`: connected, but not admitted yet.
+ * - `reached`: admitted by both sides.
+ * - `turned-away`: a Ringleaf peer refused us.
+ * - `silent`: connected, but the peer sends nothing.
+ * - `other-peer`: a different peer answers at this address.
+ * - `not-ringleaf`: some other service answers.
  */
 export type DialOutcome =
   | 'reached'
@@ -25,7 +28,7 @@ export type DialOutcome =
   | 'no-address'
   | 'failed';
 
-/** Errors within errors, and their causes, looked at at most. */
+/** Most nested errors and causes to inspect. */
 const ERRORS_MAX = 128;
 
 const BY_CODE: Readonly<Record<string, DialOutcome>> = {
@@ -58,11 +61,11 @@ const BY_NAME: Readonly<Record<string, DialOutcome>> = {
   InvalidDataLengthLengthError: 'not-ringleaf',
 };
 
-/** Noise says this when the key does not belong to the peer id. */
+/** Noise's message when the key does not match the peer id. */
 const OTHER_PEER = /identity key .* does not match expected/i;
 
-/** Outcomes of dials, the most telling first: of several addresses, that one is reported. */
-const TELLING: readonly DialOutcome[] = [
+/** Outcomes by priority. When several addresses fail, the first match is reported. */
+const PRIORITY: readonly DialOutcome[] = [
   'self',
   'other-peer',
   'not-ringleaf',
@@ -89,7 +92,7 @@ export function outcomeOf(error: unknown): DialOutcome {
   const all = flatten([error]);
   const remote = all.filter((one) => one instanceof AddressError && !isOwnAddress(one.address));
   const found = new Set((remote.length > 0 ? flatten(remote) : all).map(kindOf));
-  return TELLING.find((outcome) => found.has(outcome)) ?? 'failed';
+  return PRIORITY.find((outcome) => found.has(outcome)) ?? 'failed';
 }
 
 /** The errors with their causes and aggregated errors, breadth first. */
@@ -110,7 +113,7 @@ function kindOf(error: Error): DialOutcome | undefined {
   if ('code' in error && typeof error.code === 'string' && Object.hasOwn(BY_CODE, error.code))
     return BY_CODE[error.code];
   if (/ dial self$/.test(error.message)) return 'self';
-  // libp2p keeps of an error of noise its words alone.
+  // libp2p preserves only the message of a Noise error.
   if (OTHER_PEER.test(error.message)) return 'other-peer';
   return Object.hasOwn(BY_NAME, error.name) ? BY_NAME[error.name] : undefined;
 }

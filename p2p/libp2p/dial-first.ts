@@ -1,10 +1,9 @@
 /**
- * Dials the addresses of one peer side by side, as RFC 8305 ("Happy Eyeballs") has it: the next one
- * begins a moment after the last, or at once when that fails, and the first connection counts.
- * libp2p's own queue takes one after another, six seconds each, so an address that drops packets (of
- * a VPN, of WSL, of VirtualBox) hides all that stand behind it.
+ * Dials a peer's addresses concurrently, as in RFC 8305 ("Happy Eyeballs"). Each attempt starts shortly after the
+ * previous one, or as soon as that fails, and the first connection wins. libp2p's own queue tries addresses in sequence
+ * for six seconds each, so one that drops packets (VPN, WSL, VirtualBox) blocks all the rest.
  *
- *     first   ──────────────── no answer ─ ─ ─ ✕ given up
+ *     first   ──────────────── no answer ─ ─ ─ ✕ aborted
  *     second     ─── refused
  *     third          ──────── connected
  */
@@ -15,7 +14,7 @@ import { ADDRESS_HEAD_START_MS } from './limits.ts';
 
 export type DialAddress = (address: Multiaddr, signal: AbortSignal) => Promise<Connection>;
 
-/** Why one of several addresses led nowhere. */
+/** The failure of one of several addresses. */
 export class AddressError extends Error {
   override readonly name = 'AddressError';
   readonly address: Multiaddr;
@@ -32,7 +31,8 @@ export async function dialFirst(
   dial: DialAddress,
   signal: AbortSignal,
 ): Promise<Connection> {
-  // One each: libp2p closes a connection when the signal that it was dialled with ends, however late.
+  // Each attempt gets its own controller, because libp2p closes a connection whenever its dial signal aborts, even
+  // later.
   const pending = new Set<AbortController>();
   const giveUp = (): void => {
     for (const one of pending) one.abort();
@@ -65,7 +65,7 @@ export async function dialFirst(
   }
 }
 
-/** Until one of them is connected. */
+/** Starts staggered attempts until one connects. */
 async function beginEach(
   addresses: readonly Multiaddr[],
   tryOne: (address: Multiaddr) => Promise<Connection>,

@@ -1,9 +1,10 @@
 /**
- * The bounded book of whom to be connected to, and when to try again: back-off doubles from half
- * a second to half a minute, with jitter, so that a team that comes back does not dial in step.
- * Dialled are members that the Gate knows, and peers given by hand or found by mDNS under the
- * team's own tag; whether those belong is for the hello to decide. Anybody can announce thousands
- * there: those come last, in dialling as in the book.
+ * A bounded address book of peers to stay connected to, with their retry times. Backoff doubles from half a second to
+ * half a minute, with jitter so that a restarting team does not dial in lockstep.
+ *
+ * The dialler contacts members known to the Gate, manually added peers, and peers found by mDNS under the team's tag;
+ * the hello then decides whether they belong. Anyone can announce thousands of peers over mDNS, so those are dialled
+ * last and evicted first.
  */
 import type { Multiaddr } from '@multiformats/multiaddr';
 import type { MemberId } from '../types.ts';
@@ -25,7 +26,7 @@ export interface DiallerInit {
   readonly nowMs: () => number;
   readonly isMember: (member: MemberId) => boolean;
   readonly isConnected: (member: MemberId) => boolean;
-  /** Dials the addresses, or looks for better ones; resolves with the peer that was reached. */
+  /** Dials the addresses, or looks up better ones. Resolves with the peer that was reached. */
   readonly dial: (member: MemberId | undefined, addresses: readonly Multiaddr[]) => Promise<MemberId>;
   readonly onFailed: (member: MemberId, reason: string) => void;
   readonly onDialled: (target: DialTarget, outcome: DialOutcome) => void;
@@ -35,18 +36,18 @@ interface Entry {
   readonly key: string;
   member: MemberId | undefined;
   addresses: readonly Multiaddr[];
-  /** A member's record, a person, or mDNS under the team's tag. */
+  /** Where the addresses came from: a member record, the user, or mDNS. */
   readonly source: 'record' | 'person' | 'mdns';
   failures: number;
   nextAtMs: number;
   dialling: boolean;
-  /** New addresses came while the old ones were dialled. */
+  /** New addresses arrived during the current dial. */
   hasNews: boolean;
-  /** Where this dial led last; tried first. */
+  /** The address of the last successful connection, which is tried first. */
   good: string | undefined;
 }
 
-/** The turn of what mDNS found. */
+/** The priority of peers found only by mDNS. */
 const LAST = 2;
 
 export class Dialler {
@@ -59,26 +60,26 @@ export class Dialler {
     this.#init = init;
   }
 
-  /** Addresses out of a member's record. New ones are tried at once. */
+  /** Adds the addresses from a member's record. New ones are dialled immediately. */
   introduce(member: MemberId, addresses: readonly string[]): void {
     if (member === this.#init.self) return;
     this.#note(member, member, memberMultiaddrs(member, addresses), 'record');
     this.#memberHosts = undefined;
   }
 
-  /** Where others can dial a member of the team; none for anybody else. */
+  /** A member's known addresses. Empty for non-members. */
   whereaboutsOf(member: MemberId): readonly string[] {
     const known = this.#init.isMember(member) ? this.#book.get(member) : undefined;
     return known === undefined ? [] : this.#addressesFor(known).map(String);
   }
 
-  /** Where members are, by what their records say. */
+  /** The hosts listed in member records. */
   get memberHosts(): ReadonlySet<string> {
     this.#memberHosts ??= this.#hostsOfMembers();
     return this.#memberHosts;
   }
 
-  /** An address given by a person. False when it is no multiaddr. */
+  /** Adds an address entered by the user. Returns false if it is not a multiaddr. */
   addByHand(text: string): boolean {
     const address = parseAddress(text);
     if (address === undefined) return false;
@@ -87,7 +88,10 @@ export class Dialler {
     return true;
   }
 
-  /** Tries an address given by a person now, however long ago the last try was. @returns who answers. */
+  /**
+   * Dials a user-entered address now, ignoring the backoff.
+   * @returns The peer that answered.
+   */
   async tryNow(text: string): Promise<MemberId> {
     if (!this.addByHand(text)) throw new NoAddressError('This is no address.');
     const entry = this.#book.get(byHand(text));
@@ -95,12 +99,12 @@ export class Dialler {
     return this.#attempt(entry);
   }
 
-  /** An address given by a person is no longer dialled. */
+  /** Stops dialling a user-entered address. */
   forget(text: string): void {
     this.#book.delete(byHand(text));
   }
 
-  /** A peer that mDNS found under the team's tag. */
+  /** Adds a peer that mDNS found under the team's tag. */
   discovered(member: MemberId, addresses: readonly string[]): void {
     if (member === this.#init.self) return;
     this.#note(byMdns(member), member, memberMultiaddrs(member, addresses), 'mdns');
@@ -111,7 +115,7 @@ export class Dialler {
     return [...this.#book.values()].some((entry) => entry.source !== 'record' && entry.member === member);
   }
 
-  /** @param address Of the connection. */
+  /** @param address The connection's remote address. */
   connected(member: MemberId, address: string): void {
     for (const entry of this.#book.values())
       if (entry.member === member) Object.assign(entry, { failures: 0, good: address });
@@ -135,13 +139,13 @@ export class Dialler {
       ),
     );
     for (const entry of due.toSorted(
-      (one, other) => this.#turn(one) - this.#turn(other) || one.nextAtMs - other.nextAtMs,
+      (one, other) => this.#priority(one) - this.#priority(other) || one.nextAtMs - other.nextAtMs,
     )) {
       if (dialling.all >= DIALS_AT_ONCE_MAX) return;
-      // Addresses from its record and from mDNS are dialled together, not twice.
+      // A member's record and mDNS addresses are dialled in a single attempt.
       if (entry.member !== undefined && busy.has(entry.member)) continue;
       if (entry.member !== undefined) busy.add(entry.member);
-      if (this.#turn(entry) === LAST) {
+      if (this.#priority(entry) === LAST) {
         if (dialling.found >= DIALS_OF_FOUND_MAX) return;
         dialling.found += 1;
       }
@@ -150,15 +154,15 @@ export class Dialler {
     }
   }
 
-  /** Members first, then what people named: anybody can announce any number of peers. */
-  #turn({ source, member }: Entry): number {
+  /** Dial priority: members, then user-entered addresses, then mDNS results, which anyone can flood. */
+  #priority({ source, member }: Entry): number {
     if (member !== undefined && this.#init.isMember(member)) return 0;
     return source === 'mdns' ? LAST : 1;
   }
 
-  /** Members that mDNS found, unless they are known not to belong. */
+  /** Peers found by mDNS that are not known to be members. */
   #found(): readonly Entry[] {
-    return [...this.#book.values()].filter((entry) => this.#turn(entry) === LAST);
+    return [...this.#book.values()].filter((entry) => this.#priority(entry) === LAST);
   }
 
   #hostsOfMembers(): ReadonlySet<string> {
@@ -180,7 +184,7 @@ export class Dialler {
       if (isNews) this.#renew(known);
       return;
     }
-    if (this.#book.size >= PEER_BOOK_MAX && !this.#forgetOne(source)) return;
+    if (this.#book.size >= PEER_BOOK_MAX && !this.#evictOne(source)) return;
     this.#book.set(key, {
       key,
       member,
@@ -194,19 +198,23 @@ export class Dialler {
     });
   }
 
-  /** Makes room: a peer that mDNS found goes first, one that a person named last, and never for one that mDNS found. */
-  #forgetOne(newcomer: Entry['source']): boolean {
-    const order = newcomer === 'mdns' ? (['mdns', 'record'] as const) : (['mdns', 'record', 'person'] as const);
+  /**
+   * Evicts one non-member: mDNS results first and user-entered addresses last, but never the latter for an mDNS result.
+   */
+  #evictOne(incoming: Entry['source']): boolean {
+    const order = incoming === 'mdns' ? (['mdns', 'record'] as const) : (['mdns', 'record', 'person'] as const);
     for (const source of order) {
       for (const [key, entry] of this.#book) {
         if (entry.source !== source || entry.dialling || entry.member === undefined) continue;
-        if (this.#turn(entry) > 0) return this.#book.delete(key);
+        if (this.#priority(entry) > 0) return this.#book.delete(key);
       }
     }
     return false;
   }
 
-  /** Where it was reached last, then the addresses of its record, then those of mDNS. A person asks for one address. */
+  /**
+   * Orders addresses: last successful, then from the record, then from mDNS. A user-entered address is dialled alone.
+   */
   #addressesFor({ member, addresses, source, good }: Entry): readonly Multiaddr[] {
     if (member === undefined || source === 'person') return addresses;
     const known = [member, byMdns(member)].flatMap((key) => this.#book.get(key)?.addresses ?? []);
@@ -220,7 +228,8 @@ export class Dialler {
   async #attempt(entry: Entry): Promise<MemberId> {
     entry.dialling = true;
     this.#dialling += 1;
-    // Counted now and cleared by `connected`: a peer that lets us dial but not in backs off too.
+    // Count the failure now and let `connected` clear it, so that a peer that accepts the dial but refuses admission
+    // also causes backoff.
     entry.failures += 1;
     const addresses = this.#addressesFor(entry);
     try {
@@ -241,7 +250,7 @@ export class Dialler {
     }
   }
 
-  /** To be tried at once; failures of other addresses say nothing of these. */
+  /** Resets the backoff, since earlier failures do not apply to new addresses. */
   #renew(entry: Entry): void {
     entry.hasNews = entry.dialling;
     entry.failures = 0;
@@ -259,7 +268,7 @@ function byMdns(member: MemberId): string {
   return `found ${member}`;
 }
 
-/** The name in the book of an address that a person gave. */
+/** The address book key of a user-entered address. */
 export function byHand(text: string): string {
   return `by hand ${text}`;
 }

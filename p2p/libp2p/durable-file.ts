@@ -1,4 +1,4 @@
-/** Small files without which a device is nobody: its key, and what lets it into its team. */
+/** Atomic writes for small, essential files: the device key and the team credentials. */
 import { randomBytes } from 'node:crypto';
 import { open, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
@@ -6,28 +6,28 @@ import { dirname } from 'node:path';
 const MODE = 0o600;
 
 /**
- * Write aside, sync, rename, sync the folder: a crash, also of the machine, leaves the old file or the
- * new one, never half of one, and once this resolves the new one.
+ * Writes a temporary file, syncs it, renames it and syncs the folder. A crash or power loss leaves either the old or
+ * the new file, and the new one is durable once this resolves.
  */
 export async function writeDurably(path: string, bytes: Uint8Array): Promise<void> {
-  const aside = `${path}.${randomBytes(6).toString('hex')}`;
+  const temporary = `${path}.${randomBytes(6).toString('hex')}`;
   try {
-    const file = await open(aside, 'wx', MODE);
+    const file = await open(temporary, 'wx', MODE);
     try {
       await file.writeFile(bytes);
       await file.sync();
     } finally {
       await file.close();
     }
-    await rename(aside, path);
+    await rename(temporary, path);
   } catch (error) {
-    await rm(aside, { force: true });
+    await rm(temporary, { force: true });
     throw error;
   }
   await syncFolder(dirname(path));
 }
 
-/** Makes the names in a folder outlive a power loss. Windows has no such call: NTFS keeps a journal of names. */
+/** Makes a folder's entries durable. Windows has no such call; NTFS journals them. */
 async function syncFolder(path: string): Promise<void> {
   if (process.platform === 'win32') return;
   const folder = await open(path, 'r');

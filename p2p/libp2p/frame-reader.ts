@@ -1,11 +1,10 @@
 /**
- * Cuts a byte stream into frames: `[u32 length, big endian][payload]`.
+ * Splits a byte stream into frames: `[u32 length, big endian][payload]`.
  *
  *     chunks  |len|pay|load|len|…   →   payload, payload, …
  *
- * A length over the limit throws before a byte of it is kept; memory grows only with bytes that
- * have arrived, never with a length that somebody claims. A large frame for which there is no room
- * is passed over: its bytes are counted and not kept.
+ * A length over the limit throws before any payload is buffered. Memory grows with the bytes received, never with the
+ * claimed length. A large frame that exceeds the shared budget is skipped: its bytes are counted but discarded.
  */
 import { sharedCopy } from '../bytes/shared-copy.ts';
 import { FRAME_BYTES } from '../wire/limits.ts';
@@ -13,9 +12,12 @@ import type { Release } from './large-frame-budget.ts';
 import { LargeFrameBudget } from './large-frame-budget.ts';
 
 export const FRAME_HEADER_BYTES = 4;
-/** Up to here a copy is cheaper than keeping the 64 KiB buffer of a view alive, unless the frame is half of it. */
+/**
+ * Frames up to this size are copied, so that they do not keep a 64 KiB chunk alive, unless they fill half of their
+ * chunk.
+ */
 const COPY_MAX_BYTES = 16 * 1024;
-/** Room for a frame that comes in pieces, at first; doubled as its bytes come. */
+/** Initial buffer size for a fragmented frame. It doubles as bytes arrive. */
 const BUFFER_MIN_BYTES = 64 * 1024;
 const NOTHING = new Uint8Array(0);
 
@@ -23,21 +25,21 @@ export class FrameTooLargeError extends Error {
   readonly code = 'FRAME_TOO_LARGE';
 }
 
-/** A chunk as libp2p hands it over: bytes, or a list of them. */
+/** A chunk as libp2p delivers it: a byte array or a list of them. */
 export type Chunk = Uint8Array | Iterable<Uint8Array>;
 
 export class FrameReader {
   #maxBytes: number;
-  /** The frame so far: its first `#buffered` bytes. */
+  /** The partial frame, in its first `#buffered` bytes. */
   #buffer = NOTHING;
   #buffered = 0;
   readonly #header = new Uint8Array(FRAME_HEADER_BYTES);
   #headerFilled = 0;
   #needed: number | undefined;
-  /** Frames whose length has been read. */
+  /** Number of frames whose header has been read. */
   #begun = 0;
-  /** Room of the frame that is coming; `undefined` while it is passed over. */
-  #room: Release | undefined;
+  /** Releases the current frame's budget. `undefined` while the frame is being skipped. */
+  #release: Release | undefined;
   #skippedFrames = 0;
   #isOver = false;
   readonly #large: LargeFrameBudget;
@@ -52,20 +54,20 @@ export class FrameReader {
     return this.#skippedFrames;
   }
 
-  /** Nothing more comes, nor what is left of the bytes that are being looked through. */
+  /** Stops reading, and discards the rest of the current chunk. */
   end(): void {
     this.#isOver = true;
-    this.#room?.();
-    this.#room = undefined;
+    this.#release?.();
+    this.#release = undefined;
     this.#buffer = NOTHING;
   }
 
-  /** Which frame has begun and is not whole, counted from the first; `undefined` between two. */
+  /** The sequence number of the partially received frame, or `undefined` between frames. */
   get underWay(): number | undefined {
     return this.#needed === undefined ? undefined : this.#begun;
   }
 
-  /** Bytes of that frame that have come. */
+  /** Bytes received of the current frame. */
   get comeBytes(): number {
     return this.#buffered;
   }
@@ -76,8 +78,8 @@ export class FrameReader {
   }
 
   /**
-   * Takes bytes, hands over each frame that they complete.
-   * @throws FrameTooLargeError; the stream is then beyond repair.
+   * Consumes a chunk and calls `onFrame` for each completed frame.
+   * @throws FrameTooLargeError, after which the stream is unusable.
    */
   push(chunk: Chunk, onFrame: (payload: Uint8Array) => void): void {
     if (chunk instanceof Uint8Array) this.#take(chunk, onFrame);
@@ -103,10 +105,10 @@ export class FrameReader {
     }
   }
 
-  /** Copied, so that a frame that comes a byte at a time takes no more than its bytes. */
+  /** Copies the bytes, so that a frame arriving in tiny chunks does not keep every chunk alive. */
   #keep(part: Uint8Array, needed: number): void {
     const filled = this.#buffered + part.byteLength;
-    if (this.#room === undefined) {
+    if (this.#release === undefined) {
       this.#buffered = filled;
       return;
     }
@@ -129,21 +131,21 @@ export class FrameReader {
         throw new FrameTooLargeError(`A frame of ${length} bytes is over ${this.#maxBytes}.`);
       }
       this.#needed = length;
-      this.#room = this.#large.take(length);
-      this.#skippedFrames += Number(this.#room === undefined);
+      this.#release = this.#large.take(length);
+      this.#skippedFrames += Number(this.#release === undefined);
       this.#begun += 1;
       this.#headerFilled = 0;
     }
     return part.byteLength;
   }
 
-  /** `undefined` when it was passed over. */
+  /** Returns `undefined` if the frame was skipped. */
   #finish(last: Uint8Array, needed: number): Uint8Array | undefined {
-    const room = this.#room;
-    if (room === undefined) this.#buffered = 0;
-    const whole = room && this.#whole(last, needed);
-    room?.();
-    this.#room = undefined;
+    const release = this.#release;
+    if (release === undefined) this.#buffered = 0;
+    const whole = release && this.#whole(last, needed);
+    release?.();
+    this.#release = undefined;
     this.#needed = undefined;
     return whole;
   }

@@ -1,9 +1,9 @@
-/** A short conversation of frames over one stream, with a deadline: for the join protocol. */
+/** A short exchange of frames over one stream, with deadlines. Used for joining and pairing. */
 import type { Stream } from '@libp2p/interface';
 import { FrameReader } from './frame-reader.ts';
 import { FrameWriter } from './frame-writer.ts';
 
-/** Frames that may wait to be read; a peer that says more out of turn is cut off. */
+/** Most unread frames. A peer that sends more is cut off. */
 const UNREAD_FRAMES_MAX = 4;
 
 export class FrameStream {
@@ -36,7 +36,7 @@ export class FrameStream {
     this.#writer.send(payload);
   }
 
-  /** The next frame; undefined when the stream ended or the signal fired first. */
+  /** Resolves with the next frame, or with `undefined` if the stream ends or the signal aborts first. */
   async read(signal: AbortSignal): Promise<Uint8Array | undefined> {
     while (this.#unread.length === 0 && !this.#ended && !signal.aborted) {
       await new Promise<void>((resolve) => {

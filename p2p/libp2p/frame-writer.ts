@@ -1,9 +1,9 @@
 /**
- * Sends frames on one stream. Frames of a turn of the event loop leave in one send at its end: that alone
- * triples the throughput of a lane. A large one leaves in pieces, so that it holds up no other lane.
- * A stream that is full is left alone until it drains; what waits is bounded in bytes and frames,
- * and over the bound the newest frame is dropped and counted. Their bytes are bounded over all
- * writers as well.
+ * Sends frames on one stream. All frames queued in one event loop turn go out in a single send, which triples a lane's
+ * throughput. A large frame is sent in pieces, so that it does not block other lanes.
+ *
+ * The writer waits for a full stream to drain. Its queue is bounded in bytes and in frames, and a byte budget is also
+ * shared by all writers. A frame that exceeds a bound is dropped and counted.
  */
 import type { Stream } from '@libp2p/interface';
 import { Uint8ArrayList } from 'uint8arraylist';
@@ -14,26 +14,26 @@ import { SendBudget } from './send-budget.ts';
 
 export class FrameWriter {
   #queue: Uint8Array[] = [];
-  /** First frame of the queue that has not been sent whole. */
+  /** Index of the first frame that has not been sent completely. */
   #head = 0;
-  /** Bytes of that frame that were sent; `undefined` = not even its header. */
+  /** Payload bytes of that frame already sent, or `undefined` if its header has not been sent. */
   #sent: number | undefined;
   #queuedBytes = 0;
-  /** The part of them that a large frame takes. */
+  /** The part of `#queuedBytes` that belongs to a large frame. */
   #largeBytes = 0;
-  /** Room of the large frame. */
+  /** Releases the large frame's budget. */
   #large: Release | undefined;
   #handedBytes = 0;
   #droppedFrames = 0;
   #scheduled = false;
   #hasEnded = false;
   readonly #stream: Stream;
-  readonly #room: SendBudget;
+  readonly #budget: SendBudget;
 
   /** @param room Shared by all writers of a host. */
-  constructor(stream: Stream, room = new SendBudget()) {
+  constructor(stream: Stream, budget = new SendBudget()) {
     this.#stream = stream;
-    this.#room = room;
+    this.#budget = budget;
     stream.addEventListener('drain', () => {
       this.#schedule();
     });
@@ -43,7 +43,7 @@ export class FrameWriter {
     return this.#queuedBytes;
   }
 
-  /** Bytes that have left the queue and the stream's own, since the beginning: they rise while frames get on. */
+  /** Total bytes that have left both this queue and the stream's buffer. Used to detect progress. */
   get leftBytes(): number {
     return this.#handedBytes - this.#stream.writeBufferLength;
   }
@@ -52,10 +52,10 @@ export class FrameWriter {
     return this.#droppedFrames;
   }
 
-  /** False when the queue is full, or has ended, and the frame was dropped. */
+  /** Returns false if the frame was dropped because the queue is full or closed. */
   send(payload: Uint8Array): boolean {
     const bytes = payload.byteLength + FRAME_HEADER_BYTES;
-    if (this.#hasEnded || this.#queue.length - this.#head >= LANE_QUEUE_MAX_FRAMES || !this.#takeRoom(bytes)) {
+    if (this.#hasEnded || this.#queue.length - this.#head >= LANE_QUEUE_MAX_FRAMES || !this.#reserve(bytes)) {
       this.#droppedFrames += 1;
       return false;
     }
@@ -66,17 +66,17 @@ export class FrameWriter {
     return true;
   }
 
-  /** Nothing more leaves. */
+  /** Discards the queue and rejects further frames. */
   end(): void {
     this.#hasEnded = true;
     this.#giveBackLarge();
-    this.#room.queues.giveBack(this.#queuedBytes, this.#queuedBytes);
+    this.#budget.queues.giveBack(this.#queuedBytes, this.#queuedBytes);
     this.#queuedBytes = 0;
     this.#queue = [];
     this.#head = 0;
   }
 
-  /** Tries again now; harmless at any time. */
+  /** Sends as much as the stream accepts. Safe to call at any time. */
   flush(): void {
     this.#scheduled = false;
     while (this.#head < this.#queue.length && !this.#isFull()) {
@@ -89,14 +89,14 @@ export class FrameWriter {
     this.#head = 0;
   }
 
-  #takeRoom(bytes: number): boolean {
+  #reserve(bytes: number): boolean {
     if (bytes > LARGE_FRAME_BYTES) {
       if (this.#largeBytes > 0) return false;
-      this.#large = this.#room.leaving.take(bytes);
+      this.#large = this.#budget.leaving.take(bytes);
       return this.#large !== undefined;
     }
     const waiting = this.#queuedBytes - this.#largeBytes;
-    return waiting + bytes <= LANE_QUEUE_MAX_BYTES && this.#room.queues.take(waiting, bytes);
+    return waiting + bytes <= LANE_QUEUE_MAX_BYTES && this.#budget.queues.take(waiting, bytes);
   }
 
   #giveBackLarge(): void {
@@ -136,7 +136,7 @@ export class FrameWriter {
       this.#giveBackLarge();
       return;
     }
-    this.#room.queues.giveBack(this.#queuedBytes - this.#largeBytes, bytes);
+    this.#budget.queues.giveBack(this.#queuedBytes - this.#largeBytes, bytes);
     this.#queuedBytes -= bytes;
   }
 

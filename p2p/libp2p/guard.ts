@@ -1,13 +1,12 @@
 /**
- * Keeps libp2p's own protocols (identify, ping, kad-dht, gossipsub) from strangers: each service
- * is given a registrar whose `handle` wraps the handler. A stream of a peer that is not admitted
- * yet is paused, so it buffers at most one window, and handed on when the admission comes, or
- * reset when it does not. Waiting matters: gossipsub opens its one stream as soon as *its* side is
- * ready and does not try again.
+ * Restricts libp2p's own protocols (identify, ping, kad-dht, gossipsub) to members. Each service gets a registrar whose
+ * `handle` wraps the handler. A stream from a peer that is not admitted yet is paused, so it buffers at most one
+ * window; it is then either passed on or reset. Waiting is necessary because gossipsub opens its only stream as soon as
+ * its own side is ready, and never retries.
  *
- * Not `libp2p.use(protocol, middleware)`: libp2p 3.3 pushes the handler into the registered array
- * at each inbound stream, so the second stream is handled twice, and it runs the chain, handler
- * included, on outbound streams too.
+ * `libp2p.use(protocol, middleware)` does not work here. libp2p 3.3 pushes the handler into the registered array for
+ * each inbound stream, so the second stream is handled twice. It also runs the chain, handler included, on outbound
+ * streams.
  */
 import type { Connection, Stream, StreamHandler, StreamHandlerOptions } from '@libp2p/interface';
 import { HELD_STREAMS_MAX, PROTOCOL_STREAMS_MAX } from './limits.ts';
@@ -21,13 +20,13 @@ interface HandlerRegistry {
   handle(protocol: string, handler: StreamHandler, options?: StreamHandlerOptions): Promise<void>;
 }
 
-/** Turns a service factory into one that admits members only. */
+/** Wraps a service factory so that the service accepts streams only from members. */
 export function guarded<C extends { registrar: HandlerRegistry }, S>(
   make: (components: C) => S,
   doorkeeper: () => Doorkeeper,
 ): (components: C) => S {
   return (components) => {
-    // The registrar is looked up late: services are made before it is complete.
+    // Look up the registrar lazily, because services are created before it is ready.
     const registrar = (): object => guardedRegistrar(components.registrar, doorkeeper);
     return make(
       new Proxy(components, {
@@ -66,7 +65,7 @@ async function heldUntilAdmitted(stream: Stream, connection: Connection, doorkee
   const admitted = await doorkeeper.whenAdmitted(connection, HELD_STREAMS_MAX);
   if (!admitted) stream.abort(new Error('not admitted'));
   if (!admitted || stream.status !== 'open') return false;
-  // Resumed after the handler had its turn to listen.
+  // Resume only after the handler has attached its listeners.
   queueMicrotask(() => {
     if (stream.readStatus === 'paused') stream.resume();
   });

@@ -1,6 +1,6 @@
 /**
- * What each side of a lane says once it is known to be of the team: which version it speaks, which
- * run of the process this is, and what the Gate shows. Hostile until it is admitted.
+ * The message that each side of a lane sends after the team proof: its protocol version, its boot nonce and its
+ * credentials. It is untrusted until the Gate admits the peer.
  */
 import { ByteReader } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
@@ -8,8 +8,8 @@ import { HELLO_MAX_BYTES } from './limits.ts';
 
 export const HELLO_VERSION = 1;
 /**
- * No hello but the reason why there is none, told to members only. `credentials` hold the signed
- * records that prove the removal; without them: another run of this very member is about.
+ * Marks a refusal, which is sent only to peers that passed the team proof. Its `credentials` contain the signed records
+ * that prove the peer's removal; if they are empty, a clone of the peer is running.
  */
 export const REFUSAL_VERSION = 0;
 const TEXT_MAX_BYTES = 128;
@@ -20,7 +20,7 @@ export interface Hello {
   readonly credentials: Uint8Array;
 }
 
-/** @throws RangeError when the parts are larger than a hello may be. */
+/** @throws RangeError if the encoded hello exceeds `HELLO_MAX_BYTES`. */
 export function encodeHello(hello: Hello): Uint8Array {
   const writer = new ByteWriter().u8(hello.version).text(hello.bootNonce);
   const bytes = writer.bytes(hello.credentials).finish();
@@ -28,7 +28,7 @@ export function encodeHello(hello: Hello): Uint8Array {
   throw new RangeError(`A hello of ${bytes.byteLength} bytes is over ${HELLO_MAX_BYTES}.`);
 }
 
-/** Undefined for anything that is no hello; never throws. */
+/** Returns `undefined` for invalid input; never throws. */
 export function decodeHello(bytes: Uint8Array): Hello | undefined {
   try {
     const reader = new ByteReader(bytes);

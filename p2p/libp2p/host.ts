@@ -1,6 +1,6 @@
 /**
- * The network of one member: libp2p behind the Transport port. Everything that a connection may
- * do before its admission is in `links.ts` and `guard.ts`.
+ * A member's network: libp2p behind the `Transport` port. `links.ts` and `guard.ts` control what a connection may do
+ * before it is admitted.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Connection, ConnectionGater } from '@libp2p/interface';
@@ -41,7 +41,7 @@ export interface HostInit {
   readonly team: Pick<Team, 'id' | 'nonce'>;
   /** Multiaddrs to listen on. */
   readonly listen: readonly string[];
-  /** Multiaddrs to dial too, with or without `/p2p/…`. */
+  /** Additional multiaddrs to dial, with or without `/p2p/…`. */
   readonly peers: readonly string[];
   readonly mdns: boolean;
   readonly dht: boolean;
@@ -59,28 +59,31 @@ export interface ConnectionInfo {
   readonly admitted: boolean;
   readonly queuedBytes: number;
   readonly droppedFrames: number;
-  /** Large ones of the peer for which there was no room. */
+  /** Large inbound frames skipped for lack of budget. */
   readonly skippedFrames: number;
 }
 
 export interface Host {
   readonly transport: Transport;
-  /** Where this node listens, `/p2p/…` included. */
+  /** The listening addresses, including `/p2p/…`. */
   addresses(): string[];
   connections(): ConnectionInfo[];
   seen(): NetworkSeen;
-  /** Dials an address now, and goes on dialling it until `forget`. Never rejects. */
+  /** Dials an address now, and keeps redialling it until `forget`. Never rejects. */
   reach(address: string): Promise<Reached>;
-  /** An address that a person gave is no longer dialled. */
+  /** Stops dialling a user-entered address. */
   forget(address: string): void;
-  /** Devices without a team find this member, and may ask to be let in. @returns how to end that. */
+  /**
+   * Announces this member to nearby devices and accepts their pairing requests.
+   * @returns A function that stops both.
+   */
   openDoor(offer: Offer, desk: PairingDesk): Promise<() => Promise<void>>;
   stop(): Promise<void>;
 }
 
 export interface Reached {
   readonly outcome: DialOutcome;
-  /** The member that answered there; `undefined` when nobody did, or it could not prove who it is. */
+  /** The peer that answered, or `undefined` if none did or it failed to authenticate. */
   readonly member: MemberId | undefined;
 }
 
@@ -199,7 +202,7 @@ function addPeers(dialler: Dialler, { peers, log }: HostInit): void {
   }
 }
 
-/** Listeners for frames and peers: the driver comes after the host. */
+/** Mutable, because the driver registers its listeners after the host has started. */
 interface Handlers {
   frame: (from: MemberId, frame: Uint8Array) => void;
   peer: (event: PeerEvent) => void;
@@ -221,7 +224,7 @@ function transportOf({ links, dialler, log, handlers }: TransportParts, broadcas
     },
     broadcast,
     drop: (member) => {
-      // Closing is told at once, and the caller is in the midst of something.
+      // Defer the close: it emits an event synchronously, and the caller is in the middle of a step.
       queueMicrotask(() => {
         links.drop(member, 'no answer');
       });
@@ -238,7 +241,7 @@ function transportOf({ links, dialler, log, handlers }: TransportParts, broadcas
   };
 }
 
-/** Decides who is dialled, and for which newcomers there is room. */
+/** Decides which peers may be dialled, and limits pending inbound connections. */
 function gaterOf(dialler: Dialler): ConnectionGater {
   const arrivals = new PendingConnections({
     max: bounds.INBOUND_PENDING_MAX,
@@ -262,7 +265,7 @@ interface Served {
   readonly dialler: Dialler;
 }
 
-/** Serves connections: lanes for members, two protocols for devices with an invite. */
+/** Registers the protocols: lanes for members, and join and address lookup for devices with an invite. */
 async function serveProtocols(
   { node, links, dialler }: Served,
   { team, join, gate, log, identity }: HostInit,
@@ -295,7 +298,7 @@ async function serveProtocols(
   });
 }
 
-/** Gossipsub and the DHT wait for this. The other side may still be a moment from ready. */
+/** Runs identify, which gossipsub and the DHT wait for. Retries, because the other side may not be ready yet. */
 async function identifyMember(node: RingleafNode, connection: Connection, log: NetLog): Promise<void> {
   for (let tries = 1; tries <= IDENTIFY_TRIES_MAX && connection.status === 'open'; tries += 1) {
     try {
@@ -308,7 +311,7 @@ async function identifyMember(node: RingleafNode, connection: Connection, log: N
   }
 }
 
-/** Dials what is known; when that fails, asks the DHT where the member is now. */
+/** Dials the known addresses, and falls back to a DHT lookup. */
 async function dialOrFind(
   { node, log }: { readonly node: RingleafNode; readonly log: NetLog },
   member: MemberId | undefined,
@@ -327,7 +330,7 @@ async function dialOrFind(
 
 async function dial(node: RingleafNode, addresses: readonly Multiaddr[]): Promise<MemberId> {
   const [member] = addresses.map(memberOf);
-  // It may have dialled us a moment ago, and not be admitted yet.
+  // The peer may just have dialled us, and still be awaiting admission.
   const open =
     member === undefined
       ? undefined
@@ -336,7 +339,7 @@ async function dial(node: RingleafNode, addresses: readonly Multiaddr[]): Promis
   return connection.remotePeer.toString();
 }
 
-/** A `dnsaddr` stands for addresses that libp2p looks up. */
+/** Only libp2p's own `dial` resolves a `dnsaddr`. */
 function dialEach(node: RingleafNode): DialAddress {
   return (address, signal) =>
     address.getComponents()[0]?.name === 'dnsaddr'
@@ -345,11 +348,11 @@ function dialEach(node: RingleafNode): DialAddress {
 }
 
 async function findAddresses(node: RingleafNode, member: MemberId): Promise<Multiaddr[]> {
-  // Without a DHT and a peer to ask there is nobody to wait for.
+  // A lookup needs the DHT and at least one connection.
   if (node.services.dht === undefined || node.getConnections().length === 0) return [];
   try {
     const signal = AbortSignal.timeout(bounds.FIND_PEER_TIMEOUT_MS);
-    // The cache is this node's own peer store: the very addresses that have just failed.
+    // Bypass the cache: it is the local peer store, whose addresses have just failed.
     const found = await node.peerRouting.findPeer(peerIdFromString(member), { signal, useCache: false });
     return found.multiaddrs.map((address) =>
       address.toString().includes('/p2p/') ? address : address.encapsulate(`/p2p/${member}`),
@@ -366,7 +369,7 @@ interface ReachParts {
   readonly encounters: NetworkObservations;
 }
 
-/** To be connected is not to be let in: the other side's word is waited for. */
+/** Dials an address and waits for admission, since the other side may still refuse an open connection. */
 async function reach({ node, links, dialler, encounters }: ReachParts, address: string): Promise<Reached> {
   let member: MemberId;
   try {
@@ -386,7 +389,7 @@ function forget({ dialler, encounters }: Pick<ReachParts, 'dialler' | 'encounter
   encounters.forget(byHand(address));
 }
 
-/** libp2p's peer store would keep one entry for each stranger that ever knocked. */
+/** Otherwise libp2p's peer store would keep an entry for every non-member that ever connected. */
 async function forgetStranger(node: RingleafNode, connection: Connection, gate: Gate): Promise<void> {
   if (gate.isMember(connection.remotePeer.toString())) return;
   await node.peerStore.delete(connection.remotePeer).catch(() => undefined);

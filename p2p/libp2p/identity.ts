@@ -1,7 +1,6 @@
 /**
- * Who this device is: one Ed25519 key, kept in `identity.key` (`device-key.ts`). The peer id of an
- * Ed25519 key holds the public key itself (identity multihash), so a signature is checked with nothing
- * but the id.
+ * A device's identity: one Ed25519 key, stored in `identity.key` (`device-key.ts`). An Ed25519 peer id embeds the
+ * public key (identity multihash), so the id alone suffices to verify a signature.
  */
 import { createPrivateKey, createPublicKey, sign, verify } from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
@@ -17,22 +16,21 @@ export interface Identity {
   readonly signer: Signer;
 }
 
-/** Verification keys kept parsed; the oldest goes first. */
+/** Size of the cache of parsed verification keys. The oldest is evicted first. */
 const KEY_CACHE_MAX = 4_096;
 const SEED_BYTES = 32;
 const SIGNATURE_BYTES = 64;
-/** No Ed25519 peer id is longer; refuses long text before it is decoded. */
+/** Longer text cannot be an Ed25519 peer id, and is rejected before decoding. */
 const PEER_ID_CHARS_MAX = 64;
-/** DER around a raw Ed25519 key: PKCS#8 and SubjectPublicKeyInfo (RFC 8410). */
+/** DER prefixes for raw Ed25519 keys: PKCS#8 and SubjectPublicKeyInfo (RFC 8410). */
 const PKCS8_PREFIX = Buffer.from('302e020100300506032b657004220420', 'hex');
 const SPKI_PREFIX = Buffer.from('302a300506032b6570032100', 'hex');
 
-/** A new identity, not yet kept anywhere. */
+/** Generates an identity without storing it. */
 export async function newIdentity(): Promise<Identity> {
   return identityOf(await generateKeyPair('Ed25519'));
 }
 
-/** The identity of a key that is already in memory. */
 export function identityOf(privateKey: Ed25519PrivateKey): Identity {
   const peerId = peerIdFromPrivateKey(privateKey).toString();
   return { privateKey, peerId, signer: createSigner(privateKey, peerId) };
@@ -43,7 +41,7 @@ export function publicKeyOf(member: MemberId): Uint8Array | undefined {
   if (member.length > PEER_ID_CHARS_MAX) return undefined;
   try {
     const id = peerIdFromString(member);
-    // One member has one spelling: an id in another base would be a second member.
+    // Accept only the canonical spelling; the same id in another base would count as a second member.
     return id.type === 'Ed25519' && id.toString() === member ? id.publicKey.raw : undefined;
   } catch {
     return undefined;

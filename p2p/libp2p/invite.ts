@@ -1,7 +1,7 @@
 /**
- * An invite as text: `ringleaf://join/<base64url>`, or the code after it alone. Whoever holds it may
- * join once, until it expires; the secret never travels (see `join.ts`). The text comes from mails,
- * chats, pictures and paper: hostile, and broken into lines.
+ * An invite as text: `ringleaf://join/<base64url>`, or the bare code. Its holder may join once before it expires; the
+ * secret is never sent over the network (see `join.ts`). The text arrives by email, chat, picture or paper, so it is
+ * untrusted and may contain line breaks.
  */
 import { ADDRESS_BYTES_MAX, ADDRESSES_TOLD_MAX, MEMBER_BYTES_MAX, TEAM_NAME_BYTES_MAX } from '../bounds.ts';
 import { fromBase64url, toBase64url } from '../bytes/base64url.ts';
@@ -19,7 +19,10 @@ export interface Invite {
   readonly teamId: string;
   readonly teamName: string;
   readonly inviter: MemberId;
-  /** Multiaddrs of the inviter, with or without its `/p2p/…`; and of members that know where it is, with theirs. */
+  /**
+   * The inviter's multiaddrs, with or without its `/p2p/…`, and those of members that can locate it, with their own
+   * `/p2p/…`.
+   */
   readonly addresses: readonly string[];
   readonly inviteId: Uint8Array;
   readonly secret: Uint8Array;
@@ -31,7 +34,7 @@ export class InviteInvalidError extends Error {
   readonly code = 'INVITE_INVALID';
 }
 
-/** @throws InviteInvalidError when a part is over its limit: nobody could read the text. */
+/** @throws InviteInvalidError if a field exceeds its limit, which would make the text undecodable. */
 export function encodeInvite(invite: Invite): string {
   const writer = new ByteWriter().u8(INVITE_VERSION).text(invite.teamId).text(invite.teamName);
   writer.text(invite.inviter).raw(invite.inviteId).raw(invite.secret).varint(invite.expiresAt);
@@ -42,7 +45,7 @@ export function encodeInvite(invite: Invite): string {
   return text;
 }
 
-/** The inviter is named once: a short link makes a picture that a camera can read. */
+/** Strips the inviter's id from an address, to keep the QR code small enough to scan. */
 function withoutMember(address: string, member: MemberId): string {
   const tail = `/p2p/${member}`;
   return address.endsWith(tail) ? address.slice(0, -tail.length) : address;
@@ -54,7 +57,7 @@ export function decodeInvite(text: string): Invite {
   const isLink = whole.startsWith(PREFIX);
   const body = isLink ? whole.slice(PREFIX.length).replace(/\/$/, '') : whole;
   const bytes = body === '' ? undefined : fromBase64url(body);
-  // Any word may be base64: what is no link has to begin as a code does.
+  // Any word can be valid base64, so a bare code must also start with the version byte.
   if (bytes === undefined || (!isLink && bytes[0] !== INVITE_VERSION))
     throw new InviteInvalidError('This is not a Ringleaf invite.');
   try {

@@ -1,10 +1,10 @@
 /**
- * Finds the maker of an invite: where the invite says, or where it has moved since. The invite lives
- * for a day, in which a laptop changes its network, and a port may be taken at a restart.
+ * Finds the inviter, at the invite's addresses or wherever it has moved since. An invite is valid for a day, during
+ * which a laptop may change networks or restart on another port.
  *
- *     its own addresses ─── no answer ─ ─ ─
- *         mDNS ────────────── its answer ─── dialled
- *         other members ───── told by one ── dialled
+ *     invite's addresses ─── no answer ─ ─ ─
+ *         mDNS ────────────── response ─── dial
+ *         other members ───── lookup ───── dial
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Connection } from '@libp2p/interface';
@@ -29,16 +29,16 @@ export interface SearchInit {
   readonly log: NetLog;
 }
 
-/** The addresses of an invite are good as a rule, and nobody else needs to be asked. */
+/** The invite's addresses usually work, so the other methods start later. */
 const HEAD_START_MS = 1_000;
 const TRIES_MAX = 6;
 const AGAIN_AFTER_MS = 500;
-/** Somebody took the connection, and ended it before it was of use. */
+/** Outcomes in which the peer may have accepted the connection and then dropped it. */
 const MAY_BE_BUSY: readonly DialOutcome[] = ['not-ringleaf', 'timed-out', 'failed'];
-/** Members answer to mDNS within a second. */
+/** Members respond to mDNS queries within a second. */
 const MDNS_WAIT_MS = 5_000;
 
-/** @throws AggregateError of the dials of the inviter, when every way failed. */
+/** @throws AggregateError of the failed dials, if every method failed. */
 export async function findInviter(init: SearchInit, signal: AbortSignal): Promise<Connection> {
   const { invite, dial } = init;
   const over = new AbortController();
@@ -60,7 +60,7 @@ export async function findInviter(init: SearchInit, signal: AbortSignal): Promis
     return dialAt(await search(init, until));
   };
   try {
-    return await Promise.any([direct, elsewhere(heardByMdns), elsewhere(toldByOthers)]);
+    return await Promise.any([direct, elsewhere(findByMdns), elsewhere(findThroughMembers)]);
   } catch {
     throw new AggregateError(failures, 'No address of the inviter answered.');
   } finally {
@@ -69,8 +69,8 @@ export async function findInviter(init: SearchInit, signal: AbortSignal): Promis
 }
 
 /**
- * A machine with much to do may need longer for a handshake than it gives a stranger, and then hangs up.
- * @throws what the last try threw, or the first one that shows that nobody is there.
+ * Retries the dial, because a busy machine may exceed its own handshake timeout and hang up.
+ * @throws The last error, or the first that shows that nothing is listening.
  */
 async function untilAnswered(dial: () => Promise<Connection>, signal: AbortSignal): Promise<Connection> {
   for (let tries = 1; ; tries += 1) {
@@ -83,10 +83,10 @@ async function untilAnswered(dial: () => Promise<Connection>, signal: AbortSigna
   }
 }
 
-async function heardByMdns({ invite, mdns, log }: SearchInit, signal: AbortSignal): Promise<readonly string[]> {
+async function findByMdns({ invite, mdns, log }: SearchInit, signal: AbortSignal): Promise<readonly string[]> {
   if (!mdns) throw new Error('mDNS is off');
   const { promise, resolve, reject } = Promise.withResolvers<readonly string[]>();
-  const ear = new Mdns({
+  const listener = new Mdns({
     service: teamTags(invite.teamId).mdnsService,
     log,
     addresses: () => [],
@@ -99,12 +99,12 @@ async function heardByMdns({ invite, mdns, log }: SearchInit, signal: AbortSigna
   try {
     return await promise;
   } finally {
-    ear.stop();
+    listener.stop();
   }
 }
 
-/** Each of the members whose addresses the invite names beside those of its maker. */
-async function toldByOthers({ invite, self, dial }: SearchInit, signal: AbortSignal): Promise<readonly string[]> {
+/** Queries the other members listed in the invite for the inviter's addresses. */
+async function findThroughMembers({ invite, self, dial }: SearchInit, signal: AbortSignal): Promise<readonly string[]> {
   const others = new Map<MemberId, Multiaddr[]>();
   for (const address of invite.addresses.flatMap((text) => parseAddress(text) ?? [])) {
     const member = memberOf(address);

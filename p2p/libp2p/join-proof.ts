@@ -1,4 +1,4 @@
-/** The proof that a joiner holds an invite's secret, bound to both ends and to one conversation. */
+/** Proves that a joiner has an invite's secret. The proof is bound to both peers and to one session. */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { MemberId } from '../types.ts';
@@ -14,11 +14,11 @@ export interface JoinTranscript {
   readonly nonce: Uint8Array;
 }
 
-/** HMAC-SHA256 over length-prefixed parts, so that no two transcripts share their bytes. */
+/** HMAC-SHA256 over length-prefixed fields, so that different transcripts never have the same encoding. */
 export function joinProof(secret: Uint8Array, transcript: JoinTranscript): Uint8Array {
   const { teamId, joiner, inviter, nonce } = transcript;
-  const said = new ByteWriter().text(DOMAIN).text(teamId).text(joiner).text(inviter).bytes(nonce);
-  return new Uint8Array(createHmac('sha256', secret).update(said.finish()).digest());
+  const message = new ByteWriter().text(DOMAIN).text(teamId).text(joiner).text(inviter).bytes(nonce);
+  return new Uint8Array(createHmac('sha256', secret).update(message.finish()).digest());
 }
 
 export function isJoinProof(proof: Uint8Array, secret: Uint8Array, transcript: JoinTranscript): boolean {

@@ -1,12 +1,12 @@
 /**
- * Joining a team by invite, inside a noise connection that proves both peer ids.
+ * Joining a team by invite, over a Noise connection that authenticates both peer ids.
  *
  *     joiner ── opens /ringleaf/join/1.0.0 ──▶ inviter
  *     joiner ◀──────────── nonce ───────────── inviter
- *     joiner ── invite id ‖ proof ‖ payload ─▶ inviter    the inviter redeems it: once, in time
- *     joiner ◀──────────── answer ──────────── inviter    or, after a fixed delay, a closed door
+ *     joiner ── invite id ‖ proof ‖ payload ─▶ inviter    the inviter redeems it, once and before expiry
+ *     joiner ◀──────────── answer ──────────── inviter    or closes the connection after a fixed delay
  *
- * Whatever is wrong looks the same from outside: unknown, used or expired invite, wrong proof.
+ * All failures look the same to the joiner: an unknown, used or expired invite, or a wrong proof.
  */
 import { randomBytes } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -29,15 +29,15 @@ export const JOIN_PROTOCOL = '/ringleaf/join/1.0.0';
 export const JOIN_PAYLOAD_MAX_BYTES = 64 * 1024;
 export const JOIN_ANSWER_MAX_BYTES = 4 * 1024 * 1024;
 export const JOIN_TIMEOUT_MS = 15_000;
-/** Every refusal takes this long, so its cause cannot be timed. */
+/** Every refusal is delayed by this much, so that timing does not reveal its cause. */
 const REFUSAL_DELAY_MS = 250;
 const REQUEST_HEAD_BYTES = INVITE_ID_BYTES + JOIN_PROOF_BYTES;
 
-/** The inviter's counter: looks invites up, keeps single use and expiry durably. */
+/** Looks up invites on the inviter's side, and durably enforces single use and expiry. */
 export interface InviteRedeemer {
   /**
-   * @param proofCheck true when the joiner holds `secret`.
-   * @returns what the joiner needs (admission, team, member records), or undefined: refused.
+   * @param proofCheck Returns true if the joiner has `secret`.
+   * @returns The joiner's admission, team and member records, or `undefined` if it is refused.
    */
   redeem(
     inviteId: Uint8Array,
@@ -66,13 +66,13 @@ export interface JoinRequest {
   /** At most `JOIN_PAYLOAD_MAX_BYTES`. */
   readonly payload: Uint8Array;
   readonly timeoutMs: number;
-  /** mDNS may be used to find the maker of the invite at a new address. */
+  /** Whether mDNS may be used to find the inviter at a new address. */
   readonly mdns: boolean;
   readonly log: NetLog;
 }
 
 /**
- * Runs the joiner's side with a node of its own that listens nowhere.
+ * Runs the joiner's side on a temporary node that does not listen.
  * @throws InviteInvalidError (INVITE_INVALID), JoinError (INVITE_REFUSED, INVITER_UNREACHABLE).
  */
 export async function joinTeam(request: JoinRequest): Promise<Uint8Array> {
@@ -127,7 +127,7 @@ export interface InviterSide {
   readonly log: NetLog;
 }
 
-/** Runs the inviter's side of one conversation, and closes the connection of who is refused. */
+/** Runs the inviter's side of one session. Closes the connection if the joiner is refused. */
 export async function serveJoin(stream: Stream, connection: Connection, side: InviterSide): Promise<void> {
   const signal = AbortSignal.timeout(JOIN_TIMEOUT_MS);
   const joiner = connection.remotePeer.toString();

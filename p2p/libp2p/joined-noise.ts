@@ -1,12 +1,10 @@
 /**
- * Noise with its data path joined. Stock noise encrypts each muxer frame on its own and writes its
- * length and its ciphertext apart: five socket writes a read. Here all that the muxer sends in a
- * turn becomes one encryption, and the socket is corked around it, so a turn is one write.
- * Nothing on the wire changes: a peer with stock noise understands it.
+ * Noise with coalesced writes. Stock Noise encrypts each muxer frame separately and writes its length and ciphertext
+ * separately, which costs five socket writes per key read. Here everything the muxer sends in one turn is encrypted
+ * together and written with the socket corked, so a turn is one write. The wire format is unchanged.
  *
- * It takes hold of two things that are no public interface (the secured stream's `send` and
- * `safeDispatchEvent`, the connection's `socket`). Both are looked for first; what is not there is
- * left stock. Pinned: @libp2p/noise 17, @libp2p/tcp 11.
+ * This relies on private interfaces: the secured stream's `send` and `safeDispatchEvent`, and the connection's
+ * `socket`. Each is feature-detected, with stock behaviour as the fallback. Pinned: @libp2p/noise 17, @libp2p/tcp 11.
  */
 import type { ConnectionEncrypter, MessageStream, SecuredConnection } from '@libp2p/interface';
 import { noise } from '@libp2p/noise';
@@ -14,7 +12,7 @@ import { Uint8ArrayList } from 'uint8arraylist';
 import { noiseCipher } from './noise-cipher.ts';
 import { shortenPath } from './noise-path.ts';
 
-/** Above this the muxer is told to wait, as it is by a full socket. */
+/** Above this, the muxer gets backpressure, as it would from a full socket. */
 const PENDING_MAX_BYTES = 1024 * 1024;
 
 type Noise = ReturnType<typeof noise>;
@@ -28,13 +26,13 @@ export function joinedNoise(): Noise {
     const secureInbound = encrypter.secureInbound.bind(encrypter);
     encrypter.secureOutbound = async (raw, options) => joined(raw, await secureOutbound(raw, options));
     encrypter.secureInbound = async (raw, options) => joined(raw, await secureInbound(raw, options));
-    // The same object that stock made, with two methods replaced.
+    // Still the stock encrypter, with two methods replaced.
     return encrypter as ReturnType<Noise>;
   };
 }
 
 function joined<T>(raw: MessageStream, secured: SecuredConnection<T>): SecuredConnection<T> {
-  // On the short path a turn is one write already.
+  // The fast path already makes one write per turn.
   const cork = shortenPath(raw, secured.connection) ? NO_CORK : corkOf(raw);
   if (canSignalDrain(secured.connection)) joinSends(secured.connection, cork);
   return secured;
@@ -52,7 +50,7 @@ function joinSends(stream: MessageStream & DrainSignaller, cork: Cork): void {
   const sendNow = stream.send.bind(stream);
   let pending = new Uint8ArrayList();
   let scheduled = false;
-  let toldToWait = false;
+  let needsDrain = false;
 
   const flush = (): void => {
     scheduled = false;
@@ -62,9 +60,9 @@ function joinSends(stream: MessageStream & DrainSignaller, cork: Cork): void {
     cork.begin();
     try {
       const canSendMore = sendNow(batch);
-      // When the socket is full its own drain event follows; otherwise nobody else would tell.
-      if (toldToWait && canSendMore) stream.safeDispatchEvent('drain');
-      toldToWait = false;
+      // A full socket emits its own drain event later; otherwise we must emit it.
+      if (needsDrain && canSendMore) stream.safeDispatchEvent('drain');
+      needsDrain = false;
     } catch (error) {
       stream.abort(error instanceof Error ? error : new Error(String(error)));
     } finally {
@@ -79,8 +77,8 @@ function joinSends(stream: MessageStream & DrainSignaller, cork: Cork): void {
       queueMicrotask(flush);
     }
     if (stream.writableNeedsDrain) return false;
-    toldToWait ||= pending.byteLength > PENDING_MAX_BYTES;
-    return !toldToWait;
+    needsDrain ||= pending.byteLength > PENDING_MAX_BYTES;
+    return !needsDrain;
   };
 }
 

@@ -1,19 +1,18 @@
 /**
- * One lane of one connection: a long-lived stream, both ways, opened by the side that dialled.
+ * One lane of a connection: a long-lived bidirectional stream, opened by the dialling side.
  *
- *     the proof that both are of one team, see `team-proof.ts`
- *     dialler ── hello ──▶ listener     admitted? otherwise the stream is reset, without a word
- *     dialler ◀── hello ── listener     admitted? otherwise reset
- *     dialler ── empty ──▶ listener     "ready": the listener now knows that it was accepted
- *     frames both ways
+ *     team proof, see `team-proof.ts`
+ *     dialler ── hello ──▶ listener     if not admitted, the stream is reset without a reply
+ *     dialler ◀── hello ── listener     if not admitted, the stream is reset
+ *     dialler ── empty ──▶ listener     "ready": confirms that the listener was admitted
+ *     frames in both directions
  *
- * Some are told why, so that their owner is not left to wonder: a member that was removed sees a
- * refusal in place of the hello, a member that runs twice in place of the hello or of "ready".
+ * Neither side therefore uses a lane that the other has refused, and no frame precedes the hellos. Two refusals are
+ * explained, so that the user can be informed: a removed member gets a refusal instead of the hello, and a cloned
+ * member gets one instead of the hello or "ready".
  *
- * So neither side believes in a lane that the other has refused, and no frame precedes the hellos.
- *
- * A socket may bring tens of thousands of small frames at once. A lane hands over some of them, and
- * the rest after everybody else's; meanwhile it is paused, so that its sender comes to wait.
+ * A socket may deliver tens of thousands of small frames at once. A lane processes a limited number per turn and then
+ * yields. It stays paused meanwhile, which applies backpressure to the sender.
  */
 import type { Stream, StreamMessageEvent } from '@libp2p/interface';
 import { FRAME_BYTES, FRAME_TIME_MAX_MS } from '../wire/limits.ts';
@@ -27,20 +26,20 @@ import { PROOF_MAX_BYTES } from './team-proof.ts';
 import type { Step, TeamProof } from './team-proof.ts';
 
 export interface LaneEvents {
-  /** The other side is not of this team. */
+  /** The peer failed the team proof. */
   stranger(): void;
   accepts(hello: Hello): Verdict;
-  /** The answer to a member that this side refuses. */
+  /** Encodes the refusal to send to the peer. */
   refusal(verdict: Told): Uint8Array;
-  /** The other side refused and says why. */
+  /** The peer refused us and gave a reason. */
   refused(refusal: Hello): void;
   ready(hello: Hello): void;
   frame(payload: Uint8Array): void;
-  /** At most once, for any end, refusals included. */
+  /** Called at most once, however the lane ends. */
   closed(reason: string): void;
 }
 
-/** Refusals that are told: the member was removed, or is not the only one that runs under its key. */
+/** Refusals that are explained to the peer: it was removed, or a clone of it is running. */
 export type Told = 'removed' | 'copy';
 export type Verdict = 'yes' | 'no' | Told;
 
@@ -56,16 +55,16 @@ export class LaneStream {
   readonly #reader: FrameReader;
   #step: 'proof' | 'hello' | 'ready-frame' | 'open' | 'refusing' | 'closed' = 'proof';
   #theirs: Hello | undefined;
-  /** Has come and was not looked through; the last is next. */
+  /** Received chunks awaiting processing, as a stack: the last element is next. */
   #unread: Uint8Array[] = [];
   #frames = 0;
-  /** The frame that was coming at the last look, since when, and how much of it had come. */
-  #coming: { readonly frame: number | undefined; readonly sinceMs: number; readonly bytes: number } = {
+  /** The partial inbound frame at the last tick, when it was first seen, and its size so far. */
+  #inbound: { readonly frame: number | undefined; readonly sinceMs: number; readonly bytes: number } = {
     frame: undefined,
     sinceMs: 0,
     bytes: 0,
   };
-  /** Bytes that had left at the last look, if some were still to leave then. */
+  /** Bytes sent as of the last tick, if more were still queued. */
   #leaving: number | undefined;
 
   constructor(
@@ -73,15 +72,15 @@ export class LaneStream {
     proof: TeamProof,
     ownHello: () => Uint8Array,
     events: LaneEvents,
-    room = new SendBudget(),
+    budget = new SendBudget(),
   ) {
     this.#stream = stream;
-    this.#reader = new FrameReader(PROOF_MAX_BYTES, room.coming);
+    this.#reader = new FrameReader(PROOF_MAX_BYTES, budget.coming);
     this.#proof = proof;
     this.#dialled = proof.opening !== undefined;
     this.#ownHello = ownHello;
     this.#events = events;
-    this.writer = new FrameWriter(stream, room);
+    this.writer = new FrameWriter(stream, budget);
     stream.maxReadBufferLength = LANE_UNREAD_MAX_BYTES;
     stream.addEventListener('close', (event) => {
       this.#end(event.error?.message ?? 'the stream closed');
@@ -105,23 +104,23 @@ export class LaneStream {
   }
 
   /**
-   * To be called now and again: sends what waits, and ends with a frame that does not get whole.
-   * True when a frame that is coming, or what waits to leave, was so at the last look already, and has got on since.
+   * Call periodically. Flushes the writer, and closes the lane if a frame takes too long to arrive.
+   * @returns Whether a transfer in either direction that was pending at the last tick has progressed.
    */
   tick(nowMs: number): boolean {
     this.writer.flush();
-    const hasCome = this.#lookAtComing(nowMs);
+    const hasCome = this.#checkInbound(nowMs);
     const { leftBytes, queuedBytes } = this.writer;
     const hasLeft = this.#leaving !== undefined && leftBytes > this.#leaving;
     this.#leaving = queuedBytes > 0 || this.#stream.writeBufferLength > 0 ? leftBytes : undefined;
     return hasCome || hasLeft;
   }
 
-  #lookAtComing(nowMs: number): boolean {
+  #checkInbound(nowMs: number): boolean {
     const { underWay: frame, comeBytes: bytes } = this.#reader;
-    const { frame: known, sinceMs, bytes: before } = this.#coming;
+    const { frame: known, sinceMs, bytes: before } = this.#inbound;
     const isSame = frame === known;
-    this.#coming = { frame, sinceMs: isSame ? sinceMs : nowMs, bytes };
+    this.#inbound = { frame, sinceMs: isSame ? sinceMs : nowMs, bytes };
     if (isSame && frame !== undefined && nowMs - sinceMs > FRAME_TIME_MAX_MS)
       this.close('a frame did not get whole in time');
     return isSame && bytes > before;
@@ -189,7 +188,7 @@ export class LaneStream {
     if (this.#dialled) this.writer.send(this.#ownHello());
   }
 
-  /** A listener hangs up when it has read that it is not believed; if not, the deadline does. */
+  /** The dialler waits for the listener to read the rejection and hang up, or for the deadline. */
   #turnAway(): void {
     this.#events.stranger();
     if (this.#dialled) this.#step = 'refusing';
@@ -213,7 +212,7 @@ export class LaneStream {
     this.writer.send(this.#ownHello());
   }
 
-  /** The other side hangs up when it has read the verdict; if not, the deadline of the connection ends it. */
+  /** After an explained refusal, the peer hangs up; otherwise the connection's deadline closes it. */
   #refuse(verdict: Exclude<Verdict, 'yes'>): void {
     if (verdict === 'no' || (verdict === 'removed' && this.#dialled)) {
       this.close('the hello was refused');

@@ -1,15 +1,14 @@
 /**
- * Room for large frames, over all lanes of all members: each lane may carry one, and together they
- * could take as much memory as there are lanes. What finds no room is not taken: on the way out it is
- * dropped, on the way in its bytes are passed over as they come, so that its lane goes on. Either
- * way it is a frame that was lost, and whoever waits for an answer asks again.
+ * A memory budget for large frames, shared by all lanes. Each lane may carry one, so without it memory would grow with
+ * the number of lanes. A frame over budget is dropped when sending and skipped when receiving, so its lane keeps
+ * moving. Either way it counts as lost, and the requester retries.
  *
- * Rejected: to hold up the lane until there is room. Probes of its member would wait with it, and
- * members that do so to each other might wait for ever.
+ * Blocking the lane until budget is free was rejected: it would also block failure probes, and two members could
+ * deadlock.
  */
 import { LARGE_FRAME_BYTES, LARGE_FRAMES_MAX_BYTES } from './limits.ts';
 
-/** Gives the room back; to be called once. */
+/** Returns the bytes to the budget. Call exactly once. */
 export type Release = () => void;
 
 const NOTHING_TAKEN: Release = () => undefined;
@@ -18,12 +17,12 @@ export class LargeFrameBudget {
   readonly #maxBytes: number;
   #bytes = 0;
 
-  /** @param maxBytes Together. One always fits where there is no other, however large. */
+  /** @param maxBytes The total budget. A single frame is always admitted, however large. */
   constructor(maxBytes: number = LARGE_FRAMES_MAX_BYTES) {
     this.#maxBytes = maxBytes;
   }
 
-  /** `undefined`: there is no room. A frame that is not large needs none. */
+  /** Returns `undefined` if the budget is exhausted. Frames that are not large are free. */
   take(bytes: number): Release | undefined {
     if (bytes <= LARGE_FRAME_BYTES) return NOTHING_TAKEN;
     if (this.#bytes > 0 && this.#bytes + bytes > this.#maxBytes) return undefined;

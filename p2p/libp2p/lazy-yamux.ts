@@ -1,10 +1,10 @@
 /**
- * Yamux that credits the sender after half a window, as go-yamux does. Stock js yamux answers each
- * data frame with a window update of its own, encrypted and written: half of all frames. The
- * sender always holds at least half a window, so it never waits for an update that does not come.
+ * Yamux that sends a window update only after half the window is used, as go-yamux does. Stock js-yamux answers every
+ * data frame with an update, which makes up half of all frames. The sender always has at least half a window, so it
+ * never stalls on a withheld update.
  *
- * It replaces `sendWindowUpdate` on each stream, found by shape; where the shape is not as known,
- * the stream stays stock. Pinned: @libp2p/yamux 8.
+ * This patches `sendWindowUpdate` on each stream, and leaves streams of an unexpected shape unchanged. Pinned:
+ * @libp2p/yamux 8.
  */
 import type { Stream, StreamMuxer } from '@libp2p/interface';
 import { yamux } from '@libp2p/yamux';

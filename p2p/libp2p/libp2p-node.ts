@@ -1,4 +1,4 @@
-/** The libp2p node of a host: which modules, with which bounds, behind which guard. */
+/** Configures a host's libp2p node: its modules, limits and guards. */
 import { gossipsub } from '@chainsafe/libp2p-gossipsub';
 import { identify } from '@libp2p/identify';
 import type { Connection, ConnectionGater } from '@libp2p/interface';
@@ -24,13 +24,13 @@ export interface NodeInit {
   readonly listen: readonly string[];
   readonly dht: boolean;
   readonly gater: ConnectionGater;
-  /** Asked only once the node runs. */
+  /** Called only after the node has started. */
   readonly doorkeeper: () => Doorkeeper;
 }
 
 export type RingleafNode = Awaited<ReturnType<typeof createNode>>;
 
-/** Makes the node, not yet started. */
+/** Creates the node without starting it. */
 export async function createNode(init: NodeInit) {
   const node = await createLibp2p({
     start: false,
@@ -55,7 +55,8 @@ export async function createNode(init: NodeInit) {
     connectionManager: {
       maxConnections: limits.CONNECTIONS_MAX,
       inboundConnectionThreshold: limits.INBOUND_CONNECTIONS_PER_SECOND_MAX,
-      // Bounded by `Arrivals`: libp2p would turn the newcomer away, whoever has taken all the room.
+      // `PendingConnections` enforces this limit. libp2p would reject the newest connection, regardless of who filled
+      // the slots.
       maxIncomingPendingConnections: Number.POSITIVE_INFINITY,
       inboundUpgradeTimeout: limits.INBOUND_UPGRADE_TIMEOUT_MS,
       maxParallelDials: limits.DIALS_AT_ONCE_MAX,
@@ -63,13 +64,13 @@ export async function createNode(init: NodeInit) {
       addressDialTimeout: limits.QUEUED_ADDRESS_TIMEOUT_MS,
       reconnectRetries: 0,
     },
-    // A new stream for each ping of each peer is what an idle team would spend most on. The core's
-    // own exchanges show who answers, and it has the connections of others dropped.
+    // Opening a stream for every ping would be an idle team's largest cost. Gossip already detects and drops
+    // unresponsive connections.
     connectionMonitor: { enabled: false },
     ...(process.env['DEBUG'] === undefined ? { logger: silentLogger() } : {}),
     services: {
       addresses: addressService,
-      // Run by hand after admission: identify tells addresses and protocols.
+      // Identify reveals addresses and protocols, so it runs only after admission.
       identify: guarded(identify({ runOnConnectionOpen: false, maxInboundStreams: 2 }), init.doorkeeper),
       ping: guarded(ping(), init.doorkeeper),
       pubsub: guarded(gossip(init.tags.topic), init.doorkeeper),
@@ -87,7 +88,7 @@ interface AddressTransport {
 }
 
 interface AddressService {
-  /** Dials one address past libp2p's queue (see `dial-first.ts`). The connection is announced and counted as any other. */
+  /** Dials one address, bypassing libp2p's queue (see `dial-first.ts`). The connection is registered like any other. */
   readonly dial: DialAddress;
   /** The addresses that the listeners report, confirmed or not. */
   readonly bound: () => Multiaddr[];
@@ -108,8 +109,8 @@ function gossip(topic: string): ReturnType<typeof gossipsub> {
     fallbackToFloodsub: false,
     maxInboundDataLength: limits.BROADCAST_MAX_BYTES * 4,
     maxOutboundBufferSize: limits.BROADCAST_QUEUE_MAX_BYTES,
-    // More than ten peers on one address are graylisted in silence by default. An office behind
-    // one NAT, and every test on loopback, is just that; strangers are kept out by the Gate.
+    // By default, more than ten peers on one IP address are silently graylisted. That would hit an office behind a NAT
+    // and every loopback test, and the Gate already keeps out non-members.
     scoreParams: { IPColocationFactorWeight: 0 },
   });
 }
@@ -117,7 +118,7 @@ function gossip(topic: string): ReturnType<typeof gossipsub> {
 function lanDht(protocol: string): ReturnType<typeof kadDHT> {
   return kadDHT({
     protocol,
-    // The default mapper drops private addresses: on a LAN all of them.
+    // The default mapper drops private addresses, which on a LAN is all of them.
     peerInfoMapper: passthroughMapper,
     allowQueryWithZeroPeers: true,
     clientMode: false,

@@ -1,8 +1,7 @@
 /**
- * The connections of this node and what each may do. A connection starts as a stranger's: it gets
- * the join protocol and the hellos of the lanes, and an end after a deadline. When both lanes have
- * their hellos accepted it becomes a link of its member; a member's first link is `connected`, its
- * last one gone is `disconnected`.
+ * Tracks this node's connections and what each may do. A new connection is untrusted: it may only use the join protocol
+ * and the lane handshakes, and is closed at a deadline. Once the hellos of both lanes are accepted, it becomes a ready
+ * link to its member. A member's first link emits `connected`, and losing its last emits `disconnected`.
  */
 import type { Connection, Stream } from '@libp2p/interface';
 import type { Gate, Lane, PeerEvent } from '../ports.ts';
@@ -42,9 +41,9 @@ export interface LinksInit {
   readonly onPeer: (event: PeerEvent) => void;
   /** A connection that we dialled ended before it was admitted. */
   readonly onShut: (member: MemberId, outcome: DialOutcome) => void;
-  /** A member says why it does not let us in. */
+  /** A member refused us and gave a reason. */
   readonly onRefused: (by: MemberId, reason: RefusalReason) => void;
-  /** Somebody who is not of this team knocked. */
+  /** A peer from outside the team tried to connect. */
   readonly onStranger: (peer: string) => void;
   /** A connection was admitted by both sides. */
   readonly onReady: (connection: Connection) => void;
@@ -57,9 +56,9 @@ export interface Link {
   ready: boolean;
   closed: boolean;
   deadlineMs: number;
-  /** When it was told last that what is on its way here gets on. */
+  /** When progress was last reported for this link. */
   movingMs: number;
-  /** Those who wait for the admission: told true, or false at the end of the connection. */
+  /** Callbacks awaiting admission. They receive false if the connection closes first. */
   waiting: ((admitted: boolean) => void)[];
 }
 
@@ -69,13 +68,13 @@ export class Links {
   /** Ready links only, the one in use first. */
   readonly #byMember = new Map<MemberId, Link[]>();
   readonly #boots = new BootNonces();
-  readonly #room = new SendBudget();
-  /** Those who came and are no members, until they are let in. */
+  readonly #budget = new SendBudget();
+  /** Inbound connections from non-members, until they are admitted. */
   readonly #strangers: PendingConnections;
 
   constructor(init: LinksInit) {
     this.#init = init;
-    // An address of a member says nothing here: who is one is known by its key by now.
+    // Member addresses get no preference here, since peers are already identified by key.
     this.#strangers = new PendingConnections({
       max: init.limits.strangersMax,
       isMembers: () => false,
@@ -101,7 +100,7 @@ export class Links {
     if (link !== undefined && connection.direction === 'outbound') void this.#dialLane(link, 'quorum');
   }
 
-  /** A lane that the other side opened. */
+  /** Accepts a lane that the peer opened. */
   accept(stream: Stream, connection: Connection, lane: Lane): void {
     const link = this.#track(connection);
     // Only the side that dialled opens lanes, each once, bulk after quorum.
@@ -118,12 +117,12 @@ export class Links {
     if (link === undefined) return;
     this.#byConnection.delete(connection.id);
     link.closed = true;
-    this.#tellShut(link, 'turned-away');
+    this.#reportFailed(link, 'turned-away');
     this.#retire(link);
     this.#answerWaiting(link, false);
   }
 
-  /** Resolves when the connection is admitted (true) or over (false). At most `max` wait. */
+  /** Resolves true when the connection is admitted, and false if it closes or `max` callers are already waiting. */
   async whenAdmitted(connection: Connection, max: number): Promise<boolean> {
     const link = this.#track(connection);
     if (link === undefined) return false;
@@ -134,7 +133,7 @@ export class Links {
     });
   }
 
-  /** A join conversation needs a little longer than a hello. */
+  /** Joining and pairing take longer than a hello. */
   extendDeadline(connection: Connection, byMs: number): void {
     const link = this.#byConnection.get(connection.id);
     if (link !== undefined) link.deadlineMs = this.#init.nowMs() + byMs;
@@ -230,7 +229,7 @@ export class Links {
           this.#close(link, reason);
         },
       },
-      this.#room,
+      this.#budget,
     );
   }
 
@@ -295,15 +294,15 @@ export class Links {
     if (link.closed) return;
     link.closed = true;
     this.#init.log.debug({ member: link.member, reason }, 'Connection closed.');
-    this.#tellShut(link, outcome);
+    this.#reportFailed(link, outcome);
     this.#retire(link);
     this.#answerWaiting(link, false);
     link.connection.abort(new Error(reason));
     this.#byConnection.delete(link.connection.id);
   }
 
-  /** One of several connections of a member is no loss. */
-  #tellShut(link: Link, outcome: DialOutcome): void {
+  /** Reports a failed outbound connection, unless the member is connected another way. */
+  #reportFailed(link: Link, outcome: DialOutcome): void {
     if (!link.ready && link.connection.direction === 'outbound' && !this.isConnected(link.member))
       this.#init.onShut(link.member, outcome);
   }

@@ -1,4 +1,4 @@
-/** Where this room writes what it notices: a line and its facts. pino's loggers fit. */
+/** The network's structured logger. Compatible with pino. */
 import type { ComponentLogger, Logger } from '@libp2p/interface';
 
 export interface NetLog {
@@ -7,7 +7,7 @@ export interface NetLog {
   warn(facts: Readonly<Record<string, unknown>>, line: string): void;
 }
 
-/** libp2p traces each muxer frame; a logger that does nothing is a measurable part of its speed. */
+/** libp2p traces every muxer frame, so a no-op logger is measurably faster. */
 export function silentLogger(): ComponentLogger {
   const nothing = (): void => undefined;
   const logger: Logger = Object.assign(nothing, {

@@ -5,13 +5,13 @@ import type { NetworkInterfaceInfo } from 'node:os';
 export interface Endpoint {
   readonly adapter: string;
   readonly type: 'udp4' | 'udp6';
-  /** The source address of multicast packets that leave by this adapter. */
+  /** The source address of multicast packets sent through this adapter. */
   readonly address: string;
   /** Names the adapter in `addMembership` and `setMulticastInterface`. */
   readonly selector: string;
 }
 
-/** For each IP version. */
+/** Per IP version. */
 const ADAPTERS_MAX = 16;
 
 /** Loopback is used only if no other adapter has an IPv4 address. */

@@ -1,31 +1,33 @@
 /**
- * What members say by mDNS, as libp2p's specification has it: a question for the team's service name,
- * and an answer with one `dnsaddr=` text an address. Hostile: anybody in the network can say anything.
+ * mDNS messages as in libp2p's specification: a query for the team's service name, and a response with one `dnsaddr=`
+ * TXT record per address. All input is untrusted.
  */
 import { AUTHORITATIVE_ANSWER, decode, encode } from 'dns-packet';
 import type { Answer } from 'dns-packet';
 import type { MemberId } from '../types.ts';
 import { memberOf, parseAddress } from './addresses.ts';
 
-/** One datagram that no network takes apart. */
+/** Fits in one datagram without fragmentation. */
 const MESSAGE_BYTES_MAX = 1_400;
-/** RFC 1035: of a text. */
+/** The limit for a TXT string (RFC 1035). */
 const TEXT_BYTES_MAX = 255;
 const PREFIX = 'dnsaddr=';
 const TTL_S = 120;
 
 export interface Spoken {
   readonly kind: 'question' | 'answer';
-  /** The name under which its sender goes, for as long as it runs. */
+  /** The sender's instance name, which is stable while it runs. */
   readonly by: string;
-  /** The member that an answer names; each of its addresses ends with `/p2p/<member>`. */
+  /** The member named in a response, taken from the `/p2p/<member>` suffix of its addresses. */
   readonly member: MemberId | undefined;
   readonly addresses: readonly string[];
-  /** Other texts of an answer. */
+  /** The response's other TXT strings. */
   readonly texts: readonly string[];
 }
 
-/** The question names who asks, as an answer that is known already (RFC 6762, 7.1): so one hears oneself. */
+/**
+ * The query lists its sender as a known answer (RFC 6762, section 7.1), so that the sender can recognize its own query.
+ */
 export function encodeQuestion(service: string, by: string): Uint8Array {
   return encode({
     type: 'query',
@@ -34,7 +36,10 @@ export function encodeQuestion(service: string, by: string): Uint8Array {
   });
 }
 
-/** With as many of the addresses as fit, the first ones. @param texts What else is to be known; they go first. */
+/**
+ * Encodes a response with as many of the addresses as fit.
+ * @param texts Extra TXT strings, which take priority over the addresses.
+ */
 export function encodeAnswer(
   service: string,
   by: string,
@@ -54,7 +59,7 @@ export function encodeAnswer(
   return message;
 }
 
-/** Undefined for what is no mDNS, or of another service. */
+/** Returns `undefined` for invalid messages and for other services. */
 export function decodeSpoken(service: string, bytes: Uint8Array): Spoken | undefined {
   const message = decoded(bytes);
   if (message === undefined) return undefined;

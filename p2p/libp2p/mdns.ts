@@ -1,12 +1,12 @@
 /**
- * Finds members in the local network by multicast DNS (RFC 6762), on each interface, over IPv4 and IPv6. A socket
- * hears an interface only once it has joined the group there, and the system ends that in silence when
- * an adapter goes, or the machine sleeps. So it listens to itself: each question comes back by every
- * interface on which it can hear, and where one does not, or the interfaces have changed, the socket
- * is made anew.
+ * Discovers members on the local network by multicast DNS (RFC 6762), on every interface, over IPv4 and IPv6.
  *
- *     every 10 s   question ──▶ group ──▶ others answer to the group
- *                       ▲─────────┘ heard by itself, or deaf there
+ * A socket receives on an interface only after joining the group there, and the OS silently drops that membership when
+ * an adapter disappears or the machine sleeps. This class therefore listens for its own queries, which loop back on
+ * every working interface. If one does not, or the interfaces change, the sockets are reopened.
+ *
+ *     every 10 s   query ──▶ group ──▶ peers respond to the group
+ *                    ▲─────────┘ looped back, or else the interface is "deaf"
  */
 import { randomBytes } from 'node:crypto';
 import { createSocket } from 'node:dgram';
@@ -22,26 +22,26 @@ import { decodeSpoken, encodeAnswer, encodeQuestion } from './mdns-message.ts';
 
 export interface MdnsInit {
   readonly service: string;
-  /** Where this member listens; none: it asks and tells nothing of itself. */
+  /** The addresses to advertise. If empty, this instance only queries. */
   readonly addresses: () => readonly string[];
-  /** What is told beside the addresses. */
+  /** Extra TXT strings to advertise. */
   readonly texts?: readonly string[];
   readonly onFound: (member: MemberId, addresses: readonly string[], texts: readonly string[]) => void;
-  /** Every 10 s unless given; more than what `HEARD_WITHIN_MS` says. */
+  /** Defaults to 10 s. Must exceed `LOOPBACK_TIMEOUT_MS`. */
   readonly askEveryMs?: number;
   readonly log: NetLog;
 }
 
 const GROUPS = { udp4: '224.0.0.251', udp6: 'ff02::fb' } as const;
 const PORT = 5_353;
-const ASK_EVERY_MS = 10_000;
-/** How soon a cable that was put in is noticed. */
-const LOOK_EVERY_MS = 1_000;
-/** A question comes back within a millisecond; a busy machine needs longer to take it. */
-const HEARD_WITHIN_MS = 2_000;
-/** RFC 6762, 6: nothing is told to the group more often. */
-const TELL_EVERY_MS = 1_000;
-/** A tunnel carries no multicast, and a firewall may keep it out: then a new socket is as deaf. */
+const QUERY_EVERY_MS = 10_000;
+/** How often interfaces are polled, for example to notice a newly connected cable. */
+const POLL_EVERY_MS = 1_000;
+/** A query loops back within a millisecond, but a busy machine takes longer to process it. */
+const LOOPBACK_TIMEOUT_MS = 2_000;
+/** Minimum interval between multicast responses (RFC 6762, section 6). */
+const RESPOND_EVERY_MS = 1_000;
+/** Limits reopening, which does not help if a tunnel or firewall blocks multicast. */
 const REOPEN_EVERY_MS = 30_000;
 const TTL = 255;
 
@@ -51,22 +51,22 @@ export class Mdns {
   readonly #timer: NodeJS.Timeout;
   readonly #sockets = new Map<Endpoint['type'], Socket>();
   #endpoints: readonly Endpoint[] = [];
-  #asked: Question = { atMs: Number.NEGATIVE_INFINITY, isChecked: true, heard: new Set() };
+  #lastQuery: Query = { atMs: Number.NEGATIVE_INFINITY, isChecked: true, heard: new Set() };
   #deaf: readonly Endpoint[] = [];
   #openedMs = 0;
-  #toldMs = Number.NEGATIVE_INFINITY;
-  #telling: NodeJS.Timeout | undefined;
-  /** The last message of the socket: by which interface one leaves is set for all, so they go one by one. */
+  #respondedMs = Number.NEGATIVE_INFINITY;
+  #responseTimer: NodeJS.Timeout | undefined;
+  /** Serializes sends, because the outgoing interface is a setting of the whole socket. */
   #sending: Promise<unknown> = Promise.resolve();
 
   constructor(init: MdnsInit) {
     this.#init = init;
-    this.#timer = setInterval(() => this.#look(), LOOK_EVERY_MS);
+    this.#timer = setInterval(() => this.#poll(), POLL_EVERY_MS);
     this.#timer.unref();
-    this.#look();
+    this.#poll();
   }
 
-  /** Addresses of this machine's interfaces on which nothing can be heard by either IP version. */
+  /** Addresses of the local interfaces that receive no multicast on either IP version. */
   get deaf(): readonly string[] {
     const hearing = new Set(
       this.#endpoints.filter((endpoint) => !this.#isDeaf(endpoint)).map(({ adapter }) => adapter),
@@ -76,30 +76,30 @@ export class Mdns {
 
   stop(): void {
     clearInterval(this.#timer);
-    clearTimeout(this.#telling);
+    clearTimeout(this.#responseTimer);
     this.#close();
   }
 
-  #look(): void {
+  #poll(): void {
     const present = currentEndpoints();
-    const agoMs = performance.now() - this.#asked.atMs;
+    const agoMs = performance.now() - this.#lastQuery.atMs;
     if (!isDeepStrictEqual(present, this.#endpoints)) {
       this.#open(present);
-      this.#ask();
-    } else if (!this.#asked.isChecked && agoMs >= HEARD_WITHIN_MS) {
+      this.#query();
+    } else if (!this.#lastQuery.isChecked && agoMs >= LOOPBACK_TIMEOUT_MS) {
       this.#check();
-    } else if (agoMs >= (this.#init.askEveryMs ?? ASK_EVERY_MS)) {
+    } else if (agoMs >= (this.#init.askEveryMs ?? QUERY_EVERY_MS)) {
       const isOld = performance.now() - this.#openedMs >= REOPEN_EVERY_MS;
       const hasFailed = present.some(({ type }) => !this.#sockets.has(type));
       if (hasFailed || (this.#deaf.length > 0 && isOld)) this.#open(present);
-      this.#ask();
+      this.#query();
     }
   }
 
   #check(): void {
-    const deaf = this.#endpoints.filter(({ address }) => !this.#asked.heard.has(address));
+    const deaf = this.#endpoints.filter(({ address }) => !this.#lastQuery.heard.has(address));
     const isKnown = deaf.every((endpoint) => this.#isDeaf(endpoint));
-    this.#asked.isChecked = true;
+    this.#lastQuery.isChecked = true;
     this.#deaf = deaf;
     if (isKnown) return;
     this.#init.log.info(
@@ -107,32 +107,32 @@ export class Mdns {
       'mDNS hears nothing on an interface: its socket is made anew.',
     );
     this.#open(this.#endpoints);
-    this.#ask();
+    this.#query();
   }
 
   #isDeaf({ address }: Endpoint): boolean {
     return this.#deaf.some((endpoint) => endpoint.address === address);
   }
 
-  #ask(): void {
-    this.#asked = { atMs: performance.now(), isChecked: false, heard: new Set() };
+  #query(): void {
+    this.#lastQuery = { atMs: performance.now(), isChecked: false, heard: new Set() };
     this.#send(encodeQuestion(this.#init.service, this.#name));
   }
 
   #receive(message: Uint8Array, from: RemoteInfo): void {
-    const spoken = decodeSpoken(this.#init.service, message);
-    if (spoken === undefined) return;
-    if (spoken.by === this.#name) this.#asked.heard.add(from.address.replace(/%.*/, ''));
-    else if (spoken.kind === 'question') this.#tellSoon();
-    else if (spoken.member !== undefined) this.#init.onFound(spoken.member, spoken.addresses, spoken.texts);
+    const decoded = decodeSpoken(this.#init.service, message);
+    if (decoded === undefined) return;
+    if (decoded.by === this.#name) this.#lastQuery.heard.add(from.address.replace(/%.*/, ''));
+    else if (decoded.kind === 'question') this.#scheduleResponse();
+    else if (decoded.member !== undefined) this.#init.onFound(decoded.member, decoded.addresses, decoded.texts);
   }
 
-  /** One answer is for all who ask within a second. */
-  #tellSoon(): void {
-    const waitMs = Math.max(0, this.#toldMs + TELL_EVERY_MS - performance.now());
-    this.#telling ??= setTimeout(() => {
-      this.#telling = undefined;
-      this.#toldMs = performance.now();
+  /** Sends one response for all queries within a second. */
+  #scheduleResponse(): void {
+    const waitMs = Math.max(0, this.#respondedMs + RESPOND_EVERY_MS - performance.now());
+    this.#responseTimer ??= setTimeout(() => {
+      this.#responseTimer = undefined;
+      this.#respondedMs = performance.now();
       const addresses = addressesToTell(this.#init.addresses());
       if (addresses.length > 0) this.#send(encodeAnswer(this.#init.service, this.#name, addresses, this.#init.texts));
     }, waitMs).unref();
@@ -197,19 +197,19 @@ export class Mdns {
   }
 }
 
-/** The latest one, and the interfaces on which it came back. */
-interface Question {
+/** The latest query, and the interfaces on which it looped back. */
+interface Query {
   readonly atMs: number;
   readonly heard: Set<string>;
   isChecked: boolean;
 }
 
-/** An interface that cannot send now is passed over: that it hears nothing is noticed. */
+/** Skips an interface that cannot send; the loopback check detects the failure. */
 async function sendBy(socket: Socket, { type, selector }: Endpoint, message: Uint8Array): Promise<void> {
   try {
     socket.setMulticastInterface(selector);
     await new Promise((resolve) => socket.send(message, PORT, GROUPS[type], resolve));
   } catch {
-    // The adapter went a moment ago.
+    // The adapter has just disappeared.
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Members nearby that let somebody in, as they say it by mDNS under a name that all teams share: their
- * team, the person, and how to reach them. Anybody in the network can say anything, so it is believed of
- * nobody: people compare words (`pairing/pairing.ts`).
+ * Discovers nearby members that accept pairing. They advertise their team, user and addresses under an mDNS service
+ * name shared by all teams. Anyone on the network can forge this, so users confirm by comparing words
+ * (`pairing/pairing.ts`).
  */
 import { PERSON_BYTES_MAX, TEAM_NAME_BYTES_MAX } from '../bounds.ts';
 import type { MemberId } from '../types.ts';
@@ -11,15 +11,15 @@ import { Mdns } from './mdns.ts';
 const SERVICE = '_ringleaf-join._udp.local';
 const TEAM = 'team=';
 const PERSON = 'person=';
-/** Somebody looks at the list, and waits for it to fill. */
-const ASK_EVERY_MS = 3_000;
-/** Three questions without an answer: the door is shut. */
-const HEARD_FOR_MS = 3 * ASK_EVERY_MS + 1_000;
+/** Short, because a user is watching the list. */
+const QUERY_EVERY_MS = 3_000;
+/** A member that misses three queries is assumed to have stopped pairing. */
+const EXPIRY_MS = 3 * QUERY_EVERY_MS + 1_000;
 const NEIGHBOURS_MAX = 32;
 
 export interface Offer {
   readonly team: string;
-  /** Empty: nobody has said who works there. */
+  /** The device's user name. Empty if not set. */
   readonly person: string;
 }
 
@@ -28,7 +28,7 @@ export interface Neighbour extends Offer {
   readonly addresses: readonly string[];
 }
 
-/** Tells who lets somebody in, until it is stopped. */
+/** Advertises that this member accepts pairing, until stopped. */
 export function announce({ team, person }: Offer, addresses: () => readonly string[], log: NetLog): Pick<Mdns, 'stop'> {
   const texts = [TEAM + team, ...(person === '' ? [] : [PERSON + person])];
   return new Mdns({ service: SERVICE, log, addresses, texts, onFound: () => undefined });
@@ -42,13 +42,13 @@ export class NeighbourSearch {
     this.#mdns = new Mdns({
       service: SERVICE,
       log,
-      askEveryMs: ASK_EVERY_MS,
+      askEveryMs: QUERY_EVERY_MS,
       addresses: () => [],
-      onFound: (member, addresses, texts) => this.#hear({ member, addresses, ...offerOf(texts) }),
+      onFound: (member, addresses, texts) => this.#record({ member, addresses, ...offerOf(texts) }),
     });
   }
 
-  /** Those that were heard a moment ago, the first one first. */
+  /** The recently seen members, in order of discovery. */
   get all(): readonly Neighbour[] {
     this.#forget();
     return [...this.#found.values()].map(({ neighbour }) => neighbour);
@@ -58,15 +58,15 @@ export class NeighbourSearch {
     this.#mdns.stop();
   }
 
-  /** When there is no more room, those that are there stay. */
-  #hear(neighbour: Neighbour): void {
+  /** When the list is full, new members are ignored. */
+  #record(neighbour: Neighbour): void {
     this.#forget();
     if (neighbour.team === '' || (this.#found.size >= NEIGHBOURS_MAX && !this.#found.has(neighbour.member))) return;
     this.#found.set(neighbour.member, { neighbour, atMs: performance.now() });
   }
 
   #forget(): void {
-    const oldestMs = performance.now() - HEARD_FOR_MS;
+    const oldestMs = performance.now() - EXPIRY_MS;
     for (const [member, { atMs }] of this.#found) if (atMs < oldestMs) this.#found.delete(member);
   }
 }

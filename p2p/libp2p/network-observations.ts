@@ -1,7 +1,6 @@
 /**
- * What this host has met with on the network lately, for the network doctor: what became of dials,
- * who was heard by mDNS, who refused us and why, and devices of other teams. Bounded, in memory; it
- * decides nothing.
+ * Recent network events for connection diagnostics: dial outcomes, peers found by mDNS, refusals, and devices from
+ * other teams. The data is bounded, kept in memory, and affects no decisions.
  */
 import type { MemberId } from '../types.ts';
 import type { DialOutcome } from './dial-failure.ts';
@@ -9,17 +8,17 @@ import type { DialOutcome } from './dial-failure.ts';
 export interface DialSeen {
   readonly member: MemberId | null;
   readonly addresses: readonly string[];
-  /** A person gave the address. */
+  /** The user entered the address. */
   readonly byHand: boolean;
   readonly outcome: DialOutcome;
-  /** In a row. */
+  /** Consecutive failures. */
   readonly failures: number;
   readonly agoMs: number;
 }
 
 export interface NetworkSeen {
   readonly sinceMs: number;
-  /** `deafOn`: addresses of this machine's interfaces on which not even its own questions come back. */
+  /** `deafOn` lists the local interfaces on which not even our own queries loop back. */
   readonly mdns: {
     readonly on: boolean;
     readonly heard: number;
@@ -28,14 +27,14 @@ export interface NetworkSeen {
   };
   readonly dials: readonly DialSeen[];
   readonly refusals: readonly { readonly member: MemberId; readonly reason: RefusalReason; readonly agoMs: number }[];
-  /** Devices that knocked and are of another team. */
+  /** Devices from other teams that tried to connect. */
   readonly otherTeams: { readonly devices: number; readonly lastAgoMs: number | null };
 }
 
-/** Why a member does not let us in, as it says. */
+/** The reason a member gave for refusing us. */
 export type RefusalReason = 'removed' | 'copy';
 
-/** The member that a dial was for, and the address. */
+/** The member and addresses of a dial. */
 export interface DialTarget {
   readonly key: string;
   readonly member: MemberId | undefined;
@@ -78,14 +77,14 @@ export class NetworkObservations {
     this.#dials.delete(key);
   }
 
-  /** Admitted, whoever dialled: what went wrong on the way before is over. */
+  /** Records an admission in either direction, which clears earlier failures. */
   admitted(member: MemberId): void {
     this.#refusals.delete(member);
     for (const [key, dial] of this.#dialsOf(member))
       this.#keep(key, { ...dial, outcome: 'reached', failures: 0, atMs: this.#nowMs() });
   }
 
-  /** We were connected to it by our dial, and it ended before we were let in. */
+  /** Records that an outbound connection closed before we were admitted. */
   shut(member: MemberId, outcome: DialOutcome): void {
     for (const [key, dial] of this.#dialsOf(member))
       this.#keep(key, { ...dial, outcome, failures: dial.failures + 1, atMs: this.#nowMs() });
@@ -140,7 +139,7 @@ export class NetworkObservations {
   }
 }
 
-/** Adds it as the latest one; the oldest goes when there are too many. */
+/** Inserts the entry as the newest, and evicts the oldest beyond `max`. */
 function remember<K, V>(map: Map<K, V>, key: K, value: V, max = PEERS_MAX): void {
   map.delete(key);
   map.set(key, value);

@@ -1,4 +1,4 @@
-/** The libp2p node of a device that is in no team yet: it listens nowhere, and lives for one conversation. */
+/** A temporary libp2p node for a device that has no team yet. It does not listen, and lasts for one session. */
 import { noise } from '@libp2p/noise';
 import { tcp } from '@libp2p/tcp';
 import { yamux } from '@libp2p/yamux';

@@ -1,8 +1,7 @@
 /**
- * Noise's cipher over node:crypto, with what a frame costs kept down: the key is made into a
- * KeyObject once a connection instead of once a frame, and a frame of many pieces is joined first,
- * so that it is one call into OpenSSL and one buffer on the socket. Where node:crypto lacks
- * ChaCha20-Poly1305 (Electron's BoringSSL) noise's own choice stays.
+ * Noise's cipher on node:crypto, with low per-frame overhead. The key is converted to a KeyObject once per connection,
+ * and a fragmented frame is joined first, so that it takes one OpenSSL call and one socket buffer. Noise's default is
+ * used where node:crypto lacks ChaCha20-Poly1305 (Electron's BoringSSL).
  */
 import type { KeyObject } from 'node:crypto';
 import { createCipheriv, createDecipheriv, createSecretKey, getCiphers } from 'node:crypto';
@@ -12,10 +11,10 @@ import { Uint8ArrayList } from 'uint8arraylist';
 
 const CIPHER = 'chacha20-poly1305';
 const TAG_BYTES = 16;
-/** Below this noise's own WebAssembly is the quicker one. */
+/** Below this size, Noise's own WebAssembly implementation is faster. */
 const NODE_FROM_BYTES = 256;
 
-/** Up to here a copy costs less than a list of two. */
+/** Below this size, concatenating is cheaper than a two-element list. */
 const JOINED_BYTES_MAX = 16 * 1024;
 
 const keys = new WeakMap<Uint8Array, KeyObject>();
@@ -38,13 +37,13 @@ function encrypt(
   const encrypted = cipher.update(text);
   cipher.final();
   const tag = cipher.getAuthTag();
-  // Of a large frame, whoever writes it makes the only copy.
+  // Leave large frames uncopied; the writer copies them once.
   return text.byteLength < JOINED_BYTES_MAX
     ? Buffer.concat([encrypted, tag], encrypted.byteLength + TAG_BYTES)
     : new Uint8ArrayList(encrypted, tag);
 }
 
-/** @throws when the tag does not hold. */
+/** @throws if authentication fails. */
 function decrypt(
   ciphertext: Uint8Array | Uint8ArrayList,
   nonce: Uint8Array,

@@ -1,21 +1,20 @@
 /**
- * The way of encrypted frames between the socket and the cipher, without what libp2p has in between:
- * two queues, two events and a list of pieces a frame.
+ * A fast path for encrypted frames between socket and cipher. It bypasses the two queues, two events and one buffer
+ * list that libp2p uses per frame.
  *
- *     socket ── chunk ──► cut into frames ──► decrypt ──► secured stream ──► muxer
- *     socket ◄── one write a frame ◄── encrypt ◄────────── secured stream ◄── muxer
+ *     socket ── chunk ──► split into frames ──► decrypt ──► secured stream ──► muxer
+ *     socket ◄── one write per frame ◄── encrypt ◄───────── secured stream ◄── muxer
  *
- * Bytes and order are those of stock noise: `[u16 length][ciphertext]`. What the handshake has left in
- * libp2p's queues goes its own way first. All that this takes hold of is no public interface, and
- * looked for first; where the shape is another, the stock path stays.
- * Pinned: @libp2p/noise 17, @libp2p/tcp 11, @libp2p/utils 7.
+ * The wire format is stock Noise: `[u16 length][ciphertext]`. Data that the handshake left in libp2p's queues drains
+ * through the stock path first. All interfaces used here are private and feature-detected; if they differ, the stock
+ * path stays. Pinned: @libp2p/noise 17, @libp2p/tcp 11, @libp2p/utils 7.
  */
 import type { MessageStream } from '@libp2p/interface';
 import type { Uint8ArrayList } from 'uint8arraylist';
 
 const LENGTH_BYTES = 2;
 const TAG_BYTES = 16;
-/** Limit for a frame of noise. */
+/** Largest plaintext in a Noise frame. */
 const PLAIN_BYTES_MAX = 65_535 - TAG_BYTES;
 const NOTHING = Buffer.alloc(0);
 
@@ -23,7 +22,7 @@ interface Queue {
   readonly byteLength: number;
 }
 
-/** `TCPSocketMultiaddrConnection`. */
+/** The private shape of libp2p's `TCPSocketMultiaddrConnection`. */
 interface Raw {
   readonly socket: { write(bytes: Uint8Array): boolean };
   readonly readBuffer: Queue;
@@ -32,7 +31,7 @@ interface Raw {
   onData(chunk: Buffer): void;
 }
 
-/** `EncryptedMessageStream`. */
+/** The private shape of Noise's `EncryptedMessageStream`. */
 interface Secured {
   readonly handshake: {
     encrypt(plain: Uint8Array | Uint8ArrayList): Uint8Array | Uint8ArrayList;
@@ -43,7 +42,7 @@ interface Secured {
   sendData(plain: Uint8ArrayList): { readonly sentBytes: number; readonly canSendMore: boolean };
 }
 
-/** Takes both directions over, if the two are what they are expected to be; false if not. */
+/** Installs the fast path in both directions. Returns false if either stream has an unexpected shape. */
 export function shortenPath(raw: MessageStream, secured: MessageStream): boolean {
   if (!isRaw(raw) || !isSecured(secured)) return false;
   shortenSending(raw, secured);
@@ -65,7 +64,7 @@ function shortenSending(raw: Raw, secured: Secured): void {
         frame.set(piece, end);
         end += piece.byteLength;
       }
-      // All of it is taken, whatever the answer: that only says whether to wait with more.
+      // The socket always accepts the data; the result only signals backpressure.
       canSendMore = raw.socket.write(frame);
     }
     return { sentBytes: plain.byteLength, canSendMore };
@@ -90,7 +89,7 @@ function shortenReading(raw: Raw, secured: Secured & MessageStream): void {
   };
 }
 
-/** @returns the start of a frame that is not whole. */
+/** @returns The trailing bytes of an incomplete frame. */
 function takeFrames(bytes: Buffer, secured: Secured): Buffer {
   let at = 0;
   while (bytes.length - at >= LENGTH_BYTES) {

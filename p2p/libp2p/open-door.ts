@@ -1,4 +1,4 @@
-/** A running member lets itself be asked by devices that are in no team: found by mDNS, and for a while. */
+/** Lets devices without a team find this member by mDNS and request pairing, for a limited time. */
 import type { MemberId } from '../types.ts';
 import type { RingleafNode } from './libp2p-node.ts';
 import type { Links } from './links.ts';
@@ -12,12 +12,15 @@ export interface DoorParts {
   readonly node: RingleafNode;
   readonly links: Links;
   readonly self: MemberId;
-  /** It may be found by mDNS. */
+  /** Whether to advertise by mDNS. */
   readonly mdns: boolean;
   readonly log: NetLog;
 }
 
-/** To a device that knocks at a closed door it is as if there never was one: the protocol is not known. @returns how to close it. */
+/**
+ * Registers the pairing protocol. Outside this period, peers see it as unsupported.
+ * @returns A function that stops pairing.
+ */
 export async function openDoor(
   { node, links, self, mdns, log }: DoorParts,
   offer: Offer,

@@ -1,4 +1,4 @@
-/** Pairing (`pairing/pairing.ts`) over a stream of its own, which a member serves only while its door is open. */
+/** Runs pairing (`pairing/pairing.ts`) over its own stream, which a member serves only while it accepts pairing. */
 import { randomBytes } from 'node:crypto';
 import type { Connection, Stream } from '@libp2p/interface';
 import { encodeAnswer, NONCE_BYTES, PAIRING_FRAME_BYTES_MAX } from '../pairing/messages.ts';
@@ -18,22 +18,24 @@ import type { Neighbour } from './neighbours.ts';
 import { newcomerNode } from './newcomer-node.ts';
 
 export const PAIRING_PROTOCOL = '/ringleaf/pairing/1.0.0';
-/** Messages that no person has to think about. */
+/** Timeout for messages that need no user input. */
 const EXCHANGE_MS = 5_000;
-/** So long people may compare words. */
+/** Time that users have to compare the words. */
 export const COMPARING_MS = 60_000;
 
 export interface Asked extends Asker {
   readonly member: MemberId;
-  /** Shown as words. */
+  /** Displayed as words for the users to compare. */
   readonly digest: Uint8Array;
 }
 
-/** The member's person, and who may ask them. */
+/** Decides which devices may request pairing, and asks the local user to confirm. */
 export interface PairingDesk {
-  /** `undefined`: it is the joiner's turn until `end`. */
+  /** Returns a refusal, or `undefined` to start a session that lasts until `end`. */
   begin(joiner: MemberId): Refusal | undefined;
-  /** Shows who asks. Resolves with an invite for this device; `undefined`: no. Rejects once `signal` has fired. */
+  /**
+   * Shows the request to the user. Resolves with an invite, or `undefined` if declined. Rejects when `signal` aborts.
+   */
   decide(asked: Asked, signal: AbortSignal): Promise<string | undefined>;
   end(joiner: MemberId, outcome: 'let-in' | 'refused' | 'gone'): void;
 }
@@ -42,11 +44,11 @@ export interface MemberSide {
   readonly self: MemberId;
   readonly desk: PairingDesk;
   readonly log: NetLog;
-  /** The connection is needed for so long. */
+  /** Keeps the connection open for this long. */
   readonly hold: (connection: Connection, forMs: number) => void;
 }
 
-/** Runs the member's side of one conversation. */
+/** Runs the member's side of one session. */
 export async function servePairing(
   stream: Stream,
   connection: Connection,
@@ -76,7 +78,7 @@ export async function servePairing(
   }
 }
 
-/** Fires when the joiner goes, says anything more, or has waited for as long as it may. */
+/** Aborts when the joiner disconnects, sends an unexpected frame, or times out. */
 function whileWaiting(frames: FrameStream): AbortSignal {
   const over = new AbortController();
   void frames.read(AbortSignal.timeout(COMPARING_MS)).then(() => over.abort());
@@ -89,16 +91,16 @@ export type PairingEnd =
   | { readonly kind: 'unreachable'; readonly outcome: DialOutcome }
   /** The member has stopped pairing. */
   | { readonly kind: 'closed' }
-  /** It went away, or its person did not decide in time. */
+  /** The member disconnected, or its user did not decide in time. */
   | { readonly kind: 'unanswered' };
 
 export interface PairingRequest {
   readonly identity: Identity;
   readonly neighbour: Pick<Neighbour, 'member' | 'addresses'>;
   readonly asker: Asker;
-  /** Called once, with what is shown as words. */
+  /** Called once with the digest to display as words. */
   readonly onCompare: (digest: Uint8Array) => void;
-  /** The person has changed their mind. */
+  /** Aborts when the user cancels. */
   readonly signal: AbortSignal;
   readonly log: NetLog;
 }

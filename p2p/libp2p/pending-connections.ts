@@ -1,30 +1,28 @@
 /**
- * Connections that are here and are not let in yet: those that have not proved who they are, and those
- * of strangers, who have. There is room for so many of each. When it is taken, the newcomer is let in
- * and somebody else goes: the oldest of whoever has the most of them, by address. So who holds silent
- * connections open pushes out its own, from however many addresses.
+ * Limits the connections that are not admitted yet. One instance tracks unauthenticated connections, another
+ * authenticated non-members. At the limit, the new connection is accepted, and the oldest one from the address with the
+ * most connections is evicted. An attacker that holds idle connections open thus evicts its own, however many addresses
+ * it uses.
  *
- * With nobody else about, one address may have all the room: many members stand behind one NAT, and a
- * team starts on one machine. Before they have proved anything, a member's address counts for several,
- * for members come in while strangers from everywhere knock; and addresses are compared whole, for
- * devices of a LAN share an IPv6 prefix. Strangers are compared by that prefix (`networkOf`): whoever has
- * one has all addresses in it.
+ * Without contention one address may use every slot, because many members may share a NAT or a machine. Before
+ * authentication, a known member address gets a larger share, so that members can connect during a flood, and addresses
+ * are compared in full, because devices on a LAN share an IPv6 prefix. Authenticated non-members are grouped by that
+ * prefix (`networkOf`), since its owner controls every address in it.
  */
 import type { MultiaddrConnection } from '@libp2p/interface';
 import type { Multiaddr } from '@multiformats/multiaddr';
 import { hostOf } from './addresses.ts';
 
-/** So many from a member's address weigh as much as one from elsewhere. */
+/** This many connections from a member's address weigh as much as one from any other. */
 const MEMBER_SHARE = 8;
 
-/** The part of a connection that matters here. */
 export type Arrival = Pick<MultiaddrConnection, 'remoteAddr' | 'abort' | 'addEventListener'>;
 
 export interface PendingConnectionsInit {
   readonly max: number;
-  /** Is this an address of a member, as far as is known? */
+  /** Whether the host is a known address of a member. */
   readonly isMembers: (host: string) => boolean;
-  /** The part of an address that is compared; `hostOf` unless given. */
+  /** Groups addresses for eviction. Defaults to `hostOf`. */
   readonly shareOf?: (address: Multiaddr) => string;
 }
 
@@ -32,7 +30,7 @@ export class PendingConnections {
   readonly #max: number;
   readonly #isMembers: (host: string) => boolean;
   readonly #shareOf: (address: Multiaddr) => string;
-  /** By address, each in the order in which they came. */
+  /** Grouped by address, oldest first. */
   readonly #pending = new Map<string, Set<Arrival>>();
   #count = 0;
 
@@ -46,7 +44,7 @@ export class PendingConnections {
     return this.#count;
   }
 
-  /** @returns false when there is room for anybody sooner than for this one. */
+  /** @returns false if the new connection itself is the one to evict. */
   came(arrival: Arrival): boolean {
     const host = this.#shareOf(arrival.remoteAddr);
     const ofHost = this.#pending.get(host) ?? new Set();
@@ -61,7 +59,7 @@ export class PendingConnections {
     return loser !== arrival;
   }
 
-  /** It has proved who it is, was let in, or is over. */
+  /** Stops tracking a connection that has authenticated, been admitted or closed. */
   proved(arrival: Arrival): void {
     const host = this.#shareOf(arrival.remoteAddr);
     const ofHost = this.#pending.get(host);
@@ -70,15 +68,15 @@ export class PendingConnections {
     if (ofHost.size === 0) this.#pending.delete(host);
   }
 
-  #loser(newcomer: Arrival): Arrival {
+  #loser(newest: Arrival): Arrival {
     let most = 0;
-    let loser = newcomer;
+    let loser = newest;
     for (const [host, ofHost] of this.#pending) {
       const share = ofHost.size / (this.#isMembers(host) ? MEMBER_SHARE : 1);
       if (share <= most) continue;
       most = share;
-      // The newcomer is the last of its own, so it loses only where it is alone.
-      loser = ofHost.values().next().value ?? newcomer;
+      // The new connection is the last in its group, so it is evicted only if it is alone there.
+      loser = ofHost.values().next().value ?? newest;
     }
     return loser;
   }

@@ -1,29 +1,28 @@
 /**
- * Room that the lanes of all members share: each lane is bounded by itself, and together they could
- * still take as much memory as there are members.
+ * Memory budgets shared by all lanes. Per-lane limits alone would let memory grow with the number of members.
  *
- *     frames of more than 8 MiB   one a lane; together those that come, and those that wait to leave
- *     all others                  a lane's own room always; beyond it, what is left of the common one
+ *     frames over 8 MiB   one per lane, with one shared budget per direction
+ *     other frames        a guaranteed allowance per lane, plus a shared budget
  */
 import { LargeFrameBudget } from './large-frame-budget.ts';
 import { LANE_OWN_BYTES, LANES_QUEUE_MAX_BYTES } from './limits.ts';
 
-/** Ordinary frames that wait to leave. A few slow peers leave all others their room. */
+/** The budget for ordinary outbound frames. A few slow peers cannot use up the other lanes' allowances. */
 export class QueueBudget {
   readonly #maxBytes: number;
   readonly #ownBytes: number;
   #bytes = 0;
 
   /**
-   * @param maxBytes Of all lanes, as far as they share it.
-   * @param ownBytes Of each lane beside it.
+   * @param maxBytes The shared budget.
+   * @param ownBytes Each lane's guaranteed allowance.
    */
   constructor(maxBytes: number = LANES_QUEUE_MAX_BYTES, ownBytes: number = LANE_OWN_BYTES) {
     this.#maxBytes = maxBytes;
     this.#ownBytes = ownBytes;
   }
 
-  /** For a lane in which `queuedBytes` wait, and now `bytes` more. False: there is no room. */
+  /** Reserves `bytes` for a lane that already has `queuedBytes` queued. Returns false if they do not fit. */
   take(queuedBytes: number, bytes: number): boolean {
     const shared = this.#shared(queuedBytes + bytes) - this.#shared(queuedBytes);
     if (shared > 0 && this.#bytes + shared > this.#maxBytes) return false;
@@ -31,7 +30,7 @@ export class QueueBudget {
     return true;
   }
 
-  /** `bytes` out of `queuedBytes` wait no longer. */
+  /** Releases `bytes` of a lane's `queuedBytes`. */
   giveBack(queuedBytes: number, bytes: number): void {
     this.#bytes -= this.#shared(queuedBytes) - this.#shared(queuedBytes - bytes);
   }
@@ -41,7 +40,7 @@ export class QueueBudget {
   }
 }
 
-/** The room that all lanes of a host share. */
+/** The budgets that all lanes of a host share. */
 export class SendBudget {
   readonly coming = new LargeFrameBudget();
   readonly leaving: LargeFrameBudget;

@@ -1,15 +1,14 @@
 /**
- * The proof, before anything else is said on a lane, that both ends are of one team. It rests on
- * the nonce that the team was founded with: it is told to who is let in, with the team's records,
- * and to nobody else; an invite, mDNS and the team's id do not show it.
+ * The first exchange on a lane: a mutual proof that both ends belong to the same team. It is based on the team's
+ * founding nonce, which only admitted devices receive. Invites, mDNS and the team id do not reveal it.
  *
  *     dialler ── nonce ───────────▶ listener
- *     dialler ◀── nonce ‖ proof ─── listener    wrong: an empty frame, and not a word more
- *     dialler ── proof ───────────▶ listener    wrong or empty: the stream is reset
+ *     dialler ◀── nonce ‖ proof ─── listener    if wrong: the dialler sends only an empty frame
+ *     dialler ── proof ───────────▶ listener    if wrong or empty: the stream is reset
  *
- * A proof is bound to both peer ids, which noise has proven, to who dialled, and to both nonces. So
- * it is of no use anywhere else, and to a stranger it is noise. Who was removed from the team can
- * still make one, and learns nothing that it did not know: what it may is for the hellos to decide.
+ * A proof is bound to both peer ids (authenticated by Noise), the direction and both nonces. It cannot be replayed, and
+ * reveals nothing to outsiders. A removed member can still produce one but learns nothing new; the hellos decide
+ * whether it is admitted.
  */
 import { createHash, createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import { ByteWriter } from '../bytes/byte-writer.ts';
@@ -30,7 +29,7 @@ type Side = keyof Ends;
 
 export interface Step {
   readonly state: 'going-on' | 'proven' | 'wrong';
-  /** To be said now. */
+  /** The frame to send now, if any. */
   readonly say: Uint8Array | undefined;
 }
 
@@ -41,13 +40,13 @@ export function teamSecret({ id, nonce }: Pick<Team, 'id' | 'nonce'>): Uint8Arra
     .digest();
 }
 
-/** One side of one lane. */
+/** One side of the proof on one lane. */
 export class TeamProof {
   readonly #secret: Uint8Array;
   readonly #ends: Ends;
   readonly #side: Side;
   readonly #nonce: Uint8Array = randomBytes(NONCE_BYTES);
-  /** The other side's. */
+  /** The peer's nonce. */
   #theirs: Uint8Array | undefined;
 
   constructor(secret: Uint8Array, ends: Ends, side: Side) {
@@ -56,12 +55,12 @@ export class TeamProof {
     this.#side = side;
   }
 
-  /** The first message of this side, if it speaks first. */
+  /** The first frame to send, if this side is the dialler. */
   get opening(): Uint8Array | undefined {
     return this.#side === 'dialler' ? this.#nonce : undefined;
   }
 
-  /** Takes a frame of the other side. */
+  /** Handles a frame from the peer. */
   take(frame: Uint8Array): Step {
     if (this.#side === 'dialler') return this.#asDialler(frame);
     return this.#theirs === undefined ? this.#answer(frame) : this.#asListener(frame);
@@ -91,13 +90,13 @@ export class TeamProof {
     const { dialler, listener } = this.#ends;
     const theirs = this.#theirs ?? new Uint8Array(0);
     const [first, second] = this.#side === 'dialler' ? [this.#nonce, theirs] : [theirs, this.#nonce];
-    const said = new ByteWriter()
+    const message = new ByteWriter()
       .text('ringleaf team proof 1')
       .text(by)
       .text(dialler)
       .text(listener)
       .bytes(first)
       .bytes(second);
-    return createHmac('sha256', this.#secret).update(said.finish()).digest();
+    return createHmac('sha256', this.#secret).update(message.finish()).digest();
   }
 }

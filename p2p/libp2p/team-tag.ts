@@ -1,8 +1,8 @@
-/** Names derived from a team id, so that neither mDNS nor a protocol's name shows the id itself. */
+/** Names derived from a team id, so that neither mDNS nor protocol names reveal the id. */
 import { createHash } from 'node:crypto';
 
 const TAG_CHARS = 24;
-/** RFC 6763 allows 15 characters of a service name, the underscore excluded. */
+/** RFC 6763 limits a service name to 15 characters, excluding the underscore. */
 const SERVICE_CHARS = 12;
 
 export interface TeamTags {

@@ -1,12 +1,12 @@
 /**
- * Where a member is now, as another one tells it: for who holds an invite whose maker has moved.
+ * Looks up a member's current addresses through another member. A joiner uses this when its inviter has moved.
  *
  *     joiner ── opens /ringleaf/whereabouts/1.0.0 ──▶ any member
  *     joiner ◀──────────────── nonce ──────────────── any member
  *     joiner ────────── proof ‖ member id ──────────▶ any member
- *     joiner ◀──── addresses; none = not known ────── any member
+ *     joiner ◀──── addresses, empty if unknown ────── any member
  *
- * The proof shows the team's id, which only its members and its invites know.
+ * The proof demonstrates knowledge of the team id, which only members and invite holders have.
  */
 import { randomBytes } from 'node:crypto';
 import type { Connection, Stream } from '@libp2p/interface';
@@ -21,7 +21,7 @@ const SEPARATOR = '\n';
 
 export interface Informant {
   readonly teamId: string;
-  /** Where a member of the team can be dialled; none for anybody else. */
+  /** A member's known addresses. Empty for non-members. */
   readonly addressesOf: (member: MemberId) => readonly string[];
 }
 
@@ -48,7 +48,7 @@ export interface Question {
   readonly member: MemberId;
 }
 
-/** @throws when the other side does not say. */
+/** @throws if the peer returns no addresses. */
 export async function askWhereabouts(
   connection: Connection,
   { teamId, self, member }: Question,
