@@ -26,39 +26,42 @@ export type SheetWarning = RowMessage<'TOO_MANY_CELLS' | 'STRAY_QUOTE'>;
 
 export interface SheetReport extends SheetSource {
   readonly dryRun: boolean;
-  /** Without the names of the columns and what stands above them. */
+  /** The number of data rows, without the heading row and the rows above it. */
   readonly rows: number;
-  /** Records written (with `dryRun`: that would be). */
+  /** The number of records written, or that a dry run would write. */
   readonly written: number;
   readonly unchanged: number;
-  /** Records of which the file has earlier values, where the present ones stay. Absent where there are none. */
+  /** The number of records that kept values which are newer than those in the file. Absent if 0. */
   readonly later?: number;
   readonly columns: readonly SheetColumn[];
-  /** Rows that were not imported, numbered as in the spreadsheet; the first 100 of them. */
+  /** The first 100 rows that were not imported, numbered as in the spreadsheet. */
   readonly failures: readonly RowMessage<ErrorCode>[];
-  /** All of them. */
+  /** The total number of rows that were not imported. */
   readonly failed: number;
-  /** The first 100 warnings about rows that look wrong. A warning does not keep its row out. */
+  /** The first 100 warnings. A row with a warning is still imported. */
   readonly warnings: readonly SheetWarning[];
   /** The number of all warnings. */
   readonly warned: number;
-  /** Devices that are away, and so many that they may have acknowledged later writes among themselves. */
+  /** Offline devices, if there are enough of them to have acknowledged newer writes among themselves. */
   readonly away?: readonly string[];
-  /** In which the letters of a text file were read, as `windows-1252`; absent for UTF-8. */
+  /** The charset used to decode a text file, such as `windows-1252`. Absent for UTF-8. */
   readonly charset?: string;
   /** Neither the file nor its content type names the charset. */
   readonly isGuess?: boolean;
-  /** Rows that may be about records with other names, as spreadsheets write `7` for `007`; the first 100 of them, with up to four keys each. Absent where there are none. */
+  /**
+   * The first 100 rows whose name may be a reformatted key, such as `7` for `007`, with up to four candidate keys each.
+   * Absent if there are none.
+   */
   readonly respelled?: readonly { readonly row: number; readonly name: string; readonly keys: readonly string[] }[];
-  /** Rows with a quote that is never closed, which counts as a letter; the first 100 of them. Absent where there are none. */
+  /** The first 100 rows with an unclosed quote, which is read as a plain character. Absent if there are none. */
   readonly strayQuotes?: readonly number[];
-  /** What of the file is no part of its table. Absent where nothing is. */
+  /** The parts of the file that were skipped. Absent if there are none. */
   readonly leftOut?: {
-    /** Numbers of rows above the names of the columns that have several cells. */
+    /** The numbers of the rows above the heading row that have more than one filled cell. */
     readonly above?: readonly number[];
-    /** A last row that says "Total" and adds up those above it. */
+    /** The number of a final "Total" row that sums the rows above it. */
     readonly totalRow?: number;
-    /** The other sheets of the workbook that hold anything. */
+    /** The workbook's other non-empty sheets. */
     readonly sheets?: readonly string[];
     /** The first 100 cells, such as `B2`, with a link address that their text does not show. */
     readonly links?: readonly string[];
@@ -71,30 +74,30 @@ export interface SheetColumn {
   readonly name: string;
   /** The name of one of `COLUMN_KINDS` in `shared/fields/kinds.ts`, such as `text` or `boolean`. */
   readonly kind: string;
-  /** Its dates do not say which number is the day and which the month, so they stay text. */
+  /** The order of day and month is ambiguous, so the dates are imported as text. */
   readonly isEitherDate?: true;
 }
 
-/** How far a spreadsheet is that a window imports. */
+/** The progress of a spreadsheet import that the window runs. */
 export interface SheetPart extends SheetSource {
-  /** Known as soon as the file is read. */
+  /** Available as soon as the file is parsed. */
   readonly columns: readonly SheetColumnSeen[];
   readonly rows: number;
-  /** Rows that are dealt with. */
+  /** The number of rows processed so far. */
   readonly done: number;
   readonly isDone: boolean;
-  /** Records written since the part before, and what takes that back. Absent where there are none. */
+  /** Undo information for the records written since the previous part. Absent if there are none. */
   readonly written?: readonly RestoredKey[];
-  /** At the end. */
+  /** Present in the last part. */
   readonly report?: SheetReport;
 }
 
 export interface SheetColumnSeen extends SheetColumn {
-  /** The first values in it. */
+  /** The first distinct values of the column. */
   readonly examples: readonly string[];
 }
 
-/** Choices of a person for a column, instead of what its cells suggest. */
+/** The user's choices for a column, which override detection. */
 export interface SheetColumnChoice {
   readonly name: string;
   readonly kind?: SheetColumn['kind'];

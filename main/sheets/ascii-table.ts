@@ -1,5 +1,5 @@
 /**
- * Tables that are drawn with lines: those of Markdown, and of programs that print them.
+ * Parses ASCII tables, as Markdown and command-line tools write them.
  *
  *     | Name  | Count |        +-------+-------+         name  | count
  *     |-------|------:|        | Name  | Count |        -------+-------
@@ -8,17 +8,17 @@
  */
 import { LINE_END } from './csv-rows.ts';
 
-/** Rows among which the names of the columns are looked for. */
+/** The heading must be within this many lines of the start. */
 const HEAD_ROWS_MAX = 20;
 const DRAWN_LINE = /^[|+]?(?:[\s:]*-{2,}[\s:]*[|+])+[\s:]*(?:-{2,}[\s:]*)?$/;
-/** Between borders one dash is enough. Without them it may stand for a missing value. */
+/** With outer borders, one dash per column is enough for a rule. Without them, a dash may be a missing value. */
 const SHORT_LINE = /^\|(?: *:?-+:? *\|)+$/;
 const BETWEEN_CELLS = /(?<!\\)\|/;
 const CELL_BEGINS = /(?:^|[,;\t\r\n] ?)$/;
-/** What psql prints below a table. */
+/** The footer that psql prints, such as `(3 rows)`. */
 const ROW_COUNT = /^\(\d+ \p{L}+\)$/u;
 
-/** @returns `undefined` if it is none. Drawn lines are empty rows, so that the others keep their numbers. */
+/** Returns `undefined` if the text is not an ASCII table. Rules become empty rows, which preserves row numbers. */
 export function drawnRows(text: string): readonly (readonly string[])[] | undefined {
   const first = text.split(LINE_END, HEAD_ROWS_MAX);
   const headAt = first.findIndex((line) => line.includes('|'));
@@ -32,14 +32,17 @@ export function drawnRows(text: string): readonly (readonly string[])[] | undefi
   return lines.map((line, at) => (isDrawn(line, at) ? [] : cellsOf(line, head)));
 }
 
-/** A cell of a CSV file may have a drawn table in it. A quote within a cell, as in `27"`, opens none. */
+/**
+ * Whether the offset is inside a quoted CSV cell, which may contain an ASCII table. A quote in the middle of a cell, as
+ * in `27"`, does not start quoting.
+ */
 function isInQuotes(text: string, at: number): boolean {
   const before = text.slice(0, at).replaceAll('""', '');
   const last = before.lastIndexOf('"');
   return last !== -1 && CELL_BEGINS.test(before.slice(Math.max(0, last - 2), last));
 }
 
-/** @param head Has a border where the other rows have one. */
+/** @param head The heading line, which shows whether rows have outer borders. */
 function cellsOf(line: string, head: string): readonly string[] {
   const cells = line.split(BETWEEN_CELLS).map((cell) => cell.trim().replaceAll('\\|', '|'));
   if (cells.length > 1 && head.startsWith('|') && cells[0] === '') cells.shift();

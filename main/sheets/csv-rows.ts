@@ -1,6 +1,6 @@
 /**
- * The cells of a CSV text. Programs and people forget to double the quotes of a text, or to close them. Such a quote counts
- * as a letter, or it would take the cells and rows behind it into its own:
+ * A lenient CSV parser. Files often have quotes that are not doubled or not closed. Such a quote is read as a plain
+ * character, so that it does not swallow the following cells and rows:
  *
  *     Shelf,"19 in,B2             "19 in
  *     Rack,"19" deep, black",A3   19" deep, black
@@ -9,20 +9,20 @@
 
 export interface CsvRow {
   readonly cells: readonly string[];
-  /** It has a quote that is never closed. */
+  /** The row has an unclosed quote. */
   readonly hasStrayQuote: boolean;
 }
 
 interface CsvCell {
   readonly text: string;
-  /** Where its separator or line end stands. */
+  /** The offset of the separator or line break after the cell. */
   readonly end: number;
   readonly isStray: boolean;
 }
 
 export const LINE_END = /\r?\n|\r/;
 
-/** @param isSpaced Blanks before a cell are no part of it. */
+/** @param isSpaced Whether to skip spaces at the start of each cell. */
 export function* csvRows(text: string, separator: string, isSpaced = false): Generator<CsvRow, void> {
   const cellAt = cellReader(text, `\\u${separator.charCodeAt(0).toString(16).padStart(4, '0')}`);
   let cells: string[] = [];
@@ -39,7 +39,7 @@ export function* csvRows(text: string, separator: string, isSpaced = false): Gen
   }
 }
 
-/** @param separator As regular expressions spell it. */
+/** @param separator Escaped for use in a regular expression. */
 function cellReader(text: string, separator: string): (from: number) => CsvCell {
   const ends = new RegExp(`[\\r\\n${separator}]`, 'g');
   const withOneQuote = new RegExp(`"([^"\\r\\n]*"[^"\\r\\n]*[^"\\r\\n${separator}])"(?=[\\r\\n${separator}]|$)`, 'y');
@@ -61,7 +61,7 @@ function cellReader(text: string, separator: string): (from: number) => CsvCell 
   };
 }
 
-/** The next one that is not doubled. */
+/** The offset of the next quote that is not doubled, or -1. */
 function closingQuote(text: string, opening: number): number {
   let at = text.indexOf('"', opening + 1);
   while (at !== -1 && text[at + 1] === '"') at = text.indexOf('"', at + 2);

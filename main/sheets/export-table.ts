@@ -1,7 +1,7 @@
 /**
- * The records of a bucket as a table: the key first, then every field that any of them has. What
- * cannot be read ends the export with a failure: half a table must not look like a whole one. Somebody at a window
- * gets what can be had, and is told what it may lack.
+ * Exports the records of a bucket as a table: the key, then a column for every field that any record has. An unreadable
+ * record fails the export, so that a partial table is never mistaken for a complete one. An export for the window
+ * instead uses the available data, and reports what may be missing.
  */
 import { expect } from '../engine/answers.ts';
 import { ApiError } from '../contract/api-error.ts';
@@ -20,7 +20,7 @@ import type { Rows } from './sheet.ts';
 import { saysTotal } from './total-row.ts';
 import { t } from '../shared/messages/sheets.ts';
 
-/** Limits of a sheet of Excel. */
+/** The limits of an Excel sheet. */
 const ROWS_MAX = 1_048_576;
 const COLUMNS_MAX = 16_384;
 /** Limit for all values together. It bounds the memory of the packed rows. */
@@ -28,28 +28,28 @@ const BYTES_MAX = 256 * 1024 * 1024;
 
 export interface ExportedTable {
   readonly rows: Rows;
-  /** Keys that are no records: notes, files, lists. */
+  /** The number of keys that are not records, such as notes, files and lists. */
   readonly leftOut: number;
-  /** Records that have several versions; the newest stands in the table. */
+  /** The number of records with several versions. The table has the newest version. */
   readonly inConflict: number;
   /** Records or later writes may be missing. */
   readonly isMaybeStale?: true;
-  /** Devices that are away, and may have later writes that nobody else has. */
+  /** Offline devices that may hold the only copies of newer writes. */
   readonly away?: readonly string[];
 }
 
 type Fields = ReadonlyMap<string, Cell>;
 
 export interface TableExport {
-  /** These records alone, in this order. */
+  /** Exports only these keys, in this order. */
   readonly only?: readonly string[];
-  /** While others are away, this device is enough. */
+  /** Falls back to the local copy if other devices are offline. */
   readonly isHereEnough?: boolean;
-  /** Called with each; `false` ends it. */
+  /** Called after each record. Returning `false` stops the export. */
   readonly onRecord?: () => boolean;
 }
 
-/** @throws ApiError when a key cannot be read, and `VALUE_TOO_LARGE` beyond what a sheet holds. */
+/** @throws ApiError if a key cannot be read, or `VALUE_TOO_LARGE` if the table exceeds the limits. */
 export async function exportTable(
   engine: Engine,
   bucket: string,
@@ -110,7 +110,7 @@ async function* chosenKeys<T>(engine: Engine, walk: Walk<T>, keys: readonly stri
   );
 }
 
-/** Pads each record, which lacks the columns that later records added. */
+/** Prepends the heading row, and pads each row with the columns that later records added. */
 function underHeading(heading: readonly string[], records: PackedRows): Rows {
   return {
     *[Symbol.iterator]() {
@@ -121,9 +121,9 @@ function underHeading(heading: readonly string[], records: PackedRows): Rows {
 }
 
 /**
- * For people, who would wonder at two columns of the same words: without the keys, where a field says
- * them. It stands first then, so that it names the records when the file comes back. With a record that
- * is called "Total" the keys stay: without them, an import would take it for the sum of the others.
+ * Drops the key column if another column duplicates it. That column moves to the front, so that it names the records on
+ * import. The keys are kept if a cell reads "Total", because an import without a key column could mistake that record
+ * for a total row.
  */
 export async function withoutKeys(rows: Rows): Promise<Rows> {
   const twin = await twinColumn(rows);

@@ -1,17 +1,17 @@
 /**
- * Texts that a spreadsheet would calculate. In a CSV file an apostrophe stands before them, which
- * spreadsheets then show, and save as a part of the text: so any file may have one to take off.
+ * Escapes text that a spreadsheet would evaluate as a formula, by prefixing an apostrophe. Spreadsheets keep that
+ * apostrophe as part of the text when they save, so import removes it from files of any format.
  */
 
-/** Spreadsheets take a cell that begins so for a formula, or drop what begins it. */
+/** Spreadsheets treat a cell with this prefix as a formula, or drop its first character. */
 const FORMULA = /^'*[=+\-@\t\r]/;
 
-/** For a file without types: one apostrophe, as people type it there. */
+/** Escapes a CSV cell. */
 export function guarded(text: string): string {
   return FORMULA.test(text) ? `'${text}` : text;
 }
 
-/** For a workbook, whose texts are never calculated: only what an import would take an apostrophe off. */
+/** A workbook never evaluates text, so this escapes only text from which an import would remove an apostrophe. */
 export function guardedInWorkbook(text: string): string {
   return text.startsWith("'") ? guarded(text) : text;
 }

@@ -1,7 +1,6 @@
 /**
- * The default heading row, for when nobody has chosen one. It is the first row that fills most columns. Remarks beside
- * the table can make that a data row, so an earlier row competes with it if it has most of the usual width or spans a
- * block of columns.
+ * Detects the heading row. It is normally the first row that fills most columns. Remarks beside the table can make that
+ * a data row, so an earlier row is also a candidate if it has most of the usual width or spans a block of columns.
  *
  *     Inventory 2026                                   a title
  *     Name     Count   Place                           the headings
@@ -13,9 +12,9 @@ import { isEmpty, spell, type Cell } from '../shared/fields/cell.ts';
 import type { TableRow } from './sheet.ts';
 import { dateOf } from '../shared/fields/spellings.ts';
 
-/** Rows among which the names of the columns are looked for. */
+/** The heading row must be among this many first rows. */
 const HEAD_ROWS_MAX = 20;
-/** Rows that tell how wide a row is here. */
+/** The number of rows sampled for the usual row width. */
 const SAMPLE_ROWS = 200;
 /** A heading row fills at least this share of all columns, or of a usual row. */
 const HEAD_SHARE = 0.6;
@@ -23,7 +22,7 @@ const HEAD_SHARE = 0.6;
 const LABEL = /:\s*$/;
 
 export interface HeadingHints {
-  /** The caller knows that the table has headings. */
+  /** The table is known to have headings. */
   readonly isThere: boolean;
   /** The name of a column that must exist. */
   readonly wanted: string | undefined;
@@ -58,12 +57,14 @@ export function headOf(
   return isHead ? lowestOf(head, rows) : undefined;
 }
 
-/** What a heading calls its column. */
 export function columnName(heading: Cell | undefined): string {
   return spell(heading).replace(/\s+/g, ' ').trim();
 }
 
-/** Of rows that are numbered, the first one is a row like the others: "1, Lamp", "2, Chair". But "2025, Budget" above "101, 500" is none. */
+/**
+ * Whether the candidate starts a run of numbered rows, such as "1, Lamp" above "2, Chair". "2025, Budget" above "101,
+ * 500" does not.
+ */
 function isData(head: TableRow, rows: readonly TableRow[], [first = 0]: readonly number[]): boolean {
   const from = rows.indexOf(head);
   const [number, next, ...others] = rows
@@ -74,7 +75,10 @@ function isData(head: TableRow, rows: readonly TableRow[], [first = 0]: readonly
   );
 }
 
-/** A name that is one cell over several rows stands beside others that are parted below: "Address" into "Street" and "City". */
+/**
+ * The last row of a multi-row heading, such as "Street" and "City" below "Address". A heading cell that is merged
+ * across rows reveals it.
+ */
 function lowestOf(head: TableRow, rows: readonly TableRow[]): TableRow {
   const next = rows[rows.indexOf(head) + 1];
   const isPart = next?.repeated?.some((column) => next.cells[column] === head.cells[column]) === true;
@@ -82,8 +86,9 @@ function lowestOf(head: TableRow, rows: readonly TableRow[]): TableRow {
 }
 
 /**
- * Whether `first` beats the later row `full`. A row of names beats one with values, but `first` must also span a block,
- * because headings can be years. Otherwise the row wins that leaves fewer cells unnamed or out.
+ * Whether `first` is a better heading row than the later row `full`. A row of names beats a row with values, but
+ * `first` must also span a block, because headings can be years. Otherwise the winner is the row that leaves fewer
+ * cells unnamed or skipped.
  */
 function isHeadOf(
   first: TableRow,
@@ -104,7 +109,7 @@ function isHeadOf(
   );
 }
 
-/** Rows above the names that are more than a title. */
+/** The rows above the heading row that have more than one filled cell, and so are not just a title. */
 export function rowsAbove(head: TableRow | undefined, rows: readonly TableRow[]): readonly TableRow[] {
   return rows
     .slice(0, head === undefined ? 0 : rows.indexOf(head))

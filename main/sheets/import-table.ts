@@ -1,6 +1,6 @@
 /**
- * Rows into the records of a bucket: each a causal write of its own that covers what was read. What
- * somebody changed in the meantime is not overwritten: it then has two versions, as anywhere.
+ * Writes the rows of a table as records. Each write carries the causal context of the preceding read, so a concurrent
+ * change is not overwritten: the record gets two versions instead.
  */
 import { ApiError, errorBody } from '../contract/api-error.ts';
 import { Away } from '../engine/away.ts';
@@ -19,7 +19,7 @@ import type { Column } from './table.ts';
 import { t } from '../shared/messages/sheets.ts';
 
 const ROWS_AT_ONCE = 16;
-/** Rows whose records tell how fields are called, and which number of a date is the day. */
+/** The number of rows whose existing records are sampled for field names and the order of day and month. */
 const ROWS_LOOKED_AT = 20;
 const JSON_TYPE = 'application/json';
 
@@ -28,22 +28,22 @@ type Counts = { written: number; unchanged: number; later: number };
 
 interface Imported {
   readonly is: 'written' | 'unchanged';
-  /** Some fields were changed after the file was saved, and stay. */
+  /** The record has fields that changed after the file was saved. They keep their values. */
   readonly isLater: boolean;
 }
 
 interface ImportOptions {
   readonly bucket: string;
   readonly dryRun: boolean;
-  /** While others are away, this device is enough. */
+  /** Falls back to the local copy if other devices are offline. */
   readonly isHereEnough?: boolean;
-  /** Fields that others changed after the file was saved stay as they are, and what they deleted stays deleted. */
+  /** Keeps changes and deletions that were made after the file was saved. */
   readonly keepsLater?: boolean;
-  /** Called before the first row, with what the records that are there tell of the columns. */
+  /** Called before the first row, with the columns as adjusted to the existing records. */
   readonly onColumns?: (columns: readonly Column[]) => void;
-  /** Called after each row; `false` begins no more. */
+  /** Called after each row. Returning `false` stops the import. */
   readonly onRow?: () => boolean;
-  /** Called after each write, with what takes it back. */
+  /** Called after each write, with its undo information. */
   readonly onWritten?: (written: RestoredKey) => void;
 }
 
@@ -61,7 +61,7 @@ export async function importTable(
   const table = { ...keyed, columns: await columnsAsThere(reach, keyed, bucket) };
   onColumns?.(table.columns);
   const work = async (): Promise<void> => {
-    // All take from one iterator, so each row is taken once.
+    // The workers share one iterator, so each row is imported once.
     for (const row of rows) {
       await giveWay();
       try {
@@ -102,7 +102,10 @@ export async function importTable(
   };
 }
 
-/** Else the new rows of a table that was imported before would have fields of their own, and its dates other months. */
+/**
+ * Adjusts field names and the order of day and month to the existing records, so that new rows match those of an
+ * earlier import.
+ */
 async function columnsAsThere(reach: Reach, { columns, rows }: KeyedTable, bucket: string): Promise<readonly Column[]> {
   let called = columns;
   for (const { key, plainKey, cells } of rows.slice(0, ROWS_LOOKED_AT)) {
@@ -112,7 +115,7 @@ async function columnsAsThere(reach: Reach, { columns, rows }: KeyedTable, bucke
     )
       continue;
     const named = await readNamed((name) => reach.read({ bucket, key: name }), key, plainKey).catch(() => undefined);
-    // The rows say why, each for itself.
+    // Each row reports the read error itself when it is imported.
     if (named === undefined) return called;
     const [there] = named.read.siblings;
     const text = there?.value === undefined ? '' : encodeValue(there.value).value;
@@ -121,7 +124,10 @@ async function columnsAsThere(reach: Reach, { columns, rows }: KeyedTable, bucke
   return called;
 }
 
-/** @returns The version that is there, and its text; bytes that are none count as an empty one. */
+/**
+ * The stored version and its text. A binary value counts as empty text.
+ * @throws ApiError if the record has several versions.
+ */
 function presentOf(
   key: string,
   siblings: ReadOutcome['siblings'],
@@ -133,7 +139,10 @@ function presentOf(
   return { there, before: text?.encoding === 'base64' ? '' : text?.value };
 }
 
-/** A name that a spreadsheet has written otherwise stays as the record says it. @param found The name that the record has. */
+/**
+ * Omits the name column if the spreadsheet reformatted the name, so that the record keeps its own spelling.
+ * @param found The key of the existing record.
+ */
 function columnsFor(
   { key, isRespelled, namedBy }: KeyedRow,
   found: string,

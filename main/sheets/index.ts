@@ -1,4 +1,4 @@
-/** Spreadsheets: files as people save them into the records of a bucket, and back. */
+/** Imports spreadsheet files into the records of a bucket, and exports records as spreadsheets. */
 import { ApiError } from '../contract/api-error.ts';
 import type { RestoredKey, SheetReport, SheetSource } from '../contract/index.ts';
 import type { Engine } from '../engine/engine.ts';
@@ -21,7 +21,7 @@ export { exportTable, withoutKeys } from './export-table.ts';
 
 export const CSV_TYPE = 'text/csv; charset=utf-8';
 export const WORKBOOK_TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
-/** Whole in memory, a few times over: as rows, cells and records. */
+/** An import holds the file in memory several times: as rows, cells and records. */
 export const SHEET_BYTES_MAX = 32 * 1024 * 1024;
 
 const ZIP = [0x50, 0x4b, 0x03, 0x04];
@@ -34,28 +34,34 @@ export interface SheetImport extends TableOptions {
   /** The name of a sheet of the workbook. */
   readonly sheet?: string | undefined;
   readonly dryRun: boolean;
-  /** While others are away, this device is enough. */
+  /** Falls back to the local copy if other devices are offline. */
   readonly isHereEnough?: boolean;
-  /** Fields that others changed after the file was saved stay as they are, and what they deleted stays deleted. */
+  /** Keeps changes and deletions that were made after the file was saved. */
   readonly keepsLater?: boolean;
-  /** A row called `7` is about the record `007`, if there is no other. Where nobody has said so, such rows are only named; after a `false`, only by a dry run. */
+  /**
+   * If `true`, a row named `7` updates the record `007`, provided that is the only match. If absent, such rows are only
+   * reported. If `false`, they are reported only in a dry run.
+   */
   readonly findsRespelled?: boolean;
   /** Adds a translatable `phrase` to failures and warnings, for the window. */
   readonly withPhrases?: boolean;
-  /** Called when the file is read, before the first row. */
+  /** Called once the file is parsed, before the first row. */
   readonly onTable?: (table: Table, source: SheetSource) => void;
-  /** Called after each row; `false` begins no more. */
+  /** Called after each row. Returning `false` stops the import. */
   readonly onRow?: () => boolean;
-  /** Called after each write, with what takes it back. */
+  /** Called after each write, with its undo information. */
   readonly onWritten?: (written: RestoredKey) => void;
 }
 
-/** @throws ApiError where the file is no table; what is wrong with a row stands in the report. */
+/**
+ * Errors in single rows are listed in the report.
+ * @throws ApiError if the file is not a table.
+ */
 export async function importSheet(engine: Engine, bytes: Uint8Array, request: SheetImport): Promise<SheetReport> {
   const { keyColumn, findsRespelled, onTable } = request;
   const sheet = await readSheet(bytes, request);
   const whole = await readTable(sheet, request);
-  // Who names the records has one in each row, also one that is called "Total".
+  // With a key column, every row is a record, even one named "Total".
   const isNamed = keyColumn !== undefined || whole.columns.some(({ name }) => name === KEY_COLUMN);
   const total = isNamed ? undefined : totalRow(whole)?.number;
   const table =
@@ -115,13 +121,13 @@ function respelledIn(
 function readSheet(bytes: Uint8Array, { contentType, sheet }: SheetImport): Promise<Sheet> {
   const begins = (mark: readonly number[]): boolean => mark.every((byte, at) => bytes[at] === byte);
   if (begins(COMPOUND)) throw new ApiError('BAD_REQUEST', t.phrase('oldOrProtected'));
-  // By the file itself: what a program says of it is often wrong.
+  // The magic bytes decide, because the declared content type is often wrong.
   if (begins(ZIP)) return readWorkbookInWorker({ bytes, sheet });
   if (sheet !== undefined) throw new ApiError('BAD_REQUEST', t.phrase('noSheets', { sheet }));
   return readCsv(bytes, contentType);
 }
 
-/** How the file was read, and what of it is no part of the table. */
+/** The report's fields on how the file was decoded and which parts were skipped. */
 function remarksOn(
   { letters, strayQuotes, workbook, links, comments }: Sheet,
   above: readonly number[],
@@ -142,7 +148,7 @@ function remarksOn(
   };
 }
 
-/** Rows in which a letter is lost are named, and not written: nobody would notice among thousands. */
+/** Fails the rows with undecodable characters. Written silently, they would go unnoticed among thousands. */
 function withoutDamaged(table: KeyedTable): KeyedTable {
   const lost = new ApiError('BAD_REQUEST', t.phrase('damagedCharacter'));
   const isWhole = (cell: unknown): boolean => typeof cell !== 'string' || !cell.includes('\uFFFD');

@@ -1,14 +1,14 @@
 /**
- * A table is saved as a file, changed there for days, and comes back. Meanwhile others have changed the records, and what the
- * file says of those fields is only what stood there when it was saved. So a row counts as made of the version that it differs
- * from in the fewest fields, and only those fields are its changes.
+ * Finds a row's own changes when an exported file is edited and imported days later. The records may have changed
+ * meanwhile, and the file still has their old values. So each row is compared with the version in the record's history
+ * that differs from it in the fewest fields, and only those fields are written.
  *
- *     saved     place A, count 3          the row now: place A, count 5     its change: count
- *     present   place B, count 3                                            stays: place B
+ *     exported  place A, count 3          the row now: place A, count 5     written: count 5
+ *     current   place B, count 3                                            kept: place B
  *
- * A record that was deleted meanwhile stays so, unless its row was changed in the file.
+ * A record that was deleted meanwhile stays deleted, unless its row was edited.
  *
- * Whoever puts an earlier value back in the file looks the same. So the window says how many such records there are.
+ * Deliberately restoring an old value in the file looks the same, so the window shows how many records are affected.
  */
 import type { Reach } from '../engine/offline-fallback.ts';
 import type { KeyName } from '../contract/index.ts';
@@ -17,7 +17,10 @@ import { differing } from './record-row.ts';
 import type { Cell } from '../shared/fields/cell.ts';
 import type { Column } from './table.ts';
 
-/** @returns The columns in which the row changes the record `text`, and whether others stay, where the row says what stood there earlier. */
+/**
+ * Returns the columns that the row changes in the record `text`. `isLater` is true if the row also has outdated values,
+ * which are not written.
+ */
 export async function ownChanges(
   reach: Pick<Reach, 'history'>,
   name: KeyName,
@@ -38,7 +41,7 @@ export async function ownChanges(
   return { own, isLater: own.length < now.length };
 }
 
-/** Whether the row says what stood in a record before somebody deleted it. */
+/** Whether the row equals an earlier version of a deleted record. */
 export async function isOfDeleted(
   reach: Pick<Reach, 'history'>,
   name: KeyName,

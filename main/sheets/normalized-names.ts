@@ -1,6 +1,6 @@
 /**
- * Records whose names a spreadsheet has written otherwise. Of a CSV file that it has opened and saved, `007` comes back as `7`,
- * which would be a second record. So a row without a record of its name may be about another one that no row names:
+ * Matches rows to records whose keys a spreadsheet has reformatted. Opening and saving a CSV file turns `007` into `7`,
+ * which would create a second record. So a row without a record of its own name may match a record that no row names:
  *
  *     records    007   B12   1.1   1.10          row 7      007
  *     rows       7     B12   1.1   5             row 5      a new record
@@ -17,9 +17,9 @@ import { t } from '../shared/messages/sheets.ts';
 import type { PhraseValue } from '../contract/phrase.ts';
 
 const NAMES_TOLD_MAX = 3;
-/** One more tells that there are others. */
+/** One extra key shows that the list is incomplete. */
 const NAMES_MAX = NAMES_TOLD_MAX + 1;
-/** A saved export has about as many rows as its bucket has records. */
+/** An exported file has about as many rows as its bucket has records. */
 const LOOKED_AT_A_ROW = 10;
 const LOOKED_AT_MIN = 5_000;
 
@@ -28,11 +28,11 @@ export type Respelled = NonNullable<SheetReport['respelled']>[number];
 interface NamesThere {
   readonly bucket: string;
   readonly acceptsStale: boolean;
-  /** In a bucket with more records none is found. */
+  /** The search gives up, without matches, if the bucket has more keys than this. */
   readonly lookedAtMax?: number;
 }
 
-/** Rows that may be about records with other names. Only a file with such names costs a look at the names that are there. */
+/** Finds the rows that may match records with other keys. It lists the bucket only if a name could be reformatted. */
 export async function respelledNames(
   engine: Engine,
   { rows }: KeyedTable,
@@ -68,7 +68,10 @@ export async function respelledNames(
   });
 }
 
-/** The same, for an import that goes on as it would without them: a few rows for a large bucket do not wait until all its names are read. */
+/**
+ * Finds the same rows, but only for the report. The search is bounded, so that a small import into a large bucket does
+ * not wait for a full listing.
+ */
 export async function respelledByTheWay(
   engine: Engine,
   table: KeyedTable,
@@ -78,14 +81,17 @@ export async function respelledByTheWay(
   return respelledNames(engine, table, { bucket, acceptsStale: true, lookedAtMax }).catch(() => []);
 }
 
-/** Thousands of article numbers may begin with the same digits, and each of their rows may be about any of them. */
+/** Caps each list, because thousands of article numbers may round to the same value. */
 function addTo(others: Map<string, string[]>, reading: string, key: string): void {
   const keys = others.get(reading);
   if (keys === undefined) others.set(reading, [key]);
   else if (keys.length < NAMES_MAX) keys.push(key);
 }
 
-/** The rows with the names of those records. Where several come into question, or several rows are about one, nobody can tell which it is. */
+/**
+ * Gives each matched row its record's key. A row fails if it matches several records, or shares its match with another
+ * row.
+ */
 export function withNamesThere(table: KeyedTable, respelled: readonly Respelled[]): KeyedTable {
   const found = new Map(respelled.map((one) => [one.row, one.keys]));
   const rowsOf = new Map<string, number>();

@@ -1,13 +1,13 @@
 /**
- * Rows that wait for their heading row. An export knows its columns only after the last record, so it keeps
- * the rows in deflated batches. A temporary file would put decrypted records on the disk, and fail on a full one.
+ * Buffers the rows of an export, whose heading row is known only after the last record. The rows stay in memory as
+ * deflated batches, because a temporary file would put decrypted records on the disk and fail if the disk is full.
  */
 import { deserialize, serialize } from 'node:v8';
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { Cell } from '../shared/fields/cell.ts';
 import { revived } from './sheet.ts';
 
-/** A cell counts as one character plus those of its text. */
+/** Each cell counts as the length of its text plus one. */
 const BATCH_CHARS = 64 * 1024;
 
 export class PackedRows {

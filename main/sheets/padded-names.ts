@@ -1,16 +1,17 @@
 /**
- * Records named by numbers that a workbook shows with zeros before them. Such a record may be called by the number alone:
+ * Matches rows whose name is a number that the workbook displays with leading zeros. The record may have either form as
+ * its key:
  *
- *     cell                      records there     the row is about
+ *     cell                      existing keys     key used
  *     7, shown as 0007          7                 7
  *                               7, 0007           0007
- *                               neither           0007, a new one
+ *                               neither           0007, a new record
  */
 import type { ReadOutcome } from '../../p2p/index.ts';
 import { madeName, type KeyedRow, type KeyedTable } from './row-keys.ts';
 import { spell } from '../shared/fields/cell.ts';
 
-/** The rows with the other names that their records may have. A name that another row has is none of them. */
+/** Adds the unpadded key to each row, unless another row already uses that key. */
 export function withPlainKeys(table: KeyedTable): KeyedTable {
   if (table.rows.every(({ unpadded }) => unpadded === undefined)) return table;
   const taken = new Set(table.rows.map(({ key }) => key));
@@ -18,7 +19,7 @@ export function withPlainKeys(table: KeyedTable): KeyedTable {
     const { cells, key, namedBy, unpadded } = row;
     const plain = namedBy && unpadded?.get(namedBy.index);
     if (typeof key !== 'string' || plain === undefined) return row;
-    // Of several alike, the others are numbered.
+    // Keeps the suffix of a numbered duplicate, such as " (2)".
     const plainKey = plain + key.slice(madeName(spell(cells[namedBy?.index ?? 0])).length);
     if (taken.has(plainKey)) return row;
     taken.add(plainKey);
@@ -27,7 +28,7 @@ export function withPlainKeys(table: KeyedTable): KeyedTable {
   return { ...table, rows };
 }
 
-/** What is there of a row's record, and the name that it has there. A deleted one counts where no other is there. */
+/** Reads a row's record under `key`, or else under `plainKey`. A deleted record counts only if neither key is live. */
 export async function readNamed(
   readKey: (key: string) => Promise<ReadOutcome>,
   key: string,

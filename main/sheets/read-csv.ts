@@ -1,4 +1,4 @@
-/** CSV and TSV as people, Excel, LibreOffice and Google Sheets save them. */
+/** Reads CSV and TSV, whether typed by hand or saved by Excel, LibreOffice or Google Sheets. */
 import { ApiError } from '../contract/api-error.ts';
 import { essenceOf, readText } from '../formats/charset.ts';
 import { givingWay } from '../engine/backoff.ts';
@@ -9,17 +9,17 @@ import type { Sheet, TableRow } from './sheet.ts';
 import { t } from '../shared/messages/sheets.ts';
 
 const TAB = '\t';
-/** The comma comes last: it also stands in numbers and addresses. */
+/** The comma is last, because it also occurs in numbers and addresses. */
 const SEPARATORS = [TAB, ';', '|', ','] as const;
 const TAB_TYPE = 'text/tab-separated-values';
-/** Rows that are looked at for the separator. */
+/** The number of rows sampled to detect the separator. */
 const SAMPLE_ROWS = 50;
 const SAMPLE_CHARS = 64 * 1024;
-/** The first line of Excel that names the separator; it is no row. */
+/** Excel's optional first line, which declares the separator. */
 const SEPARATOR_LINE = /^sep=(.)\r?\n/i;
-/** What programs save under the name of a table, though it is none: web pages as XLS, and reports. */
+/** Signatures of other formats that programs save under a spreadsheet's extension, with their error messages. */
 const OTHERS = [
-  // Names of columns may stand in angle brackets, too: a separator follows the first one then, and cells may have parts of pages in them.
+  // A heading such as `<name>` followed by a separator is CSV, even if later cells contain HTML.
   [
     /^\s*<(?:!doctype html|html[\s>]|\?xml\s|(?![^<>]*>(?:[,;|]|\t(?!\s*<t[rdh][\s>])))[^]*<\/t(?:able|r|d)>)/i,
     'isWebPage',
@@ -30,9 +30,10 @@ const OTHERS = [
 const OPENING_FENCE = /^\s*(`{3,})\w* *\r?\n/;
 const NUMBER = /^ *[-+]?[\d.,]+ *$/;
 
-/** @throws ApiError `BAD_REQUEST` where the bytes are no text, or one that has no rows. */
+/** @throws ApiError `BAD_REQUEST` if the file is binary, HTML, PDF or RTF. */
 export async function readCsv(bytes: Uint8Array, contentType: string): Promise<Sheet> {
-  // Where Excel is installed, browsers take a CSV file for a workbook, and programs save text as XLS.
+  // Ignores a non-text media type: with Excel installed, browsers label CSV as a workbook, and programs save text as
+  // XLS.
   const reading = readText(bytes, /^\s*text\//i.test(contentType) ? contentType : contentType.replace(/^[^;]*/, ''));
   if (reading === undefined) throw new ApiError('BAD_REQUEST', t.phrase('notText'));
   const [, other] = OTHERS.find(([begin]) => begin.test(reading.value)) ?? [];
@@ -66,7 +67,10 @@ function unfenced(text: string): string {
   return rest.endsWith(`\n${fence}`) ? rest.slice(0, -fence.length) : text;
 }
 
-/** The one that gives the most rows of one width. Between equals it is the one that cuts no text, then the one with the widest rows. */
+/**
+ * Picks the separator that gives the most rows of equal width. Ties go to the one that splits the fewest texts, then to
+ * the one with the widest rows.
+ */
 function separatorOf(text: string): string {
   const sample = text.slice(0, SAMPLE_CHARS);
   const cuts = SEPARATORS.map((separator) => ({ separator, ...cutOf(sampleRows(sample, separator)) }));
@@ -75,12 +79,12 @@ function separatorOf(text: string): string {
 }
 
 interface Cut {
-  /** Rows of the most frequent width. */
+  /** The number of rows with the most frequent width. */
   readonly count: number;
   readonly width: number;
-  /** Cells that look like a part of a text: "blue" in `"red; blue"`. */
+  /** The number of cells that look like fragments of a text, such as ` blue"` from `"red; blue"`. */
   readonly torn: number;
-  /** What stands below a heading of one cell is text with blanks behind its commas, such as "Meier, Anna". */
+  /** The heading is a single cell, and the separator occurs only inside text, as in "Meier, Anna". */
   readonly isOneColumn: boolean;
 }
 
@@ -90,13 +94,13 @@ function cutOf(rows: readonly (readonly string[])[]): Cut {
   const [width, count] = [...widths].reduce((most, each) => (each[1] > most[1] ? each : most), [0, 0]);
   const torn = rows.flat().filter((cell) => cell.startsWith(' ') || cell.includes('"')).length;
   const [head, first] = rows;
-  // An empty row below a single cell says that it is a title.
   const isText = (cell: string): boolean => cell.startsWith(' ') && !NUMBER.test(cell);
+  // A single cell above an empty row is a title, not a heading.
   const isOneColumn = head?.length === 1 && first?.join('') !== '' && rows.every(([, ...later]) => later.every(isText));
   return { count, width, torn, isOneColumn };
 }
 
-/** People who type a table put a blank behind each separator; it belongs to no value. */
+/** Whether a space follows each separator, as in a hand-typed table. That space is not part of the value. */
 function isSpaced(text: string, separator: string): boolean {
   const head =
     text

@@ -1,6 +1,6 @@
 /**
- * A row of a table as a record, and a record as a row. A record that is there changes only where the
- * row says something else than it: what reads the same stays as it is written, whatever its type.
+ * Converts between table rows and records. An import changes only the fields whose cells differ in meaning. An
+ * equivalent value keeps its type and spelling.
  */
 import { hasSameDigits, isShownSo, isSpelledSo, readingsOf, type Amount } from '../shared/merge/amounts.ts';
 import { appendMembers, insertMember, replaceAll, type Edit } from '../shared/merge/json-edit.ts';
@@ -17,7 +17,7 @@ import { t } from '../shared/messages/sheets.ts';
 
 type Value = string | number | boolean | null;
 
-/** The JSON of a new record: a member a column, in their order. */
+/** The JSON of a new record, with one member per column. */
 export function newRecord(columns: readonly Column[], cells: readonly Cell[]): string {
   const members = columns.map(
     (column) =>
@@ -26,7 +26,7 @@ export function newRecord(columns: readonly Column[], cells: readonly Cell[]): s
   return members.length === 0 ? '{}' : `{\n${members.join(',\n')}\n}`;
 }
 
-/** The record with what the row has changed in it; the same text where it has nothing new. @returns `undefined`: this is no record. */
+/** Applies a row to the JSON of a record. Returns `undefined` if `text` is not a record. */
 export function changedRecord(text: string, columns: readonly Column[], cells: readonly Cell[]): string | undefined {
   const object = recordIn(text);
   if (object === undefined) return undefined;
@@ -46,12 +46,12 @@ export function changedRecord(text: string, columns: readonly Column[], cells: r
   return recordIn(changed) === undefined ? undefined : changed;
 }
 
-/** People leave blanks behind a column's name, and programs have fields that are called so. */
+/** Tries the exact heading first, because a field name may have surrounding spaces. */
 function valueIn(members: ReadonlyMap<string, SourceNode>, { heading, name }: Column): SourceNode | undefined {
   return (heading === undefined ? undefined : members.get(heading)) ?? members.get(name);
 }
 
-/** With new fields called as this record has them: without the blanks of the headings, if it has them so. */
+/** Uses the trimmed heading as the field name wherever this record does. */
 export function calledAsIn(text: string, columns: readonly Column[]): readonly Column[] {
   const object = recordIn(text);
   const members = object && membersOf(object);
@@ -62,7 +62,7 @@ export function calledAsIn(text: string, columns: readonly Column[]): readonly C
   );
 }
 
-/** With the order of day and month that the record tells: where it has 2 March, 3/2/2026 is no 3 February. */
+/** Infers the order of day and month from a record: if it has 2 March, then 3/2/2026 is month-first. */
 export function datedAsIn(text: string, columns: readonly Column[], cells: readonly Cell[]): readonly Column[] {
   const object = recordIn(text);
   const members = object && membersOf(object);
@@ -80,7 +80,7 @@ export function datedAsIn(text: string, columns: readonly Column[], cells: reado
 
 type Member = readonly [name: string, written: string];
 
-/** Behind those that are there. An empty record has nothing yet that the others could look like. */
+/** Appends members. An empty object gets one member first, which sets the layout for the rest. */
 function withMembers(text: string, added: readonly Member[]): string {
   const [first, ...others] = added;
   const object = recordIn(text);
@@ -90,12 +90,11 @@ function withMembers(text: string, added: readonly Member[]): string {
     : withMembers(insertMember(text, object, 0, ...first), others);
 }
 
-/** A record has each name once. */
 function membersOf({ parts }: SourceObject): ReadonlyMap<string, SourceNode> {
   return new Map(parts.map(({ name, value }) => [name, value]));
 }
 
-/** The columns in which the row says something else than the record; `undefined`: this is no record. */
+/** The columns in which the row differs from the record, or `undefined` if `text` is not a record. */
 export function differing(
   text: string,
   columns: readonly Column[],
@@ -108,13 +107,13 @@ export function differing(
   );
 }
 
-/** The object of a record; `undefined` for other JSON, and where two members have one name. */
+/** Parses a record. Returns `undefined` unless the text is a JSON object without duplicate names. */
 export function recordIn(text: string): SourceObject | undefined {
   const parsed = parseSource(text);
   return 'root' in parsed && parsed.root.kind === 'object' && !hasRepeatedNames(parsed.root) ? parsed.root : undefined;
 }
 
-/** A value of a record as a cell. Lists and objects stand there as JSON. */
+/** The exported cell for a value. Arrays and objects are exported as JSON. */
 export function cellOf(node: SourceNode, source: string): Cell {
   const text = node.kind === 'string' ? node.text : source.slice(node.from, node.to);
   const { toCell } = kindOf(valueOfNode(node));
@@ -131,12 +130,15 @@ function saysTheSame(node: SourceNode | undefined, text: string, cell: Cell | un
   if (node.kind === 'number') return isNumberShown(node.value, cell, column);
   if (node.kind !== 'string') return false;
   if (valueOf(cell, column) === node.text || saysText(cell, column, node.text)) return true;
-  // A workbook's text is meant as it stands there, but for a number that the reader could not keep as one.
+  // Text in a workbook is literal, except for a number that was too long to be read as a double.
   const isNumber = typeof cell === 'number' || !column.isTyped || Math.abs(Number(said)) > Number.MAX_SAFE_INTEGER;
   return isNumber && isRespelled(node.text, cell, column);
 }
 
-/** Text files have numbers as the spreadsheet showed them: `118.000`, `50%`, and 12.504 as `12.50`. */
+/**
+ * Whether the cell displays this number. A text file has numbers as they were displayed: `118.000`, `50%`, or `12.50`
+ * for 12.504.
+ */
 function isNumberShown(number: number, cell: Cell | undefined, { decimalMark, isFormatted }: Column): boolean {
   if (typeof cell === 'number') return hasSameDigits(cell, number);
   return readingsOf(spell(cell).trim(), decimalMark).some((amount) =>
@@ -149,24 +151,27 @@ const MOMENT = /^\d{4}-\d{2}-\d{2}(?:[T ]\d{2}:\d{2}(?::\d{2})?)?$/;
 const DIGITS = /^[+-]?[\d.,]+(?:e[+-]?\d+)?$/i;
 
 /**
- * Opened as CSV and saved again, `007` is 7, `1.10` is 1.1, and of 20 digits five are zeros. Nobody
- * changed these texts, and what was lost there must not be lost here.
+ * Whether the cell is the stored text after a spreadsheet's round trip: `007` becomes 7, `1.10` becomes 1.1, and a
+ * 20-digit number ends in five zeros. That is not an edit, so the record must keep its text.
  */
 function isRespelled(text: string, cell: Cell | undefined, { decimalMark }: Column): boolean {
   const said = spell(cell).trim();
   if (!DIGITS.test(text) || !DIGITS.test(said)) return false;
-  // Spreadsheets take zeros away, and people add them: 1.10 is no 1.1.
+  // Spreadsheets only remove zeros, so an added zero is an edit: 1.10 does not match 1.1.
   const isPadded = ({ decimals }: Amount): boolean =>
     /^[+-]?0\d/.test(said) || (decimals > 0 && /^[^e]*0$/i.test(said));
   const isSame = (number: number): boolean =>
     typeof cell === 'number'
       ? hasSameDigits(cell, number)
       : readingsOf(said, decimalMark).some((amount) => !isPadded(amount) && isSpelledSo(amount, number));
-  // The text may come from anybody, whatever mark this file has.
+  // The stored text may use either decimal mark, regardless of this file's.
   return readingsOf(text.replace(/[.,]$/, ''), undefined).some(({ value }) => isSame(value));
 }
 
-/** A list or an object stands in its cell as JSON, and comes back as one. @throws ApiError where the cell is none any more. */
+/**
+ * The JSON that replaces `node`.
+ * @throws ApiError if `node` is an array or an object and the cell is not JSON.
+ */
 function writtenLike(node: SourceNode, cell: Cell | undefined, column: Column): string {
   if (node.kind === 'number' && typeof cell === 'string') return numberLike(node.value, cell, column);
   if (node.kind !== 'array' && node.kind !== 'object') return JSON.stringify(valueLike(node, cell, column));
@@ -176,14 +181,17 @@ function writtenLike(node: SourceNode, cell: Cell | undefined, column: Column): 
   return text;
 }
 
-/** The cell in the form of the value that it replaces: a text stays one, also where the whole column looks like numbers. */
+/** Keeps the type of the replaced value: a string stays a string even in a column of numbers. */
 function valueLike(node: SourceNode, cell: Cell | undefined, column: Column): Value {
   if (node.kind !== 'string' || typeof cell !== 'string') return valueOf(cell, column);
   if (!columnKindNamed(column.kind).isString) return cell;
   return momentLike(node.text, cell, column) ?? valueOf(cell, column);
 }
 
-/** A date or a moment in ISO 8601 stays one, also where not all of the column are dates. @throws ApiError where nobody knows its month. */
+/**
+ * Keeps an ISO 8601 date or timestamp in that format, even in a mixed column.
+ * @throws ApiError if the order of day and month is ambiguous.
+ */
 function momentLike(there: string, cell: string, column: Column): string | undefined {
   const [moment, other] = column.isTyped || !MOMENT.test(there) ? [] : momentsIn(cell.trim(), column.dayOrder);
   if (moment !== undefined && other !== undefined && column.hasEitherDates === true) {
@@ -198,13 +206,16 @@ function momentLike(there: string, cell: string, column: Column): string | undef
 const WHOLE_NUMBER = /^-?[1-9]\d{0,99}$/;
 const EXPONENT = /\de[-+]?\d/i;
 
-/** What replaces a number. @throws ApiError where the cell does not say which number it is: nobody would notice a wrong one. */
+/**
+ * The JSON that replaces a number.
+ * @throws ApiError if the cell is ambiguous or rounded, because a wrong number would go unnoticed.
+ */
 function numberLike(there: number, cell: string, column: Column): string {
   const text = cell.trim();
-  // JSON has numbers of any length, and this one has more digits than a double already.
+  // JSON numbers have any length, and the stored one already exceeds a double's precision.
   if (Number.isInteger(there) && !Number.isSafeInteger(there) && WHOLE_NUMBER.test(text)) return text;
   const either = readingsOf(text, undefined);
-  // The neighbours may mislead: with the other mark, the cell says what is there.
+  // The column's decimal mark may be wrong if one of the two readings equals the stored number.
   const isDoubtful = either.length > 1 && either.some((amount) => isShownSo(amount, there));
   const [amount, other] = isDoubtful ? either : readingsOf(text, column.decimalMark);
   const isCut = amount?.isExact === false && EXPONENT.test(text);
@@ -219,7 +230,7 @@ function numberLike(there: number, cell: string, column: Column): string {
   return JSON.stringify(amount?.isExact === true ? amount.value : valueOf(cell, column));
 }
 
-/** A cell that is not what people said of its column stays the text that it is. */
+/** A cell that does not fit the column's kind is stored as text. */
 function valueOf(cell: Cell | undefined, column: Column): Value {
   const text = spell(cell);
   if (isEmpty(cell)) return column.kind === 'text' ? text : null;

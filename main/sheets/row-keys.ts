@@ -1,6 +1,6 @@
 /**
- * The name of each row's record: what the key column says, or one made of the row. It is the same
- * when the same file comes again, so a second import finds what the first wrote.
+ * Gives each row its record's key, from the key column or derived from the row. Keys are deterministic, so importing a
+ * file again finds the records of the first import.
  */
 import { KEY_BYTES_MAX } from '../../p2p/bounds.ts';
 import { ApiError } from '../contract/api-error.ts';
@@ -12,29 +12,32 @@ import { t } from '../shared/messages/sheets.ts';
 
 /** The column that an export puts first. */
 export const KEY_COLUMN = 'key';
-/** Room for " (1234567)". */
+/** Leaves room for a suffix such as " (1234567)". */
 const MADE_BYTES_MAX = KEY_BYTES_MAX - 12;
 
 export interface KeyedRow extends TableRow {
-  /** Or why it has none. */
+  /** An error if the row has no valid key. */
   readonly key: string | ApiError;
-  /** Its key was numbered, because earlier rows begin alike: which of them it was once, nobody can tell. */
+  /** Several rows have the same name and are numbered, so the key does not reliably identify an existing record. */
   readonly isNumbered?: true;
-  /** The column in which its name stands. */
+  /** The column that supplied the key. */
   readonly namedBy?: Column;
-  /** The name of its record where only that one is there: `7` for a number that is shown as `0007`. */
+  /** The key to use if only it exists: `7` for a number that is displayed as `0007`. */
   readonly plainKey?: string;
-  /** Its name is the one of a record that is there, and its cell says it otherwise. */
+  /** The key is that of an existing record, and the cell has a reformatted version of it. */
   readonly isRespelled?: true;
 }
 
 export interface KeyedTable {
-  /** Without the column of an export that holds nothing but the keys. */
+  /** Excludes the `key` column of an export. */
   readonly columns: readonly Column[];
   readonly rows: readonly KeyedRow[];
 }
 
-/** @param chosen Name of the key column. @throws ApiError `BAD_REQUEST` where the table has no such column. */
+/**
+ * @param chosen The name of the key column.
+ * @throws ApiError `BAD_REQUEST` if the table has no such column.
+ */
 export function keyRows(table: Table, chosen?: string): KeyedTable {
   const named = table.columns.find(({ name }) => name === (chosen ?? KEY_COLUMN));
   if (named === undefined && chosen !== undefined) {
@@ -65,7 +68,10 @@ export function keyRows(table: Table, chosen?: string): KeyedTable {
   return { columns, rows };
 }
 
-/** A record may have a member `key` of its own: an export has two columns of that name then. Blanks in the other names are theirs. */
+/**
+ * Restores the field name of an exported column. A second `key` column is the record's own `key` field, and spaces in a
+ * heading are part of the name.
+ */
 function asExported(column: Column): Column {
   const { name, heading = '' } = column;
   if (name === `${KEY_COLUMN} (2)`) return { ...column, name: KEY_COLUMN };
@@ -78,7 +84,7 @@ function givenKey(row: TableRow, column: Column, isExact: boolean): string {
   return toKey(isExact ? text : text.trim());
 }
 
-/** Makes a row's key of its first cell, numbered where an earlier row has it too. */
+/** Derives each key from the row's first filled cell, and numbers duplicates. */
 function madeKeys({ columns, rows }: Table): readonly KeyedRow[] {
   const naming = rows.map(({ cells, repeated = [] }) =>
     columns.find(({ index }) => !isEmpty(cells[index]) && !repeated.includes(index)),
@@ -109,12 +115,12 @@ function numbered(name: string, count: number): string {
   return count === 1 ? name : `${name} (${count})`;
 }
 
-/** The name that a text gives its record. */
+/** Turns a cell's text into a key. */
 export function madeName(text: string): string {
   return short(text.replace(/[\p{Cc}\s]+/gu, ' ').trim());
 }
 
-/** Not cut within a character. */
+/** Truncates at a character boundary. */
 function short(text: string): string {
   return Buffer.from(text.normalize('NFC'))
     .subarray(0, MADE_BYTES_MAX)

@@ -1,4 +1,4 @@
-/** Spreadsheets of windows, in and out in pieces, with word of how far each is. */
+/** Spreadsheet imports and exports for the window, transferred in parts that report progress. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Engine } from '../engine/engine.ts';
 import { spell } from '../shared/fields/cell.ts';
@@ -10,14 +10,14 @@ import type { Checked } from '../formats/params.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { t } from '../shared/messages/sheets.ts';
 
-/** So often a person is told how far it is. */
+/** The longest wait before a part reports progress. */
 const PART_MS = 500;
 const PART_BYTES = 768 * 1024;
-/** Values that show what a column holds. */
+/** The number of example values per column. */
 const EXAMPLES_MAX = 3;
 const EXAMPLE_CHARS_MAX = 80;
 
-/** Loaded when it is first asked for: a member starts without it. */
+/** Loaded on first use, so that the member starts faster. */
 const sheets = () => import('./index.ts');
 
 export class SheetImportTransfer implements Transfer {
@@ -30,7 +30,7 @@ export class SheetImportTransfer implements Transfer {
   #seen: Pick<SheetPart, 'columns' | 'rows' | keyof SheetSource> = { columns: [], headerRow: 0, rows: 0 };
   #done = 0;
   #report: SheetReport | undefined;
-  /** Not told yet. */
+  /** Writes that the window has not received yet. */
   #written: RestoredKey[] = [];
 
   constructor(engine: Engine, options: Checked<'startSheet'>) {
@@ -55,14 +55,14 @@ export class SheetImportTransfer implements Transfer {
     };
   }
 
-  /** What was written since this was asked for last. */
+  /** Returns the writes since the previous call. */
   takeWritten(): Pick<SheetPart, 'written'> {
     const written = this.#written;
     this.#written = [];
     return written.length === 0 ? {} : { written };
   }
 
-  /** Rows that are under way are written; no more are begun. */
+  /** Finishes the rows in progress and starts no new ones. */
   async stop(): Promise<void> {
     this.#isStopped = true;
     await this.#running?.catch(() => undefined);
@@ -131,7 +131,7 @@ function examplesIn(rows: readonly TableRow[], index: number): readonly string[]
 export interface SheetExportOptions {
   readonly bucket: string;
   readonly format: 'csv' | 'xlsx';
-  /** `undefined`: all of them. */
+  /** `undefined` exports all records. */
   readonly keys: readonly string[] | undefined;
 }
 
@@ -145,7 +145,7 @@ export class SheetExport implements Transfer {
 
   constructor(engine: Engine, options: SheetExportOptions) {
     this.#reading = this.#read(engine, options);
-    // Whoever asks next hears of it.
+    // The next call of `next()` throws the error.
     this.#reading.catch(() => undefined);
   }
 
@@ -193,7 +193,7 @@ export class SheetExport implements Transfer {
   }
 }
 
-/** Until it is done, or a part's time is over. @throws what it throws. */
+/** Waits for `work`, but at most `PART_MS`. Rejects if `work` rejects in that time. */
 async function withinPart(work: Promise<unknown> | undefined): Promise<void> {
   if (work === undefined) return;
   const late = new AbortController();

@@ -1,6 +1,6 @@
 /**
- * What a sheet says: the row with the names of its columns, the rows below it, and what each column
- * holds. People put titles above, leave rows and columns empty, and name two columns alike.
+ * Turns a raw sheet into a table: the heading row, the data rows and the kind of each column. It tolerates titles above
+ * the table, empty rows and columns, and duplicate headings.
  */
 import { decimalMarkIn, haveFormat } from '../shared/merge/amounts.ts';
 import { ApiError } from '../contract/api-error.ts';
@@ -15,20 +15,20 @@ import { t } from '../shared/messages/sheets.ts';
 
 export interface Column extends CellNotation {
   readonly name: string;
-  /** The name to the letter, if no other column has it: a field of a record may be called so. */
+  /** The exact heading, if it is unique and differs from `name`. An existing field may have this name. */
   readonly heading?: string;
-  /** What a new field is called, unless it is `name`. */
+  /** The name for a new field. Default: `name`. */
   readonly field?: string;
   readonly kind: ColumnKindName;
 
-  /** Where it stands in a row. */
+  /** The index into a row's cells. */
   readonly index: number;
 
-  /** Its numbers look as if a format had given them their decimals, and may be rounded. */
+  /** The numbers appear to have a display format, so they may be rounded. */
   readonly isFormatted: boolean;
-  /** Its dates can be read in two ways, so they stay text until somebody says which. */
+  /** All cells are dates, but the order of day and month is ambiguous. They stay text until the user chooses. */
   readonly isEitherDate?: true;
-  /** Some of its dates are such ones. */
+  /** At least one cell is a date with an ambiguous order of day and month. */
   readonly hasEitherDates?: true;
 }
 
@@ -37,11 +37,11 @@ export interface Table {
   readonly rows: readonly TableRow[];
   /** `undefined` if the table has no headings. */
   readonly head: TableRow | undefined;
-  /** Numbers of rows above the names that are more than a title. */
+  /** The numbers of the rows above the heading row that have more than one filled cell. */
   readonly above: readonly number[];
 }
 
-/** Choices of people for a column, instead of what its cells suggest. */
+/** The user's choices for a column, which override detection. */
 export interface ColumnChoice {
   readonly kind?: ColumnKindName;
   readonly dayOrder?: DayOrder;
@@ -132,7 +132,7 @@ function uniqueNames(given: readonly string[], letters: readonly string[]): read
 type Nature = Omit<Column, 'name' | 'index'>;
 
 function natureOf(rows: readonly TableRow[], index: number, isTyped: boolean, choice: ColumnChoice = {}): Nature {
-  // A cell that could not be calculated says nothing of the others.
+  // Formula errors do not count for detection.
   const cells = rows.map((row) => row.cells[index] ?? null).filter((cell) => !isEmpty(cell) && !isFault(cell));
   const texts = cells.map((cell) => spell(cell).trim());
   const spelled = texts.filter((_, at) => typeof cells[at] === 'string');

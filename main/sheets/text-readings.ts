@@ -1,31 +1,34 @@
 /**
- * For what a spreadsheet takes a text when it opens a CSV file. It saves it as it writes such values, though nobody changed it:
+ * Models how a spreadsheet interprets text when it opens a CSV file. Saving the file then reformats cells that the user
+ * never edited:
  *
  *     in the CSV file     read as           saved as
  *     007, 1.10, 2E3      a number          7, 1.1, 2.00E+03
  *     4006381333931       a long number     4.00638E+12
  *     2026-03-02          a date            02.03.2026, 3/2/26
- *     2026-03-02 14:30    a moment          02.03.2026 14:30
+ *     2026-03-02 14:30    a timestamp       02.03.2026 14:30
  *     1-2, MARCH1         a day             2-Jan, 01. Feb, 1-Mar
  *     8:30                a time            08:30
- *     true                a truth value     TRUE, WAHR
+ *     true                a boolean         TRUE, WAHR
+ *
+ * A "reading" is one such interpretation, as a canonical string.
  */
 import { numberOf, readingsOf } from '../shared/merge/amounts.ts';
 import { CalendarDate, spell, type Cell } from '../shared/fields/cell.ts';
 import { booleanOf, dateOf, dayAndMonth, withWholeYear, type DayOrder } from '../shared/fields/spellings.ts';
 
 const NUMBER = /^[-+]?[\d.,]+(?:e[-+]?\d+)?$/i;
-/** With an exponent, or with zeros for the digits that a spreadsheet does not keep. */
+/** A number with an exponent, or with zeros in place of the digits that a spreadsheet drops. */
 const SHORTENED = /^-?(?:\d(?:[.,]\d+)?E[-+]\d+|[1-9]\d{14}0+)$/;
 const DAY_OF_MONTH = /^(\d{1,2})[-/.](\d{1,2})\.?$/;
 const TIME = /^0?(\d{1,2}:\d{2}(?::\d{2})?)$/;
 const SECONDS = /(?<=:\d{2}):\d{2}$/;
 const WITHOUT_SECONDS = /(?:^| )\d{1,2}:\d{2}$/;
 const MOMENT = /^(\S+)[T ](\d{1,2}:\d{2}(?::\d{2})?)$/;
-/** Shorter ones are written with all of their digits. */
+/** Spreadsheets write smaller numbers with all their digits. */
 const LONG_FROM = 1e11;
 const DIGITS_OF_LONG = 6;
-/** What a spreadsheet keeps of a number. */
+/** The significant digits that a spreadsheet keeps. */
 const DIGITS_MAX = 15;
 
 interface CellKind {
@@ -33,14 +36,14 @@ interface CellKind {
   readonly dayOrder?: DayOrder;
 }
 
-/** The cell can only say this text. */
+/** Whether every reading of the cell is also a reading of the text. */
 export function saysText(cell: Cell | undefined, column: CellKind, text: string): boolean {
   const said = readingsOfCell(cell, column);
   const readings = said.length === 0 ? [] : readingsOfText(text);
   return said.length > 0 && said.every((reading) => readings.includes(reading));
 }
 
-/** All that it may be read as, in any language. Of 3/4/2026 nobody knows the month, so it is no date here. */
+/** Every reading of a stored text, in any locale. An ambiguous date such as 3/4/2026 has no reading as a date. */
 export function readingsOfText(text: string): readonly string[] {
   const numbers = NUMBER.test(text) ? readingsOf(text, undefined).map(({ value }) => value) : [];
   const [, first, second] = DAY_OF_MONTH.exec(text) ?? [];
@@ -56,7 +59,9 @@ export function readingsOfText(text: string): readonly string[] {
   return distinct([...numbers.map(plain), ...numbers.filter(isLong).map(long), ...days, ...times, truthIn(text)]);
 }
 
-/** What a spreadsheet has written in this cell. Nothing for what it does not write so, such as `007` and `1.10`. */
+/**
+ * The readings of a cell that a spreadsheet saved. Empty for text that it would never produce, such as `007` or `1.10`.
+ */
 export function readingsOfCell(cell: Cell | undefined, { isTyped, dayOrder }: CellKind): readonly string[] {
   const text = spell(cell).trim();
   if (typeof cell === 'number') return [plain(cell)];
@@ -72,10 +77,13 @@ export function readingsOfCell(cell: Cell | undefined, { isTyped, dayOrder }: Ce
   return distinct([...moments, dayAndMonth(text), timeIn(text), truthIn(text)]);
 }
 
-/** The first digits of a year, which some spreadsheets leave out. */
+/** The number of leading digits that a two-digit year omits. */
 const CENTURY = 2;
 
-/** The moments that a text may stand for, as `2026-03-02` or `2026-03-02 09:15`: two where nobody knows which number is the day. */
+/**
+ * Parses a date or a timestamp into `2026-03-02` or `2026-03-02 09:15`. Returns two results if the order of day and
+ * month is ambiguous.
+ */
 export function momentsIn(text: string, order?: DayOrder): readonly string[] {
   const [, date = text, time] = MOMENT.exec(text) ?? [];
   const orders = order === undefined ? (['day-first', 'month-first'] as const) : [order];

@@ -1,4 +1,4 @@
-/** The last row of a list often adds up those above it. As a record it would be a thing that nobody has. */
+/** Detects a final row that sums the rows above it, so that it is not imported as a record. */
 import { readAmount, type DecimalMark } from '../shared/merge/amounts.ts';
 import { isEmpty, spell, type Cell } from '../shared/fields/cell.ts';
 import type { TableRow } from './sheet.ts';
@@ -12,7 +12,10 @@ export function saysTotal(cell: Cell | undefined): boolean {
   return typeof cell === 'string' && LABEL.test(cell.trim());
 }
 
-/** @returns the row that says so in a word and has a sum to show for it; no other is certain enough to be left out. */
+/**
+ * Returns the last row if it has both a label such as "Total" and a correct sum. Either alone is too weak a reason to
+ * skip a row.
+ */
 export function totalRow({ columns, rows }: Table): TableRow | undefined {
   const last = rows.at(-1);
   if (last === undefined || rows.length <= ROWS_MIN || !last.cells.some(saysTotal)) return undefined;
@@ -22,10 +25,10 @@ export function totalRow({ columns, rows }: Table): TableRow | undefined {
     const total = valueOf(last.cells[index]);
     if (total === undefined || total === 0) return false;
     const sum = rows.slice(0, -1).reduce((so, { cells }) => so + (valueOf(cells[index]) ?? 0), 0);
-    // Binary fractions leave a rest.
+    // Allows for floating-point error.
     return Math.abs(sum - total) < Math.abs(total) * 1e-9;
   };
-  // Where no number tells the mark, a sum that is right with one of them does.
+  // If the decimal mark is unknown, a correct sum with either mark counts.
   const isSum = columns.some(({ index, decimalMark }) =>
     (decimalMark === undefined ? (['.', ','] as const) : [decimalMark]).some((mark) => addsUp(index, mark)),
   );

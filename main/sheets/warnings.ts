@@ -1,4 +1,4 @@
-/** Rows of a text file that can be imported, but look wrong. */
+/** Warnings about rows of a text file that can be imported but look wrong. */
 import type { SheetReport, SheetWarning } from '../contract/sheet-report.ts';
 import { isEmpty } from '../shared/fields/cell.ts';
 import { ROWS_TOLD_MAX, type Sheet, type TableRow } from './sheet.ts';

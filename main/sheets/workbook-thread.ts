@@ -1,4 +1,4 @@
-/** Parses each workbook in a worker thread with a heap limit, so that no file can stall or end the member. */
+/** Parses each workbook in a worker thread with a heap limit, so that no file can stall or crash the member. */
 import { deserialize } from 'node:v8';
 import { Worker } from 'node:worker_threads';
 import { ApiError } from '../contract/api-error.ts';
@@ -22,7 +22,10 @@ const SCRIPT = new URL(
   import.meta.url.endsWith('.ts') ? './workbook-worker.ts' : './workbook-worker.js',
   import.meta.url,
 );
-/** Does not cover buffers. The reader bounds those itself: it streams the parts, and limits cells and characters. */
+/**
+ * The heap limit does not cover buffers. The reader bounds those by streaming the parts and limiting cells and
+ * characters.
+ */
 const HEAP_MIB_MAX = 1_024;
 
 /** Workbooks are parsed one at a time, so their memory does not add up. */

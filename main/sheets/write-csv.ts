@@ -1,9 +1,9 @@
-/** Tables as CSV that Excel, LibreOffice and Google Sheets open as it is meant. */
+/** Writes CSV that Excel, LibreOffice and Google Sheets open correctly. */
 import { guarded } from './guard.ts';
 import { spell, type Cell } from '../shared/fields/cell.ts';
 import type { Rows } from './sheet.ts';
 
-/** Without it Excel takes UTF-8 for the code page of its system. */
+/** Without a byte order mark, Excel decodes the file in the system's code page. */
 const MARK = '\uFEFF';
 const NEEDS_QUOTES = /[",;\t\r\n]|^\s|\s$/;
 

@@ -1,20 +1,20 @@
 /**
- * Amounts that stand in records as texts, because people's spreadsheets spell them so: `1.516,17 €`,
- * `99.50`. They stay as they are written, and are sorted, filtered and added up by their value.
+ * Amounts that records store as strings, because the user's spreadsheet had them that way: `1.516,17 €`, `99.50`. They
+ * keep their spelling, but are sorted, filtered and summed by value.
  */
 import { decimalMarkIn, readAmount, type DecimalMark } from '../merge/amounts.ts';
 
-/** Of a code, not of an amount. */
+/** A leading zero marks a code, not an amount. */
 const LEADING_ZERO = /^0\d/;
 const SYMBOL = /[€$£¥]/;
 const CODE = /[A-Z]{3}/;
-/** Money has fewer, but for a few currencies such as the dinar of Kuwait. */
+/** Most currencies have fewer decimals than this. The Kuwaiti dinar is one of the exceptions. */
 const THOUSAND_DIGITS = 3;
 
 /**
- * The mark before the decimals, if these texts are amounts. All have as many decimals then: `1.9` and
- * `1.10` are versions or sections. Without decimals they are amounts if all are money.
- * @returns `undefined` where some text is no amount.
+ * The decimal mark of a column of amounts. All texts with decimals must have the same number of them, because `1.9` and
+ * `1.10` are versions or section numbers. If none has decimals, each must have a currency.
+ * @returns `undefined` if the texts are not amounts.
  */
 export function decimalMarkOf(texts: readonly string[]): DecimalMark | undefined {
   const isWhole = (mark: DecimalMark): boolean =>
@@ -31,8 +31,9 @@ export function decimalMarkOf(texts: readonly string[]): DecimalMark | undefined
 }
 
 /**
- * A text that makes sense with the other mark alone has that one: somebody typed it as on another keyboard.
- * @param decimalMark Of a column whose texts are amounts. @returns `undefined` for what is no number.
+ * The numeric value of a cell. A string that only parses with the other decimal mark is read with that mark.
+ * @param decimalMark Set if the column's strings are amounts.
+ * @returns `undefined` if the value is not a number.
  */
 export function amountOf(value: unknown, decimalMark: DecimalMark | undefined): number | undefined {
   if (typeof value === 'number') return value;
@@ -42,7 +43,7 @@ export function amountOf(value: unknown, decimalMark: DecimalMark | undefined): 
   return ((isOther ? readAmount(value, decimalMark === '.' ? ',' : '.') : undefined) ?? amount)?.shown;
 }
 
-/** So `1.500 €` is 1500, whatever mark others have. */
+/** Money does not have three decimals, so `1.500 €` is 1500 with either decimal mark. */
 function isMoney(text: string): boolean {
   const [code] = CODE.exec(text) ?? [];
   return code === undefined ? SYMBOL.test(text) : isCurrency(code);
@@ -50,7 +51,7 @@ function isMoney(text: string): boolean {
 
 const currencies = new Map<string, boolean>();
 
-/** `KWH` is none, and `1.500 KWD` may have three decimals. */
+/** Whether the code is a currency with fewer than three decimals. `KWH` is not a currency, and `KWD` has three. */
 function isCurrency(code: string): boolean {
   const known = currencies.get(code);
   if (known !== undefined) return known;

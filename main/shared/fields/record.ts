@@ -1,6 +1,6 @@
 /**
- * A record in JSON: an object whose members are fields. Text, numbers, yes or no and dates have a
- * field each; what is nested is shown as JSON. Each field merges alone (renderer/merge/json-merge.ts).
+ * Reads and edits a record: a JSON object whose members are its fields. Edits change only the affected part of the
+ * source. Concurrent edits merge field by field (see `merge/json-merge.ts`).
  */
 import { insertMember, removePart, renameMember, replace } from '../merge/json-edit.ts';
 import {
@@ -19,23 +19,22 @@ export { isDay } from './kinds/date.ts';
 
 export interface RecordField {
   readonly name: string;
-  /** The value as it is written in the source, to the character. */
+  /** The value's JSON, exactly as it appears in the source. */
   readonly written: string;
-  /** The kind that follows from the value. A date is text that says a day: `2026-11-20`. */
   readonly kind: FieldKind;
-  /** The text of a text or a date; `''` otherwise. */
+  /** The content of a string. It is `''` for other values, and for a string that is shown as JSON. */
   readonly text: string;
 }
 
 export type ParsedInput = { readonly written: string } | { readonly fault: string };
 
-/** `undefined`: no record, or a name stands in it twice. */
+/** Returns `undefined` if `root` is not an object or has duplicate names. */
 export function readRecord(source: string, root: SourceNode): readonly RecordField[] | undefined {
   if (root.kind !== 'object' || hasRepeatedNames(root)) return undefined;
   return root.parts.map(({ name, value }) => fieldOf(name, value, source.slice(value.from, value.to)));
 }
 
-/** `written` is valid JSON. */
+/** @param written Valid JSON. */
 export function setField(source: string, name: string, written: string): string {
   return onField(source, name, (member) => replace(source, member.value, written));
 }
@@ -48,7 +47,7 @@ export function removeField(source: string, name: string): string {
   return onField(source, name, (member, object) => removePart(source, object, object.parts.indexOf(member)));
 }
 
-/** At the end; a name that is there already changes nothing. */
+/** Appends a field, unless the record already has one of that name. */
 export function addField(source: string, name: string, written: string): string {
   const object = objectIn(source);
   if (object === undefined || object.parts.some((part) => part.name === name)) return source;
@@ -72,7 +71,7 @@ export function isToggle(field: RecordField | undefined): boolean {
   return field !== undefined && kindNamed(field.kind).control === 'switch';
 }
 
-/** Why no field may have this name, or `null`. */
+/** The validation error for a field name, or `null` if the name is valid. */
 export function fieldNameFault(name: string, others: readonly string[]): string | null {
   if (name.trim() === '') return t('nameMissing');
   return others.includes(name) ? t('nameTaken') : null;
@@ -90,7 +89,7 @@ export const numberFault = (typed: string): string | null => faultOf(parseInput(
 export const dayFault = (typed: string): string | null => faultOf(parseInput('date', typed));
 const faultOf = (parsed: ParsedInput): string | null => ('fault' in parsed ? parsed.fault : null);
 
-/** Converts the value to another kind; `undefined` when something of it would be lost. */
+/** Converts the value to another kind. Returns `undefined` if that would lose data. */
 export function convert(field: RecordField, kind: FieldKind, today: string): string | undefined {
   if (kind === 'json' || kind === field.kind) return field.written;
   if (isNothing(field)) return startOf(kind, today);
@@ -98,12 +97,12 @@ export function convert(field: RecordField, kind: FieldKind, today: string): str
   return fromText(textOf(field));
 }
 
-/** The value of a new field of a kind. */
+/** The JSON that a new field of this kind starts with. */
 export function startOf(kind: FieldKind, today: string): string {
   return kindNamed(kind).initial(today);
 }
 
-/** May a field keep showing as `kind` what it holds now? So that it does not change while one types in it. */
+/** Whether the control for `kind` can still show the field's value, so that it is not replaced while the user types. */
 export function staysAs(kind: FieldKind, field: RecordField): boolean {
   if (kind === 'json' || kind === field.kind) return true;
   if (kind === 'text') return kindNamed(field.kind).isString;
@@ -124,7 +123,7 @@ function fieldOf(name: string, node: SourceNode, written: string): RecordField {
   return { name, written, text, kind: kindOf(valueOfNode(node)).name };
 }
 
-/** A value that says nothing yet, so nothing is lost with it. */
+/** Whether the value is `null`, `""`, `[]` or `{}`, and so can be replaced without loss. */
 function isNothing({ kind, text, written }: RecordField): boolean {
   return kind === 'empty' || (kind === 'text' && text === '') || /^[[{]\s*[\]}]$/.test(written);
 }

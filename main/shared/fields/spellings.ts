@@ -1,4 +1,7 @@
-/** Which date or truth value a text stands for, in English, German and French. Nothing is guessed: of `03/04/2026` nobody knows the month. */
+/**
+ * Parses dates and booleans as English, German and French spreadsheets write them. It never guesses the order of day
+ * and month in a date such as `03/04/2026`.
+ */
 
 /** Which of the first two numbers of a date is the day. */
 export type DayOrder = 'day-first' | 'month-first';
@@ -12,29 +15,29 @@ const YEAR_FIRST = /^(\d{4})([-/.])(\d{1,2})\2(\d{1,2})$/;
 export const YEAR_LAST = /^(\d{1,2})([-/.])(\d{1,2})\2(\d{4})$/;
 const SHORT_YEAR = /^(\d{1,2}([-/.])\d{1,2}\2)(\d{2})(?!\d)/;
 const TIME_BEHIND = / \d{1,2}:\d{2}(?::\d{2})?$/;
-/** Spreadsheets take 29 for 2029, and 30 for 1930. */
+/** Spreadsheets read the year 29 as 2029, and 30 as 1930. */
 const LAST_OF_2000 = 29;
 const DAY_NAMED = /^(\d{1,2})(?:\.|er|st|nd|rd|th)?[\s-]*(\p{L}+)\.?,?[\s-]*(\d{4})$/u;
 const MONTH_NAMED = /^(\p{L}+)\.?\s*(\d{1,2})(?:st|nd|rd|th)?,?\s+(\d{4})$/u;
 
-/** Spreadsheets write TRUE in the language of whoever saved the file. */
+/** Spreadsheets write TRUE and FALSE in the user's language. */
 export function booleanOf(text: string): boolean | undefined {
   const word = text.toLowerCase();
   const [pair] = TRUE_FALSE.filter((words) => words.includes(word));
   return pair === undefined ? undefined : pair[0] === word;
 }
 
-/** The date in ISO 8601. @returns `either` where day and month could be exchanged and no order is given. */
+/** Parses a date into ISO 8601. Returns `either` if day and month could be swapped and `order` is not given. */
 export function dateOf(text: string, order?: DayOrder): string | 'either' | undefined {
   const [, year, , month, day] = YEAR_FIRST.exec(text) ?? [];
   if (year !== undefined) return isoOf(year, Number(month), Number(day));
   const [, first, mark, second, last] = YEAR_LAST.exec(text) ?? [];
+  // Every locale that writes dates with dots puts the day first.
   return last === undefined
     ? dateInWords(text)
     : dateInNumbers(last, Number(first), Number(second), mark === '.' ? 'day-first' : order);
 }
 
-/** With dots the day stands first, in all languages that write them. */
 function dateInNumbers(
   year: string,
   first: number,
@@ -56,14 +59,14 @@ function dateInWords(text: string): string | undefined {
   return ofYear === undefined ? undefined : isoOf(ofYear, monthNamed(word), Number(number));
 }
 
-/** A day without a year, such as `1-Mar`, `01. Feb` and `MARCH1`: its number, and that of its month. */
+/** Parses a date without a year, such as `1-Mar`, `01. Feb` or `MARCH1`, into `day.month`. */
 export function dayAndMonth(text: string): string | undefined {
   const [, before = '', word = '', after = ''] = /^(\d{0,2})[\s.-]*(\p{L}+)[\s.-]*(\d{0,2})$/u.exec(text) ?? [];
   const [day, month] = [Number(before + after), (before === '') === (after === '') ? 0 : monthNamed(word)];
   return month > 0 && day > 0 && day <= 31 ? `${day}.${month}` : undefined;
 }
 
-/** `3/4/26` as the `3/4/2026` that a spreadsheet means by it. */
+/** Expands a two-digit year: `3/4/26` becomes `3/4/2026`. */
 export function withWholeYear(text: string): string {
   return text.replace(
     SHORT_YEAR,
@@ -71,12 +74,12 @@ export function withWholeYear(text: string): string {
   );
 }
 
-/** The date alone of `3/4/26 14:30`. */
+/** Drops the time and expands the year: `3/4/26 14:30` becomes `3/4/2026`. */
 export function withoutTime(text: string): string {
   return withWholeYear(text.replace(TIME_BEHIND, ''));
 }
 
-/** The order that these dates need, if they need one: `31/12/2026` is no month 31. */
+/** Infers the order of day and month from the first unambiguous date, such as `31/12/2026`. */
 export function orderOf(texts: Iterable<string>): DayOrder | undefined {
   for (const text of texts) {
     const [, first, , second] = YEAR_LAST.exec(withoutTime(text)) ?? [];
@@ -93,7 +96,7 @@ function isoOf(year: string, month: number, day: number): string | undefined {
   return isThere ? date.toISOString().slice(0, 10) : undefined;
 }
 
-/** @returns 0 for a word that names none. */
+/** The number of the month, or 0 if the word is not a month name. */
 function monthNamed(word: string): number {
   months ??= monthNames();
   return months.get(plain(word)) ?? 0;
@@ -110,7 +113,7 @@ function monthNames(): ReadonlyMap<string, number> {
         names.set(plain(format.format(Date.UTC(2026, number - 1, 1))), number);
     }
   }
-  // Excel shortens them to three letters; German has Mrz and Mai, French février and avril with four.
+  // Spellings that spreadsheets use in addition to those of `Intl`.
   for (const [short, number] of [
     ['mrz', 3],
     ['jän', 1],
@@ -123,7 +126,7 @@ function monthNames(): ReadonlyMap<string, number> {
   return names;
 }
 
-/** Without a dot, accents and capitals. */
+/** Removes dots and accents, and converts to lowercase. */
 function plain(word: string): string {
   return word
     .normalize('NFD')

@@ -1,28 +1,28 @@
 /**
- * Text in a field of a page. A field knows one line break, and no control characters; text that
- * would come back changed is shown as JSON instead.
+ * Converts between stored text and the text of an input element. An input normalizes line breaks and cannot show
+ * control characters, so a form shows text that would not survive the round trip as JSON.
  */
 
-/** True when a text field gives this text back as it is. */
+/** Whether the text survives a round trip through an input unchanged. */
 export function fitsField(text: string): boolean {
   const unix = toField(text);
   return !/[\u0000-\u0008\u000b-\u001f]/.test(unix) && (unix === text || !/(^|[^\r])\n/.test(text));
 }
 
-/** The text in the form that an input field holds. */
+/** Normalizes line breaks as an input does. */
 export function toField(text: string): string {
   return text.replaceAll('\r\n', '\n');
 }
 
-/** Typed text with the line breaks of the text that stood there before. */
+/** Converts typed text to the line breaks that the previous value, `before`, used. */
 export function fromField(typed: string, before: string): string {
   const text = withoutControls(typed);
   return before.includes('\r\n') ? text.replaceAll(/\r?\n/g, '\r\n') : text;
 }
 
 /**
- * Text without the control characters that office programs put on the clipboard: breaks of lines and pages, and two
- * hyphens of Word. Nobody sees them, and a form could not show what has them.
+ * Replaces or removes the control characters that office programs put on the clipboard: line and page breaks, and
+ * Word's two special hyphens. They are invisible, and a form cannot show text that contains them.
  */
 export function withoutControls(text: string, lineBreak = '\n'): string {
   return text

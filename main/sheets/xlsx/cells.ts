@@ -16,9 +16,9 @@ export interface CellContext {
 }
 
 export interface Position {
-  /** From 1. */
+  /** One-based. */
   readonly row: number;
-  /** From 0. */
+  /** Zero-based. */
   readonly column: number;
 }
 

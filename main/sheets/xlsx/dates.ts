@@ -8,13 +8,16 @@ const EPOCH_1900_MS = Date.UTC(1899, 11, 30);
 const EPOCH_1904_MS = Date.UTC(1904, 0, 1);
 /** The 1900 date system counts a 29 February 1900, which did not exist. */
 const FALSE_LEAP_DAY = 60;
-/** Under a time format, a few days are the overflow of a sum such as 22:00 + 8:00. More are a date that the format hides. */
+/**
+ * In a time format, a value of up to this many days is an overflowing sum, such as 22:00 + 8:00. A larger value is a
+ * date that the format hides.
+ */
 const OVERFLOW_DAYS_MAX = 366;
 const RANGE_MS = { from: Date.parse('0001-01-01'), to: Date.UTC(10_000, 0, 1) } as const;
 const ISO_DATE_TIME = /^(\d{4}-\d\d-\d\d)?[T ]?(?:(\d\d):(\d\d)(?::(\d\d(?:\.\d+)?))?)?(?:Z|[+-]\d\d:\d\d)?$/;
 const ISO_DURATION = /^(-)?P(?:(\d+)D)?(?:T(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?)?$/;
 
-/** @returns a date, or the text of a time or a duration; the number itself if it is beyond the calendar. */
+/** Returns a date, or the text of a time or a duration. A number outside the calendar's range is returned unchanged. */
 export function fromSerial(serial: number, format: TimeFormat, is1904: boolean): Cell {
   const ms = rounded(serial * DAY_MS, format);
   const days = Math.floor(ms / DAY_MS);

@@ -26,7 +26,7 @@ const LOCALE_TIMES: readonly number[] = [32, 33, 75, 76, 78, 80];
 const LIBREOFFICE_DATE_CODES = /WW|QQ?|N{2,4}/g;
 /** LibreOffice's modifiers for numerals and calendars. They change only how a value is shown. */
 const LIBREOFFICE_MODIFIERS = /\[(?:NatNum|~)[^[\]]*\]/gi;
-/** Excel allows 255. */
+/** A generous bound: Excel allows 255 characters in a format code. */
 const CODE_CHARS_MAX = 2_048;
 const LITERALS: readonly string[] = [
   numfmt.TOKEN_STRING,
@@ -39,7 +39,7 @@ const LITERALS: readonly string[] = [
   numfmt.TOKEN_CHAR,
 ];
 
-/** The format of each cell style, by the index that cells name in `s`. */
+/** The number format of each cell style, indexed by a cell's `s` attribute. */
 export async function readNumberFormats(archive: Package, part: string): Promise<readonly NumberFormat[]> {
   const codes = new Map<number, string>();
   const ids: number[] = [];

@@ -32,7 +32,9 @@ export interface XmlVisitor {
 }
 
 export interface Relationship {
-  /** The last segment of its type, which the strict and the transitional schema share: `worksheet`, `styles`. */
+  /**
+   * The last segment of the type URI, such as `worksheet`. It is the same in the strict and the transitional schema.
+   */
   readonly type: string;
   /** The name of a part, or the address of an external resource. */
   readonly target: string;

@@ -83,7 +83,7 @@ async function readWorkbookPart(
   return { entries, context: { strings, formats, is1904 } };
 }
 
-/** Reads only as far as the answer needs. */
+/** Classifies a sheet, and stops parsing as soon as it proves to be a list. */
 async function contentOf(archive: Package, part: string, context: CellContext): Promise<Content> {
   const widths = new Map<number, number>();
   const cells = new CellReader(context, ({ row, value }) => {

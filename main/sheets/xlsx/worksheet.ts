@@ -67,9 +67,9 @@ function bareAddress(address: string): string {
 
 interface GridRow {
   readonly number: number;
-  /** By slot, and by position in `columns` once the grid is finished. */
+  /** Indexed by slot until the grid is finished, then by position in `columns`. */
   cells: Cell[];
-  /** Slots. */
+  /** Indexed like `cells`. */
   repeated?: number[];
   unpadded?: Map<number, string>;
 }
@@ -121,7 +121,7 @@ class Grid {
     return { rows, columns: sorted.map(([column]) => column) };
   }
 
-  /** A cell that is merged over several rows counts in each of them that has a value of its own. */
+  /** Copies a vertically merged cell into each non-empty row that it spans. */
   #repeatMerged(rows: readonly GridRow[], merges: readonly string[]): void {
     if (merges.length === 0) return;
     const indexes = new Map(rows.map(({ number }, index) => [number, index]));

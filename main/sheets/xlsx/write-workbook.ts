@@ -24,7 +24,7 @@ const RELATIONSHIPS = `${SCHEMAS}/officeDocument/2006/relationships`;
 const PART_TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml';
 const SHEET_PART = 'xl/worksheets/sheet1.xml';
 
-/** Indexes into `cellXfs`. With the text format (49), a cell stays text when somebody edits it. */
+/** Indexes into `cellXfs`. With the text format (49), a cell stays text when it is edited. */
 const TEXT_STYLE = 1;
 const DATE_STYLE = 2;
 

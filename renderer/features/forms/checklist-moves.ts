@@ -1,4 +1,4 @@
-/** Each key of a checklist changes the source, and moves the cursor. */
+/** Keyboard edits of a checklist. Each returns the new source and the new caret position. */
 import {
   appendItems,
   insertItems,
@@ -18,13 +18,13 @@ export interface Caret {
 
 export interface Move {
   readonly source: string;
-  /** The item to go on in, and the place in its text; `key` null: the field that adds. */
+  /** The item to focus and the caret offset in it. A `null` key is the input for a new item. */
   readonly focus: { readonly key: string | null; readonly at: number };
-  /** For ears. */
+  /** The announcement for screen readers. */
   readonly said: string;
 }
 
-/** Enter: the text behind the caret becomes the next item; at the very beginning an empty one comes before. */
+/** Splits the item at the caret. At the very start of the text, it inserts an empty item above instead. */
 export function enter(
   source: string,
   items: readonly ChecklistItem[],
@@ -43,7 +43,10 @@ export function enter(
   return { source: insertItems(kept, key, [{ id, text: text.slice(to), done: false }]), focus, said: t('itemAdded') };
 }
 
-/** Several lines into an item, or into the field that adds (`key` null): the first goes on there, each other is an item. */
+/**
+ * Pastes several lines. The first joins the item at the caret, and the others become new items. With a `null` key, all
+ * are appended.
+ */
 export function paste(
   source: string,
   items: readonly ChecklistItem[],
@@ -64,7 +67,7 @@ export function paste(
   return { source: insertItems(ticked, key, ended), focus, said };
 }
 
-/** An item goes; the writing goes on in the neighbour. `shown` are those that can be seen. */
+/** Removes an item and focuses its neighbour among the visible items, `shown`. */
 export function remove(
   source: string,
   shown: readonly ChecklistItem[],
@@ -78,7 +81,7 @@ export function remove(
   return { source: removeItem(source, key), focus: { key: next?.key ?? null, at }, said: t('itemRemoved') };
 }
 
-/** Past the next one that can be seen; `undefined` at the end. */
+/** Moves an item past its visible neighbour. Returns `undefined` at either end of the list. */
 export function shift(
   source: string,
   items: readonly ChecklistItem[],
@@ -90,7 +93,6 @@ export function shift(
   return next === undefined ? undefined : moveItem(source, key, indexOf(items, next.key));
 }
 
-/** "Place 2 of 5". */
 export function placeWords(items: readonly ChecklistItem[], key: string): string {
   return t('itemPosition', { position: String(indexOf(items, key) + 1), count: String(items.length) });
 }

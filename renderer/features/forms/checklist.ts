@@ -1,9 +1,8 @@
 /**
- * A checklist in JSON: `{"items": [{"id": …, "text": "…", "done": false}]}`, or that array alone.
+ * A checklist in JSON: `{"items": [{"id": …, "text": "…", "done": false}]}`, or just that array.
  *
- * Each item has an id of its own, so two people's edits of different items, and items that both
- * add, merge by themselves (renderer/merge/array-rows.ts). Other members, of an item or beside
- * `items`, are nobody's business here and stay.
+ * Each item has a unique id, so concurrent additions and edits of different items merge automatically (see
+ * `main/shared/merge/array-rows.ts`). Edits preserve all other members, of an item or next to `items`.
  */
 import {
   insertMember,
@@ -26,11 +25,11 @@ import {
 import { fitsField } from '../../../main/shared/fields/text-field.ts';
 
 export interface ChecklistItem {
-  /** The id in JSON: `"a1"` or `7`. */
+  /** The item's id as JSON: `"a1"` or `7`. */
   readonly key: string;
   readonly text: string;
   readonly done: boolean;
-  /** Names of further members. */
+  /** The names of the item's other members. */
   readonly more: readonly string[];
 }
 
@@ -44,7 +43,7 @@ interface Row extends ChecklistItem {
   readonly node: SourceObject;
 }
 
-/** `undefined`: no checklist. An array alone says so only by its items. */
+/** Returns `undefined` if the value is not a checklist. A bare array needs at least one item to count as one. */
 export function readChecklist(root: SourceNode): readonly ChecklistItem[] | undefined {
   return isEmptyArray(root)
     ? undefined
@@ -55,7 +54,7 @@ export function isEmptyArray(root: SourceNode): boolean {
   return root.kind === 'array' && root.parts.length === 0;
 }
 
-/** Where the items stand in the source; none: no checklist. */
+/** The source nodes of the items. Empty if the value is not a checklist. */
 export function itemNodes(root: SourceNode): readonly { readonly key: string; readonly node: SourceObject }[] {
   return rowsOf(root)?.rows ?? [];
 }
@@ -68,7 +67,10 @@ export function setItemDone(source: string, key: string, done: boolean): string 
   return onRow(source, key, ({ node }) => setMember(source, node, 'done', String(done)));
 }
 
-/** Behind the item of this key; `null`: at the top. All are put in at once: a paste may have thousands. */
+/**
+ * Inserts items after the item `after`, or at the top if it is `null`. They are inserted in bulk, because a paste may
+ * have thousands.
+ */
 export function insertItems(source: string, after: string | null, items: readonly NewItem[]): string {
   const list = listIn(source);
   const [first, ...others] = items;
@@ -101,7 +103,7 @@ export function removeDone(source: string): string {
   return list === undefined || done.length === 0 ? source : removeParts(source, list.array, done);
 }
 
-/** To another place, counted from 0; beyond the ends means the end. */
+/** Moves an item to a zero-based position, which is clamped to the list. */
 export function moveItem(source: string, key: string, place: number): string {
   return onRow(source, key, (row, list) => {
     const to = Math.max(0, Math.min(list.rows.length - 1, place));
@@ -127,7 +129,7 @@ function rowsOf(root: SourceNode): List | undefined {
   return rows.length === array.parts.length && keys.size === rows.length ? { array, rows } : undefined;
 }
 
-/** Items that are what they were are the same objects: a page has to look only at those that changed. */
+/** Reuses the objects of unchanged items, so that only changed rows render again. */
 export function withKept(before: readonly ChecklistItem[], after: readonly ChecklistItem[]): readonly ChecklistItem[] {
   const known = new Map(before.map((item) => [item.key, item]));
   return after.map((item) => {

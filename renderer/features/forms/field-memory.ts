@@ -1,13 +1,13 @@
 /**
- * Which field of a record is which while one edits: a field keeps its place on the page through a
- * new name, and its kind through what is typed in it, though the text "2026-11-20" be a date.
+ * Tracks the identity of fields while a record is edited. A field keeps its row when it is renamed, and keeps its
+ * control while the user types, even if a text such as "2026-11-20" looks like a date.
  */
 import { staysAs, type FieldKind, type RecordField } from '../../../main/shared/fields/record.ts';
 
 export interface ShownField extends RecordField {
-  /** The same as long as the form is open. */
+  /** Stable while the form is open. */
   readonly key: string;
-  /** The kind of field that it is shown as. */
+  /** The kind whose control shows the field. */
   readonly shown: FieldKind;
 }
 
@@ -21,7 +21,7 @@ export class FieldMemory {
   #shown: ReadonlyMap<string, ShownField> = new Map();
   #next = 0;
 
-  /** Forgets what is gone; a field that is what it was is the same object. */
+  /** Forgets removed fields, and reuses the objects of unchanged ones. */
   show(fields: readonly RecordField[]): readonly ShownField[] {
     const shown = fields.map((field) => this.#kept({ ...field, ...this.#recall(field) }));
     this.#shown = new Map(shown.map((field) => [field.key, field]));
@@ -34,7 +34,7 @@ export class FieldMemory {
     if (known !== undefined) this.#known = new Map([...this.#known, [next, known]]);
   }
 
-  /** Before the edit that gives the field a value of this kind. */
+  /** Call this before the edit that gives the field a value of this kind. */
   choose(name: string, shown: FieldKind): void {
     const key = this.#known.get(name)?.key ?? this.#key();
     this.#known = new Map([...this.#known, [name, { key, shown }]]);

@@ -1,19 +1,19 @@
-/** What a new record begins with: the fields that its neighbours have, empty. */
+/** Builds the template for a new record from the fields of the other records in its folder. */
 import type { RecordRow } from '../../../main/contract/index.ts';
 import { shapeOf } from './shape.ts';
 import type { FieldKind, RecordField } from '../../../main/shared/fields/record.ts';
 import { kindNamed } from '../../../main/shared/fields/kinds.ts';
 
-/** Of the neighbours; what fewer have is theirs alone. */
+/** The share of records that must have a field for the template to include it. */
 const SHARE = 0.5;
 
-/** @returns the text of a record; `{}` without neighbours. */
+/** Returns the JSON of a record with the common fields, all blank, or `{}` if there are none. */
 export function recordLike(rows: readonly { readonly text?: string | undefined }[]): string {
   const records = recordsIn(rows);
   const found = new Map<string, { readonly kind: FieldKind; readonly count: number }>();
   for (const field of records.flat()) {
     const had = found.get(field.name);
-    // A field that is empty in one record says nothing of what it is for.
+    // An empty value does not reveal the field's kind.
     found.set(field.name, {
       kind: had === undefined || had.kind === 'empty' ? field.kind : had.kind,
       count: (had?.count ?? 0) + 1,
@@ -24,13 +24,13 @@ export function recordLike(rows: readonly { readonly text?: string | undefined }
   return `{\n${shared.map(([name, { kind }]) => `  ${JSON.stringify(name)}: ${kindNamed(kind).blank ?? 'null'}`).join(',\n')}\n}`;
 }
 
-/** Names of the fields in what a new record begins with. */
+/** The field names in a record's JSON. */
 export function fieldsIn(record: string): readonly string[] {
   const shape = shapeOf(record);
   return shape.form === 'record' ? shape.fields.map(({ name }) => name) : [];
 }
 
-/** Most of what is there are records: the next one will be one, too. */
+/** Whether most keys of the folder are records, so that a new key should be a record too. */
 export function isAmongRecords(rows: readonly Pick<RecordRow, 'text'>[], others: number): boolean {
   const records = recordsIn(rows).length;
   return records >= 2 && records > (rows.length + others) / 2;

@@ -1,4 +1,4 @@
-/** Lines that are pasted into a checklist: one item each. */
+/** Splits text that is pasted into a checklist into one item per line. */
 import { withoutControls } from '../../../main/shared/fields/text-field.ts';
 
 export interface PastedItem {
@@ -8,7 +8,7 @@ export interface PastedItem {
 
 const BULLET = /^\s*([-*+•–])\s+(?=\S)/u;
 const NUMBER = /^\s*(\d{1,9})([.)])\s+(?=\S)/u;
-/** Languages in which a day stands before its month, as `1. Mai`. */
+/** Languages that can write the day before the month name, as in `1. Mai`. */
 const DAY_FIRST = [
   'cs',
   'da',
@@ -35,10 +35,10 @@ const DAY_FIRST = [
 const BOX = /^\s*(?:\[([ xX])\]\s+|([☐☑✓✔])\s*)(?=\S)/u;
 
 /**
- * Fewer than two lines with words: nothing to take apart, so an ordinary paste.
+ * Returns `undefined` for fewer than two non-blank lines, which is an ordinary paste.
  *
- * Marks of a list go only where every line has one, numbers only where they count up from 1: else
- * `24. December` and `5) shelf five` are words. What two lines differ by is never a mark, nor is the day before a month.
+ * Bullets are stripped only if every line has one, and numbers only if they count up from 1, so `24. December` and `5)
+ * shelf five` stay intact. Numbers also stay if lines differ only by them, or if each precedes a month name.
  */
 export function pastedItems(text: string): readonly PastedItem[] | undefined {
   const lines = text
@@ -70,7 +70,7 @@ function beginsWithMonth(line: string): boolean {
   return months.has(/^\p{L}+/u.exec(line)?.[0].toLowerCase() ?? '');
 }
 
-/** As they are written after a day, long and short. */
+/** Long and short month names, in the form that follows a day. */
 function monthNames(): ReadonlySet<string> {
   const names = new Set<string>();
   for (const language of DAY_FIRST) {
@@ -86,7 +86,7 @@ function monthNames(): ReadonlySet<string> {
   return names;
 }
 
-/** `[x] milk` is milk, done. */
+/** Parses checkbox prefixes: `[x] milk` is the done item "milk". */
 function withoutBoxes(lines: readonly string[]): readonly PastedItem[] | undefined {
   const boxes = lines.map((line) => BOX.exec(line));
   if (boxes.includes(null)) return undefined;

@@ -1,4 +1,7 @@
-/** Where the places of a form are in its source, so that somebody's cursor is told alike whether it is in the form or in the source. */
+/**
+ * Maps between a form's items and fields and offsets in the source, so that a caret is shared the same way from both
+ * views.
+ */
 import {
   memberNamed,
   parseSource,
@@ -10,7 +13,7 @@ import { itemNodes } from './checklist.ts';
 /** An item by its key, or a field by its name. */
 export type FormPlace = { readonly item: string } | { readonly field: string };
 
-/** `undefined`: between the places, or the source has none. */
+/** The item or field that contains the offset, if any. */
 export function placeAt(source: string, offset: number): FormPlace | undefined {
   const root = rootOf(source);
   if (root === undefined) return undefined;
@@ -24,7 +27,10 @@ export function placeAt(source: string, offset: number): FormPlace | undefined {
   return field === undefined || (field.name === 'items' && items.length > 0) ? undefined : { field: field.name };
 }
 
-/** @param caret In the text of the place, as people read it. */
+/**
+ * The source offset of a caret in an item or field.
+ * @param caret An offset into the unescaped text.
+ */
 export function offsetOf(source: string, place: FormPlace, caret: number): number | undefined {
   const root = rootOf(source);
   const value =
@@ -34,7 +40,7 @@ export function offsetOf(source: string, place: FormPlace, caret: number): numbe
         ? valueIn(itemNodes(root).find(({ key }) => key === place.item)?.node, 'text')
         : valueIn(root, place.field);
   if (value === undefined) return undefined;
-  // In a text, quotes and line breaks are written with more letters than they have.
+  // JSON escapes make quotes and line breaks longer in the source.
   const written = value.kind === 'string' ? JSON.stringify(value.text.slice(0, caret)).length - 1 : caret;
   return Math.min(value.from + written, value.to);
 }

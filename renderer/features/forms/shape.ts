@@ -1,4 +1,6 @@
-/** Which form shows a text, and why none does. The shape of the data says it, so that no mark is needed. */
+/**
+ * Decides which form can show a JSON text, or why none can. The structure alone decides, so values need no type marker.
+ */
 import { isEmptyArray, readChecklist, type ChecklistItem } from './checklist.ts';
 import { parseSource, type SourceFault } from '../../../main/shared/merge/json-source.ts';
 import { readRecord, type RecordField } from '../../../main/shared/fields/record.ts';
@@ -8,20 +10,21 @@ export type Shape =
   | {
       readonly form: 'checklist';
       readonly items: readonly ChecklistItem[];
-      /** What stands beside the items. */ readonly fields: readonly RecordField[];
+      /** The object's members other than `items`. */
+      readonly fields: readonly RecordField[];
     }
   | { readonly form: 'record'; readonly fields: readonly RecordField[] }
-  /** Nothing is written yet. */
+  /** The text is empty. */
   | { readonly form: 'none'; readonly is: 'blank' }
   | { readonly form: 'none'; readonly is: 'fault'; readonly fault: SourceFault }
   | { readonly form: 'none'; readonly is: 'unfit'; readonly why: string };
 
-/** Beyond these a form is slower than its source. */
+/** Beyond these limits, a form is slower than the source editor. */
 const ITEMS_MAX = 3_000;
 const FIELDS_MAX = 300;
 const CHARACTERS_MAX = 500_000;
 
-/** @param before What the same text was until now: an array without its last item goes on being a checklist. */
+/** @param before The previous form. An array stays a checklist when its last item is removed. */
 export function shapeOf(source: string, before?: Shape['form']): Shape {
   if (source.trim() === '') return { form: 'none', is: 'blank' };
   if (source.length > CHARACTERS_MAX) return unfit(t('tooLong'));

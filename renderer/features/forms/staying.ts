@@ -1,11 +1,8 @@
 /**
- * A row that others remove while somebody is in it stays on the page until it is left. Without it
- * the focus would be nowhere, where letters are commands.
- */
-
-/**
- * @param before The rows as they were on the page.
- * @param stays The key of the row that somebody is in.
+ * Keeps the focused row on the page after a teammate removes it. Otherwise the focus would be lost, and further typing
+ * would trigger single-letter shortcuts.
+ * @param before The rows that were displayed.
+ * @param stays The key of the focused row.
  */
 export function withStaying<Row extends { readonly key: string }>(
   before: readonly Row[],

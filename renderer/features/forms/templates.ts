@@ -6,7 +6,7 @@ export interface Template {
   readonly kind: KeyKind;
   readonly label: string;
   readonly words: string;
-  /** The first text of the key; saved only when a person saves. */
+  /** The initial text. It is not stored until the user saves. */
   readonly text: string;
 }
 
@@ -32,12 +32,12 @@ export function templateOf(kind: KeyKind): Template {
   };
 }
 
-/** The kind that a name suggests: `.json` is JSON, all else a note. */
+/** A `.json` name suggests JSON, and any other name a note. */
 export function kindOfName(key: string): KeyKind {
   return /\.json$/i.test(key) ? 'json' : 'note';
 }
 
-/** A note keeps the type that its name says; everything else is JSON. */
+/** The content type of a new key. A note keeps the type guessed from its name, unless that is JSON. */
 export function typeOf(kind: KeyKind, guessed: string): string {
   if (kind !== 'note') return 'application/json';
   return guessed === 'application/json' ? 'text/markdown' : guessed;

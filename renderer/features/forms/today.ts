@@ -1,4 +1,7 @@
-/** The day by this device's calendar, `2026-11-20`. @param later Days from now. */
+/**
+ * The local date in ISO 8601, such as `2026-11-20`.
+ * @param later The number of days to add.
+ */
 export function today(later = 0): string {
   const now = new Date();
   const day = new Date(now.getFullYear(), now.getMonth(), now.getDate() + later);

@@ -18,7 +18,7 @@
   const LEAVES = ['Enter', 'Tab', 'ArrowUp', 'ArrowDown'];
 
   function onkeydown(event: KeyboardEvent): void {
-    // Enter that ends the writing of a character is no Enter.
+    // Ignores keys that belong to an IME composition.
     if (event.isComposing) return;
     const isHeld = event.ctrlKey || event.metaKey;
     if (isHeld && event.key === 'Enter') {
@@ -33,7 +33,7 @@
     onLeave(event);
   }
 
-  /** Outside edge: one types at once, behind what stands there. */
+  /** Focuses the input with the caret at the end. */
   function focus(input: HTMLInputElement): void {
     input.focus();
     const end = untrack(() => editing.typed?.length ?? 0);
@@ -56,7 +56,7 @@
   {@attach focus}
 />
 {#if editing.fault === null && editing.chosenCells > 1}
-  <!-- The focus stays in the cell: what is typed would be saved there alone. -->
+  <!-- The button must not take the focus, because a blur would save the input to this cell only. -->
   <button
     type="button"
     tabindex="-1"

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What can be done with all records that are chosen. */
+  /** Actions for the selected records. */
   import Button from '../../ui/Button.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import type { ChosenRecords } from './chosen-records.svelte.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Beside the name of a column: what it lets through. */
+  /** The button in a column header that opens the column's filter. */
   import { ListFilter } from '@lucide/svelte';
   import { Popover } from 'bits-ui';
   import { visible } from '../../../main/shared/visible.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The values of a column to choose from; for days and numbers, from where to where. */
+  /** The filter of one column: a list of values, or a range of days or numbers. */
   import { untrack } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
@@ -18,21 +18,21 @@
   }
   let { table, column }: Props = $props();
 
-  /** More are found by their words. */
+  /** Further values are reached through the search field. */
   const SHOWN_MAX = 100;
   const SOON_DAYS = 30;
-  /** Fewer are seen at a glance. */
+  /** Shorter lists need no search field. */
   const SEARCHED_MIN = 8;
 
   const filter = $derived(table.columnFilters.get(column.name));
   const isOfDays = $derived(kindNamed(kindIn(table.rows, column.name)).filter === 'days');
   const days = $derived(filter?.kind === 'days' ? filter : { from: '', to: '' });
-  /** As they are typed. */
+  /** The bounds as typed. */
   let numbers = $state.raw({ from: '', to: '' });
   const begun = untrack(() => filter);
   if (begun?.kind === 'numbers')
     numbers = untrack(() => ({ from: endWords(begun.from, column), to: endWords(begun.to, column) }));
-  /** The fields that were left with something else than a number. */
+  /** Which bounds were invalid when the user left the input. */
   let faults = $state.raw({ from: false, to: false });
 
   const values = $derived(filter?.kind === 'values' ? filter.values : new Set<string>());

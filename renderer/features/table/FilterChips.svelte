@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What the columns let through now, each to be taken away with a click. */
+  /** The active column filters. A click removes a filter. */
   import { X } from '@lucide/svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import type { RecordTable } from './record-table.svelte.ts';

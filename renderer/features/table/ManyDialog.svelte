@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Many cells at once: what would change, how far it is, what came of it, and back. */
+  /** The dialog for a bulk edit: preview, progress, result and undo. */
   import { onDestroy } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -16,17 +16,17 @@
 
   interface Props {
     table: RecordTable;
-    /** Remembers the change. */
+    /** Runs the edit and records it for undo. */
     editing: CellEditing;
-    /** Records that get one value in one field. */
+    /** The records that all get the same value in one field. */
     rows: readonly TableRow[];
-    /** The field that one begins with. */
+    /** The initially selected field. */
     column: string;
-    /** Pasted cells: each has its own value. */
+    /** The pasted cells, each with its own value, or `null` if this is not a paste. */
     pasted: readonly CellAim[] | null;
-    /** Pasted cells that lie beyond the table, or on the names of records. */
+    /** The number of pasted cells that fall outside the table or on the name column. */
     beyond: number;
-    /** All of them are changed, and there is nothing else to say. */
+    /** Called when every cell was saved. */
     onDone: (told: Told) => void;
     onClose: () => void;
   }
@@ -39,7 +39,7 @@
   let tried = $state(false);
   let step = $state.raw<CellStep | null>(null);
   const name = $derived(chosen === '' ? (column === NAME_COLUMN ? (fields[0] ?? '') : column) : chosen);
-  /** Begins with what all of them say. */
+  /** Starts with the value that all records share, if any. */
   let typed = $derived(sharedValue(rows, name));
   const aims = $derived.by(() => {
     const kind = kindIn(table.rows, name);

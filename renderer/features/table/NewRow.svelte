@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Below the last record, as in a spreadsheet, the next one is begun by its name. */
+  /** The row below the last record. Typing a name in it creates a record. */
   import Button from '../../ui/Button.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { NewRowState } from './saving/new-row.svelte.ts';
@@ -7,15 +7,15 @@
   import { t } from './messages.ts';
 
   interface Props {
-    /** How the names are called. */
+    /** The heading of the name column. */
     title: string;
-    /** @param block Records with what stands in their cells. @returns why the one that was typed is not there; `null`: it is. */
+    /** Creates one record per row of `block`. Resolves to an error message, or to `null` on success. */
     onAdd: (block: readonly (readonly string[])[]) => Promise<string | null>;
-    /** What was pasted, as records have it. */
+    /** Converts pasted cells to the notation of records. */
     meant: (block: readonly (readonly string[])[], data: DataTransfer | null) => readonly (readonly string[])[];
-    /** Counts cells that no record can take. */
+    /** Counts the cells beyond the last column. */
     beyond: (block: readonly (readonly string[])[]) => number;
-    /** Back to the records. */
+    /** Returns the focus to the grid. */
     onLeave: () => void;
     field: HTMLInputElement | undefined;
   }
@@ -23,7 +23,7 @@
 
   const row = new NewRowState({ add: (block) => onAdd(block), beyond: (block) => beyond(block) });
 
-  /** Rows that were copied in a spreadsheet are records. */
+  /** Each pasted spreadsheet row becomes a record. */
   function onpaste(event: ClipboardEvent): void {
     event.stopPropagation();
     const block = blockIn(event.clipboardData) ?? [];
@@ -32,7 +32,7 @@
     void row.paste(meant(block, event.clipboardData));
   }
 
-  /** By itself, a browser is content with seeing the cursor. */
+  /** A browser scrolls only far enough to show the caret, not the whole input. */
   function onfocus(event: FocusEvent & { readonly currentTarget: HTMLInputElement }): void {
     event.currentTarget.scrollIntoView({ block: 'nearest' });
   }

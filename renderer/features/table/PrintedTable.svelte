@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A table on paper: every row that its filters leave, in its order. The page itself draws only those in sight. */
+  /** Builds a plain table of all filtered rows for printing, because the grid renders only the visible ones. */
   import { getApp } from '../../context/app.svelte.ts';
   import type { RecordTable } from './record-table.svelte.ts';
   import { visible, visibleText } from '../../../main/shared/visible.ts';
@@ -9,7 +9,7 @@
 
   interface Props {
     table: RecordTable;
-    /** A record beside the table is what one prints then. */
+    /** A record is open beside the table, and is printed instead. */
     isBeside: boolean;
   }
   let { table, isBeside }: Props = $props();
@@ -27,7 +27,7 @@
     ]),
   );
 
-  /** Outside edge: half a table is not printed, so it waits until all rows are read. */
+  /** Defers printing until all rows are loaded. */
   $effect(() => {
     if (!isAsked || table.loading) return;
     isAsked = false;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The cells of a table. The focus stays on the grid, and a mark goes from cell to cell, by keys and by pointer. */
+  /** The grid of a table. The DOM focus stays on the grid, while keyboard and pointer move the active cell. */
   import { SearchX } from '@lucide/svelte';
   import { untrack } from 'svelte';
   import { Virtualizer } from 'virtua/svelte';
@@ -33,14 +33,14 @@
   const uid = $props.id();
   const { table, mark, editing } = untrack(() => session);
   const { bucket } = table;
-  /** The head stays then: it holds the card in which the filter is typed. */
+  /** The header stays visible without matches, because it holds the filter popover. */
   const isNoneLike = $derived(table.shown.length === 0);
   let newName = $state<HTMLInputElement>();
 
-  /** As high as a thumb needs, where there is one. */
+  /** Touch screens get taller rows. */
   const isTouched = window.matchMedia('(pointer: coarse)').matches;
   const ROW_PX = isTouched ? 44 : 34;
-  /** Names stay in sight, and take no more than half of a narrow window: the other columns pass beside them. */
+  /** The sticky name column takes at most half the width, which leaves room for the other columns to scroll. */
   const tracks = $derived(
     table.columns.map(({ widthPx }, at) =>
       at === 0 && table.columns.length > 1 ? `min(${widthPx}px, 50cqi)` : `${widthPx}px`,
@@ -48,10 +48,10 @@
   );
   const idOf = (index: number, column: number): string => `${uid}-${index}-${column}`;
 
-  /** One goes on in the first field of the first one. */
+  /** Adds records, then activates the first field of the first new record. */
   async function add(block: readonly (readonly string[])[]): Promise<string | null> {
     const { first, fault } = await records.add(block);
-    // It may have taken a while, and one may be elsewhere.
+    // The user may have moved the focus while the records were saved.
     if (first === undefined || document.activeElement !== newName) return fault;
     mark.set(table.shown.indexOf(first), 1);
     scroller?.focus();
@@ -71,9 +71,9 @@
     ];
   });
 
-  /** The menu is for what is chosen, if the pointer is in it. */
+  /** Prepares the context menu. A click inside the selection keeps it, and any other click selects that cell. */
   function pick(target: Element): boolean {
-    // By its key.
+    // The menu was opened with the keyboard.
     if (target === scroller) return mark.index >= 0;
     const cell = target.closest<HTMLElement>('[data-row]');
     if (cell === null || target.closest('input') !== null || !editing.commit()) return false;
@@ -85,7 +85,7 @@
 
   function onkeydown(event: KeyboardEvent): void {
     if (event.target !== scroller || event.altKey) return;
-    // What cannot stand in its cell keeps it open: the key is for the editor.
+    // Invalid input keeps the cell editor open, so the focus returns to it.
     if (editing.typed !== null)
       return document.getElementById(idOf(mark.index, mark.column))?.querySelector('input')?.focus();
     if (isNextNew(event)) {
@@ -96,14 +96,14 @@
     if (mark.move(event, pageRows) || act(event)) event.preventDefault();
   }
 
-  /** Below the last record is the next one. */
+  /** Whether the key moves from the last record down to the new row. */
   function isNextNew({ key, shiftKey, ctrlKey, metaKey }: KeyboardEvent): boolean {
     return (
       key === 'ArrowDown' && !shiftKey && !ctrlKey && !metaKey && !mark.isRange && mark.index === table.shown.length - 1
     );
   }
 
-  /** True when the key meant something in the cell that is marked. */
+  /** Handles a key for the active cell. Returns whether the key was handled. */
   function act(event: KeyboardEvent): boolean {
     const isHeld = event.ctrlKey || event.metaKey;
     if (isHeld && records.turn(event)) return true;
@@ -120,7 +120,7 @@
     return true;
   }
 
-  /** Leaves the cell for the next one that the key goes to; without a key the focus has gone already. */
+  /** Moves on from an edited cell in the direction of the key. Without an event, the focus has already left. */
   function leaveCell(event?: KeyboardEvent): void {
     if (event === undefined) return;
     if (event.key === 'Enter' && !event.shiftKey && !mark.isRange && mark.index === table.shown.length - 1)
@@ -137,7 +137,7 @@
       : null;
   }
 
-  /** The cell was marked before it was tapped: a second tap edits it. */
+  /** The tapped cell was already active, so the tap edits it. */
   let isTappedAgain = false;
 
   function onclick(event: MouseEvent): void {
@@ -145,7 +145,7 @@
   }
 
   function onmousedown(event: MouseEvent): void {
-    // The menu is for what is chosen.
+    // A right click keeps the selection for the context menu.
     if (event.button === 2) return;
     const cell = cellAt(event);
     isTappedAgain =
@@ -153,13 +153,13 @@
     if (cell !== null && editing.commit())
       mark.set(Number(cell.dataset['row']), Number(cell.dataset['column']), event.shiftKey);
     isDragging = cell !== null && event.button === 0 && editing.typed === null;
-    // Else the browser marks the text between two clicks.
+    // Prevents Shift-click from selecting text.
     if (!event.shiftKey) return;
     event.preventDefault();
     scroller?.focus();
   }
 
-  /** The button went down in a cell: what is chosen reaches from there to the pointer. */
+  /** A drag began in a cell, and extends the selection to the pointer. */
   let isDragging = false;
 
   function onmousemove(event: MouseEvent): void {
@@ -173,7 +173,7 @@
     if (cellAt(event) !== null) records.edit();
   }
 
-  /** Outside edge: what is marked is in sight, below the head and beside the names. */
+  /** Scrolls the moving end of the selection into view, clear of the sticky header and name column. */
   $effect(() => {
     const { index, column } = mark.reach;
     if (scroller === undefined || index < 0) return;
@@ -270,7 +270,7 @@
     flex: 1;
     min-height: 0;
     overflow: auto;
-    /* What spans all columns goes by the width that is seen. */
+    /* Makes `cqi` units relative to the visible width. */
     container-type: inline-size;
     overflow-anchor: none;
     contain: strict;
@@ -291,7 +291,7 @@
   .sheet {
     min-height: 100%;
   }
-  /* Each row is a layer of its own, and what is said below an editor reaches over the next ones. */
+  /* Each row is a stacking context. Raising the edited row lets its hint overlap the rows below. */
   .sheet :global(:has(> .row input)) {
     z-index: 1;
   }

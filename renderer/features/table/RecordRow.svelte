@@ -17,18 +17,18 @@
     row: TableRow;
     index: number;
     columns: readonly Column[];
-    /** Where one stands in it; -1: elsewhere. */
+    /** The index of the active column, or -1 if another row is active. */
     active: number;
-    /** The first and the last column that are chosen in it; none where there is one cell. */
+    /** The first and last selected column, or `null` if the row is not part of a multi-cell selection. */
     chosen: readonly [left: number, right: number] | null;
     isOpen: boolean;
-    /** What others type in it, and where. */
+    /** Teammates' carets and unsaved input in this row. */
     marks: FormMarks;
     idOf: (index: number, column: number) => string;
     editing: CellEditing;
-    /** The editor is left. */
+    /** Called when the cell editor closes. */
     onLeave: (event?: KeyboardEvent) => void;
-    /** What is typed goes into all cells that are chosen. */
+    /** Writes the editor's input to all selected cells. */
     onFill: () => void;
   }
   let { bucket, row, index, columns, active, chosen, isOpen, marks, idOf, editing, onLeave, onFill }: Props = $props();
@@ -167,7 +167,7 @@
     text-align: right;
     font-variant-numeric: tabular-nums;
   }
-  /* What is said below an editor at the right edge reaches to the left, where there is room. */
+  /* In the last column, the editor's hint extends to the left, where there is room. */
   .cell:last-child > :global(button),
   .cell:last-child > :global([role='alert']) {
     right: 0;
@@ -214,7 +214,7 @@
     text-decoration: none;
   }
   @media (max-width: 37.4375rem) and (min-height: 30rem) {
-    /* The name needs the room of the words. */
+    /* On a phone, only the icon is shown, to leave room for the name. */
     .mark {
       position: relative;
       gap: 0;

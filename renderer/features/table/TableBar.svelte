@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A line below the table: what it says stands on the left, what can be done about it on the right. */
+  /** A bar below the table, with a status on the left and actions on the right. */
   import type { Snippet } from 'svelte';
 
   interface Props {

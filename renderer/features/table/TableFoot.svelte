@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** How much is shown, and what is not. */
+  /** The table's footer: the record count, notices about missing data, and the save state. */
   import { Table2, TriangleAlert, Undo2 } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
   import Spinner from '../../ui/Spinner.svelte';
@@ -12,16 +12,16 @@
 
   interface Props {
     table: RecordTable;
-    /** `null`: nothing was changed here. */
+    /** `null` until the user edits a cell. */
     saved: SavedState | null;
-    /** Some rows are chosen: what is done goes for them. */
+    /** Several rows are selected, so the selection bar offers the export instead. */
     hasChosen: boolean;
   }
   let { table, saved, hasChosen }: Props = $props();
 
   const app = getApp();
 
-  /** Later it is found under Changes. */
+  /** How long the footer offers to undo an import. After that, the Changes screen does. */
   const IMPORT_MS = 3_600_000;
   const imported = $derived(
     app.wentBack.open.find(

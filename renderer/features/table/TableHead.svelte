@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The names of the columns: they sort and can be dragged elsewhere, and their right edges widen. */
+  /** The column headers. A click sorts, dragging reorders, and dragging the right edge resizes. */
   import { ArrowDown, ArrowUp } from '@lucide/svelte';
   import { tick } from 'svelte';
   import { visible } from '../../../main/shared/visible.ts';
@@ -19,7 +19,7 @@
 
   const STEP_PX = 16;
   let dragged: { readonly column: Column; readonly fromX: number; widthPx: number } | undefined;
-  /** The column that is on its way to another place, and the one that it is over. */
+  /** The name of the dragged column. */
   let moving = $state<string | null>(null);
   let over = $state<string | null>(null);
 
@@ -78,7 +78,7 @@
     if (event.shiftKey) {
       const button = event.currentTarget;
       move(name, place + step);
-      // Whoever is moved within the page loses the focus.
+      // An element loses the focus when it is moved in the DOM.
       void tick().then(() => button.focus());
       return;
     }
@@ -116,7 +116,7 @@
           />{/if}
       </button>
       {#if column.name !== NAME_COLUMN}<ColumnFilterButton {table} {column} />{/if}
-      <!-- For the pointer alone: the keys of the button do the same. -->
+      <!-- The resize handle is for pointers only. The button has keyboard shortcuts for resizing. -->
       <div
         class="edge"
         aria-hidden="true"

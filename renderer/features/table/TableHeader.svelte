@@ -15,7 +15,7 @@
     table: RecordTable;
     folder: FolderView;
     filterField: HTMLInputElement | undefined;
-    /** The field is done with: the rows take over. */
+    /** Moves the focus from the search field to the grid. */
     onLeave: () => void;
   }
   let { table, folder, filterField = $bindable(), onLeave }: Props = $props();
@@ -71,7 +71,7 @@
     text-overflow: ellipsis;
     white-space: nowrap;
   }
-  /* It gives way before the name of the folder does. */
+  /* The search field shrinks before the folder name does. */
   .filter {
     flex: 0 1000 20rem;
     min-width: 6rem;

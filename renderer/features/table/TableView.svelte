@@ -51,7 +51,7 @@
   const { table, mark, saving, editing } = session;
   const typing = untrack(() => new TableTyping(app, bucket));
   onDestroy(() => typing.close());
-  /** Fewer are saved before one could read how far it is. */
+  /** Edits of fewer cells finish too quickly to need a progress bar. */
   const LONG_STEP = 200;
   let scroller = $state<HTMLDivElement>();
   let filterField = $state<HTMLInputElement>();
@@ -61,7 +61,7 @@
     const isHeld =
       (event.ctrlKey || event.metaKey) && !event.defaultPrevented && !app.layers.cover(event) && openKey === undefined;
     const isFind = isHeld && event.key.toLowerCase() === 'f';
-    // After a dialog the focus may be on no cell.
+    // Undo and redo also work outside the grid, because a closed dialog may leave the focus elsewhere.
     const isTurn = isHeld && !(event.target instanceof HTMLInputElement) && records.turn(event);
     if (!isTurn && !isFind && !isForScreen(app, event)) return;
     if (isFind || event.key === '/') filterField?.focus();
@@ -70,20 +70,20 @@
     event.preventDefault();
   }
 
-  /** Outside edge: others see what is typed. */
+  /** Publishes the cell editor's input to teammates. */
   $effect(() => {
     const cell = editing.inCell;
     if (cell !== null) typing.tell(cell);
     else untrack(() => typing.leave((left) => table.rows.find(({ key }) => key === left)?.text));
   });
 
-  /** Outside edge: whoever has imported a spreadsheet goes on in its first cell. */
+  /** Activates the first cell after a spreadsheet import. */
   $effect(() => {
     const { arrivedIn, sheet } = app.overlays;
     if (arrivedIn !== bucket || sheet !== null || scroller === undefined || table.shown.length === 0) return;
     app.overlays.arrivedIn = null;
     untrack(() => mark.set(0, 0));
-    // The dialog keeps the focus until it is gone.
+    // The dialog traps the focus until it is removed.
     void tick().then(() => scroller?.focus());
   });
 

@@ -1,4 +1,4 @@
-/** Turns text that is typed into a cell into a value of a record. */
+/** Converts between a field and the text in a cell editor. */
 import { kindNamed } from '../../../main/shared/fields/kinds.ts';
 import {
   textOf,
@@ -9,25 +9,25 @@ import {
 } from '../../../main/shared/fields/record.ts';
 import { withoutControls } from '../../../main/shared/fields/text-field.ts';
 
-/** The first text of an editor. */
+/** The text that the cell editor starts with. */
 export function typedOf(field: RecordField | undefined): string {
   if (field === undefined) return '';
   return kindNamed(field.kind).toInput?.(textOf(field)) ?? textOf(field);
 }
 
-/** Lists, objects and texts of several lines are edited in the record itself. */
+/** Whether a cell can edit the field. Arrays, objects and multi-line text need the record's form. */
 export function fitsCell(field: RecordField | undefined): boolean {
   return field === undefined || (field.kind !== 'json' && !/[\r\n]/.test(field.text));
 }
 
-/** The kind that a value of this cell has. @param ofColumn As most cells of its column. */
+/** The kind that input in this cell should have: that of its value or, if it is blank, that of its column. */
 export function cellKind(field: RecordField | undefined, ofColumn: FieldKind): FieldKind {
   return field === undefined || typedOf(field) === '' ? ofColumn : field.kind;
 }
 
 /**
- * Keeps the kind that the cell has, or else that of its column, where what is typed can be that.
- * @param ofColumn `empty`: nothing in the column says what it holds.
+ * Parses a cell's input as the kind that `cellKind` returns. Other input becomes text, unless it looks mistyped.
+ * @param ofColumn The column's most common kind, or `empty` if it is unknown.
  */
 export function readCell(input: string, field: RecordField | undefined, ofColumn: FieldKind): ParsedInput {
   const kind = cellKind(field, ofColumn);
@@ -40,7 +40,6 @@ export function readCell(input: string, field: RecordField | undefined, ofColumn
   return { written: written ?? JSON.stringify(typed) };
 }
 
-/** The record with this value in this field, and all else as it is written. @param written `undefined`: without the field. */
 export function withField(
   text: string,
   _row: { readonly fields: ReadonlyMap<string, unknown> },

@@ -1,4 +1,4 @@
-/** What somebody does to the records and cells that are chosen in a table, and what there is to say of it. */
+/** The commands for a table's selected records and cells, and the notices that report their results. */
 import type { RecordField } from '../../../main/shared/fields/record.ts';
 import { blockIn, OWN_CELLS, writeBlock } from '../../ui/block.ts';
 import { typedOf } from './cell-edit.ts';
@@ -15,7 +15,7 @@ import { readKey } from '../../client/reading.ts';
 import type { TableSession } from './saving/table-session.svelte.ts';
 import { t } from './messages.ts';
 
-/** Many cells that are about to change. */
+/** A bulk edit that awaits confirmation. */
 interface Asked {
   readonly rows: readonly TableRow[];
   readonly pasted: readonly CellAim[] | null;
@@ -26,11 +26,11 @@ export class ChosenRecords {
   readonly #app: App;
   readonly #session: TableSession;
   readonly #deletion: Deletion;
-  /** Back to the cells. */
+  /** Returns the focus to the grid. */
   readonly #focus: () => void;
   asked = $state.raw<Asked | null>(null);
   readonly count = $derived.by(() => this.#session.mark.chosen.bottom - this.#session.mark.chosen.top + 1);
-  /** Of the numbers that are chosen. */
+  /** The sum of the selected numbers. */
   readonly sum = $derived.by(() => {
     const { table, mark } = this.#session;
     return this.count > 1 ? sumOf(this.rows, table.columns.slice(mark.chosen.left, mark.chosen.right + 1)) : null;
@@ -62,7 +62,7 @@ export class ChosenRecords {
     );
   }
 
-  /** Back, or on again. False: the key means something else. */
+  /** Handles the undo and redo shortcuts. Returns whether the key was one of them. */
   turn({ key, shiftKey }: KeyboardEvent): boolean {
     const { editing } = this.#session;
     const letter = key.toLowerCase();
@@ -72,12 +72,12 @@ export class ChosenRecords {
     return true;
   }
 
-  /** In the cell, or where its value is edited else. */
+  /** Edits the active cell, or opens the record or its merge screen if the cell cannot be edited in place. */
   edit(typed?: string): void {
     const { editing, mark } = this.#session;
     const begun = editing.begin(typed);
     if (mark.row === undefined || begun === 'editing') return;
-    // A letter that was typed leads nowhere else by surprise.
+    // Typing a character must not navigate unexpectedly, so it only shows a hint.
     if (typed !== undefined) notify('info', t(begun === 'in-conflict' ? 'editConflict' : 'editInRecord'));
     else
       this.#app.router.go({
@@ -93,7 +93,7 @@ export class ChosenRecords {
       this.#app.router.go({ screen: mark.row.inConflict ? 'merge' : 'keys', bucket: table.bucket, key: mark.row.key });
   }
 
-  /** One field of all. */
+  /** Opens the dialog that sets one field in all selected records. */
   change(): void {
     this.asked = { rows: this.rows, pasted: null, beyond: 0 };
   }
@@ -104,7 +104,7 @@ export class ChosenRecords {
     void this.tell(Promise.resolve(told));
   }
 
-  /** What is typed goes into all cells that are chosen. */
+  /** Writes the editor's input to all selected cells. */
   fill(): void {
     const told = this.#session.editing.commitToAll();
     if (told === null) return;
@@ -123,7 +123,7 @@ export class ChosenRecords {
     });
   }
 
-  /** Whole records; with their names, their cells may have been meant as well. */
+  /** Offers to delete the selected records. With `mayMeanCells`, it also offers to clear only their cells. */
   delete(mayMeanCells: boolean): void {
     const { table, mark, editing } = this.#session;
     if (!editing.commit()) return;
@@ -134,7 +134,7 @@ export class ChosenRecords {
       this.keys.map((key) => ({ bucket, key })),
       {
         ...(mayMeanCells && { instead: { label: t('clearInstead'), run: () => void this.tell(editing.clear()) } }),
-        // One goes on at what has taken their place, unless one is elsewhere by then.
+        // Activates the row that takes their position, unless another cell is active by then.
         onGone: (names) =>
           void table.refresh(names.map(({ key }) => key)).then(
             () => mark.index < 0 && mark.set(top, column),
@@ -148,7 +148,7 @@ export class ChosenRecords {
     );
   }
 
-  /** With their names, whole records are chosen. */
+  /** Clears the selected cells, or deletes the records if the selection includes their names. */
   empty(): void {
     const { left, right } = this.#session.mark.chosen;
     if (left === 0) this.delete(right > 0);
@@ -177,14 +177,17 @@ export class ChosenRecords {
     return true;
   }
 
-  /** What fits is there at once, as in spreadsheets; of anything else people see first what would become of it. */
+  /**
+   * Pastes at once if every cell fits, as a spreadsheet does. Otherwise a block gets a preview, and a single value
+   * opens the cell editor.
+   */
   paste(data: DataTransfer | null): boolean {
     const { mark, editing } = this.#session;
     const block = blockIn(data) ?? [];
     const [first = []] = block;
     const [only] = first;
     if (mark.chosen.top < 0 || only === undefined || editing.typed !== null) return false;
-    // Names are not pasted over: with their fields beside them, they are a table of their own.
+    // A block that is pasted on the name column is a table of its own, so the grid does not handle it.
     if (mark.chosen.left === 0 && block.length > 1 && first.length > 1) return false;
     const { aims, beyond } = editing.pasted(block, valuesFrom(data, block));
     const plan = changesOf(aims);
@@ -194,7 +197,7 @@ export class ChosenRecords {
     return true;
   }
 
-  /** @param block A record each. @returns the first of them, and why one is not there. */
+  /** Creates one record per row of `block`. Returns the first new row that is displayed, or the first error. */
   async add(
     block: readonly (readonly string[])[],
   ): Promise<{ readonly first: TableRow | undefined; readonly fault: string | null }> {

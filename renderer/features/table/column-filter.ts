@@ -1,4 +1,4 @@
-/** What a column lets through: some of its values, or all between two days or numbers. */
+/** Column filters: a set of values, or a range of days or numbers. */
 import { compareNames } from '../../ui/name-order.ts';
 import { amountOf } from '../../../main/shared/fields/amounts.ts';
 import type { Column } from './columns.ts';
@@ -7,22 +7,22 @@ import { dateKind } from '../../../main/shared/fields/kinds/date.ts';
 import { t } from './messages.ts';
 
 export type ColumnFilter =
-  /** As `valueWords` gives them; `''` lets empty cells through. */
+  /** The values as `filterValue` returns them. `''` matches empty cells. */
   | { readonly kind: 'values'; readonly values: ReadonlySet<string> }
-  /** ISO 8601, both ends included; `''` where it is open. */
+  /** Inclusive bounds in ISO 8601. `''` is unbounded. */
   | { readonly kind: 'days'; readonly from: string; readonly to: string }
-  /** Both ends included; `null` where it is open. */
+  /** Inclusive bounds. `null` is unbounded. */
   | { readonly kind: 'numbers'; readonly from: number | null; readonly to: number | null };
 
 export interface ValueChoice {
   readonly words: string;
-  /** Rows that have it. */
+  /** The number of rows with this value. */
   readonly count: number;
 }
 
-/** Of a moment, such as `2026-03-02T14:30`, the day counts. */
+/** Matches a date, or the date part of a timestamp such as `2026-03-02T14:30`. */
 const DAY = /^\d{4}-\d{2}-\d{2}(?![^T ])/;
-/** Values that a filter is named by; of more, their number. */
+/** A filter's label lists up to this many values, and otherwise their count. */
 const NAMED_MAX = 2;
 
 export function passes(
@@ -45,19 +45,21 @@ export function passes(
   }
 }
 
-/** An end of a range as somebody types it, with the marks that the column has. @returns `null` where no number is begun, `undefined` for what is none. */
+/**
+ * Parses a typed bound with the column's decimal mark. Returns `null` if it is blank, and `undefined` if it is invalid.
+ */
 export function typedEnd(typed: string, { decimalMark = '.' }: Pick<Column, 'decimalMark'>): number | null | undefined {
-  // `1.` is on its way to a number.
+  // Accepts `1.` while the user is still typing.
   const text = typed.trim().replace(/[.,]$/, '');
   return text === '' || text === '-' ? null : amountOf(text, decimalMark);
 }
 
-/** What `typedEnd` reads as this number. */
+/** The inverse of `parseBound`. */
 export function endWords(end: number | null, { decimalMark = '.' }: Pick<Column, 'decimalMark'>): string {
   return end === null ? '' : String(end).replace('.', decimalMark);
 }
 
-/** The values that these rows have in a column, in natural order, empty cells last. */
+/** The distinct values of a column in natural order, with the empty value last. */
 export function valueChoices(rows: readonly TableRow[], column: string): readonly ValueChoice[] {
   const counts = new Map<string, number>();
   for (const row of rows) {
@@ -69,7 +71,7 @@ export function valueChoices(rows: readonly TableRow[], column: string): readonl
     .sort((a, b) => Number(a.words === '') - Number(b.words === '') || compareNames(a.words, b.words));
 }
 
-/** "B12, C3", "until 21 Dec 2026", "100 to 200". */
+/** The label of a filter, such as "B12, C3", "until 21 Dec 2026" or "100 to 200". */
 export function filterWords(filter: ColumnFilter): string {
   switch (filter.kind) {
     case 'values':
@@ -88,7 +90,7 @@ function rangeWords(from: string, to: string): string {
   return to === '' ? t('filterFrom', { from }) : t('filterRange', { from, to });
 }
 
-/** Blanks at the ends are nothing that one sees. */
+/** The text by which a filter groups values. Surrounding spaces are invisible, so they are ignored. */
 function valueWords(value: unknown): string {
   if (typeof value === 'string') return value.trim();
   return typeof value === 'object' && value !== null ? JSON.stringify(value) : formatValue(value);

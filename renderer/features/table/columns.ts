@@ -1,4 +1,4 @@
-/** The columns of a table: the fields that its records have, in the order in which they are met. */
+/** The columns of a table: one per field name, in order of first appearance. */
 import type { DecimalMark } from '../../../main/shared/merge/amounts.ts';
 import { kindNamed, type FieldKind } from '../../../main/shared/fields/kinds.ts';
 import { amountOf, decimalMarkOf } from '../../../main/shared/fields/amounts.ts';
@@ -8,30 +8,33 @@ import { t } from './messages.ts';
 export interface Column {
   /** `NAME_COLUMN`, or the name of a field. */
   readonly name: string;
-  /** Numbers stand on the right. */
+  /** Numeric columns are right-aligned. */
   readonly isNumeric: boolean;
-  /** Its texts are amounts, with this mark before the decimals. */
+  /** Set if the column's strings are amounts. */
   readonly decimalMark?: DecimalMark;
   readonly widthPx: number;
 }
 
-/** A page that draws more is slow; the form of a record has all of its fields. */
+/** Rendering more columns is slow. A record's form still shows all its fields. */
 export const COLUMNS_MAX = 60;
 export const WIDTH_MIN_PX = 64;
 export const WIDTH_MAX_PX = 800;
-/** Of a longer text one reads the beginning, until somebody makes its column wider. */
+/** The widest that a column gets automatically. Longer text is cut off until the user resizes it. */
 const FIRST_WIDTH_MAX_PX = 360;
-/** Of the widest letters that systems write with: a date that is cut off has lost its year. */
+/** The character width of the widest system fonts. It errs high, because a truncated date loses its year. */
 const CHARACTER_PX = 8.5;
 const PADDING_PX = 28;
-/** Beside the name of a column: the arrow of the order, and the door to its filter. */
+/** Room in the header for the sort arrow and the filter button. */
 const HEAD_PX = 80;
-/** That a sum keeps. */
+/** The significant digits of a sum. */
 const DIGITS = 14;
-/** Rows that say what a column holds. */
+/** The number of rows sampled for a column's kind. */
 const SAMPLE_ROWS = 100;
 
-/** Adds what these rows have and the columns before them do not. @param widths As somebody made them, by name. @returns the same columns where there is nothing new. */
+/**
+ * Appends a column for each new field in `rows`. Returns the same array if there is none.
+ * @param widths The widths that the user set, by column name.
+ */
 export function grownColumns(
   columns: readonly Column[],
   rows: readonly TableRow[],
@@ -40,7 +43,7 @@ export function grownColumns(
   const known = new Set(columns.map(({ name }) => name));
   const names = new Set<string>();
   for (const row of rows) {
-    // The order in which they are written: an object has names that are numbers, such as years, first.
+    // Takes the order from `fields`, because an object lists numeric keys, such as years, first.
     if (Object.keys(row.values).some((name) => !known.has(name) && !names.has(name)))
       for (const name of row.fields.keys()) if (!known.has(name)) names.add(name);
   }
@@ -57,7 +60,10 @@ export function grownColumns(
   ];
 }
 
-/** As wide as these rows need it as well. @param made Widths that somebody made, by name: they stay. */
+/**
+ * Widens the columns to fit these rows too.
+ * @param made The widths that the user set, by column name. Those columns do not change.
+ */
 export function widenedColumns(
   columns: readonly Column[],
   rows: readonly TableRow[],
@@ -70,7 +76,7 @@ export function widenedColumns(
   );
 }
 
-/** Of a column in which nothing of these rows is cut off. */
+/** The width at which no cell of these rows is cut off. */
 export function fittingWidth(name: string, rows: readonly TableRow[]): number {
   const cells = rows.reduce((most, row) => Math.max(most, charactersIn(row, name)), 0);
   return bounded(
@@ -78,7 +84,7 @@ export function fittingWidth(name: string, rows: readonly TableRow[]): number {
   );
 }
 
-/** As somebody placed them. The names stay first, and columns that are new since come last. */
+/** Sorts the columns into the user's order. The name column stays first, and unlisted columns go last. */
 export function inPlaces(columns: readonly Column[], places: readonly string[]): readonly Column[] {
   if (places.length === 0) return columns;
   const placeOf = new Map(places.map((name, place) => [name, place]));
@@ -86,7 +92,7 @@ export function inPlaces(columns: readonly Column[], places: readonly string[]):
   return columns.toSorted((a, b) => at(a) - at(b));
 }
 
-/** The names of the columns once one of them has gone to another's place. The names of the records stay first. */
+/** The column names after moving one column to the index `to`. The name column stays first. */
 export function placesAfter(columns: readonly Column[], name: string, to: number): readonly string[] {
   const others = columns.map((column) => column.name).filter((other) => other !== name);
   return others.toSpliced(Math.max(1, to), 0, name);
@@ -96,7 +102,7 @@ export function bounded(widthPx: number): number {
   return Math.round(Math.min(WIDTH_MAX_PX, Math.max(WIDTH_MIN_PX, widthPx)));
 }
 
-/** The kind of most cells of a column: what is typed into an empty one becomes that. */
+/** The most common kind among a column's filled cells. */
 export function kindIn(rows: readonly TableRow[], name: string): FieldKind {
   const counts = new Map<FieldKind, number>();
   for (const { fields } of rows.slice(0, SAMPLE_ROWS)) {
@@ -108,16 +114,16 @@ export function kindIn(rows: readonly TableRow[], name: string): FieldKind {
   return most?.[0] ?? 'text';
 }
 
-/** What the numbers in these cells come to. @returns `null` where there is none. */
+/** The sum of the numeric cells, or `null` if there are none. */
 export function sumOf(rows: readonly TableRow[], columns: readonly Column[]): number | null {
   const amounts = columns
     .filter(({ isNumeric }) => isNumeric)
     .flatMap(({ name, decimalMark }) => rows.flatMap((row) => amountOf(valueIn(row, name), decimalMark) ?? []));
-  // Binary fractions leave a rest far behind the decimals that anybody wrote.
+  // Rounds away floating-point error.
   return amounts.length === 0 ? null : Number(amounts.reduce((sum, amount) => sum + amount, 0).toPrecision(DIGITS));
 }
 
-/** @param sample Rows that say what it holds. */
+/** @param sample The rows from which the column's kind is inferred. */
 function columnOf(name: string, sample: readonly TableRow[], rows: readonly TableRow[]): Column {
   const cells = sample.flatMap(({ fields }) => fields.get(name) ?? []);
   const widthPx = firstWidth(name, rows);
@@ -136,7 +142,7 @@ function firstWidth(name: string, rows: readonly TableRow[]): number {
   return Math.min(FIRST_WIDTH_MAX_PX, fittingWidth(name, rows));
 }
 
-/** Chinese, Japanese and Korean ones are twice as wide as others. */
+/** Chinese, Japanese and Korean characters, which are twice as wide as others. */
 const WIDE = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff00-\uff60]/g;
 
 function charactersIn(row: TableRow, name: string): number {

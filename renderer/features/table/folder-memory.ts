@@ -1,9 +1,9 @@
-/** How somebody looks at a folder on this device: as a list or a table, sorted how, and with which columns where. */
+/** A folder's view settings on this device: list or table, sort order, and column order and widths. */
 import type { Order } from './rows.ts';
 
 export interface FolderLook {
   readonly view?: 'list' | 'table';
-  /** By the name of the column, in pixels. */
+  /** Widths in pixels, by column name. */
   readonly widths?: Readonly<Record<string, number>>;
   /** The names of the columns, from left to right. */
   readonly places?: readonly string[];
@@ -34,7 +34,7 @@ export function keepLook(storage: LookStorage, team: string, folder: string, cha
   try {
     storage.setItem(nameOf(team, folder), JSON.stringify({ ...readLook(storage, team, folder), ...change }));
   } catch {
-    // A full storage costs a habit, no record.
+    // If the storage is full, only a preference is lost.
   }
 }
 

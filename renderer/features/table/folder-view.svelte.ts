@@ -1,11 +1,11 @@
-/** List or table: what somebody chose for a folder, else the table where most of a longer folder are records. */
+/** Shows a folder as a list or a table. Without a choice by the user, a larger folder of mostly records is a table. */
 import type { Column } from './columns.ts';
 import { keepLook, readLook, type FolderLook, type LookStorage } from './folder-memory.ts';
 import type { Order } from './rows.ts';
 import { languageOf } from '../../../main/shared/content-type.ts';
 import { isFolder, type ListEntry } from '../../client/key-tree.ts';
 
-/** Fewer are seen at a glance in the list. */
+/** A folder with fewer records is easy to scan as a list. */
 const RECORDS_MIN = 10;
 const RECORDS_SHARE = 0.8;
 
@@ -29,12 +29,12 @@ export class FolderView {
     keepLook(this.#storage, this.#team, this.#folder, { view });
   }
 
-  /** As somebody left it here. */
+  /** The stored view settings. */
   get look(): FolderLook {
     return readLook(this.#storage, this.#team, this.#folder);
   }
 
-  /** The others stay as wide as their contents need it. */
+  /** Stores the width of one column. The other columns keep sizing to their content. */
   keepWidth(name: string, widthPx: number): void {
     keepLook(this.#storage, this.#team, this.#folder, { widths: { ...this.look.widths, [name]: widthPx } });
   }
@@ -47,12 +47,12 @@ export class FolderView {
     keepLook(this.#storage, this.#team, this.#folder, { order });
   }
 
-  /** Decides once, by its first entries, how the folder opens. */
+  /** Picks the default view once, from the first entries that load. */
   settle(entries: readonly ListEntry[]): void {
     if (this.#isSettled || entries.length === 0) return;
     this.#isSettled = true;
     const records = entries.filter((entry) => !isFolder(entry) && languageOf(entry.contentType) === 'json').length;
-    // Kept, so that it opens as a table at once the next time.
+    // Stores the choice, so that the folder opens as a table right away next time.
     if (records >= RECORDS_MIN && records >= RECORDS_SHARE * entries.length) this.choose('table');
   }
 }

@@ -1,4 +1,4 @@
-/** The changes that one step makes in many cells: one value for all of them, a pasted block, the first row filled down. */
+/** Plans bulk edits: one value for many cells, a pasted block, or filling down. */
 import type { FieldKind } from '../../../main/shared/fields/record.ts';
 import { fitsCell, readCell, typedOf } from './cell-edit.ts';
 import type { TableRow } from './rows.ts';
@@ -6,16 +6,16 @@ import { writtenIn, type FieldChange } from './save-field.ts';
 
 export interface Changes {
   readonly changes: readonly FieldChange[];
-  /** Cells that stay: in conflict, not readable now, or edited in the record alone. */
+  /** The number of skipped cells: in conflict, currently unreadable, or editable only in the form. */
   readonly leftOut: number;
-  /** Why a value cannot stand in its column. */
+  /** The first validation error. */
   readonly fault: string | null;
 }
 
 export interface CellAim {
   readonly row: TableRow | undefined;
   readonly column: string;
-  /** The kind that most cells of the column have. */
+  /** The most common kind in the column. */
   readonly kind: FieldKind;
   readonly typed: string;
 }
@@ -29,7 +29,7 @@ export function changesOf(aims: readonly CellAim[]): Changes {
       leftOut += 1;
       continue;
     }
-    // An empty cell is as empty as before, whether it has a field or not.
+    // Clearing a blank cell changes nothing, whether or not the field exists.
     if (typed === '' && typedOf(field) === '') continue;
     const read = readCell(typed, field, kind);
     if ('fault' in read) fault ??= `${typed}: ${read.fault}`;
@@ -38,7 +38,7 @@ export function changesOf(aims: readonly CellAim[]): Changes {
   return { changes, leftOut, fault };
 }
 
-/** Each row gets what stands in the first one, as it is written there. */
+/** Copies the first row's exact JSON into the other rows. */
 export function filledDown([first, ...others]: readonly TableRow[], columns: readonly string[]): Changes {
   if (first?.text === undefined) return { changes: [], leftOut: 0, fault: null };
   const open = others.filter((row) => row.text !== undefined && !row.inConflict);
@@ -49,7 +49,7 @@ export function filledDown([first, ...others]: readonly TableRow[], columns: rea
   return { changes, leftOut: (others.length - open.length) * columns.length, fault: null };
 }
 
-/** What this field says in all of these records, as one types it; empty where they differ. */
+/** The editor text that all rows share in this field, or `''` if they differ. */
 export function sharedValue(rows: readonly TableRow[], name: string): string {
   const [first, ...others] = rows.map(({ fields }) => typedOf(fields.get(name)));
   return first !== undefined && others.every((typed) => typed === first) ? first : '';

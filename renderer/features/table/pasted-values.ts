@@ -1,9 +1,10 @@
 /**
- * What cells of a spreadsheet say, as records have it. It puts them on the clipboard as it shows them, in the way of its language:
+ * Converts between the notation of records and that of the clipboard. A spreadsheet copies cells as it displays them,
+ * in its own locale:
  *
  *     1.250,50      1250.50
  *     1.250         1250 in German, 1.250 in English
- *     02/03/2026    2026-03-02, or 2026-02-03 where people write the month first
+ *     02/03/2026    2026-03-02, or 2026-02-03 in a month-first locale
  */
 import { isMonthFirst } from '../../ui/english-dates.ts';
 import type { Notation, PastedNotation } from '../../../main/shared/fields/kind.ts';
@@ -16,12 +17,15 @@ import { typedOf } from './cell-edit.ts';
 import { kindIn } from './columns.ts';
 import type { TableRow } from './rows.ts';
 
-/** What a cell says where the table has a value of this kind. @param at Its column in the block. */
+/**
+ * Converts a pasted cell to input for a field of this kind.
+ * @param at The cell's column in the block.
+ */
 export type Meant = (cell: string, kind: FieldKind, at: number) => string;
 
 const THOUSANDS_AND_COMMA = /\d\.\d{3},\d/;
 
-/** In the HTML that a spreadsheet puts beside its text. Google Sheets makes no table of one cell. */
+/** Matches the HTML that a spreadsheet copies along with the text. Google Sheets omits `<table>` for a single cell. */
 const OF_SPREADSHEET = /<table|data-sheets-/i;
 
 export function valuesFrom(
@@ -30,9 +34,9 @@ export function valuesFrom(
   local = systemNotation(),
 ): Meant {
   if (data === null || data.types.includes(OWN_CELLS)) return (cell) => cell;
-  // Other text may come from a program, which writes numbers as records have them.
+  // Other text may come from a program, which writes numbers as JSON does.
   const isFormatted = OF_SPREADSHEET.test(data.getData('text/html'));
-  // Of one column alone: a version or a day such as 24.12 beside it says nothing of its numbers.
+  // Each column has its own notation, so that a version or a date such as 24.12 does not affect other columns.
   const notations = new Map<number, PastedNotation>();
   const notationAt = (at: number): PastedNotation => {
     const notation =
@@ -48,7 +52,7 @@ export function valuesFrom(
   return (cell, kind, at) => kindNamed(kind).fromClipboard?.(cell.trim(), notationAt(at)) ?? cell;
 }
 
-/** Rows that are to become records. */
+/** Converts pasted rows for new records. The first cell, the name, stays unchanged. */
 export function asRecords(
   block: Block,
   meant: Meant,

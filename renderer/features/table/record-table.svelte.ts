@@ -1,6 +1,6 @@
 /**
- * The records of a folder as a table: read page by page to the end, sorted and filtered here, so that
- * neither costs a question. What others change is read anew and stays in its place.
+ * The state of a table. It loads all records of a folder page by page, then sorts and filters them locally, without
+ * further requests. A record that changes remotely is fetched again and keeps its position.
  */
 import type { Api, ApiEvent, RecordPage } from '../../../main/contract/index.ts';
 import { passes, type ColumnFilter } from './column-filter.ts';
@@ -32,23 +32,23 @@ import { isChange, messageOf, type Unsubscribe } from '../../client/client.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import { t } from './messages.ts';
 
-/** Rows that fill a screen, so that something is there at once. */
+/** The first page is small, about one screen, so that it appears at once. */
 const FIRST_ROWS = 100;
 const LATER_ROWS = 1_000;
-/** A window holds so many. */
+/** The most rows that a table loads. */
 export const ROWS_MAX = 100_000;
-/** Records that one question may name. */
+/** The most keys that one request may name. */
 const ONLY_MAX = 64;
-/** Beyond these all is read anew. */
+/** If more records change, the whole table is reloaded. */
 const CHANGED_MAX = 1_000;
 const CHANGES_PAUSE_MS = 120;
-/** Work that takes longer would hold up a frame. */
+/** Longer synchronous work would delay a frame. */
 const SLICE_MS = 6;
 
-/** Saved rows are shown together: a table may be long, and many of its cells change at once. */
+/** Batches the display of saved rows, because a bulk edit saves many and each update scans the whole table. */
 const SETTLED_PAUSE_MS = 50;
 
-/** A cell as it is changed here; `undefined`: without the field. */
+/** An unsaved local edit of a cell. `written` is `undefined` if the edit removes the field. */
 export interface LaidCell {
   readonly key: string;
   readonly column: string;
@@ -62,30 +62,30 @@ export class RecordTable {
   readonly #ports: TablePorts;
   readonly #unsubscribes: readonly Unsubscribe[];
 
-  /** In the order that was chosen; a row that is changed stays where it is. */
+  /** In sort order, except that an edited row keeps its position. */
   rows = $state.raw<readonly TableRow[]>([]);
   #allColumns = $state.raw<readonly Column[]>([]);
-  /** Their names from left to right, once somebody has moved one. */
+  /** The column names from left to right. Empty until the user moves a column. */
   #places = $state.raw<readonly string[]>([]);
   order = $state.raw<Order>(BY_NAME);
   #filter = $state('');
-  /** By the name of the column. */
+  /** Keyed by column name. */
   #columnFilters = $state.raw<ReadonlyMap<string, ColumnFilter>>(new Map());
-  /** Edited here since the filter was set: they stay in sight though it may leave them out by now. */
+  /** The keys edited since the filter was set. Their rows stay visible even if they stop matching. */
   #held = $state.raw<ReadonlySet<string>>(new Set());
-  /** The record that somebody types in here. When it is gone elsewhere, it stays until the cell is left. */
+  /** The record that is being edited. If it is deleted remotely, its row stays until the editor closes. */
   #edited: { readonly key: string; readonly isGone: boolean } | null = null;
   loading = $state(true);
   error = $state<string | null>(null);
-  /** Notes, files and lists, which are no rows. */
+  /** The number of keys that are not records, such as notes, files and lists. */
   others = $state(0);
   partial = $state.raw<readonly number[]>([]);
-  /** There are more than a window holds. */
+  /** The folder has more than `ROWS_MAX` records. */
   isCut = $state(false);
 
   /**
-   * Without fields that only repeat the names, as the key column of a spreadsheet does. In the order
-   * in which they told something first: what is in sight stays, as somebody may be typing there.
+   * The columns worth showing: all except those that only repeat the records' names. They are in the order in which
+   * they qualified, so that a new column never pushes out one that the user may be editing.
    */
   #telling = $state.raw<ReadonlySet<string>>(new Set());
   readonly columns = $derived.by(() => this.#columnsInSight());
@@ -95,21 +95,20 @@ export class RecordTable {
   readonly shown = $derived.by(() => this.#matching());
   readonly isFiltered = $derived(this.#filter.trim() !== '' || this.#columnFilters.size > 0);
 
-  /** As somebody made them, by the name of the column. */
+  /** The widths that the user set, by column name. */
   #widths: Readonly<Record<string, number>>;
   #load = 0;
   #reading: Promise<void> | undefined;
   #changesTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #changed = new Set<string>();
-  /** What is changed here and not saved yet, by record and column: it is shown over whatever is read meanwhile. */
+  /** Unsaved edits by key and column. They are applied on top of every row that is fetched. */
   readonly #laid = new Map<string, Map<string, LaidCell>>();
   #settledTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #settled = new Map<string, TableRow>();
-  /** Devices have come or gone: what was missing may be there now. */
+  /** Reloads after a membership change, because missing records may be reachable now. */
   readonly #fillIn = oneAtATime(() => this.reload());
   readonly #takeChanges = oneAtATime(() => this.#readChanged());
 
-  /** @param look As somebody left the table. */
   constructor(ports: TablePorts, bucket: string, { widths = {}, places = [], order = BY_NAME }: FolderLook = {}) {
     this.#ports = ports;
     this.#widths = widths;
@@ -127,7 +126,7 @@ export class RecordTable {
     this.#load += 1;
   }
 
-  /** The rows that are shown stay until all are read. */
+  /** The current rows stay visible until the reload completes. */
   reload(): Promise<void> {
     return (this.#reading = this.#readAll());
   }
@@ -144,7 +143,7 @@ export class RecordTable {
         const page: RecordPage = await asked;
         if (load !== this.#load) return;
         this.isCut = page.next !== undefined && read.rows.length + page.rows.length >= ROWS_MAX;
-        // The next page is on its way while this one is made into rows.
+        // Requests the next page while this one is parsed.
         asked = page.next === undefined || this.isCut ? undefined : ask(LATER_ROWS, page.next);
         asked?.catch(() => undefined);
         const rows = await inSlices(page.rows);
@@ -152,7 +151,7 @@ export class RecordTable {
         read.rows.push(...rows);
         read.others += page.others + page.rows.length - rows.length;
         for (const partition of page.partial ?? []) read.partial.add(partition);
-        // Twice as many each time: all rows are put in order a few times, not once a page.
+        // Shows the rows each time their number doubles, so that they are sorted a few times rather than once per page.
         const added = read.rows.length - this.rows.length;
         if (isFirst && (asked === undefined || added >= this.rows.length))
           this.#show(read.rows.slice(-added), read.rows);
@@ -179,7 +178,7 @@ export class RecordTable {
     return this.#columnFilters;
   }
 
-  /** @param filter `null`: the column lets all through. */
+  /** @param filter `null` removes the column's filter. */
   filterColumn(name: string, filter: ColumnFilter | null): void {
     const others = [...this.#columnFilters].filter(([column]) => column !== name);
     this.#holdEdited();
@@ -190,12 +189,12 @@ export class RecordTable {
     [this.filter, this.#columnFilters] = ['', new Map()];
   }
 
-  /** The rows that all other filters leave: what one can choose among in this column. */
+  /** The rows that pass every filter except this column's. They supply the values that its filter offers. */
   rowsFor(name: string): readonly TableRow[] {
     return this.rows.filter(this.#passing(name));
   }
 
-  /** Somebody begins to type in this record: neither a filter nor a deletion takes it away until `release`. */
+  /** Keeps a record's row visible while it is edited, despite filters and deletion, until `release`. */
   hold(key: string): void {
     this.release();
     this.#edited = { key, isGone: false };
@@ -208,13 +207,16 @@ export class RecordTable {
     if (edited?.isGone === true) this.rows = this.rows.filter(({ key }) => key !== edited.key);
   }
 
-  /** Records as they were changed or begun here. */
+  /** Shows records that were changed or created locally. */
   take(rows: readonly TableRow[]): void {
     this.#keepInSight(rows.map(({ key }) => key));
     this.#replace([], rows);
   }
 
-  /** Shows cells as they are about to be saved, until each is settled. @param seen A record that may be gone here by now. */
+  /**
+   * Shows unsaved edits until `settle` is called for each.
+   * @param seen The row to show if the record has left the table.
+   */
   lay(cells: readonly LaidCell[], seen?: TableRow): void {
     for (const cell of cells)
       this.#laid.set(cell.key, new Map([...(this.#laid.get(cell.key) ?? []), [cell.column, cell]]));
@@ -224,7 +226,10 @@ export class RecordTable {
     this.#replace([], seen === undefined || rows.length > 0 ? rows : [seen]);
   }
 
-  /** @param row The record as it was saved; `undefined`: the cell was not, and the record is read anew. */
+  /**
+   * Ends an unsaved edit.
+   * @param row The saved record, or `undefined` if the cell was not saved and the record must be fetched again.
+   */
   settle(cell: LaidCell, row: TableRow | undefined): void {
     const laid = this.#laid.get(cell.key);
     if (laid?.get(cell.column) === cell) laid.delete(cell.column);
@@ -240,12 +245,12 @@ export class RecordTable {
     this.rows = this.rows.toSorted(this.#comparing());
   }
 
-  /** To the place of another column, counted from the left. */
+  /** @param to The zero-based target index. */
   moveColumn(name: string, to: number): void {
     this.#places = placesAfter(this.columns, name, to);
   }
 
-  /** @param widthPx Without it, as its widest cell needs. @returns the width that it has then. */
+  /** Sets a column's width, by default to fit its widest cell. Returns the width after clamping. */
   setWidth(name: string, widthPx = fittingWidth(name, this.shown)): number {
     const wanted = bounded(widthPx);
     this.#widths = { ...this.#widths, [name]: wanted };
@@ -255,7 +260,7 @@ export class RecordTable {
     return wanted;
   }
 
-  /** Reads these rows anew: after a change of one's own, or of somebody else. */
+  /** Fetches these records again. */
   async refresh(keys: readonly string[]): Promise<void> {
     const load = this.#load;
     for (let from = 0; from < keys.length; from += ONLY_MAX) {
@@ -287,7 +292,7 @@ export class RecordTable {
     return withFields(row, new Map([...laid.values()].map(({ column, written }) => [column, written])));
   }
 
-  /** A filter is new: what it leaves out goes, but for the record that is edited. */
+  /** Resets the filter's exemptions when it changes. Only the record that is being edited stays exempt. */
   #holdEdited(): void {
     this.#held = new Set(this.#edited === null ? [] : [this.#edited.key]);
   }
@@ -298,7 +303,7 @@ export class RecordTable {
     return this.rows.filter((row) => passing(row) || held.has(row.key));
   }
 
-  /** @param except A column whose filter does not count. */
+  /** @param except A column whose filter is ignored. */
   #passing(except?: string): (row: TableRow) => boolean {
     const tests = [matcherOf(this.#filter)];
     for (const [name, filter] of this.#columnFilters) {
@@ -320,7 +325,7 @@ export class RecordTable {
   #replace(asked: readonly string[], found: readonly TableRow[]): void {
     const rows = this.#laid.size === 0 ? found : found.map((row) => this.#withLaid(row));
     const gone = new Set(asked);
-    // What is read is as new as what was saved, or newer.
+    // A fetched row is at least as new as a saved row that awaits display.
     for (const key of asked) this.#settled.delete(key);
     const read = new Map(rows.map((row) => [row.key, row]));
     const edited = this.#edited?.key;
@@ -370,7 +375,7 @@ export class RecordTable {
   }
 
   async #readChanged(): Promise<void> {
-    // A page that is on its way may have it as it was.
+    // Waits for a running load, whose pages may predate the change.
     await this.#reading;
     const keys = [...this.#changed];
     this.#changed.clear();
@@ -378,7 +383,7 @@ export class RecordTable {
   }
 }
 
-/** Between two slices the page paints, and takes what somebody types. */
+/** Parses records in time slices, so that the page can paint and handle input in between. */
 async function inSlices(records: RecordPage['rows']): Promise<readonly TableRow[]> {
   const rows: TableRow[] = [];
   let beganMs = performance.now();

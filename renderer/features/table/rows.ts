@@ -1,4 +1,4 @@
-/** Records as rows of a table: what stands in a cell, which rows match some words, and what comes first. */
+/** Records as table rows: their cell texts, text search and sorting. */
 import type { RecordRow } from '../../../main/contract/index.ts';
 import type { DecimalMark } from '../../../main/shared/merge/amounts.ts';
 import { BYTE_ORDER_MARK, parseSource } from '../../../main/shared/merge/json-source.ts';
@@ -11,23 +11,23 @@ import { numberKind } from '../../../main/shared/fields/kinds/number.ts';
 
 export interface TableRow {
   readonly key: string;
-  /** `undefined`: it cannot be read now. */
+  /** The record's JSON, or `undefined` if it is currently unreadable. */
   readonly text: string | undefined;
-  /** Covers what was read. */
+  /** The causal context of the read. */
   readonly context: string;
   readonly inConflict: boolean;
-  /** What stands in the fields, to sort and filter by. */
+  /** The parsed values, for sorting and filtering. */
   readonly values: Values;
-  /** The fields as they are written. */
+  /** The fields with their exact JSON. */
   readonly fields: ReadonlyMap<string, RecordField>;
-  /** Name and fields as they are searched. */
+  /** The key and the cell texts, folded for search. */
   readonly sought: string;
 }
 
-/** As `JSON.parse` gives them. */
+/** The result of `JSON.parse`. */
 type Values = Readonly<Record<string, unknown>>;
 
-/** The name of the record, before the names of its fields. */
+/** The name of the first column, which shows the record's key. */
 export const NAME_COLUMN = '';
 
 export interface Order {
@@ -38,7 +38,7 @@ export interface Order {
 
 export const BY_NAME: Order = { column: NAME_COLUMN, isDown: false };
 
-/** `undefined`: JSON that is no record, such as a list, or a name stands in it twice. */
+/** Returns `undefined` if the JSON is not a record, such as an array or an object with duplicate names. */
 export function rowOf({ key, text, context, siblings }: RecordRow): TableRow | undefined {
   const plain = { key, text, context, inConflict: siblings > 1 };
   if (text === undefined) return { ...plain, values: {}, fields: new Map(), sought: folded(key) };
@@ -55,14 +55,14 @@ export function rowOf({ key, text, context, siblings }: RecordRow): TableRow | u
   };
 }
 
-/** What most records are: nothing nested, no name twice, no character escaped. */
+/** The common case: a record without nesting, duplicate names or escapes. */
 interface Flat {
   readonly values: Values;
-  /** The cells, as they are searched. */
+  /** The searchable text of each cell. */
   readonly words: readonly string[];
 }
 
-/** Makes its fields when it is looked at: a table has thousands of rows that nobody sees. */
+/** Builds `fields` on first use, because most of a table's thousands of rows are never displayed. */
 class FlatRow implements TableRow {
   readonly key: string;
   readonly text: string;
@@ -85,12 +85,11 @@ class FlatRow implements TableRow {
   }
 }
 
-/** A number as it is written behind the name of its field. */
+/** Captures the source of a number that follows a field name. */
 const WRITTEN = /\s*:\s*([^\s,}]+)/y;
 
 /**
- * Twenty times as quick as to read where each value stands, and a table has thousands of rows.
- * @returns `undefined` where only that tells what it is.
+ * A fast path with `JSON.parse`, twenty times as fast as `parseSource`. Returns `undefined` if the record is not flat.
  */
 function readFlat(text: string): Flat | undefined {
   if (text.includes('\\')) return undefined;
@@ -100,7 +99,7 @@ function readFlat(text: string): Flat | undefined {
   for (const [name, value] of Object.entries(values)) {
     const quoted = `"${name}"`;
     const at = text.indexOf(quoted);
-    // It may be the name of two fields, or a value as well.
+    // The name occurs twice, as a duplicate field or as a value.
     if (text.includes(quoted, at + 1)) return undefined;
     if (typeof value === 'string') words.push(searchText(value, formatValue(value)));
     else if (typeof value === 'boolean') words.push(formatValue(value));
@@ -127,12 +126,11 @@ function fieldsIn(text: string): ReadonlyMap<string, RecordField> | undefined {
   return fields === undefined ? undefined : new Map(fields.map((field) => [field.name, field]));
 }
 
-/** The text of a cell. */
 export function cellWords(field: RecordField | undefined): string {
   return field === undefined ? '' : kindNamed(field.kind).format(textOf(field));
 }
 
-/** The text of a cell, given its parsed value. */
+/** The displayed text of a parsed value. */
 export function formatValue(value: unknown): string {
   return kindOf(value).format(plainText(value));
 }
@@ -146,13 +144,13 @@ function searchText(stored: string, displayed: string): string {
   return stored === '' || stored === displayed ? displayed : `${stored} ${displayed}`;
 }
 
-/** Every word has to stand somewhere in the row; case and accents do not count. */
+/** Matches rows that contain every word, ignoring case and accents. */
 export function matcherOf(words: string): (row: TableRow) => boolean {
   const matches = wordMatcher(words);
   return ({ sought }) => matches(sought);
 }
 
-/** Has the text all of these words, whatever their case and accents? */
+/** Whether the text contains every word, ignoring case and accents. */
 export function hasWords(text: string, words: string): boolean {
   return wordMatcher(words)(folded(text));
 }
@@ -165,9 +163,9 @@ function wordMatcher(words: string): (sought: string) => boolean {
 }
 
 /**
- * Numbers by value, then texts as the reader's language has them, `Shelf 2` before `Shelf 10`. What is
- * empty comes last in both directions. Keeps what it has read of each row: make one for each sorting.
- * @param decimalMark Of a column whose texts are amounts.
+ * Returns a comparator that sorts by kind, then by value. Text is in natural order, `Shelf 2` before `Shelf 10`. Empty
+ * cells are last in both directions. The comparator caches each row's sort key, so create one per sort.
+ * @param decimalMark Set if the column's strings are amounts.
  */
 export function comparing({ column, isDown }: Order, decimalMark?: DecimalMark): (a: TableRow, b: TableRow) => number {
   const byName = (a: TableRow, b: TableRow): number => compareNames(a.key, b.key);
@@ -190,7 +188,7 @@ export function comparing({ column, isDown }: Order, decimalMark?: DecimalMark):
   };
 }
 
-/** Does this field say nothing but the name, wherever it is there? */
+/** Whether the field equals the key in every record that has it. */
 export function repeatsNames(rows: readonly TableRow[], column: string): boolean {
   return rows.every((row) => {
     const value = valueIn(row, column);
@@ -198,12 +196,12 @@ export function repeatsNames(rows: readonly TableRow[], column: string): boolean
   });
 }
 
-/** `undefined`: the record has no such field. */
+/** Returns `undefined` if the record has no such field. */
 export function valueIn({ values }: Pick<TableRow, 'values'>, column: string): unknown {
   return Object.hasOwn(values, column) ? values[column] : undefined;
 }
 
-/** The row in its place among rows in this order. */
+/** Inserts a row into sorted rows by binary search. */
 export function inserted(
   rows: readonly TableRow[],
   row: TableRow,
@@ -219,7 +217,7 @@ export function inserted(
   return rows.toSpliced(from, 0, row);
 }
 
-/** Where a value stands in a column: values of one rank are compared with each other. */
+/** Values are ordered by `rank`, then by `key`. */
 interface Place {
   readonly rank: number;
   readonly key: number | string;
@@ -234,6 +232,6 @@ function placeFor(value: unknown, decimalMark: DecimalMark | undefined): Place {
 }
 
 function folded(text: string): string {
-  // Most text is plain, and taking accents off costs more than all the rest.
+  // Skips normalization for ASCII text. It is the most expensive step, and most text is ASCII.
   return /^[\0-\x7f]*$/.test(text) ? text.toLowerCase() : text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
 }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A folder, or all of them, into one file. */
+  /** Exports one folder, or all folders, to a file. */
   import { CircleCheck } from '@lucide/svelte';
   import { onDestroy } from 'svelte';
   import Button from '../../ui/Button.svelte';
@@ -23,7 +23,7 @@
   const format = app.overlays.exportFormat;
   const keys = app.overlays.exportKeys;
   let isWhole = $state(bucket === '');
-  // The menu has said already what of it and how.
+  // A spreadsheet export starts at once, because the menu already chose its records and format.
   if (format !== null) begin();
 
   const TITLES = {
@@ -43,11 +43,11 @@
 
   const missed = $derived(missedWords(file.missed, (member) => app.nameOf(member)));
 
-  // A dialog that goes away midway would leave its export behind, which then asks where to out of nowhere.
+  // An export that outlived the dialog would later open an unexpected save dialog.
   onDestroy(() => file.stop());
   $effect(() => (file.isRunning ? app.overlays.hold() : undefined));
 
-  /** While it runs, closing stops it first. */
+  /** During an export, this stops it instead of closing the dialog. */
   function close(): void {
     if (file.stage === 'exporting') file.stop();
     else app.overlays.close();
@@ -58,7 +58,7 @@
     void (format === null ? file.run(isWhole ? null : bucket) : saveTable(format));
   }
 
-  /** The dialog stays only where it has more to say than where the table is. */
+  /** Closes the dialog after a successful export, unless data may be missing. */
   async function saveTable(as: 'csv' | 'xlsx'): Promise<void> {
     await file.run(bucket, as, keys);
     if (file.stage !== 'done' || missed !== '') return;

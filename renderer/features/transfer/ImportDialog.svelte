@@ -1,5 +1,7 @@
 <script lang="ts">
-  /** A file of records, or what was set aside on this device: looked through first, then imported, with numbers all the way. */
+  /**
+   * Imports a backup file or an archived store of this device: a dry run first, then the import, both with progress.
+   */
   import { FileInput } from '@lucide/svelte';
   import { onDestroy, untrack } from 'svelte';
   import Button from '../../ui/Button.svelte';
@@ -65,11 +67,11 @@
     const chosen = currentTarget.files?.[0];
     if (chosen !== undefined && isSpreadsheet(chosen.name)) app.overlays.showSheet('', chosen);
     else if (chosen !== undefined) void file.check(chosen);
-    // The same file may be chosen again.
+    // Lets the user choose the same file again.
     currentTarget.value = '';
   }
 
-  /** While it runs, closing stops it first, and says what came of it. */
+  /** During a run, this stops it and leaves the dialog open to show the result. */
   function close(): void {
     if (file.isRunning) file.stop();
     else app.overlays.close();
@@ -109,7 +111,7 @@
   {#if file.isRunning}
     <div class="progress">
       {#if setAside === null}<Progress label={title} done={file.sent} of={file.bytes} />{/if}
-      <!-- Not announced at each step: the bar above says it to whoever asks. -->
+      <!-- Not a live region: screen readers can read the progress bar on demand. -->
       <p data-testid="import-progress">
         {progress}
       </p>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The result or the preview of an import in numbers, and the lines that it cannot use. */
+  /** The counts of an import or its dry run, and the lines that failed. */
   import { CircleAlert } from '@lucide/svelte';
   import type { ImportReport } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
@@ -8,7 +8,7 @@
   import { t } from './messages.ts';
 
   interface Props {
-    /** By which a button says what it is about. */
+    /** The element id that buttons reference in `aria-describedby`. */
     id: string;
     report: ImportReport;
     stopped: boolean;
@@ -34,7 +34,7 @@
   </ul>
   {#if beside !== ''}<p class="more" data-testid="import-beside">{beside}</p>{/if}
   {#if report.failed.length > 0}
-    <!-- It scrolls, so it takes the focus. -->
+    <!-- A scrollable region must be focusable. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="faults" role="group" tabindex="0" aria-label={t('failedLines')} data-testid="import-faults">
       <ol>

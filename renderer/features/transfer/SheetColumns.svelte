@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The kind that each column was taken for; people may know better. */
+  /** Shows the detected sheet, heading row, key column and column kinds, and lets the user override them. */
   import { visible } from '../../../main/shared/visible.ts';
   import type { SheetImport } from './sheet-import.svelte.ts';
   import { COLUMN_KINDS } from '../../../main/shared/fields/kinds.ts';
@@ -101,7 +101,7 @@
     column-gap: var(--space-4);
   }
   ul {
-    /* The buttons below stay in sight. */
+    /* Keeps the dialog's buttons visible. */
     max-height: clamp(8rem, 76vh - 28rem, 18rem);
     overflow-y: auto;
     border: 1px solid var(--line);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A spreadsheet into a folder: what each column was taken for, then the import, then its table. */
+  /** Imports a spreadsheet into a folder: a preview of its columns, then the import, then the resulting table. */
   import { FileSpreadsheet } from '@lucide/svelte';
   import { onDestroy } from 'svelte';
   import Button from '../../ui/Button.svelte';
@@ -27,7 +27,7 @@
   const sheet = new SheetImport(app.client, folder);
   let input = $state<HTMLInputElement>();
   if (file !== null) void sheet.check(file);
-  /** The folder that was open when it was dropped or chosen. */
+  /** The folder that was open when the file was dropped or chosen. */
   const place = uploads.place;
 
   const TITLES = {
@@ -55,7 +55,7 @@
   function take({ currentTarget }: Event & { readonly currentTarget: HTMLInputElement }): void {
     const chosen = currentTarget.files?.[0];
     if (chosen !== undefined) void sheet.check(chosen);
-    // The same file may be chosen again.
+    // Lets the user choose the same file again.
     currentTarget.value = '';
   }
 
@@ -73,18 +73,18 @@
     else app.overlays.close();
   }
 
-  /** As it is, with its formulas, sheets and colours. */
+  /** Uploads the file unchanged, with its formulas, sheets and colours. */
   function keepFile(): void {
     if (sheet.file === null || place === null) return;
     app.overlays.close();
     uploads.add(place, [{ file: sheet.file, path: nameOf(sheet.file.name) }]);
   }
 
-  /** The table of what came in lies behind the report, which stays only where it has more to say than a number. */
+  /** Imports the file and opens its table. The dialog stays open only to report failures, warnings or skipped parts. */
   async function importNow(): Promise<void> {
     if (sheet.folderFault !== null) return;
     const imported = await sheet.importNow();
-    // Also of an import that was stopped.
+    // A stopped import can be undone too.
     const taken =
       imported.records.length === 0
         ? null
@@ -111,7 +111,7 @@
   }
 </script>
 
-<!-- What does not come in: in sight before the many columns. -->
+<!-- Skipped parts, warnings and failures. They precede the long column list, so that they are visible. -->
 {#snippet told()}
   {#if sheet.report?.leftOut !== undefined}
     {@const { above = [], totalRow, sheets = [], links, comments } = sheet.report.leftOut}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Why it did not work, and what to do. */
+  /** An error with advice on how to recover. */
   import { TriangleAlert } from '@lucide/svelte';
   import type { Trouble } from '../../client/transfer-messages.ts';
 

@@ -1,6 +1,6 @@
 /**
- * A bucket or the whole team on its way into a file. Its pieces become blobs at once, which the
- * browser keeps, on disk where they are many; the page holds no more than the piece that came last.
+ * Exports a bucket or the whole team to a file. Each part becomes a blob at once, which the browser can move to disk,
+ * so the page holds only the latest part in memory.
  */
 import type { Api, ExportPart } from '../../../main/contract/index.ts';
 import type { SaveOutcome } from '../../ui/save-file.ts';
@@ -8,13 +8,13 @@ import { codeTrouble, exportName, notWritten, type Trouble } from '../../client/
 import { CallError, messageOf } from '../../client/client.ts';
 import { t } from './messages.ts';
 
-/** `saving`: it is whole, and somebody is asked where to. `unsaved`: it is whole, and stands nowhere. */
+/** In `saving`, the export is complete and the save dialog is open. In `unsaved`, it is complete but was not saved. */
 export type ExportStage = 'choose' | 'exporting' | 'saving' | 'done' | 'unsaved' | 'stopped' | 'failed';
 
 export interface ExportPorts {
   readonly api: Pick<Api, 'startExport' | 'nextExport' | 'stopExport'>;
   readonly save: (name: string, file: Blob) => Promise<SaveOutcome>;
-  /** ISO 8601. */
+  /** The current time in ISO 8601. */
   readonly now: () => string;
 }
 
@@ -33,17 +33,20 @@ export class FileExport {
   name = $state('');
   keys = $state(0);
   bytes = $state(0);
-  /** Where it stands; empty where only the browser knows. */
+  /** The path of the saved file. Empty if the browser does not reveal it. */
   path = $state('');
   trouble = $state.raw<Trouble | null>(null);
-  /** What the file may lack: later work of devices that are away, and the contents of files. */
+  /** Data that may be missing from the file: newer writes on offline devices, and file contents. */
   missed = $state.raw<Pick<ExportPart, 'maybeStale' | 'away' | 'withoutContents'>>({});
 
   constructor(ports: ExportPorts) {
     this.#ports = ports;
   }
 
-  /** @param bucket `null`: all of them. Spreadsheets have the records of one. @param keys `null`: all of them. */
+  /**
+   * @param bucket `null` exports all buckets. A spreadsheet needs a single bucket.
+   * @param keys `null` exports all keys.
+   */
   async run(
     bucket: string | null,
     format: ExportFormat = 'jsonl',
@@ -84,7 +87,7 @@ export class FileExport {
     this.#isStopping = this.stage === 'exporting';
   }
 
-  /** Also once more: somebody may have said no, or the place was none. */
+  /** Saves the finished export. It can be repeated after a cancelled or failed save. */
   async save(): Promise<void> {
     if (this.#file === null || this.stage === 'saving') return;
     [this.stage, this.trouble] = ['saving', null];

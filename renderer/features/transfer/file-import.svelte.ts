@@ -1,7 +1,7 @@
 /**
- * A file on its way into the team: looked through first, then imported. It goes to the engine in
- * pieces, the next one when there is room, so that a file of any size costs no more than a piece.
- * Records that were set aside on this device come in the same way, and the engine reads them itself.
+ * Imports a backup file, after a dry run. The file is sent in pieces as the member has room for them, so memory use
+ * does not depend on its size. An archived store of this device is imported the same way, but the member reads it
+ * directly.
  */
 import type { Api, ImportPart, ImportReport, SetAsideStore } from '../../../main/contract/index.ts';
 import { toBase64 } from '../../client/base64.ts';
@@ -21,7 +21,7 @@ export class FileImport {
   stage = $state<ImportStage>('choose');
   name = $state('');
   bytes = $state(0);
-  /** Handed on so far. */
+  /** The number of bytes sent so far. */
   sent = $state(0);
   report = $state.raw<ImportReport | null>(null);
   /** The import also writes back records that were changed or deleted since the export. */
@@ -36,7 +36,7 @@ export class FileImport {
     return this.stage === 'checking' || this.stage === 'importing';
   }
 
-  /** Looks a file through; writes nothing. */
+  /** Starts a dry run. */
   async check(source: File | SetAsideStore): Promise<void> {
     if (source !== this.#source) this.bringsBack = false;
     this.#source = source;
@@ -48,7 +48,7 @@ export class FileImport {
     if (this.#source !== null) await this.check(this.#source);
   }
 
-  /** Looks up the consequences at once. */
+  /** Sets the option and repeats the dry run. */
   async bringBack(isWanted: boolean): Promise<void> {
     if (this.isRunning) return;
     this.bringsBack = isWanted;
@@ -59,7 +59,7 @@ export class FileImport {
     await this.#run('importing', 'done');
   }
 
-  /** Takes no more of it; what was written stays. */
+  /** Stops the run. Records that were already written remain. */
   stop(): void {
     this.#isStopping = this.isRunning;
   }
@@ -83,7 +83,7 @@ export class FileImport {
     }
   }
 
-  /** @param file `null`: there is nothing to hand on. */
+  /** @param file `null` for an archived store, which the member reads directly. */
   async #send(file: File | null, transferId: string): Promise<'whole' | 'stopped'> {
     for (let part: ImportPart | null = null; ;) {
       if (this.#isStopping) {

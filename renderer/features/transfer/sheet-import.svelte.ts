@@ -1,6 +1,6 @@
 /**
- * A spreadsheet on its way into a folder: looked through first, so that one sees what each column was
- * taken for, then imported. The file goes to the engine anew each time: it is small, and people think long.
+ * Imports a spreadsheet into a folder, after a dry run that previews its columns. Each run sends the file again,
+ * because the file is small and the user may pause for long between runs.
  */
 import { toBase64 } from '../../client/base64.ts';
 import type {
@@ -24,15 +24,15 @@ type SheetApi = Pick<Api, 'startSheet' | 'feedSheet' | 'stopSheet'>;
 type Source = Pick<Params<'startSheet'>, 'sheet' | 'headerRow' | 'headings'>;
 
 const PIECE_BYTES = 512 * 1024;
-/** What a member takes. */
+/** The largest file that the member accepts. */
 const TEXT_BYTES_MAX = 32 * 1024 * 1024;
 
-/** What one import wrote, also one that was stopped or broke off. */
+/** The writes of one import, which may have been stopped or have failed. */
 export interface SheetWritten {
   readonly folder: string;
-  /** Of the file. */
+  /** The file name. */
   readonly name: string;
-  /** What takes it back. */
+  /** The undo information. */
   readonly records: readonly RestoredKey[];
   readonly isWhole: boolean;
 }
@@ -41,15 +41,15 @@ export class SheetImport {
   readonly #api: SheetApi;
   #file = $state.raw<File | null>(null);
   #run = 0;
-  /** The folder that is called like the file, unless a person has named one. */
+  /** The folder name that was derived from the file name. */
   #folderOfFile = '';
 
   stage = $state<SheetStage>('choose');
   name = $state('');
   folder = $state('');
-  /** The column that names the records; empty: what stands first in each row. */
+  /** The key column. If empty, each row's first cell is its key. */
   key = $state('');
-  /** The file's values are written also where somebody changed them after it was saved. */
+  /** Also overwrites values that changed after the file was saved. */
   overwrites = $state(false);
   /** The sheets of the workbook that have a value; empty for a text file. */
   sheets = $state.raw<readonly string[]>([]);
@@ -60,19 +60,19 @@ export class SheetImport {
   readonly hasHeadings = $derived(this.headerRow > 0);
   /** The user's choices; the member detects the rest. */
   #source: Source = {};
-  /** A row called `7` is about the record `007`. */
+  /** Lets a row named `7` update the record `007`. */
   respelled = $state(true);
   /** By column: the name of a kind, or `day-first` or `month-first` for a date. */
   choices = $state.raw<ReadonlyMap<string, string>>(new Map());
-  /** In which encoding a text may have been saved; empty where the file itself says it. */
+  /** The possible charsets of a text file. Empty if the file's charset is certain. */
   charsets = $state.raw<readonly CharsetChoice[]>([]);
-  /** The one that a person named. */
+  /** The charset that the user chose. */
   charset = $state('');
   columns = $state.raw<readonly SheetColumnSeen[]>([]);
   rows = $state(0);
-  /** Rows that are looked through, or imported. */
+  /** The number of rows that the current run has processed. */
   done = $state(0);
-  /** The report of the last run, once it is over. */
+  /** The report of the latest run, or `null` until it finishes. */
   report = $state.raw<SheetReport | null>(null);
   trouble = $state.raw<Trouble | null>(null);
 
@@ -84,7 +84,7 @@ export class SheetImport {
     this.folder = folder;
   }
 
-  /** What is looked at; `null` before one is chosen. */
+  /** `null` until a file is chosen. */
   get file(): File | null {
     return this.#file;
   }
@@ -92,7 +92,7 @@ export class SheetImport {
   async check(file: File): Promise<void> {
     this.#file = file;
     this.name = file.name;
-    // Rows of another file would go into the records of the first one.
+    // A derived folder name follows the file, so that a second file is not imported into the first one's folder.
     if (this.folder === '' || this.folder === this.#folderOfFile)
       this.folder = this.#folderOfFile = folderOf(file.name);
     [this.key, this.choices, this.columns, this.rows, this.charset, this.charsets, this.overwrites, this.respelled] = [
@@ -113,7 +113,7 @@ export class SheetImport {
     await this.checkAgain();
   }
 
-  /** After a choice: what it leads to is looked up at once. */
+  /** Repeats the dry run with the current choices. */
   async checkAgain(): Promise<void> {
     if (this.folderFault === null) await this.#send('preview');
   }
@@ -162,22 +162,25 @@ export class SheetImport {
   }
 
   async importNow(): Promise<SheetWritten> {
-    // Another file may be looked at before this one has stopped.
+    // The user may choose another file before this import ends.
     const { name } = this;
-    // macOS gives the names of files in another spelling than members keep.
+    // macOS reports file names in NFD, and members store names in NFC.
     const folder = this.folder.normalize('NFC');
     const records: RestoredKey[] = [];
     const isWhole = await this.#send('importing', records);
     return { folder, name, records, isWhole };
   }
 
-  /** Stops the writing. Records that were written stay so. */
+  /** Stops the run. Records that were already written remain. */
   stop(): void {
     this.#run += 1;
     if (this.stage === 'importing') this.stage = 'stopped';
   }
 
-  /** @param written Takes what is written. @returns true when an import came to its end. */
+  /**
+   * Returns whether an import ran to completion.
+   * @param written Collects the undo information.
+   */
   async #send(stage: 'preview' | 'importing', written: RestoredKey[] = []): Promise<boolean> {
     const file = this.#file;
     if (file === null) return false;
@@ -197,10 +200,10 @@ export class SheetImport {
     }
   }
 
-  /** `null`: another run has begun, or somebody stopped it. */
+  /** Returns `null` if the run was stopped or superseded. */
   async #feed(file: File, run: number, dryRun: boolean, written: RestoredKey[]): Promise<SheetPart | null> {
     const columns = [...this.choices].map(([name, option]) => choiceOf(name, option));
-    // Whoever has chosen a column has seen whether headings name it.
+    // Pins the heading row that the user saw when choosing the key column.
     const key = this.key === '' ? {} : { key: this.key, headerRow: this.headerRow };
     const contentType = this.charset === '' ? file.type : `text/csv; charset=${this.charset}`;
     const { transferId } = await this.#api.startSheet({
@@ -243,7 +246,7 @@ export class SheetImport {
   }
 }
 
-/** "Inventory 2026.xlsx" goes into the folder "Inventory 2026". */
+/** Derives a folder name: "Inventory 2026.xlsx" becomes "Inventory 2026". */
 function folderOf(fileName: string): string {
   return fileName
     .replace(/\.[^.]*$/, '')

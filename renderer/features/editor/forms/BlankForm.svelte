@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** JSON that holds nothing yet: what it may become. */
+  /** Offers a checklist, a record or the source for an empty JSON value. */
   import { Shapes } from '@lucide/svelte';
   import { onMount } from 'svelte';
   import Button from '../../../ui/Button.svelte';

@@ -17,7 +17,7 @@
   interface Props {
     form: Form;
     items: readonly ChecklistItem[];
-    /** Fields beside the items. */
+    /** The object's members other than `items`. */
     fields: readonly RecordField[];
   }
   let { form, items, fields }: Props = $props();
@@ -26,13 +26,16 @@
 
   let list = $state<HTMLElement>();
   let adder = $state<HTMLTextAreaElement>();
-  /** The item that a pointer carries. */
+  /** The key of the item that is being dragged. */
   let carried = $state<string | null>(null);
   const { readOnly } = $derived(form.entry);
   const isDone = (item: ChecklistItem): boolean => form.marks.items.get(item.key)?.done ?? item.done;
   const done = $derived(items.filter(isDone).length);
   const shown = $derived(form.shownItems(items));
-  /** At most one, as somebody is in it. Each row compares its key: a set would be news to all of them at each letter. */
+  /**
+   * The focused item, if a teammate has removed it. This is a key, not a set, because a new set would update every row
+   * on each keystroke.
+   */
   const removed = $derived.by(() => {
     const keys = new Set(items.map(({ key }) => key));
     return shown.find(({ key }) => !keys.has(key))?.key;
@@ -45,7 +48,7 @@
     if (ahead !== null) void addAhead(ahead);
   });
 
-  /** Enter was the end of an item there, too. */
+  /** Adds the text that was typed before the form loaded, one item per line. */
   async function addAhead(ahead: string): Promise<void> {
     const lines = ahead.split('\n').filter((line) => line.trim() !== '');
     if (lines.length === 0) return;
@@ -95,7 +98,7 @@
     else fieldOf(next.key, of)?.focus();
   }
 
-  /** The first letter makes an item, and the writing goes on in it. */
+  /** The first character typed creates an item, and the focus moves into that item. */
   async function add(event: Event & { currentTarget: HTMLTextAreaElement }): Promise<void> {
     if (event instanceof InputEvent && event.isComposing) return;
     const text = fromField(event.currentTarget.value, '');

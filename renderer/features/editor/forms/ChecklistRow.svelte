@@ -17,12 +17,12 @@
   interface Props {
     form: Form;
     item: ChecklistItem;
-    /** By somebody else, while one is in it. */
+    /** A teammate removed this item while it had the focus. */
     isRemoved: boolean;
-    /** In the whole list, counted from 1. */
+    /** The one-based position among all items, hidden ones included. */
     place: number;
     items: readonly ChecklistItem[];
-    /** Those that can be seen. */
+    /** The visible items. */
     shown: readonly ChecklistItem[];
     carried: string | null;
     go: (move: Move) => Promise<void>;
@@ -55,7 +55,7 @@
     event.preventDefault();
   }
 
-  /** The focus goes with the item. */
+  /** Moves the item and keeps the focus in it. */
   async function move(target: EventTarget | null, by: 1 | -1): Promise<void> {
     const moved = shift(form.entry.text, items, shown, item.key, by);
     if (moved === undefined) return;
@@ -65,7 +65,7 @@
     form.said = placeWords(items, item.key);
   }
 
-  /** The box shows what is in the list, and that alone. */
+  /** Resets the checkbox, so that it changes only when the list does. */
   function toggle(event: Event & { currentTarget: HTMLInputElement }): void {
     event.currentTarget.checked = isDone;
     if (!isRemoved) onToggle('input');
@@ -87,7 +87,7 @@
     return true;
   }
 
-  /** To the item above or below, from the first or last line of this one. */
+  /** Moves the focus to the previous or next item if the caret is at the edge of this one. */
   function step(area: HTMLTextAreaElement, by: 1 | -1): boolean {
     const next = shown[shown.indexOf(item) + by];
     const oneLine = area.scrollHeight < 1.9 * Number.parseFloat(getComputedStyle(area).lineHeight);
@@ -112,7 +112,7 @@
     );
   }
 
-  /** Offsets in the item's text, whose line breaks may be longer than a field's. */
+  /** The selection as offsets into the stored text, which may use CR LF where the textarea has LF. */
   function caretIn(area: HTMLTextAreaElement): Caret {
     const at = (end: number): number => fromField(area.value.slice(0, end), item.text).length;
     return { from: at(area.selectionStart), to: at(area.selectionEnd) };
@@ -132,7 +132,7 @@
   }
 </script>
 
-<!-- The keys are those of the two fields inside. -->
+<!-- The key events bubble up from the checkbox and the textarea. -->
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 <li
   class={{
@@ -223,7 +223,7 @@
     gap: 0.625rem;
     padding: var(--space-2);
     border-radius: var(--radius-m);
-    /* A long list is laid out only where it is in sight: a letter would lay out all of it. */
+    /* Skips the layout of off-screen rows. Otherwise each keystroke would lay out the whole list. */
     contain-intrinsic-height: auto 2.25rem;
     content-visibility: auto;
   }
@@ -342,7 +342,7 @@
     background: var(--danger-soft);
     color: var(--danger);
   }
-  /* A thumb ticks the whole height of the row, and carries nothing. */
+  /* On a phone, the checkbox is as tall as the row, and items cannot be dragged. */
   @media (max-width: 37.4375rem) and (min-height: 30rem) {
     li {
       gap: 0;

@@ -13,7 +13,7 @@
     form: Form;
     names: readonly string[];
     isFirst: boolean;
-    /** No field takes words, so those that were typed before the record was there go on here. */
+    /** The record has no text field, so this input receives the text that was typed before the form loaded. */
     isNext: boolean;
     onAdded: (name: string) => void;
   }
@@ -25,7 +25,7 @@
   let kind = $state<FieldKind>('text');
   let tried = $state(false);
   let field = $state<HTMLInputElement>();
-  /** A name beside the items of a checklist may not be theirs. */
+  /** A checklist reserves the name `items`. */
   const taken = $derived(form.shape?.form === 'checklist' ? [...names, 'items'] : names);
   const why = $derived(tried ? fieldNameFault(name, taken) : null);
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** One field: its name, its value as its kind asks for, its kind, and the way out. */
+  /** One field of a record: its name, value, kind and remove button. */
   import { X } from '@lucide/svelte';
   import PeopleHere from '../../../ui/PeopleHere.svelte';
   import { inkOf } from '../../../ui/hue.ts';
@@ -22,7 +22,7 @@
   interface Props {
     form: Form;
     field: ShownField;
-    /** By somebody else, while one is in it. */
+    /** A teammate removed this field while it had the focus. */
     isRemoved: boolean;
     others: readonly string[];
     onRemoved: () => void;
@@ -223,7 +223,9 @@
     background: var(--danger-soft);
     color: var(--danger);
   }
-  /* Name above value. Its kind and the way out are there while one is in it. */
+  /*
+   * On a phone, the name is above the value. The kind and the remove button appear only while the row has the focus.
+   */
   @media (max-width: 37.4375rem) and (min-height: 30rem) {
     .row {
       grid-template-columns: minmax(0, 1fr) 7.5rem 2.75rem;

@@ -22,9 +22,9 @@
   interface Props {
     form: Form;
     field: ShownField;
-    /** By somebody else, while one is in it. */
+    /** A teammate removed this field while it had the focus. */
     isRemoved: boolean;
-    /** Where what is typed is held while it is no value. */
+    /** The id under which the form keeps invalid input for this control. */
     place: string;
     whyId: string;
   }
@@ -38,7 +38,7 @@
   const held = $derived(form.heldAt(place));
   let isWriting = $state(false);
   const mark = $derived(form.marks.fields.get(field.name));
-  /** As it is with what others have typed and not saved. */
+  /** The field with teammates' unsaved input applied. */
   const now = $derived(mark?.field ?? field);
   const words = $derived(isWriting ? undefined : mark?.field && textOf(mark.field));
   const readOnly = $derived(form.entry.readOnly || isRemoved);
@@ -59,7 +59,7 @@
     form.edit(place, (source) => setField(source, name, written), true);
   }
 
-  /** The switch shows what is in the record, and that alone. */
+  /** Resets the switch, so that it changes only when the record does. */
   function turn(event: Event & { readonly currentTarget: HTMLInputElement }): void {
     const { name } = field;
     const wanted = String(event.currentTarget.checked);
@@ -79,10 +79,10 @@
     else form.hold(place, typed, faultWords(typed, parsed.fault), field.name);
   }
 
-  /** Pictures and other files: kept beside the record, and named where the cursor is. */
+  /** Stores pasted or dropped files next to the record, and inserts a link to each at the caret. */
   function take(event: Event & { readonly currentTarget: HTMLTextAreaElement }, data: DataTransfer | null): void {
     const files = [...(data?.files ?? [])];
-    // Spreadsheets and word processors bring a picture of the words beside the words.
+    // Spreadsheets and word processors put an image of the copied text on the clipboard too. The text wins.
     const isWords = event.type === 'paste' && data?.types.includes('text/plain') === true;
     if (files.length === 0 || readOnly || isWords) return;
     event.preventDefault();
@@ -90,7 +90,7 @@
     const { entry } = form;
     void keepAllBeside({ client: app.client, uploads, notify }, entry, files, (markdown) => {
       if (!input.isConnected || form.entry !== entry || readOnly) return false;
-      // People write on while it is on its way.
+      // Reads the caret now, because the user may have kept typing during the upload.
       const before = input.value.slice(0, input.selectionEnd);
       input.setRangeText(/\S$/.test(before) ? ` ${markdown}` : markdown, input.selectionEnd, input.selectionEnd, 'end');
       write(JSON.stringify(fromField(input.value, field.text)));
@@ -111,8 +111,8 @@
   <FieldPicture text={field.text} record={form.entry} />
 {:else if kind.control === 'line' || kind.control === 'calendar'}
   <div class="line">
-    <!-- A date is typed as text too: a browser's date input expects the order of its locale, and turns 2026-12-01 into
-         the year 61201. -->
+    <!-- A date uses a text input too. A browser's date input expects its locale's order, and turns a typed 2026-12-01
+         into the year 61201. -->
     <input
       {...common}
       type="text"
@@ -197,7 +197,7 @@
     max-width: 14rem;
     font-variant-numeric: tabular-nums;
   }
-  /** Opens its calendar at its place; nobody types in it. */
+  /** This invisible input only anchors the date picker. */
   .line input[type='date'] {
     position: absolute;
     inset: 0;

@@ -19,7 +19,7 @@
     readonly caret: number;
   }
 
-  /** `null`: in no item or field, or in another window. */
+  /** Records which item or field has the focus: `null` if none has, or if the window is inactive. */
   function look(): void {
     const focused = area?.contains(document.activeElement) === true ? document.activeElement : null;
     const [item, name] = [
@@ -34,7 +34,7 @@
   }
 
   $effect(() => form.stand(standing));
-  /** What was done here may have renamed or removed the place. */
+  /** An edit may have renamed or removed the focused field. */
   $effect(() => {
     void form.entry.text;
     look();
@@ -54,10 +54,10 @@
     return true;
   }
 
-  /** The way back of the form, not of one field: what a field would undo is not all that was done. */
+  /** Handles undo and redo for the whole form. An input's native undo would cover only that input. */
   function turned(event: KeyboardEvent | InputEvent): boolean {
     const way = turningOf(event);
-    // Text in a field that only adds is no step of the form yet.
+    // The name of a new field is not in the form's history yet, so native undo applies.
     const isDraft =
       event.target instanceof HTMLInputElement && event.target.closest('form') !== null && event.target.value !== '';
     if (way === undefined || isDraft) return false;
@@ -69,7 +69,7 @@
     if (turned(event)) event.preventDefault();
   }
 
-  /** A step may take the field away that had the focus: what comes into its place has it then. */
+  /** Runs an undo or redo. If that removes the focused input, the input that takes its position gets the focus. */
   async function stay(turn: () => boolean): Promise<void> {
     const fields = (): HTMLElement[] => [...(area?.querySelectorAll<HTMLElement>('textarea, input') ?? [])];
     const place = fields().findIndex((field) => field === document.activeElement);
@@ -86,7 +86,7 @@
 
 <svelte:document onselectionchange={look} />
 
-<!-- The keys are those of the fields inside; each has its own role. -->
+<!-- The key events bubble up from the inputs, which have their own roles. -->
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div
   bind:this={area}

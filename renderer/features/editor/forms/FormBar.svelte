@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Form or source, and what keeps one from the other. */
+  /** Switches between form and source, and explains why a view is unavailable. */
   import { Braces, ListChecks, Rows3 } from '@lucide/svelte';
   import Kbd from '../../../ui/Kbd.svelte';
   import type { Form } from '../form.svelte.ts';
@@ -8,7 +8,7 @@
 
   interface Props {
     form: Form;
-    /** Something typed is no value yet: show where. */
+    /** Called when invalid input prevents the switch. */
     onHeld: () => void;
   }
   let { form, onHeld }: Props = $props();

@@ -16,7 +16,7 @@
   interface Props {
     form: Form;
     fields: readonly RecordField[];
-    /** Said above the fields; without it they are the whole record. */
+    /** A heading for fields that are only part of the value. Absent for a whole record. */
     title?: string;
   }
   let { form, fields, title }: Props = $props();
@@ -26,18 +26,21 @@
   let rows = $state<HTMLElement>();
   const shown = $derived(form.shownFields(fields));
   const names = $derived(fields.map(({ name }) => name));
-  /** At most one, as somebody is in it. */
+  /** The name of the focused field, if a teammate has removed it. */
   const removed = $derived(
     shown.length === fields.length ? undefined : shown.find(({ name }) => !names.includes(name))?.name,
   );
-  /** Fields that others are adding. */
+  /** The fields that teammates are adding. */
   const added = $derived(
     [...form.marks.fields].flatMap(([name, { field, here }]) =>
       field === undefined || names.includes(name) || name === 'items' ? [] : [{ field, people: app.othersAmong(here) }],
     ),
   );
 
-  /** The first that is written in. A new record among others has their fields, and a date or number without a value has no place for words. */
+  /**
+   * The first text field. It receives the text that was typed before the form loaded, which a date or a number could
+   * not hold.
+   */
   const written = $derived(fields.find(({ kind }) => kind === 'text')?.name);
   onMount(() => {
     const ahead = written === undefined || title !== undefined ? null : typedAhead.take(form.entry);
@@ -60,7 +63,7 @@
     if (field instanceof HTMLTextAreaElement || field?.type === 'text') field.select();
   }
 
-  /** To the field that comes into its place, else to the one before, else to the field that adds. */
+  /** After a removal, focuses the next field, or else the previous one, or else the input for a new field. */
   async function focusPlace(index: number): Promise<void> {
     await tick();
     const row = rows?.children[Math.min(index, (rows?.children.length ?? 0) - 1)];
@@ -113,7 +116,7 @@
     font-size: var(--size-s);
     font-weight: var(--weight-medium);
   }
-  /** As large as a field, so that nothing moves when it becomes one. */
+  /** The same size as a field row, so that nothing shifts when the field is saved. */
   .added {
     position: relative;
     display: grid;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** An item that somebody is adding: it can be changed here once they have saved it. */
+  /** A read-only item that a teammate is adding and has not saved yet. */
   import PeopleHere from '../../../ui/PeopleHere.svelte';
   import { inkOf } from '../../../ui/hue.ts';
   import type { ChecklistItem } from '../../forms/checklist.ts';
@@ -23,7 +23,7 @@
 </li>
 
 <style>
-  /** As large as an item, so that nothing moves when it becomes one. */
+  /** The same size as an item row, so that nothing shifts when the item is saved. */
   li {
     position: relative;
     display: flex;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What others type where somebody types here too: it is not in the field, so nobody writes over the other. */
+  /** Shows teammates' input next to a field that the user is editing too, so that neither overwrites the other. */
   import { inkOf } from '../../../ui/hue.ts';
   import { writerShort } from '../../../client/writer.ts';
   import { visibleText } from '../../../../main/shared/visible.ts';
@@ -8,7 +8,7 @@
   import { t } from './messages.ts';
 
   interface Props {
-    /** By somebody else, while one is in it. */
+    /** A teammate removed the item or field while it had the focus. */
     isRemoved: boolean;
     beside: PlaceMark['beside'];
   }
@@ -29,7 +29,7 @@
     font-size: var(--size-s);
     overflow-wrap: anywhere;
   }
-  /** The words in the row are struck out, and not this. */
+  /** An inline block does not inherit the row's line-through. */
   .removed {
     display: inline-block;
   }

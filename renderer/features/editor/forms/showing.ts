@@ -1,9 +1,11 @@
-/** Shows a text in a field where somebody may be writing. */
 import type { Attachment } from 'svelte/attachments';
 import { splicesBetween } from '../../../../main/shared/merge/difference.ts';
 import { offsetAfter } from '../../text/rebase.ts';
 
-/** Unlike `value`, which puts the cursor at the end when the text changes, this leaves cursor and selection at their words. */
+/**
+ * Sets the text of an input and keeps the selection on the same characters. Binding `value` would move the caret to the
+ * end.
+ */
 export function showing(text: string): Attachment<HTMLInputElement | HTMLTextAreaElement> {
   return (field) => {
     if (field.value === text) return;
