@@ -31,7 +31,7 @@
     putAway = release;
     window.localStorage.setItem(PUT_AWAY, release);
   }
-  /** Folders of which somebody wants to hear no more. */
+  /** Prefix of the localStorage keys that mark an archived store's banner as dismissed. */
   const LEFT = 'ringleaf.set-aside-left:';
   let left = $state.raw<readonly string[]>([]);
   const found = $derived(
@@ -44,7 +44,7 @@
     left = [...left, folder];
     window.localStorage.setItem(LEFT + folder, 'yes');
   }
-  /** The note that is open says it itself. */
+  /** Excludes the open note, which shows its own banner. */
   const unsaved = $derived(
     leftDrafts.all.filter(
       ({ bucket, key }) =>
@@ -102,7 +102,7 @@
     {/snippet}
   </Banner>
 {/if}
-<!-- Copies go nowhere as long as nobody else is reached. -->
+<!-- The offer is pointless while no other device is reachable to receive copies. -->
 {#if offer !== null && !firstSync.isShown && !isolation.isSo}
   <Banner tone="info" testid="everywhere">
     {#snippet icon()}<Copy />{/snippet}

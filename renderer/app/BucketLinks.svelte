@@ -16,7 +16,7 @@
     return route.screen === 'keys' ? (route.bucket ?? app.buckets?.[0]) : undefined;
   });
 
-  /** The folder that the pointer is at. */
+  /** The folder whose context menu is open. */
   let picked = $state('');
   const menu = $derived.by((): readonly MenuItem[] => {
     const bucket = picked;

@@ -31,16 +31,16 @@
   const shown = $derived(bucket ?? app.buckets?.[0]);
   const team = $derived(app.status?.team?.teamId ?? '');
   const folder = $derived.by(() => {
-    // An import changes the remembered view of a folder.
+    // An import can change the folder's stored view, so read it again after each import.
     void app.overlays.sheetsTaken;
     return new FolderView(team, shown ?? '', window.localStorage);
   });
   const isNew = $derived(app.overlays.open === 'new-key');
   const isTable = $derived(folder.view === 'table');
-  /** A chunk of its own: not every team has records. */
+  /** Loaded lazily, because not every team has records. */
   const table = () => import('../features/table/TableView.svelte');
 
-  /** Outside edge: who is asked about it depends on the folder alone. */
+  /** Tracks only the folder: `untrack` keeps the state that `open` reads from rerunning this effect. */
   $effect(() => {
     const bucket = shown;
     if (bucket !== undefined) untrack(() => offlineDevices.open(bucket));
@@ -96,7 +96,7 @@
           {/if}
         {/key}
       {/if}
-      <!-- In one place whatever stands beside it: what is typed stays when the team's first folder comes meanwhile. -->
+      <!-- Outside the list's block, so that typed text survives if the team's first folder appears meanwhile. -->
       {#if isNew}
         <NewPage />
       {:else if shown !== undefined && entryKey !== undefined}

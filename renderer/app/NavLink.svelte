@@ -6,11 +6,11 @@
     label: string;
     current: boolean;
     icon: Snippet;
-    /** The count as text: "3", "200+"; empty = none. */
+    /** "3" or "200+". Empty hides the count. */
     count?: string;
-    /** The unit of the count, for screen readers: "3 open". */
+    /** The unit that screen readers announce after the count. */
     countWords?: string;
-    /** Marks the current one less, as a part of another that is marked. */
+    /** Uses a weaker highlight, for a link whose parent is highlighted too. */
     quiet?: boolean;
     testid?: string;
   }

@@ -49,7 +49,7 @@
       </div>
       <div class="items" id="palette-list" role="listbox" aria-label={t('results')} aria-busy={palette.isSearching}>
         {#each palette.items as item, index (item.id)}
-          <!-- The keyboard way is in the field above, which keeps the focus. -->
+          <!-- The input above keeps the focus and handles the keyboard. -->
           <!-- svelte-ignore a11y_click_events_have_key_events -->
           <div
             class="item"

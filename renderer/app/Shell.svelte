@@ -22,22 +22,22 @@
   }
   let { children }: Props = $props();
   const app = getApp();
-  // An overlay that the menu asked for before there was a place for it would come up out of nowhere.
+  // Discards any overlay that the desktop menu requested before the shell was mounted.
   app.overlays.close();
 
-  /** A new page lies among the notes, from wherever it is asked for. */
+  /** A new note is edited on the notes screen, so switch to it. */
   $effect(() => {
     if (app.overlays.open !== 'new-key' || app.router.route.screen === 'keys') return;
     const bucket = app.overlays.newKeyBucket;
     untrack(() => app.router.go(bucket === '' ? { screen: 'keys' } : { screen: 'keys', bucket }));
   });
 
-  /** An address may lead a phone to a screen that is none of its business. */
+  /** Redirects a phone away from screens that it may not use. */
   $effect(() => {
     if (app.isPhone && !isScreenOnPhone(app.router.route.screen)) app.router.replace({ screen: 'keys' });
   });
 
-  /** Seldom opened, so chunks of their own. */
+  /** These dialogs are rarely opened, so they load lazily. */
   const moving = () => import('../features/folders/MoveDialog.svelte');
   const exporting = () => import('../features/transfer/ExportDialog.svelte');
   const importing = () => import('../features/transfer/ImportDialog.svelte');
@@ -124,7 +124,7 @@
       grid-template-columns: 4rem minmax(0, 1fr);
     }
   }
-  /* On a phone the menu lies below, where the thumb is. */
+  /* On a phone the menu is at the bottom, within reach of the thumb. */
   @media (max-width: 40rem) and (min-height: 30rem) {
     .shell {
       grid-template-rows: minmax(0, 1fr) auto;

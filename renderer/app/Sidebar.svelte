@@ -60,7 +60,7 @@
   <div class="folders"><BucketLinks /></div>
 
   <div class="bottom">
-    <!-- It says whether the computer can be closed, which is not in the hand. -->
+    <!-- The footer describes the computer, which is irrelevant on a phone. -->
     {#if !app.isPhone}<StatusFooter />{/if}
     <div class="tools">
       <IconButton
@@ -196,7 +196,7 @@
     }
   }
   @media (max-width: 37.4375rem) and (min-height: 30rem) {
-    /* Few lines have room for their words. */
+    /* With few entries there is room for labels. */
     .sidebar:has(> .few) {
       > ul {
         flex: 2;

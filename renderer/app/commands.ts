@@ -1,4 +1,4 @@
-/** The commands of the palette: first where one can go, then what the page can do now, then what can be done anywhere. */
+/** The palette's commands in display order: navigation, the open view's actions, then global actions. */
 import { TEMPLATES } from '../features/forms/templates.ts';
 import type { App } from '../context/app.svelte.ts';
 import { isCommandOnPhone } from '../context/on-phone.ts';
@@ -14,9 +14,9 @@ export interface Command {
   readonly label: string;
   readonly detail: string;
   readonly kind: 'screen' | 'action' | 'key';
-  /** Of a record. */
+  /** Selects the icon of a search result. */
   readonly thing?: Thing;
-  /** Where the words stand, of what was found by them. */
+  /** The matching line of a search result. */
   readonly line?: string;
   readonly run: () => void;
 }
@@ -41,7 +41,7 @@ export function commandsOf(app: CommandApp, pairingHost: PairingHost): readonly 
 
 function screens({ router }: CommandApp, open: string): readonly Command[] {
   return ALL_SCREENS.flatMap(({ screen, takes, label }): readonly Command[] => {
-    // Only a screen that is about one bucket is opened for the one on the page.
+    // Only a screen that requires a bucket gets the open one.
     const route = routeTo(screen, takes === 'bucket' ? open : '');
     if (label === null || route === null) return [];
     return [

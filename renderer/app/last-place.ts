@@ -1,12 +1,11 @@
 import { PLACE } from '../client/preconnect.ts';
 
-/** A window opens where it was closed: at the note, the folder or the screen that was open. */
-/** A merge is done once, and a welcome too: nobody wants to be there again. */
+/** Routes worth restoring: all except the welcome page and a single merge, which are visited only once. */
 const LASTING = /^#\/(?!welcome\b|conflicts\/).+/;
 
 type Page = Pick<Window, 'location' | 'history' | 'localStorage' | 'addEventListener'>;
 
-/** Call it before anything reads the address. One that leads somewhere is left as it is. */
+/** Reopens the last route if the URL has none, and stores each new route. Call it before anything reads the URL. */
 export function followPlace(page: Page): void {
   const { location, history, localStorage } = page;
   const last = localStorage.getItem(PLACE) ?? '';
@@ -15,6 +14,6 @@ export function followPlace(page: Page): void {
     if (LASTING.test(location.hash)) localStorage.setItem(PLACE, location.hash);
   };
   page.addEventListener('hashchange', remember);
-  // Some steps change the address without a word.
+  // `history.replaceState` fires no `hashchange`.
   page.addEventListener('pagehide', remember);
 }

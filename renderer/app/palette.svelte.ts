@@ -1,4 +1,4 @@
-/** The results of `Ctrl+K`: what was open last, or people's own things by any word in them; then where one can go, then commands. */
+/** The state of the `Ctrl+K` palette. It lists recent notes or search results first, then the matching commands. */
 import type { KeyPage, SearchHit } from '../../main/contract/index.ts';
 import { visible } from '../../main/shared/visible.ts';
 import type { App } from '../context/app.svelte.ts';
@@ -12,19 +12,19 @@ import type { Features } from './features.ts';
 import { t } from './messages.ts';
 
 const PAUSE_MS = 120;
-/** The index has not taken in all that was written: it is asked again after this. */
+/** How long to wait before repeating a search while the index is incomplete. */
 const AGAIN_MS = 1_000;
 const HITS_MAX = 12;
-/** Names without a word in them are found by how they begin. */
+/** Limits the prefix search, which also finds titles that contain no word. */
 const KEYS_EACH_BUCKET = 5;
 const BUCKETS_MAX = 12;
 const RECENT_MAX = 7;
 
 interface Hit extends Typed {
   readonly line?: string;
-  /** The field that has the line. */
+  /** The record field that contains `line`. */
   readonly field?: string;
-  /** That were found in its text. */
+  /** The query, if it matched the note's text. */
   readonly words?: string;
 }
 
@@ -36,17 +36,17 @@ export class Palette {
   query = $state('');
   active = $state(0);
   #found = $state.raw<readonly Command[]>([]);
-  /** What was open last, but for what is open now. */
+  /** Recently opened notes, without the open one. */
   #recent = $state.raw<readonly Command[]>([]);
-  /** The question that the results answer. */
+  /** The query that `#found` belongs to. */
   #answered = $state('');
-  /** False while the index is being made: there may be more. */
+  /** False while the index is being built. */
   #isComplete = $state(true);
-  /** More has the words than is listed. */
+  /** The search has more hits than are listed. */
   #isMore = $state(false);
-  /** Why the question has no answer. */
+  /** The error of the last search, or empty. */
   #trouble = $state('');
-  /** Devices that are away and may have what was not found. */
+  /** Offline devices that may hold further matches. */
   away = $state.raw<readonly string[]>([]);
   #timer: ReturnType<typeof setTimeout> | undefined;
   #search = 0;
@@ -55,12 +55,12 @@ export class Palette {
     const words = this.query.toLowerCase().split(/\s+/).filter(Boolean);
     const has = ({ label, detail, line = '' }: Command): boolean =>
       words.every((word) => `${label} ${detail} ${line}`.toLowerCase().includes(word));
-    // Enter must not open what was found for other words.
+    // While a search is pending, filter the old results so that Enter cannot open one that does not match.
     const found = words.length === 0 ? this.#recent : this.isSearching ? this.#found.filter(has) : this.#found;
     return [...found, ...commandsOf(this.#app, this.#features.pairingHost).filter(has)];
   });
 
-  /** What the list does not say by itself. Only after an answer is it known that there is nothing. */
+  /** The status line below the list. It reports "nothing found" only after the search has finished. */
   readonly said = $derived.by(() => {
     const isEmpty = this.items.length === 0;
     if (this.isSearching) return isEmpty ? t('searching') : '';
@@ -76,7 +76,6 @@ export class Palette {
     void this.#lookBack();
   }
 
-  /** The answer to what was typed last is still to come. */
   get isSearching(): boolean {
     return this.#answered !== this.query.trim();
   }
@@ -114,7 +113,7 @@ export class Palette {
     const others = recent
       .of(status?.team?.teamId ?? '')
       .filter(({ bucket, key }) => route.screen !== 'keys' || route.bucket !== bucket || route.key !== key);
-    // At once, since Enter means the first of them.
+    // Show the stored list immediately, because Enter opens its first entry.
     this.#recent = others.slice(0, RECENT_MAX).map((page) => this.#open(page, thingOf(page.contentType)));
     const there = await this.#asCommands(
       (await stillThere(client, others.slice(0, 2 * RECENT_MAX))).slice(0, RECENT_MAX),
@@ -136,7 +135,7 @@ export class Palette {
     if (!complete) this.#timer = setTimeout(() => void this.#find(query), AGAIN_MS);
   }
 
-  /** A result that somebody has moved to stays chosen when others come in above it. */
+  /** Applies `change` and keeps the same item selected, even if new results appear above it. */
   #keepingChosen(change: () => void): void {
     const chosen = this.active === 0 ? undefined : this.items[this.active]?.id;
     change();
@@ -189,7 +188,7 @@ export class Palette {
   }
 
   #open({ bucket, key, line, field, words }: Hit, thing: Thing): Command {
-    // Items of a checklist have a field that nobody sees.
+    // A checklist's field names are internal.
     const label = field === undefined || thing === 'Checklist' ? '' : `${visible(field)}: `;
     return {
       id: `key:${JSON.stringify([bucket, key])}`,
@@ -207,7 +206,7 @@ export class Palette {
 }
 
 function lineOf({ field, snippet, contentType }: SearchHit): string {
-  // What makes an item or a heading of a line of Markdown is no word of it.
+  // Strips Markdown markers for headings, quotes, tables and lists from the start of the line.
   const words =
     essenceOf(contentType) === 'text/markdown'
       ? snippet.replace(/^(?:#{1,6}\s+|>\s?|\|\s*|(?:[-*+]|\d+[.)])\s+)+(?:\[[ xX]\]\s+)?/, '')

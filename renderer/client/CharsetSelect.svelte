@@ -1,11 +1,11 @@
 <script lang="ts">
-  /** Lets people say in which encoding a text was saved, by what each makes of their own words. */
+  /** Lets the user pick a text's encoding by comparing a sample decoded with each candidate. */
   import type { CharsetChoice } from './charsets.ts';
   import { t } from './messages.ts';
 
   interface Props {
     choices: readonly CharsetChoice[];
-    /** Empty: as it was guessed. */
+    /** Empty for the detected encoding. */
     chosen: string;
     onChoose: (charset: string) => void;
   }

@@ -1,10 +1,10 @@
-/** Bytes as the contract carries them. */
+/** Base64, which the contract uses for binary values. */
 
-/** A call takes so many arguments, and no more. */
+/** Stays below the engine's limit on the number of function arguments. */
 const SLICE_BYTES = 8 * 1024;
 
 interface Encoding {
-  /** Ten times as fast, where the browser has it. */
+  /** The native encoder is ten times as fast, but not every browser has it. */
   readonly toBase64?: () => string;
 }
 

@@ -1,4 +1,4 @@
-/** Bytes as people can tell them apart: how many, how they begin, where they part. */
+/** Hex dumps for comparing binary values. */
 
 export interface Line {
   /** Position of the first byte. */
@@ -10,12 +10,12 @@ export interface Line {
 
 const LINE_BYTES = 8;
 
-/** @throws when `value` is no base64: the engine sends none such. */
+/** @throws If `value` is not base64. The member always sends valid base64. */
 export function bytesOf(value: string): Uint8Array {
   return Uint8Array.from(atob(value), (sign) => sign.charCodeAt(0));
 }
 
-/** The lines around the first byte in which `bytes` differs from `other`, or its first lines. */
+/** The lines around the first byte that differs from `other`. Without `other`, the first lines. */
 export function excerpt(bytes: Uint8Array, other: Uint8Array | undefined, lines: number): readonly Line[] {
   const parts = other === undefined ? 0 : firstDifference(bytes, other);
   const from = Math.max(0, Math.floor(parts / LINE_BYTES) - 1) * LINE_BYTES;
@@ -23,7 +23,7 @@ export function excerpt(bytes: Uint8Array, other: Uint8Array | undefined, lines:
   return offsets.filter((offset) => offset < bytes.length).map((offset) => lineAt(bytes, offset));
 }
 
-/** The end of the shorter one when it begins the longer. */
+/** The index of the first differing byte, or the shorter length if one array is a prefix of the other. */
 export function firstDifference(a: Uint8Array, b: Uint8Array): number {
   const most = Math.min(a.length, b.length);
   let at = 0;

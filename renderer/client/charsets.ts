@@ -1,9 +1,9 @@
 /**
- * Pure: the encodings in which a text may have been saved that is no UTF-8. No program can tell them apart
- * for sure, but people know their own words: each comes with what it makes of the first place where it counts.
+ * Candidate encodings for text that is not UTF-8. Detection is unreliable, but users recognize their own words, so each
+ * candidate comes with a decoded sample of the first non-ASCII text.
  */
 
-/** As the WHATWG names them, so that every browser and every member reads them. */
+/** WHATWG encoding labels, which every browser and member supports. */
 const CHARSETS = [
   'windows-1252',
   'windows-1250',
@@ -29,7 +29,7 @@ const BEFORE_BYTES = 16;
 const SAMPLE_BYTES = 40;
 const SAMPLE_CHARS = 24;
 const CONTROL = /[\0-\x08\x0e-\x1f\x7f-\x9f]/;
-/** UTF-16 and archives, which say by themselves how they are read. */
+/** Signatures of UTF-16 and ZIP files, whose encoding is already known. */
 const MARKS: readonly (readonly number[])[] = [
   [0xff, 0xfe],
   [0xfe, 0xff],
@@ -41,12 +41,12 @@ export interface CharsetChoice {
   readonly sample: string;
 }
 
-/** Empty where there is nothing to choose. */
+/** Returns an empty list if the encoding is unambiguous. */
 export function charsetChoices(bytes: Uint8Array): readonly CharsetChoice[] {
   if (MARKS.some((mark) => mark.every((byte, at) => bytes[at] === byte)) || isUtf8(bytes)) return [];
   const place = placeOf(bytes);
   return CHARSETS.flatMap((charset) => {
-    // The last letter may be cut in half.
+    // `stream` tolerates a last character that is cut in half.
     const sample = new TextDecoder(charset).decode(place, { stream: true }).trim().slice(0, SAMPLE_CHARS);
     return sample === '' || sample.includes('\uFFFD') || CONTROL.test(sample) ? [] : [{ charset, sample }];
   });
@@ -61,7 +61,9 @@ function isUtf8(bytes: Uint8Array): boolean {
   }
 }
 
-/** A piece of the line with the first letter beyond ASCII. All before that letter is one byte each. */
+/**
+ * The part of the line around the first non-ASCII byte. The bytes before it are ASCII, so the cut splits no character.
+ */
 function placeOf(bytes: Uint8Array): Uint8Array {
   const first = bytes.findIndex((byte) => byte >= 0x80);
   const line = bytes.lastIndexOf(LINE_END, first) + 1;

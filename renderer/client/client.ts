@@ -1,6 +1,6 @@
 /**
- * The contract's calls over a link: numbers each call, matches its answer, and rejects what is
- * pending the moment the engine is lost, so that nothing waits for an answer that cannot come.
+ * The window's API client. It numbers each call and matches the response to it. When the connection is lost, it rejects
+ * all pending calls immediately.
  */
 import type {
   Api,
@@ -22,7 +22,7 @@ import { t } from './messages.ts';
 export type FailureCode = ErrorCode | 'ENGINE_UNREACHABLE' | 'ENGINE_SILENT';
 export type Unsubscribe = () => void;
 
-/** Why a call failed, in words that can be shown as they are. */
+/** A failed call. `message` is in the window's language and can be displayed. */
 export class CallError extends Error {
   override readonly name = 'CallError';
   readonly code: FailureCode;
@@ -36,13 +36,12 @@ export class CallError extends Error {
 }
 
 export interface Client extends Api {
-  /** Every event of the member. */
   onEvent(handler: (event: ApiEvent) => void): Unsubscribe;
-  /** Calls back at once with the present state, then on each change. */
+  /** Calls `handler` immediately with the current state, then on every change. */
   onLink(handler: (state: LinkState) => void): Unsubscribe;
-  /** What a call says that cannot reach the member. */
+  /** Sets the error message of calls that cannot reach the member. */
   explainLoss(words: () => string): void;
-  /** Dial now instead of at the end of the back-off. */
+  /** Reconnects without waiting for the backoff. */
   retryNow(): void;
 }
 
@@ -52,10 +51,10 @@ interface Pending {
   readonly timer: ReturnType<typeof setTimeout>;
 }
 
-/** Longer than any deadline inside the engine: only a hung engine reaches it. */
+/** Longer than every deadline in the engine, so only a hung engine triggers it. */
 export const CALL_TIMEOUT_MS = 90_000;
 
-/** The member cuts the connection at a longer frame: see `main/api/socket/socket.ts`. All that may be saved as one text fits in. */
+/** The member closes the connection on a larger frame (`main/api/socket/socket.ts`). The largest text value fits. */
 const CALL_BYTES_MAX = 8_000_000;
 
 export function connect(): Client {
@@ -63,7 +62,7 @@ export function connect(): Client {
   const eventHandlers = new Set<(event: ApiEvent) => void>();
   const linkHandlers = new Set<(state: LinkState) => void>();
   let linkState: LinkState = 'connecting';
-  /** A call was given up: what a screen shows for it may be an error. */
+  /** Set when a call has timed out, in which case a screen may be showing an error. */
   let isOwed = false;
   let wordsOfLoss = (): string => lostWords(null);
   const unreachable = (): CallError => new CallError('ENGINE_UNREACHABLE', wordsOfLoss());
@@ -74,18 +73,18 @@ export function connect(): Client {
       else settle(pending, frame);
       if (!isOwed) return;
       isOwed = false;
-      // It answers again, so each screen reads anew, as after events that it missed.
+      // The member is responding again, so make every screen reload.
       for (const handler of eventHandlers) handler({ type: 'missed' });
     },
     onState(state) {
       linkState = state;
       if (state !== 'open') rejectAll(pending, unreachable);
       for (const handler of linkHandlers) handler(state);
-      // Whoever asks later wants a newer answer.
+      // Later calls need fresh results.
       asked.clear();
     },
   });
-  /** By what they ask: whoever asks the same first gets the answer that is on its way. */
+  /** Ids of the preconnect's requests, by call and parameters. The first identical call reuses the pending response. */
   const asked = new Map(link.asked.map(({ id, call: name, params }) => [nameOf(name, params), id]));
   let lastId = link.asked.length;
 
@@ -116,19 +115,19 @@ export function connect(): Client {
     explainLoss: (words: () => string) => void (wordsOfLoss = words),
     retryNow: () => link.retryNow(),
   };
-  // `Api` is the only list of calls. A client with `then` would be taken for a promise.
+  // A proxy avoids repeating the calls of `Api`. It must not have `then`, or `await` would treat it as a promise.
   return new Proxy(own as Client, {
     get: (client, name) =>
       Reflect.get(client, name) ?? (typeof name === 'string' && name !== 'then' ? call(name as CallName) : undefined),
   });
 }
 
-/** Is it about what is kept under a key? */
+/** Whether the event reports a change to a key. */
 export function isChange(event: ApiEvent): event is ChangeEvent {
   return event.type === 'put' || event.type === 'delete' || event.type === 'conflict' || event.type === 'resolved';
 }
 
-/** A sentence for whatever a call threw. */
+/** A displayable message for any thrown value. */
 export function messageOf(error: unknown): string {
   if (error instanceof Error) return error.message;
   return t('unknownError');
@@ -142,7 +141,7 @@ function nameOf(call: string, params: unknown): string {
   return `${call} ${JSON.stringify(params)}`;
 }
 
-/** A character has at most three bytes. */
+/** A UTF-16 unit takes at most three bytes in UTF-8, so short calls need not be encoded. */
 function isTooLong(call: string): boolean {
   return call.length * 3 > CALL_BYTES_MAX && new TextEncoder().encode(call).length > CALL_BYTES_MAX;
 }

@@ -1,13 +1,12 @@
 /**
- * The way to the member, below the calls: frames in, frames out, and whether it is there.
- * In the desktop it is a MessagePort that the preload hands over (again after every restart of the
- * engine); in a browser it is a WebSocket of the same origin that is dialled again with back-off.
+ * The transport between the window and the member. The desktop app uses a MessagePort, which the preload script hands
+ * over again after each engine restart. A browser uses a same-origin WebSocket and reconnects with backoff.
  */
 import type { ClientFrame, ServerFrame } from '../../main/contract/index.ts';
 import { socketUrl, takeFirstDial, type FirstDial, type Question } from './preconnect.ts';
 import { giveCode, NO_KEY_CODE, onNextCode, takeCode } from './phone-code.ts';
 
-/** `refused`: this is a phone, and its key is void. Only another code helps. */
+/** `refused` means that this phone's key is invalid and the user must scan a new code. */
 export type LinkState = 'connecting' | 'open' | 'lost' | 'refused';
 
 export interface LinkHandlers {
@@ -16,10 +15,10 @@ export interface LinkHandlers {
 }
 
 export interface Link {
-  /** False when it cannot be sent now. */
+  /** Returns false if the connection is not open. */
   send(frame: ClientFrame): boolean;
   retryNow(): void;
-  /** Questions that were sent before this link was there. Their answers come right after it has told that it is open. */
+  /** Requests that the preconnect has already sent. Their responses are delivered right after the `open` state. */
   readonly asked: readonly Question[];
 }
 
@@ -29,11 +28,13 @@ declare global {
   }
 }
 
-/** After so many events the member is told that they were taken: it sends some hundred more, and then none. */
+/**
+ * The window acknowledges events in batches of this size. The member pauses after a few hundred unacknowledged ones.
+ */
 const TAKEN_EVERY = 64;
 const BACKOFF_FIRST_MS = 250;
 const BACKOFF_MAX_MS = 5_000;
-/** An answer on a living socket takes a fraction of it. */
+/** A socket that does not respond within this time is considered dead. */
 const ANSWER_MS = 5_000;
 
 export function openLink(handlers: LinkHandlers): Link {
@@ -103,7 +104,7 @@ function socketLink({ onFrame, onState }: LinkHandlers): Link {
     isRefused = true;
     onState('refused');
   };
-  /** A phone that has just scanned its code turns it into a key first. */
+  /** A phone that has just scanned a code first exchanges it for a key. */
   const dial = (): void => {
     clearTimeout(timer);
     if (isRefused) return;
@@ -138,7 +139,7 @@ function socketLink({ onFrame, onState }: LinkHandlers): Link {
   const takeOver = ({ socket: dialled, heard: before }: FirstDial): void => {
     follow(dialled);
     if (dialled.readyState !== WebSocket.OPEN) return;
-    // Whoever opens the link asks first, and hears then what has come meanwhile.
+    // Report `open` first, so that the caller registers its calls before the buffered responses are delivered.
     queueMicrotask(() => {
       onState('open');
       before.forEach(hear);
@@ -148,13 +149,13 @@ function socketLink({ onFrame, onState }: LinkHandlers): Link {
   else if (taken?.closedWith === NO_KEY_CODE) queueMicrotask(refuse);
   else dial();
 
-  /** A phone that was asleep may hold a socket that is dead and does not say so. */
+  /** After a phone wakes up, its socket may be dead without having fired `close`. */
   document.addEventListener('visibilitychange', () => {
     if (document.hidden) return;
     if (socket === undefined) return dial();
     if (socket.readyState !== WebSocket.OPEN) return;
     const [asked, before] = [socket, heard];
-    // No call has this number, so nobody waits for the answer.
+    // No call has id 0, so the client ignores the response.
     asked.send(JSON.stringify({ id: 0, call: 'status', params: {} } satisfies ClientFrame));
     setTimeout(() => {
       if (socket !== asked || heard !== before) return;

@@ -1,9 +1,9 @@
-/** Words for people about the doctor's layers and the members' state. Pure. */
+/** Text for diagnostic layers, round-trip times and clock offsets. */
 import type { Layer, MemberInfo, Severity } from '../../main/contract/index.ts';
 import { spanWords } from '../ui/time.ts';
 import { t } from './messages.ts';
 
-/** The doctor takes a clock for wrong at the same difference. */
+/** The same threshold that the doctor uses. */
 const CLOCK_OFF_MS = 60_000;
 const CLOCK_SAME_MS = 1_000;
 
@@ -42,7 +42,7 @@ export const SEVERITY_WORDS: Readonly<Record<Severity, string>> = {
   },
 };
 
-/** "0.4 ms", "12 ms", "1.3 s". */
+/** Formats as "0.4 ms", "12 ms" or "1.3 s". */
 export function roundTripWords(ms: number | null): string {
   if (ms === null) return '–';
   if (ms >= 1_000) return t('seconds', { amount: (ms / 1_000).toFixed(1) });
@@ -57,7 +57,7 @@ export function clockWords(offsetMs: number | null): string {
     : t(offsetMs > 0 ? 'clockAhead' : 'clockBehind', { span: spanWords(off) });
 }
 
-/** In whole words, where the clock is so far off that it misleads; `null` where it is not. */
+/** A warning if the member's clock is far enough off to make timestamps misleading, else `null`. */
 export function clockWarning({ name, clockOffsetMs }: Pick<MemberInfo, 'name' | 'clockOffsetMs'>): string | null {
   if (clockOffsetMs === null || Math.abs(clockOffsetMs) <= CLOCK_OFF_MS) return null;
   const span = spanWords(Math.abs(clockOffsetMs));

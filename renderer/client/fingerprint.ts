@@ -1,6 +1,5 @@
 /**
- * 64 bits that tell texts apart. Not against forgery: drafts are compared with what this device
- * wrote itself.
+ * A 64-bit hash of a text. It is not cryptographic: drafts are only compared with what this device wrote.
  *
  * Source: two lanes of MurmurHash2's mixing (Appleby 2008) over UTF-16 units.
  */

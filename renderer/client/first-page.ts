@@ -1,6 +1,6 @@
 /**
- * The first rows of the bucket that a window opens with, asked for at once: the list that shows
- * them is made only when the status has come, and would ask then.
+ * Prefetches the first rows of the bucket shown at startup. The list itself is created only after the status has
+ * arrived, and would fetch them too late.
  */
 import type { Api, KeyPage } from '../../main/contract/index.ts';
 import { PAGE_ROWS } from './preconnect.ts';
@@ -10,19 +10,19 @@ export class FirstPage {
 
   ask(api: Pick<Api, 'keys'>, bucket: string): void {
     const page = api.keys({ bucket, limit: PAGE_ROWS, here: true });
-    // Whoever takes it hears why it did not come.
+    // The caller of `take` handles the rejection.
     page.catch(() => undefined);
     this.#asked = { bucket, page };
   }
 
-  /** Once; `undefined`: it was not asked for, or may be old by now. */
+  /** Returns the prefetched page once. `undefined` if there is none for this bucket, or it was dropped. */
   take(bucket: string): Promise<KeyPage> | undefined {
     const asked = this.#asked;
     this.#asked = undefined;
     return asked?.bucket === bucket ? asked.page : undefined;
   }
 
-  /** Something was written since. */
+  /** Discards the page, because a write may have made it stale. */
   drop(): void {
     this.#asked = undefined;
   }

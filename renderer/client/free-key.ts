@@ -1,4 +1,4 @@
-/** A key that nothing has: `Plan.pdf`, or `Plan 2.pdf` where that is taken. */
+/** Finds an unused key: `Plan.pdf`, or `Plan 2.pdf` if that is taken. */
 import type { Api } from '../../main/contract/index.ts';
 
 const KEY_BYTES_MAX = 1_024;
@@ -8,11 +8,13 @@ export async function freeKey(api: Pick<Api, 'keys'>, bucket: string, wanted: st
   const cut = dot > wanted.lastIndexOf('/') + 1 ? dot : wanted.length;
   const [stem, ending] = [shortened(wanted.slice(0, cut), KEY_BYTES_MAX - 40), wanted.slice(cut)];
   const keyOf = (number: number): string => `${stem}${number === 1 ? '' : ` ${number}`}${ending}`;
-  /** Asked for by itself: thousands of others may begin alike. A key is the first of all that it is a prefix of. */
+  /**
+   * Checks one key at a time, because thousands may share the stem. A key sorts first among the keys it is a prefix of.
+   */
   const isFree = async (number: number): Promise<boolean> =>
     (await api.keys({ bucket, prefix: keyOf(number), limit: 1 })).keys[0]?.key !== keyOf(number);
   if (await isFree(1)) return keyOf(1);
-  // A free number behind a taken one, in few questions also where hundreds are taken.
+  // Exponential, then binary search for a free number that follows a taken one.
   let [taken, free] = [1, 2];
   while (!(await isFree(free))) [taken, free] = [free, 2 * free];
   while (free - taken > 1) {
@@ -23,7 +25,7 @@ export async function freeKey(api: Pick<Api, 'keys'>, bucket: string, wanted: st
   return keyOf(free);
 }
 
-/** By whole letters. */
+/** Truncates at a code point boundary. */
 function shortened(text: string, bytesMax: number): string {
   const letters = [...text];
   while (new TextEncoder().encode(letters.join('')).length > bytesMax) letters.pop();

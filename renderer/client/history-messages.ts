@@ -1,4 +1,4 @@
-/** Pure: what a history does not show, and why, in words. */
+/** Text that explains why a history is empty or incomplete. */
 import type { BucketInfo, HistoryResult, Sibling } from '../../main/contract/index.ts';
 import { t } from './messages.ts';
 
@@ -10,7 +10,7 @@ export interface HistoryNote {
   readonly words: string;
 }
 
-/** Says which versions may be missing from the list. */
+/** Notes on which versions may be missing from the list. */
 export function historyNotes(
   answer: Answer,
   kept: Kept | null,
@@ -28,7 +28,7 @@ export function historyNotes(
   return notes;
 }
 
-/** Behind "Brought … back": a newer version than the one that is back may be elsewhere. */
+/** A suffix for "Brought … back" if an offline device may hold a newer version, else empty. */
 export function gapWords(
   { gap, partial }: Pick<HistoryResult, 'gap' | 'partial'>,
   nameOf: (member: string) => string,
@@ -36,7 +36,7 @@ export function gapWords(
   return gap === true ? ` ${t('restoredMaybeStale', { devices: listed((partial?.silent ?? []).map(nameOf)) })}` : '';
 }
 
-/** Why nothing is listed. */
+/** Explains why the history is empty. */
 export function emptyWords(
   answer: Answer,
   kept: Kept | null,
@@ -57,12 +57,12 @@ function limitsOf({ historyVersions, historyDays }: Kept): { readonly versions: 
   return { versions: historyVersions, days: historyDays };
 }
 
-/** The newest version that has a value: what undeleting brings back. */
+/** The newest version that is not a deletion. Undeleting restores it. */
 export function lastValue(versions: readonly Sibling[]): Sibling | null {
   return versions.find(({ deleted }) => !deleted) ?? null;
 }
 
-/** "Ben", "Ben and Cleo", "Ben, Cleo and 2 more". */
+/** Formats as "Ben", "Ben and Cleo" or "Ben, Cleo and 2 more". */
 export function listed(names: readonly string[], most = 3): string {
   if (names.length > most)
     return t('listOfSome', { names: names.slice(0, most - 1).join(', '), count: names.length - most + 1 });

@@ -1,13 +1,13 @@
-/** Names as the contract bounds them, in bytes of UTF-8. */
+/** Validates folder names and titles against the contract's limits, which are in UTF-8 bytes. */
 import { t } from './messages.ts';
 
-/** Where a team's first note or file goes, unless somebody names another folder. */
+/** The default folder for a team's first note or file. */
 // eslint-disable-next-line ringleaf/no-bare-text -- A stored name.
 export const FIRST_FOLDER = 'Notes';
 
 const BYTES_MAX = { bucket: 128, key: 1024 } as const;
 
-/** The fault of a name, in words, or `null`. */
+/** The validation error for a name, or `null` if it is valid. */
 export function nameFault(kind: 'bucket' | 'key', name: string): string | null {
   if (name.trim() === '') return t('nameMissing', { kind });
   if (name !== name.trim()) return t('nameHasSpace');

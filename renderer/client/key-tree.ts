@@ -1,6 +1,6 @@
 /**
- * Pure: the rows of a bucket as folders and keys, and changes to them. Folders end with `/` and
- * stand first. A key in the list is its row, so that a long list costs nothing beside its rows.
+ * Groups a bucket's rows into folders and keys. Folder paths end with `/` and come first. A key's entry is the row
+ * object itself, so a long list needs no extra memory.
  */
 import type { KeyRow } from '../../main/contract/index.ts';
 import { compareNames } from '../ui/name-order.ts';
@@ -10,15 +10,15 @@ export interface FolderEntry {
   readonly name: string;
   readonly keys: number;
   readonly conflicts: number;
-  /** The list went on behind it, so there may be more keys in it than were counted. */
+  /** The listing skipped the rest of this folder, so `keys` is a lower bound. */
   readonly isPassed: boolean;
 }
 
 export type ListEntry = FolderEntry | KeyRow;
 
-/** So many keys of a folder are counted; then the list goes on behind it. */
+/** The listing counts this many keys of a subfolder, then skips the rest. */
 export const COUNTED_IN_FOLDER = 200;
-/** The last character that there is, in UTF-8 and otherwise. */
+/** The highest code point. It sorts last in UTF-8. */
 const LAST_CHARACTER = '\u{10ffff}';
 const LAST_CHARACTER_BYTES = 4;
 const KEY_BYTES_MAX = 1_024;
@@ -31,7 +31,7 @@ export function idOf(entry: ListEntry): string {
   return isFolder(entry) ? `folder:${entry.path}` : `key:${entry.key}`;
 }
 
-/** The entries directly in `folder`; while searching, every row. `passed` are folders that the list went on behind. */
+/** The direct children of `folder`, or all rows while searching. `passed` holds the subfolders that were skipped. */
 export function entriesIn(
   rows: readonly KeyRow[],
   folder: string,
@@ -57,13 +57,16 @@ export function entriesIn(
   return [...folders.values(), ...keys];
 }
 
-/** Folders first, then records, each by their names. */
+/** Sorts by name, folders first. */
 export function inReadersOrder(entries: readonly ListEntry[]): readonly ListEntry[] {
   const nameOf = (entry: ListEntry): string => (isFolder(entry) ? entry.path : entry.key);
   return entries.toSorted((a, b) => Number(isFolder(b)) - Number(isFolder(a)) || compareNames(nameOf(a), nameOf(b)));
 }
 
-/** With what the next rows bring. Costs what they cost, however long the list is. */
+/**
+ * Appends the entries of the next page and merges the counts of folders that occur in both, without regrouping old
+ * rows.
+ */
 export function grown(entries: readonly ListEntry[], more: readonly ListEntry[]): readonly ListEntry[] {
   const [had, has] = [foldersOf(entries), foldersOf(more)];
   if (has.length === 0) return entries.concat(more);
@@ -73,30 +76,30 @@ export function grown(entries: readonly ListEntry[], more: readonly ListEntry[])
   return first.concat(entries.slice(had.length), more.slice(has.length));
 }
 
-/** The folder at the end of the rows, if enough of it was counted to go on behind it. */
+/** The subfolder of the last row, if enough of its keys have been counted to skip the rest. */
 export function folderToPass(rows: readonly KeyRow[], folder: string): string | undefined {
   const path = folderBelow(folder, rows.at(-1)?.key ?? '');
   return path !== undefined && rows.at(-COUNTED_IN_FOLDER)?.key.startsWith(path) === true ? path : undefined;
 }
 
-/** The folder directly in `folder` that the key is in; `undefined`: it stands there itself. */
+/** The direct subfolder of `folder` that contains `key`, or `undefined` if the key is a direct child. */
 function folderBelow(folder: string, key: string): string | undefined {
   const slash = key.indexOf('/', folder.length);
   return slash <= folder.length ? undefined : key.slice(0, slash + 1);
 }
 
-/** No key of the folder comes after this, but for such as are made of the last characters themselves. */
+/** A key that sorts after all keys in the folder, except those that themselves continue with the highest code point. */
 export function lastKeyIn(folder: string): string {
   const bytes = new TextEncoder().encode(folder).length;
   return folder + LAST_CHARACTER.repeat(Math.max(0, Math.floor((KEY_BYTES_MAX - bytes) / LAST_CHARACTER_BYTES)));
 }
 
-/** The folder above, or `''` at the top. */
+/** The parent folder, or `''` at the top level. */
 export function parentOf(folder: string): string {
   return folder.slice(0, folder.slice(0, -1).lastIndexOf('/') + 1);
 }
 
-/** Keeps the order of keys. */
+/** Inserts or replaces a row, keeping the rows sorted by key. */
 export function withRow(rows: readonly KeyRow[], row: KeyRow): readonly KeyRow[] {
   const others = rows.filter((other) => other.key !== row.key);
   const at = indexOrEnd(others, (other) => other.key > row.key);

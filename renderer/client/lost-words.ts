@@ -6,12 +6,12 @@ type Page = Pick<Location, 'protocol' | 'hostname'>;
 
 const LOOPBACK = /^(?:localhost|127(?:\.\d+){3}|\[::1\])$/;
 
-/** The computer that keeps what this page shows is another one: the page is on a phone. */
+/** Whether the page is served by another computer, as it is on a phone. */
 export function isElsewhere({ protocol, hostname }: Page): boolean {
   return protocol.startsWith('http') && !LOOPBACK.test(hostname);
 }
 
-/** Why nothing is answered. A phone's member runs on another device, which may be well. */
+/** Explains a lost connection. On a phone the member runs on another device and may still be running. */
 export function lostWords(status: Pick<Status, 'phone' | 'name'> | null, page?: Page): string {
   if (status?.phone !== undefined) return t('deviceUnreachable', { device: visible(status.name) });
   return page !== undefined && isElsewhere(page) ? t('computerUnreachable') : t('stopped');

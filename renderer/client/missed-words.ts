@@ -1,4 +1,4 @@
-/** What exports, imports and ways back may lack because devices were away, in words. */
+/** Text about what an export, import or restore may lack because devices were offline. */
 import type { ApiErrorBody, ExportPart } from '../../main/contract/index.ts';
 import { listed } from './history-messages.ts';
 import { errorText } from './error-text.ts';
@@ -6,7 +6,7 @@ import { t } from './messages.ts';
 
 type NameOf = (member: string) => string;
 
-/** Of a backup; empty where it lacks nothing. */
+/** Describes what an export may lack. Empty if it is complete. */
 export function missedWords(
   { maybeStale, away = [], withoutContents = 0 }: Pick<ExportPart, 'maybeStale' | 'away' | 'withoutContents'>,
   nameOf: NameOf,
@@ -16,12 +16,12 @@ export function missedWords(
   return [...work, ...files].join(' ');
 }
 
-/** Of what was compared with the records that are there; empty where nobody was missing. */
+/** Names the offline devices whose records were not compared. Empty if there are none. */
 export function besideWords(away: readonly string[] = [], nameOf: NameOf): string {
   return away.length === 0 ? '' : t('notCompared', devicesOf(away, nameOf));
 }
 
-/** Why a line of a file was not imported. */
+/** Explains why a line of a file was not imported. */
 export function faultWords(error: ApiErrorBody, nameOf: NameOf): string {
   const { silent = [] } = error;
   return silent.length === 0 ? errorText(error) : t('lineOnOfflineDevices', devicesOf(silent, nameOf));

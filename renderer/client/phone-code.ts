@@ -1,30 +1,34 @@
 /**
- * How a phone comes in: the address in the QR code ends in a code. What follows a `#` is sent to nobody, so it
- * is in no log. The page hands it in once; the key that it is worth comes as a cookie that no script can read.
+ * Phone pairing. The QR code's URL carries a one-time code in its fragment, which browsers do not send, so it appears
+ * in no log. The page exchanges the code for a key in an HttpOnly cookie.
  */
 
-/** The socket is closed with this number if the phone has no valid key. */
+/** The WebSocket close code for a phone without a valid key. */
 export const NO_KEY_CODE = 4_401;
 
-/** A browser forgets the key 30 days after it was set, also one that is used every day. */
+/** The cookie expires 30 days after it was set, even if it is used daily. */
 const RENEW_MS = 24 * 3_600_000;
 const CODE = /^#phone=([\w-]{1,64})$/;
 
-/** It leaves the address at once, so that it is in no history. `null`: there is none. */
+/** Returns the code, if any, and removes it from the URL so that it stays out of the browser history. */
 export function takeCode(): string | null {
   const code = CODE.exec(window.location.hash)?.[1] ?? null;
   if (code !== null) history.replaceState(history.state, '', window.location.pathname);
   return code;
 }
 
-/** Another code was scanned into a page that is open: only its address changes then. */
+/** Calls `handler` when a new code is scanned into the open page, which only changes the fragment. */
 export function onNextCode(handler: () => void): void {
   window.addEventListener('hashchange', () => {
     if (CODE.test(window.location.hash)) handler();
   });
 }
 
-/** A code that was used or is too old changes nothing: the phone may have a key already. @throws when nobody answers. */
+/**
+ * Exchanges the code for a key. A used or expired code is ignored, because the phone may already have a key.
+ *
+ * @throws If the member is unreachable.
+ */
 export async function giveCode(code: string): Promise<void> {
   await fetch('/v1/phone', {
     method: 'POST',
@@ -33,11 +37,11 @@ export async function giveCode(code: string): Promise<void> {
   });
 }
 
-/** A page may stay open for months. Each answer with the page sets the key anew, so it is asked for once a day. */
+/** Keeps the cookie alive in a page that stays open for months, by requesting the page once a day. */
 export class KeyRenewal {
   #renewedAtMs = Number.NEGATIVE_INFINITY;
 
-  /** Called as often as the page likes. @param nowMs By the clock on the wall: browsers forget by that one. */
+  /** Safe to call often. @param nowMs Wall-clock time, which is what cookies expire by. */
   look(nowMs: number): void {
     if (nowMs - this.#renewedAtMs < RENEW_MS) return;
     this.#renewedAtMs = nowMs;

@@ -1,10 +1,10 @@
 /**
- * Dials the member while the rest of the window's code is still on its way, and asks what every window asks first:
+ * Connects to the member and sends the startup requests while the rest of the window's code is still loading:
  *
- *     page ── this file ── dial ── questions ┄┄┄ answers
- *         └── all other code, ten times as long ──────────► the link takes over: `link.ts`
+ *     page ── this file ── connect ── requests ┄┄┄ responses
+ *         └── all other code, ten times as large ──────────► `connection.ts` takes over
  *
- * So it is a chunk of its own (`vite.config.ts`), which `dial.ts` starts, and imports nothing.
+ * For that, this file is a separate chunk (`vite.config.ts`), started by `dial.ts`, and has no runtime imports.
  */
 import type { CallName, ClientFrame } from '../../main/contract/index.ts';
 
@@ -14,29 +14,29 @@ export interface FirstDial {
   readonly socket: WebSocket;
   /** Sent as soon as the socket is open. */
   readonly asked: readonly Question[];
-  /** Frames that have come. */
+  /** Frames received so far. */
   readonly heard: readonly string[];
-  /** The reason, once the socket is closed. */
+  /** The close code, once the socket has closed. */
   closedWith: number | undefined;
 }
 
-/** Rows of the first page of a list. */
+/** The page size of a folder's list. */
 export const PAGE_ROWS = 200;
-/** The first page of the inbox. */
+/** The page size of the conflict inbox. */
 export const CONFLICTS_SHOWN = 200;
 export const PLACE = 'ringleaf.place';
 const TOKEN = 'ringleaf.token';
 
 let first: FirstDial | undefined;
 
-/** For the link, once: a socket that was lost is dialled again by the link. */
+/** Hands the socket over once. After that, `connection.ts` reconnects by itself. */
 export function takeFirstDial(): FirstDial | undefined {
   const taken = first;
   first = undefined;
   return taken;
 }
 
-/** The token leaves the address bar at once, so that it is in no history and no screenshot. */
+/** Moves the token from the URL to sessionStorage, so that it stays out of the browser history and of screenshots. */
 export function socketUrl(): string {
   const address = new URL(window.location.href);
   const given = address.searchParams.get('token');
@@ -52,7 +52,7 @@ export function socketUrl(): string {
 }
 
 export function dialFirst(): void {
-  // The desktop hands over a port, and a phone gives in its code before anything else.
+  // The desktop app uses a MessagePort, and a phone must exchange its code first.
   if (window.ringleaf?.desktop === true || window.location.hash.startsWith('#phone=')) return;
   const socket = new WebSocket(socketUrl());
   const asked = firstQuestions(window.location.hash || (localStorage.getItem(PLACE) ?? ''));
@@ -66,7 +66,7 @@ export function dialFirst(): void {
   first = dialled;
 }
 
-/** As the window asks them itself: `app.svelte.ts`. @param hash Of the address that it opens with. */
+/** Must match the calls that `App` makes at startup. @param hash The route that the window opens with. */
 export function firstQuestions(hash: string): readonly Question[] {
   const bucket = bucketIn(hash);
   const questions: readonly (readonly [CallName, object])[] = [
@@ -79,7 +79,7 @@ export function firstQuestions(hash: string): readonly Question[] {
   return questions.map(([call, params], index) => ({ id: index + 1, call, params }));
 }
 
-/** Of the list that the window opens with. Another one asks for itself. */
+/** The bucket shown at startup; other lists fetch their own rows. */
 function bucketIn(hash: string): string | undefined {
   try {
     return decodeURIComponent(/^#\/keys\/([^/]+)/.exec(hash)?.[1] ?? '') || undefined;

@@ -1,11 +1,11 @@
 /**
- * A record is asked for when the mouse button goes down on its row: once the button is up and the page is made, the
- * answer is there. A press takes some 80 ms, the answer less.
+ * Prefetches a record on mouse-down, so that it has arrived when the click opens it. A click takes about 80 ms, the
+ * read less.
  */
 import type { KeyName, ReadResult } from '../../main/contract/index.ts';
 import type { Client } from './client.ts';
 
-/** A press that leads nowhere. Changes are told only of what this device keeps, so an older answer may miss one. */
+/** An older prefetch is discarded. Change events cover only keys stored on this device, so it could be stale. */
 const FRESH_MS = 1_000;
 
 export class ReadAhead {
@@ -13,17 +13,17 @@ export class ReadAhead {
 
   begin(client: Pick<Client, 'get'>, { bucket, key }: KeyName, nowMs: number): void {
     const answer = client.get({ bucket, key, here: true });
-    // Whoever opens the record hears why it could not be read.
+    // The code that opens the record handles the rejection.
     answer.catch(() => undefined);
     this.#asked = { name: { bucket, key }, answer, atMs: nowMs };
   }
 
-  /** Something was written since. */
+  /** Discards the prefetch, because a write may have made it stale. */
   drop(): void {
     this.#asked = undefined;
   }
 
-  /** To read a record with, which is about to open: its first question may have been asked already. */
+  /** Returns a client whose first `get` uses the prefetch, if there is a fresh one for this key. */
   reader(client: Pick<Client, 'get'>, { bucket, key }: KeyName, nowMs: number): Pick<Client, 'get'> {
     const asked = this.#asked;
     this.#asked = undefined;

@@ -1,4 +1,4 @@
-/** Rows of a folder that have some words in their title, text or fields: a list is searched by any word of them. */
+/** Full-text search within a folder, returning list rows. */
 import type { Api, KeyRow } from '../../main/contract/index.ts';
 import { questionOf } from '../../main/shared/question.ts';
 
@@ -6,17 +6,17 @@ const HITS_MAX = 50;
 
 export interface Sought {
   readonly bucket: string;
-  /** With its last slash; empty: all of the bucket. */
+  /** Includes the trailing slash. Empty for the whole bucket. */
   readonly folder: string;
   readonly words: string;
 }
 
 export interface RowsFound {
-  /** Best first. */
+  /** Best match first. */
   readonly rows: readonly KeyRow[];
-  /** More have the words than are given. */
+  /** The search has more hits than `rows`. */
   readonly isMore: boolean;
-  /** False: the index is being made, or something could not be asked, so there may be more. */
+  /** False if the index is still being built or a request failed. */
   readonly complete: boolean;
 }
 
@@ -27,7 +27,7 @@ export async function rowsByWords(
   if (!/[\p{L}\p{N}]/u.test(words)) return { rows: [], isMore: false, complete: true };
   const found = await client.search({ q: questionOf(words), bucket, folder, limit: HITS_MAX }).catch(() => undefined);
   const keys = (found?.hits ?? []).map(({ key }) => key);
-  // A key is the first of all that it is a prefix of.
+  // A key sorts first among the keys it is a prefix of.
   const pages = await Promise.all(
     keys.map((key) =>
       client.keys({ bucket, prefix: key, limit: 1, here: true }).then(

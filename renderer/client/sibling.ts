@@ -1,9 +1,9 @@
-/** Pure: choosing among siblings. */
+/** Functions for decoding siblings and choosing among them. */
 import type { ReadResult, Sibling } from '../../main/contract/index.ts';
 
 const OTHER_CHARSET = /;\s*charset\s*=\s*(?!"?utf-?8\b)(?:"[^"]*"|[^;]*)/i;
 
-/** Decodes text of any encoding for reading and editing: it is UTF-8 once it is saved. Other bytes stay. */
+/** Decodes text in any encoding for editing; saving stores it as UTF-8. Binary values are returned unchanged. */
 export function asText(sibling: Sibling): Sibling {
   const { text, encoding } = sibling;
   if (text === undefined && encoding === 'base64') return sibling;
@@ -13,7 +13,7 @@ export function asText(sibling: Sibling): Sibling {
     : { ...sibling, value: text.value, encoding: 'utf8', contentType };
 }
 
-/** Its bytes, and in which encoding they were saved: nothing is written anew but that. */
+/** The sibling's unchanged bytes, with `charset` declared in the content type. */
 export function declaredAs(
   { value, encoding, contentType }: Sibling,
   charset: string,
@@ -21,7 +21,7 @@ export function declaredAs(
   return { value: value ?? '', encoding, contentType: `${contentType.replace(OTHER_CHARSET, '')}; charset=${charset}` };
 }
 
-/** The last one by its writer's clock; clocks may be off, so this only chooses what to show first. */
+/** The sibling with the latest timestamp. Clocks can be wrong, so use this only to choose what to show first. */
 export function newest(siblings: readonly Sibling[]): Sibling | null {
   return siblings.reduce<Sibling | null>(
     (best, sibling) => (best === null || sibling.writtenAt > best.writtenAt ? sibling : best),
@@ -29,7 +29,7 @@ export function newest(siblings: readonly Sibling[]): Sibling | null {
   );
 }
 
-/** What siblings come from, where that is known for sure. */
+/** The siblings' common ancestor, if it is known for certain. */
 export function commonOf({ base, baseIsOld }: Pick<ReadResult, 'base' | 'baseIsOld'>): Sibling | undefined {
   return baseIsOld === true ? undefined : base;
 }

@@ -1,4 +1,4 @@
-/** Times of the past in words. Days are those of this device, and the clock is that of its reader. */
+/** Formats past timestamps relative to today, in the local time zone. */
 import { dateFormat, type DateWriting } from '../ui/english-dates.ts';
 import { calendarDaysBetween } from '../ui/time.ts';
 import { t } from './messages.ts';
@@ -19,17 +19,17 @@ export function momentFormats(writing?: DateWriting): Formats {
   };
 }
 
-/** "Yesterday, 16:40", or "Yesterday, 4:40 PM" by the clock of the reader. */
+/** Formats as "Yesterday, 16:40" or "Yesterday, 4:40 PM", depending on the system's hour cycle. */
 export function momentWords(at: string, nowMs: number, formats = momentFormats()): string {
   return format(new Date(at), nowMs, formats, 'start');
 }
 
-/** "Monday, 14 December 2026 at 23:59": what somebody has typed. */
+/** Formats in full, to confirm a time that the user typed: "Monday, 14 December 2026 at 23:59". */
 export function wholeMoment(ms: number): string {
   return dateFormat({ dateStyle: 'full', timeStyle: 'short' }).format(ms);
 }
 
-/** The same within a sentence: "as of yesterday, 16:40". */
+/** Like `formatTimestamp`, for use inside a sentence: "as of yesterday, 16:40". */
 export function momentWithin(at: string, nowMs: number): string {
   return format(new Date(at), nowMs, momentFormats(), 'inside');
 }

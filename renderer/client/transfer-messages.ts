@@ -1,11 +1,11 @@
-/** The result of an export or an import in words, and what to do where it failed. */
+/** Text for the results and errors of exports and imports. */
 import type { ErrorCode, ImportReport } from '../../main/contract/index.ts';
 import { errorText } from './error-text.ts';
 import { t } from './messages.ts';
 
 export interface Trouble {
   readonly title: string;
-  /** The meaning, and what to do. */
+  /** Explains the error and what to do about it. */
   readonly text: string;
 }
 
@@ -15,11 +15,11 @@ export interface Figure {
   readonly words: string;
 }
 
-/** So many lines of which none is any good say enough: nobody waits for a whole film to fail. */
+/** An import stops after this many failed lines without a good one, so that a wrong file fails quickly. */
 const HOPELESS_AFTER = 20;
 const NAME_CHARS_MAX = 60;
 
-/** Why nothing more can come of this file, or `null` while something may. */
+/** The reason why the file cannot be imported at all, or `null` if it still may be. */
 export function hopeless(report: ImportReport, isWhole: boolean): Trouble | null {
   const good =
     report.written +
@@ -37,7 +37,6 @@ export function hopeless(report: ImportReport, isWhole: boolean): Trouble | null
   return codeTrouble(first.code) ?? { title: t('nothingImportable'), text: errorText(first) };
 }
 
-/** Explains a failure by its code. */
 export function codeTrouble(code: ErrorCode | 'ENGINE_UNREACHABLE' | 'ENGINE_SILENT'): Trouble | null {
   switch (code) {
     case 'QUORUM_UNREACHABLE':
@@ -58,12 +57,11 @@ export function codeTrouble(code: ErrorCode | 'ENGINE_UNREACHABLE' | 'ENGINE_SIL
   }
 }
 
-/** The system did not take the file. */
 export function notWritten(path: string): Trouble {
   return { title: t('fileNotWritten'), text: t('fileNotWrittenHint', { path }) };
 }
 
-/** The numbers of a report; those that are nothing are left out, but for the first two. */
+/** The counts of a report. Zero counts are omitted, except for `written` and `present`. */
 export function figuresOf(report: ImportReport): readonly Figure[] {
   const { written, present, superseded, broughtBack = 0, settings, failures, dryRun } = report;
   const figures: readonly Figure[] = [
@@ -87,12 +85,11 @@ export function changesOf(report: ImportReport): number {
   return report.written + (report.broughtBack ?? 0) + report.settings.written;
 }
 
-/** "1,204 lines". */
 export function linesWords(lines: number): string {
   return t('lines', { count: lines });
 }
 
-/** A name that any file system takes. @param day ISO 8601, its first ten characters count. */
+/** A file name that is valid on every file system. @param day An ISO 8601 timestamp; only the date is used. */
 export function exportName(bucket: string | null, day: string, ending = 'jsonl'): string {
   const of = (bucket ?? 'team')
     .normalize('NFC')

@@ -1,8 +1,9 @@
 /**
- * The names that others gave, made visible as answers come in: of members, of who works at them,
- * of machines, zones and the team, and sentences that have them in. Nothing in the window asks for anything by these. Keys and
- * buckets stay as they are, for one asks by them; whoever shows one makes it visible there. So does the
- * answer of `rename`: what somebody goes on editing is the name itself.
+ * Applies `visible()` to names that other members chose, as responses arrive: names of devices, people, machines, zones
+ * and the team, and sentences that contain them. The window never sends these back.
+ *
+ * Keys and buckets stay unchanged because they are used in requests, so the code that displays them calls `visible()`.
+ * The response of `rename` also stays unchanged, because the user edits it.
  */
 import type {
   ActivityEntry,
@@ -132,7 +133,7 @@ function removal(removed: RemovedBy | null): RemovedBy | null {
   return removed === null ? null : { ...removed, byName: visible(removed.byName), byPerson: orNull(removed.byPerson) };
 }
 
-/** Facts stay as they are: the doctor's addresses are used to dial again. */
+/** `facts` stay unchanged, because their addresses are dialled again. */
 function doctor(answer: DoctorReport): DoctorReport {
   const findings = answer.findings.map((finding) => ({
     ...finding,
@@ -151,7 +152,7 @@ function sibling(answer: Sibling): Sibling {
   return { ...answer, writtenByName: visible(answer.writtenByName), writtenByPerson: orNull(answer.writtenByPerson) };
 }
 
-/** Why a line failed may quote it. */
+/** An error message may quote the failed line. */
 function importReport(answer: ImportReport): ImportReport {
   const failed = answer.failed.map(({ line, error }) => ({
     line,

@@ -1,4 +1,4 @@
-/** Tells the windows of one browser apart, and which of them are still there. */
+/** Identifies this window and finds the browser's other open windows, using Web Locks. */
 import { newWriteId } from '../../main/shared/write-id.ts';
 
 const NAME = 'ringleaf.window:';
@@ -7,10 +7,10 @@ export class WindowLife {
   readonly id = newWriteId();
   readonly #locks: Pick<LockManager, 'request' | 'query'> | undefined;
 
-  /** @param locks None where the page came over a network, as to a phone: then no other window is known to live. */
+  /** @param locks Missing in an insecure context such as a phone's page. Other windows then cannot be detected. */
   constructor(locks: Pick<LockManager, 'request' | 'query'> | undefined) {
     this.#locks = locks;
-    // Held until the window ends.
+    // The lock is held until the window closes.
     locks?.request(NAME + this.id, () => new Promise(() => undefined)).catch(() => undefined);
   }
 

@@ -1,8 +1,7 @@
 /**
- * Pure: who wrote something, in words. The one place that decides them, wherever somebody is named: the
- * person and the device, "Anna Berg on Front desk laptop"; the device alone where it says nobody; and of
- * one that is not known here, that it is not. Names come in visible (`visible-answers.ts`), and are what
- * members say of themselves: two writers are never said alike, though both may call themselves Anna.
+ * Formats the author of a write: "Anna Berg on Front desk laptop", only the device if it has no user name, or a
+ * placeholder for an unknown device. Members choose their own names, so lists of authors are disambiguated. The names
+ * have already passed through `visible()` (`visible-answers.ts`).
  */
 import type { MemberInfo, Sibling } from '../../main/contract/index.ts';
 import { listed } from './history-messages.ts';
@@ -10,7 +9,7 @@ import { t } from './messages.ts';
 
 export interface Writer {
   readonly memberId: string;
-  /** Empty while its record is not known here. */
+  /** Empty if this device has no record of the member yet. */
   readonly device: string;
   readonly person: string | null;
 }
@@ -27,7 +26,7 @@ export function writerAt({ memberId, name, person }: Pick<MemberInfo, 'memberId'
   return { memberId, device: name, person };
 }
 
-/** The author in an answer that names one: of a removal, or of the use of an invite. */
+/** The author of a removal, or the user of an invitation. */
 export function writerBy({
   by,
   byName,
@@ -40,13 +39,13 @@ export function writerBy({
   return { memberId: by, device: byName, person: byPerson };
 }
 
-/** "Anna Berg on Front desk laptop". */
+/** Formats as "Anna Berg on Front desk laptop". */
 export function writerWords(writer: Writer): string {
   const { who, where } = writerParts(writer);
   return `${who}${where}`;
 }
 
-/** The same, where who it is stands out from where: `who` is never empty. */
+/** The two parts of `writerText`, for styling them separately. `who` is never empty. */
 export function writerParts(writer: Writer): { readonly who: string; readonly where: string } {
   if (writer.device === '') return { who: t('unknownDevice', { id: idWords(writer) }), where: '' };
   return writer.person === null
@@ -54,29 +53,29 @@ export function writerParts(writer: Writer): { readonly who: string; readonly wh
     : { who: writer.person, where: ` ${t('onDevices', { devices: writer.device })}` };
 }
 
-/** Where there is little room: "Anna Berg", or the device. Whoever shows it has the full words at hand, as a title. */
+/** The person's name, or else the device's. Callers should offer `writerText` as a tooltip. */
 export function writerShort(writer: Writer): string {
   if (writer.device === '') return idWords(writer);
   return writer.person ?? writer.device;
 }
 
-/** "Ada", "Ada and Bo", "Ada, Bo and 2 more": each writer once, in short, and in full who would be taken for another. */
+/** Formats as "Ada", "Ada and Bo" or "Ada, Bo and 2 more". A writer whose short name is ambiguous is named in full. */
 export function writersShort(writers: readonly Writer[], most = 3): string {
   return listedOrUnknown(apart(writers, [writerShort, writerWords]), most);
 }
 
-/** The same in full: "Ada on Front desk and Bo on Workshop". */
+/** Formats as "Ada on Front desk and Bo on Workshop". */
 export function writersWords(writers: readonly Writer[], most = 3): string {
   return listedOrUnknown(apart(writers, [writerWords]), most);
 }
 
-/** Each writer by the shortest name that no other of them has, by its member id. */
+/** The shortest unambiguous name of each writer, by member id. */
 export function writerNames(writers: readonly Writer[]): ReadonlyMap<string, string> {
   const names = apart(writers, [writerShort, writerWords]);
   return new Map(each(writers).map(({ memberId }, index) => [memberId, names[index] ?? '']));
 }
 
-/** "on Front desk", "on Front desk and Workshop": where several wrote, in their order; empty where their names are devices. */
+/** Formats as "on Front desk and Workshop". Omits writers without a person, whose name is already the device. */
 export function devicesWords(writers: readonly Writer[]): string {
   const devices = each(writers)
     .filter(({ device, person }) => device !== '' && person !== null)
@@ -84,12 +83,11 @@ export function devicesWords(writers: readonly Writer[]): string {
   return devices.length === 0 ? '' : t('onDevices', { devices: listed([...new Set(devices)]) });
 }
 
-/** Each writer once. */
 function each(writers: readonly Writer[]): readonly Writer[] {
   return [...new Map(writers.map((writer) => [writer.memberId, writer])).values()];
 }
 
-/** Each in the first way of saying by which, in whatever way, no other of them is said, and with its id if none is left. */
+/** Names each writer with the first format that cannot be mistaken for another writer, or else appends the id. */
 function apart(writers: readonly Writer[], ways: readonly ((writer: Writer) => string)[]): readonly string[] {
   const all = each(writers);
   const isAlone = (words: string, writer: Writer): boolean =>
@@ -104,7 +102,7 @@ function listedOrUnknown(names: readonly string[], most: number): string {
   return names.length === 0 ? t('unknownWriter') : listed(names, most);
 }
 
-/** The end of its id: the beginnings are alike. */
+/** Uses the end of the id, because all ids begin alike. */
 function idWords({ memberId }: Writer): string {
   return `…${memberId.slice(-8)}`;
 }

@@ -3,12 +3,12 @@
   import { exactTime, relativeTime } from '../ui/time.ts';
 
   interface Props {
-    /** ISO 8601. */
+    /** An ISO 8601 timestamp. */
     at: string;
   }
   let { at }: Props = $props();
   const app = getApp();
-  /** Its words take longer to make than all else in a row, and are read by whoever points at it. */
+  /** The tooltip is slower to format than the rest of a row, so it is created on hover. */
   let isPointedAt = $state(false);
 </script>
 

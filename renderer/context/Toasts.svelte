@@ -4,7 +4,7 @@
   import { t } from './messages.ts';
 
   const app = getApp();
-  /** Above the buttons that a screen has at its foot. */
+  /** Keeps toasts above the buttons at the bottom of a screen. */
   const OFFSET = { bottom: '6.5rem' };
 </script>
 

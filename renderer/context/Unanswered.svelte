@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Where the first answer has not come: it is awaited, was refused, or the engine cannot be asked. */
+  /** A placeholder for a view that has no data yet, because it is loading, has failed or is disconnected. */
   import { Laptop, TriangleAlert, Unplug } from '@lucide/svelte';
   import Button from '../ui/Button.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
@@ -8,15 +8,15 @@
   import { t } from './messages.ts';
 
   interface Props {
-    /** While it is awaited: "Reading the notes…". */
+    /** Shown while loading: "Reading the notes…". */
     waiting: string;
-    /** When it does not come: "The notes could not be read". */
+    /** Shown on failure: "The notes could not be read". */
     title: string;
-    /** Why, or `null` while it is awaited. */
+    /** The error message, or `null` while loading. */
     trouble: string | null;
     onRetry: () => void;
     busy?: boolean;
-    /** Nothing is wrong: what is asked for is on a device that is away. */
+    /** Shows a neutral icon, for data that is merely on an offline device. */
     isCalm?: boolean;
     testid?: string;
   }
@@ -38,7 +38,7 @@
 {/if}
 
 <style>
-  /* Answers come within a blink nearly always: words that flash up would only disturb. */
+  /* Most responses arrive quickly, so the text is delayed to avoid a flash. */
   p {
     display: flex;
     align-items: center;

@@ -1,25 +1,25 @@
-/** Actions that the views on the page offer now. The palette has them too, so nothing needs a pointer. */
+/** Actions that the open views register for the palette, so that everything works without a pointer. */
 import { untrack } from 'svelte';
 
 export interface Action {
   readonly id: string;
   readonly label: string;
-  /** Where it belongs: one word. */
+  /** A one-word category. */
   readonly detail: string;
   readonly run: () => void;
-  /** Absent: always. */
+  /** Whether the action is available. Defaults to always. */
   readonly can?: () => boolean;
 }
 
 export class Actions {
   #offers = $state.raw<readonly (readonly Action[])[]>([]);
 
-  /** Those that can be done; the view opened last comes first. */
+  /** The available actions, those of the most recently opened view first. */
   get now(): readonly Action[] {
     return this.#offers.flat().filter((action) => action.can?.() ?? true);
   }
 
-  /** For an `$effect` of a view: what it returns takes the offer back. */
+  /** Registers actions and returns a function that removes them. Call it from a view's `$effect`. */
   offer(actions: readonly Action[]): () => void {
     untrack(() => (this.#offers = [actions, ...this.#offers]));
     return () => untrack(() => (this.#offers = this.#offers.filter((one) => one !== actions)));

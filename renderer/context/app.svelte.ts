@@ -1,6 +1,6 @@
 /**
- * The root of the window's state: what the engine says about itself, its team and its conflicts.
- * Made once in main.ts and passed by context; every other state class is given this one.
+ * The root of the window's state: the member's status, its team, folders and conflicts. `main.ts` creates it, and
+ * components get it from the context.
  */
 import type { ApiEvent, ConflictPage, MemberInfo, Status } from '../../main/contract/index.ts';
 import { createContext, untrack } from 'svelte';
@@ -33,14 +33,14 @@ import { t } from './messages.ts';
 
 export const [getApp, setApp] = createContext<App>();
 
-/** After a start, others are found within this. */
+/** The time within which a member normally finds its peers after starting. */
 const OTHERS_FOUND_MS = 10_000;
-/** Heartbeats, hints and warnings change without an event. */
+/** Heartbeats, hints and warnings change without an event, so the status is polled. */
 const POLL_MS = 4_000;
-/** A write may change what is safe: it is asked for once for all that are written within this. */
+/** A write can change the "safe to close" status. Writes within this time share one status refresh. */
 const AFTER_WRITE_MS = 800;
 
-/** `all` follows a connection or a change of team; the other parts are also polled. */
+/** `all` fires after connecting or a change of team. `status` and `members` also fire on every poll. */
 type RefreshedPart = 'status' | 'members' | 'all';
 
 const CLOCK_TICK_MS = 15_000;
@@ -91,38 +91,38 @@ export class App {
   members = $state.raw<readonly MemberInfo[]>([]);
   #withNotes = $state.raw<readonly string[] | null>(null);
   readonly made: MadeFolders;
-  /** Those with something in them, and those that somebody made; `null` before the first answer. */
+  /** Folders that have content or were created explicitly. `null` until loaded. */
   readonly buckets = $derived.by(
     () => this.#withNotes && [...new Set([...this.#withNotes, ...this.made.all])].toSorted(compareNames),
   );
-  /** With those in which everything is deleted: the trash has something of them. */
+  /** Includes folders whose keys are all deleted, because the trash lists them. */
   allBuckets = $state.raw<readonly string[]>([]);
-  /** The inbox; `null` before the first answer. */
+  /** The first page of the conflict inbox. `null` until loaded. */
   conflicts = $state.raw<ConflictPage | null>(null);
-  /** Why the last answer about each did not come; nothing where it came. */
+  /** The error of each part's last refresh, if it failed. */
   troubles = $state.raw<Readonly<Partial<Record<'team' | 'conflicts' | 'buckets', string>>>>({});
   readonly trouble = $derived(this.troubles.team ?? this.troubles.conflicts ?? this.troubles.buckets ?? null);
 
-  /** Empty when there is no conflict, or none is known yet. */
+  /** Empty if no conflict is known. */
   readonly conflictCount = $derived(conflictCountWords(this.conflicts));
-  /** This window is on a phone that came in by its own key. */
+  /** Whether this window runs on a paired phone. */
   readonly isPhone = $derived(this.status?.phone !== undefined);
-  /** Why nothing is answered while the link is lost. */
+  /** The message to show while the connection is lost. */
   readonly lostWords = $derived(lostWords(this.status, window.location));
   readonly self = $derived(this.members.find((member) => member.self) ?? null);
   readonly #writers = $derived(new Map(this.members.map((member) => [member.memberId, writerAt(member)])));
-  /** N of the team's default, at most one for each member: until a key's placement is known. */
+  /** The team's default N, capped at the number of members. Used until a key's placement is known. */
   readonly copiesByDefault = $derived.by(() => {
     const n = this.status?.quorum.n ?? 3;
     const members = Math.max(1, this.members.filter((member) => member.status === 'up').length);
     return n === 'all' ? members : Math.min(n, members);
   });
 
-  /** Some devices could not be asked for their folders. */
+  /** The last bucket listing was partial. */
   #lacksFolders = false;
-  /** Since when none is known, while some could not be asked. */
+  /** When a partial bucket listing first came back empty. */
   #emptySinceMs: number | undefined;
-  /** An import writes thousands of records before the name of their folder has come. */
+  /** Coalesced, because an import can write thousands of records before their folder is listed. */
   readonly #findNewFolder = oneAtATime(() => this.refreshBuckets());
 
   constructor(client: Client) {
@@ -142,24 +142,24 @@ export class App {
     }, POLL_MS);
   }
 
-  /** The person and the device of a member; empty while its record is not known here. */
+  /** `device` is empty if this device has no record of the member yet. */
   writerOf(memberId: string): Writer {
     return this.#writers.get(memberId) ?? { memberId, device: '', person: null };
   }
 
-  /** The others among those who are in one place, as a narrow place names them; not who looks at it. */
+  /** The short names of the given members, without this device. */
   othersAmong(memberIds: readonly string[]): readonly string[] {
     return memberIds
       .filter((memberId) => memberId !== this.status?.memberId)
       .map((memberId) => writerShort(this.writerOf(memberId)));
   }
 
-  /** The name of a device, whoever works at it: for its copies, its network, its disk. */
+  /** The device's name without its user, for text about copies, networks and disks. */
   nameOf(memberId: string): string {
     return writerShort({ ...this.writerOf(memberId), person: null });
   }
 
-  /** Only the first page of the inbox is known. */
+  /** Checks only the first page of the inbox. */
   hasConflictIn(bucket: string, prefix: string): boolean {
     return (this.conflicts?.conflicts ?? []).some((row) => row.bucket === bucket && row.key.startsWith(prefix));
   }
@@ -177,7 +177,7 @@ export class App {
     for (const entry of this.#refreshHandlers) if (entry.part === part) entry.handler();
   }
 
-  /** The engine is back, or this window was too slow for it: events of the time between were missed. */
+  /** Calls `handler` when events may have been missed: after a reconnect, or when this window fell behind. */
   onReconnect(handler: () => void): Unsubscribe {
     let seen = untrack(() => this.link);
     const stops = [
@@ -190,7 +190,7 @@ export class App {
     return () => stops.forEach((stop) => stop());
   }
 
-  /** All at once. Without a team there is only the status. */
+  /** Refreshes everything in parallel. Without a team, refreshes only the status. */
   async refresh(): Promise<void> {
     const wasAlone = this.status?.team === null;
     if (wasAlone) await this.refreshTeam();
@@ -204,7 +204,7 @@ export class App {
     await this.#attempt('team', async () => {
       const status = this.client.status({});
       const members = this.status?.team === null ? undefined : this.client.members({});
-      // The failure of `status` says it already.
+      // If both calls fail, the error of `status` is reported.
       members?.catch(() => undefined);
       this.status = await status;
       this.#refreshed('status');
@@ -216,7 +216,7 @@ export class App {
     });
   }
 
-  /** One question at a time: many events while it is asked make one more. */
+  /** Runs one request at a time. Calls made during a request cause one more. */
   async refreshConflicts(): Promise<void> {
     if (this.#asking) {
       this.#askAgain = true;
@@ -236,9 +236,10 @@ export class App {
     await this.#attempt('buckets', async () => {
       const { buckets, partial = [] } = await this.client.buckets({});
       this.#lacksFolders = partial.length > 0;
-      // Nobody could be asked yet: that is no evidence that there is nothing. A team may be apart for days, though.
+      // An empty partial listing does not prove that there are no folders. Wait, but only briefly: peers may be offline
+      // for days.
       if (buckets.length === 0 && partial.length > 0) {
-        // What this device keeps is in some folder, however long its disk takes to tell of it.
+        // This device holds keys, so a folder must exist even if the listing does not show it yet.
         if ((this.status?.counts.keys ?? 0) > 0) return;
         this.#emptySinceMs ??= performance.now();
         if (performance.now() - this.#emptySinceMs < OTHERS_FOUND_MS) return;
@@ -246,19 +247,22 @@ export class App {
       const all = buckets.toSorted(compareNames);
       this.allBuckets = all;
       this.#withNotes = this.#folders.of(all);
-      // Those that turn out to be empty go a moment later: nobody waits for that.
+      // Empty folders are removed from the list afterwards, without delaying it.
       void this.#folders.look(all).then((isNews) => {
         if (isNews) this.#withNotes = this.#folders.of(all);
       });
     });
   }
 
-  /** Before the first write to a bucket: one that a window begins is on every device, and merges by itself. */
+  /**
+   * Call this before the first write to a bucket. A bucket created here is stored on every device and merges
+   * automatically.
+   */
   async beginBucket(bucket: string): Promise<void> {
     if (this.buckets?.includes(bucket) !== true) await this.client.beginBucket({ bucket });
   }
 
-  /** Asks for the bucket in the address; without one, the list asks as soon as it knows one. */
+  /** Prefetches the bucket in the URL. Without one, the list fetches its rows once the folders are known. */
   #askFirstPage(): void {
     const { route } = this.router;
     if (route.screen === 'keys' && route.bucket !== undefined) this.firstPage.ask(this.client, route.bucket);

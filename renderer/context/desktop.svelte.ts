@@ -1,4 +1,4 @@
-/** Messages between the desktop shell and its page. A browser has neither. */
+/** The page's side of the bridge to the desktop app. */
 import type { DesktopCommand, DesktopRequest, DesktopState, GoMenuEntry } from '../../main/contract/desktop.ts';
 import type { Actions } from './actions.svelte.ts';
 import type { Overlays } from './overlays.svelte.ts';
@@ -7,13 +7,13 @@ import type { LanguageChoice } from '../../main/shared/i18n/languages.ts';
 export type Switch = 'closeToTray' | 'startAtLogin' | 'notifications' | 'keyNames' | 'spelling';
 
 export class Desktop {
-  /** `null` in a browser, and until the shell has answered. */
+  /** `null` in a browser, and until the desktop app has responded. */
   state = $state.raw<DesktopState | null>(null);
 
-  /** A desktop shell is round this page. */
+  /** Whether the page runs in the desktop app. */
   readonly isThere = window.ringleaf?.desktop === true;
 
-  /** @param folder The one that is open: what the menu begins goes there. */
+  /** @param folder Returns the open folder, in which the menu's "New note" creates the note. */
   constructor(overlays: Overlays, actions: Pick<Actions, 'print'>, folder: () => string) {
     if (!this.isThere) return;
     window.addEventListener('message', (event: MessageEvent<unknown>) => {
@@ -30,7 +30,7 @@ export class Desktop {
     this.ask({ type: 'change', change: { [name]: on } });
   }
 
-  /** The shell waits for files before it quits. */
+  /** Reports whether uploads are running. The desktop app waits for them before it quits. */
   tellAdding(isAdding: boolean): void {
     if (this.isThere) this.ask({ type: 'adding', isAdding });
   }

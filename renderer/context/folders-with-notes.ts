@@ -1,6 +1,6 @@
 /**
- * Which folders have something in them. One that was emptied, or renamed, is known to the engine until its
- * deletions are forgotten, and would stand in the menu for weeks.
+ * Tracks which folders have content. The engine lists an emptied or renamed folder until its tombstones are collected,
+ * which would keep it in the sidebar for weeks.
  */
 import type { Api } from '../../main/contract/index.ts';
 import { eachLimit } from '../../main/shared/each-limit.ts';
@@ -9,7 +9,7 @@ const AT_ONCE = 4;
 
 export class FoldersWithNotes {
   readonly #api: Pick<Api, 'keys'>;
-  /** By folder: is anything in it? Those that were not asked about are taken to have something. */
+  /** Whether each folder has content. An unchecked folder is assumed to have some. */
   readonly #known = new Map<string, boolean>();
 
   constructor(api: Pick<Api, 'keys'>) {
@@ -20,17 +20,16 @@ export class FoldersWithNotes {
     return folders.filter((folder) => this.#known.get(folder) !== false);
   }
 
-  /** Something was written to it. */
   written(folder: string): void {
     this.#known.set(folder, true);
   }
 
-  /** Something was deleted in it, perhaps the last. */
+  /** Call this after a deletion, which may have removed the folder's last key. */
   forget(folder: string): void {
     this.#known.delete(folder);
   }
 
-  /** Asks about those that are not known. True when one of them is empty. */
+  /** Checks the unchecked folders. Returns true if any of them is empty. */
   async look(folders: readonly string[]): Promise<boolean> {
     let isNews = false;
     await eachLimit(
@@ -38,8 +37,8 @@ export class FoldersWithNotes {
       AT_ONCE,
       async (folder) => {
         const page = await this.#api.keys({ bucket: folder, limit: 1 }).catch(() => null);
-        // Whoever could not be asked may have what is in it. So it stays, and is asked about again: a folder that was
-        // renamed alone goes once the others are back.
+        // An offline device may hold the folder's keys, so only a complete listing proves it empty. Otherwise the
+        // folder stays visible and is checked again next time.
         const isWhole =
           page !== null &&
           (page.partial ?? []).length === 0 &&

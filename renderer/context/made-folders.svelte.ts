@@ -1,4 +1,4 @@
-/** Folders that people made, which are listed though nothing may be in them. */
+/** Explicitly created folders, which are listed even when empty. */
 import type { Api } from '../../main/contract/index.ts';
 
 export class MadeFolders {
@@ -9,7 +9,7 @@ export class MadeFolders {
     this.#client = client;
   }
 
-  /** Others make some, too. What cannot be asked now stays as it is known. */
+  /** Fetches the list, which teammates change too. Keeps the old list on failure. */
   async look(): Promise<void> {
     const found = await this.#client.madeFolders({}).catch(() => null);
     if (found !== null && String(found.folders) !== String(this.all)) this.all = found.folders;
@@ -20,13 +20,13 @@ export class MadeFolders {
     if (!this.all.includes(bucket)) this.all = [...this.all, bucket];
   }
 
-  /** It is listed only while something is in it. */
+  /** After this, the folder is listed only while it has content. */
   async forget(bucket: string): Promise<void> {
     await this.#client.keepFolder({ bucket, isKept: false });
     this.all = this.all.filter((one) => one !== bucket);
   }
 
-  /** A folder that was made stays one under another name. */
+  /** Does nothing unless `from` was created explicitly. */
   async rename(from: string, to: string): Promise<void> {
     if (!this.all.includes(from)) return;
     await this.make(to);

@@ -1,7 +1,7 @@
 /**
- * Moves a note or record with the pictures and files that it alone shows. Whoever looks meanwhile, in whatever release,
- * finds it whole: first its files are in the new place as well, then the note is, with links that are right there, then
- * the old note goes, and its old files last.
+ * Moves a note or record together with the attachments that only it links to. The order keeps the links valid for a
+ * concurrent reader of any release: copy the files, copy the note with rewritten links, delete the old note, and delete
+ * the old files.
  */
 import type { KeyName, Sibling } from '../../main/contract/index.ts';
 import { apply, changesOf } from '../../main/shared/merge/changes.ts';
@@ -17,19 +17,22 @@ import { deleteOrHere } from '../client/writing.ts';
 
 type CarryClient = Pick<Client, 'get' | 'put' | 'delete' | 'getBucket' | 'keys' | 'search'>;
 
-/** A note that shows more is an album: its files stay where they are, and its links lead there. */
+/** A note with more attachments than this leaves them in place, and its links are rewritten to point there. */
 const FILES_MAX = 500;
 
-/** @param before Of the move that this one takes back. @throws Error as `moveRecord`. */
+/**
+ * @param before The result of the move to undo.
+ * @throws The same errors as `moveRecord`.
+ */
 export async function carryRecord(client: CarryClient, { from, to }: Moved, before?: Carried): Promise<Carried> {
   const { siblings } = await readKey(client, from);
   const links = await linksIn(siblings, from);
   const files =
     before?.files.map(turned) ?? (folderOf(from) === folderOf(to) ? [] : await filesOf(client, links, { from, to }));
-  // A title that is taken is refused, and nothing was written for it.
+  // If the title is taken, `moveRecord` will fail, so copy no files.
   const isFree = files.length === 0 || (await isNothingAt(client, to).catch(() => true));
   const copied: Copied[] = [];
-  // One that cannot be copied stays, and the links lead there.
+  // A file that cannot be copied stays in place, and the links point there.
   for (const file of isFree ? files : [])
     await copyRecord(client, file.from, file.to).then(
       (copy) => copied.push(copy),
@@ -44,15 +47,15 @@ export async function carryRecord(client: CarryClient, { from, to }: Moved, befo
   try {
     await moveRecord(client, from, to, { rewrite });
   } catch (error) {
-    // A note that is there under both titles shows them.
+    // Remove the copied files, unless the note now exists under the new title and needs them.
     const isGone = copied.length > 0 && (await isNothingAt(client, to).catch(() => false));
     for (const { to: copy, copies } of isGone ? copied : [])
       for (const context of copies) await deleteOrHere(client, { ...copy, context }).catch(() => undefined);
     throw error;
   }
-  // What others wrote under the old title meanwhile is still there, and shows them.
+  // A concurrent write under the old title survives the move and still needs the old files.
   const isOver = copied.length === 0 || (await isNothingAt(client, from).catch(() => false));
-  // One that cannot be deleted is there twice, and in the list of its folder: nothing is lost.
+  // If a deletion fails, the file exists twice and is visible in its folder. Nothing is lost.
   for (const { from: old, read } of isOver ? copied : [])
     await deleteOrHere(client, { ...old, context: read.context }).catch(() => undefined);
   return { files: went, texts };
@@ -63,7 +66,7 @@ async function isNothingAt(client: CarryClient, name: KeyName): Promise<boolean>
   return siblings.every(({ deleted }) => deleted);
 }
 
-/** @param texts Gets what is written, with what it was. */
+/** @param texts Receives each rewritten text, mapped to its original. */
 async function rewriting(
   renamed: Renamed,
   before: Carried | undefined,
@@ -73,7 +76,7 @@ async function rewriting(
     import('../../main/shared/links/relink.ts'),
     import('../../main/shared/links/record-pictures.ts'),
   ]);
-  // A file that stays where it is needs a link that leads there.
+  // An undo reuses the original text only if all files moved back. Otherwise the links must be rewritten.
   const known = before?.files.length === renamed.files?.length ? before?.texts : undefined;
   return (version) => {
     const text = textOf(version);
@@ -88,7 +91,7 @@ async function rewriting(
   };
 }
 
-/** Files from the folder of a note on, to which nothing else links, with a free name in its new folder. */
+/** The files in or below the note's folder that nothing else links to, each with an unused name in the new folder. */
 async function filesOf(client: CarryClient, links: readonly KeyName[], { from, to }: Moved): Promise<readonly Moved[]> {
   const [old, next] = [folderOf(from), folderOf(to)].map((folder) => folder.slice(folder.indexOf('/') + 1)) as [
     string,
@@ -115,7 +118,7 @@ async function filesOf(client: CarryClient, links: readonly KeyName[], { from, t
   return files;
 }
 
-/** Where not all notes could be searched, nobody knows. */
+/** Returns true if the search was incomplete, because another link cannot be ruled out. */
 async function isLinkedElsewhere(client: CarryClient, file: KeyName, note: KeyName): Promise<boolean> {
   const { names, isWhole } = await notesNaming(client, file.key);
   if (!isWhole) return true;
@@ -123,7 +126,7 @@ async function isLinkedElsewhere(client: CarryClient, file: KeyName, note: KeyNa
     const name = { bucket, key };
     if (isSameKey(name, file) || isSameKey(name, note)) continue;
     const read = await readKey(client, name).catch(() => null);
-    // One that is gone since it was found may show the file from another place: several notes move at once.
+    // A note that has vanished since the search may have been moved concurrently and still link to the file.
     if (
       read === null ||
       read.siblings.every(({ deleted }) => deleted) ||
@@ -134,7 +137,7 @@ async function isLinkedElsewhere(client: CarryClient, file: KeyName, note: KeyNa
   return false;
 }
 
-/** With its bucket, and its last slash. */
+/** The key's folder, prefixed with the bucket and ending in a slash. */
 function folderOf({ bucket, key }: KeyName): string {
   return `${encodeURIComponent(bucket)}/${key.slice(0, key.lastIndexOf('/') + 1)}`;
 }

@@ -1,7 +1,4 @@
-/**
- * Renaming and moving, which are one thing: a record gets another title or folder, a folder takes all
- * that is in it along. Links to them follow. Each can be taken back.
- */
+/** Renames and moves records and folders, updates the links to them, and offers an undo. */
 import type { KeyName, Params } from '../../main/contract/index.ts';
 import { isSameKey } from '../../main/shared/same-key.ts';
 import { visible } from '../../main/shared/visible.ts';
@@ -14,18 +11,18 @@ import { copyRecord, moveRecord } from './moving.ts';
 import type { Router } from './router.svelte.ts';
 import { t } from './messages.ts';
 
-/** A record, or with `isFolder` all whose titles begin with `key`; with an empty one the whole bucket. */
+/** A record or, with `isFolder`, all keys that start with `key`. An empty `key` then means the whole bucket. */
 export interface Movable extends KeyName {
   readonly isFolder: boolean;
-  /** These records, which keep their titles in another folder; `key` says nothing then. */
+  /** Records to move to another folder under their current titles. If set, `key` is ignored. */
   readonly keys?: readonly string[];
 }
 
-/** A text that somebody has open, or has left before it could be saved. */
+/** A text that is open, or was closed with unsaved changes. */
 export interface OpenText extends KeyName {
-  /** Saves what is typed. @returns false where that cannot be done now. */
+  /** Saves pending changes. Returns false if that is not possible now. */
   settle(): Promise<boolean>;
-  /** It is deleted here: what could not be saved before stays a draft. */
+  /** Called when the record is deleted in this window. Unsaved changes remain as a draft. */
   abandon(): void;
 }
 
@@ -50,16 +47,16 @@ export class Moves {
   readonly #announce: Announce;
   readonly #texts = new Set<OpenText>();
   #isStopped = false;
-  /** What a person is asked about: where is it to go? */
+  /** The item that the move dialog is open for. */
   asked = $state.raw<Movable | null>(null);
   error = $state<string | null>(null);
-  /** `null` while nothing moves. Nobody has to wait for many records: they go on behind what is on the screen. */
+  /** `null` when idle. A move of several records runs in the background. */
   progress = $state.raw<{ readonly done: number; readonly of: number } | null>(null);
 
   #moving = $state.raw<Movable | null>(null);
-  /** What somebody else has renamed while it was open here, and its place. */
+  /** The open record that a teammate renamed, and the identity that its editor keeps. */
   #followed = $state.raw<{ readonly id: string; readonly place: string } | null>(null);
-  /** Records on their way back. */
+  /** The records that an undo is moving back. */
   #returning = $state.raw<readonly KeyName[]>([]);
 
   constructor(app: MovePorts, announce: Announce) {
@@ -76,18 +73,17 @@ export class Moves {
     this.asked = null;
   }
 
-  /** What has moved stays where it is. */
+  /** Stops the running move. Records that have already moved stay moved. */
   stop(): void {
     this.#isStopped = true;
   }
 
-  /** What is typed in it is saved before it moves. @returns how to end that. */
+  /** Registers a text to be saved before it moves. Returns a function that unregisters it. */
   hold(text: OpenText): () => void {
     this.#texts.add(text);
     return () => void this.#texts.delete(text);
   }
 
-  /** Is this record on its way to another title or folder? */
   isMoving({ bucket, key }: KeyName): boolean {
     if (this.#returning.some((one) => isSameKey(one, { bucket, key }))) return true;
     const what = this.#moving;
@@ -95,7 +91,10 @@ export class Moves {
     return what?.bucket === bucket && (what.isFolder ? key.startsWith(what.key) : key === what.key);
   }
 
-  /** @param typed In any spelling: members keep names in one. @returns true when it is there. */
+  /**
+   * @param typed The destination. It is normalized to NFC, as members store names.
+   * @returns Whether the move succeeded.
+   */
   async go(what: Movable, typed: KeyName): Promise<boolean> {
     const to = { bucket: typed.bucket.normalize('NFC'), key: typed.key.normalize('NFC') };
     if (this.progress !== null) {
@@ -105,7 +104,7 @@ export class Moves {
     [this.error, this.#isStopped, this.progress, this.#moving] = [null, false, { done: 0, of: 1 }, what];
     try {
       if (what.bucket === to.bucket && (what.keys !== undefined || what.key === to.key)) return true;
-      // It would else stay behind under the old title.
+      // Unsaved changes would otherwise be saved under the old title.
       await this.#settle();
       const keys = what.keys?.map((key) => ({ from: { bucket: what.bucket, key }, to: { bucket: to.bucket, key } }));
       const moves =
@@ -120,7 +119,7 @@ export class Moves {
               from: visible(isWhole ? what.bucket : what.key),
               to: visible(isWhole ? to.bucket : to.key),
             });
-      // All files of a folder move with it anyway.
+      // Moving a folder moves its attachments anyway.
       const move = what.isFolder ? (one: Moved) => this.#move(one) : (one: Moved) => this.#carry(one);
       await this.#run(moves, move, { words, folder: isWhole ? { from: what.bucket, to: to.bucket } : null });
       this.#closeDialog();
@@ -136,17 +135,17 @@ export class Moves {
     }
   }
 
-  /** Unless it asks about something else by now. */
+  /** Leaves the dialog open if it has since been opened for another item. */
   #closeDialog(): void {
     if (this.asked === this.#moving) this.asked = null;
   }
 
-  /** Saves what is typed in a record here. */
+  /** Saves this window's pending changes to a record. */
   async settle({ bucket, key }: KeyName): Promise<void> {
     for (const text of this.#texts) if (text.bucket === bucket && text.key === key) await text.settle();
   }
 
-  /** A later save of what is typed in a deleted record would bring it back. */
+  /** Stops saving a deleted record, because a later save would recreate it. */
   abandon({ bucket, key }: KeyName): void {
     for (const text of this.#texts) if (text.bucket === bucket && text.key === key) text.abandon();
   }
@@ -182,7 +181,7 @@ export class Moves {
     return found;
   }
 
-  /** A folder that is renamed as a whole is kept as before; into another one it follows that one's rules. */
+  /** Creates the destination bucket. Renaming a whole bucket copies its settings; other moves use the destination's. */
   async #prepare({ bucket, key, isFolder }: Movable, into: string): Promise<void> {
     await this.#app.refreshBuckets();
     if (!isFolder || key !== '') return this.#app.beginBucket(into);
@@ -205,7 +204,7 @@ export class Moves {
     await this.#app.client.setBucket(settings);
   }
 
-  /** As part of a folder. */
+  /** Moves one record of a folder. */
   async #move(move: Moved): Promise<Moved> {
     const hadLike = await moveRecord(this.#app.client, move.from, move.to, { isInFolder: true });
     return { ...move, hadLike };
@@ -219,12 +218,12 @@ export class Moves {
     return { ...back, hadLike };
   }
 
-  /** @param before Of the move that this one takes back. */
+  /** @param before The result of the move to undo. */
   async #carry({ from, to }: Moved, before?: Carried): Promise<Moved> {
     return { from, to, carried: await carryRecord(this.#app.client, { from, to }, before) };
   }
 
-  /** @param folder Of a whole folder: its names. */
+  /** `folder` holds the old and new name if a whole bucket is renamed. */
   async #run(
     moves: readonly Moved[],
     moveOne: (move: Moved) => Promise<Moved>,
@@ -241,7 +240,10 @@ export class Moves {
     this.#announce(stayed.length === 0 ? 'success' : 'info', outcome + links, () => void this.#back(done, folder));
   }
 
-  /** @returns of those that stayed, the first reason; empty where somebody stopped it. */
+  /**
+   * In the result, `why` is the first error message. It is empty if records stayed only because the user stopped the
+   * move.
+   */
   async #each(
     moves: readonly Moved[],
     moveOne: (move: Moved) => Promise<Moved>,
@@ -267,11 +269,11 @@ export class Moves {
     return { done, stayed, why };
   }
 
-  /** An empty folder has no note that would lead there. */
+  /** Renames an explicitly created folder and updates the route. An empty folder has no note that would do either. */
   async #renamed({ from, to }: FolderNames, notes: number): Promise<void> {
     const { made, router } = this.#app;
     await made.rename(from, to).catch((error: unknown) => {
-      // Notes that are there bring their folder along.
+      // A folder with notes is listed anyway, so the error matters only for an empty one.
       if (notes === 0) throw error;
     });
     const { route } = router;
@@ -288,9 +290,9 @@ export class Moves {
       moved.map(({ to }) => to),
     ];
     try {
-      // It would else stay behind under the new title.
+      // Unsaved changes would otherwise be saved under the new title.
       await this.#settle();
-      // Those that stay are tried again as they were.
+      // `stayed` holds the original moves, so that the undo can be retried.
       const { done: back, stayed, why } = await this.#each(moved, (one) => this.#takeBack(one));
       if (folder !== null) {
         const named = this.#renamed({ from: folder.to, to: folder.from }, moved.length);
@@ -312,7 +314,7 @@ export class Moves {
     }
   }
 
-  /** @returns what became of the links, in words. */
+  /** Updates the links to the moved records, and returns sentences that report the outcome. */
   async #follow(moved: readonly Moved[]): Promise<string> {
     const { notes, isPartial } = await followMoved(this.#app.client, moved).catch(() => ({
       notes: 0,
@@ -322,14 +324,14 @@ export class Moves {
     return `${links}${isPartial ? ` ${t('linksMaybeStale')}` : ''}`;
   }
 
-  /** What is open keeps its place when somebody else renames it: whoever writes in it writes on. */
+  /** The identity of a record's editor. It survives a teammate's rename, so that the user can keep typing. */
   placeOf(name: KeyName): string {
     const id = idOf(name);
     if (id === this.#followed?.id) return this.#followed.place;
     return id === this.#followed?.place ? `${id}:again` : id;
   }
 
-  /** Somebody else has renamed or moved what is open here. @returns false where it is open no more. */
+  /** Follows a teammate's rename or move of the open record. Returns false if the record is not open. */
   follow(from: KeyName, to: KeyName, by: string): boolean {
     if (!this.#isOpen(from)) return false;
     this.#followed = { id: idOf(to), place: this.placeOf(from) };
@@ -344,7 +346,7 @@ export class Moves {
     return route.screen === 'keys' && route.bucket === bucket && route.key === key;
   }
 
-  /** What is open stays open, under its new title; whoever moves some records of a table goes on in it. */
+  /** Keeps the open record open under its new title. After moving selected records, stays in their table. */
   #stayOpen({ from, to }: Moved): void {
     if (!this.#isOpen(from)) return;
     this.#app.router.replace(
@@ -352,7 +354,7 @@ export class Moves {
     );
   }
 
-  /** The list that everything has left gives way to the one where it is. */
+  /** Switches to the destination folder if everything moved out of the open one. */
   #leaveEmptied(moved: readonly Moved[]): void {
     const { route } = this.#app.router;
     if (route.screen !== 'keys' || route.key !== undefined || moved[0] === undefined) return;

@@ -1,7 +1,6 @@
 /**
- * Puts a record under another title: what it holds is written there first, then the old title is deleted
- * with the context that was read. What somebody writes under the old title meanwhile is not covered by
- * that, so it stays and waits to be merged.
+ * Moves a record: writes its versions under the new title, then deletes the old title with the context that was read.
+ * That context does not cover a concurrent write to the old title, which therefore survives as a conflict.
  */
 import type { KeyName, ReadResult, Sibling } from '../../main/contract/index.ts';
 import { newWriteId } from '../../main/shared/write-id.ts';
@@ -18,19 +17,22 @@ type Version = Pick<Sibling, 'value' | 'encoding' | 'contentType' | 'deleted' | 
 
 const DELETION: Version = { value: null, encoding: 'utf8', contentType: '', deleted: true };
 
-/** Copies of moves that broke off, by their title: the next try takes them for its own. */
+/** The contents that interrupted moves left at their destinations. A retry recognizes them as its own. */
 const leftOver = new Map<string, string>();
 
 export interface MoveOptions {
-  /** A version as it has to be under another title: its links may be read from there. */
+  /** Adapts a version to its new title, for example by rewriting relative links. */
   readonly rewrite?: ((version: Sibling) => Sibling) | undefined;
-  /** A whole folder moves: what has the same title and contents there may be the copy of a move that a closed window broke off. */
+  /**
+   * Set when a whole folder moves. Identical contents at the destination are then accepted, because an interrupted move
+   * may have left them.
+   */
   readonly isInFolder?: boolean;
 }
 
 /**
- * @returns whether its like was there before.
- * @throws Error in words for people: it is gone, its new title is taken, or the old title could not be deleted.
+ * @returns Whether identical contents were already at the destination.
+ * @throws A displayable error if the record is gone, the new title is taken, or the old title cannot be deleted.
  */
 export async function moveRecord(
   client: MoveClient,
@@ -41,7 +43,7 @@ export async function moveRecord(
   const copy = await copyRecord(client, from, to, options);
   const { read } = copy;
   const deletion = { ...from, context: read.context, writeId: newWriteId() };
-  // The answer may have been lost alone: the same deletion again is no second one.
+  // Only the response may have been lost. Retrying is safe, because the write id is the same.
   await deleteOrHere(client, deletion)
     .catch(() => deleteOrHere(client, deletion))
     .catch((error: unknown) => takeBack(client, copy, error));
@@ -49,7 +51,7 @@ export async function moveRecord(
   return copy.hadLike;
 }
 
-/** Under both titles. @throws Error as `moveRecord`. */
+/** Copies a record to another title. @throws The same errors as `moveRecord`. */
 export async function copyRecord(
   client: MoveClient,
   from: KeyName,
@@ -71,7 +73,7 @@ export async function copyRecord(
   return { from, to, read, written, hadLike, copies: hadLike ? [] : copies };
 }
 
-/** There, each version would replace the one before it, and nobody would be asked. */
+/** A last-write-wins bucket would silently keep only one of the siblings. */
 async function refuseWhereLatestWins(client: MoveClient, { siblings }: ReadResult, { bucket }: KeyName): Promise<void> {
   if (siblings.length < 2 || (await client.getBucket({ bucket })).resolution !== 'lww') return;
   throw new Error(t('mergeBeforeMove', { folder: visible(bucket) }));
@@ -81,15 +83,17 @@ export interface Copied {
   readonly from: KeyName;
   readonly to: KeyName;
   readonly read: ReadResult;
-  /** The same, as it is under the new title. */
+  /** `read` as written under the new title. */
   readonly written: ReadResult;
-  /** The same contents had that title already. Nobody can tell whose they are, so they stay whatever becomes of the move. */
+  /**
+   * Identical contents were already at the destination. They may belong to another record, so they are never deleted.
+   */
   readonly hadLike: boolean;
-  /** Contexts of what was written under the new title, and may be deleted there again. */
+  /** The contexts of the writes to the destination, for deleting them again. */
   readonly copies: readonly string[];
 }
 
-/** Without its deletion a record would be there twice. The copy goes only while the record is known to be there. */
+/** Rolls back the copy after the source could not be deleted, but only if the source is known to still exist. */
 async function takeBack(
   client: MoveClient,
   { from, to, written, hadLike, copies }: Copied,
@@ -123,9 +127,10 @@ function contentsOf({ siblings }: ReadResult): string {
 }
 
 /**
- * Versions that wait to be merged go along, and what they were made from, so that they merge there as here: by
- * themselves, or by a person.
- * @returns the context of each write.
+ * Writes all siblings and their common ancestor, so that they merge at the destination as they would have at the
+ * source.
+ *
+ * @returns The context of each write.
  */
 async function writeThere(
   client: MoveClient,
@@ -144,7 +149,8 @@ async function writeThere(
   const living = siblings.find(({ deleted }) => !deleted);
   let ground = context;
   if (common !== undefined && !common.deleted) ground = await write(common, context);
-  // A deletion among them needs something there that it can delete, and the others must not be an edit of that.
+  // A deleted sibling needs a value to delete. That value is deleted first, so that it is not taken for the siblings'
+  // ancestor.
   else if (living !== undefined && siblings.some(({ deleted }) => deleted))
     ground = await write(DELETION, await write(living, context));
   for (const sibling of siblings) await write(sibling, ground);
@@ -157,7 +163,7 @@ function writeOne(
   { value, encoding, contentType, deleted, origin }: Version,
   context: string,
 ): Promise<{ readonly context: string }> {
-  // What a person took apart waits for a person there, too.
+  // Versions that the user unmerged must not be merged automatically at the destination either.
   const writeId = `${origin === 'apart' ? APART : ''}${newWriteId()}`;
   if (deleted || value === null) return deleteOrHere(client, { ...to, context, writeId });
   return putOrHere(client, { ...to, value, encoding, contentType, writeId, ...(context !== '' && { context }) });

@@ -1,6 +1,6 @@
 /**
- * What a window offers on a phone that comes in by its own key. The member refuses all other calls, so what
- * would end there is not shown. Like the member's, these are lists of what is there, not of what is not.
+ * Allowlists of the screens and commands that a paired phone is offered. The member refuses the calls that all others
+ * need.
  */
 import { SCREENS, type MenuLine, type Screen } from './screens.ts';
 

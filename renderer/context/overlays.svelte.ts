@@ -1,4 +1,4 @@
-/** The dialogs that can be opened from anywhere: at most one at a time. */
+/** The dialogs that can be opened from anywhere. At most one is open at a time. */
 import type { KeyName, SetAsideStore } from '../../main/contract/index.ts';
 import type { Restore } from './restores.svelte.ts';
 
@@ -19,36 +19,39 @@ export type Overlay =
 export interface Begun {
   readonly kind: KeyKind;
   readonly text: string | undefined;
-  /** It is to be there for the team at once, with nothing in it yet. */
+  /** The key is saved immediately, even while it is empty. */
   readonly isWanted: boolean;
 }
 
 export class Overlays {
   open = $state<Overlay>(null);
-  /** The bucket that "new key" starts with. */
+  /** The bucket that a new key starts in. */
   newKeyBucket = $state('');
-  /** The folder within it, with its last slash; empty: none. */
+  /** The subfolder that a new key starts in, with a trailing slash. Empty for none. */
   newKeyPath = $state('');
-  /** The kind that the new key starts as; `null`: the one that its name suggests. */
+  /** The kind of the new key. `null` derives it from the name. */
   newKeyKind = $state<KeyKind | null>(null);
-  /** Spreadsheets that were imported: their folders are tables from then on. */
+  /** Counts spreadsheet imports. Each one switches its folder to the table view. */
   sheetsTaken = $state(0);
-  /** The folder that one has just imported into: its table takes the focus, once it is there. */
+  /** The folder of the last import. Its table takes the focus when it is mounted. */
   arrivedIn = $state<string | null>(null);
   exportFormat = $state<'csv' | 'xlsx' | null>(null);
-  /** Records of the open folder that a spreadsheet gets; `null`: all. */
+  /** The records to export as a spreadsheet, or `null` for the whole folder. */
   exportKeys = $state.raw<readonly string[] | null>(null);
-  /** The spreadsheet that is looked at; `file` is `null` until one is chosen. */
+  /** The state of the spreadsheet import dialog. `file` is `null` until the user picks one. */
   sheet = $state.raw<{ readonly folder: string; readonly file: File | null } | null>(null);
-  /** Where a text that is opened is to be shown first: at one of these words, which a search has found in it. */
+  /** The search query that led to a note. The editor scrolls to its first match. */
   sought = $state.raw<{ readonly name: KeyName; readonly words: string } | null>(null);
-  /** What is to go back to a time; `keys` is `null` for the whole folder. With `gone`, it did, and may be taken back. */
+  /**
+   * The state of the restore dialog. `keys` is `null` for the whole folder. `gone` is a finished restore that can be
+   * undone.
+   */
   back = $state.raw<{
     readonly bucket: string;
     readonly keys: readonly string[] | null;
     readonly gone?: Restore;
   } | null>(null);
-  /** What an import is to look through at once, instead of a file. */
+  /** An archived store that the import dialog reads instead of a file. */
   setAside = $state.raw<SetAsideStore | null>(null);
   #holds = 0;
   #giving = 0;
@@ -60,20 +63,23 @@ export class Overlays {
     this.open = overlay;
   }
 
-  /** Looks through records that were set aside on this device, and asks whether they are to come back. */
+  /** Opens the import dialog for an archived store on this device. */
   showSetAside(store: SetAsideStore): void {
     if (this.#holds > 0) return;
     this.show('import');
     this.setAside = store;
   }
 
-  /** Something goes on in what is open, and nothing else takes its place meanwhile. @returns how to end that. */
+  /** Keeps other overlays from replacing the open one. Returns a function that releases the hold. */
   hold(): () => void {
     this.#holds += 1;
     return () => void (this.#holds -= 1);
   }
 
-  /** What is open gives way to files that are dropped or pasted: nothing in it would be lost. @returns how to end that. */
+  /**
+   * Lets a dropped or pasted file close the open overlay, which has no input to lose. Returns a function that reverts
+   * this.
+   */
   giveWay(): () => void {
     this.#giving += 1;
     return () => void (this.#giving -= 1);
@@ -83,33 +89,33 @@ export class Overlays {
     return this.#giving > 0;
   }
 
-  /** Asks what of a spreadsheet goes into a folder. @param folder Empty: one that is named after the file. */
+  /** Opens the spreadsheet import dialog. @param folder Empty to name the folder after the file. */
   showSheet(folder: string, file: File | null = null): void {
     if (this.#holds > 0) return;
     [this.open, this.back] = [null, null];
     this.sheet = { folder, file };
   }
 
-  /** Asks to which time a folder, or some of its records, go back. */
+  /** Opens the dialog that restores a folder, or some of its records, to an earlier time. */
   showBack(bucket: string, keys: readonly string[] | null): void {
     if (this.#holds > 0) return;
     [this.open, this.sheet] = [null, null];
     this.back = { bucket, keys };
   }
 
-  /** Asks whether what went back to a time is to be as before again. */
+  /** Opens the dialog that offers to undo a restore. */
   showGone(gone: Restore): void {
     this.showBack(gone.bucket, gone.keys);
     if (this.back !== null) this.back = { ...this.back, gone };
   }
 
-  /** Takes a spreadsheet out again. */
+  /** Undoes a spreadsheet import and shows the progress. */
   undoImport(gone: Restore): void {
     this.showGone(gone);
     if (this.back?.gone === gone) void gone.undo();
   }
 
-  /** The records of the open folder as a spreadsheet, or these of them. */
+  /** Opens the export dialog for the open folder, or for the given records. */
   showExport(format: 'csv' | 'xlsx', keys: readonly string[] | null = null): void {
     this.show('export');
     [this.exportFormat, this.exportKeys] = [format, keys];
@@ -122,22 +128,22 @@ export class Overlays {
     this.show('new-key');
   }
 
-  /** Says what the key that is opened next is to be. @param text What it begins with, instead of what its kind does. */
+  /** Marks the key that is opened next as new. @param text Initial text that replaces the kind's template. */
   beginKey(name: KeyName, kind: KeyKind, text?: string): void {
     this.#begun = { name, kind, text, isWanted: true };
   }
 
-  /** The key that is opened next may be one that nobody meant: it is a note once somebody writes in it. */
+  /** Marks the key that is opened next as a possible new note. It is saved only once the user types in it. */
   offerNote(name: KeyName): void {
     this.#begun = { name, kind: 'note', text: undefined, isWanted: false };
   }
 
-  /** Did somebody ask for this key as a new one? */
+  /** Whether the key is marked as new. */
   isBegun({ bucket, key }: KeyName): boolean {
     return this.#begun?.name.bucket === bucket && this.#begun.name.key === key;
   }
 
-  /** Returns what this key was begun as, once. */
+  /** Returns the key's "new" mark, if it has one, and clears any mark. */
   takeKind({ bucket, key }: KeyName): Begun | null {
     const begun = this.#begun;
     this.#begun = null;

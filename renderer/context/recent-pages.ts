@@ -1,4 +1,4 @@
-/** What was open last on this device, the newest first, so that one gets back to it without its name. */
+/** The notes most recently opened on this device, newest first. */
 import type { Api, KeyName } from '../../main/contract/index.ts';
 import { guessContentType } from '../../main/shared/content-type.ts';
 
@@ -20,18 +20,17 @@ export class RecentPages {
     this.#storage = storage;
   }
 
-  /** Somebody looks at it now. */
   visit(team: string, { bucket, key }: KeyName): void {
     const visit = { team, bucket, key };
     const others = this.#visits().filter((one) => !isSame(one, visit));
     try {
       this.#storage.setItem(KEPT, JSON.stringify([visit, ...others].slice(0, KEPT_MAX)));
     } catch {
-      // The room that a page may use is full of drafts, which matter more.
+      // localStorage is full. Drafts matter more than this list.
     }
   }
 
-  /** As remembered: some of it may be deleted or renamed. */
+  /** The stored pages. Some may since have been deleted or renamed. */
   of(team: string): readonly RecentPage[] {
     return this.#visits()
       .filter((one) => one.team === team)
@@ -48,7 +47,7 @@ export class RecentPages {
   }
 }
 
-/** Those that are there, with their types. What cannot be asked about now is taken to be. */
+/** Drops pages that are known to be gone, and updates the content types. Pages that cannot be checked are kept. */
 export async function stillThere(
   client: Pick<Api, 'keys'>,
   pages: readonly RecentPage[],
@@ -58,7 +57,7 @@ export async function stillThere(
       const answer = await client
         .keys({ bucket: page.bucket, prefix: page.key, limit: 1, here: true })
         .catch(() => undefined);
-      // A key is the first of all that it is a prefix of.
+      // A key sorts first among the keys it is a prefix of.
       const row = answer?.keys[0];
       if (row?.key === page.key) return { ...page, contentType: row.contentType };
       return answer === undefined || (answer.partial ?? []).length > 0 ? page : undefined;

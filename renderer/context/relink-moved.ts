@@ -1,4 +1,4 @@
-/** After keys got other names: the links to them in all notes and records that this device can find, as causal writes. */
+/** Rewrites the links to moved keys in every note and record that this device can find. */
 import type { KeyName, Sibling } from '../../main/contract/index.ts';
 import { apply, changesOf } from '../../main/shared/merge/changes.ts';
 import { isSameKey } from '../../main/shared/same-key.ts';
@@ -15,41 +15,41 @@ import { putOrHere } from '../client/writing.ts';
 export interface Moved {
   readonly from: KeyName;
   readonly to: KeyName;
-  /** Its own links were written for its new place already, and its files went along. */
+  /** Set if the record's own links were already rewritten and its attachments were moved with it. */
   readonly carried?: Carried;
-  /** The same contents had the new title before: they stay there if the move is taken back, and so do the links to them. */
+  /** Identical contents were already at the destination. An undo leaves them there, along with the links to them. */
   readonly hadLike?: boolean;
 }
 
-/** What has to be known to bring a note back as it was. */
+/** The data needed to undo the move of a note with attachments. */
 export interface Carried {
   readonly files: readonly Moved[];
-  /** By each text as it is in the new place, the one that it was made of. */
+  /** Maps each rewritten text to its original. */
   readonly texts: ReadonlyMap<string, string>;
 }
 
 export interface Followed {
-  /** Notes whose links lead to the new names now. */
+  /** The number of notes whose links were rewritten. */
   readonly notes: number;
-  /** Some links may still say an old name: not every note could be searched, or changed. */
+  /** Some notes could not be searched or written, so old links may remain. */
   readonly isPartial: boolean;
 }
 
 type FollowClient = Pick<Client, 'get' | 'put' | 'search'>;
 
-/** Most of the time of a call is the way to other devices and back. */
+/** Calls spend most of their time waiting for other devices, so many can run in parallel. */
 export const AT_ONCE = 16;
 const PAGE_HITS = 100;
 const NOTES_MAX = 2_000;
 
-/** A note with links to rewrite, and all renamings that they may be about: it is written once. */
+/** A note and all moves that may affect its links, so that it is written only once. */
 interface Plan {
   readonly name: KeyName;
   readonly steps: readonly Step[];
 }
 
 interface Step {
-  /** The name of the note when its links were written. */
+  /** The name that the note had when its links were written. */
   readonly note: KeyName;
   readonly renamed: Renamed;
 }
@@ -65,7 +65,7 @@ export async function followMoved(client: FollowClient, moved: readonly Moved[])
     const [twin, naming] = await Promise.all([hasTwin(client, from), notesNaming(client, from.key)]);
     return { renamed: { from, to, hasTwin: twin }, naming };
   });
-  // The links of a moved note itself were written under its old name. Those to what moved with it are mostly right there as here.
+  // A moved note's own links are relative to its old name. Links to files that moved with it usually stay valid.
   const files = moved.length > 1 ? moved : [];
   for (const [index, { renamed }] of named.entries())
     if (moved[index]?.carried === undefined) plan(renamed.to, { note: renamed.from, renamed: { ...renamed, files } });
@@ -74,7 +74,8 @@ export async function followMoved(client: FollowClient, moved: readonly Moved[])
   for (const { renamed, naming } of named) {
     isPartial ||= !naming.isWhole;
     for (const { contentType, ...name } of naming.names) {
-      // Records name pictures and other files. A table may have thousands of records with the words of a note's title.
+      // Records link only to files. Skipping them otherwise avoids reading thousands of records that merely contain the
+      // title's words.
       const mayLink =
         languageOf(contentType) === 'markdown' || (languageOf(contentType) === 'json' && isFileName(renamed.from.key));
       if (mayLink && !own.has(idOf(name)) && !isSameKey(name, renamed.to)) plan(name, { note: name, renamed });
@@ -97,7 +98,7 @@ function idOf({ bucket, key }: KeyName): string {
   return JSON.stringify([bucket, key]);
 }
 
-/** There is a key as well that has this name without its `.md`. */
+/** Whether the same key also exists without its `.md` extension. */
 export async function hasTwin(client: Pick<Client, 'get'>, { bucket, key }: KeyName): Promise<boolean> {
   const twin = /\.md$/i.test(key) ? await readKey(client, { bucket, key: key.slice(0, -3) }).catch(() => null) : null;
   return twin?.siblings.some(({ deleted }) => !deleted) ?? false;
@@ -124,7 +125,7 @@ async function relink(client: FollowClient, { name, steps }: Plan): Promise<'cha
   return 'changed';
 }
 
-/** The text of a note or record, which may have links in it; `null`: it is something else. */
+/** The text of a note or record, or `null` for a value that cannot contain links. */
 export function textOf(
   sibling: Sibling,
 ): { readonly value: string; readonly encoding: 'utf8'; readonly contentType: string } | null {
@@ -138,13 +139,13 @@ interface Naming extends KeyName {
   readonly contentType: string;
 }
 
-/** Notes and records with the words of the name in them, as links and as addresses write it. */
+/** Searches for notes and records that contain the key's title, plain or URL-encoded. */
 export async function notesNaming(
   client: Pick<Client, 'search'>,
   key: string,
 ): Promise<{ readonly names: readonly Naming[]; readonly isWhole: boolean }> {
   const title = titleOf(key);
-  // Other programs leave brackets in addresses as they are.
+  // `encodedPart` escapes parentheses, but other programs do not, so search for both forms.
   const questions = new Set([title, encodeURIComponent(title), encodedPart(title)].map(questionOf));
   const found = new Map<string, Naming>();
   let isWhole = true;
@@ -168,7 +169,7 @@ export async function notesNaming(
   return { names: [...found.values()], isWhole };
 }
 
-/** All names to which the versions link. */
+/** The targets of all links in the given versions. */
 export async function linksIn(versions: readonly Sibling[], name: KeyName): Promise<readonly KeyName[]> {
   const [{ linkedNames }, { namesInRecord }] = await Promise.all([
     import('../../main/shared/links/relink.ts'),

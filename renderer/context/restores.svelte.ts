@@ -1,4 +1,4 @@
-/** What went back to a time in this window, so that it can be taken back for as long as the window is open. */
+/** The restores made in this window. They can be undone for as long as it stays open. */
 
 /** A restore or a spreadsheet import that can be undone. The history feature implements it. */
 export interface Restore {
@@ -17,7 +17,7 @@ export interface Restore {
 export class WentBack {
   #all = $state.raw<readonly Restore[]>([]);
 
-  /** Those with something left to take back, the latest first. */
+  /** The restores that can still be undone, newest first. */
   readonly open = $derived(this.#all.filter(({ written, isRunning }) => written > 0 && !isRunning));
 
   add(back: Restore): void {

@@ -1,10 +1,10 @@
-/** Hash routes: the screen's address, then the names that it takes, as in `#/conflicts/<bucket>/<key>`. */
+/** Hash routes: the screen's address followed by its parameters, as in `#/conflicts/<bucket>/<key>`. */
 import type { GoMenuEntry } from '../../main/contract/desktop.ts';
 import { ALL_SCREENS, MENU, routeTo, SCREENS, type Route } from './screens.ts';
 
 export class Router {
   route = $state.raw<Route>(parseRoute(window.location.hash));
-  /** The invite of a link that was followed; a person is asked before it is used. */
+  /** The invitation from a followed link. It is used only after the user confirms. */
   invite = $state<string | null>(null);
 
   constructor() {
@@ -22,7 +22,7 @@ export class Router {
     window.location.hash = hrefOf(route);
   }
 
-  /** It leaves the address at once, so that a reload does not ask again. The screen stays. */
+  /** Removes the invitation from the URL, so that a reload does not prompt again. The screen does not change. */
   #takeInvite(): boolean {
     const invite = inviteIn(window.location.hash);
     if (invite === null) return false;
@@ -31,14 +31,14 @@ export class Router {
     return true;
   }
 
-  /** Without a step in the history: for redirects. */
+  /** Navigates without adding a history entry. */
   replace(route: Route): void {
     history.replaceState(history.state, '', hrefOf(route));
     this.route = route;
   }
 }
 
-/** The invite of `#/welcome?invite=…`, or `null` when there is none that could be one. */
+/** The invitation in `#/welcome?invite=…`, or `null` if it is missing or malformed. */
 export function inviteIn(hash: string): string | null {
   const invite = /^#\/welcome\?invite=([A-Za-z0-9_.~-]{1,2048})$/.exec(hash)?.[1];
   return invite ?? null;
@@ -57,7 +57,7 @@ export function goMenuEntries(): readonly GoMenuEntry[] {
   return lines.map(({ line, label }) => ({ label: label(), route: hrefOf({ screen: line }) }));
 }
 
-/** An unknown address leads to the keys. */
+/** An unknown address opens the notes screen. */
 export function parseRoute(hash: string): Route {
   const [address, bucket, key] = hash.replace(/^#\//, '').split('/').map(decode);
   for (const { screen } of ALL_SCREENS.filter((entry) => entry.address === address)) {
@@ -67,7 +67,7 @@ export function parseRoute(hash: string): Route {
   return routeTo('keys', bucket, key) ?? { screen: 'keys' };
 }
 
-/** A hand-written address may hold a broken escape; then it is taken as it stands. */
+/** A hand-written URL may contain a broken escape; that part is then used literally. */
 function decode(part: string): string {
   try {
     return decodeURIComponent(part);

@@ -1,10 +1,10 @@
 /**
- * Every screen of the window, one entry each. Router, menu, palette, shortcuts and help read this table.
- * views/Screen.svelte shows the screens and does not compile while one of them has no view there.
+ * The table of screens. Router, menus, palette, shortcuts and help all read it. `app/views.ts` gives each screen its
+ * view.
  */
 import { t } from './messages.ts';
 
-/** The names that may follow the screen in an address: `#/trash/<bucket>`, `#/conflicts/<bucket>/<key>`. */
+/** The parameters that can follow a screen's address, as in `#/trash/<bucket>` or `#/conflicts/<bucket>/<key>`. */
 interface NamesOf {
   readonly nothing: object;
   readonly bucket: { readonly bucket: string };
@@ -15,14 +15,14 @@ interface NamesOf {
 }
 
 interface ScreenEntry<Line = MenuLine> {
-  /** The first part of the address. If two screens share it, the first whose names are there is shown. */
+  /** The first path segment. If two screens share it, the first whose required parameters are present wins. */
   readonly address: string;
   readonly takes: keyof NamesOf;
-  /** Its name in menu, palette and help; `null` if only other screens lead there. */
+  /** The name in menus, palette and help. `null` for a screen that is reached only from other screens. */
   readonly label: (() => string) | null;
-  /** The key that leads there after `g`. */
+  /** The key that opens the screen after `g`. */
   readonly letter: string | null;
-  /** The line of the menu that is marked while the screen is open. The menu has the order of this table. */
+  /** The menu entry to highlight. A screen that names itself gets an entry, in the order of this table. */
   readonly menu: Line | null;
 }
 
@@ -51,12 +51,11 @@ export type Screen = keyof typeof SCREENS;
 export type MenuLine = NonNullable<(typeof SCREENS)[Screen]['menu']>;
 export type Route = { readonly [S in Screen]: { readonly screen: S } & NamesOf[(typeof SCREENS)[S]['takes']] }[Screen];
 
-/** The entries in their order, for code that treats all screens alike. */
 export const ALL_SCREENS: readonly (ScreenEntry & { readonly screen: Screen })[] = (
   Object.keys(SCREENS) as Screen[]
 ).map((screen) => ({ screen, ...SCREENS[screen] }));
 
-/** The lines of the menu. */
+/** The sidebar's entries. */
 export const MENU = ALL_SCREENS.flatMap(({ screen, menu, label }) =>
   menu === screen && label !== null ? [{ line: menu, label }] : [],
 );
@@ -71,15 +70,15 @@ const READ: { readonly [T in keyof NamesOf]: (bucket: string, key: string) => Na
 };
 
 /**
- * The way to a screen with these names, in the spelling in which members keep them; `null` if it needs one that is
- * empty. Names that it does not take are left out.
+ * Builds a route with NFC-normalized parameters, dropping those the screen does not take. `null` if a required one is
+ * empty.
  */
 export function routeTo(screen: Screen, bucket = '', key = ''): Route | null {
   const names = READ[SCREENS[screen].takes](bucket.normalize('NFC'), key.normalize('NFC'));
   return names === null ? null : ({ screen, ...names } as Route);
 }
 
-/** The bucket that one looks at; empty elsewhere. */
+/** The bucket open on the notes or trash screen. Empty on other screens. */
 export function bucketIn({
   router: { route },
   buckets,

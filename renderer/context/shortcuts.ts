@@ -1,4 +1,4 @@
-/** Shortcuts that work on every screen. Single letters rest while somebody types. */
+/** Shortcuts that work on every screen. Single-letter shortcuts are disabled while typing. */
 import type { App } from './app.svelte.ts';
 import { isTyping } from '../ui/layers.ts';
 import { ALL_SCREENS, routeTo } from './screens.ts';
@@ -15,7 +15,7 @@ export function globalShortcuts(app: App): (event: KeyboardEvent) => void {
       if (app.overlays.open === 'help' || !app.layers.cover(event)) app.overlays.show('palette');
       return;
     }
-    // The desktop app has no printing of a browser behind it.
+    // Electron has no built-in print shortcut.
     if (letter === 'p' && !event.shiftKey) {
       event.preventDefault();
       return app.actions.print();
@@ -31,7 +31,7 @@ export function globalShortcuts(app: App): (event: KeyboardEvent) => void {
   };
 }
 
-/** True when a plain key is the screen's: nobody types, and nothing lies over it. */
+/** Whether the screen should handle an unmodified key: the user is not typing and no dialog or menu is open. */
 export function isForScreen(app: Pick<App, 'layers'>, event: KeyboardEvent): boolean {
   return !event.defaultPrevented && !app.layers.cover(event) && !isTyping(event);
 }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Initials on a ground that follows from the name. Decorative: the name stands beside it. */
+  /** Initials on a colour derived from the name. Hidden from screen readers, because the name is shown next to it. */
   import { hueOf } from './hue.ts';
 
   interface Props {

@@ -1,9 +1,9 @@
 <script lang="ts">
-  /** One of a few choices, as a card with a radio button: what it is, and what it means. */
+  /** A radio button styled as a card, with a label and an explanation. */
   import type { Snippet } from 'svelte';
 
   interface Props {
-    /** Name of the group. */
+    /** The name of the radio group. */
     name: string;
     value: string;
     checked: boolean;

@@ -10,9 +10,9 @@
     description?: string;
     onClose: () => void;
     testid?: string;
-    /** When it changes, the dialog shows something else and the focus goes to the first of it. */
+    /** Identifies the step of a multi-step dialog. A change moves the focus to the new step's first control. */
     step?: string;
-    /** False: what it has led to takes the focus, not what had it before. */
+    /** Set to false if closing the dialog should not return the focus to the previous element. */
     returnsFocus?: boolean;
     children: Snippet;
     footer?: Snippet;
@@ -20,7 +20,7 @@
   let { open, title, description, onClose, testid, step, returnsFocus = true, children, footer }: Props = $props();
   let content = $state<HTMLElement | null>(null);
 
-  /** The focus goes to the first field, else to the last button below: what one most likely wants. */
+  /** Focuses the first input, or else the footer's last button, which is the primary action. */
   function focusFirst(event?: Event): void {
     const wanted =
       content?.querySelector<HTMLElement>('input:not([type=file])') ??
@@ -30,7 +30,7 @@
     wanted.focus();
   }
 
-  /** Outside edge: what had the focus is gone with the step before. */
+  /** The focused element disappears with the previous step. */
   let shownStep: string | undefined = untrack(() => step);
   $effect(() => {
     if (step === shownStep) return;
@@ -81,7 +81,7 @@
     max-height: 76vh;
     padding: var(--space-5);
     overflow: auto;
-    /* What has the focus is not under the buttons. */
+    /* Keeps the focused element clear of the sticky footer. */
     scroll-padding-block: var(--space-5) 5rem;
     border: 1px solid var(--line);
     border-radius: var(--radius-l);
@@ -129,7 +129,7 @@
     background: var(--surface-hover);
     color: var(--text);
   }
-  /* In sight however long the dialog is. */
+  /* Stays visible while a long dialog scrolls. */
   footer {
     position: sticky;
     bottom: calc(-1 * var(--space-5));

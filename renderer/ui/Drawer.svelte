@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A sheet at the right edge, over the screen: it has the keyboard until it is closed. */
+  /** A modal panel at the right edge of the window. */
   import { X } from '@lucide/svelte';
   import { Dialog } from 'bits-ui';
   import type { Snippet } from 'svelte';
@@ -9,7 +9,6 @@
     title: string;
     description: string;
     onClose: () => void;
-    /** Hears the keys that are pressed in it. */
     onkeydown?: (event: KeyboardEvent) => void;
     width?: 'wide' | 'narrow';
     testid?: string;

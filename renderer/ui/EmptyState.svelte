@@ -3,10 +3,9 @@
 
   interface Props {
     title: string;
-    /** The meaning, in one or two sentences. */
+    /** An explanation of one or two sentences. */
     text?: string;
     icon: Snippet;
-    /** One clear action. */
     action?: Snippet;
   }
   let { title, text, icon, action }: Props = $props();

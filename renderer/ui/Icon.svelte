@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  /** An element of a drawing in Lucide's form: `['path', { d: '…' }]`. */
+  /** An icon in Lucide's format. Each node looks like `['path', { d: '…' }]`. */
   interface Drawing {
     readonly node: readonly (readonly [tag: string, attributes: Readonly<Record<string, string>>])[];
   }
@@ -7,7 +7,7 @@
   const SVG = 'http://www.w3.org/2000/svg';
   const lines = new WeakMap<Drawing, DocumentFragment>();
 
-  /** Made once for each place in the code, then copied. */
+  /** Builds an icon's SVG elements once. Each instance clones them. */
   function linesOf(icon: Drawing): DocumentFragment {
     const known = lines.get(icon);
     if (known !== undefined) return known;
@@ -24,8 +24,8 @@
 
 <script lang="ts">
   /**
-   * What draws Lucide's icons here (vite.config.ts): a row of a list has three, and Lucide's own
-   * component computes attributes that nobody changes, for each anew. Always decoration beside words.
+   * Replaces Lucide's icon component (see `vite.config.ts`), which recomputes constant attributes for every instance.
+   * That is slow in lists, with three icons per row. Icons are always decorative.
    */
   import { untrack } from 'svelte';
 
@@ -35,7 +35,7 @@
   }
   let { icon, size = 24 }: Props = $props();
 
-  /** Outside edge: the lines of a drawing never change. */
+  /** An instance's icon never changes, so it is not tracked. */
   function draw(svg: SVGElement): void {
     svg.append(linesOf(untrack(() => icon)).cloneNode(true));
   }

@@ -3,7 +3,7 @@
   import type { HTMLButtonAttributes } from 'svelte/elements';
 
   interface Props extends HTMLButtonAttributes {
-    /** Says what it does, to eyes (tooltip) and to ears. */
+    /** The tooltip and the accessible name. */
     label: string;
     children: Snippet;
   }

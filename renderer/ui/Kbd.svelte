@@ -1,6 +1,6 @@
 <script lang="ts">
   interface Props {
-    /** One key each, such as `['Mod', 'S']`; `Mod` is Ctrl, or ⌘ on a Mac. */
+    /** The keys of one shortcut, such as `['Mod', 'S']`. `Mod` is Ctrl, or ⌘ on a Mac. */
     keys: readonly string[];
   }
   let { keys }: Props = $props();
@@ -30,7 +30,7 @@
     line-height: 1.125rem;
     text-align: center;
   }
-  /* A phone has none of them. */
+  /* Phones have no keyboard shortcuts. */
   @media (max-width: 37.4375rem) and (min-height: 30rem) {
     .keys {
       display: none;

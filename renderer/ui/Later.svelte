@@ -1,5 +1,5 @@
 <script lang="ts" generics="View">
-  /** A view whose code comes when it is first shown. */
+  /** Renders a lazily loaded component, with a spinner and an error state. */
   import { TriangleAlert } from '@lucide/svelte';
   import type { Snippet } from 'svelte';
   import EmptyState from './EmptyState.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The mark: a leaf and its vein. In index.html it stands once more. */
+  /** The logo. `index.html` has a copy. */
   interface Props {
     size?: number;
     stroke?: number;

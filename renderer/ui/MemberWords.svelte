@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The six words of a device's key: a quiet line, or large enough to be read to somebody. */
+  /** The six-word fingerprint of a device's key, either inline or large enough to read aloud. */
   import { Fingerprint } from '@lucide/svelte';
   import { t } from './messages.ts';
 

@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** Who else is in a place: their initials, and their names for ears and pointers. */
+  /**
+   * Shows that teammates are viewing an item: the first one's initials, and all names in a tooltip and for screen
+   * readers.
+   */
   import Avatar from './Avatar.svelte';
   import { t } from './messages.ts';
 

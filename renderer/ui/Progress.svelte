@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** How far something is. The numbers stand beside it in words. */
+  /** A progress bar. The caller shows the numbers as text. */
   interface Props {
     label: string;
     done: number;

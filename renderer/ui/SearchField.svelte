@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Takes words to look for. It is as wide as its place. */
+  /** A search input that fills its container. */
   import { Search } from '@lucide/svelte';
   import type { Snippet } from 'svelte';
   import type { HTMLInputAttributes } from 'svelte/elements';
@@ -8,7 +8,7 @@
     label: string;
     value: string;
     field?: HTMLInputElement | undefined;
-    /** Behind the words: the key that leads here. */
+    /** Content after the input, such as its keyboard shortcut. */
     children?: Snippet;
   }
   let { label, value = $bindable(), field = $bindable(), children, ...rest }: Props = $props();

@@ -1,10 +1,10 @@
 <script lang="ts">
-  /** Something goes on; from one second on it says for how long. */
+  /** A spinner that shows the elapsed time after one second. */
   import { onDestroy } from 'svelte';
   import { t } from './messages.ts';
 
   interface Props {
-    /** Said to a screen reader; without it the spinner is decoration beside words. */
+    /** The accessible name. Without it the spinner is hidden from screen readers. */
     label?: string;
   }
   let { label }: Props = $props();

@@ -1,27 +1,30 @@
-/** A block of cells as spreadsheets put it on the clipboard: tabs between cells, quotes around one that has a tab or a line break. */
+/**
+ * Cells in the clipboard format of spreadsheets: tab-separated, with quotes around cells that contain a tab or line
+ * break.
+ */
 
 export type Block = readonly (readonly string[])[];
 
-/** Cells that were copied in a table here, with their values as records have them. */
+/** The clipboard type for cells copied from a Ringleaf table, with their raw, unlocalized values. */
 export const OWN_CELLS = 'application/x-ringleaf-cells';
 
-/** One cell of a block, and what ends it. */
+/** Matches one cell and its terminator. */
 const CELL = /(?:"((?:[^"]|"")*)"(?=[\t\r\n]|$)|([^\t\r\n]*))(\t|\r\n|\r|\n|$)/gy;
 
-/** `null`: no text was copied, such as with a picture. An empty text is one empty cell. */
+/** `null` if the clipboard has no text. Empty text is one empty cell. */
 export function blockIn(data: Pick<DataTransfer, 'types' | 'getData'> | null): Block | null {
   return data?.types.includes('text/plain') === true
     ? readBlock(data.getData(data.types.includes(OWN_CELLS) ? OWN_CELLS : 'text/plain'))
     : null;
 }
 
-/** For a field that takes numbers as records have them: other programs get those of the reader's language. */
+/** Pastes a cell's raw value into an input, instead of the localized number that other programs receive. */
 export function pasteOwnCells(
   event: Pick<ClipboardEvent, 'clipboardData' | 'preventDefault'> & { readonly currentTarget: HTMLInputElement },
 ): void {
   const cells = event.clipboardData?.getData(OWN_CELLS) ?? '';
   const { currentTarget: field } = event;
-  // The field would drop the line ends between several cells, and make one number of their digits.
+  // An input would drop the line breaks between several cells and join their digits into one number.
   if (cells === '' || /[\t\r\n]/.test(cells) || field.readOnly) return;
   event.preventDefault();
   field.setRangeText(cells, field.selectionStart ?? 0, field.selectionEnd ?? 0, 'end');
@@ -38,7 +41,7 @@ export function readBlock(text: string): Block {
     if (end === '\t') continue;
     rows.push(row);
     row = [];
-    // Spreadsheets end the last row as well.
+    // Spreadsheets also terminate the last row.
     if (CELL.lastIndex === text.length) break;
   }
   return rows;

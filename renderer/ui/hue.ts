@@ -1,11 +1,11 @@
 const HUES = 5;
 
-/** The colour of a name, as CSS. */
+/** A name's colour as a CSS value. */
 export function inkOf(name: string): string {
   return `var(--sibling-${hueOf(name)})`;
 }
 
-/** The hue of a name, wherever it is shown: the number of one of the tokens `--sibling-1` to `--sibling-5`. */
+/** Hashes a name to one of the colour tokens `--sibling-1` to `--sibling-5`, and returns its number. */
 export function hueOf(name: string): number {
   return (Array.from(name).reduce((hash, letter) => (hash * 31 + (letter.codePointAt(0) ?? 0)) >>> 0, 7) % HUES) + 1;
 }

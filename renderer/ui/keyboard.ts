@@ -1,20 +1,20 @@
 /**
- * The keyboard of a phone lies over the page, and no style knows of it. The page is made as high as what can be
- * seen, so that its own scrolling reaches everything, and what is written in stays in sight.
+ * A phone's on-screen keyboard covers the page, and CSS cannot detect it. This module shrinks the page to the visible
+ * area, so that everything can be scrolled to and the focused field stays visible.
  */
 
-/** Less is a bar of the browser. */
+/** A smaller difference is a browser toolbar. */
 const KEYBOARD_PX_MIN = 120;
-/** An editor measures itself anew after the page has another height, and may scroll then. */
+/** The editor remeasures after a resize and may scroll within this time. */
 const SETTLED_MS = 300;
 
 interface Visible {
   readonly height: number;
-  /** 1 unless somebody has zoomed in with two fingers. */
+  /** 1 unless the user has pinch-zoomed. */
   readonly scale: number;
 }
 
-/** Height of what is left of the page; `null`: no keyboard is open. */
+/** The visible height of the page, or `null` if no keyboard is open. */
 export function heightAboveKeyboard(pageHeight: number, { height, scale }: Visible): number | null {
   const isZoomed = Math.abs(scale - 1) > 0.01;
   return !isZoomed && pageHeight - height >= KEYBOARD_PX_MIN ? height : null;
@@ -35,7 +35,7 @@ export function followKeyboard(): void {
   });
 }
 
-/** Browsers move the whole page towards the field: now that it fits, it goes back, and only its own part scrolls. */
+/** Browsers scroll the whole page to the focused field. Undo that, and scroll only the field's container. */
 function showCursor(): void {
   window.scrollTo(0, 0);
   const field = document.activeElement;

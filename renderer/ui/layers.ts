@@ -1,7 +1,6 @@
 /**
- * Whose a key is: while a dialog, a popover, a menu or the palette lies over the screen, the screen has
- * none. It is looked up as a key goes down, before anybody acts on it: what Esc closes is gone by
- * the time the screen hears of that Esc.
+ * Tracks whether a dialog, popover or menu was open when a key was pressed, in which case the screen must ignore the
+ * key. The check runs in the capture phase, because Esc closes the layer before the screen's handler runs.
  */
 
 const OPEN_LAYER = '[role="dialog"], [role="menu"]';
@@ -11,25 +10,25 @@ export class Layers {
 
   constructor() {
     const note = (event: KeyboardEvent): void => {
-      // A letter in a text field is no shortcut, and a long form takes its time to be looked through.
+      // Typed letters are never shortcuts. Skip the DOM query for them, which is slow in a long form.
       const isLetter = event.key.length === 1 && isTyping(event) && !(event.ctrlKey || event.metaKey || event.altKey);
       if (!isLetter && document.querySelector(OPEN_LAYER) !== null) this.#covered.add(event);
     };
     window.addEventListener('keydown', note, { capture: true });
   }
 
-  /** True when something lay over the screen as this key went down. */
+  /** Whether a layer was open when this key was pressed. */
   cover(event: KeyboardEvent): boolean {
     return this.#covered.has(event);
   }
 
-  /** True while a dialog or a drawer has the window for itself. */
+  /** Whether a modal dialog or drawer is open. */
   get hasDialog(): boolean {
     return document.querySelector('[aria-modal="true"]') !== null;
   }
 }
 
-/** True when the key belongs to a text field, or is held with a modifier. */
+/** Whether the key was pressed in a form field, or with a modifier. */
 export function isTyping(event: KeyboardEvent): boolean {
   if (event.ctrlKey || event.metaKey || event.altKey) return true;
   const target = event.target;

@@ -1,7 +1,7 @@
-/** Code that comes when it is first needed. From then on it is there without a promise, so that what it shows is drawn at once. */
+/** A lazily loaded module. Once loaded it is returned synchronously, so that it renders without a delay. */
 export type Chunk<Module> = () => Module | Promise<Module>;
 
-/** @param load After a failure the next call tries again. */
+/** Caches the result of `load`. After a failure, the next call retries. */
 export function chunk<Module>(load: () => Promise<Module>): Chunk<Module> {
   let module: Module | undefined;
   return () => module ?? load().then((loaded) => (module = loaded));

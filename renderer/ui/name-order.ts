@@ -1,6 +1,6 @@
-/** Names in the reader's order: by their language, and numbers by their value, `Shelf 2` before `Shelf 10`. */
+/** Sorts names by the system's locale, and numbers by value: `Shelf 2` before `Shelf 10`. */
 
-/** Made at the first use: it takes longer than to draw a list. */
+/** Created on first use, because that takes longer than rendering a list. */
 let collator: Intl.Collator | undefined;
 
 export function compareNames(a: string, b: string): number {

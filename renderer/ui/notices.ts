@@ -1,4 +1,4 @@
-/** Short-lived messages in the corner. What must not be missed stands on its screen instead. */
+/** Toasts. They disappear by themselves, so show anything important on its screen instead. */
 import { toast } from 'svelte-sonner';
 
 export interface NoticeAction {

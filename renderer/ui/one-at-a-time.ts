@@ -1,4 +1,4 @@
-/** A question that many events call for: asked once at a time, and once more when they came meanwhile. */
+/** Wraps an async function so that it never runs concurrently. Calls made during a run cause one more run. */
 export function oneAtATime(ask: () => Promise<void>): () => Promise<void> {
   let asking: Promise<void> | undefined;
   let again = false;

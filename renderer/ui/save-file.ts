@@ -1,25 +1,24 @@
-/** Gives a file to be saved: to the desktop shell, which asks where to and tells what becomes of it, or to the browser. */
+/** Saves files through the desktop app, which shows a dialog and reports the result, or as a browser download. */
 import type { DesktopRequest, FileSaved, FileSaving } from '../../main/contract/desktop.ts';
 import { blobUrl } from './blob-url.ts';
 
-/** `given`: to a browser, which tells nobody what it does with it. */
+/** `given` means that a browser took the download. Browsers do not report the result. */
 export type SaveOutcome = { readonly outcome: 'given' } | Omit<FileSaved, 'url'>;
 
 export interface WhileSaving {
-  /** Bytes that were written; only of the desktop shell. */
+  /** Receives the number of bytes written. Only the desktop app reports it. */
   readonly onProgress?: (bytes: number) => void;
-  /** It is not wanted any more. */
   readonly signal?: AbortSignal;
 }
 
 const TAKEN_MS = 10_000;
 
-/** @param file Its bytes, or the address at which they are. */
+/** @param file The contents, or a URL to fetch them from. */
 export async function saveFile(name: string, file: Blob | string, saving: WhileSaving = {}): Promise<SaveOutcome> {
   return give(urlOf(file), name, saving);
 }
 
-/** Only in the desktop shell: opens it with the program that the system has for it. */
+/** Opens the file with the system's default program. Works only in the desktop app. */
 export async function openFile(name: string, file: Blob | string, saving: WhileSaving = {}): Promise<SaveOutcome> {
   const url = urlOf(file);
   const hasHeard = heard('ringleaf-desktop-state');
@@ -51,7 +50,7 @@ function ask(request: DesktopRequest): void {
   window.postMessage({ type: 'ringleaf-desktop-ask', request }, '/');
 }
 
-/** The next word of this type from the shell. */
+/** Resolves on the desktop app's next message of this type. */
 function heard(type: string): Promise<void> {
   return new Promise((resolve) => {
     const listen = ({ source, data }: MessageEvent<unknown>): void => {
@@ -64,7 +63,7 @@ function heard(type: string): Promise<void> {
   });
 }
 
-/** Waits for the shell's answer about the file at this address. */
+/** Waits for the desktop app's result for the file at this URL. */
 function fromShell(url: string, { onProgress, signal }: WhileSaving): Promise<FileSaved> {
   return new Promise((resolve) => {
     const stop = (): void => ask({ type: 'stop-file', url });

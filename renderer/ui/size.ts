@@ -1,6 +1,6 @@
 import { t } from './messages.ts';
 
-/** "412 B", "3.2 KB", with the decimal sign of the reader. */
+/** Formats as "412 B" or "3.2 KB", with the system's decimal separator. */
 export function sizeWords(bytes: number): string {
   if (bytes < 1_000) return t('bytes', { size: bytes });
   if (bytes < 1_000_000) return t('kilobytes', { size: rounded(bytes / 1_000, bytes < 10_000 ? 1 : 0) });

@@ -1,4 +1,4 @@
-/** Light, dark, or as the system says. Lives in `data-theme` on <html>; tokens.css does the rest. */
+/** The colour theme. It is applied as `data-theme` on <html>, which tokens.css reads. */
 
 export type ThemeChoice = 'system' | 'light' | 'dark';
 

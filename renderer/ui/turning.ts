@@ -1,4 +1,4 @@
-/** The ways to say "undo" and "redo": keys, and the menu of the system, which sends no key. */
+/** Recognizes undo and redo from a keyboard shortcut, or from the input event that the system's Edit menu sends. */
 export function turningOf(event: KeyboardEvent | InputEvent): 'undo' | 'redo' | undefined {
   if (event instanceof InputEvent)
     return event.inputType === 'historyUndo' ? 'undo' : event.inputType === 'historyRedo' ? 'redo' : undefined;

@@ -1,4 +1,4 @@
-/** The files that a window reads before it shows anything. */
+/** The size of the files that the window loads before its first paint. */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +13,7 @@ before(async () => {
   await build({ only: ['renderer'] });
 });
 
-/** Files that the page names, and what those import at once. */
+/** The files that index.html references, and their static imports. */
 function firstFiles(): Set<string> {
   const named = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map((match) => match[1] ?? '');
   const files = new Set(named(readFileSync(join(DIST, 'index.html'), 'utf8'), /(?:src|href)="\.\/(assets\/[^"]+)"/g));

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** How to do things, for people: the guide of the documentation, which needs no network here. */
+  /** Shows `docs/guide`, which is bundled so that it works offline. */
   import { ChevronLeft, Keyboard } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
   import Drawer from '../../ui/Drawer.svelte';
@@ -17,7 +17,7 @@
   let name = $state(CONTENTS);
   const page = $derived(titled(pages.get(name) ?? ''));
 
-  /** It tells people to drop files. */
+  /** The guide tells readers to drop files, so the drawer must not block a drop. */
   $effect(() => app.overlays.giveWay());
 
   const link: DrawParts['link'] = (element, { target }) => {
@@ -44,7 +44,7 @@
   testid="guide"
   onClose={() => app.overlays.close()}
 >
-  <!-- It scrolls, so the keyboard has to reach it. -->
+  <!-- The article scrolls, so it must be focusable. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <article
     lang="en"

@@ -7,7 +7,7 @@
 
   const app = getApp();
 
-  /** Several keys that do one thing stand in one row. */
+  /** Groups shortcuts with the same description into one row. */
   function rowsOf({
     rows,
   }: ShortcutGroup): readonly { readonly words: string; readonly ways: readonly (readonly string[])[] }[] {

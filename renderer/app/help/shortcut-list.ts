@@ -1,6 +1,6 @@
 /**
- * Every key that means something, for the help. A test holds it to the code that listens, and each
- * `command` to the palette.
+ * The keyboard shortcuts shown in the help. `completeness.test.ts` checks the keys against the handlers in the source,
+ * and each `command` against the palette.
  */
 /* eslint-disable ringleaf/no-bare-text -- Key names are not translated. */
 import { ALL_SCREENS, SCREENS } from '../../context/screens.ts';
@@ -10,7 +10,7 @@ export interface Shortcut {
   /** `Mod` is Ctrl, or ⌘ on a Mac. */
   readonly keys: readonly string[];
   readonly words: string;
-  /** The command of the palette that does the same; absent: it goes with the place one writes or stands at. */
+  /** The id of the equivalent palette command. Absent if the shortcut depends on the cursor or the selection. */
   readonly command?: string;
 }
 

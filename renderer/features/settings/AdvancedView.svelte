@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** The engine room: where copies are, how folders are kept, the devices and their clocks, this device's key and addresses. */
+  /**
+   * Advanced settings: links to the ring and the folder settings, the team's devices, and this device's key and
+   * addresses.
+   */
   import { ChevronRight, CircleDashed, FolderCog } from '@lucide/svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';

@@ -13,7 +13,7 @@
   type Quorum = BucketSettings['w'];
   const COPIES_OFFERED = 7;
 
-  /** The usual numbers, and the present one though it be unusual. */
+  /** The usual counts, plus the current one if it is not among them. */
   const copies = $derived(numbers(draft.n === 'all' ? 0 : draft.n, COPIES_OFFERED));
   const answers = $derived(numbers(0, draft.n === 'all' ? COPIES_OFFERED : Math.min(draft.n, COPIES_OFFERED)));
   const reads = $derived(
@@ -42,7 +42,7 @@
     return [...words, ...counts.map((count) => [String(count), t('quorumExact', { count })] as const)];
   }
 
-  /** A select holds text: what is a number in the contract becomes one again. */
+  /** Converts a select's string value back to a number if it is numeric. */
   function specOf<T extends number | string>(text: string): T {
     return (/^\d+$/.test(text) ? Number(text) : text) as T;
   }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** How the records of one folder are kept, and what that means. */
+  /** A folder's replication settings and their consequences. */
   import { Info, TriangleAlert } from '@lucide/svelte';
   import { onDestroy, untrack } from 'svelte';
   import Button from '../../ui/Button.svelte';
@@ -24,13 +24,13 @@
     onSaved: (saved) => notify('success', t('folderSettingsSaved', { folder: visible(saved) })),
   });
   onDestroy(app.onReconnect(() => void form.refresh()));
-  // The address says which bucket is shown.
+  // The route selects the bucket.
   $effect(() => {
     const shown = bucket;
     untrack(() => void form.show(shown));
   });
 
-  /** Machines that keep records now. */
+  /** The number of machines that store records. */
   const machines = $derived(
     new Set(
       app.members

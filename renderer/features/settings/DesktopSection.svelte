@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Settings of the desktop app beside its window. */
+  /** Settings of the desktop app. */
   import Button from '../../ui/Button.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import type { Switch } from '../../context/desktop.svelte.ts';

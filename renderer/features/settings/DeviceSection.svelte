@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Where this device keeps things, where others find it. */
+  /** This device's paths, addresses and identity. */
   import { Copy } from '@lucide/svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import { httpWords, keyWords } from './access-words.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The team's devices as the engine sees them: their share of the records, the way to them, their clocks. */
+  /** The team's devices with their partitions, round-trip times and clock offsets. */
   import { ClockAlert } from '@lucide/svelte';
   import { clockWarning, clockWords, roundTripWords } from '../../client/doctor-messages.ts';
   import { getApp } from '../../context/app.svelte.ts';

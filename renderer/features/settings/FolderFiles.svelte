@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** How much the files of a folder take, and how much they may. */
+  /** The total size of a folder's files, and its limit. */
   import { untrack } from 'svelte';
   import type { FolderFiles } from '../../../main/contract/index.ts';
   import Button from '../../ui/Button.svelte';

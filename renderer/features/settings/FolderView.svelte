@@ -1,5 +1,4 @@
 <script lang="ts">
-  /** How one folder is kept. */
   import BucketSection from './BucketSection.svelte';
   import SettingsPage from './SettingsPage.svelte';
   import { t } from './messages.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The protection of this device's key file, and the other choices. */
+  /** Shows and changes the protection of this device's key file. */
   import { KeyRound, LockKeyhole, LockOpen } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
   import ChoiceCard from '../../ui/ChoiceCard.svelte';
@@ -133,7 +133,7 @@
   .fields {
     grid-template-columns: repeat(auto-fit, minmax(min(14rem, 100%), 1fr));
   }
-  /* One below the other rather than two and one. */
+  /* Stack all three cards rather than wrapping only the last. */
   @container (width < 44rem) {
     fieldset {
       grid-template-columns: minmax(0, 1fr);

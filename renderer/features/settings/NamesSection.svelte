@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The names by which the team knows this device and the person at it. */
+  /** Edits the names of this device and its user. */
   import { untrack } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
@@ -20,7 +20,7 @@
   });
   const shown = $derived(app.self === null ? '' : writerWords(writerAt(app.self)));
 
-  // Outside edge: asked once there is an engine, and again when it is back.
+  // Loads the names whenever the connection opens.
   $effect(() => {
     const isOpen = app.link === 'open';
     untrack(() => isOpen && void names.read());

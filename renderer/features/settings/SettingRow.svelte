@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A setting with its name in plain words and, smaller, as the command line and HTTP call it. */
+  /** A setting's label, followed in small print by its name in the command line and the HTTP API. */
   import type { Snippet } from 'svelte';
 
   interface Ids {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** One column of sections under a title; of a page behind another, with the way back. */
+  /** Settings layout; subpages get a back link. */
   import { ArrowLeft } from '@lucide/svelte';
   import type { Snippet } from 'svelte';
   import { hrefOf } from '../../context/router.svelte.ts';
@@ -8,7 +8,7 @@
   interface Props {
     title: string;
     testid: string;
-    /** Where it belongs, and what that is called. */
+    /** The parent page and its label. */
     above?: { readonly route: Route; readonly words: string };
     children: Snippet;
   }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Settings that people choose for themselves. The engine room has one door, at the end. */
+  /** Everyday settings. Technical ones are behind the link at the end. */
   import { ChevronRight, Wrench } from '@lucide/svelte';
   import { hrefOf } from '../../context/router.svelte.ts';
   import DesktopSection from './DesktopSection.svelte';

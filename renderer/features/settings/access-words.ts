@@ -1,4 +1,4 @@
-/** How this device is reached by programs and how its key is kept, in words. Nothing more is said than was found. */
+/** Text about this device's HTTP access and key file. It states only what the member has verified. */
 import type { AccessInfo } from '../../../main/contract/index.ts';
 import type { KeychainStanding } from '../../../main/contract/desktop.ts';
 import { t } from './messages.ts';
@@ -8,7 +8,6 @@ export interface AccessWords {
   readonly hint: string;
 }
 
-/** Protection of a device's key. */
 export type Protection = 'nothing' | 'keychain' | 'passphrase';
 
 export interface ProtectionChoice {
@@ -31,7 +30,7 @@ export function keyWords({ key: { file, mode, protectedBy } }: AccessInfo): Acce
   return { value: file, hint: `${t('keyIsFile')} ${access} ${protection}` };
 }
 
-/** @param keychain `null` in a browser, which can ask none. */
+/** @param keychain `null` in a browser, which has no access to the keychain. */
 export function protectionChoices(keychain: KeychainStanding | null): readonly ProtectionChoice[] {
   return [
     { value: 'nothing', words: t('noProtection'), detail: t('noProtectionHint'), canChoose: true },
@@ -52,7 +51,7 @@ function keychainWords(keychain: KeychainStanding | null): string {
     : t('keychainUnusable', { reason: keychain.words });
 }
 
-/** Nobody but the owner. */
+/** Whether the octal mode grants nothing to group and others. */
 function isPrivate(mode: string): boolean {
   return mode.endsWith('00');
 }

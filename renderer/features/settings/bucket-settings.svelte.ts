@@ -1,4 +1,4 @@
-/** The settings of the bucket that is shown: as the team has them, and as somebody is changing them. */
+/** The form for a bucket's settings: the team's saved values and the user's draft. */
 import type { Api } from '../../../main/contract/index.ts';
 import { problemsOf, type BucketSettings } from './bucket-words.ts';
 import { messageOf } from '../../client/client.ts';
@@ -21,14 +21,14 @@ const FIELDS = [
 
 export class BucketSettingsForm {
   readonly #ports: SettingsPorts;
-  /** Unsaved changes by bucket: looking at another bucket loses nothing. */
+  /** Unsaved changes by bucket, so that switching buckets loses nothing. */
   readonly #drafts = new Map<string, Partial<BucketSettings>>();
   bucket = $state<string | null>(null);
-  /** Settings of the team; `null` until they are known. */
+  /** The saved settings. `null` until loaded. */
   known = $state.raw<BucketSettings | null>(null);
   draft = $state.raw<BucketSettings | null>(null);
   saving = $state(false);
-  /** Why the last call failed, or `null`. */
+  /** The error of the last call, or `null`. */
   error = $state<string | null>(null);
 
   readonly changes = $derived(changesOf(this.known, this.draft));
@@ -49,7 +49,7 @@ export class BucketSettingsForm {
     await this.refresh();
   }
 
-  /** Asks again; what somebody is changing stays changed. */
+  /** Reloads the saved settings and keeps the user's changes. */
   async refresh(): Promise<void> {
     const { bucket } = this;
     if (bucket === null || this.saving) return;
@@ -75,7 +75,7 @@ export class BucketSettingsForm {
     if (this.bucket !== null) this.#drafts.delete(this.bucket);
   }
 
-  /** Sends only what was changed: what somebody else changed meanwhile stays. */
+  /** Sends only the changed fields, so that a teammate's concurrent changes to other fields survive. */
   async save(): Promise<void> {
     const { bucket, changes } = this;
     if (bucket === null || !this.canSave) return;

@@ -1,4 +1,4 @@
-/** Pure: what a bucket's settings mean, in the words of whoever keeps notes in it. */
+/** Explains a bucket's settings in everyday terms, and validates them. */
 import type { BucketInfo, QuorumWord } from '../../../main/contract/index.ts';
 import { t } from './messages.ts';
 
@@ -16,25 +16,25 @@ export type Problems = Partial<Record<keyof BucketSettings, string>>;
 export const HISTORY_VERSIONS_MAX = 100;
 export const HISTORY_DAYS_MAX = 3_650;
 
-/** Copies there can be: a small team has fewer devices than are wanted. */
+/** The effective N. A small team may have fewer machines than the setting asks for. */
 export function copiesOf(n: number | 'all', machines: number): number {
   return Math.max(1, n === 'all' ? machines : Math.min(n, machines));
 }
 
-/** Answers that are waited for, of so many copies. */
+/** The number of replies that a quorum setting requires. */
 export function answersOf(spec: number | QuorumWord | 'any', copies: number): number {
   if (typeof spec === 'number') return Math.min(spec, copies);
   if (spec === 'quorum') return Math.floor(copies / 2) + 1;
   return spec === 'all' ? copies : 1;
 }
 
-/** @param machines Machines in the team that keep records. */
+/** @param machines The number of machines that store records. */
 export function settingsWords(settings: BucketSettings, machines: number): SettingsWords {
   const { n, r, w, sloppy } = settings;
   const copies = copiesOf(n, machines);
   const saved = answersOf(w, copies);
   const asked = answersOf(r, copies);
-  // Whoever asks more than one asks so many that one of them has each save.
+  // A read with R above 1 waits for enough replies to overlap every write quorum.
   const heard = asked === 1 ? 1 : Math.max(asked, copies - saved + 1);
   const meaning = [
     copiesWords(n, machines, copies),
@@ -93,7 +93,7 @@ function warningsOf(
   return warnings;
 }
 
-/** The faults that keep the settings from being saved. */
+/** The validation errors that prevent saving, by field. */
 export function problemsOf({ n, r, w, historyVersions, historyDays }: BucketSettings): Problems {
   const tooMany = (spec: number | string): boolean => typeof spec === 'number' && n !== 'all' && spec > n;
   const isOff = (value: number, min: number, max: number): boolean =>

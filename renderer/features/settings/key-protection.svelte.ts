@@ -1,4 +1,4 @@
-/** The choice of how this device's key is protected: not at all, by the keychain, or by a passphrase that is typed twice. */
+/** The form that sets the protection of this device's key: none, the keychain, or a passphrase entered twice. */
 import type { KeyChoice } from '../../../main/contract/index.ts';
 import type { Protection } from './access-words.ts';
 import type { App } from '../../context/app.svelte.ts';
@@ -11,13 +11,13 @@ export type KeyProtectionPorts = Pick<App, 'status' | 'refreshTeam'> & {
 
 export class KeyProtection {
   readonly #ports: KeyProtectionPorts;
-  /** `null`: nothing else than what holds. */
+  /** `null` until the user picks an option. */
   #chosen = $state<Protection | null>(null);
   passphrase = $state('');
   again = $state('');
   isChanging = $state(false);
   error = $state<string | null>(null);
-  /** The last change, in words. */
+  /** The confirmation of the last change. */
   said = $state('');
 
   readonly now: Protection = $derived.by(() => this.#ports.status?.access.key.protectedBy ?? 'nothing');
@@ -41,7 +41,7 @@ export class KeyProtection {
     this.said = '';
   }
 
-  /** The typed passphrase stays if it was refused, and goes as soon as it holds. */
+  /** Applies the choice. The passphrase fields are cleared on success and kept on failure. */
   async change(): Promise<void> {
     const { choice } = this;
     if (!this.canChange) return;

@@ -1,11 +1,10 @@
-/** The names of this device and of the person at it, while somebody changes them. */
+/** The form for the names of this device and its user. */
 import type { Params } from '../../../main/contract/index.ts';
 import { messageOf, type Client } from '../../client/client.ts';
 import { errorOfField } from '../../client/field-error.ts';
 
 export interface OwnNamesInit {
   readonly client: Pick<Client, 'rename'>;
-  /** Kept, and told to the team. */
   readonly onSaved: () => void;
 }
 
@@ -18,11 +17,11 @@ export class OwnNames {
   readonly error = $derived(this.#failure === null ? null : messageOf(this.#failure));
   readonly personError = $derived(errorOfField(this.#failure, 'person'));
   readonly nameError = $derived(errorOfField(this.#failure, 'name'));
-  /** The names in the engine's spelling, and not as they are shown; `null` before it has said so. */
+  /** The saved names, without `visible()` applied. `null` until loaded. */
   #known = $state.raw<{ readonly name: string; readonly person: string } | null>(null);
 
   readonly isKnown = $derived(this.#known !== null);
-  /** An empty name of the device is none; who works at it may be nobody. */
+  /** An empty device name is ignored. An empty user name clears it. */
   readonly #change: Params<'rename'> = $derived.by(() => {
     const [name, person] = [this.name.trim(), this.person.trim()];
     return {
@@ -36,7 +35,7 @@ export class OwnNames {
     this.#init = init;
   }
 
-  /** Asks without changing anything; what somebody is typing stays. */
+  /** Loads the saved names without overwriting what the user is typing. */
   async read(): Promise<void> {
     await this.#attempt({});
   }

@@ -1,10 +1,10 @@
 <script lang="ts">
-  /** Dark on white in either theme: readers of QR codes expect it so. */
+  /** Always dark on white, which QR scanners expect. */
   import { qrPath } from './qr-path.ts';
 
   interface Props {
     text: string;
-    /** A description for people who do not see it. */
+    /** The accessible name. */
     label: string;
   }
   let { text, label }: Props = $props();

@@ -1,13 +1,12 @@
 import { t } from '../messages.ts';
 
 /**
- * What a picture says of its size in its first bytes, before anything decodes it: a file of a few
- * kilobytes can claim to be gigabytes of pixels.
+ * Checks an image's dimensions from its header before it is decoded: a file of a few kilobytes can expand to gigabytes.
  */
 export const PICTURE_BYTES_MAX = 20 * 1024 * 1024;
-/** Photographs of telephones have up to 50 million. */
+/** Phone cameras produce up to 50 megapixels. */
 const PIXELS_MAX = 50_000_000;
-/** Holds what cameras put before the size of a JPEG. */
+/** Large enough for the metadata that cameras put before a JPEG's dimensions. */
 export const PICTURE_HEAD_BYTES = 512 * 1024;
 
 const PNG_SIGNATURE = 0x89504e47;
@@ -20,7 +19,7 @@ export interface PictureSize {
   readonly height: number;
 }
 
-/** Why a picture is not read, in words; `undefined` when it may be. `head`: its first bytes. */
+/** The reason to reject an image, or `undefined` if it is acceptable. `head` is the start of the file. */
 export function pictureProblem(bytes: number, head: Uint8Array): string | undefined {
   if (bytes > PICTURE_BYTES_MAX) return t('qrFileTooLarge');
   const size = pictureSize(head);
@@ -29,7 +28,7 @@ export function pictureProblem(bytes: number, head: Uint8Array): string | undefi
   return undefined;
 }
 
-/** Size of a PNG or a JPEG; `undefined` for anything else. */
+/** The dimensions of a PNG or JPEG, or `undefined` for other formats. */
 export function pictureSize(head: Uint8Array): PictureSize | undefined {
   const view = new DataView(head.buffer, head.byteOffset, head.byteLength);
   return pngSize(view) ?? jpegSize(view);
@@ -40,7 +39,7 @@ function pngSize(view: DataView): PictureSize | undefined {
   return { width: view.getUint32(16), height: view.getUint32(20) };
 }
 
-/** The size stands in the first frame header (SOF); segments before it are passed over. */
+/** The dimensions are in the first frame header (SOF). Earlier segments are skipped. */
 function jpegSize(view: DataView): PictureSize | undefined {
   if (view.byteLength < 2 || view.getUint16(0) !== JPEG_START) return undefined;
   let at = 2;
@@ -48,13 +47,13 @@ function jpegSize(view: DataView): PictureSize | undefined {
     const marker = view.getUint8(at + 1);
     if (isFrame(marker)) return { width: view.getUint16(at + 7), height: view.getUint16(at + 5) };
     if (marker === JPEG_SCAN) return undefined;
-    // Fill bytes may stand before a marker.
+    // A marker may be preceded by fill bytes.
     at += marker === 0xff ? 1 : 2 + view.getUint16(at + 2);
   }
   return undefined;
 }
 
-/** SOF0 to SOF15, without the three markers among them that are something else. */
+/** SOF0 to SOF15. The range also holds DHT, JPG and DAC, which are not frames. */
 function isFrame(marker: number): boolean {
   return marker >= 0xc0 && marker <= 0xcf && ![0xc4, 0xc8, 0xcc].includes(marker);
 }

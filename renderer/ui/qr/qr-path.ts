@@ -1,19 +1,19 @@
-/** A QR code as one SVG path: dark modules on a light ground, with the quiet zone around it. */
+/** Renders a QR code as a single SVG path. */
 import { encodeQR } from 'qr';
 
 export interface QrPath {
-  /** Modules on a side, quiet zone included. */
+  /** Modules per side, including the quiet zone. */
   readonly size: number;
-  /** Path of the dark modules, one unit each. */
+  /** The path of the dark modules. Each module is one unit wide. */
   readonly d: string;
 }
 
-/** ISO/IEC 18004, 6.3.8: a reader needs so many light modules around the symbol. */
+/** The required margin in modules (ISO/IEC 18004, 6.3.8). */
 const QUIET_ZONE = 4;
 
 /** @throws when the text is longer than a QR code can hold (2,953 bytes). */
 export function qrPath(text: string): QrPath {
-  // On a screen nothing is torn off: the lowest level of correction makes the largest modules.
+  // A code on a screen cannot be damaged, and the lowest error correction gives the largest modules.
   const rows = encodeQR(text, 'raw', { ecc: 'low', border: QUIET_ZONE });
   return {
     size: rows.length,
@@ -21,7 +21,7 @@ export function qrPath(text: string): QrPath {
   };
 }
 
-/** Where dark modules begin in a row, and how many follow each other. */
+/** The start and length of each run of dark modules in a row. */
 function runsOf(row: readonly boolean[]): readonly (readonly [x: number, length: number])[] {
   const runs: [number, number][] = [];
   for (const [x, isDark] of row.entries()) {

@@ -1,16 +1,16 @@
-/** The text of the QR code in a picture that a person chose or pasted. Its file is hostile. */
+/** Decodes the QR code in an image that the user chose or pasted. The file is untrusted. */
 import { decodeQR } from 'qr/decode.js';
 import { PICTURE_HEAD_BYTES, pictureProblem } from './picture-limits.ts';
 import { t } from '../messages.ts';
 
-/** A dense code is still read at this; more pixels only take longer. */
+/** Enough to read a dense code. More pixels only slow decoding down. */
 const SIDE_MAX = 2_048;
 const DECODE_MS_MAX = 500;
 
-/** Says why a picture gave nothing, in words that can be shown. */
+/** Its message can be displayed. */
 export class PictureError extends Error {}
 
-/** @throws PictureError. */
+/** @throws PictureError If the file is rejected or has no readable code. */
 export async function readPicture(file: Blob): Promise<string> {
   const head = new Uint8Array(await file.slice(0, PICTURE_HEAD_BYTES).arrayBuffer());
   const problem = pictureProblem(file.size, head);
@@ -35,7 +35,7 @@ async function pixelsOf(file: Blob): Promise<ImageData> {
     ];
     const context = new OffscreenCanvas(width, height).getContext('2d');
     if (context === null) throw new PictureError(t('picturesUnsupported'));
-    // Transparent parts are paper, not ink.
+    // Treat transparent pixels as white.
     context.fillStyle = '#fff';
     context.fillRect(0, 0, width, height);
     context.drawImage(picture, 0, 0, width, height);

@@ -1,4 +1,4 @@
-/** What the window asks a member that tells it of a change. */
+/** The calls that the window makes in response to the member's events. */
 import '../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { registerHooks } from 'node:module';
@@ -8,7 +8,7 @@ import { isCallName } from '../../../../main/formats/params.ts';
 import { PHONE_CALL_NAMES } from '../../../../main/api/phone/phone-calls.ts';
 import type { Client } from '../../../../renderer/client/client.ts';
 
-/** Notices are components, which only a browser has. */
+/** Stubs the toast library, whose components cannot load in Node. */
 registerHooks({
   resolve: (name, context, next) =>
     name === 'svelte-sonner'
@@ -41,7 +41,7 @@ async function openApp(context: TestContext, calls: Readonly<Partial<Record<stri
   return { app, features: new Features(app), asked };
 }
 
-test('SH-10 an import into a new folder asks for the folders once', async (context) => {
+test('SH-10 an import into a new folder coalesces folder refreshes', async (context) => {
   const handlers: ((event: ApiEvent) => void)[] = [];
   let asked = 0;
   const { app } = await openApp(context, {
@@ -56,7 +56,7 @@ test('SH-10 an import into a new folder asks for the folders once', async (conte
   assert.ok(asked <= 3, `asked ${asked} times`);
 });
 
-test('WN-153 folders that nobody could tell of yet are asked for again', async (context) => {
+test('WN-153 a partial folder listing is fetched again', async (context) => {
   const pages = [{ buckets: [], partial: [0, 1] }, { buckets: ['notes'] }];
   const { app } = await openApp(context, {
     onLink: () => undefined,
@@ -104,7 +104,7 @@ test('WN-153 a device with records never shows a team without folders', async (c
   }
 });
 
-test('PH-2 PH-5 a window on a phone asks what it may, and renews its key', async (context) => {
+test('PH-2 PH-5 a phone makes only allowed calls and renews its key', async (context) => {
   const renewed = context.mock.method(globalThis, 'fetch', () => Promise.resolve(new Response()));
   const status = {
     phone: { name: 'Ada’s phone' },

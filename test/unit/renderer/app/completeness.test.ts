@@ -1,4 +1,4 @@
-/** The help and the palette know everything that the window listens to and offers. */
+/** Checks that the help lists every shortcut, and the palette every screen and dialog. */
 import '../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -66,7 +66,7 @@ const WRITTEN: Readonly<Record<string, string>> = {
   'Mod-g': 'G',
 };
 
-/** Named keys as the code compares, switches over, or looks them up. */
+/** Extracts the key names that the source compares, switches on or looks up. */
 function keysIn(text: string): readonly string[] {
   const compared = [...text.matchAll(/\b(?:key|letter)(?:\.toLowerCase\(\))?\s*[!=]==\s*'([^']+)'/g)];
   const cases = text.includes('event.key') ? [...text.matchAll(/case '([^' ]{1,12})':/g)] : [];
@@ -77,7 +77,7 @@ function keysIn(text: string): readonly string[] {
   return [...compared, ...cases, ...tables, ...bound].map(([, key]) => key ?? '');
 }
 
-/** The keys of a group, with those that stand behind "also". */
+/** The keys that a help group lists, including alternatives after "also". */
 function toldIn(title: string): readonly string[] {
   const rows = SHORTCUTS.find((group) => group.title === title)?.rows ?? assert.fail(title);
   return rows.flatMap(({ keys, words }) => [...keys, ...(/also (.+)$/.exec(words)?.[1]?.split(' ') ?? [])]);
@@ -105,7 +105,7 @@ test('FM-8 every key that a view handles is in the help', () => {
   }
 });
 
-test('FM-8 no group of the help says one key twice', () => {
+test('FM-8 no help group lists a key twice', () => {
   for (const { title, rows } of SHORTCUTS) {
     const keys = rows.map((row) => row.keys.join(' '));
     assert.equal(new Set(keys).size, keys.length, title);
@@ -134,7 +134,7 @@ function appAt(route: Route, over: Partial<CommandApp> = {}) {
   return { app, went };
 }
 
-/** Ids that views offer while they are on the page. */
+/** The ids of the actions that views register. */
 function offered(): readonly string[] {
   return [...sources.values()]
     .flatMap((text) => [...text.matchAll(/actions\.offer\(\[([^]*?)\]\)/g)])
@@ -152,7 +152,7 @@ test('FM-8 the palette leads to every screen and opens every dialog', () => {
   const all = [...went, ...out.went].join('\n');
   const text = (file: string): string => sources.get(file) ?? assert.fail(file);
   const screens = ALL_SCREENS.map(({ screen }) => screen);
-  // Welcome is for a device without a team; one conflict is merged from the inbox, or from its key.
+  // The welcome page needs a device without a team, and a merge needs a key.
   for (const screen of screens.filter((one) => one !== 'welcome' && one !== 'merge'))
     assert.match(all, new RegExp(`^go ${screen}`, 'm'));
   assert.ok(offered().includes('merge-key'));
@@ -167,7 +167,7 @@ test('FM-8 the palette leads to every screen and opens every dialog', () => {
   assert.match(all, /^theme light\ntheme dark$/m);
 });
 
-test('FM-8 what a shortcut does, the palette does too', () => {
+test('FM-8 every shortcut\'s command exists in the palette', () => {
   const ids = commandsOf(appAt({ screen: 'keys', bucket: 'notes' }).app, pairingHost).map(({ id }) => id);
   const known = new Set([...ids, ...offered()]);
   assert.equal(new Set(ids).size, ids.length, 'each id once');

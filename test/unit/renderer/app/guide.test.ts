@@ -1,4 +1,4 @@
-/** The guide in the window is that of the documentation. */
+/** The window shows the pages of `docs/guide`. */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** What Ctrl+K says that its list does not. */
+/** The palette's search and status line. */
 import '../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -40,7 +40,7 @@ const says = async (query: string, search: Api['search'], words: RegExp): Promis
   palette.close();
 };
 
-test('WN-140 only an answer tells that nothing is found', async () => {
+test('WN-140 "nothing found" appears only after a successful search', async () => {
   await says(
     'Heizkeller',
     () => Promise.resolve({ hits: [], complete: true }),
@@ -59,7 +59,7 @@ test('WN-140 only an answer tells that nothing is found', async () => {
   palette.close();
 });
 
-test('WN-140 a long question is asked by its beginning', async () => {
+test('WN-140 a long query is truncated', async () => {
   const asked: string[] = [];
   await says(
     'Der Mieter meldet Schäden. '.repeat(20),
@@ -72,7 +72,7 @@ test('WN-140 a long question is asked by its beginning', async () => {
   );
 });
 
-test('WN-140 the palette says that it lists only some of what has the words', async () => {
+test('WN-140 the palette reports that there are more hits', async () => {
   const hit: SearchHit = {
     bucket: 'b',
     key: 'Lamp',
@@ -88,7 +88,7 @@ test('WN-140 the palette says that it lists only some of what has the words', as
   );
 });
 
-test('WN-140 an item that is found has no name of a field before it', async () => {
+test('WN-140 a checklist hit is shown without a field name', async () => {
   const found = {
     bucket: 'b',
     contentType: 'application/json',

@@ -4,7 +4,7 @@ import type { ClientFrame } from '../../../../main/contract/index.ts';
 import { CALL_TIMEOUT_MS, connect } from '../../../../renderer/client/client.ts';
 import { isElsewhere, lostWords } from '../../../../renderer/client/lost-words.ts';
 
-test('WN-13 calls reach the member by name and fail with it', async (t) => {
+test('WN-13 calls reach the member and fail when it is lost', async (t) => {
   const page = Object.assign(new EventTarget(), { ringleaf: { desktop: true }, postMessage: () => undefined });
   Object.assign(globalThis, { window: page });
   const { port1, port2 } = new MessageChannel();
@@ -12,7 +12,7 @@ test('WN-13 calls reach the member by name and fail with it', async (t) => {
   port1.onmessage = ({ data }: MessageEvent<ClientFrame>) => {
     if ('call' in data && data.call !== 'members') port1.postMessage({ id: data.id, result: [data.call, data.params] });
   };
-  // An `async` function may give the client, which is no promise.
+  // Returning the client from an async function must not treat it as a promise.
   const client = await (async () => connect())();
   await assert.rejects(client.ring({}), { code: 'ENGINE_UNREACHABLE' });
   page.dispatchEvent(
@@ -27,7 +27,7 @@ test('WN-13 calls reach the member by name and fail with it', async (t) => {
   await assert.rejects(client.members({}), { message: 'Front desk is not reached.' });
 });
 
-test('WN-13 screens read anew once a silent member answers again', async (t) => {
+test('WN-13 screens reload when an unresponsive member responds again', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const page = Object.assign(new EventTarget(), { ringleaf: { desktop: true }, postMessage: () => undefined });
   Object.assign(globalThis, { window: page });
@@ -50,7 +50,7 @@ test('WN-13 screens read anew once a silent member answers again', async (t) => 
   assert.deepEqual(seen, ['missed']);
 });
 
-test('WN-13 what is too long for the connection is refused, and cuts nothing', async (t) => {
+test('WN-13 an oversized call is rejected and the connection stays open', async (t) => {
   const page = Object.assign(new EventTarget(), { ringleaf: { desktop: true }, postMessage: () => undefined });
   Object.assign(globalThis, { window: page });
   const { port1, port2 } = new MessageChannel();
@@ -71,12 +71,12 @@ test('WN-13 what is too long for the connection is refused, and cuts nothing', a
     code: 'VALUE_TOO_LARGE',
     message: 'A text has at most 1 MB. Take it apart, or add it to the folder as a file.',
   });
-  // Each character of the longest value may be escaped.
+  // The largest value must fit even if every character is escaped.
   await put('\u0001'.repeat(1024 * 1024));
   assert.equal(sent.length, 1);
 });
 
-test('PH-11 a phone without an answer yet speaks of another computer', () => {
+test('PH-11 a phone without a status reports the computer as unreachable', () => {
   const page = (address: string): URL => new URL(address);
   for (const here of ['http://127.0.0.1:40001', 'http://localhost:40001', 'http://[::1]:40001', 'app://ringleaf/']) {
     assert.equal(isElsewhere(page(here)), false, here);

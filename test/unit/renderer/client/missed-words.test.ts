@@ -25,7 +25,7 @@ test('BK-103 an import names the devices that it was not compared with', () => {
   );
 });
 
-test('BK-16 a line that cannot be imported alone says who has it', () => {
+test('BK-16 a failed import line names the offline devices that hold it', () => {
   const refused = { code: 'QUORUM_UNREACHABLE', message: '1 answers were needed, 0 came.' } as const;
   assert.equal(
     faultWords({ ...refused, silent: ['a', 'b'] }, nameOf),

@@ -1,4 +1,4 @@
-/** WN-231: what a window asks before its own code is there, and who gets the answers. */
+/** WN-231: requests sent before the window's code has loaded, and the delivery of their responses. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { connect } from '../../../../renderer/client/client.ts';
@@ -56,7 +56,7 @@ Object.assign(globalThis, {
 
 const FIRST_ROWS = { bucket: 'stock', limit: 200, here: true } as const;
 
-/** As the window does: it asks as soon as it is told that the link is open. */
+/** Like the window, fetches rows as soon as the connection is open. */
 function openWindow(): {
   readonly states: LinkState[];
   readonly rows: Promise<unknown>[];
@@ -72,7 +72,7 @@ function openWindow(): {
   return { states, rows, client };
 }
 
-test('WN-231 the first rows may be there before the window asks', async () => {
+test('WN-231 a response that arrived early is delivered to the first call', async () => {
   dialFirst();
   const socket = FakeSocket.last;
   socket.open();
@@ -95,7 +95,7 @@ test('WN-231 the first rows may be there before the window asks', async () => {
   assert.deepEqual(await later, { keys: ['late'] });
 });
 
-test('WN-231 an answer that is on its way is waited for', async () => {
+test('WN-231 a pending request is not sent twice', async () => {
   dialFirst();
   const socket = FakeSocket.last;
   const { rows } = openWindow();
@@ -120,7 +120,7 @@ test('WN-231 a socket that was lost is dialled again', async () => {
   assert.deepEqual(await Promise.all(rows), [{ keys: [] }]);
 });
 
-test('WN-231 a phone whose key is void knocks once', async () => {
+test('WN-231 a phone with an invalid key connects only once', async () => {
   dialFirst();
   const turnedAway = FakeSocket.last;
   turnedAway.onclose?.({ code: NO_KEY_CODE });
@@ -130,7 +130,7 @@ test('WN-231 a phone whose key is void knocks once', async () => {
   assert.equal(FakeSocket.last, turnedAway);
 });
 
-test('WN-231 the rows are those of the address', () => {
+test('WN-231 the prefetched bucket is the one in the URL', () => {
   const bucketsIn = (hash: string): unknown[] =>
     firstQuestions(hash).flatMap(({ call, params }) =>
       call === 'keys' ? [(params as { readonly bucket: string }).bucket] : [],

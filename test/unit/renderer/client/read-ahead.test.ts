@@ -1,4 +1,4 @@
-/** WN-230: a record whose row is pressed, and the page that opens a moment later. */
+/** WN-230: prefetching a record on mouse-down. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Params, ReadResult } from '../../../../main/contract/index.ts';
@@ -6,7 +6,7 @@ import { ReadAhead } from '../../../../renderer/client/read-ahead.ts';
 
 const NAME = { bucket: 'b', key: 'k' };
 
-/** Answers with how often it was asked. */
+/** The client returns its call count as the context. */
 function setUp() {
   const asked: Params<'get'>[] = [];
   const client = {
@@ -18,7 +18,7 @@ function setUp() {
   return { asked, client, ahead: new ReadAhead() };
 }
 
-test('WN-230 a record is asked for once, when its row is pressed', async () => {
+test('WN-230 a record is fetched once, on mouse-down', async () => {
   const { asked, client, ahead } = setUp();
   ahead.begin(client, NAME, 0);
   assert.deepEqual(asked, [{ ...NAME, here: true }]);
@@ -28,7 +28,7 @@ test('WN-230 a record is asked for once, when its row is pressed', async () => {
   assert.equal((await ahead.reader(client, NAME, 90).get(NAME)).context, '3', 'and so has another page');
 });
 
-test('WN-230 an answer that may be old is not shown', async () => {
+test('WN-230 a prefetch that may be stale is discarded', async () => {
   const { client, ahead } = setUp();
   ahead.begin(client, NAME, 0);
   ahead.drop();

@@ -1,4 +1,4 @@
-/** Notes of a folder by their words. */
+/** Full-text search within a folder. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Api, KeyRow, Params } from '../../../../main/contract/index.ts';
@@ -13,7 +13,7 @@ const row = (key: string): KeyRow => ({
   writtenAt: '2026-11-20T14:02:00.000Z',
 });
 
-test('WN-222 the search is of the folder, and says when there are more', async () => {
+test('WN-222 the search is limited to the folder and reports more hits', async () => {
   const asked: Params<'search'>[] = [];
   const search: Api['search'] = (question) => {
     asked.push(question);
@@ -34,7 +34,7 @@ test('WN-222 the search is of the folder, and says when there are more', async (
   );
 });
 
-test('WN-222 a search that missed something says so', async () => {
+test('WN-222 a failed or partial search is marked incomplete', async () => {
   const keys: Api['keys'] = () => Promise.resolve({ keys: [] });
   const sought = { bucket: 'b', folder: '', words: 'budget' };
   for (const search of [

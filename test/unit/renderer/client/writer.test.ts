@@ -1,4 +1,4 @@
-/** WN-40: who wrote something, in words. */
+/** WN-40: formatting the author of a write. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -49,19 +49,19 @@ test('WN-40 several writers never look alike', () => {
   assert.equal(writersShort([]), 'unknown');
 });
 
-test('WN-40 under the persons stand their devices, under a device nothing', () => {
+test('WN-40 the device list omits writers without a person', () => {
   assert.equal(devicesWords([anna]), 'on Front desk laptop');
   assert.equal(devicesWords([anna, annaToo, anna]), 'on Front desk laptop and Workshop');
   assert.equal(devicesWords([nas, gone]), '');
 });
 
-test('WN-40 the command line says it as the window does', () => {
+test('WN-40 the command line names writers as the window does', () => {
   for (const writer of [anna, annaToo, nas])
     assert.equal(whoWrote({ id: writer.memberId, name: writer.device, person: writer.person }), writerWords(writer));
   assert.equal(whoWrote({ id: 'm', name: '', person: null }), 'm');
 });
 
-test('WN-40 whatever members call themselves, two are never said alike', () => {
+test('WN-40 two writers never get the same name', () => {
   const name = fc.constantFrom('', 'Ada', 'Ada on Desk', 'Desk', 'Desk on Ada');
   const writers = fc.uniqueArray(
     fc.record({
@@ -74,7 +74,7 @@ test('WN-40 whatever members call themselves, two are never said alike', () => {
   fc.assert(
     fc.property(writers, (all) => {
       for (const words of [writersShort, writersWords]) {
-        // Were two of them said alike, one would not see that they changed places.
+        // If two writers had the same name, swapping them would not change the text.
         for (const [at] of all.entries()) {
           for (let other = at + 1; other < all.length; other += 1) {
             const swapped = all.with(at, all[other]!).with(other, all[at]!);

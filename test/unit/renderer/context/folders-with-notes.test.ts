@@ -1,4 +1,4 @@
-/** A folder with nothing in it is no folder to people. */
+/** Empty folders are hidden from the sidebar. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { KeyPage, Params } from '../../../../main/contract/index.ts';

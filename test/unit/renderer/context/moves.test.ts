@@ -1,4 +1,4 @@
-/** Renaming and moving: nothing is lost on the way, and all of it can be taken back. */
+/** Renaming and moving lose no data and can be undone. */
 import '../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -10,12 +10,12 @@ import { json, reading, sibling } from '../features/conflicts/support.ts';
 const { CallError } = await import('../../../../renderer/client/client.ts');
 const { Moves } = await import('../../../../renderer/context/moves.svelte.ts');
 
-/** Records by folder and title; a write replaces what its context covers. */
+/** An in-memory store of records. A write replaces the siblings that its context covers. */
 function setUp(start: Readonly<Record<string, ReadResult>>) {
   const records = new Map(Object.entries(start));
   const at = ({ bucket, key }: KeyName): string => `${bucket}/${key}`;
   let count = 0;
-  /** Which deletions fail. */
+  /** Injects failures by key. */
   const world = { refuses: (_key: string): boolean => false, isElsewhere: (_key: string): boolean => false };
   const write = (name: KeyName, written: Sibling, context: string | undefined) => {
     const before = records.get(at(name)) ?? reading([]);
@@ -99,7 +99,7 @@ test('WN-163 a record gets another title and stays open', async () => {
   );
 });
 
-test('WN-163 a title that only absent devices may have is taken as free', async () => {
+test('WN-163 a title that only offline devices may hold counts as free', async () => {
   const { moves, living, world } = setUp({ 'b/a': one('1') });
   world.isElsewhere = (key) => key === 'c';
   assert.equal(await moves.go(file('b', 'a'), { bucket: 'b', key: 'c' }), true);
@@ -113,7 +113,7 @@ test('WN-163 a taken title is refused, and both records stay', async () => {
   assert.deepEqual(living(), { 'b/a': ['1'], 'b/x': ['2'] });
 });
 
-test('WN-163 versions that wait to be merged go along', async () => {
+test('WN-163 siblings move with their record', async () => {
   const { moves, living } = setUp({
     'b/a': { ...reading([json('ada:1', 1), json('bo:1', 2)], json('r:1', 0)), context: 'c ada:1 bo:1' },
   });
@@ -128,7 +128,7 @@ test('WN-163 a folder moves with its contents, but never into itself', async () 
   assert.deepEqual(living(), { 'b/fig': ['3'], 'd/h/1': ['1'], 'd/h/g/2': ['2'] });
 });
 
-test('WN-163 a folder moves while people go on working', async () => {
+test('WN-163 a folder moves in the background', async () => {
   const start = Object.fromEntries(Array.from({ length: 40 }, (_, at) => [`b/f/${at}`, one(String(at))]));
   const { moves, living, told, router } = setUp({ ...start, 'b/a': one('a') });
   Object.assign(router, { route: { screen: 'keys', bucket: 'b', key: 'f/39' } });
@@ -146,7 +146,7 @@ test('WN-163 a folder moves while people go on working', async () => {
   assert.equal(told.length, 1);
 });
 
-test('WN-163 a folder that is stopped leaves the rest where it was', async () => {
+test('WN-163 stopping a folder move leaves the remaining records in place', async () => {
   const start = Object.fromEntries(Array.from({ length: 40 }, (_, at) => [`b/f/${at}`, one(String(at))]));
   const { moves, living, told, world } = setUp(start);
   world.refuses = () => {
@@ -159,7 +159,7 @@ test('WN-163 a folder that is stopped leaves the rest where it was', async () =>
   assert.deepEqual([Object.keys(living()).length, told[0]?.words], [40, `${moved} moved, ${40 - moved} stayed. `]);
 });
 
-test('WN-163 a folder whose move a closed window broke off goes on', async () => {
+test('WN-163 an interrupted folder move can be resumed', async () => {
   const { moves, living } = setUp({
     'b/f/1': one('1'),
     'b/f/2': one('2'),
@@ -175,7 +175,7 @@ test('WN-163 a folder whose move a closed window broke off goes on', async () =>
   );
 });
 
-test('WN-163 an undo goes on past a record that cannot return', async (context) => {
+test('WN-163 an undo continues past a record that cannot move back', async (context) => {
   const { moves, living, told } = setUp({ 'b/f/1': one('1'), 'b/f/2': one('2'), 'b/f/3': one('3') });
   await moves.go({ bucket: 'b', key: 'f/', isFolder: true }, { bucket: 'b', key: 'g/' });
   await moves.go(file('b', 'g/2'), { bucket: 'b', key: 'elsewhere' });
@@ -185,7 +185,7 @@ test('WN-163 an undo goes on past a record that cannot return', async (context) 
   assert.match(told[2]?.words ?? '', /^2 are back, 1 are not/);
 });
 
-test('WN-163 a move that cannot delete takes its copy back', async () => {
+test('WN-163 a move that cannot delete the source removes its copy', async () => {
   const { moves, living, world } = setUp({ 'b/a': one('1') });
   world.refuses = (key) => key === 'a';
   assert.equal(await moves.go(file('b', 'a'), { bucket: 'b', key: 'c' }), false);
@@ -196,7 +196,7 @@ test('WN-163 a move that cannot delete takes its copy back', async () => {
   assert.deepEqual(living(), { 'b/c': ['1'] });
 });
 
-test('WN-163 a move that broke off goes on at the next try', async () => {
+test('WN-163 an interrupted move completes on retry', async () => {
   const { moves, living, world } = setUp({ 'b/a': one('1'), 'b/x': one('1') });
   world.refuses = () => true;
   assert.equal(await moves.go(file('b', 'a'), { bucket: 'b', key: 'c' }), false);
@@ -211,7 +211,7 @@ test('WN-163 a move that broke off goes on at the next try', async () => {
   assert.deepEqual(living(), { 'b/c': ['1'], 'b/x': ['1'] });
 });
 
-test('WN-163 an empty folder gets another name, and its own back', async () => {
+test('WN-163 renaming an empty folder works and can be undone', async () => {
   const { moves, router, told, made } = setUp({ 'b/a': one('1') });
   Object.assign(router, { route: { screen: 'keys', bucket: 'empty' } });
   const whole = (bucket: string) => ({ bucket, key: '', isFolder: true });
@@ -226,7 +226,7 @@ test('WN-163 an empty folder gets another name, and its own back', async () => {
   assert.equal(await moves.go(whole('nowhere'), { bucket: 'plans', key: '' }), false, 'nobody made that one');
 });
 
-test('WN-163 an empty folder that keeps its name says so', async () => {
+test('WN-163 a failed rename of an empty folder reports its error', async () => {
   const { moves, router, told, made } = setUp({ 'b/a': one('1') });
   Object.assign(router, { route: { screen: 'keys', bucket: 'empty' } });
   const { rename } = made;
@@ -246,7 +246,7 @@ test('WN-163 an empty folder that keeps its name says so', async () => {
   assert.equal(told.at(-1)?.words, 'Could not take it back: away');
 });
 
-test('WN-163 what is typed in an open note goes along', async () => {
+test('WN-163 an open note is saved before it moves', async () => {
   const { moves, living } = setUp({ 'b/f/1': one('1'), 'b/x': one('2') });
   const saved: string[] = [];
   const open = (key: string, isSaved: boolean): (() => void) =>
@@ -265,7 +265,7 @@ test('WN-163 what is typed in an open note goes along', async () => {
   assert.deepEqual([saved, living()], [['f/1', 'x'], { 'b/f/1': ['1'], 'b/y': ['2'] }]);
 });
 
-test('WN-163 what is typed since a rename goes back with the note', async (context) => {
+test('WN-163 an open note is saved before its move is undone', async (context) => {
   const { moves, living, told } = setUp({ 'b/a': one('1') });
   await moves.go(file('b', 'a'), { bucket: 'b', key: 'c' });
   let isSaved = false;
@@ -287,7 +287,7 @@ test('WN-163 what is typed since a rename goes back with the note', async (conte
   assert.deepEqual([settled, moves.isMoving({ bucket: 'b', key: 'c' })], [[true, true], false]);
 });
 
-test('WN-163 a name in its other spelling is the same name', async () => {
+test('WN-163 names are compared after Unicode normalization', async () => {
   const start = { 'b/B\u00fcro/1': ['1'], 'B\u00fcro/1': ['2'] };
   const { moves, living, told } = setUp({ 'b/B\u00fcro/1': one('1'), 'B\u00fcro/1': one('2') });
   assert.equal(
@@ -301,7 +301,7 @@ test('WN-163 a name in its other spelling is the same name', async () => {
   assert.deepEqual([living(), told], [start, []]);
 });
 
-test('WN-163 a folder on its way leaves the next question open', async () => {
+test('WN-163 a finishing move leaves another item\'s dialog open', async () => {
   for (const isAway of [false, true]) {
     const { moves, world } = setUp({ 'b/f/1': one('1'), 'b/f/2': one('2'), 'b/x': one('3') });
     world.refuses = () => isAway;
@@ -315,7 +315,7 @@ test('WN-163 a folder on its way leaves the next question open', async () => {
   }
 });
 
-test('WN-163 a note that had its like in the other folder leaves it there', async (context) => {
+test('WN-163 an identical note at the destination is never deleted', async (context) => {
   const start = { 'b/f/1': ['1'], 'b/f/2': ['2'], 'b/like/1': ['1'] };
   const { moves, living, told, world } = setUp({ 'b/f/1': one('1'), 'b/f/2': one('2'), 'b/like/1': one('1') });
   const go = () => moves.go({ bucket: 'b', key: 'f/', isFolder: true }, { bucket: 'b', key: 'like/' });
@@ -329,7 +329,7 @@ test('WN-163 a note that had its like in the other folder leaves it there', asyn
   await context.waitFor(() => assert.deepEqual(living(), start), { timeout: PATIENCE_MS });
 });
 
-test('TB-16 chosen records go to another folder under their names', async (context) => {
+test('TB-16 selected records move to another folder and keep their titles', async (context) => {
   const { moves, living, told, router } = setUp({ 'b/a': one('1'), 'b/c': one('2'), 'b/x': one('3'), 'd/c': one('4') });
   const what = { bucket: 'b', key: 'a', keys: ['a', 'c'], isFolder: false };
   const going = moves.go(what, { bucket: 'd', key: '' });

@@ -7,11 +7,11 @@ import { followMoved } from '../../../../renderer/context/relink-moved.ts';
 import { linkedNames } from '../../../../main/shared/links/relink.ts';
 import { moveRecord } from '../../../../renderer/context/moving.ts';
 
-/** Notes in memory, found by all words of a question. */
+/** An in-memory store of notes. Its search matches notes that contain all words of the query. */
 function store(notes: Readonly<Record<string, string>>, isComplete = true) {
   const kept = new Map(Object.entries(notes));
   const writes: string[] = [];
-  /** Is told of each state that others can see. */
+  /** `look` is called after every write, to check the intermediate state. */
   const watch: { look: () => void } = { look: () => undefined };
   const idOf = ({ bucket, key }: KeyName): string => `${bucket}:${key}`;
   const typeOf = (id: string): string =>
@@ -81,7 +81,7 @@ function store(notes: Readonly<Record<string, string>>, isComplete = true) {
 
 const name = (id: string): KeyName => ({ bucket: id.split(':')[0] ?? '', key: id.split(':')[1] ?? '' });
 
-/** What a note shows, as ids. */
+/** The ids of the pictures that a note embeds. */
 function picturesOf(text: string, note: KeyName): readonly string[] {
   return linkedNames(text, note)
     .filter(({ key }) => key.endsWith('.png'))
@@ -132,7 +132,7 @@ test('NT-11 links follow a title in every script, however long', async () => {
   }
 });
 
-test('NT-14 a picture with a name in any script stays with other notes', async () => {
+test('NT-14 a shared picture stays in place, whatever script its name uses', async () => {
   for (const picture of ['नक्शा', 'แผนที่', '⚠️Plan']) {
     const { client, kept } = store({
       'n:a/one.md': `![x](${picture}.png)`,
@@ -162,7 +162,7 @@ test('NT-11 a move and its undo change nothing', async () => {
   assert.deepEqual(Object.fromEntries(kept), notes);
 });
 
-test('NT-11 nothing is moved over something else, and doubt is said', async () => {
+test('NT-11 a move overwrites nothing and reports an incomplete search', async () => {
   const { client, kept } = store({ 'n:a': 'one', 'n:b': 'two' }, false);
   await assert.rejects(moveRecord(client, name('n:a'), name('n:b')), /taken/);
   await assert.rejects(moveRecord(client, name('n:gone'), name('n:c')), /not there/);
@@ -198,7 +198,7 @@ test('NT-11 links among notes that move together stay as written', async () => {
   assert.deepEqual(Object.fromEntries(kept), { 'm:a.md': '[b](b.md) [[b]]', 'm:b.md': '[a](<a.md>) [other](/m/a.md)' });
 });
 
-test('NT-14 a note takes its own pictures along, and undo brings all back', async () => {
+test('NT-14 a note\'s own pictures move with it, and undo restores them', async () => {
   for (const to of ['m:b/plan.md', 'n:b/plan.md', 'n:plan.md']) {
     const notes = {
       'n:a/plan.md': '![one](one.png) ![[a/two.png]] ![shared](shared.png) [[other]] ![own](/n/a/own.png)',
@@ -240,7 +240,7 @@ test('NT-14 a record takes the picture of its field along, under a free name', a
   assert.deepEqual(Object.fromEntries(kept), { 'n:lamp.json': record, 'n:lamp.png': '1', 'm:lamp.png': 'another' });
 });
 
-test('NT-11 fields of records follow a renamed file, whatever else they say', async () => {
+test('NT-11 links in record fields follow a renamed file', async () => {
   const record =
     '{ "photo": "Plate: ![Plate](plate.png) ![x](other.png)", "manual": "[Manual](/n/plate.png)", "n": 1.50 }';
   const { client, kept } = store({
@@ -259,7 +259,7 @@ test('NT-11 fields of records follow a renamed file, whatever else they say', as
   assert.equal(kept.get('m:plate.json'), '{"a": "plate.png"}');
 });
 
-test('NT-14 pictures stay where nobody knows who else shows them', async () => {
+test('NT-14 pictures stay in place if the search is incomplete', async () => {
   const { client, kept } = store({ 'n:plan.md': '![one](one.png)', 'n:one.png': '1' }, false);
   await carryRecord(client, { from: name('n:plan.md'), to: name('m:plan.md') });
   assert.deepEqual(Object.fromEntries(kept), { 'n:one.png': '1', 'm:plan.md': '![one](/n/one.png)' });
@@ -284,16 +284,16 @@ test('NT-14 a picture with brackets in its name stays', async () => {
   }
 });
 
-test('NT-14 notes that move at once leave their common picture', async () => {
+test('NT-14 notes that move concurrently leave their shared picture in place', async () => {
   const { client, kept } = store({ 'n:a.md': '![x](x.png)', 'n:b.md': '![x](x.png)', 'n:x.png': '1' });
   const found = await client.search({ q: 'x png' });
   await carryRecord(client, { from: name('n:a.md'), to: name('m:a.md') });
-  // The other one was searched before this one had moved.
+  // The second move uses search results from before the first.
   await carryRecord({ ...client, search: () => Promise.resolve(found) }, { from: name('n:b.md'), to: name('m:b.md') });
   assert.deepEqual([kept.has('n:x.png'), kept.get('m:a.md')], [true, '![x](/n/x.png)']);
 });
 
-test('NT-14 undo leads to a picture that cannot come back', async () => {
+test('NT-14 undo links to a picture that cannot move back', async () => {
   const { client, kept } = store({ 'n:plan.md': '![one](one.png)', 'n:one.png': '1' });
   const carried = await carryRecord(client, { from: name('n:plan.md'), to: name('m:plan.md') });
   kept.set('n:one.png', 'another');
@@ -305,7 +305,7 @@ test('NT-14 undo leads to a picture that cannot come back', async () => {
   });
 });
 
-test('NT-14 what others wrote under the old title keeps its pictures', async () => {
+test('NT-14 a concurrent write under the old title keeps its pictures', async () => {
   const { client, kept } = store({ 'n:a/plan.md': '![one](one.png)', 'n:a/one.png': '1' });
   const remove = client.delete;
   client.delete = async (deletion) => {

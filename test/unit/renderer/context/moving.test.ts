@@ -1,4 +1,4 @@
-/** Records that wait to be merged, on the way to another title: over the engine, and with the merges that members make by themselves. */
+/** Moving records with siblings, against the real engine and its automatic merges. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { AutomaticMerges } from '../../../../main/records/automatic-merges.ts';
@@ -16,7 +16,7 @@ const NEXT = { bucket: 'notes', key: 'Plan 2027' };
 function setUp() {
   const lab = new Lab({ up: ['ada', 'ben'] });
   const client = labClient(lab, 'ada');
-  /** `null` deletes it. */
+  /** A `null` text deletes the record. */
   const write = (by: string, text: string | null): void => {
     const read = lab.ask(by, { kind: 'get', ...PLAN, r: 'one' });
     assert.ok(read?.kind === 'read');
@@ -36,7 +36,7 @@ function setUp() {
     lab.run(3_000);
     return (await client.get(name)).siblings.map(({ value }) => value).toSorted();
   };
-  /** Both write while they do not see each other. */
+  /** Creates siblings by writing on both members during a partition. */
   const apart = (ada: string | null, ben: string | null): void => {
     const meet = lab.isolate('ben');
     write('ada', ada);
@@ -47,7 +47,7 @@ function setUp() {
       return read?.kind === 'read' && read.siblings.length === 2;
     });
   };
-  /** @returns whether the key has one version now. */
+  /** Runs the automatic merge and returns whether one version remains. */
   const mergesByItself = (name: typeof PLAN): boolean => {
     const ada = lab.member('ada');
     const merges = new AutomaticMerges({
@@ -67,7 +67,7 @@ function setUp() {
   return { lab, client, write, apart, textsAt, mergesByItself };
 }
 
-test('WN-163 a renamed note whose common version is unknown still waits', async () => {
+test('WN-163 siblings without a known ancestor stay a conflict after a rename', async () => {
   const { client, write, apart, textsAt, mergesByItself } = setUp();
   for (const text of ['Open', 'Order paint\nCancel the contract', null]) write('ada', text);
   apart('Order paint\nCancel the contract', 'Buy brushes');
@@ -77,7 +77,7 @@ test('WN-163 a renamed note whose common version is unknown still waits', async 
   assert.deepEqual(await textsAt(NEXT), ['Buy brushes', 'Order paint\nCancel the contract']);
 });
 
-test('WN-163 versions that a person took apart stay apart under another title', async () => {
+test('WN-163 versions that the user unmerged stay unmerged after a rename', async () => {
   const { client, write, apart, textsAt, mergesByItself } = setUp();
   write('ada', 'Red paint\n\nFour brushes');
   apart('Blue paint\n\nFour brushes', 'Red paint\n\nFive brushes');
@@ -102,7 +102,7 @@ test('WN-163 versions that a person took apart stay apart under another title', 
   assert.deepEqual(await textsAt(NEXT), ['Blue paint\n\nFour brushes', 'Red paint\n\nFive brushes']);
 });
 
-test('WN-163 versions that merge by themselves do so under another title', async () => {
+test('WN-163 mergeable siblings still merge automatically after a rename', async () => {
   const { client, write, apart, textsAt, mergesByItself } = setUp();
   write('ada', 'Red paint\n\nFour brushes');
   apart('Blue paint\n\nFour brushes', 'Red paint\n\nFive brushes');
@@ -111,7 +111,7 @@ test('WN-163 versions that merge by themselves do so under another title', async
   assert.deepEqual(await textsAt(NEXT), ['Blue paint\n\nFive brushes']);
 });
 
-test('WN-163 a deletion beside an edit goes along, whatever both were made from', async () => {
+test('WN-163 a deletion that conflicts with an edit moves with it', async () => {
   for (const isKnown of [true, false]) {
     const { client, write, apart, textsAt, mergesByItself } = setUp();
     write('ada', 'Order paint');
@@ -126,7 +126,7 @@ test('WN-163 a deletion beside an edit goes along, whatever both were made from'
   }
 });
 
-test('WN-163 what waits to be merged moves to no folder where the later save wins', async () => {
+test('WN-163 a conflict cannot move to a last-write-wins folder', async () => {
   for (const [ada, ben] of [
     ['Order white paint', null],
     ['Order white paint', 'Order paint at once'],

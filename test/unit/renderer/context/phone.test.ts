@@ -1,4 +1,4 @@
-/** The window's side of a phone: its code, its keyboard, and what it offers. */
+/** The window on a phone: pairing code, on-screen keyboard and available commands. */
 import '../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -8,7 +8,7 @@ import { isScreenOnPhone } from '../../../../renderer/context/on-phone.ts';
 import { KeyRenewal, takeCode } from '../../../../renderer/client/phone-code.ts';
 import { ALL_SCREENS } from '../../../../renderer/context/screens.ts';
 
-test('PH-2 a phone is offered only what its key opens', () => {
+test('PH-2 a phone is offered only the screens and commands it may use', () => {
   assert.deepEqual(ALL_SCREENS.map(({ screen }) => screen).filter(isScreenOnPhone), ['keys', 'merge', 'conflicts']);
   const app = {
     actions: {
@@ -40,7 +40,7 @@ test('PH-2 a phone is offered only what its key opens', () => {
   );
 });
 
-test('PH-3 a code leaves the address as soon as it is read', () => {
+test('PH-3 the code is removed from the URL when it is read', () => {
   const replaced: unknown[] = [];
   const location = { hash: '#phone=dGhpcyBpcyBhIGNvZGU', pathname: '/' };
   Object.assign(globalThis, {
@@ -74,7 +74,7 @@ test('PH-5 a page that stays open renews its key once a day', async (t) => {
   assert.equal(mock.callCount(), 3, 'nobody had answered');
 });
 
-test('PH-9 a keyboard is told from a browser’s bar and from a zoomed page', () => {
+test('PH-9 a keyboard is distinguished from a toolbar and from zooming', () => {
   assert.equal(heightAboveKeyboard(844, { height: 508, scale: 1 }), 508);
   assert.equal(heightAboveKeyboard(844, { height: 790, scale: 1 }), null);
   assert.equal(heightAboveKeyboard(844, { height: 422, scale: 2 }), null);

@@ -1,4 +1,4 @@
-/** What was open last, for the way back to it. */
+/** The list of recently opened notes. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { KeyPage, Params } from '../../../../main/contract/index.ts';
@@ -14,7 +14,7 @@ function storage(kept = new Map<string, string>()) {
 
 const keysOf = (recent: RecentPages, team = 't'): readonly string[] => recent.of(team).map(({ key }) => key);
 
-test('WN-227 what was opened last comes first, once', () => {
+test('WN-227 recent notes are listed newest first, without duplicates', () => {
   const there = storage();
   const recent = new RecentPages(there);
   for (const key of ['a', 'b', 'a', 'c']) recent.visit('t', { bucket: 'notes', key });
@@ -24,7 +24,7 @@ test('WN-227 what was opened last comes first, once', () => {
   assert.equal(keysOf(recent).length, 30);
 });
 
-test('WN-227 a full or damaged storage opens no fewer notes', () => {
+test('WN-227 full or corrupt storage causes no error', () => {
   const full = {
     getItem: () => '{"not": ["a list',
     setItem: () => {
@@ -44,7 +44,7 @@ test('WN-227 a full or damaged storage opens no fewer notes', () => {
   );
 });
 
-test('WN-227 what is deleted is left out, what nobody can say is not', async () => {
+test('WN-227 deleted notes are dropped, and uncheckable ones are kept', async () => {
   const row = (key: string, contentType: string) => ({
     key,
     contentType,

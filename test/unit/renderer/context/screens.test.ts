@@ -1,4 +1,4 @@
-/** The table of screens, and the addresses that the router makes and reads by it. */
+/** The table of screens, and building and parsing their URLs. */
 import '../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -14,7 +14,7 @@ test('WN-5 the address of every screen leads back to it', () => {
   }
 });
 
-test('WN-5 names in an address choose between screens that share it', () => {
+test('WN-5 parameters choose between screens that share an address', () => {
   const routes: readonly (readonly [string, Route])[] = [
     ['', { screen: 'keys' }],
     ['#/keys//k', { screen: 'keys' }],
@@ -33,7 +33,7 @@ test('WN-5 names in an address choose between screens that share it', () => {
   for (const [hash, route] of routes) assert.deepEqual(parseRoute(hash), route, hash);
 });
 
-test('FM-8 no two screens have the same letter or menu line', () => {
+test('FM-8 no two screens have the same letter or menu entry', () => {
   const letters = ALL_SCREENS.flatMap(({ letter }) => letter ?? []);
   assert.equal(new Set(letters).size, letters.length);
   const marked = new Set(ALL_SCREENS.flatMap(({ menu }) => menu ?? []));

@@ -1,4 +1,4 @@
-/** Settings say of HTTP and of the key no more than was found. */
+/** The text about HTTP access and the key file. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { httpWords, keyWords, protectionChoices } from '../../../../../renderer/features/settings/access-words.ts';
@@ -38,7 +38,7 @@ test('WN-24 the key’s protection is described as it is', () => {
   assert.match(keyWords(access(null)).hint, /permissions of its folder.*not encrypted/);
 });
 
-test('WN-24 unavailable protections say why', () => {
+test('WN-24 an unavailable protection gives the reason', () => {
   const choosable = (keychain: Parameters<typeof protectionChoices>[0]) =>
     protectionChoices(keychain)
       .filter(({ canChoose }) => canChoose)

@@ -1,4 +1,4 @@
-/** The meaning of settings in words, and the form that changes them. */
+/** The explanation of a bucket's settings, and the form that edits them. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -27,7 +27,7 @@ const said = (change: Partial<BucketSettings>, machines = 5): string =>
 const warned = (change: Partial<BucketSettings>, machines = 5): string =>
   settingsWords({ ...DEFAULTS, ...change }, machines).warnings.join('\n');
 
-test('the awaited answers are those of the engine', () => {
+test('quorum sizes match the engine\'s', () => {
   assert.deepEqual(
     [1, 2, 3, 4, 5].map((copies) => answersOf('quorum', copies)),
     [1, 2, 2, 3, 3],
@@ -35,7 +35,7 @@ test('the awaited answers are those of the engine', () => {
   assert.deepEqual([answersOf('all', 3), answersOf('one', 3), answersOf('any', 3), answersOf(5, 3)], [3, 1, 1, 3]);
 });
 
-test('the default has plain words and no warning', () => {
+test('the defaults are explained and cause no warning', () => {
   const words = said({});
   for (const part of [
     'kept on 3 different devices',
@@ -52,14 +52,14 @@ test('the default has plain words and no warning', () => {
   assert.equal(warned({}), '');
 });
 
-test('a small team is told what it has', () => {
+test('the explanation accounts for a team smaller than N', () => {
   assert.match(said({}, 2), /to be on 3 devices\. The team has 2, so on all of them/);
   assert.match(said({ w: 'all' }, 2), /all 2 of its devices/);
   assert.match(said({}, 1), /The team has 1, so on that one/);
   assert.match(said({ n: 'all' }, 4), /Every device keeps every record: 4 now/);
 });
 
-test('what can go wrong is warned of', () => {
+test('risky settings cause warnings', () => {
   assert.match(warned({ n: 1 }), /losing that device/);
   assert.match(warned({ w: 'any' }), /one device only/);
   assert.match(warned({ w: 1 }), /one device only/);
@@ -125,7 +125,7 @@ test('WN-3 only changed settings are sent', async () => {
   assert.deepEqual(saved, ['a']);
 });
 
-test('a change outlives a look at another bucket', async () => {
+test('unsaved changes survive switching buckets', async () => {
   const { form, buckets } = setUp();
   await form.show('a');
   form.change({ historyVersions: 3 });
@@ -157,7 +157,7 @@ test('a failed save keeps the change and can be repeated', async () => {
   assert.deepEqual([form.error, form.changes], [null, { sloppy: false }]);
 });
 
-test('what cannot be is not sent', async () => {
+test('invalid settings are not sent', async () => {
   const { form, sent } = setUp();
   await form.show('a');
   form.change({ w: 4 });

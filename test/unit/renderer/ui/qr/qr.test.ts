@@ -1,4 +1,4 @@
-/** The picture of an invite, drawn and read back, and the limits of pictures that others made. */
+/** Drawing and decoding QR codes, and the limits on untrusted images. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -22,7 +22,7 @@ function paint({ size, d }: QrPath): { data: Uint8ClampedArray; width: number; h
   return { data, width: side, height: side };
 }
 
-test('WN-20 the picture of a link reads back as it', () => {
+test('WN-20 a link\'s QR code decodes to the link', () => {
   const letter = fc.constantFrom(...'ABCXYZabcxyz0189-_');
   const link = fc
     .string({ unit: letter, minLength: 1, maxLength: 1_600, size: 'max' })
@@ -54,7 +54,7 @@ const png = (width: number, height: number): Uint8Array => {
   head.writeUInt32BE(height, 20);
   return new Uint8Array(head);
 };
-/** Start, an APP1 of the given length, a fill byte, a progressive frame. */
+/** A JPEG header: SOI, an APP1 segment of the given length, a fill byte and a progressive frame. */
 const jpeg = (width: number, height: number, exif = 20): Uint8Array => {
   const frame = Buffer.from('ffffc20011080000000003', 'hex');
   frame.writeUInt16BE(height, 6);
@@ -65,7 +65,7 @@ const jpeg = (width: number, height: number, exif = 20): Uint8Array => {
   return new Uint8Array(Buffer.concat([Buffer.from([0xff, 0xd8]), app, frame]));
 };
 
-test('WN-21 a picture is known and refused by its first bytes', () => {
+test('WN-21 an image is measured and rejected from its header', () => {
   assert.deepEqual(pictureSize(png(640, 480)), { width: 640, height: 480 });
   assert.deepEqual(pictureSize(jpeg(4_000, 3_000)), { width: 4_000, height: 3_000 });
   assert.deepEqual(pictureSize(jpeg(4_000, 3_000, 65_535)), { width: 4_000, height: 3_000 });
@@ -77,7 +77,7 @@ test('WN-21 a picture is known and refused by its first bytes', () => {
     assert.match(pictureProblem(10, Buffer.from(text)) ?? '', /no PNG or JPEG/);
 });
 
-test('WN-21 no bytes make reading a picture fail or hang', () => {
+test('WN-21 arbitrary bytes never make the header parser throw or hang', () => {
   const starts = fc.constantFrom([], [0xff, 0xd8], [0xff, 0xd8, 0xff, 0xe1, 0, 0], [...png(1, 1)].slice(0, 16));
   fc.assert(
     fc.property(starts, fc.uint8Array({ maxLength: 400 }), (start, rest) => {
