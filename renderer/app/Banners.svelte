@@ -23,26 +23,27 @@
   const pairingHost = getPairingHost();
   const leftDrafts = getLeftDrafts();
   const everywhere = getEverywhere();
-  const PUT_AWAY = 'ringleaf.update-put-away';
-  let putAway = $state(window.localStorage.getItem(PUT_AWAY));
+  const DISMISSED_UPDATE = 'ringleaf.update-put-away';
+  let dismissedRelease = $state(window.localStorage.getItem(DISMISSED_UPDATE));
   const newer = $derived(app.status === null ? null : newerRelease(app.members, app.status.version));
 
-  function putUpdateAway(release: string): void {
-    putAway = release;
-    window.localStorage.setItem(PUT_AWAY, release);
+  function dismissUpdate(release: string): void {
+    dismissedRelease = release;
+    window.localStorage.setItem(DISMISSED_UPDATE, release);
   }
   /** Prefix of the localStorage keys that mark an archived store's banner as dismissed. */
-  const LEFT = 'ringleaf.set-aside-left:';
-  let left = $state.raw<readonly string[]>([]);
-  const found = $derived(
+  const DISMISSED_ARCHIVE = 'ringleaf.set-aside-left:';
+  let dismissedArchives = $state.raw<readonly string[]>([]);
+  const archive = $derived(
     app.status?.setAside?.find(
-      ({ folder }) => !left.includes(folder) && window.localStorage.getItem(LEFT + folder) === null,
+      ({ folder }) =>
+        !dismissedArchives.includes(folder) && window.localStorage.getItem(DISMISSED_ARCHIVE + folder) === null,
     ),
   );
 
-  function leave(folder: string): void {
-    left = [...left, folder];
-    window.localStorage.setItem(LEFT + folder, 'yes');
+  function dismissArchive(folder: string): void {
+    dismissedArchives = [...dismissedArchives, folder];
+    window.localStorage.setItem(DISMISSED_ARCHIVE + folder, 'yes');
   }
   /** Excludes the open note, which shows its own banner. */
   const unsaved = $derived(
@@ -132,17 +133,17 @@
       </Button>{/snippet}
   </Banner>
 {/if}
-{#if found !== undefined && !firstSync.isShown}
+{#if archive !== undefined && !firstSync.isShown}
   <Banner tone="warn" testid="set-aside">
     {#snippet icon()}<ArchiveRestore />{/snippet}
-    <strong>{found.team === null ? t('archived') : t('archivedOfTeam', { team: found.team })}</strong>
+    <strong>{archive.team === null ? t('archived') : t('archivedOfTeam', { team: archive.team })}</strong>
     {app.status?.team === null ? t('archivedWithoutTeam') : t('archivedHint')}
     {#snippet actions()}
       {#if app.status?.team !== null}
-        <Button data-testid="set-aside-look" onclick={() => app.overlays.showSetAside(found)}>
+        <Button data-testid="set-aside-look" onclick={() => app.overlays.showSetAside(archive)}>
           {t('restoreArchived')}
         </Button>
-        <IconButton label={t('dismissArchived')} onclick={() => leave(found.folder)}><X /></IconButton>
+        <IconButton label={t('dismissArchived')} onclick={() => dismissArchive(archive.folder)}><X /></IconButton>
       {/if}
     {/snippet}
   </Banner>
@@ -150,10 +151,10 @@
 {#each app.status?.warnings ?? [] as warning, index (index)}
   <Banner tone="warn" testid="warning">{warning}</Banner>
 {/each}
-{#if newer !== null && newer.release !== putAway && !app.isPhone}
+{#if newer !== null && newer.release !== dismissedRelease && !app.isPhone}
   <Banner tone="info" testid="newer-release">
     {t('newerRelease', { summary: newer.words })}
-    {#snippet actions()}<IconButton label={t('dismiss')} onclick={() => putUpdateAway(newer.release)}>
+    {#snippet actions()}<IconButton label={t('dismiss')} onclick={() => dismissUpdate(newer.release)}>
         <X />
       </IconButton>{/snippet}
   </Banner>

@@ -9,12 +9,12 @@
     /** "3" or "200+". Empty hides the count. */
     count?: string;
     /** The unit that screen readers announce after the count. */
-    countWords?: string;
+    countUnit?: string;
     /** Uses a weaker highlight, for a link whose parent is highlighted too. */
     quiet?: boolean;
     testid?: string;
   }
-  let { href, label, current, icon, count = '', countWords = '', quiet = false, testid }: Props = $props();
+  let { href, label, current, icon, count = '', countUnit = '', quiet = false, testid }: Props = $props();
 </script>
 
 <li>
@@ -23,7 +23,7 @@
     <span class="label">{label}</span>
     {#if count !== ''}
       <span class="count" data-testid={testid === undefined ? undefined : `${testid}-count`}>
-        {count}<span class="visually-hidden"> {countWords}</span>
+        {count}<span class="visually-hidden"> {countUnit}</span>
       </span>
     {/if}
   </a>

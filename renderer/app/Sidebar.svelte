@@ -39,7 +39,7 @@
         label={label()}
         current={SCREENS[app.router.route.screen].menu === line}
         count={line === 'conflicts' ? app.conflictCount : ''}
-        countWords={t('conflictCountUnit')}
+        countUnit={t('conflictCountUnit')}
         testid={`nav-${line}`}
       >
         {#snippet icon()}<Icon />{/snippet}

@@ -14,7 +14,7 @@
     if (app.link === 'open') void app.refresh();
   }
 
-  const isAway = isElsewhere(window.location);
+  const isRemote = isElsewhere(window.location);
   const failed = $derived(app.link === 'lost' || app.trouble !== null);
 </script>
 
@@ -23,7 +23,7 @@
   {#if failed}
     <EmptyState
       title={app.lostWords.slice(0, -1)}
-      text={app.trouble ?? (isAway ? t('startFailedOnPhone') : t('startFailed'))}
+      text={app.trouble ?? (isRemote ? t('startFailedOnPhone') : t('startFailed'))}
     >
       {#snippet icon()}<Unplug />{/snippet}
       {#snippet action()}<Button onclick={retry}>{t('tryAgainNow')}</Button>{/snippet}

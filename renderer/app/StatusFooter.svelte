@@ -1,6 +1,8 @@
 <script lang="ts">
   import { CloudAlert, HardDrive, Hourglass, LoaderCircle, Lock, MonitorSmartphone, ShieldCheck } from '@lucide/svelte';
   import { Popover } from 'bits-ui';
+  import { closingText } from '../../main/shared/phrases.ts';
+  import { visible } from '../../main/shared/visible.ts';
   import { getApp } from '../context/app.svelte.ts';
   import ClosingCard from '../features/copies/ClosingCard.svelte';
   import { t } from './messages.ts';
@@ -25,7 +27,9 @@
   <Popover.Trigger class="status-trigger" title={t('safeToClose')} data-testid="status-footer" data-safety={verdict}>
     <span class={['icon', verdict]}><Icon size={16} aria-hidden="true" /></span>
     <span class="words" role="status">
-      <span class="first" data-testid="safety">{closing?.words ?? t('stopped')}</span>
+      <span class="first" data-testid="safety">
+        {closing === undefined ? t('stopped') : visible(closingText(closing).words)}
+      </span>
       <span class="second" data-testid="members-alive">
         {t('devicesOnline', { online: counts?.alive ?? 0, count: counts?.members ?? 0 })}
       </span>

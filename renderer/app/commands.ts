@@ -28,12 +28,12 @@ const THEMES: readonly ThemeChoice[] = ['light', 'dark', 'system'];
 
 export function commandsOf(app: CommandApp, pairingHost: PairingHost): readonly Command[] {
   const bucket = bucketIn(app);
-  const here = app.actions.now.map((action): Command => ({ ...action, kind: 'action' }));
+  const viewActions = app.actions.now.map((action): Command => ({ ...action, kind: 'action' }));
   const all = [
     ...folders(app),
     ...screens(app, bucket),
-    ...here,
-    ...anywhere(app, pairingHost, bucket),
+    ...viewActions,
+    ...globalActions(app, pairingHost, bucket),
     ...folderSettings(app),
   ];
   return app.status?.phone === undefined ? all : all.filter(isCommandOnPhone);
@@ -56,12 +56,12 @@ function screens({ router }: CommandApp, open: string): readonly Command[] {
   });
 }
 
-function anywhere(
+function globalActions(
   { overlays, theme, status, router }: CommandApp,
   pairingHost: PairingHost,
   bucket: string,
 ): readonly Command[] {
-  const isOut = status?.membership?.status === 'removed';
+  const isRemoved = status?.membership?.status === 'removed';
   const action = (id: string, label: string, detail: string, run: () => void): Command => ({
     id,
     label,
@@ -80,7 +80,7 @@ function anywhere(
       ? []
       : [action('go-back', t('restoreToTime'), visible(bucket), () => overlays.showBack(bucket, null))]),
     action('import', t('importFile'), t('importFileDetail'), () => overlays.show('import')),
-    ...(isOut
+    ...(isRemoved
       ? [action('rejoin', t('rejoin'), t('teamGroup'), () => overlays.show('rejoin'))]
       : [
           action('invite', t('invite'), t('teamGroup'), () => overlays.show('invite')),

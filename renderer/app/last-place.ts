@@ -1,7 +1,7 @@
 import { PLACE } from '../client/preconnect.ts';
 
 /** Routes worth restoring: all except the welcome page and a single merge, which are visited only once. */
-const LASTING = /^#\/(?!welcome\b|conflicts\/).+/;
+const RESTORABLE = /^#\/(?!welcome\b|conflicts\/).+/;
 
 type Page = Pick<Window, 'location' | 'history' | 'localStorage' | 'addEventListener'>;
 
@@ -9,9 +9,9 @@ type Page = Pick<Window, 'location' | 'history' | 'localStorage' | 'addEventList
 export function followPlace(page: Page): void {
   const { location, history, localStorage } = page;
   const last = localStorage.getItem(PLACE) ?? '';
-  if (location.hash === '' && LASTING.test(last)) history.replaceState(history.state, '', last);
+  if (location.hash === '' && RESTORABLE.test(last)) history.replaceState(history.state, '', last);
   const remember = (): void => {
-    if (LASTING.test(location.hash)) localStorage.setItem(PLACE, location.hash);
+    if (RESTORABLE.test(location.hash)) localStorage.setItem(PLACE, location.hash);
   };
   page.addEventListener('hashchange', remember);
   // `history.replaceState` fires no `hashchange`.

@@ -11,12 +11,12 @@ import { thingsOf, type Typed } from '../features/folders/things.ts';
 import type { Features } from './features.ts';
 import { t } from './messages.ts';
 
-const PAUSE_MS = 120;
+const DEBOUNCE_MS = 120;
 /** How long to wait before repeating a search while the index is incomplete. */
-const AGAIN_MS = 1_000;
+const RETRY_MS = 1_000;
 const HITS_MAX = 12;
 /** Limits the prefix search, which also finds titles that contain no word. */
-const KEYS_EACH_BUCKET = 5;
+const KEYS_PER_BUCKET = 5;
 const BUCKETS_MAX = 12;
 const RECENT_MAX = 7;
 
@@ -39,13 +39,13 @@ export class Palette {
   /** Recently opened notes, without the open one. */
   #recent = $state.raw<readonly Command[]>([]);
   /** The query that `#found` belongs to. */
-  #answered = $state('');
+  #foundFor = $state('');
   /** False while the index is being built. */
   #isComplete = $state(true);
   /** The search has more hits than are listed. */
-  #isMore = $state(false);
+  #hasMore = $state(false);
   /** The error of the last search, or empty. */
-  #trouble = $state('');
+  #error = $state('');
   /** Offline devices that may hold further matches. */
   away = $state.raw<readonly string[]>([]);
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -64,27 +64,27 @@ export class Palette {
   readonly said = $derived.by(() => {
     const isEmpty = this.items.length === 0;
     if (this.isSearching) return isEmpty ? t('searching') : '';
-    if (this.#trouble !== '') return t('searchFailed', { reason: this.#trouble });
+    if (this.#error !== '') return t('searchFailed', { reason: this.#error });
     if (!this.#isComplete) return t('indexing');
-    if (this.#isMore) return t('moreResults');
+    if (this.#hasMore) return t('moreResults');
     return isEmpty ? t('noResults', { query: visible(this.query) }) : '';
   });
 
   constructor(app: App, features: PaletteFeatures) {
     this.#features = features;
     this.#app = app;
-    void this.#lookBack();
+    void this.#loadRecent();
   }
 
   get isSearching(): boolean {
-    return this.#answered !== this.query.trim();
+    return this.#foundFor !== this.query.trim();
   }
 
   setQuery(query: string): void {
     this.query = query;
     this.active = 0;
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.#find(query.trim()), PAUSE_MS);
+    this.#timer = setTimeout(() => void this.#find(query.trim()), DEBOUNCE_MS);
   }
 
   close(): void {
@@ -103,7 +103,7 @@ export class Palette {
     item.run();
   }
 
-  async #lookBack(): Promise<void> {
+  async #loadRecent(): Promise<void> {
     const {
       client,
       recent,
@@ -114,29 +114,29 @@ export class Palette {
       .of(status?.team?.teamId ?? '')
       .filter(({ bucket, key }) => route.screen !== 'keys' || route.bucket !== bucket || route.key !== key);
     // Show the stored list immediately, because Enter opens its first entry.
-    this.#recent = others.slice(0, RECENT_MAX).map((page) => this.#open(page, thingOf(page.contentType)));
-    const there = await this.#asCommands(
+    this.#recent = others.slice(0, RECENT_MAX).map((page) => this.#openCommand(page, thingOf(page.contentType)));
+    const existing = await this.#toCommands(
       (await stillThere(client, others.slice(0, 2 * RECENT_MAX))).slice(0, RECENT_MAX),
     );
-    this.#keepingChosen(() => (this.#recent = there));
+    this.#keepingSelection(() => (this.#recent = existing));
   }
 
   async #find(query: string): Promise<void> {
     const search = ++this.#search;
-    const [{ hits, isMore, complete, trouble }, names] = await Promise.all([this.#hits(query), this.#names(query)]);
+    const [{ hits, isMore, complete, failure }, names] = await Promise.all([this.#hits(query), this.#names(query)]);
     const all = new Map(
       [...hits, ...names.hits].toReversed().map((hit) => [JSON.stringify([hit.bucket, hit.key]), hit]),
     );
-    const found = await this.#asCommands([...all.values()].toReversed());
+    const found = await this.#toCommands([...all.values()].toReversed());
     if (search !== this.#search) return;
     this.away = this.#features.offlineDevices.among({ maybeStale: true, away: names.away });
-    [this.#isMore, this.#isComplete, this.#trouble] = [isMore, complete, trouble];
-    this.#keepingChosen(() => ([this.#found, this.#answered] = [found, query]));
-    if (!complete) this.#timer = setTimeout(() => void this.#find(query), AGAIN_MS);
+    [this.#hasMore, this.#isComplete, this.#error] = [isMore, complete, failure];
+    this.#keepingSelection(() => ([this.#found, this.#foundFor] = [found, query]));
+    if (!complete) this.#timer = setTimeout(() => void this.#find(query), RETRY_MS);
   }
 
   /** Applies `change` and keeps the same item selected, even if new results appear above it. */
-  #keepingChosen(change: () => void): void {
+  #keepingSelection(change: () => void): void {
     const chosen = this.active === 0 ? undefined : this.items[this.active]?.id;
     change();
     if (chosen !== undefined)
@@ -152,19 +152,19 @@ export class Palette {
     readonly hits: readonly Hit[];
     readonly isMore: boolean;
     readonly complete: boolean;
-    readonly trouble: string;
+    readonly failure: string;
   }> {
-    if (!/[\p{L}\p{N}]/u.test(q)) return { hits: [], isMore: false, complete: true, trouble: '' };
+    if (!/[\p{L}\p{N}]/u.test(q)) return { hits: [], isMore: false, complete: true, failure: '' };
     try {
       const { hits, next, complete } = await this.#app.client.search({ q: questionOf(q), limit: HITS_MAX });
       return {
         hits: hits.map((hit) => ({ ...hit, line: lineOf(hit), ...(hit.where === 'text' && { words: q }) })),
         isMore: next !== undefined,
         complete,
-        trouble: '',
+        failure: '',
       };
     } catch (error) {
-      return { hits: [], isMore: false, complete: false, trouble: messageOf(error) };
+      return { hits: [], isMore: false, complete: false, failure: messageOf(error) };
     }
   }
 
@@ -174,7 +174,7 @@ export class Palette {
       buckets.map(async (bucket) => {
         const prefix = typed.startsWith(`${bucket}/`) ? typed.slice(bucket.length + 1) : typed;
         const page = await this.#app.client
-          .keys({ bucket, prefix, limit: KEYS_EACH_BUCKET })
+          .keys({ bucket, prefix, limit: KEYS_PER_BUCKET })
           .catch((): KeyPage => ({ keys: [] }));
         return { hits: page.keys.map(({ key, contentType }) => ({ bucket, key, contentType })), away: page.away ?? [] };
       }),
@@ -182,12 +182,12 @@ export class Palette {
     return { hits: found.flatMap(({ hits }) => hits), away: found.flatMap(({ away }) => away) };
   }
 
-  async #asCommands(hits: readonly Hit[]): Promise<readonly Command[]> {
+  async #toCommands(hits: readonly Hit[]): Promise<readonly Command[]> {
     const things = await thingsOf(this.#app.client, hits);
-    return hits.map((hit, at) => this.#open(hit, things[at] ?? thingOf(hit.contentType)));
+    return hits.map((hit, at) => this.#openCommand(hit, things[at] ?? thingOf(hit.contentType)));
   }
 
-  #open({ bucket, key, line, field, words }: Hit, thing: Thing): Command {
+  #openCommand({ bucket, key, line, field, words }: Hit, thing: Thing): Command {
     // A checklist's field names are internal.
     const label = field === undefined || thing === 'Checklist' ? '' : `${visible(field)}: `;
     return {

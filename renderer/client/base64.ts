@@ -10,15 +10,15 @@ interface Encoding {
 
 export function toBase64(bytes: Uint8Array & Encoding): string {
   if (bytes.toBase64 !== undefined) return bytes.toBase64();
-  let letters = '';
+  let binary = '';
   for (let at = 0; at < bytes.length; at += SLICE_BYTES)
-    letters += String.fromCharCode(...bytes.subarray(at, at + SLICE_BYTES));
-  return btoa(letters);
+    binary += String.fromCharCode(...bytes.subarray(at, at + SLICE_BYTES));
+  return btoa(binary);
 }
 
 export function fromBase64(text: string): Uint8Array<ArrayBuffer> {
-  const letters = atob(text);
-  const bytes = new Uint8Array(letters.length);
-  for (let at = 0; at < letters.length; at += 1) bytes[at] = letters.charCodeAt(at);
+  const binary = atob(text);
+  const bytes = new Uint8Array(binary.length);
+  for (let at = 0; at < binary.length; at += 1) bytes[at] = binary.charCodeAt(at);
   return bytes;
 }

@@ -30,7 +30,7 @@ const SAMPLE_BYTES = 40;
 const SAMPLE_CHARS = 24;
 const CONTROL = /[\0-\x08\x0e-\x1f\x7f-\x9f]/;
 /** Signatures of UTF-16 and ZIP files, whose encoding is already known. */
-const MARKS: readonly (readonly number[])[] = [
+const SIGNATURES: readonly (readonly number[])[] = [
   [0xff, 0xfe],
   [0xfe, 0xff],
   [0x50, 0x4b, 0x03, 0x04],
@@ -43,11 +43,11 @@ export interface CharsetChoice {
 
 /** Returns an empty list if the encoding is unambiguous. */
 export function charsetChoices(bytes: Uint8Array): readonly CharsetChoice[] {
-  if (MARKS.some((mark) => mark.every((byte, at) => bytes[at] === byte)) || isUtf8(bytes)) return [];
-  const place = placeOf(bytes);
+  if (SIGNATURES.some((mark) => mark.every((byte, at) => bytes[at] === byte)) || isUtf8(bytes)) return [];
+  const sampleBytes = sampleBytesOf(bytes);
   return CHARSETS.flatMap((charset) => {
     // `stream` tolerates a last character that is cut in half.
-    const sample = new TextDecoder(charset).decode(place, { stream: true }).trim().slice(0, SAMPLE_CHARS);
+    const sample = new TextDecoder(charset).decode(sampleBytes, { stream: true }).trim().slice(0, SAMPLE_CHARS);
     return sample === '' || sample.includes('\uFFFD') || CONTROL.test(sample) ? [] : [{ charset, sample }];
   });
 }
@@ -64,7 +64,7 @@ function isUtf8(bytes: Uint8Array): boolean {
 /**
  * The part of the line around the first non-ASCII byte. The bytes before it are ASCII, so the cut splits no character.
  */
-function placeOf(bytes: Uint8Array): Uint8Array {
+function sampleBytesOf(bytes: Uint8Array): Uint8Array {
   const first = bytes.findIndex((byte) => byte >= 0x80);
   const line = bytes.lastIndexOf(LINE_END, first) + 1;
   const end = bytes.indexOf(LINE_END, first);

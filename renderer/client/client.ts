@@ -40,7 +40,7 @@ export interface Client extends Api {
   /** Calls `handler` immediately with the current state, then on every change. */
   onLink(handler: (state: LinkState) => void): Unsubscribe;
   /** Sets the error message of calls that cannot reach the member. */
-  explainLoss(words: () => string): void;
+  explainLoss(message: () => string): void;
   /** Reconnects without waiting for the backoff. */
   retryNow(): void;
 }
@@ -60,60 +60,60 @@ const CALL_BYTES_MAX = 8_000_000;
 export function connect(): Client {
   const pending = new Map<number, Pending>();
   const eventHandlers = new Set<(event: ApiEvent) => void>();
-  const linkHandlers = new Set<(state: LinkState) => void>();
-  let linkState: LinkState = 'connecting';
+  const stateHandlers = new Set<(state: LinkState) => void>();
+  let currentState: LinkState = 'connecting';
   /** Set when a call has timed out, in which case a screen may be showing an error. */
-  let isOwed = false;
-  let wordsOfLoss = (): string => lostWords(null);
-  const unreachable = (): CallError => new CallError('ENGINE_UNREACHABLE', wordsOfLoss());
+  let hasTimedOut = false;
+  let lossMessage = (): string => lostWords(null);
+  const unreachable = (): CallError => new CallError('ENGINE_UNREACHABLE', lossMessage());
 
-  const link = openLink({
+  const connection = openLink({
     onFrame(frame) {
       if ('event' in frame) for (const handler of eventHandlers) handler(frame.event);
       else settle(pending, frame);
-      if (!isOwed) return;
-      isOwed = false;
+      if (!hasTimedOut) return;
+      hasTimedOut = false;
       // The member is responding again, so make every screen reload.
       for (const handler of eventHandlers) handler({ type: 'missed' });
     },
     onState(state) {
-      linkState = state;
+      currentState = state;
       if (state !== 'open') rejectAll(pending, unreachable);
-      for (const handler of linkHandlers) handler(state);
+      for (const handler of stateHandlers) handler(state);
       // Later calls need fresh results.
-      asked.clear();
+      preconnectIds.clear();
     },
   });
   /** Ids of the preconnect's requests, by call and parameters. The first identical call reuses the pending response. */
-  const asked = new Map(link.asked.map(({ id, call: name, params }) => [nameOf(name, params), id]));
-  let lastId = link.asked.length;
+  const preconnectIds = new Map(connection.asked.map(({ id, call: name, params }) => [signatureOf(name, params), id]));
+  let lastId = connection.asked.length;
 
   function call<C extends CallName>(name: C): (params: Params<C>) => Promise<Result<C>> {
     return (params) =>
       new Promise((resolve, reject) => {
-        const call = nameOf(name, params);
+        const call = signatureOf(name, params);
         if (isTooLong(call)) return void reject(new CallError('VALUE_TOO_LARGE', t('textTooLong')));
-        const first = asked.get(call);
-        asked.delete(call);
+        const first = preconnectIds.get(call);
+        preconnectIds.delete(call);
         const id = first ?? ++lastId;
         const timer = setTimeout(() => {
           pending.delete(id);
-          isOwed = true;
+          hasTimedOut = true;
           reject(new CallError('ENGINE_SILENT', t('timedOut')));
         }, CALL_TIMEOUT_MS);
         pending.set(id, { resolve: (result) => resolve(withVisibleNames(name, result as Result<C>)), reject, timer });
-        if (first === undefined && !link.send({ id, call: name, params })) rejectOne(pending, id, unreachable());
+        if (first === undefined && !connection.send({ id, call: name, params })) rejectOne(pending, id, unreachable());
       });
   }
 
   const own = {
     onEvent: (handler: (event: ApiEvent) => void) => subscribe(eventHandlers, handler),
     onLink(handler: (state: LinkState) => void) {
-      handler(linkState);
-      return subscribe(linkHandlers, handler);
+      handler(currentState);
+      return subscribe(stateHandlers, handler);
     },
-    explainLoss: (words: () => string) => void (wordsOfLoss = words),
-    retryNow: () => link.retryNow(),
+    explainLoss: (message: () => string) => void (lossMessage = message),
+    retryNow: () => connection.retryNow(),
   };
   // A proxy avoids repeating the calls of `Api`. It must not have `then`, or `await` would treat it as a promise.
   return new Proxy(own as Client, {
@@ -137,7 +137,7 @@ export function isCode(error: unknown, code: FailureCode): boolean {
   return error instanceof CallError && error.code === code;
 }
 
-function nameOf(call: string, params: unknown): string {
+function signatureOf(call: string, params: unknown): string {
   return `${call} ${JSON.stringify(params)}`;
 }
 

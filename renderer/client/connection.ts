@@ -31,34 +31,34 @@ declare global {
 /**
  * The window acknowledges events in batches of this size. The member pauses after a few hundred unacknowledged ones.
  */
-const TAKEN_EVERY = 64;
+const ACK_EVERY = 64;
 const BACKOFF_FIRST_MS = 250;
 const BACKOFF_MAX_MS = 5_000;
 /** A socket that does not respond within this time is considered dead. */
-const ANSWER_MS = 5_000;
+const PROBE_TIMEOUT_MS = 5_000;
 
 export function openLink(handlers: LinkHandlers): Link {
-  return window.ringleaf?.desktop === true ? portLink(handlers) : socketLink(handlers);
+  return window.ringleaf?.desktop === true ? portConnection(handlers) : socketConnection(handlers);
 }
 
-function portLink({ onFrame, onState }: LinkHandlers): Link {
+function portConnection({ onFrame, onState }: LinkHandlers): Link {
   let port: MessagePort | undefined;
   const announce = (): void => window.postMessage({ type: 'ringleaf-ready' }, '/');
 
   window.addEventListener('message', (event: MessageEvent<unknown>) => {
-    const handed = event.ports[0];
-    if (event.source !== window || !isPortMessage(event.data) || handed === undefined) return;
+    const newPort = event.ports[0];
+    if (event.source !== window || !isPortMessage(event.data) || newPort === undefined) return;
     port?.close();
-    port = handed;
+    port = newPort;
     let taken = 0;
-    handed.onmessage = (message: MessageEvent<ServerFrame>) => {
+    newPort.onmessage = (message: MessageEvent<ServerFrame>) => {
       onFrame(message.data);
       if (!('event' in message.data)) return;
       taken += 1;
-      if (taken % TAKEN_EVERY === 0) handed.postMessage({ taken } satisfies ClientFrame);
+      if (taken % ACK_EVERY === 0) newPort.postMessage({ taken } satisfies ClientFrame);
     };
-    handed.addEventListener('close', () => {
-      if (port !== handed) return;
+    newPort.addEventListener('close', () => {
+      if (port !== newPort) return;
       port = undefined;
       onState('lost');
     });
@@ -80,12 +80,12 @@ function isPortMessage(data: unknown): boolean {
   return typeof data === 'object' && data !== null && 'type' in data && data.type === 'ringleaf-port';
 }
 
-function socketLink({ onFrame, onState }: LinkHandlers): Link {
+function socketConnection({ onFrame, onState }: LinkHandlers): Link {
   const url = socketUrl();
   const taken = takeFirstDial();
   const first = taken?.closedWith === undefined ? taken : undefined;
   let code = takeCode();
-  let isGiving = false;
+  let isExchanging = false;
   let isRefused = false;
   let heard = 0;
   onNextCode(() => window.location.reload());
@@ -109,27 +109,27 @@ function socketLink({ onFrame, onState }: LinkHandlers): Link {
     clearTimeout(timer);
     if (isRefused) return;
     if (code === null) return open();
-    if (isGiving) return;
-    isGiving = true;
+    if (isExchanging) return;
+    isExchanging = true;
     void giveCode(code)
       .then(() => {
         code = null;
         open();
       }, lose)
-      .finally(() => (isGiving = false));
+      .finally(() => (isExchanging = false));
   };
-  const hear = (text: string): void => {
+  const receive = (text: string): void => {
     heard += 1;
     onFrame(JSON.parse(text) as ServerFrame);
   };
-  const open = (): void => follow(new WebSocket(url));
-  const follow = (dialled: WebSocket): void => {
+  const open = (): void => attach(new WebSocket(url));
+  const attach = (dialled: WebSocket): void => {
     socket = dialled;
     dialled.onopen = () => {
       backoffMs = BACKOFF_FIRST_MS;
       onState('open');
     };
-    dialled.onmessage = (message: MessageEvent<string>) => hear(message.data);
+    dialled.onmessage = (message: MessageEvent<string>) => receive(message.data);
     dialled.onclose = ({ code: reason }) => {
       if (socket !== dialled) return;
       if (reason === NO_KEY_CODE) refuse();
@@ -137,12 +137,12 @@ function socketLink({ onFrame, onState }: LinkHandlers): Link {
     };
   };
   const takeOver = ({ socket: dialled, heard: before }: FirstDial): void => {
-    follow(dialled);
+    attach(dialled);
     if (dialled.readyState !== WebSocket.OPEN) return;
     // Report `open` first, so that the caller registers its calls before the buffered responses are delivered.
     queueMicrotask(() => {
       onState('open');
-      before.forEach(hear);
+      before.forEach(receive);
     });
   };
   if (first !== undefined) takeOver(first);
@@ -161,7 +161,7 @@ function socketLink({ onFrame, onState }: LinkHandlers): Link {
       if (socket !== asked || heard !== before) return;
       asked.close();
       lose();
-    }, ANSWER_MS);
+    }, PROBE_TIMEOUT_MS);
   });
 
   return {

@@ -6,24 +6,24 @@ import type { Api, KeyPage } from '../../main/contract/index.ts';
 import { PAGE_ROWS } from './preconnect.ts';
 
 export class FirstPage {
-  #asked: { readonly bucket: string; readonly page: Promise<KeyPage> } | undefined;
+  #prefetch: { readonly bucket: string; readonly page: Promise<KeyPage> } | undefined;
 
   ask(api: Pick<Api, 'keys'>, bucket: string): void {
     const page = api.keys({ bucket, limit: PAGE_ROWS, here: true });
     // The caller of `take` handles the rejection.
     page.catch(() => undefined);
-    this.#asked = { bucket, page };
+    this.#prefetch = { bucket, page };
   }
 
   /** Returns the prefetched page once. `undefined` if there is none for this bucket, or it was dropped. */
   take(bucket: string): Promise<KeyPage> | undefined {
-    const asked = this.#asked;
-    this.#asked = undefined;
-    return asked?.bucket === bucket ? asked.page : undefined;
+    const prefetch = this.#prefetch;
+    this.#prefetch = undefined;
+    return prefetch?.bucket === bucket ? prefetch.page : undefined;
   }
 
   /** Discards the page, because a write may have made it stale. */
   drop(): void {
-    this.#asked = undefined;
+    this.#prefetch = undefined;
   }
 }

@@ -6,7 +6,7 @@ const KEY_BYTES_MAX = 1_024;
 export async function freeKey(api: Pick<Api, 'keys'>, bucket: string, wanted: string): Promise<string> {
   const dot = wanted.lastIndexOf('.');
   const cut = dot > wanted.lastIndexOf('/') + 1 ? dot : wanted.length;
-  const [stem, ending] = [shortened(wanted.slice(0, cut), KEY_BYTES_MAX - 40), wanted.slice(cut)];
+  const [stem, ending] = [truncate(wanted.slice(0, cut), KEY_BYTES_MAX - 40), wanted.slice(cut)];
   const keyOf = (number: number): string => `${stem}${number === 1 ? '' : ` ${number}`}${ending}`;
   /**
    * Checks one key at a time, because thousands may share the stem. A key sorts first among the keys it is a prefix of.
@@ -26,7 +26,7 @@ export async function freeKey(api: Pick<Api, 'keys'>, bucket: string, wanted: st
 }
 
 /** Truncates at a code point boundary. */
-function shortened(text: string, bytesMax: number): string {
+function truncate(text: string, bytesMax: number): string {
   const letters = [...text];
   while (new TextEncoder().encode(letters.join('')).length > bytesMax) letters.pop();
   return letters.join('');

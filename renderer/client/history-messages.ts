@@ -2,7 +2,7 @@
 import type { BucketInfo, HistoryResult, Sibling } from '../../main/contract/index.ts';
 import { t } from './messages.ts';
 
-type Kept = Pick<BucketInfo, 'historyVersions' | 'historyDays'>;
+type Retention = Pick<BucketInfo, 'historyVersions' | 'historyDays'>;
 type Answer = Pick<HistoryResult, 'versions' | 'partial' | 'away'>;
 
 export interface HistoryNote {
@@ -13,7 +13,7 @@ export interface HistoryNote {
 /** Notes on which versions may be missing from the list. */
 export function historyNotes(
   answer: Answer,
-  kept: Kept | null,
+  retention: Retention | null,
   nameOf: (member: string) => string,
 ): readonly HistoryNote[] {
   const notes: HistoryNote[] = [];
@@ -23,8 +23,9 @@ export function historyNotes(
     notes.push({ kind: 'silent', words: t(id, { devices: listed(silent.map(nameOf)), count: silent.length }) });
   }
   if (answer.partial?.cut === true) notes.push({ kind: 'cut', words: t('historyCut') });
-  const isFull = kept !== null && kept.historyVersions > 0 && answer.versions.length >= kept.historyVersions;
-  if (isFull) notes.push({ kind: 'bounded', words: t('historyFull', limitsOf(kept)) });
+  const isFull =
+    retention !== null && retention.historyVersions > 0 && answer.versions.length >= retention.historyVersions;
+  if (isFull) notes.push({ kind: 'bounded', words: t('historyFull', limitsOf(retention)) });
   return notes;
 }
 
@@ -39,21 +40,21 @@ export function gapWords(
 /** Explains why the history is empty. */
 export function emptyWords(
   answer: Answer,
-  kept: Kept | null,
+  retention: Retention | null,
   isDeleted: boolean,
 ): { readonly title: string; readonly text: string } {
-  if (kept?.historyVersions === 0) {
+  if (retention?.historyVersions === 0) {
     return { title: t('historyOff'), text: t('historyOffHint') };
   }
   if ((answer.partial?.silent ?? []).length > 0) {
     return { title: t('historyUnreachable'), text: t('historyUnreachableHint') };
   }
-  const rule = kept === null ? '' : ` ${t('historyRule', limitsOf(kept))}`;
+  const rule = retention === null ? '' : ` ${t('historyRule', limitsOf(retention))}`;
   if (isDeleted) return { title: t('historyExpired'), text: t('historyExpiredHint') + rule };
   return { title: t('historyEmpty'), text: t('historyEmptyHint') + rule };
 }
 
-function limitsOf({ historyVersions, historyDays }: Kept): { readonly versions: number; readonly days: number } {
+function limitsOf({ historyVersions, historyDays }: Retention): { readonly versions: number; readonly days: number } {
   return { versions: historyVersions, days: historyDays };
 }
 
@@ -63,9 +64,9 @@ export function lastValue(versions: readonly Sibling[]): Sibling | null {
 }
 
 /** Formats as "Ben", "Ben and Cleo" or "Ben, Cleo and 2 more". */
-export function listed(names: readonly string[], most = 3): string {
-  if (names.length > most)
-    return t('listOfSome', { names: names.slice(0, most - 1).join(', '), count: names.length - most + 1 });
+export function listed(names: readonly string[], max = 3): string {
+  if (names.length > max)
+    return t('listOfSome', { names: names.slice(0, max - 1).join(', '), count: names.length - max + 1 });
   const last = names.at(-1) ?? t('nobody');
   return names.length < 2 ? last : t('listOfAll', { names: names.slice(0, -1).join(', '), last });
 }

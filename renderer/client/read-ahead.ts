@@ -9,26 +9,27 @@ import type { Client } from './client.ts';
 const FRESH_MS = 1_000;
 
 export class ReadAhead {
-  #asked: { readonly name: KeyName; readonly answer: Promise<ReadResult>; readonly atMs: number } | undefined;
+  #prefetch: { readonly name: KeyName; readonly answer: Promise<ReadResult>; readonly atMs: number } | undefined;
 
   begin(client: Pick<Client, 'get'>, { bucket, key }: KeyName, nowMs: number): void {
     const answer = client.get({ bucket, key, here: true });
     // The code that opens the record handles the rejection.
     answer.catch(() => undefined);
-    this.#asked = { name: { bucket, key }, answer, atMs: nowMs };
+    this.#prefetch = { name: { bucket, key }, answer, atMs: nowMs };
   }
 
   /** Discards the prefetch, because a write may have made it stale. */
   drop(): void {
-    this.#asked = undefined;
+    this.#prefetch = undefined;
   }
 
   /** Returns a client whose first `get` uses the prefetch, if there is a fresh one for this key. */
   reader(client: Pick<Client, 'get'>, { bucket, key }: KeyName, nowMs: number): Pick<Client, 'get'> {
-    const asked = this.#asked;
-    this.#asked = undefined;
-    if (asked?.name.bucket !== bucket || asked.name.key !== key || nowMs - asked.atMs > FRESH_MS) return client;
-    let first: Promise<ReadResult> | undefined = asked.answer;
+    const prefetch = this.#prefetch;
+    this.#prefetch = undefined;
+    if (prefetch?.name.bucket !== bucket || prefetch.name.key !== key || nowMs - prefetch.atMs > FRESH_MS)
+      return client;
+    let first: Promise<ReadResult> | undefined = prefetch.answer;
     return {
       get(params) {
         const answer = first ?? client.get(params);

@@ -16,7 +16,7 @@ export interface Figure {
 }
 
 /** An import stops after this many failed lines without a good one, so that a wrong file fails quickly. */
-const HOPELESS_AFTER = 20;
+const FAILURES_MAX = 20;
 const NAME_CHARS_MAX = 60;
 
 /** The reason why the file cannot be imported at all, or `null` if it still may be. */
@@ -29,7 +29,7 @@ export function hopeless(report: ImportReport, isWhole: boolean): Trouble | null
     report.settings.written +
     report.settings.kept;
   if (isWhole && report.lines === 0) return { title: t('fileEmpty'), text: t('fileEmptyHint') };
-  if (good > 0 || report.failures === 0 || (!isWhole && report.failures < HOPELESS_AFTER)) return null;
+  if (good > 0 || report.failures === 0 || (!isWhole && report.failures < FAILURES_MAX)) return null;
   const [first, ...others] = report.failed.map(({ error }) => error);
   if (first === undefined || others.some(({ code }) => code !== first.code)) return null;
   if (first.code === 'BAD_REQUEST' || first.code === 'VALUE_TOO_LARGE')

@@ -25,9 +25,9 @@ import type {
 } from '../../main/contract/index.ts';
 import { visible } from '../../main/shared/visible.ts';
 
-type Take = { readonly [C in CallName]?: (answer: Result<C>) => Result<C> };
+type Sanitizers = { readonly [C in CallName]?: (answer: Result<C>) => Result<C> };
 
-const TAKE: Take = {
+const SANITIZERS: Sanitizers = {
   status,
   createTeam: team,
   join: team,
@@ -62,7 +62,7 @@ const TAKE: Take = {
 };
 
 export function withVisibleNames<C extends CallName>(call: C, answer: Result<C>): Result<C> {
-  return TAKE[call]?.(answer) ?? answer;
+  return SANITIZERS[call]?.(answer) ?? answer;
 }
 
 function status(answer: Status): Status {

@@ -47,7 +47,7 @@ export function writerWords(writer: Writer): string {
 
 /** The two parts of `writerText`, for styling them separately. `who` is never empty. */
 export function writerParts(writer: Writer): { readonly who: string; readonly where: string } {
-  if (writer.device === '') return { who: t('unknownDevice', { id: idWords(writer) }), where: '' };
+  if (writer.device === '') return { who: t('unknownDevice', { id: shortId(writer) }), where: '' };
   return writer.person === null
     ? { who: writer.device, where: '' }
     : { who: writer.person, where: ` ${t('onDevices', { devices: writer.device })}` };
@@ -55,54 +55,57 @@ export function writerParts(writer: Writer): { readonly who: string; readonly wh
 
 /** The person's name, or else the device's. Callers should offer `writerText` as a tooltip. */
 export function writerShort(writer: Writer): string {
-  if (writer.device === '') return idWords(writer);
+  if (writer.device === '') return shortId(writer);
   return writer.person ?? writer.device;
 }
 
 /** Formats as "Ada", "Ada and Bo" or "Ada, Bo and 2 more". A writer whose short name is ambiguous is named in full. */
-export function writersShort(writers: readonly Writer[], most = 3): string {
-  return listedOrUnknown(apart(writers, [writerShort, writerWords]), most);
+export function writersShort(writers: readonly Writer[], max = 3): string {
+  return listedOrUnknown(distinctNames(writers, [writerShort, writerWords]), max);
 }
 
 /** Formats as "Ada on Front desk and Bo on Workshop". */
-export function writersWords(writers: readonly Writer[], most = 3): string {
-  return listedOrUnknown(apart(writers, [writerWords]), most);
+export function writersWords(writers: readonly Writer[], max = 3): string {
+  return listedOrUnknown(distinctNames(writers, [writerWords]), max);
 }
 
 /** The shortest unambiguous name of each writer, by member id. */
 export function writerNames(writers: readonly Writer[]): ReadonlyMap<string, string> {
-  const names = apart(writers, [writerShort, writerWords]);
-  return new Map(each(writers).map(({ memberId }, index) => [memberId, names[index] ?? '']));
+  const names = distinctNames(writers, [writerShort, writerWords]);
+  return new Map(unique(writers).map(({ memberId }, index) => [memberId, names[index] ?? '']));
 }
 
 /** Formats as "on Front desk and Workshop". Omits writers without a person, whose name is already the device. */
 export function devicesWords(writers: readonly Writer[]): string {
-  const devices = each(writers)
+  const devices = unique(writers)
     .filter(({ device, person }) => device !== '' && person !== null)
     .map(({ device }) => device);
   return devices.length === 0 ? '' : t('onDevices', { devices: listed([...new Set(devices)]) });
 }
 
-function each(writers: readonly Writer[]): readonly Writer[] {
+function unique(writers: readonly Writer[]): readonly Writer[] {
   return [...new Map(writers.map((writer) => [writer.memberId, writer])).values()];
 }
 
 /** Names each writer with the first format that cannot be mistaken for another writer, or else appends the id. */
-function apart(writers: readonly Writer[], ways: readonly ((writer: Writer) => string)[]): readonly string[] {
-  const all = each(writers);
-  const isAlone = (words: string, writer: Writer): boolean =>
-    all.every((other) => other === writer || ways.every((way) => way(other) !== words));
+function distinctNames(
+  writers: readonly Writer[],
+  formats: readonly ((writer: Writer) => string)[],
+): readonly string[] {
+  const all = unique(writers);
+  const isUnique = (name: string, writer: Writer): boolean =>
+    all.every((other) => other === writer || formats.every((format) => format(other) !== name));
   return all.map((writer) => {
-    const way = ways.find((one) => isAlone(one(writer), writer));
-    return way === undefined ? `${writerWords(writer)} (${idWords(writer)})` : way(writer);
+    const format = formats.find((one) => isUnique(one(writer), writer));
+    return format === undefined ? `${writerWords(writer)} (${shortId(writer)})` : format(writer);
   });
 }
 
-function listedOrUnknown(names: readonly string[], most: number): string {
-  return names.length === 0 ? t('unknownWriter') : listed(names, most);
+function listedOrUnknown(names: readonly string[], max: number): string {
+  return names.length === 0 ? t('unknownWriter') : listed(names, max);
 }
 
 /** Uses the end of the id, because all ids begin alike. */
-function idWords({ memberId }: Writer): string {
+function shortId({ memberId }: Writer): string {
   return `…${memberId.slice(-8)}`;
 }

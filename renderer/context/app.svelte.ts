@@ -34,7 +34,7 @@ import { t } from './messages.ts';
 export const [getApp, setApp] = createContext<App>();
 
 /** The time within which a member normally finds its peers after starting. */
-const OTHERS_FOUND_MS = 10_000;
+const PEER_DISCOVERY_MS = 10_000;
 /** Heartbeats, hints and warnings change without an event, so the status is polled. */
 const POLL_MS = 4_000;
 /** A write can change the "safe to close" status. Writes within this time share one status refresh. */
@@ -61,8 +61,8 @@ class Clock {
 export class App {
   readonly client: Client;
   readonly #refreshHandlers: { readonly part: RefreshedPart; readonly handler: () => void }[] = [];
-  #asking = false;
-  #askAgain = false;
+  #isFetchingConflicts = false;
+  #refetchConflicts = false;
   #statusTimer: ReturnType<typeof setTimeout> | undefined;
   readonly router = new Router();
   readonly theme = new Theme();
@@ -119,7 +119,7 @@ export class App {
   });
 
   /** The last bucket listing was partial. */
-  #lacksFolders = false;
+  #areFoldersPartial = false;
   /** When a partial bucket listing first came back empty. */
   #emptySinceMs: number | undefined;
   /** Coalesced, because an import can write thousands of records before their folder is listed. */
@@ -133,7 +133,7 @@ export class App {
     client.onLink((state) => {
       this.link = state;
       if (state !== 'open') return;
-      if (untrack(() => this.status) === null) this.#askFirstPage();
+      if (untrack(() => this.status) === null) this.#prefetchFirstPage();
       void this.refresh();
     });
     client.onEvent((event) => this.#onEvent(event));
@@ -192,10 +192,10 @@ export class App {
 
   /** Refreshes everything in parallel. Without a team, refreshes only the status. */
   async refresh(): Promise<void> {
-    const wasAlone = this.status?.team === null;
-    if (wasAlone) await this.refreshTeam();
+    const hadNoTeam = this.status?.team === null;
+    if (hadNoTeam) await this.refreshTeam();
     if (this.status?.team === null) return;
-    const team = wasAlone ? Promise.resolve() : this.refreshTeam();
+    const team = hadNoTeam ? Promise.resolve() : this.refreshTeam();
     void team.then(() => this.#refreshed('all'));
     await Promise.all([team, this.refreshBuckets(), this.refreshConflicts()]);
   }
@@ -210,7 +210,7 @@ export class App {
       this.#refreshed('status');
       this.members = this.status.team === null ? [] : await (members ?? this.client.members({}));
       if (this.status.team !== null) void this.made.look();
-      if (this.#lacksFolders) void this.#findNewFolder();
+      if (this.#areFoldersPartial) void this.#findNewFolder();
       if (this.isPhone) this.#phoneKey.look(Date.now());
       this.#refreshed('members');
     });
@@ -218,38 +218,38 @@ export class App {
 
   /** Runs one request at a time. Calls made during a request cause one more. */
   async refreshConflicts(): Promise<void> {
-    if (this.#asking) {
-      this.#askAgain = true;
+    if (this.#isFetchingConflicts) {
+      this.#refetchConflicts = true;
       return;
     }
-    this.#asking = true;
+    this.#isFetchingConflicts = true;
     await this.#attempt('conflicts', async () => {
       this.conflicts = await this.client.conflicts({ limit: CONFLICTS_SHOWN });
     });
-    this.#asking = false;
-    if (!this.#askAgain) return;
-    this.#askAgain = false;
+    this.#isFetchingConflicts = false;
+    if (!this.#refetchConflicts) return;
+    this.#refetchConflicts = false;
     await this.refreshConflicts();
   }
 
   async refreshBuckets(): Promise<void> {
     await this.#attempt('buckets', async () => {
       const { buckets, partial = [] } = await this.client.buckets({});
-      this.#lacksFolders = partial.length > 0;
+      this.#areFoldersPartial = partial.length > 0;
       // An empty partial listing does not prove that there are no folders. Wait, but only briefly: peers may be offline
       // for days.
       if (buckets.length === 0 && partial.length > 0) {
         // This device holds keys, so a folder must exist even if the listing does not show it yet.
         if ((this.status?.counts.keys ?? 0) > 0) return;
         this.#emptySinceMs ??= performance.now();
-        if (performance.now() - this.#emptySinceMs < OTHERS_FOUND_MS) return;
+        if (performance.now() - this.#emptySinceMs < PEER_DISCOVERY_MS) return;
       }
       const all = buckets.toSorted(compareNames);
       this.allBuckets = all;
       this.#withNotes = this.#folders.of(all);
       // Empty folders are removed from the list afterwards, without delaying it.
-      void this.#folders.look(all).then((isNews) => {
-        if (isNews) this.#withNotes = this.#folders.of(all);
+      void this.#folders.look(all).then((foundEmpty) => {
+        if (foundEmpty) this.#withNotes = this.#folders.of(all);
       });
     });
   }
@@ -263,7 +263,7 @@ export class App {
   }
 
   /** Prefetches the bucket in the URL. Without one, the list fetches its rows once the folders are known. */
-  #askFirstPage(): void {
+  #prefetchFirstPage(): void {
     const { route } = this.router;
     if (route.screen === 'keys' && route.bucket !== undefined) this.firstPage.ask(this.client, route.bucket);
   }
@@ -286,16 +286,16 @@ export class App {
         void this.refreshConflicts();
         return;
       case 'put':
-        this.#statusSoon();
+        this.#scheduleStatusRefresh();
         this.#folders.written(event.bucket);
         if (this.buckets?.includes(event.bucket) === false) void this.#findNewFolder();
         return;
       case 'delete':
-        this.#statusSoon();
+        this.#scheduleStatusRefresh();
         this.#folders.forget(event.bucket);
         return;
       case 'copies':
-        this.#statusSoon();
+        this.#scheduleStatusRefresh();
         return;
       case 'door':
       case 'activity':
@@ -306,7 +306,7 @@ export class App {
     }
   }
 
-  #statusSoon(): void {
+  #scheduleStatusRefresh(): void {
     if (document.hidden) return;
     this.#statusTimer ??= setTimeout(() => {
       this.#statusTimer = undefined;
@@ -319,8 +319,8 @@ export class App {
       await refresh();
       this.troubles = { ...this.troubles, [what]: undefined };
     } catch (error) {
-      const isTrouble = this.link === 'open' && !isCode(error, 'NO_TEAM');
-      this.troubles = { ...this.troubles, [what]: isTrouble ? messageOf(error) : undefined };
+      const isError = this.link === 'open' && !isCode(error, 'NO_TEAM');
+      this.troubles = { ...this.troubles, [what]: isError ? messageOf(error) : undefined };
     }
   }
 }

@@ -5,50 +5,50 @@
 import type { Api } from '../../main/contract/index.ts';
 import { eachLimit } from '../../main/shared/each-limit.ts';
 
-const AT_ONCE = 4;
+const CONCURRENCY = 4;
 
 export class FoldersWithNotes {
   readonly #api: Pick<Api, 'keys'>;
   /** Whether each folder has content. An unchecked folder is assumed to have some. */
-  readonly #known = new Map<string, boolean>();
+  readonly #hasContent = new Map<string, boolean>();
 
   constructor(api: Pick<Api, 'keys'>) {
     this.#api = api;
   }
 
   of(folders: readonly string[]): readonly string[] {
-    return folders.filter((folder) => this.#known.get(folder) !== false);
+    return folders.filter((folder) => this.#hasContent.get(folder) !== false);
   }
 
   written(folder: string): void {
-    this.#known.set(folder, true);
+    this.#hasContent.set(folder, true);
   }
 
   /** Call this after a deletion, which may have removed the folder's last key. */
   forget(folder: string): void {
-    this.#known.delete(folder);
+    this.#hasContent.delete(folder);
   }
 
   /** Checks the unchecked folders. Returns true if any of them is empty. */
   async look(folders: readonly string[]): Promise<boolean> {
-    let isNews = false;
+    let foundEmpty = false;
     await eachLimit(
-      folders.filter((folder) => !this.#known.has(folder)),
-      AT_ONCE,
+      folders.filter((folder) => !this.#hasContent.has(folder)),
+      CONCURRENCY,
       async (folder) => {
         const page = await this.#api.keys({ bucket: folder, limit: 1 }).catch(() => null);
         // An offline device may hold the folder's keys, so only a complete listing proves it empty. Otherwise the
         // folder stays visible and is checked again next time.
-        const isWhole =
+        const isComplete =
           page !== null &&
           (page.partial ?? []).length === 0 &&
           page.maybeStale !== true &&
           (page.away ?? []).length === 0;
-        const isEmpty = isWhole && page.keys.length === 0 && page.next === undefined;
-        if (page !== null && (isWhole || page.keys.length > 0)) this.#known.set(folder, !isEmpty);
-        isNews ||= isEmpty;
+        const isEmpty = isComplete && page.keys.length === 0 && page.next === undefined;
+        if (page !== null && (isComplete || page.keys.length > 0)) this.#hasContent.set(folder, !isEmpty);
+        foundEmpty ||= isEmpty;
       },
     );
-    return isNews;
+    return foundEmpty;
   }
 }

@@ -28,7 +28,7 @@ export async function carryRecord(client: CarryClient, { from, to }: Moved, befo
   const { siblings } = await readKey(client, from);
   const links = await linksIn(siblings, from);
   const files =
-    before?.files.map(turned) ?? (folderOf(from) === folderOf(to) ? [] : await filesOf(client, links, { from, to }));
+    before?.files.map(reversed) ?? (folderOf(from) === folderOf(to) ? [] : await filesOf(client, links, { from, to }));
   // If the title is taken, `moveRecord` will fail, so copy no files.
   const isFree = files.length === 0 || (await isNothingAt(client, to).catch(() => true));
   const copied: Copied[] = [];
@@ -38,12 +38,12 @@ export async function carryRecord(client: CarryClient, { from, to }: Moved, befo
       (copy) => copied.push(copy),
       () => undefined,
     );
-  const went = copied.map((copy) => ({ from: copy.from, to: copy.to }));
+  const movedFiles = copied.map((copy) => ({ from: copy.from, to: copy.to }));
   const texts = new Map<string, string>();
   const rewrite =
     links.length === 0 && before === undefined
       ? undefined
-      : await rewriting({ from, to, hasTwin: await hasTwin(client, from), files: went }, before, texts);
+      : await createRewriter({ from, to, hasTwin: await hasTwin(client, from), files: movedFiles }, before, texts);
   try {
     await moveRecord(client, from, to, { rewrite });
   } catch (error) {
@@ -54,11 +54,11 @@ export async function carryRecord(client: CarryClient, { from, to }: Moved, befo
     throw error;
   }
   // A concurrent write under the old title survives the move and still needs the old files.
-  const isOver = copied.length === 0 || (await isNothingAt(client, from).catch(() => false));
+  const isSourceGone = copied.length === 0 || (await isNothingAt(client, from).catch(() => false));
   // If a deletion fails, the file exists twice and is visible in its folder. Nothing is lost.
-  for (const { from: old, read } of isOver ? copied : [])
+  for (const { from: old, read } of isSourceGone ? copied : [])
     await deleteOrHere(client, { ...old, context: read.context }).catch(() => undefined);
-  return { files: went, texts };
+  return { files: movedFiles, texts };
 }
 
 async function isNothingAt(client: CarryClient, name: KeyName): Promise<boolean> {
@@ -67,7 +67,7 @@ async function isNothingAt(client: CarryClient, name: KeyName): Promise<boolean>
 }
 
 /** @param texts Receives each rewritten text, mapped to its original. */
-async function rewriting(
+async function createRewriter(
   renamed: Renamed,
   before: Carried | undefined,
   texts: Map<string, string>,
@@ -81,11 +81,11 @@ async function rewriting(
   return (version) => {
     const text = textOf(version);
     if (text === null) return version;
-    const anew = (): string =>
+    const rewrite = (): string =>
       languageOf(text.contentType) === 'json'
         ? recordMoved(text.value, renamed.from, renamed)
         : apply(text.value, changesOf(text.value, relinked(text.value, renamed.from, renamed)));
-    const value = known?.get(text.value) ?? anew();
+    const value = known?.get(text.value) ?? rewrite();
     texts.set(value, text.value);
     return value === text.value ? version : { ...version, ...text, value };
   };
@@ -142,6 +142,6 @@ function folderOf({ bucket, key }: KeyName): string {
   return `${encodeURIComponent(bucket)}/${key.slice(0, key.lastIndexOf('/') + 1)}`;
 }
 
-function turned({ from, to }: Moved): Moved {
+function reversed({ from, to }: Moved): Moved {
   return { from: to, to: from };
 }

@@ -38,7 +38,7 @@ interface FolderNames {
   readonly to: string;
 }
 
-type Announce = (kind: 'success' | 'info' | 'error', words: string, undo?: () => void) => void;
+type Announce = (kind: 'success' | 'info' | 'error', message: string, undo?: () => void) => void;
 
 const PAGE_ROWS = 1_000;
 
@@ -57,7 +57,7 @@ export class Moves {
   /** The open record that a teammate renamed, and the identity that its editor keeps. */
   #followed = $state.raw<{ readonly id: string; readonly place: string } | null>(null);
   /** The records that an undo is moving back. */
-  #returning = $state.raw<readonly KeyName[]>([]);
+  #undoing = $state.raw<readonly KeyName[]>([]);
 
   constructor(app: MovePorts, announce: Announce) {
     this.#app = app;
@@ -85,7 +85,7 @@ export class Moves {
   }
 
   isMoving({ bucket, key }: KeyName): boolean {
-    if (this.#returning.some((one) => isSameKey(one, { bucket, key }))) return true;
+    if (this.#undoing.some((one) => isSameKey(one, { bucket, key }))) return true;
     const what = this.#moving;
     if (what?.keys !== undefined) return what.bucket === bucket && what.keys.includes(key);
     return what?.bucket === bucket && (what.isFolder ? key.startsWith(what.key) : key === what.key);
@@ -105,14 +105,14 @@ export class Moves {
     try {
       if (what.bucket === to.bucket && (what.keys !== undefined || what.key === to.key)) return true;
       // Unsaved changes would otherwise be saved under the old title.
-      await this.#settle();
+      await this.#saveOpenTexts();
       const keys = what.keys?.map((key) => ({ from: { bucket: what.bucket, key }, to: { bucket: to.bucket, key } }));
       const moves =
         keys ??
-        (what.isFolder ? await this.#inFolder(what, to) : [{ from: { bucket: what.bucket, key: what.key }, to }]);
+        (what.isFolder ? await this.#movesInFolder(what, to) : [{ from: { bucket: what.bucket, key: what.key }, to }]);
       if (what.bucket !== to.bucket) await this.#prepare(what, to.bucket);
       const isWhole = what.isFolder && what.key === '';
-      const words =
+      const message =
         keys !== undefined
           ? t('recordsMoved', { count: keys.length, folder: visible(to.bucket) })
           : t('renamed', {
@@ -120,8 +120,8 @@ export class Moves {
               to: visible(isWhole ? to.bucket : to.key),
             });
       // Moving a folder moves its attachments anyway.
-      const move = what.isFolder ? (one: Moved) => this.#move(one) : (one: Moved) => this.#carry(one);
-      await this.#run(moves, move, { words, folder: isWhole ? { from: what.bucket, to: to.bucket } : null });
+      const move = what.isFolder ? (one: Moved) => this.#move(one) : (one: Moved) => this.#moveWithAttachments(one);
+      await this.#run(moves, move, { message, folder: isWhole ? { from: what.bucket, to: to.bucket } : null });
       this.#closeDialog();
       return true;
     } catch (error) {
@@ -150,14 +150,14 @@ export class Moves {
     for (const text of this.#texts) if (text.bucket === bucket && text.key === key) text.abandon();
   }
 
-  async #settle(): Promise<void> {
+  async #saveOpenTexts(): Promise<void> {
     for (const text of this.#texts) {
       if (this.isMoving(text) && !(await text.settle()))
         throw new Error(t('moveUnsaved', { title: visible(text.key) }));
     }
   }
 
-  async #inFolder({ bucket, key: prefix }: KeyName, to: KeyName): Promise<readonly Moved[]> {
+  async #movesInFolder({ bucket, key: prefix }: KeyName, to: KeyName): Promise<readonly Moved[]> {
     if (bucket === to.bucket && to.key.startsWith(prefix)) throw new Error(t('moveIntoItself'));
     const found: Moved[] = [];
     for (let after: string | undefined, isFirst = true; isFirst || after !== undefined; isFirst = false) {
@@ -210,16 +210,16 @@ export class Moves {
     return { ...move, hadLike };
   }
 
-  async #takeBack({ from, to, carried, hadLike }: Moved): Promise<Moved> {
+  async #undoOne({ from, to, carried, hadLike }: Moved): Promise<Moved> {
     const back = { from: to, to: from };
-    if (carried !== undefined) return this.#carry(back, carried);
+    if (carried !== undefined) return this.#moveWithAttachments(back, carried);
     if (hadLike !== true) return this.#move(back);
     await copyRecord(this.#app.client, to, from);
     return { ...back, hadLike };
   }
 
   /** @param before The result of the move to undo. */
-  async #carry({ from, to }: Moved, before?: Carried): Promise<Moved> {
+  async #moveWithAttachments({ from, to }: Moved, before?: Carried): Promise<Moved> {
     return { from, to, carried: await carryRecord(this.#app.client, { from, to }, before) };
   }
 
@@ -227,24 +227,24 @@ export class Moves {
   async #run(
     moves: readonly Moved[],
     moveOne: (move: Moved) => Promise<Moved>,
-    { words, folder }: { readonly words: string; readonly folder: FolderNames | null },
+    { message, folder }: { readonly message: string; readonly folder: FolderNames | null },
   ): Promise<void> {
     if (moves.length > 1) this.#closeDialog();
-    const { done, stayed, why } = await this.#each(moves, moveOne);
+    const { done, stayed, why } = await this.#moveAll(moves, moveOne);
     if (done.length === 0 && why !== '') throw new Error(why);
     if (this.#moving?.keys === undefined) this.#leaveEmptied(done);
-    if (folder !== null) await this.#renamed(folder, done.length);
-    const links = await this.#follow(done);
+    if (folder !== null) await this.#renameFolder(folder, done.length);
+    const links = await this.#updateLinks(done);
     const outcome =
-      stayed.length === 0 ? words : `${t('partlyMoved', { moved: done.length, stayed: stayed.length })} ${why}`;
-    this.#announce(stayed.length === 0 ? 'success' : 'info', outcome + links, () => void this.#back(done, folder));
+      stayed.length === 0 ? message : `${t('partlyMoved', { moved: done.length, stayed: stayed.length })} ${why}`;
+    this.#announce(stayed.length === 0 ? 'success' : 'info', outcome + links, () => void this.#undo(done, folder));
   }
 
   /**
    * In the result, `why` is the first error message. It is empty if records stayed only because the user stopped the
    * move.
    */
-  async #each(
+  async #moveAll(
     moves: readonly Moved[],
     moveOne: (move: Moved) => Promise<Moved>,
   ): Promise<{ readonly done: readonly Moved[]; readonly stayed: readonly Moved[]; readonly why: string }> {
@@ -270,7 +270,7 @@ export class Moves {
   }
 
   /** Renames an explicitly created folder and updates the route. An empty folder has no note that would do either. */
-  async #renamed({ from, to }: FolderNames, notes: number): Promise<void> {
+  async #renameFolder({ from, to }: FolderNames, notes: number): Promise<void> {
     const { made, router } = this.#app;
     await made.rename(from, to).catch((error: unknown) => {
       // A folder with notes is listed anyway, so the error matters only for an empty one.
@@ -281,41 +281,37 @@ export class Moves {
       router.replace({ screen: 'keys', bucket: to });
   }
 
-  async #back(moved: readonly Moved[], folder: FolderNames | null): Promise<void> {
-    const again = (rest: readonly Moved[]) => (): void => void this.#back(rest, folder);
+  async #undo(moved: readonly Moved[], folder: FolderNames | null): Promise<void> {
+    const again = (rest: readonly Moved[]) => (): void => void this.#undo(rest, folder);
     if (this.progress !== null) return this.#announce('info', t('moveBusy'), again(moved));
-    [this.#isStopped, this.progress, this.#returning] = [
-      false,
-      { done: 0, of: moved.length },
-      moved.map(({ to }) => to),
-    ];
+    [this.#isStopped, this.progress, this.#undoing] = [false, { done: 0, of: moved.length }, moved.map(({ to }) => to)];
     try {
       // Unsaved changes would otherwise be saved under the new title.
-      await this.#settle();
+      await this.#saveOpenTexts();
       // `stayed` holds the original moves, so that the undo can be retried.
-      const { done: back, stayed, why } = await this.#each(moved, (one) => this.#takeBack(one));
+      const { done: back, stayed, why } = await this.#moveAll(moved, (one) => this.#undoOne(one));
       if (folder !== null) {
-        const named = this.#renamed({ from: folder.to, to: folder.from }, moved.length);
+        const named = this.#renameFolder({ from: folder.to, to: folder.from }, moved.length);
         await named.catch((error: unknown) => this.#announce('error', `${t('undoFailed')}: ${messageOf(error)}`));
       }
       if (back.length > 0) {
         this.#leaveEmptied(back);
-        await this.#follow(back.filter(({ hadLike }) => hadLike !== true));
+        await this.#updateLinks(back.filter(({ hadLike }) => hadLike !== true));
       }
       if (stayed.length === 0) return;
-      const words =
+      const message =
         back.length === 0 ? t('undoFailed') : t('partlyUndone', { undone: back.length, stayed: stayed.length });
-      this.#announce('error', `${words}${why === '' ? '' : `: ${why}`}`, again(stayed));
+      this.#announce('error', `${message}${why === '' ? '' : `: ${why}`}`, again(stayed));
     } catch (error) {
       this.#announce('error', `${t('undoFailed')}: ${messageOf(error)}`, again(moved));
     } finally {
-      [this.progress, this.#returning] = [null, []];
+      [this.progress, this.#undoing] = [null, []];
       void this.#app.refreshBuckets();
     }
   }
 
   /** Updates the links to the moved records, and returns sentences that report the outcome. */
-  async #follow(moved: readonly Moved[]): Promise<string> {
+  async #updateLinks(moved: readonly Moved[]): Promise<string> {
     const { notes, isPartial } = await followMoved(this.#app.client, moved).catch(() => ({
       notes: 0,
       isPartial: true,

@@ -46,7 +46,7 @@ export async function moveRecord(
   // Only the response may have been lost. Retrying is safe, because the write id is the same.
   await deleteOrHere(client, deletion)
     .catch(() => deleteOrHere(client, deletion))
-    .catch((error: unknown) => takeBack(client, copy, error));
+    .catch((error: unknown) => rollBack(client, copy, error));
   leftOver.delete(idOf(to));
   return copy.hadLike;
 }
@@ -59,22 +59,26 @@ export async function copyRecord(
   { rewrite = (version) => version, isInFolder = false }: MoveOptions = {},
 ): Promise<Copied> {
   const [read, there] = await Promise.all([readKey(client, from), readTarget(client, to)]);
-  if (!isThere(read)) throw new Error(t('moveSourceGone'));
-  const isTaken = isThere(there) && leftOver.get(idOf(to)) !== contentsOf(there);
+  if (!exists(read)) throw new Error(t('moveSourceGone'));
+  const isTaken = exists(there) && leftOver.get(idOf(to)) !== contentsOf(there);
   const hadLike = isTaken && isInFolder && contentsOf(read) === contentsOf(there);
   if (isTaken && !hadLike) throw new Error(t('titleTaken'));
-  await refuseWhereLatestWins(client, read, to);
+  await rejectConflictInLwwBucket(client, read, to);
   const written = {
     ...read,
     siblings: read.siblings.map(rewrite),
     ...(read.base !== undefined && { base: rewrite(read.base) }),
   };
-  const copies = await writeThere(client, to, written, there.context);
+  const copies = await writeVersions(client, to, written, there.context);
   return { from, to, read, written, hadLike, copies: hadLike ? [] : copies };
 }
 
 /** A last-write-wins bucket would silently keep only one of the siblings. */
-async function refuseWhereLatestWins(client: MoveClient, { siblings }: ReadResult, { bucket }: KeyName): Promise<void> {
+async function rejectConflictInLwwBucket(
+  client: MoveClient,
+  { siblings }: ReadResult,
+  { bucket }: KeyName,
+): Promise<void> {
   if (siblings.length < 2 || (await client.getBucket({ bucket })).resolution !== 'lww') return;
   throw new Error(t('mergeBeforeMove', { folder: visible(bucket) }));
 }
@@ -94,13 +98,13 @@ export interface Copied {
 }
 
 /** Rolls back the copy after the source could not be deleted, but only if the source is known to still exist. */
-async function takeBack(
+async function rollBack(
   client: MoveClient,
   { from, to, written, hadLike, copies }: Copied,
   why: unknown,
 ): Promise<void> {
   try {
-    if (!isThere(await readKey(client, from))) return;
+    if (!exists(await readKey(client, from))) return;
     for (const context of copies) await deleteOrHere(client, { ...to, context });
   } catch {
     if (!hadLike) leftOver.set(idOf(to), contentsOf(written));
@@ -109,7 +113,7 @@ async function takeBack(
   throw why;
 }
 
-function isThere({ siblings }: ReadResult): boolean {
+function exists({ siblings }: ReadResult): boolean {
   return siblings.some(({ deleted }) => !deleted);
 }
 
@@ -132,7 +136,7 @@ function contentsOf({ siblings }: ReadResult): string {
  *
  * @returns The context of each write.
  */
-async function writeThere(
+async function writeVersions(
   client: MoveClient,
   to: KeyName,
   read: ReadResult,
@@ -147,13 +151,13 @@ async function writeThere(
   };
   const common = siblings.length > 1 ? commonOf(read) : undefined;
   const living = siblings.find(({ deleted }) => !deleted);
-  let ground = context;
-  if (common !== undefined && !common.deleted) ground = await write(common, context);
+  let parent = context;
+  if (common !== undefined && !common.deleted) parent = await write(common, context);
   // A deleted sibling needs a value to delete. That value is deleted first, so that it is not taken for the siblings'
   // ancestor.
   else if (living !== undefined && siblings.some(({ deleted }) => deleted))
-    ground = await write(DELETION, await write(living, context));
-  for (const sibling of siblings) await write(sibling, ground);
+    parent = await write(DELETION, await write(living, context));
+  for (const sibling of siblings) await write(sibling, parent);
   return written;
 }
 

@@ -54,8 +54,8 @@ export class Overlays {
   /** An archived store that the import dialog reads instead of a file. */
   setAside = $state.raw<SetAsideStore | null>(null);
   #holds = 0;
-  #giving = 0;
-  #begun: ({ readonly name: KeyName } & Begun) | null = null;
+  #yields = 0;
+  #newKey: ({ readonly name: KeyName } & Begun) | null = null;
 
   show(overlay: Exclude<Overlay, null>): void {
     if (this.#holds > 0) return;
@@ -81,12 +81,12 @@ export class Overlays {
    * this.
    */
   giveWay(): () => void {
-    this.#giving += 1;
-    return () => void (this.#giving -= 1);
+    this.#yields += 1;
+    return () => void (this.#yields -= 1);
   }
 
   get givesWay(): boolean {
-    return this.#giving > 0;
+    return this.#yields > 0;
   }
 
   /** Opens the spreadsheet import dialog. @param folder Empty to name the folder after the file. */
@@ -130,23 +130,23 @@ export class Overlays {
 
   /** Marks the key that is opened next as new. @param text Initial text that replaces the kind's template. */
   beginKey(name: KeyName, kind: KeyKind, text?: string): void {
-    this.#begun = { name, kind, text, isWanted: true };
+    this.#newKey = { name, kind, text, isWanted: true };
   }
 
   /** Marks the key that is opened next as a possible new note. It is saved only once the user types in it. */
   offerNote(name: KeyName): void {
-    this.#begun = { name, kind: 'note', text: undefined, isWanted: false };
+    this.#newKey = { name, kind: 'note', text: undefined, isWanted: false };
   }
 
   /** Whether the key is marked as new. */
   isBegun({ bucket, key }: KeyName): boolean {
-    return this.#begun?.name.bucket === bucket && this.#begun.name.key === key;
+    return this.#newKey?.name.bucket === bucket && this.#newKey.name.key === key;
   }
 
   /** Returns the key's "new" mark, if it has one, and clears any mark. */
   takeKind({ bucket, key }: KeyName): Begun | null {
-    const begun = this.#begun;
-    this.#begun = null;
+    const begun = this.#newKey;
+    this.#newKey = null;
     return begun?.name.bucket === bucket && begun.name.key === key ? begun : null;
   }
 

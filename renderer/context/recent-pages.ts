@@ -2,8 +2,8 @@
 import type { Api, KeyName } from '../../main/contract/index.ts';
 import { guessContentType } from '../../main/shared/content-type.ts';
 
-const KEPT = 'ringleaf.recent';
-const KEPT_MAX = 30;
+const STORAGE_KEY = 'ringleaf.recent';
+const VISITS_MAX = 30;
 
 interface Visit extends KeyName {
   readonly team: string;
@@ -24,7 +24,7 @@ export class RecentPages {
     const visit = { team, bucket, key };
     const others = this.#visits().filter((one) => !isSame(one, visit));
     try {
-      this.#storage.setItem(KEPT, JSON.stringify([visit, ...others].slice(0, KEPT_MAX)));
+      this.#storage.setItem(STORAGE_KEY, JSON.stringify([visit, ...others].slice(0, VISITS_MAX)));
     } catch {
       // localStorage is full. Drafts matter more than this list.
     }
@@ -39,8 +39,8 @@ export class RecentPages {
 
   #visits(): readonly Visit[] {
     try {
-      const kept: unknown = JSON.parse(this.#storage.getItem(KEPT) ?? '[]');
-      return Array.isArray(kept) ? kept.filter(isVisit) : [];
+      const stored: unknown = JSON.parse(this.#storage.getItem(STORAGE_KEY) ?? '[]');
+      return Array.isArray(stored) ? stored.filter(isVisit) : [];
     } catch {
       return [];
     }

@@ -5,11 +5,11 @@
   }
 
   const SVG = 'http://www.w3.org/2000/svg';
-  const lines = new WeakMap<Drawing, DocumentFragment>();
+  const cache = new WeakMap<Drawing, DocumentFragment>();
 
   /** Builds an icon's SVG elements once. Each instance clones them. */
-  function linesOf(icon: Drawing): DocumentFragment {
-    const known = lines.get(icon);
+  function elementsOf(icon: Drawing): DocumentFragment {
+    const known = cache.get(icon);
     if (known !== undefined) return known;
     const made = document.createDocumentFragment();
     for (const [tag, attributes] of icon.node) {
@@ -17,7 +17,7 @@
       for (const [name, value] of Object.entries(attributes)) line.setAttribute(name, value);
       made.append(line);
     }
-    lines.set(icon, made);
+    cache.set(icon, made);
     return made;
   }
 </script>
@@ -37,7 +37,7 @@
 
   /** An instance's icon never changes, so it is not tracked. */
   function draw(svg: SVGElement): void {
-    svg.append(linesOf(untrack(() => icon)).cloneNode(true));
+    svg.append(elementsOf(untrack(() => icon)).cloneNode(true));
   }
 </script>
 

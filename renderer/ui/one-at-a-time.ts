@@ -1,20 +1,20 @@
 /** Wraps an async function so that it never runs concurrently. Calls made during a run cause one more run. */
-export function oneAtATime(ask: () => Promise<void>): () => Promise<void> {
-  let asking: Promise<void> | undefined;
+export function oneAtATime(task: () => Promise<void>): () => Promise<void> {
+  let running: Promise<void> | undefined;
   let again = false;
   const run = async (): Promise<void> => {
     try {
       do {
         again = false;
-        await ask();
+        await task();
       } while (again);
     } finally {
-      asking = undefined;
+      running = undefined;
     }
   };
   return () => {
-    if (asking !== undefined) again = true;
-    else asking = run();
-    return asking;
+    if (running !== undefined) again = true;
+    else running = run();
+    return running;
   };
 }

@@ -11,34 +11,34 @@ export interface WhileSaving {
   readonly signal?: AbortSignal;
 }
 
-const TAKEN_MS = 10_000;
+const REVOKE_AFTER_MS = 10_000;
 
 /** @param file The contents, or a URL to fetch them from. */
 export async function saveFile(name: string, file: Blob | string, saving: WhileSaving = {}): Promise<SaveOutcome> {
-  return give(urlOf(file), name, saving);
+  return download(urlOf(file), name, saving);
 }
 
 /** Opens the file with the system's default program. Works only in the desktop app. */
 export async function openFile(name: string, file: Blob | string, saving: WhileSaving = {}): Promise<SaveOutcome> {
   const url = urlOf(file);
-  const hasHeard = heard('ringleaf-desktop-state');
-  ask({ type: 'open-file', url });
-  await hasHeard;
-  return give(url, name, saving);
+  const acknowledged = nextMessage('ringleaf-desktop-state');
+  send({ type: 'open-file', url });
+  await acknowledged;
+  return download(url, name, saving);
 }
 
 function urlOf(file: Blob | string): string {
   return typeof file === 'string' ? file : blobUrl(file);
 }
 
-async function give(url: string, name: string, saving: WhileSaving): Promise<SaveOutcome> {
-  const saved = window.ringleaf?.desktop === true ? fromShell(url, saving) : null;
+async function download(url: string, name: string, saving: WhileSaving): Promise<SaveOutcome> {
+  const saved = window.ringleaf?.desktop === true ? desktopResult(url, saving) : null;
   const link = document.createElement('a');
   link.href = url;
   link.download = name;
   link.click();
   if (saved === null) {
-    setTimeout(() => URL.revokeObjectURL(url), TAKEN_MS);
+    setTimeout(() => URL.revokeObjectURL(url), REVOKE_AFTER_MS);
     return { outcome: 'given' };
   }
   const { url: _url, ...outcome } = await saved;
@@ -46,12 +46,12 @@ async function give(url: string, name: string, saving: WhileSaving): Promise<Sav
   return outcome;
 }
 
-function ask(request: DesktopRequest): void {
+function send(request: DesktopRequest): void {
   window.postMessage({ type: 'ringleaf-desktop-ask', request }, '/');
 }
 
 /** Resolves on the desktop app's next message of this type. */
-function heard(type: string): Promise<void> {
+function nextMessage(type: string): Promise<void> {
   return new Promise((resolve) => {
     const listen = ({ source, data }: MessageEvent<unknown>): void => {
       if (source !== window || typeof data !== 'object' || data === null || !('type' in data) || data.type !== type)
@@ -64,11 +64,11 @@ function heard(type: string): Promise<void> {
 }
 
 /** Waits for the desktop app's result for the file at this URL. */
-function fromShell(url: string, { onProgress, signal }: WhileSaving): Promise<FileSaved> {
+function desktopResult(url: string, { onProgress, signal }: WhileSaving): Promise<FileSaved> {
   return new Promise((resolve) => {
-    const stop = (): void => ask({ type: 'stop-file', url });
+    const stop = (): void => send({ type: 'stop-file', url });
     const listen = ({ source, data }: MessageEvent<unknown>): void => {
-      if (source !== window || !isFileWord(data) || data.detail.url !== url) return;
+      if (source !== window || !isFileMessage(data) || data.detail.url !== url) return;
       if (data.type === 'ringleaf-desktop-saving') return onProgress?.(data.detail.bytes);
       window.removeEventListener('message', listen);
       signal?.removeEventListener('abort', stop);
@@ -79,11 +79,11 @@ function fromShell(url: string, { onProgress, signal }: WhileSaving): Promise<Fi
   });
 }
 
-type FileWord =
+type FileMessage =
   | { readonly type: 'ringleaf-desktop-saving'; readonly detail: FileSaving }
   | { readonly type: 'ringleaf-desktop-saved'; readonly detail: FileSaved };
 
-function isFileWord(data: unknown): data is FileWord {
+function isFileMessage(data: unknown): data is FileMessage {
   return (
     typeof data === 'object' &&
     data !== null &&

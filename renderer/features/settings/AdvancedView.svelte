@@ -17,7 +17,7 @@
   const folder = $derived(app.buckets?.[0]);
 </script>
 
-<SettingsPage title={t('advanced')} testid="advanced" above={{ route: { screen: 'settings' }, words: t('settings') }}>
+<SettingsPage title={t('advanced')} testid="advanced" parent={{ route: { screen: 'settings' }, label: t('settings') }}>
   <nav aria-label={t('advanced')}>
     <a href={hrefOf({ screen: 'ring' })} data-testid="open-ring">
       <CircleDashed size={18} aria-hidden="true" /><span>

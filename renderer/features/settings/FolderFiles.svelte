@@ -18,7 +18,7 @@
   const id = $props.id();
   let files = $state.raw<FolderFiles | null>(null);
   let megabytes = $state<number | null>(null);
-  let trouble = $state('');
+  let failure = $state('');
   const bytesMax = $derived(megabytes === null ? null : Math.round(megabytes * MEGABYTE));
   const canSave = $derived(
     files !== null &&
@@ -30,10 +30,10 @@
     try {
       const shown = await answer;
       if (shown.bucket !== bucket) return;
-      [files, trouble] = [shown, ''];
+      [files, failure] = [shown, ''];
       megabytes = shown.bytesMax === null ? null : shown.bytesMax / MEGABYTE;
     } catch (error) {
-      trouble = messageOf(error);
+      failure = messageOf(error);
     }
   }
   $effect(() => {
@@ -60,7 +60,7 @@
     data-testid="folder-files-max"
   />
   <Button type="submit" disabled={!canSave} data-testid="folder-files-save">{t('limitFiles')}</Button>
-  {#if trouble !== ''}<p class="trouble" role="alert">{trouble}</p>{/if}
+  {#if failure !== ''}<p class="trouble" role="alert">{failure}</p>{/if}
 </form>
 
 <style>

@@ -12,7 +12,7 @@
 <SettingsPage
   title={t('folders')}
   testid="settings-folder"
-  above={{ route: { screen: 'advanced' }, words: t('advanced') }}
+  parent={{ route: { screen: 'advanced' }, label: t('advanced') }}
 >
   <BucketSection {bucket} />
 </SettingsPage>

@@ -9,16 +9,16 @@
     title: string;
     testid: string;
     /** The parent page and its label. */
-    above?: { readonly route: Route; readonly words: string };
+    parent?: { readonly route: Route; readonly label: string };
     children: Snippet;
   }
-  let { title, testid, above, children }: Props = $props();
+  let { title, testid, parent, children }: Props = $props();
 </script>
 
 <div class="settings" data-testid={testid}>
   <header>
-    {#if above !== undefined}<a href={hrefOf(above.route)} data-testid="settings-above">
-        <ArrowLeft size={14} aria-hidden="true" />{above.words}
+    {#if parent !== undefined}<a href={hrefOf(parent.route)} data-testid="settings-above">
+        <ArrowLeft size={14} aria-hidden="true" />{parent.label}
       </a>{/if}
     <h1>{title}</h1>
   </header>

@@ -21,7 +21,7 @@ const HTTP_OPTION = '--http 127.0.0.1:0';
 
 export function httpWords({ http }: AccessInfo): AccessWords {
   if (http === null) return { value: t('httpOff'), hint: t('httpOffHint', { option: HTTP_OPTION }) };
-  return { value: http.address, hint: `${t('httpHint', { file: http.tokenFile })} ${reach(http.address)}` };
+  return { value: http.address, hint: `${t('httpHint', { file: http.tokenFile })} ${exposureText(http.address)}` };
 }
 
 export function keyWords({ key: { file, mode, protectedBy } }: AccessInfo): AccessWords {
@@ -37,14 +37,14 @@ export function protectionChoices(keychain: KeychainStanding | null): readonly P
     {
       value: 'keychain',
       words: t('keychainProtection'),
-      detail: keychainWords(keychain),
+      detail: keychainText(keychain),
       canChoose: keychain?.isUsable === true,
     },
     { value: 'passphrase', words: t('passphraseProtection'), detail: t('passphraseProtectionHint'), canChoose: true },
   ];
 }
 
-function keychainWords(keychain: KeychainStanding | null): string {
+function keychainText(keychain: KeychainStanding | null): string {
   if (keychain === null) return t('keychainNeedsDesktop');
   return keychain.isUsable
     ? t('keychainUsable', { keychain: keychain.words })
@@ -56,7 +56,7 @@ function isPrivate(mode: string): boolean {
   return mode.endsWith('00');
 }
 
-function reach(address: string): string {
+function exposureText(address: string): string {
   const { hostname } = new URL(address);
   const isLoopback = hostname === 'localhost' || hostname === '[::1]' || hostname.startsWith('127.');
   return isLoopback ? t('httpLoopback') : t('httpExposed');

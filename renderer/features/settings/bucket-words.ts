@@ -32,32 +32,32 @@ export function answersOf(spec: number | QuorumWord | 'any', copies: number): nu
 export function settingsWords(settings: BucketSettings, machines: number): SettingsWords {
   const { n, r, w, sloppy } = settings;
   const copies = copiesOf(n, machines);
-  const saved = answersOf(w, copies);
-  const asked = answersOf(r, copies);
+  const writeQuorum = answersOf(w, copies);
+  const readQuorum = answersOf(r, copies);
   // A read with R above 1 waits for enough replies to overlap every write quorum.
-  const heard = asked === 1 ? 1 : Math.max(asked, copies - saved + 1);
+  const readReplies = readQuorum === 1 ? 1 : Math.max(readQuorum, copies - writeQuorum + 1);
   const meaning = [
-    copiesWords(n, machines, copies),
+    copiesText(n, machines, copies),
     w === 'any'
       ? t('savesAnywhere')
-      : t(saved === copies ? 'savesOnAll' : 'savesOnSome', { needed: saved, copies }) +
-        toleranceText(saved, copies, sloppy, 'save'),
-    t('openingWaits', { needed: heard, copies }) + toleranceText(asked, copies, sloppy, 'open'),
-    freshWords(settings, saved + heard > copies),
+      : t(writeQuorum === copies ? 'savesOnAll' : 'savesOnSome', { needed: writeQuorum, copies }) +
+        toleranceText(writeQuorum, copies, sloppy, 'save'),
+    t('openingWaits', { needed: readReplies, copies }) + toleranceText(readQuorum, copies, sloppy, 'open'),
+    freshnessText(settings, writeQuorum + readReplies > copies),
     sloppy ? t('sloppyMeaning') : t('strictMeaning'),
-    edits(settings),
-    historyWords(settings),
+    concurrencyText(settings),
+    historyText(settings),
   ];
-  return { meaning, warnings: warningsOf(settings, copies, saved, asked) };
+  return { meaning, warnings: warningsOf(settings, copies, writeQuorum, readQuorum) };
 }
 
-function edits({ resolution, merging }: BucketSettings): string {
+function concurrencyText({ resolution, merging }: BucketSettings): string {
   if (resolution === 'lww') return t('lastWriteWinsMeaning');
   if (merging === 'people') return t('mergeByHandMeaning');
   return t('mergeAutomaticallyMeaning');
 }
 
-function copiesWords(n: number | 'all', machines: number, copies: number): string {
+function copiesText(n: number | 'all', machines: number, copies: number): string {
   if (n === 'all') return t('keptEverywhere', { copies });
   return machines < n ? t('keptOnFewer', { wanted: n, machines }) : t('keptOn', { copies: n });
 }
@@ -68,12 +68,12 @@ function toleranceText(needed: number, copies: number, sloppy: boolean, operatio
   return sloppy ? '' : ` ${t(operation === 'save' ? 'savingFails' : 'openingFails', { copies })}`;
 }
 
-function freshWords({ w, sloppy }: BucketSettings, overlaps: boolean): string {
+function freshnessText({ w, sloppy }: BucketSettings, overlaps: boolean): string {
   if (!overlaps || w === 'any') return t('readsMayBeStale');
   return sloppy ? t('readsUsuallyFresh') : t('readsFresh');
 }
 
-function historyWords({ historyVersions, historyDays }: BucketSettings): string {
+function historyText({ historyVersions, historyDays }: BucketSettings): string {
   if (historyVersions === 0) return t('noHistory');
   return t('historyMeaning', { versions: historyVersions, days: historyDays });
 }
@@ -81,13 +81,13 @@ function historyWords({ historyVersions, historyDays }: BucketSettings): string 
 function warningsOf(
   { n, w, sloppy, resolution, historyVersions }: BucketSettings,
   copies: number,
-  saved: number,
-  asked: number,
+  writeQuorum: number,
+  readQuorum: number,
 ): readonly string[] {
   const warnings: string[] = [];
   if (n === 1) warnings.push(t('singleCopyWarning'));
-  else if (w === 'any' || (saved === 1 && copies > 1)) warnings.push(t('singleWriteWarning'));
-  if (!sloppy && copies > 1 && (saved === copies || asked === copies)) warnings.push(t('strictWarning'));
+  else if (w === 'any' || (writeQuorum === 1 && copies > 1)) warnings.push(t('singleWriteWarning'));
+  if (!sloppy && copies > 1 && (writeQuorum === copies || readQuorum === copies)) warnings.push(t('strictWarning'));
   if (resolution === 'lww') warnings.push(t('lastWriteWinsWarning'));
   if (resolution === 'lww' && historyVersions === 0) warnings.push(t('noHistoryWarning'));
   return warnings;
@@ -96,14 +96,16 @@ function warningsOf(
 /** The validation errors that prevent saving, by field. */
 export function problemsOf({ n, r, w, historyVersions, historyDays }: BucketSettings): Problems {
   const tooMany = (spec: number | string): boolean => typeof spec === 'number' && n !== 'all' && spec > n;
-  const isOff = (value: number, min: number, max: number): boolean =>
+  const isOutOfRange = (value: number, min: number, max: number): boolean =>
     !Number.isInteger(value) || value < min || value > max;
   return {
     ...(tooMany(r) && { r: t('readQuorumTooLarge', { copies: n }) }),
     ...(tooMany(w) && { w: t('writeQuorumTooLarge', { copies: n }) }),
-    ...(isOff(historyVersions, 0, HISTORY_VERSIONS_MAX) && {
+    ...(isOutOfRange(historyVersions, 0, HISTORY_VERSIONS_MAX) && {
       historyVersions: t('outOfRange', { min: 0, max: HISTORY_VERSIONS_MAX }),
     }),
-    ...(isOff(historyDays, 1, HISTORY_DAYS_MAX) && { historyDays: t('outOfRange', { min: 1, max: HISTORY_DAYS_MAX }) }),
+    ...(isOutOfRange(historyDays, 1, HISTORY_DAYS_MAX) && {
+      historyDays: t('outOfRange', { min: 1, max: HISTORY_DAYS_MAX }),
+    }),
   };
 }

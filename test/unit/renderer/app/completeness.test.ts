@@ -24,7 +24,7 @@ const sources = new Map(
 const GROUPS_BY_PATH: Readonly<Record<string, readonly string[]>> = {
   'context/shortcuts.ts': ['Everywhere'],
   'ui/Drawer.svelte': ['Everywhere'],
-  'ui/turning.ts': ['Editor'],
+  'ui/': ['Editor'],
   'app/PaletteDialog.svelte': [],
   'features/editor/': ['Editor'],
   'features/editor/typed-ahead.ts': [],

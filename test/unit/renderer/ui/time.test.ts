@@ -30,7 +30,7 @@ test('WN-34 near times are just now, invalid ones are named', () => {
   assert.equal(relativeTime(Number.NaN, 0), 'unknown time');
 });
 
-test('WN-224 English dates use the system\'s hour cycle', () => {
+test("WN-224 English dates use the system's hour cycle", () => {
   const at = new Date(2026, 11, 21, 16, 40);
   const written = (language: string): string => {
     const { locale, hourCycle } = dateWriting(language);

@@ -22,7 +22,7 @@ function paint({ size, d }: QrPath): { data: Uint8ClampedArray; width: number; h
   return { data, width: side, height: side };
 }
 
-test('WN-20 a link\'s QR code decodes to the link', () => {
+test("WN-20 a link's QR code decodes to the link", () => {
   const letter = fc.constantFrom(...'ABCXYZabcxyz0189-_');
   const link = fc
     .string({ unit: letter, minLength: 1, maxLength: 1_600, size: 'max' })

@@ -1,0 +1,114 @@
+/** Checks every message catalogue on disk: those of the window, the desktop app and the member. */
+import assert from 'node:assert/strict';
+import { globSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { test } from 'node:test';
+import { pathToFileURL } from 'node:url';
+import { parse, type Translations } from '../../../main/shared/i18n/translator.ts';
+
+interface Catalogue {
+  readonly file: string;
+  readonly name: string;
+  readonly english: Readonly<Record<string, string>>;
+  readonly german: Translations;
+}
+
+const ROOT = join(import.meta.dirname, '../../..');
+const sources = new Map(
+  globSync('{main,renderer}/**/*.{ts,svelte}', { cwd: ROOT }).map((file) => [
+    join(ROOT, file),
+    readFileSync(join(ROOT, file), 'utf8'),
+  ]),
+);
+const catalogues = await Promise.all(
+  [...sources].filter(([, text]) => text.includes(' = translator(')).map(([file]) => load(file)),
+);
+
+async function load(file: string): Promise<Catalogue> {
+  const { t } = await import(pathToFileURL(file).href);
+  const german = await import(pathToFileURL(file.replace(/\.ts$/, '.de.ts')).href);
+  return { file, name: t.catalog, english: t.english, german: german.default };
+}
+
+/** The ids, prefixed with their catalogue's name, of all messages for which `isFaulty` holds. */
+function messagesWhere(isFaulty: (english: string, german: string) => boolean): readonly string[] {
+  return catalogues.flatMap(({ name, english, german }) =>
+    Object.entries(english)
+      .filter(([id, pattern]) => isFaulty(pattern, german[name]?.[id] ?? ''))
+      .map(([id]) => `${name}.${id}`),
+  );
+}
+
+function matchesOf(text: string, pattern: RegExp): string {
+  return [...new Set(text.match(pattern))].toSorted().join();
+}
+
+/** Fluent silently ends a pattern at some syntax errors, so a marker is appended and must survive parsing. */
+function isValid(pattern: string): boolean {
+  try {
+    return pattern !== '' && JSON.stringify(parse(`${pattern}∎`)).includes('∎');
+  } catch {
+    return false;
+  }
+}
+
+test('LN-1 catalogue names are unique, and German has the same names and ids', () => {
+  assert.ok(catalogues.length > 10, 'the catalogues were found');
+  const names = catalogues.map(({ name }) => name);
+  assert.deepEqual(names, [...new Set(names)]);
+  for (const { name, english, german } of catalogues) {
+    assert.deepEqual(Object.keys(german), [name]);
+    assert.deepEqual(Object.keys(german[name] ?? {}).toSorted(), Object.keys(english).toSorted(), name);
+  }
+});
+
+test('LN-2 every pattern is valid Fluent', () => {
+  // Only patterns with a placeable are parsed at run time.
+  const isBroken = (pattern: string): boolean => pattern === '' || (pattern.includes('{') && !isValid(pattern));
+  assert.deepEqual(
+    messagesWhere((english, german) => isBroken(english) || isBroken(german)),
+    [],
+  );
+});
+
+test('LN-2 every variable is spaced so that the compiler finds it', () => {
+  assert.deepEqual(
+    messagesWhere((english) => /\{\$|\$\w+\}/.test(english)),
+    [],
+  );
+});
+
+test('LN-3 German has the same variables and tags as English', () => {
+  const variablesAndTags = /(?<=\{\s*)\$\w+|<\w+(?=\s*\/?>)/g;
+  assert.deepEqual(
+    messagesWhere((english, german) => matchesOf(english, variablesAndTags) !== matchesOf(german, variablesAndTags)),
+    [],
+  );
+});
+
+test('LN-4 every message is used in the source', () => {
+  const unused = catalogues.flatMap(({ file, name, english }) => {
+    const code = codeThatCanName(file);
+    const templates = [...code.matchAll(/(?:\bt|\.rich|\.phrase)\(`([^`]+)`/g)].map(
+      ([, id = '']) => new RegExp(`^${id.replaceAll(/\$\{[^}]*\}/g, '.+')}$`),
+    );
+    return Object.keys(english)
+      .filter((id) => !code.includes(`'${id}'`) && !templates.some((template) => template.test(id)))
+      .map((id) => `${name}.${id}`);
+  });
+  assert.deepEqual(unused, []);
+});
+
+/** The files that import a catalogue, and their own imports and the contract, whose union types can serve as ids. */
+function codeThatCanName(catalogue: string): string {
+  const users = [...sources.keys()].filter((file) => importsOf(file).includes(catalogue));
+  const contract = [...sources.keys()].filter((file) => dirname(file) === join(ROOT, 'main/contract'));
+  const files = new Set([...users, ...users.flatMap(importsOf), ...contract]);
+  const isCatalogue = (file: string): boolean => file.endsWith('.de.ts') || catalogues.some((one) => one.file === file);
+  return [...files].flatMap((file) => (isCatalogue(file) ? [] : (sources.get(file) ?? []))).join('\n');
+}
+
+function importsOf(file: string): readonly string[] {
+  const text = sources.get(file) ?? '';
+  return [...text.matchAll(/from '(\.[^']+\.ts)'/g)].map(([, path = '']) => join(dirname(file), path));
+}
