@@ -39,8 +39,8 @@ function messagesWhere(isFaulty: (english: string, german: string) => boolean): 
   );
 }
 
-function matchesOf(text: string, pattern: RegExp): string {
-  return [...new Set(text.match(pattern))].toSorted().join();
+function isSubset(some: readonly string[] | null, all: readonly string[] | null): boolean {
+  return (some ?? []).every((item) => all?.includes(item));
 }
 
 /** Fluent silently ends a pattern at some syntax errors, so a marker is appended and must survive parsing. */
@@ -79,9 +79,13 @@ test('LN-2 every variable is spaced so that the compiler finds it', () => {
 });
 
 test('LN-3 German has the same variables and tags as English', () => {
-  const variablesAndTags = /(?<=\{\s*)\$\w+|<\w+(?=\s*\/?>)/g;
+  const all = /(?<=\{\s*)\$\w+|<\w+(?=\s*\/?>)/g;
+  // German may omit a variable that only selects a variant, such as the count behind "was" and "were".
+  const printed = /(?<=\{\s*)\$\w+(?=\s*\})|<\w+(?=\s*\/?>)/g;
+  const agree = (english: string, german: string): boolean =>
+    isSubset(german.match(all), english.match(all)) && isSubset(english.match(printed), german.match(all));
   assert.deepEqual(
-    messagesWhere((english, german) => matchesOf(english, variablesAndTags) !== matchesOf(german, variablesAndTags)),
+    messagesWhere((english, german) => !agree(english, german)),
     [],
   );
 });

@@ -167,7 +167,7 @@ test('FM-8 the palette leads to every screen and opens every dialog', () => {
   assert.match(all, /^theme light\ntheme dark$/m);
 });
 
-test('FM-8 every shortcut\'s command exists in the palette', () => {
+test("FM-8 every shortcut's command exists in the palette", () => {
   const ids = commandsOf(appAt({ screen: 'keys', bucket: 'notes' }).app, pairingHost).map(({ id }) => id);
   const known = new Set([...ids, ...offered()]);
   assert.equal(new Set(ids).size, ids.length, 'each id once');

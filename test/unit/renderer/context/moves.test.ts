@@ -301,7 +301,7 @@ test('WN-163 names are compared after Unicode normalization', async () => {
   assert.deepEqual([living(), told], [start, []]);
 });
 
-test('WN-163 a finishing move leaves another item\'s dialog open', async () => {
+test("WN-163 a finishing move leaves another item's dialog open", async () => {
   for (const isAway of [false, true]) {
     const { moves, world } = setUp({ 'b/f/1': one('1'), 'b/f/2': one('2'), 'b/x': one('3') });
     world.refuses = () => isAway;

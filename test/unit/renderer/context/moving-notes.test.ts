@@ -198,7 +198,7 @@ test('NT-11 links among notes that move together stay as written', async () => {
   assert.deepEqual(Object.fromEntries(kept), { 'm:a.md': '[b](b.md) [[b]]', 'm:b.md': '[a](<a.md>) [other](/m/a.md)' });
 });
 
-test('NT-14 a note\'s own pictures move with it, and undo restores them', async () => {
+test("NT-14 a note's own pictures move with it, and undo restores them", async () => {
   for (const to of ['m:b/plan.md', 'n:b/plan.md', 'n:plan.md']) {
     const notes = {
       'n:a/plan.md': '![one](one.png) ![[a/two.png]] ![shared](shared.png) [[other]] ![own](/n/a/own.png)',

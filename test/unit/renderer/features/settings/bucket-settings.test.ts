@@ -27,7 +27,7 @@ const said = (change: Partial<BucketSettings>, machines = 5): string =>
 const warned = (change: Partial<BucketSettings>, machines = 5): string =>
   settingsWords({ ...DEFAULTS, ...change }, machines).warnings.join('\n');
 
-test('quorum sizes match the engine\'s', () => {
+test("quorum sizes match the engine's", () => {
   assert.deepEqual(
     [1, 2, 3, 4, 5].map((copies) => answersOf('quorum', copies)),
     [1, 2, 2, 3, 3],
