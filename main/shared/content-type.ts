@@ -1,6 +1,7 @@
 /** The kinds of record that the editor knows, and what a key's name suggests. */
 import { faultWords, parseSource } from './merge/json-source.ts';
 import { visible } from './visible.ts';
+import { t } from './messages.ts';
 
 export type EditorLanguage = 'text' | 'markdown' | 'json';
 
@@ -11,10 +12,20 @@ export interface ContentKind {
 }
 
 export const CONTENT_KINDS: readonly ContentKind[] = [
-  { contentType: 'text/markdown', label: 'Markdown', language: 'markdown' },
-  { contentType: 'application/json', label: 'JSON', language: 'json' },
-  { contentType: 'text/plain', label: 'Plain text', language: 'text' },
+  contentKind('text/markdown', 'markdown'),
+  contentKind('application/json', 'json'),
+  contentKind('text/plain', 'text'),
 ];
+
+function contentKind(contentType: string, language: EditorLanguage): ContentKind {
+  return {
+    contentType,
+    language,
+    get label() {
+      return t(language);
+    },
+  };
+}
 
 export function languageOf(contentType: string): EditorLanguage {
   const essence = essenceOf(contentType);
@@ -33,10 +44,12 @@ export type Thing = 'Note' | 'Checklist' | 'Record' | 'Picture' | 'File';
 
 /** @param isChecklist A type alone does not tell a checklist from a record. */
 export function thingOf(contentType: string, isChecklist = false): Thing {
+  /* eslint-disable ringleaf/no-bare-text -- identifiers, not labels */
   const essence = essenceOf(contentType);
   if (essence === 'application/json' || essence.endsWith('+json')) return isChecklist ? 'Checklist' : 'Record';
   if (essence.startsWith('image/')) return 'Picture';
   return essence.startsWith('text/') ? 'Note' : 'File';
+  /* eslint-enable ringleaf/no-bare-text */
 }
 
 export function guessContentType(key: string): string {
@@ -53,7 +66,7 @@ export function jsonFault(text: string): string | null {
   } catch (error) {
     const read = parseSource(text);
     if ('fault' in read) return faultWords(text, read.fault);
-    return error instanceof Error ? error.message : 'It does not parse.';
+    return error instanceof Error ? error.message : t('jsonInvalid');
   }
 }
 

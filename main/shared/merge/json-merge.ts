@@ -29,6 +29,7 @@ import { movedApart, withOtherNumbers } from './merge-law.ts';
 import { linesOf } from './text-diff.ts';
 import { joinedTexts } from './text-merge.ts';
 import type { MergeInput } from './versions.ts';
+import { t } from '../messages.ts';
 
 interface Path {
   readonly names: readonly string[];
@@ -314,9 +315,8 @@ function into(path: Path, name: string): Path {
 }
 
 function labelOf({ names, shown }: Path, kind: DecisionKind): string {
-  const place = names.map(shown).join(' › ');
-  if (kind === 'order') return place === '' ? 'order of rows' : `${place} › order of rows`;
-  return place === '' ? 'the whole value' : place;
+  const place = [...names.map(shown), ...(kind === 'order' ? [t('rowOrder')] : [])].join(' › ');
+  return place === '' ? t('wholeValue') : place;
 }
 
 function idCell(ids: readonly string[]): Cell {

@@ -8,6 +8,9 @@
  * Accepts exactly what `JSON.parse` accepts, down to a depth, and a byte order mark before it, which
  * Windows puts there and which stays in the text. Source: RFC 8259.
  */
+import type { Phrase } from '../../contract/phrase.ts';
+import { translate } from '../i18n/translator.ts';
+import { t } from '../messages.ts';
 
 export interface Span {
   /** Offset of the first character. */
@@ -63,7 +66,7 @@ function parse(text: string): Parsed {
   try {
     return { root: reader.document() };
   } catch (error) {
-    if (error instanceof Fault) return { fault: { at: error.at, why: error.message } };
+    if (error instanceof Fault) return { fault: error };
     throw error;
   }
 }
@@ -77,7 +80,7 @@ export function placeOf(text: string, at: number): { readonly line: number; read
 /** "Line 3, column 5: a comma or } is missing." */
 export function faultWords(text: string, { at, why }: SourceFault): string {
   const { line, column } = placeOf(text, at);
-  return `Line ${line}, column ${column}: ${why}`;
+  return t('jsonError', { line: String(line), column: String(column), why });
 }
 
 /** The member of this name, if it is there once; a name that is repeated has no one value. */
@@ -92,12 +95,19 @@ export function hasRepeatedNames(object: SourceObject): boolean {
   return object.parts.some(({ name }) => names.size === names.add(name).size);
 }
 
-class Fault extends Error {
+class Fault extends Error implements SourceFault {
   readonly at: number;
+  readonly #phrase: Phrase;
 
-  constructor(at: number, why: string) {
-    super(why);
+  constructor(at: number, phrase: Phrase) {
+    super(phrase.text);
     this.at = at;
+    this.#phrase = phrase;
+  }
+
+  /** Translated on access, because the cached result may outlive a change of language. */
+  get why(): string {
+    return translate(this.#phrase);
   }
 }
 
@@ -113,10 +123,10 @@ class Reader {
   document(): SourceNode {
     if (this.#text.startsWith(BYTE_ORDER_MARK)) this.#at = BYTE_ORDER_MARK.length;
     this.#blank();
-    if (this.#at === this.#text.length) throw new Fault(this.#at, 'there is nothing yet.');
+    if (this.#at === this.#text.length) throw new Fault(this.#at, t.phrase('jsonEmpty'));
     const root = this.#value();
     this.#blank();
-    if (this.#at < this.#text.length) throw new Fault(this.#at, 'the value has ended before this.');
+    if (this.#at < this.#text.length) throw new Fault(this.#at, t.phrase('jsonTrailingText'));
     return root;
   }
 
@@ -140,7 +150,7 @@ class Reader {
   }
 
   #nested(read: () => SourceNode): SourceNode {
-    if ((this.#depth += 1) > DEPTH_MAX) throw new Fault(this.#at, `this is nested more than ${DEPTH_MAX} deep.`);
+    if ((this.#depth += 1) > DEPTH_MAX) throw new Fault(this.#at, t.phrase('jsonTooDeep', { depth: DEPTH_MAX }));
     const node = read();
     this.#depth -= 1;
     return node;
@@ -162,13 +172,10 @@ class Reader {
   #comma(end: string): void {
     const at = this.#at;
     if (this.#text[at] !== ',')
-      throw new Fault(
-        at,
-        at === this.#text.length ? `${end} is missing at the end.` : `a comma or ${end} is missing before this.`,
-      );
+      throw new Fault(at, t.phrase(at === this.#text.length ? 'jsonUnclosed' : 'jsonCommaMissing', { end }));
     this.#at += 1;
     this.#blank();
-    if (this.#text[this.#at] === end) throw new Fault(at, 'this comma is one too many.');
+    if (this.#text[this.#at] === end) throw new Fault(at, t.phrase('jsonTrailingComma'));
   }
 
   #member(): SourceMember {
@@ -176,12 +183,12 @@ class Reader {
     if (this.#text[from] !== '"')
       throw new Fault(
         from,
-        from === this.#text.length ? '} is missing at the end.' : 'a name in double quotes is missing here.',
+        from === this.#text.length ? t.phrase('jsonUnclosed', { end: '}' }) : t.phrase('jsonNameMissing'),
       );
     const name = this.#string();
     const nameTo = this.#at;
     this.#blank();
-    if (this.#text[this.#at] !== ':') throw new Fault(this.#at, `a colon is missing after “${name}”.`);
+    if (this.#text[this.#at] !== ':') throw new Fault(this.#at, t.phrase('jsonColonMissing', { name }));
     this.#at += 1;
     this.#blank();
     const value = this.#value();
@@ -193,14 +200,13 @@ class Reader {
     let isPlain = true;
     for (let at = from + 1; ; at += 1) {
       const code = this.#text.charCodeAt(at);
-      if (Number.isNaN(code)) throw new Fault(from, 'this text has no closing quote.');
+      if (Number.isNaN(code)) throw new Fault(from, t.phrase('jsonQuoteMissing'));
       if (code === 0x22) {
         this.#at = at + 1;
         return isPlain ? this.#text.slice(from + 1, at) : (JSON.parse(this.#text.slice(from, this.#at)) as string);
       }
-      if (code === 0x0a || code === 0x0d)
-        throw new Fault(from, 'this text has no closing quote on its line; a line break in it is written \\n.');
-      if (code < 0x20) throw new Fault(at, 'a control character is written as an escape, such as \\t.');
+      if (code === 0x0a || code === 0x0d) throw new Fault(from, t.phrase('jsonLineBreak'));
+      if (code < 0x20) throw new Fault(at, t.phrase('jsonControlCharacter'));
       if (code !== 0x5c) continue;
       isPlain = false;
       at = this.#escape(at) - 1;
@@ -210,7 +216,7 @@ class Reader {
   /** Behind the escape. */
   #escape(at: number): number {
     ESCAPE.lastIndex = at;
-    if (!ESCAPE.test(this.#text)) throw new Fault(at, 'this escape is unknown; a backslash itself is written \\\\.');
+    if (!ESCAPE.test(this.#text)) throw new Fault(at, t.phrase('jsonUnknownEscape'));
     return ESCAPE.lastIndex;
   }
 
@@ -224,11 +230,10 @@ class Reader {
     throw new Fault(from, this.#noValue(from, word));
   }
 
-  #noValue(from: number, word: string): string {
-    if (from === this.#text.length) return 'a value is missing at the end.';
-    if (word === '') return 'a value is missing here.';
-    if (/^[-+.]?\d/.test(word)) return `“${word}” is no number of JSON; write 1, -0.5 or 2e3.`;
-    return `“${word}” is no value; text stands in double quotes.`;
+  #noValue(from: number, word: string): Phrase {
+    if (from === this.#text.length) return t.phrase('jsonLastValueMissing');
+    if (word === '') return t.phrase('jsonValueMissing');
+    return t.phrase(/^[-+.]?\d/.test(word) ? 'jsonBadNumber' : 'jsonBadValue', { word });
   }
 
   #match(pattern: RegExp, at: number): number {

@@ -8,6 +8,7 @@ import { withNumbersOf } from './number-spelling.ts';
 import { spell } from './spelling.ts';
 import { buildText, mergeText, type Passage } from './text-merge.ts';
 import type { Column, MergeInput } from './versions.ts';
+import { t } from '../messages.ts';
 
 export type Body =
   | { readonly kind: 'json'; readonly tree: Tree }
@@ -102,16 +103,16 @@ function existenceOf({ columns, base }: MergeInput): Decision | undefined {
     ? { state: 'auto', rule: 'changed-alike', by: columns.map((_, index) => index), take: DELETED }
     : { state: 'choose', why: 'edited-deleted' };
   const before = base === undefined ? {} : { base: base.deleted ? DELETED : cellOf('kept') };
-  return { id: 'existence', kind: 'existence', label: 'keep or delete', cells, verdict, ...before };
+  return { id: 'existence', kind: 'existence', label: t('keepOrDelete'), cells, verdict, ...before };
 }
 
 function contentTypeOf(input: MergeInput): Decision | undefined {
-  return whole(input, 'type', 'content type', (column) => column.contentType);
+  return whole(input, 'type', t('contentType'), (column) => column.contentType);
 }
 
 /** Bytes are compared, never shown. */
 function wholeOf(input: MergeInput): Decision | undefined {
-  return whole(input, 'whole', 'the file', (column) => `${column.encoding} ${column.value}`);
+  return whole(input, 'whole', t('wholeFile'), (column) => `${column.encoding} ${column.value}`);
 }
 
 function whole(

@@ -26,6 +26,7 @@ import { unlawfulLines } from './merge-law.ts';
 import { contentOf, isBlank } from './outline.ts';
 import { lineHunks, linesOf, type Hunk } from './text-diff.ts';
 import type { MergeInput } from './versions.ts';
+import { t } from '../messages.ts';
 
 export type Passage =
   | { readonly is: 'settled'; readonly text: string }
@@ -163,8 +164,10 @@ function decisionAt(
 }
 
 function placeOf({ start, end }: Region, lines: readonly string[]): string {
-  if (start === end) return start === 0 ? 'at the start' : start >= lines.length ? 'at the end' : `after line ${start}`;
-  return end - start === 1 ? `line ${end}` : `lines ${start + 1} to ${end}`;
+  const [first, last] = [String(start + 1), String(end)];
+  if (start < end) return first === last ? t('line', { line: last }) : t('lines', { first, last });
+  if (start === 0) return t('atStart');
+  return start >= lines.length ? t('atEnd') : t('afterLine', { line: last });
 }
 
 function settle(passages: Passage[], lines: readonly string[]): void {

@@ -6,6 +6,7 @@
   import type { Column } from './model/siblings.ts';
   import { getMerge } from './conflicts.svelte.ts';
   import Thumbnail from '../files/Thumbnail.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     column: Column;
@@ -36,7 +37,7 @@
   {:else if picture && !broken}
     <img
       src={`data:${column.contentType.split(';')[0]};base64,${column.value}`}
-      alt={`The picture: ${name}`}
+      alt={t('picture', { name })}
       onload={(event) =>
         (size = `${(event.currentTarget as HTMLImageElement).naturalWidth} × ${(event.currentTarget as HTMLImageElement).naturalHeight}`)}
       onerror={() => (broken = true)}

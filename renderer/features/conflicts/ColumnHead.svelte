@@ -7,12 +7,14 @@
   import { momentWords } from '../../client/timestamps.ts';
   import { clockEvidence } from './model/clock-evidence.ts';
   import type { Column } from './model/siblings.ts';
-  import { isOwn, YOURS } from './model/column-names.ts';
+  import { isOwn } from './model/column-names.ts';
   import { devicesWords, writerShort, writerWords } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { getMerge } from './conflicts.svelte.ts';
   import ColumnLabel from './ColumnLabel.svelte';
   import { clockWords, isOff, ownClockWords } from './words.ts';
+  import { t } from './messages.ts';
+  import Message from '../../ui/Message.svelte';
 
   interface Props {
     column: Column;
@@ -31,6 +33,10 @@
   const name = $derived(merge.names[number] ?? '');
   /** Taking all is a shortcut only where there is more than one thing to take. */
   const canTakeAll = $derived(merge.phase === 'merging' && (merge.model?.decisions.length ?? 0) > 1);
+  const takeAllLabel = $derived.by(() => {
+    if (number === 0) return t.rich('takeAllBefore');
+    return number - 1 === merge.ownColumn ? t.rich('takeAllYours') : t.rich('takeAllOf', { name });
+  });
   const clock = $derived(
     clockEvidence(first, number === 0 ? undefined : merge.model?.base?.authors[0], app.clock.nowMs),
   );
@@ -49,14 +55,17 @@
   {#if roomy && number > 0}<Avatar name={writerShort(first)} size="small" />{/if}
   <span class="who">
     <span class="names">
-      {#if column.deleted}<span class="deletion"><Trash2 size={12} aria-hidden="true" /> deleted</span> by {isMine
-          ? 'you'
-          : name}{:else if number === 0}{writerShort(first)}{:else}{name}{/if}
+      {#if column.deleted}<Message parts={isMine ? t.rich('deletedByYou') : t.rich('deletedBy', { name })}>
+          {#snippet deletion(text)}<span class="deletion">
+              <Trash2 size={12} aria-hidden="true" />
+              {text}
+            </span>{/snippet}
+        </Message>{:else if number === 0}{writerShort(first)}{:else}{name}{/if}
     </span>
     {#if device !== ''}<span class="device">{device}</span>{/if}
     <span class="when">
       <time datetime={first.at}>{momentWords(first.at, app.clock.nowMs)}</time>{#if column.authors.length > 1}<span>
-          · {column.authors.length} alike
+          · {t('alikeCount', { count: column.authors.length })}
         </span>{/if}
     </span>
     {#if clock !== undefined || isOff(about(first.memberId))}
@@ -68,12 +77,12 @@
       <button
         type="button"
         data-testid="merge-take-all"
-        title={number > 9 ? undefined : `Take all of it (Shift ${number})`}
+        title={number > 9 ? undefined : t('takeAllTitle', { number })}
         onclick={() => merge.takeAll(number)}
       >
-        Take all<span class="visually-hidden">
-          {number === 0 ? ' as it was before' : name === YOURS ? ' of yours' : ` of ${name}`}
-        </span>
+        <Message parts={takeAllLabel}>
+          {#snippet hidden(text)}<span class="visually-hidden">{text}</span>{/snippet}
+        </Message>
       </button>
     {/if}
   </span>

@@ -1,5 +1,7 @@
 <script lang="ts">
   /** The digit that takes a version, in the same colour wherever it is named. */
+  import { t } from './messages.ts';
+
   interface Props {
     /** 0: what was before. */
     number: number;
@@ -7,7 +9,7 @@
   let { number }: Props = $props();
 </script>
 
-<span class="label" data-column={number === 0 ? 0 : ((number - 1) % 5) + 1}>{number === 0 ? 'Before' : number}</span>
+<span class="label" data-column={number === 0 ? 0 : ((number - 1) % 5) + 1}>{number === 0 ? t('before') : number}</span>
 
 <style>
   .label {

@@ -2,6 +2,7 @@
   /** The author of each version, where no column of a table says it. */
   import { getMerge } from './conflicts.svelte.ts';
   import ColumnHead from './ColumnHead.svelte';
+  import { t } from './messages.ts';
 
   const merge = getMerge();
   const OPEN_MAX = 6;
@@ -14,10 +15,10 @@
 </script>
 
 <details open={hasRoom && columns.length <= OPEN_MAX} data-testid="merge-legend">
-  <summary>Who wrote what: {columns.length} {columns.length === 1 ? 'version' : 'different versions'}</summary>
+  <summary>{t('legend', { count: columns.length })}</summary>
   <ul>
     <li>
-      {#if base === undefined}<span class="unknown">We cannot tell what it was before</span>{:else}<ColumnHead
+      {#if base === undefined}<span class="unknown">{t('noBase')}</span>{:else}<ColumnHead
           column={base}
           number={0}
         />{/if}

@@ -11,6 +11,7 @@
   import { isSafe, type Inbox } from './inbox.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { getMergingNow } from './merging.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     row: ConflictRow;
@@ -41,7 +42,9 @@
   <span class="name">
     <span class="key">{visible(row.key)}</span><span class="bucket">
       {visible(row.bucket)}{#if merging.length > 0}
-        · <span class="merging" data-testid="conflict-merging">{writersShort(merging, 2)} merging it</span>{/if}
+        · <span class="merging" data-testid="conflict-merging">
+          {t('beingMergedBy', { names: writersShort(merging, 2) })}
+        </span>{/if}
     </span>
   </span>
   <span class="what">
@@ -49,23 +52,24 @@
         {visibleText(known.asked.join(' · '))}
       </span>{/if}
     <span class="who" title={known?.authorsFull ?? writerWords(app.writerOf(row.writtenBy))}>
-      {known?.authors ?? writerShort(app.writerOf(row.writtenBy))}{#if row.siblings > 2}, {row.siblings} versions{/if}
+      {known?.authors ?? writerShort(app.writerOf(row.writtenBy))}{#if row.siblings > 2}, {t('versionCount', {
+          count: row.siblings,
+        })}{/if}
     </span>
   </span>
   <span class="verdict">
     {#if look === 'unknown'}
-      <Badge tone="warn"><CloudOff aria-hidden="true" />cannot be read now</Badge>
+      <Badge tone="warn"><CloudOff aria-hidden="true" />{t('unreadable')}</Badge>
     {:else if known === null}
-      <Badge>looking…</Badge>
+      <Badge>{t('checking')}</Badge>
     {:else if safe}
-      <Badge tone="ok" data-testid="conflict-safe"><Sparkles aria-hidden="true" />merges by itself</Badge>
+      <Badge tone="ok" data-testid="conflict-safe"><Sparkles aria-hidden="true" />{t('autoMergeable')}</Badge>
     {:else if known.questions === 0}
-      <Badge>merged just now</Badge>
+      <Badge>{t('justMerged')}</Badge>
     {:else}
-      <Badge tone="conflict"><CircleHelp aria-hidden="true" />{known.questions} to choose</Badge>
+      <Badge tone="conflict"><CircleHelp aria-hidden="true" />{t('questionCount', { count: known.questions })}</Badge>
       {#if known.settled > 0}<span class="settled" data-testid="conflict-settled">
-          {known.settled}
-          {known.settled === 1 ? 'merges by itself' : 'merge by themselves'}
+          {t('autoCount', { count: known.settled })}
         </span>{/if}
     {/if}
   </span>
@@ -75,7 +79,7 @@
 <style>
   a {
     display: grid;
-    grid-template-columns: minmax(9rem, 1fr) minmax(12rem, 2fr) 9rem 5rem;
+    grid-template-columns: minmax(9rem, 1fr) minmax(12rem, 2fr) minmax(9rem, min-content) 5rem;
     align-items: center;
     gap: var(--space-4);
     padding: var(--space-3) var(--space-5);
@@ -126,7 +130,6 @@
   .settled {
     color: var(--text-muted);
     font-size: var(--size-s);
-    white-space: nowrap;
   }
   .merging {
     color: var(--info);

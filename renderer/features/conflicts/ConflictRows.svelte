@@ -10,6 +10,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
   import ConflictItem from './ConflictItem.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     inbox: Inbox;
@@ -58,7 +59,7 @@
 <svelte:window {onkeydown} />
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
-<div class="frame" bind:this={box} tabindex="0" role="region" aria-label="To merge" data-testid="conflict-list">
+<div class="frame" bind:this={box} tabindex="0" role="region" aria-label={t('title')} data-testid="conflict-list">
   <Virtualizer
     bind:this={list}
     data={inbox.rows}

@@ -15,6 +15,7 @@
   import MergedLately from './MergedLately.svelte';
   import SafeDialog from './SafeDialog.svelte';
   import Unanswered from '../../context/Unanswered.svelte';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const inbox = new Inbox({ api: app.client, onEvent: (handler) => app.onEvent(handler), first: () => app.conflicts });
@@ -40,8 +41,8 @@
     app.actions.offer([
       {
         id: 'apply-all-safe',
-        label: 'Merge what has no question…',
-        detail: 'To merge',
+        label: t('bulkOpen'),
+        detail: t('title'),
         can: () => count > 0 && bulk === null,
         run: applyAllSafe,
       },
@@ -54,46 +55,38 @@
 <div class="inbox" data-testid="conflicts-view">
   <header>
     <div class="words">
-      <h1>To merge</h1>
+      <h1>{t('title')}</h1>
       {#if count > 0}
         <p>
           <strong>
-            {count}{inbox.next === undefined ? '' : ' or more'}
-            {count === 1 ? 'was' : 'were'} changed by two people at once.
+            {t(inbox.next === undefined ? 'conflictCount' : 'conflictCountAtLeast', { count })}
           </strong>
-          Every version is kept until somebody decides.
+          {t('versionsKept')}
         </p>
       {/if}
       {#if !app.isPhone}<MergedLately />{/if}
     </div>
     {#if inbox.safeCount > 0}
-      <Button
-        variant="primary"
-        data-testid="apply-all-safe"
-        title="After a look at what would be saved (a)"
-        onclick={applyAllSafe}
-      >
-        <Sparkles aria-hidden="true" />Merge what has no question… <Kbd keys={['a']} />
+      <Button variant="primary" data-testid="apply-all-safe" title={t('bulkOpenTitle')} onclick={applyAllSafe}>
+        <Sparkles aria-hidden="true" />{t('bulkOpen')}
+        <Kbd keys={['a']} />
       </Button>
     {/if}
   </header>
   {#if unseen > 0}
     <Banner tone="warn" testid="conflicts-partial">
-      Some devices that keep the team's records are away. More may be waiting than is listed here.
+      {t('listPartial')}
     </Banner>
   {/if}
   {#if page === null}
     <Unanswered
-      waiting="Asking the team…"
-      title="What is to merge is not known"
+      waiting={t('listLoading')}
+      title={t('listFailed')}
       trouble={app.troubles.conflicts ?? null}
       onRetry={() => void app.refreshConflicts()}
     />
   {:else if count === 0}
-    <EmptyState
-      title="Nothing to merge"
-      text="When two people change the same words at once, both versions are kept and wait here for somebody to decide."
-    >
+    <EmptyState title={t('listEmpty')} text={t('listEmptyText')}>
       {#snippet icon()}<CircleCheck />{/snippet}
     </EmptyState>
   {:else}

@@ -4,6 +4,7 @@
   import { bothOf, type Decision } from '../../../main/shared/merge/decision.ts';
   import { getMerge } from './conflicts.svelte.ts';
   import { choiceWords, sumWords, verdictWords } from './words.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     decision: Decision;
@@ -26,7 +27,7 @@
 
 <p class="why">
   {choice === undefined
-    ? verdictWords(decision.verdict, columns, merge.names)
+    ? verdictWords(decision.verdict, columns, merge.ownColumn)
     : choiceWords(choice, columns, merge.names)}
 </p>
 {#if merge.phase === 'merging'}
@@ -50,7 +51,7 @@
         aria-pressed={choice?.take === 'both'}
         onclick={() => merge.choose(decision.id, { take: 'both' })}
       >
-        <Combine aria-hidden="true" />keep {columns.length > 2 ? 'all' : 'both'}
+        <Combine aria-hidden="true" />{t(columns.length > 2 ? 'keepAll' : 'keepBoth')}
       </button>
     {/if}
     {#if splits}
@@ -61,7 +62,7 @@
         aria-pressed={choice?.take === 'all'}
         onclick={() => merge.choose(decision.id, { take: 'all' })}
       >
-        <Combine aria-hidden="true" />keep all, under titles of their own
+        <Combine aria-hidden="true" />{t('keepAllSplit')}
       </button>
     {/if}
     {#if removable}
@@ -72,12 +73,12 @@
         aria-pressed={choice?.take === 'absent'}
         onclick={() => merge.choose(decision.id, { take: 'absent' })}
       >
-        <Minus aria-hidden="true" />leave out
+        <Minus aria-hidden="true" />{t('leaveOut')}
       </button>
     {/if}
     {#if choice !== undefined}
       <button type="button" {tabindex} data-testid="take-back" onclick={() => merge.clear(decision.id)}>
-        <RotateCcw aria-hidden="true" />{decision.verdict.state === 'auto' ? 'as Ringleaf would' : 'take back'}
+        <RotateCcw aria-hidden="true" />{decision.verdict.state === 'auto' ? t('resetToAuto') : t('clearChoice')}
       </button>
     {/if}
   </div>

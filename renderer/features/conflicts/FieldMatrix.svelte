@@ -8,6 +8,7 @@
   import ColumnHead from './ColumnHead.svelte';
   import ColumnLegend from './ColumnLegend.svelte';
   import MatrixRow from './MatrixRow.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     decisions: readonly Decision[];
@@ -29,10 +30,10 @@
       type="button"
       class="layout"
       data-testid="merge-layout"
-      title="Columns or variants (v)"
+      title={t('layoutTitle')}
       onclick={() => merge.switchLayout()}
     >
-      {merge.layout === 'variants' ? 'A column for each version' : 'Each variant once'}
+      {merge.layout === 'variants' ? t('layoutColumns') : t('layoutVariants')}
     </button>
   {/if}
   <!-- svelte-ignore a11y_no_redundant_roles (a table that is laid out as cards has no roles of its own) -->
@@ -40,26 +41,26 @@
     <table
       class={merge.layout}
       role="grid"
-      aria-label="What differs"
+      aria-label={t('differences')}
       aria-rowcount={decisions.length + 1}
       data-testid="merge-grid"
     >
       <thead role="rowgroup">
         <tr role="row">
-          <th role="columnheader" scope="col" class="field">Field</th>
+          <th role="columnheader" scope="col" class="field">{t('field')}</th>
           {#if merge.layout === 'variants'}
-            <th role="columnheader" scope="col">Versions</th>
+            <th role="columnheader" scope="col">{t('versions')}</th>
           {:else}
             <th role="columnheader" scope="col">
               {#if model.base === undefined}<span class="unknown">
-                  We cannot tell what it was before
+                  {t('noBase')}
                 </span>{:else}<ColumnHead column={model.base} number={0} {roomy} />{/if}
             </th>
             {#each model.columns as column, index (index)}
               <th role="columnheader" scope="col"><ColumnHead {column} number={index + 1} {roomy} /></th>
             {/each}
           {/if}
-          <th role="columnheader" scope="col" class="result">Result</th>
+          <th role="columnheader" scope="col" class="result">{t('result')}</th>
         </tr>
       </thead>
       <tbody role="rowgroup">

@@ -7,6 +7,7 @@
   import TakeButton from './TakeButton.svelte';
   import VariantList from './VariantList.svelte';
   import ValueText from './ValueText.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     decision: Decision;
@@ -46,12 +47,12 @@
   </th>
   {#if merge.layout === 'variants'}
     <td role="gridcell" data-testid="merge-cell">
-      {#if decision.base === undefined}<span class="unknown">We cannot tell what it was before</span>{/if}
+      {#if decision.base === undefined}<span class="unknown">{t('noBase')}</span>{/if}
       <VariantList {decision} {tabindex} dense />
     </td>
   {:else}
     <td role="gridcell" data-testid="merge-cell">
-      {#if decision.base === undefined}<span class="unknown">unknown</span>{:else}<TakeButton
+      {#if decision.base === undefined}<span class="unknown">{t('unknown')}</span>{:else}<TakeButton
           {decision}
           cell={decision.base}
           number={0}
@@ -63,19 +64,19 @@
     {/each}
   {/if}
   <td role="gridcell" class="result" data-testid="merge-result-cell">
-    <span class="caption" aria-hidden="true">Result</span>
+    <span class="caption" aria-hidden="true">{t('result')}</span>
     {#if editable}
       <ResultEdit {decision} {tabindex} />
     {:else if merge.choiceOf(decision)?.take === 'all'}
-      <span class="plain">all of them</span>
+      <span class="plain">{t('resultAll')}</span>
     {:else if result === undefined}
-      <span class="unknown">nothing chosen yet</span>
+      <span class="unknown">{t('resultOpen')}</span>
     {:else if decision.kind === 'existence'}
-      <span class="plain">{result.is === 'deleted' ? 'delete it' : 'keep it'}</span>
+      <span class="plain">{result.is === 'deleted' ? t('deleteIt') : t('keepIt')}</span>
     {:else if decision.kind === 'whole'}
-      <span class="plain">one chosen</span>
+      <span class="plain">{t('resultOne')}</span>
     {:else}
-      <ValueText cell={result} against={decision.base} absentWords="left out" />
+      <ValueText cell={result} against={decision.base} absentWords={t('leftOut')} />
     {/if}
   </td>
 </tr>

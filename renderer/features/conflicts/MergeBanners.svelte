@@ -7,6 +7,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { getMerge } from './conflicts.svelte.ts';
   import { getMergingNow } from './merging.svelte.ts';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const mergingNow = getMergingNow();
@@ -16,45 +17,33 @@
 </script>
 
 {#if merge.error !== null && merge.phase !== 'failed'}
-  <Banner tone="danger" testid="merge-error">{merge.error} Nothing was lost; your choices are kept as a draft.</Banner>
+  <Banner tone="danger" testid="merge-error">{merge.error} {t('nothingLost')}</Banner>
 {/if}
 {#if others.length > 0 && merge.phase === 'merging'}
   <Banner tone="info" testid="merge-others">
     {#snippet icon()}<UsersRound />{/snippet}
-    {writersWords(others.map((member) => app.writerOf(member)))}
-    {others.length === 1 ? 'is' : 'are'} merging this too. If both of you save, and not alike, both results stay for somebody
-    to merge.
+    {t('othersMerging', { names: writersWords(others.map((member) => app.writerOf(member))), count: others.length })}
   </Banner>
 {/if}
 {#if merge.newer !== null && merge.phase === 'merging' && !merge.newerKept}
   <Banner tone="conflict" testid="merge-newer">
-    {#if resolved}
-      Somebody else resolved this while you were merging. If you save anyway, theirs stays beside yours.
-    {:else}
-      Somebody else changed this while you were merging. If you save anyway, their version waits here to be merged.
-    {/if}
+    {t(resolved ? 'resolvedElsewhere' : 'changedElsewhere')}
     {#snippet actions()}
-      <Button data-testid="merge-load-newer" onclick={() => merge.loadNewer()}>Load it</Button>
+      <Button data-testid="merge-load-newer" onclick={() => merge.loadNewer()}>{t('loadNewer')}</Button>
       <Button variant="ghost" data-testid="merge-keep-newer" onclick={() => (merge.newerKept = true)}>
-        Go on, keep it
+        {t('ignoreNewer')}
       </Button>
     {/snippet}
   </Banner>
 {/if}
 {#if merge.draftRestored && merge.phase === 'merging'}
   <Banner tone="info" testid="merge-draft">
-    {#if merge.draftLost > 0}
-      Your draft was kept. The versions changed since, so {merge.draftLost} of your answers {merge.draftLost === 1
-        ? 'is'
-        : 'are'} asked again.
-    {:else}
-      Your draft of this merge was kept; it goes on where you stopped.
-    {/if}
+    {merge.draftLost > 0 ? t('draftPartlyKept', { count: merge.draftLost }) : t('draftKept')}
     {#snippet actions()}
       {#if merge.touched}<Button data-testid="merge-start-over" onclick={() => merge.startOver()}>
-          Start over
+          {t('startOver')}
         </Button>{/if}
-      <Button variant="ghost" onclick={() => (merge.draftRestored = false)}>Fine</Button>
+      <Button variant="ghost" onclick={() => (merge.draftRestored = false)}>{t('dismiss')}</Button>
     {/snippet}
   </Banner>
 {/if}

@@ -3,6 +3,7 @@
   import ColumnLegend from './ColumnLegend.svelte';
   import FieldMatrix from './FieldMatrix.svelte';
   import TextCards from './TextCards.svelte';
+  import { t } from './messages.ts';
 
   const merge = getMerge();
   const model = $derived(merge.model);
@@ -11,7 +12,7 @@
 
 {#if model !== null}
   {#if model.decisions.length === 0}
-    <p class="alike" data-testid="merge-alike">All versions say the same. Saving makes them one again.</p>
+    <p class="alike" data-testid="merge-alike">{t('nothingDiffers')}</p>
   {/if}
   {#if inGrid.length > 0}<FieldMatrix decisions={inGrid} />{/if}
   {#if model.body.kind === 'text'}

@@ -4,6 +4,7 @@
   import Button from '../../ui/Button.svelte';
   import Kbd from '../../ui/Kbd.svelte';
   import { getMerge } from './conflicts.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     onLeave: () => void;
@@ -19,65 +20,68 @@
   const done = $derived(decisions.length - merge.openCount);
   const words = $derived(
     decisions.length === 0
-      ? 'All versions say the same'
+      ? t('allAlike')
       : merge.openCount === 0
-        ? 'Everything is decided'
-        : `${merge.openCount} of ${decisions.length} still to choose`,
+        ? t('allDecided')
+        : t('openOfTotal', { count: merge.openCount, total: decisions.length }),
   );
 </script>
 
 <footer>
-  <progress max={Math.max(1, decisions.length)} value={decisions.length === 0 ? 1 : done} aria-label="Decided"
+  <progress max={Math.max(1, decisions.length)} value={decisions.length === 0 ? 1 : done} aria-label={t('decided')}
   ></progress>
   <span class="words" role="status" data-testid="merge-progress">
     {words}{#if safe.length > 0}<span class="settled">
-        , {safe.length} merged by {safe.length === 1 ? 'itself' : 'themselves'}
+        , {t('autoMergedCount', { count: safe.length })}
       </span>{/if}
   </span>
   <span class="keys" aria-hidden="true">
-    <span><Kbd keys={['1']} />–<Kbd keys={[String(Math.max(2, merge.model?.columns.length ?? 2))]} /> take</span>
-    <span><Kbd keys={['0']} /> before</span>
-    <span><Kbd keys={['b']} /> both</span>
-    <span><Kbd keys={['e']} /> edit</span>
+    <span>
+      <Kbd keys={['1']} />–<Kbd keys={[String(Math.max(2, merge.model?.columns.length ?? 2))]} />
+      {t('keyTake')}
+    </span>
+    <span><Kbd keys={['0']} /> {t('keyBefore')}</span>
+    <span><Kbd keys={['b']} /> {t('keyBoth')}</span>
+    <span><Kbd keys={['e']} /> {t('keyEdit')}</span>
   </span>
   <span class="space"></span>
   {#if overruled}
     <Button variant="ghost" data-testid="merge-apply-safe" onclick={() => merge.applySafe()}>
-      <Sparkles aria-hidden="true" /><span class="label">The rest as Ringleaf would</span>
+      <Sparkles aria-hidden="true" /><span class="label">{t('resetAllToAuto')}</span>
     </Button>
   {/if}
   <Button
     variant="ghost"
     data-testid="merge-undo"
-    title="Undo (u)"
+    title={t('undoTitle')}
     disabled={merge.resolution.past.length === 0}
     onclick={() => merge.undoChoice()}
   >
-    <Undo2 aria-hidden="true" /><span class="label">Undo</span>
+    <Undo2 aria-hidden="true" /><span class="label">{t('undo')}</span>
   </Button>
   {#if merge.openCount > 0}
     <Button
       variant="ghost"
       data-testid="merge-question"
-      title="Next question (n)"
+      title={t('nextQuestionTitle')}
       disabled={merge.phase !== 'merging'}
       onclick={onQuestion}
     >
-      <ArrowDown aria-hidden="true" /><span class="label">Next question</span>
+      <ArrowDown aria-hidden="true" /><span class="label">{t('nextQuestion')}</span>
     </Button>
   {/if}
-  <Button variant="ghost" data-testid="merge-leave" title="Leave, keeping the draft (Esc)" onclick={onLeave}>
-    Later
+  <Button variant="ghost" data-testid="merge-leave" title={t('laterTitle')} onclick={onLeave}>
+    {t('later')}
   </Button>
   <Button
     variant="primary"
     data-testid="merge-save"
-    title="Save (Ctrl+Enter)"
+    title={t('saveTitle')}
     disabled={!merge.canSave}
     busy={merge.phase === 'saving'}
     onclick={() => merge.save()}
   >
-    <Check aria-hidden="true" />Save
+    <Check aria-hidden="true" />{t('save')}
   </Button>
 </footer>
 
@@ -112,12 +116,11 @@
   }
   .words {
     font-size: var(--size-s);
-    white-space: nowrap;
   }
   /* One line: those that do not fit beside the buttons are left out whole. */
   .keys {
     display: flex;
-    flex: 0 1 auto;
+    flex: 1000 1 0;
     flex-wrap: wrap;
     gap: var(--space-3);
     height: 1.25rem;
@@ -156,7 +159,6 @@
     }
     .words {
       flex: 1 1 calc(100% - 7rem);
-      white-space: normal;
     }
   }
 </style>

@@ -7,6 +7,7 @@
   import { writerShort, writersShort, writersWords } from '../../client/writer.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getMerge } from './conflicts.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     /** 1-based; 0: not in the inbox. */
@@ -17,29 +18,33 @@
   let { place, count, onNext }: Props = $props();
   const merge = getMerge();
 
-  const KINDS = { json: 'record', text: 'text', binary: 'file' } as const;
+  const KINDS = { json: 'kindRecord', text: 'kindText', binary: 'kindFile' } as const;
   const model = $derived(merge.model);
   const authors = $derived(model?.columns.flatMap((column) => column.authors) ?? []);
   const names = $derived([...new Set(authors.map(writerShort))]);
 </script>
 
 <header>
-  <nav aria-label="Where you are">
-    <a href="#/conflicts">To merge</a><span aria-hidden="true">›</span><span>{visible(merge.name.bucket)}</span>
+  <nav aria-label={t('breadcrumb')}>
+    <a href="#/conflicts">{t('title')}</a><span aria-hidden="true">›</span><span>{visible(merge.name.bucket)}</span>
   </nav>
   <div class="line">
     <h1 data-testid="merge-key">{visible(merge.name.key)}</h1>
     {#if model !== null && merge.phase !== 'calm'}
-      <Badge tone="conflict" data-testid="merge-count">{merge.read?.siblings.length} versions</Badge>
-      <span class="kind">{KINDS[model.kind]}</span>
+      <Badge tone="conflict" data-testid="merge-count">
+        {t('versionCount', { count: merge.read?.siblings.length ?? 0 })}
+      </Badge>
+      <span class="kind">{t(KINDS[model.kind])}</span>
     {/if}
     <span class="space"></span>
     {#if count > 1}
-      <span class="place">{place > 0 ? `${place} of ${count}` : `${count} to merge`}</span>
-      <IconButton label="The one before ( [ )" data-testid="merge-previous" onclick={() => onNext(-1)}>
+      <span class="place">
+        {place > 0 ? t('progress', { done: place, total: count }) : t('waitingCount', { count })}
+      </span>
+      <IconButton label={t('previousWithKey')} data-testid="merge-previous" onclick={() => onNext(-1)}>
         <ChevronLeft aria-hidden="true" />
       </IconButton>
-      <IconButton label="The next one ( ] )" data-testid="merge-next" onclick={() => onNext(1)}>
+      <IconButton label={t('nextWithKey')} data-testid="merge-next" onclick={() => onNext(1)}>
         <ChevronRight aria-hidden="true" />
       </IconButton>
     {/if}
@@ -50,10 +55,10 @@
         {#each names.slice(0, 5) as name (name)}<Avatar {name} size="small" />{/each}
       </span>
       {names.length === 1
-        ? `${names[0] ?? ''} wrote each version without having seen the other.`
-        : `${writersShort(authors, 5)} changed this without seeing each other's version.`}
+        ? t('oneAuthor', { name: names[0] ?? '' })
+        : t('severalAuthors', { names: writersShort(authors, 5) })}
       {#if model.base === undefined}<strong class="unknown">
-          We cannot tell what it was before, so nothing is chosen for you.
+          {t('noBaseNothingChosen')}
         </strong>{/if}
     </p>
   {/if}

@@ -4,9 +4,10 @@
   import { visibleText } from '../../../main/shared/visible.ts';
   import { parseLossless, type Json } from '../../../main/shared/merge/json-value.ts';
   import BytesShown from './BytesShown.svelte';
-  import { YOURS } from './model/column-names.ts';
+
   import { columnByDot, type Column } from './model/siblings.ts';
   import { getMerge } from './conflicts.svelte.ts';
+  import { t } from './messages.ts';
 
   const merge = getMerge();
   let paper = $state<HTMLElement>();
@@ -39,10 +40,11 @@
   }
 
   /** Which of the versions keeps the title. */
-  function firstWords([first]: readonly Column[]): string {
-    const name =
-      first === undefined ? '' : (merge.names[columnByDot(merge.model?.columns ?? [], first.authors[0].dot) + 1] ?? '');
-    return name === YOURS ? name : `That of ${name}`;
+  function keepsTitle([first]: readonly Column[]): string {
+    const column = columnByDot(merge.model?.columns ?? [], first?.authors[0].dot ?? '');
+    return column === merge.ownColumn
+      ? t('yoursKeepsTitle')
+      : t('versionKeepsTitle', { name: merge.names[column + 1] ?? '' });
   }
 
   function pretty(preview: string): string {
@@ -54,30 +56,30 @@
 
 <section aria-labelledby="merge-preview-title" data-testid="merge-preview">
   <h2 id="merge-preview-title">
-    Result <span class="hint">
+    {t('result')}
+    <span class="hint">
       {merge.openCount > 0
-        ? `${merge.openCount} still to choose`
+        ? t('openCount', { count: merge.openCount })
         : merge.saved === null
-          ? 'as it will be saved'
-          : 'as it was saved'}
+          ? t('previewUnsaved')
+          : t('previewSaved')}
     </span>
   </h2>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long result scrolls by keyboard) -->
-  <div class="paper" bind:this={paper} tabindex="0" role="region" aria-label="Preview of the result">
+  <div class="paper" bind:this={paper} tabindex="0" role="region" aria-label={t('preview')}>
     {#if plan?.do === 'delete'}
-      <p>It will be deleted. That can be undone after saving.</p>
+      <p>{t('previewDelete')}</p>
     {:else if plan?.do === 'split'}
       <p>
-        {firstWords(plan.columns)} stays under this title. {plan.columns.length === 2
-          ? 'The other gets a title of its own, named after who wrote it'
-          : `The other ${plan.columns.length - 1} get titles of their own, named after who wrote them`}.
+        {keepsTitle(plan.columns)}
+        {t('othersGetTitles', { count: plan.columns.length - 1 })}
       </p>
     {:else if merge.model?.kind === 'binary'}
-      {#if chosen !== undefined}<BytesShown column={chosen} name="Result" against={undefined} />{:else}<p>
-          Choose one, or keep all.
+      {#if chosen !== undefined}<BytesShown column={chosen} name={t('result')} against={undefined} />{:else}<p>
+          {t('previewChooseFile')}
         </p>{/if}
     {:else}
-      <pre>{#each parts as part, index (index)}{#if index > 0}<mark>{UNDECIDED}</mark
+      <pre>{#each parts as part, index (index)}{#if index > 0}<mark>{t('undecided')}</mark
             >{/if}{part}{/each}{#if text.length > CHARS_MAX}…{/if}</pre>
     {/if}
   </div>

@@ -6,6 +6,7 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { getMerge } from './conflicts.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     /** The number of other conflicts. */
@@ -25,27 +26,28 @@
 <div class="saved" role="status" bind:this={bar} data-testid="merge-saved">
   <CircleCheck aria-hidden="true" />
   <p>
-    <strong>Saved{saved?.hereOnly === true ? ', on this device only' : ''}.</strong>
-    {#if saved?.hereOnly === true}The others get it when they can be reached.{/if}
-    {#if saved !== null && saved.others > 0}A version that came while you were merging waits to be merged.{/if}
-    {#if saved !== null && saved.newKeys.length > 0}Kept as well: {saved.newKeys
-        .map(({ key }) => visible(key))
-        .join(', ')}.{/if}
+    <strong>{t(saved?.hereOnly === true ? 'savedLocally' : 'saved')}</strong>
+    {#if saved?.hereOnly === true}{t('othersGetItLater')}{/if}
+    {#if saved !== null && saved.others > 0}{t('newVersionWaits')}{/if}
+    {#if saved !== null && saved.newKeys.length > 0}{t('keptAsWell', {
+        names: saved.newKeys.map(({ key }) => visible(key)).join(', '),
+      })}{/if}
   </p>
   <Button data-testid="merge-undo-save" busy={merge.phase === 'undoing'} onclick={() => merge.undoSave()}>
-    <Undo2 aria-hidden="true" />Undo <Kbd keys={['u']} />
+    <Undo2 aria-hidden="true" />{t('undo')}
+    <Kbd keys={['u']} />
   </Button>
   {#if merge.outcome?.ready === true && merge.outcome.plan.do !== 'delete'}
     <a href={hrefOf({ screen: 'keys', ...merge.name })} data-testid="merge-open">
-      <ArrowUpRight size={16} aria-hidden="true" />Open it
+      <ArrowUpRight size={16} aria-hidden="true" />{t('openMerged')}
     </a>
   {/if}
   {#if saved !== null && saved.others > 0}
-    <Button variant="primary" data-testid="merge-again" onclick={() => void merge.load()}>Merge it now</Button>
+    <Button variant="primary" data-testid="merge-again" onclick={() => void merge.load()}>{t('mergeAgain')}</Button>
   {:else if waiting > 0}
-    <Button variant="primary" data-testid="merge-go-next" onclick={onNext}>Next <Kbd keys={['n']} /></Button>
+    <Button variant="primary" data-testid="merge-go-next" onclick={onNext}>{t('next')} <Kbd keys={['n']} /></Button>
   {:else}
-    <Button variant="primary" data-testid="merge-go-inbox" onclick={onLeave}>Back to the list</Button>
+    <Button variant="primary" data-testid="merge-go-inbox" onclick={onLeave}>{t('backToList')}</Button>
   {/if}
 </div>
 

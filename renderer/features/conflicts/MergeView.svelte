@@ -16,6 +16,7 @@
   import MergeSaved from './MergeSaved.svelte';
   import Unanswered from '../../context/Unanswered.svelte';
   import { getMergingNow } from './merging.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     bucket: string;
@@ -105,47 +106,53 @@
     app.actions.offer([
       {
         id: 'merge-save',
-        label: 'Save the merge',
-        detail: 'Merging',
+        label: t('commandSave'),
+        detail: t('commandGroup'),
         can: () => merge.canSave,
         run: () => void merge.save(),
       },
       {
         id: 'merge-safe',
-        label: 'The rest as Ringleaf would',
-        detail: 'Merging',
+        label: t('resetAllToAuto'),
+        detail: t('commandGroup'),
         can: () => merge.phase === 'merging',
         run: () => merge.applySafe(),
       },
       {
         id: 'merge-question',
-        label: 'Next question',
-        detail: 'Merging',
+        label: t('nextQuestion'),
+        detail: t('commandGroup'),
         can: () => merge.openCount > 0,
         run: () => void nextOpen(merge, moves),
       },
       {
         id: 'merge-undo',
-        label: 'Undo',
-        detail: 'Merging',
+        label: t('undo'),
+        detail: t('commandGroup'),
         can: () => open,
         run: () => void (merge.phase === 'saved' ? merge.undoSave() : merge.undoChoice()),
       },
       {
         id: 'merge-layout',
-        label: 'Columns or variants',
-        detail: 'Merging',
+        label: t('commandLayout'),
+        detail: t('commandGroup'),
         can: () => open,
         run: () => merge.switchLayout(),
       },
       {
         id: 'merge-previous',
-        label: 'The one before',
-        detail: 'Merging',
+        label: t('commandPrevious'),
+        detail: t('commandGroup'),
         can: () => rows.length > 1,
         run: () => next(-1),
       },
-      { id: 'merge-next', label: 'The next one', detail: 'Merging', can: () => waiting > 0, run: () => next(1) },
+      {
+        id: 'merge-next',
+        label: t('commandNext'),
+        detail: t('commandGroup'),
+        can: () => waiting > 0,
+        run: () => next(1),
+      },
     ]),
   );
 </script>
@@ -158,7 +165,7 @@
       <MergeHeader place={place + 1} count={rows.length} onNext={next} />
       <MergeBanners />
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
-      <div class="work" tabindex="0" role="region" aria-label="What differs"><MergeBody /></div>
+      <div class="work" tabindex="0" role="region" aria-label={t('differences')}><MergeBody /></div>
       <div class="preview"><MergePreview /></div>
     </div>
     {#if merge.phase === 'saved' || merge.phase === 'undoing'}
@@ -168,18 +175,15 @@
     {/if}
   {:else if merge.phase === 'calm'}
     <MergeHeader place={place + 1} count={rows.length} onNext={next} />
-    <EmptyState
-      title="Nothing to merge here"
-      text="There is one version. If there were more, somebody has merged them already."
-    >
+    <EmptyState title={t('noConflict')} text={t('noConflictText')}>
       {#snippet icon()}<CircleCheck />{/snippet}
-      {#snippet action()}<Button variant="primary" onclick={leave}>Back to the list</Button>{/snippet}
+      {#snippet action()}<Button variant="primary" onclick={leave}>{t('backToList')}</Button>{/snippet}
     </EmptyState>
   {:else}
     <MergeHeader place={place + 1} count={rows.length} onNext={next} />
     <Unanswered
-      waiting="Reading every version from the team…"
-      title="The versions could not be read"
+      waiting={t('mergeLoading')}
+      title={t('mergeFailed')}
       trouble={merge.error}
       onRetry={() => void merge.load()}
     />

@@ -5,6 +5,7 @@
   import { ActivityScreen } from '../diagnostics/activity.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const lately = new ActivityScreen({
@@ -18,8 +19,7 @@
 
 {#if count > 0}
   <p data-testid="conflicts-settled">
-    {count === 1 ? 'One was merged by itself' : `${count.toLocaleString('en')} were merged by themselves`}, as people
-    had changed different places. <a href={hrefOf({ screen: 'activity' })}>{count === 1 ? 'See it' : 'See them'}</a>
+    {t('mergedLately', { count })} <a href={hrefOf({ screen: 'activity' })}>{t('seeMerged', { count })}</a>
   </p>
 {/if}
 

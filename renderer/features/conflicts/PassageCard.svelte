@@ -7,6 +7,7 @@
   import StateMark from './StateMark.svelte';
   import ValueText from './ValueText.svelte';
   import VariantList from './VariantList.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     decision: Decision;
@@ -27,7 +28,7 @@
 <section
   class={['card', mark, { focused }]}
   tabindex="0"
-  aria-label={`Passage, ${decision.label}`}
+  aria-label={t('passage', { label: decision.label })}
   data-testid="merge-card"
   data-decision={decision.id}
   data-place={decision.id}
@@ -49,20 +50,20 @@
         data-testid="card-versions"
         onclick={() => (unfolded = !unfolded)}
       >
-        {unfolded ? 'hide versions' : 'show versions'}
+        {unfolded ? t('hideVersions') : t('showVersions')}
       </button>
     {/if}
   </header>
   {#if expanded}
-    {#if decision.base === undefined}<p class="unknown">We cannot tell what it was before</p>{/if}
+    {#if decision.base === undefined}<p class="unknown">{t('noBase')}</p>{/if}
     <VariantList {decision} />
   {/if}
   <div class="result" data-testid="merge-result-cell">
-    <span class="caption">Result</span>
+    <span class="caption">{t('result')}</span>
     {#if merge.phase === 'merging'}
       <ResultEdit {decision} large />
     {:else if result !== undefined}
-      <span class="saved"><ValueText cell={result} against={decision.base} absentWords="left out" /></span>
+      <span class="saved"><ValueText cell={result} against={decision.base} absentWords={t('leftOut')} /></span>
     {/if}
   </div>
 </section>
@@ -123,7 +124,7 @@
   }
   .result {
     display: grid;
-    grid-template-columns: 4rem minmax(0, 1fr);
+    grid-template-columns: minmax(4rem, auto) minmax(0, 1fr);
     align-items: start;
     padding: var(--space-2) var(--space-4);
     border-top: 1px solid var(--line);

@@ -8,6 +8,7 @@
   import { EditedText } from '../text/edited-text.svelte.ts';
   import { turningOf } from '../../ui/turning.ts';
   import ValueText from './ValueText.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     decision: Decision;
@@ -69,7 +70,7 @@
     {rows}
     value={text}
     spellcheck="false"
-    aria-label={`Result of ${decision.label}${isPlain(decision) ? '' : ', as JSON'}`}
+    aria-label={t(isPlain(decision) ? 'resultOf' : 'resultOfAsJson', { label: decision.label })}
     aria-invalid={invalid}
     aria-describedby={invalid ? id : undefined}
     data-testid="result-edit"
@@ -77,15 +78,15 @@
     onkeydown={turn}
     onbeforeinput={turn}
     onblur={() => (editing = invalid)}></textarea>
-  {#if invalid}<p {id} role="alert">Not valid JSON yet. Text needs "quotes".</p>{/if}
+  {#if invalid}<p {id} role="alert">{t('invalidJson')}</p>{/if}
 {:else}
   <button {tabindex} type="button" data-testid="result-cell" onclick={start}>
-    <span class="visually-hidden">Edit the result of {decision.label}:</span>
+    <span class="visually-hidden">{t('editResult', { label: decision.label })}</span>
     <span class="shown">
       {#if cell === undefined}
-        <span class="open">{invalid ? 'not valid yet' : 'nothing chosen yet'}</span>
+        <span class="open">{invalid ? t('resultInvalid') : t('resultOpen')}</span>
       {:else}
-        <ValueText {cell} against={decision.base} absentWords="left out" />
+        <ValueText {cell} against={decision.base} absentWords={t('leftOut')} />
       {/if}
     </span>
     <Pencil size={13} aria-hidden="true" />

@@ -6,6 +6,7 @@
   import { rowId } from './model/look.ts';
   import type { Bulk } from './bulk.svelte.ts';
   import SafeItem from './SafeItem.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     bulk: Bulk;
@@ -13,71 +14,61 @@
   }
   let { bulk, onClose }: Props = $props();
 
-  const keys = (count: number): string => `${count} ${count === 1 ? 'record' : 'records'}`;
   const busy = $derived(bulk.phase === 'saving' || bulk.phase === 'undoing');
   const total = $derived(bulk.phase === 'undoing' ? bulk.saved : bulk.chosen.length);
   const description = $derived.by(() => {
     switch (bulk.phase) {
       case 'looking':
-        return `Looking for what merges without a question: ${bulk.looked} looked at, ${bulk.safe.length} found.`;
+        return t('bulkSearching', { checked: bulk.looked, found: bulk.safe.length });
       case 'review':
-        if (bulk.safe.length === 0)
-          return 'Nothing merges without a question. Each of these has something that only a person can choose.';
-        return `In ${keys(bulk.safe.length)} nobody's edit stands against another's. This is what would be saved.${bulk.full ? ' More are left for a second round.' : ''}`;
+        if (bulk.safe.length === 0) return t('bulkNothing');
+        return t('bulkReview', { count: bulk.safe.length }) + (bulk.full ? ` ${t('bulkMoreLeft')}` : '');
       case 'saving':
-        return 'Saving. Exactly the versions shown here are replaced.';
+        return t('bulkSaving');
       case 'done':
-        return `${keys(bulk.saved)} merged.`;
+        return t('bulkMerged', { count: bulk.saved });
       case 'undoing':
-        return 'Writing the former versions again.';
+        return t('bulkUndoing');
       case 'undone':
-        return bulk.unfinished === 0
-          ? 'Taken back: the former versions wait to be merged again.'
-          : `${keys(bulk.unfinished)} could not be taken back yet.`;
+        return bulk.unfinished === 0 ? t('bulkUndone') : t('bulkUndoFailed', { count: bulk.unfinished });
     }
   });
 </script>
 
-<Dialog
-  open
-  title="Merge what has no question"
-  {description}
-  testid="safe-dialog"
-  onClose={() => (busy ? undefined : onClose())}
->
+<Dialog open title={t('bulkTitle')} {description} testid="safe-dialog" onClose={() => (busy ? undefined : onClose())}>
   {#if busy}
-    <progress max={Math.max(1, total)} value={bulk.progress} aria-label="Done"></progress>
-    <p role="status">{bulk.progress} of {total}</p>
+    <progress max={Math.max(1, total)} value={bulk.progress} aria-label={t('progressLabel')}></progress>
+    <p role="status">{t('progress', { done: bulk.progress, total })}</p>
   {:else if bulk.phase === 'done' || bulk.phase === 'undone'}
     <div class="ends" role="status" data-testid="safe-done">
       {#if bulk.hereOnly > 0}<p>
-          {keys(bulk.hereOnly)} so far on this device only; the others get them when they can be reached.
+          {t('bulkSavedLocally', { count: bulk.hereOnly })}
         </p>{/if}
       {#if bulk.late > 0}<p>
-          {keys(bulk.late)} got another version meanwhile: it was kept, and waits to be merged.
+          {t('bulkNewVersions', { count: bulk.late })}
         </p>{/if}
-      {#if bulk.failed.length > 0}<p class="failed">Failed: {bulk.failed.join(', ')}. Nothing was lost there.</p>{/if}
-      <p>Every version that was replaced can be brought back.</p>
+      {#if bulk.failed.length > 0}<p class="failed">{t('bulkFailed', { names: bulk.failed.join(', ') })}</p>{/if}
+      <p>{t('bulkRestorable')}</p>
     </div>
   {:else if bulk.safe.length > 0}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
-    <ul tabindex="0" role="list" aria-label="What would be saved">
+    <ul tabindex="0" role="list" aria-label={t('bulkList')}>
       {#each bulk.safe as look (rowId(look.row))}<SafeItem {look} {bulk} />{/each}
     </ul>
   {/if}
   {#snippet footer()}
     {#if bulk.phase === 'done'}
       <Button data-testid="safe-undo" disabled={bulk.saved === 0} onclick={() => void bulk.undo()}>
-        <Undo2 aria-hidden="true" />Undo all
+        <Undo2 aria-hidden="true" />{t('bulkUndo')}
       </Button>
-      <Button variant="primary" data-testid="safe-close" onclick={onClose}>Done</Button>
+      <Button variant="primary" data-testid="safe-close" onclick={onClose}>{t('done')}</Button>
     {:else if bulk.phase === 'undone'}
       {#if bulk.unfinished > 0}<Button data-testid="safe-undo" onclick={() => void bulk.undo()}>
-          <Undo2 aria-hidden="true" />Try again
+          <Undo2 aria-hidden="true" />{t('tryAgain')}
         </Button>{/if}
-      <Button variant="primary" data-testid="safe-close" onclick={onClose}>Done</Button>
+      <Button variant="primary" data-testid="safe-close" onclick={onClose}>{t('done')}</Button>
     {:else}
-      <Button variant="ghost" disabled={busy} onclick={onClose}>Not now</Button>
+      <Button variant="ghost" disabled={busy} onclick={onClose}>{t('notNow')}</Button>
       <Button
         variant="primary"
         data-testid="safe-apply"
@@ -85,7 +76,7 @@
         disabled={bulk.chosen.length === 0 || bulk.phase === 'looking'}
         onclick={() => void bulk.save()}
       >
-        Merge {keys(bulk.chosen.length)}
+        {t('bulkSave', { count: bulk.chosen.length })}
       </Button>
     {/if}
   {/snippet}

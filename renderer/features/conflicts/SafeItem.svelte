@@ -5,6 +5,7 @@
   import type { Bulk } from './bulk.svelte.ts';
   import ValueText from './ValueText.svelte';
   import { verdictWords } from './words.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     look: Look;
@@ -22,28 +23,28 @@
     <input type="checkbox" checked={bulk.isChosen(look)} onchange={() => bulk.toggle(look)} />
     <span class="key">{visible(look.row.key)}</span>
     <span class="quiet" title={look.authorsFull}>
-      {visible(look.row.bucket)} · {look.row.siblings} versions by {look.authors}
+      {visible(look.row.bucket)} · {t('versionsBy', { count: look.row.siblings, names: look.authors })}
     </span>
   </label>
   {#if look.plan?.do === 'delete'}
-    <p class="quiet">Stays deleted: all of them deleted it.</p>
+    <p class="quiet">{t('staysDeleted')}</p>
   {:else if rows.length === 0}
-    <p class="quiet">All versions say the same.</p>
+    <p class="quiet">{t('bulkAllAlike')}</p>
   {:else}
     <dl>
       {#each rows as decision (decision.id)}
         <dt>{decision.label}</dt>
         <dd>
           {#if decision.kind === 'whole'}
-            <span class="quiet">the only one that changed</span>
+            <span class="quiet">{t('onlyChangedFile')}</span>
           {:else if decision.verdict.state === 'auto'}
-            <ValueText cell={decision.verdict.take} against={decision.base} absentWords="removed" />
+            <ValueText cell={decision.verdict.take} against={decision.base} absentWords={t('removed')} />
           {/if}
           <span class="quiet">{verdictWords(decision.verdict, look.model.columns)}</span>
         </dd>
       {/each}
     </dl>
-    {#if more > 0}<p class="quiet">and {more} more</p>{/if}
+    {#if more > 0}<p class="quiet">{t('moreRows', { count: more })}</p>{/if}
   {/if}
 </li>
 

@@ -1,5 +1,7 @@
 <script lang="ts">
   /** A passage that all share; a long one folds to its ends. */
+  import { t } from './messages.ts';
+
   interface Props {
     text: string;
   }
@@ -14,7 +16,7 @@
 <div class="settled">
   {#if folds && !unfolded}
     <pre>{lines.slice(0, 3).join('\n')}</pre>
-    <button type="button" onclick={() => (unfolded = true)}>{lines.length - 6} more lines that all share</button>
+    <button type="button" onclick={() => (unfolded = true)}>{t('sharedLines', { count: lines.length - 6 })}</button>
     <pre>{lines.slice(-3).join('\n')}</pre>
   {:else}
     <pre>{lines.join('\n')}</pre>

@@ -3,13 +3,14 @@
   import { CircleAlert, CircleHelp, Hand, Sparkles } from '@lucide/svelte';
   import Badge from '../../ui/Badge.svelte';
   import type { Mark } from './conflicts.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     mark: Mark;
   }
   let { mark }: Props = $props();
 
-  const WORDS = { auto: 'by itself', chosen: 'chosen', open: 'choose', invalid: 'not valid' } as const;
+  const LABELS = { auto: 'stateAuto', chosen: 'stateChosen', open: 'stateOpen', invalid: 'stateInvalid' } as const;
   const TONES = { auto: 'ok', chosen: 'info', open: 'conflict', invalid: 'danger' } as const;
 </script>
 
@@ -17,5 +18,5 @@
   {#if mark === 'auto'}<Sparkles aria-hidden="true" />{:else if mark === 'chosen'}<Hand
       aria-hidden="true"
     />{:else if mark === 'open'}<CircleHelp aria-hidden="true" />{:else}<CircleAlert aria-hidden="true" />{/if}
-  {WORDS[mark]}
+  {t(LABELS[mark])}
 </Badge>

@@ -7,6 +7,7 @@
   import { getMerge } from './conflicts.svelte.ts';
   import BytesShown from './BytesShown.svelte';
   import ValueText from './ValueText.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     decision: Decision;
@@ -36,7 +37,7 @@
 </script>
 
 {#if barred}
-  <span class="barred">deleted here</span>
+  <span class="barred">{t('deletedHere')}</span>
 {:else}
   <button
     {tabindex}
@@ -49,7 +50,7 @@
     disabled={merge.phase !== 'merging'}
     onclick={take}
   >
-    <span class="visually-hidden">Take {label}{unchanged ? ', unchanged' : ''}:</span>
+    <span class="visually-hidden">{t(unchanged ? 'takeUnchanged' : 'take', { label })}</span>
     <span class="shown">
       {#if decision.kind === 'whole'}
         {#if column !== undefined}<BytesShown
@@ -58,12 +59,12 @@
             against={number === 1 ? merge.model?.columns[1] : merge.model?.columns[0]}
           />{/if}
       {:else if decision.kind === 'existence'}
-        {cell.is === 'deleted' ? 'delete it' : number === 0 ? 'was there' : 'keep it'}
+        {cell.is === 'deleted' ? t('deleteIt') : number === 0 ? t('existed') : t('keepIt')}
       {:else}
         <ValueText
           {cell}
           against={number === 0 ? undefined : decision.base}
-          absentWords={decision.base?.is === 'value' && number > 0 ? 'removed' : 'no such field'}
+          absentWords={decision.base?.is === 'value' && number > 0 ? t('removed') : t('noSuchField')}
         />
       {/if}
     </span>

@@ -4,6 +4,7 @@
   import { wordDiff, type Part } from '../../../main/shared/merge/text-diff.ts';
   import { visibleText } from '../../../main/shared/visible.ts';
   import { showCell } from './words.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     cell: Cell;
@@ -11,7 +12,7 @@
     against?: Cell | undefined;
     absentWords?: string;
   }
-  let { cell, against, absentWords = 'no such field' }: Props = $props();
+  let { cell, against, absentWords }: Props = $props();
 
   const CHARS_MAX = 20_000;
   const whole = $derived(showCell(cell));
@@ -27,11 +28,11 @@
 </script>
 
 {#if cell.is === 'absent'}
-  <span class="none">{absentWords}</span>
+  <span class="none">{absentWords ?? t('noSuchField')}</span>
 {:else if cell.is === 'deleted'}
-  <span class="none">deleted</span>
+  <span class="none">{t('deleted')}</span>
 {:else if whole === ''}
-  <span class="none">empty</span>
+  <span class="none">{t('empty')}</span>
 {:else}
   <span class={['value', typeof cell.value]}>
     {#each parts as part, index (index)}{#if part.changed}<ins>{visibleText(part.text)}</ins>{:else}{visibleText(

@@ -5,6 +5,7 @@
   import { getMerge } from './conflicts.svelte.ts';
   import ColumnLabel from './ColumnLabel.svelte';
   import TakeButton from './TakeButton.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     decision: Decision;
@@ -19,15 +20,12 @@
   const variants = $derived(variantsOf(decision));
 
   function whoOf({ columns, unchanged }: Variant): string {
-    const [first = '', ...others] = columns.map((column) => merge.names[column + 1] ?? '');
-    const names =
-      others.length === 0
-        ? first
-        : others.length === 1
-          ? `${first} and ${others[0] ?? ''}`
-          : `${first} and ${others.length} more`;
-    if (!unchanged) return names;
-    return columns.length === 0 ? `${decision.cells.length === 2 ? 'both' : 'all'} changed it` : `${names}: as it was`;
+    if (unchanged && columns.length === 0) return t(decision.cells.length === 2 ? 'bothChanged' : 'allChanged');
+    const [first = '', second, ...rest] = columns.map((column) => merge.names[column + 1] ?? '');
+    let names = first;
+    if (rest.length > 0) names = t('nameAndMore', { name: first, count: rest.length + 1 });
+    else if (second !== undefined) names = t('twoNames', { first, second });
+    return unchanged ? t('unchangedBy', { names }) : names;
   }
 
   /** The number of a variant is that of the first column that holds it, or the base's. */

@@ -11,7 +11,7 @@ import { createContext } from 'svelte';
 import type { ApiEvent, KeyName, ReadResult } from '../../../main/contract/index.ts';
 import type { Cell, Decision } from '../../../main/shared/merge/decision.ts';
 import { restore } from './model/draft.ts';
-import { BEFORE, columnNames } from './model/column-names.ts';
+import { columnNames, isOwn } from './model/column-names.ts';
 import { mergeModel, type MergeModel } from './model/merge-model.ts';
 import { outcomeOf } from './model/outcome.ts';
 import { inShownOrder } from './model/shown-order.ts';
@@ -19,6 +19,8 @@ import { allOf, carryOver, chosenCell, reduce, UNTOUCHED, type Action, type Choi
 import { isUndone, savePlan, undoOf, undoStep, type Saved, type Undo, type WriteApi } from './model/saving.ts';
 import { MergeDraft, type DraftStorage } from './merge-draft.ts';
 import { isChange } from '../../client/client.ts';
+import { messageOf } from '../../client/client.ts';
+import { t } from './messages.ts';
 
 export const [getMerge, setMerge] = createContext<Merge>();
 
@@ -77,9 +79,13 @@ export class Merge {
   );
   /** Names of the versions: the one before them, then each. */
   readonly names: readonly string[] = $derived.by(() => [
-    BEFORE,
+    t('before'),
     ...columnNames(this.model?.columns ?? [], this.#ports.self),
   ]);
+  /** Index of the column named "Yours", or -1. */
+  readonly ownColumn = $derived.by(
+    () => this.model?.columns.findIndex((column) => isOwn(column, this.#ports.self)) ?? -1,
+  );
   readonly outcome = $derived(this.#made === null ? null : outcomeOf(this.#made, this.resolution.choices));
   readonly layout = $derived(
     this.#layout ?? ((this.model?.columns.length ?? 0) > Math.min(this.room, COLUMNS_MAX) ? 'variants' : 'columns'),
@@ -106,7 +112,7 @@ export class Merge {
       this.#show(await this.#fetch());
     } catch (error) {
       this.phase = 'failed';
-      this.error = wordsOf(error);
+      this.error = messageOf(error);
     }
   }
 
@@ -185,7 +191,7 @@ export class Merge {
       this.#draft.drop();
       this.phase = 'saved';
     } catch (error) {
-      this.error = wordsOf(error);
+      this.error = messageOf(error);
       this.phase = 'merging';
     }
   }
@@ -202,7 +208,7 @@ export class Merge {
       this.#undo = null;
       this.saved = null;
     } catch (error) {
-      this.error = wordsOf(error);
+      this.error = messageOf(error);
       this.phase = 'saved';
       return;
     }
@@ -276,7 +282,7 @@ export class Merge {
     try {
       this.#draft.keep(read.context, model, resolution);
     } catch {
-      this.error = 'This device cannot keep a draft: its storage is full. Save before you leave.';
+      this.error = t('draftStorageFull');
     }
   }
 }
@@ -288,10 +294,6 @@ function dotsOf(read: ReadResult): string {
     .join(' ');
 }
 
-export function hasCode(error: unknown, code: string): boolean {
+function hasCode(error: unknown, code: string): boolean {
   return typeof error === 'object' && error !== null && 'code' in error && error.code === code;
-}
-
-export function wordsOf(error: unknown): string {
-  return error instanceof Error ? error.message : 'Something went wrong.';
 }

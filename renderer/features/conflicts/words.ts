@@ -4,37 +4,37 @@ import { clockWords as offsetWords } from '../../client/doctor-messages.ts';
 import type { Cell, Decision, Verdict } from '../../../main/shared/merge/decision.ts';
 import { spanWords } from '../../ui/time.ts';
 import type { ClockEvidence } from './model/clock-evidence.ts';
-import { YOURS } from './model/column-names.ts';
+
 import type { Column } from './model/siblings.ts';
 import { writersShort } from '../../client/writer.ts';
 import type { Choice } from './model/resolution.ts';
 import { columnByDot } from './model/siblings.ts';
+import { t } from './messages.ts';
 
 /** @param names Of the versions, the one before them first: they say which is the reader's own. */
-export function verdictWords(verdict: Verdict, columns: readonly Column[], names: readonly string[] = []): string {
+export function verdictWords(verdict: Verdict, columns: readonly Column[], ownColumn = -1): string {
   if (verdict.state === 'auto') {
     const authors = verdict.by.flatMap((index) => columns[index]?.authors ?? []);
-    const isOwnAlone = verdict.by.every((index) => names[index + 1] === YOURS);
-    if (verdict.rule === 'one-changed') return `only ${isOwnAlone ? 'you' : writersShort(authors)} changed it`;
-    if (verdict.rule === 'parts-changed') return `${writersShort(authors)} changed different parts`;
-    const alone = new Set(authors.map((author) => author.memberId)).size === 1;
-    return alone
-      ? `${writersShort(authors)} changed it, ${verdict.by.length} times alike`
-      : `${writersShort(authors)} changed it alike`;
+    const names = writersShort(authors);
+    const hasOneAuthor = new Set(authors.map((author) => author.memberId)).size === 1;
+    if (verdict.rule === 'one-changed')
+      return verdict.by.every((index) => index === ownColumn) ? t('onlyYouChanged') : t('onlyOneChanged', { names });
+    if (verdict.rule === 'parts-changed') return t('partsChanged', { names });
+    return hasOneAuthor ? t('changedAlikeByOne', { names, count: verdict.by.length }) : t('changedAlike', { names });
   }
   switch (verdict.why) {
     case 'changed-differently':
-      return 'changed differently';
+      return t('whyChangedDifferently');
     case 'edited-removed':
-      return 'edited and removed';
+      return t('whyEditedRemoved');
     case 'edited-deleted':
-      return 'edited and deleted';
+      return t('whyEditedDeleted');
     case 'same-number':
-      return 'changed to the same number: once, or by each?';
+      return t('whySameNumber');
     case 'interdependent':
-      return 'may not fit with what the other version changed';
+      return t('whyInterdependent');
     case 'no-base':
-      return 'we cannot tell what it was before';
+      return t('whyNoBase');
   }
 }
 
@@ -42,19 +42,19 @@ export function verdictWords(verdict: Verdict, columns: readonly Column[], names
 export function choiceWords(choice: Choice, columns: readonly Column[], names: readonly string[]): string {
   switch (choice.take) {
     case 'base':
-      return 'as it was before';
+      return t('choseBase');
     case 'sibling':
-      return `taken: ${names[columnByDot(columns, choice.dot) + 1] ?? 'another version'}`;
+      return t('taken', { name: names[columnByDot(columns, choice.dot) + 1] ?? t('anotherVersion') });
     case 'sum':
-      return 'what was before, plus all changes';
+      return t('choseSum');
     case 'both':
-      return 'both kept';
+      return t('choseBoth');
     case 'absent':
-      return 'left out';
+      return t('leftOut');
     case 'edit':
-      return 'edited here';
+      return t('choseEdit');
     case 'all':
-      return 'each under a title of its own';
+      return t('choseSplit');
   }
 }
 
@@ -67,8 +67,9 @@ export function sumWords({ base, cells, sum }: Decision): string {
   const terms = changes
     .filter((change) => change !== 0)
     .map((change) => `${change < 0 ? '−' : '+'} ${round(Math.abs(change))}`);
-  const added = terms.length > 3 ? `with ${terms.length} changes` : terms.join(' ');
-  return `${from} ${added} = ${sum ?? ''}`;
+  const result = String(sum ?? '');
+  if (terms.length > 3) return t('sumOfMany', { base: String(from), count: terms.length, result });
+  return `${from} ${terms.join(' ')} = ${result}`;
 }
 
 /** A value as people read it: strings bare, the rest as JSON. */
@@ -81,8 +82,7 @@ export function showCell(cell: Cell): string {
 
 /** Says what the times prove about a writer's clock. */
 export function clockWords({ kind, byMs }: ClockEvidence): string {
-  const by = spanWords(byMs);
-  return kind === 'ahead' ? `clock at least ${by} ahead` : `dated ${by} before the common version`;
+  return t(kind === 'ahead' ? 'clockAhead' : 'clockBeforeBase', { span: spanWords(byMs) });
 }
 
 /** Below this it is the way of the question, or the rounding of a clock. */
@@ -95,10 +95,10 @@ export function isOff(writer: Pick<MemberInfo, 'clockOffsetMs'> | undefined): bo
 
 /** How far the writer's clock is off, as it was last asked for. */
 export function ownClockWords(writer: Pick<MemberInfo, 'clockOffsetMs' | 'self'> | undefined): string {
-  if (writer?.self === true) return 'own clock';
+  if (writer?.self === true) return t('clockOwn');
   const offsetMs = writer?.clockOffsetMs ?? null;
-  if (offsetMs === null) return 'clock not known';
-  return isOff(writer) ? `clock ${offsetWords(offsetMs)} now` : 'clock agrees';
+  if (offsetMs === null) return t('clockUnknown');
+  return isOff(writer) ? t('clockOff', { offset: offsetWords(offsetMs) }) : t('clockAgrees');
 }
 
 function round(value: number): number {

@@ -13,6 +13,7 @@
   import { FileView } from './file-view.svelte.ts';
   import { notify } from '../../ui/notices.ts';
   import PdfPreview from './PdfPreview.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     name: KeyName;
@@ -36,10 +37,10 @@
   const under = $derived.by(() => {
     if (file.giving !== null)
       return {
-        words: file.giving.as === 'save' ? 'Saving' : 'Opening',
+        words: file.giving.as === 'save' ? t('saving') : t('opening'),
         bytes: Math.max(file.giving.bytes, file.isFetching ? file.fetched : 0),
       };
-    return file.isFetching ? { words: 'Reading', bytes: file.fetched } : null;
+    return file.isFetching ? { words: t('reading'), bytes: file.fetched } : null;
   });
   const kind = $derived(kindWords(file.contentType) ?? visible(file.contentType));
 
@@ -60,11 +61,11 @@
 
   $effect(() =>
     app.actions.offer([
-      { id: 'save-file', label: 'Save this file elsewhere', detail: 'File', run: () => void file.save() },
+      { id: 'save-file', label: t('commandSave'), detail: t('kindFile'), run: () => void file.save() },
       {
         id: 'open-file',
-        label: 'Open this file with its program',
-        detail: 'File',
+        label: t('commandOpen'),
+        detail: t('kindFile'),
         can: () => file.canOpen,
         run: () => void file.open(),
       },
@@ -76,20 +77,24 @@
   <div class="bar">
     {#if under === null || file.size === 0}
       <p data-testid="file-kind">
-        {kind} · {sizeWords(file.size)}{file.guessed === '' ? '' : ` · read as ${file.guessed}, which is a guess`}
+        {kind} · {sizeWords(file.size)}{file.guessed === ''
+          ? ''
+          : ` · ${t('guessedCharset', { charset: file.guessed })}`}
       </p>
     {:else}
-      <p data-testid="file-under-way">{under.words} · {sizeWords(under.bytes)} of {sizeWords(file.size)}</p>
+      <p data-testid="file-under-way">
+        {under.words} · {t('progress', { done: sizeWords(under.bytes), total: sizeWords(file.size) })}
+      </p>
       <progress max={file.size} value={under.bytes} aria-label={under.words}></progress>
     {/if}
     {#if file.giving !== null}<Button data-testid="stop-file" onclick={() => file.stop()}>
-        <X size={16} aria-hidden="true" />Stop
+        <X size={16} aria-hidden="true" />{t('stop')}
       </Button>{/if}
     {#if file.canOpen}<Button data-testid="open-file" disabled={file.giving !== null} onclick={() => void file.open()}>
-        <ExternalLink size={16} aria-hidden="true" />Open
+        <ExternalLink size={16} aria-hidden="true" />{t('open')}
       </Button>{/if}
     <Button variant="primary" data-testid="save-file" disabled={file.giving !== null} onclick={() => void file.save()}>
-      <Download size={16} aria-hidden="true" />Save elsewhere…
+      <Download size={16} aria-hidden="true" />{t('saveAs')}
     </Button>
   </div>
   {#if file.trouble !== ''}<p class="trouble" role="alert">{file.trouble}</p>{/if}
@@ -109,15 +114,17 @@
       <PdfPreview source={file.pages} title={visible(file.title)} />
     {:else if file.text !== null}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <pre tabindex="0" aria-label={`Text of ${visible(file.title)}`}>{file.text}{file.isCut ? '\n…' : ''}</pre>
+      <pre tabindex="0" aria-label={t('textOf', { title: visible(file.title) })}>{file.text}{file.isCut
+          ? '\n…'
+          : ''}</pre>
     {:else if file.waitsForWord}
       <span class="none">
-        To show it, {sizeWords(file.size)} have to come here first.<Button onclick={() => void file.show()}>
-          Show it here
+        {t('needsDownload', { size: sizeWords(file.size) })}<Button onclick={() => void file.show()}>
+          {t('showPreview')}
         </Button>
       </span>
     {:else if file.preview === null}
-      <span class="none"><File size={48} aria-hidden="true" />There is no preview of it.</span>
+      <span class="none"><File size={48} aria-hidden="true" />{t('noPreview')}</span>
     {/if}
   </div>
 </div>

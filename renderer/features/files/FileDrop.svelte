@@ -13,6 +13,7 @@
   import { messageOf } from '../../client/client.ts';
   import { notify } from '../../ui/notices.ts';
   import { getUploads } from './uploads.svelte.ts';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const uploads = getUploads();
@@ -22,7 +23,7 @@
 
   /** A dialog keeps its place: what stands in it, such as an undo, would be gone. */
   const isTaken = (): boolean => app.layers.hasDialog && !app.overlays.givesWay;
-  const CLOSE_FIRST = 'Close what is open first, and drop it again.';
+
   let isClosed = $state(false);
 
   const hasFiles = (data: DataTransfer | null): data is DataTransfer => data?.types.includes('Files') === true;
@@ -42,7 +43,7 @@
     isOver = false;
     if (event.defaultPrevented || !hasFiles(event.dataTransfer)) return;
     event.preventDefault();
-    if (isTaken()) notify('info', CLOSE_FIRST);
+    if (isTaken()) notify('info', t('closeDialogFirst'));
     else void take(filesIn(event.dataTransfer));
   }
 
@@ -73,7 +74,7 @@
       if (first !== undefined && others.length === 0 && !app.isPhone && isSpreadsheet(first.path))
         app.overlays.showSheet('', first.file);
       else if (place !== null) uploads.add(place, files);
-      else notify('info', 'Open the folder that the files are to go to, and drop them there.');
+      else notify('info', t('openFolderFirst'));
     } catch (error) {
       notify('error', messageOf(error));
     }
@@ -84,15 +85,15 @@
     app.actions.offer([
       {
         id: 'add-files',
-        label: 'Add files',
-        detail: 'Pictures, PDFs, any others',
+        label: t('addFiles'),
+        detail: t('addFilesDetail'),
         can: () => place !== null,
         run: () => uploads.choose(),
       },
       {
         id: 'import-sheet',
-        label: 'Import a spreadsheet',
-        detail: 'CSV, Excel',
+        label: t('importSheet'),
+        detail: t('importSheetDetail'),
         run: () => app.overlays.showSheet(''),
       },
     ]),
@@ -113,10 +114,10 @@
   <div class="over" data-testid="file-drop">
     <p>
       <FilePlus2 size={20} aria-hidden="true" />{isClosed
-        ? CLOSE_FIRST
+        ? t('closeDialogFirst')
         : place === null
-          ? 'Drop a spreadsheet to import it'
-          : `Drop it to keep it in ${visible(place.bucket)}`}
+          ? t('dropSheet')
+          : t('dropInto', { folder: visible(place.bucket) })}
     </p>
   </div>
 {/if}

@@ -8,6 +8,8 @@
   import type { PdfPages } from './pdf-pages.ts';
   import { FileParts } from './file-parts.ts';
   import type { ByteSource } from './read-range.ts';
+  import { t } from './messages.ts';
+  import Message from '../../ui/Message.svelte';
 
   interface Props {
     source: ByteSource;
@@ -140,7 +142,7 @@
 <div
   class="pages"
   role="group"
-  aria-label={`Pages of ${title}`}
+  aria-label={t('pdfPages', { title })}
   tabindex="0"
   bind:clientWidth={width}
   data-testid="pdf-pages"
@@ -148,44 +150,50 @@
 >
   {#if missing !== '' && !isDamaged}
     <div class="missing" role="alert" data-testid="pdf-missing">
-      <span>Some of it cannot be read now. {missing}</span><Button onclick={() => parts?.again()}>Try again</Button>
+      <span>{t('pdfIncomplete')} {missing}</span><Button onclick={() => parts?.again()}>{t('tryAgain')}</Button>
     </div>
   {/if}
   {#if isDamaged}
     <p role="alert">
-      Its pages cannot be shown here: it is damaged, or asks for a password. Save it, or open it with its program.
+      {t('pdfDamaged')}
     </p>
-    <Button onclick={() => void open()}>Try again</Button>
+    <Button onclick={() => void open()}>{t('tryAgain')}</Button>
   {:else if pdf === null}
-    <p role="status">Reading its first page…</p>
+    <p role="status">{t('pdfLoading')}</p>
   {:else if width > 0}
     {#if pdf.count > 1}
       <label class="place">
-        Page <input
-          type="number"
-          min="1"
-          max={pdf.count}
-          value={current}
-          onchange={({ currentTarget }) => void goTo(currentTarget)}
-          data-testid="pdf-page"
-        />
-        of {pdf.count}
+        <Message parts={t.rich('pdfPageField', { count: pdf.count })}>
+          {#snippet field()}<input
+              type="number"
+              min="1"
+              max={pdf?.count}
+              value={current}
+              onchange={({ currentTarget }) => void goTo(currentTarget)}
+              data-testid="pdf-page"
+            />{/snippet}
+        </Message>
       </label>
     {/if}
     <div class="list" {@attach watched}>
       {#each { length: pdf.count }, index (index)}
         <figure
           data-page={index + 1}
-          aria-label={`${title}, page ${index + 1} of ${pdf.count}`}
+          aria-label={t('pdfPage', { title, page: index + 1, count: pdf.count })}
           style:aspect-ratio={near.has(index + 1) ? 'auto' : `1 / ${pdf.shape}`}
         >
           {#if incomplete.has(index + 1)}
             <figcaption>
-              A picture on page {index + 1} is left out: it is damaged, or too large (over {IMAGE_MEGAPIXELS_MAX} megapixels,
-              or {PAGE_MEGAPIXELS_MAX} on one page). Save the file, or open it with its program.
+              {t('pdfPictureLeftOut', {
+                page: index + 1,
+                imageMax: IMAGE_MEGAPIXELS_MAX,
+                pageMax: PAGE_MEGAPIXELS_MAX,
+              })}
             </figcaption>
           {/if}
-          {#if failed.has(index + 1)}<p>Page {index + 1} cannot be shown here.</p>{:else if near.has(index + 1)}<canvas
+          {#if failed.has(index + 1)}<p>
+              {t('pdfPageFailed', { page: index + 1 })}
+            </p>{:else if near.has(index + 1)}<canvas
               width={BLANK_WIDTH}
               height={Math.ceil(BLANK_WIDTH * pdf.shape)}
               {@attach page(index + 1)}

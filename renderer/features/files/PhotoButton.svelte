@@ -2,6 +2,7 @@
   /** Opens the camera of a phone. What it takes is a file as any other. */
   import { Camera } from '@lucide/svelte';
   import IconButton from '../../ui/IconButton.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     disabled?: boolean;
@@ -18,7 +19,7 @@
   }
 </script>
 
-<IconButton label="Take a photo" {disabled} data-testid="take-photo" {onmousedown} onclick={() => input?.click()}>
+<IconButton label={t('takePhoto')} {disabled} data-testid="take-photo" {onmousedown} onclick={() => input?.click()}>
   <Camera />
 </IconButton>
 <input bind:this={input} type="file" accept="image/*" capture="environment" hidden {onchange} />

@@ -8,6 +8,7 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { essenceOf } from '../../../main/shared/content-type.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     of: KeyName;
@@ -45,7 +46,7 @@
   });
 </script>
 
-{#if url !== ''}<img src={url} alt={`The picture: ${label}`} />{/if}
+{#if url !== ''}<img src={url} alt={t('thumbnail', { label })} />{/if}
 <span>{kindWords(file.contentType) ?? visible(file.contentType)} · {sizeWords(file.size)}</span>
 
 <style>

@@ -8,6 +8,7 @@
   import { hrefOf } from '../../context/router.svelte.ts';
   import type { Upload } from './uploads.svelte.ts';
   import { getUploads } from './uploads.svelte.ts';
+  import { t } from './messages.ts';
 
   const { desktop } = getApp();
   const uploads = getUploads();
@@ -24,55 +25,49 @@
   });
 
   function words({ stage, sent, size, trouble }: Upload): string {
-    if (stage === 'waiting') return 'Waits for its turn';
+    if (stage === 'waiting') return t('uploadWaiting');
     if (stage === 'done') return sizeWords(size);
     if (stage === 'failed' || stage === 'lost') return trouble;
-    return `${stage === 'stopped' ? 'Stopped at ' : ''}${sizeWords(sent)} of ${sizeWords(size)}`;
+    return t(stage === 'stopped' ? 'uploadStopped' : 'progress', { done: sizeWords(sent), total: sizeWords(size) });
   }
 </script>
 
 {#if uploads.all.length > 0}
-  <section aria-label="Files on their way" data-testid="uploads">
+  <section aria-label={t('uploads')} data-testid="uploads">
     <header>
       <p role="status">
-        {left === 0
-          ? lost === 0
-            ? 'All files are here'
-            : lost === 1
-              ? '1 file was not added'
-              : `${lost} files were not added`
-          : left === 1
-            ? '1 file on its way'
-            : `${left} files on their way`}
+        {left > 0
+          ? t('uploadsRunning', { count: left })
+          : lost > 0
+            ? t('uploadsLost', { count: lost })
+            : t('uploadsDone')}
       </p>
       {#if left + lost < uploads.all.length}<button type="button" onclick={() => uploads.dismissDone()}>
-          Clear
+          {t('uploadsClear')}
         </button>{/if}
     </header>
     <ul>
       {#each uploads.all as upload (upload.id)}
+        {@const title = visible(upload.title)}
         <li class={upload.stage} data-testid="upload">
           {#if upload.stage === 'done' && upload.name !== null}
-            <a class="title" href={hrefOf({ screen: 'keys', ...upload.name })}>{visible(upload.title)}</a>
+            <a class="title" href={hrefOf({ screen: 'keys', ...upload.name })}>{title}</a>
           {:else}
-            <span class="title">{visible(upload.title)}</span>
+            <span class="title">{title}</span>
           {/if}
           <span class="words">{words(upload)}</span>
           {#if upload.stage === 'done'}
             <span class="end"><Check size={16} aria-hidden="true" /></span>
           {:else if upload.stage === 'lost'}
-            <IconButton label={`Take ${visible(upload.title)} off the list`} onclick={() => uploads.dismiss(upload.id)}>
+            <IconButton label={t('uploadDismiss', { title })} onclick={() => uploads.dismiss(upload.id)}>
               <X />
             </IconButton>
           {:else}
-            <progress
-              max={Math.max(1, upload.size)}
-              value={upload.sent}
-              aria-label={`How much of ${visible(upload.title)} is there`}
+            <progress max={Math.max(1, upload.size)} value={upload.sent} aria-label={t('uploadProgress', { title })}
             ></progress>
             {#if upload.stage === 'stopped' || upload.stage === 'failed'}
               <IconButton
-                label={`Go on with ${visible(upload.title)}`}
+                label={t('uploadResume', { title })}
                 data-testid="upload-resume"
                 onclick={() => uploads.resume(upload.id)}
               >
@@ -80,14 +75,14 @@
               </IconButton>
             {:else}
               <IconButton
-                label={`Stop ${visible(upload.title)}`}
+                label={t('uploadStop', { title })}
                 data-testid="upload-stop"
                 onclick={() => uploads.stop(upload.id)}
               >
                 <Pause />
               </IconButton>
             {/if}
-            <IconButton label={`Give up ${visible(upload.title)}`} onclick={() => uploads.dismiss(upload.id)}>
+            <IconButton label={t('uploadCancel', { title })} onclick={() => uploads.dismiss(upload.id)}>
               <X />
             </IconButton>
           {/if}

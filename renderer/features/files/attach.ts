@@ -6,6 +6,7 @@ import { visible } from '../../../main/shared/visible.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { messageOf } from '../../client/client.ts';
 import type { Uploads } from './uploads.svelte.ts';
+import { t } from './messages.ts';
 
 export interface KeepingPorts {
   readonly client: App['client'];
@@ -24,10 +25,7 @@ export async function keepBeside(
     return await attachFile(client, { bucket, key }, file);
   } catch (error) {
     uploads.add({ bucket, folder: key.slice(0, key.lastIndexOf('/') + 1) }, [{ file, path: titleOf(file) }]);
-    notify(
-      'error',
-      `${visible(file.name)} is not in ${visible(key)}. ${messageOf(error)} It is tried again below, among the files on their way to the folder.`,
-    );
+    notify('error', t('attachFailed', { file: visible(file.name), note: visible(key), reason: messageOf(error) }));
     return null;
   } finally {
     arrived();
@@ -47,6 +45,6 @@ export async function keepAllBeside(
   for (const file of files) {
     const markdown = await keepBeside(ports, note, file);
     if (markdown !== null && !put(markdown))
-      ports.notify('info', `${visible(file.name)} is in the folder, but not in ${visible(note.key)}.`);
+      ports.notify('info', t('notLinked', { file: visible(file.name), note: visible(note.key) }));
   }
 }

@@ -1,5 +1,6 @@
 /** Files that somebody drops, pastes or chooses, those in folders too. */
 import { nameOf, titleOf } from './file-title.ts';
+import { t } from './messages.ts';
 
 export interface DroppedFile {
   readonly file: File;
@@ -37,8 +38,7 @@ async function collect(directory: FileSystemDirectoryEntry, found: DroppedFile[]
             .map(nameOf)
             .join('/'),
         });
-      if (found.length > FILES_AT_ONCE_MAX)
-        throw new Error(`These are more than ${FILES_AT_ONCE_MAX} files. Nothing was taken: drop fewer at once.`);
+      if (found.length > FILES_AT_ONCE_MAX) throw new Error(t('tooManyFiles', { max: String(FILES_AT_ONCE_MAX) }));
     }
   }
 }

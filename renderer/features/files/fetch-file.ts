@@ -2,6 +2,7 @@
 import type { Api, KeyName, Sibling } from '../../../main/contract/index.ts';
 import { fromBase64 } from '../../client/base64.ts';
 import type { Watching } from './send-file.ts';
+import { t } from './messages.ts';
 
 const PARTS_AT_ONCE = 3;
 
@@ -31,7 +32,7 @@ export async function fetchFile(
       (offset) => offset < size,
     );
     for (const piece of await Promise.all(offsets.map(read))) {
-      if (piece.size === 0) throw new Error('The file has ended before its end.');
+      if (piece.size === 0) throw new Error(t('truncated'));
       pieces.push(piece);
       fetched += piece.size;
     }

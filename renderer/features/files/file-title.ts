@@ -1,3 +1,4 @@
+/* eslint-disable ringleaf/no-bare-text -- stored names are not translated */
 /** The title that a file gets which somebody takes, pastes or drops. */
 
 /** Browsers call each pasted picture so, and some each photo. */

@@ -8,6 +8,7 @@ import { previewOf, type Preview } from './kinds.ts';
 import { typeOf } from './pictures.ts';
 import { readRange, type ByteSource } from './read-range.ts';
 import { messageOf, type Client } from '../../client/client.ts';
+import { t } from './messages.ts';
 
 /** `file`: its bytes, or the address at which they are. */
 type Give = (name: string, file: Blob | string, saving?: WhileSaving) => Promise<SaveOutcome>;
@@ -38,7 +39,6 @@ const WHOLE_BYTES_MAX = 8 * 1024 * 1024;
 const SHOWN_BYTES_MAX = 64 * 1024 * 1024;
 /** Of a text: more is for an editor. */
 const TEXT_BYTES_MAX = 256 * 1024;
-const DONE = { save: 'Saved to', open: 'Opened from' } as const;
 
 export class FileView {
   readonly #ports: FilePorts;
@@ -146,8 +146,7 @@ export class FileView {
     this.#isBroken = this.#fetching === undefined;
     this.url = '';
     [this.place, this.#part] = [place, part];
-    this.unseen =
-      'It cannot be shown here: it is damaged, of a kind that is not known here, or on devices that cannot be reached now. Save it, or open it with its program.';
+    this.unseen = t('previewFailed');
     if (this.#isBroken)
       this.isMissing =
         (place > 0 && isNewPlace) ||
@@ -202,11 +201,9 @@ export class FileView {
 
   #say(as: Giving['as'], saved: SaveOutcome): void {
     if (saved.outcome === 'given') {
-      if (this.size > WHOLE_BYTES_MAX)
-        this.said = 'Your browser saves it now. Its list of downloads shows how far it is.';
-    } else if (saved.outcome === 'saved') this.said = `${DONE[as]} ${saved.path}`;
-    else if (saved.outcome === 'failed')
-      this.trouble = saved.trouble ?? 'It could not be written there: the disk may be full, or the folder gone.';
+      if (this.size > WHOLE_BYTES_MAX) this.said = t('browserSaves');
+    } else if (saved.outcome === 'saved') this.said = t(as === 'save' ? 'savedTo' : 'openedFrom', { path: saved.path });
+    else if (saved.outcome === 'failed') this.trouble = saved.trouble ?? t('writeFailed');
   }
 
   #showAt(url: string): void {

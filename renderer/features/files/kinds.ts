@@ -1,32 +1,29 @@
 /** What people call a file, by its type. */
 import { essenceOf } from '../../../main/shared/content-type.ts';
+import { t } from './messages.ts';
 
-const WORDS: Readonly<Record<string, string>> = {
-  'application/pdf': 'PDF',
-  'application/zip': 'Archive',
-  'application/msword': 'Word document',
-  'application/vnd.openxmlformats-officedocument.wordprocessingml.document': 'Word document',
-  'application/vnd.ms-excel': 'Excel table',
-  'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet': 'Excel table',
-  'application/vnd.openxmlformats-officedocument.presentationml.presentation': 'Slides',
-  'application/vnd.oasis.opendocument.text': 'Text document',
-  'application/vnd.oasis.opendocument.spreadsheet': 'Table',
-  'application/octet-stream': 'File',
-};
-const FAMILIES: readonly (readonly [start: string, words: string])[] = [
-  ['image/', 'Picture'],
-  ['video/', 'Film'],
-  ['audio/', 'Sound'],
-  ['text/', 'Text'],
-];
+const KINDS = [
+  ['application/pdf', 'kindPdf'],
+  ['application/zip', 'kindArchive'],
+  ['application/msword', 'kindWord'],
+  ['application/vnd.openxmlformats-officedocument.wordprocessingml.document', 'kindWord'],
+  ['application/vnd.ms-excel', 'kindExcel'],
+  ['application/vnd.openxmlformats-officedocument.spreadsheetml.sheet', 'kindExcel'],
+  ['application/vnd.openxmlformats-officedocument.presentationml.presentation', 'kindSlides'],
+  ['application/vnd.oasis.opendocument.text', 'kindDocument'],
+  ['application/vnd.oasis.opendocument.spreadsheet', 'kindTable'],
+  ['application/octet-stream', 'kindFile'],
+  ['image/', 'kindPicture'],
+  ['video/', 'kindVideo'],
+  ['audio/', 'kindAudio'],
+  ['text/', 'kindText'],
+] as const;
 
 /** `undefined` for a type that nobody knows. */
 export function kindWords(contentType: string): string | undefined {
   const essence = essenceOf(contentType);
-  return (
-    (Object.hasOwn(WORDS, essence) ? WORDS[essence] : undefined) ??
-    FAMILIES.find(([start]) => essence.startsWith(start))?.[1]
-  );
+  const [, id] = KINDS.find(([type]) => (type.endsWith('/') ? essence.startsWith(type) : essence === type)) ?? [];
+  return id && t(id);
 }
 
 /** `pdf`: in the viewer of the browser. `pages`: drawn by this window, where there is none. */

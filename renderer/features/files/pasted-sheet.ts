@@ -1,7 +1,7 @@
 /** Cells that were copied in a spreadsheet, as the file that they would be: it is looked through like one. */
 import { readBlock } from '../../ui/block.ts';
 
-const NAME = 'Pasted table';
+const NAME = 'Pasted table'; // eslint-disable-line ringleaf/no-bare-text -- stored as the folder's name
 const TYPE = 'text/tab-separated-values';
 
 /**

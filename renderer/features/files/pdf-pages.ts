@@ -6,6 +6,7 @@
 import { getDocument, PDFDataRangeTransport, PDFWorker, type PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs';
 import workerUrl from 'pdfjs-dist/legacy/build/pdf.worker.mjs?worker&url';
 import type { FileParts } from './file-parts.ts';
+import { t } from './messages.ts';
 
 export interface PdfPages {
   readonly count: number;
@@ -46,7 +47,7 @@ export async function openPdf(parts: FileParts, gone: AbortSignal): Promise<PdfP
     const failed = Promise.race([
       range.failed,
       new Promise<never>((_resolve, reject) =>
-        port.addEventListener('error', () => reject(new Error('The PDF cannot be read here.')), { once: true }),
+        port.addEventListener('error', () => reject(new Error(t('pdfUnreadable'))), { once: true }),
       ),
     ]);
     const base = new URL(PARTS, document.baseURI).href;
@@ -89,7 +90,7 @@ class Ranges extends PDFDataRangeTransport {
   }
 
   override requestDataRange(begin: number, end: number): void {
-    if (end - begin > READ_BYTES_MAX) this.#fail(new Error('It is damaged, and too large to be searched here.'));
+    if (end - begin > READ_BYTES_MAX) this.#fail(new Error(t('pdfTooLarge')));
     else this.#parts.ask(begin, end, (bytes) => this.onDataRange(begin, bytes));
   }
 }

@@ -5,6 +5,7 @@ import { visible } from '../../../main/shared/visible.ts';
 import type { KeyName } from '../../../main/contract/index.ts';
 import { destinationOf, type WrittenTarget } from '../../../main/shared/links/targets.ts';
 import { messageOf, type Client } from '../../client/client.ts';
+import { t } from './messages.ts';
 
 /** Nobody waits longer for a picture before paper comes. */
 const PRINT_WAIT_MS = 5_000;
@@ -43,12 +44,12 @@ export class Pictures {
       );
       return pictures.length === 1
         ? pictures
-        : [`${pictures.length} different pictures have the name “${visible(target.target)}”:`, ...pictures];
+        : [t('severalPictures', { count: pictures.length, name: visible(target.target) }), ...pictures];
     };
     // Browsers draw a picture that is on its way as a broken one.
     if (loaded.pictures.length > 0) frame.append(...shown());
     else {
-      frame.append(`Loading ${words === '' ? 'a picture' : words}…`);
+      frame.append(words === '' ? t('loadingPicture') : t('loadingNamed', { name: words }));
       void loaded.trouble.then((why) => frame.replaceChildren(...(why === null ? shown() : [why])));
     }
     return frame;
@@ -75,10 +76,9 @@ export class Pictures {
   #load({ target }: WrittenTarget, names: readonly KeyName[]): Loaded {
     const known = this.#loaded.get(target);
     if (known !== undefined) return known;
-    const unread = (error: unknown): string =>
-      `The picture “${visible(target)}” cannot be shown now. ${messageOf(error)}`;
+    const unread = (error: unknown): string => t('pictureFailed', { name: visible(target), reason: messageOf(error) });
     const trouble = this.#fetch(names).then(async (found) => {
-      if (found.length === 0) return `There is no picture “${visible(target)}”.`;
+      if (found.length === 0) return t('pictureMissing', { name: visible(target) });
       if (found.every((one) => one instanceof Error)) return unread(found[0]);
       loaded.pictures = await Promise.all(
         found.map(async (one) =>
@@ -108,7 +108,9 @@ export class Pictures {
   #elsewhere(url: string | undefined, target: WrittenTarget, words: string): HTMLElement {
     const link = document.createElement('span');
     link.textContent =
-      url === undefined ? words || visible(target.target) : `${words || 'Picture'} (on ${new URL(url).host})`;
+      url === undefined
+        ? words || visible(target.target)
+        : t('webPicture', { name: words || t('kindPicture'), host: new URL(url).host });
     if (url === undefined) return link;
     link.className = 'note-link note-link-closed';
     link.title = url;

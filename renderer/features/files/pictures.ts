@@ -5,6 +5,7 @@ import type { Client } from '../../client/client.ts';
 import { readKey } from '../../client/reading.ts';
 import { fetchFile } from './fetch-file.ts';
 import { isPicture } from './kinds.ts';
+import { t } from './messages.ts';
 
 /** A larger one would take the memory of the page. */
 export const PICTURE_BYTES_MAX = 64 * 1024 * 1024;
@@ -38,8 +39,7 @@ export async function fetchPictures(client: Client, name: KeyName): Promise<read
 }
 
 async function fetchVersion(client: Client, name: KeyName, version: Sibling): Promise<Blob> {
-  if ((version.file?.size ?? 0) > PICTURE_BYTES_MAX)
-    throw new Error('It is too large for a page: open it in its folder.');
+  if ((version.file?.size ?? 0) > PICTURE_BYTES_MAX) throw new Error(t('pictureTooLarge'));
   return fetchFile(client, name, version, typeOf(version));
 }
 

@@ -1,6 +1,7 @@
 /** Some bytes of a file, without the rest of it. */
 import type { Api, KeyName, Sibling } from '../../../main/contract/index.ts';
 import { fromBase64 } from '../../client/base64.ts';
+import { t } from './messages.ts';
 
 /** Bytes that are read as they are needed, wherever they are. */
 export interface ByteSource {
@@ -20,8 +21,7 @@ export async function readRange(
   for (let offset = start; offset < end;) {
     signal?.throwIfAborted();
     const piece = fromBase64((await api.readFile({ ...name, dot, offset, length: end - offset })).bytes);
-    if (piece.length === 0 || piece.length > end - offset)
-      throw new Error('The file has another length than it should.');
+    if (piece.length === 0 || piece.length > end - offset) throw new Error(t('wrongLength'));
     bytes.set(piece, offset - start);
     offset += piece.length;
   }

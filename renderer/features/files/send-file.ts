@@ -8,6 +8,7 @@ import { isCode } from '../../client/client.ts';
 import { eachLimit } from '../../../main/shared/each-limit.ts';
 import { readTarget } from '../../client/reading.ts';
 import { toBase64 } from '../../client/base64.ts';
+import { t } from './messages.ts';
 
 export type SendApi = Pick<Api, 'get' | 'put' | 'beginFile' | 'putPart' | 'putFile'>;
 
@@ -102,6 +103,6 @@ async function bytesOf(file: Blob): Promise<Uint8Array<ArrayBuffer>> {
   try {
     return new Uint8Array(await file.arrayBuffer());
   } catch {
-    throw new Error('The file cannot be read. It was moved, changed or locked meanwhile: choose it again.');
+    throw new Error(t('sourceUnreadable'));
   }
 }

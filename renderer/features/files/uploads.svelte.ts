@@ -11,6 +11,7 @@ import { visible } from '../../../main/shared/visible.ts';
 import { messageOf, type Client } from '../../client/client.ts';
 import { FIRST_FOLDER } from '../../client/key-name.ts';
 import { createContext } from 'svelte';
+import { t } from './messages.ts';
 
 /** `stopped`: by a person. `lost`: an earlier window has ended, and its file has to be chosen again. */
 export type UploadStage = 'waiting' | 'sending' | 'stopped' | 'failed' | 'lost' | 'done';
@@ -147,7 +148,7 @@ export class Uploads {
   #takeLeft(): void {
     for (const left of this.#init.left?.take(Date.now()) ?? []) {
       const { title, size, bucket } = left;
-      const trouble = `Ringleaf was closed before all of it was there. Add it to “${visible(bucket)}” again: it goes on from there.`;
+      const trouble = t('uploadLost', { folder: visible(bucket) });
       const id = ++this.#lastId;
       this.#lost.set(id, left);
       this.all = [...this.all, { id, title, size, sent: 0, stage: 'lost', name: null, trouble }];

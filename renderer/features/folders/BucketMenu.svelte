@@ -17,6 +17,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { folderActions, type FolderAction } from './folder-actions.ts';
   import { getUploads } from '../files/uploads.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     bucket: string;
@@ -35,8 +36,8 @@
 <DropdownMenu.Root>
   <DropdownMenu.Trigger
     class="menu-trigger"
-    aria-label="More of this folder"
-    title="More of this folder"
+    aria-label={t('folderMenu')}
+    title={t('folderMenu')}
     data-testid="bucket-menu"
   >
     <Ellipsis size={16} aria-hidden="true" />
@@ -52,24 +53,24 @@
       data-testid="bucket-menu-items"
     >
       <DropdownMenu.Item class="menu-item" data-testid="open-add-files" onSelect={() => uploads.choose()}>
-        <FilePlus2 size={16} aria-hidden="true" />Add files…
+        <FilePlus2 size={16} aria-hidden="true" />{t('addFiles')}
       </DropdownMenu.Item>
       {#if !app.isPhone}
         <DropdownMenu.Item class="menu-item" data-testid="open-export" onSelect={() => app.overlays.show('export')}>
-          <FileOutput size={16} aria-hidden="true" />Export…
+          <FileOutput size={16} aria-hidden="true" />{t('export')}
         </DropdownMenu.Item>
         <DropdownMenu.Item class="menu-item" data-testid="open-import" onSelect={() => app.overlays.show('import')}>
-          <FileInput size={16} aria-hidden="true" />Import a file…
+          <FileInput size={16} aria-hidden="true" />{t('importFile')}
         </DropdownMenu.Item>
         <DropdownMenu.Separator class="menu-line" />
         <DropdownMenu.Item class="menu-item" data-testid="open-sheet" onSelect={() => app.overlays.showSheet(bucket)}>
-          <FileSpreadsheet size={16} aria-hidden="true" />Import a spreadsheet…
+          <FileSpreadsheet size={16} aria-hidden="true" />{t('importSheet')}
         </DropdownMenu.Item>
         <DropdownMenu.Item class="menu-item" data-testid="save-csv" onSelect={() => app.overlays.showExport('csv')}>
-          <Table2 size={16} aria-hidden="true" />Save as CSV…
+          <Table2 size={16} aria-hidden="true" />{t('saveCsv')}
         </DropdownMenu.Item>
         <DropdownMenu.Item class="menu-item" data-testid="save-xlsx" onSelect={() => app.overlays.showExport('xlsx')}>
-          <Table2 size={16} aria-hidden="true" />Save as Excel…
+          <Table2 size={16} aria-hidden="true" />{t('saveExcel')}
         </DropdownMenu.Item>
         <DropdownMenu.Separator class="menu-line" />
         {#each folderActions(app, bucket) as { id, label, key, run } (id)}

@@ -2,6 +2,7 @@
   /** How many copies of a record are on disk, as its holders have just said: a sign that is seen where some are missing. */
   import { CheckCheck, HardDrive, ShieldCheck } from '@lucide/svelte';
   import { isEnough, summaryWords, type CopySummary } from '../copies/copy-rows.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     sum: CopySummary;
@@ -15,7 +16,7 @@
 
 <span
   class={['mark', kind]}
-  title={`${summaryWords(sum)} Where they are: c`}
+  title={`${summaryWords(sum)} ${t('copiesKeyHint')}`}
   data-testid="copies-mark"
   data-kind={kind}
 >

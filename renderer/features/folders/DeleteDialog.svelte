@@ -5,6 +5,7 @@
   import Progress from '../../ui/Progress.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import type { Deletion } from '../history/deletion.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     deletion: Deletion;
@@ -19,21 +20,22 @@
   {@const isOne = names.length === 1}
   <Dialog
     open
-    title={isOne ? `Delete ${visible(names[0]?.key ?? '')}?` : `Delete ${names.length.toLocaleString()} records?`}
-    description={isOne
-      ? 'It goes to the trash, on every device of the team. What somebody writes in it meanwhile is not lost: you are asked which of the two counts.'
-      : 'They go to the trash, on every device of the team. What somebody writes in one of them meanwhile is not lost: you are asked which of the two counts.'}
+    title={isOne
+      ? t('deleteOneTitle', { name: visible(names[0]?.key ?? '') })
+      : t('deleteManyTitle', { count: names.length })}
+    description={t(isOne ? 'deleteOneText' : 'deleteManyText')}
     testid="delete-dialog"
     onClose={() => deletion.cancel()}
   >
     {#if !isOne}
+      {@const listed = names
+        .slice(0, NAMED_MAX)
+        .map(({ key }) => visible(key))
+        .join(', ')}
       <p class="names">
-        {names
-          .slice(0, NAMED_MAX)
-          .map(({ key }) => visible(key))
-          .join(', ')}{names.length > NAMED_MAX ? ` and ${(names.length - NAMED_MAX).toLocaleString()} more` : ''}
+        {names.length > NAMED_MAX ? t('namesAndMore', { names: listed, count: names.length - NAMED_MAX }) : listed}
       </p>
-      {#if deletion.busy}<Progress label="Deleting" done={deletion.done} of={names.length} />{/if}
+      {#if deletion.busy}<Progress label={t('deleting')} done={deletion.done} of={names.length} />{/if}
     {/if}
     {#if deletion.error !== null}<p class="error" role="alert">{deletion.error}</p>{/if}
     {#snippet footer()}
@@ -42,14 +44,14 @@
           {deletion.instead.label}
         </Button>
       {/if}
-      <Button onclick={() => deletion.cancel()}>{deletion.busy && !isOne ? 'Stop' : 'Cancel'}</Button>
+      <Button onclick={() => deletion.cancel()}>{deletion.busy && !isOne ? t('stop') : t('cancel')}</Button>
       <Button
         variant="danger"
         busy={deletion.busy}
         data-testid="confirm-delete"
         onclick={() => void deletion.confirm(onDone)}
       >
-        Delete
+        {t('delete')}
       </Button>
     {/snippet}
   </Dialog>

@@ -2,6 +2,7 @@
   /** Where the menu has no room for folders, they are chosen beside what is in them. Before the heading that it stands for. */
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     bucket: string;
@@ -11,7 +12,7 @@
 </script>
 
 <label>
-  <span class="visually-hidden">Folder</span>
+  <span class="visually-hidden">{t('folder')}</span>
   <select
     value={bucket}
     onchange={({ currentTarget }) => app.router.go({ screen: 'keys', bucket: currentTarget.value })}

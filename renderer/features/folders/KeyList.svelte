@@ -18,6 +18,7 @@
   import KeyMenu, { type MenuItem } from './KeyMenu.svelte';
   import KeyRows from './KeyRows.svelte';
   import { getUploads } from '../files/uploads.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     bucket: string;
@@ -83,16 +84,16 @@
   const menu = $derived.by((): readonly MenuItem[] => {
     const { selected } = browser;
     if (selected === null) return [];
-    const opening = { id: 'open', label: 'Open', key: 'Enter', run: () => open(selected) };
-    const renaming = { id: 'rename', label: 'Rename or move…', key: 'F2', run: move };
+    const opening = { id: 'open', label: t('menuOpen'), key: 'Enter', run: () => open(selected) };
+    const renaming = { id: 'rename', label: t('menuMove'), key: 'F2', run: move };
     if (isFolder(selected)) return [opening, renaming];
     const name = { bucket, key: selected.key };
     return [
       opening,
       renaming,
-      { id: 'copy-link', label: 'Copy link', run: () => void copyLink(name) },
-      { id: 'copies', label: 'Where its copies are', key: 'c', run: () => (copiesOf = name.key) },
-      { id: 'delete', label: 'Delete…', key: 'Del', run: () => deletion.ask(name) },
+      { id: 'copy-link', label: t('menuCopyLink'), run: () => void copyLink(name) },
+      { id: 'copies', label: t('menuCopies'), key: 'c', run: () => (copiesOf = name.key) },
+      { id: 'delete', label: t('menuDelete'), key: 'Del', run: () => deletion.ask(name) },
     ];
   });
 
@@ -109,9 +110,9 @@
   async function copyLink(name: KeyName): Promise<void> {
     try {
       await navigator.clipboard.writeText(linkTo(name, { bucket: '', key: '' }));
-      notify('success', 'Copied. Paste it into a note.');
+      notify('success', t('linkCopied'));
     } catch {
-      notify('error', 'The link could not be copied.');
+      notify('error', t('linkNotCopied'));
     }
   }
 
@@ -138,22 +139,22 @@
     app.actions.offer([
       {
         id: 'copies',
-        label: 'Where the copies of the chosen note are',
-        detail: 'Notes & lists',
+        label: t('commandCopies'),
+        detail: t('commandGroup'),
         can: () => selectedKey !== null,
         run: () => (copiesOf = selectedKey),
       },
       {
         id: 'move',
-        label: 'Rename or move what is chosen',
-        detail: 'Notes & lists',
+        label: t('commandMove'),
+        detail: t('commandGroup'),
         can: () => browser.selected !== null,
         run: move,
       },
       {
         id: 'folder-above',
-        label: 'Folder above',
-        detail: 'Notes & lists',
+        label: t('parentFolder'),
+        detail: t('commandGroup'),
         can: () => browser.folder !== '',
         run: () => browser.leave(),
       },
@@ -163,7 +164,7 @@
 
 <svelte:window {onkeydown} />
 
-<section class="key-list" aria-label={`Notes in ${visible(bucket)}`} data-testid="key-list">
+<section class="key-list" aria-label={t('notesIn', { folder: visible(bucket) })} data-testid="key-list">
   <KeyListHeader {browser} {folder} bind:searchField />
   <KeyMenu items={menu} onPick={pick}>
     <KeyRows {browser} {copies} {lines} {openKey} onOpen={open} onCopies={(key) => (copiesOf = key)} />

@@ -13,6 +13,7 @@
   import FolderChoice from './FolderChoice.svelte';
   import ViewSwitch from './ViewSwitch.svelte';
   import { getUploads } from '../files/uploads.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     browser: BucketBrowser;
@@ -36,7 +37,7 @@
 <header>
   <div class="top">
     {#if browser.folder !== ''}
-      <IconButton label="Folder above" data-testid="folder-up" onclick={() => browser.leave()}>
+      <IconButton label={t('parentFolder')} data-testid="folder-up" onclick={() => browser.leave()}>
         <ChevronLeft />
       </IconButton>
     {/if}
@@ -54,8 +55,8 @@
           )}
       />{/if}
     <IconButton
-      label="New note"
-      title="New note (n)"
+      label={t('newNote')}
+      title={t('newNoteTitle')}
       data-testid="new-key"
       onclick={() => app.overlays.showNewKey(browser.bucket, null, browser.folder)}
     >
@@ -66,11 +67,11 @@
   </div>
   <div class="search">
     <SearchField
-      label="Find in this folder"
+      label={t('search')}
       bind:field={searchField}
       bind:value={() => browser.search, (text) => browser.setSearch(text)}
       {onkeydown}
-      placeholder="Find in this folder"
+      placeholder={t('search')}
       data-testid="key-search"
     >
       <Kbd keys={['/']} />

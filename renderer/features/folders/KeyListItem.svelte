@@ -14,6 +14,7 @@
   import type { ListLines } from './list-lines.svelte.ts';
   import CopiesMark from './CopiesMark.svelte';
   import ThingIcon from './ThingIcon.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     entry: ListEntry;
@@ -32,14 +33,15 @@
   const folder = $derived(isFolder(entry) ? entry : null);
   const row = $derived(isFolder(entry) ? null : entry);
   const thing = $derived(row === null ? null : thingOf(row.contentType, lines.isChecklist(row)));
-  const kind = $derived(thing ?? 'Folder');
+  const kind = $derived(thing ?? 'Folder'); // eslint-disable-line ringleaf/no-bare-text -- an identifier
+  const kindLabel = $derived(t(`kind${kind}`));
   const name = $derived(folder?.name ?? browser.nameOf(row?.key ?? ''));
   /** A file has no words: its size says more than nothing. */
   const line = $derived(
     row === null
       ? undefined
       : thing === 'Picture' || thing === 'File'
-        ? `${kindWords(row.contentType) ?? kind}, ${sizeWords(row.size)}`
+        ? `${kindWords(row.contentType) ?? kindLabel}, ${sizeWords(row.size)}`
         : lines.of(row),
   );
   const sum = $derived(row === null ? undefined : copies.of(row.key));
@@ -78,30 +80,34 @@
   onpointerdown={readAhead}
   onclick={onOpen}
 >
-  <span class="icon" title={kind}><ThingIcon thing={kind} /><span class="visually-hidden">{kind}</span></span>
+  <span class="icon" title={kindLabel}><ThingIcon thing={kind} /><span class="visually-hidden">{kindLabel}</span></span>
   <span class="name">{visible(name)}</span>
   {#if inConflict}
-    <span class="conflict" title="To merge" data-testid="conflict-dot">
-      <GitMerge size={14} aria-hidden="true" /><span class="visually-hidden">to merge</span>
+    <span class="conflict" title={t('conflictTitle')} data-testid="conflict-dot">
+      <GitMerge size={14} aria-hidden="true" /><span class="visually-hidden">{t('conflictLabel')}</span>
     </span>
   {/if}
   {#if folder !== null}
     <span class="end">
-      {folder.keys}{folder.isPassed ? '+' : ''}<span class="visually-hidden"> notes</span><ChevronRight
+      {folder.keys}{folder.isPassed ? '+' : ''}<span class="visually-hidden">{t('notesUnit')}</span><ChevronRight
         size={14}
         aria-hidden="true"
       />
     </span>
   {:else if row !== null}
     <span class="end"><RelativeTime at={row.writtenAt} /></span>
-    <span class="detail" title={`Written by ${writerWords(app.writerOf(row.writtenBy))}`} data-testid="key-line">
+    <span
+      class="detail"
+      title={t('writtenBy', { name: writerWords(app.writerOf(row.writtenBy)) })}
+      data-testid="key-line"
+    >
       {line ?? ''}
     </span>
     <!-- For pointers: on the keyboard it is c. A button within an option would be heard as part of its name. -->
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
     <span
       class={['copies', { unknown: sum === undefined }]}
-      title="Where its copies are (c)"
+      title={t('copiesTitle')}
       aria-hidden={sum === undefined}
       data-testid="key-copies"
       onclick={(event) => {

@@ -12,6 +12,7 @@
   import KeyListItem from './KeyListItem.svelte';
   import RemoveFolder from './RemoveFolder.svelte';
   import Unanswered from '../../context/Unanswered.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     browser: BucketBrowser;
@@ -48,7 +49,7 @@
     class="rows"
     role="listbox"
     tabindex="0"
-    aria-label="Notes"
+    aria-label={t('notes')}
     aria-activedescendant={browser.selected === null ? undefined : `entry-${browser.selectedIndex}`}
     data-testid="key-rows"
   >
@@ -76,28 +77,26 @@
   </div>
 {:else if browser.loading || browser.finding || browser.error !== null}
   <Unanswered
-    waiting="Reading the notes…"
-    title="The notes could not be read"
+    waiting={t('loading')}
+    title={t('loadFailed')}
     trouble={browser.error}
     onRetry={() => void browser.reload()}
     busy={browser.loading || browser.finding}
   />
 {:else if browser.search !== ''}
   <EmptyState
-    title={browser.isSearched ? 'Nothing found' : 'Nothing found yet'}
-    text={browser.isSearched
-      ? `No title in this folder has “${visible(browser.search)}” in it, and none of its texts on this device.`
-      : `No title begins with “${visible(browser.search)}”. Not all texts can be searched yet: try again in a minute.`}
+    title={browser.isSearched ? t('notFound') : t('notFoundYet')}
+    text={t(browser.isSearched ? 'notFoundText' : 'notFoundYetText', { query: visible(browser.search) })}
   >
     {#snippet icon()}<SearchX />{/snippet}
-    {#snippet action()}<Button onclick={() => browser.setSearch('')}>Show all notes</Button>{/snippet}
+    {#snippet action()}<Button onclick={() => browser.setSearch('')}>{t('clearSearch')}</Button>{/snippet}
   </EmptyState>
 {:else}
-  <EmptyState title="Nothing here yet" text="What you write here is on your teammates' devices a moment later.">
+  <EmptyState title={t('emptyTitle')} text={t('emptyText')}>
     {#snippet icon()}<FilePlus />{/snippet}
     {#snippet action()}
       <Button variant="primary" onclick={() => app.overlays.showNewKey(browser.bucket, null, browser.folder)}>
-        New note
+        {t('newNote')}
       </Button>
       {#if browser.folder === ''}<RemoveFolder bucket={browser.bucket} />{/if}
     {/snippet}
@@ -105,33 +104,29 @@
 {/if}
 {#if browser.search !== '' && browser.entries.length > 0 && (browser.isMoreFound || !browser.isSearched)}
   <p class="partial in-notes" role="status" data-testid="keys-more-found">
-    {browser.isMoreFound
-      ? 'More notes have these words than are listed: one more word finds them.'
-      : 'Not all texts can be searched yet: there may be more in a minute.'}
+    {browser.isMoreFound ? t('moreFound') : t('searchIncomplete')}
   </p>
 {/if}
 {#if browser.inNotes > 0}
   <p class="partial in-notes" data-testid="keys-in-notes">
     <Image size={14} aria-hidden="true" />
-    <span>
-      {browser.inNotes === 1 ? 'One picture is' : `${browser.inNotes.toLocaleString('en')} pictures are`} in notes
-    </span>
+    <span> {t('picturesInNotes', { count: browser.inNotes })}</span>
     <Button variant="ghost" data-testid="keys-pictures" onclick={() => (browser.withPictures = !browser.withPictures)}>
-      {browser.withPictures ? 'Leave out' : 'List'}
+      {browser.withPictures ? t('hidePictures') : t('showPictures')}
     </Button>
   </p>
 {/if}
 {#if browser.error !== null && browser.entries.length > 0 && app.link === 'open'}
   <p class="partial" role="status" data-testid="keys-stale">
     <TriangleAlert size={14} aria-hidden="true" />
-    <span>As last read: {browser.error}</span>
-    <Button onclick={() => void browser.reload()}>Try again</Button>
+    <span>{t('stale', { reason: browser.error })}</span>
+    <Button onclick={() => void browser.reload()}>{t('tryAgain')}</Button>
   </p>
 {/if}
 {#if browser.partial.length > 0}
   <p class="partial" role="status" data-testid="keys-partial">
     <TriangleAlert size={14} aria-hidden="true" />
-    Some notes may be missing: they are on devices that are away now. They show up here by themselves.
+    {t('partial')}
   </p>
 {/if}
 

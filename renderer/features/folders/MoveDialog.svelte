@@ -8,6 +8,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { nameFault } from '../../client/key-name.ts';
   import type { Movable } from '../../context/moves.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     what: Movable;
@@ -25,7 +26,7 @@
   const isMany = $derived(what.keys !== undefined);
   const fault = $derived(
     isMany && bucket === what.bucket
-      ? 'They are in this folder. Choose another one.'
+      ? t('sameFolder')
       : isMany || isWhole
         ? nameFault('bucket', bucket)
         : nameFault('key', title),
@@ -49,22 +50,18 @@
 <Dialog
   open
   title={what.keys !== undefined
-    ? `Move ${what.keys.length.toLocaleString()} ${what.keys.length === 1 ? 'record' : 'records'}`
+    ? t('moveManyTitle', { count: what.keys.length })
     : isWhole
-      ? `Rename ${visible(what.bucket)}`
-      : 'Rename or move'}
-  description={isMany
-    ? 'They keep their names, and links to them follow. A folder that is not there yet is made.'
-    : what.isFolder
-      ? 'All that is in it goes along, and links to it follow.'
-      : 'Links to it follow. A / in the title puts it into a folder within this one.'}
+      ? t('renameFolderTitle', { folder: visible(what.bucket) })
+      : t('moveTitle')}
+  description={isMany ? t('moveManyText') : what.isFolder ? t('moveFolderText') : t('moveOneText')}
   testid="rename-dialog"
   onClose={close}
 >
   <form id="move" onsubmit={submit}>
     {#if isMany}
       <Field
-        label="To the folder"
+        label={t('moveTo')}
         bind:value={bucket}
         list={`${uid}-folders`}
         autocomplete="off"
@@ -77,20 +74,20 @@
       </datalist>
     {:else if isWhole}
       <Field
-        label="Folder"
+        label={t('folder')}
         bind:value={bucket}
         error={moves.error ?? (tried ? fault : null)}
         data-testid="move-folder"
       />
     {:else}
       <Field
-        label={what.isFolder ? 'Folder' : 'Title'}
+        label={what.isFolder ? t('folder') : t('title')}
         bind:value={title}
         error={moves.error ?? (tried ? fault : null)}
         data-testid="rename-key"
       />
       <label>
-        In
+        {t('moveIn')}
         <select bind:value={bucket} data-testid="rename-bucket">
           {#each app.buckets ?? [] as name (name)}<option value={name}>{visible(name)}</option>{/each}
         </select>
@@ -98,9 +95,9 @@
     {/if}
   </form>
   {#snippet footer()}
-    <Button onclick={close}>{isGoing ? 'Stop' : 'Cancel'}</Button>
+    <Button onclick={close}>{isGoing ? t('stop') : t('cancel')}</Button>
     <Button variant="primary" type="submit" form="move" busy={isGoing} data-testid="confirm-rename">
-      {isWhole ? 'Rename' : 'Move'}
+      {isWhole ? t('rename') : t('move')}
     </Button>
   {/snippet}
 </Dialog>

@@ -3,18 +3,19 @@
   import Button from '../../ui/Button.svelte';
   import Progress from '../../ui/Progress.svelte';
   import { getApp } from '../../context/app.svelte.ts';
+  import { t } from './messages.ts';
 
   const { moves } = getApp();
 </script>
 
 {#if moves.progress !== null && moves.progress.of > 1}
   {@const { done, of } = moves.progress}
-  <section aria-label="Moving" data-testid="move-progress">
+  <section aria-label={t('moving')} data-testid="move-progress">
     <p role="status">
-      {done < of ? `Moving: ${done.toLocaleString()} of ${of.toLocaleString()}` : 'Moved. Links to it follow…'}
+      {done < of ? t('moveProgress', { done, total: of }) : t('relinking')}
     </p>
-    <div><Progress label="Moved" {done} {of} /></div>
-    {#if done < of}<Button onclick={() => moves.stop()}>Stop</Button>{/if}
+    <div><Progress label={t('moved')} {done} {of} /></div>
+    {#if done < of}<Button onclick={() => moves.stop()}>{t('stop')}</Button>{/if}
   </section>
 {/if}
 

@@ -6,6 +6,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { messageOf } from '../../client/client.ts';
   import { nameFault } from '../../client/key-name.ts';
+  import { t } from './messages.ts';
 
   const app = getApp();
   let name = $state('');
@@ -33,21 +34,21 @@
   }
 </script>
 
-<Dialog open title="New folder" testid="new-folder" onClose={() => app.overlays.close()}>
+<Dialog open title={t('newFolder')} testid="new-folder" onClose={() => app.overlays.close()}>
   <form id="new-folder" onsubmit={make}>
     <Field
-      label="Name"
+      label={t('newFolderName')}
       bind:value={name}
       error={trouble ?? (tried ? fault : null)}
-      hint="Everybody in the team sees it"
+      hint={t('newFolderHint')}
       oninput={() => (trouble = null)}
       data-testid="new-folder-name"
     />
   </form>
   {#snippet footer()}
-    <Button onclick={() => app.overlays.close()}>Cancel</Button>
+    <Button onclick={() => app.overlays.close()}>{t('cancel')}</Button>
     <Button variant="primary" type="submit" form="new-folder" busy={isMaking} data-testid="new-folder-make">
-      Make folder
+      {t('newFolderSubmit')}
     </Button>
   {/snippet}
 </Dialog>

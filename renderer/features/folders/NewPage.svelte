@@ -18,12 +18,14 @@
   import { hrefOf } from '../../context/router.svelte.ts';
   import { getTypedAhead } from '../editor/typed-ahead.ts';
   import type { KeyKind } from '../../context/overlays.svelte.ts';
+  import { t } from './messages.ts';
+  import Message from '../../ui/Message.svelte';
 
   const app = getApp();
   const typedAhead = getTypedAhead();
   const { overlays } = app;
   const NEIGHBOURS = 20;
-  const UNTITLED = 'Untitled';
+  const UNTITLED = 'Untitled'; // eslint-disable-line ringleaf/no-bare-text -- stored as the key
   const ALONE: { readonly record: string; readonly areRecords: boolean } = { record: '{}', areRecords: false };
 
   /** New may be asked for in another folder while this page is open. What was typed goes there, too. */
@@ -109,7 +111,7 @@
     taken = wanted;
     const isWriting = await typedAhead.isWriting();
     if (overlays.open !== 'new-key') return false;
-    if (isWriting) notify('info', `There is a “${visible(wanted.key)}” already, so this one is “${visible(free)}”.`);
+    if (isWriting) notify('info', t('titleChanged', { wanted: visible(wanted.key), title: visible(free) }));
     else if (typedAhead.hasFocus) titleField?.focus();
     return isWriting;
   }
@@ -142,7 +144,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (Esc gives the page up wherever one is on it) -->
 <form
   class="page"
-  aria-label="New"
+  aria-label={t('newPage')}
   data-testid="new-page"
   {onkeydown}
   onsubmit={(event) => {
@@ -152,13 +154,13 @@
 >
   {#if inBucket === ''}
     <label class="folder">
-      <span>Folder</span>
+      <span>{t('folder')}</span>
       <input
         bind:value={bucket}
         onkeydown={onfolderkey}
         autocomplete="off"
         spellcheck="false"
-        placeholder="Name of the folder"
+        placeholder={t('folderPlaceholder')}
         aria-invalid={tried && bucketFault !== null}
         data-testid="new-key-bucket"
         {@attach (field) => (isFirst ? undefined : focusFirst(field))}
@@ -175,22 +177,23 @@
     bind:this={titleField}
     bind:value={title}
     autocomplete="off"
-    placeholder="Title"
-    aria-label="Title"
+    placeholder={t('title')}
+    aria-label={t('title')}
     aria-invalid={titleFault !== null || isTaken}
     data-testid="new-key-name"
     {@attach (field) => (inBucket === '' && !isFirst ? undefined : focusFirst(field))}
   />
   {#if titleFault !== null}<p class="error" role="alert">{titleFault}</p>{/if}
   {#if taken !== null && isTaken}
+    {@const href = hrefOf({ screen: 'keys', ...taken })}
     <p class="error" role="alert" data-testid="new-key-taken">
-      There is a “{visible(title)}” here already.
-      <a href={hrefOf({ screen: 'keys', ...taken })} onclick={() => overlays.close()}>Open it</a>, or give this one
-      another title.
+      <Message parts={t.rich('titleTaken', { title: visible(title) })}>
+        {#snippet link(text)}<a {href} onclick={() => overlays.close()}>{text}</a>{/snippet}
+      </Message>
     </p>
   {/if}
   <fieldset>
-    <legend class="visually-hidden">What is it?</legend>
+    <legend class="visually-hidden">{t('kindLegend')}</legend>
     {#each offered as template (template.kind)}
       {@const Icon = icons[template.kind]}
       <label title={template.words}>
@@ -207,13 +210,14 @@
     {/each}
   </fieldset>
   {#if fields.length > 0}<p class="fields" data-testid="new-key-fields">
-      With the fields of its neighbours: {fields.map(visible).join(', ')}
+      {t('inheritedFields', { fields: fields.map(visible).join(', ') })}
     </p>{/if}
   <div class="go">
     <Button variant="primary" type="submit" data-testid="new-key-submit">
-      Write <CornerDownLeft aria-hidden="true" />
+      {t('startWriting')}
+      <CornerDownLeft aria-hidden="true" />
     </Button>
-    <Button variant="ghost" onclick={cancel}>Cancel</Button>
+    <Button variant="ghost" onclick={cancel}>{t('cancel')}</Button>
   </div>
 </form>
 

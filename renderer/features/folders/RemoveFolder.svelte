@@ -5,6 +5,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { messageOf } from '../../client/client.ts';
   import { notify } from '../../ui/notices.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     bucket: string;
@@ -17,9 +18,12 @@
     try {
       await app.made.forget(removed);
       app.router.replace({ screen: 'keys' });
-      notify('success', `${visible(removed)} is gone.`, { label: 'Undo', onClick: () => void remake(removed) });
+      notify('success', t('folderRemoved', { folder: visible(removed) }), {
+        label: t('undo'),
+        onClick: () => void remake(removed),
+      });
     } catch (error) {
-      notify('error', `${visible(removed)} stays. ${messageOf(error)}`);
+      notify('error', t('folderNotRemoved', { folder: visible(removed), reason: messageOf(error) }));
     }
   }
 
@@ -28,7 +32,7 @@
       await app.made.make(removed);
       app.router.go({ screen: 'keys', bucket: removed });
     } catch (error) {
-      notify('error', `${visible(removed)} is not back. ${messageOf(error)}`);
+      notify('error', t('folderNotRestored', { folder: visible(removed), reason: messageOf(error) }));
     }
   }
 </script>
@@ -38,5 +42,5 @@
     data-testid="remove-folder"
     onclick={() => void remove()}
   >
-    Remove this folder
+    {t('removeFolder')}
   </Button>{/if}

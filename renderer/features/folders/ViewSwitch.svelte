@@ -2,6 +2,7 @@
   import { List, Table2 } from '@lucide/svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import type { FolderView } from '../table/folder-view.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     folder: FolderView;
@@ -10,9 +11,9 @@
 </script>
 
 {#if folder.view === 'table'}
-  <IconButton label="Show as a list" data-testid="show-list" onclick={() => folder.choose('list')}><List /></IconButton>
+  <IconButton label={t('showList')} data-testid="show-list" onclick={() => folder.choose('list')}><List /></IconButton>
 {:else}
-  <IconButton label="Show as a table" data-testid="show-table" onclick={() => folder.choose('table')}>
+  <IconButton label={t('showTable')} data-testid="show-table" onclick={() => folder.choose('table')}>
     <Table2 />
   </IconButton>
 {/if}

@@ -1,5 +1,6 @@
 /** What can be done with a whole folder, wherever its name stands. */
 import type { App } from '../../context/app.svelte.ts';
+import { t } from './messages.ts';
 
 export interface FolderAction {
   readonly id: 'rename-folder' | 'open-back' | 'open-trash' | 'bucket-settings';
@@ -14,9 +15,9 @@ export function folderActions(
   bucket: string,
 ): readonly FolderAction[] {
   return [
-    { id: 'rename-folder', label: 'Rename…', run: () => moves.ask({ bucket, key: '', isFolder: true }) },
-    { id: 'open-back', label: 'Go back to a time…', run: () => overlays.showBack(bucket, null) },
-    { id: 'open-trash', label: 'Trash', key: 'd', run: () => router.go({ screen: 'trash', bucket }) },
-    { id: 'bucket-settings', label: 'How it is kept', run: () => router.go({ screen: 'folder', bucket }) },
+    { id: 'rename-folder', label: t('renameFolder'), run: () => moves.ask({ bucket, key: '', isFolder: true }) },
+    { id: 'open-back', label: t('restoreFolder'), run: () => overlays.showBack(bucket, null) },
+    { id: 'open-trash', label: t('trash'), key: 'd', run: () => router.go({ screen: 'trash', bucket }) },
+    { id: 'bucket-settings', label: t('folderSettings'), run: () => router.go({ screen: 'folder', bucket }) },
   ];
 }

@@ -3,6 +3,7 @@ import { StateEffect, StateField, type EditorState, type Extension } from '@code
 import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view';
 import { visible } from '../../../main/shared/visible.ts';
 import { lookOf } from './line-look.ts';
+import { t } from './messages.ts';
 
 const begin = StateEffect.define<{ readonly at: number; readonly widget: Waiting }>();
 const end = StateEffect.define<Waiting>();
@@ -38,7 +39,7 @@ class Waiting extends WidgetType {
   override toDOM(): HTMLElement {
     const words = document.createElement('span');
     words.className = 'note-waiting';
-    words.textContent = `Adding ${visible(this.#name)}…`;
+    words.textContent = t('adding', { name: visible(this.#name) });
     return words;
   }
 }

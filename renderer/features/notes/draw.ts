@@ -1,6 +1,7 @@
 /** Pieces of a note as elements. Nothing of a value becomes markup: each is made by its name. */
 import type { Piece } from './pieces.ts';
 import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
+import { t } from './messages.ts';
 
 /** Each has the direction of its own letters. */
 const WRITTEN = new Set(['p', 'li', 'td', 'th', 'h1', 'h2', 'h3', 'h4', 'h5', 'h6', 'blockquote']);
@@ -40,7 +41,10 @@ function elementOf(piece: Piece, parts: DrawParts): HTMLElement {
     // Words that are struck out or put in are told by their elements.
     if (WRITTEN.has(tag) || tag === 'pre')
       element.prepend(
-        Object.assign(document.createElement('span'), { className: 'visually-hidden', textContent: `${change}: ` }),
+        Object.assign(document.createElement('span'), {
+          className: 'visually-hidden',
+          textContent: `${t(change === 'gone' ? 'removed' : 'added')} `,
+        }),
       );
   }
   return element;

@@ -3,6 +3,7 @@
  * the text gets one once something is written, so that the arrow keys alone change nothing.
  */
 import { runScopeHandlers, type EditorView } from '@codemirror/view';
+import { t } from './messages.ts';
 
 export class LineBeside {
   readonly field = document.createElement('textarea');
@@ -18,7 +19,7 @@ export class LineBeside {
     field.className = 'note-beside';
     field.rows = 1;
     field.hidden = true;
-    field.ariaLabel = `A new line ${where} the table`;
+    field.ariaLabel = t(where === 'above' ? 'lineAboveTable' : 'lineBelowTable');
     const take = (): void => {
       const words = field.value;
       field.value = '';

@@ -6,6 +6,7 @@ import type { App } from '../../context/app.svelte.ts';
 import { notify } from '../../ui/notices.ts';
 import { questionOf } from '../../../main/shared/question.ts';
 import { readKey } from '../../client/reading.ts';
+import { t } from './messages.ts';
 
 const OFFERED_MAX = 12;
 
@@ -14,13 +15,13 @@ type LinkApp = Pick<App, 'client' | 'router' | 'overlays'>;
 /** Opens the web outside, and a note here. One that is not there yet is begun: nothing is written before somebody writes. */
 export async function followLink(app: LinkApp, link: WrittenTarget, note: KeyName): Promise<void> {
   const destination = destinationOf(link, note);
-  if (destination === null) return notify('info', 'This link leads nowhere.');
+  if (destination === null) return notify('info', t('deadLink'));
   if (destination.to === 'web') return void window.open(destination.url, '_blank', 'noopener,noreferrer');
   const [first] = destination.names;
   const found = (await existing(app, destination.names)) ?? (await movedTo(app, first));
   if (found === undefined) {
     app.overlays.offerNote(first);
-    notify('info', `There is no “${visible(first.key)}” yet. Write, and it is there.`);
+    notify('info', t('noteMissing', { name: visible(first.key) }));
   }
   app.router.go({ screen: 'keys', ...(found ?? first) });
 }

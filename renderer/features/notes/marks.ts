@@ -12,6 +12,7 @@ import type { DrawParts } from './draw.ts';
 import { linkOf, pictureOf } from '../../../main/shared/links/link-at.ts';
 import { frontMatterEnd } from '../../../main/shared/links/markdown.ts';
 import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
+import { t } from './messages.ts';
 
 const HIDDEN = Decoration.replace({});
 const MARK = Decoration.mark({ class: 'note-mark' });
@@ -235,7 +236,7 @@ class Tick extends WidgetType {
     box.checked = this.#isDone;
     box.disabled = this.#isReadOnly;
     box.tabIndex = -1;
-    box.setAttribute('aria-label', 'Done');
+    box.setAttribute('aria-label', t('done'));
     frame.append(box);
     return frame;
   }

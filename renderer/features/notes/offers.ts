@@ -12,23 +12,29 @@ import { visible } from '../../../main/shared/visible.ts';
 import { insertCode, insertTable, setLines } from './commands.ts';
 import { lookOf } from './line-look.ts';
 import { linkTo, titleOf } from '../../../main/shared/links/targets.ts';
+import { t } from './messages.ts';
 
 export interface OfferParts {
   readonly note: KeyName;
   readonly notesFor: (typed: string) => Promise<readonly KeyName[]>;
 }
 
-const BLOCKS: readonly (readonly [string, string, Command])[] = [
-  ['Heading 1', 'title', setLines('h1')],
-  ['Heading 2', 'heading', setLines('h2')],
-  ['Heading 3', 'small heading', setLines('h3')],
-  ['List', 'bullets', setLines('bullet')],
-  ['Numbered list', '1. 2. 3.', setLines('number')],
-  ['List to tick off', 'to do', setLines('tick')],
-  ['Quote', '', setLines('quote')],
-  ['Table', 'rows and columns', insertTable],
-  ['Code', 'lines as they are', insertCode],
-];
+const BLOCKS = [
+  { label: 'heading1', detail: 'heading1Detail', run: setLines('h1') },
+  { label: 'heading2', detail: 'heading2Detail', run: setLines('h2') },
+  { label: 'heading3', detail: 'heading3Detail', run: setLines('h3') },
+  { label: 'list', detail: 'listDetail', run: setLines('bullet') },
+  { label: 'numberedList', detail: 'numberedListDetail', run: setLines('number') },
+  { label: 'taskList', detail: 'taskListDetail', run: setLines('tick') },
+  { label: 'quote', detail: null, run: setLines('quote') },
+  { label: 'table', detail: 'tableDetail', run: insertTable },
+  { label: 'code', detail: 'codeDetail', run: insertCode },
+] as const;
+
+/** The names that select a block: in the current language first, then in English. */
+function namesOf({ label }: (typeof BLOCKS)[number]): readonly string[] {
+  return [...new Set([t(label), t.english[label]])];
+}
 
 export function offers({ note, notesFor }: OfferParts): Extension {
   const links = async (context: CompletionContext): Promise<CompletionResult | null> => {
@@ -41,7 +47,7 @@ export function offers({ note, notesFor }: OfferParts): Extension {
       typed.trim() !== '' && !names.some(({ key }) => titleOf(key).toLowerCase() === typed.trim().toLowerCase());
     const options = [
       ...names.map((name) => offer(visible(titleOf(name.key)), placeOf(name, note), linkTo(name, note))),
-      ...(isNew ? [offer(`New note “${visible(typed.trim())}”`, '', `[[${typed.trim()}]]`)] : []),
+      ...(isNew ? [offer(t('newNote', { name: visible(typed.trim()) }), '', `[[${typed.trim()}]]`)] : []),
     ];
     return { from: found.from, to: context.pos + (behind === ']]' ? 2 : 0), options, filter: false };
   };
@@ -92,10 +98,10 @@ export const beginBlock: Command = (view) => {
   if (asked === undefined || !main.empty || main.head !== asked.to || view.state.field(justTyped, false) !== main.head)
     return false;
   const words = `${asked.words.trim().toLowerCase()} `;
-  const found = BLOCKS.find(([label]) => `${label.toLowerCase()} `.startsWith(words));
+  const found = BLOCKS.find((block) => namesOf(block).some((name) => `${name.toLowerCase()} `.startsWith(words)));
   if (found === undefined) return false;
   view.dispatch({ changes: asked, userEvent: 'input.complete' });
-  return found[2](view);
+  return found.run(view);
 };
 
 /** On a line with nothing else: elsewhere a slash is a slash. */
@@ -117,14 +123,18 @@ function blocks(context: CompletionContext): CompletionResult | null {
   const textFrom = asked.from;
   return {
     from: textFrom + 1,
-    options: BLOCKS.map(([label, detail, run]): Completion => ({
-      label,
-      ...(detail !== '' && { detail }),
+    options: BLOCKS.map((block): Completion => ({
+      label: namesOf(block).join(' '),
+      displayLabel: t(block.label),
+      ...(block.detail !== null && { detail: t(block.detail) }),
       apply(view, _completion, _from, to) {
         view.dispatch({ changes: { from: textFrom, to }, userEvent: 'input.complete' });
-        run(view);
+        block.run(view);
       },
     })),
+    // CodeMirror matches against `label`; only the part that is displayed can be highlighted.
+    getMatch: ({ displayLabel = '' }, matched = []) =>
+      matched.every((at) => at <= displayLabel.length) ? matched : [],
     validFor: /^[\p{L}\d ]*$/u,
   };
 }

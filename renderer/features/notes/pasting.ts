@@ -5,6 +5,7 @@ import { putFile, type Attach } from './attaching.ts';
 import { fromHtml, type Pasted } from './from-html.ts';
 import { onPaper } from './paper.ts';
 import { lookOf } from './line-look.ts';
+import { t } from './messages.ts';
 
 /** Longer texts are taken as they are: nobody waits for their format. Pictures in them are no text. */
 const HTML_CHARS_MAX = 4_000_000;
@@ -66,15 +67,12 @@ export const pasting = (attach: Attach, tell: (words: string) => void): Extensio
 
 /** Of pictures that did not come along with their text; empty when all did. */
 export function absentWords({ linked, missing }: Pick<Pasted, 'linked' | 'missing'>): string {
-  const count = (number: number): string => (number === 1 ? 'One picture' : `${number.toLocaleString()} pictures`);
-  const links =
-    linked === 0
-      ? ''
-      : `${count(linked)} ${linked === 1 ? 'stays on its web page, with a link' : 'stay on their web page, with links'} in the note.`;
-  const lost = missing === 0 ? '' : `${count(missing)} did not come along with the text.`;
-  return links === '' && lost === ''
-    ? ''
-    : `${[links, lost].filter((one) => one !== '').join(' ')} To keep ${linked + missing === 1 ? 'it' : 'one'} here, copy the picture by itself.`;
+  if (linked + missing === 0) return '';
+  return [
+    ...(linked > 0 ? [t('picturesLinked', { count: linked })] : []),
+    ...(missing > 0 ? [t('picturesMissing', { count: missing })] : []),
+    t('copyPictureAlone', { count: linked + missing }),
+  ].join(' ');
 }
 
 interface Around {

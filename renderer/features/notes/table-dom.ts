@@ -19,6 +19,7 @@ import {
   withCells,
   type Table,
 } from './table-text.ts';
+import { t } from './messages.ts';
 
 interface Place {
   readonly row: number;
@@ -26,10 +27,10 @@ interface Place {
 }
 
 const ACTIONS = [
-  ['Row below', (table: Table, { row }: Place) => addRow(table, row), { row: 1, column: 0 }],
-  ['Column to the right', (table: Table, { column }: Place) => addColumn(table, column), { row: 0, column: 1 }],
-  ['Remove row', (table: Table, { row }: Place) => removeRow(table, row), { row: 0, column: 0 }],
-  ['Remove column', (table: Table, { column }: Place) => removeColumn(table, column), { row: 0, column: 0 }],
+  ['addRow', (table: Table, { row }: Place) => addRow(table, row), { row: 1, column: 0 }],
+  ['addColumn', (table: Table, { column }: Place) => addColumn(table, column), { row: 0, column: 1 }],
+  ['removeRow', (table: Table, { row }: Place) => removeRow(table, row), { row: 0, column: 0 }],
+  ['removeColumn', (table: Table, { column }: Place) => removeColumn(table, column), { row: 0, column: 0 }],
 ] as const;
 
 export class TableDom {
@@ -182,8 +183,8 @@ export class TableDom {
     const words = cell.querySelector<HTMLElement>('.note-words');
     if (field === null || words === null) return;
     const text = cellAt(this.#table, row, column);
-    const name = cellAt(this.#table, 0, column) || `Column ${column + 1}`;
-    field.ariaLabel = row === 0 ? `Name of column ${column + 1}` : `${name}, row ${row}`;
+    const name = cellAt(this.#table, 0, column) || t('column', { column: column + 1 });
+    field.ariaLabel = row === 0 ? t('headerCell', { column: column + 1 }) : t('cell', { name, row });
     field.readOnly = this.#isReadOnly;
     cell.style.textAlign = this.#table.aligns[column] ?? '';
     // A blank that was typed last is no letter of the cell yet.
@@ -203,7 +204,7 @@ export class TableDom {
     for (const [label, edit, step] of ACTIONS) {
       const button = element('button', '');
       button.type = 'button';
-      button.textContent = label;
+      button.textContent = t(label);
       button.addEventListener('mousedown', (event) => event.preventDefault());
       button.addEventListener('click', () => {
         const { row, column } = this.#at;

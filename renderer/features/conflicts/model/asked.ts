@@ -1,26 +1,24 @@
 /** What people are asked at a glance: "room: Hall or Lab". */
-import type { Decision } from '../../../../main/shared/merge/decision.ts';
+import type { Cell, Decision } from '../../../../main/shared/merge/decision.ts';
 import { variantsOf } from './variants.ts';
+import { t } from '../messages.ts';
 
 /** One long text may not hide the others. */
 const CHARS_MAX = 60;
 
 export function askedWords(decision: Decision): string {
   const { kind, label } = decision;
-  if (kind === 'existence') return 'keep it or delete it';
-  if (kind === 'whole') return 'which file is right';
+  if (kind === 'existence') return t('askExistence');
+  if (kind === 'whole') return t('askFile');
   const changed = variantsOf(decision).filter(({ unchanged }) => !unchanged);
-  const quoted = (text: string): string => (kind === 'text' && text !== 'empty' ? `“${text}”` : text);
-  const words = changed.map(({ cell }) =>
-    cell.is === 'value'
-      ? quoted(shortened(typeof cell.value === 'string' ? cell.value : JSON.stringify(cell.value)))
-      : 'left out',
-  );
-  return `${label}: ${words.join(' or ')}`;
+  const options = changed.map(({ cell }) => optionText(cell, kind === 'text'));
+  return `${label}: ${options.join(` ${t('or')} `)}`;
 }
 
-function shortened(text: string): string {
-  const line = text.trim().replace(/\s+/g, ' ');
-  if (line === '') return 'empty';
-  return line.length > CHARS_MAX ? `${line.slice(0, CHARS_MAX)}…` : line;
+function optionText(cell: Cell, isQuoted: boolean): string {
+  if (cell.is !== 'value') return t('leftOut');
+  const line = (typeof cell.value === 'string' ? cell.value : JSON.stringify(cell.value)).trim().replace(/\s+/g, ' ');
+  if (line === '') return t('empty');
+  const text = line.length > CHARS_MAX ? `${line.slice(0, CHARS_MAX)}…` : line;
+  return isQuoted ? t('quoted', { text }) : text;
 }

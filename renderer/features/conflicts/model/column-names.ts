@@ -1,10 +1,7 @@
 /** Names the versions of a merge: the one of this device "Yours", the others by their authors. */
 import { writerNames } from '../../../client/writer.ts';
 import type { Column } from './siblings.ts';
-
-/** The version that all others were made from. */
-export const BEFORE = 'Before';
-export const YOURS = 'Yours';
+import { t } from '../messages.ts';
 
 /** If one device wrote several, each but the first has its number. @returns In the order of the columns. */
 export function columnNames(columns: readonly Column[], selfId: string): readonly string[] {
@@ -27,7 +24,7 @@ export function isOwn({ authors }: Column, selfId: string): boolean {
 }
 
 function nameOf(column: Column, names: ReadonlyMap<string, string>, selfId: string): string {
-  if (isOwn(column, selfId)) return YOURS;
-  const [first, ...others] = new Set(column.authors.map(({ memberId }) => names.get(memberId) ?? ''));
-  return others.length === 0 ? (first ?? '') : `${first ?? ''} and ${others.length} more`;
+  if (isOwn(column, selfId)) return t('yours');
+  const [name = '', ...others] = new Set(column.authors.map(({ memberId }) => names.get(memberId) ?? ''));
+  return others.length === 0 ? name : t('nameAndMore', { name, count: others.length });
 }

@@ -28,7 +28,7 @@ export type Outcome =
   | { readonly ready: false; readonly open: readonly string[]; readonly preview: string };
 
 /** Stands in a preview for what nobody has decided yet. */
-export const UNDECIDED = '⟨to be chosen⟩';
+export const UNDECIDED = '⟨to be chosen⟩'; // eslint-disable-line ringleaf/no-bare-text -- a sentinel
 
 export function outcomeOf(model: MergeModel, choices: Choices): Outcome {
   const chosen = (decision: Decision): Cell | undefined => chosenCell(model, decision, choices);

@@ -20,6 +20,8 @@ import { commonOf } from '../../../client/sibling.ts';
 import type { Column } from './siblings.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
 import { APART } from '../../../../p2p/write-id.ts';
+import { t } from '../messages.ts';
+import { inEnglish } from '../../../../main/shared/i18n/translator.ts';
 
 export type WriteApi = Pick<Api, 'put' | 'delete' | 'get'>;
 
@@ -160,13 +162,14 @@ const SPLIT_TRIES_MAX = 50;
 
 /** A key that was never written. A put without a context would not overwrite, but would confuse. */
 async function freeKey(api: WriteApi, name: KeyName, column: Column, taken: Set<string>): Promise<string> {
+  const authors = inEnglish(() => writersShort(column.authors, 2));
   for (let attempt = 1; attempt <= SPLIT_TRIES_MAX; attempt += 1) {
-    const key = splitKey(name.key, writersShort(column.authors, 2), attempt).normalize('NFC');
+    const key = splitKey(name.key, authors, attempt).normalize('NFC');
     if (taken.has(key)) continue;
     taken.add(key);
     if ((await siblingsAt(api, { bucket: name.bucket, key })) === 0) return key;
   }
-  throw new Error(`No free name for another copy of ${name.key}.`);
+  throw new Error(t('noFreeName', { key: name.key }));
 }
 
 async function siblingsAt(api: WriteApi, name: KeyName): Promise<number> {

@@ -4,6 +4,8 @@ import { Transaction, type TransactionSpec } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import { beginBlock, justTyped, keepWords } from '../../../../../renderer/features/notes/offers.ts';
 import { noteState } from './notes.ts';
+import { ENGLISH, useLanguage } from '../../../../../main/shared/i18n/translator.ts';
+import german from '../../../../../renderer/features/notes/messages.de.ts';
 
 interface Before {
   /** Typed last, where the cursor is. */
@@ -41,6 +43,14 @@ test('NT-3 a slash, the name of a block and Enter begin it', () => {
   assert.equal(entered('Words\n\n|', { typed: '/list', then: colleague }), 'Theirs. Words\n\n- ');
   for (const text of ['', 'nothing', 'h', 'tab']) assert.equal(entered('/|', { typed: text }), null, text);
   for (const text of ['and|', '```\n|\n```']) assert.equal(entered(text, { typed: '/table' }), null, text);
+});
+
+test('NT-3 a block is found by its translated name and by its English name', (t) => {
+  const language = { tag: 'de', translations: german };
+  useLanguage(() => language);
+  t.after(() => useLanguage(() => ENGLISH));
+  for (const typed of ['/überschrift 2', '/heading 2']) assert.equal(entered('|', { typed }), '## ', typed);
+  for (const typed of ['/zitat', '/quote']) assert.equal(entered('|', { typed }), '> ', typed);
 });
 
 test('NT-3 a path that looks like a block stays at Enter', () => {

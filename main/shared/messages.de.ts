@@ -1,0 +1,38 @@
+import type { Translation } from './i18n/translator.ts';
+import type { t } from './messages.ts';
+
+export default {
+  shared: {
+    markdown: 'Markdown',
+    json: 'JSON',
+    text: 'Reiner Text',
+    rowOrder: 'Reihenfolge der Zeilen',
+    wholeValue: 'der ganze Wert',
+    keepOrDelete: 'behalten oder löschen',
+    contentType: 'Inhaltstyp',
+    wholeFile: 'die Datei',
+    atStart: 'am Anfang',
+    atEnd: 'am Ende',
+    afterLine: 'nach Zeile { $line }',
+    line: 'Zeile { $line }',
+    lines: 'Zeilen { $first } bis { $last }',
+    jsonInvalid: 'Der Text ist kein gültiges JSON.',
+    jsonError: 'Zeile { $line }, Spalte { $column }: { $why }',
+    jsonEmpty: 'Hier steht noch nichts.',
+    jsonTrailingText: 'Der Wert ist vor dieser Stelle zu Ende.',
+    jsonTooDeep: 'Das ist tiefer als { $depth } Ebenen verschachtelt.',
+    jsonUnclosed: 'Am Ende fehlt { $end }.',
+    jsonCommaMissing: 'Davor fehlt ein Komma oder { $end }.',
+    jsonTrailingComma: 'Dieses Komma ist zu viel.',
+    jsonNameMissing: 'Hier fehlt ein Name in doppelten Anführungszeichen.',
+    jsonColonMissing: 'Nach „{ $name }“ fehlt ein Doppelpunkt.',
+    jsonQuoteMissing: 'Diesem Text fehlt das schließende Anführungszeichen.',
+    jsonLineBreak: 'In dieser Zeile fehlt das schließende Anführungszeichen; einen Zeilenumbruch schreibt man als \\n.',
+    jsonControlCharacter: 'Ein Steuerzeichen schreibt man als Escape-Sequenz, etwa \\t.',
+    jsonUnknownEscape: 'Diese Escape-Sequenz ist unbekannt; einen Backslash schreibt man als \\\\.',
+    jsonLastValueMissing: 'Am Ende fehlt ein Wert.',
+    jsonValueMissing: 'Hier fehlt ein Wert.',
+    jsonBadNumber: '„{ $word }“ ist keine JSON-Zahl; schreiben Sie 1, -0.5 oder 2e3.',
+    jsonBadValue: '„{ $word }“ ist kein Wert; Text steht in doppelten Anführungszeichen.',
+  },
+} satisfies Translation<typeof t>;

@@ -1,0 +1,52 @@
+import type { Translation } from '../../../main/shared/i18n/translator.ts';
+import type { t } from './messages.ts';
+
+export default {
+  notes: {
+    heading1: 'Überschrift 1',
+    heading1Detail: 'Titel',
+    heading2: 'Überschrift 2',
+    heading2Detail: 'Abschnitt',
+    heading3: 'Überschrift 3',
+    heading3Detail: 'Unterabschnitt',
+    list: 'Liste',
+    listDetail: 'Aufzählung',
+    numberedList: 'Nummerierte Liste',
+    numberedListDetail: '1. 2. 3.',
+    taskList: 'Liste zum Abhaken',
+    taskListDetail: 'Aufgaben',
+    quote: 'Zitat',
+    table: 'Tabelle',
+    tableDetail: 'Zeilen und Spalten',
+    code: 'Code',
+    codeDetail: 'Zeilen ohne Formatierung',
+    newNote: 'Neue Notiz „{ $name }“',
+    noteMissing: '„{ $name }“ gibt es noch nicht. Schreiben Sie los, um die Notiz anzulegen.',
+    deadLink: 'Dieser Link führt nirgendwohin.',
+    done: 'Erledigt',
+    removed: 'entfernt:',
+    added: 'neu:',
+    adding: '{ $name } wird hinzugefügt…',
+    picturesLinked: `{ $count ->
+      [one] Ein Bild bleibt auf seiner Webseite und ist in der Notiz verlinkt.
+     *[other] { $count } Bilder bleiben auf ihrer Webseite und sind in der Notiz verlinkt.
+    }`,
+    picturesMissing: `{ $count ->
+      [one] Ein Bild wurde nicht mit dem Text übernommen.
+     *[other] { $count } Bilder wurden nicht mit dem Text übernommen.
+    }`,
+    copyPictureAlone: `{ $count ->
+      [one] Um es hier zu speichern, kopieren Sie das Bild einzeln.
+     *[other] Um ein Bild hier zu speichern, kopieren Sie es einzeln.
+    }`,
+    addRow: 'Zeile darunter',
+    addColumn: 'Spalte rechts',
+    removeRow: 'Zeile entfernen',
+    removeColumn: 'Spalte entfernen',
+    column: 'Spalte { $column }',
+    headerCell: 'Name von Spalte { $column }',
+    cell: '{ $name }, Zeile { $row }',
+    lineAboveTable: 'Neue Zeile über der Tabelle',
+    lineBelowTable: 'Neue Zeile unter der Tabelle',
+  },
+} satisfies Translation<typeof t>;
