@@ -1,4 +1,4 @@
-/** The kinds of record that the editor knows, and what a key's name suggests. */
+/** The content types that the editor supports, and what a type or a key's extension implies. */
 import { faultWords, parseSource } from './merge/json-source.ts';
 import { visible } from './visible.ts';
 import { t } from './messages.ts';
@@ -33,16 +33,16 @@ export function languageOf(contentType: string): EditorLanguage {
   return CONTENT_KINDS.find((kind) => kind.contentType === essence)?.language ?? 'text';
 }
 
-/** The word for a person: "Markdown", or the type itself when it is not one of ours. */
+/** The display name of a content type, such as "Markdown". An unknown type is shown as it is. */
 export function labelOf(contentType: string): string {
   const essence = essenceOf(contentType);
   return CONTENT_KINDS.find((kind) => kind.contentType === essence)?.label ?? visible(essence);
 }
 
-/** The word of people for a record. */
+/** The kind of a record from the user's point of view. */
 export type Thing = 'Note' | 'Checklist' | 'Record' | 'Picture' | 'File';
 
-/** @param isChecklist A type alone does not tell a checklist from a record. */
+/** @param isChecklist Needed because checklists and records have the same content type. */
 export function thingOf(contentType: string, isChecklist = false): Thing {
   /* eslint-disable ringleaf/no-bare-text -- identifiers, not labels */
   const essence = essenceOf(contentType);
@@ -58,7 +58,7 @@ export function guessContentType(key: string): string {
   return 'text/markdown';
 }
 
-/** Why the text is no JSON, with line and column, or `null` when it is. */
+/** Describes the syntax error in a JSON text, with line and column; `null` if the text is valid. */
 export function jsonFault(text: string): string | null {
   try {
     JSON.parse(text.replace(/^\uFEFF/, ''));

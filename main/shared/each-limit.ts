@@ -1,7 +1,4 @@
-/**
- * Works through many things, so many at a time, each begun in its turn.
- * @param work The first failure ends it: nothing more is begun.
- */
+/** Runs `work` on each item in order, at most `limit` at a time. After the first failure no further item is started. */
 export async function eachLimit<T>(
   things: Iterable<T>,
   limit: number,
@@ -10,7 +7,7 @@ export async function eachLimit<T>(
   const waiting = [...things].values();
   let isOver = false;
   const worker = async (): Promise<void> => {
-    // All take from one iterator, so each thing is taken once.
+    // The workers share one iterator, so each item is taken once.
     for (const thing of waiting) {
       if (isOver) return;
       try {
@@ -24,7 +21,7 @@ export async function eachLimit<T>(
   await Promise.all(Array.from({ length: limit }, worker));
 }
 
-/** @returns what came of each, in their order. */
+/** Like `eachLimit`, but returns the results in input order. */
 export async function mapLimit<T, R>(
   things: readonly T[],
   limit: number,

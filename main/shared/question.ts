@@ -1,10 +1,10 @@
-/** What somebody typed or pasted, as a question to the search of the member. */
+/** Limits typed or pasted text to a valid search query. */
 
-/** As the member takes them. */
+/** The longest query that the member accepts. */
 const CHARS_MAX = 256;
 
-/** The beginning of a longer text: whatever has all of its words has these, too. */
+/** Truncating is safe: anything that matches the whole text also matches its prefix. */
 export function questionOf(text: string): string {
-  // Half of a sign is none.
+  // Drop half of a surrogate pair.
   return text.slice(0, CHARS_MAX).replace(/[\ud800-\udbff]$/, '');
 }

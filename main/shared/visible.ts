@@ -1,18 +1,16 @@
 /**
- * Pure: a name as it can be shown. Whoever gives a name can put characters into it that show
- * nothing or turn the order of others round, so that it looks like another name; or spaces that
- * look like no other. Each of them is shown as a mark, ⟨U+202E⟩, and the brackets of marks are
- * marked themselves: two names that differ never look the same because of what one cannot see.
- * (Letters of two scripts that look alike are not covered.)
+ * Makes names safe to display. Invisible characters, bidi controls and unusual spaces can make a name look like another
+ * name. Each is replaced with a marker such as ⟨U+202E⟩, and so are the marker brackets themselves, so two names never
+ * look the same because of invisible characters. Similar letters from different scripts are not handled.
  *
- * A name with letters that run from right to left is isolated, so that it does not carry the words
- * around it along. For show only: what is asked for and sent is the name itself.
+ * A name with right-to-left letters is wrapped in an isolate, so that it cannot reorder the surrounding text. Use the
+ * result only for display; requests need the original name.
  */
 
-/** Whole emoji stay whole, though they are joined by characters that show nothing. */
+/** Emoji sequences are kept intact, although they contain invisible joiners. */
 const EMOJI = '\\p{RGI_Emoji}';
 const UNSEEN = '[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Co}\\p{Zl}\\p{Zp}\\p{Default_Ignorable_Code_Point}\\u2800\\u27E8\\u27E9]';
-/** With any space but a single one between two words. */
+/** In names, every space is marked except a single ASCII space between words. */
 const HIDDEN_IN_NAME = `${UNSEEN}|(?! )\\p{Zs}|^ | $| (?= )`;
 const HIDDEN_IN_TEXT = `[${UNSEEN}--[\\n\\r\\t\\u2800\\u27E8\\u27E9]]`;
 const HIDES_IN_NAME = new RegExp(HIDDEN_IN_NAME, 'v');
@@ -28,20 +26,20 @@ export function visible(name: string): string {
   return RIGHT_TO_LEFT.test(shown) ? FIRST_STRONG_ISOLATE + shown + POP_ISOLATE : shown;
 }
 
-/** Text of a value, that is no name: its lines and spaces stay as they are, what hides or turns in it is marked. */
+/** Like `visible`, for the text of a value: line breaks and spaces are left as they are. */
 export function visibleText(text: string): string {
   return HIDES_IN_TEXT.test(text) ? marked(text, HIDDEN_IN_TEXT) : text;
 }
 
-/** `bucket/key`, as keys are spoken of; each part apart, so that neither reaches into the other. */
+/** Formats `bucket/key`. The parts are escaped separately, so that neither can reorder the other. */
 export function visibleKey(bucket: string, key: string): string {
   return `${visible(bucket)}/${visible(key)}`;
 }
 
-/** By what they look for beside emoji. */
+/** Compiled patterns, keyed by the `hidden` source. */
 const patterns = new Map<string, RegExp>();
 
-/** With all emoji in it, a pattern takes longer to make than a list to draw: that is done where one is needed. */
+/** Compiles the pattern on first use: with all emoji in it, compiling takes longer than rendering a list. */
 function marked(text: string, hidden: string): string {
   const pattern = patterns.get(hidden) ?? new RegExp(`(${EMOJI})|${hidden}`, 'gv');
   patterns.set(hidden, pattern);

@@ -1,8 +1,8 @@
-/** Names one write for all of its attempts. */
+/** A write id identifies one write across all of its retries. */
 
 const BYTES = 12;
 
-/** 24 hex digits, random. */
+/** Returns 24 random hex digits. */
 export function newWriteId(): string {
   return [...crypto.getRandomValues(new Uint8Array(BYTES))].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 }

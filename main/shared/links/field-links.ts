@@ -1,4 +1,4 @@
-/** Links and pictures in a text field of a record: written as Markdown, so other programs read them, too. */
+/** Links and pictures in a record's text field. They use Markdown syntax, so other programs can read them. */
 
 export interface FieldLink {
   readonly isPicture: boolean;
@@ -6,7 +6,7 @@ export interface FieldLink {
   readonly target: string;
 }
 
-/** Each part ends where the next link could begin, so that a hostile text is read once. */
+/** No group can run past the start of the next link, which keeps matching linear on hostile input. */
 const LINK = /(!?)\[((?:[^\\[\]]|\\.)*)\]\(([^\s()]+)\)/g;
 
 export function linksIn(text: string): readonly FieldLink[] {

@@ -1,4 +1,4 @@
-/** Links of a note as its syntax has them: where they lead, and which of their characters are read as words. */
+/** Extracts links and pictures from the syntax tree of a note: their targets and the range of their visible text. */
 import type { SyntaxNode } from '@lezer/common';
 import type { WrittenTarget } from './targets.ts';
 
@@ -10,12 +10,12 @@ export interface Source {
 export interface FoundLink extends WrittenTarget {
   readonly from: number;
   readonly to: number;
-  /** Start of the words that are read. */
+  /** Start of the visible text. */
   readonly textFrom: number;
   readonly textTo: number;
 }
 
-/** The link that this node of the syntax is, if any. */
+/** Returns `null` if the node is not a link. */
 export function linkOf({ doc }: Source, node: SyntaxNode): FoundLink | null {
   const { name, from, to } = node;
   const text = (part: { readonly from: number; readonly to: number }): string => doc.sliceString(part.from, part.to);
@@ -23,7 +23,7 @@ export function linkOf({ doc }: Source, node: SyntaxNode): FoundLink | null {
     const target = node.getChild('NoteLinkTarget');
     if (target === null) return null;
     const words = node.getChild('NoteLinkWords');
-    // The last part of a name in folders is enough to read.
+    // Without a label, only the last path segment is shown.
     const textFrom = words?.from ?? target.from + text(target).lastIndexOf('/') + 1;
     return {
       kind: 'name',
@@ -44,7 +44,7 @@ export function linkOf({ doc }: Source, node: SyntaxNode): FoundLink | null {
   return { kind: 'address', target: bare(text(url)), from, to, textFrom: opening.to, textTo: closing.from };
 }
 
-/** The address of a link or picture. Its words come before, and may have one in them: `[www.example.org](plan.pdf)`. */
+/** The URL node of a link or picture. It skips URLs in the label, as in `[www.example.org](plan.pdf)`. */
 export function addressIn(node: SyntaxNode): SyntaxNode | null {
   const [first, second] = node.getChildren('LinkMark');
   const words = node.name === 'Autolink' ? first : second;
@@ -54,11 +54,11 @@ export function addressIn(node: SyntaxNode): SyntaxNode | null {
 export interface FoundPicture extends WrittenTarget {
   readonly from: number;
   readonly to: number;
-  /** What it shows, for those who do not see it. */
+  /** The alt text. */
   readonly words: string;
 }
 
-/** `![words](address)`, or `![[name]]` as other programs write it. */
+/** Reads `![alt](address)`, or the `![[name]]` that other note apps write. */
 export function pictureOf({ doc }: Source, node: SyntaxNode): FoundPicture | null {
   const { name, from, to } = node;
   if (name === 'NotePicture') {
@@ -79,7 +79,7 @@ export function pictureOf({ doc }: Source, node: SyntaxNode): FoundPicture | nul
   };
 }
 
-/** An address without the brackets that one with blanks needs, nor what keeps its signs from being read as marks. */
+/** Removes angle brackets and backslash escapes from a link destination. */
 function bare(url: string): string {
   const inner = url.startsWith('<') && url.endsWith('>') ? url.slice(1, -1) : url;
   return inner.replace(/\\([!-/:-@[-`{-~])/g, '$1');

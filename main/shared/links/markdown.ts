@@ -1,11 +1,11 @@
-/** The Markdown of notes: GitHub's, and `[[links]]` to other notes. Page, source and paper read it alike. */
+/** The Markdown dialect of notes: GFM plus `[[links]]`. The formatted view, the source view and printing all use it. */
 import { GFM, type InlineContext, type MarkdownConfig } from '@lezer/markdown';
 
 const [EXCLAMATION, OPENING, CLOSING] = ['!', '[', ']'].map((sign) => sign.charCodeAt(0));
-/** The longest key with a folder and words beside it. */
+/** Enough for the longest key, a bucket name and a label. */
 const LINK_CHARS_MAX = 2_300;
 
-/** `[[target]]`, `[[target|words]]`, `![[picture]]`, all on one line. */
+/** Parses `[[target]]`, `[[target|label]]` and `![[picture]]`, each within one line. */
 const noteLinks: MarkdownConfig = {
   defineNodes: ['NoteLink', 'NotePicture', 'NoteLinkMark', 'NoteLinkTarget', 'NoteLinkWords'],
   parseInline: [
@@ -45,7 +45,7 @@ function noteLink(context: InlineContext, start: number, kind: 'NoteLink' | 'Not
 
 export const MARKDOWN_EXTENSIONS = [GFM, noteLinks];
 
-/** Where the facts end that stand between two `---` at the beginning: Markdown would read them as a heading. 0: there are none. */
+/** The end offset of the front matter, or 0 if there is none. The Markdown parser would read it as a heading. */
 export function frontMatterEnd(text: string): number {
   return /^---[ \t]*\n(?:.*\n){0,100}?---[ \t]*(?:\n|$)/.exec(text)?.[0].length ?? 0;
 }

@@ -1,9 +1,8 @@
-/** The pictures that a text shows, as it writes their names: `![words](address)` and `![[name]]`. Code shows none. */
+/** Finds the pictures in a text, `![alt](address)` and `![[name]]`, without parsing it fully. Code is skipped. */
 import type { WrittenPicture } from '../../contract/summary.ts';
 
-/** Beyond these a text is an album, and the rest is not looked for. */
 const PICTURES_MAX = 500;
-/** Each part ends where the next picture could begin, so that a hostile text is read once. */
+/** No group can run past the start of the next picture, which keeps matching linear on hostile input. */
 const PICTURE = /(?<!\\)!(?:\[\[([^[\]|]+)(?:\|[^[\]]+)?\]\]|\[(?:[^[\]\\]|\\.)*\]\((?:<([^<>]+)>|([^\s()]+)))/g;
 const FENCE = /^\s{0,3}(`{3,}|~{3,})/;
 

@@ -1,4 +1,4 @@
-/** Pure: the pictures and files that the fields of a record name as notes do, and how they are named after something has moved. */
+/** Finds the pictures and files that a record's fields link to, and updates those links after a move. */
 import type { KeyName } from '../../contract/index.ts';
 import { parseSource } from '../merge/json-source.ts';
 import { linksIn, withTargets, type FieldLink } from './field-links.ts';
@@ -7,7 +7,7 @@ import { isSameKey } from '../same-key.ts';
 import { addressAfter, type Renamed } from './relink.ts';
 import { destinationOf } from './targets.ts';
 
-/** A name with an ending, and perhaps a place in the file. */
+/** A file extension, optionally followed by a fragment. */
 const FILE = /\.\w{1,8}(?:#.*)?$/;
 
 export function namesInRecord(text: string, record: KeyName): readonly KeyName[] {
@@ -16,7 +16,10 @@ export function namesInRecord(text: string, record: KeyName): readonly KeyName[]
     .flatMap(({ target }) => namesAt(target, record));
 }
 
-/** Other fields stay to the byte. @param record Its name when its links were written. */
+/**
+ * Updates the links in a record. Other fields are preserved byte for byte.
+ * @param record The record's name before the move.
+ */
 export function recordMoved(text: string, record: KeyName, renamed: Renamed): string {
   return fieldsWithLinks(text).reduce((now, field) => {
     const words = withTargets(field.text, (link) =>
@@ -26,7 +29,7 @@ export function recordMoved(text: string, record: KeyName, renamed: Renamed): st
   }, text);
 }
 
-/** Fields hold other words in brackets, too, such as `M4 [steel](20mm)`. */
+/** Rejects text that only looks like a link, such as `M4 [steel](20mm)`. */
 function isLink(
   { isPicture, target }: Pick<FieldLink, 'isPicture' | 'target'>,
   record: KeyName,

@@ -1,6 +1,6 @@
 /**
- * Pure: the links of a note after a key got another name. `[[links]]` and addresses that led to it
- * lead to it again; in a note that moved itself, the others lead to where they led. All else stays.
+ * Updates the links in a note after a key was renamed. Links to that key follow it. If the note itself moved, its other
+ * links are rewritten to keep their destinations. All other text is unchanged.
  */
 import { parser } from '@lezer/markdown';
 import type { KeyName } from '../../contract/index.ts';
@@ -13,15 +13,15 @@ import { addressTo, destinationOf, fromHere, linkTo, targetTo, type WrittenTarge
 export interface Renamed {
   readonly from: KeyName;
   readonly to: KeyName;
-  /** There is a key as well that has this name without its `.md`: links without it lead there. */
+  /** Another key has the same name without `.md`, so links that omit the extension point to that key. */
   readonly hasTwin: boolean;
-  /** Files that moved with it, because it alone links to them. */
+  /** Files that moved with the key, because no other key links to them. */
   readonly files?: readonly Pick<Renamed, 'from' | 'to'>[];
 }
 
 const markdown = parser.configure(MARKDOWN_EXTENSIONS);
 
-/** @param note The name of the note when its links were written. */
+/** @param note The note's name before the rename. */
 export function relinked(text: string, note: KeyName, renamed: Renamed): readonly Splice[] {
   const state = sourceOf(text);
   const next = isSameKey(note, renamed.from) ? renamed.to : note;
@@ -49,7 +49,7 @@ export function relinked(text: string, note: KeyName, renamed: Renamed): readonl
   return splices.filter(({ from, to, insert }) => text.slice(from, to) !== insert);
 }
 
-/** Where a note says what its links and pictures lead to, but for addresses that are read as words. */
+/** The ranges of all link and picture targets, except URLs that are their own visible text. */
 export function targetsIn(text: string): readonly Place[] {
   const state = sourceOf(text);
   const found: Place[] = [];
@@ -63,7 +63,7 @@ export function targetsIn(text: string): readonly Place[] {
   return found;
 }
 
-/** All that a note may link to or show. */
+/** Every key that a link or picture in the note could resolve to. */
 export function linkedNames(text: string, note: KeyName): readonly KeyName[] {
   const state = sourceOf(text);
   const names: KeyName[] = [];
@@ -77,13 +77,16 @@ export function linkedNames(text: string, note: KeyName): readonly KeyName[] {
   return names;
 }
 
-/** An address outside a note, such as in a field of a record. @param record The name of what it stands in, when it was written. */
+/**
+ * Updates one address outside a note, such as in a record's field.
+ * @param record The name of the containing record before the rename.
+ */
 export function addressAfter(target: string, record: KeyName, renamed: Renamed): string {
   const next = isSameKey(record, renamed.from) ? renamed.to : record;
   return leadsTo({ kind: 'address', target }, { note: record, next }, renamed)?.target ?? target;
 }
 
-/** How the link has to be written now; `undefined`: as it is. */
+/** The new target for a link; `undefined` if it needs no change. */
 function leadsTo(
   link: WrittenTarget,
   { note, next }: { readonly note: KeyName; readonly next: KeyName },
@@ -96,7 +99,7 @@ function leadsTo(
   const after = destinationOf(link, next);
   if (after?.to === 'note') {
     if (moved === undefined && isSameKey(after.names[0], first)) return undefined;
-    // Most files stand beside their note there as here.
+    // A relative link usually still resolves, because the file moved with the note.
     if (moved?.isFile === true && after.names.some((name) => isSameKey(name, moved.to))) return undefined;
   }
   const name = moved?.to ?? first;
@@ -110,7 +113,7 @@ interface Moved {
   readonly isFile: boolean;
 }
 
-/** What the link leads to, if it has another name now. */
+/** The renamed key or file that the link points to, if any. */
 function movedOf(
   names: readonly [KeyName, ...KeyName[]],
   { from, to, hasTwin, files = [] }: Renamed,
@@ -121,22 +124,22 @@ function movedOf(
   return isFound ? { from, to, isFile: false } : undefined;
 }
 
-/** @param isKept It leads where it did, and only the note has moved. */
+/** @param isKept The destination is unchanged; only the note has moved. */
 function targetOf(link: WrittenTarget, name: KeyName, next: KeyName, isKept: boolean): string {
   if (link.kind === 'name') return targetTo(name, next);
   const isAbsolute = link.target.startsWith('/') || name.bucket !== next.bucket;
   const address = isAbsolute ? addressTo(name) : relative(next.key, name);
-  // A sign that was written as one leads to a heading, for other programs as well.
+  // Keep an unescaped `#` unescaped, so that other programs still read it as a fragment.
   return isKept && link.target.includes('#') ? address.replaceAll(/(?<=.)%23/g, '#') : address;
 }
 
-/** What stands behind the name and leads to a place in the note. */
+/** The `#fragment` of a target, unless the `#` is part of the key. */
 function headingOf(target: string, { key }: KeyName): string {
   const hash = target.lastIndexOf('#');
   return hash > 0 && !key.includes(target.slice(hash)) ? target.slice(hash) : '';
 }
 
-/** From the folder of a key to another one, as in a folder of files. */
+/** The relative path from the folder of the key `from` to `to`. */
 function relative(from: string, to: KeyName): string {
   const [, , ...parts] = addressTo(to).split('/');
   const folders = from.split('/').slice(0, -1).map(encodeURIComponent);

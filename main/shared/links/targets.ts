@@ -1,8 +1,8 @@
 /**
- * Pure: where a link in a note leads. `[[name]]` is a key of the same bucket, `[[/bucket/name]]` one
- * of another; an address is read as in a folder of files, from the note's own folder on.
+ * Resolves and formats link targets. `[[name]]` is a key in the same bucket, and `[[/bucket/name]]` a key in any
+ * bucket. An address is a path relative to the note's folder.
  *
- * Values are hostile: nothing but the web, mail and keys can be reached by a link.
+ * Notes are untrusted: a link can only lead to a key, a web page or a mail address.
  */
 import type { KeyName } from '../../contract/index.ts';
 
@@ -13,13 +13,13 @@ export interface WrittenTarget {
 
 export type Destination =
   | { readonly to: 'web'; readonly url: string }
-  /** The first of these that exists; where none does, the first may be begun. */
+  /** Candidates: the first that exists is the destination. If none exists, the first can be created. */
   | { readonly to: 'note'; readonly names: readonly [KeyName, ...KeyName[]] };
 
 const WEB = new Set(['http:', 'https:', 'mailto:']);
 const URL_CHARS_MAX = 4_096;
 
-/** `null`: it leads nowhere that a note may lead to. */
+/** Returns `null` if the target is invalid or not allowed. */
 export function destinationOf({ kind, target }: WrittenTarget, note: KeyName): Destination | null {
   if (kind === 'name') return toNote(target.trim(), note.bucket);
   if (/^www\./i.test(target)) return webOf(`https://${target}`);
@@ -40,7 +40,7 @@ function toNote(path: string, bucket: string): Destination | null {
   const [home, key] = other === undefined || rest === undefined ? [bucket, path] : [other, rest];
   if (key === '') return null;
   const hash = key.lastIndexOf('#');
-  // Both a sign in names and what leads to a heading.
+  // `#` can be part of a key or start a fragment, so try both.
   const keys = [key, ...(hash > 0 ? [key.slice(0, hash)] : [])];
   const names = keys
     .flatMap((one) => [one, ...(/\.\w{1,8}$/.test(one) ? [] : [`${one}.md`])])
@@ -49,7 +49,7 @@ function toNote(path: string, bucket: string): Destination | null {
   return first === undefined ? null : { to: 'note', names: [first, ...others] };
 }
 
-/** A path as it is meant in the folder of a key. */
+/** Resolves a path relative to the folder of `key`. */
 function joined(key: string, path: string): string {
   const folders = key.split('/').slice(0, -1);
   for (const part of path.split('/')) {
@@ -67,7 +67,7 @@ function decoded(text: string): string {
   }
 }
 
-/** How a note links to a key. @param words As they are to be read, where the name is not enough. */
+/** Formats a link from `note` to `name`, with an optional label. */
 export function linkTo(name: KeyName, note: KeyName, words = ''): string {
   const target = targetTo(name, note);
   const isPlain = !/[[\]|\n]/.test(target) && !/[[\]\n]/.test(words);
@@ -76,18 +76,18 @@ export function linkTo(name: KeyName, note: KeyName, words = ''): string {
   return `[${label}](${addressTo(name)})`;
 }
 
-/** The name of a key as `[[links]]` of a note write it: without `.md`, and with the bucket where that is another. */
+/** The target for a `[[link]]`: the key without `.md`, prefixed with its bucket if that differs from the note's. */
 export function targetTo({ bucket, key }: KeyName, note: Pick<KeyName, 'bucket'>): string {
   const name = key.replace(/(?<=[^/])\.md$/i, '');
   return bucket === note.bucket && !name.startsWith('/') ? name : `/${bucket}/${name}`;
 }
 
-/** The address of a key from any note, as `[words](address)` writes it. */
+/** The absolute address of a key, for `[label](address)`. */
 export function addressTo({ bucket, key }: KeyName): string {
   return `/${[bucket, ...key.split('/')].map(encodedPart).join('/')}`;
 }
 
-/** An address in the same folder or below it, as it has to be written there: `www.…` alone would be a web page. */
+/** Prefixes a relative address with `./` if it starts with `www.` and would be read as a web address. */
 export function fromHere(address: string): string {
   return /^www\./i.test(address) ? `./${address}` : address;
 }
@@ -100,7 +100,7 @@ function lastPart(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1) || path;
 }
 
-/** The last part of a name without `.md`, as people say it. */
+/** The display title of a key: its last segment without `.md`. */
 export function titleOf(key: string): string {
   return lastPart(key).replace(/(?<=.)\.md$/i, '');
 }

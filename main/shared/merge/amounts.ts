@@ -1,50 +1,54 @@
 /**
- * Amounts as people and spreadsheets write them: `1.516,17 €`, `(12.50)`, `50%`. Members take them from
- * tables, and windows sort, filter and add them up, by the same rules.
+ * Parses amounts as people and spreadsheets write them: `1.516,17 €`, `(12.50)`, `50%`. The member uses these rules for
+ * imports, and the window for sorting, filtering and sums.
  *
- *   118.000   is 118 in English, and 118000 in German
- *
- * So a text is read for one decimal mark. Where none is known, only what both give alike is a number.
+ * `118.000` is 118 in English and 118000 in German, so parsing needs a decimal mark. If the mark is unknown, a text is
+ * a number only if it has just one possible value.
  */
 
 export type DecimalMark = '.' | ',';
 
 export interface Amount {
-  /** As spreadsheets keep it: 0.5 for `50%`. */
+  /** The value that a spreadsheet stores: 0.5 for `50%`. */
   readonly value: number;
-  /** As people read it: 50 for `50%`. */
+  /** The displayed value: 50 for `50%`. */
   readonly shown: number;
-  /** Digits behind the decimal mark. */
+  /** The number of digits after the decimal mark. */
   readonly decimals: number;
-  /** All of its digits are in `value`. */
+  /** `value` preserves every digit of the text. */
   readonly isExact: boolean;
-  /** Grouped, with a unit or with zeros at an end: a format gave it this form, and may have rounded it. */
+  /** The text has grouping, a unit or zero padding, so a number format produced it and may have rounded it. */
   readonly isFormatted: boolean;
-  /** What one more in the last digit comes to. */
+  /** The value of one unit in the last digit. */
   readonly step: number;
-  /** By how much the number may differ that a spreadsheet wrote so without a format; `undefined`: it did not write this. */
+  /**
+   * The maximum rounding error if a spreadsheet wrote this text without a format; `undefined` if no spreadsheet would.
+   */
   readonly lost: number | undefined;
 }
 
 const MARKS = ['.', ','] as const;
-/** Digits that a spreadsheet keeps, and that every double gives back. */
+/** The number of significant digits that spreadsheets keep and that a double always preserves. */
 const DIGITS_MAX = 15;
-/** With so many, Excel has shortened a number that has no format: pi is `3.141592654` in its CSV files. */
+/** Excel shortens unformatted numbers to this many digits: its CSV files have pi as `3.141592654`. */
 const DIGITS_SHORTENED = 10;
 
 const NUMBER = /^-?(?:0|[1-9]\d*)(?:[.,]\d*[1-9])?$/;
-/** Below zero, as accounts have it: `(12.50)`, `12.50-`. */
+/** Accounting notation for negative amounts: `(12.50)`, `12.50-`. */
 const BELOW_ZERO = /^\((.*)\)$|^(\d.*)-$/;
-/** A sign before or behind a unit, digits with what people put between them, an exponent, and a unit. */
+/** Sign, currency, sign, digits with separators, exponent, unit. Only the digits are required. */
 const AMOUNT =
   /^([-+\u2212]?)\s?(?:[€$£¥]|[A-Z]{3}(?=\s))?\s?([-+\u2212]?)\s?([\d.,](?:[\d.,'’\s]*\d)?)(?:[eE]([-+]?\d{1,3}))?\s?([€$£¥%]|[A-Z]{3})?$/;
-/** Groups of three have one mark between them all, and it is not the one before the decimals. */
+/** All groups of three digits use the same separator, which differs from the decimal mark. */
 const DIGITS = {
   '.': /^(\d*|[1-9]\d{0,2}([,'’\s])\d{3}(?:\2\d{3})*)(?:\.(\d+))?$/,
   ',': /^(\d*|[1-9]\d{0,2}([.'’\s])\d{3}(?:\2\d{3})*)(?:,(\d+))?$/,
 } as const;
 
-/** A number as programs write it. @returns `undefined` unless it would be spelled the same again, and for `1.249` where no mark is known. */
+/**
+ * Parses a plain, unformatted number. Returns `undefined` if formatting the number would not give the same text, or if
+ * the text has decimals and `mark` is unknown.
+ */
 export function numberOf(text: string, mark: DecimalMark | undefined): number | undefined {
   if (!NUMBER.test(text) || text === '-0' || MARKS.some((other) => other !== mark && text.includes(other)))
     return undefined;
@@ -77,7 +81,7 @@ export function readAmount(text: string, mark: DecimalMark): Amount | undefined 
 }
 
 interface Parts {
-  /** As programs write it, without its exponent. */
+  /** The number in JavaScript notation, without its exponent. */
   readonly plain: string;
   readonly whole: string;
   readonly decimals: string;
@@ -95,25 +99,25 @@ function partsOf(text: string, mark: DecimalMark): Parts | undefined {
   return { plain, whole, decimals, exponent, isPercent: unit === '%' };
 }
 
-/** Of a long whole number spreadsheets keep the first digits, and write zeros for the others. */
+/** Spreadsheets keep the first 15 digits of a long integer and write zeros for the rest. */
 function lostOf(digits: string): number | undefined {
   return /^0+$/.test(digits.slice(DIGITS_MAX)) ? 10 ** (digits.length - DIGITS_MAX) : undefined;
 }
 
-/** What the text may say: two amounts for `118.000` where no mark is known. */
+/** All possible values of a text. `118.000` has two if the mark is unknown. */
 export function readingsOf(text: string, mark: DecimalMark | undefined): readonly Amount[] {
   const [first, second] = (mark === undefined ? MARKS : [mark]).flatMap((each) => readAmount(text, each) ?? []);
   if (first === undefined) return [];
   return second === undefined || second.value === first.value ? [first] : [first, second];
 }
 
-/** The number that the text stands for. @returns `undefined` where it may be two, or has more digits than a number keeps. */
+/** Returns `undefined` if the text is not an amount, is ambiguous, or has more digits than a double preserves. */
 export function amountOf(text: string, mark: DecimalMark | undefined): number | undefined {
   const [amount, other] = readingsOf(text, mark);
   return amount?.isExact === true && other === undefined ? amount.value : undefined;
 }
 
-/** The mark that these texts have before their decimals. @returns `undefined` where none of them tells it, or they differ. */
+/** Infers the decimal mark of these texts. Returns `undefined` if none reveals it, or if they disagree. */
 export function decimalMarkIn(texts: Iterable<string>): DecimalMark | undefined {
   const marks = new Set<DecimalMark>();
   for (const text of texts) {
@@ -125,7 +129,9 @@ export function decimalMarkIn(texts: Iterable<string>): DecimalMark | undefined 
   return marks.size === 1 ? mark : undefined;
 }
 
-/** Have these texts the look that one format gives to a column: as many decimals each, and zeros or groups? */
+/**
+ * True if the texts appear to share one number format: the same number of decimals, and some padding, grouping or unit.
+ */
 export function haveFormat(texts: readonly string[], mark: DecimalMark | undefined): boolean {
   return (mark === undefined ? MARKS : [mark]).some((each) => {
     const decimals = new Set<number>();
@@ -139,14 +145,14 @@ export function haveFormat(texts: readonly string[], mark: DecimalMark | undefin
   });
 }
 
-/** Would a spreadsheet without formats write this number so? It keeps 15 digits, and of some it writes fewer. */
+/** True if a spreadsheet could write `number` as this amount without a format. It writes at most 15 digits. */
 export function isSpelledSo({ value, lost }: Amount, number: number): boolean {
   return lost !== undefined && (Math.abs(number - value) <= lost || hasSameDigits(number, value));
 }
 
-/** Would a spreadsheet show this number so, in a format of its own? */
+/** True if a spreadsheet could display `number` as this amount with some number format. */
 export function isShownSo(amount: Amount, number: number): boolean {
-  // Binary fractions leave a rest.
+  // The factor allows for floating-point error.
   return (
     isSpelledSo(amount, number) ||
     (amount.lost !== undefined &&

@@ -1,5 +1,5 @@
 /**
- * Arrays of objects that all have an `id`: merged row by row, order kept apart from content.
+ * Merges arrays of objects that all have an `id`. Rows are matched by id, and order is merged separately from content.
  *
  *   base [a b c]   S1 [a x b c]   S2 [a b c y]   →   a x b c y
  */
@@ -7,7 +7,7 @@ import { canonical, isArray, isObject, member, type Json, type JsonObject } from
 
 export type RowId = string | number;
 
-/** Rows by canonical id, in order. `undefined`: not such an array. */
+/** The rows by canonical id, in order; `undefined` unless the value is an array of objects with unique ids. */
 export function rowsById(value: Json): Map<string, JsonObject> | undefined {
   if (!isArray(value)) return undefined;
   const rows = new Map<string, JsonObject>();
@@ -47,8 +47,8 @@ export function addedTwice(
 }
 
 /**
- * Who reordered: `same` when one order holds every list; the columns whose (like) order can be
- * taken because nobody else moved anything; else `choose`.
+ * Classifies the row order of several versions. Returns `same` if one order is consistent with all of them, the indexes
+ * of the reordering columns if they agree and no other version conflicts, or else `choose`.
  */
 export function decideOrder(
   base: readonly string[] | undefined,
@@ -71,7 +71,7 @@ export function decideOrder(
   return movers.map(({ index }) => index);
 }
 
-/** The same order for the ids that both have. */
+/** True if the ids that both lists contain are in the same order. */
 export function agree(a: readonly string[], b: readonly string[]): boolean {
   const inA = new Set(a);
   const inB = new Set(b);
@@ -79,8 +79,8 @@ export function agree(a: readonly string[], b: readonly string[]): boolean {
 }
 
 /**
- * `seed` keeps its order; each further id goes after its predecessor in the list it comes from,
- * behind what earlier lists put at the same place.
+ * Extends `seed` with the other ids of `lists`. Each id is inserted after its predecessor in its own list, and after
+ * any ids that earlier lists inserted at that position.
  */
 export function mergeOrder(seed: readonly string[], lists: readonly (readonly string[])[]): string[] {
   const order = [...new Set(seed)];
@@ -91,7 +91,7 @@ export function mergeOrder(seed: readonly string[], lists: readonly (readonly st
     let at = 0;
     for (const id of list) {
       if (placed.has(id)) {
-        // Mostly it is the next one: to look from the beginning each time takes seconds for thousands of rows.
+        // Search from the last position first: starting at 0 each time takes seconds for thousands of rows.
         const next = order.indexOf(id, at);
         at = (next < 0 ? order.indexOf(id) : next) + 1;
         continue;

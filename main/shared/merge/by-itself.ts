@@ -1,16 +1,16 @@
 /**
- * What is merged without asking anybody: versions that come from one common version and do not
- * overlap. Never an edit against a deletion, two edits of one line or field, a value that is not
- * text, or a result that breaks the law of merge-law.ts.
+ * Merges versions automatically if they have a common base and their edits do not overlap. It never merges an edit with
+ * a deletion, two edits of the same line or field, or binary values, and rejects results that break the rules of
+ * merge-law.ts.
  *
- * The result depends on the versions alone, not on who merges or in which order they came: members
- * that merge at the same time make the same bytes.
+ * The result depends only on the versions, not on their arrival order or on the merging member. Members that merge
+ * concurrently therefore write the same bytes.
  */
 import { ABSENT, type Cell, type Decision } from './decision.ts';
 import { modelOf, textOf, type MergeModel } from './merge-model.ts';
 import { alike, columnOf, kindOf, speltIn, type Version } from './versions.ts';
 
-/** Lines of which each stands for itself; in other texts, neighbours may belong together. */
+/** Content types whose lines are independent. In other texts, such as code, adjacent lines may depend on each other. */
 const PROSE = /^text\/(plain|markdown)\b/i;
 
 export function isProse(contentType: string): boolean {
@@ -22,7 +22,7 @@ export interface Merged {
   readonly contentType: string;
 }
 
-/** `undefined`: there is nothing to merge, or people have to decide. */
+/** Returns `undefined` if there is nothing to merge or a user has to decide. */
 export function mergedByItself(versions: readonly Version[], base: Version | undefined): Merged | undefined {
   if (versions.length < 2 || base === undefined || [base, ...versions].some(({ deleted }) => deleted)) return undefined;
   const kind = kindOf([base, ...versions]);
@@ -44,7 +44,7 @@ function textIn(model: MergeModel, isNote: boolean): string | undefined {
   return textOf({ ...model, body }, (decision) => taken(decision) ?? ABSENT);
 }
 
-/** `undefined`: several chose another one each. */
+/** The merged content type; `undefined` if versions changed it differently. */
 function typeIn({ contentType, columns: [first] }: MergeModel): string | undefined {
   if (contentType === undefined) return first?.contentType;
   const { verdict } = contentType;

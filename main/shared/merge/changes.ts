@@ -1,11 +1,10 @@
 /**
- * Changes of a text as data: what is kept, cut out and put in, from its first character to its
- * last. They can be applied, inverted, joined, and laid over changes that somebody else made to the
- * same text.
+ * Text changes as a sequence of keep, cut and put operations that covers the whole text. Changes can be applied,
+ * inverted, composed, and transformed against concurrent changes.
  *
  *   "one two"  ─ keep 4, cut "two", put "2" ─▶  "one 2"
  *
- * `cross` has the first transformation property: both orders give the same text.
+ * The transformation satisfies TP1: both orders of application give the same text.
  *
  *          T ──a──▶ A
  *          b        b'         apply(apply(T, a), b') = apply(apply(T, b), a')
@@ -29,7 +28,7 @@ export interface Splice {
   readonly insert: string;
 }
 
-/** @param splices In order, none over another; all offsets are of `text` as it is. */
+/** @param splices Sorted and non-overlapping, with offsets into `text`. */
 export function changesOf(text: string, splices: readonly Splice[]): Changes {
   const parts = new Parts();
   let done = 0;
@@ -43,12 +42,12 @@ export function changesOf(text: string, splices: readonly Splice[]): Changes {
   return parts.all;
 }
 
-/** The one place in which two texts differ, from their first to their last difference. */
+/** Describes the difference between two texts as one replacement, from the first to the last differing character. */
 export function replacement(before: string, after: string): Changes {
   return changesOf(before, [trimmed(before, { from: 0, to: before.length, insert: after })]);
 }
 
-/** The splice without what stays the same at its ends. No pair of surrogates is taken apart. */
+/** Removes the unchanged prefix and suffix from a splice, without splitting a surrogate pair. */
 export function trimmed(text: string, { from, to, insert }: Splice): Splice {
   const most = Math.min(to - from, insert.length);
   let head = 0;
@@ -85,7 +84,7 @@ export function isNothing(changes: Changes): boolean {
   return changes.every((part) => part.do === 'keep');
 }
 
-/** Behind the last change, in the text that it makes. */
+/** The offset after the last change, in the resulting text. */
 export function endOf(changes: Changes): number {
   let [at, end] = [0, 0];
   for (const part of changes) {
@@ -95,7 +94,7 @@ export function endOf(changes: Changes): number {
   return end;
 }
 
-/** First `a`, then `b`, as one. */
+/** Composes two changes: the result has the effect of `a` followed by `b`. */
 export function join(a: Changes, b: Changes): Changes {
   const [one, other, parts] = [new Reader(a), new Reader(b), new Parts()];
   for (;;) {
@@ -113,7 +112,10 @@ export function join(a: Changes, b: Changes): Changes {
   }
 }
 
-/** `a` as it is after `b`, and `b` as it is after `a`. Where both put something in, that of `a` stands first. */
+/**
+ * Transforms concurrent changes: returns `a` rebased on `b`, and `b` rebased on `a`. If both insert at the same
+ * position, the text of `a` comes first.
+ */
 export function cross(a: Changes, b: Changes): readonly [a: Changes, b: Changes] {
   const [one, other, afterB, afterA] = [new Reader(a), new Reader(b), new Parts(), new Parts()];
   for (;;) {
@@ -150,7 +152,7 @@ function isLowSurrogate(code: number): boolean {
   return code >= 0xdc00 && code < 0xe000;
 }
 
-/** Parts as they are made: neighbours of one kind are one part, and none is empty. */
+/** Builds a list of parts, joining adjacent parts of the same kind and dropping empty parts. */
 class Parts {
   readonly all: Part[] = [];
 
@@ -177,18 +179,18 @@ class Parts {
   }
 }
 
-/** Parts that are read piece by piece. */
+/** A cursor over parts that can stop inside a part. */
 class Reader {
   readonly #parts: Changes;
   #index = 0;
-  /** So much of the part at `#index` was read. */
+  /** The length already consumed from the current part. */
   #read = 0;
 
   constructor(parts: Changes) {
     this.#parts = parts;
   }
 
-  /** The rest of the next part. */
+  /** The unread rest of the current part. */
   get next(): Part | undefined {
     const part = this.#parts[this.#index];
     if (part === undefined || this.#read === 0) return part;
@@ -197,7 +199,7 @@ class Reader {
       : { do: part.do, text: part.text.slice(this.#read) };
   }
 
-  /** Reads on by a length within the next part; answers its text, `''` for what is kept. */
+  /** Consumes `length` characters of the current part and returns them; `''` for a `keep` part. */
   text(length: number): string {
     const part = this.#parts[this.#index];
     if (part === undefined) return '';

@@ -1,22 +1,22 @@
 /**
- * A decision: one place where siblings differ (a field, an order, a passage, a whole value), what
- * each holds there, and whether a rule settles it or a person must.
+ * A decision is one place where siblings differ: a field, an order, a passage or the whole value. It holds each
+ * sibling's value, and a verdict that is either automatic or left to the user.
  *
- *   changed by one only, or alike by several → auto, with the rule shown
- *   changed by several in different parts    → auto, with all of their changes
- *   changed differently, edited against removed, no base → choose
- *   a number changed alike, or a change that depends on another version's → choose
+ *   changed by one, or identically by several                                → auto
+ *   changed by several in different parts                                    → auto, with all changes
+ *   changed differently, edited and removed, or no base                      → choose
+ *   a number changed identically, or a change that depends on another one    → choose
  *
- * Source: the three-way rule of diff3 (Khanna, Kunal, Pierce 2007), taken to n sides.
+ * Source: the three-way rule of diff3 (Khanna, Kunal, Pierce 2007), extended to n sides.
  */
 import { canonical, isArray, type Json } from './json-value.ts';
 
 export type Cell =
-  /** `text`: JSON as somebody typed it, such as `15.00`. */
+  /** `text` is the JSON as the user typed it, such as `15.00`. */
   | { readonly is: 'value'; readonly value: Json; readonly text?: string }
   /** This version has no such field. */
   | { readonly is: 'absent' }
-  /** This version is a deletion of the whole. */
+  /** This version deletes the whole key. */
   | { readonly is: 'deleted' };
 
 export type Rule = 'one-changed' | 'changed-alike' | 'parts-changed';
@@ -29,24 +29,24 @@ export type Why =
   | 'interdependent';
 
 export type Verdict =
-  /** `by`: indices of the columns that changed it. */
+  /** `by` has the indexes of the columns that changed the value. */
   | { readonly state: 'auto'; readonly rule: Rule; readonly by: readonly number[]; readonly take: Cell }
-  /** `joined`: the value with every version's change, if the changes do not overlap. */
+  /** `joined` is the value with every version's change, if the changes do not overlap. */
   | { readonly state: 'choose'; readonly why: Why; readonly joined?: Cell };
 
 export type DecisionKind = 'field' | 'order' | 'existence' | 'text' | 'whole' | 'type';
 
 export interface Decision {
-  /** Stable between reads as long as the place is the same. */
+  /** Derived from the path or line range, so it is stable across reads. */
   readonly id: string;
   readonly kind: DecisionKind;
   readonly label: string;
-  /** Absent when the common version is unknown. */
+  /** Absent if the base is unknown. */
   readonly base?: Cell;
-  /** One a column. */
+  /** One cell per column. */
   readonly cells: readonly Cell[];
   readonly verdict: Verdict;
-  /** base + Σ changes: offered, never taken by itself. */
+  /** The base plus every version's difference from it. It is offered, but never chosen automatically. */
   readonly sum?: number;
 }
 
@@ -65,7 +65,7 @@ export function cellKey(cell: Cell): string {
   return cell.is === 'value' ? `=${canonical(cell.value)}` : cell.is;
 }
 
-/** Deleted columns take no part: whether the whole lives is a decision of its own. */
+/** Ignores deleted columns: keeping or deleting the key is a separate decision. */
 export function decide(base: Cell | undefined, cells: readonly Cell[]): Verdict | 'same' {
   const living = cells.flatMap((cell, index) => (cell.is === 'deleted' ? [] : [{ cell, index, key: cellKey(cell) }]));
   if (base === undefined) {
@@ -88,15 +88,15 @@ export function joinedOf(verdict: Verdict): Cell | undefined {
   return verdict.state === 'auto' ? verdict.take : verdict.joined;
 }
 
-/** Turns a verdict into a question, because the change depends on what another version changed elsewhere. */
+/** Leaves a verdict to the user, because the change depends on another version's change elsewhere. */
 export function interdependent(verdict: Verdict): Verdict {
   const joined = joinedOf(verdict);
   return joined === undefined ? verdict : { state: 'choose', why: 'interdependent', joined };
 }
 
 /**
- * base + Σ (sibling − base), when at least two siblings changed a number. Where no version is negative, no sum
- * is: two people who each corrected 15 lamps to 5 and 7 did not take away 18.
+ * Returns base + Σ (sibling − base) if at least two siblings changed a number. A negative sum is offered only if some
+ * version is negative: two people who correct 15 lamps to 5 and to 7 have not removed 18.
  */
 export function sumOf(base: Cell | undefined, cells: readonly Cell[]): number | undefined {
   const from = numberIn(base);
@@ -111,7 +111,7 @@ export function sumOf(base: Cell | undefined, cells: readonly Cell[]): number | 
   return Number.isFinite(rounded) && !isLess ? rounded : undefined;
 }
 
-/** The result of "both": passages one after another, arrays united; `undefined` where it is not offered. */
+/** The result of "keep both": texts concatenated, or the union of arrays. `undefined` if the choice does not apply. */
 export function bothOf(decision: Decision): Cell | undefined {
   if (decision.kind !== 'field' && decision.kind !== 'text') return undefined;
   const baseKey = decision.base === undefined ? undefined : cellKey(decision.base);

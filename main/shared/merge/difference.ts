@@ -1,4 +1,4 @@
-/** Finds how a text was changed elsewhere from the two texts alone: line by line, then within the lines. */
+/** Computes the changes between two texts: a line diff, with each hunk trimmed to the characters that differ. */
 import { changesOf, trimmed, type Changes, type Splice } from './changes.ts';
 import { hunks, linesOf } from './text-diff.ts';
 

@@ -44,7 +44,7 @@ function entriesOf(lines: Lines, block: number, places: Places): readonly Entry[
       block,
     };
   });
-  // A blank line goes with the text after it; at the end of the block, with the text before it.
+  // A blank line takes the depth of the next text line or, at the end of the block, of the previous one.
   let depth = entries.findLast(({ id }) => id !== undefined)?.depth ?? 0;
   for (const entry of entries.toReversed()) {
     if (entry.id === undefined) entry.depth = depth;

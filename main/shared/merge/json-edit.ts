@@ -1,6 +1,6 @@
 /**
- * Edits of JSON text at one place. Everything outside of it stays as it is, to the character; what
- * is put in looks like its neighbours.
+ * Local edits of JSON source text. Text outside the edit is unchanged, and new text copies the formatting of its
+ * neighbours.
  */
 import type { SourceArray, SourceMember, SourceObject, Span } from './json-source.ts';
 
@@ -16,7 +16,7 @@ export interface Edit extends Span {
   readonly written: string;
 }
 
-/** Spans that do not overlap, each with what stands there instead: in one go, however many there are. */
+/** Applies non-overlapping edits in one pass. */
 export function replaceAll(text: string, edits: readonly Edit[]): string {
   let done = 0;
   let changed = '';
@@ -27,7 +27,7 @@ export function replaceAll(text: string, edits: readonly Edit[]): string {
   return changed + text.slice(done);
 }
 
-/** `written` is JSON. */
+/** Inserts the JSON text `written` as the part at `index`. */
 export function insertPart(text: string, container: Container, index: number, written: string): string {
   const { parts } = container;
   const at = parts[index];
@@ -38,7 +38,7 @@ export function insertPart(text: string, container: Container, index: number, wr
   return replace(text, container, fill(text, container, written));
 }
 
-/** Several in a row, behind a part that is there. */
+/** Inserts several parts at `index`, which must follow an existing part. */
 export function insertParts(text: string, container: Container, index: number, written: readonly string[]): string {
   const before = container.parts[index - 1];
   const gap = gapIn(text, container);
@@ -51,7 +51,7 @@ export function insertMember(text: string, object: SourceObject, index: number, 
   return insertPart(text, object, index, `${JSON.stringify(name)}${colonIn(text, object)}${written}`);
 }
 
-/** Behind the last member, which there has to be. */
+/** Appends members to an object, which must not be empty. */
 export function appendMembers(
   text: string,
   object: SourceObject,
@@ -75,7 +75,7 @@ export function removePart(text: string, container: Container, index: number): s
   return replace(text, { from: container.from + 1, to: container.to - 1 }, '');
 }
 
-/** Those at the indices, ascending, in one go. */
+/** Removes the parts at the ascending `indices` in one pass. */
 export function removeParts(text: string, { from, to, parts }: Container, indices: readonly number[]): string {
   const gone = new Set(indices);
   const kept = parts.flatMap((part, index) => (gone.has(index) ? [] : [{ part, index }]));
@@ -88,7 +88,7 @@ export function removeParts(text: string, { from, to, parts }: Container, indice
   return replace(text, { from: parts[0]?.from ?? from, to: parts.at(-1)?.to ?? to }, rest.join(''));
 }
 
-/** The part leaves its place and stands at `to`; separators stay where they are. */
+/** Moves a part to the index `to`. Separators and whitespace stay in place. */
 export function movePart(text: string, { parts }: Container, from: number, to: number): string {
   const spellings: string[] = parts.map((part) => text.slice(part.from, part.to));
   spellings.splice(to, 0, ...spellings.splice(from, 1));
@@ -105,7 +105,7 @@ export function renameMember(text: string, { from, nameTo }: SourceMember, name:
   return replace(text, { from, to: nameTo }, JSON.stringify(name));
 }
 
-/** An object of plain values as one part of this array: on a line of its own if its neighbours' members are. */
+/** Formats a flat object like the last element of `array`: on one line, or with a line per member. */
 export function writeRow(
   text: string,
   array: SourceArray,
@@ -122,7 +122,7 @@ export function writeRow(
   return `{${members.map((member) => outer + indentOf(text) + member).join(',')}${outer}}`;
 }
 
-/** The blanks between parts. */
+/** The whitespace after a comma in this container. */
 function gapIn(text: string, { from, parts }: Container): string {
   const [first, second] = parts;
   if (first === undefined) return '';
@@ -131,14 +131,17 @@ function gapIn(text: string, { from, parts }: Container): string {
   return lead.includes('\n') ? lead : /[,:] /.test(text) ? ' ' : '';
 }
 
-/** Colon and blanks, as the last member has them. */
+/** The colon with its surrounding whitespace, copied from the last member. */
 function colonIn(text: string, { parts }: SourceObject): string {
   const last = parts.at(-1);
   if (last !== undefined) return text.slice(last.nameTo, last.value.from);
   return text.includes('\n') || !/":\S/.test(text) ? ': ' : ':';
 }
 
-/** An empty container with its first part: over lines, if the text is or is nothing else. */
+/**
+ * Formats an empty container with its first part. It uses several lines if the text does, or if the container is the
+ * whole text.
+ */
 function fill(text: string, { from, to, kind }: Container, written: string): string {
   const [open, close] = kind === 'object' ? ['{', '}'] : ['[', ']'];
   const alone = text.trim().length === text.slice(from, to).trim().length;
@@ -151,13 +154,13 @@ function newlineOf(text: string): string {
   return text.includes('\r\n') ? '\r\n' : '\n';
 }
 
-/** The blanks that the line of this offset begins with. */
+/** The indentation of the line that contains the offset. */
 function indentAt(text: string, at: number): string {
   const line = text.lastIndexOf('\n', at - 1) + 1;
   return /^[ \t]*/.exec(text.slice(line, at))?.[0] ?? '';
 }
 
-/** One step of indenting: that of the first indented line. */
+/** The indentation unit, taken from the first indented line. */
 function indentOf(text: string): string {
   return /\n([ \t]+)\S/.exec(text)?.[1] ?? INDENT;
 }

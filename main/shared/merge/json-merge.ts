@@ -1,13 +1,13 @@
 /**
- * The field matrix: siblings of a JSON record against their base, as a tree whose leaves are
- * settled values or decisions.
+ * Merges the siblings of a JSON record against their base. The result is a tree whose leaves are settled values or
+ * decisions.
  *
- * Invariants: a value that no decision mentions is equal in every living sibling, or is the base's
- * and unchanged by all. Keys are data. The tree depends on the columns only, not on arrival.
+ * Invariants: a value outside every decision is the same in all non-deleted siblings. Property names such as
+ * `__proto__` are plain data. The tree depends only on the columns, not on their arrival order.
  *
  *   {title, meta:{owner, rows:[{id:1}]}}
- *      │       │        └ rows by id ─ leaf a field of a row, and one for the order
- *      leaf    descend while every living sibling holds an object
+ *      │       │        └ rows matched by id: a leaf per field, and one for the order
+ *      leaf    descend while every non-deleted sibling has an object
  */
 import { addedTwice, decideOrder, itemText, mergeOrder, rowsById } from './array-rows.ts';
 import {
@@ -33,9 +33,9 @@ import { t } from '../messages.ts';
 
 interface Path {
   readonly names: readonly string[];
-  /** How one of them is called where people see it. */
+  /** Formats a path segment for display. */
   readonly shown: (name: string) => string;
-  /** Every change below this path is a question. */
+  /** Every change below this path is left to the user. */
   readonly isAsked?: boolean;
   /** Entries that one version moved to another list while another version removed them or moved them elsewhere. */
   readonly moved?: ReadonlySet<string>;
@@ -55,12 +55,12 @@ export type Tree =
     };
 
 interface Versions {
-  /** `undefined`: unknown. */
+  /** `undefined` if the base is unknown. */
   readonly base: Cell | undefined;
   readonly cells: readonly Cell[];
 }
 
-/** @param shown How a field is called where a decision is shown. */
+/** @param shown Formats a field name for the label of a decision. */
 export function mergeJson(input: MergeInput, shown: (name: string) => string): Tree {
   const cells = input.columns.map((column) => (column.deleted ? DELETED : cellOf(column.json)));
   const base = input.base === undefined ? undefined : input.base.deleted ? ABSENT : cellOf(input.base.json);
@@ -72,7 +72,7 @@ export function mergeJson(input: MergeInput, shown: (name: string) => string): T
   return moved.size === 0 ? tree : walk({ names: [], shown, moved }, { base, cells });
 }
 
-/** The decisions of a tree, in the order of the record. */
+/** The decisions of a tree, in document order. */
 export function decisionsIn(tree: Tree): Decision[] {
   switch (tree.is) {
     case 'settled':
@@ -91,7 +91,7 @@ export function decisionsIn(tree: Tree): Decision[] {
   }
 }
 
-/** The record that the given cells make. `cellFor` answers every decision. */
+/** Builds the merged record. `cellFor` supplies the result of each decision. */
 export function buildJson(tree: Tree, cellFor: (decision: Decision) => Cell): Cell {
   switch (tree.is) {
     case 'settled':
@@ -260,8 +260,8 @@ interface Views<T> {
 }
 
 /**
- * Every side seen as a container. A side may lack it only where the base is known to lack it and
- * whoever added it put something in: else its being there is itself the difference.
+ * Views every version as a container, or returns `undefined` if the value must be merged as a whole. A version may lack
+ * the container only if the base lacks it too and the other versions added different, non-empty containers.
  */
 function viewAll<T extends object>(versions: Versions, see: (value: Json) => T | undefined): Views<T> | undefined {
   const view = (cell: Cell): View<T> | undefined => (cell.is === 'value' ? see(cell.value) : cell.is);
@@ -292,7 +292,7 @@ function living({ cells }: Versions): Cell[] {
   return cells.filter((cell) => cell.is !== 'deleted');
 }
 
-/** An empty container stays if every living sibling has the container. */
+/** An empty container is kept if every non-deleted sibling has the container. */
 function isHeld(versions: Versions): boolean {
   return living(versions).every((cell) => cell.is === 'value');
 }

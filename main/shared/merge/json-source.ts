@@ -1,12 +1,12 @@
 /**
- * JSON as it was written: a tree over the text, in which every value knows its place. A form edits
- * the text at that place, so that what it does not touch keeps its order, spelling and blanks.
+ * A JSON parser that records the source range of every value. Forms edit the text at these ranges, which preserves the
+ * order, number notation and whitespace of everything else.
  *
- *   { "a" : 1.0 }        member a: key 2–5, value 8–11, spelled `1.0`
+ *   { "a" : 1.0 }        member a: key 2–5, value 8–11, written `1.0`
  *     └key┘ └value┘
  *
- * Accepts exactly what `JSON.parse` accepts, down to a depth, and a byte order mark before it, which
- * Windows puts there and which stays in the text. Source: RFC 8259.
+ * It accepts the same texts as `JSON.parse`, up to a maximum depth. It also accepts a leading byte order mark, which
+ * Windows programs add. Source: RFC 8259.
  */
 import type { Phrase } from '../../contract/phrase.ts';
 import { translate } from '../i18n/translator.ts';
@@ -15,13 +15,13 @@ import { t } from '../messages.ts';
 export interface Span {
   /** Offset of the first character. */
   readonly from: number;
-  /** Offset behind the last character. */
+  /** Offset after the last character. */
   readonly to: number;
 }
 
 export interface SourceMember extends Span {
   readonly name: string;
-  /** Behind the quoted name; the member itself begins with it. */
+  /** Offset after the quoted name, which starts at `from`. */
   readonly nameTo: number;
   readonly value: SourceNode;
 }
@@ -39,21 +39,21 @@ export type SourceArray = Extract<SourceNode, { kind: 'array' }>;
 
 export interface SourceFault {
   readonly at: number;
-  /** A sentence for people. */
+  /** The error message, in the current language. */
   readonly why: string;
 }
 
 export type Parsed = { readonly root: SourceNode } | { readonly fault: SourceFault };
 
-/** Programs put this before a text to say how it is encoded; no editor shows it. */
+/** Some programs start a text with this invisible character to mark its encoding. */
 export const BYTE_ORDER_MARK = '\uFEFF';
-/** The walk recurses; deeper JSON stays text. */
+/** Bounds the recursion. Deeper JSON is treated as plain text. */
 const DEPTH_MAX = 200;
 const NUMBER = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
 const WORD = /[\p{L}\p{N}_$'“”‘’+.-]+/uy;
 const ESCAPE = /\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/y;
 
-/** The text that was parsed last: a form is read from a text, and the next letter edits the same text. */
+/** Caches the last result: a form parses a text to show it, and again to edit it on the next keystroke. */
 let last: { readonly text: string; readonly parsed: Parsed } | undefined;
 
 export function parseSource(text: string): Parsed {
@@ -71,19 +71,19 @@ function parse(text: string): Parsed {
   }
 }
 
-/** Where an offset is for people: both counted from 1. */
+/** The line and column of an offset, both counted from 1. */
 export function placeOf(text: string, at: number): { readonly line: number; readonly column: number } {
   const before = text.slice(text.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK.length : 0, at).split(/\r\n|\r|\n/);
   return { line: before.length, column: (before.at(-1)?.length ?? 0) + 1 };
 }
 
-/** "Line 3, column 5: a comma or } is missing." */
+/** Formats an error with its position: "Line 3, column 5: a value is missing here." */
 export function faultWords(text: string, { at, why }: SourceFault): string {
   const { line, column } = placeOf(text, at);
   return t('jsonError', { line: String(line), column: String(column), why });
 }
 
-/** The member of this name, if it is there once; a name that is repeated has no one value. */
+/** Finds a member by name. Returns `undefined` if the name is missing or repeated. */
 export function memberNamed(object: SourceObject, name: string): SourceMember | undefined {
   const isNamed = (part: SourceMember): boolean => part.name === name;
   const first = object.parts.findIndex(isNamed);
@@ -213,7 +213,7 @@ class Reader {
     }
   }
 
-  /** Behind the escape. */
+  /** Returns the offset after the escape sequence. */
   #escape(at: number): number {
     ESCAPE.lastIndex = at;
     if (!ESCAPE.test(this.#text)) throw new Fault(at, t.phrase('jsonUnknownEscape'));

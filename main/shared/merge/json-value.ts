@@ -1,6 +1,5 @@
 /**
- * JSON values as data: parsed without loss, compared by meaning, read and built so that a key
- * named `__proto__` stays a key.
+ * JSON values: lossless parsing, comparison by value, and property access that treats `__proto__` as an ordinary key.
  */
 import { hasRepeatedNames, parseSource, type SourceNode, type SourceObject } from './json-source.ts';
 
@@ -9,29 +8,26 @@ export interface JsonObject {
   readonly [key: string]: Json;
 }
 
-/** Deeper values are merged as text: the walks here recurse. */
+/** Bounds the recursion. Deeper values are merged as text. */
 const DEPTH_MAX = 100;
 
 /**
- * Parses text whose meaning survives a round trip. Answers `undefined` for invalid JSON, numbers
- * that a double cannot hold, repeated keys and extreme depth: those are merged as text, so that
- * nothing is lost silently.
+ * Parses JSON that survives a round trip. Returns `undefined` for invalid JSON, numbers that a double cannot represent,
+ * repeated keys and extreme depth; such values are merged as text, so nothing is silently lost.
  *
- * Not by `JSON.parse`: in V8 13.6 it takes an escaped name for one that begins with a backslash,
- * if some text that was parsed before had that one at the same place. What somebody else wrote
- * would change what a person's record is read as.
+ * `JSON.parse` is avoided because of a bug in V8 13.6: it confuses an escaped name with a name that starts with a
+ * backslash, if an earlier text had that name at the same position. One record could then change how another is read.
  */
 export function parseLossless(text: string): Json | undefined {
   const parsed = parseSource(text);
   return 'root' in parsed ? valueIn(parsed.root, text) : undefined;
 }
 
-/** The value of a node; `undefined` when something of it would not survive a round trip. */
+/** The value of a node; `undefined` if any part of it would not survive a round trip. */
 export function valueIn(node: SourceNode, text: string): Json | undefined {
   return valueOf(node, text, DEPTH_MAX);
 }
 
-/** `undefined` when something in it would not survive. */
 function valueOf(node: SourceNode, text: string, depthLeft: number): Json | undefined {
   switch (node.kind) {
     case 'object':
@@ -61,7 +57,7 @@ function wholeObject({ parts }: SourceObject, text: string, depthLeft: number): 
   return objectOf(entries);
 }
 
-/** One spelling per meaning: keys sorted, no blanks. */
+/** Serializes with sorted keys and no whitespace, so that equal values give equal strings. */
 export function canonical(value: Json): string {
   if (isObject(value)) {
     const members = Object.keys(value).sort();
@@ -79,7 +75,7 @@ export function isArray(value: Json | undefined): value is readonly Json[] {
   return Array.isArray(value);
 }
 
-/** An own member, never something inherited. */
+/** Reads an own property, ignoring the prototype chain. */
 export function member(value: JsonObject, key: string): Json | undefined {
   return Object.hasOwn(value, key) ? value[key] : undefined;
 }
@@ -89,7 +85,7 @@ export function objectOf(entries: readonly (readonly [string, Json])[]): JsonObj
   return Object.fromEntries(entries);
 }
 
-/** Significant digits and magnitude, whatever the spelling: `1.50e2` and `150` are alike. */
+/** Normalizes a number to its significant digits and exponent, so that `1.50e2` equals `150`. */
 function digits(written: string): string {
   const [mantissa = '', exponent = '0'] = written.toLowerCase().replace('-', '').split('e');
   const [whole = '', fraction = ''] = mantissa.split('.');

@@ -1,15 +1,17 @@
-/** How lines end is no difference between texts: what is merged ends its lines as the base does. */
+/** Line endings are ignored when comparing texts. A merged text uses the line endings of its base. */
 import { BYTE_ORDER_MARK } from './json-source.ts';
 import { hunks } from './text-diff.ts';
 
 const LINE_END = /\r?\n$/;
 
-/** What stands in a line. */
+/** A line without its line ending. */
 export function bareLine(line: string): string {
   return line.replace(LINE_END, '');
 }
 
-/** Lines that differ in their ends alone are those of the base; others end as the base does there. */
+/**
+ * Converts `own` to the base's line endings. Unchanged lines come from the base; new lines use the nearby base ending.
+ */
 export function linesLike(base: readonly string[], own: readonly string[]): readonly string[] {
   const lines = markedLike(base, own);
   if (![...base, ...lines].some((line) => line.endsWith('\r\n'))) return lines;
@@ -27,7 +29,7 @@ export function linesLike(base: readonly string[], own: readonly string[]): read
   return [...like, ...base.slice(done)];
 }
 
-/** Joins merged lines. Every line but the last has a line end; the last has one as in the base, unless a side changed that. */
+/** Joins merged lines. The last line has a line ending if the base's does, unless a side changed that. */
 export function withLineEnds(
   lines: readonly string[],
   base: readonly string[],
@@ -50,7 +52,7 @@ export function withLineEnds(
     .join('');
 }
 
-/** A byte order mark is no part of the first line's words. */
+/** Adds or removes the byte order mark to match the base, so that it does not count as an edit of the first line. */
 function markedLike([like = '']: readonly string[], lines: readonly string[]): readonly string[] {
   const [first, ...others] = lines;
   const isMarked = like.startsWith(BYTE_ORDER_MARK);

@@ -38,7 +38,10 @@ export function entriesIn(value: Json): readonly string[] {
   return [...(id === undefined ? [] : [`#${canonical(id)}`]), ...Object.values(value).flatMap(entriesIn)];
 }
 
-/** The word makes the law count every entry, and the escape keeps an entry from being read as a table row. */
+/**
+ * Formats an entry as a list item. The word "entry" makes merge-law.ts count it even if it has no letters, and the
+ * escape keeps it from being read as a table row.
+ */
 function itemOf(entry: string): string {
   return `- entry ${entry.replaceAll('|', '\\bar')}`;
 }

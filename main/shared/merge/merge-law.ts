@@ -1,15 +1,15 @@
 /**
- * The law that every automatic merge of lines must satisfy. A line is identified by its text and its ancestors (see
+ * The law that every automatic line merge must satisfy. A line is identified by its text and its ancestors (see
  * outline.ts), never by similarity or position.
  *
  * 1. Under each parent, a line occurs as often as in the base, plus the most copies that one version added, minus the
- *    most that one version removed. So nothing is lost, doubled or put under another heading.
+ *    most that one version removed. No line is lost, duplicated or moved under another heading.
  * 2. A line that one version moved is neither removed nor moved elsewhere by another.
  * 3. No two versions changed a number in the same way: two people who each take one of ten both write 9.
  *
- * Lines that say nothing, such as `---` or an empty list item, are exempt like blank lines.
+ * Lines without content, such as `---` or an empty list item, are exempt like blank lines.
  *
- * The check does not depend on how the result was made, so a poor diff costs a question and never a wrong text.
+ * The check is independent of the merge algorithm, so a poor diff leads to a manual decision, never to a wrong text.
  */
 import { BYTE_ORDER_MARK } from './json-source.ts';
 import { contentOf, isTicked, Places } from './outline.ts';
@@ -26,7 +26,7 @@ export interface Merge<T> {
 const NUMBER = /-?\d+(?:[.,]\d+)*/g;
 const MEANINGFUL = /[\p{L}\p{N}\p{So}]/u;
 
-/** The lines, as `contentOf` gives them, for which `result` breaks the law. */
+/** The lines, normalized by `contentOf`, for which `result` breaks the law. */
 export function unlawfulLines(base: Lines, versions: readonly Lines[], result: Lines): ReadonlySet<string> {
   const distinct = new Map(
     versions.map((lines) => [
@@ -86,7 +86,7 @@ export function withOtherNumbers(removed: Lines, added: Lines): Lines {
   });
 }
 
-/** How many more copies of a key than the base each version and the result have. */
+/** The change in the number of occurrences of a key, from the base to each version and to the result. */
 interface Change {
   readonly key: string;
   readonly versions: readonly number[];

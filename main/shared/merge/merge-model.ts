@@ -1,6 +1,6 @@
 /**
- * What one merge is about: columns, the body of the value, and every decision in reading order.
- * Deleted siblings and content types add decisions of their own, so that neither vanishes.
+ * The model of a merge: its columns, its body, and all decisions in document order. Deletions and differing content
+ * types get their own decisions, so that neither is silently dropped.
  */
 import { cellOf, decide, DELETED, type Cell, type Decision } from './decision.ts';
 import { buildJson, decisionsIn, mergeJson, type Tree } from './json-merge.ts';
@@ -17,21 +17,21 @@ export type Body =
 
 export interface MergeModel<C extends Column = Column> extends MergeInput<C> {
   readonly body: Body;
-  /** Keep or delete; only when a sibling is a deletion. */
+  /** Whether to keep or delete the key. Present only if a sibling is a deletion. */
   readonly existence?: Decision;
-  /** Only when the content types differ, and are no matter of the bytes that are chosen. */
+  /** Present only if a content type changed and there is no decision between binary values. */
   readonly contentType?: Decision;
   readonly decisions: readonly Decision[];
 }
 
-/** @param nameOf How a field is called where a decision is shown. */
+/** @param nameOf Formats a field name for the label of a decision. */
 export function modelOf<C extends Column>(
   input: MergeInput<C>,
   nameOf: (field: string) => string = (field) => field,
 ): MergeModel<C> {
   const body = bodyOf(input, nameOf);
   const existence = existenceOf(input);
-  // The type of bytes is a part of them: one version's picture under another's type would be neither.
+  // A binary value keeps its own content type: one version's bytes with another's type would be invalid.
   const contentType = body.kind === 'binary' && body.decision !== undefined ? undefined : contentTypeOf(input);
   const decisions = [existence, contentType, ...inBody(body)].filter((decision) => decision !== undefined);
   return {
@@ -43,12 +43,12 @@ export function modelOf<C extends Column>(
   };
 }
 
-/** Nothing to ask. */
+/** True if no decision needs the user. */
 export function mergesByItself({ decisions }: Pick<MergeModel, 'decisions'>): boolean {
   return decisions.every(({ verdict }) => verdict.state === 'auto');
 }
 
-/** The text that the given cells make; `undefined`: nothing is left of the value. */
+/** Builds the merged text from the results of the decisions; `undefined` if the whole value was removed. */
 export function textOf(
   { columns, base, body }: MergeModel & { readonly body: Exclude<Body, { kind: 'binary' }> },
   cellFor: (decision: Decision) => Cell,
@@ -65,7 +65,7 @@ export function textOf(
   });
 }
 
-/** The merged value with what was typed as it was typed; `undefined`: nothing was. */
+/** The merged JSON with edited values exactly as they were typed; `undefined` if nothing was edited. */
 function typedIn(tree: Tree, cellFor: (decision: Decision) => Cell): string | undefined {
   const texts: string[] = [];
   const marked = buildJson(tree, (decision) => {
@@ -95,7 +95,7 @@ function inBody(body: Body): readonly (Decision | undefined)[] {
   return body.passages.flatMap((passage) => (passage.is === 'decision' ? [passage.decision] : []));
 }
 
-/** A deletion concurrent with any living value is always a person's choice. */
+/** A deletion that is concurrent with an edit is always left to the user. */
 function existenceOf({ columns, base }: MergeInput): Decision | undefined {
   if (!columns.some((column) => column.deleted)) return undefined;
   const cells = columns.map((column) => (column.deleted ? DELETED : cellOf('kept')));
@@ -110,7 +110,7 @@ function contentTypeOf(input: MergeInput): Decision | undefined {
   return whole(input, 'type', t('contentType'), (column) => column.contentType);
 }
 
-/** Bytes are compared, never shown. */
+/** The cells hold the encoded bytes for comparison only; they are never displayed. */
 function wholeOf(input: MergeInput): Decision | undefined {
   return whole(input, 'whole', t('wholeFile'), (column) => `${column.encoding} ${column.value}`);
 }

@@ -1,7 +1,6 @@
 /**
- * Numbers in a merged text, spelt as people wrote them: `12.50` is the same number as `12.5`, so no
- * rule of merging sees who changed that. What somebody typed in the merge goes first, then a
- * spelling that a sibling gave to a number that it left as it was.
+ * Restores the notation of numbers in merged JSON. `12.50` equals `12.5`, so the merge does not see such a change. A
+ * notation typed during the merge has priority, followed by one that a sibling gave to an otherwise unchanged number.
  */
 import { rowsById } from './array-rows.ts';
 import { parseSource, type SourceNode } from './json-source.ts';
@@ -17,9 +16,8 @@ type Numbers = ReadonlyMap<string, Place>;
 
 export interface Spellings {
   readonly siblings: readonly string[];
-  /** The common version. */
   readonly base?: string | undefined;
-  /** The merged value with what was typed, as it was typed. */
+  /** The merged JSON with edited values exactly as they were typed. */
   readonly typed?: string | undefined;
 }
 
@@ -39,7 +37,9 @@ export function withNumbersOf(merged: string, { siblings, base, typed }: Spellin
   return text + merged.slice(done);
 }
 
-/** By their paths, in the order of the text. Rows are known by their ids, other items by their place. */
+/**
+ * The numbers of a JSON text by path, in document order. Paths use the id of a row, and the index of any other item.
+ */
 function numbersIn(text: string): Numbers {
   const parsed = parseSource(text);
   return new Map('root' in parsed ? placesIn(parsed.root, text, '') : []);

@@ -6,7 +6,7 @@
 export interface OutlineLine {
   /** Index of the parent line; -1 for blank lines and at the top level. */
   readonly parent: number;
-  /** Greater than the depth of the parent. Only the order of depths has a meaning. */
+  /** Greater than the depth of the parent. Depths are only meaningful relative to each other. */
   readonly depth: number;
 }
 
@@ -21,7 +21,7 @@ const FRONT_MATTER = '---';
 const TEXT_DEPTH = 7;
 const TAB = '    ';
 
-/** @param isFragment The lines are a part of a text, so their first row need not be the header of its table. */
+/** @param isFragment The lines are an excerpt, so their first table row may not be a header. */
 export function outlineOf(lines: readonly string[], isFragment = false): readonly OutlineLine[] {
   const ancestors: { readonly index: number; readonly depth: number }[] = [];
   /** The code block or table that the current line may continue. */
@@ -39,7 +39,7 @@ export function outlineOf(lines: readonly string[], isFragment = false): readonl
   });
 }
 
-/** Numbers lines so that two get the same number only if their contents and those of all their ancestors are equal. */
+/** Assigns ids to lines. Two lines get the same id only if they and all their ancestors have equal contents. */
 export class Places {
   readonly #numbers = new Map<string, number>();
 

@@ -1,19 +1,18 @@
 /**
- * A merged JSON value written as its siblings wrote it: what one of them already says keeps its
- * characters, such as `4.0`, its blanks and the order of its members; what is new looks like its
- * neighbours.
+ * Serializes a merged JSON value in the style of its siblings. A part that occurs in a sibling keeps its source text,
+ * including number notation, whitespace and member order. New parts copy the formatting of their neighbours.
  */
 import { rowsById } from './array-rows.ts';
 import { parseSource, type SourceArray, type SourceNode, type SourceObject } from './json-source.ts';
 import { canonical, isArray, isObject, member, valueIn, type Json, type JsonObject } from './json-value.ts';
 
-/** A value in its text. */
+/** A node with its source text. */
 interface Written {
   readonly text: string;
   readonly node: SourceNode;
 }
 
-/** @param texts Of the siblings; the first lends what stands around the value. */
+/** @param texts The siblings' source texts. The first supplies the whitespace around the value. */
 export function spell(value: Json, texts: readonly string[]): string {
   const roots = texts.flatMap((text) => {
     const parsed = parseSource(text);
@@ -64,7 +63,7 @@ function spellObject(value: JsonObject, known: readonly Written[]): string {
   );
 }
 
-/** Rows are known by their ids, other items by what they say, and new ones by their place. */
+/** Rows are matched by id and other items by value. A new item that is not a row is matched by index. */
 function spellArray(value: readonly Json[], known: readonly Written[]): string {
   const arrays = known.flatMap(({ text, node }) => (node.kind === 'array' ? [{ text, node }] : []));
   const [frame] = arrays;
@@ -89,7 +88,7 @@ function namesIn(value: Json): readonly string[] {
   return [...(rowsById(value)?.keys() ?? (isArray(value) ? value.map(canonical) : []))];
 }
 
-/** The pieces between the brackets and with the commas of this text. */
+/** Joins `pieces` using the brackets, commas and whitespace of an existing container. */
 function framed(
   { text, node }: { readonly text: string; readonly node: SourceObject | SourceArray },
   pieces: readonly string[],

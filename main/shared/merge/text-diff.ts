@@ -1,9 +1,9 @@
 /**
- * Line and word differences, bounded: common ends are trimmed first. A middle too large to compare
- * in time is parted at the lines that stand once on both sides; what is still too large between two
- * of them counts as one change (coarser, never wrong).
+ * Line and word diffs with bounded cost. The common prefix and suffix are trimmed first. If the rest is too large, it
+ * is split at lines that occur exactly once on each side. A section that is still too large becomes a single hunk,
+ * which is coarse but correct.
  *
- * Sources: Hunt and McIlroy 1976, as node-diff3 has it; patience diff (Cohen 2008) for the parts.
+ * Sources: Hunt and McIlroy 1976, as implemented by node-diff3; patience diff (Cohen 2008) for the split.
  */
 import { diffIndices } from 'node-diff3';
 
@@ -20,7 +20,7 @@ export interface Part {
   readonly changed: boolean;
 }
 
-/** Lines on both sides multiplied: about a tenth of a second. */
+/** The maximum product of the two line counts. A diff of this size takes about 0.1 s. */
 const CELLS_MAX = 1_000_000;
 const WORDS_CELLS_MAX = 250_000;
 
@@ -51,8 +51,8 @@ export function hunks(before: readonly string[], after: readonly string[], cells
 }
 
 /**
- * The same for the lines of a text. Blank ones are aligned last, between the others: a line that stays would else count as
- * taken out and put in again, because more blank ones around it are alike.
+ * Like `hunks`, but aligns non-blank lines first. Otherwise runs of matching blank lines could make an unchanged line
+ * appear removed and added again.
  */
 export function lineHunks(before: readonly string[], after: readonly string[]): Hunk[] {
   const [old, next] = [writtenIn(before), writtenIn(after)];
@@ -81,7 +81,7 @@ export function lineHunks(before: readonly string[], after: readonly string[]): 
   return found;
 }
 
-/** The longest run of parts, in the order of both, that each has once. */
+/** The longest common subsequence of the parts that occur exactly once on each side. */
 function anchorsOf(
   before: readonly string[],
   after: readonly string[],
@@ -91,7 +91,7 @@ function anchorsOf(
     readonly place: readonly [number, number];
     readonly last: Anchor | undefined;
   }
-  /** By length of the run: the one that ends first. */
+  /** `runs[n]` is the subsequence of length n + 1 that ends earliest. */
   const runs: Anchor[] = [];
   for (const [part, at] of old) {
     const to = next.get(part);
@@ -109,7 +109,7 @@ function anchorsOf(
   return anchors.reverse();
 }
 
-/** `undefined` for what is there more than once. */
+/** The index of each part; `undefined` for a part that occurs more than once. */
 function placesOf(parts: readonly string[]): ReadonlyMap<string, number | undefined> {
   const places = new Map<string, number | undefined>();
   for (const [index, part] of parts.entries()) places.set(part, places.has(part) ? undefined : index);
@@ -120,12 +120,12 @@ function writtenIn(lines: readonly string[]): readonly number[] {
   return [...lines.keys()].filter((index) => lines[index]?.trim() !== '');
 }
 
-/** Lines with their ends kept, so that joining them gives the text back. */
+/** Splits a text into lines that keep their endings. */
 export function linesOf(text: string): string[] {
   return text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
 }
 
-/** `after` in parts, those that `before` does not have marked as changed. */
+/** Splits `after` into parts, marking those that are not in `before`. */
 export function wordDiff(before: string, after: string): Part[] {
   const words = wordsOf(after);
   const parts: Part[] = [];

@@ -1,20 +1,20 @@
 /**
- * diff3 with n sides: every sibling's hunks against the base are laid on the base's lines; hunks
- * that touch make one region; a region changed by one sibling (or alike by several) is taken, any
- * other is a clash that keeps every variant.
+ * diff3 with n sides. Each sibling is diffed against the base, and hunks that touch form one region. A region changed
+ * by one sibling, or identically by several, merges automatically. Any other region is a conflict that keeps every
+ * variant.
  *
- *   base  │ a │ b │ c │ d │        S1 changes b, S2 changes d  → two taken regions
- *   S1    │   │▓▓▓│   │   │        S1 and S2 both change b     → one clash
+ *   base  │ a │ b │ c │ d │        S1 changes b, S2 changes d  → two merged regions
+ *   S1    │   │▓▓▓│   │   │        S1 and S2 both change b     → one conflict
  *   S2    │   │   │   │▓▓▓│
  *
- * Grouping by base position is the fold over siblings without its dependence on their order.
- * Without a base the first sibling lends its lines for alignment and nothing is taken.
+ * Unlike merging siblings in pairs, grouping by base position does not depend on their order. Without a base, the texts
+ * are aligned to the first sibling and nothing merges automatically.
  *
- * A clash whose edits only touch also carries their line-by-line merge (line-merge.ts). The whole
- * result is then checked against the law (merge-law.ts), and regions that break it become questions.
+ * If the edits of a conflict touch without overlapping, it also carries their line-by-line merge (line-merge.ts). The
+ * whole result is then checked against merge-law.ts, and regions that break the law are left to the user.
  *
- * How lines end is no difference: an editor that writes CRLF would clash with every other on every
- * line. The result ends its lines as the base does.
+ * Line endings are ignored, since an editor that writes CRLF would otherwise conflict on every line. The result uses
+ * the base's line endings.
  *
  * Source: Khanna, Kunal, Pierce, "A Formal Investigation of Diff3", 2007.
  */
@@ -48,7 +48,7 @@ export function mergeText(input: MergeInput): readonly Passage[] {
   const lines = linesOf(pivot?.value ?? '');
   const sides = input.columns.map((column) => (column.deleted ? undefined : sideOf(lines, column.value)));
   const living = sides.filter((side) => side !== undefined);
-  // A person who emptied the text has not seen what others still write in it.
+  // Emptying a text conflicts with every concurrent edit, including insertions.
   const isEmptied = !lines.every(isBlank) && living.some((side) => side.lines.every(isBlank));
   const passages: Passage[] = [];
   let done = 0;
@@ -92,7 +92,7 @@ function sideOf(base: readonly string[], text: string): Side {
   return { lines, hunks: lineHunks(base, lines) };
 }
 
-/** Adds the line-by-line merge to a clash whose edits only touch. */
+/** Adds the line-by-line merge to a conflict whose edits touch without overlapping. */
 function withJoined(decision: Decision, above: string | undefined): Decision {
   const { base, cells, verdict } = decision;
   if (base === undefined || verdict.state === 'auto') return decision;
@@ -104,7 +104,7 @@ function withJoined(decision: Decision, above: string | undefined): Decision {
     : { ...decision, verdict: { ...verdict, joined: cellOf(withLineEnds(merged, before, sides)) } };
 }
 
-/** Turns each passage that holds a line for which the result would break the law into a question. */
+/** Leaves a passage to the user if it contains a line that breaks the merge law. */
 function checked(
   passages: readonly Passage[],
   base: readonly string[],
@@ -117,7 +117,7 @@ function checked(
     linesOf(textIn(cell).replace(BYTE_ORDER_MARK, '')).some((line) => unlawful.has(contentOf(line)));
   const decisions = passages.flatMap((passage) => (passage.is === 'decision' ? [passage.decision] : []));
   const suspects = decisions.filter(({ cells }) => cells.some(hasUnlawful));
-  // A line that nobody edited breaks the law only if several versions changed its ancestors.
+  // An unedited line breaks the law only if several versions changed its ancestors. All decisions are suspect then.
   const asked = new Set(suspects.length > 0 ? suspects : decisions);
   return passages.map((passage) => {
     if (passage.is === 'settled' || !asked.has(passage.decision)) return passage;
@@ -125,7 +125,7 @@ function checked(
   });
 }
 
-/** Hunks that overlap or touch, joined: two insertions at one place clash. */
+/** Joins hunks that overlap or touch, so two insertions at the same position conflict. */
 function regionsOf(all: readonly Hunk[]): Region[] {
   const regions: Region[] = [];
   for (const { at: start, removed } of all.toSorted((a, b) => a.at - b.at)) {
@@ -137,12 +137,12 @@ function regionsOf(all: readonly Hunk[]): Region[] {
   return regions;
 }
 
-/** The text of a side in place of `region` of the base. */
+/** The text that a side has in place of a region of the base. */
 function sliceOf({ lines, hunks: own }: Side, { start, end }: Region): string {
   return lines.slice(shifted(own, start, false), shifted(own, end, true)).join('');
 }
 
-/** A base position on a side: every hunk before it shifts it by what it added and removed. */
+/** Maps a line position in the base to the position in a side. */
 function shifted(own: readonly Hunk[], position: number, inclusive: boolean): number {
   const before = own.filter(({ at, removed }) =>
     inclusive ? at + removed <= position : at < position && at + removed <= position,

@@ -1,12 +1,11 @@
 /**
- * What a merge starts from: concurrent versions in an order that does not depend on arrival, those
- * that say the same as one column, deletions as columns of their own.
+ * Turns concurrent versions into the columns of a merge, in an order that does not depend on arrival. Versions with
+ * equal content share a column, and so do deletions.
  *
- *   versions ──sort by dot──▶ collapse alike ──▶ columns   (+ the base, which all of them come from)
+ *   versions ──sort by dot──▶ group equal ──▶ columns   (+ their common base)
  */
 import { canonical, parseLossless, type Json } from './json-value.ts';
 
-/** A version as it was read. */
 export interface Version {
   /** `actor:counter`. */
   readonly dot: string;
@@ -32,14 +31,14 @@ export type MergeKind = 'json' | 'text' | 'binary';
 export interface MergeInput<C extends Column = Column> {
   readonly kind: MergeKind;
   readonly columns: readonly C[];
-  /** Absent: the common version is unknown. */
+  /** Absent if the common base is unknown. */
   readonly base?: C;
 }
 
-/** Versions that say the same, in the order of their dots. */
+/** Versions with equal content, in dot order. */
 export type Alike<V extends Version> = readonly [V, ...V[]];
 
-/** By actor, then by counter as a number: `a:9` before `a:10`. */
+/** Orders by actor, then numerically by counter: `a:9` before `a:10`. */
 export function compareDots(a: string, b: string): number {
   const [actorA, counterA] = splitDot(a);
   const [actorB, counterB] = splitDot(b);
@@ -68,8 +67,9 @@ export function alike<V extends Version>(versions: readonly V[], kind: MergeKind
 }
 
 /**
- * Of versions that say the same, one that somebody spelt another way than the common version. Where that is one of them,
- * two releases have merged the same versions at once, each in its own way: all take the first then, and so agree.
+ * Picks the representative of equal versions, preferring one whose formatting differs from the base. If the base is in
+ * the group, two releases merged the same versions concurrently with different formatting; every member then picks the
+ * first, so that they converge.
  */
 export function speltIn<V extends Version>(group: Alike<V>, base: Version | undefined): V {
   const [first] = group;

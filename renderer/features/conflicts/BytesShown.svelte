@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Bytes that cannot be read as text: the picture itself, or where they part from another version. */
+  /** A binary version: a picture, or a hex dump around its first difference from another version. */
   import { sizeWords } from '../../ui/size.ts';
   import { kindWords } from '../files/kinds.ts';
   import { bytesOf, excerpt } from '../../client/bytes.ts';
@@ -10,9 +10,9 @@
 
   interface Props {
     column: Column;
-    /** Name of the version. */
+    /** The version's display name. */
     name: string;
-    /** The version that the excerpt is held against. */
+    /** The version to compare with. */
     against: Column | undefined;
   }
   let { column, name, against }: Props = $props();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The author of a version, device and time; doubts about that clock; and a way to take all of it. */
+  /** A version's header: author, device and time, any clock warning, and a "Take all" button. */
   import { ClockAlert, Trash2 } from '@lucide/svelte';
   import type { MemberInfo } from '../../../main/contract/index.ts';
   import Avatar from '../../ui/Avatar.svelte';
@@ -18,9 +18,9 @@
 
   interface Props {
     column: Column;
-    /** 0: what was before. */
+    /** 0 is the base. */
     number: number;
-    /** There is room for a face, except beside the long label of what was before. */
+    /** Shows an avatar. The base never has one, because its label is too wide. */
     roomy?: boolean;
   }
   let { column, number, roomy = true }: Props = $props();
@@ -31,7 +31,7 @@
   const device = $derived(devicesWords(column.authors));
   const isMine = $derived(number > 0 && isOwn(column, app.status?.memberId ?? ''));
   const name = $derived(merge.names[number] ?? '');
-  /** Taking all is a shortcut only where there is more than one thing to take. */
+  /** "Take all" is only useful with several decisions. */
   const canTakeAll = $derived(merge.phase === 'merging' && (merge.model?.decisions.length ?? 0) > 1);
   const takeAllLabel = $derived.by(() => {
     if (number === 0) return t.rich('takeAllBefore');
@@ -97,7 +97,7 @@
     min-width: 0;
     text-align: left;
   }
-  /* Below the label and face where it would be cut into single words beside them. */
+  /* Wraps below the label and avatar when the space beside them is too narrow. */
   .who {
     display: grid;
     flex: 1 1 6rem;
@@ -133,7 +133,7 @@
   .deletion {
     white-space: nowrap;
   }
-  /* A column has no room for a face. */
+  /* Narrow columns have no space for an avatar. */
   @container merge (max-width: 52rem) {
     .head > :global(.avatar) {
       display: none;

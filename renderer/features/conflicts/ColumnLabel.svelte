@@ -1,9 +1,9 @@
 <script lang="ts">
-  /** The digit that takes a version, in the same colour wherever it is named. */
+  /** A version's number, which is also its shortcut key. Each version keeps one colour throughout the screen. */
   import { t } from './messages.ts';
 
   interface Props {
-    /** 0: what was before. */
+    /** 0 is the base. */
     number: number;
   }
   let { number }: Props = $props();

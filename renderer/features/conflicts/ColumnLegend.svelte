@@ -1,12 +1,12 @@
 <script lang="ts">
-  /** The author of each version, where no column of a table says it. */
+  /** Lists the author of each version, for layouts without column headers. */
   import { getMerge } from './conflicts.svelte.ts';
   import ColumnHead from './ColumnHead.svelte';
   import { t } from './messages.ts';
 
   const merge = getMerge();
   const OPEN_MAX = 6;
-  /** In a smaller window it would push the questions out of sight. */
+  /** In a smaller window, the open legend would push the decisions out of view. */
   const OPEN_HEIGHT_PX_MIN = 640;
   const OPEN_WIDTH_PX_MIN = 600;
   const hasRoom = window.innerHeight >= OPEN_HEIGHT_PX_MIN && window.innerWidth >= OPEN_WIDTH_PX_MIN;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** One row of what is to merge; it is looked into when it comes in sight. */
+  /** A row of the conflict list. Its summary is fetched when the row scrolls into view. */
   import { CircleHelp, CloudOff, Sparkles } from '@lucide/svelte';
   import { untrack } from 'svelte';
   import type { ConflictRow } from '../../../main/contract/index.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The rows of the inbox: only those in sight exist, however many there are. */
+  /** The virtualized list of conflicts. */
   import { tick } from 'svelte';
   import { Virtualizer } from 'virtua/svelte';
   import type { ConflictRow } from '../../../main/contract/index.ts';
@@ -50,7 +50,7 @@
     await inbox.loadMore().catch((error: unknown) => notify('error', messageOf(error)));
   }
 
-  /** Outside edge: a page shorter than the window asks for the next one. */
+  /** Load the next page if the rows do not fill the window. */
   $effect(() => {
     if (inbox.rows.length > 0 && !inbox.loading) void loadNearEnd();
   });

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Everything that holds more than one version, and so waits for people. */
+  /** The "To merge" screen: all keys that have more than one version. */
   import { CircleCheck, Sparkles } from '@lucide/svelte';
   import { onDestroy } from 'svelte';
   import Banner from '../../ui/Banner.svelte';

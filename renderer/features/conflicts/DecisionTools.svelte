@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** More ways to decide: sum, both, leave out, back to the rule. */
+  /** A decision's status text and extra choices: sum, keep both, leave out, reset. */
   import { Combine, Minus, RotateCcw, Sigma } from '@lucide/svelte';
   import { bothOf, type Decision } from '../../../main/shared/merge/decision.ts';
   import { getMerge } from './conflicts.svelte.ts';
@@ -16,7 +16,7 @@
   const choice = $derived(merge.choiceOf(decision));
   const columns = $derived(merge.model?.columns ?? []);
   const both = $derived(bothOf(decision) !== undefined);
-  /** Offered where no version leaves it out; those that do are columns to take. */
+  /** If a version already lacks the field, taking that version does the same. */
   const removable = $derived(
     decision.kind === 'field' &&
       merge.focused === decision.id &&

@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * Rows: what differs. Columns: what was before, each version, the result. Fields and results stay in sight;
-   * where there is no room for columns, each row is a card of its own.
+   * A grid with a row per decision, and columns for the base, each version and the result. The first and last columns
+   * are sticky. On narrow screens each row becomes a card.
    */
   import type { Decision } from '../../../main/shared/merge/decision.ts';
   import { getMerge } from './conflicts.svelte.ts';
@@ -16,7 +16,7 @@
   let { decisions }: Props = $props();
   const merge = getMerge();
   const FEW = 3;
-  /** With more, the words of who wrote them need the room. */
+  /** With more versions, the author names need the avatars' space. */
   const FACES_MAX = 2;
   const model = $derived(merge.model);
   const roomy = $derived((model?.columns.length ?? 0) <= FACES_MAX);
@@ -78,7 +78,9 @@
     border-radius: var(--radius-l);
     background: var(--surface);
   }
-  /* Columns share the room evenly, so that nothing lies under the result; too many for it scroll. */
+  /*
+   * Equal column widths keep cells from sliding under the sticky result. If the columns do not fit, the table scrolls.
+   */
   table {
     width: 100%;
     border-collapse: separate;

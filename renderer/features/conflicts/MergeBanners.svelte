@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** News that must not be missed: a newer version, a restored draft, a failure. */
+  /** Banners for errors, other people merging, a newer version and a restored draft. */
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
   import { UsersRound } from '@lucide/svelte';

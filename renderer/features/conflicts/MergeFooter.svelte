@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** How far the merge is, and saving. */
+  /** Merge progress, shortcut hints and the Save button. */
   import { ArrowDown, Check, Sparkles, Undo2 } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
   import Kbd from '../../ui/Kbd.svelte';
@@ -8,7 +8,7 @@
 
   interface Props {
     onLeave: () => void;
-    /** To the next question without an answer. */
+    /** Focuses the next open decision. */
     onQuestion: () => void;
   }
   let { onLeave, onQuestion }: Props = $props();
@@ -117,7 +117,7 @@
   .words {
     font-size: var(--size-s);
   }
-  /* One line: those that do not fit beside the buttons are left out whole. */
+  /* Limited to one line: hints that do not fit wrap out of view instead of being cut off. */
   .keys {
     display: flex;
     flex: 1000 1 0;
@@ -138,7 +138,7 @@
       display: none;
     }
   }
-  /* What is left to do stays; buttons that have an icon do without their words. */
+  /* Narrow windows keep the number of open decisions; buttons with an icon hide their label. */
   @media (max-width: 52rem) {
     footer {
       padding: var(--space-2) var(--space-4);
@@ -152,7 +152,7 @@
       clip-path: inset(50%);
     }
   }
-  /* On a phone the words go above the buttons. */
+  /* On phones the status goes above the buttons. */
   @media (max-width: 38rem) {
     footer {
       flex-wrap: wrap;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The record that is merged, the people involved, and the number of further conflicts. */
+  /** The record's name, the authors of its versions, and navigation to other conflicts. */
   import { ChevronLeft, ChevronRight } from '@lucide/svelte';
   import Avatar from '../../ui/Avatar.svelte';
   import Badge from '../../ui/Badge.svelte';
@@ -10,7 +10,7 @@
   import { t } from './messages.ts';
 
   interface Props {
-    /** 1-based; 0: not in the inbox. */
+    /** Position in the conflict list, from 1; 0 if the key is not listed. */
     place: number;
     count: number;
     onNext: (step: 1 | -1) => void;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The result as it would be saved right now. */
+  /** A live preview of the value that would be saved. */
   import { UNDECIDED } from './model/outcome.ts';
   import { visibleText } from '../../../main/shared/visible.ts';
   import { parseLossless, type Json } from '../../../main/shared/merge/json-value.ts';
@@ -23,7 +23,7 @@
   const text = $derived(visibleText(pretty(outcome?.preview ?? '')));
   const parts = $derived(text.slice(0, CHARS_MAX).split(UNDECIDED));
 
-  /** Outside edge: what is still open stays in sight. */
+  /** Keep the first undecided part in view. */
   $effect(() => {
     void merge.openCount;
     const mark = paper?.querySelector('mark');
@@ -31,7 +31,7 @@
       paper.scrollTop = mark.offsetTop - paper.offsetTop - paper.clientHeight / 2;
   });
 
-  /** A record as one reads it, field by field; anything else as it is written. */
+  /** Formats an object as one `name: value` line per field, and any other value as JSON. */
   function fieldLines(value: Json): string {
     if (typeof value !== 'object' || value === null || Array.isArray(value)) return JSON.stringify(value, null, 2);
     return Object.entries(value)
@@ -39,7 +39,6 @@
       .join('\n');
   }
 
-  /** Which of the versions keeps the title. */
   function keepsTitle([first]: readonly Column[]): string {
     const column = columnByDot(merge.model?.columns ?? [], first?.authors[0].dot ?? '');
     return column === merge.ownColumn

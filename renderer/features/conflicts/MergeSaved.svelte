@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** After saving: what happened, the way to what was merged, and the way back. */
+  /** Replaces the footer after saving: the outcome, Undo, and a link to the merged record. */
   import { ArrowUpRight, CircleCheck, Undo2 } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
   import Kbd from '../../ui/Kbd.svelte';
@@ -19,7 +19,7 @@
   const saved = $derived(merge.saved);
   let bar = $state<HTMLElement>();
 
-  /** Outside edge: Enter goes on. What had the focus has gone with the choices. */
+  /** The focused control was removed by the save. Focus the primary button, so that Enter continues. */
   $effect(() => bar?.querySelector<HTMLElement>('button.primary')?.focus({ preventScroll: true }));
 </script>
 

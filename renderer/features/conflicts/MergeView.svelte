@@ -1,17 +1,16 @@
 <script lang="ts">
-  /** The merge of one key: a matrix or cards, and the result at all times. */
+  /** The screen for merging one key: a field grid or passage cards, and a preview of the result. */
   import { CircleCheck } from '@lucide/svelte';
   import { tick, untrack } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { Merge, setMerge } from './conflicts.svelte.ts';
-  import { editResult, focusBeside, focusPlace } from './focus-moves.ts';
+  import { editResult, focusBeside, focusPlace, mergeKeys, nextOpen, type MergeMoves } from './merge-keys.ts';
   import MergeBanners from './MergeBanners.svelte';
   import MergeBody from './MergeBody.svelte';
   import MergeFooter from './MergeFooter.svelte';
   import MergeHeader from './MergeHeader.svelte';
-  import { mergeKeys, nextOpen, type MergeMoves } from './merge-keys.ts';
   import MergePreview from './MergePreview.svelte';
   import MergeSaved from './MergeSaved.svelte';
   import Unanswered from '../../context/Unanswered.svelte';
@@ -41,7 +40,7 @@
   );
   setMerge(merge);
 
-  /** Width of fields and results beside the versions, and of one version, px. */
+  /** The combined width of the field and result columns. */
   const BESIDE_PX = 360;
   const VERSION_PX = 108;
   let width = $state(0);
@@ -64,11 +63,11 @@
     };
   });
 
-  /** Others see that somebody is at it, for as long as there is something to decide. */
+  /** Teammates see that this key is being merged until the merge is saved. */
   const merges = $derived(merge.phase === 'merging' || merge.phase === 'saving');
   $effect(() => (merges ? mergingNow.say({ bucket, key }) : undefined));
 
-  /** The first open question is in sight and has the keyboard, unless that is in use elsewhere. */
+  /** Loads the merge and focuses the first open decision, unless something else has the focus. */
   async function begin(): Promise<void> {
     await merge.load();
     await tick();
@@ -221,7 +220,7 @@
     border-top: 1px solid var(--line);
     background: var(--bg-sunken);
   }
-  /* Where three parts that scroll would have some lines each, all of them scroll as one. */
+  /* Small windows scroll as a whole, because separate panes would show only a few lines each. */
   @media (max-height: 40rem), (max-width: 37.4375rem) {
     .middle {
       display: block;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** How many records were merged by themselves, and the way to them. */
+  /** The number of recent automatic merges, with a link to the activity screen. */
   import { onDestroy } from 'svelte';
   import { mergedByItself } from '../diagnostics/lines.ts';
   import { ActivityScreen } from '../diagnostics/activity.svelte.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** One passage: all variants side by side, the result below, free to be written. */
+  /** One passage of a text: its variants side by side, with the editable result below. */
   import type { Decision } from '../../../main/shared/merge/decision.ts';
   import { getMerge } from './conflicts.svelte.ts';
   import DecisionTools from './DecisionTools.svelte';
@@ -17,7 +17,7 @@
 
   const mark = $derived(merge.markOf(decision));
   const result = $derived(merge.cellOf(decision));
-  /** A passage that a rule settled stays small: its versions are a keystroke away. */
+  /** An automatically merged passage hides its variants until it is expanded. */
   let unfolded = $state(false);
   const expanded = $derived(mark !== 'auto' || unfolded);
   const focused = $derived(merge.focused === decision.id);

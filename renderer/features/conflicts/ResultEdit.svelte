@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The result of one decision: shown, and free to be written. */
+  /** The result of one decision. Clicking it opens a text field. */
   import { Pencil } from '@lucide/svelte';
   import { tick } from 'svelte';
   import type { Decision } from '../../../main/shared/merge/decision.ts';
@@ -13,7 +13,7 @@
   interface Props {
     decision: Decision;
     tabindex?: 0 | -1;
-    /** Always a text box, for passages. */
+    /** Uses a taller text field, for passages. */
     large?: boolean;
   }
   let { decision, tabindex = 0, large = false }: Props = $props();
@@ -21,7 +21,7 @@
   const id = $props.id();
 
   const typed = new EditedText();
-  /** The choice before somebody typed. */
+  /** The choice before editing began, restored when all typing is undone. */
   let before: Choice | undefined;
   let editing = $state(false);
   let box = $state<HTMLTextAreaElement>();
@@ -40,23 +40,23 @@
     box?.focus();
   }
 
-  /** Another choice for the decision is none of what was typed here. */
-  function takeOver(): void {
+  /** Adopts a choice made with another control, without adding it to this field's undo history. */
+  function adoptChoice(): void {
     typed.receive({ common: typed.text, theirs: text, contentType: 'text/plain' }, text);
   }
 
   function type(written: string): void {
-    takeOver();
+    adoptChoice();
     typed.edit(written, 'result', true);
     merge.choose(decision.id, { take: 'edit', text: written });
   }
 
-  /** Undoes edits of this field alone; all other changes stay. */
-  function turn(event: KeyboardEvent | InputEvent): void {
+  /** Handles undo and redo for this field only. */
+  function onUndoRedo(event: KeyboardEvent | InputEvent): void {
     const way = turningOf(event);
     if (way === undefined) return;
     event.preventDefault();
-    takeOver();
+    adoptChoice();
     if ((way === 'undo' ? typed.undo() : typed.redo()) === undefined) return;
     if (typed.canUndo) merge.choose(decision.id, { take: 'edit', text: typed.text });
     else if (before === undefined) merge.clear(decision.id);
@@ -75,8 +75,8 @@
     aria-describedby={invalid ? id : undefined}
     data-testid="result-edit"
     oninput={(event) => type(event.currentTarget.value)}
-    onkeydown={turn}
-    onbeforeinput={turn}
+    onkeydown={onUndoRedo}
+    onbeforeinput={onUndoRedo}
     onblur={() => (editing = invalid)}></textarea>
   {#if invalid}<p {id} role="alert">{t('invalidJson')}</p>{/if}
 {:else}

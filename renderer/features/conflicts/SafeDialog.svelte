@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** "Merge what has no question": what would be saved, before it is; what was, and the way back. */
+  /** The bulk merge dialog: a preview before saving, then the outcome and Undo. */
   import { Undo2 } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** One key of the preview: what each rule takes, and from whom. */
+  /** One key in the bulk merge preview: the value chosen for each decision, and the reason. */
   import type { Look } from './model/look.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import type { Bulk } from './bulk.svelte.ts';

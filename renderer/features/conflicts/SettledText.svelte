@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A passage that all share; a long one folds to its ends. */
+  /** A passage that is the same in all versions. A long passage collapses to its first and last lines. */
   import { t } from './messages.ts';
 
   interface Props {

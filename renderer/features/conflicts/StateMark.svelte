@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** How a decision stands: an icon, a word, a colour. */
+  /** A badge for the state of a decision. */
   import { CircleAlert, CircleHelp, Hand, Sparkles } from '@lucide/svelte';
   import Badge from '../../ui/Badge.svelte';
   import type { Mark } from './conflicts.svelte.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** One variant of a decision, as a button that takes it. */
+  /** A button that shows one variant of a decision and chooses it. */
   import { Check } from '@lucide/svelte';
   import type { Cell, Decision } from '../../../main/shared/merge/decision.ts';
   import { sameCell } from '../../../main/shared/merge/decision.ts';
@@ -12,7 +12,7 @@
   interface Props {
     decision: Decision;
     cell: Cell;
-    /** 0: what was before. */
+    /** 0 is the base. */
     number: number;
     tabindex?: 0 | -1;
   }
@@ -25,7 +25,7 @@
   const unchanged = $derived(number > 0 && decision.base !== undefined && sameCell(cell, decision.base));
   const chosen = $derived(merge.cellOf(decision));
   const taken = $derived(!barred && chosen !== undefined && sameCell(cell, chosen));
-  /** Where people choose, each version looks like what it is: a button. */
+  /** Variants get a button border only if the decision is manual. */
   const isAsked = $derived(merge.phase === 'merging' && merge.markOf(decision) !== 'auto');
 
   function take(): void {
@@ -139,7 +139,7 @@
     max-height: 14rem;
     overflow: hidden;
   }
-  /* On the corner: a column has no room beside its words. */
+  /* Placed on the corner, because narrow columns have no space beside the text. */
   .tick {
     position: absolute;
     top: -0.375rem;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The text with its decisions in place: quiet where all agree, a card where they do not. */
+  /** The merged text in order: shared passages as plain text, and a card for each decision. */
   import type { Passage } from '../../../main/shared/merge/text-merge.ts';
   import PassageCard from './PassageCard.svelte';
   import SettledText from './SettledText.svelte';
@@ -11,7 +11,7 @@
 </script>
 
 <div class="text" data-testid="merge-text">
-  {#each passages as passage, index (passage.is === 'decision' ? passage.decision.id : `settled ${index}`)}
+  {#each passages as passage, index (passage.is === 'decision' ? passage.decision.id : index)}
     {#if passage.is === 'settled'}
       <SettledText text={passage.text} />
     {:else}

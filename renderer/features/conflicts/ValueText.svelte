@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A value, with the words that the base does not have marked. */
+  /** A value, with the words that differ from `against` highlighted. */
   import type { Cell } from '../../../main/shared/merge/decision.ts';
   import { wordDiff, type Part } from '../../../main/shared/merge/text-diff.ts';
   import { visibleText } from '../../../main/shared/visible.ts';
@@ -8,7 +8,7 @@
 
   interface Props {
     cell: Cell;
-    /** The cell to compare with; without it nothing is marked. */
+    /** Without it, nothing is highlighted. */
     against?: Cell | undefined;
     absentWords?: string;
   }
@@ -19,7 +19,7 @@
   const text = $derived(whole.slice(0, CHARS_MAX));
   const parts = $derived(partsOf(against?.is === 'value' ? showCell(against).slice(0, CHARS_MAX) : undefined));
 
-  /** Half a number is no word: numbers, true and false are marked whole. */
+  /** Numbers and booleans are highlighted whole; other values word by word. */
   function partsOf(before: string | undefined): readonly Part[] {
     if (before === undefined || before === text) return [{ text, changed: false }];
     const atom = cell.is === 'value' && (typeof cell.value === 'number' || typeof cell.value === 'boolean');

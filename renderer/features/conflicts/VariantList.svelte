@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The versions to choose from, each once, with all who hold it. */
+  /** The distinct variants of a decision, each labelled with the versions that contain it. */
   import type { Decision } from '../../../main/shared/merge/decision.ts';
   import { variantsOf, type Variant } from './model/variants.ts';
   import { getMerge } from './conflicts.svelte.ts';
@@ -10,7 +10,7 @@
   interface Props {
     decision: Decision;
     tabindex?: 0 | -1;
-    /** Small ones, many in a row. */
+    /** Compact layout, for a grid cell. */
     dense?: boolean;
   }
   let { decision, tabindex = 0, dense = false }: Props = $props();
@@ -28,7 +28,7 @@
     return unchanged ? t('unchangedBy', { names }) : names;
   }
 
-  /** The number of a variant is that of the first column that holds it, or the base's. */
+  /** A variant takes the number of its first column, or 0 if it equals the base. */
   function numberOf({ columns, unchanged }: Variant): number {
     return unchanged ? 0 : (columns[0] ?? 0) + 1;
   }

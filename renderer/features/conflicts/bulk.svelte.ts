@@ -1,10 +1,10 @@
 /**
- * "Apply all safe": looks through the inbox for what merges by itself, shows what would be saved,
- * saves what is still ticked, and takes it all back if asked.
+ * Bulk merge: scans the conflict list for keys that need no decision, previews them, saves the selected keys, and can
+ * undo the save.
  *
  *   looking ─▶ review ─▶ saving ─▶ done ─▶ undoing ─▶ undone
  *
- * Invariant: each key is saved with the context of the reading that the preview was made from.
+ * Invariant: each key is saved with the context of the read that its preview was built from.
  */
 import { SvelteSet } from 'svelte/reactivity';
 import { rowId, type Look } from './model/look.ts';
@@ -13,28 +13,28 @@ import { isSafe, type Inbox } from './inbox.svelte.ts';
 
 export type BulkPhase = 'looking' | 'review' | 'saving' | 'done' | 'undoing' | 'undone';
 
-/** Readings are held until it is over: as many as memory and patience allow. */
+/** Keys per run. It bounds the run's duration and memory, since every read is kept until the end. */
 const SAFE_MAX = 500;
 
 export class Bulk {
   readonly #inbox: Inbox;
   #undos: Undo[] = [];
-  /** Keys that are taken back in part, and can be gone on with. */
+  /** The number of keys whose undo failed and can be retried. */
   unfinished = $state(0);
   #closed = false;
   readonly #left = new SvelteSet<string>();
 
   phase = $state<BulkPhase>('looking');
   looked = $state(0);
-  /** Keys saved, or taken back, so far. */
+  /** The number of keys saved or undone so far. */
   progress = $state(0);
   safe = $state.raw<readonly Look[]>([]);
-  /** Keys that could not be saved, or not taken back. */
+  /** Keys whose save or undo failed. */
   failed = $state.raw<readonly string[]>([]);
-  /** Saved, and somebody wrote another version meanwhile. */
+  /** The number of saved keys that got another version during the merge. */
   late = $state(0);
   hereOnly = $state(0);
-  /** More than one round has room for. */
+  /** The scan stopped at `SAFE_MAX`. */
   full = $state(false);
 
   readonly chosen = $derived(this.safe.filter(({ row }) => !this.#left.has(rowId(row))));
@@ -56,7 +56,7 @@ export class Bulk {
     if (!this.#left.delete(rowId(row))) this.#left.add(rowId(row));
   }
 
-  /** Every row of every page, until enough is found. */
+  /** Scans the list page by page, until it ends or `SAFE_MAX` keys are found. */
   async look(): Promise<void> {
     for (let index = 0; !this.#closed; index += 1) {
       if (index >= this.#inbox.rows.length) {
@@ -91,7 +91,7 @@ export class Bulk {
     this.phase = 'done';
   }
 
-  /** The former versions of all, again. What fails is named, and the same call goes on with it. */
+  /** Restores the replaced versions. Keys that fail are listed in `failed`; calling again retries them. */
   async undo(): Promise<void> {
     if (this.phase !== 'done' && this.unfinished === 0) return;
     this.phase = 'undoing';

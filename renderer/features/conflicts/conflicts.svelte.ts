@@ -1,25 +1,23 @@
 /**
- * One merge on the screen: the reading that was shown, a person's answers, saving, undoing.
+ * The state of a manual merge: the versions shown, the user's choices, saving and undoing.
  *
  *   loading ─▶ merging ─▶ saving ─▶ saved ─▶ undoing ─▶ merging
  *                 │                             (or calm: nothing to merge)
- *                 └ somebody writes meanwhile: `newer` waits until it is loaded
+ *                 └ a concurrent write is held in `newer` until the user loads it
  *
- * Invariant: a save hands back the context of `read`, the reading on the screen, and no other.
+ * Invariant: a save always passes the context of `read`, which holds the versions on screen.
  */
 import { createContext } from 'svelte';
 import type { ApiEvent, KeyName, ReadResult } from '../../../main/contract/index.ts';
 import type { Cell, Decision } from '../../../main/shared/merge/decision.ts';
-import { restore } from './model/draft.ts';
+import { MergeDraft, restore, type DraftStorage } from './model/draft.ts';
 import { columnNames, isOwn } from './model/column-names.ts';
 import { mergeModel, type MergeModel } from './model/merge-model.ts';
 import { outcomeOf } from './model/outcome.ts';
 import { inShownOrder } from './model/shown-order.ts';
 import { allOf, carryOver, chosenCell, reduce, UNTOUCHED, type Action, type Choice } from './model/resolution.ts';
 import { isUndone, savePlan, undoOf, undoStep, type Saved, type Undo, type WriteApi } from './model/saving.ts';
-import { MergeDraft, type DraftStorage } from './merge-draft.ts';
-import { isChange } from '../../client/client.ts';
-import { messageOf } from '../../client/client.ts';
+import { isChange, messageOf } from '../../client/client.ts';
 import { t } from './messages.ts';
 
 export const [getMerge, setMerge] = createContext<Merge>();
@@ -28,18 +26,18 @@ export interface MergePorts {
   readonly api: WriteApi;
   readonly storage: DraftStorage;
   readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
-  /** Team id: drafts of two teams stay apart. */
+  /** The team id, which keeps the drafts of different teams separate. */
   readonly team: string;
-  /** Member id of this device: what it wrote is "Yours". */
+  /** This device's member id. Its versions are labelled "Yours". */
   readonly self: string;
 }
 
 export type Phase = 'loading' | 'failed' | 'calm' | 'merging' | 'saving' | 'saved' | 'undoing';
-/** `columns`: a column for each sibling. `variants`: what differs, each said once. */
+/** `columns` shows a column per version; `variants` shows each distinct value once. */
 export type Layout = 'columns' | 'variants';
 export type Mark = 'auto' | 'chosen' | 'open' | 'invalid';
 
-/** More columns than that are shown as variants, until a person says otherwise. */
+/** With more versions than this, the default layout is `variants`. */
 const COLUMNS_MAX = 5;
 
 export class Merge {
@@ -48,36 +46,36 @@ export class Merge {
   readonly #unsubscribe: () => void;
   readonly #draft: MergeDraft;
   #undo: Undo | null = null;
-  /** Whose versions stand on the screen, in their order. */
+  /** Member ids of the authors already on screen, in display order. */
   #seen: readonly string[] = [];
 
   phase = $state<Phase>('loading');
   read = $state.raw<ReadResult | null>(null);
   resolution = $state.raw(UNTOUCHED);
-  /** A reading that came after the one shown. */
+  /** A read with newer versions than those on screen. */
   newer = $state.raw<ReadResult | null>(null);
-  /** The banner about it was waved away. */
+  /** The user dismissed the banner about `newer`. */
   newerKept = $state(false);
   focused = $state<string | null>(null);
   #layout = $state<Layout | null>(null);
-  /** Versions that have room beside each other; the view measures it. */
+  /** The number of version columns that fit on screen. The view sets it. */
   room = $state(COLUMNS_MAX);
   error = $state<string | null>(null);
   saved = $state.raw<Saved | null>(null);
   draftRestored = $state(false);
-  /** Answers of the draft that no longer fit: the versions changed since. */
+  /** The number of the draft's choices that were dropped because the versions changed. */
   draftLost = $state(0);
 
-  /** In the order of the dots: results are made from it. */
+  /** The model in dot order. Results are built from it, so they are the same on every device. */
   readonly #made: MergeModel | null = $derived(this.read === null ? null : mergeModel(this.read));
   readonly #madeById: ReadonlyMap<string, Decision> = $derived(
     new Map(this.#made?.decisions.map((decision) => [decision.id, decision])),
   );
-  /** The same in the order in which it is shown and numbered. */
+  /** The model in display order. */
   readonly model: MergeModel | null = $derived.by(() =>
     this.#made === null ? null : inShownOrder(this.#made, this.#ports.self, this.#seen),
   );
-  /** Names of the versions: the one before them, then each. */
+  /** Display names: the base first, then each column. */
   readonly names: readonly string[] = $derived.by(() => [
     t('before'),
     ...columnNames(this.model?.columns ?? [], this.#ports.self),
@@ -116,7 +114,7 @@ export class Merge {
     }
   }
 
-  /** Takes the newer reading over; answers whose variants did not change stay. */
+  /** Switches to the newer versions, keeping the choices for decisions that did not change. */
   loadNewer(): void {
     const { newer, model, resolution } = this;
     if (newer === null || model === null || this.phase !== 'merging') return;
@@ -132,23 +130,23 @@ export class Merge {
     this.#act({ type: 'choose', id, choice });
   }
 
-  /** Everything from one version. @param number As it is shown; 0: what was before. */
+  /** Chooses one version for every decision. `number` is the displayed number; 0 is the base. */
   takeAll(number: number): void {
     if (this.model !== null) this.#act({ type: 'choose-all', choices: allOf(this.model, number - 1) });
   }
 
-  /** Back to the rule, or to undecided. */
+  /** Resets a decision to its automatic result, or to undecided. */
   clear(id: string): void {
     this.#act({ type: 'clear', id });
   }
 
-  /** Every safe rule back in place; answers to real questions stay. */
+  /** Resets every decision that has an automatic result. Other choices stay. */
   applySafe(): void {
     const safe = this.model?.decisions.filter(({ verdict }) => verdict.state === 'auto') ?? [];
     this.#act({ type: 'clear-all', ids: safe.map(({ id }) => id) });
   }
 
-  /** Every answer away; that too can be undone. */
+  /** Clears all choices, as one undoable step. */
   startOver(): void {
     this.#act({ type: 'clear-all', ids: Object.keys(this.resolution.choices) });
     this.draftRestored = false;
@@ -196,12 +194,12 @@ export class Merge {
     }
   }
 
-  /** Writes the former siblings again; after a failure it goes on where it stopped. */
+  /** Restores the replaced siblings. After a failure, calling again resumes at the failed step. */
   async undoSave(): Promise<void> {
     if (this.#undo === null || this.phase !== 'saved') return;
     this.phase = 'undoing';
     this.error = null;
-    // The first write brings the questions back, also to a window that is opened after this one broke off.
+    // The first write recreates the conflict. Store the draft first, so that it survives if this window closes.
     this.#keepDraft();
     try {
       while (!isUndone(this.#undo)) this.#undo = await undoStep(this.#ports.api, this.#undo);
@@ -226,7 +224,7 @@ export class Merge {
     this.focused = this.#firstOpen();
   }
 
-  /** Where everything is answered, the first answer: somebody may want another one. */
+  /** The decision to focus: the first open one, or else the first manual one, which the user may want to revise. */
   #firstOpen(): string | null {
     const open = this.outcome?.ready === false ? this.outcome.open[0] : undefined;
     const decisions = this.model?.decisions ?? [];
@@ -256,7 +254,7 @@ export class Merge {
     if (this.phase === 'calm') void this.load();
   }
 
-  /** A failed look is no news: the next event, or saving, will tell. */
+  /** A failed read is ignored: the next event or the save will reveal a newer version. */
   async #look(): Promise<void> {
     const shown = this.read;
     const read = await this.#fetch().catch(() => null);

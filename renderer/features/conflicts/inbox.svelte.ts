@@ -1,7 +1,4 @@
-/**
- * The inbox: the keys in conflict, page by page, and what is known of each beyond its row. A row is
- * looked into only once it comes in sight, a few at a time.
- */
+/** The paged list of keys in conflict. Summaries are fetched on demand, a few at a time, and cached. */
 import { SvelteMap } from 'svelte/reactivity';
 import type { Api, ApiEvent, ConflictPage, ConflictRow } from '../../../main/contract/index.ts';
 import { lookAt, rowId, type Look } from './model/look.ts';
@@ -10,7 +7,7 @@ import type { WriteApi } from './model/saving.ts';
 export interface InboxPorts {
   readonly api: WriteApi & Pick<Api, 'conflicts'>;
   readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
-  /** The first page, kept up to date elsewhere; `null` before the first answer. */
+  /** The first page, which the app keeps up to date; `null` until it is loaded. */
   readonly first: () => ConflictPage | null;
 }
 
@@ -24,11 +21,11 @@ export class Inbox {
   readonly #pending = new Map<string, Promise<Look | 'unknown'>>();
   readonly #queue: (() => Promise<void>)[] = [];
   #running = 0;
-  /** Rows behind the first page, and where they end. */
+  /** The rows after the first page, and the cursor of the next page. */
   #more = $state.raw<{ readonly rows: readonly ConflictRow[]; readonly next: string | undefined } | null>(null);
 
   loading = $state(false);
-  /** Index of the row that the keyboard is at. */
+  /** Index of the row selected by keyboard. */
   selected = $state(0);
 
   readonly rows: readonly ConflictRow[] = $derived.by(() => {
@@ -37,7 +34,7 @@ export class Inbox {
     return [...first, ...(this.#more?.rows ?? []).filter((row) => !known.has(nameOf(row)))];
   });
   readonly next = $derived.by(() => (this.#more === null ? this.#ports.first()?.next : this.#more.next));
-  /** Rows looked into that merge by themselves. */
+  /** The number of summarized rows that can be merged without a decision. */
   readonly safeCount = $derived(this.rows.filter((row) => isSafe(this.#looks.get(rowId(row)))).length);
 
   constructor(ports: InboxPorts) {
@@ -56,12 +53,12 @@ export class Inbox {
     return this.#ports.api;
   }
 
-  /** `undefined`: not looked into yet. */
+  /** The cached summary; `undefined` if it has not been fetched. */
   at(row: ConflictRow): Look | 'unknown' | undefined {
     return this.#looks.get(rowId(row));
   }
 
-  /** `unknown`: it cannot be read now. */
+  /** Fetches the summary of a row. Resolves to `unknown` if the read fails. */
   look(row: ConflictRow): Promise<Look | 'unknown'> {
     const id = rowId(row);
     const known = this.#looks.get(id);
@@ -80,7 +77,7 @@ export class Inbox {
     return looking;
   }
 
-  /** Something was written to it: what was seen of it is over. */
+  /** Drops the cached summary. Call it after writing to the key. */
   forget(row: ConflictRow): void {
     this.#looks.delete(rowId(row));
   }

@@ -1,4 +1,4 @@
-/** The keys of the merge view. Plain keys rest while somebody types; Ctrl+Enter and Esc do not. */
+/** Keyboard shortcuts and focus movement of the merge screen. Only Ctrl+Enter and Esc work while typing. */
 import { bothOf, type Decision } from '../../../main/shared/merge/decision.ts';
 import type { MergeModel } from './model/merge-model.ts';
 import { dotAt } from './model/outcome.ts';
@@ -8,16 +8,16 @@ import { isTyping } from '../../ui/layers.ts';
 
 export interface MergeMoves {
   readonly leave: () => void;
-  /** To another conflict. */
+  /** Opens the next or previous conflict. */
   readonly next: (step: 1 | -1) => void;
   readonly focus: (id: string) => void;
   readonly beside: (id: string, step: 1 | -1) => boolean;
   readonly edit: (id: string) => boolean;
-  /** Something lies over the merge, and has this key. */
+  /** True if a dialog or other layer above the screen handles this key. */
   readonly isCovered: (event: KeyboardEvent) => boolean;
 }
 
-/** A second digit within this makes a number of two. */
+/** Two digits typed within this time form one number. */
 const DIGITS_MS = 900;
 
 export function mergeKeys(merge: Merge, moves: MergeMoves): (event: KeyboardEvent) => void {
@@ -31,7 +31,7 @@ export function mergeKeys(merge: Merge, moves: MergeMoves): (event: KeyboardEven
   };
 }
 
-/** By the place of the key: what Shift makes of a digit differs from keyboard to keyboard. */
+/** Shift+digit. Uses `code`, because the shifted character depends on the keyboard layout. */
 function takesAll({ code, shiftKey }: KeyboardEvent, merge: Merge): boolean {
   const digit = shiftKey ? /^Digit(\d)$/.exec(code)?.[1] : undefined;
   if (digit === undefined || Number(digit) > (merge.model?.columns.length ?? 0)) return false;
@@ -39,7 +39,7 @@ function takesAll({ code, shiftKey }: KeyboardEvent, merge: Merge): boolean {
   return true;
 }
 
-/** With more than nine versions, `1` then `2` is twelve: the first digit takes one, the second corrects it. */
+/** Reads two-digit version numbers: `1` chooses version 1, and a following `2` corrects the choice to 12. */
 export class Numbers {
   #before = 0;
   #untilMs = 0;
@@ -53,7 +53,7 @@ export class Numbers {
   }
 }
 
-/** Out of a field first, then out of the merge; the draft stays. */
+/** Esc leaves the text field if one has the focus, or else the screen. The draft is kept. */
 function escape(event: KeyboardEvent, moves: MergeMoves): void {
   if (event.target instanceof HTMLElement && isTyping(event)) event.target.blur();
   else moves.leave();
@@ -149,7 +149,7 @@ function step({ model, focused }: Merge, moves: MergeMoves, by: 1 | -1): boolean
   return true;
 }
 
-/** The next one behind the focus that is still open, from the top again at the end. */
+/** Focuses the next open decision, wrapping around at the end. */
 export function nextOpen(merge: Merge, moves: Pick<MergeMoves, 'focus'>): boolean {
   const decisions = merge.model?.decisions ?? [];
   const at = decisions.findIndex(({ id }) => id === merge.focused);
@@ -157,4 +157,39 @@ export function nextOpen(merge: Merge, moves: Pick<MergeMoves, 'focus'>): boolea
   const next = around.find((decision) => ['open', 'invalid'].includes(merge.markOf(decision)));
   if (next !== undefined) moves.focus(next.id);
   return true;
+}
+
+const STOPS = '[data-decision], button:not(:disabled), textarea';
+
+/** The row or card element of a decision. */
+function placeOf(root: HTMLElement | undefined, id: string): HTMLElement | null {
+  return root?.querySelector<HTMLElement>(`[data-place="${CSS.escape(id)}"]`) ?? null;
+}
+
+export function focusPlace(root: HTMLElement | undefined, id: string): void {
+  const place = placeOf(root, id);
+  const stop =
+    place?.matches('[data-decision]') === true ? place : place?.querySelector<HTMLElement>('[data-decision]');
+  stop?.focus({ preventScroll: true });
+  place?.scrollIntoView({ block: 'nearest' });
+}
+
+/** Moves the focus to the adjacent control in a row or card. Returns false if there is none. */
+export function focusBeside(root: HTMLElement | undefined, id: string, step: 1 | -1): boolean {
+  const place = placeOf(root, id);
+  const stops =
+    place === null
+      ? []
+      : [...(place.matches('[data-decision]') ? [place] : []), ...place.querySelectorAll<HTMLElement>(STOPS)];
+  const at = stops.findIndex((stop) => stop === document.activeElement);
+  const next = at < 0 ? undefined : stops[at + step];
+  next?.focus();
+  next?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  return next !== undefined;
+}
+
+export function editResult(root: HTMLElement | undefined, id: string): boolean {
+  const cell = placeOf(root, id)?.querySelector<HTMLElement>('[data-testid="result-cell"]') ?? null;
+  cell?.click();
+  return cell !== null;
 }

@@ -1,20 +1,20 @@
 /**
- * Who elsewhere merges which key at this moment, and telling others what is merged here. A
- * courtesy: when it cannot be told or asked, nothing else waits for it.
+ * Tracks which keys teammates are merging, and announces the key that is being merged here. This is best effort:
+ * failures are ignored and block nothing.
  */
 import { SvelteMap } from 'svelte/reactivity';
 import type { KeyName, MergingKey } from '../../../main/contract/index.ts';
 import type { Client } from '../../client/client.ts';
 import { createContext } from 'svelte';
 
-/** Two tellings may get lost before the others forget it. */
+/** Short enough that two announcements can be lost before the entry expires on other devices. */
 export const MERGING_SAY_MS = 10_000;
 
 type MergingApi = Pick<Client, 'sayMerging' | 'merging' | 'onEvent' | 'onLink'>;
 
 export class MergingNow {
   readonly #api: MergingApi;
-  /** Member ids by key; keys that nobody merges are not among them. */
+  /** Member ids by key, only for keys that are being merged. */
   readonly #byKey = new SvelteMap<string, readonly string[]>();
 
   constructor(api: MergingApi) {
@@ -28,12 +28,12 @@ export class MergingNow {
     });
   }
 
-  /** Members that merge it elsewhere. */
+  /** The other members that are merging this key. */
   by(name: KeyName): readonly string[] {
     return this.#byKey.get(idOf(name)) ?? [];
   }
 
-  /** Tells the others, again and again, until the returned function is called. */
+  /** Announces the merge periodically, until the returned function is called. */
   say(name: KeyName): () => void {
     const { bucket, key } = name;
     const tell = (isOn: boolean): void => {
@@ -50,7 +50,7 @@ export class MergingNow {
     };
   }
 
-  /** After a reconnect: events of the time between were missed. */
+  /** Reloads all entries, after events may have been missed. */
   async #ask(): Promise<void> {
     const keys = await this.#api.merging({}).catch(() => null);
     if (keys === null) return;

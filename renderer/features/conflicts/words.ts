@@ -1,4 +1,4 @@
-/** Words for the states of a merge. */
+/** Display texts for verdicts, choices, values and clock warnings. */
 import type { MemberInfo } from '../../../main/contract/index.ts';
 import { clockWords as offsetWords } from '../../client/doctor-messages.ts';
 import type { Cell, Decision, Verdict } from '../../../main/shared/merge/decision.ts';
@@ -11,7 +11,7 @@ import type { Choice } from './model/resolution.ts';
 import { columnByDot } from './model/siblings.ts';
 import { t } from './messages.ts';
 
-/** @param names Of the versions, the one before them first: they say which is the reader's own. */
+/** @param ownColumn Index of this device's column, whose author is called "you". */
 export function verdictWords(verdict: Verdict, columns: readonly Column[], ownColumn = -1): string {
   if (verdict.state === 'auto') {
     const authors = verdict.by.flatMap((index) => columns[index]?.authors ?? []);
@@ -38,7 +38,7 @@ export function verdictWords(verdict: Verdict, columns: readonly Column[], ownCo
   }
 }
 
-/** @param names Of the versions, the one before them first. */
+/** @param names Display names: the base first, then each column. */
 export function choiceWords(choice: Choice, columns: readonly Column[], names: readonly string[]): string {
   switch (choice.take) {
     case 'base':
@@ -58,7 +58,7 @@ export function choiceWords(choice: Choice, columns: readonly Column[], names: r
   }
 }
 
-/** `10 + 2 + 5`: the changes as they are added up. */
+/** Spells out a sum, as in `10 + 2 + 5 = 17`. */
 export function sumWords({ base, cells, sum }: Decision): string {
   const from = base?.is === 'value' && typeof base.value === 'number' ? base.value : 0;
   const changes = cells.flatMap((cell) =>
@@ -72,7 +72,7 @@ export function sumWords({ base, cells, sum }: Decision): string {
   return `${from} ${terms.join(' ')} = ${result}`;
 }
 
-/** A value as people read it: strings bare, the rest as JSON. */
+/** Formats a cell for display: strings without quotes, other values as JSON. */
 export function showCell(cell: Cell): string {
   if (cell.is !== 'value') return '';
   if (typeof cell.value === 'string') return cell.value;
@@ -80,20 +80,19 @@ export function showCell(cell: Cell): string {
   return short.length <= 60 ? short : JSON.stringify(cell.value, null, 2);
 }
 
-/** Says what the times prove about a writer's clock. */
 export function clockWords({ kind, byMs }: ClockEvidence): string {
   return t(kind === 'ahead' ? 'clockAhead' : 'clockBeforeBase', { span: spanWords(byMs) });
 }
 
-/** Below this it is the way of the question, or the rounding of a clock. */
+/** Smaller offsets can be network delay or clock rounding. */
 const OFF_MS = 5_000;
 
-/** The writer's clock is known to be wrong by more than anybody would overlook. */
+/** True if the measured offset of the writer's clock is large enough to show. */
 export function isOff(writer: Pick<MemberInfo, 'clockOffsetMs'> | undefined): boolean {
   return Math.abs(writer?.clockOffsetMs ?? 0) > OFF_MS;
 }
 
-/** How far the writer's clock is off, as it was last asked for. */
+/** Describes the last measured offset of the writer's clock. */
 export function ownClockWords(writer: Pick<MemberInfo, 'clockOffsetMs' | 'self'> | undefined): string {
   if (writer?.self === true) return t('clockOwn');
   const offsetMs = writer?.clockOffsetMs ?? null;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The pictures that a field of a record names. */
+  /** Shows the pictures that a record's field links to. */
   import { onDestroy, untrack } from 'svelte';
   import type { Attachment } from 'svelte/attachments';
   import type { KeyName } from '../../../main/contract/index.ts';
@@ -18,7 +18,7 @@
   onDestroy(() => pictures.close());
   const found = $derived(linksIn(text).filter(({ isPicture }) => isPicture));
 
-  /** Outside edge: the elements come from the store of pictures. */
+  /** `Pictures` creates the elements, so they are attached outside the template. */
   const shown: Attachment<HTMLElement> = (frame) => {
     frame.replaceChildren(...found.map(({ target, words }) => pictures.element({ kind: 'address', target }, words)));
   };

@@ -1,12 +1,12 @@
 <script lang="ts">
-  /** A file in place of an editor: what is in it, and what can be done with it. */
+  /** Shown instead of the editor for a file: a preview, and buttons to save or open the file. */
   import { Download, ExternalLink, File, X } from '@lucide/svelte';
   import { onDestroy, untrack } from 'svelte';
   import type { KeyName, Sibling } from '../../../main/contract/index.ts';
   import Button from '../../ui/Button.svelte';
   import { openFile, saveFile } from '../../ui/save-file.ts';
   import { sizeWords } from '../../ui/size.ts';
-  import { fileAddress } from './file-address.ts';
+  import { fileAddress } from './fetch-file.ts';
   import { kindWords } from './kinds.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
@@ -21,7 +21,7 @@
   }
   let { name, version }: Props = $props();
 
-  const AGAIN_MS = 10_000;
+  const RETRY_MS = 10_000;
   const app = getApp();
   const ports = untrack(() => ({
     client: app.client,
@@ -33,8 +33,8 @@
   }));
   const file = untrack(() => new FileView(ports, name, version));
   onDestroy(() => file.close());
-  /** What is being done with the file, and how much of it is done. */
-  const under = $derived.by(() => {
+  /** The label and progress of the running transfer, if any. */
+  const transfer = $derived.by(() => {
     if (file.giving !== null)
       return {
         words: file.giving.as === 'save' ? t('saving') : t('opening'),
@@ -44,18 +44,18 @@
   });
   const kind = $derived(kindWords(file.contentType) ?? visible(file.contentType));
 
-  function brokeOff({ currentTarget: film }: Event): void {
+  function onMediaError({ currentTarget: film }: Event): void {
     if (film instanceof HTMLMediaElement)
       void file.onPreviewError(film.currentTime, film.currentTime / film.duration || 0);
   }
 
-  function goOn({ currentTarget: film }: Event): void {
+  function resumePlayback({ currentTarget: film }: Event): void {
     if (film instanceof HTMLMediaElement && file.place > 0) film.currentTime = file.place;
   }
 
   $effect(() => {
     if (!file.isMissing) return;
-    const timer = setInterval(() => void file.again(), AGAIN_MS);
+    const timer = setInterval(() => void file.again(), RETRY_MS);
     return () => clearInterval(timer);
   });
 
@@ -75,7 +75,7 @@
 
 <div class="file" data-testid="file">
   <div class="bar">
-    {#if under === null || file.size === 0}
+    {#if transfer === null || file.size === 0}
       <p data-testid="file-kind">
         {kind} · {sizeWords(file.size)}{file.guessed === ''
           ? ''
@@ -83,9 +83,9 @@
       </p>
     {:else}
       <p data-testid="file-under-way">
-        {under.words} · {t('progress', { done: sizeWords(under.bytes), total: sizeWords(file.size) })}
+        {transfer.words} · {t('progress', { done: sizeWords(transfer.bytes), total: sizeWords(file.size) })}
       </p>
-      <progress max={file.size} value={under.bytes} aria-label={under.words}></progress>
+      <progress max={file.size} value={transfer.bytes} aria-label={transfer.words}></progress>
     {/if}
     {#if file.giving !== null}<Button data-testid="stop-file" onclick={() => file.stop()}>
         <X size={16} aria-hidden="true" />{t('stop')}
@@ -107,9 +107,9 @@
       <iframe src={file.url} title={visible(file.title)}></iframe>
     {:else if file.url !== '' && file.preview === 'film'}
       <!-- svelte-ignore a11y_media_has_caption -->
-      <video src={file.url} controls onerror={brokeOff} onloadedmetadata={goOn}></video>
+      <video src={file.url} controls onerror={onMediaError} onloadedmetadata={resumePlayback}></video>
     {:else if file.url !== '' && file.preview === 'sound'}
-      <audio src={file.url} controls onerror={brokeOff} onloadedmetadata={goOn}></audio>
+      <audio src={file.url} controls onerror={onMediaError} onloadedmetadata={resumePlayback}></audio>
     {:else if file.pages !== null}
       <PdfPreview source={file.pages} title={visible(file.title)} />
     {:else if file.text !== null}

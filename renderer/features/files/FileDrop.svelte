@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * Files that are dropped or pasted anywhere on the window, or chosen, go into the folder that is open. One
-   * spreadsheet, or cells copied from one, are looked through first, as records. What an editor takes stays the editor's.
+   * Uploads dropped, pasted or picked files into the open folder. A single spreadsheet, or cells copied from a
+   * spreadsheet, open the import dialog instead. Events that an editor has handled are ignored.
    */
   import { FilePlus2 } from '@lucide/svelte';
   import { filesIn, type DroppedFile } from './dropped-files.ts';
@@ -21,21 +21,21 @@
   let input = $state<HTMLInputElement>();
   const place = $derived(uploads.place);
 
-  /** A dialog keeps its place: what stands in it, such as an undo, would be gone. */
-  const isTaken = (): boolean => app.layers.hasDialog && !app.overlays.givesWay;
+  /** A drop must not replace an open dialog, which may hold state such as an undo. */
+  const isBlockedByDialog = (): boolean => app.layers.hasDialog && !app.overlays.givesWay;
 
-  let isClosed = $state(false);
+  let isDropBlocked = $state(false);
 
   const hasFiles = (data: DataTransfer | null): data is DataTransfer => data?.types.includes('Files') === true;
 
   function ondragover(event: DragEvent): void {
     if (event.defaultPrevented || !hasFiles(event.dataTransfer)) return;
     event.preventDefault();
-    [isOver, isClosed] = [true, isTaken()];
+    [isOver, isDropBlocked] = [true, isBlockedByDialog()];
   }
 
   function ondragleave(event: DragEvent): void {
-    // Between two parts of the page there is one that is entered.
+    // `relatedTarget` is null only when the drag leaves the window.
     if (event.relatedTarget === null) isOver = false;
   }
 
@@ -43,17 +43,18 @@
     isOver = false;
     if (event.defaultPrevented || !hasFiles(event.dataTransfer)) return;
     event.preventDefault();
-    if (isTaken()) notify('info', t('closeDialogFirst'));
+    if (isBlockedByDialog()) notify('info', t('closeDialogFirst'));
     else void take(filesIn(event.dataTransfer));
   }
 
   function onpaste(event: ClipboardEvent): void {
     const isTyping =
       event.target instanceof Element && event.target.closest('input, textarea, [contenteditable="true"]') !== null;
-    // The dialog of a spreadsheet takes a better one, also where the name of its folder has the focus.
+    // The open import dialog accepts a replacement sheet, even while its folder field has the focus.
     const asked = app.overlays.sheet;
-    if (event.defaultPrevented || event.clipboardData === null || isTaken() || (asked === null && isTyping)) return;
-    // Some spreadsheets bring a picture of the cells beside them.
+    if (event.defaultPrevented || event.clipboardData === null || isBlockedByDialog() || (asked === null && isTyping))
+      return;
+    // Check for cells first: some spreadsheet apps also put a picture of them on the clipboard.
     const sheet = app.isPhone ? null : pastedSheet(event.clipboardData, app.allBuckets);
     if (sheet === null && (asked !== null || place === null || !hasFiles(event.clipboardData))) return;
     event.preventDefault();
@@ -113,7 +114,7 @@
 {#if isOver}
   <div class="over" data-testid="file-drop">
     <p>
-      <FilePlus2 size={20} aria-hidden="true" />{isClosed
+      <FilePlus2 size={20} aria-hidden="true" />{isDropBlocked
         ? t('closeDialogFirst')
         : place === null
           ? t('dropSheet')

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The pages of a PDF one below the other. Those near what is in sight are drawn, and only what they need is read. */
+  /** A scrolling PDF viewer. It renders only the pages near the viewport, and reads only the bytes that they need. */
   import { onDestroy, tick } from 'svelte';
   import type { Attachment } from 'svelte/attachments';
   import { SvelteSet } from 'svelte/reactivity';
@@ -7,7 +7,7 @@
   import { IMAGE_MEGAPIXELS_MAX, PAGE_MEGAPIXELS_MAX } from './pdf-image-budget.ts';
   import type { PdfPages } from './pdf-pages.ts';
   import { FileParts } from './file-parts.ts';
-  import type { ByteSource } from './read-range.ts';
+  import type { ByteSource } from './fetch-file.ts';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
 
@@ -18,24 +18,24 @@
   let { source, title }: Props = $props();
 
   const WIDTH_MAX = 900;
-  /** Of a page that is not drawn yet: only its shape counts. */
+  /** The canvas width of an unrendered page. Only its aspect ratio matters. */
   const BLANK_WIDTH = 100;
-  const AGAIN_MS = 15_000;
-  /** Whoever scrolls by does not wait for the pages between. */
-  const PASSING_MS = 60;
+  const RETRY_MS = 15_000;
+  /** Delays rendering, so that pages that scroll past quickly are skipped. */
+  const RENDER_DELAY_MS = 60;
   let pdf = $state.raw<PdfPages | null>(null);
   let read = $state(0);
   let parts = $state.raw<FileParts | null>(null);
-  /** Why some of it is missing. The pages that are there stay. */
+  /** The error of a failed read. Pages that are already rendered stay visible. */
   let missing = $state('');
   let isDamaged = $state(false);
   let width = $state(0);
-  /** Of the page in the middle. */
+  /** The number of the page in the middle of the viewport. */
   let current = $state(1);
   const near = new SvelteSet<number>();
-  /** Pages that could not be drawn. */
+  /** Pages that failed to render. */
   const failed = new SvelteSet<number>();
-  /** Pages that were drawn without one of their pictures. */
+  /** Pages that were rendered with a picture missing. */
   const incomplete = new SvelteSet<number>();
   let gone = new AbortController();
   onDestroy(() => gone.abort());
@@ -66,17 +66,17 @@
   }
   void open();
 
-  /** What could not be read may have come by now, or whoever has it. */
+  /** Retry failed reads: the data, or a device that has it, may have become available. */
   $effect(() => {
     if (missing === '') return;
-    const timer = setInterval(() => parts?.again(), AGAIN_MS);
+    const timer = setInterval(() => parts?.again(), RETRY_MS);
     return () => clearInterval(timer);
   });
 
   function page(number: number): Attachment<HTMLCanvasElement> {
     return (canvas) => {
       const left = new AbortController();
-      // Once: a page that is being drawn cannot be begun anew when the window gets another width.
+      // The width is read only once, because a running render cannot restart when the window is resized.
       const timer = setTimeout(() => {
         pdf?.draw(number, canvas, Math.min(width, WIDTH_MAX), left.signal).then(
           ({ lacksPicture }) => {
@@ -87,7 +87,7 @@
             if (!left.signal.aborted && !gone.signal.aborted) failed.add(number);
           },
         );
-      }, PASSING_MS);
+      }, RENDER_DELAY_MS);
       return () => {
         clearTimeout(timer);
         left.abort();
@@ -95,7 +95,7 @@
     };
   }
 
-  /** Outside edge: the browser tells which pages come into sight. */
+  /** Tracks which pages are near the viewport, and which is in its middle. */
   const watched: Attachment<HTMLElement> = (pages) => {
     const root = scrollerOf(pages);
     const numberOf = ({ target }: IntersectionObserverEntry): number => Number((target as HTMLElement).dataset['page']);
@@ -137,7 +137,7 @@
   }
 </script>
 
-<!-- A keyboard scrolls what has the focus. -->
+<!-- Focusable, so that it can be scrolled by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div
   class="pages"

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Opens the camera of a phone. What it takes is a file as any other. */
+  /** Opens the phone's camera and passes the photo on as a file. */
   import { Camera } from '@lucide/svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import { t } from './messages.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A version that is a file, small beside others: the picture, or what kind of file it is. */
+  /** A small preview of a file version: the picture, if it is one, with its kind and size. */
   import type { FileInfo, KeyName } from '../../../main/contract/index.ts';
   import { sizeWords } from '../../ui/size.ts';
   import { previewUrl } from '../../ui/blob-url.ts';
@@ -14,17 +14,17 @@
     of: KeyName;
     dot: string;
     file: FileInfo;
-    /** What the version is called. */
+    /** The version's display name. */
     label: string;
   }
   let { of, dot, file, label }: Props = $props();
 
   const { client } = getApp();
-  /** Several of them stand beside each other. */
+  /** A low limit, because several thumbnails are shown at once. */
   const BYTES_MAX = 20 * 1024 * 1024;
   let url = $state('');
 
-  /** Outside edge: its bytes come from other devices, and its address is given back. */
+  /** Fetches the picture, and revokes its URL on cleanup. */
   $effect(() => {
     if (!isPicture(file.contentType) || file.size > BYTES_MAX) return undefined;
     const left = new AbortController();
@@ -35,7 +35,7 @@
           if (left.signal.aborted) URL.revokeObjectURL(shown);
           else url = shown;
         },
-        // Its kind and size are there all the same.
+        // On failure, the kind and size are still shown.
         () => undefined,
       );
     return () => {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Files on their way, below what is on the screen: it covers nothing. */
+  /** The upload list. It sits below the screen's content instead of covering it. */
   import { Check, Pause, Play, X } from '@lucide/svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import { sizeWords } from '../../ui/size.ts';
@@ -16,7 +16,7 @@
   const left = $derived(uploads.all.filter(({ stage }) => stage !== 'done' && stage !== 'lost').length);
   const lost = $derived(uploads.all.filter(({ stage }) => stage === 'lost').length);
 
-  /** What has arrived stands in its folder. */
+  /** Finished uploads are dismissed after this time; they remain visible in their folder. */
   const DONE_SHOWN_MS = 20_000;
   $effect(() => {
     if (left > 0 || uploads.all.length === lost) return undefined;

@@ -1,12 +1,21 @@
-/** Files that somebody puts into a note or record: none is lost, also where one cannot be kept there now. */
+/**
+ * Attaches pasted or dropped files to a note or record. If that fails, the file moves to the upload list and is not
+ * lost.
+ */
 import type { KeyName } from '../../../main/contract/index.ts';
-import { attachFile } from './attach-file.ts';
 import { titleOf } from './file-title.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import type { App } from '../../context/app.svelte.ts';
-import { messageOf } from '../../client/client.ts';
+import { messageOf, type Client } from '../../client/client.ts';
 import type { Uploads } from './uploads.svelte.ts';
 import { t } from './messages.ts';
+import { encodedPart, fromHere } from '../../../main/shared/links/targets.ts';
+import { newWriteId } from '../../../main/shared/write-id.ts';
+import { freeKey } from '../../client/free-key.ts';
+import { contentTypeOf } from './file-type.ts';
+import { isPicture } from './kinds.ts';
+import { onceReached } from './once-reached.ts';
+import { sendFile } from './send-file.ts';
 
 export interface KeepingPorts {
   readonly client: App['client'];
@@ -14,7 +23,7 @@ export interface KeepingPorts {
   readonly notify: (kind: 'error' | 'info', words: string) => void;
 }
 
-/** @returns its Markdown; `null`: it waits among the files on their way, and somebody was told. */
+/** Returns the Markdown link. On failure it queues the file as an upload, notifies the user and returns `null`. */
 export async function keepBeside(
   { client, uploads, notify }: KeepingPorts,
   { bucket, key }: KeyName,
@@ -33,8 +42,8 @@ export async function keepBeside(
 }
 
 /**
- * One after another, so that they stand in their order.
- * @param put Writes the Markdown of one; false: what it was for is no longer open.
+ * Attaches files one at a time, so that their links keep their order.
+ * @param put Inserts one link. Returns false if the note or field has been closed.
  */
 export async function keepAllBeside(
   ports: KeepingPorts,
@@ -47,4 +56,35 @@ export async function keepAllBeside(
     if (markdown !== null && !put(markdown))
       ports.notify('info', t('notLinked', { file: visible(file.name), note: visible(note.key) }));
   }
+}
+
+/** The last pending upload for each wanted key. The promises never reject. */
+const coming = new Map<string, Promise<unknown>>();
+
+/**
+ * Uploads a file into the note's folder under an unused key. Files with the same name are uploaded one at a time,
+ * because they would otherwise pick the same key. While the member is unreachable the upload waits, since a photo may
+ * exist nowhere else.
+ * @returns Markdown: `![name](address)` for a picture, `[name](address)` for any other file.
+ */
+export function attachFile(client: Client, note: KeyName, file: File): Promise<string> {
+  const wanted = { bucket: note.bucket, key: note.key.slice(0, note.key.lastIndexOf('/') + 1) + titleOf(file) };
+  const id = JSON.stringify([wanted.bucket, wanted.key]);
+  const added = (coming.get(id) ?? Promise.resolve()).then(() => addFile(client, wanted, file));
+  coming.set(
+    id,
+    added.catch(() => undefined),
+  );
+  return added;
+}
+
+async function addFile(client: Client, wanted: KeyName, file: File): Promise<string> {
+  const folder = wanted.key.slice(0, wanted.key.lastIndexOf('/') + 1);
+  const key = await onceReached(() => freeKey(client, wanted.bucket, wanted.key));
+  const contentType = contentTypeOf(file);
+  const sending = { name: { bucket: wanted.bucket, key }, file, contentType, writeId: newWriteId() };
+  await onceReached(() => sendFile(client, sending));
+  const name = key.slice(folder.length);
+  const words = name.replace(/\.\w+$/, '').replace(/[\\[\]]/g, '\\$&');
+  return `${isPicture(contentType) ? '!' : ''}[${words}](${fromHere(encodedPart(name))})`;
 }

@@ -1,17 +1,20 @@
-/** Files that somebody drops, pastes or chooses, those in folders too. */
+/** Collects dropped or pasted files, including the contents of folders. */
 import { nameOf, titleOf } from './file-title.ts';
 import { t } from './messages.ts';
 
 export interface DroppedFile {
   readonly file: File;
-  /** Its name, with the folders that came with it. */
+  /** The file name, prefixed with the dropped folders that contain it. */
   readonly path: string;
 }
 
-/** More at once are a mistake, such as a whole home folder. */
+/** More files are probably a mistake, such as a dropped home folder. */
 export const FILES_AT_ONCE_MAX = 1_000;
 
-/** To be called within the event: what was dropped is gone after it. @throws Error in words when there are too many. */
+/**
+ * Must be called synchronously in the event handler, because the browser clears `data` afterwards.
+ * @throws Error with a displayable message if there are too many files.
+ */
 export async function filesIn(data: DataTransfer): Promise<readonly DroppedFile[]> {
   const entries = [...data.items].flatMap((item) =>
     item.kind === 'file' ? [{ entry: item.webkitGetAsEntry(), file: item.getAsFile() }] : [],
@@ -43,7 +46,7 @@ async function collect(directory: FileSystemDirectoryEntry, found: DroppedFile[]
   }
 }
 
-/** Some at a time, until there are none. */
+/** Reads the next batch of entries. An empty batch marks the end. */
 function read(reader: FileSystemDirectoryReader): Promise<readonly FileSystemEntry[]> {
   return new Promise((resolve, reject) => reader.readEntries(resolve, reject));
 }

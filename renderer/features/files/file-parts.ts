@@ -1,5 +1,5 @@
-/** Reads parts of a file as they are asked for. What cannot be had now waits for another try, and holds up nothing else. */
-import type { ByteSource } from './read-range.ts';
+/** Reads ranges of a file on demand. A failed read is set aside for a retry and does not block other reads. */
+import type { ByteSource } from './fetch-file.ts';
 
 interface Part {
   readonly start: number;
@@ -14,13 +14,15 @@ export class FileParts {
   readonly #source: ByteSource;
   readonly #onTrouble: (why: string) => void;
   readonly #waiting: Part[] = [];
-  /** Could not be read, and are not under way. */
+  /** Failed parts that are waiting for a retry. */
   readonly #missing: Part[] = [];
-  /** Could not be read at least once, and have not come yet. */
+  /** Parts that have failed at least once and have not arrived yet. */
   readonly #late = new Set<Part>();
   #underWay = 0;
 
-  /** @param onTrouble Hears why something is missing, and an empty text once all of it has come. */
+  /**
+   * @param onTrouble Called with the error message of a failed read, and with `''` once all failed parts have arrived.
+   */
   constructor(source: ByteSource, onTrouble: (why: string) => void) {
     this.size = source.size;
     this.#source = source;
@@ -32,7 +34,7 @@ export class FileParts {
     void this.#readNext();
   }
 
-  /** What was missing may have come by now, or whoever has it. */
+  /** Retries the failed reads. */
   again(): void {
     this.#waiting.push(...this.#missing.splice(0));
     for (let free = READS_AT_ONCE - this.#underWay; free > 0; free -= 1) void this.#readNext();

@@ -1,13 +1,15 @@
 /* eslint-disable ringleaf/no-bare-text -- stored names are not translated */
-/** The title that a file gets which somebody takes, pastes or drops. */
+/** Titles for uploaded files. */
 
-/** Browsers call each pasted picture so, and some each photo. */
+/** Browsers give this name to every pasted picture, and some also to photos. */
 const UNNAMED = /^image\.\w+$/i;
-/** Without vowels, so that they are no word. */
+/** No vowels, so that the suffix cannot spell a word. */
 const LETTERS = 'bcdfghjkmnpqrstvwxyz';
 const LETTERS_COUNT = 4;
 
-/** One without a name of its own gets one that no other device gives: those that are apart cannot ask each other. */
+/**
+ * An unnamed picture gets a timestamp and a random suffix, because disconnected devices cannot check for collisions.
+ */
 export function titleOf(file: Pick<File, 'name'>): string {
   const name = nameOf(file.name);
   if (!UNNAMED.test(name)) return name;
@@ -18,7 +20,7 @@ export function titleOf(file: Pick<File, 'name'>): string {
   return `Picture ${time} ${letters}${name.slice(name.lastIndexOf('.'))}`;
 }
 
-/** As a key may hold it. */
+/** Sanitizes a file name for use in a key. */
 export function nameOf(name: string): string {
   return (
     name

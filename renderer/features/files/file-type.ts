@@ -1,4 +1,4 @@
-/** The content type of a file that somebody chose. Browsers know many endings, and not these. */
+/** Content types for extensions that browsers may not recognize. */
 
 const TYPES: Readonly<Record<string, string>> = {
   json: 'application/json',
@@ -12,7 +12,7 @@ const TYPES: Readonly<Record<string, string>> = {
 
 export function contentTypeOf({ name, type }: Pick<File, 'name' | 'type'>): string {
   const ending = name.slice(name.lastIndexOf('.') + 1).toLowerCase();
-  // Where Excel is installed, some browsers call it a workbook: then nobody could read or search it.
+  // With Excel installed, some browsers report CSV as a workbook, which would prevent previews and search.
   if (ending === 'csv') return 'text/csv';
   if (type !== '') return type;
   return (Object.hasOwn(TYPES, ending) ? TYPES[ending] : undefined) ?? 'application/octet-stream';

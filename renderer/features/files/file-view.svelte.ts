@@ -1,43 +1,42 @@
-/** A value that is no text, as somebody looks at it: shown as far as it has to be read for that, saved elsewhere or opened. */
+/** The state of an open file: its preview, which reads no more than it needs, and saving or opening it externally. */
 import type { KeyName, Sibling } from '../../../main/contract/index.ts';
 import type { SaveOutcome, WhileSaving } from '../../ui/save-file.ts';
 import { fromBase64 } from '../../client/base64.ts';
 import { previewUrl } from '../../ui/blob-url.ts';
-import { fetchFile } from './fetch-file.ts';
+import { fetchFile, readRange, type ByteSource } from './fetch-file.ts';
 import { previewOf, type Preview } from './kinds.ts';
 import { typeOf } from './pictures.ts';
-import { readRange, type ByteSource } from './read-range.ts';
 import { messageOf, type Client } from '../../client/client.ts';
 import { t } from './messages.ts';
 
-/** `file`: its bytes, or the address at which they are. */
+/** `file` is either the bytes or a URL. */
 type Give = (name: string, file: Blob | string, saving?: WhileSaving) => Promise<SaveOutcome>;
 
 export interface FilePorts {
   readonly client: Pick<Client, 'readFile'>;
-  /** Where the system gets it by itself; `null` on a phone, and for a value. */
+  /** A URL for streaming the file; `null` on a phone and for plain values. */
   readonly addressOf: (name: KeyName, version: Sibling) => Promise<string | null>;
   readonly save: Give;
-  /** `null` in a browser, which opens nothing. */
+  /** `null` in a browser, which cannot launch other programs. */
   readonly open: Give | null;
-  /** The browser has a viewer of its own. */
+  /** The browser has a built-in PDF viewer. */
   readonly showsPdf: boolean;
-  /** For what ends when nobody looks at the file any more. */
+  /** Reports a save or open that finishes after the view was closed. */
   readonly notify: (kind: 'success' | 'error', words: string) => void;
 }
 
-/** What is being done with the whole file. */
+/** A running save or open. */
 export interface Giving {
   readonly as: 'save' | 'open';
-  /** That are on the disk. */
+  /** Bytes written to disk so far. */
   readonly bytes: number;
 }
 
-/** Brought here as a whole to be shown. What is larger is read where it is, as far as it is needed. */
+/** Files up to this size are fetched whole for the preview. Larger files are streamed. */
 const WHOLE_BYTES_MAX = 8 * 1024 * 1024;
-/** Shown without being asked, if all of it has to come. */
+/** A larger file that cannot be streamed is previewed only on request. */
 const SHOWN_BYTES_MAX = 64 * 1024 * 1024;
-/** Of a text: more is for an editor. */
+/** A text preview shows at most this much. */
 const TEXT_BYTES_MAX = 256 * 1024;
 
 export class FileView {
@@ -48,7 +47,7 @@ export class FileView {
   readonly #reading = new AbortController();
   #stop = new AbortController();
   #fetching: Promise<Blob> | undefined;
-  /** The browser read it at its address, and ended with an error. */
+  /** The browser failed to load the streaming URL. */
   #isBroken = false;
   #part = 0;
   readonly title: string;
@@ -58,25 +57,25 @@ export class FileView {
   fetched = $state(0);
   isFetching = $state(false);
   giving = $state.raw<Giving | null>(null);
-  /** All of it would have to come, and it is large. */
+  /** The preview needs a large download, so it waits for the user's confirmation. */
   waitsForWord = $state(false);
-  /** Address of the preview; empty before there is one. */
+  /** The URL of the preview; empty until it is ready. */
   url = $state('');
-  /** A PDF whose pages are to be drawn. */
+  /** The source of a PDF that is rendered with pdf.js. */
   pages = $state.raw<ByteSource | null>(null);
   text = $state<string | null>(null);
   isCut = $state(false);
-  /** The encoding as which the text was read, where nothing says that it is that one. */
+  /** The charset of the text preview if it had to be guessed, or else empty. */
   guessed = $state('');
-  /** Why it could not be saved or opened. */
+  /** The error of the last save or open. */
   trouble = $state('');
-  /** Why there is no preview. */
+  /** The error of the preview. */
   unseen = $state('');
-  /** Something of it could not be read, and may come. */
+  /** The preview failed on a read that may succeed later. */
   isMissing = $state(false);
-  /** Where a film or sound broke off, in seconds. */
+  /** The position at which video or audio playback failed, in seconds. */
   place = $state(0);
-  /** Where it was saved, or that it was opened. */
+  /** The status message of the last save or open. */
   said = $state('');
 
   constructor(ports: FilePorts, name: KeyName, version: Sibling) {
@@ -94,14 +93,14 @@ export class FileView {
     return this.#ports.open !== null;
   }
 
-  /** What is being written goes on. */
+  /** A running save or open continues after closing. */
   close(): void {
     this.#left.abort();
     if (this.giving === null) this.#reading.abort();
     if (this.url !== '') URL.revokeObjectURL(this.url);
   }
 
-  /** @param isAsked Somebody wants to see it, however large it is. */
+  /** @param isAsked The user requested the preview, so the size limit does not apply. */
   async show(isAsked = true): Promise<void> {
     this.waitsForWord = false;
     this.unseen = '';
@@ -113,7 +112,7 @@ export class FileView {
     this.isMissing = this.unseen !== '';
   }
 
-  /** What was missing may have come by now, or whoever has it. Until then the words stay. */
+  /** Retries a failed preview. The error message stays until a retry succeeds. */
   async again(): Promise<void> {
     if (!this.isMissing || this.isFetching || this.giving !== null) return;
     try {
@@ -122,7 +121,7 @@ export class FileView {
       this.isMissing = false;
       this.unseen = '';
     } catch {
-      // It is not here yet.
+      // Still unavailable; the next retry may succeed.
     }
   }
 
@@ -138,11 +137,15 @@ export class FileView {
     }
   }
 
-  /** The browser could not do anything with what is at the preview's address, or not go on. @param place Of a film or sound, in seconds. @param part The same, of its length. */
+  /**
+   * Handles a load or playback error of the preview element.
+   * @param place The playback position in seconds.
+   * @param part The playback position as a fraction of the duration.
+   */
   async onPreviewError(place = 0, part = 0): Promise<void> {
-    // At the same place once more, though its bytes could be read: it is damaged there.
+    // A second failure at the same position, with readable bytes, means that the file is damaged there.
     const isNewPlace = Math.abs(place - this.place) >= 1;
-    // What is here as a whole is damaged, or of an unknown kind.
+    // If the whole file was fetched, the cause is damage or an unknown format, not a failed read.
     this.#isBroken = this.#fetching === undefined;
     this.url = '';
     [this.place, this.#part] = [place, part];
@@ -156,7 +159,10 @@ export class FileView {
         ));
   }
 
-  /** Tells a film that is damaged from one that is away: the browser does not. @throws Error when it cannot be read at its beginning, its end, or where it broke off. */
+  /**
+   * Distinguishes a damaged file from an unreachable one, which the browser's error does not.
+   * @throws Error if the first byte, the last byte or the byte at the failed position cannot be read.
+   */
   async #readSome(): Promise<void> {
     const { read } = this.#source();
     await Promise.all([0, Math.floor((this.size - 1) * this.#part), this.size - 1].map((at) => read(at, at + 1)));
@@ -170,13 +176,13 @@ export class FileView {
     if (this.#ports.open !== null) await this.#give('open', this.#ports.open);
   }
 
-  /** What was written of it goes. */
+  /** Cancels the save or open, and discards the partial file. */
   stop(): void {
     this.#stop.abort();
   }
 
   async #give(as: Giving['as'], give: Give): Promise<void> {
-    // One at a time: the file is not read twice at once.
+    // Only one save or open runs at a time, so that the file is not read twice.
     if (this.giving !== null) return;
     this.giving = { as, bytes: 0 };
     this.#stop = new AbortController();
@@ -211,7 +217,7 @@ export class FileView {
     else this.url = url;
   }
 
-  /** `null`: all of it comes here, as it is small, or cannot be had in another way. */
+  /** Returns `null` if the file must be fetched whole, because it is small or cannot be streamed. */
   async #address(): Promise<string | null> {
     return this.size <= WHOLE_BYTES_MAX ? null : this.#ports.addressOf(this.#name, this.#version);
   }
@@ -230,7 +236,7 @@ export class FileView {
     }
   }
 
-  /** The member knows encodings. */
+  /** Reads the start of the file as text. The member detects the charset. */
   async #beginning(length: number): Promise<string> {
     const { dot, file, text } = this.#version;
     if (file === undefined) return text?.value ?? new TextDecoder().decode(await this.#source().read(0, length));

@@ -1,4 +1,4 @@
-/** What people call a file, by its type. */
+/** Display names by content type. An entry that ends in a slash matches a whole family. */
 import { essenceOf } from '../../../main/shared/content-type.ts';
 import { t } from './messages.ts';
 
@@ -19,17 +19,19 @@ const KINDS = [
   ['text/', 'kindText'],
 ] as const;
 
-/** `undefined` for a type that nobody knows. */
+/** The display name of a content type; `undefined` if the type is unknown. */
 export function kindWords(contentType: string): string | undefined {
   const essence = essenceOf(contentType);
   const [, id] = KINDS.find(([type]) => (type.endsWith('/') ? essence.startsWith(type) : essence === type)) ?? [];
   return id && t(id);
 }
 
-/** `pdf`: in the viewer of the browser. `pages`: drawn by this window, where there is none. */
+/** `pdf` uses the browser's viewer; `pages` renders a PDF with pdf.js. */
 export type Preview = 'picture' | 'pdf' | 'pages' | 'film' | 'sound' | 'text';
 
-/** How a page can show it: never as a page of its own, which could run what is in it. */
+/**
+ * Chooses the preview for a content type. HTML and SVG are never loaded as documents, which could run their scripts.
+ */
 export function previewOf(contentType: string, showsPdf: boolean): Preview | null {
   const essence = essenceOf(contentType);
   if (PICTURES.has(essence)) return 'picture';
@@ -39,7 +41,7 @@ export function previewOf(contentType: string, showsPdf: boolean): Preview | nul
   return essence.startsWith('text/') || /[/+](?:json|xml|yaml|csv)$/.test(essence) ? 'text' : null;
 }
 
-/** That browsers draw. */
+/** Image types that browsers can display. */
 const PICTURES = new Set([
   'image/avif',
   'image/bmp',
@@ -55,7 +57,7 @@ export function isPicture(contentType: string): boolean {
   return PICTURES.has(essenceOf(contentType));
 }
 
-/** By its name, as browsers know no type for many of them. */
+/** Checks the extension, because browsers often report no type for these files. */
 export function isSpreadsheet(fileName: string): boolean {
   return /\.(csv|tsv|xlsx|xls)$/i.test(fileName);
 }

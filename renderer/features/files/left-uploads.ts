@@ -1,6 +1,6 @@
 /**
- * Files that a window was adding when it ended. Their bytes are out of reach for the next one, which names them: added again, each
- * goes on where it stopped. Several windows of a browser share the storage, so each says now and then that it is there.
+ * Records unfinished uploads, so that the next window can list them. That window cannot access the files, but an upload
+ * resumes when the user adds its file again. Browser windows share the storage, so each refreshes a heartbeat.
  *
  *     ringleaf.uploads:WINDOW    {"seenMs", "files": [{"title", "size", "bucket"}]}
  */
@@ -13,29 +13,29 @@ export interface LeftUpload {
 
 const NAME = 'ringleaf.uploads:';
 export const SEEN_EVERY_MS = 10_000;
-/** A window that sleeps in the background is slow to say so. */
+/** Generous, because browsers throttle timers in background windows. */
 export const GONE_AFTER_MS = 90_000;
 
 export class LeftUploads {
   readonly #storage: Storage;
   readonly #name: string;
 
-  /** @param window Unlike that of any other. */
+  /** @param window A unique id for this window. */
   constructor(storage: Storage, window: string) {
     [this.#storage, this.#name] = [storage, NAME + window];
   }
 
-  /** Those that are not there yet. */
+  /** Stores this window's unfinished uploads and refreshes its heartbeat. */
   keep(files: readonly LeftUpload[], wallMs: number): void {
     try {
       if (files.length === 0) this.#storage.removeItem(this.#name);
       else this.#storage.setItem(this.#name, JSON.stringify({ seenMs: wallMs, files }));
     } catch {
-      // The room that a page may use is full of drafts, which matter more.
+      // The storage is full. Drafts matter more than this list.
     }
   }
 
-  /** Those of windows that have ended, once. */
+  /** Removes and returns the uploads of closed windows. */
   take(wallMs: number): readonly LeftUpload[] {
     const names = Array.from({ length: this.#storage.length }, (_, at) => this.#storage.key(at) ?? '');
     return names
@@ -45,7 +45,7 @@ export class LeftUploads {
           readonly seenMs: number;
           readonly files: readonly LeftUpload[];
         };
-        // A clock that was ahead for a while would keep them for as long.
+        // The absolute difference also expires entries written while the clock was ahead.
         if (Math.abs(wallMs - seenMs) < GONE_AFTER_MS) return [];
         this.#storage.removeItem(name);
         return files;

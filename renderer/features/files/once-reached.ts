@@ -1,9 +1,9 @@
-/** A phone loses its network for moments, and a member that starts anew is back soon: what somebody adds waits for it. */
+/** Retries a call until the member is reachable. This bridges a phone's brief network losses and a member's restart. */
 import { isCode } from '../../client/client.ts';
 
-const AGAIN_MS = 1_000;
+const RETRY_MS = 1_000;
 
-/** @param signal Ends the waiting with `signal.reason`. */
+/** @param signal Aborts the retries with `signal.reason`. */
 export async function onceReached<T>(attempt: () => Promise<T>, signal?: AbortSignal): Promise<T> {
   for (;;) {
     try {
@@ -11,7 +11,7 @@ export async function onceReached<T>(attempt: () => Promise<T>, signal?: AbortSi
     } catch (error) {
       if (!isCode(error, 'ENGINE_UNREACHABLE') && !isCode(error, 'ENGINE_SILENT')) throw error;
     }
-    await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));
+    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
     signal?.throwIfAborted();
   }
 }

@@ -1,12 +1,13 @@
-/** Cells that were copied in a spreadsheet, as the file that they would be: it is looked through like one. */
+/** Turns cells copied from a spreadsheet into a TSV file for the import dialog. */
 import { readBlock } from '../../ui/block.ts';
 
 const NAME = 'Pasted table'; // eslint-disable-line ringleaf/no-bare-text -- stored as the folder's name
 const TYPE = 'text/tab-separated-values';
 
 /**
- * @param folders Those there are. It is named like none of them: its rows would be written into the records of another table.
- * @returns `null` where the clipboard has ordinary words: a table has rows of one length below its first one.
+ * Returns `null` unless the clipboard holds a table: at least two rows of equal length.
+ * @param folders Existing folder names. The file gets a different name, so that its rows do not overwrite another
+ * table.
  */
 export function pastedSheet(data: Pick<DataTransfer, 'getData'>, folders: readonly string[]): File | null {
   const text = data.getData('text/plain');

@@ -1,3 +1,4 @@
+/* eslint-disable ringleaf/no-bare-text -- PDF dictionary keys */
 /** Limits the pixels that pdf.js decodes. `vite.config.ts` makes its worker call `admitsImage` before each image. */
 
 /** An A3 page scanned at 600 dpi has 70 megapixels. */

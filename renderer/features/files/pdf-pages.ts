@@ -1,7 +1,7 @@
 /**
- * Draws the pages of a PDF, as far as somebody looks at them, and reads no more of the file than they need. pdf.js reads it in a
- * worker, which by its own policy reaches nothing but scripts of this program: this page hands the bytes on. Of what a PDF may
- * hold, only pictures of pages come out: no script in it runs, and no link of it can be followed.
+ * Renders PDF pages on demand, reading only the bytes that they need. pdf.js runs in a worker whose content security
+ * policy allows only this app's scripts, so the window passes the bytes to it. The only output is page images: scripts
+ * in a PDF do not run, and its links cannot be followed.
  */
 import { getDocument, PDFDataRangeTransport, PDFWorker, type PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs';
 import workerUrl from 'pdfjs-dist/legacy/build/pdf.worker.mjs?worker&url';
@@ -10,9 +10,12 @@ import { t } from './messages.ts';
 
 export interface PdfPages {
   readonly count: number;
-  /** Height of the first page, as a part of its width: others are mostly like it. */
+  /** Height divided by width of the first page, used as an estimate for the other pages. */
   readonly shape: number;
-  /** @param width Of the picture, in CSS pixels. @param number From 1. */
+  /**
+   * @param number The page number, from 1.
+   * @param width In CSS pixels.
+   */
   draw(number: number, canvas: HTMLCanvasElement, width: number, gone: AbortSignal): Promise<DrawnPage>;
 }
 
@@ -21,19 +24,25 @@ export interface DrawnPage {
   readonly lacksPicture: boolean;
 }
 
-/** A page that claims to be a kilometre long is drawn coarsely. */
+/** Larger pages are rendered at a lower resolution. */
 const PIXELS_MAX = 8_000_000;
 /** A decoded image of more than 40 megapixels is scaled down before it is kept. */
 const BITMAP_BYTES_MAX = 160_000_000;
-/** Before the first page, pdf.js looks at the beginning of each page, and these may lie far apart: less is read if pieces are small. */
+/**
+ * Before showing the first page, pdf.js reads the start of every page. These can be far apart, so small chunks read
+ * less.
+ */
 const CHUNK_BYTES = 64 * 1024;
-/** At once: a damaged PDF is searched from end to end, in memory. */
+/** The limit for one read. pdf.js loads a damaged PDF into memory whole, in order to scan it. */
 const READ_BYTES_MAX = 256 * 1024 * 1024;
-/** Decoders, character maps and fonts that not every PDF needs: `vite.config.ts` puts them there. */
+/** The directory of decoders, character maps and fonts that load on demand. `vite.config.ts` copies them there. */
 const PARTS = 'pdf/';
 const POLICY = 'ringleaf-worker';
 
-/** @param gone Ends the reading, at whatever point it is. @throws Error when it is no PDF, is damaged, or needs a password. */
+/**
+ * @param gone Aborts loading and closes the document.
+ * @throws Error if the file is not a PDF, is damaged, or needs a password.
+ */
 export async function openPdf(parts: FileParts, gone: AbortSignal): Promise<PdfPages> {
   const port = new Worker(trusted(workerUrl), { type: 'module' });
   const worker = PDFWorker.create({ port, verbosity: 0 });
@@ -76,7 +85,7 @@ export async function openPdf(parts: FileParts, gone: AbortSignal): Promise<PdfP
   }
 }
 
-/** Brings pdf.js what it asks for. It waits for what is missing, however long that takes. */
+/** Serves the range requests of pdf.js, which waits indefinitely for a missing range. */
 class Ranges extends PDFDataRangeTransport {
   readonly failed: Promise<never>;
   readonly #parts: FileParts;
@@ -119,7 +128,7 @@ async function draw(
   return { lacksPicture };
 }
 
-/** The page's policy takes no address of a script that was not made here. */
+/** The page's Trusted Types policy requires a worker URL to come from a named policy. */
 function trusted(url: string): string {
   const types = (
     globalThis as {

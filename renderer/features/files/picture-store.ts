@@ -1,4 +1,4 @@
-/** Pictures that a note shows: what the store has under their names, and never anything of another host. */
+/** Loads and caches the pictures of a note. They come only from the team's store, never from another host. */
 import { previewUrl } from '../../ui/blob-url.ts';
 import { fetchPictures } from './pictures.ts';
 import { visible } from '../../../main/shared/visible.ts';
@@ -7,16 +7,16 @@ import { destinationOf, type WrittenTarget } from '../../../main/shared/links/ta
 import { messageOf, type Client } from '../../client/client.ts';
 import { t } from './messages.ts';
 
-/** Nobody waits longer for a picture before paper comes. */
+/** Printing waits at most this long for pictures. */
 const PRINT_WAIT_MS = 5_000;
 
 interface Loaded {
   /**
-   * Empty until they are there. Kept, so that the same picture on paper is there at once. Several where pictures that
-   * were added apart have one name; words stand for one that cannot be shown.
+   * Empty until loaded, then kept so that printing needs no fetch. There are several entries if disconnected devices
+   * used the same name. A string is the error message for a picture that cannot be shown.
    */
   pictures: readonly (HTMLImageElement | string)[];
-  /** Why there is none, or `null`. */
+  /** Resolves to an error message, or to `null` on success. */
   readonly trouble: Promise<string | null>;
 }
 
@@ -32,7 +32,7 @@ export class Pictures {
     this.#follow = follow;
   }
 
-  /** The picture, or words in its place while there is none. */
+  /** Returns an element that shows the picture, or a placeholder text while it loads or if it fails. */
   element(target: WrittenTarget, words: string): HTMLElement {
     const destination = destinationOf(target, this.#note);
     if (destination?.to !== 'note') return this.#elsewhere(destination?.url, target, words);
@@ -46,7 +46,7 @@ export class Pictures {
         ? pictures
         : [t('severalPictures', { count: pictures.length, name: visible(target.target) }), ...pictures];
     };
-    // Browsers draw a picture that is on its way as a broken one.
+    // Show text while loading, because browsers render an image without data as broken.
     if (loaded.pictures.length > 0) frame.append(...shown());
     else {
       frame.append(words === '' ? t('loadingPicture') : t('loadingNamed', { name: words }));
@@ -55,7 +55,7 @@ export class Pictures {
     return frame;
   }
 
-  /** Until all of these can be drawn. */
+  /** Resolves when all pictures are decoded, or after `PRINT_WAIT_MS`. */
   async ready(targets: readonly WrittenTarget[]): Promise<void> {
     const all = targets.map(async (target) => {
       const destination = destinationOf(target, this.#note);
@@ -91,7 +91,7 @@ export class Pictures {
     }, unread);
     const loaded: Loaded = { pictures: [], trouble };
     this.#loaded.set(target, loaded);
-    // Somebody may bring it: it is looked for again when it is drawn next.
+    // Failures are not cached, because the picture may arrive later.
     void trouble.then((why) => why !== null && this.#loaded.delete(target));
     return loaded;
   }
@@ -104,7 +104,7 @@ export class Pictures {
     return [];
   }
 
-  /** To show a picture of the web would tell its host who reads the note, and when. */
+  /** Web pictures are shown as links. Loading one would reveal to its host who reads the note, and when. */
   #elsewhere(url: string | undefined, target: WrittenTarget, words: string): HTMLElement {
     const link = document.createElement('span');
     link.textContent =

@@ -1,4 +1,4 @@
-/** Pictures under keys, for notes, records and previews. Nothing in them runs: a browser only draws what is in an `<img>`. */
+/** Fetches the pictures stored under a key. They are only shown in `<img>` elements, where scripts cannot run. */
 import type { KeyName, Sibling } from '../../../main/contract/index.ts';
 import { essenceOf } from '../../../main/shared/content-type.ts';
 import type { Client } from '../../client/client.ts';
@@ -7,19 +7,19 @@ import { fetchFile } from './fetch-file.ts';
 import { isPicture } from './kinds.ts';
 import { t } from './messages.ts';
 
-/** A larger one would take the memory of the page. */
+/** A larger picture could exhaust the window's memory. */
 export const PICTURE_BYTES_MAX = 64 * 1024 * 1024;
 
-/** Content type of the file itself, where the version is one. */
+/** The content type of a version or, for a file manifest, of its file. */
 export function typeOf({ file, contentType }: Pick<Sibling, 'file' | 'contentType'>): string {
   return essenceOf(file?.contentType ?? contentType);
 }
 
 /**
- * The pictures under a key, the newest first. There are several where devices that were apart gave them one name: nobody
- * knows which of them a note means. Show one with `previewUrl`, and revoke that when it goes.
- * @returns an error in the place of one that cannot be shown now.
- * @throws CallError when the key cannot be read now.
+ * Fetches the distinct pictures under a key, newest first. There are several if disconnected devices used the same
+ * name, and a note could mean any of them. Show a picture with `previewUrl`, and revoke the URL afterwards.
+ * @returns An `Error` in place of each picture that cannot be fetched.
+ * @throws CallError if the key cannot be read.
  */
 export async function fetchPictures(client: Client, name: KeyName): Promise<readonly (Blob | Error)[]> {
   const { siblings } = await readKey(client, name);
@@ -43,7 +43,7 @@ async function fetchVersion(client: Client, name: KeyName, version: Sibling): Pr
   return fetchFile(client, name, version, typeOf(version));
 }
 
-/** The same picture may have been added on two devices. */
+/** Compares bytes, because the same picture may have been added on two devices. */
 async function includes(pictures: readonly (Blob | Error)[], wanted: Blob | Error): Promise<boolean> {
   if (wanted instanceof Error) return false;
   for (const one of pictures) {

@@ -1,6 +1,6 @@
 /**
- * A file on its way under a key: small ones as values, larger ones in parts. What an earlier attempt has
- * brought there is not sent again, whichever window, member or start that was.
+ * Uploads a file to a key: a small file as a value, a larger file in parts. Parts from an earlier attempt are not sent
+ * again, even if that attempt came from another window or member, or preceded a restart.
  */
 import type { Api, KeyName, WriteResult } from '../../../main/contract/index.ts';
 import { newWriteId } from '../../../main/shared/write-id.ts';
@@ -16,18 +16,18 @@ export interface Sending {
   readonly name: KeyName;
   readonly file: Blob & { readonly lastModified?: number };
   readonly contentType: string;
-  /** The same for each attempt: one whose answer was lost makes no second version. */
+  /** Reuse it for retries, so that a lost response does not create a second version. */
   readonly writeId?: string;
 }
 
 export interface Watching {
-  /** Bytes that are there. */
+  /** Called with the number of bytes transferred so far. */
   readonly onProgress?: (bytes: number) => void;
-  /** Ends it with `signal.reason`; the same call again goes on. */
+  /** Aborts with `signal.reason`. Repeating an upload resumes it. */
   readonly signal?: AbortSignal;
 }
 
-/** The largest value. */
+/** The member's size limit for a plain value. */
 const VALUE_BYTES_MAX = 1024 * 1024;
 const PARTS_AT_ONCE = 3;
 
@@ -69,7 +69,10 @@ export async function sendFile(
   return hereAtLeast((w) => api.putFile({ ...record, ...w }));
 }
 
-/** Beside the deletion of an earlier file of that name it would wait to be merged. What is there stays beside it. */
+/**
+ * Returns the context of a deleted key, so that the upload does not conflict with the tombstone. Live versions are
+ * never overwritten.
+ */
 async function overDeletion(api: Pick<Api, 'get'>, name: KeyName): Promise<{ readonly context?: string }> {
   const { siblings, context } = await readTarget(api, name);
   return context !== '' && siblings.every(({ deleted }) => deleted) ? { context } : {};
@@ -85,12 +88,12 @@ async function hereAtLeast<T>(attempt: (w: { readonly w?: 'any' }) => Promise<T>
   return attempt({ w: 'any' });
 }
 
-/** The same for the same file. Another one of that size and time is told apart by its parts. */
+/** Stable for the same file. A different file with the same size and time is detected by its part hashes. */
 function uploadIdOf({ size, lastModified }: Sending['file']): string {
   return lastModified === undefined ? newWriteId() : `${size.toString(36)}-${lastModified.toString(36)}`;
 }
 
-/** A browser hashes only for pages over HTTPS or of this computer, not on a phone. */
+/** `crypto.subtle` needs a secure context, which a phone's plain HTTP connection is not. */
 async function hashOf(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
   const digest = globalThis.isSecureContext
     ? new Uint8Array(await crypto.subtle.digest('SHA-256', bytes))
@@ -98,7 +101,7 @@ async function hashOf(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
   return toBase64(digest).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 }
 
-/** @throws Error in words where it was moved, changed or locked since it was chosen. */
+/** @throws Error with a displayable message if the file was moved, changed or locked after it was picked. */
 async function bytesOf(file: Blob): Promise<Uint8Array<ArrayBuffer>> {
   try {
     return new Uint8Array(await file.arrayBuffer());

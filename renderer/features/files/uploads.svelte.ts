@@ -1,4 +1,4 @@
-/** Files on their way into a folder: one after the other, each stopped and continued by itself. */
+/** The upload queue. Files are sent one at a time, and each can be paused and resumed. */
 import type { KeyName } from '../../../main/contract/index.ts';
 import type { DroppedFile } from './dropped-files.ts';
 import { contentTypeOf } from './file-type.ts';
@@ -13,22 +13,22 @@ import { FIRST_FOLDER } from '../../client/key-name.ts';
 import { createContext } from 'svelte';
 import { t } from './messages.ts';
 
-/** `stopped`: by a person. `lost`: an earlier window has ended, and its file has to be chosen again. */
+/** `stopped`: paused by the user. `lost`: left by a closed window, so the user has to pick the file again. */
 export type UploadStage = 'waiting' | 'sending' | 'stopped' | 'failed' | 'lost' | 'done';
 
 export interface Upload {
   readonly id: number;
-  /** Of the file, with the folder that it was dropped with. */
+  /** The file name, prefixed with the dropped folders that contain it. */
   readonly title: string;
   readonly size: number;
   readonly sent: number;
   readonly stage: UploadStage;
-  /** Where it goes; `null` before its turn has come. */
+  /** The destination key; `null` until the upload starts. */
   readonly name: KeyName | null;
   readonly trouble: string;
 }
 
-/** Where files go that are dropped or pasted. */
+/** The destination of dropped or pasted files. */
 export interface Place {
   readonly bucket: string;
   /** Ends with a slash, or is empty. */
@@ -40,7 +40,7 @@ const FIRST_PLACE: Place = { bucket: FIRST_FOLDER, folder: '' };
 interface Job extends Place {
   readonly id: number;
   readonly dropped: DroppedFile;
-  /** Of all attempts: one whose answer was lost makes no second version. */
+  /** Shared by all attempts, so that a lost response does not create a second version. */
   readonly writeId: string;
   readonly stop: AbortController;
 }
@@ -48,9 +48,9 @@ interface Job extends Place {
 export interface UploadsInit {
   readonly client: Client;
   readonly beginBucket: (bucket: string) => Promise<void>;
-  /** There is no folder that somebody could open. */
+  /** True if the team has no folders yet. */
   readonly isWithoutFolders: () => boolean;
-  /** What earlier windows were adding when they ended. */
+  /** Persists unfinished uploads across windows. */
   readonly left?: LeftUploads;
 }
 
@@ -58,17 +58,17 @@ export class Uploads {
   readonly #init: UploadsInit;
   readonly #jobs = new Map<number, Job>();
   readonly #lost = new Map<number, LeftUpload>();
-  /** Files on their way into notes and records, which show them. */
+  /** Files being attached to notes or records, which show their own progress. */
   readonly #attached = new Set<LeftUpload>();
   #attaching = $state(0);
   #lastId = 0;
   #isSending = false;
   #keeping: ReturnType<typeof setInterval> | undefined;
-  /** Asks for files; set by what holds the dialog. */
+  /** Opens the file picker. `FileDrop` sets it. */
   choose: () => void = () => undefined;
   all = $state.raw<readonly Upload[]>([]);
   #inSight = $state.raw<Place | null>(null);
-  /** The folder on the screen, or the one that a team's first file begins; `null`: there are folders, and none is open. */
+  /** The open folder, or the default folder if the team has none. `null` if folders exist but none is open. */
   readonly place = $derived.by(() => this.#inSight ?? (this.#init.isWithoutFolders() ? FIRST_PLACE : null));
 
   readonly isBusy = $derived(
@@ -78,11 +78,11 @@ export class Uploads {
   constructor(init: UploadsInit) {
     this.#init = init;
     this.#takeLeft();
-    // A window that was closed a moment ago may still be there.
+    // Check again later, because the heartbeat of a recently closed window has not expired yet.
     if (init.left !== undefined) setTimeout(() => this.#takeLeft(), GONE_AFTER_MS);
   }
 
-  /** A folder is on the screen, until what is answered is called. */
+  /** Makes `place` the destination of drops, until the returned function is called. */
   look(place: Place): () => void {
     this.#inSight = place;
     return () => {
@@ -105,7 +105,10 @@ export class Uploads {
     void this.#goOn();
   }
 
-  /** A file goes into a note: if this window ends before what is answered is called, the next one names it. */
+  /**
+   * Tracks an attachment until the returned function is called. If this window closes first, the next one lists the
+   * file.
+   */
   attaching(file: LeftUpload): () => void {
     this.#attached.add(file);
     this.#attaching = this.#attached.size;
@@ -117,13 +120,13 @@ export class Uploads {
     };
   }
 
-  /** What has arrived stays there for when it goes on. */
+  /** Pauses an upload. The parts already sent are kept. */
   stop(id: number): void {
     this.#jobs.get(id)?.stop.abort();
     this.#change(id, { stage: 'stopped' });
   }
 
-  /** Only what is missing is sent. */
+  /** Sends only the missing parts. */
   resume(id: number): void {
     const job = this.#jobs.get(id);
     if (job === undefined) return;
@@ -132,7 +135,7 @@ export class Uploads {
     void this.#goOn();
   }
 
-  /** Takes it off the list. */
+  /** Cancels an upload and removes it from the list. */
   dismiss(id: number): void {
     this.stop(id);
     this.#jobs.delete(id);
@@ -156,7 +159,7 @@ export class Uploads {
     this.#keep();
   }
 
-  /** For the next window, should this one end. */
+  /** Stores the unfinished uploads for the next window, and keeps the heartbeat running while there are any. */
   #keep(): void {
     const { left } = this.#init;
     if (left === undefined) return;

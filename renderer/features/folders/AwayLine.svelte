@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Who may have newer changes: a quiet line, once for all that is shown. */
+  /** A status line that names the offline devices, which may have newer changes. */
   import { MoonStar } from '@lucide/svelte';
   import { awayWords } from '../copies/away-words.ts';
   import { getApp } from '../../context/app.svelte.ts';
@@ -30,7 +30,7 @@
     flex: none;
     align-self: center;
   }
-  /* The letters come first where a keyboard takes half of the screen. */
+  /* Hidden while the on-screen keyboard is open, to leave space for the text. */
   :global([data-keyboard]) p {
     display: none;
   }

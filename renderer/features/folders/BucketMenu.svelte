@@ -42,7 +42,7 @@
   >
     <Ellipsis size={16} aria-hidden="true" />
   </DropdownMenu.Trigger>
-  <!-- In its place on the page, so that it belongs to the list to ears too. -->
+  <!-- Rendered in place, so that screen readers find the menu inside the list. -->
   <DropdownMenu.Portal disabled>
     <DropdownMenu.Content
       class="menu"

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** How many copies of a record are on disk, as its holders have just said: a sign that is seen where some are missing. */
+  /** An icon for the number of copies of a record that its owners reported. */
   import { CheckCheck, HardDrive, ShieldCheck } from '@lucide/svelte';
   import { isEnough, summaryWords, type CopySummary } from '../copies/copy-rows.ts';
   import { t } from './messages.ts';
@@ -31,7 +31,7 @@
     font-size: var(--size-xs);
     font-variant-numeric: tabular-nums;
   }
-  /* Nothing to tell: it is there for whoever points at the row. */
+  /* With enough copies, the icon appears only on hover or selection. */
   .whole {
     color: var(--text-muted);
     opacity: 0;

@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** Where the menu has no room for folders, they are chosen beside what is in them. Before the heading that it stands for. */
+  /**
+   * A folder selector for windows too narrow for the sidebar's folder list. Place it directly before the heading that
+   * it replaces.
+   */
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { t } from './messages.ts';

@@ -43,7 +43,7 @@
   );
   onDestroy(() => copies.close());
   let searchField = $state<HTMLInputElement>();
-  /** The key whose copies are looked at. */
+  /** The key whose copies popover is open. */
   let copiesOf = $state<string | null>(null);
 
   function open(entry: ListEntry): void {
@@ -56,12 +56,12 @@
     if (act(event)) event.preventDefault();
   }
 
-  /** The key that is selected; a folder is none. */
+  /** `null` if nothing or a folder is selected. */
   const selectedKey = $derived(browser.selected === null || isFolder(browser.selected) ? null : browser.selected.key);
 
   const STEPS: Readonly<Record<string, number>> = { j: 1, ArrowDown: 1, k: -1, ArrowUp: -1 };
 
-  /** True when the key meant something here. */
+  /** Returns true if the key was handled. */
   function act(event: KeyboardEvent): boolean {
     const elsewhere = event.target instanceof Element && event.target.closest('button, a') !== null;
     const { selected } = browser;
@@ -106,7 +106,7 @@
     return index >= 0;
   }
 
-  /** As any note can have it. */
+  /** Copies an absolute link, which works in any note. */
   async function copyLink(name: KeyName): Promise<void> {
     try {
       await navigator.clipboard.writeText(linkTo(name, { bucket: '', key: '' }));
@@ -116,7 +116,7 @@
     }
   }
 
-  /** Outside edge: files that are dropped anywhere go where one looks. */
+  /** Files dropped anywhere in the window go to the open folder. */
   $effect(() => uploads.look({ bucket, folder: browser.folder }));
   function move(): void {
     const { selected } = browser;
@@ -124,11 +124,11 @@
       app.moves.ask({ bucket, key: isFolder(selected) ? selected.path : selected.key, isFolder: isFolder(selected) });
   }
 
-  /** Outside edge: the first answer says what the folder is. A record that is open already was asked for beside its list. */
+  /** Load the remaining rows after the first page, so that an open record's request is not delayed by them. */
   $effect(() => {
     if (!browser.loading) untrack(() => void browser.readWhole());
   });
-  /** Outside edge: after the rows comes what one of them opens with. */
+  /** Preload the editor once the rows are shown. */
   $effect(() => {
     if (!browser.loading) fetchEditors();
   });

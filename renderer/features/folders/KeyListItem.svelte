@@ -36,7 +36,7 @@
   const kind = $derived(thing ?? 'Folder'); // eslint-disable-line ringleaf/no-bare-text -- an identifier
   const kindLabel = $derived(t(`kind${kind}`));
   const name = $derived(folder?.name ?? browser.nameOf(row?.key ?? ''));
-  /** A file has no words: its size says more than nothing. */
+  /** A file has no text to summarize, so its row shows its kind and size. */
   const line = $derived(
     row === null
       ? undefined
@@ -51,13 +51,13 @@
       : folder.conflicts > 0 || (folder.isPassed && app.hasConflictIn(browser.bucket, folder.path)),
   );
 
-  /** A finger goes down to scroll, too. */
+  /** Prefetches on mouse presses only, because a touch may be the start of a scroll. */
   function readAhead({ button, pointerType }: PointerEvent): void {
     if (row !== null && !open && button === 0 && pointerType === 'mouse')
       app.readAhead.begin(app.client, { bucket: browser.bucket, key: row.key }, performance.now());
   }
 
-  /** Outside edge: while it is in sight its holders are asked, and what stands in it. */
+  /** While the row is rendered, fetch its copy count and its summary line. */
   $effect(() => {
     const watched = row;
     if (watched === null) return undefined;
@@ -66,7 +66,7 @@
   });
 </script>
 
-<!-- Enter opens the selected row: the list that holds the focus hears it. -->
+<!-- The list has the focus and handles Enter for the selected row. -->
 <!-- svelte-ignore a11y_click_events_have_key_events -->
 <div
   {id}
@@ -103,7 +103,7 @@
     >
       {line ?? ''}
     </span>
-    <!-- For pointers: on the keyboard it is c. A button within an option would be heard as part of its name. -->
+    <!-- Pointer only; the keyboard shortcut is c. Screen readers would read a button as part of the option's name. -->
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
     <span
       class={['copies', { unknown: sum === undefined }]}
@@ -171,7 +171,7 @@
     background: var(--bg-sunken);
     color: var(--text);
   }
-  /* Its menu says it, after a long press. */
+  /* On phones, the long-press menu offers the copies instead. */
   @media (max-width: 37.4375rem) and (min-height: 30rem) {
     .copies {
       pointer-events: none;
@@ -196,7 +196,7 @@
   }
   .detail {
     grid-column: 2 / 4;
-    /* Its words come a moment later, and move nothing. */
+    /* Reserves space for the summary, which loads later. */
     min-height: 1lh;
     overflow: hidden;
     color: var(--text-muted);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What can be done with an entry of a list, where the pointer is. */
+  /** The context menu for the entries of a list. */
   import { ContextMenu } from 'bits-ui';
   import type { Snippet } from 'svelte';
   import Kbd from '../../ui/Kbd.svelte';
@@ -12,9 +12,9 @@
   }
   interface Props {
     items: readonly MenuItem[];
-    /** Chooses what is under the pointer; false: there is nothing. */
+    /** Selects the entry under the pointer. Returns false if there is none. */
     onPick: (target: Element) => boolean;
-    /** It is closed: takes the focus, where the list itself has the keys. */
+    /** Called on close instead of the default focus handling, for lists that manage the focus themselves. */
     onLeave?: () => void;
     children: Snippet;
   }

@@ -35,7 +35,7 @@
     if (left < NEAR_END_PX) void browser.loadMore();
   }
 
-  /** Outside edge: the scroller follows the selection, and short lists fetch on. */
+  /** Keep the selection in view, and load more rows if they do not fill the list. */
   $effect(() => {
     if (browser.selectedIndex >= 0) list?.scrollToIndex(browser.selectedIndex, { align: 'nearest' });
   });

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Another title, another folder, or both: of a record, or of a folder with all that is in it. */
+  /** Renames or moves a record, several records, or a folder with its contents. */
   import { untrack } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';

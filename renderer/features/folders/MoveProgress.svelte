@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Many notes on their way to another folder, below what is on the screen: everybody goes on working. */
+  /** The progress of a large move. It sits below the screen's content, so the user can keep working. */
   import Button from '../../ui/Button.svelte';
   import Progress from '../../ui/Progress.svelte';
   import { getApp } from '../../context/app.svelte.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A folder with nothing in it yet. It is there at once, for everybody, and stays. */
+  /** Creates an empty folder, which is visible to the whole team and persists without contents. */
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import Field from '../../ui/Field.svelte';
@@ -22,7 +22,7 @@
     isMaking = true;
     try {
       const bucket = name.normalize('NFC');
-      // Whoever names one that is there means that one.
+      // If the folder exists, just open it.
       if (app.buckets?.includes(bucket) !== true) await app.made.make(bucket);
       app.overlays.close();
       app.router.go({ screen: 'keys', bucket });

@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
-   * New is a blank page with the cursor in its title. It becomes a note, a list or a record once its title
-   * stands, and until then nothing is written. Among records it is one, with their fields.
+   * The blank page for a new note, checklist or record. Nothing is written before the title is confirmed. In a folder
+   * of records it defaults to a record with the same fields.
    */
   import { Braces, CornerDownLeft, FileText, ListChecks, Rows3 } from '@lucide/svelte';
   import { untrack } from 'svelte';
@@ -26,11 +26,11 @@
   const { overlays } = app;
   const NEIGHBOURS = 20;
   const UNTITLED = 'Untitled'; // eslint-disable-line ringleaf/no-bare-text -- stored as the key
-  const ALONE: { readonly record: string; readonly areRecords: boolean } = { record: '{}', areRecords: false };
+  const NO_NEIGHBOURS: { readonly record: string; readonly areRecords: boolean } = { record: '{}', areRecords: false };
 
-  /** New may be asked for in another folder while this page is open. What was typed goes there, too. */
+  /** The target folder can change while this page is open. The typed title is kept. */
   const inBucket = $derived(overlays.newKeyBucket);
-  /** A folder is made with its first note, so it is named here. */
+  /** The team has no folders yet, so the first note also names the first folder. */
   const isFirst = $derived(inBucket === '' && untrack(() => (app.buckets ?? []).length === 0));
   let bucket = $derived(isFirst ? FIRST_FOLDER : inBucket);
   let title = $state('');
@@ -39,14 +39,14 @@
   let titleField = $state<HTMLInputElement>();
   /** The last title that was found to be taken. */
   let taken = $state.raw<KeyName | null>(null);
-  /** As it is typed, in the spelling in which members keep names. */
+  /** The typed name in NFC, the form in which members store names. */
   const asked = $derived({ bucket: bucket.normalize('NFC'), key: (overlays.newKeyPath + title).normalize('NFC') });
   const isTaken = $derived(taken !== null && isSameKey(taken, asked));
   let chosen = $derived<KeyKind | null>(overlays.newKeyKind);
-  let neighbours = $state.raw(ALONE);
+  let neighbours = $state.raw(NO_NEIGHBOURS);
   const kind = $derived(chosen ?? (neighbours.areRecords ? 'record' : kindOfName(title)));
 
-  /** Source is for those who know its name: a title or a command asks for it. */
+  /** Raw JSON is offered only if the title or the command that opened the page asks for it. */
   const offered = $derived(
     TEMPLATES.filter(
       (template) => template.kind !== 'json' || [kind, kindOfName(title), overlays.newKeyKind].includes('json'),
@@ -63,11 +63,11 @@
 
   $effect(() => {
     const [of, prefix] = [overlays.newKeyBucket, overlays.newKeyPath];
-    untrack(() => void look(of, prefix));
+    untrack(() => void loadNeighbours(of, prefix));
   });
 
-  async function look(of: string, prefix: string): Promise<void> {
-    neighbours = ALONE;
+  async function loadNeighbours(of: string, prefix: string): Promise<void> {
+    neighbours = NO_NEIGHBOURS;
     if (of === '') return;
     const page = await app.client
       .rows({ bucket: of, limit: NEIGHBOURS, ...(prefix !== '' && { prefix }) })
@@ -76,7 +76,7 @@
     neighbours = { record: recordLike(page.rows), areRecords: isAmongRecords(page.rows, page.others) };
   }
 
-  /** Whoever goes elsewhere has given it up. The address is compared: news of it may come late, after the page was opened. */
+  /** Navigating away cancels the page. Compare URLs, because a route event can arrive after the page has opened. */
   const address = untrack(() => hrefOf(app.router.route));
   $effect(() => {
     if (hrefOf(app.router.route) !== address) untrack(() => overlays.close());
@@ -93,7 +93,7 @@
       wanted.bucket,
       wanted.key,
     ).catch(() => wanted.key);
-    const isRefused = title !== '' && key !== wanted.key && !(await isWritten(wanted, key));
+    const isRefused = title !== '' && key !== wanted.key && !(await continueUnderFreeTitle(wanted, key));
     isBeginning = false;
     if (overlays.open !== 'new-key' || isRefused) return typedAhead.end();
     const name = { bucket: wanted.bucket, key };
@@ -104,10 +104,10 @@
   }
 
   /**
-   * What is there already is not written on by somebody who means something new. Whoever writes already does so under
-   * the free title; anybody else gives another one.
+   * Handles a title that is taken; the existing record is never opened in its place. If the user is already typing the
+   * body, returns true to continue under the free title. Otherwise the user has to pick another title.
    */
-  async function isWritten(wanted: KeyName, free: string): Promise<boolean> {
+  async function continueUnderFreeTitle(wanted: KeyName, free: string): Promise<boolean> {
     taken = wanted;
     const isWriting = await typedAhead.isWriting();
     if (overlays.open !== 'new-key') return false;
@@ -116,14 +116,14 @@
     return isWriting;
   }
 
-  /** A folder is no title: both are asked for. */
+  /** Enter in the folder field moves on to the empty title instead of submitting. */
   function onfolderkey(event: KeyboardEvent): void {
     if (event.key !== 'Enter' || event.isComposing || title !== '') return;
     event.preventDefault();
     titleField?.focus();
   }
 
-  /** Where one was, one is again. */
+  /** Cancelling returns the focus to this element. */
   const before = document.activeElement;
   function cancel(): void {
     overlays.close();

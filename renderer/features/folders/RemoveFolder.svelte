@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Takes a folder away that somebody made and in which nothing is; else nothing is here. */
+  /** A button that removes an empty folder. It is shown only for folders that were created explicitly. */
   import Button from '../../ui/Button.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What something is, at a glance: the same sign in lists and among what a search found. */
+  /** The icon for a kind of record, used in lists and search results. */
   import { File, FileText, Folder, Image, ListChecks, Rows3 } from '@lucide/svelte';
   import type { Thing } from '../../../main/shared/content-type.ts';
 

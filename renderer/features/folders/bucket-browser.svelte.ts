@@ -1,16 +1,17 @@
-/** One bucket's list: pages of rows, a search, folders, a selection, and live changes. */
+/** The list state of one bucket: paging, search, subfolders, selection and live updates. */
 import type { Api, ApiEvent, KeyPage, KeyRow } from '../../../main/contract/index.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { isChange, messageOf, type Unsubscribe } from '../../client/client.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import { PAGE_ROWS } from '../../client/preconnect.ts';
-import { NOTHING_LISTED, withPage, type Reading } from './key-reading.ts';
 import {
   entriesIn,
+  folderToPass,
   grown,
   idOf,
   inReadersOrder,
   isFolder,
+  lastKeyIn,
   parentOf,
   withoutKey,
   withRow,
@@ -19,17 +20,19 @@ import {
 import { NotePictures } from './note-pictures.ts';
 import { rowsByWords } from '../../client/rows-by-words.ts';
 
-/** Whoever scrolls on, scrolls far: fewer and larger pages then. */
+/** Later pages are larger, because a user who scrolls this far tends to scroll much further. */
 const LATER_PAGE_ROWS = 1_000;
-/** A list that is read anew is read as far as it was, so that whoever has scrolled stays there; up to here. */
+/** A reload fetches as many rows as were loaded, up to this limit, to preserve the scroll position. */
 const AGAIN_ROWS_MAX = 5_000;
-/** A list of this length is read to its end without being asked, since only the whole of it can be put in the reader's order. */
+/** Lists up to this length are loaded completely, because only a complete list can be sorted for display. */
 const ORDERED_ROWS_MAX = 2_000;
-/** Rows that changed are asked for one by one up to here; beyond it the list is loaded anew. */
+/** Up to this many changed rows are refetched individually; more trigger a reload. */
 const SINGLE_ROWS_MAX = 12;
 const CHANGES_PAUSE_MS = 120;
-/** The index has not taken in all that was written: it is asked again after this. */
+/** The delay before repeating a search while the index is incomplete. */
 const WORDS_AGAIN_MS = 3_000;
+
+const NOTHING_LISTED: Reading = { rows: [], passed: new Set(), next: undefined, partial: [], isMaybeOld: false };
 
 type BrowserPorts = Pick<App, 'onEvent' | 'onReconnect' | 'firstPage'> & {
   readonly client: Pick<Api, 'keys' | 'search' | 'summaries'>;
@@ -43,10 +46,10 @@ export class BucketBrowser {
   folder = $state('');
   search = $state('');
   entries = $state.raw<readonly ListEntry[]>([]);
-  /** Pictures that are not listed, since notes show them. */
+  /** The number of pictures that are embedded in notes and hidden by default. */
   inNotes = $state(0);
   #withPictures = $state(false);
-  /** With those pictures. */
+  /** All entries, including the hidden pictures. */
   #all: readonly ListEntry[] = [];
   #pictures: NotePictures;
   loading = $state(true);
@@ -58,15 +61,15 @@ export class BucketBrowser {
   readonly #prefix = $derived(this.folder + this.search);
 
   #read = $state.raw<Reading>(NOTHING_LISTED);
-  /** Rows that have the words elsewhere than at the beginning of their title. */
+  /** Full-text search results, shown after the rows whose title starts with the query. */
   #found = $state.raw<readonly KeyRow[]>([]);
-  /** False: not all texts could be searched. */
+  /** False if the search index was incomplete. */
   isSearched = $state(true);
-  /** More rows have the words than are listed. */
+  /** The search had more results than are listed. */
   isMoreFound = $state(false);
-  /** Words are looked for, so that an empty list says nothing yet. */
+  /** A full-text search is running, so an empty list is not final. */
   finding = $state(false);
-  /** Where the selected entry was last: it seldom moves, and the list may be long. */
+  /** The last known index of the selection, which avoids scanning a long list. */
   #selectedAt = 0;
   readonly #texts = new Map<string, string>();
   #load = 0;
@@ -118,7 +121,7 @@ export class BucketBrowser {
     this.selectedId = `folder:${left}`;
   }
 
-  /** Pictures that notes show are listed too, or no longer. */
+  /** Whether pictures that are embedded in notes are listed too. */
   get withPictures(): boolean {
     return this.#withPictures;
   }
@@ -135,7 +138,7 @@ export class BucketBrowser {
     this.selectedId = entry === undefined ? null : idOf(entry);
   }
 
-  /** Reads on to the end and selects the last; whatever is done meanwhile comes first. */
+  /** Loads all rows and selects the last. Gives up if the list reloads or the selection changes meanwhile. */
   async selectLast(): Promise<void> {
     const before = this.selectedId;
     const load = this.#load;
@@ -146,10 +149,10 @@ export class BucketBrowser {
     this.select(this.entries.length - 1);
   }
 
-  /** Devices have come or gone: what was missing may be there now. */
+  /** Reloads after a membership change, because missing rows may have become reachable. */
   readonly #fillIn = oneAtATime(() => this.#readAgain());
 
-  /** At once at a letter, and once more when others followed before the answer came. */
+  /** Reloads on the first keystroke, and once more if others arrive while the request is running. */
   readonly #find = oneAtATime(() => this.reload());
 
   readonly #findWords = oneAtATime(async () => {
@@ -175,7 +178,7 @@ export class BucketBrowser {
     return this.#read.partial;
   }
 
-  /** The first page. */
+  /** Reloads from the start, fetching only the first page. */
   reload(): Promise<void> {
     return this.#readTo(PAGE_ROWS);
   }
@@ -204,13 +207,13 @@ export class BucketBrowser {
     );
   }
 
-  /** The next page, or the one that is under way. */
+  /** Loads the next page, or joins the request that is already running. */
   loadMore(): Promise<void> {
     if (this.next === undefined || this.#isReadAnew) return Promise.resolve();
     return (this.#more ??= this.#readOn(this.next));
   }
 
-  /** To the end, if that is near. */
+  /** Loads the remaining pages, up to `ORDERED_ROWS_MAX` rows. */
   async readWhole(): Promise<void> {
     const load = this.#load;
     while (this.next !== undefined && this.error === null && this.#read.rows.length < ORDERED_ROWS_MAX) {
@@ -245,7 +248,7 @@ export class BucketBrowser {
     }
   }
 
-  /** A key as it is called in the list. */
+  /** The display name of a key: relative to the open folder, or in full while searching. */
   nameOf(key: string): string {
     return this.#isSearching || key === this.folder ? key : key.slice(this.folder.length);
   }
@@ -258,7 +261,7 @@ export class BucketBrowser {
     return this.search !== '';
   }
 
-  /** The folder whose keys are shown as such; none while searching. */
+  /** The folder whose subfolders are collapsed into rows; `undefined` while searching. */
   get #shown(): string | undefined {
     return this.#isSearching ? undefined : this.folder;
   }
@@ -273,7 +276,7 @@ export class BucketBrowser {
     this.#sift();
   }
 
-  /** Whoever searches finds them all. */
+  /** Hides pictures that are embedded in notes. Search results include them. */
   #sift(): void {
     const isWhole = this.#isSearching || this.#withPictures;
     this.inNotes = this.#isSearching ? 0 : this.#pictures.count;
@@ -287,7 +290,7 @@ export class BucketBrowser {
     return new NotePictures({ api: this.#app.client, bucket: this.bucket, onChange: () => this.#sift() });
   }
 
-  /** A longer list stays in the order in which it is read: rows that come would else push aside what is looked at. */
+  /** Incomplete and very long lists keep the key order, because sorting in new rows would shift the visible ones. */
   #ordered(entries: readonly ListEntry[]): readonly ListEntry[] {
     if (this.next !== undefined) return entries;
     const ordered = this.#read.rows.length <= ORDERED_ROWS_MAX ? inReadersOrder(entries) : entries;
@@ -314,7 +317,7 @@ export class BucketBrowser {
     };
   }
 
-  /** The few people and types that many rows name are kept once: half of what a row is. */
+  /** Interns a string. Authors and content types repeat across rows, and make up half of a row's size. */
   #once(text: string): string {
     const known = this.#texts.get(text);
     if (known === undefined) this.#texts.set(text, text);
@@ -339,7 +342,7 @@ export class BucketBrowser {
     await Promise.all(keys.map((key) => this.#refreshRow(key))).catch(() => undefined);
   }
 
-  /** The key itself is the first of all keys that it is a prefix of. */
+  /** Fetches one row by listing with the key as the prefix: if the key exists, it is the first result. */
   async #refreshRow(key: string): Promise<void> {
     const load = this.#load;
     const row = (await this.#page(1, undefined, key)).keys[0];
@@ -354,4 +357,36 @@ export class BucketBrowser {
     }
     this.#show();
   }
+}
+
+/** The pages of a list loaded so far. A subfolder is shown as one row, so the keys of a large subfolder are skipped. */
+
+interface Reading {
+  /** In key order, without the skipped keys of the folders in `passed`. */
+  readonly rows: readonly KeyRow[];
+  readonly passed: ReadonlySet<string>;
+  /** The cursor of the next page; `undefined` at the end. */
+  readonly next: string | undefined;
+  /** Partitions with no reachable owner. */
+  readonly partial: readonly number[];
+  /** Some partition was read from too few devices, so rows may be stale. */
+  readonly isMaybeOld: boolean;
+}
+
+/**
+ * Appends a page.
+ * @param folder The open folder; `undefined` for a flat list, which skips nothing.
+ */
+function withPage({ rows, passed, partial, isMaybeOld }: Reading, page: KeyPage, folder: string | undefined): Reading {
+  const read = {
+    rows: rows.concat(page.keys),
+    passed,
+    partial: [...new Set([...partial, ...(page.partial ?? [])])],
+    next: page.next,
+    isMaybeOld: isMaybeOld || page.maybeStale === true,
+  };
+  const passes = page.next === undefined || folder === undefined ? undefined : folderToPass(read.rows, folder);
+  // Skip each folder only once: keys that contain the highest characters can sort after the skip cursor.
+  if (passes === undefined || passed.has(passes)) return read;
+  return { ...read, passed: new Set([...passed, passes]), next: lastKeyIn(passes) };
 }

@@ -1,4 +1,7 @@
-/** "Keep everything on every device?": asked once of a team that has folders which are not, whoever answers. */
+/**
+ * The "Keep everything on every device?" prompt. It appears if some folders are not fully replicated, until any
+ * teammate answers.
+ */
 import type { Api, EverywhereOffer, MemberInfo } from '../../../main/contract/index.ts';
 import { createContext } from 'svelte';
 
@@ -6,7 +9,9 @@ export type EverywherePorts = Pick<Api, 'everywhere' | 'answerEverywhere'>;
 
 export class Everywhere {
   readonly #api: EverywherePorts;
-  /** Members that were there when it was last asked: only more of them make a folder lack copies. */
+  /**
+   * The number of online members at the last check. Only a larger team can leave a folder without a copy everywhere.
+   */
   #membersAsked = 0;
   #isPutAway = false;
   #offer = $state.raw<EverywhereOffer | null>(null);
@@ -20,7 +25,7 @@ export class Everywhere {
     return this.#offer;
   }
 
-  /** At each list of members. One device alone has everything. */
+  /** Call it whenever the member list changes. A single device needs no check. */
   async look(members: readonly MemberInfo[]): Promise<void> {
     const count = members.filter(({ status }) => status === 'up').length;
     if (this.#isPutAway || count < 2 || count <= this.#membersAsked) return;
@@ -33,7 +38,7 @@ export class Everywhere {
     }
   }
 
-  /** @throws CallError where it could not be kept: the question stays. */
+  /** @throws CallError if the answer could not be saved. The prompt then stays. */
   async answer(isWanted: boolean): Promise<void> {
     this.isAnswering = true;
     try {
@@ -44,7 +49,7 @@ export class Everywhere {
     }
   }
 
-  /** Until this window is opened again. */
+  /** Hides the prompt until the window is reopened. */
   putAway(): void {
     this.#isPutAway = true;
     this.#offer = null;

@@ -1,11 +1,11 @@
-/** What can be done with a whole folder, wherever its name stands. */
+/** The actions for a whole folder, shared by all folder menus. */
 import type { App } from '../../context/app.svelte.ts';
 import { t } from './messages.ts';
 
 export interface FolderAction {
   readonly id: 'rename-folder' | 'open-back' | 'open-trash' | 'bucket-settings';
   readonly label: string;
-  /** The key that does the same in its list. */
+  /** The action's shortcut key in the list. */
   readonly key?: string;
   readonly run: () => void;
 }

@@ -1,14 +1,14 @@
 /**
- * What stands in the records of a list, a line each. Asked for once rows are in sight, all of a screen
- * in one question; a line is kept until its record is written again.
+ * The one-line summaries of a list. Summaries of visible rows are fetched in batches, and cached until the record
+ * changes.
  */
 import { SvelteMap } from 'svelte/reactivity';
 import type { Api, KeyRow, Summary } from '../../../main/contract/index.ts';
 import { visible } from '../../../main/shared/visible.ts';
 
-/** Rows come in sight one by one. */
+/** Rows appear one at a time, so their requests are batched for this long. */
 const GATHER_MS = 40;
-/** One question may name so many. */
+/** The maximum number of keys per request. */
 const AT_ONCE_MAX = 64;
 const KEPT_MAX = 2_000;
 
@@ -31,17 +31,17 @@ export class ListLines {
     this.#wanted.clear();
   }
 
-  /** `undefined`: not known (yet). */
+  /** Returns `undefined` until the summary is loaded. */
   of(row: Row): string | undefined {
     return this.#lines.get(idOf(row))?.line;
   }
 
-  /** False while it is not known. */
+  /** Returns false until the summary is loaded. */
   isChecklist(row: Row): boolean {
     return this.#lines.get(idOf(row))?.isChecklist === true;
   }
 
-  /** From when a row comes in sight until what it returns is called. */
+  /** Requests the summary of a visible row. The returned function withdraws the request. */
   watch(row: Row): () => void {
     const id = idOf(row);
     if (this.#lines.has(id)) return () => undefined;
@@ -70,7 +70,7 @@ export class ListLines {
   }
 }
 
-/** A record that was written again has another line. */
+/** Includes the write time, so that a changed record gets a new summary. */
 function idOf({ key, writtenAt }: Row): string {
   return `${writtenAt} ${key}`;
 }

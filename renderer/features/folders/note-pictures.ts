@@ -1,6 +1,6 @@
 /**
- * Pictures that a note or record of the same folder shows: they belong to it, and would fill the list with rows of
- * their own. What is written there says so, so a picture that is taken out of its note is listed again.
+ * Finds the pictures that a note or record in the same folder embeds, so that the list can hide them. This is derived
+ * from the notes' contents, so a picture is listed again once it is removed from its note.
  */
 import type { Api, KeyRow } from '../../../main/contract/index.ts';
 import { isPicture } from '../files/kinds.ts';
@@ -11,33 +11,33 @@ import { oneAtATime } from '../../ui/one-at-a-time.ts';
 type Row = Pick<KeyRow, 'key' | 'contentType' | 'writtenAt'>;
 
 const AT_ONCE_MAX = 64;
-/** Of a larger folder the first are looked through. */
+/** In a larger folder, only the first notes are checked. */
 const NOTES_MAX = 1_000;
-/** A list waits no longer until it is known which pictures are in notes. */
-const PATIENCE_MS = 1_000;
-/** A note is saved a moment after the picture in it. */
+/** Unchecked pictures stay hidden for at most this long. */
+const HIDE_UNCHECKED_MS = 1_000;
+/** A new picture stays hidden for this long, because its note is saved shortly after it. */
 const NEW_PICTURE_MS = 3_000;
 
 export interface NotePicturesInit {
   readonly api: Pick<Api, 'summaries'>;
   readonly bucket: string;
-  /** What `has` says may be otherwise now. */
+  /** Called when the results of `has` may have changed. */
   readonly onChange: () => void;
 }
 
 export class NotePictures {
   readonly #init: NotePicturesInit;
-  /** What each note shows. One that was written again may show others: until that is known, it shows what it did. */
+  /** The pictures that each note embeds. A changed note keeps its old entry until the new one is loaded. */
   readonly #shown = new Map<string, { readonly writtenAt: string; readonly keys: readonly string[] }>();
-  /** Pictures that have just come, and may belong to a note that is not saved yet. */
+  /** Recently added pictures, which may belong to a note that is not saved yet. */
   readonly #new = new Set<string>();
   readonly #timers = new Set<ReturnType<typeof setTimeout>>();
   #pictures: ReadonlySet<string> = new Set();
   #notes: readonly Row[] = [];
   #inNotes: ReadonlySet<string> = new Set();
-  /** Pictures that were there when all notes had been asked about last. */
+  /** The pictures that existed when all notes were last checked. */
   #known: ReadonlySet<string> = new Set();
-  #isPatient = true;
+  #hidesUnchecked = true;
 
   constructor(init: NotePicturesInit) {
     this.#init = init;
@@ -48,32 +48,33 @@ export class NotePictures {
     this.#notes = [];
   }
 
-  /** It is in a note, or perhaps: that is about to be known. */
+  /** True if the picture is embedded in a note, or if that is still being checked. */
   has(key: string): boolean {
     if (!this.isAny || !this.#pictures.has(key)) return false;
-    return this.#inNotes.has(key) || this.#new.has(key) || (this.#isPatient && !this.#known.has(key));
+    return this.#inNotes.has(key) || this.#new.has(key) || (this.#hidesUnchecked && !this.#known.has(key));
   }
 
   get isAny(): boolean {
     return this.#pictures.size > 0 && this.#notes.length > 0;
   }
 
-  /** Those that are known to be in notes. */
+  /** The number of pictures known to be embedded. */
   get count(): number {
     return [...this.#pictures].filter((key) => this.#inNotes.has(key)).length;
   }
 
-  /** Somebody has just added it. */
+  /** Call it when a row was just written. A new picture is hidden briefly. */
   came({ key, contentType }: Row): void {
     if (!isPicture(contentType) || this.#pictures.has(key)) return;
     this.#new.add(key);
     this.#after(NEW_PICTURE_MS, () => this.#new.delete(key));
   }
 
-  /** @param rows All that is known to stand in the folder itself. One without pictures costs nothing. */
+  /** Updates the state from the rows directly in the folder. A folder without pictures causes no requests. */
   look(rows: readonly Row[]): void {
     const pictures = new Set(rows.filter(({ contentType }) => isPicture(contentType)).map(({ key }) => key));
-    if (this.#pictures.size === 0 && pictures.size > 0) this.#after(PATIENCE_MS, () => (this.#isPatient = false));
+    if (this.#pictures.size === 0 && pictures.size > 0)
+      this.#after(HIDE_UNCHECKED_MS, () => (this.#hidesUnchecked = false));
     this.#pictures = pictures;
     const hasPictures = ({ contentType }: Row): boolean => ['Note', 'Record'].includes(thingOf(contentType));
     this.#notes = this.#pictures.size === 0 ? [] : rows.filter(hasPictures).slice(0, NOTES_MAX);

@@ -1,4 +1,6 @@
-/** What records are to people: a type says it of all but checklists, which are told apart by what stands in them. */
+/**
+ * Determines the kinds of records. The content type is enough, except that checklists are recognized by their summary.
+ */
 import type { Api, KeyName } from '../../../main/contract/index.ts';
 import { thingOf, type Thing } from '../../../main/shared/content-type.ts';
 
@@ -6,7 +8,7 @@ export interface Typed extends KeyName {
   readonly contentType: string;
 }
 
-/** In the order of `pages`. */
+/** Returns the kinds in the order of `pages`. */
 export async function thingsOf(client: Pick<Api, 'summaries'>, pages: readonly Typed[]): Promise<readonly Thing[]> {
   const unsure = pages.filter(({ contentType }) => thingOf(contentType) === 'Record');
   const buckets = [...new Set(unsure.map(({ bucket }) => bucket))];

@@ -1,17 +1,17 @@
 /**
- * Markdown takes words right below an item or a quote for a part of it, and a number other than 1 right below words
- * for words. Where marks go, an empty line keeps apart what people see as two things.
+ * Computes the blank lines needed when lines become plain text. Without them, Markdown reads text directly below a list
+ * item or quote as its continuation, and reads a list that does not start at 1 as part of the paragraph above.
  */
 import type { EditorState, Line } from '@codemirror/state';
 import { lookOf } from './line-look.ts';
 
-/** What comes before the first line of a text and behind its last one. */
+/** The separators to insert before the first line and after the last. */
 export interface Apart {
   readonly before: string;
   readonly behind: string;
 }
 
-/** @param kept What stays before the words of these lines, such as the mark of a quote around them. */
+/** @param kept The prefix that the lines keep, such as the marker of an enclosing quote. */
 export function apartAsText(state: EditorState, first: Line, last: Line, kept: string): Apart {
   const above = first.number === 1 ? null : state.doc.line(first.number - 1);
   const below = last.number === state.doc.lines ? null : state.doc.line(last.number + 1);

@@ -1,4 +1,6 @@
-/** Files that are pasted or dropped into a page: kept beside the note, and linked or shown where they were put. */
+/**
+ * Handles files that are pasted or dropped into a note: uploads them, and inserts a link or picture at that position.
+ */
 import { StateEffect, StateField, type EditorState, type Extension } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view';
 import { visible } from '../../../main/shared/visible.ts';
@@ -8,10 +10,10 @@ import { t } from './messages.ts';
 const begin = StateEffect.define<{ readonly at: number; readonly widget: Waiting }>();
 const end = StateEffect.define<Waiting>();
 
-/** Files that were chosen for where one writes. */
+/** Attaches picked files at the cursor. */
 export const chosenFiles = StateEffect.define<readonly File[]>();
 
-/** What is on its way has a place in the text, and goes with it, without being a part of it. */
+/** Placeholders for running uploads. They follow edits, but are not part of the text. */
 const waiting = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update(found, { changes, effects }) {
@@ -44,16 +46,16 @@ class Waiting extends WidgetType {
   }
 }
 
-/** A text as it was when its window was left, and a place in it. */
+/** A note's text at the time it was closed, and a position in it. */
 export interface Left {
   readonly text: string;
   readonly at: number;
 }
 
 export interface Attach {
-  /** Keeps a file and answers its Markdown; `null`: it could not, and somebody was told. */
+  /** Uploads a file and returns its Markdown. On failure it notifies the user and returns `null`. */
   readonly keep: (file: File) => Promise<string | null>;
-  /** The note was left, or could not be written in any more, before the file was there. */
+  /** Called if the note was closed or became read-only before the upload finished. */
   readonly putLate: (left: Left, markdown: string) => void;
 }
 
@@ -76,13 +78,13 @@ export function attaching(attach: Attach): Extension {
       const chosen = transactions
         .flatMap(({ effects }) => effects)
         .flatMap((effect) => (effect.is(chosenFiles) ? effect.value : []));
-      // An update has to end before the next one begins.
+      // CodeMirror forbids dispatching during an update.
       if (chosen.length > 0) queueMicrotask(() => take(view, chosen, state.selection.main.head));
     }),
     EditorView.domEventHandlers({
       paste(event, view) {
         const files = [...(event.clipboardData?.files ?? [])];
-        // Spreadsheets and word processors bring a picture of the words beside the words.
+        // Prefer the text: spreadsheets and word processors also put a picture of it on the clipboard.
         if (files.length === 0 || view.state.readOnly || event.clipboardData?.types.includes('text/plain') === true)
           return false;
         event.preventDefault();
@@ -106,7 +108,10 @@ export function attaching(attach: Attach): Extension {
   ];
 }
 
-/** Behind the words of a paragraph each file has a line of its own, and the writing goes on below; elsewhere it stands among the words. */
+/**
+ * At the end of a paragraph, each file gets its own line and the cursor moves below them. Elsewhere this returns
+ * `null`, and files are inserted inline.
+ */
 function linesFor(
   state: EditorState,
   at: number,
@@ -129,7 +134,7 @@ export async function putFile(view: EditorView, file: File, at: number, attach: 
   state
     .field(waiting, false)
     ?.between(0, state.doc.length, (from, _to, { spec }) => void (spec.widget === widget && (place = from)));
-  // The source has no such places: there it goes to where one writes.
+  // The source view has no placeholders, so it inserts at the cursor.
   const from = place ?? state.selection.main.head;
   const line = state.doc.lineAt(from);
   const insert =
@@ -139,10 +144,10 @@ export async function putFile(view: EditorView, file: File, at: number, attach: 
         ? ` ${markdown}`
         : markdown;
   const isLeft = !view.dom.isConnected;
-  // Versions that wait to be merged may have come meanwhile: nothing that is put in here would be saved.
+  // A conflict may have made the editor read-only meanwhile, so an edit here would not be saved.
   const isLate = isLeft || state.readOnly;
   const changes = state.changes(insert === '' || isLate ? [] : { from, insert });
-  // Whoever writes where it comes in goes on behind it.
+  // A cursor at the insertion point moves after the link.
   if (!isLeft)
     view.dispatch({
       effects: end.of(widget),

@@ -1,4 +1,5 @@
-/** Commands of the bar and the keys of a page, as changes of the note's Markdown. */
+/* eslint-disable ringleaf/no-bare-text -- syntax node names */
+/** Formatting commands for the toolbar and shortcuts. They edit the note's Markdown. */
 import { syntaxTree } from '@codemirror/language';
 import {
   EditorSelection,
@@ -27,7 +28,7 @@ export interface Formats {
   readonly line: LineKind;
 }
 
-/** The formats that the bar shows as chosen. */
+/** The formats at the cursor, which the toolbar shows as active. */
 export function formatsAt(state: EditorState): Formats {
   const { main } = state.selection;
   const kinds = Object.keys(SPANS) as SpanKind[];
@@ -37,7 +38,7 @@ export function formatsAt(state: EditorState): Formats {
   };
 }
 
-/** Around the words that are selected, or the one that is written in; where they have it, it goes. */
+/** Toggles an inline format on the selection, or on the word at the cursor. */
 export function toggleSpan(kind: SpanKind): StateCommand {
   return ({ state, dispatch }) => {
     if (state.readOnly) return false;
@@ -87,7 +88,10 @@ function spanAround(state: EditorState, { from, to }: SelectionRange, kind: Span
   return null;
 }
 
-/** The parts of a selection that can be emphasised: the words of each line, without marks and blanks at their ends. */
+/**
+ * The ranges of a selection that can be formatted: the text of each line, without its prefix and surrounding
+ * whitespace.
+ */
 function piecesOf(
   state: EditorState,
   { from, to }: { readonly from: number; readonly to: number },
@@ -101,7 +105,7 @@ function piecesOf(
   });
 }
 
-/** Each selected line becomes this; where all are it already, they become text. */
+/** Converts the selected lines to `kind`, or to plain text if they all have that kind already. */
 export function setLines(kind: LineKind): StateCommand {
   return ({ state, dispatch }) => {
     if (state.readOnly) return false;
@@ -136,7 +140,7 @@ interface LookedAt {
   readonly look: LineLook;
 }
 
-/** Nothing can begin where a table ends, and text is no part of the list around it. */
+/** Adds blank lines where the converted lines would otherwise continue a table or a list. */
 function apartFrom(state: EditorState, lines: readonly LookedAt[], kind: LineKind): Apart {
   const [first, last] = [lines[0], lines.at(-1)];
   if (first === undefined || last === undefined) return { before: '', behind: '' };
@@ -151,7 +155,7 @@ function apartFrom(state: EditorState, lines: readonly LookedAt[], kind: LineKin
   return { before: isBelowTable ? '\n' : '', behind: '' };
 }
 
-/** Where the mark that is exchanged begins: quotes and the indentation of a list stay. */
+/** The start of the marker to replace. Enclosing quotes and list indentation are kept. */
 function markFrom(state: EditorState, line: Line, { lead, textFrom }: LineLook): number {
   const part = lead.find(({ kind }) => kind === 'bullet' || kind === 'number' || kind === 'heading');
   if (part === undefined) return lead.find(({ kind }) => kind === 'quote')?.from ?? textFrom;
@@ -190,12 +194,12 @@ function markOf(kind: LineKind, number: number): string {
 function linesIn({ doc }: EditorState, from: number, to: number): readonly Line[] {
   const first = doc.lineAt(from).number;
   const last = doc.lineAt(to);
-  // A selection that ends before the first letter of a line does not mean that line.
+  // A selection that ends at the start of a line does not include that line.
   const end = last.from === to && last.number > first ? last.number - 1 : last.number;
   return Array.from({ length: end - first + 1 }, (_, index) => doc.line(first + index));
 }
 
-/** The tick at a place, or that of the line which is written in. */
+/** Toggles the checkbox on the line that contains `at`, or on the cursor's line. */
 export function toggleTick(at?: number): StateCommand {
   return ({ state, dispatch }) => {
     const line = state.doc.lineAt(at ?? state.selection.main.head);
@@ -208,7 +212,7 @@ export function toggleTick(at?: number): StateCommand {
   };
 }
 
-/** The selected words become a link whose address is written next. */
+/** Turns the selection into a link and puts the cursor in its address. Without a selection it inserts `[[`. */
 export const insertLink: StateCommand = ({ state, dispatch }) => {
   if (state.readOnly) return false;
   const { from, to } = state.selection.main;
@@ -226,7 +230,7 @@ export const insertLink: StateCommand = ({ state, dispatch }) => {
   return true;
 };
 
-/** On lines of its own, with words in it only where some were selected. */
+/** Wraps the selected lines in a code fence. */
 export const insertCode: StateCommand = ({ state, dispatch }) => {
   if (state.readOnly) return false;
   const [first, last] = [state.doc.lineAt(state.selection.main.from), state.doc.lineAt(state.selection.main.to)];
@@ -247,7 +251,7 @@ export const insertCode: StateCommand = ({ state, dispatch }) => {
   return true;
 };
 
-/** Three columns and two rows to fill in, below what is written here. */
+/** Inserts an empty table with three columns, a header and two rows below the current line. */
 export const insertTable: StateCommand = ({ state, dispatch }) => {
   if (state.readOnly) return false;
   const line = state.doc.lineAt(state.selection.main.head);

@@ -1,15 +1,17 @@
-/** Pieces of a note as elements. Nothing of a value becomes markup: each is made by its name. */
+/**
+ * Renders the tree of a note as DOM elements. They are created by tag name, so note content is never parsed as HTML.
+ */
 import type { Piece } from './pieces.ts';
 import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
 import { t } from './messages.ts';
 
-/** Each has the direction of its own letters. */
+/** Block elements, which take their text direction from their content. */
 const WRITTEN = new Set(['p', 'li', 'td', 'th', 'h1', 'h2', 'h3', 'h4', 'h5', 'h6', 'blockquote']);
 
 export interface DrawParts {
-  /** Makes an element lead where it says, or leaves it as words. */
+  /** Makes an element link to its target, or leaves it as plain text. */
   readonly link: (element: HTMLAnchorElement, target: WrittenTarget) => void;
-  /** `null`: there is none to be shown, and its words stand for it. */
+  /** Returns `null` to show the alt text instead. */
   readonly picture: (target: WrittenTarget, words: string) => HTMLElement | null;
 }
 
@@ -38,7 +40,7 @@ function elementOf(piece: Piece, parts: DrawParts): HTMLElement {
   }
   if (change !== undefined) {
     element.dataset['change'] = change;
-    // Words that are struck out or put in are told by their elements.
+    // Label changed blocks for screen readers. Inline changes already use `del` and `ins`.
     if (WRITTEN.has(tag) || tag === 'pre')
       element.prepend(
         Object.assign(document.createElement('span'), {

@@ -6,12 +6,12 @@ import type { SyntaxNode } from '@lezer/common';
 import { linkOf, pictureOf, type FoundLink, type FoundPicture } from '../../../main/shared/links/link-at.ts';
 import { MARKDOWN_EXTENSIONS } from '../../../main/shared/links/markdown.ts';
 
-/** Without its keys: those of a page and of its source differ. */
+/** Markdown support without its keymap, because the formatted view and the source view bind different keys. */
 export function markdownSupport(): LanguageSupport {
   return markdown({ extensions: MARKDOWN_EXTENSIONS, completeHTMLTags: false, addKeymap: false });
 }
 
-/** The picture that ends at a place (`side` -1) or begins there. */
+/** The picture that ends at `at` (`side` -1) or starts there (`side` 1). */
 export function pictureBeside(state: EditorState, at: number, side: -1 | 1): FoundPicture | null {
   for (let node: SyntaxNode | null = syntaxTree(state).resolveInner(at, side); node !== null; node = node.parent) {
     const picture = pictureOf(state, node);
@@ -20,7 +20,7 @@ export function pictureBeside(state: EditorState, at: number, side: -1 | 1): Fou
   return null;
 }
 
-/** The link at a place, from its first character to behind its last. */
+/** The link that contains `at`, including both of its ends. */
 export function linkAt(state: EditorState, at: number): FoundLink | null {
   for (const side of [1, -1] as const) {
     for (let node: SyntaxNode | null = syntaxTree(state).resolveInner(at, side); node !== null; node = node.parent) {

@@ -1,6 +1,6 @@
 /**
- * Pure: formatted text from a web page, a word processor or a spreadsheet, as Markdown. Its HTML is
- * read and never becomes part of a page, so nothing in it runs or is fetched.
+ * Converts HTML from a web page, word processor or spreadsheet to Markdown. The HTML is parsed without the DOM, so it
+ * cannot run scripts or load resources.
  */
 import { Parser } from 'htmlparser2';
 import { formulaText, lowered, raised } from './pasted-formulas.ts';
@@ -13,7 +13,7 @@ interface Node {
   readonly children: (Node | string)[];
 }
 
-/** Deeper than any text that people write. */
+/** Bounds the recursion. Real documents are much shallower. */
 const DEPTH_MAX = 200;
 const DROPPED = new Set([
   'script',
@@ -72,7 +72,7 @@ const BLOCKS = new Set([
   'hgroup',
   'menu',
 ]);
-/** Only these say more than the words themselves. */
+/** Elements that carry formatting. HTML without any of them is pasted as plain text. */
 const FORMATTED = new Set([
   'strong',
   'em',
@@ -92,9 +92,9 @@ const FORMATTED = new Set([
   'h5',
   'h6',
 ]);
-/** A field of a form shows its text, and these show none. */
+/** Input types whose value is not displayed as text. */
 const WORDLESS = new Set(['hidden', 'password', 'checkbox', 'radio', 'file', 'color', 'range', 'image']);
-/** Cells further right are in one row each: no page can make a table larger than itself by much. */
+/** Row spans are ignored beyond this column, so that a small document cannot expand into a huge table. */
 const SPANNED_COLUMNS_MAX = 1_000;
 const TICKED = 'aria-checked';
 const SPANS: Readonly<Record<string, string>> = {
@@ -115,17 +115,17 @@ const MARKS: Readonly<Record<string, string>> = { strong: '**', em: '*', del: '~
 
 export interface Pasted {
   readonly markdown: string;
-  /** Those that came along, and where each belongs in the Markdown. */
+  /** Pictures whose bytes were on the clipboard, with their offsets in the Markdown. */
   readonly pictures: readonly (PastedPicture & { readonly at: number })[];
-  /** How many pictures are links to where they are on the web. */
+  /** The number of pictures that became links to the web. */
   readonly linked: number;
-  /** How many did not come along at all. */
+  /** The number of pictures that could not be pasted. */
   readonly missing: number;
 }
 
 /**
- * @param rtf The same text, in which word processors put its pictures.
- * @returns `null`: it is not formatted, and its plain text says all.
+ * @param rtf The clipboard's RTF, in which word processors embed the pictures.
+ * @returns `null` if the HTML has no formatting, so the plain text should be used.
  */
 export function fromHtml(html: string, rtf = ''): Pasted | null {
   const shelf = new PictureShelf(rtf);
@@ -155,7 +155,7 @@ function parse(html: string, shelf: PictureShelf): Node {
     ontext(text) {
       const children = dropped === 0 ? open.at(Math.min(open.length, DEPTH_MAX) - 1)?.children : undefined;
       const last = children?.at(-1);
-      // An entity comes as a text of its own.
+      // The parser reports each entity as a separate text.
       if (typeof last === 'string') children?.splice(-1, 1, last + text);
       else children?.push(text);
     },
@@ -168,12 +168,12 @@ function parse(html: string, shelf: PictureShelf): Node {
   return root;
 }
 
-/** Nobody saw it on its page, or it is there once more: formulas are drawn beside their MathML. */
+/** True for hidden elements, and for KaTeX's visual copy of a formula, which duplicates its MathML. */
 function isUnseen({ style = '', class: names = '' }: Readonly<Record<string, string>>): boolean {
   return /display:\s*none/i.test(style) || /\bkatex-html\b/.test(names);
 }
 
-/** Google Docs draws the box of an item, which says by itself whether it is ticked. */
+/** Google Docs adds a checkbox image to task items. It is redundant, because the item has `aria-checked`. */
 function isDrawnBox(name: string, parent: Node | undefined): boolean {
   return name === 'img' && parent?.name === 'li' && TICKED in parent.attributes;
 }
@@ -184,7 +184,7 @@ function pictureOf(attributes: Readonly<Record<string, string>>, shelf: PictureS
   return { shown, ...(shown !== words && { picture: '' }) };
 }
 
-/** What programs write with styles, as the elements that mean it: Google Docs and Word have few others. */
+/** Converts inline styles to semantic elements. Google Docs and Word express most formatting with styles. */
 function meant(node: Node, isOuterKept = false): Node {
   const { name, attributes } = node;
   const style = attributes['style']?.toLowerCase() ?? '';
@@ -222,14 +222,14 @@ function linesOf(text: string, isKept: boolean): readonly (Node | string)[] {
     .flatMap((line, index) => (index === 0 ? [line] : [{ name: 'br', attributes: {}, children: [] }, line]));
 }
 
-/** Word has no lists in its HTML: paragraphs say at which level they are, and bring their mark as text. */
+/** Converts a Word list paragraph. Word's HTML has no lists: each paragraph has a level, and its marker as text. */
 function wordItem(style: string, children: readonly (Node | string)[]): Node {
   const isMark = (child: Node | string): boolean =>
     typeof child !== 'string' &&
     (/mso-list:\s*ignore/i.test(child.attributes['style'] ?? '') || child.children.some(isMark));
   const mark = plain(children.filter(isMark)).trim();
   const [, number] = /^(\d{1,9})[.)]?$/.exec(mark) ?? [];
-  // Markdown counts in numbers alone: `b)` and `2.1.` are words of the item. A letter by itself is a sign of some font.
+  // Markdown has only numeric markers, so `b)` and `2.1.` stay in the text. A lone letter is a bullet in a symbol font.
   const label = number === undefined && (/\d/.test(mark) || /^\(?\p{L}+[.)]$/u.test(mark)) ? [`${mark} `] : [];
   return {
     name: 'word-item',
@@ -238,7 +238,7 @@ function wordItem(style: string, children: readonly (Node | string)[]): Node {
   };
 }
 
-/** Items of Word that follow each other, as lists within each other. */
+/** Groups consecutive Word items into nested lists. */
 function withLists(children: readonly (Node | string)[]): readonly (Node | string)[] {
   const found: (Node | string)[] = [];
   let open: { readonly list: Node; readonly level: number }[] = [];
@@ -277,7 +277,7 @@ function hasFormat({ name, attributes, children }: Node): boolean {
   return children.some((child) => typeof child !== 'string' && hasFormat(child));
 }
 
-/** Blocks below each other; what stands between them is a paragraph. */
+/** Converts a sequence of nodes. Inline content between blocks becomes a paragraph. */
 function blocks(children: readonly (Node | string)[], apart = '\n\n'): string {
   const found: string[] = [];
   let line: (Node | string)[] = [];
@@ -331,10 +331,10 @@ function block(node: Node): string {
   }
 }
 
-/** Emphasis and links around whole paragraphs: each has its own. */
+/** Moves emphasis or a link that wraps whole blocks inside each block, as Markdown requires. */
 function within(outer: Node, children: readonly (Node | string)[]): Node[] {
   const found: Node[] = [];
-  /** Words that follow each other are within one: marks between them would part them. */
+  /** Consecutive inline nodes share one wrapper, so that no markers end up between them. */
   let run: Node | undefined;
   for (const child of children) {
     if (typeof child === 'string' || !(isBlock(child) || IN_TABLES.has(child.name))) {
@@ -343,7 +343,7 @@ function within(outer: Node, children: readonly (Node | string)[]): Node[] {
       continue;
     }
     run = undefined;
-    // The same around fewer of them says it again, and nothing has a format in code.
+    // Skip a child that has the same format already, and code, which cannot be formatted.
     found.push(
       child.name === outer.name || child.name === 'pre' ? child : { ...child, children: within(outer, child.children) },
     );
@@ -364,7 +364,7 @@ function list({ name, attributes, children }: Node): string {
       items.push(mark + text.replaceAll(/\n(?=.)/g, `\n${' '.repeat(mark.length)}`));
       number += 1;
     } else {
-      // Lists and words right within lists, as some programs write them, belong to the item above.
+      // Some programs put lists or text directly in a list. They belong to the previous item.
       const inner = blocks([child]).replaceAll(/^/gm, ' '.repeat(mark.length));
       if (inner.trim() !== '') items.push(inner);
     }
@@ -375,12 +375,12 @@ function list({ name, attributes, children }: Node): string {
 function table(node: Node): string {
   const lines = partsOf(node, ROWS);
   const rows = cellsOf(lines.filter(isRow)).filter((row) => row.length > 0);
-  // Its caption, and what stands between its cells, which browsers show there too.
+  // The caption and any content outside cells go above the table, as in browsers.
   const above = blocks([
     ...lines.filter((part) => !isRow(part)),
     ...lines.filter(isRow).flatMap((row) => partsOf(row, new Set()).filter((part) => !isCell(part))),
   ]);
-  // Pages are laid out by tables of one cell.
+  // A table with one column is only page layout.
   const below = rows.every(({ length }) => length < 2)
     ? rows
         .flat()
@@ -390,9 +390,12 @@ function table(node: Node): string {
   return [above, below].filter((text) => text !== '').join('\n\n');
 }
 
-/** Bars are kept from ending a cell by the table itself. A cell over several columns or rows is written in the first, and the others stay empty. */
+/**
+ * Converts rows to cell texts; `newTable` escapes the pipes. A spanning cell fills its first position and leaves the
+ * others empty.
+ */
 function cellsOf(rows: readonly Node[]): readonly (readonly string[])[] {
-  /** By column, the row before which it is taken from above. */
+  /** For each column, the first row that no row span covers. */
   const taken: number[] = [];
   return rows.map((row, at) => {
     const line: string[] = [];
@@ -411,7 +414,7 @@ function cellsOf(rows: readonly Node[]): readonly (readonly string[])[] {
   });
 }
 
-/** 0: down to the end. */
+/** A span of 0 extends to the end. */
 function spanOf({ attributes }: Node, name: 'colspan' | 'rowspan', most: number): number {
   const span = Number.parseInt(attributes[name] ?? '1', 10);
   return Math.min(most, span === 0 ? most : Math.max(1, span || 1));
@@ -453,7 +456,7 @@ function span({ name, attributes, children }: Node): string {
     }
     case 'a': {
       const [text, address] = [words(children.filter((child) => !isPicture(child))), addressOf(attributes)];
-      // A picture leads to itself: one within a link would be neither.
+      // Pictures are moved out of links, because notes do not support a picture inside a link.
       const pictures = words(children.filter(isPicture));
       if (address === '' || text.trim() === '') return pictures + text;
       return pictures + (plain(children) === address ? address : `[${tidy(text.replaceAll('\n', ' '))}](${address})`);
@@ -472,12 +475,12 @@ function span({ name, attributes, children }: Node): string {
     case 'img':
       return attributes['shown'] ?? '';
     default:
-      // In a heading, for example.
+      // A block in inline content, such as inside a heading.
       return BLOCKS.has(name) ? `\n${words(children)}\n` : words(children);
   }
 }
 
-/** Raised and lowered letters; a link among them, as to a footnote, stays one. */
+/** Converts superscript or subscript. Formatted content, such as a footnote link, is kept as it is. */
 function shifted(name: 'sup' | 'sub', children: readonly (Node | string)[]): string {
   const text = words(children);
   return text === escaped(plain(children)) ? escaped((name === 'sup' ? raised : lowered)(plain(children))) : text;
@@ -488,7 +491,7 @@ function fieldWords({ type = '', value = '', ...more }: Readonly<Record<string, 
   return WORDLESS.has(type) ? '' : escaped(value);
 }
 
-/** What a closed list of choices shows. */
+/** The options that a closed `<select>` displays. */
 function chosenIn(children: readonly (Node | string)[]): readonly Node[] {
   const choices = children
     .flatMap((child) => (typeof child === 'string' ? [] : child.name === 'optgroup' ? child.children : [child]))
@@ -501,7 +504,7 @@ function isPicture(child: Node | string): boolean {
   return typeof child !== 'string' && 'picture' in child.attributes;
 }
 
-/** Marks stand right at the words: with a blank between them they would be letters. */
+/** Wraps each line in `mark`. Whitespace stays outside, because Markdown ignores markers next to it. */
 function marked(text: string, mark: string): string {
   const inner = text.trim();
   if (inner === '') return text;
@@ -533,14 +536,14 @@ function code(text: string): string {
   return `${fence}\n${text}\n${fence}`;
 }
 
-/** Signs that Markdown would take for marks stay letters. */
+/** Escapes characters that Markdown would read as inline syntax. */
 function escaped(text: string): string {
   return text
     .replaceAll('\u00a0', ' ')
     .replaceAll(/[\\`*[\]]|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])|~~|<(?=[a-z/!])/giu, '\\$&');
 }
 
-/** A line that begins like a heading, a list or a quote, or looks like the line below a heading, and is none. */
+/** Escapes lines that would otherwise be read as a heading, list, quote, heading underline or table delimiter. */
 function guarded(text: string): string {
   return text
     .replaceAll(/^(?:#{1,6}(?= |$)|[-+](?= |$)|>|=+$|(?=[ |:]*-)[|:-][ |:-]*$)/gm, '\\$&')

@@ -1,4 +1,4 @@
-/** A picture that arrives after its note was left is put into the note as it is by then. */
+/** Inserts the link for an upload that finished after its note was closed, rebased onto the note's current text. */
 import type { KeyName } from '../../../main/contract/index.ts';
 import { apply, changesOf, cross } from '../../../main/shared/merge/changes.ts';
 import { changesBetween, splicesBetween } from '../../../main/shared/merge/difference.ts';
@@ -12,13 +12,13 @@ import { putOrHere } from '../../client/writing.ts';
 
 type NoteClient = Pick<Client, 'get' | 'put'>;
 
-/** Pictures that were added together arrive one by one: each goes behind those before it. */
+/** Insertions are serialized, so that files added together keep their order. */
 let queue: Promise<unknown> = Promise.resolve();
 let before:
   | { readonly note: string; readonly left: string; readonly now: string; readonly put: readonly Left[] }
   | undefined;
 
-/** False: the note is gone, is no text, or has versions that wait to be merged. */
+/** Returns false if the note is deleted, binary or in conflict. */
 export function putLate(client: NoteClient, note: KeyName, left: Left, markdown: string): Promise<boolean> {
   const put = queue.then(() => putNext(client, note, left, markdown));
   queue = put.catch(() => undefined);

@@ -1,6 +1,6 @@
 /**
- * Where one writes above or below a table that begins or ends a note. There is no line for it in the text:
- * the text gets one once something is written, so that the arrow keys alone change nothing.
+ * A temporary input line above or below a table at the start or end of a note. The real line is added only when the
+ * user types, so moving the cursor never changes the text.
  */
 import { runScopeHandlers, type EditorView } from '@codemirror/view';
 import { t } from './messages.ts';
@@ -10,8 +10,8 @@ export class LineBeside {
   readonly #view: EditorView;
 
   /**
-   * @param write Makes the line with these words in it, and puts the cursor behind them.
-   * @param goBack Into the table.
+   * @param write Inserts a line with this text and puts the cursor after it.
+   * @param goBack Returns the focus to the table.
    */
   constructor(view: EditorView, where: 'above' | 'below', write: (words: string) => void, goBack: () => void) {
     const { field } = this;
@@ -31,7 +31,7 @@ export class LineBeside {
     field.addEventListener('compositionend', take);
     field.addEventListener('blur', () => this.#show(false));
     field.addEventListener('paste', (event) => {
-      // What is formatted, or a picture, is for the page to take.
+      // Forward the paste to the editor, which handles formatted text and pictures.
       event.preventDefault();
       event.stopPropagation();
       write('');
@@ -59,7 +59,7 @@ export class LineBeside {
     this.field.focus();
   }
 
-  /** The table is higher by it. */
+  /** The field changes the height of the table widget, so the editor has to measure again. */
   #show(isShown: boolean): void {
     this.field.hidden = !isShown;
     this.#view.requestMeasure();

@@ -1,6 +1,6 @@
 /**
- * What a line of a note is, and where its words begin. The marks before them (`## `, `- [ ] `,
- * `> `) are its lead: a page draws it or leaves it out, and keys treat it as one thing.
+ * Classifies a line of a note and finds the start of its text. The markers before the text (`## `, `- [ ] `, `> `) are
+ * the line's lead. The formatted view replaces or hides the lead, and editing keys treat it as a unit.
  *
  *   `>   - [x] Milk`
  *    └── lead ──┘
@@ -13,7 +13,7 @@ export type LeadKind = 'quote' | 'bullet' | 'number' | 'tick' | 'heading' | 'ind
 
 export interface LeadPart {
   readonly kind: LeadKind;
-  /** Blanks before it belong to it, and one behind. */
+  /** The range includes the whitespace before the marker and one space after it. */
   readonly from: number;
   readonly to: number;
 }
@@ -22,16 +22,16 @@ export type BlockKind = 'text' | 'heading' | 'code' | 'table' | 'rule' | 'markup
 
 export interface LineLook {
   readonly lead: readonly LeadPart[];
-  /** Where the words begin. */
+  /** The offset after the lead. */
   readonly textFrom: number;
   readonly block: BlockKind;
-  /** Level of a heading, 1 to 6; else 0. */
+  /** The heading level, 1 to 6, or 0 for other lines. */
   readonly level: number;
-  /** In how many lists, and in how many quotes it stands. */
+  /** The nesting depth in lists. `quotes` is the same for block quotes. */
   readonly lists: number;
   readonly quotes: number;
   readonly isDone: boolean;
-  /** The code, table or heading that it is a line of. */
+  /** The code block, table or heading that contains the line. */
   readonly node: SyntaxNode | null;
 }
 
@@ -61,7 +61,7 @@ export function lookOf(state: EditorState, line: Line): LineLook {
   const around = syntaxTree(state).resolveInner(Math.min(at, line.to), at < line.to ? 1 : -1);
   const found = { block: 'text' as BlockKind, level: 0, lists: 0, quotes: 0, node: null as SyntaxNode | null };
   for (let node: SyntaxNode | null = around; node !== null; node = node.parent) {
-    // A node that ends before this line says nothing of it.
+    // Skip nodes that do not overlap this line.
     if (node.to < line.from || node.from > line.to) continue;
     if (node.name === 'ListItem') found.lists += 1;
     else if (node.name === 'Blockquote') found.quotes += 1;
@@ -89,12 +89,14 @@ function blockOf(
   return block === undefined ? undefined : { block, level: 0, node };
 }
 
-/** A dash below words begins an item, most often: they are no heading while somebody types behind it. */
+/**
+ * A dash typed below text usually starts a list item, so it is not a heading underline while the cursor is after it.
+ */
 function isBegun({ selection: { main } }: EditorState, { to }: SyntaxNode): boolean {
   return main.empty && main.head === to;
 }
 
-/** The marks from the beginning of a line on, as long as there is nothing else between them. */
+/** The markers at the start of a line that are separated only by whitespace. */
 function leadOf(state: EditorState, line: Line): readonly LeadPart[] {
   const parts: LeadPart[] = [];
   let at = line.from;
@@ -106,7 +108,7 @@ function leadOf(state: EditorState, line: Line): readonly LeadPart[] {
       if (kind === undefined || from < at || to > line.to) return;
       const between = state.sliceDoc(at, from);
       const behind = state.sliceDoc(to, line.to);
-      // `#` becomes a heading once words can follow it: until then it may be a number or a tag.
+      // `#` is a heading marker only when a space follows; until then it may start a number or a tag.
       const isWhole = kind !== 'heading' || (/^[ \t]/.test(behind) && node.parent?.name.startsWith('ATX') === true);
       if (between.trim() !== '' || !isWhole) return;
       const blanks = /^[ \t]*/.exec(behind)?.[0].length ?? 0;

@@ -1,4 +1,4 @@
-/** Links of notes in the window: what they open, and what one may link to. */
+/** Follows the links in notes, and suggests link targets. */
 import type { KeyName } from '../../../main/contract/index.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import { destinationOf, titleOf, type WrittenTarget } from '../../../main/shared/links/targets.ts';
@@ -12,7 +12,10 @@ const OFFERED_MAX = 12;
 
 type LinkApp = Pick<App, 'client' | 'router' | 'overlays'>;
 
-/** Opens the web outside, and a note here. One that is not there yet is begun: nothing is written before somebody writes. */
+/**
+ * Opens a web link in the browser and a note in this window. A missing note opens empty, and is not saved until the
+ * user types.
+ */
 export async function followLink(app: LinkApp, link: WrittenTarget, note: KeyName): Promise<void> {
   const destination = destinationOf(link, note);
   if (destination === null) return notify('info', t('deadLink'));
@@ -28,7 +31,7 @@ export async function followLink(app: LinkApp, link: WrittenTarget, note: KeyNam
 
 async function existing({ client }: LinkApp, names: readonly KeyName[]): Promise<KeyName | undefined> {
   for (const name of names) {
-    // What cannot be read now is there all the same: its page says where.
+    // Assume that an unreadable key exists; its page explains the error.
     const isThere = await readKey(client, name).then(
       ({ siblings }) => siblings.some(({ deleted }) => !deleted),
       () => true,
@@ -38,7 +41,7 @@ async function existing({ client }: LinkApp, names: readonly KeyName[]): Promise
   return undefined;
 }
 
-/** A link that was written elsewhere while the note moved: the only one of that title is meant. */
+/** Resolves a link that was written while its target moved, if exactly one note has the same title. */
 async function movedTo({ client }: LinkApp, { key }: KeyName): Promise<KeyName | undefined> {
   const title = titleOf(key);
   const page = await client.search({ q: questionOf(title), limit: OFFERED_MAX }).catch(() => null);
@@ -46,7 +49,7 @@ async function movedTo({ client }: LinkApp, { key }: KeyName): Promise<KeyName |
   return only === undefined || others.length > 0 ? undefined : { bucket: only.bucket, key: only.key };
 }
 
-/** Notes by any word of their names and texts; without words, the first of the folder. */
+/** Suggests notes whose name or text matches `typed`. For empty input it returns the first notes of the bucket. */
 export async function notesFor(
   { client }: Pick<App, 'client'>,
   typed: string,

@@ -1,6 +1,7 @@
+/* eslint-disable ringleaf/no-bare-text -- syntax node names and CSS classes */
 /**
- * A note as a page: what its marks mean is drawn, and the marks themselves are shown only where
- * somebody writes in them. The text is never touched by it.
+ * Decorations for the formatted view. They render the Markdown, and reveal its markers only at the cursor. They never
+ * change the text.
  */
 import { syntaxTree } from '@codemirror/language';
 import type { EditorSelection, EditorState, Range } from '@codemirror/state';
@@ -30,10 +31,10 @@ const MARKUP = new Set(['HTMLTag', 'Comment', 'ProcessingInstruction']);
 
 export interface Shown {
   readonly state: EditorState;
-  /** The visible part, and a little more. */
+  /** The viewport, including its margin. */
   readonly from: number;
   readonly to: number;
-  /** Nobody writes in it otherwise. */
+  /** Markers are revealed only while the editor has the focus. */
   readonly hasFocus: boolean;
   readonly picture: DrawParts['picture'];
 }
@@ -96,7 +97,7 @@ class Page {
     const found = pictureOf(state, node);
     if (found !== null) {
       const widget = new Picture(found, found.words, picture);
-      // Who writes beside a picture, as right after it was put there, does not write in its address.
+      // Reveal the source only if the cursor is strictly inside it, not next to it as after an insertion.
       const isOpen = this.#isIn(found.from + 1, found.to - 1) || state.doc.lineAt(found.from).to < found.to;
       if (isOpen)
         this.drawn.push(MARK.range(found.from, found.to), Decoration.widget({ widget, side: 1 }).range(found.to));
@@ -123,7 +124,7 @@ class Page {
     return true;
   }
 
-  /** `## Words ##`: what closes a heading is left out with the blank before it. */
+  /** Hides the closing marker of `## Title ##`. */
   #closeHeading({ node, from, to }: SyntaxNodeRef): void {
     const { parent } = node;
     if (parent === null || !parent.name.startsWith('ATX')) return;
@@ -163,7 +164,7 @@ class Page {
     );
   }
 
-  /** Never over a line break: that would need a decoration of whole blocks. */
+  /** Skips ranges with a line break, which a view plugin is not allowed to replace. */
   #hide(from: number, to: number): void {
     if (from < to && to <= this.#shown.state.doc.lineAt(from).to) this.drawn.push(HIDDEN.range(from, to));
   }
@@ -173,7 +174,10 @@ class Page {
   }
 }
 
-/** A selection beyond the place is no writing in it: its marks would only jump under the pointer. */
+/**
+ * True if the whole selection is within the range. Revealing markers for a larger selection would shift text under the
+ * pointer.
+ */
 export function isWritingIn({ main }: EditorSelection, from: number, to: number): boolean {
   return main.from >= from && main.to <= to;
 }
@@ -193,7 +197,7 @@ function classesOf({ block, level, lists, quotes, lead, isDone, node }: LineLook
     .join(' ');
 }
 
-/** The first or last line of code between fences. */
+/** True for the opening or closing fence line of a code block. */
 function isFence({ node }: LineLook, from: number, to: number): boolean {
   if (node?.name !== 'FencedCode') return false;
   const closing = node.lastChild;
@@ -245,13 +249,13 @@ class Tick extends WidgetType {
     return this.#isDone === other.#isDone && this.#isReadOnly === other.#isReadOnly;
   }
 
-  /** The page hears of clicks by its own handler. */
+  /** Lets clicks reach the editor's event handlers. */
   override ignoreEvent(): boolean {
     return false;
   }
 }
 
-/** A picture of the store, in the place of its address or below it. */
+/** A picture that replaces its Markdown, or follows it while the Markdown is being edited. */
 class Picture extends WidgetType {
   readonly #target: WrittenTarget;
   readonly #words: string;
@@ -268,7 +272,7 @@ class Picture extends WidgetType {
     const frame = document.createElement('span');
     frame.className = 'note-picture';
     frame.append(this.#picture(this.#target, this.#words) ?? this.#words);
-    // It grows once the picture is there.
+    // The widget's height changes when the picture loads.
     frame.addEventListener('load', () => view.requestMeasure(), { capture: true });
     return frame;
   }

@@ -1,4 +1,4 @@
-/** How notes are shown on this device, and what the words at the cursor are. */
+/** This device's view mode for notes, and the formats at the cursor. */
 import type { Formats } from './commands.ts';
 
 const NAME = 'ringleaf.notes-as';
@@ -7,12 +7,12 @@ export class NoteView {
   #isPage = $state(localStorage.getItem(NAME) !== 'source');
   formats = $state.raw<Formats>({ spans: new Set(), line: 'text' });
 
-  /** Formatted; else as the Markdown that is kept. */
+  /** True for the formatted view, false for the Markdown source. */
   get isPage(): boolean {
     return this.#isPage;
   }
 
-  /** It stays so for the next note. */
+  /** Sets the view mode and remembers it for other notes. */
   show(isPage: boolean): void {
     this.#isPage = isPage;
     localStorage.setItem(NAME, isPage ? 'page' : 'source');

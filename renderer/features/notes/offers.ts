@@ -1,4 +1,4 @@
-/** What a page offers while one types: other notes after `[[`, and what a line can become after `/`. */
+/** Autocompletion in notes: link targets after `[[`, and block types after `/`. */
 import {
   autocompletion,
   type Completion,
@@ -53,7 +53,7 @@ export function offers({ note, notesFor }: OfferParts): Extension {
   };
   return [
     justTyped,
-    // Before the list, which closes at the same key.
+    // Must run before the completion list's own Escape binding.
     Prec.highest(keymap.of([{ key: 'Escape', run: keepWords }])),
     autocompletion({ override: [links, blocks], icons: false }),
     Prec.high(keymap.of([{ key: 'Enter', run: beginBlock }])),
@@ -62,7 +62,10 @@ export function offers({ note, notesFor }: OfferParts): Extension {
 
 const wordsKept = StateEffect.define();
 
-/** Where the latest typing ended, while the cursor is still there; -1: nowhere. Words that stood there before are a text. */
+/**
+ * The end of the latest typed input, or -1 once the cursor has moved away. Only newly typed text can be a slash
+ * command.
+ */
 export const justTyped = StateField.define<number>({
   create: () => -1,
   update(before, transaction) {
@@ -75,7 +78,7 @@ export const justTyped = StateField.define<number>({
   },
 });
 
-/** Whoever closes the list wants the words. The key goes on to the list. */
+/** Escape keeps a slash command as plain text. Returns false, so that the key also closes the completion list. */
 export const keepWords: Command = (view) => {
   if (view.state.field(justTyped, false) !== -1) view.dispatch({ effects: wordsKept.of(null) });
   return false;
@@ -85,13 +88,13 @@ function offer(label: string, detail: string, link: string): Completion {
   return { label, ...(detail !== '' && { detail }), apply: link };
 }
 
-/** The folders that a note is in, and its bucket where that is another. */
+/** The folder path of a note, prefixed with its bucket if that differs from the current note's. */
 function placeOf({ bucket, key }: KeyName, note: KeyName): string {
   const folder = key.slice(0, key.lastIndexOf('/') + 1);
   return visible((bucket === note.bucket ? '' : `${bucket}/`) + folder);
 }
 
-/** Whoever types `/table` and Enter faster than the list of offers opens means it all the same. */
+/** Runs a slash command on Enter, even if it was typed before the completion list could open. */
 export const beginBlock: Command = (view) => {
   const { main } = view.state.selection;
   const asked = askedAt(view.state, main.head);
@@ -104,7 +107,7 @@ export const beginBlock: Command = (view) => {
   return found.run(view);
 };
 
-/** On a line with nothing else: elsewhere a slash is a slash. */
+/** Finds a slash command. It must be the only text on its line. */
 function askedAt(
   state: EditorState,
   pos: number,

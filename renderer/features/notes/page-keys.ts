@@ -1,4 +1,4 @@
-/** Keys of a page: the marks before the words of a line are one thing for them, not letters. */
+/** Key bindings of the formatted view. They treat the markers at the start of a line as a unit. */
 import { insertNewlineContinueMarkupCommand } from '@codemirror/lang-markdown';
 import { forceParsing } from '@codemirror/language';
 import {
@@ -18,7 +18,7 @@ import { pictureBeside } from './editor-syntax.ts';
 
 const ENTER = insertNewlineContinueMarkupCommand({ nonTightLists: false });
 
-/** Backspace before the first word takes away what the line is: first a level of a list, then its mark. */
+/** Backspace at the start of a line's text outdents a nested list item, or else removes the line's marker. */
 export const dropMark: StateCommand = ({ state, dispatch }) => {
   const { main } = state.selection;
   if (!main.empty || state.readOnly || state.selection.ranges.length > 1) return false;
@@ -45,7 +45,7 @@ export const dropMark: StateCommand = ({ state, dispatch }) => {
   return true;
 };
 
-/** Enter where an item or a quote has no words yet ends it. */
+/** Enter in an empty list item or quote line ends the list or quote. */
 export const endBlock: StateCommand = (target) => {
   const { state } = target;
   const line = state.doc.lineAt(state.selection.main.head);
@@ -54,7 +54,7 @@ export const endBlock: StateCommand = (target) => {
   return isEmpty && lists <= 1 && dropMark(target);
 };
 
-/** A picture is one thing, too: half of its address is of no use. */
+/** Deletes a picture as a whole, since part of its Markdown is useless. */
 export function dropPicture(side: -1 | 1): StateCommand {
   return ({ state, dispatch }) => {
     const { main } = state.selection;
@@ -66,7 +66,7 @@ export function dropPicture(side: -1 | 1): StateCommand {
   };
 }
 
-/** Delete at the end of a line brings up the words of the next one, without the marks before them. */
+/** Delete at the end of a line joins the next line's text and drops its markers. */
 const joinNext: StateCommand = ({ state, dispatch }) => {
   const { main } = state.selection;
   const line = state.doc.lineAt(main.head);
@@ -79,7 +79,7 @@ const joinNext: StateCommand = ({ state, dispatch }) => {
   return true;
 };
 
-/** An item goes under the one above it, with all that is under itself. */
+/** Nests a list item and its children under the previous item. */
 export const indent: StateCommand = ({ state, dispatch }) => {
   const line = state.doc.lineAt(state.selection.main.head);
   const item = itemOf(state, line);
@@ -129,7 +129,7 @@ function blanksOf(state: EditorState, { from, to }: LeadPart): number {
   return /^\s*/.exec(state.sliceDoc(from, to))?.[0].length ?? 0;
 }
 
-/** The next item above that stands as far in: what this one can go under. */
+/** The previous list item with the same indentation. */
 function siblingAbove(state: EditorState, line: Line, item: LeadPart): LeadPart | undefined {
   const width = blanksOf(state, item);
   for (let number = line.number - 1; number >= 1; number -= 1) {
@@ -141,7 +141,7 @@ function siblingAbove(state: EditorState, line: Line, item: LeadPart): LeadPart 
   return undefined;
 }
 
-/** How far in the item stands that this one is under. */
+/** The indentation of the parent list item. */
 function parentAbove(state: EditorState, line: Line, width: number): number {
   for (let number = line.number - 1; number >= 1; number -= 1) {
     const above = itemOf(state, state.doc.line(number));
@@ -150,7 +150,7 @@ function parentAbove(state: EditorState, line: Line, width: number): number {
   return 0;
 }
 
-/** The line of an item, and those below that stand further in. */
+/** The line of a list item, and the following lines that are indented further. */
 function linesOfItem(state: EditorState, line: Line, item: LeadPart): readonly Line[] {
   const lines = [line];
   const width = blanksOf(state, item);
@@ -163,7 +163,10 @@ function linesOfItem(state: EditorState, line: Line, item: LeadPart): readonly L
   return lines;
 }
 
-/** Blanks at the beginning of a paragraph would make code of it; within its words a tab is a letter. */
+/**
+ * Tab inserts a tab within text. It does nothing at the start of a paragraph, where indenting would create a code
+ * block.
+ */
 const tab: StateCommand = ({ state, dispatch }) => {
   const { main } = state.selection;
   const line = state.doc.lineAt(main.from);
@@ -174,7 +177,7 @@ const tab: StateCommand = ({ state, dispatch }) => {
   return true;
 };
 
-/** To the end of the line above: the way through marks that nobody sees would look like a stuck key. */
+/** ArrowLeft skips the hidden markers and goes to the previous line, so that the key does not seem stuck. */
 const left: StateCommand = ({ state, dispatch }) => {
   const { main } = state.selection;
   const line = state.doc.lineAt(main.head);
@@ -184,7 +187,7 @@ const left: StateCommand = ({ state, dispatch }) => {
   return true;
 };
 
-/** Before the first word; once more there, before the marks, which are shown then. */
+/** Home goes to the start of the text. Pressed again, it goes before the markers and reveals them. */
 const home: StateCommand = ({ state, dispatch }) => {
   const { main } = state.selection;
   const line = state.doc.lineAt(main.head);
@@ -200,7 +203,7 @@ const home: StateCommand = ({ state, dispatch }) => {
   return true;
 };
 
-/** Whoever comes into the marks of a line by a click or from another line means its words. */
+/** Moves a cursor that enters the markers, by a click or from another line, to the start of the text. */
 const intoWords = EditorState.transactionFilter.of((transaction) => {
   const { selection, startState: state } = transaction;
   if (
@@ -225,8 +228,8 @@ const PARSING_MS_MAX = 500;
 const KEYS_OF_LINES: ReadonlySet<string> = new Set(['Enter', 'Backspace', 'Delete', 'Tab', 'ArrowLeft', 'Home']);
 
 /**
- * On a busy computer the syntax of what was typed last may not be known yet, and an item would be taken for letters:
- * a key that asks what a line is waits for it.
+ * Parses up to the current line before a key that depends on its syntax. On a busy computer the parser lags behind, and
+ * a list item would be treated as plain text.
  */
 const readFirst = Prec.highest(
   EditorView.domEventHandlers({
@@ -263,8 +266,8 @@ const bindings: readonly KeyBinding[] = [
 ];
 
 /**
- * Three dashes are a line across. Right below words, Markdown would make a heading of those. In code and in HTML they
- * are letters.
+ * Typing `---` directly below text inserts a blank line first, so that it makes a rule and not a heading. Code and HTML
+ * blocks are exempt.
  */
 export function lineAcross(state: EditorState, from: number, to: number, text: string): TransactionSpec | null {
   const line = state.doc.lineAt(from);

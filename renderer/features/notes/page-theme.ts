@@ -1,4 +1,4 @@
-/** How a page looks: a column of text as on paper. Colours and sizes are those of the window. */
+/** The theme of the formatted view: a centred column of text in the window's colours. */
 import { EditorView } from '@codemirror/view';
 
 const ITEM = '1.625rem';
@@ -8,7 +8,7 @@ export const pageTheme = EditorView.theme({
   '.cm-scroller': { fontFamily: 'var(--font)', lineHeight: '1.65', padding: '1.25rem 0' },
   '.cm-content': { width: '100%', maxWidth: '46rem', margin: '0 auto', padding: '0 1.5rem 30vh' },
   '.cm-line': { padding: '0' },
-  // A picture is a place where a line may break: words would part from the comma behind them.
+  // Widget buffers are images, which would allow a line break between a word and its comma.
   '.cm-widgetBuffer': { position: 'absolute' },
   '.note-h': { color: 'var(--syntax-heading)', fontWeight: '650', lineHeight: '1.3', paddingTop: '0.35em' },
   '.note-h1': { fontSize: '1.75rem', letterSpacing: '-0.015em' },
@@ -100,7 +100,7 @@ export const pageTheme = EditorView.theme({
   '.note-found': { background: 'color-mix(in oklab, var(--accent) 26%, transparent)' },
   '.note-theirs': { boxShadow: 'inset 0 0 0 2px var(--ink)' },
   '.note-theirs .note-words': { textDecoration: 'underline dotted var(--ink) 1px', textUnderlineOffset: '0.25em' },
-  // The words and the field lie over each other and are as large as the larger one.
+  // The rendered text and the textarea share one grid cell, which takes the size of the larger.
   '.note-cell': { display: 'grid', cursor: 'text' },
   '.note-cell > *': {
     gridArea: '1 / 1',

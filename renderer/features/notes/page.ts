@@ -1,4 +1,4 @@
-/** A Markdown text as a page: the extension that an editor shows notes with. */
+/** The CodeMirror extension for the formatted view of notes. */
 import { syntaxTree } from '@codemirror/language';
 import { Prec, type Extension } from '@codemirror/state';
 import { EditorView, keymap, ViewPlugin, type Command, type DecorationSet, type ViewUpdate } from '@codemirror/view';
@@ -22,9 +22,9 @@ export interface PageParts extends OfferParts {
   readonly onFormats: (formats: Formats) => void;
   readonly onFollow: (target: WrittenTarget) => void;
   readonly picture: DrawParts['picture'];
-  /** Keeps files beside the note. */
+  /** Uploads attached files. */
   readonly attach: Attach;
-  /** Says what became of something that was pasted. */
+  /** Shows a notice about pasted content. */
   readonly tell: (words: string) => void;
 }
 
@@ -80,7 +80,7 @@ function decorationsOf({ state, viewport, hasFocus }: EditorView, picture: PageP
   return pageDecorations({ state, from: viewport.from, to: viewport.to, hasFocus, picture });
 }
 
-/** The link that one writes in: for those who use no pointer. */
+/** Opens the link at the cursor, for keyboard users. */
 function openLink(onFollow: PageParts['onFollow']): Command {
   return ({ state }) => {
     const link = linkAt(state, state.selection.main.head);
@@ -89,7 +89,7 @@ function openLink(onFollow: PageParts['onFollow']): Command {
   };
 }
 
-/** A click ticks a box and opens a link, unless somebody writes in that link. */
+/** A click toggles a checkbox or opens a link, unless the cursor is already in that link. */
 function following(onFollow: PageParts['onFollow']): Extension {
   const linkUnder = (event: MouseEvent, view: EditorView): FoundLink | null => {
     const isLink =
@@ -110,7 +110,7 @@ function following(onFollow: PageParts['onFollow']): Extension {
     },
     click(event, view) {
       if (isTick(event.target)) {
-        // The box shows what the text says.
+        // Only the text determines the state of the checkbox.
         event.preventDefault();
         return toggleTick(view.posAtDOM(event.target))(view);
       }
@@ -121,7 +121,7 @@ function following(onFollow: PageParts['onFollow']): Extension {
   });
 }
 
-/** The room around a box belongs to it: a thumb needs more than the box. */
+/** Includes the padding around the checkbox, which makes a larger touch target. */
 function isTick(target: EventTarget | null): target is HTMLElement {
   return target instanceof HTMLElement && target.closest('.note-tick') !== null;
 }

@@ -1,4 +1,4 @@
-/** A note on paper: all of it, formatted, whether it is in sight or not. */
+/** Renders a whole note as static DOM, for printing and for the clipboard. */
 import { draw, type DrawParts } from './draw.ts';
 import { piecesOf, type Piece } from './pieces.ts';
 import { destinationOf, type WrittenTarget } from '../../../main/shared/links/targets.ts';

@@ -1,4 +1,4 @@
-/** Pure: raised and lowered letters and formulas of a web page, as words that say the same: 10⁶, x_max, (a + b)/2. */
+/** Converts superscripts, subscripts and MathML to plain text: 10⁶, x_max, (a + b)/2. */
 
 interface Marked {
   readonly name: string;
@@ -10,7 +10,7 @@ const [RAISED, LOWERED] = [
   ['0123456789+-−=()aehijklmnoprstuvx', '₀₁₂₃₄₅₆₇₈₉₊₋₋₌₍₎ₐₑₕᵢⱼₖₗₘₙₒₚᵣₛₜᵤᵥₓ'],
 ].map(([plain = '', signs = '']) => new Map([...plain].map((one, at) => [one, [...signs][at] ?? one])));
 
-/** They say the same beside their number: 1st, 2nd. */
+/** Ordinal suffixes stay on the baseline: 1st, 2nd. */
 const ORDINALS = /^(?:st|nd|rd|th|er|re|ère|ème|nde?)$/i;
 
 export function raised(text: string): string {
@@ -22,13 +22,13 @@ export function lowered(text: string): string {
 }
 
 function shifted(text: string, signs: ReadonlyMap<string, string> | undefined, mark: string): string {
-  // A mark such as * or [1] stands apart already.
+  // Footnote markers such as * or [1] need no conversion.
   if (!/^[\p{L}\p{N}+−-]/u.test(text)) return text;
   const letters = [...text];
   return letters.every((one) => signs?.has(one)) ? letters.map((one) => signs?.get(one)).join('') : mark + whole(text);
 }
 
-/** MathML in one line. */
+/** Converts MathML to one line of text. */
 export function formulaText({ name, children }: Marked): string {
   const parts = children
     .map((child) => (typeof child === 'string' ? child.replaceAll(/\s+/g, ' ').trim() : formulaText(child)))

@@ -1,6 +1,6 @@
 /**
- * Pure: the pictures of a text on the clipboard. Some have their bytes there, in the HTML or, from word
- * processors, in the RTF beside it. Of others only an address came along, and nothing is fetched from it.
+ * Extracts the pictures of pasted HTML. Their bytes come from data URLs or, for word processors, from the clipboard's
+ * RTF. Pictures with only a web address are never fetched.
  */
 
 export interface PastedPicture {
@@ -8,13 +8,13 @@ export interface PastedPicture {
   readonly bytes: Uint8Array<ArrayBuffer>;
 }
 
-/** A web page's icons, and what it counts its visitors with. */
+/** Smaller images are icons or tracking pixels. */
 const ICON_PX_MAX = 24;
-/** Pages put a dot in the place of a picture that comes later. */
+/** Smaller data URLs are placeholders for lazily loaded images. */
 const DOT_BYTES_MAX = 200;
 const OPEN = '\uFDD0';
 const CLOSE = '\uFDD1';
-/** These two are no letters of any text. */
+/** A placeholder for a picture. Its delimiters are Unicode noncharacters, which real text does not contain. */
 const PLACE = new RegExp(`${OPEN}(\\d+)${CLOSE}`);
 const MARKS = new RegExp(`[${OPEN}${CLOSE}]`, 'g');
 
@@ -22,7 +22,7 @@ export function withoutMarks(text: string): string {
   return text.replaceAll(MARKS, '');
 }
 
-/** Takes the pictures of a text in their order, and says what stands in the place of each. */
+/** Collects the pictures of a document in order, and returns the text that replaces each. */
 export class PictureShelf {
   readonly #ofRtf: readonly PastedPicture[];
   readonly #found: PastedPicture[] = [];
@@ -34,7 +34,7 @@ export class PictureShelf {
     this.#ofRtf = picturesInRtf(rtf);
   }
 
-  /** Not a single picture of a word processor is known unless all are: another would stand in its place. */
+  /** RTF pictures are matched by position, so they are used only if their count equals the HTML's. */
   get #isRtfWhole(): boolean {
     return this.#files === this.#ofRtf.length;
   }
@@ -43,7 +43,7 @@ export class PictureShelf {
     return this.#missing + (this.#isRtfWhole ? 0 : this.#files);
   }
 
-  /** @returns a mark, the Markdown of a picture on the web, or the words for it. */
+  /** Returns a placeholder, the Markdown for a web picture, or the alt text. */
   take({ src = '', alt = '', width, height }: Readonly<Record<string, string>>, words: string): string {
     const isIcon = [width, height].every((size) => size !== undefined && Number.parseFloat(size) <= ICON_PX_MAX);
     if (isIcon || src === '' || /^\p{Extended_Pictographic}/u.test(alt)) return words;
@@ -60,7 +60,7 @@ export class PictureShelf {
     return words;
   }
 
-  /** The text without its marks, and where each picture belongs. */
+  /** Removes the placeholders, and returns the offset of each picture. */
   place(marked: string): {
     readonly markdown: string;
     readonly pictures: readonly (PastedPicture & { readonly at: number })[];
@@ -93,7 +93,7 @@ function pictureIn(url: string): PastedPicture | undefined {
   }
 }
 
-/** Behind the kind of a picture come its sizes, its id in braces, and its bytes as hex digits. */
+/** Matches the picture type, then size control words and an id in braces, then the bytes in hex. */
 const RTF_PICTURE = /\\(png|jpeg)blip(?:\\[a-z]+-?\d* ?|\{[^{}]*\}|[\r\n])*([\da-f\r\n ]+)\}/gi;
 
 function picturesInRtf(rtf: string): readonly PastedPicture[] {

@@ -1,4 +1,7 @@
-/** The clipboard of a page: formatted text comes in as Markdown and goes out formatted, all other text stays as it is. */
+/**
+ * Clipboard handling for the formatted view. Pasted HTML becomes Markdown, and copied Markdown also gets an HTML
+ * version.
+ */
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { putFile, type Attach } from './attaching.ts';
@@ -7,14 +10,14 @@ import { onPaper } from './paper.ts';
 import { lookOf } from './line-look.ts';
 import { t } from './messages.ts';
 
-/** Longer texts are taken as they are: nobody waits for their format. Pictures in them are no text. */
+/** Longer HTML is pasted as plain text, because converting it takes too long. Embedded pictures do not count. */
 const HTML_CHARS_MAX = 4_000_000;
 const PICTURES = /data:image\/[\w.+-]+;base64,[\w+/=]+/g;
 
-/** Says that the plain text is the Markdown of a note: nothing has to be read from its HTML. */
+/** This clipboard type marks the plain text as Markdown from a note, so the HTML can be ignored. */
 const OWN = 'text/markdown';
 
-/** @param tell Says what became of pictures that are not in the note. */
+/** @param tell Shows a notice about pictures that were not pasted. */
 export const pasting = (attach: Attach, tell: (words: string) => void): Extension =>
   EditorView.domEventHandlers({
     copy(event, { state }) {
@@ -34,7 +37,7 @@ export const pasting = (attach: Attach, tell: (words: string) => void): Extensio
       const html = data?.getData('text/html') ?? '';
       const line = state.doc.lineAt(state.selection.main.from);
       const isCode = lookOf(state, line).block === 'code';
-      // Editors of source put coloured words on the clipboard: those are text.
+      // Code editors add HTML with syntax colours; use their plain text.
       const isText = ['vscode-editor-data', OWN].some((type) => data?.types.includes(type) === true);
       if (state.readOnly || isCode || html === '' || isText || html.replaceAll(PICTURES, '').length > HTML_CHARS_MAX)
         return false;
@@ -56,7 +59,7 @@ export const pasting = (attach: Attach, tell: (words: string) => void): Extensio
         scrollIntoView: true,
       });
       const start = from + text.length - pasted.markdown.length;
-      // Named as any picture that brings no name.
+      // The generic name `image` gets a generated title on upload.
       for (const { at, type, bytes } of pasted.pictures)
         void putFile(view, new File([bytes], `image.${type.slice('image/'.length)}`, { type }), start + at, attach);
       const words = absentWords(pasted);
@@ -65,7 +68,7 @@ export const pasting = (attach: Attach, tell: (words: string) => void): Extensio
     },
   });
 
-/** Of pictures that did not come along with their text; empty when all did. */
+/** The notice about pictures that were not pasted with their text; empty if there are none. */
 export function absentWords({ linked, missing }: Pick<Pasted, 'linked' | 'missing'>): string {
   if (linked + missing === 0) return '';
   return [
@@ -76,16 +79,19 @@ export function absentWords({ linked, missing }: Pick<Pasted, 'linked' | 'missin
 }
 
 interface Around {
-  /** In the line. */
+  /** The text before the selection on its line. `behind` is the text after it. */
   readonly before: string;
   readonly behind: string;
-  /** The line below. */
+  /** The next line. */
   readonly next: string;
 }
 
 const BLOCK = /^(?:#{1,6} |- |\d+\. |\||> |```|---)/;
 
-/** Lists, tables and the like stand on lines of their own, or the words beside them would be of them. @returns the text, and what comes between it and the words behind. */
+/**
+ * Separates pasted blocks, such as lists and tables, from adjacent text that would otherwise become part of them.
+ * @returns The text to insert, and the separator to put after it.
+ */
 export function fitted(markdown: string, { before, behind, next }: Around): readonly [text: string, behind: string] {
   const text = BLOCK.test(markdown) && before.trim() !== '' ? `\n\n${markdown}` : markdown;
   const last = markdown.slice(markdown.lastIndexOf('\n\n') + 1).trimStart();

@@ -1,6 +1,7 @@
+/* eslint-disable ringleaf/no-bare-text -- syntax node names */
 /**
- * Pure: a note as what is read of it, for paper, table cells and other programs. Lines stay lines, as
- * on the page. HTML in it is text.
+ * Parses a note into a tree of elements, for printing, table cells and the clipboard. As in the formatted view, line
+ * breaks are preserved and HTML is treated as text.
  */
 import { Text } from '@codemirror/state';
 import type { SyntaxNode, Tree } from '@lezer/common';
@@ -40,14 +41,14 @@ export type Tag =
 export interface Piece {
   readonly tag: Tag;
   readonly in: readonly (Piece | string)[];
-  /** Of links and pictures. */
+  /** Set for links and pictures. */
   readonly target?: WrittenTarget;
   readonly align?: Align;
   /** The number of the first item. */
   readonly start?: number;
-  /** Of an item that is ticked off, or not. */
+  /** Set for task items. */
   readonly isDone?: boolean;
-  /** Between two versions: it stands in the earlier one alone, or in the later one. */
+  /** In a comparison of two versions: `gone` is only in the earlier version, `new` only in the later. */
   readonly change?: 'gone' | 'new';
 }
 
@@ -84,7 +85,7 @@ const MARKS = new Set([
   'TaskMarker',
 ]);
 
-/** All of a note. */
+/** Parses a whole note. */
 export function piecesOf(text: string): readonly Piece[] {
   const front = frontMatterEnd(text);
   const rest = text.slice(front);
@@ -92,7 +93,7 @@ export function piecesOf(text: string): readonly Piece[] {
   return front === 0 ? pieces : [{ tag: 'pre', in: [text.slice(0, front)] }, ...pieces];
 }
 
-/** Words that stand in one place, such as a cell. */
+/** Parses inline content, such as a table cell. */
 export function wordsOf(text: string): readonly (Piece | string)[] {
   const tree = spans.parse(text);
   const reader = new Reader(text, tree);
@@ -160,7 +161,7 @@ class Reader {
     return { tag: 'ol', in: items, start: Number.parseInt(this.#text.slice(node.from, node.from + 9), 10) };
   }
 
-  /** The first words stand beside the mark, not below it. */
+  /** The first paragraph is inlined, so that it appears beside the marker. */
   #item(item: SyntaxNode): Piece {
     const parts = childrenOf(item).filter(({ name }) => !MARKS.has(name));
     const [first, ...others] = parts;
@@ -195,7 +196,7 @@ class Reader {
     return { tag: 'table', in: table.rows.map((_, at) => row(at)) };
   }
 
-  /** Words and what is among them, without the marks. */
+  /** The inline content of a range, without its markers. */
   inside(parent: SyntaxNode, from: number, to: number): readonly (Piece | string)[] {
     const found: (Piece | string)[] = [];
     let at = from;
@@ -234,7 +235,7 @@ function childrenOf(node: SyntaxNode): readonly SyntaxNode[] {
   return found;
 }
 
-/** Without the blanks that stood beside a mark. */
+/** Trims the whitespace that removed markers leave at both ends. */
 function trimmed(parts: readonly (Piece | string)[]): readonly (Piece | string)[] {
   return parts
     .map((part, at) => (typeof part !== 'string' ? part : at === 0 ? part.trimStart() : part))

@@ -1,4 +1,4 @@
-/** A table as one fills it in: each cell is a field of its own, and the text of the note follows. */
+/** The editable table widget. Each cell is a textarea whose edits are written to the note's Markdown. */
 import { runScopeHandlers, type EditorView } from '@codemirror/view';
 import { trimmed, type Splice } from '../../../main/shared/merge/changes.ts';
 import { readBlock } from '../../ui/block.ts';
@@ -41,9 +41,9 @@ export class TableDom {
   #table: Table;
   #isReadOnly = false;
   #theirs: readonly DrawnMark[] = [];
-  /** Something was typed while the text had changed and was not read yet. */
+  /** The user typed while `#table` was out of date, so the input still has to be applied. */
   #isBehind = false;
-  /** Where one wrote last. */
+  /** The cell that last had the focus. */
   #at: Place = { row: 0, column: 0 };
   readonly #above: LineBeside;
   readonly #below: LineBeside;
@@ -76,7 +76,7 @@ export class TableDom {
     this.show(table, view.state.readOnly);
   }
 
-  /** Draws what differs; the field that is written in stays, with its cursor. */
+  /** Updates the DOM to match `table`, preserving the focused field and its cursor. */
   show(table: Table, isReadOnly: boolean): void {
     const isSameSize =
       this.#grid.rows.length === table.rows.length && this.#grid.rows[0]?.cells.length === table.aligns.length;
@@ -94,7 +94,7 @@ export class TableDom {
     }
   }
 
-  /** Somebody who writes in a cell goes on there: without a field, letters are commands of the window. */
+  /** Rebuilds the rows while keeping the focus in the table. If it were lost, typed letters would trigger shortcuts. */
   #resize(before: Table): void {
     const { rows, aligns } = this.#table;
     const isWriting = this.#grid.contains(document.activeElement);
@@ -111,7 +111,7 @@ export class TableDom {
     this.#at = { row: place, column: this.#at.column };
   }
 
-  /** Unless an edit of one's own chose a place since. */
+  /** Restores the focus, unless an edit has already moved it to another cell. */
   #goBack(): void {
     if (document.activeElement === document.body) this.#goTo(this.#at);
   }
@@ -124,7 +124,7 @@ export class TableDom {
     field.setSelectionRange(select === 'end' ? length : 0, select === 'start' ? 0 : length);
   }
 
-  /** The cell in which an offset of the table's text is. */
+  /** The cell that contains an offset into the table's text. */
   placeAt(offset: number): Place {
     const row = Math.max(
       0,
@@ -134,7 +134,7 @@ export class TableDom {
     return { row, column: Math.max(0, column) };
   }
 
-  /** Marks the cell with this offset of the table's text; `null`: none. */
+  /** Highlights the cell that contains an offset into the table's text. `null` clears the highlight. */
   showFound(offset: number | null): void {
     this.#grid.querySelector('.note-found')?.classList.remove('note-found');
     if (offset === null) return;
@@ -144,14 +144,14 @@ export class TableDom {
     cell?.scrollIntoView({ block: 'nearest' });
   }
 
-  /** @param marks What others type, as offsets of the table's text. */
+  /** @param marks Teammates' unsaved edits, with offsets into the table's text. */
   showTheirs(marks: readonly DrawnMark[]): void {
     if (marks.length === 0 && this.#theirs.length === 0) return;
     this.#theirs = marks;
     this.#showCells();
   }
 
-  /** Where one writes, in the table's text. */
+  /** The end of the current cell's content, as an offset into the table's text. */
   get offset(): number {
     const { text, rows } = this.#table;
     const part = rows[this.#at.row]?.parts[this.#at.column];
@@ -187,7 +187,7 @@ export class TableDom {
     field.ariaLabel = row === 0 ? t('headerCell', { column: column + 1 }) : t('cell', { name, row });
     field.readOnly = this.#isReadOnly;
     cell.style.textAlign = this.#table.aligns[column] ?? '';
-    // A blank that was typed last is no letter of the cell yet.
+    // Cells are stored trimmed, so do not overwrite a trailing space that the user has just typed.
     const isTyped = document.activeElement === field && (this.#isBehind || field.value.trim() === text);
     if (!isTyped) setValue(field, text);
     const part = this.#theirs.length === 0 ? undefined : this.#table.rows[row]?.parts[column];
@@ -216,7 +216,7 @@ export class TableDom {
     return bar;
   }
 
-  /** False: there was nothing to change, or the text is another by now. */
+  /** Returns false if there is nothing to change or `#table` is out of date. */
   #edit(splices: readonly Splice[], userEvent: string): boolean {
     const { text } = this.#table;
     const start = this.#view.posAtDOM(this.root);
@@ -228,7 +228,7 @@ export class TableDom {
     return true;
   }
 
-  /** The table here is the one of the text. */
+  /** True if `#table` matches the document. */
   get #isRead(): boolean {
     const start = this.#view.posAtDOM(this.root);
     return this.#view.state.sliceDoc(start, start + this.#table.text.length) === this.#table.text;
@@ -245,7 +245,7 @@ export class TableDom {
     if (field !== null) this.#edit(setCell(this.#table, this.#at.row, this.#at.column, field.value), 'input.type');
   }
 
-  /** The menu of the system undoes by this event: what one field would undo is not what was done last. */
+  /** The system menu triggers undo with this event. Forward it to the editor, whose history covers the whole note. */
   #onBeforeInput(event: InputEvent): void {
     if (event.inputType !== 'historyUndo' && event.inputType !== 'historyRedo') return;
     event.preventDefault();
@@ -274,7 +274,7 @@ export class TableDom {
     return key === 'Enter' ? this.#down() : this.#byArrow(key, field);
   }
 
-  /** Only from the edge of a cell: within one the arrows are the text's. */
+  /** Arrow keys leave a cell only at the edge of its text. */
   #byArrow(key: string, { value, selectionStart, selectionEnd }: HTMLTextAreaElement): boolean {
     const { row, column } = this.#at;
     const [before, behind] = [value.slice(0, selectionStart), value.slice(selectionEnd)];
@@ -297,7 +297,9 @@ export class TableDom {
     return true;
   }
 
-  /** Behind the last cell comes a new row; before the first, the line above the table. */
+  /**
+   * Moves to the next or previous cell. Tab in the last cell adds a row; other moves past either end leave the table.
+   */
   #next(by: 1 | -1, select: 'start' | 'end' | 'all'): boolean {
     const columns = this.#table.aligns.length;
     const place = this.#at.row * columns + this.#at.column + by;
@@ -308,7 +310,7 @@ export class TableDom {
     return this.#to({ row: Math.floor(place / columns), column: place % columns }, select);
   }
 
-  /** To the cell below, for which a row is made; from an empty last row out of the table, as at the end of a list. */
+  /** Moves to the cell below, adding a row if needed. In an empty last row, it removes the row and leaves the table. */
   #down(): boolean {
     const { row, column } = this.#at;
     if (row < this.lastRow) return this.#to({ row: row + 1, column }, 'all');
@@ -322,7 +324,7 @@ export class TableDom {
     return this.#to({ row: row + 1, column }, 'all');
   }
 
-  /** To the text above or below; where there is none, to a place for it. */
+  /** Moves the cursor to the line above or below the table, or to a temporary line if there is none. */
   #leave(by: 1 | -1): boolean {
     const { state } = this.#view;
     const start = this.#view.posAtDOM(this.root);
@@ -334,14 +336,14 @@ export class TableDom {
     return true;
   }
 
-  /** Ready for a line above (-1) or below the table. False: nobody may write here. */
+  /** Focuses a temporary line above (-1) or below (1) the table. Returns false if the note is read-only. */
   writeOn(by: 1 | -1): boolean {
     if (this.#isReadOnly) return false;
     (by === 1 ? this.#below : this.#above).focus();
     return true;
   }
 
-  /** Markdown takes words right below a table for a row of it: an empty line comes between them. */
+  /** Inserts a line beside the table, separated by a blank line so that Markdown does not read it as a row. */
   #writeBeside(by: 1 | -1, words: string): void {
     const start = this.#view.posAtDOM(this.root);
     const from = by === 1 ? start + this.#table.text.length : start;
@@ -355,7 +357,7 @@ export class TableDom {
     this.#view.focus();
   }
 
-  /** Cells of a spreadsheet fill cells, and make rows as they need them. */
+  /** Pastes spreadsheet cells into the table, adding rows and columns as needed. */
   #onPaste(event: ClipboardEvent): void {
     const pasted = event.clipboardData?.getData('text/plain') ?? '';
     event.stopPropagation();
@@ -370,7 +372,7 @@ export class TableDom {
     this.#goTo({ row, column });
   }
 
-  /** Into the field under the pointer, at the letter that was meant; a link in it is for its own click. */
+  /** Focuses the clicked cell, with the cursor at the clicked character. Links keep their own click. */
   #onPress(event: MouseEvent): void {
     const cell = event.target instanceof Element ? event.target.closest('td, th') : null;
     const field = fieldIn(cell);
@@ -385,7 +387,7 @@ export class TableDom {
   }
 }
 
-/** Somebody else is in the cell, or nobody any more. */
+/** Marks the cell that a teammate is editing, or clears the mark. */
 function markCell(cell: HTMLElement, name: string | undefined): void {
   cell.classList.toggle('note-theirs', name !== undefined);
   cell.style.setProperty('--ink', name === undefined ? null : inkOf(name));

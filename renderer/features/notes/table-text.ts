@@ -1,8 +1,8 @@
 /**
- * Pure: a Markdown table as rows and cells, and edits of it as splices of its text. An edit touches
- * the cell, row or column that it is about; how all others are written stays.
+ * Parses a Markdown table into rows and cells, and computes edits as splices of its text. An edit preserves the
+ * formatting of all cells that it does not affect.
  *
- *   `| Lamp | 12 |`     a part is what stands between two bars, blanks included
+ *   `| Lamp | 12 |`     a part is the text between two pipes, including spaces
  *    └part─┘└part┘
  */
 import { apply, changesOf, type Splice } from '../../../main/shared/merge/changes.ts';
@@ -16,7 +16,7 @@ interface Row {
   readonly from: number;
   readonly to: number;
   readonly parts: readonly Part[];
-  /** A bar stands before the first part, and one behind the last. */
+  /** The row starts with a pipe. `isClosed` means that it ends with one. */
   readonly isOpened: boolean;
   readonly isClosed: boolean;
 }
@@ -25,7 +25,7 @@ export type Align = 'left' | 'center' | 'right' | null;
 
 export interface Table {
   readonly text: string;
-  /** The names of the columns first; without the line below them. */
+  /** The header and the body rows, without the delimiter row. */
   readonly rows: readonly Row[];
   readonly ruler: Row;
   readonly aligns: readonly Align[];
@@ -33,7 +33,7 @@ export interface Table {
 
 const RULE = /^\s*:?-+:?\s*$/;
 
-/** `null`: it is none, or has words that a table would not show. */
+/** Returns `null` if the text is not a table, or has extra cells that a table would hide. */
 export function readTable(text: string): Table | null {
   let from = 0;
   const lines = text.split('\n').map((line) => {
@@ -49,7 +49,7 @@ export function readTable(text: string): Table | null {
   return isShown ? { text, rows: [head, ...body], ruler, aligns: rules.map(alignOf) } : null;
 }
 
-/** A bar behind an odd number of backslashes is a letter. */
+/** A pipe after an odd number of backslashes is escaped. */
 function rowOf(line: string, from: number): Row {
   const bars = [...line.matchAll(/\\.|\|/gs)].filter(([sign]) => sign === '|').map(({ index }) => index);
   const isOpened = /^\s*\|/.test(line);
@@ -67,7 +67,7 @@ function alignOf(rule: string): Align {
   return left && right ? 'center' : right ? 'right' : left ? 'left' : null;
 }
 
-/** What a person reads and types in a cell: bars are bars, and lines are lines. */
+/** The text of a cell for editing, with pipes unescaped and `<br>` converted to newlines. */
 export function cellAt({ text, rows }: Table, row: number, column: number): string {
   const part = rows[row]?.parts[column];
   return part === undefined ? '' : toRead(text.slice(part.from, part.to).trim());
@@ -79,7 +79,7 @@ export function toRead(written: string): string {
     .replaceAll(/((?:\\\\)*)\\\|/g, (_, pairs: string) => `${pairs.slice(pairs.length / 2)}|`);
 }
 
-/** Where a row is after an edit of others: the nearest with the same cells; `undefined`: it is gone. */
+/** Finds a row after an edit: the nearest row with the same cells, or `undefined` if there is none. */
 export function rowAfter(before: Table, after: Table, row: number): number | undefined {
   if (row === 0) return 0;
   const cells = (table: Table, at: number): string =>
@@ -106,10 +106,11 @@ export function setCell(table: Table, row: number, column: number, read: string)
   }
   const old = table.text.slice(part.from, part.to);
   const before = old.trim() === '' ? ' ' : (/^\s*/.exec(old)?.[0] ?? '');
-  // Where the bars stand below each other, they go on doing so as long as there is room.
+  // If the table's pipes are aligned, keep them aligned as long as the text fits.
   const width = isEven(table) ? old.length : old.trim() === '' ? 0 : old.length - old.trim().length + written.length;
   const isLast = !line.isClosed && column === line.parts.length - 1;
-  // Words that begin a line could be read as the mark of a list, and no words at all as no cell.
+  // Add missing outer pipes: text at the start of a line could be read as a list marker, and an empty last cell would
+  // vanish.
   const opening = column === 0 && !line.isOpened ? '|' : '';
   const closing = isLast && written === '' ? ' |' : '';
   const next =
@@ -122,7 +123,7 @@ function isEven({ rows, ruler }: Table): boolean {
   return rows.every((row) => bars(row) === bars(ruler));
 }
 
-/** @param row The one above it; 0 is that of the names. */
+/** Adds a row after `row`; 0 is the header. */
 export function addRow({ rows, ruler, text }: Table, row: number): readonly Splice[] {
   const above = row === 0 ? ruler : rows[row];
   if (above === undefined) return [];
@@ -131,7 +132,7 @@ export function addRow({ rows, ruler, text }: Table, row: number): readonly Spli
   return [{ from: above.to, to: above.to, insert }];
 }
 
-/** @param column The one before it, or before all `count` of them. */
+/** Adds `count` columns after `column`. */
 export function addColumn({ rows, ruler }: Table, column: number, count = 1): readonly Splice[] {
   return [rows[0], ruler, ...rows.slice(1)].flatMap((row) => {
     const part = row?.parts[column];
@@ -144,7 +145,7 @@ export function addColumn({ rows, ruler }: Table, column: number, count = 1): re
   });
 }
 
-/** The names of the columns cannot go alone. */
+/** The header row cannot be removed. */
 export function removeRow({ rows }: Table, row: number): readonly Splice[] {
   const line = rows[row];
   return line === undefined || row === 0 ? [] : [{ from: line.from - 1, to: line.to, insert: '' }];
@@ -155,15 +156,15 @@ export function removeColumn({ text, rows, ruler }: Table, column: number): read
   return [rows[0], ruler, ...rows.slice(1)].flatMap((row) => {
     const part = row?.parts[column];
     if (row === undefined || part === undefined) return [];
-    // With the bar behind it.
+    // Remove the cell and the pipe after it.
     if (row.isOpened && row.isClosed) return [{ from: part.from, to: part.to + 1, insert: '' }];
-    // Without bars at both ends, what is left could be a heading, an empty line or a row of fewer cells.
+    // Rewrite the row with both outer pipes, or the rest could be read as a heading, a blank line or a shorter row.
     const left = row.parts.filter((one) => one !== part).map((one) => ` ${text.slice(one.from, one.to).trim()} |`);
     return [{ from: row.from, to: row.to, insert: `|${left.length === 0 ? '  |' : left.join('')}` }];
   });
 }
 
-/** A table to fill in, or with cells that came from elsewhere. */
+/** Formats rows as a Markdown table. The first row is the header. */
 export function newTable(rows: readonly (readonly string[])[]): string {
   const columns = Math.max(1, ...rows.map(({ length }) => length));
   const line = (cells: readonly string[]): string =>
@@ -172,7 +173,7 @@ export function newTable(rows: readonly (readonly string[])[]): string {
   return [line(head), line(Array.from({ length: columns }, () => '---')), ...body.map(line)].join('\n');
 }
 
-/** The text with a block of cells laid over it from one cell on; rows and columns are made as they are needed. */
+/** Returns the table's text with a block of cells pasted at `row` and `column`, adding rows and columns as needed. */
 export function withCells(table: Table, row: number, column: number, cells: readonly (readonly string[])[]): string {
   const width = column + Math.max(...cells.map(({ length }) => length));
   let now = table;
@@ -181,7 +182,7 @@ export function withCells(table: Table, row: number, column: number, cells: read
   if (now.aligns.length < width) edit(addColumn(now, now.aligns.length - 1, width - now.aligns.length));
   for (const [down, line] of cells.entries()) {
     if (row + down >= now.rows.length) edit(addRow(now, now.rows.length - 1));
-    // A short row has all cells before the last one by then.
+    // Set the last cell first, which pads a short row with the cells before it.
     edit(setCell(now, row + down, column + line.length - 1, line.at(-1) ?? ''));
     edit(line.slice(0, -1).flatMap((cell, right) => setCell(now, row + down, column + right, cell)));
   }

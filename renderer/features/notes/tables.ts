@@ -1,4 +1,4 @@
-/** Tables of a page: each stands in the place of its Markdown, and the cursor goes into its cells. */
+/** Replaces Markdown tables with editable widgets, and moves the cursor between the text and their cells. */
 import { ensureSyntaxTree, syntaxTree } from '@codemirror/language';
 import {
   EditorState,
@@ -17,7 +17,7 @@ import { TableDom } from './table-dom.ts';
 import { drawTheirs } from './their-marks.ts';
 import { readTable, type Table } from './table-text.ts';
 
-/** A longer one is shown as it is written: each cell is a field. */
+/** Larger tables stay as Markdown, because each cell needs a textarea. */
 const CELLS_MAX = 3_000;
 const PARSING_MS_MAX = 500;
 
@@ -66,20 +66,19 @@ export function tables(parts: DrawParts): Extension {
         startState.readOnly === state.readOnly;
       if (isSame) return found;
       const moved = found.map(transaction.changes);
-      // A cell that is written in has to know its table at once, however busy the computer is.
+      // Parse edited tables now, even on a busy computer, so that typing in a cell sees the current table.
       const tree = ensureSyntaxTree(state, changedUpTo(transaction, moved), PARSING_MS_MAX) ?? syntaxTree(state);
-      // Further down the syntax is not known yet: what was there before still is.
-      // A table that was taken away, as by an undo, is left with no text.
+      // Keep the widgets beyond the parsed range, except those whose text was deleted, for example by an undo.
       const below = moved.update({ filter: (from, to) => from >= tree.length && to > from });
       return tablesIn(state, tree, parts).update({ add: rangesOf(below) });
     },
     provide: (from) => EditorView.decorations.from(from),
   });
-  /** The table whose text has this place, its ends included. */
+  /** The table that contains a position, including both of its ends. */
   const at = (state: EditorState, place: number): Range<Decoration> | undefined =>
     rangesOf(state.field(field), place, place)[0];
 
-  /** Nobody writes beside the bars of a table: who comes there means its cells. */
+  /** When the cursor enters a table's Markdown, move the focus to the matching cell. */
   const intoCells = EditorView.updateListener.of(({ view, state, startState, selectionSet, focusChanged }) => {
     if (selectionSet) showFound(view);
     if (!(selectionSet || focusChanged) || !view.hasFocus || !state.selection.main.empty) return;
@@ -113,7 +112,7 @@ export function tables(parts: DrawParts): Extension {
   ];
 }
 
-/** The place in the text of the cell in which somebody writes; `null`: in none. */
+/** The document position of the focused table cell; `null` if no cell has the focus. */
 export function placeInTable(view: EditorView): number | null {
   const dom = document.hasFocus() ? document.activeElement?.closest<HTMLElement>('.note-frame') : undefined;
   const table = dom && view.contentDOM.contains(dom) ? shown.get(dom) : undefined;
@@ -132,7 +131,7 @@ function enter(view: EditorView, head: number, isLast: boolean): void {
   }
 }
 
-/** What a search has found in a cell is selected in the text below it: the cell shows that. */
+/** A search match inside a table is selected in the hidden Markdown, so highlight its cell. */
 function showFound(view: EditorView): void {
   const { from, to, empty } = view.state.selection.main;
   for (const dom of view.contentDOM.querySelectorAll<HTMLElement>('.note-frame')) {
@@ -155,7 +154,7 @@ function tableLength(state: EditorState, start: number): number {
   return length;
 }
 
-/** The end of what changed in tables; 0: nothing did. */
+/** The end of the last table that the transaction changed, or 0 if it changed none. */
 function changedUpTo({ changes }: Transaction, tables: DecorationSet): number {
   let end = 0;
   changes.iterChangedRanges((_from, _to, from, to) =>
@@ -188,7 +187,7 @@ function rangesOf(set: DecorationSet, from = 0, to = Number.MAX_SAFE_INTEGER): R
   return found;
 }
 
-/** A click below a table that ends the note is for writing there, and there is no line yet. */
+/** A click below a table at the end of the note opens a temporary line there. */
 function belowLast(at: TableAt): Extension {
   return EditorView.domEventHandlers({
     mousedown(event, view) {
@@ -203,7 +202,7 @@ function belowLast(at: TableAt): Extension {
   });
 }
 
-/** Markdown takes words right below a table for a row of it: an empty line comes between them. */
+/** Inserts a blank line when text is typed directly below a table, so that Markdown does not read it as a row. */
 function apartFromTables(at: TableAt): Extension {
   return EditorState.transactionFilter.of((transaction) => {
     if (!transaction.docChanged || !transaction.isUserEvent('input') || transaction.isUserEvent('input.table'))
@@ -228,7 +227,7 @@ function apartFromTables(at: TableAt): Extension {
 
 const isEmptyAt = ({ main }: EditorSelection, place: number): boolean => main.empty && main.head === place;
 
-/** Backspace below a table goes into it, and takes an empty line along. */
+/** Backspace below a table moves into the table, and removes the current line if it is empty. */
 function backOver(at: TableAt): Command {
   return (view) => {
     const { state } = view;
@@ -241,7 +240,7 @@ function backOver(at: TableAt): Command {
   };
 }
 
-/** Delete above a table, the same way. */
+/** Delete above a table moves into the table, and removes the current line if it is empty. */
 function forthOver(at: TableAt): Command {
   return (view) => {
     const { state } = view;

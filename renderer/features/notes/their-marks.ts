@@ -1,20 +1,23 @@
-/** What others type in a text and have not saved, on its way to what draws it: the lines of the text, and the cells of its tables. */
+/** Passes teammates' unsaved typing to the editor extensions that display it in lines and in table cells. */
 import { StateEffect } from '@codemirror/state';
 import { applied } from '../text/unsaved.ts';
 
-/** Offsets are of the document. */
+/** Offsets refer to the document. */
 export interface DrawnMark {
   readonly from: number;
   readonly to: number;
   readonly insert: string;
-  /** Where in `insert` the cursor is; `null`: elsewhere. */
+  /** The teammate's cursor offset within `insert`; `null` if it is elsewhere. */
   readonly cursor: number | null;
   readonly name: string;
 }
 
 export const drawTheirs = StateEffect.define<readonly DrawnMark[]>();
 
-/** A stretch of the text as others have it; `undefined`: nobody is there. What goes beyond it, such as a new row, is seen once it is saved. */
+/**
+ * A range of the text with teammates' unsaved edits applied; `undefined` if it has none. Edits that extend beyond the
+ * range, such as a new row, appear only after they are saved.
+ */
 export function theirsWithin(
   marks: readonly DrawnMark[],
   text: string,

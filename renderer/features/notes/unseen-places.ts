@@ -1,5 +1,5 @@
 import { Facet } from '@codemirror/state';
 import type { Place } from '../../../main/shared/links/relink.ts';
 
-/** Where a text says what its reader does not see, such as the address of a picture: who replaces all words does not mean those. */
+/** Finds the ranges of a text that are hidden from the reader, such as picture addresses. "Replace all" skips them. */
 export const unseenPlaces = Facet.define<(text: string) => readonly Place[]>();

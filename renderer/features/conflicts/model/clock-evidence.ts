@@ -1,20 +1,19 @@
 /**
- * What two times themselves say about a writer's clock. Nothing here trusts a clock: a version
- * cannot be made in the reader's future, nor before the version it descends from.
+ * Detects a wrong clock from timestamps alone: a version cannot have been written in the future, or before its base.
  */
 import type { Author } from './siblings.ts';
 
 export interface ClockEvidence {
-  /** `ahead`: dated in this device's future. `before-base`: dated before what it was made from. */
+  /** `ahead`: later than this device's time. `before-base`: earlier than the base. */
   readonly kind: 'ahead' | 'before-base';
-  /** The clocks are apart by at least this. */
+  /** A lower bound for the difference between the clocks. */
   readonly byMs: number;
 }
 
-/** Below this it is the way of a message, or the rounding of a clock. */
+/** Smaller differences can be network delay or clock rounding. */
 const SLACK_MS = 5_000;
 
-/** `undefined`: nothing speaks against the clock. */
+/** Returns `undefined` if the timestamps are plausible. */
 export function clockEvidence(author: Author, base: Author | undefined, nowMs: number): ClockEvidence | undefined {
   const atMs = Date.parse(author.at);
   const aheadMs = atMs - nowMs;

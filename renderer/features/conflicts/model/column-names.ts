@@ -1,9 +1,9 @@
-/** Names the versions of a merge: the one of this device "Yours", the others by their authors. */
+/** Display names for versions: "Yours" for this device's, and the author's name for any other. */
 import { writerNames } from '../../../client/writer.ts';
 import type { Column } from './siblings.ts';
 import { t } from '../messages.ts';
 
-/** If one device wrote several, each but the first has its number. @returns In the order of the columns. */
+/** One name per column. Repeated names are numbered from the second on. */
 export function columnNames(columns: readonly Column[], selfId: string): readonly string[] {
   const met = new Map<string, number>();
   return authorNames(columns, selfId).map((name) => {
@@ -13,7 +13,7 @@ export function columnNames(columns: readonly Column[], selfId: string): readonl
   });
 }
 
-/** By author alone: versions of one device are named alike. */
+/** One name per column, without numbering: versions from the same device get the same name. */
 export function authorNames(columns: readonly Column[], selfId: string): readonly string[] {
   const names = writerNames(columns.flatMap(({ authors }) => authors));
   return columns.map((column) => nameOf(column, names, selfId));

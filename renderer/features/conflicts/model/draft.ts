@@ -1,9 +1,8 @@
 /**
- * A merge that was begun, written down: the answers, and a fingerprint of each question they
- * answer. A draft is one a key, whatever was read meanwhile: when the versions changed, answers to
- * questions that stayed the same still hold, the others are asked again.
+ * The stored draft of a merge: the choices, and a fingerprint of each decision. There is one draft per key. If the
+ * versions have changed, choices for unchanged decisions are restored and the rest are dropped.
  *
- * What is read back is hostile text.
+ * Stored drafts are validated as untrusted input.
  */
 import * as v from 'valibot';
 import type { MergeModel } from './merge-model.ts';
@@ -16,6 +15,7 @@ import {
   type Choices,
   type Resolution,
 } from './resolution.ts';
+import type { KeyName } from '../../../../main/contract/index.ts';
 
 const answers = v.array(v.tuple([v.string(), choiceSchema]));
 const fingerprints = v.array(v.tuple([v.string(), v.string()]));
@@ -23,26 +23,26 @@ const draftSchema = v.strictObject({
   context: v.string(),
   choices: answers,
   questions: fingerprints,
-  /** What was taken from a version; older drafts lack it. */
+  /** Fingerprints of the values taken from versions. Missing in older drafts. */
   taken: v.optional(fingerprints),
   past: v.pipe(v.array(answers), v.maxLength(100)),
 });
 
 export interface Draft {
-  /** Context of the reading that was answered. */
+  /** The context of the read that the choices refer to. */
   readonly context: string;
   readonly choices: Choices;
-  /** By decision. */
+  /** Keyed by decision id. */
   readonly answers: ReadonlyMap<string, Answer>;
-  /** Fingerprints of all questions there were, by decision; older drafts have those that were answered. */
+  /** The fingerprint of every decision, by id. Older drafts have only the answered decisions. */
   readonly questions: ReadonlyMap<string, string>;
-  /** Oldest first. */
+  /** Undo history, oldest first. */
   readonly past: readonly Choices[];
 }
 
 export interface Restored {
   readonly resolution: Resolution;
-  /** Answers that no longer fit. */
+  /** The number of choices dropped because their decision changed. */
   readonly lost: number;
 }
 
@@ -57,7 +57,7 @@ export function writeDraft(context: string, model: MergeModel, { choices, past }
   return whole.length <= CHARS_MAX ? whole : JSON.stringify({ ...draft, past: [] });
 }
 
-/** `undefined` for anything that is not a draft. */
+/** Returns `undefined` if the text is not a valid draft. */
 export function readDraft(text: string): Draft | undefined {
   try {
     const draft = v.safeParse(draftSchema, JSON.parse(text));
@@ -75,9 +75,9 @@ export function readDraft(text: string): Draft | undefined {
   }
 }
 
-/** A draft on a reading: whole when it is the one that was answered, else what still fits. */
+/** Restores the whole draft if the read is unchanged, or else only the choices that still apply. */
 export function restore(draft: Draft, context: string, model: MergeModel): Restored {
-  // The same versions ask something else once their common version can be had: the device that has it was away.
+  // An equal context is not enough: the decisions change when a base that was unreachable becomes available.
   const now = new Map(model.decisions.map((decision) => [decision.id, questionOf(decision)]));
   if (draft.context === context && [...draft.questions].every(([id, question]) => now.get(id) === question)) {
     return { resolution: { choices: draft.choices, past: draft.past, typing: null }, lost: 0 };
@@ -98,4 +98,32 @@ function answersIn({ choices, questions, taken }: v.InferOutput<typeof draftSche
         : [[id, { choice, question, ...(cell !== undefined && { taken: cell }) }] as const];
     }),
   );
+}
+
+export type DraftStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
+
+export class MergeDraft {
+  readonly #storage: DraftStorage;
+  readonly #name: string;
+
+  /** Stores the draft of one key as one storage entry. `team` keeps the drafts of different teams separate. */
+  constructor(storage: DraftStorage, team: string, { bucket, key }: KeyName) {
+    this.#storage = storage;
+    this.#name = `ringleaf.merge:${JSON.stringify([team, bucket, key])}`;
+  }
+
+  read(): Draft | undefined {
+    const stored = this.#storage.getItem(this.#name);
+    return stored === null ? undefined : readDraft(stored);
+  }
+
+  /** @throws if the storage is full. */
+  keep(context: string, model: MergeModel, resolution: Resolution): void {
+    if (Object.keys(resolution.choices).length === 0) this.drop();
+    else this.#storage.setItem(this.#name, writeDraft(context, model, resolution));
+  }
+
+  drop(): void {
+    this.#storage.removeItem(this.#name);
+  }
 }

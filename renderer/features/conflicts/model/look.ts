@@ -1,27 +1,31 @@
-/** One conflict at a glance: who wrote, and whether it merges by itself. */
+/**
+ * The summary of a conflict for the list: its authors, its open decisions, and whether it can be merged automatically.
+ */
 import type { ConflictRow, ReadResult } from '../../../../main/contract/index.ts';
 import { writersShort, writersWords } from '../../../client/writer.ts';
 import { mergesByItself } from '../../../../main/shared/merge/merge-model.ts';
-import { askedWords } from './asked.ts';
 import { mergeModel, type MergeModel } from './merge-model.ts';
 import { outcomeOf, type Plan } from './outcome.ts';
+import type { Cell, Decision } from '../../../../main/shared/merge/decision.ts';
+import { variantsOf } from './variants.ts';
+import { t } from '../messages.ts';
 
 export interface Look {
   readonly row: ConflictRow;
   readonly read: ReadResult;
   readonly model: MergeModel;
-  /** In short, and in full. */
+  /** Short author names. `authorsFull` includes their devices. */
   readonly authors: string;
   readonly authorsFull: string;
-  /** Newest write, ISO 8601. */
+  /** Time of the newest write, ISO 8601. */
   readonly newestAt: string;
-  /** Decisions that need a person. */
+  /** The number of decisions that need the user. */
   readonly questions: number;
-  /** What they are about, in short. */
+  /** A short description of each of those decisions. */
   readonly asked: readonly string[];
-  /** Places that the rules settle. */
+  /** The number of decisions with an automatic result. */
   readonly settled: number;
-  /** The writes of a save, when nothing needs a person. */
+  /** The write that merges the key; `null` if the user has to decide. */
   readonly plan: Plan | null;
 }
 
@@ -47,7 +51,27 @@ export function lookAt(row: ConflictRow, read: ReadResult): Look {
   };
 }
 
-/** Tells a row from what it was before somebody wrote. */
+/** An id that changes when the key is written. */
 export function rowId({ bucket, key, siblings, writtenAt }: ConflictRow): string {
   return JSON.stringify([bucket, key, siblings, writtenAt]);
+}
+
+/** Values are shortened, so that a long one cannot hide the others. */
+const CHARS_MAX = 60;
+
+function askedWords(decision: Decision): string {
+  const { kind, label } = decision;
+  if (kind === 'existence') return t('askExistence');
+  if (kind === 'whole') return t('askFile');
+  const changed = variantsOf(decision).filter(({ unchanged }) => !unchanged);
+  const options = changed.map(({ cell }) => optionText(cell, kind === 'text'));
+  return `${label}: ${options.join(` ${t('or')} `)}`;
+}
+
+function optionText(cell: Cell, isQuoted: boolean): string {
+  if (cell.is !== 'value') return t('leftOut');
+  const line = (typeof cell.value === 'string' ? cell.value : JSON.stringify(cell.value)).trim().replace(/\s+/g, ' ');
+  if (line === '') return t('empty');
+  const text = line.length > CHARS_MAX ? `${line.slice(0, CHARS_MAX)}…` : line;
+  return isQuoted ? t('quoted', { text }) : text;
 }

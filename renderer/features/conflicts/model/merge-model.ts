@@ -1,4 +1,4 @@
-/** The merge of a reading, as it is shown. */
+/** The shared merge model, with author details and with field names that are safe to display. */
 import type { ReadResult } from '../../../../main/contract/index.ts';
 import { modelOf, type MergeModel as Model } from '../../../../main/shared/merge/merge-model.ts';
 import { visible } from '../../../../main/shared/visible.ts';

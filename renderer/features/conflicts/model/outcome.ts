@@ -1,7 +1,4 @@
-/**
- * What the answers make: a plan to save, or the list of what is still open; and at all times a
- * preview in which open places say so.
- */
+/** Computes the outcome of the user's choices: either a plan to save or the open decisions, and always a preview. */
 import type { Encoding } from '../../../../main/contract/index.ts';
 import { cellOf, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
 import type { Json } from '../../../../main/shared/merge/json-value.ts';
@@ -19,15 +16,15 @@ export interface Value {
 export type Plan =
   | ({ readonly do: 'put' } & Value)
   | { readonly do: 'delete' }
-  /** The first stays under the key, the others get keys of their own. */
+  /** The first column keeps the key; the others are written to new keys. */
   | { readonly do: 'split'; readonly columns: readonly Column[] };
 
 export type Outcome =
   | { readonly ready: true; readonly plan: Plan; readonly preview: string }
-  /** `open`: ids of decisions without a (valid) answer, in reading order. */
+  /** `open` has the ids of decisions without a valid choice, in document order. */
   | { readonly ready: false; readonly open: readonly string[]; readonly preview: string };
 
-/** Stands in a preview for what nobody has decided yet. */
+/** Marks an open decision in a preview. The view replaces it with a translated label. */
 export const UNDECIDED = '⟨to be chosen⟩'; // eslint-disable-line ringleaf/no-bare-text -- a sentinel
 
 export function outcomeOf(model: MergeModel, choices: Choices): Outcome {
@@ -54,7 +51,7 @@ function splitOf(model: MergeModel, choices: Choices): Outcome | undefined {
   return { ready: true, plan: { do: 'split', columns }, preview: '' };
 }
 
-/** `undefined`: nothing is left of the value. */
+/** Returns `undefined` if the result is a deletion. */
 function valueOf(model: MergeModel, cellFor: (decision: Decision) => Cell): Value | undefined {
   const living = model.columns.filter((column) => !column.deleted);
   const [first] = living;
@@ -89,7 +86,7 @@ function markFor(decision: Decision): Json {
   return decision.kind === 'text' ? `${UNDECIDED}\n` : UNDECIDED;
 }
 
-/** The column that a choice takes whole, for a key of 1 to 9. */
+/** The dot that identifies a column in a choice. */
 export function dotAt(model: MergeModel, column: number): string | undefined {
   return model.columns[column]?.authors[0].dot;
 }

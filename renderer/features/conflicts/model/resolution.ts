@@ -1,6 +1,4 @@
-/**
- * A person's answers: a pure reducer over immutable states, with undo.
- */
+/** The user's choices in a merge: a pure reducer with undo. */
 import * as v from 'valibot';
 import { ABSENT, bothOf, cellKey, cellOf, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
 import { fingerprint } from '../../../client/fingerprint.ts';
@@ -14,23 +12,23 @@ export const choiceSchema = v.variant('take', [
   v.strictObject({ take: v.literal('edit'), text: v.string() }),
 ]);
 
-/** `all`: keep every variant under a key of its own (binary). */
+/** `all` applies to binary values only, and keeps each version under its own key. */
 export type Choice = v.InferOutput<typeof choiceSchema>;
 export type Choices = Readonly<Record<string, Choice>>;
 
 export interface Resolution {
   readonly choices: Choices;
-  /** Oldest first. */
+  /** Undo history, oldest first. */
   readonly past: readonly Choices[];
-  /** The decision being typed in: its keystrokes are one step. */
+  /** The id of the decision being edited. Consecutive keystrokes in it form one undo step. */
   readonly typing: string | null;
 }
 
 export type Action =
   | { readonly type: 'choose'; readonly id: string; readonly choice: Choice }
-  /** Many answers at once, as one step. */
+  /** Several choices as one undo step. */
   | { readonly type: 'choose-all'; readonly choices: Choices }
-  /** Back to the rule, or to undecided. */
+  /** Resets a decision to its automatic result, or to undecided. */
   | { readonly type: 'clear'; readonly id: string }
   | { readonly type: 'clear-all'; readonly ids: readonly string[] }
   | { readonly type: 'undo' };
@@ -59,7 +57,7 @@ export function reduce(state: Resolution, action: Action): Resolution {
   }
 }
 
-/** The cell that a decision leads to; `undefined`: still open, or not a valid edit. */
+/** The result of a decision; `undefined` if it is open or its edit is invalid. */
 export function chosenCell(model: MergeModel, decision: Decision, choices: Choices): Cell | undefined {
   const choice = choices[decision.id];
   if (choice === undefined) return decision.verdict.state === 'auto' ? decision.verdict.take : undefined;
@@ -81,7 +79,10 @@ export function chosenCell(model: MergeModel, decision: Decision, choices: Choic
   }
 }
 
-/** One version, wherever it has something to take; a deletion is taken as a whole. @param column -1: what was before. */
+/**
+ * The choices that take one version everywhere. For a deleted version, that is only the choice to delete.
+ * @param column -1 is the base.
+ */
 export function allOf(model: MergeModel, column: number): Choices {
   const dot = model.columns[column]?.authors[0].dot;
   const isThere = ({ kind, base, cells }: Decision): boolean =>
@@ -91,13 +92,13 @@ export function allOf(model: MergeModel, column: number): Choices {
   return choice === undefined ? {} : Object.fromEntries(model.decisions.filter(isThere).map(({ id }) => [id, choice]));
 }
 
-/** How a cell is typed: strings as they are where every variant is one, else JSON. */
+/** The text for editing a cell: the raw string if all variants are strings, or else JSON. */
 export function editText(decision: Decision, cell: Cell | undefined): string {
   if (cell?.is !== 'value') return '';
   return isPlain(decision) && typeof cell.value === 'string' ? cell.value : JSON.stringify(cell.value, null, 2);
 }
 
-/** `undefined`: not JSON where JSON is needed, or nothing that can be typed. */
+/** Returns `undefined` if the text must be JSON and is not, or if the decision is not editable. */
 export function parseEdit(decision: Decision, text: string): Cell | undefined {
   if (decision.kind === 'existence' || decision.kind === 'whole') return undefined;
   if (isPlain(decision)) return cellOf(text);
@@ -105,19 +106,19 @@ export function parseEdit(decision: Decision, text: string): Cell | undefined {
   return value === undefined ? undefined : { is: 'value', value, text };
 }
 
-/** True where text is typed as text, without quotes. */
+/** True if the value is edited as raw text rather than as JSON. */
 export function isPlain(decision: Decision): boolean {
   if (decision.kind === 'text' || decision.kind === 'type') return true;
   const values = [decision.base, ...decision.cells].flatMap((cell) => (cell?.is === 'value' ? [cell.value] : []));
   return values.every((value) => typeof value === 'string');
 }
 
-/** An answer with what tells whether it still holds on another reading. */
+/** A choice, with the fingerprints needed to check that it still applies to a later read. */
 export interface Answer {
   readonly choice: Choice;
-  /** Fingerprint of the question. */
+  /** Fingerprint of the decision. */
   readonly question: string;
-  /** Fingerprint of what was taken from a version: the version itself may have been written again since. */
+  /** Fingerprint of the chosen value. It finds the version again after a rewrite has changed its dot. */
   readonly taken?: string;
 }
 
@@ -136,12 +137,12 @@ export function answersOf(model: MergeModel, choices: Choices): ReadonlyMap<stri
   return new Map(asked);
 }
 
-/** Answers that still hold for a newer reading. */
+/** Keeps the choices that still apply to a newer read. */
 export function carryOver(before: MergeModel, after: MergeModel, { choices }: Resolution): Resolution {
   return stillAnswered(answersOf(before, choices), after);
 }
 
-/** Of these answers, those that hold on a reading: same place, same variants to choose from. */
+/** Keeps the answers whose decision has the same id and the same variants in `after`. */
 export function stillAnswered(answers: ReadonlyMap<string, Answer>, after: MergeModel): Resolution {
   const kept = after.decisions.flatMap((decision) => {
     const answer = answers.get(decision.id);
@@ -151,7 +152,7 @@ export function stillAnswered(answers: ReadonlyMap<string, Answer>, after: Merge
   return { choices: Object.fromEntries(kept), past: [], typing: null };
 }
 
-/** A version that was written again has another dot, and says the same at this place. */
+/** If the chosen version was rewritten under a new dot, finds it by its value in this decision. */
 function choiceOn({ columns }: MergeModel, { cells }: Decision, { choice, taken }: Answer): Choice | undefined {
   if (choice.take !== 'sibling' || columnByDot(columns, choice.dot) >= 0) return choice;
   const again = cells.findIndex((cell) => fingerprint(cellKey(cell)) === taken);
@@ -159,7 +160,7 @@ function choiceOn({ columns }: MergeModel, { cells }: Decision, { choice, taken 
   return dot === undefined ? undefined : { take: 'sibling', dot };
 }
 
-/** Tells whether a question is still the same: the base, what was made of it, and the sum offered. */
+/** Fingerprints a decision by its base, its distinct changed values and the offered sum. */
 export function questionOf({ base, cells, sum }: Decision): string {
   const before = base === undefined ? null : cellKey(base);
   const changes = new Set(cells.map(cellKey).filter((key) => key !== before));

@@ -1,15 +1,15 @@
 /**
- * Saving a merge and taking it back.
+ * Saves a merge and undoes the save.
  *
- * A save hands back the context of the reading that was shown, so it replaces exactly those
- * siblings; one that came later stays. Undo cannot revive dots: it writes the former contents
- * again, the common version first. Were the siblings written on the merged value itself, that would
- * be their common version, and the rules would take each side's lack of the other's edit for an edit.
+ * A save passes the context of the read on screen, so it replaces exactly those siblings and keeps any later one. Undo
+ * cannot revive dots, so it writes the former contents again, starting with the base. If the siblings were written on
+ * top of the merged value, that value would become their base, and each sibling would appear to have reverted the
+ * other's edit.
  *
  *   C0 {S1 S2} ── save (C0) ──▶ M
  *                 put Base (C0) ──▶ M ∥ B' ── put S1 (C0 + B') ──▶ M ∥ S1' ── put S2 (M + B') ──▶ S1' ∥ S2'
  *
- * The merged value is replaced last: wherever this breaks off, everybody's work stands there.
+ * The merged value is replaced last, so an interrupted undo loses no edit.
  *
  * Source: Preguiça et al., "Dotted Version Vectors", 2010.
  */
@@ -26,49 +26,52 @@ import { inEnglish } from '../../../../main/shared/i18n/translator.ts';
 export type WriteApi = Pick<Api, 'put' | 'delete' | 'get'>;
 
 export interface Saved {
-  /** Covers what was shown and the merged value. */
+  /** Covers the replaced siblings and the merged value. */
   readonly context: string;
-  /** True: fewer devices than asked for hold it; it is safe here and will be handed on. */
+  /** The write reached fewer devices than its quorum. It is stored locally and will be replicated later. */
   readonly hereOnly: boolean;
-  /** Siblings that came while merging and stay. */
+  /** The number of siblings that arrived during the merge and were kept. */
   readonly others: number;
-  /** Keys made by keeping all. */
+  /** Keys created by "keep all". */
   readonly newKeys: readonly NewKey[];
-  /** What it wrote. */
+  /** The content that was written. */
   readonly value: Content;
 }
 
-/** `null`: a deletion. */
+/** `null` is a deletion. */
 export type Content = Value | null;
 
 export interface NewKey {
   readonly key: string;
-  /** Context of its first write: later writes of others to it are not covered. */
+  /** The context of the key's first write. It does not cover later writes by others. */
   readonly context: string;
 }
 
 /** The replaced versions that have to be written again to undo a save. */
 export interface Undo {
   readonly name: KeyName;
-  /** Covers what the save wrote. The last version is written over that. */
+  /** Covers the saved value. The last pending version is written with this context. */
   readonly context: string;
   readonly pending: readonly (Sibling | 'deletion')[];
-  /** They were several, and stay so until a person merges them. */
+  /** Present if several versions are restored. They remain siblings until they are merged by hand. */
   readonly apart?: Apart;
-  /** Keys that the save made; they go last, when all that was in them is back. */
+  /** Keys that the save created. They are deleted last, after their contents have been restored. */
   readonly made: readonly NewKey[];
 }
 
 interface Apart {
-  /** Covers what the save replaced, and the common version once that is there again: all but the last version are written with it. */
+  /** Covers the replaced siblings, and the base once it is rewritten. All versions but the last use this context. */
   readonly context: string;
-  /** The common version, until it is written again. */
+  /** The base, until it has been rewritten. */
   readonly ground?: Sibling;
-  /** Contents that the undo writes or replaces: anything else is by somebody who wrote meanwhile. Absent once the last version's context is known. */
+  /**
+   * The contents that the undo writes or replaces; any other sibling is a concurrent write. Absent once the context for
+   * the last version is known.
+   */
   readonly own?: ReadonlySet<string>;
 }
 
-/** What is to be brought back. */
+/** The state that an undo restores. */
 export type Former = Pick<ReadResult, 'siblings' | 'base' | 'baseIsOld' | 'context'>;
 
 export async function savePlan(api: WriteApi, name: KeyName, context: string, plan: Plan): Promise<Saved> {
@@ -104,7 +107,7 @@ export function isUndone({ pending, made }: Undo): boolean {
   return pending.length === 0 && made.length === 0;
 }
 
-/** Writes one version again, or deletes a key that was made; answers what is left, so that a failure can be taken up again. */
+/** Performs one step of an undo and returns the remaining work, so that a failed undo can be resumed. */
 export async function undoStep(api: WriteApi, undo: Undo): Promise<Undo> {
   const {
     name,
@@ -133,7 +136,10 @@ export async function undoStep(api: WriteApi, undo: Undo): Promise<Undo> {
   return { ...undo, made };
 }
 
-/** Covers the common version too, so that the last one comes from it as well. Without it people are asked more, and nothing of anybody is replaced. */
+/**
+ * Returns a context that also covers the rewritten base, so that the last version descends from it too. After a
+ * concurrent write it keeps the old context, which leaves more to decide but overwrites no one's edit.
+ */
 async function contextOfOwn(api: WriteApi, { name, context }: Undo, own: ReadonlySet<string>): Promise<string> {
   const read = await api.get(name).catch((error: unknown) => {
     if (codeOf(error) !== 'QUORUM_UNREACHABLE') throw error;
@@ -146,7 +152,7 @@ function valueOf(version: Sibling | 'deletion'): Content {
   return version === 'deletion' || version.deleted ? null : { ...version, value: version.value ?? '' };
 }
 
-/** `report.pdf` → `report (Bo 2).pdf`: a name that says whose it is. */
+/** Adds the author to a key: `report.pdf` → `report (Bo 2).pdf`. */
 export function splitKey(key: string, author: string, attempt: number): string {
   const who =
     author
@@ -160,7 +166,7 @@ export function splitKey(key: string, author: string, attempt: number): string {
 
 const SPLIT_TRIES_MAX = 50;
 
-/** A key that was never written. A put without a context would not overwrite, but would confuse. */
+/** Finds an unused key. Writing to a used key without a context would lose nothing, but would create a conflict. */
 async function freeKey(api: WriteApi, name: KeyName, column: Column, taken: Set<string>): Promise<string> {
   const authors = inEnglish(() => writersShort(column.authors, 2));
   for (let attempt = 1; attempt <= SPLIT_TRIES_MAX; attempt += 1) {
@@ -181,7 +187,7 @@ async function siblingsAt(api: WriteApi, name: KeyName): Promise<number> {
   }
 }
 
-/** @param context Empty where nothing was read. */
+/** @param context Empty for a new key. */
 function write(
   api: WriteApi,
   name: KeyName,

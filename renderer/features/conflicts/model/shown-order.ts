@@ -1,7 +1,6 @@
 /**
- * The order in which people see versions, and so the number that takes each: the reader's own first, then
- * the others by name. The result is made from the order of the dots all the same: two people who answer
- * alike on two devices have to save the same.
+ * The display order of versions, which also sets their numbers: this device's first, then the others by name. Results
+ * are still built in dot order, so that the same choices give the same bytes on every device.
  */
 import type { Decision } from '../../../../main/shared/merge/decision.ts';
 import { compareNames } from '../../../ui/name-order.ts';
@@ -9,7 +8,7 @@ import { authorNames, isOwn } from './column-names.ts';
 import type { MergeModel } from './merge-model.ts';
 import type { Column } from './siblings.ts';
 
-/** @param seen Member ids in the order in which their versions stand on the screen already: they keep it, and new ones follow. */
+/** @param seen Member ids of the authors already on screen. They keep their order, and new authors follow. */
 export function inShownOrder(model: MergeModel, selfId: string, seen: readonly string[] = []): MergeModel {
   const order = shownOrder(model.columns, selfId, seen);
   const placeOf = new Map(order.map((column, place) => [column, place]));
@@ -31,7 +30,7 @@ export function inShownOrder(model: MergeModel, selfId: string, seen: readonly s
   };
 }
 
-/** Indices of the columns. */
+/** Column indexes in display order. */
 function shownOrder(columns: readonly Column[], selfId: string, seen: readonly string[]): readonly number[] {
   const names = authorNames(columns, selfId);
   const places = columns.map((column) => (isOwn(column, selfId) ? -1 : placeAmong(column, seen)));

@@ -1,4 +1,4 @@
-/** The columns of a merge as they are shown: with everybody who wrote what stands in them. */
+/** Builds the columns of a merge from a read, adding the authors of each column. */
 import type { FileInfo, ReadResult, Sibling } from '../../../../main/contract/index.ts';
 import {
   alike,
@@ -20,9 +20,9 @@ export interface Author extends Writer {
 }
 
 export interface Column extends Value {
-  /** In dot order; more than one when several wrote the same. */
+  /** In dot order. Siblings with the same content share a column. */
   readonly authors: readonly [Author, ...Author[]];
-  /** The value is the record of a file: this is what it is of. */
+  /** Present if the value is the manifest of a large file. */
   readonly file?: FileInfo;
 }
 
@@ -30,7 +30,7 @@ export function mergeInput(read: Pick<ReadResult, 'siblings' | 'base' | 'baseIsO
   const common = commonOf(read);
   const all = common === undefined ? read.siblings : [common, ...read.siblings];
   const kind = kindOf(all.map(asText));
-  // Beside bytes that are no text, a text is compared by its bytes too.
+  // If any version is binary, text versions are compared as bytes too.
   const shown = kind === 'binary' ? (sibling: Sibling) => sibling : asText;
   const columns = alike(read.siblings.map(shown), kind).map((group) => shownColumn(group, kind, common));
   return { kind, columns, ...(common !== undefined && { base: shownColumn([shown(common)], kind) }) };

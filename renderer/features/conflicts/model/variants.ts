@@ -1,6 +1,5 @@
 /**
- * What there is to choose from at one place, each said once: columns that hold the same are one
- * variant, and those that left the base as it was stand with it.
+ * Groups the cells of a decision by value. Columns that did not change the value are grouped with the base.
  *
  *   Base 4 │ S1 5 │ S2 4 │ S3 5 │ S4 7      →   4 (Base, S2) · 5 (S1, S3) · 7 (S4)
  */
@@ -8,13 +7,13 @@ import { cellKey, type Cell, type Decision } from '../../../../main/shared/merge
 
 export interface Variant {
   readonly cell: Cell;
-  /** Indices of the columns that hold it, ascending; none for a base that all changed. */
+  /** Indexes of the columns with this value, ascending. Empty for a base value that every column changed. */
   readonly columns: readonly number[];
-  /** It is what the base says. */
+  /** The value equals the base. */
   readonly unchanged: boolean;
 }
 
-/** The base's first, then in the order of their first column; every column is in exactly one. */
+/** The base's variant comes first; the others follow by their first column. Each column is in exactly one variant. */
 export function variantsOf({ base, cells }: Decision): readonly Variant[] {
   const groups = new Map<string, { readonly cell: Cell; readonly columns: number[] }>();
   const baseKey = base === undefined ? undefined : cellKey(base);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { eachLimit } from '../../../../main/shared/each-limit.ts';
 
-test('WN-169 many things are worked through a few at a time, each once', async () => {
+test('WN-169 each item runs once, within the concurrency limit', async () => {
   const [begun, running]: [number[], Set<number>] = [[], new Set()];
   let most = 0;
   await eachLimit(Array(20).keys(), 3, async (index) => {
@@ -15,7 +15,7 @@ test('WN-169 many things are worked through a few at a time, each once', async (
   assert.deepEqual([begun, most, running.size], [[...Array(20).keys()], 3, 0]);
 });
 
-test('WN-169 after a failure nothing more is begun', async () => {
+test('WN-169 no further item starts after a failure', async () => {
   const begun: string[] = [];
   const working = eachLimit(['a', 'b', 'c', 'd'], 2, async (name) => {
     begun.push(name);

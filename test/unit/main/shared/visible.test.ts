@@ -1,4 +1,3 @@
-/** Names that look like others, and what one sees of them. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type {
@@ -30,7 +29,7 @@ test('WN-11 invisible and direction characters are shown as marks', () => {
   }
 });
 
-test('WN-11 uncountable spaces are shown as marks', () => {
+test('WN-11 unusual, repeated and outer spaces are shown as marks', () => {
   assert.equal(visible(' Ada'), '⟨U+0020⟩Ada');
   assert.equal(visible('Ada '), 'Ada⟨U+0020⟩');
   assert.equal(visible('Ada  Ben'), 'Ada⟨U+0020⟩ Ben');
@@ -38,7 +37,7 @@ test('WN-11 uncountable spaces are shown as marks', () => {
   assert.equal(visible(' '), '⟨U+0020⟩');
 });
 
-test('WN-11 names as people give them stay as they are', () => {
+test('WN-11 ordinary names are unchanged', () => {
   for (const name of [
     'Front desk laptop',
     'Zoë',
@@ -75,7 +74,7 @@ const SIBLING = {
   writtenAt: '',
 } as Sibling;
 
-test('WN-11 names in answers are visible, keys stay', () => {
+test('WN-11 display names in responses are escaped, keys are not', () => {
   const read = withVisibleNames('get', {
     context: 'c',
     siblings: [SIBLING],

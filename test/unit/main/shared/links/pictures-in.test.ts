@@ -1,11 +1,10 @@
-/** Which pictures a text shows. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { picturesIn } from '../../../../../main/shared/links/pictures-in.ts';
 
 const targets = (text: string): readonly string[] => picturesIn(text).map(({ kind, target }) => `${kind} ${target}`);
 
-test('WN-228 pictures are known by name and by address', () => {
+test('WN-228 pictures are found by name and by address', () => {
   assert.deepEqual(targets('![A \\[dot\\]](dot%201.png) ![[photo.jpg|words]] ![](<with blanks.png> "title")'), [
     'address dot%201.png',
     'name photo.jpg',
@@ -14,14 +13,14 @@ test('WN-228 pictures are known by name and by address', () => {
   assert.deepEqual(targets('{"photo": "![Lamp](Lamp.png)"}'), ['address Lamp.png']);
 });
 
-test('WN-228 links, code and struck signs show no picture', () => {
+test('WN-228 links, code and escaped markers are not pictures', () => {
   assert.deepEqual(
     targets('[plan](plan.png) [[plan]] `![x](x.png)` \\![y](y.png)\n```\n![z](z.png)\n```\n![w](w.png)'),
     ['address w.png'],
   );
 });
 
-test('WN-228 a hostile text takes no longer than another', () => {
+test('WN-228 hostile input does not slow down the search for pictures', () => {
   for (const piece of ['![', '![[', '![a](', '![a](<', '![a](b)', '```\n', '![\\', '`!['])
     assert.equal(targets(piece.repeat(20_000)).length <= 500, true);
 });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { recordMoved } from '../../../../../main/shared/links/record-pictures.ts';
 
-test('NT-11 words in brackets stay as they are when their record moves', () => {
+test('NT-11 text that only looks like a link is unchanged by a move', () => {
   const [from, to] = [
     { bucket: 'tools', key: 'old/Saw' },
     { bucket: 'tools', key: 'new/Saw' },

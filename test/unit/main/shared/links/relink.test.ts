@@ -31,7 +31,7 @@ test('NT-11 links follow a note that is renamed', () => {
   );
 });
 
-test('NT-11 a file that is called as a web page is none', () => {
+test('NT-11 a file named like a web address stays a file link', () => {
   const text = '[www.firma.de](plan.pdf) ![www.firma.de](./www.firma.de.png) <https://firma.de> www.firma.de';
   assert.deepEqual(
     linkedNames(text, at('notes:x/a')).map(({ key }) => key),
@@ -59,7 +59,7 @@ test('NT-11 the links of a moved note still work', () => {
   assert.equal(after('[a](b.md) [[e]]', 'notes:me.md', 'notes:me.md', 'desk:me.md'), '[a](/notes/b.md) [[/notes/e]]');
 });
 
-test('NT-11 right links of a renamed note stay as written', () => {
+test('NT-11 links that still resolve are unchanged by a rename', () => {
   const text = '[a](plan.md#part) [b](Übersicht.md) [c](<my file.pdf>) [[Plan.md]] ![d](my%20photo.png)';
   assert.equal(after(text, 'notes:Montag.md', 'notes:Montag.md', 'notes:Dienstag.md'), text);
   assert.equal(

@@ -8,7 +8,7 @@ const names = (target: string, kind: 'name' | 'address' = 'address'): readonly s
   return destination?.to === 'note' ? destination.names.map(({ bucket, key }) => `${bucket}:${key}`) : [];
 };
 
-test('NT-5 addresses are relative, names begin at the top', () => {
+test('NT-5 addresses are relative to the note, names to the bucket', () => {
   assert.deepEqual(names('tuesday.md'), ['notes:meetings/tuesday.md']);
   assert.deepEqual(names('../plan%20B.md'), ['notes:plan B.md']);
   assert.deepEqual(names('/desk/a/b'), ['desk:a/b', 'desk:a/b.md']);

@@ -1,9 +1,8 @@
-/** The order of rows that several people changed. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mergeOrder } from '../../../../../main/shared/merge/array-rows.ts';
 
-test('the order of many rows is merged at once', () => {
+test('merging the order of many rows is fast', () => {
   const base = Array.from({ length: 100_000 }, (_, number) => `row ${number}`);
   const [without, longer] = [base.filter((_, index) => index % 10 > 0), [...base, 'last']];
   const startMs = performance.now();

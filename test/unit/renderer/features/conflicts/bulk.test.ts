@@ -1,4 +1,4 @@
-/** The inbox and "apply all safe", with a fake member. */
+/** The conflict list and the bulk merge, against a fake member. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -25,7 +25,7 @@ function rowOf(key: string): ConflictRow {
   };
 }
 
-/** Keys in pages of two. */
+/** Lists two keys per page. */
 function setUp(fakes: Readonly<Record<string, FakeApi>>) {
   const keys = Object.keys(fakes);
   const handlers = new Set<(event: ApiEvent) => void>();
@@ -51,7 +51,7 @@ function setUp(fakes: Readonly<Record<string, FakeApi>>) {
   return { inbox, bulk: new Bulk(inbox), handlers };
 }
 
-test('MG-9 only safe and ticked conflicts are saved, over all pages', async () => {
+test('MG-9 a bulk merge saves only safe, selected keys from all pages', async () => {
   const fakes = { a: safe(), b: clash(), c: safe(), d: clash(), e: safe() };
   const { inbox, bulk } = setUp(fakes);
   await bulk.look();
@@ -85,12 +85,12 @@ test('undo brings all siblings back', async () => {
   for (const fake of Object.values(fakes)) assert.deepEqual(fake.values(), ['{"a":2,"b":1}', '{"a":1,"b":5}']);
 });
 
-test('MG-7 an undo that broke off goes on where it ended', async () => {
+test('MG-7 an interrupted undo resumes at the failed step', async () => {
   const fakes = { a: safe() };
   const { bulk } = setUp(fakes);
   await bulk.look();
   await bulk.save();
-  // The common version is written again, the first of the siblings is not.
+  // Rewriting the base succeeds; rewriting the first sibling fails.
   fakes.a.failures = [undefined, { code: 'STORE_READ_ONLY', message: 'The disk is full.' }];
   await bulk.undo();
   assert.deepEqual(
@@ -102,7 +102,7 @@ test('MG-7 an undo that broke off goes on where it ended', async () => {
   assert.deepEqual([bulk.unfinished, bulk.failed, fakes.a.values()], [0, [], ['{"a":2,"b":1}', '{"a":1,"b":5}']]);
 });
 
-test('a late version stays, and one failure stops nothing', async () => {
+test('a concurrent version is kept, and one failure does not stop the rest', async () => {
   const fakes = { a: safe(), b: safe(), c: safe() };
   const { bulk } = setUp(fakes);
   await bulk.look();
@@ -114,7 +114,7 @@ test('a late version stays, and one failure stops nothing', async () => {
   assert.equal(fakes.b.values().length, 2);
 });
 
-test('a key that somebody resolved leaves the later pages', async () => {
+test('a key resolved elsewhere is removed from the later pages', async () => {
   const { inbox, handlers } = setUp({ a: safe(), b: safe(), c: safe(), d: safe(), e: safe() });
   await inbox.loadMore();
   for (const handler of handlers) handler({ type: 'resolved', bucket: 'b', key: 'c', context: 'x' });

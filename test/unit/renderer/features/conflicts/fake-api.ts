@@ -1,19 +1,19 @@
-/** One key on one member, with the contract's rule: a write replaces what its context covers. */
+/** A fake member with one key. As in the real one, a write replaces the versions that its context covers. */
 import type { Params, ReadResult, Sibling, WriteResult } from '../../../../../main/contract/index.ts';
 import type { WriteApi } from '../../../../../renderer/features/conflicts/model/saving.ts';
 import { reading, sibling } from './support.ts';
 
 export class FakeApi implements WriteApi {
   read: ReadResult;
-  /** How the next writes fail before they are applied; `undefined`: that one does not. */
+  /** Errors for the next writes, thrown before they are applied. `undefined` lets a write succeed. */
   failures: ({ readonly code: string; readonly message: string } | undefined)[] = [];
-  /** So many of the next writes are applied, and nobody hears of it. */
+  /** The number of upcoming writes that are applied but whose response is lost. */
   lost = 0;
   readonly writes: (Params<'put'> | Params<'delete'>)[] = [];
   readonly others = new Map<string, Sibling[]>();
-  /** What each context covers. */
+  /** The dots that each context covers. */
   readonly #covers = new Map<string, readonly string[]>();
-  /** All versions there were, with what their writers had seen. */
+  /** Every version ever written, with the dots that its writer had seen. */
   readonly #versions: { readonly version: Sibling; readonly seen: readonly string[] }[] = [];
   #counter = 0;
 
@@ -36,7 +36,7 @@ export class FakeApi implements WriteApi {
   put = (params: Params<'put'>): Promise<WriteResult> => this.#write(params, params.value, params.contentType);
   delete = (params: Params<'delete'>): Promise<WriteResult> => this.#write(params, null, 'text/plain');
 
-  /** Somebody else writes with an older context: one more sibling. */
+  /** Adds a sibling, as a concurrent write with an older context would. */
   intrude(value: string, base?: Sibling): void {
     const contentType = base?.contentType ?? 'text/plain';
     const version = sibling(`zoe:${++this.#counter}`, value, { contentType });

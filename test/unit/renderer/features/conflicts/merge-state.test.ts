@@ -1,4 +1,4 @@
-/** The state class with a fake member: saving, undo, late siblings, drafts. */
+/** `Merge` against a fake member: saving, undo, concurrent siblings and drafts. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -37,7 +37,7 @@ function setUp(storage = new Map<string, string>(), api = conflict(), self = 'ad
 const numbers = ({ model, names }: InstanceType<typeof Merge>) =>
   model?.columns.map(({ authors }, index) => [names[index + 1], authors[0].dot]);
 
-test('MG-15 one’s own version is first, the others by name', async () => {
+test('MG-15 this device’s version comes first, the others by name', async () => {
   const versions = [json('ada:1', { a: 2 }), json('bo:1', { a: 3 }), json('cy:1', { a: 4 })];
   for (const [self, others] of [
     ['ada', ['bo', 'cy']],
@@ -57,7 +57,7 @@ test('MG-15 one’s own version is first, the others by name', async () => {
   }
 });
 
-test('MG-15 a version that comes meanwhile moves no other', async () => {
+test('MG-15 a new version does not reorder those on screen', async () => {
   const { merge, api, announce } = setUp(
     undefined,
     new FakeApi([json('di:1', { a: 2 }), json('zora:1', { a: 3 })], json('r:1', { a: 1 })),
@@ -73,7 +73,7 @@ test('MG-15 a version that comes meanwhile moves no other', async () => {
   );
 });
 
-test('MG-15 answers alike save the same on every device', async () => {
+test('MG-15 the same choices save the same value on every device', async () => {
   const texts = await Promise.all(
     ['id-ada', 'id-bo'].map(async (self) => {
       const { merge } = setUp(
@@ -108,7 +108,7 @@ test('save, then undo: the siblings are back', async () => {
   assert.deepEqual(api.values(), ['{"a":2,"b":1}', '{"a":3,"b":5}']);
 });
 
-test('MG-16 undoing a saved merge brings its answers back', async () => {
+test('MG-16 undoing a saved merge restores its choices', async () => {
   const { merge, api } = setUp();
   await merge.load();
   merge.choose(A, { take: 'sibling', dot: 'bo:1' });
@@ -131,7 +131,7 @@ test('MG-16 undoing a saved merge brings its answers back', async () => {
   );
 });
 
-test('MG-16 a window that closes while a merge is undone leaves its answers', async () => {
+test('MG-16 the choices survive a window that closes during an undo', async () => {
   const first = setUp();
   await first.merge.load();
   first.merge.choose(A, { take: 'edit', text: '7' });
@@ -146,7 +146,7 @@ test('MG-16 a window that closes while a merge is undone leaves its answers', as
   assert.equal(second.merge.outcome?.preview, '{"a":7,"b":5}');
 });
 
-test('a sibling that comes meanwhile is announced and stays', async () => {
+test('a sibling that arrives during a merge is announced and kept', async () => {
   const { merge, api, announce } = setUp();
   await merge.load();
   api.intrude('{"a":9,"b":1}');
@@ -160,7 +160,7 @@ test('a sibling that comes meanwhile is announced and stays', async () => {
   assert.equal(merge.saved?.others, 1);
 });
 
-test('a late sibling is loaded only when asked', async () => {
+test('a newer sibling is loaded only on request', async () => {
   const { merge, api, announce } = setUp();
   await merge.load();
   merge.choose(A, { take: 'base' });
@@ -199,7 +199,7 @@ test('a draft outlives the window until it is saved', async () => {
   assert.equal(other.merge.touched, false);
 });
 
-test('MG-8 a draft outlives versions that came later', async () => {
+test('MG-8 a draft survives the arrival of newer versions', async () => {
   const B = 'field["c"]';
   const api = new FakeApi([json('ada:1', { a: 2, c: 2 }), json('bo:1', { a: 3, c: 3 })], json('r:1', { a: 1, c: 1 }));
   const first = setUp(new Map(), api);
@@ -221,7 +221,7 @@ test('MG-8 a draft outlives versions that came later', async () => {
   assert.equal(second.merge.touched, true);
 });
 
-test('MG-8 an answer finds its version after that was written again', async () => {
+test('MG-8 a choice follows its version to a new dot', async () => {
   const before = json('r:1', { a: 1, c: 1 });
   const first = setUp(new Map(), new FakeApi([json('ada:1', { a: 2, c: 1 }), json('bo:1', { a: 3, c: 1 })], before));
   await first.merge.load();

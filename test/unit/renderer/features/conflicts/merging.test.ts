@@ -33,7 +33,7 @@ function member() {
 
 const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-test('MG-11 a window tells when it merges and stops', async () => {
+test('MG-11 a window announces the start and end of a merge', async () => {
   mock.timers.enable({ apis: ['setInterval'] });
   const { merging, said, told } = member();
   const stop = merging.say(NAME);
@@ -48,7 +48,7 @@ test('MG-11 a window tells when it merges and stops', async () => {
   assert.deepEqual(said, [true, true, true, false]);
 });
 
-test('MG-11 events name who merges, anew after a reconnect', async () => {
+test('MG-11 events track who is merging, and a reconnect reloads the list', async () => {
   const { merging, told, event, link } = member();
   event({ type: 'merging', ...NAME, by: ['ben', 'cleo'] });
   assert.deepEqual(merging.by(NAME), ['ben', 'cleo']);

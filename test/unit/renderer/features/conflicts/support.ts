@@ -1,4 +1,4 @@
-/** Readings for the tests of merging. */
+/** Builds read results for merge tests. */
 import type { ReadResult, Sibling } from '../../../../../main/contract/index.ts';
 
 export function sibling(dot: string, value: string | null, over: Partial<Sibling> = {}): Sibling {
@@ -27,7 +27,7 @@ export function reading(siblings: readonly Sibling[], base?: Sibling): ReadResul
 
 const ACTORS = ['ada', 'bo', 'cy', 'di', 'ed', 'flo', 'gus', 'hal'];
 
-/** Siblings by ada, bo, cy… `undefined` as a value: a deletion; as a base: unknown. */
+/** Siblings written by ada, bo, cy… An `undefined` value is a deletion; an `undefined` base is unknown. */
 export function jsonReading(base: unknown, values: readonly unknown[]): ReadResult {
   const siblings = values.map((value, index) => json(`${ACTORS[index] ?? `z${index}`}:1`, value));
   return reading(siblings, base === undefined ? undefined : json('root:1', base));

@@ -1,4 +1,4 @@
-/** Files that are put into a note or record while something is in their way. */
+/** Attaching files to a note or record while the member is unreachable or refuses them. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Params } from '../../../../../main/contract/index.ts';
@@ -37,7 +37,7 @@ function member(refuse: (attempt: number) => Error | null) {
   };
 }
 
-test('FI-13 a photo waits for the connection, as one write', async () => {
+test('FI-13 a photo waits for the connection and is written once', async () => {
   const { ports, puts, waiting } = member((attempt) =>
     attempt === 1 ? new CallError('ENGINE_UNREACHABLE', 'The computer with the notes is not reached.') : null,
   );
@@ -48,7 +48,7 @@ test('FI-13 a photo waits for the connection, as one write', async () => {
   assert.deepEqual([puts.length, new Set(puts.map(({ key, writeId }) => `${key} ${writeId}`)).size], [2, 1]);
 });
 
-test('FI-13 a refused file waits among those on their way', async () => {
+test('FI-13 a refused file moves to the upload list', async () => {
   const { ports, added, told } = member(() => new Error('The disk is full.'));
   const file = photo('meter.jpg');
   assert.equal(await keepBeside(ports, NOTE, file), null);
@@ -56,7 +56,7 @@ test('FI-13 a refused file waits among those on their way', async () => {
   assert.match(told.join(), /^meter\.jpg is not in house\/Meter\. The disk is full\./);
 });
 
-test('FI-18 a field takes all files that are dropped, in their order', async () => {
+test('FI-18 a field receives all dropped files in order', async () => {
   const { ports, added } = member((attempt) => (attempt === 2 ? new Error('The disk is full.') : null));
   const written: string[] = [];
   await keepAllBeside(ports, NOTE, ['1.jpg', '2.jpg', '3.jpg'].map(photo), (markdown) => written.push(markdown) > 0);

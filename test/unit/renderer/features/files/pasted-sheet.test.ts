@@ -4,7 +4,7 @@ import { pastedSheet } from '../../../../../renderer/features/files/pasted-sheet
 
 const clipboard = (text: string, html = '') => ({ getData: (type: string) => (type === 'text/plain' ? text : html) });
 
-test('TB-9 copied cells are a spreadsheet, copied words are none', async () => {
+test('TB-9 copied cells become a spreadsheet, plain text does not', async () => {
   const cells = 'Item\tPlace\r\n"Lamp\ttall"\tB12\r\n';
   assert.equal(await pastedSheet(clipboard(cells), [])?.text(), cells);
   assert.notEqual(

@@ -1,14 +1,14 @@
-/** Pictures that devices add while they are apart. */
+/** Pictures added on devices that are disconnected from each other. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Params, Sibling } from '../../../../../main/contract/index.ts';
-import { attachFile } from '../../../../../renderer/features/files/attach-file.ts';
+import { attachFile } from '../../../../../renderer/features/files/attach.ts';
 import { fetchPictures } from '../../../../../renderer/features/files/pictures.ts';
 import { CallError, type Client } from '../../../../../renderer/client/client.ts';
 
 const pictureOf = (name: string, bytes = name): File => new File([bytes], name, { type: 'image/png' });
 
-test('FI-13 pictures without a name get different ones on each device', async () => {
+test('FI-13 unnamed pictures get different names on each device', async () => {
   const keys: string[] = [];
   const client = {
     keys: () => Promise.resolve({ keys: [] }),
@@ -21,7 +21,7 @@ test('FI-13 pictures without a name get different ones on each device', async ()
   for (const key of keys) assert.match(key, /^Picture \d{4}-\d\d-\d\d \d\d\.\d\d\.\d\d [a-z]{4}\.png$/);
 });
 
-test('FI-27 all pictures of one name are shown, the same one once', async () => {
+test('FI-27 all distinct pictures with the same name are shown', async () => {
   const version = (at: number, value: string): Sibling =>
     ({
       dot: `a:${at}`,

@@ -1,9 +1,8 @@
-/** A file on its way from a window into the team, and back. */
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
 import type { KeyName, Params, Sibling, WriteResult } from '../../../../../main/contract/index.ts';
-import { attachFile } from '../../../../../renderer/features/files/attach-file.ts';
+import { attachFile } from '../../../../../renderer/features/files/attach.ts';
 import { fetchFile } from '../../../../../renderer/features/files/fetch-file.ts';
 import { sendFile } from '../../../../../renderer/features/files/send-file.ts';
 import { CallError, type Client } from '../../../../../renderer/client/client.ts';
@@ -16,7 +15,7 @@ const WRITTEN: WriteResult = { context: 'c', acks: 1, needed: 1, copies: [], sib
 const BYTES = Uint8Array.from({ length: 2_500_000 }, (_, at) => at % 251);
 const hashOf = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('base64url');
 
-/** A member that takes parts, and remembers what it was given. */
+/** A fake member that accepts parts and records the calls. */
 class Member {
   readonly parts = new Map<number, Buffer>();
   readonly sent: number[] = [];
@@ -25,7 +24,7 @@ class Member {
   file: Params<'putFile'> | undefined;
   keysThere: readonly string[] = [];
 
-  /** Of each key that was deleted. */
+  /** Tracks the deleted keys. */
   readonly deletions = new Map<string, string>();
 
   readonly api = {
@@ -87,7 +86,7 @@ test('FI-12 a window sends a file’s missing parts only', async () => {
   assert.deepEqual(member.sent.toSorted(), [1, 2]);
 });
 
-test('FI-12 a phone, whose browser hashes nothing, sends only the missing parts too', async (context) => {
+test('FI-12 a phone without crypto.subtle also sends only the missing parts', async (context) => {
   Object.assign(globalThis, { isSecureContext: false });
   context.after(() => Object.assign(globalThis, { isSecureContext: true }));
   const member = new Member();
@@ -97,7 +96,7 @@ test('FI-12 a phone, whose browser hashes nothing, sends only the missing parts 
   assert.deepEqual(member.sent, [1]);
 });
 
-test('FI-12 a stopped upload keeps its parts without a key', async () => {
+test('FI-12 a stopped upload keeps its parts and writes no key', async () => {
   const member = new Member();
   const stop = new AbortController();
   await assert.rejects(
@@ -112,7 +111,7 @@ test('FI-12 a stopped upload keeps its parts without a key', async () => {
   assert.equal(member.file, undefined);
 });
 
-test('FI-12 a device that is alone keeps a file', async () => {
+test('FI-12 an isolated device stores a file locally', async () => {
   const member = new Member();
   member.isAlone = true;
   await sendFile(member.api, { name: NAME, file: fileOf(BYTES), contentType: 'a/b' });
@@ -163,7 +162,7 @@ test('FI-13 a file in a note gets a free name', async () => {
   ]);
 });
 
-test('FI-13 two files of one name, added together, stay two', async () => {
+test('FI-13 two files with the same name, added together, get different keys', async () => {
   const member = new Member();
   await Promise.all(
     [1, 2].map(() =>

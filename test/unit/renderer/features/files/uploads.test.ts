@@ -1,4 +1,3 @@
-/** Files on their way into a folder. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { CallError, type Client } from '../../../../../renderer/client/client.ts';
@@ -29,7 +28,7 @@ function uploadsWith(put: (key: string) => Promise<unknown>, isWithoutFolders = 
   return new Uploads({ client, beginBucket: () => Promise.resolve(), isWithoutFolders: () => isWithoutFolders });
 }
 
-test('FI-15 files go one after another, under free names', async () => {
+test('FI-15 files are uploaded one at a time, under unused names', async () => {
   const keys: string[] = [];
   const uploads = uploadsWith((key) => Promise.resolve((keys.push(key), WRITTEN)));
   uploads.add(PLACE, [fileOf('a.png'), fileOf('b.png')]);
@@ -39,7 +38,7 @@ test('FI-15 files go one after another, under free names', async () => {
   assert.deepEqual(uploads.all, []);
 });
 
-test('FI-15 the first file of a team begins a folder', () => {
+test('FI-15 a team’s first file creates a folder', () => {
   const put = () => Promise.resolve(WRITTEN);
   assert.deepEqual([uploadsWith(put, true).place, uploadsWith(put).place], [{ bucket: 'Notes', folder: '' }, null]);
   const uploads = uploadsWith(put, true);
@@ -49,7 +48,7 @@ test('FI-15 the first file of a team begins a folder', () => {
   assert.equal(uploads.place?.bucket, 'Notes');
 });
 
-test('FI-15 a failed file says why and can be retried', async () => {
+test('FI-15 a failed upload shows its error and can be retried', async () => {
   let isBroken = true;
   const uploads = uploadsWith((key) =>
     isBroken && key.endsWith('a 2.png') ? Promise.reject(new Error('the disk is full')) : Promise.resolve(WRITTEN),
@@ -75,7 +74,7 @@ test('FI-15 a failed file says why and can be retried', async () => {
   );
 });
 
-test('FI-12 files go on by themselves once the member is reached again', async () => {
+test('FI-12 uploads resume when the member is reachable again', async () => {
   let isReached = false;
   const keys: string[] = [];
   const uploads = uploadsWith((key) =>
@@ -113,7 +112,7 @@ test('FI-12 files go on by themselves once the member is reached again', async (
   assert.deepEqual(keys, ['scans/boiler.jpg', 'scans/roof.jpg']);
 });
 
-test('FI-26 a window names the files that an earlier one was adding', async (context) => {
+test('FI-26 a window lists the unfinished uploads of a closed window', async (context) => {
   context.mock.timers.enable({ apis: ['Date', 'setTimeout', 'setInterval'], now: 1_000_000 });
   const items = new Map<string, string>();
   const storage: Storage = {
@@ -175,7 +174,7 @@ test('FI-26 a window names the files that an earlier one was adding', async (con
   assert.equal(items.size, 0, 'it is there');
 });
 
-test('FI-16 only what cannot run is shown', () => {
+test('FI-16 previews never run a file’s scripts', () => {
   const shown = (type: string): unknown => previewOf(type, true);
   assert.deepEqual(['image/png', 'application/pdf', 'video/mp4', 'audio/ogg', 'text/plain; charset=utf-8'].map(shown), [
     'picture',
@@ -184,13 +183,13 @@ test('FI-16 only what cannot run is shown', () => {
     'sound',
     'text',
   ]);
-  // Its source, as text.
+  // Shown as source text.
   assert.equal(shown('text/html'), 'text');
   for (const type of ['application/x-msdownload', 'application/javascript', 'application/octet-stream'])
     assert.equal(shown(type), null);
 });
 
-test('FI-8 a chosen file brings its type', () => {
+test('FI-8 a picked file gets its content type', () => {
   const file = (contentType: string) => ({ encoding: 'base64', contentType }) as const;
   const model = mergeModel(
     reading([sibling('a:1', 'AAAA', file('image/png')), sibling('b:1', 'BBBB', file('application/pdf'))]),
@@ -208,7 +207,7 @@ test('FI-8 a chosen file brings its type', () => {
   });
 });
 
-test('FI-18 a field names pictures and files by their Markdown', () => {
+test('FI-18 a field links to pictures and files in Markdown', () => {
   assert.deepEqual(linksIn('See ![plan \\[1\\]](plan%20%5B1%5D.png) and [b](b.pdf)'), [
     { isPicture: true, words: 'plan [1]', target: 'plan%20%5B1%5D.png' },
     { isPicture: false, words: 'b', target: 'b.pdf' },

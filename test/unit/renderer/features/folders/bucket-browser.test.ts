@@ -1,4 +1,4 @@
-/** The list of a bucket: a page at a time, folders as one row, and changes as they come. */
+/** Paging, subfolders and live updates in the list of a bucket. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -127,7 +127,7 @@ test('WN-33 a large folder is one row and two pages', async () => {
   assert.doesNotThrow(() => toKey(world.asked[1]?.after ?? ''), 'the door takes it as a key');
 });
 
-test('WN-33 odd keys behind a folder do not stop the list', async () => {
+test('WN-33 keys that sort after a folder’s skip cursor do not stall the list', async () => {
   const { open } = await setUp([...many(300, 'a/'), ...many(300, lastKeyIn('a/')), 'b']);
   const browser = await open();
   for (let pages = 0; browser.next !== undefined; pages += 1) {
@@ -137,7 +137,7 @@ test('WN-33 odd keys behind a folder do not stop the list', async () => {
   assert.deepEqual(shown(browser.entries), ['a/ 500+', 'b']);
 });
 
-test('WN-33 small folders are counted to their end', async () => {
+test('WN-33 small folders get an exact count', async () => {
   const { world, open } = await setUp([...many(150, 'a/'), ...many(120, 'b/x/'), ...many(700, 'c/')]);
   const browser = await open();
   while (browser.next !== undefined) await browser.loadMore();
@@ -170,7 +170,7 @@ test('WN-33 End selects the last row, unless another is chosen', async () => {
   assert.deepEqual([browser.selectedIndex, browser.entries.length], [3, 400]);
 });
 
-test('WN-33 End gives up where nobody answers', async () => {
+test('WN-33 End gives up when loading fails', async () => {
   const { world, open, release } = await setUp(many(1_000));
   const browser = await open();
   world.fails = true;
@@ -186,7 +186,7 @@ test('WN-33 End gives up where nobody answers', async () => {
   assert.equal(browser.entries.length, 200);
 });
 
-test('WN-33 a change touches one row in its place', async () => {
+test('WN-33 a change updates one row in place', async () => {
   const { world, open, tell } = await setUp([...many(300, 'big/'), ...many(300, 'k')]);
   const browser = await open();
   await browser.loadMore();
@@ -201,7 +201,7 @@ test('WN-33 a change touches one row in its place', async () => {
   assert.deepEqual(shown(browser.entries.slice(0, 2)), ['big/ 201+', 'k000000b']);
 });
 
-test('WN-33 a reload reads as far as before', async () => {
+test('WN-33 a reload fetches as many rows as were loaded', async () => {
   const { world, open, tell } = await setUp([...many(300, '#big/'), ...many(5_000)]);
   const browser = await open();
   while (browser.entries.length < 2_000) await browser.loadMore();
@@ -222,7 +222,7 @@ test('WN-33 a reload reads as far as before', async () => {
   assert.equal(shown(browser.entries)[0], '#big/ 300');
 });
 
-test('WN-33 the first page is asked for once, early', async () => {
+test('WN-33 the prefetched first page is not requested again', async () => {
   const firstPage = new FirstPage();
   const { world, api, open } = await setUp(['a', 'b'], firstPage);
   firstPage.ask(api, 'b');
@@ -237,7 +237,7 @@ test('WN-33 the first page is asked for once, early', async () => {
   assert.equal(firstPage.take('other'), undefined);
 });
 
-test('WN-161 a whole list is in the reader’s order', async () => {
+test('WN-161 a complete list is sorted for display', async () => {
   const { open } = await setUp(['Shelf 10', 'Shelf 2', 'apple', 'Pear', 'b/10', 'b/2']);
   assert.deepEqual(shown((await open()).entries), ['b/ 2', 'apple', 'Pear', 'Shelf 2', 'Shelf 10']);
   const some = await (await setUp(Array.from({ length: 900 }, (_, at) => `Shelf ${at}`))).open();
@@ -249,7 +249,7 @@ test('WN-161 a whole list is in the reader’s order', async () => {
   assert.equal(shown(many.entries)[2], 'Shelf 10');
 });
 
-test('WN-33 a grown list has all its rows', () => {
+test('WN-33 appending pages loses no rows', () => {
   const rows = [...many(30, 'a/'), ...many(5, 'b/'), 'c', ...many(4, 'd/e/'), 'd/f', 'g'].map((key, at) =>
     row(key, at % 7 === 0 ? 2 : 1),
   );
@@ -262,7 +262,7 @@ test('WN-33 a grown list has all its rows', () => {
   assert.deepEqual(grown(rows.slice(0, 3), rows.slice(3)), entriesIn(rows, '', true));
 });
 
-test('WN-33 no key of a folder comes after its last', () => {
+test('WN-33 the skip cursor sorts after the keys of its folder', () => {
   for (const folder of ['a/', `${'é'.repeat(300)}/`, `${'x'.repeat(1_021)}/`]) {
     const last = lastKeyIn(folder);
     assert.ok(Buffer.byteLength(last) <= 1_024 && last.startsWith(folder));
@@ -273,7 +273,7 @@ test('WN-33 no key of a folder comes after its last', () => {
   }
 });
 
-test('WN-153 a list with holes fills in by itself', async () => {
+test('WN-153 a partial list reloads when devices return', async () => {
   const { world, open, membersChange } = await setUp(['a']);
   world.partial = [1, 2];
   const browser = await open();
@@ -344,7 +344,7 @@ test('WN-228 pictures in notes are listed on demand, others always', async () =>
   browser.close();
 });
 
-test('WN-228 a note that is written again keeps its pictures meanwhile', async () => {
+test('WN-228 a changed note’s pictures stay hidden while it is rechecked', async () => {
   const shows = new Map([['Rounds', '![](Valve.png)']]);
   let answer: (() => void) | undefined;
   const pictures = new NotePictures({
@@ -373,7 +373,7 @@ test('WN-228 a note that is written again keeps its pictures meanwhile', async (
   pictures.close();
 });
 
-test('WN-228 a folder of pictures alone is listed at once', async () => {
+test('WN-228 a folder with only pictures is listed immediately', async () => {
   const { world, open } = await setUp(['a.png', 'b.png']);
   assert.equal((await open()).entries.length, 2);
   assert.equal(world.summed, 0);

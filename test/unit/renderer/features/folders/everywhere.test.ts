@@ -1,4 +1,3 @@
-/** The question whether a team keeps everything on every device. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -26,7 +25,7 @@ function setUp() {
   return { world, everywhere };
 }
 
-test('WN-151 the question comes once, and again only with more devices', async () => {
+test('WN-151 the prompt is checked once, and again only with more devices', async () => {
   const { world, everywhere } = setUp();
   await everywhere.look(members(1));
   assert.equal(world.asked, 0, 'one device has everything');
@@ -39,7 +38,7 @@ test('WN-151 the question comes once, and again only with more devices', async (
   assert.deepEqual([world.asked, everywhere.offer], [2, null]);
 });
 
-test('WN-151 an answer that could not be kept leaves the question', async () => {
+test('WN-151 the prompt stays if saving the answer fails', async () => {
   const { world, everywhere } = setUp();
   world.fails = true;
   await everywhere.look(members(5));

@@ -1,4 +1,3 @@
-/** Files that are put into a page and take a while to arrive. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Compartment, EditorState, type TransactionSpec } from '@codemirror/state';
@@ -6,7 +5,7 @@ import type { EditorView } from '@codemirror/view';
 import { attaching, putFile, type Attach, type Left } from '../../../../../renderer/features/notes/attaching.ts';
 import { noteState } from './notes.ts';
 
-test('NT-13 a picture that arrives while versions wait is not put where nothing is saved', async () => {
+test('NT-13 a picture is not inserted into an editor made read-only by a conflict', async () => {
   let arrive = (_: string): void => undefined;
   const late: (Left & { readonly markdown: string })[] = [];
   const attach: Attach = {

@@ -6,7 +6,7 @@ import { absentWords, fitted } from '../../../../../renderer/features/notes/past
 
 const fromHtml = (html: string): string | null => readHtml(html)?.markdown ?? null;
 
-test('NT-9 what a web page has becomes the Markdown of it', () => {
+test('NT-9 the HTML of a web page is converted to Markdown', () => {
   assert.equal(
     fromHtml(
       '<meta charset=utf-8><h2><b>Rounds</b></h2><p>Call <b>Ben </b>at <a href="https://example.org/a(b)">the desk</a>,<br>or <i>Cleo</i>.</p><ul><li>one<ol start=3><li>two</li></ol></li><li><input type=checkbox checked> three</li></ul><blockquote><p>four</p><p>five</p></blockquote><pre><code>a *b*\n  c</code></pre><hr>',
@@ -21,7 +21,7 @@ test('NT-9 cells of a spreadsheet are a table', () => {
   assert.equal(fromHtml(html), '| Item | a\\|b |\n| --- | --- |\n| Lamp<br>old |  |');
 });
 
-test('NT-9 cells over several rows keep those below them in their columns', () => {
+test('NT-9 row spans do not shift the cells below them', () => {
   const html =
     '<table><caption>Without <b>tax</b></caption><tr><th>Region</th><th>Item</th><th>Price</th></tr><tr><td rowspan="2">North</td><td>Apple</td><td rowspan=0>3</td></tr><tr><td>Pear</td></tr><tr><td>South</td><td>Plum</td></tr></table>';
   assert.equal(
@@ -52,7 +52,7 @@ test('NT-9 no word of a page is left out', () => {
   for (const [html, markdown] of cases) assert.equal(fromHtml(html), markdown);
 });
 
-test('NT-9 raised letters and formulas keep their meaning', () => {
+test('NT-9 superscripts and formulas keep their meaning', () => {
   const cases: readonly (readonly [string, string])[] = [
     ['10<sup>6</sup> m<sup>2</sup>, H<sub>2</sub>O, x<sup>a/b</sup>', '10⁶ m², H₂O, x^(a/b)'],
     ['<b>1<sup>st</sup></b> word<sup>[1]</sup>', '**1st** word\\[1\\]'],
@@ -67,7 +67,7 @@ test('NT-9 raised letters and formulas keep their meaning', () => {
   assert.equal(fromHtml('the 1<sup>st</sup>'), null);
 });
 
-test('NT-9 a line that looks like a mark stays a line', () => {
+test('NT-9 a line that looks like Markdown is escaped', () => {
   const lines = ['>5 kg', '> 5 kg', 'Total', '-', 'Sum', '===', 'a | b', '--- | :-:', '#', '1.', '+'];
   const markdown = fromHtml(`<b>x</b><p>${lines.map((line) => line.replace('>', '&gt;')).join('<br>')}</p>`) ?? '';
   const [, text] = piecesOf(markdown);
@@ -104,7 +104,7 @@ test('NT-9 lists, headings and emphasis of word processors are found', () => {
   );
 });
 
-test('NT-9 the boxes of a list stay boxes', () => {
+test('NT-9 task lists keep their checkboxes', () => {
   const box = (ticked: boolean, text: string): string =>
     `<li role="checkbox" aria-checked="${ticked}"><img src="data:image/png;base64,AAAA" width="17.6px" height="17.6px" alt="${ticked ? '' : 'un'}checked"><p>${text}</p></li>`;
   assert.equal(
@@ -113,7 +113,7 @@ test('NT-9 the boxes of a list stay boxes', () => {
   );
 });
 
-test('NT-9 links and emphasis around paragraphs reach each of them', () => {
+test('NT-9 links and emphasis around paragraphs apply to each paragraph', () => {
   const cases = [
     [
       '<a href="https://example.org/"><h3>Lamp</h3><div>12 €</div></a>',
@@ -134,7 +134,7 @@ test('NT-9 links and emphasis around paragraphs reach each of them', () => {
   for (const [html, markdown] of cases) assert.equal(fromHtml(html), markdown);
 });
 
-test('NT-9 what is pasted leaves the words around it out of its lists and tables', () => {
+test('NT-9 pasted lists and tables do not absorb the adjacent text', () => {
   const [table, empty] = ['| a |\n| --- |\n| 1 |', { before: '', behind: '', next: '' }];
   assert.deepEqual(fitted(table, empty), [table, '']);
   assert.deepEqual(fitted(table, { ...empty, next: 'Call Ben' }), [table, '\n']);
@@ -143,7 +143,7 @@ test('NT-9 what is pasted leaves the words around it out of its lists and tables
   assert.deepEqual(fitted('- a\n\n**b** ', { ...empty, behind: 'Ben', next: 'x' }), ['- a\n\n**b** ', '']);
 });
 
-test('NT-9 text without a format is left to its plain text', () => {
+test('NT-9 HTML without formatting is pasted as plain text', () => {
   for (const html of [
     '',
     'a',
@@ -155,7 +155,7 @@ test('NT-9 text without a format is left to its plain text', () => {
     assert.equal(fromHtml(html), null, html);
 });
 
-test('NT-9 letters stay letters, and nothing hostile comes along', () => {
+test('NT-9 special characters are escaped, and unsafe content is dropped', () => {
   assert.equal(
     fromHtml('<p># 1 * 2 [a] snake_case _b_ `c` &lt;b&gt; 3.</p><p>1. x</p><b>d</b>'),
     '\\# 1 \\* 2 \\[a\\] snake_case \\_b\\_ \\`c\\` \\<b> 3.\n\n1\\. x\n\n**d**',
@@ -169,7 +169,7 @@ test('NT-9 letters stay letters, and nothing hostile comes along', () => {
   assert.equal(typeof fromHtml('<b>'.repeat(50_000) + 'deep'), 'string');
 });
 
-test('NT-9 pictures come along, or are counted', () => {
+test('NT-9 pictures are pasted, linked or counted as missing', () => {
   const bytes = Buffer.alloc(300, 7);
   const data = `<img src="data:image/png;base64,${bytes.toString('base64')}" alt="Lamp">`;
   const pasted = readHtml(
@@ -192,7 +192,7 @@ test('NT-9 pictures come along, or are counted', () => {
   assert.equal(absentWords({ linked: 0, missing: 0 }), '');
 });
 
-test('NT-9 pictures of a word processor are in its RTF', () => {
+test('NT-9 a word processor’s pictures are taken from its RTF', () => {
   const html = '<p>a<img src="file:///C:/clip_1.png">b<img src="file:///C:/clip_2.jpg"></p>';
   const picture = (kind: string, hex: string): string =>
     `{\\*\\shppict{\\pict{\\*\\picprop{\\sp{\\sn x}{\\sv 1}}}\\picw10\\pich10\\${kind}blip\\bliptag-12{\\*\\blipuid 00ff}\r\n${hex}}}{\\nonshppict{\\pict\\wmetafile8 0102}}`;

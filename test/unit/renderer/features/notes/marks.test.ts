@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { pageDecorations } from '../../../../../renderer/features/notes/marks.ts';
 import { noteState } from './notes.ts';
 
-/** The words that are read: what is hidden is left out, what is drawn instead is `▢`. */
+/** The visible text: hidden ranges are omitted, and widgets appear as `▢`. */
 function read(marked: string, hasFocus = true): string {
   const state = noteState(marked);
   let [text, at] = ['', 0];
@@ -33,7 +33,7 @@ function classes(marked: string): readonly string[] {
   return found;
 }
 
-test('NT-2 marks are hidden, but for those that one writes in', () => {
+test('NT-2 markers are hidden except at the cursor', () => {
   const note = '# One **two** [three](four.md) `five` \\*\n- [x] six\n> seven';
   assert.equal(read(note, false), 'One two three five *\n▢six\nseven');
   assert.equal(read(note.replace('two', 'tw|o')), 'One **two** three five *\n▢six\nseven');
@@ -45,12 +45,12 @@ test('NT-2 marks are hidden, but for those that one writes in', () => {
   );
 });
 
-test('NT-2 the address of a picture is hidden from who writes beside it', () => {
+test('NT-2 a picture’s address stays hidden while the cursor is beside it', () => {
   assert.equal(read('![a](b.png)|'), '▢');
   assert.equal(read('![a](b|.png)'), '![a](b.png)');
 });
 
-test('NT-2 a dash that is just typed below words makes no heading', () => {
+test('NT-2 a dash just typed below text does not make a heading', () => {
   assert.deepEqual(classes('Present\n-|'), []);
   assert.deepEqual(classes('Present|\n---'), ['1: note-h note-h2', '2: note-underline']);
 });
@@ -63,7 +63,7 @@ test('NT-2 text that looks like a mark stays text', () => {
   assert.equal(read('---\ntags: [a]\n---\n\n**b**', false), '---\ntags: [a]\n---\n\nb');
 });
 
-test('NT-2 each line looks like what it is', () => {
+test('NT-2 each kind of line gets its style', () => {
   assert.deepEqual(classes('## A\n- b\n  - c\n    d\n> e\n\n```js\nf\n```\n\n***'), [
     '1: note-h note-h2',
     '2: note-item note-depth1',

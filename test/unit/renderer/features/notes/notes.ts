@@ -1,4 +1,4 @@
-/** A note as its editor holds it, without a window: `|` is where one writes, two of them what is selected. */
+/** Editor states for tests, without a DOM. `|` marks the cursor, and a pair of them marks a selection. */
 import { ensureSyntaxTree } from '@codemirror/language';
 import { EditorState, type Extension, type StateCommand, type Transaction } from '@codemirror/state';
 import { PATIENCE_MS } from '../../../../patience.ts';
@@ -19,14 +19,14 @@ export function noteState(marked: string, more: Extension = []): EditorState {
   );
 }
 
-/** The state once its syntax is known, which takes longer on a busy machine. */
+/** Returns the state with its syntax fully parsed, even on a busy machine. */
 export function parsed(state: EditorState): EditorState {
   ensureSyntaxTree(state, state.doc.length, PATIENCE_MS);
-  // A state has the syntax that was known when it was made.
+  // A state keeps the syntax tree from its creation, so a new state is needed.
   return state.update({}).state;
 }
 
-/** The note after a command, marked the same way; `null`: the key is for others. */
+/** The marked note after a command; `null` if the command did not handle the key. */
 export function after(command: StateCommand, marked: string): string | null {
   const state = noteState(marked);
   let next: EditorState | undefined;

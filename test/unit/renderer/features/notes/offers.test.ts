@@ -8,12 +8,12 @@ import { ENGLISH, useLanguage } from '../../../../../main/shared/i18n/translator
 import german from '../../../../../renderer/features/notes/messages.de.ts';
 
 interface Before {
-  /** Typed last, where the cursor is. */
+  /** Text to type at the cursor first. */
   readonly typed?: string;
   readonly then?: (view: EditorView) => void;
 }
 
-/** The text after Enter; `null`: the key is for others. */
+/** The text after Enter; `null` if the key was not handled. */
 function entered(marked: string, { typed = '', then }: Before = {}): string | null {
   const view = {
     state: noteState(marked, justTyped),
@@ -32,7 +32,7 @@ function entered(marked: string, { typed = '', then }: Before = {}): string | nu
   return beginBlock(view as unknown as EditorView) ? view.state.doc.toString() : null;
 }
 
-test('NT-3 a slash, the name of a block and Enter begin it', () => {
+test('NT-3 a slash command followed by Enter starts the block', () => {
   assert.equal(entered('|', { typed: '/heading 2' }), '## ');
   assert.equal(entered('Words\n\n/lis|', { typed: 't' }), 'Words\n\n- ');
   assert.match(entered('/|', { typed: 'table' }) ?? '', /^\|.*\|\n\| *---/);
@@ -53,7 +53,7 @@ test('NT-3 a block is found by its translated name and by its English name', (t)
   for (const typed of ['/zitat', '/quote']) assert.equal(entered('|', { typed }), '> ', typed);
 });
 
-test('NT-3 a path that looks like a block stays at Enter', () => {
+test('NT-3 Enter keeps a path that looks like a slash command', () => {
   for (const text of ['|/code', '/code|', '/co|de']) assert.equal(entered(text), null, text);
   assert.equal(entered('|code', { typed: '/' }), null, 'the cursor is before the word');
   assert.equal(

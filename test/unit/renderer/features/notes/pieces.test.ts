@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { piecesOf, type Piece } from '../../../../../renderer/features/notes/pieces.ts';
 
-/** As `<tag>…</tag>`, to be compared. */
+/** Serializes pieces as `<tag>…</tag>` for comparison. */
 function written(pieces: readonly (Piece | string)[]): string {
   return pieces
     .map((piece) =>
@@ -14,7 +14,7 @@ function written(pieces: readonly (Piece | string)[]): string {
     .join('');
 }
 
-test('NT-8 paper has what the page shows, without its marks', () => {
+test('NT-8 a printed note has the formatted content without markers', () => {
   const note =
     '---\na: b\n---\n## Rounds ##\nMon *and* `Tue`\nWed\n\n- [x] one\n  two\n  1. three\n\n> four\n> five\n\n```js\nsix\nseven\n```\n\n| a | b |\n| - | - |\n| **c** | d\\|e |\n';
   assert.equal(
@@ -27,7 +27,7 @@ test('NT-8 paper has what the page shows, without its marks', () => {
   );
 });
 
-test('NT-8 no word of a note is missing on paper', () => {
+test('NT-8 a printed note loses no words', () => {
   const root = new URL('../../../../../', import.meta.url);
   for (const name of ['README.md', 'CONTRIBUTING.md', 'docs/reference/http.md', 'docs/limits.md']) {
     const text = readFileSync(new URL(name, root), 'utf8');

@@ -91,7 +91,7 @@ test('NT-7 rows and columns change, the rest stays', () => {
   );
 });
 
-test('NT-7 what no table can show is no table', () => {
+test('NT-7 text that a table cannot show is not parsed as a table', () => {
   for (const text of ['| a | b |\n| --- |', '| a |\n| --- |\n| b | lost |', 'a', '| a |\n| b |'])
     assert.equal(readTable(text), null, text);
 });
@@ -141,7 +141,7 @@ test('NT-7 a pasted row of any length comes in whole', () => {
   assert.deepEqual(cells(withCells(tableOf('a | b\n--- | ---\nc'), 1, 0, [row, row])).slice(1), [row, row]);
 });
 
-test('NT-7 a row is found again after rows of others', () => {
+test('NT-7 a row is found again after other rows change', () => {
   const table = tableOf(PLAIN);
   const place = (text: string, row: number): number | undefined => rowAfter(table, tableOf(text), row);
   const longer = after(PLAIN, (now) => addRow(now, 0));

@@ -1,11 +1,10 @@
-/** Which tables of a note are drawn as such. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { EditorView } from '@codemirror/view';
 import { tables } from '../../../../../renderer/features/notes/tables.ts';
 import { noteState, parsed } from './notes.ts';
 
-test('NT-7 a table that an undo takes away is not drawn on', () => {
+test('NT-7 the widget of a table removed by undo disappears', () => {
   const parts = { link: () => undefined, picture: () => null };
   const drawn = (state: ReturnType<typeof noteState>): number =>
     state.facet(EditorView.decorations).reduce((sum, set) => sum + (typeof set === 'function' ? 0 : set.size), 0);

@@ -16,12 +16,12 @@ const [A = '', B = ''] = model.decisions.map(({ id }) => id);
 const one = reduce(UNTOUCHED, { type: 'choose', id: A, choice: { take: 'edit', text: 'é' } });
 const two = reduce(one, { type: 'choose', id: B, choice: { take: 'sum' } });
 
-test('a draft survives being written, undo and all', () => {
+test('a draft survives a round trip, including its undo history', () => {
   const draft = readDraft(writeDraft('c0', model, two)) ?? assert.fail();
   assert.deepEqual(restore(draft, 'c0', model), { resolution: { ...two, typing: null }, lost: 0 });
 });
 
-test('on other versions, answers to the same questions stay', () => {
+test('choices for unchanged decisions survive a change of versions', () => {
   const draft = readDraft(writeDraft('c0', model, two)) ?? assert.fail();
   const later = mergeModel(
     jsonReading({ a: 1, b: 1 }, [
@@ -54,7 +54,7 @@ test('on other versions, answers to the same questions stay', () => {
   });
 });
 
-test('MG-8 an answer stays at its question when the common version is found', () => {
+test('MG-8 a choice stays with its decision when the base becomes available', () => {
   const base = 'Our office\nAlarm: 1\nopen at 8\nDoor: 2\nclose at 6\n';
   const sides = [`Hello all\n\n${base.replace('1', 'A').replace('2', 'A')}`, base.replace('1', 'B').replace('2', 'B')];
   const [first, later] = [mergeModel(textReading(undefined, sides)), mergeModel(textReading(base, sides))];
@@ -77,7 +77,7 @@ test('MG-8 an answer stays at its question when the common version is found', ()
   );
 });
 
-test('nothing else passes for a draft', () => {
+test('invalid stored text is not accepted as a draft', () => {
   const good = JSON.parse(writeDraft('c0', model, two)) as Record<string, unknown>;
   const bad = [
     '',
@@ -91,7 +91,7 @@ test('nothing else passes for a draft', () => {
   for (const text of bad) assert.equal(readDraft(text), undefined, text);
 });
 
-test('fingerprints tell near texts apart', () => {
+test('similar texts have different fingerprints', () => {
   const texts = Array.from({ length: 5_000 }, (_, index) => `{"a":${index}}`);
   assert.equal(new Set(texts.map(fingerprint)).size, texts.length);
   assert.match(fingerprint(''), /^[0-9a-f]{16}$/);

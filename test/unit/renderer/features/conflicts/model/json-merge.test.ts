@@ -9,9 +9,9 @@ interface Example {
   readonly what: string;
   readonly base: unknown;
   readonly siblings: readonly unknown[];
-  /** `label: state`, in order. */
+  /** The expected decisions as `label: state`, in order. */
   readonly rows: readonly string[];
-  /** JSON text that the rules alone give; absent when somebody must choose. */
+  /** The automatically merged JSON; absent if the user has to choose. */
   readonly result?: string;
 }
 
@@ -136,7 +136,7 @@ for (const { what, base, siblings, rows, result } of EXAMPLES) {
   });
 }
 
-test('keys that name prototypes are data', () => {
+test('keys such as __proto__ are treated as data', () => {
   const base = JSON.parse('{"__proto__":{"a":1}}') as unknown;
   const one = JSON.parse('{"__proto__":{"a":2}}') as unknown;
   const two = JSON.parse('{"__proto__":{"a":1},"constructor":3}') as unknown;
@@ -152,13 +152,13 @@ test('LV-52 "keep both" merges the lines of a text field', () => {
   assert.equal(outcomeOf(model, { [model.decisions[0]!.id]: { take: 'both' } }).preview, '{"log":"A\\nb\\nc"}');
 });
 
-test('a sum is offered, never taken: base plus each change', () => {
+test('the sum of the base and all changes is offered, never automatic', () => {
   const [row] = mergeModel(jsonReading({ n: 10 }, [{ n: 12 }, { n: 7.5 }])).decisions;
   assert.equal(row?.sum, 9.5);
   assert.equal(row?.verdict.state, 'choose');
 });
 
-test('what JSON.parse would lose is not taken as JSON', () => {
+test('JSON that would lose data in parsing is not merged as JSON', () => {
   for (const text of [
     '12345678901234567890',
     '{"a":1,"a":2}',
@@ -174,7 +174,7 @@ test('what JSON.parse would lose is not taken as JSON', () => {
   }
 });
 
-test('MG-10 a name is read as written', () => {
+test('MG-10 an escaped property name is parsed as written', () => {
   for (const [before, text] of [
     ['{"n":0,"\\\\":1}', '{"n":0,"\\u00e9":1}'],
     ['{"room":"B12","\\\\":1}', '{"room":"B14","\\"":1}'],

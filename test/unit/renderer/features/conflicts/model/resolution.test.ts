@@ -24,7 +24,7 @@ const model = mergeModel(
 );
 const [N, S, T] = model.decisions.map(({ id }) => id) as [string, string, string];
 
-test('choices make the result; open ones are reported', () => {
+test('choices determine the result, and open decisions are reported', () => {
   let state = choose(UNTOUCHED, N, { take: 'sum' });
   assert.deepEqual(outcomeOf(model, state.choices), { ...outcomeOf(model, state.choices), ready: false, open: [S, T] });
   state = choose(choose(state, S, { take: 'edit', text: 'w' }), T, { take: 'both' });
@@ -50,7 +50,7 @@ test('undo goes back a step; typing is one step', () => {
   assert.deepEqual(reduce(once, { type: 'undo' }).choices, {});
 });
 
-test('a newer reading keeps the answers whose variants stayed', () => {
+test('a newer read keeps the choices whose variants are unchanged', () => {
   const state = choose(choose(UNTOUCHED, N, { take: 'sum' }), S, { take: 'base' });
   const after = mergeModel(
     jsonReading({ n: 10, s: 'x', t: [1] }, [

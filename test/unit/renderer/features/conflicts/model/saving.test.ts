@@ -22,7 +22,7 @@ async function undoAll(api: FakeApi, undo: Undo): Promise<void> {
   for (let left = undo; !isUndone(left);) left = await undoStep(api, left);
 }
 
-test('MG-6 a save replaces what was shown; what came later stays', async () => {
+test('MG-6 a save replaces the versions shown and keeps later ones', async () => {
   const api = two();
   api.intrude('Z');
   const saved = await savePlan(api, NAME, 'c0', PUT);
@@ -49,7 +49,7 @@ test('MG-7 undo restores the common version too', async () => {
   }
 });
 
-test('MG-7 the merged value stands until all versions are back', async () => {
+test('MG-7 the merged value remains until all versions are restored', async () => {
   for (const base of [sibling('r:1', 'BASE'), undefined]) {
     const api = new FakeApi([sibling('ada:1', 'A'), sibling('bo:1', 'B'), sibling('cy:1', 'C')], base);
     let left = undoOf(NAME, api.read, await savePlan(api, NAME, 'c0', PUT));
@@ -61,7 +61,7 @@ test('MG-7 the merged value stands until all versions are back', async () => {
   }
 });
 
-test('MG-7 an undo replaces nothing that somebody wrote meanwhile', async () => {
+test('MG-7 an undo never overwrites a concurrent write', async () => {
   const api = new FakeApi([sibling('ada:1', 'A'), sibling('bo:1', 'B')], sibling('r:1', 'BASE'));
   let left = undoOf(NAME, api.read, await savePlan(api, NAME, 'c0', PUT));
   left = await undoStep(api, left);
@@ -81,7 +81,7 @@ test('an undo that fails half way continues there', async () => {
   assert.deepEqual(api.values(), ['A', 'B']);
 });
 
-test('without a quorum it is kept here, and said', async () => {
+test('without a quorum, a save is stored locally and reported as such', async () => {
   const api = two();
   api.failures = [QUORUM];
   const saved = await savePlan(api, NAME, 'c0', PUT);
@@ -121,7 +121,7 @@ test('MG-7 undoing "keep all" removes the keys it made', async () => {
   );
 });
 
-test('names of split keys', () => {
+test('split keys are named after their authors', () => {
   assert.equal(splitKey('a/plan', '\u2068דנה\u2069', 1), 'a/plan (דנה)');
   assert.equal(splitKey('a/report.pdf', 'Bo', 1), 'a/report (Bo).pdf');
   assert.equal(splitKey('.hidden', 'Bo', 2), '.hidden (Bo 2)');

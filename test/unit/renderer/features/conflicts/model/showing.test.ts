@@ -1,4 +1,4 @@
-/** Signs that help a person to tell versions apart. */
+/** The details that help the user distinguish versions. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { bytesOf, excerpt, firstDifference } from '../../../../../../renderer/client/bytes.ts';
@@ -17,7 +17,7 @@ const author = (at: string) => ({ dot: 'a:1', memberId: 'a', device: 'Desk', per
 const NOON = '2026-11-20T12:00:00.000Z';
 const nowMs = Date.parse(NOON);
 
-test('a clock is doubted by contradictions, not by age', () => {
+test('only impossible timestamps mark a clock as wrong', () => {
   assert.equal(clockEvidence(author('2020-01-01T00:00:00Z'), undefined, nowMs), undefined);
   assert.equal(clockEvidence(author('2026-11-20T12:00:04Z'), undefined, nowMs), undefined);
   assert.deepEqual(clockEvidence(author('2026-11-20T12:01:00Z'), undefined, nowMs), { kind: 'ahead', byMs: 60_000 });
@@ -28,7 +28,7 @@ test('a clock is doubted by contradictions, not by age', () => {
   assert.equal(clockEvidence(author('not a time'), author(NOON), nowMs), undefined);
 });
 
-test('MG-12 clock errors are always said, and marked if relevant', () => {
+test('MG-12 clock offsets are always described, and flagged if large', () => {
   const words = (clockOffsetMs: number | null, self = false): string => ownClockWords({ clockOffsetMs, self });
   assert.deepEqual(
     [words(null, true), words(null), words(900), words(-4_000)],
@@ -42,7 +42,7 @@ test('MG-12 clock errors are always said, and marked if relevant', () => {
   );
 });
 
-test('MG-13 the inbox counts automatic merges apart', () => {
+test('MG-13 the conflict list counts automatic merges separately', () => {
   const row = {
     bucket: 'b',
     key: 'k',
@@ -63,7 +63,7 @@ test('MG-13 the inbox counts automatic merges apart', () => {
   assert.deepEqual(look.asked, ['n: 5 or 6']);
 });
 
-test('no sum is below zero where no version is', () => {
+test('a negative sum is not offered if no version is negative', () => {
   const [less, more] = [
     [5, 7],
     [13, 14],
@@ -79,7 +79,7 @@ test('no sum is below zero where no version is', () => {
   assert.deepEqual([less, more], [undefined, 12]);
 });
 
-test('each variant once, what nobody touched with the base', () => {
+test('equal cells form one variant, and unchanged cells join the base', () => {
   const [row] = mergeModel(jsonReading({ n: 4 }, [{ n: 5 }, { n: 4, m: 1 }, { n: 5, m: 2 }, { n: 7 }])).decisions;
   assert.deepEqual(
     variantsOf(row ?? assert.fail()).map(({ cell, columns, unchanged }) => [
@@ -95,7 +95,7 @@ test('each variant once, what nobody touched with the base', () => {
   );
 });
 
-test('bytes are shown where they part', () => {
+test('the hex dump shows where the bytes differ', () => {
   const one = bytesOf(btoa(`${'x'.repeat(100)}A`));
   const two = bytesOf(btoa(`${'x'.repeat(100)}BC`));
   assert.equal(firstDifference(one, two), 100);
@@ -146,7 +146,7 @@ test('after a save, n goes on to the next record', () => {
   assert.deepEqual(asked, ['room', 'record 1']);
 });
 
-test('MG-14 versions are named by their writers, one’s own as "Yours"', () => {
+test('MG-14 versions are named after their authors, this device’s as "Yours"', () => {
   const { columns } = mergeModel(jsonReading({ n: 1 }, [{ n: 2 }, { n: 3 }, { n: 4 }]));
   assert.deepEqual(columnNames(columns, 'id-bo'), ['ada', 'Yours', 'cy']);
   const twice = mergeModel(jsonReading({ n: 1 }, [{ n: 2 }, { n: 2 }, { n: 4 }]));

@@ -29,7 +29,7 @@ for (const [what, base, siblings, result] of EXAMPLES) {
   });
 }
 
-test('WN-130 siblings that end their lines differently merge by themselves', () => {
+test('WN-130 siblings with different line endings merge automatically', () => {
   const merged = (base: string, ...siblings: readonly string[]): string | null => {
     const outcome = outcomeOf(mergeModel(textReading(base, siblings)), {});
     return outcome.ready && outcome.plan.do === 'put' ? outcome.plan.value : null;
@@ -41,7 +41,7 @@ test('WN-130 siblings that end their lines differently merge by themselves', () 
   assert.equal(merged('a\nb\nc\n', 'X\r\nb\r\nc\r\n', 'Y\nb\nc\n'), null, 'two edits of one line are still a question');
 });
 
-test('LV-54 only the passages that break the law are asked about', () => {
+test('LV-54 only passages that break the merge law need a decision', () => {
   const base = '# Mon\na\nb\n# Wed\nc\nd\n';
   const { decisions } = mergeModel(
     textReading(base, [base.replace('Mon', 'Tue'), base.replace('b\n', 'b\nnew\n').concat('last\n')]),
@@ -52,7 +52,7 @@ test('LV-54 only the passages that break the law are asked about', () => {
   );
 });
 
-test('a clash keeps every variant and the base', () => {
+test('a conflict keeps every variant and the base', () => {
   const [card] = mergeModel(textReading('b\n', ['X\n', 'Y\n', 'b\n'])).decisions;
   assert.deepEqual(
     card?.cells.map((cell) => cell.is === 'value' && cell.value),
@@ -61,7 +61,7 @@ test('a clash keeps every variant and the base', () => {
   assert.deepEqual(card?.base, { is: 'value', value: 'b\n' });
 });
 
-test('changed words are marked, and the parts join', () => {
+test('a word diff marks changed words and preserves the text', () => {
   assert.deepEqual(wordDiff('the old cat', 'the new cat'), [
     { text: 'the ', changed: false },
     { text: 'new', changed: true },
