@@ -1,4 +1,7 @@
-/** A worker thread that exports generated records as a window does, and posts the workbook. The engine stores nothing, so the heap is the export's own. */
+/**
+ * A worker thread that exports generated records as the window does, and posts the workbook. The fake engine stores
+ * nothing, so only the export uses the heap.
+ */
 import { parentPort, workerData } from 'node:worker_threads';
 import { SheetExport } from '../../../../main/sheets/sheet-transfers.ts';
 import type { Engine } from '../../../../main/engine/engine.ts';

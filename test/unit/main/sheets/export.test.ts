@@ -17,7 +17,7 @@ function filesOf(rows: Rows): Promise<Buffer[]> {
   return Promise.all([buffer(writeTable(rows, 'csv')), buffer(writeTable(rows, 'xlsx'))]);
 }
 
-test('SH-6 a bucket is a table with the key first', async () => {
+test('SH-6 a bucket is exported with the key as its first column', async () => {
   const bucket = new OneBucket()
     .put('a', '{"Name":"Müller, \\"K\\"","Qty":5,"Due":"2026-03-02"}')
     .put('b', '{"Name":"x","Works":true}')
@@ -36,7 +36,7 @@ test('SH-6 a bucket is a table with the key first', async () => {
   assert.deepEqual([leftOut, inConflict], [1, 1]);
 });
 
-test('TB-10 people get the names of their records once', async () => {
+test('TB-10 the window\'s export omits keys that a field duplicates', async () => {
   const bucket = new OneBucket()
     .put('00031', '{"Item":"Scales","No.":"00031"}')
     .put('00032', '{"Item":"Oven","No.":"00032","Room":"B12"}');
@@ -71,7 +71,7 @@ test('TB-10 people get the names of their records once', async () => {
     assert.equal(await withoutKeys(other), other);
 });
 
-test('TB-10 a record called Total survives the way back', async () => {
+test('TB-10 a record named Total survives export and import', async () => {
   const costs = { Rent: 100, Staff: 200, Total: 300 };
   const bucket = new OneBucket();
   for (const [Item, Cost] of Object.entries(costs)) bucket.put(Item, JSON.stringify({ Item, Cost }));
@@ -80,7 +80,7 @@ test('TB-10 a record called Total survives the way back', async () => {
   assert.equal((await importSheet(fresh.engine, file, OPTIONS)).written, 3);
 });
 
-test('SH-8 a large workbook comes back whole', async () => {
+test('SH-8 a large workbook survives export and import', async () => {
   const rows = [
     ['key', 'Number', 'Due'],
     ...Array.from({ length: 9_000 }, (_, at) => [`k${at}`, at, new CalendarDate('2026-03-02')]),
@@ -119,11 +119,11 @@ test('SH-20 an overlong cell is refused before the first byte', async () => {
   );
 });
 
-test('SH-6 a number beyond doubles is exported as spelled', async () => {
+test('SH-6 a number too long for a double is exported as written', async () => {
   assert.match(await csvOf(new OneBucket().put('a', '{"id":12345678901234567890}')), /a,12345678901234567890/);
 });
 
-test('SH-7 a text that looks like a formula stays one', async () => {
+test('SH-7 text that looks like a formula stays text', async () => {
   const texts = ['=1+1', '+49 30 123', '-5', '@home', "'=1", '\tx', "it's"];
   const bucket = new OneBucket();
   for (const [at, text] of texts.entries()) bucket.put(`k${at}`, JSON.stringify({ text }));
@@ -165,7 +165,7 @@ const VALUE = fc.oneof(
   fc.constant(null),
 );
 
-test('SH-8 a field is found again by its name, blanks and all', async () => {
+test('SH-8 a field name with surrounding spaces is matched on import', async () => {
   const record = '{" sp ":1,"a\\nb":2,"=f":3,"":4,"x":5,"x (2)":6,"sp":7}';
   const bucket = new OneBucket().put('k', record);
   const { rows } = await exportTable(bucket.engine, 'b');
@@ -204,7 +204,7 @@ test('SH-8 an exported table writes nothing when imported', async () => {
   );
 });
 
-test('SH-8 new rows have the fields of the records that are there', async () => {
+test('SH-8 new rows get the field names of existing records', async () => {
   const bucket = new OneBucket().put('a', JSON.stringify({ Name: 'Lamp', 'Price (EUR)': 3 }));
   await importSheet(
     bucket.engine,

@@ -7,7 +7,7 @@ const sheetOf = (rows: readonly (readonly string[])[]) => ({
   isTyped: false,
 });
 
-/** Cells with blanks between them; a dash is an empty one. */
+/** Reads lines of space-separated cells. A dash is an empty cell. */
 async function read(
   ...lines: readonly string[]
 ): Promise<{ readonly names: string; readonly rows: number; readonly above: readonly number[] }> {
@@ -102,7 +102,7 @@ test('SH-1 headings may begin with a number', async () => {
   );
 });
 
-test('SH-1 rows above the headings are named, a title is none', async () => {
+test('SH-1 rows above the headings are reported, except a title', async () => {
   assert.deepEqual(await read('Inventory', 'Owner Ada', 'Name Phone Mail Street City', 'Ada 1', 'Bob 2 b@x', 'Cy 3'), {
     names: 'Name Phone Mail Street City',
     rows: 3,
@@ -115,7 +115,7 @@ test('SH-1 rows above the headings are named, a title is none', async () => {
   });
 });
 
-test('SH-1 labels above a table with many empty cells are no headings', async () => {
+test('SH-1 labels above a sparse table are not headings', async () => {
   for (const above of [['Date 2026-03-02', 'Author Anna'], ['Team: Sales', 'Author: Anna'], ['Year 2026']]) {
     const found = await read(
       ...above,

@@ -68,7 +68,7 @@ test('SH-1 every common form of a spreadsheet is read', async () => {
   }
 });
 
-test('SH-4 a repeated file writes nothing, a changed one its changes', async () => {
+test('SH-4 a second import writes only what changed', async () => {
   const bucket = new OneBucket();
   await take(bucket, INVENTORY);
   const again = await take(bucket, INVENTORY);
@@ -87,7 +87,7 @@ test('SH-4 a row changes only its own fields', async () => {
   assert.equal(bucket.text('M1'), '{ "lenses" : 4.0, "Room":"C3",\r\n  "Qty": "5", "No": "M1" }');
 });
 
-test('SH-5 unusable rows are named, others are imported', async () => {
+test('SH-5 invalid rows are reported and the others imported', async () => {
   const bucket = new OneBucket().put('note', 'Just words').put('two', '{}', '{"a":1}');
   const report = await take(bucket, 'Id,a\nx,1\n,2\nx,3\nnote,4\ntwo,5\ny,6\n', { keyColumn: 'Id' });
   assert.deepEqual([report.written, report.failed], [2, 4]);
@@ -106,7 +106,7 @@ test('SH-5 unusable rows are named, others are imported', async () => {
   });
 });
 
-test('SH-5 a file that is no table is refused', async () => {
+test('SH-5 a file that is not a table is refused', async () => {
   const files: [string | Uint8Array, RegExp][] = [
     ['', /empty/],
     [Buffer.from([0xd0, 0xcf, 0x11, 0xe0, 0, 0]), /XLSX or CSV/],
@@ -128,7 +128,7 @@ test('SH-5 a file that is no table is refused', async () => {
     await assert.rejects(take(new OneBucket(), file, { contentType: '' }), { code: 'BAD_REQUEST', message });
 });
 
-test('SH-1 a text file is a table whatever program it is said to be of', async () => {
+test('SH-1 a text file is read regardless of its content type', async () => {
   for (const contentType of [
     'application/vnd.ms-excel',
     'application/csv; charset=windows-1252',
@@ -154,7 +154,7 @@ test('SH-1 unnamed and equally named columns are told apart', async () => {
   );
 });
 
-test('SH-4 rows that begin alike are never taken for each other', async () => {
+test('SH-4 rows with the same name never overwrite each other', async () => {
   const bucket = new OneBucket();
   await take(bucket, 'What,Kind\nTool,Saw\nTool,Drill\nLamp,Desk\n');
   assert.deepEqual([...bucket.keys.keys()], ['Tool', 'Tool (2)', 'Lamp']);
@@ -164,7 +164,7 @@ test('SH-4 rows that begin alike are never taken for each other', async () => {
   assert.deepEqual(bucket.json('Tool'), { What: 'Tool', Kind: 'Saw', 'Lent to': 'Ada' });
 });
 
-test('SH-4 a list in a cell returns whole or not', async () => {
+test('SH-4 an array in a cell is imported whole or refused', async () => {
   const bucket = new OneBucket().put('a', '{"tags": ["x", "y"]}');
   await take(bucket, 'key,tags\na,"[""x"", ""z""]"\n');
   assert.deepEqual(bucket.json('a'), { tags: ['x', 'z'] });
@@ -190,7 +190,7 @@ test('SH-1 a title page before the list is left out', async () => {
   assert.deepEqual(bucket.json('Scales'), { Name: 'Scales', Room: 'B12' });
 });
 
-test('SH-1 a list in one column counts before later tables', async () => {
+test('SH-1 a one-column list is preferred to later sheets', async () => {
   const sheetOf = (sheet: string, ...rows: string[][]) => ({
     sheet,
     data: rows.map((row) => row.map((value) => ({ value }))),
@@ -212,7 +212,7 @@ test('SH-1 a preview writes nothing', async () => {
   assert.deepEqual([(await take(bucket, INVENTORY, { dryRun: true })).written, bucket.writes], [3, 0]);
 });
 
-test('SH-10 other work has its turn during a long import', async () => {
+test('SH-10 a long import yields to other work', async () => {
   const file = ['Name,Room', ...Array.from({ length: 20_000 }, (_, at) => `Item ${at},B12`)].join('\n');
   let [turns, isReading] = [0, false];
   const count = (): void => {
@@ -225,7 +225,7 @@ test('SH-10 other work has its turn during a long import', async () => {
   assert.ok(turns > 3, `${turns} turns`);
 });
 
-test('SH-2 people decide about ambiguous columns', async () => {
+test('SH-2 the user decides the kind of ambiguous columns', async () => {
   const dates = 'Name,Due\na,03/04/2026\nb,05/06/2026\n';
   const report = await take(new OneBucket(), dates);
   assert.deepEqual(report.columns[1], { name: 'Due', kind: 'text', isEitherDate: true });
@@ -240,7 +240,7 @@ test('SH-2 people decide about ambiguous columns', async () => {
   assert.equal(kindsOf(await take(new OneBucket(), 'Name,Weight\na,1.249\nb,2.5\n')).Weight, 'number');
 });
 
-test('SH-2 amounts are numbers where people say so', async () => {
+test('SH-2 amounts become numbers if the user chooses that kind', async () => {
   const bucket = new OneBucket();
   const prices = 'Name;Price\na;1.516,17 €\nb;850,07 €\nc;on request\nd;(12,50)\ne;\u22123,00\n';
   assert.equal(kindsOf(await take(bucket, prices, { dryRun: true })).Price, 'text');
@@ -258,7 +258,7 @@ test('SH-2 amounts are numbers where people say so', async () => {
   assert.equal((await take(bucket, prices)).written, 0, 'the same file again, without a word');
 });
 
-/** A file with one column of numbers, for records that are there. */
+/** A file with one column of numbers, for existing records. */
 function columnOf(...cells: readonly string[]): string {
   return `key;n\n${cells.map((cell, at) => `${at};"${cell}"\n`).join('')}`;
 }
@@ -273,7 +273,7 @@ function bucketOf(...numbers: readonly unknown[]): OneBucket {
   return bucket;
 }
 
-test('SH-4 a number that a format changed stays', async () => {
+test('SH-4 a number that was only reformatted is not written', async () => {
   const shown: readonly (readonly [number | string, string])[] = [
     [118_000, '118.000'],
     [118_000, '118,000'],
@@ -330,7 +330,7 @@ test('SH-4 a file in any language leaves its numbers alone', async () => {
   );
 });
 
-test('SH-4 a changed number is written, or its row is named', async () => {
+test('SH-4 a changed number is written, or its row is reported', async () => {
   const bucket = bucketOf(117_000, 1_250_000);
   assert.equal((await take(bucket, columnOf('118.000', '1.250.000'))).written, 1);
   assert.deepEqual(numbersIn(bucket), [118_000, 1_250_000]);
@@ -388,7 +388,7 @@ test('SH-5 a row that adds up the others is left out', async () => {
   }
 });
 
-test('SH-5 a record called Total is one where rows are named', async () => {
+test('SH-5 with a key column, a row named Total is a record', async () => {
   const costs = 'Cost\nRent,100\nStaff,200\nTotal,300\n';
   for (const [file, options] of [
     [`key,${costs}`, {}],
@@ -400,7 +400,7 @@ test('SH-5 a record called Total is one where rows are named', async () => {
   }
 });
 
-test('SH-5 a row with an invalid byte is named, others written', async () => {
+test('SH-5 a row with an invalid byte fails, and the others are written', async () => {
   const bucket = new OneBucket();
   const [before, after] = ['No,Name\n1,Müller\n2,Caf', '\n3,Löwe\n'].map((text) => Buffer.from(text));
   const { written, failures } = await take(
@@ -410,7 +410,7 @@ test('SH-5 a row with an invalid byte is named, others written', async () => {
   assert.deepEqual([written, failures.map(({ row }) => row)], [2, [3]]);
 });
 
-test('SH-11 a window imports on this device while others are away', async () => {
+test('SH-11 the window imports locally while other devices are offline', async () => {
   const bucket = new OneBucket();
   const asked: string[] = [];
   const { execute } = bucket.engine;
@@ -434,7 +434,7 @@ test('SH-11 a window imports on this device while others are away', async () => 
   assert.ok(asked.includes('put here'));
 });
 
-test('SH-13 what others changed after the file was saved stays', async () => {
+test('SH-13 changes made after the file was saved are kept', async () => {
   const bucket = new OneBucket();
   const saved = 'Item,Place,Count\nLamp,A,3\nChair,A,4\nDesk,A,5\n';
   await take(bucket, saved, { keyColumn: 'Item' });
@@ -466,7 +466,7 @@ test('SH-13 what others changed after the file was saved stays', async () => {
   );
 });
 
-test('SH-10 a wide record costs what its columns cost, however many change', TIMEOUT, async () => {
+test('SH-10 importing a wide record takes time linear in its columns', TIMEOUT, async () => {
   const COLUMNS = 8_000;
   const lineOf = (cell: (at: number) => string): string =>
     Array.from({ length: COLUMNS }, (_, at) => cell(at)).join(',');
@@ -478,7 +478,7 @@ test('SH-10 a wide record costs what its columns cost, however many change', TIM
   }
 });
 
-test('SH-4 new columns stand behind the others, spelled like them', async () => {
+test('SH-4 new fields are appended in the record\'s own layout', async () => {
   for (const [before, after] of [
     ['{}', '{\n  "id": "k",\n  "a": 1,\n  "b": "x"\n}'],
     ['{"id":"k"}', '{"id":"k","a":1,"b":"x"}'],
@@ -491,7 +491,7 @@ test('SH-4 new columns stand behind the others, spelled like them', async () => 
   }
 });
 
-test('SH-4 a cell that could not be calculated takes no value away', async () => {
+test('SH-4 a formula error never overwrites a value', async () => {
   const sheet = [
     ['id', 'price', 'sum'],
     ['a', 1.5, 3],

@@ -1,4 +1,4 @@
-/** Files that LibreOffice 7.4 saved of exported tables; `npm run test:office` makes them anew. */
+/** Exported tables as LibreOffice 7.4 saved them. `npm run test:office` regenerates the files. */
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';

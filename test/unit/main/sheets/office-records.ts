@@ -1,4 +1,4 @@
-/** Records with all that spreadsheets like to change, and what an import of a file would write of them. */
+/** Records with values that spreadsheets tend to reformat. */
 import { importSheet } from '../../../../main/sheets/index.ts';
 import { OneBucket } from './one-bucket.ts';
 
@@ -51,7 +51,7 @@ export function officeBucket(): OneBucket {
   return bucket;
 }
 
-/** Fields that the file would change, as `row 1 Name`. */
+/** The fields that importing the file would change, such as `row 1 Name`. */
 export async function changesBy(file: Uint8Array): Promise<readonly string[]> {
   const bucket = officeBucket();
   const { failures } = await importSheet(bucket.engine, file, { bucket: 'b', contentType: 'text/csv', dryRun: false });

@@ -1,4 +1,4 @@
-/** An engine that keeps one bucket in memory: reads, writes and lists, as a member alone would. */
+/** A fake engine that keeps one bucket in memory, and reads, writes and lists like a single member. */
 import type { Engine } from '../../../../main/engine/engine.ts';
 import {
   DEFAULT_SETTINGS,

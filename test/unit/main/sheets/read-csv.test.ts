@@ -49,7 +49,7 @@ test('SH-1 a list of one column keeps the commas of its texts', async () => {
   ]);
 });
 
-test('SH-8 a table that was exported is cut at its commas, whatever its texts hold', async () => {
+test('SH-8 an exported table is split at commas, whatever its texts contain', async () => {
   for (const text of ['red; blue; old', 'a;b;c;d', 'a | b | c | d', 'one\ttwo\tthree\tfour']) {
     const rows = [['key', text], ...PEOPLE.map((name) => [name, text])];
     assert.deepEqual((await readCsv(Buffer.from([...writeCsv(rows)].join('')), 'text/csv')).rows, rows);
@@ -66,7 +66,7 @@ test('SH-1 rare letters survive in a file of any length', async () => {
   }
 });
 
-test('SH-9 the report names an encoding that is a guess', async () => {
+test('SH-9 the report names a guessed charset', async () => {
   const take = async (bytes: Uint8Array, contentType = 'text/csv'): Promise<readonly unknown[]> => {
     const { charset, isGuess } = await importSheet(new OneBucket().engine, bytes, {
       bucket: 'b',
@@ -106,7 +106,7 @@ test('SH-1 a quote that is never closed swallows no cells and no rows', async ()
   assert.deepEqual(await rowsOf('"Alpha" scope,5,"B2"'), [[['"Alpha" scope', '5', 'B2']], undefined]);
 });
 
-test('SH-1 a table that is drawn with lines has no records of dashes', async () => {
+test('SH-1 the rules of an ASCII table are not records', async () => {
   const rows = [
     ['Name', 'Count', 'Size'],
     ['Lamp', '3', ''],
@@ -143,7 +143,7 @@ test('SH-1 a table that is drawn with lines has no records of dashes', async () 
     await cut(rows, '|');
 });
 
-test('SH-1 a table that is drawn within a cell stays in it', async () => {
+test('SH-1 an ASCII table inside a cell stays in that cell', async () => {
   const sizes = 'Sizes:\n| a | b |\n|---|---|\n| 1 | 2 |';
   const rows = [
     ['Name', 'Notes', 'Count'],
@@ -162,7 +162,7 @@ test('SH-1 a table that is drawn within a cell stays in it', async () => {
   }
 });
 
-test('SH-1 a code fence around the table is no row', async () => {
+test('SH-1 a code fence around the table is ignored', async () => {
   const fenced = [
     '```csv\nName,Count\nLamp,3\n```\n',
     '\r\n```\r\nName;Count\r\nLamp;3\r\n```',
@@ -187,21 +187,21 @@ test('SH-1 a code fence around the table is no row', async () => {
   );
 });
 
-test('SH-1 an inch mark above a drawn table opens no cell', async () => {
+test('SH-1 an inch mark above an ASCII table does not start quoting', async () => {
   assert.deepEqual(
     (await readCsv(Buffer.from('Monitors 27"\n| Name | Count |\n|---|---|\n| Lamp | 3 |'), 'text/csv')).rows,
     [['Monitors 27"'], ['Name', 'Count'], [], ['Lamp', '3']],
   );
 });
 
-test('SH-1 a file that names its separator is cut by it', async () => {
+test('SH-1 a declared separator is used', async () => {
   assert.deepEqual((await readCsv(Buffer.from('sep=|\nName|Room\n--|--\n'), 'text/csv')).rows, [
     ['Name', 'Room'],
     ['--', '--'],
   ]);
 });
 
-test('SH-1 a table with parts of web pages in its cells is no web page', async () => {
+test('SH-1 HTML in cells does not make the file a web page', async () => {
   await cut(
     [
       ['<id>', 'html'],

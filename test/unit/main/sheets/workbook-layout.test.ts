@@ -44,7 +44,7 @@ test('SH-14 a cell over several rows counts in each of them', async () => {
   assert.deepEqual(bucket.json('Chair'), { Room: 'B12', Item: 'Chair', Count: 4 });
 });
 
-test('SH-1 names of columns in two rows are read where the lower ones stand', async () => {
+test('SH-1 a two-row heading is read from its lower row', async () => {
   const people: Rows = [
     ['Name', 'Address', null],
     [null, 'Street', 'City'],
@@ -58,7 +58,7 @@ test('SH-1 names of columns in two rows are read where the lower ones stand', as
   );
 });
 
-test('SH-1 a hidden sheet comes after those that people see', async () => {
+test('SH-1 a visible sheet is preferred to a hidden one', async () => {
   const list: Rows = [
     ['Name', 'Code'],
     ['Lamp', 'x'],
@@ -78,7 +78,7 @@ test('SH-1 a hidden sheet comes after those that people see', async () => {
   assert.deepEqual([[...bucket.keys.keys()], leftOut], [['Lamp', 'Chair'], { sheets: ['Choices'] }]);
 });
 
-test('SH-1 a sheet that is a chart holds no list', async () => {
+test('SH-1 a chart sheet is skipped', async () => {
   const list: Rows = [
     ['Name', 'Code'],
     ['Lamp', 'x'],

@@ -130,7 +130,7 @@ test('SH-19 a cell in the last corner costs one row and one column', async () =>
   );
 });
 
-test('SH-19 damaged and exploding workbooks are refused with their cause', async () => {
+test('SH-19 damaged workbooks and zip bombs are refused with their cause', async () => {
   const whole = workbook({ One: textRow('a') });
   const declaring = (bytes: number): Buffer => {
     const file = Buffer.from(whole);
@@ -177,7 +177,7 @@ test('SH-19 a worker that runs out of memory fails only its import', async () =>
   });
 });
 
-test('SH-18 link addresses and comments are named as left out', async () => {
+test('SH-18 link addresses and comments are reported as skipped', async () => {
   const parts = {
     [SHEET]: `<worksheet><sheetData>${textRow('item', 'shop')}${textRow('saw', 'order')}${textRow('drill', 'example.org')}</sheetData><hyperlinks><hyperlink ref="B2" r:id="link"/><hyperlink ref="B3" r:id="link"/></hyperlinks></worksheet>`,
     'xl/worksheets/_rels/sheet0.xml.rels': `<Relationships>${relationship('link', 'hyperlink', 'https://example.org/')}${relationship('notes', 'comments', '../comments1.xml')}</Relationships>`,
@@ -187,7 +187,7 @@ test('SH-18 link addresses and comments are named as left out', async () => {
   assert.deepEqual((await take(workbook({ One: '' }, { parts }))).leftOut, { links: ['B2'], comments: ['A2'] });
 });
 
-test('SH-16 the caller chooses the sheet, and learns which there are', async () => {
+test('SH-16 the caller chooses the sheet, and the report lists all sheets', async () => {
   const file = workbook({
     Tools: textRow('item', 'room') + textRow('saw', 'shed'),
     People: textRow('name', 'room') + textRow('Ada', 'B12'),

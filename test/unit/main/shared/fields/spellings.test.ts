@@ -22,7 +22,7 @@ test('SH-3 dates are read in English, German and French', () => {
     assert.equal(dateOf(text), undefined, text);
 });
 
-test('SH-3 nobody guesses which number is the month', () => {
+test('SH-3 an ambiguous order of day and month is not guessed', () => {
   assert.equal(dateOf('03/04/2026'), 'either');
   assert.deepEqual(
     [dateOf('03/04/2026', 'day-first'), dateOf('03/04/2026', 'month-first')],

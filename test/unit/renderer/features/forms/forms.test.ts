@@ -1,4 +1,4 @@
-/** Texts, keys and pastes in forms. */
+/** Parsing, keyboard edits and pasting in forms. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
@@ -55,7 +55,7 @@ test('LV-48 an array that loses its last item stays a checklist', () => {
   ]);
 });
 
-test('FM-1 a parse error names its place in words', () => {
+test('FM-1 a parse error gives its line and column', () => {
   const faults: readonly (readonly [string, RegExp])[] = [
     ['{\n  "a": 1,\n}', /^Line 2, column 9: this comma is one too many/],
     ['[1 2]', /column 4: a comma or \] is missing before this/],
@@ -79,7 +79,7 @@ test('FM-1 a parse error names its place in words', () => {
   }
 });
 
-test('FM-5 the shape of the data says which form it has', () => {
+test('FM-5 the structure of the data decides its form', () => {
   const formOf = (source: string): string => {
     const shape = shapeOf(source);
     return shape.form === 'none' ? shape.is : shape.form;
@@ -92,7 +92,7 @@ test('FM-5 the shape of the data says which form it has', () => {
     '{"title":"x","items":[{"text":"a","id":"1","done":true,"due":null}]}',
   ])
     assert.equal(formOf(list), 'checklist', list);
-  // An id that is there twice, or none, cannot be merged by row; a text that a field would change is not shown in one.
+  // Items with duplicate or missing ids cannot be merged by row, and an input must not show text that it would alter.
   for (const record of [
     '{}',
     '{"items":1}',
@@ -125,7 +125,7 @@ test('FM-5 the shape of the data says which form it has', () => {
   );
 });
 
-test('FM-2 what is put in looks like its neighbours', () => {
+test('FM-2 an inserted item or field follows the existing layout', () => {
   const item = { id: 'n', text: 'new', done: false };
   assert.equal(
     appendItems('{\n  "items": []\n}', [item]),
@@ -151,7 +151,7 @@ test('FM-2 what is put in looks like its neighbours', () => {
   assert.equal(renameField(setField('{"a": 1.0}', 'a', '1.00'), 'a', 'é"'), '{"é\\"": 1.00}');
 });
 
-test('FM-2 an item or field that is gone changes nothing', () => {
+test('FM-2 editing a missing item or field changes nothing', () => {
   for (const source of ['{"items":[]}', '{', '7']) {
     assert.equal(setItemDone(source, '"x"', true), source);
     assert.equal(setField(source, 'x', '1'), source);
@@ -235,7 +235,7 @@ test('FM-3 Enter splits an item at the caret', () => {
   );
 });
 
-test('FM-3 an item that goes hands the writing to its neighbour', () => {
+test('FM-3 removing an item focuses its neighbour', () => {
   const items = itemsOf(LIST);
   assert.deepEqual(remove(LIST, items, '2', 'before').focus, { key: '1', at: 7 });
   assert.deepEqual(remove(LIST, items, '2', 'behind').focus, { key: '3', at: 0 });
@@ -254,7 +254,7 @@ test('FM-3 an item moves past visible ones, up to the ends', () => {
   assert.equal(placeWords(items, '3'), 'Place 3 of 3');
 });
 
-test('FM-6 a checklist stays one when text of an office program is pasted', () => {
+test('FM-6 a checklist stays a checklist after a paste from an office program', () => {
   const typed = fromField('Budget\vQ3\u0007 non\u001estop', '');
   assert.equal(typed, 'Budget\nQ3 non-stop');
   assert.deepEqual(
@@ -311,7 +311,7 @@ test('FM-3 pasted lines become items without list marks', () => {
   );
 });
 
-test('WN-133 words of pasted lines that look like list marks stay', () => {
+test('WN-133 pasted text that only resembles list markers is kept', () => {
   for (const lines of [
     ['24. December: closed', '5) shelf five', '-10 °C: drain the hose'],
     ['1. January: closed', '2. January: closed'],
@@ -332,7 +332,7 @@ test('WN-133 words of pasted lines that look like list marks stay', () => {
   }
 });
 
-test('WN-133 every pasted line arrives, and done ones go at once', () => {
+test('WN-133 every pasted line is added, and done items are removed in bulk', () => {
   const lines = Array.from({ length: 2_500 }, (_, index) => `Line ${index}`);
   const fresh = (pastedItems(lines.join('\n')) ?? []).map((item, index) => ({
     ...item,
@@ -362,7 +362,7 @@ test('WN-134 a date is typed as year, month and day', () => {
     assert.match(dayFault(typed) ?? '', /2026-12-01/);
 });
 
-test('FM-9 each new key begins as its form shows', () => {
+test('FM-9 each template opens in its own form', () => {
   const forms = TEMPLATES.map(({ kind, text }) => [kind, shapeOf(text).form]);
   assert.deepEqual(forms, [
     ['note', 'none'],
@@ -378,7 +378,7 @@ test('FM-9 each new key begins as its form shows', () => {
   assert.equal(templateOf('note').text, '');
 });
 
-test('FM-10 typing on is one step, and steps are bounded', () => {
+test('FM-10 continuous typing is one undo step, and steps are bounded', () => {
   let edits = opened('');
   const write = (text: string, what: string, goesOn: boolean): void =>
     void (edits = edited(edits, replacement(edits.text, text), what, goesOn));
@@ -395,7 +395,7 @@ test('FM-10 typing on is one step, and steps are bounded', () => {
   assert.equal(edits.text, '', 'all the way back is still where it began');
 });
 
-test('FM-11 a letter leaves all other items the same', () => {
+test('FM-11 a keystroke reuses the objects of all other items', () => {
   const items = Array.from({ length: 20 }, (_, at) => ({
     id: `i${at}`,
     text: `Item ${at}`,
@@ -419,7 +419,7 @@ test('FM-11 a letter leaves all other items the same', () => {
   );
 });
 
-test('FM-11 a letter leaves all other fields the same', () => {
+test('FM-11 a keystroke reuses the objects of all other fields', () => {
   const memory = new FieldMemory();
   const show = (source: string) => memory.show(fieldsOf(source));
   const before = show('{"a":1,"b":"two","c":true}');

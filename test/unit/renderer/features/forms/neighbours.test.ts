@@ -1,4 +1,4 @@
-/** A new record among others begins with their fields. */
+/** A new record starts with the fields of the other records in its folder. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fieldsIn, isAmongRecords, recordLike } from '../../../../../renderer/features/forms/neighbours.ts';
@@ -20,7 +20,7 @@ test('WN-162 a new record has its neighbours’ shared fields, empty', () => {
   assert.deepEqual([fieldsIn(found), fieldsIn('{}')], [['room', 'legs', 'lit'], []]);
 });
 
-test('WN-162 what is new is a record only where most are', () => {
+test('WN-162 a new key is a record only if most others are', () => {
   assert.equal(isAmongRecords(rows({ a: 1 }, { a: 2 }), 0), true);
   assert.equal(isAmongRecords(rows({ a: 1 }, { a: 2 }), 2), false);
   assert.equal(isAmongRecords(rows({ a: 1 }), 0), false);

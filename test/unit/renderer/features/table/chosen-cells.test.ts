@@ -1,4 +1,4 @@
-/** Many cells as one step, as in spreadsheets: typed into, emptied, filled down, pasted, taken back. */
+/** Bulk edits as one undo step: typing, clearing, filling down and pasting. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { blockIn, OWN_CELLS, pasteOwnCells } from '../../../../../renderer/ui/block.ts';
@@ -14,7 +14,7 @@ const { watch } = await import('../../effects.svelte.ts');
 
 const THREE = { a: { place: 'B12', n: 1 }, b: { place: 'C3', n: 2 }, c: { place: 'C3', n: 3 } };
 
-/** With the places of all three records chosen from the first one on. */
+/** Opens a table with the `place` cells of all three records selected, starting from the first. */
 async function choose(records: Parameters<typeof openTable>[0] = THREE) {
   const opened = await openTable(records);
   opened.mark.set(0, 1);
@@ -22,7 +22,7 @@ async function choose(records: Parameters<typeof openTable>[0] = THREE) {
   return opened;
 }
 
-test('TB-15 typing goes into the cell where the choice began', async () => {
+test('TB-15 typing goes into the cell where the selection began', async () => {
   const { table, mark, editing, values } = await choose();
   assert.deepEqual(
     [mark.row?.key, mark.chosen, editing.chosenCells],
@@ -39,7 +39,7 @@ test('TB-15 typing goes into the cell where the choice began', async () => {
   table.close();
 });
 
-test('TB-15 what is typed fills all chosen cells as one step', async () => {
+test('TB-15 input fills all selected cells as one step', async () => {
   const { table, editing, values } = await choose();
   editing.begin('Attic');
   const told = await editing.commitToAll();
@@ -61,7 +61,7 @@ test('TB-15 what is typed fills all chosen cells as one step', async () => {
   table.close();
 });
 
-test('TB-15 a value that cannot stand everywhere stays in its cell', async () => {
+test('TB-15 input that is invalid for some cells stays in the editor', async () => {
   const { table, mark, editing, values } = await choose();
   mark.set(2, 2, true);
   editing.begin('1,5');
@@ -70,7 +70,7 @@ test('TB-15 a value that cannot stand everywhere stays in its cell', async () =>
   table.close();
 });
 
-test('TB-15 chosen cells are emptied or filled down together', async () => {
+test('TB-15 selected cells are cleared or filled down together', async () => {
   const { table, mark, editing, values } = await choose();
   await editing.fillDown();
   assert.deepEqual(values(), [THREE.a, { place: 'B12', n: 2 }, { place: 'B12', n: 3 }]);
@@ -86,7 +86,7 @@ test('TB-15 chosen cells are emptied or filled down together', async () => {
   table.close();
 });
 
-test('TB-11 a pasted block fills what is chosen', async () => {
+test('TB-11 a pasted block fills the selection', async () => {
   const { table, mark, editing } = await choose();
   const typed = (block: readonly (readonly string[])[]): string[] => editing.pasted(block).aims.map((aim) => aim.typed);
   assert.deepEqual(typed([['x']]), ['x', 'x', 'x']);
@@ -107,7 +107,7 @@ const PLAIN: Copied = { types: ['text/plain'], getData: () => '' };
 const GERMAN = { decimalMark: ',', isMonthFirst: false } as const;
 const AMERICAN = { decimalMark: '.', isMonthFirst: true } as const;
 
-test('TB-11 numbers of a spreadsheet are pasted as it means them', async () => {
+test('TB-11 pasted numbers are read in the spreadsheet\'s notation', async () => {
   const { table, mark, editing } = await choose({
     a: { place: '1', n: 1 },
     b: { place: '2', n: 2 },
@@ -165,7 +165,7 @@ test('TB-11 numbers of a spreadsheet are pasted as it means them', async () => {
   table.close();
 });
 
-test('TB-11 dates and truth values of a spreadsheet are pasted', () => {
+test('TB-11 pasted dates and booleans are read in the spreadsheet\'s notation', () => {
   const dates = ['02.03.2026', '2/3/2026', '2026/03/02', '31/12/2026', '12/31/2026', 'soon'];
   const read = (writing: typeof GERMAN | typeof AMERICAN): string[] =>
     dates.map((cell) => valuesFrom(SHEET, [], writing)(cell, 'date', 0));
@@ -182,7 +182,7 @@ test('TB-11 dates and truth values of a spreadsheet are pasted', () => {
   assert.equal(valuesFrom(SHEET, [], GERMAN)('02.03.2026', 'text', 0), '02.03.2026');
 });
 
-test('TB-11 copied numbers are those of the reader’s spreadsheet, and come back as they were', () => {
+test('TB-11 copied numbers use the local notation and paste back unchanged', () => {
   assert.deepEqual(
     ['3.5', '-12.50', '7', '2e3'].map((written) =>
       clipboardText({ name: 'n', kind: 'number', text: '', written }, GERMAN),
@@ -223,7 +223,7 @@ test('TB-11 copied numbers are those of the reader’s spreadsheet, and come bac
   assert.deepEqual([typed, isTaken], ['3.125', true]);
 });
 
-test('TB-11 one value for whole records leaves their names', async () => {
+test('TB-11 pasting one value over whole records keeps their names', async () => {
   const { table, mark, editing } = await choose();
   mark.chooseAll();
   const { aims, beyond } = editing.pasted([['x']]);
@@ -236,7 +236,7 @@ test('TB-11 one value for whole records leaves their names', async () => {
   table.close();
 });
 
-test('TB-6 what cannot stand in its cell is not thrown away', async () => {
+test('TB-6 invalid input is not discarded', async () => {
   const { table, mark, editing, values } = await choose();
   mark.set(0, 2);
   editing.begin('1,5');
@@ -258,7 +258,7 @@ test('TB-8 a step writes each record once', async () => {
   table.close();
 });
 
-test('TB-12 a changed field stays, and its neighbours are saved', async () => {
+test('TB-12 a remotely changed field is skipped and the others are saved', async () => {
   const { table, mark, editing, changeElsewhere, values } = await choose();
   await changeElsewhere('b', { place: 'theirs' });
   mark.chooseAll();
@@ -269,7 +269,7 @@ test('TB-12 a changed field stays, and its neighbours are saved', async () => {
   table.close();
 });
 
-test('TB-18 records and cells are taken back and done again in one order', async () => {
+test('TB-18 records and cells share one undo history', async () => {
   const { table, editing, values } = await choose();
   const turned: string[] = [];
   const slow = Promise.withResolvers<null>();
@@ -305,7 +305,7 @@ test('TB-18 records and cells are taken back and done again in one order', async
   table.close();
 });
 
-test('TB-8 own steps on one cell never become versions', async () => {
+test('TB-8 successive local edits of one cell never conflict', async () => {
   const { table, mark, editing, api, values, shown } = await choose();
   const slow = Promise.withResolvers<undefined>();
   const { get } = api('c');
@@ -342,7 +342,7 @@ test('TB-6 cells that could not be saved stay, and are saved later', async () =>
   table.close();
 });
 
-test('TB-15 no record joins the chosen ones by itself', async () => {
+test('TB-15 a new record never joins the selection', async () => {
   const { table, mark, editing } = await openTable({ a: { n: 5 }, b: { n: 1 }, c: { n: 4 }, d: { n: 2 }, e: { n: 3 } });
   const choose = (): void => {
     mark.set(0, 1);
@@ -360,7 +360,7 @@ test('TB-15 no record joins the chosen ones by itself', async () => {
   table.close();
 });
 
-test('TB-15 only a step moves what has to be in sight', async () => {
+test('TB-15 only navigation changes the cell that is scrolled into view', async () => {
   const { table, mark } = await choose();
   const seen = { reaches: 0, rows: 0 };
   const ends = [watch(() => void (mark.reach, (seen.reaches += 1))), watch(() => void (table.shown, (seen.rows += 1)))];
@@ -373,7 +373,7 @@ test('TB-15 only a step moves what has to be in sight', async () => {
   table.close();
 });
 
-test('TB-15 the names of chosen records are passed over', async () => {
+test('TB-15 the name cells of a selection are skipped', async () => {
   const { table, mark } = await choose();
   mark.set(1, 2);
   mark.chooseAll();
@@ -385,7 +385,7 @@ test('TB-15 the names of chosen records are passed over', async () => {
   table.close();
 });
 
-test('TB-6 a device that has stopped is soon left alone', async () => {
+test('TB-6 a bulk edit gives up early if the member has stopped', async () => {
   const records = Object.fromEntries(Array.from({ length: 200 }, (_, at) => [`r${at}`, { place: 'B12' }]));
   const { table, mark, ports } = await openTable(records);
   let asked = 0;

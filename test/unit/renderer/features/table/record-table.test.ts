@@ -1,4 +1,4 @@
-/** The state of a table over a member that is played: pages, changes of others, what is shown. */
+/** The state of a table against a fake member: paging, remote changes and filters. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -7,7 +7,7 @@ import { soon } from '../../../../cluster/member-harness.ts';
 
 const { RecordTable } = await import('../../../../../renderer/features/table/record-table.svelte.ts');
 
-/** Records by name, of which a page has as many as are asked for. */
+/** A fake member that serves these records in pages of the requested size. */
 function setUp(records: Map<string, object>) {
   const asked: Params<'rows'>[] = [];
   const handlers = new Set<(event: ApiEvent) => void>();
@@ -41,7 +41,7 @@ function setUp(records: Map<string, object>) {
 
 const names = (table: InstanceType<typeof RecordTable>): string[] => table.shown.map(({ key }) => key);
 
-test('TB-1 a table takes few pages, in natural order', async () => {
+test('TB-1 a table loads in few pages and sorts in natural order', async () => {
   const { table, asked } = setUp(new Map(Array.from({ length: 2_500 }, (_, at) => [`Item ${at + 1}`, { n: at }])));
   await soon(async () => assert.equal(table.loading, false));
   assert.equal(asked.length, 4);
@@ -72,7 +72,7 @@ test('TB-5 others’ changes stay in place, new rows are sorted', async () => {
   table.close();
 });
 
-test('TB-13 the record that is edited stays until one leaves it', async () => {
+test('TB-13 the edited record stays visible until the editor closes', async () => {
   const records = new Map<string, object>([
     ['a', { room: 'B12' }],
     ['b', { room: 'B12' }],
@@ -96,7 +96,7 @@ test('TB-13 the record that is edited stays until one leaves it', async () => {
   table.close();
 });
 
-test('TB-13 filters add up, and what one changes stays in sight', async () => {
+test('TB-13 filters combine, and edited rows stay visible', async () => {
   const { table } = setUp(
     new Map([
       ['a', { room: 'B12', n: 1 }],

@@ -1,4 +1,4 @@
-/** The cells of a table, their order, and the rows that a filter leaves. */
+/** Sorting, filtering and the columns of a table. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decimalMarkOf } from '../../../../../main/shared/fields/amounts.ts';
@@ -89,7 +89,7 @@ test('TB-3 amounts that are texts are sorted by value', () => {
     assert.equal(decimalMarkOf(texts), undefined, texts.join(' '));
 });
 
-test('TB-3 a new row is put where it belongs', () => {
+test('TB-3 a new row is inserted in sort order', () => {
   const rows = ['Item 1', 'Item 2', 'Item 10'].map((key) => row(key));
   assert.deepEqual(names(inserted(rows, row('Item 3'), comparing(BY_NAME))), ['Item 1', 'Item 2', 'Item 3', 'Item 10']);
   assert.deepEqual(names(inserted([], row('Item 3'), comparing(BY_NAME))), ['Item 3']);
@@ -119,7 +119,7 @@ test('TB-4 a row is searched as it is written', () => {
     assert.equal(rowOf({ key: 'k', text, context: 'c', siblings: 1 }), undefined, text);
 });
 
-test('TB-13 a column shows some of its values only', () => {
+test('TB-13 a column filter passes only the matching values', () => {
   const rows = [
     row('a', { room: 'B12 ', due: '2026-03-02', price: 5, 2027: 1 }),
     row('b', { room: 'C3', due: '2026-12-24', price: '7' }),
@@ -151,7 +151,7 @@ test('TB-13 a column shows some of its values only', () => {
   );
 });
 
-test('TB-13 an end of a range is typed as the column has its amounts', () => {
+test('TB-13 a range bound is parsed with the column\'s decimal mark', () => {
   const read = (typed: string, decimalMark?: ',' | '.') =>
     typedEnd(typed, decimalMark === undefined ? {} : { decimalMark });
   assert.deepEqual(
@@ -167,7 +167,7 @@ test('TB-13 an end of a range is typed as the column has its amounts', () => {
       assert.equal(typedEnd(endWords(end, { decimalMark }), { decimalMark }), end);
 });
 
-test('TB-3 the sum has amounts of every spelling', () => {
+test('TB-3 the sum includes amounts in every notation', () => {
   const rows = ['1,50 €', '2,50 €', '99.50 €', '1.500 €'].map((price) => row(price, { price }));
   const columns = grownColumns([], rows.slice(0, 2));
   assert.equal(sumOf(rows, columns), 1_603.5);
@@ -194,7 +194,7 @@ test('TB-1 columns are the fields of all records', () => {
   assert.equal(kindIn([row('a', { n: null }), row('b', { n: 1 })], 'n'), 'number');
 });
 
-test('TB-1 a field that only repeats the names is no column', () => {
+test('TB-1 a field that only repeats the names gets no column', () => {
   const rows = [row('Lamp 1', { Item: 'Lamp 1', n: 1 }), row('Lamp 2', { n: 1 })];
   assert.deepEqual(
     ['Item', 'n'].map((column) => repeatsNames(rows, column)),
@@ -243,7 +243,7 @@ test('TB-14 a column is as wide as its widest cell', () => {
   assert.ok(fittingWidth('note', rows) > 700, 'who asks for all of it gets more');
 });
 
-test('TB-14 a column goes where it is put, new ones behind', () => {
+test('TB-14 a moved column keeps its position, and new columns go last', () => {
   const columns = grownColumns([], [row('a', { x: 1, y: 2, z: 3 })]);
   const shown = (places: readonly string[]): string =>
     inPlaces(columns, places)

@@ -1,4 +1,4 @@
-/** A spreadsheet from a window to a member and back: in pieces, looked through first. */
+/** Spreadsheet import and export between the window and a member. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -11,7 +11,7 @@ import { OneBucket } from '../../../main/sheets/one-bucket.ts';
 const { SheetImport } = await import('../../../../../renderer/features/transfer/sheet-import.svelte.ts');
 const { FileExport } = await import('../../../../../renderer/features/transfer/file-export.svelte.ts');
 
-/** The calls of a member over this bucket, with the parameters checked as at its door. */
+/** A member's calls for this bucket, with their parameters validated as in production. */
 function apiOf(bucket: OneBucket): Api {
   const calls = transferCalls(() => bucket.engine);
   const call =
@@ -44,7 +44,7 @@ test('TB-9 a preview shows column kinds and writes nothing', async () => {
   );
 });
 
-test('TB-9 another file goes into a folder of its own, unless somebody has named one', async () => {
+test('TB-9 a second file gets its own folder, unless the user named one', async () => {
   const sheet = new SheetImport(apiOf(new OneBucket()), '');
   await sheet.check(new File([CSV], 'Stock.csv'));
   await sheet.check(new File([CSV], 'Guests.csv'));
@@ -57,7 +57,7 @@ test('TB-9 another file goes into a folder of its own, unless somebody has named
   assert.equal(sheet.folder, 'Staff');
 });
 
-test('TB-9 people can choose kinds and names of columns', async () => {
+test('TB-9 the user can choose column kinds and the key column', async () => {
   const bucket = new OneBucket();
   const sheet = new SheetImport(apiOf(bucket), 'stock');
   await sheet.check(new File([CSV], 'a.csv'));
@@ -83,7 +83,7 @@ test('TB-9 people can choose kinds and names of columns', async () => {
   assert.deepEqual(bucket.json('03/04/2026'), { Item: 'Lamp', Count: '12,5', Bought: '2026-04-03' });
 });
 
-test('TB-9 choosing a column by its letter makes no headings of a first row that has it', async () => {
+test('TB-9 choosing a key column by letter does not turn data into headings', async () => {
   const sheet = new SheetImport(apiOf(new OneBucket()), 'rooms');
   await sheet.check(new File(['1,A\n2,B\n3,C\n'], 'a.csv'));
   sheet.key = 'A';
@@ -91,13 +91,13 @@ test('TB-9 choosing a column by its letter makes no headings of a first row that
   assert.deepEqual([sheet.hasHeadings, sheet.rows, sheet.columns.map(({ name }) => name)], [false, 3, ['A', 'B']]);
 });
 
-test('TB-9 a file whose name is spelt as on a Mac goes into the folder of that name', async () => {
+test('TB-9 a file name in NFD imports into the NFC folder', async () => {
   const sheet = new SheetImport(apiOf(new OneBucket()), '');
   await sheet.check(new File([CSV], 'Bu\u0308ro.csv'));
   assert.equal((await sheet.importNow()).folder, 'B\u00fcro');
 });
 
-test('TB-9 each import can be taken back by itself', async () => {
+test('TB-9 each import can be undone separately', async () => {
   const bucket = new OneBucket();
   const sheet = new SheetImport(apiOf(bucket), 'stock');
   await sheet.check(new File([CSV], 'a.csv'));
@@ -113,10 +113,10 @@ test('TB-9 each import can be taken back by itself', async () => {
   assert.deepEqual([(await sheet.importNow()).records.length, second.records.length], [1, 3]);
 });
 
-test('CL-175 a table is read anew in the chosen encoding', async () => {
+test('CL-175 a table is read again in the chosen charset', async () => {
   const bucket = new OneBucket();
   const sheet = new SheetImport(apiOf(bucket), 'stock');
-  // "Имя" and "Лампа" in Windows-1251, where this device speaks another language.
+  // "Имя" and "Лампа" in Windows-1251, which is not the charset of this device's locale.
   const bytes = Uint8Array.of(0xc8, 0xec, 0xff, 0x3b, 0x4e, 0x0a, 0xcb, 0xe0, 0xec, 0xef, 0xe0, 0x3b, 0x31, 0x0a);
   await sheet.check(new File([bytes], 'a.csv', { type: 'text/csv' }));
   assert.ok(sheet.charsets.some(({ charset, sample }) => charset === 'windows-1251' && sample === 'Имя;N'));
@@ -130,14 +130,14 @@ test('CL-175 a table is read anew in the chosen encoding', async () => {
   );
 });
 
-test('TB-9 a file that is no table is refused', async () => {
+test('TB-9 a file that is not a table is refused', async () => {
   const sheet = new SheetImport(apiOf(new OneBucket()), 'stock');
   await sheet.check(new File([new Uint8Array([0xd0, 0xcf, 0x11, 0xe0])], 'old.xls'));
   assert.equal(sheet.stage, 'failed');
   assert.match(sheet.trouble?.text ?? '', /Excel 2003/);
 });
 
-test('TB-10 a folder survives the way through a spreadsheet', async () => {
+test('TB-10 a folder survives export and import as a spreadsheet', async () => {
   const bucket = new OneBucket().put('Lamp', '{"Count":3,"Place":"=B12"}').put('Küche', '{"Count":null}');
   for (const format of ['csv', 'xlsx'] as const) {
     const saved: { name: string; file: Blob }[] = [];

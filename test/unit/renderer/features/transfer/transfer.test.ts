@@ -1,4 +1,4 @@
-/** Files in and out: the words for what came of them, and the state that hands them on. */
+/** The state and the messages of file import and export. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -32,7 +32,7 @@ const failing = (count: number, code: ErrorCode = 'BAD_REQUEST'): ImportReport =
   })),
 });
 
-test('WN-32 a useless file is given up early', () => {
+test('WN-32 the import of an unusable file stops early', () => {
   assert.equal(hopeless(failing(19), false), null, 'too early to say');
   assert.match(hopeless(failing(20), false)?.title ?? '', /no export/);
   assert.match(hopeless(failing(1), true)?.text ?? '', /only line/);
@@ -51,7 +51,7 @@ test('WN-32 a useless file is given up early', () => {
   }
 });
 
-test('WN-32 every failure that people can mend says how', () => {
+test('WN-32 every recoverable failure explains how to recover', () => {
   for (const code of [
     'QUORUM_UNREACHABLE',
     'ENGINE_UNREACHABLE',
@@ -66,7 +66,7 @@ test('WN-32 every failure that people can mend says how', () => {
   }
 });
 
-test('WN-31 a report has numbers, without zeros', () => {
+test('WN-31 a report lists its counts and omits zeros', () => {
   const report = { ...NOTHING, written: 3, superseded: 2, settings: { written: 0, kept: 1 } };
   assert.deepEqual(
     figuresOf(report).map(({ id, count }) => [id, count]),
@@ -79,14 +79,14 @@ test('WN-31 a report has numbers, without zeros', () => {
   );
 });
 
-test('a file gets a name that any system takes', () => {
+test('an export gets a file name that is valid on every system', () => {
   assert.equal(exportName('notes', '2026-11-29T10:00:00.000Z'), 'ringleaf-notes-2026-11-29.jsonl');
   assert.equal(exportName('../a b/\u202e\\', '2026-11-29'), 'ringleaf--a-b--2026-11-29.jsonl');
   assert.equal(exportName(null, '2026-11-29'), 'ringleaf-team-2026-11-29.jsonl');
   assert.ok(exportName('x'.repeat(500), '2026-11-29').length < 100);
 });
 
-/** An engine that takes pieces, with or without room at once. */
+/** A fake member that accepts pieces. The script decides whether it has room for more. */
 function importer(script: (bytes: number, calls: number) => Partial<ImportPart> = () => ({})) {
   const pieces: Uint8Array[] = [];
   const stopped: string[] = [];
@@ -139,7 +139,7 @@ test('WN-30 a file is sent whole, in bounded pieces', async () => {
   }
 });
 
-test('WN-36 records that were set aside are looked through like a file', async () => {
+test('WN-36 an archived store gets a dry run like a file', async () => {
   const asked: object[] = [];
   let parts = 0;
   const api = {
@@ -205,7 +205,7 @@ interface Exporter {
   readonly state: InstanceType<typeof FileExport>;
   readonly script: (ExportPart | CallError)[];
   readonly saved: [string, Promise<string>][];
-  /** The outcomes of saving; a browser tells nothing. */
+  /** The outcomes of successive saves. A browser does not report whether it saved. */
   readonly outcomes: SaveOutcome[];
 }
 
@@ -274,7 +274,7 @@ test('WN-35 an unsaved file can be saved again', async () => {
   );
 });
 
-test('WN-35 while somebody is asked where to, nothing else is begun', async () => {
+test('WN-35 nothing else starts while the save dialog is open', async () => {
   const { promise, resolve } = Promise.withResolvers<SaveOutcome>();
   const asking = new FileExport({
     api: {
