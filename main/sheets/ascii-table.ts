@@ -10,9 +10,9 @@ import { LINE_END } from './csv-rows.ts';
 
 /** The heading must be within this many lines of the start. */
 const HEAD_ROWS_MAX = 20;
-const DRAWN_LINE = /^[|+]?(?:[\s:]*-{2,}[\s:]*[|+])+[\s:]*(?:-{2,}[\s:]*)?$/;
+const RULE = /^[|+]?(?:[\s:]*-{2,}[\s:]*[|+])+[\s:]*(?:-{2,}[\s:]*)?$/;
 /** With outer borders, one dash per column is enough for a rule. Without them, a dash may be a missing value. */
-const SHORT_LINE = /^\|(?: *:?-+:? *\|)+$/;
+const SHORT_RULE = /^\|(?: *:?-+:? *\|)+$/;
 const BETWEEN_CELLS = /(?<!\\)\|/;
 const CELL_BEGINS = /(?:^|[,;\t\r\n] ?)$/;
 /** The footer that psql prints, such as `(3 rows)`. */
@@ -23,13 +23,12 @@ export function drawnRows(text: string): readonly (readonly string[])[] | undefi
   const first = text.split(LINE_END, HEAD_ROWS_MAX);
   const headAt = first.findIndex((line) => line.includes('|'));
   const [head = '', below = ''] = first.slice(headAt).map((line) => line.trim());
-  if (headAt === -1 || !(DRAWN_LINE.test(below) || SHORT_LINE.test(below)) || isInQuotes(text, text.indexOf('|')))
+  if (headAt === -1 || !(RULE.test(below) || SHORT_RULE.test(below)) || isInQuotes(text, text.indexOf('|')))
     return undefined;
   const lines = text.trimEnd().split(LINE_END);
   if (ROW_COUNT.test(lines.at(-1) ?? '')) lines.pop();
-  const isDrawn = (line: string, at: number): boolean =>
-    at === headAt + 1 || (line.startsWith('+') && DRAWN_LINE.test(line));
-  return lines.map((line, at) => (isDrawn(line, at) ? [] : cellsOf(line, head)));
+  const isRule = (line: string, at: number): boolean => at === headAt + 1 || (line.startsWith('+') && RULE.test(line));
+  return lines.map((line, at) => (isRule(line, at) ? [] : cellsOf(line, head)));
 }
 
 /**

@@ -3,6 +3,8 @@
  * record fails the export, so that a partial table is never mistaken for a complete one. An export for the window
  * instead uses the available data, and reports what may be missing.
  */
+import { deserialize, serialize } from 'node:v8';
+import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
 import { expect } from '../engine/answers.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { Away } from '../engine/away.ts';
@@ -12,11 +14,11 @@ import { Reach } from '../engine/offline-fallback.ts';
 import { encodeValue } from '../formats/values.ts';
 import type { Engine } from '../engine/engine.ts';
 import type { ListOutcome, ReadOutcome } from '../../p2p/index.ts';
-import { PackedRows } from './packed-rows.ts';
+
 import { cellOf, recordIn } from './record-row.ts';
 import { KEY_COLUMN, madeName } from './row-keys.ts';
 import { spell, type Cell } from '../shared/fields/cell.ts';
-import type { Rows } from './sheet.ts';
+import { revived, type Rows } from './sheet.ts';
 import { saysTotal } from './total-row.ts';
 import { t } from '../shared/messages/sheets.ts';
 
@@ -70,7 +72,9 @@ export async function exportTable(
       ? reach.read({ bucket, key })
       : expect(await executePatiently(engine, { kind: 'get', bucket, key, acceptsMiss: false }), 'read');
   const walk = { bucket, withDeleted: false, acceptsStale: isHereEnough, mustHearAll: false, onAway, read };
-  for await (const { key, found } of only === undefined ? everyKey(engine, walk) : chosenKeys(engine, walk, only)) {
+  for await (const { key, found } of only === undefined
+    ? everyKey(engine, walk)
+    : readSelectedKeys(engine, walk, only)) {
     const siblings = found.siblings.filter(({ value }) => value !== undefined);
     const fields = newestRecord(siblings);
     if (fields === undefined) {
@@ -92,7 +96,7 @@ export async function exportTable(
     if (onRecord?.() === false) break;
   }
   return {
-    rows: underHeading([KEY_COLUMN, ...columns], records),
+    rows: withHeading([KEY_COLUMN, ...columns], records),
     leftOut,
     inConflict,
     ...(lacks.something && { isMaybeStale: true }),
@@ -101,7 +105,11 @@ export async function exportTable(
 }
 
 /** Reads those of `keys` that exist, in the order of `keys`. */
-async function* chosenKeys<T>(engine: Engine, walk: Walk<T>, keys: readonly string[]): ReturnType<typeof readKeys<T>> {
+async function* readSelectedKeys<T>(
+  engine: Engine,
+  walk: Walk<T>,
+  keys: readonly string[],
+): ReturnType<typeof readKeys<T>> {
   const unlisted = new Set(keys);
   for await (const { key } of everyKey(engine, { ...walk, read: () => Promise.resolve() })) unlisted.delete(key);
   yield* readKeys(
@@ -111,7 +119,7 @@ async function* chosenKeys<T>(engine: Engine, walk: Walk<T>, keys: readonly stri
 }
 
 /** Prepends the heading row, and pads each row with the columns that later records added. */
-function underHeading(heading: readonly string[], records: PackedRows): Rows {
+function withHeading(heading: readonly string[], records: PackedRows): Rows {
   return {
     *[Symbol.iterator]() {
       yield heading;
@@ -126,20 +134,21 @@ function underHeading(heading: readonly string[], records: PackedRows): Rows {
  * for a total row.
  */
 export async function withoutKeys(rows: Rows): Promise<Rows> {
-  const twin = await twinColumn(rows);
-  if (twin === undefined) return rows;
+  const duplicate = await keyDuplicateColumn(rows);
+  if (duplicate === undefined) return rows;
   return {
     *[Symbol.iterator]() {
-      for (const cells of rows) yield [cells[twin] ?? null, ...cells.filter((_, at) => at !== 0 && at !== twin)];
+      for (const cells of rows)
+        yield [cells[duplicate] ?? null, ...cells.filter((_, at) => at !== 0 && at !== duplicate)];
     },
   };
 }
 
 /** The first column that can replace the keys. */
-async function twinColumn(rows: Rows): Promise<number | undefined> {
+async function keyDuplicateColumn(rows: Rows): Promise<number | undefined> {
   const giveWay = givingWay();
   let candidates: readonly number[] | undefined;
-  let twin: number | undefined;
+  let duplicate: number | undefined;
   for (const cells of rows) {
     if (candidates === undefined) {
       if (cells.lastIndexOf(KEY_COLUMN) > 0) return undefined;
@@ -148,11 +157,11 @@ async function twinColumn(rows: Rows): Promise<number | undefined> {
     }
     const key = spell(cells[0]);
     candidates = candidates.filter((at) => spell(cells[at]) === key);
-    [twin] = candidates;
-    if (twin === undefined || madeName(key) !== key || cells.some(saysTotal)) return undefined;
+    [duplicate] = candidates;
+    if (duplicate === undefined || madeName(key) !== key || cells.some(saysTotal)) return undefined;
     await giveWay();
   }
-  return twin;
+  return duplicate;
 }
 
 function newestRecord(siblings: ReadOutcome['siblings']): Fields | undefined {
@@ -163,4 +172,34 @@ function newestRecord(siblings: ReadOutcome['siblings']): Fields | undefined {
     if (record !== undefined) return new Map(record.parts.map((part) => [part.name, cellOf(part.value, text.value)]));
   }
   return undefined;
+}
+
+/** Each cell counts as the length of its text plus one. */
+const BATCH_CHARS = 64 * 1024;
+
+/**
+ * Buffers the rows of an export, whose heading row is known only after the last record. The rows stay in memory as
+ * deflated batches, because a temporary file would put decrypted records on the disk and fail if the disk is full.
+ */
+class PackedRows {
+  readonly #batches: Uint8Array[] = [];
+  #pending: (readonly Cell[])[] = [];
+  #pendingChars = 0;
+
+  add(row: readonly Cell[]): void {
+    this.#pending.push(row);
+    for (const cell of row) this.#pendingChars += typeof cell === 'string' ? cell.length + 1 : 1;
+    if (this.#pendingChars < BATCH_CHARS) return;
+    // The copy releases the rest of zlib's output buffer.
+    this.#batches.push(new Uint8Array(deflateRawSync(serialize(this.#pending), { level: constants.Z_BEST_SPEED })));
+    this.#pending = [];
+    this.#pendingChars = 0;
+  }
+
+  *[Symbol.iterator](): Generator<readonly Cell[], void> {
+    for (const batch of this.#batches) {
+      for (const row of deserialize(inflateRawSync(batch)) as readonly (readonly Cell[])[]) yield row.map(revived);
+    }
+    yield* this.#pending;
+  }
 }

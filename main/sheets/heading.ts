@@ -48,13 +48,13 @@ export function headOf(
     (row, at) => (widths[at] ?? 0) > 1 && ((widths[at] ?? 0) >= HEAD_SHARE * usual || isBlock(row, used, columns)),
   );
   const head =
-    first !== undefined && (full === undefined || isHeadOf(first, full, { rows, used, columns })) ? first : full;
+    first !== undefined && (full === undefined || isBetterHeading(first, full, { rows, used, columns })) ? first : full;
   const isHead =
     head !== undefined &&
     (isThere ||
       head.cells.some((cell) => columnName(cell) === wanted) ||
       (head.cells.some(isName) && !isData(head, rows, used)));
-  return isHead ? lowestOf(head, rows) : undefined;
+  return isHead ? lastHeadingRow(head, rows) : undefined;
 }
 
 export function columnName(heading: Cell | undefined): string {
@@ -79,10 +79,10 @@ function isData(head: TableRow, rows: readonly TableRow[], [first = 0]: readonly
  * The last row of a multi-row heading, such as "Street" and "City" below "Address". A heading cell that is merged
  * across rows reveals it.
  */
-function lowestOf(head: TableRow, rows: readonly TableRow[]): TableRow {
+function lastHeadingRow(head: TableRow, rows: readonly TableRow[]): TableRow {
   const next = rows[rows.indexOf(head) + 1];
   const isPart = next?.repeated?.some((column) => next.cells[column] === head.cells[column]) === true;
-  return next !== undefined && isPart ? lowestOf(next, rows) : head;
+  return next !== undefined && isPart ? lastHeadingRow(next, rows) : head;
 }
 
 /**
@@ -90,7 +90,7 @@ function lowestOf(head: TableRow, rows: readonly TableRow[]): TableRow {
  * `first` must also span a block, because headings can be years. Otherwise the winner is the row that leaves fewer
  * cells unnamed or skipped.
  */
-function isHeadOf(
+function isBetterHeading(
   first: TableRow,
   full: TableRow,
   {

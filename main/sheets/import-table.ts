@@ -20,7 +20,7 @@ import { t } from '../shared/messages/sheets.ts';
 
 const ROWS_AT_ONCE = 16;
 /** The number of rows whose existing records are sampled for field names and the order of day and month. */
-const ROWS_LOOKED_AT = 20;
+const SAMPLE_ROWS = 20;
 const JSON_TYPE = 'application/json';
 
 type Failure = SheetReport['failures'][number];
@@ -58,7 +58,7 @@ export async function importTable(
   const giveWay = givingWay();
   const away = new Away();
   const reach = new Reach(engine, isHereEnough);
-  const table = { ...keyed, columns: await columnsAsThere(reach, keyed, bucket) };
+  const table = { ...keyed, columns: await adjustToExisting(reach, keyed, bucket) };
   onColumns?.(table.columns);
   const work = async (): Promise<void> => {
     // The workers share one iterator, so each row is imported once.
@@ -88,7 +88,7 @@ export async function importTable(
     kind,
     ...(isEitherDate === true && { isEitherDate }),
   }));
-  const told = failures.sort((a, b) => a.row - b.row).slice(0, ROWS_TOLD_MAX);
+  const reported = failures.sort((a, b) => a.row - b.row).slice(0, ROWS_TOLD_MAX);
   const { later, ...done } = counts;
   return {
     dryRun,
@@ -96,7 +96,7 @@ export async function importTable(
     ...done,
     ...(later > 0 && { later }),
     columns,
-    failures: told,
+    failures: reported,
     failed: failures.length,
     ...away.field,
   };
@@ -106,37 +106,41 @@ export async function importTable(
  * Adjusts field names and the order of day and month to the existing records, so that new rows match those of an
  * earlier import.
  */
-async function columnsAsThere(reach: Reach, { columns, rows }: KeyedTable, bucket: string): Promise<readonly Column[]> {
-  let called = columns;
-  for (const { key, plainKey, cells } of rows.slice(0, ROWS_LOOKED_AT)) {
+async function adjustToExisting(
+  reach: Reach,
+  { columns, rows }: KeyedTable,
+  bucket: string,
+): Promise<readonly Column[]> {
+  let adjusted = columns;
+  for (const { key, plainKey, cells } of rows.slice(0, SAMPLE_ROWS)) {
     if (
       key instanceof ApiError ||
-      called.every(({ name, field = name, hasEitherDates = false }) => field === name && !hasEitherDates)
+      adjusted.every(({ name, field = name, hasEitherDates = false }) => field === name && !hasEitherDates)
     )
       continue;
     const named = await readNamed((name) => reach.read({ bucket, key: name }), key, plainKey).catch(() => undefined);
     // Each row reports the read error itself when it is imported.
-    if (named === undefined) return called;
-    const [there] = named.read.siblings;
-    const text = there?.value === undefined ? '' : encodeValue(there.value).value;
-    called = datedAsIn(text, calledAsIn(text, called), cells);
+    if (named === undefined) return adjusted;
+    const [stored] = named.read.siblings;
+    const text = stored?.value === undefined ? '' : encodeValue(stored.value).value;
+    adjusted = datedAsIn(text, calledAsIn(text, adjusted), cells);
   }
-  return called;
+  return adjusted;
 }
 
 /**
  * The stored version and its text. A binary value counts as empty text.
  * @throws ApiError if the record has several versions.
  */
-function presentOf(
+function storedVersion(
   key: string,
   siblings: ReadOutcome['siblings'],
-): { readonly there: ReadOutcome['siblings'][number] | undefined; readonly before: string | undefined } {
-  const [there, ...others] = siblings.filter(({ value }) => value !== undefined);
+): { readonly stored: ReadOutcome['siblings'][number] | undefined; readonly before: string | undefined } {
+  const [stored, ...others] = siblings.filter(({ value }) => value !== undefined);
   if (others.length > 0)
     throw new ApiError('BAD_REQUEST', t.phrase('recordInConflict', { key, count: others.length + 1 }));
-  const text = there?.value === undefined ? undefined : encodeValue(there.value);
-  return { there, before: text?.encoding === 'base64' ? '' : text?.value };
+  const text = stored?.value === undefined ? undefined : encodeValue(stored.value);
+  return { stored, before: text?.encoding === 'base64' ? '' : text?.value };
 }
 
 /**
@@ -174,7 +178,7 @@ async function importRow(
     key,
     read: { context, siblings },
   } = await readNamed(readKey, row.key, row.plainKey);
-  const { there, before } = presentOf(key, siblings);
+  const { stored, before } = storedVersion(key, siblings);
   const columns = before === undefined ? table.columns : columnsFor(row, key, table);
   const isDeleted = before === undefined && context !== '';
   if (isDeleted && keepsLater && (await isOfDeleted(reach, { bucket, key }, columns, cells)))
@@ -195,6 +199,6 @@ async function importRow(
     contentType: JSON_TYPE,
     ...(context !== '' && { context }),
   });
-  onWritten?.({ key, becomes: there === undefined ? 'back' : 'earlier', context: covered, was: there?.dot ?? '' });
+  onWritten?.({ key, becomes: stored === undefined ? 'back' : 'earlier', context: covered, was: stored?.dot ?? '' });
   return { is: 'written', isLater };
 }

@@ -8,14 +8,16 @@ import { withPlainKeys } from './padded-names.ts';
 import { readCsv } from './read-csv.ts';
 import { KEY_COLUMN, keyRows, type KeyedTable } from './row-keys.ts';
 import { respelledByTheWay, respelledNames, withNamesThere, type Respelled } from './normalized-names.ts';
-import { ROWS_TOLD_MAX, type Rows, type Sheet } from './sheet.ts';
+import { ROWS_TOLD_MAX, type Rows, type Sheet, type TableRow } from './sheet.ts';
 import { readTable, type Column, type Table, type TableOptions } from './table.ts';
 import { totalRow } from './total-row.ts';
-import { warningsOf } from './warnings.ts';
 import { readWorkbookInWorker } from './workbook-thread.ts';
 import { writeCsv } from './write-csv.ts';
 import { writeWorkbook } from './xlsx/write-workbook.ts';
 import { t } from '../shared/messages/sheets.ts';
+import type { Phrase } from '../contract/phrase.ts';
+import type { SheetWarning } from '../contract/sheet-report.ts';
+import { isEmpty } from '../shared/fields/cell.ts';
 
 export { exportTable, withoutKeys } from './export-table.ts';
 
@@ -71,9 +73,9 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
   if (table.columns.length === 0) throw new ApiError('BAD_REQUEST', t.phrase('tableEmpty'));
   const source = { ...sheet.workbook, headerRow: table.head?.number ?? 0 };
   const named = withPlainKeys(keyRows(table, keyColumn));
-  const keyed = sheet.hasWrongBytes === true ? withoutDamaged(named) : named;
+  const keyed = sheet.hasWrongBytes === true ? failDamagedRows(named) : named;
   onTable?.(table, source);
-  const respelled = await respelledIn(keyed, engine, request);
+  const respelled = await findNormalizedNames(keyed, engine, request);
   const onColumns = (known: readonly Column[]): void =>
     onTable?.(
       {
@@ -98,7 +100,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
       failures: report.failures.map(({ row, code, message }) => ({ row, code, message })),
       warnings: warnings.warnings.map(({ row, code, message }) => ({ row, code, message })),
     }),
-    ...remarksOn(sheet, table.above, total),
+    ...fileNotes(sheet, table.above, total),
     ...(respelled.length > 0 && { respelled: respelled.slice(0, ROWS_TOLD_MAX) }),
   };
 }
@@ -108,7 +110,7 @@ export function writeTable(rows: Rows, format: 'csv' | 'xlsx'): AsyncGenerator<U
   return format === 'csv' ? inChunks(writeCsv(rows)) : writeWorkbook(rows);
 }
 
-function respelledIn(
+function findNormalizedNames(
   table: KeyedTable,
   engine: Engine,
   { bucket, dryRun, isHereEnough = false, findsRespelled }: SheetImport,
@@ -128,7 +130,7 @@ function readSheet(bytes: Uint8Array, { contentType, sheet }: SheetImport): Prom
 }
 
 /** The report's fields on how the file was decoded and which parts were skipped. */
-function remarksOn(
+function fileNotes(
   { letters, strayQuotes, workbook, links, comments }: Sheet,
   above: readonly number[],
   total: number | undefined,
@@ -149,8 +151,37 @@ function remarksOn(
 }
 
 /** Fails the rows with undecodable characters. Written silently, they would go unnoticed among thousands. */
-function withoutDamaged(table: KeyedTable): KeyedTable {
+function failDamagedRows(table: KeyedTable): KeyedTable {
   const lost = new ApiError('BAD_REQUEST', t.phrase('damagedCharacter'));
   const isWhole = (cell: unknown): boolean => typeof cell !== 'string' || !cell.includes('\uFFFD');
   return { ...table, rows: table.rows.map((row) => (row.cells.every(isWhole) ? row : { ...row, key: lost })) };
+}
+
+/** Warnings about rows of a text file that can be imported but look wrong. */
+function warningsOf({ isTyped, strayQuotes = [] }: Sheet, table: Table): Pick<SheetReport, 'warnings' | 'warned'> {
+  const quotes = strayQuotes.map((row) => warning(row, 'STRAY_QUOTE', t.phrase('strayQuote')));
+  const all = [...quotes, ...(isTyped ? [] : longRows(table))].sort((a, b) => a.row - b.row);
+  return { warnings: all.slice(0, ROWS_TOLD_MAX), warned: all.length };
+}
+
+/** An unquoted separator in a value shifts the rest of its row to the right. */
+function longRows({ head, rows }: Table): readonly SheetWarning[] {
+  const usual = rows.map(({ cells }) => cells.length).sort((a, b) => a - b)[Math.floor((rows.length - 1) / 2)] ?? 0;
+  const expected = head?.cells.length ?? usual;
+  // Some programs end each data row with a separator.
+  const isLong = ({ cells }: TableRow): boolean =>
+    cells.length > Math.max(expected, usual) || !cells.slice(expected).every(isEmpty);
+  return rows
+    .filter(isLong)
+    .map(({ number, cells }) =>
+      warning(
+        number,
+        'TOO_MANY_CELLS',
+        t.phrase('tooManyCells', { count: String(cells.length), expected: String(expected) }),
+      ),
+    );
+}
+
+function warning(row: number, code: SheetWarning['code'], phrase: Phrase): SheetWarning {
+  return { row, code, message: phrase.text, phrase };
 }

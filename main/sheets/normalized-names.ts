@@ -16,38 +16,38 @@ import { spell } from '../shared/fields/cell.ts';
 import { t } from '../shared/messages/sheets.ts';
 import type { PhraseValue } from '../contract/phrase.ts';
 
-const NAMES_TOLD_MAX = 3;
+const NAMES_LISTED_MAX = 3;
 /** One extra key shows that the list is incomplete. */
-const NAMES_MAX = NAMES_TOLD_MAX + 1;
+const NAMES_MAX = NAMES_LISTED_MAX + 1;
 /** An exported file has about as many rows as its bucket has records. */
-const LOOKED_AT_A_ROW = 10;
-const LOOKED_AT_MIN = 5_000;
+const SCANNED_KEYS_PER_ROW = 10;
+const SCANNED_KEYS_MIN = 5_000;
 
 export type Respelled = NonNullable<SheetReport['respelled']>[number];
 
-interface NamesThere {
+interface ScanOptions {
   readonly bucket: string;
   readonly acceptsStale: boolean;
   /** The search gives up, without matches, if the bucket has more keys than this. */
-  readonly lookedAtMax?: number;
+  readonly scannedKeysMax?: number;
 }
 
 /** Finds the rows that may match records with other keys. It lists the bucket only if a name could be reformatted. */
 export async function respelledNames(
   engine: Engine,
   { rows }: KeyedTable,
-  { bucket, acceptsStale, lookedAtMax = Number.POSITIVE_INFINITY }: NamesThere,
+  { bucket, acceptsStale, scannedKeysMax = Number.POSITIVE_INFINITY }: ScanOptions,
 ): Promise<readonly Respelled[]> {
-  const doubtful: { readonly row: KeyedRow; readonly name: string; readonly readings: readonly string[] }[] = [];
+  const candidates: { readonly row: KeyedRow; readonly name: string; readonly readings: readonly string[] }[] = [];
   const giveWay = givingWay();
   for (const row of rows) {
     await giveWay();
     const readings = row.namedBy === undefined ? [] : readingsOfCell(row.cells[row.namedBy.index], row.namedBy);
-    if (readings.length > 0) doubtful.push({ row, name: nameIn(row), readings });
+    if (readings.length > 0) candidates.push({ row, name: nameIn(row), readings });
   }
-  if (doubtful.length === 0) return [];
+  if (candidates.length === 0) return [];
   const named = new Set(rows.map((row) => (typeof row.key === 'string' ? row.key : nameIn(row))));
-  const there = new Set<string>();
+  const existing = new Set<string>();
   const others = new Map<string, string[]>();
   for await (const { key } of everyKey(engine, {
     bucket,
@@ -56,12 +56,12 @@ export async function respelledNames(
     mustHearAll: false,
     read: () => Promise.resolve(),
   })) {
-    there.add(key);
-    if (there.size > lookedAtMax) return [];
+    existing.add(key);
+    if (existing.size > scannedKeysMax) return [];
     if (!named.has(key)) for (const reading of readingsOfText(key)) addTo(others, reading, key);
   }
-  return doubtful.flatMap(({ row, name, readings }) => {
-    const keys = there.has(name)
+  return candidates.flatMap(({ row, name, readings }) => {
+    const keys = existing.has(name)
       ? []
       : [...new Set(readings.flatMap((reading) => others.get(reading) ?? []))].slice(0, NAMES_MAX);
     return keys.length === 0 ? [] : [{ row: row.number, name, keys }];
@@ -77,8 +77,8 @@ export async function respelledByTheWay(
   table: KeyedTable,
   bucket: string,
 ): Promise<readonly Respelled[]> {
-  const lookedAtMax = Math.max(LOOKED_AT_MIN, LOOKED_AT_A_ROW * table.rows.length);
-  return respelledNames(engine, table, { bucket, acceptsStale: true, lookedAtMax }).catch(() => []);
+  const scannedKeysMax = Math.max(SCANNED_KEYS_MIN, SCANNED_KEYS_PER_ROW * table.rows.length);
+  return respelledNames(engine, table, { bucket, acceptsStale: true, scannedKeysMax }).catch(() => []);
 }
 
 /** Caps each list, because thousands of article numbers may round to the same value. */
@@ -100,17 +100,17 @@ export function withNamesThere(table: KeyedTable, respelled: readonly Respelled[
     const [key, ...others] = found.get(row.number) ?? [];
     if (key === undefined || row.key instanceof ApiError) return row;
     const isSure = others.length === 0 && rowsOf.get(key) === 1;
-    return isSure ? { ...row, key, isRespelled: true } : { ...row, key: doubt(nameIn(row), [key, ...others]) };
+    return isSure ? { ...row, key, isRespelled: true } : { ...row, key: ambiguousName(nameIn(row), [key, ...others]) };
   });
   return { ...table, rows };
 }
 
-function doubt(name: string, keys: readonly string[]): ApiError {
+function ambiguousName(name: string, keys: readonly string[]): ApiError {
   const records = keys
-    .slice(0, NAMES_TOLD_MAX)
+    .slice(0, NAMES_LISTED_MAX)
     .map((key): PhraseValue => t.phrase('quoted', { name: key }))
     .reduce((first, second) => t.phrase('either', { first, second }));
-  const id = keys.length > NAMES_TOLD_MAX ? 'nameMatchesMany' : 'nameMatchesSome';
+  const id = keys.length > NAMES_LISTED_MAX ? 'nameMatchesMany' : 'nameMatchesSome';
   return new ApiError('BAD_REQUEST', t.phrase(id, { name, records }));
 }
 

@@ -35,13 +35,13 @@ export async function readNamed(
   plainKey?: string,
 ): Promise<{ readonly key: string; readonly read: ReadOutcome }> {
   const read = await readKey(key);
-  if (plainKey === undefined || isThere(read)) return { key, read };
+  if (plainKey === undefined || isLive(read)) return { key, read };
   const plain = await readKey(plainKey);
-  return isThere(plain) || (read.context === '' && plain.context !== '')
+  return isLive(plain) || (read.context === '' && plain.context !== '')
     ? { key: plainKey, read: plain }
     : { key, read };
 }
 
-function isThere({ siblings }: ReadOutcome): boolean {
+function isLive({ siblings }: ReadOutcome): boolean {
   return siblings.some(({ value }) => value !== undefined);
 }

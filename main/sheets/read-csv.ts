@@ -18,7 +18,7 @@ const SAMPLE_CHARS = 64 * 1024;
 /** Excel's optional first line, which declares the separator. */
 const SEPARATOR_LINE = /^sep=(.)\r?\n/i;
 /** Signatures of other formats that programs save under a spreadsheet's extension, with their error messages. */
-const OTHERS = [
+const OTHER_FORMATS = [
   // A heading such as `<name>` followed by a separator is CSV, even if later cells contain HTML.
   [
     /^\s*<(?:!doctype html|html[\s>]|\?xml\s|(?![^<>]*>(?:[,;|]|\t(?!\s*<t[rdh][\s>])))[^]*<\/t(?:able|r|d)>)/i,
@@ -36,14 +36,14 @@ export async function readCsv(bytes: Uint8Array, contentType: string): Promise<S
   // XLS.
   const reading = readText(bytes, /^\s*text\//i.test(contentType) ? contentType : contentType.replace(/^[^;]*/, ''));
   if (reading === undefined) throw new ApiError('BAD_REQUEST', t.phrase('notText'));
-  const [, other] = OTHERS.find(([begin]) => begin.test(reading.value)) ?? [];
+  const [, other] = OTHER_FORMATS.find(([begin]) => begin.test(reading.value)) ?? [];
   if (other !== undefined) throw new ApiError('BAD_REQUEST', t.phrase(other));
   const content = unfenced(reading.value);
-  const told = SEPARATOR_LINE.exec(content);
-  const text = content.slice(told?.[0].length ?? 0);
+  const declared = SEPARATOR_LINE.exec(content);
+  const text = content.slice(declared?.[0].length ?? 0);
   const { charset, isGuess } = reading;
   const letters = charset === 'utf-8' ? { hasWrongBytes: isGuess } : { letters: { charset, isGuess } };
-  const named = told?.[1] ?? (essenceOf(contentType) === TAB_TYPE ? TAB : undefined);
+  const named = declared?.[1] ?? (essenceOf(contentType) === TAB_TYPE ? TAB : undefined);
   const drawn = named === undefined ? drawnRows(text) : undefined;
   if (drawn !== undefined)
     return { rows: drawn.map((cells, at) => ({ number: at + 1, cells })), isTyped: false, ...letters };
@@ -73,12 +73,12 @@ function unfenced(text: string): string {
  */
 function separatorOf(text: string): string {
   const sample = text.slice(0, SAMPLE_CHARS);
-  const cuts = SEPARATORS.map((separator) => ({ separator, ...cutOf(sampleRows(sample, separator)) }));
-  const [best] = cuts.toSorted((a, b) => b.count - a.count || a.torn - b.torn || b.width - a.width);
+  const scores = SEPARATORS.map((separator) => ({ separator, ...scoreSplit(sampleRows(sample, separator)) }));
+  const [best] = scores.toSorted((a, b) => b.count - a.count || a.torn - b.torn || b.width - a.width);
   return best === undefined || best.isOneColumn ? TAB : best.separator;
 }
 
-interface Cut {
+interface SplitScore {
   /** The number of rows with the most frequent width. */
   readonly count: number;
   readonly width: number;
@@ -88,7 +88,7 @@ interface Cut {
   readonly isOneColumn: boolean;
 }
 
-function cutOf(rows: readonly (readonly string[])[]): Cut {
+function scoreSplit(rows: readonly (readonly string[])[]): SplitScore {
   const widths = new Map<number, number>();
   for (const { length } of rows) if (length > 1) widths.set(length, (widths.get(length) ?? 0) + 1);
   const [width, count] = [...widths].reduce((most, each) => (each[1] > most[1] ? each : most), [0, 0]);

@@ -34,13 +34,13 @@ export function changedRecord(text: string, columns: readonly Column[], cells: r
   const replaced: Edit[] = [];
   const added: Member[] = [];
   for (const column of columns) {
-    const there = valueIn(members, column);
+    const stored = valueIn(members, column);
     const cell = cells[column.index];
-    if (saysTheSame(there, text, cell, column)) continue;
-    if (there !== undefined && isFault(cell))
+    if (isEquivalent(stored, text, cell, column)) continue;
+    if (stored !== undefined && isFault(cell))
       throw new ApiError('BAD_REQUEST', t.phrase('formulaError', { column: column.name, error: cell.trim() }));
-    if (there === undefined) added.push([column.field ?? column.name, JSON.stringify(valueOf(cell, column))]);
-    else replaced.push({ from: there.from, to: there.to, written: writtenLike(there, cell, column) });
+    if (stored === undefined) added.push([column.field ?? column.name, JSON.stringify(valueOf(cell, column))]);
+    else replaced.push({ from: stored.from, to: stored.to, written: writtenLike(stored, cell, column) });
   }
   const changed = withMembers(replaceAll(text, replaced), added);
   return recordIn(changed) === undefined ? undefined : changed;
@@ -67,14 +67,14 @@ export function datedAsIn(text: string, columns: readonly Column[], cells: reado
   const object = recordIn(text);
   const members = object && membersOf(object);
   return columns.map((column) => {
-    const there = members && column.hasEitherDates === true ? valueIn(members, column) : undefined;
-    if (there?.kind !== 'string') return column;
+    const stored = members && column.hasEitherDates === true ? valueIn(members, column) : undefined;
+    if (stored?.kind !== 'string') return column;
     const [dayOrder, other] = DAY_ORDERS.filter((order) =>
-      saysText(cells[column.index], { ...column, dayOrder: order }, there.text),
+      saysText(cells[column.index], { ...column, dayOrder: order }, stored.text),
     );
     if (dayOrder === undefined || other !== undefined) return column;
-    const { hasEitherDates: _, isEitherDate, ...told } = column;
-    return { ...told, dayOrder, ...(isEitherDate === true && { kind: 'date' }) };
+    const { hasEitherDates: _, isEitherDate, ...rest } = column;
+    return { ...rest, dayOrder, ...(isEitherDate === true && { kind: 'date' }) };
   });
 }
 
@@ -103,7 +103,7 @@ export function differing(
   const object = recordIn(text);
   const members = object && membersOf(object);
   return (
-    members && columns.filter((column) => !saysTheSame(valueIn(members, column), text, cells[column.index], column))
+    members && columns.filter((column) => !isEquivalent(valueIn(members, column), text, cells[column.index], column))
   );
 }
 
@@ -120,19 +120,19 @@ export function cellOf(node: SourceNode, source: string): Cell {
   return toCell === undefined ? text : toCell(text);
 }
 
-function saysTheSame(node: SourceNode | undefined, text: string, cell: Cell | undefined, column: Column): boolean {
-  const there = node === undefined ? null : cellOf(node, text);
-  if (isEmpty(cell)) return spell(there) === spell(cell) || isEmpty(there);
-  if (spell(there) === spell(cell)) return true;
+function isEquivalent(node: SourceNode | undefined, text: string, cell: Cell | undefined, column: Column): boolean {
+  const stored = node === undefined ? null : cellOf(node, text);
+  if (isEmpty(cell)) return spell(stored) === spell(cell) || isEmpty(stored);
+  if (spell(stored) === spell(cell)) return true;
   if (node === undefined) return false;
-  const said = spell(cell).trim();
-  if (node.kind === 'boolean') return booleanOf(said) === node.flag;
+  const cellText = spell(cell).trim();
+  if (node.kind === 'boolean') return booleanOf(cellText) === node.flag;
   if (node.kind === 'number') return isNumberShown(node.value, cell, column);
   if (node.kind !== 'string') return false;
   if (valueOf(cell, column) === node.text || saysText(cell, column, node.text)) return true;
   // Text in a workbook is literal, except for a number that was too long to be read as a double.
-  const isNumber = typeof cell === 'number' || !column.isTyped || Math.abs(Number(said)) > Number.MAX_SAFE_INTEGER;
-  return isNumber && isRespelled(node.text, cell, column);
+  const isNumber = typeof cell === 'number' || !column.isTyped || Math.abs(Number(cellText)) > Number.MAX_SAFE_INTEGER;
+  return isNumber && isReformatted(node.text, cell, column);
 }
 
 /**
@@ -147,23 +147,23 @@ function isNumberShown(number: number, cell: Cell | undefined, { decimalMark, is
 }
 
 const DAY_ORDERS = ['day-first', 'month-first'] as const;
-const MOMENT = /^\d{4}-\d{2}-\d{2}(?:[T ]\d{2}:\d{2}(?::\d{2})?)?$/;
+const TIMESTAMP = /^\d{4}-\d{2}-\d{2}(?:[T ]\d{2}:\d{2}(?::\d{2})?)?$/;
 const DIGITS = /^[+-]?[\d.,]+(?:e[+-]?\d+)?$/i;
 
 /**
  * Whether the cell is the stored text after a spreadsheet's round trip: `007` becomes 7, `1.10` becomes 1.1, and a
  * 20-digit number ends in five zeros. That is not an edit, so the record must keep its text.
  */
-function isRespelled(text: string, cell: Cell | undefined, { decimalMark }: Column): boolean {
-  const said = spell(cell).trim();
-  if (!DIGITS.test(text) || !DIGITS.test(said)) return false;
+function isReformatted(text: string, cell: Cell | undefined, { decimalMark }: Column): boolean {
+  const cellText = spell(cell).trim();
+  if (!DIGITS.test(text) || !DIGITS.test(cellText)) return false;
   // Spreadsheets only remove zeros, so an added zero is an edit: 1.10 does not match 1.1.
   const isPadded = ({ decimals }: Amount): boolean =>
-    /^[+-]?0\d/.test(said) || (decimals > 0 && /^[^e]*0$/i.test(said));
+    /^[+-]?0\d/.test(cellText) || (decimals > 0 && /^[^e]*0$/i.test(cellText));
   const isSame = (number: number): boolean =>
     typeof cell === 'number'
       ? hasSameDigits(cell, number)
-      : readingsOf(said, decimalMark).some((amount) => !isPadded(amount) && isSpelledSo(amount, number));
+      : readingsOf(cellText, decimalMark).some((amount) => !isPadded(amount) && isSpelledSo(amount, number));
   // The stored text may use either decimal mark, regardless of this file's.
   return readingsOf(text.replace(/[.,]$/, ''), undefined).some(({ value }) => isSame(value));
 }
@@ -185,22 +185,22 @@ function writtenLike(node: SourceNode, cell: Cell | undefined, column: Column): 
 function valueLike(node: SourceNode, cell: Cell | undefined, column: Column): Value {
   if (node.kind !== 'string' || typeof cell !== 'string') return valueOf(cell, column);
   if (!columnKindNamed(column.kind).isString) return cell;
-  return momentLike(node.text, cell, column) ?? valueOf(cell, column);
+  return timestampLike(node.text, cell, column) ?? valueOf(cell, column);
 }
 
 /**
  * Keeps an ISO 8601 date or timestamp in that format, even in a mixed column.
  * @throws ApiError if the order of day and month is ambiguous.
  */
-function momentLike(there: string, cell: string, column: Column): string | undefined {
-  const [moment, other] = column.isTyped || !MOMENT.test(there) ? [] : momentsIn(cell.trim(), column.dayOrder);
-  if (moment !== undefined && other !== undefined && column.hasEitherDates === true) {
+function timestampLike(stored: string, cell: string, column: Column): string | undefined {
+  const [timestamp, other] = column.isTyped || !TIMESTAMP.test(stored) ? [] : momentsIn(cell.trim(), column.dayOrder);
+  if (timestamp !== undefined && other !== undefined && column.hasEitherDates === true) {
     throw new ApiError(
       'BAD_REQUEST',
-      t.phrase('ambiguousDate', { column: column.name, cell: cell.trim(), first: moment, second: other }),
+      t.phrase('ambiguousDate', { column: column.name, cell: cell.trim(), first: timestamp, second: other }),
     );
   }
-  return other === undefined ? moment?.replace(' ', there.charAt(10) || ' ') : undefined;
+  return other === undefined ? timestamp?.replace(' ', stored.charAt(10) || ' ') : undefined;
 }
 
 const WHOLE_NUMBER = /^-?[1-9]\d{0,99}$/;
@@ -210,13 +210,13 @@ const EXPONENT = /\de[-+]?\d/i;
  * The JSON that replaces a number.
  * @throws ApiError if the cell is ambiguous or rounded, because a wrong number would go unnoticed.
  */
-function numberLike(there: number, cell: string, column: Column): string {
+function numberLike(stored: number, cell: string, column: Column): string {
   const text = cell.trim();
   // JSON numbers have any length, and the stored one already exceeds a double's precision.
-  if (Number.isInteger(there) && !Number.isSafeInteger(there) && WHOLE_NUMBER.test(text)) return text;
+  if (Number.isInteger(stored) && !Number.isSafeInteger(stored) && WHOLE_NUMBER.test(text)) return text;
   const either = readingsOf(text, undefined);
   // The column's decimal mark may be wrong if one of the two readings equals the stored number.
-  const isDoubtful = either.length > 1 && either.some((amount) => isShownSo(amount, there));
+  const isDoubtful = either.length > 1 && either.some((amount) => isShownSo(amount, stored));
   const [amount, other] = isDoubtful ? either : readingsOf(text, column.decimalMark);
   const isCut = amount?.isExact === false && EXPONENT.test(text);
   if (amount !== undefined && (other !== undefined || isCut)) {

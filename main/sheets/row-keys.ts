@@ -13,7 +13,7 @@ import { t } from '../shared/messages/sheets.ts';
 /** The column that an export puts first. */
 export const KEY_COLUMN = 'key';
 /** Leaves room for a suffix such as " (1234567)". */
-const MADE_BYTES_MAX = KEY_BYTES_MAX - 12;
+const DERIVED_BYTES_MAX = KEY_BYTES_MAX - 12;
 
 export interface KeyedRow extends TableRow {
   /** An error if the row has no valid key. */
@@ -47,12 +47,12 @@ export function keyRows(table: Table, chosen?: string): KeyedTable {
       names === '' ? t.phrase('noColumns', { column: chosen }) : t.phrase('noSuchColumn', { column: chosen, names }),
     );
   }
-  if (named === undefined) return { columns: table.columns, rows: madeKeys(table) };
-  const isOfExport = named.name === KEY_COLUMN;
-  const columns = isOfExport ? table.columns.filter((column) => column !== named).map(asExported) : table.columns;
+  if (named === undefined) return { columns: table.columns, rows: deriveKeys(table) };
+  const isExportKey = named.name === KEY_COLUMN;
+  const columns = isExportKey ? table.columns.filter((column) => column !== named).map(asExported) : table.columns;
   const taken = new Map<string, number>();
   const rows = table.rows.map((row) => {
-    const key = attempt(() => givenKey(row, named, isOfExport));
+    const key = attempt(() => givenKey(row, named, isExportKey));
     if (typeof key !== 'string') return { ...row, key };
     const before = taken.get(key);
     taken.set(key, before ?? row.number);
@@ -85,7 +85,7 @@ function givenKey(row: TableRow, column: Column, isExact: boolean): string {
 }
 
 /** Derives each key from the row's first filled cell, and numbers duplicates. */
-function madeKeys({ columns, rows }: Table): readonly KeyedRow[] {
+function deriveKeys({ columns, rows }: Table): readonly KeyedRow[] {
   const naming = rows.map(({ cells, repeated = [] }) =>
     columns.find(({ index }) => !isEmpty(cells[index]) && !repeated.includes(index)),
   );
@@ -117,13 +117,13 @@ function numbered(name: string, count: number): string {
 
 /** Turns a cell's text into a key. */
 export function madeName(text: string): string {
-  return short(text.replace(/[\p{Cc}\s]+/gu, ' ').trim());
+  return truncate(text.replace(/[\p{Cc}\s]+/gu, ' ').trim());
 }
 
 /** Truncates at a character boundary. */
-function short(text: string): string {
+function truncate(text: string): string {
   return Buffer.from(text.normalize('NFC'))
-    .subarray(0, MADE_BYTES_MAX)
+    .subarray(0, DERIVED_BYTES_MAX)
     .toString('utf8')
     .replace(/\uFFFD$/, '')
     .trim();

@@ -42,10 +42,11 @@ export interface TableRow {
 }
 
 /** The error values of formulas, in English, German and French. */
-const FAULT =
+const FORMULA_ERROR =
   /^#(?:DIV\/0!|N\/A|NV|(?:NAME|NOM)\?|(?:CALC|NULL?|NUM|REF|SPILL|VALUE|BEZUG|WERT|ZAHL|ÜBERLAUF|NOMBRE|PROPAGATION|VALEUR)!)$/;
 
-export const isFault = (cell: Cell | undefined): cell is string => typeof cell === 'string' && FAULT.test(cell.trim());
+export const isFault = (cell: Cell | undefined): cell is string =>
+  typeof cell === 'string' && FORMULA_ERROR.test(cell.trim());
 
 /** The letters of a zero-based column: A to Z, then AA and so on. */
 export function columnLetters(index: number): string {
@@ -60,5 +61,5 @@ export function revived(cell: Cell): Cell {
 
 /** The zero-based index of a column such as `AB`. */
 export function columnAt(letters: string): number {
-  return Array.from(letters).reduce((so, letter) => so * 26 + letter.charCodeAt(0) - 64, 0) - 1;
+  return Array.from(letters).reduce((index, letter) => index * 26 + letter.charCodeAt(0) - 64, 0) - 1;
 }

@@ -81,7 +81,7 @@ export async function readTable(sheet: Sheet, options: TableOptions = {}): Promi
       name,
       ...(heading !== name && head !== undefined && !repeated.has(heading) && { heading }),
       index,
-      ...natureOf(rows, index, sheet.isTyped, options.choices?.get(name)),
+      ...detectFormat(rows, index, sheet.isTyped, options.choices?.get(name)),
     });
   }
   return { columns, rows, head, above: rowsAbove(head, filled).map(({ number }) => number) };
@@ -129,29 +129,34 @@ function uniqueNames(given: readonly string[], letters: readonly string[]): read
   });
 }
 
-type Nature = Omit<Column, 'name' | 'index'>;
+type ColumnFormat = Omit<Column, 'name' | 'index'>;
 
-function natureOf(rows: readonly TableRow[], index: number, isTyped: boolean, choice: ColumnChoice = {}): Nature {
+function detectFormat(
+  rows: readonly TableRow[],
+  index: number,
+  isTyped: boolean,
+  choice: ColumnChoice = {},
+): ColumnFormat {
   // Formula errors do not count for detection.
   const cells = rows.map((row) => row.cells[index] ?? null).filter((cell) => !isEmpty(cell) && !isFault(cell));
   const texts = cells.map((cell) => spell(cell).trim());
   const spelled = texts.filter((_, at) => typeof cells[at] === 'string');
   const decimalMark = decimalMarkIn(spelled);
   const dayOrder = choice.dayOrder ?? orderOf(texts);
-  const nature = {
+  const format = {
     isTyped,
     decimalMark,
     isFormatted: haveFormat(spelled, decimalMark),
     ...(dayOrder !== undefined && { dayOrder }),
   } as const;
-  if (choice.kind !== undefined) return { kind: choice.kind, ...nature };
-  if (cells.length === 0) return { kind: 'text', ...nature };
+  if (choice.kind !== undefined) return { kind: choice.kind, ...format };
+  if (cells.length === 0) return { kind: 'text', ...format };
   const matching = COLUMN_KINDS.findLast(({ matchesCell }) =>
-    cells.every((cell, at) => matchesCell(cell, texts[at] ?? '', nature)),
+    cells.every((cell, at) => matchesCell(cell, texts[at] ?? '', format)),
   );
   const kind = matching?.name ?? 'text';
   const hasEitherDates = !isTyped && texts.some((text) => dateOf(withoutTime(text), dayOrder) === 'either');
-  if (!hasEitherDates) return { kind, ...nature };
+  if (!hasEitherDates) return { kind, ...format };
   const isEitherDate = texts.every((text) => dateOf(text, dayOrder) !== undefined);
-  return { kind, ...nature, hasEitherDates, ...(isEitherDate && { isEitherDate }) };
+  return { kind, ...format, hasEitherDates, ...(isEitherDate && { isEitherDate }) };
 }

@@ -24,23 +24,23 @@ const DAY_OF_MONTH = /^(\d{1,2})[-/.](\d{1,2})\.?$/;
 const TIME = /^0?(\d{1,2}:\d{2}(?::\d{2})?)$/;
 const SECONDS = /(?<=:\d{2}):\d{2}$/;
 const WITHOUT_SECONDS = /(?:^| )\d{1,2}:\d{2}$/;
-const MOMENT = /^(\S+)[T ](\d{1,2}:\d{2}(?::\d{2})?)$/;
+const TIMESTAMP = /^(\S+)[T ](\d{1,2}:\d{2}(?::\d{2})?)$/;
 /** Spreadsheets write smaller numbers with all their digits. */
 const LONG_FROM = 1e11;
 const DIGITS_OF_LONG = 6;
 /** The significant digits that a spreadsheet keeps. */
 const DIGITS_MAX = 15;
 
-interface CellKind {
+interface ColumnFormat {
   readonly isTyped: boolean;
   readonly dayOrder?: DayOrder;
 }
 
 /** Whether every reading of the cell is also a reading of the text. */
-export function saysText(cell: Cell | undefined, column: CellKind, text: string): boolean {
-  const said = readingsOfCell(cell, column);
-  const readings = said.length === 0 ? [] : readingsOfText(text);
-  return said.length > 0 && said.every((reading) => readings.includes(reading));
+export function saysText(cell: Cell | undefined, column: ColumnFormat, text: string): boolean {
+  const cellReadings = readingsOfCell(cell, column);
+  const readings = cellReadings.length === 0 ? [] : readingsOfText(text);
+  return cellReadings.length > 0 && cellReadings.every((reading) => readings.includes(reading));
 }
 
 /** Every reading of a stored text, in any locale. An ambiguous date such as 3/4/2026 has no reading as a date. */
@@ -51,18 +51,20 @@ export function readingsOfText(text: string): readonly string[] {
     first === undefined || second === undefined
       ? [dayAndMonth(text)]
       : [`${Number(first)}.${Number(second)}`, `${Number(second)}.${Number(first)}`];
-  const [moment, other] = momentsIn(text);
-  const moments =
-    moment === undefined || other !== undefined ? [] : [withSeconds(moment), withSeconds(moment).slice(CENTURY)];
+  const [timestamp, other] = momentsIn(text);
+  const timestamps =
+    timestamp === undefined || other !== undefined
+      ? []
+      : [withSeconds(timestamp), withSeconds(timestamp).slice(CENTURY)];
   // Spreadsheets leave out the seconds.
-  const times = [...moments, timeIn(text)].flatMap((time) => [time, time?.replace(SECONDS, ':00')]);
-  return distinct([...numbers.map(plain), ...numbers.filter(isLong).map(long), ...days, ...times, truthIn(text)]);
+  const times = [...timestamps, timeIn(text)].flatMap((time) => [time, time?.replace(SECONDS, ':00')]);
+  return distinct([...numbers.map(plain), ...numbers.filter(isLong).map(long), ...days, ...times, booleanIn(text)]);
 }
 
 /**
  * The readings of a cell that a spreadsheet saved. Empty for text that it would never produce, such as `007` or `1.10`.
  */
-export function readingsOfCell(cell: Cell | undefined, { isTyped, dayOrder }: CellKind): readonly string[] {
+export function readingsOfCell(cell: Cell | undefined, { isTyped, dayOrder }: ColumnFormat): readonly string[] {
   const text = spell(cell).trim();
   if (typeof cell === 'number') return [plain(cell)];
   if (cell instanceof CalendarDate) return momentsIn(text).map(withSeconds);
@@ -71,10 +73,10 @@ export function readingsOfCell(cell: Cell | undefined, { isTyped, dayOrder }: Ce
   if (isTyped) return [];
   const number = numberOf(text, '.') ?? numberOf(text, ',');
   if (number !== undefined) return [plain(number)];
-  const moments = momentsIn(text, dayOrder).map((moment) =>
-    withSeconds(moment).slice(withWholeYear(text) === text ? 0 : CENTURY),
+  const timestamps = momentsIn(text, dayOrder).map((timestamp) =>
+    withSeconds(timestamp).slice(withWholeYear(text) === text ? 0 : CENTURY),
   );
-  return distinct([...moments, dayAndMonth(text), timeIn(text), truthIn(text)]);
+  return distinct([...timestamps, dayAndMonth(text), timeIn(text), booleanIn(text)]);
 }
 
 /** The number of leading digits that a two-digit year omits. */
@@ -85,7 +87,7 @@ const CENTURY = 2;
  * month is ambiguous.
  */
 export function momentsIn(text: string, order?: DayOrder): readonly string[] {
-  const [, date = text, time] = MOMENT.exec(text) ?? [];
+  const [, date = text, time] = TIMESTAMP.exec(text) ?? [];
   const orders = order === undefined ? (['day-first', 'month-first'] as const) : [order];
   const days = distinct(orders.map((each) => dateOf(withWholeYear(date), each)));
   return time === undefined ? days : days.map((day) => `${day} ${time.replace(/^\d:/, '0$&')}`);
@@ -104,7 +106,7 @@ function timeIn(text: string): string | undefined {
   return time && withSeconds(time);
 }
 
-function truthIn(text: string): string | undefined {
+function booleanIn(text: string): string | undefined {
   return booleanOf(text)?.toString();
 }
 

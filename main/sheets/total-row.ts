@@ -24,7 +24,7 @@ export function totalRow({ columns, rows }: Table): TableRow | undefined {
       typeof cell === 'number' ? cell : isEmpty(cell) ? undefined : readAmount(spell(cell).trim(), mark)?.value;
     const total = valueOf(last.cells[index]);
     if (total === undefined || total === 0) return false;
-    const sum = rows.slice(0, -1).reduce((so, { cells }) => so + (valueOf(cells[index]) ?? 0), 0);
+    const sum = rows.slice(0, -1).reduce((subtotal, { cells }) => subtotal + (valueOf(cells[index]) ?? 0), 0);
     // Allows for floating-point error.
     return Math.abs(sum - total) < Math.abs(total) * 1e-9;
   };

@@ -4,11 +4,11 @@ import { spell, type Cell } from '../shared/fields/cell.ts';
 import type { Rows } from './sheet.ts';
 
 /** Without a byte order mark, Excel decodes the file in the system's code page. */
-const MARK = '\uFEFF';
+const BYTE_ORDER_MARK = '\uFEFF';
 const NEEDS_QUOTES = /[",;\t\r\n]|^\s|\s$/;
 
 export function* writeCsv(rows: Rows): Generator<string, void> {
-  yield MARK;
+  yield BYTE_ORDER_MARK;
   for (const row of rows) yield `${row.map(csvCell).join(',')}\r\n`;
 }
 

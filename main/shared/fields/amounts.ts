@@ -39,8 +39,8 @@ export function amountOf(value: unknown, decimalMark: DecimalMark | undefined): 
   if (typeof value === 'number') return value;
   if (typeof value !== 'string' || decimalMark === undefined) return undefined;
   const amount = readAmount(value, decimalMark);
-  const isOther = amount === undefined || (amount.decimals === THOUSAND_DIGITS && isMoney(value));
-  return ((isOther ? readAmount(value, decimalMark === '.' ? ',' : '.') : undefined) ?? amount)?.shown;
+  const needsOtherMark = amount === undefined || (amount.decimals === THOUSAND_DIGITS && isMoney(value));
+  return ((needsOtherMark ? readAmount(value, decimalMark === '.' ? ',' : '.') : undefined) ?? amount)?.shown;
 }
 
 /** Money does not have three decimals, so `1.500 €` is 1500 with either decimal mark. */
@@ -59,7 +59,7 @@ function isCurrency(code: string): boolean {
     style: 'currency',
     currency: code,
   }).resolvedOptions();
-  const isOne = Intl.supportedValuesOf('currency').includes(code) && maximumFractionDigits < THOUSAND_DIGITS;
-  currencies.set(code, isOne);
-  return isOne;
+  const isCommonCurrency = Intl.supportedValuesOf('currency').includes(code) && maximumFractionDigits < THOUSAND_DIGITS;
+  currencies.set(code, isCommonCurrency);
+  return isCommonCurrency;
 }

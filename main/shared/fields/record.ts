@@ -36,15 +36,15 @@ export function readRecord(source: string, root: SourceNode): readonly RecordFie
 
 /** @param written Valid JSON. */
 export function setField(source: string, name: string, written: string): string {
-  return onField(source, name, (member) => replace(source, member.value, written));
+  return editField(source, name, (member) => replace(source, member.value, written));
 }
 
 export function renameField(source: string, name: string, next: string): string {
-  return onField(source, name, (member) => renameMember(source, member, next));
+  return editField(source, name, (member) => renameMember(source, member, next));
 }
 
 export function removeField(source: string, name: string): string {
-  return onField(source, name, (member, object) => removePart(source, object, object.parts.indexOf(member)));
+  return editField(source, name, (member, object) => removePart(source, object, object.parts.indexOf(member)));
 }
 
 /** Appends a field, unless the record already has one of that name. */
@@ -92,7 +92,7 @@ const faultOf = (parsed: ParsedInput): string | null => ('fault' in parsed ? par
 /** Converts the value to another kind. Returns `undefined` if that would lose data. */
 export function convert(field: RecordField, kind: FieldKind, today: string): string | undefined {
   if (kind === 'json' || kind === field.kind) return field.written;
-  if (isNothing(field)) return startOf(kind, today);
+  if (isBlank(field)) return startOf(kind, today);
   const { parse, convert: fromText = parse } = kindNamed(kind);
   return fromText(textOf(field));
 }
@@ -124,7 +124,7 @@ function fieldOf(name: string, node: SourceNode, written: string): RecordField {
 }
 
 /** Whether the value is `null`, `""`, `[]` or `{}`, and so can be replaced without loss. */
-function isNothing({ kind, text, written }: RecordField): boolean {
+function isBlank({ kind, text, written }: RecordField): boolean {
   return kind === 'empty' || (kind === 'text' && text === '') || /^[[{]\s*[\]}]$/.test(written);
 }
 
@@ -133,7 +133,7 @@ function objectIn(source: string): SourceObject | undefined {
   return 'root' in parsed && parsed.root.kind === 'object' ? parsed.root : undefined;
 }
 
-function onField(source: string, name: string, edit: (member: SourceMember, object: SourceObject) => string): string {
+function editField(source: string, name: string, edit: (member: SourceMember, object: SourceObject) => string): string {
   const object = objectIn(source);
   const member = object?.parts.find((part) => part.name === name);
   return object === undefined || member === undefined ? source : edit(member, object);

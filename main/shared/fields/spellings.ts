@@ -54,15 +54,15 @@ function dateInNumbers(
 
 function dateInWords(text: string): string | undefined {
   const [, day, month, year] = DAY_NAMED.exec(text) ?? [];
-  if (year !== undefined) return isoOf(year, monthNamed(month ?? ''), Number(day));
+  if (year !== undefined) return isoOf(year, monthNumber(month ?? ''), Number(day));
   const [, word = '', number, ofYear] = MONTH_NAMED.exec(text) ?? [];
-  return ofYear === undefined ? undefined : isoOf(ofYear, monthNamed(word), Number(number));
+  return ofYear === undefined ? undefined : isoOf(ofYear, monthNumber(word), Number(number));
 }
 
 /** Parses a date without a year, such as `1-Mar`, `01. Feb` or `MARCH1`, into `day.month`. */
 export function dayAndMonth(text: string): string | undefined {
   const [, before = '', word = '', after = ''] = /^(\d{0,2})[\s.-]*(\p{L}+)[\s.-]*(\d{0,2})$/u.exec(text) ?? [];
-  const [day, month] = [Number(before + after), (before === '') === (after === '') ? 0 : monthNamed(word)];
+  const [day, month] = [Number(before + after), (before === '') === (after === '') ? 0 : monthNumber(word)];
   return month > 0 && day > 0 && day <= 31 ? `${day}.${month}` : undefined;
 }
 
@@ -91,15 +91,15 @@ export function orderOf(texts: Iterable<string>): DayOrder | undefined {
 
 function isoOf(year: string, month: number, day: number): string | undefined {
   const date = new Date(Date.UTC(Number(year), month - 1, day));
-  const isThere =
+  const exists =
     date.getUTCMonth() === month - 1 && date.getUTCDate() === day && date.getUTCFullYear() === Number(year);
-  return isThere ? date.toISOString().slice(0, 10) : undefined;
+  return exists ? date.toISOString().slice(0, 10) : undefined;
 }
 
 /** The number of the month, or 0 if the word is not a month name. */
-function monthNamed(word: string): number {
+function monthNumber(word: string): number {
   months ??= monthNames();
-  return months.get(plain(word)) ?? 0;
+  return months.get(foldName(word)) ?? 0;
 }
 
 let months: ReadonlyMap<string, number> | undefined;
@@ -110,7 +110,7 @@ function monthNames(): ReadonlyMap<string, number> {
     for (const month of ['long', 'short'] as const) {
       const format = new Intl.DateTimeFormat(language, { month, timeZone: 'UTC' });
       for (let number = 1; number <= 12; number += 1)
-        names.set(plain(format.format(Date.UTC(2026, number - 1, 1))), number);
+        names.set(foldName(format.format(Date.UTC(2026, number - 1, 1))), number);
     }
   }
   // Spellings that spreadsheets use in addition to those of `Intl`.
@@ -122,12 +122,12 @@ function monthNames(): ReadonlyMap<string, number> {
     ['sep', 9],
     ['jui', 6],
   ] as const)
-    names.set(plain(short), number);
+    names.set(foldName(short), number);
   return names;
 }
 
 /** Removes dots and accents, and converts to lowercase. */
-function plain(word: string): string {
+function foldName(word: string): string {
   return word
     .normalize('NFD')
     .replace(/\p{M}|\./gu, '')

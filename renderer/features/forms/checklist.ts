@@ -60,11 +60,11 @@ export function itemNodes(root: SourceNode): readonly { readonly key: string; re
 }
 
 export function setItemText(source: string, key: string, text: string): string {
-  return onRow(source, key, ({ node }) => setMember(source, node, 'text', JSON.stringify(text)));
+  return editRow(source, key, ({ node }) => setMember(source, node, 'text', JSON.stringify(text)));
 }
 
 export function setItemDone(source: string, key: string, done: boolean): string {
-  return onRow(source, key, ({ node }) => setMember(source, node, 'done', String(done)));
+  return editRow(source, key, ({ node }) => setMember(source, node, 'done', String(done)));
 }
 
 /**
@@ -78,14 +78,14 @@ export function insertItems(source: string, after: string | null, items: readonl
   const index = after === null ? 0 : list.rows.findIndex(({ key }) => key === after) + 1;
   const written = ({ id, text, done }: NewItem, like: SourceArray, from: string): string =>
     writeRow(from, like, { id, text, done });
-  const begun = insertPart(source, list.array, index, written(first, list.array, source));
-  const now = others.length === 0 ? undefined : listIn(begun);
-  if (now === undefined) return begun;
+  const withFirst = insertPart(source, list.array, index, written(first, list.array, source));
+  const now = others.length === 0 ? undefined : listIn(withFirst);
+  if (now === undefined) return withFirst;
   return insertParts(
-    begun,
+    withFirst,
     now.array,
     index + 1,
-    others.map((item) => written(item, now.array, begun)),
+    others.map((item) => written(item, now.array, withFirst)),
   );
 }
 
@@ -94,7 +94,7 @@ export function appendItems(source: string, items: readonly NewItem[]): string {
 }
 
 export function removeItem(source: string, key: string): string {
-  return onRow(source, key, (row, list) => removePart(source, list.array, list.rows.indexOf(row)));
+  return editRow(source, key, (row, list) => removePart(source, list.array, list.rows.indexOf(row)));
 }
 
 export function removeDone(source: string): string {
@@ -105,7 +105,7 @@ export function removeDone(source: string): string {
 
 /** Moves an item to a zero-based position, which is clamped to the list. */
 export function moveItem(source: string, key: string, place: number): string {
-  return onRow(source, key, (row, list) => {
+  return editRow(source, key, (row, list) => {
     const to = Math.max(0, Math.min(list.rows.length - 1, place));
     return movePart(source, list.array, list.rows.indexOf(row), to);
   });
@@ -161,7 +161,7 @@ function rowOf(node: SourceNode): Row | undefined {
   };
 }
 
-function onRow(source: string, key: string, edit: (row: Row, list: List) => string): string {
+function editRow(source: string, key: string, edit: (row: Row, list: List) => string): string {
   const list = listIn(source);
   const row = list?.rows.find((one) => one.key === key);
   return list === undefined || row === undefined ? source : edit(row, list);

@@ -15,19 +15,19 @@
   let { editing, label, onLeave, onFill }: Props = $props();
   const id = $props.id();
 
-  const LEAVES = ['Enter', 'Tab', 'ArrowUp', 'ArrowDown'];
+  const COMMIT_KEYS = ['Enter', 'Tab', 'ArrowUp', 'ArrowDown'];
 
   function onkeydown(event: KeyboardEvent): void {
     // Ignores keys that belong to an IME composition.
     if (event.isComposing) return;
-    const isHeld = event.ctrlKey || event.metaKey;
-    if (isHeld && event.key === 'Enter') {
+    const hasModifier = event.ctrlKey || event.metaKey;
+    if (hasModifier && event.key === 'Enter') {
       event.preventDefault();
       return onFill();
     }
-    if (isHeld) return;
+    if (hasModifier) return;
     if (event.key === 'Escape') editing.cancel();
-    else if (!LEAVES.includes(event.key)) return;
+    else if (!COMMIT_KEYS.includes(event.key)) return;
     else if (!editing.commit()) return event.preventDefault();
     event.preventDefault();
     onLeave(event);

@@ -25,20 +25,20 @@
   const SEARCHED_MIN = 8;
 
   const filter = $derived(table.columnFilters.get(column.name));
-  const isOfDays = $derived(kindNamed(kindIn(table.rows, column.name)).filter === 'days');
+  const isDayRange = $derived(kindNamed(kindIn(table.rows, column.name)).filter === 'days');
   const days = $derived(filter?.kind === 'days' ? filter : { from: '', to: '' });
   /** The bounds as typed. */
   let numbers = $state.raw({ from: '', to: '' });
-  const begun = untrack(() => filter);
-  if (begun?.kind === 'numbers')
-    numbers = untrack(() => ({ from: endWords(begun.from, column), to: endWords(begun.to, column) }));
+  const initialFilter = untrack(() => filter);
+  if (initialFilter?.kind === 'numbers')
+    numbers = untrack(() => ({ from: endWords(initialFilter.from, column), to: endWords(initialFilter.to, column) }));
   /** Which bounds were invalid when the user left the input. */
-  let faults = $state.raw({ from: false, to: false });
+  let isInvalid = $state.raw({ from: false, to: false });
 
   const values = $derived(filter?.kind === 'values' ? filter.values : new Set<string>());
-  const choices = $derived(isOfDays || column.isNumeric ? [] : valueChoices(table.rowsFor(column.name), column.name));
-  let sought = $state('');
-  const found = $derived(choices.filter(({ words }) => hasWords(words, sought)));
+  const choices = $derived(isDayRange || column.isNumeric ? [] : valueChoices(table.rowsFor(column.name), column.name));
+  let query = $state('');
+  const found = $derived(choices.filter(({ words }) => hasWords(words, query)));
 
   function set(next: ColumnFilter | null): void {
     table.filterColumn(column.name, next);
@@ -50,18 +50,18 @@
 
   function setNumbers(typed: { readonly from: string; readonly to: string }): void {
     numbers = typed;
-    faults = { from: false, to: false };
+    isInvalid = { from: false, to: false };
     const [from, to] = [typedEnd(typed.from, column) ?? null, typedEnd(typed.to, column) ?? null];
     set(from === null && to === null ? null : { kind: 'numbers', from, to });
   }
 
   function checkNumbers(): void {
-    faults = { from: typedEnd(numbers.from, column) === undefined, to: typedEnd(numbers.to, column) === undefined };
+    isInvalid = { from: typedEnd(numbers.from, column) === undefined, to: typedEnd(numbers.to, column) === undefined };
   }
 
   function showAll(): void {
     numbers = { from: '', to: '' };
-    faults = { from: false, to: false };
+    isInvalid = { from: false, to: false };
     set(null);
   }
 
@@ -74,7 +74,7 @@
 
 <div class="card">
   <h3>{t('filterTitle')}</h3>
-  {#if isOfDays}
+  {#if isDayRange}
     <div class="quick">
       <Button data-testid="filter-due" onclick={() => setDays('', today())}>{t('untilToday')}</Button>
       <Button onclick={() => setDays(today(), today(SOON_DAYS))}>{t('nextDays', { count: SOON_DAYS })}</Button>
@@ -100,7 +100,7 @@
         inputmode="decimal"
         bind:value={() => numbers.from, (from) => setNumbers({ ...numbers, from })}
         onchange={checkNumbers}
-        error={faults.from ? t('notANumber') : null}
+        error={isInvalid.from ? t('notANumber') : null}
         data-testid="filter-from"
       />
       <Field
@@ -108,14 +108,14 @@
         inputmode="decimal"
         bind:value={() => numbers.to, (to) => setNumbers({ ...numbers, to })}
         onchange={checkNumbers}
-        error={faults.to ? t('notANumber') : null}
+        error={isInvalid.to ? t('notANumber') : null}
         data-testid="filter-to"
       />
     </div>
   {:else}
     {#if choices.length > SEARCHED_MIN}<Field
         label={t('findValue')}
-        bind:value={sought}
+        bind:value={query}
         data-testid="filter-find"
       />{/if}
     <ul>

@@ -19,40 +19,40 @@
 
   const app = getApp();
   let sheet: HTMLElement | undefined;
-  let isAsked = $state(false);
+  let isPrintPending = $state(false);
 
   $effect(() =>
     app.actions.offer([
-      { id: 'print', label: t('print'), detail: t('table'), can: () => !isBeside, run: () => (isAsked = true) },
+      { id: 'print', label: t('print'), detail: t('table'), can: () => !isBeside, run: () => (isPrintPending = true) },
     ]),
   );
 
   /** Defers printing until all rows are loaded. */
   $effect(() => {
-    if (!isAsked || table.loading) return;
-    isAsked = false;
+    if (!isPrintPending || table.loading) return;
+    isPrintPending = false;
     window.print();
   });
 
-  $effect(() => clearAway);
+  $effect(() => removeSheet);
 
-  function layOut(): void {
-    clearAway();
+  function buildSheet(): void {
+    removeSheet();
     if (isBeside || table.shown.length === 0) return;
     sheet = tableSheet(table);
     document.body.append(sheet);
   }
 
-  function clearAway(): void {
+  function removeSheet(): void {
     sheet?.remove();
   }
 
   function tableSheet({ bucket, columns, shown, rows, nameTitle }: RecordTable): HTMLElement {
-    const made = document.createElement('table');
-    made.toggleAttribute('data-wide', columns.length > UPRIGHT_COLUMNS_MAX);
-    const addLine = (to: HTMLElement, tag: 'th' | 'td', words: readonly string[]): void => {
+    const element = document.createElement('table');
+    element.toggleAttribute('data-wide', columns.length > UPRIGHT_COLUMNS_MAX);
+    const addLine = (to: HTMLElement, tag: 'th' | 'td', texts: readonly string[]): void => {
       const line = document.createElement('tr');
-      for (const [at, text] of words.entries()) {
+      for (const [at, text] of texts.entries()) {
         const cell = document.createElement(tag);
         cell.textContent = text;
         if (columns[at]?.isNumeric === true) cell.dataset['numeric'] = '';
@@ -61,21 +61,21 @@
       to.append(line);
     };
     addLine(
-      made.createTHead(),
+      element.createTHead(),
       'th',
       columns.map(({ name }) => visible(name === NAME_COLUMN ? nameTitle : name)),
     );
-    const body = made.createTBody();
-    const wordsIn = ({ key, fields }: TableRow): readonly string[] =>
+    const body = element.createTBody();
+    const cellsOf = ({ key, fields }: TableRow): readonly string[] =>
       columns.map(({ name }) => (name === NAME_COLUMN ? visible(key) : visibleText(cellWords(fields.get(name)))));
-    for (const row of shown) addLine(body, 'td', wordsIn(row));
+    for (const row of shown) addLine(body, 'td', cellsOf(row));
     return printSheet(
       shown.length < rows.length
         ? t('printedPart', { folder: bucket, shown: String(shown.length), count: String(rows.length) })
         : bucket,
-      [made],
+      [element],
     );
   }
 </script>
 
-<svelte:window onbeforeprint={layOut} onafterprint={clearAway} />
+<svelte:window onbeforeprint={buildSheet} onafterprint={removeSheet} />

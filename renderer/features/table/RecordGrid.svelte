@@ -34,12 +34,12 @@
   const { table, mark, editing } = untrack(() => session);
   const { bucket } = table;
   /** The header stays visible without matches, because it holds the filter popover. */
-  const isNoneLike = $derived(table.shown.length === 0);
+  const hasNoMatches = $derived(table.shown.length === 0);
   let newName = $state<HTMLInputElement>();
 
   /** Touch screens get taller rows. */
-  const isTouched = window.matchMedia('(pointer: coarse)').matches;
-  const ROW_PX = isTouched ? 44 : 34;
+  const isTouchScreen = window.matchMedia('(pointer: coarse)').matches;
+  const ROW_PX = isTouchScreen ? 44 : 34;
   /** The sticky name column takes at most half the width, which leaves room for the other columns to scroll. */
   const tracks = $derived(
     table.columns.map(({ widthPx }, at) =>
@@ -72,7 +72,7 @@
   });
 
   /** Prepares the context menu. A click inside the selection keeps it, and any other click selects that cell. */
-  function pick(target: Element): boolean {
+  function selectForMenu(target: Element): boolean {
     // The menu was opened with the keyboard.
     if (target === scroller) return mark.index >= 0;
     const cell = target.closest<HTMLElement>('[data-row]');
@@ -88,28 +88,28 @@
     // Invalid input keeps the cell editor open, so the focus returns to it.
     if (editing.typed !== null)
       return document.getElementById(idOf(mark.index, mark.column))?.querySelector('input')?.focus();
-    if (isNextNew(event)) {
+    if (entersNewRow(event)) {
       event.preventDefault();
       return newName?.focus();
     }
     const pageRows = Math.max(1, Math.floor((scroller?.clientHeight ?? 0) / ROW_PX) - 2);
-    if (mark.move(event, pageRows) || act(event)) event.preventDefault();
+    if (mark.move(event, pageRows) || handleCellKey(event)) event.preventDefault();
   }
 
   /** Whether the key moves from the last record down to the new row. */
-  function isNextNew({ key, shiftKey, ctrlKey, metaKey }: KeyboardEvent): boolean {
+  function entersNewRow({ key, shiftKey, ctrlKey, metaKey }: KeyboardEvent): boolean {
     return (
       key === 'ArrowDown' && !shiftKey && !ctrlKey && !metaKey && !mark.isRange && mark.index === table.shown.length - 1
     );
   }
 
   /** Handles a key for the active cell. Returns whether the key was handled. */
-  function act(event: KeyboardEvent): boolean {
-    const isHeld = event.ctrlKey || event.metaKey;
-    if (isHeld && records.turn(event)) return true;
+  function handleCellKey(event: KeyboardEvent): boolean {
+    const hasModifier = event.ctrlKey || event.metaKey;
+    if (hasModifier && records.turn(event)) return true;
     if (mark.row === undefined) return false;
-    if (isHeld && event.key.toLowerCase() === 'd') void records.tell(editing.fillDown());
-    else if (isHeld) return false;
+    if (hasModifier && event.key.toLowerCase() === 'd') void records.tell(editing.fillDown());
+    else if (hasModifier) return false;
     else if (event.key === 'Enter' || event.key === 'F2') records.edit();
     else if (event.key === 'Delete' || event.key === 'Backspace') records.empty();
     else if (mark.column === 0) return false;
@@ -141,7 +141,7 @@
   let isTappedAgain = false;
 
   function onclick(event: MouseEvent): void {
-    if (isTouched && isTappedAgain && cellAt(event) !== null) records.edit();
+    if (isTouchScreen && isTappedAgain && cellAt(event) !== null) records.edit();
   }
 
   function onmousedown(event: MouseEvent): void {
@@ -190,11 +190,11 @@
   });
 </script>
 
-<KeyMenu items={menu} onPick={pick} onLeave={() => scroller?.focus()}>
+<KeyMenu items={menu} onPick={selectForMenu} onLeave={() => scroller?.focus()}>
   <!-- svelte-ignore a11y_interactive_supports_focus -->
   <div
     bind:this={scroller}
-    class={['grid', { bare: isNoneLike }]}
+    class={['grid', { bare: hasNoMatches }]}
     role="grid"
     tabindex="0"
     aria-multiselectable="true"
@@ -244,7 +244,7 @@
             />
           {/snippet}
         </Virtualizer>
-        {#if !isNoneLike}<NewRow
+        {#if !hasNoMatches}<NewRow
             title={table.nameTitle}
             onAdd={add}
             meant={(block, data) => asRecords(block, valuesFrom(data, block), table)}
@@ -255,7 +255,7 @@
       {/if}
     </div>
   </div>
-  {#if isNoneLike}
+  {#if hasNoMatches}
     <EmptyState title={t('noMatch')} text={t('noMatchText', { count: table.rows.length })}>
       {#snippet icon()}<SearchX />{/snippet}
       {#snippet action()}<Button data-testid="show-all" onclick={() => table.showAll()}>

@@ -18,7 +18,7 @@
   const order = $derived(table.order);
 
   const STEP_PX = 16;
-  let dragged: { readonly column: Column; readonly fromX: number; widthPx: number } | undefined;
+  let resizing: { readonly column: Column; readonly fromX: number; widthPx: number } | undefined;
   /** The name of the dragged column. */
   let moving = $state<string | null>(null);
   let over = $state<string | null>(null);
@@ -46,21 +46,21 @@
     move(moving, place);
   }
 
-  function grab(event: PointerEvent & { readonly currentTarget: HTMLElement }, column: Column): void {
+  function startResize(event: PointerEvent & { readonly currentTarget: HTMLElement }, column: Column): void {
     event.currentTarget.setPointerCapture(event.pointerId);
-    dragged = { column, fromX: event.clientX, widthPx: column.widthPx };
+    resizing = { column, fromX: event.clientX, widthPx: column.widthPx };
     event.preventDefault();
   }
 
-  function drag(event: PointerEvent): void {
-    if (dragged !== undefined)
-      dragged.widthPx = table.setWidth(dragged.column.name, dragged.column.widthPx + event.clientX - dragged.fromX);
+  function resize(event: PointerEvent): void {
+    if (resizing !== undefined)
+      resizing.widthPx = table.setWidth(resizing.column.name, resizing.column.widthPx + event.clientX - resizing.fromX);
   }
 
-  function drop(): void {
-    if (dragged !== undefined && dragged.widthPx !== dragged.column.widthPx)
-      folder.keepWidth(dragged.column.name, dragged.widthPx);
-    dragged = undefined;
+  function endResize(): void {
+    if (resizing !== undefined && resizing.widthPx !== resizing.column.widthPx)
+      folder.keepWidth(resizing.column.name, resizing.widthPx);
+    resizing = undefined;
   }
 
   function fit({ name }: Column): void {
@@ -89,7 +89,7 @@
 <div class="head" role="row" aria-rowindex="1">
   {#each table.columns as column, place (column.name)}
     {@const isSorted = order.column === column.name}
-    {@const words = visible(column.name === NAME_COLUMN ? table.nameTitle : column.name)}
+    {@const heading = visible(column.name === NAME_COLUMN ? table.nameTitle : column.name)}
     <div
       class={['cell', { numeric: column.isNumeric, over: over === column.name && moving !== column.name }]}
       role="columnheader"
@@ -102,14 +102,14 @@
     >
       <button
         type="button"
-        title={t('columnTitle', { column: words })}
+        title={t('columnTitle', { column: heading })}
         draggable={column.name !== NAME_COLUMN}
         onclick={() => sort(column.name)}
         onkeydown={(event) => onkeydown(event, column, place)}
         ondragstart={() => (moving = column.name)}
         ondragend={() => ([moving, over] = [null, null])}
       >
-        <span>{words}</span>
+        <span>{heading}</span>
         {#if isSorted && order.isDown}<ArrowDown size={13} aria-hidden="true" />{:else if isSorted}<ArrowUp
             size={13}
             aria-hidden="true"
@@ -121,10 +121,10 @@
         class="edge"
         aria-hidden="true"
         data-testid="column-edge"
-        onpointerdown={(event) => grab(event, column)}
-        onpointermove={drag}
-        onpointerup={drop}
-        onpointercancel={drop}
+        onpointerdown={(event) => startResize(event, column)}
+        onpointermove={resize}
+        onpointerup={endResize}
+        onpointercancel={endResize}
         ondblclick={() => fit(column)}
       ></div>
     </div>

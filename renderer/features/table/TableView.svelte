@@ -17,9 +17,8 @@
   import { NAME_COLUMN } from './rows.ts';
   import RemoveFolder from '../folders/RemoveFolder.svelte';
   import Unanswered from '../../context/Unanswered.svelte';
-  import ChosenBar from './ChosenBar.svelte';
   import FilterChips from './FilterChips.svelte';
-  import ManyDialog from './ManyDialog.svelte';
+  import BulkEditDialog from './BulkEditDialog.svelte';
   import PrintedTable from './PrintedTable.svelte';
   import RecordGrid from './RecordGrid.svelte';
   import TableBar from './TableBar.svelte';
@@ -52,21 +51,21 @@
   const typing = untrack(() => new TableTyping(app, bucket));
   onDestroy(() => typing.close());
   /** Edits of fewer cells finish too quickly to need a progress bar. */
-  const LONG_STEP = 200;
+  const PROGRESS_CELLS_MIN = 200;
   let scroller = $state<HTMLDivElement>();
   let filterField = $state<HTMLInputElement>();
   const records = untrack(() => new ChosenRecords(app, session, deletion, () => scroller?.focus()));
 
   function onWindowKey(event: KeyboardEvent): void {
-    const isHeld =
+    const hasModifier =
       (event.ctrlKey || event.metaKey) && !event.defaultPrevented && !app.layers.cover(event) && openKey === undefined;
-    const isFind = isHeld && event.key.toLowerCase() === 'f';
+    const isFind = hasModifier && event.key.toLowerCase() === 'f';
     // Undo and redo also work outside the grid, because a closed dialog may leave the focus elsewhere.
-    const isTurn = isHeld && !(event.target instanceof HTMLInputElement) && records.turn(event);
-    if (!isTurn && !isFind && !isForScreen(app, event)) return;
+    const isUndoOrRedo = hasModifier && !(event.target instanceof HTMLInputElement) && records.turn(event);
+    if (!isUndoOrRedo && !isFind && !isForScreen(app, event)) return;
     if (isFind || event.key === '/') filterField?.focus();
     else if (event.key === 'n') app.overlays.showNewKey(bucket, 'record');
-    else if (!isTurn) return;
+    else if (!isUndoOrRedo) return;
     event.preventDefault();
   }
 
@@ -122,14 +121,35 @@
       {#snippet actions()}<Button onclick={() => editing.tryAgain()}>{t('saveAgain')}</Button>{/snippet}
     </Banner>
   {/if}
-  {#if editing.underWay !== null && editing.underWay.size >= LONG_STEP}
+  {#if editing.underWay !== null && editing.underWay.size >= PROGRESS_CELLS_MIN}
     {@const step = editing.underWay}
     <TableBar testid="many-progress">
       <p>{t('savingCells', { done: step.done, count: step.size })}</p>
       <Button onclick={() => step.stop()}>{t('stop')}</Button>
     </TableBar>
   {/if}
-  {#if records.count > 1}<ChosenBar {bucket} {records} />{/if}
+  {#if records.count > 1}
+    <TableBar testid="many">
+      <p role="status" data-testid="many-count">
+        {records.sum === null
+          ? t('selected', { count: records.count })
+          : t('selectedWithSum', { count: records.count, sum: records.sum })}
+      </p>
+      {#if !app.isPhone}<Button
+          variant="ghost"
+          data-testid="save-chosen"
+          onclick={() => app.overlays.showExport('xlsx', records.keys)}
+        >
+          {t('exportSelected')}
+        </Button>{/if}
+      <Button data-testid="many-open" onclick={() => records.change()}>{t('changeAll')}</Button>
+      {#if !app.isPhone}<Button data-testid="many-back" onclick={() => app.overlays.showBack(bucket, records.keys)}>
+          {t('restoreSelected')}
+        </Button>{/if}
+      <Button data-testid="many-move" onclick={() => records.move()}>{t('move')}</Button>
+      <Button data-testid="many-delete" onclick={() => records.delete(false)}>{t('delete')}</Button>
+    </TableBar>
+  {/if}
   <TableFoot
     {table}
     saved={saving.state({ isTyped: editing.isChanged, failed: editing.failed > 0 })}
@@ -137,7 +157,7 @@
   />
 </section>
 {#if records.asked !== null}
-  <ManyDialog
+  <BulkEditDialog
     {table}
     {editing}
     {...records.asked}

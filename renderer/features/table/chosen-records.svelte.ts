@@ -16,7 +16,7 @@ import type { TableSession } from './saving/table-session.svelte.ts';
 import { t } from './messages.ts';
 
 /** A bulk edit that awaits confirmation. */
-interface Asked {
+interface PendingEdit {
   readonly rows: readonly TableRow[];
   readonly pasted: readonly CellAim[] | null;
   readonly beyond: number;
@@ -28,7 +28,7 @@ export class ChosenRecords {
   readonly #deletion: Deletion;
   /** Returns the focus to the grid. */
   readonly #focus: () => void;
-  asked = $state.raw<Asked | null>(null);
+  asked = $state.raw<PendingEdit | null>(null);
   readonly count = $derived.by(() => this.#session.mark.chosen.bottom - this.#session.mark.chosen.top + 1);
   /** The sum of the selected numbers. */
   readonly sum = $derived.by(() => {

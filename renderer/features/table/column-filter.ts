@@ -31,7 +31,7 @@ export function passes(
 ): (row: TableRow) => boolean {
   switch (filter.kind) {
     case 'values':
-      return (row) => filter.values.has(valueWords(valueIn(row, name)));
+      return (row) => filter.values.has(filterValue(valueIn(row, name)));
     case 'days':
       return (row) => {
         const [day] = DAY.exec(String(valueIn(row, name))) ?? [];
@@ -63,7 +63,7 @@ export function endWords(end: number | null, { decimalMark = '.' }: Pick<Column,
 export function valueChoices(rows: readonly TableRow[], column: string): readonly ValueChoice[] {
   const counts = new Map<string, number>();
   for (const row of rows) {
-    const words = valueWords(valueIn(row, column));
+    const words = filterValue(valueIn(row, column));
     counts.set(words, (counts.get(words) ?? 0) + 1);
   }
   return [...counts]
@@ -79,19 +79,19 @@ export function filterWords(filter: ColumnFilter): string {
         ? t('filterValues', { count: filter.values.size })
         : [...filter.values].map((words) => words || t('empty')).join(', ');
     case 'days':
-      return rangeWords(filter.from && dateKind.format(filter.from), filter.to && dateKind.format(filter.to));
+      return rangeLabel(filter.from && dateKind.format(filter.from), filter.to && dateKind.format(filter.to));
     case 'numbers':
-      return rangeWords(filter.from?.toLocaleString() ?? '', filter.to?.toLocaleString() ?? '');
+      return rangeLabel(filter.from?.toLocaleString() ?? '', filter.to?.toLocaleString() ?? '');
   }
 }
 
-function rangeWords(from: string, to: string): string {
+function rangeLabel(from: string, to: string): string {
   if (from === '') return t('filterUntil', { to });
   return to === '' ? t('filterFrom', { from }) : t('filterRange', { from, to });
 }
 
 /** The text by which a filter groups values. Surrounding spaces are invisible, so they are ignored. */
-function valueWords(value: unknown): string {
+function filterValue(value: unknown): string {
   if (typeof value === 'string') return value.trim();
   return typeof value === 'object' && value !== null ? JSON.stringify(value) : formatValue(value);
 }

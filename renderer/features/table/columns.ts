@@ -20,14 +20,14 @@ export const COLUMNS_MAX = 60;
 export const WIDTH_MIN_PX = 64;
 export const WIDTH_MAX_PX = 800;
 /** The widest that a column gets automatically. Longer text is cut off until the user resizes it. */
-const FIRST_WIDTH_MAX_PX = 360;
+const INITIAL_WIDTH_MAX_PX = 360;
 /** The character width of the widest system fonts. It errs high, because a truncated date loses its year. */
 const CHARACTER_PX = 8.5;
 const PADDING_PX = 28;
 /** Room in the header for the sort arrow and the filter button. */
 const HEAD_PX = 80;
 /** The significant digits of a sum. */
-const DIGITS = 14;
+const SUM_DIGITS = 14;
 /** The number of rows sampled for a column's kind. */
 const SAMPLE_ROWS = 100;
 
@@ -49,7 +49,7 @@ export function grownColumns(
   }
   if (names.size === 0 && columns.length > 0) return columns;
   const sample = rows.slice(0, SAMPLE_ROWS);
-  const first = [{ name: NAME_COLUMN, isNumeric: false, widthPx: firstWidth(NAME_COLUMN, rows) }];
+  const first = [{ name: NAME_COLUMN, isNumeric: false, widthPx: initialWidth(NAME_COLUMN, rows) }];
   const added = [...names].map((name) => columnOf(name, sample, rows));
   return [
     ...columns,
@@ -67,12 +67,12 @@ export function grownColumns(
 export function widenedColumns(
   columns: readonly Column[],
   rows: readonly TableRow[],
-  made: Readonly<Record<string, number>>,
+  userWidths: Readonly<Record<string, number>>,
 ): readonly Column[] {
   return columns.map((column) =>
-    Object.hasOwn(made, column.name)
+    Object.hasOwn(userWidths, column.name)
       ? column
-      : { ...column, widthPx: Math.max(column.widthPx, firstWidth(column.name, rows)) },
+      : { ...column, widthPx: Math.max(column.widthPx, initialWidth(column.name, rows)) },
   );
 }
 
@@ -120,13 +120,13 @@ export function sumOf(rows: readonly TableRow[], columns: readonly Column[]): nu
     .filter(({ isNumeric }) => isNumeric)
     .flatMap(({ name, decimalMark }) => rows.flatMap((row) => amountOf(valueIn(row, name), decimalMark) ?? []));
   // Rounds away floating-point error.
-  return amounts.length === 0 ? null : Number(amounts.reduce((sum, amount) => sum + amount, 0).toPrecision(DIGITS));
+  return amounts.length === 0 ? null : Number(amounts.reduce((sum, amount) => sum + amount, 0).toPrecision(SUM_DIGITS));
 }
 
 /** @param sample The rows from which the column's kind is inferred. */
 function columnOf(name: string, sample: readonly TableRow[], rows: readonly TableRow[]): Column {
   const cells = sample.flatMap(({ fields }) => fields.get(name) ?? []);
-  const widthPx = firstWidth(name, rows);
+  const widthPx = initialWidth(name, rows);
   const kind = kindIn(sample, name);
   const texts = cells.flatMap((field) => (field.kind === 'text' && field.text !== '' ? [field.text] : []));
   const decimalMark = kind === 'text' && texts.length > 0 ? decimalMarkOf(texts) : undefined;
@@ -138,14 +138,14 @@ function columnOf(name: string, sample: readonly TableRow[], rows: readonly Tabl
   };
 }
 
-function firstWidth(name: string, rows: readonly TableRow[]): number {
-  return Math.min(FIRST_WIDTH_MAX_PX, fittingWidth(name, rows));
+function initialWidth(name: string, rows: readonly TableRow[]): number {
+  return Math.min(INITIAL_WIDTH_MAX_PX, fittingWidth(name, rows));
 }
 
 /** Chinese, Japanese and Korean characters, which are twice as wide as others. */
 const WIDE = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff00-\uff60]/g;
 
 function charactersIn(row: TableRow, name: string): number {
-  const words = name === NAME_COLUMN ? row.key : formatValue(valueIn(row, name));
-  return words.length + (words.match(WIDE)?.length ?? 0);
+  const text = name === NAME_COLUMN ? row.key : formatValue(valueIn(row, name));
+  return text.length + (text.match(WIDE)?.length ?? 0);
 }

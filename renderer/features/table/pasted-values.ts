@@ -26,7 +26,7 @@ export type Meant = (cell: string, kind: FieldKind, at: number) => string;
 const THOUSANDS_AND_COMMA = /\d\.\d{3},\d/;
 
 /** Matches the HTML that a spreadsheet copies along with the text. Google Sheets omits `<table>` for a single cell. */
-const OF_SPREADSHEET = /<table|data-sheets-/i;
+const SPREADSHEET_HTML = /<table|data-sheets-/i;
 
 export function valuesFrom(
   data: Pick<DataTransfer, 'types' | 'getData'> | null,
@@ -35,7 +35,7 @@ export function valuesFrom(
 ): Meant {
   if (data === null || data.types.includes(OWN_CELLS)) return (cell) => cell;
   // Other text may come from a program, which writes numbers as JSON does.
-  const isFormatted = OF_SPREADSHEET.test(data.getData('text/html'));
+  const isFormatted = SPREADSHEET_HTML.test(data.getData('text/html'));
   // Each column has its own notation, so that a version or a date such as 24.12 does not affect other columns.
   const notations = new Map<number, PastedNotation>();
   const notationAt = (at: number): PastedNotation => {
@@ -55,11 +55,11 @@ export function valuesFrom(
 /** Converts pasted rows for new records. The first cell, the name, stays unchanged. */
 export function asRecords(
   block: Block,
-  meant: Meant,
+  convert: Meant,
   { rows, columns }: { readonly rows: readonly TableRow[]; readonly columns: readonly { readonly name: string }[] },
 ): Block {
   const kinds = columns.map(({ name }) => kindIn(rows, name));
-  return block.map((cells) => cells.map((cell, at) => (at === 0 ? cell : meant(cell, kinds[at] ?? 'text', at))));
+  return block.map((cells) => cells.map((cell, at) => (at === 0 ? cell : convert(cell, kinds[at] ?? 'text', at))));
 }
 
 /** A field as a spreadsheet in the system's locale expects it on the clipboard. */

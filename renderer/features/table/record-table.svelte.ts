@@ -38,7 +38,7 @@ const LATER_ROWS = 1_000;
 /** The most rows that a table loads. */
 export const ROWS_MAX = 100_000;
 /** The most keys that one request may name. */
-const ONLY_MAX = 64;
+const KEYS_PER_REQUEST_MAX = 64;
 /** If more records change, the whole table is reloaded. */
 const CHANGED_MAX = 1_000;
 const CHANGES_PAUSE_MS = 120;
@@ -66,13 +66,13 @@ export class RecordTable {
   rows = $state.raw<readonly TableRow[]>([]);
   #allColumns = $state.raw<readonly Column[]>([]);
   /** The column names from left to right. Empty until the user moves a column. */
-  #places = $state.raw<readonly string[]>([]);
+  #columnOrder = $state.raw<readonly string[]>([]);
   order = $state.raw<Order>(BY_NAME);
   #filter = $state('');
   /** Keyed by column name. */
   #columnFilters = $state.raw<ReadonlyMap<string, ColumnFilter>>(new Map());
   /** The keys edited since the filter was set. Their rows stay visible even if they stop matching. */
-  #held = $state.raw<ReadonlySet<string>>(new Set());
+  #exemptKeys = $state.raw<ReadonlySet<string>>(new Set());
   /** The record that is being edited. If it is deleted remotely, its row stays until the editor closes. */
   #edited: { readonly key: string; readonly isGone: boolean } | null = null;
   loading = $state(true);
@@ -87,11 +87,11 @@ export class RecordTable {
    * The columns worth showing: all except those that only repeat the records' names. They are in the order in which
    * they qualified, so that a new column never pushes out one that the user may be editing.
    */
-  #telling = $state.raw<ReadonlySet<string>>(new Set());
-  readonly columns = $derived.by(() => this.#columnsInSight());
-  readonly columnsLeft = $derived(this.#telling.size - this.columns.length);
+  #usefulColumns = $state.raw<ReadonlySet<string>>(new Set());
+  readonly columns = $derived.by(() => this.#visibleColumns());
+  readonly columnsLeft = $derived(this.#usefulColumns.size - this.columns.length);
   /** The heading of the name column: the field that repeats the records' names, such as "Inventory no.". */
-  readonly nameTitle = $derived(this.#allColumns.find(({ name }) => !this.#telling.has(name))?.name ?? t('name'));
+  readonly nameTitle = $derived(this.#allColumns.find(({ name }) => !this.#usefulColumns.has(name))?.name ?? t('name'));
   readonly shown = $derived.by(() => this.#matching());
   readonly isFiltered = $derived(this.#filter.trim() !== '' || this.#columnFilters.size > 0);
 
@@ -102,17 +102,17 @@ export class RecordTable {
   #changesTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #changed = new Set<string>();
   /** Unsaved edits by key and column. They are applied on top of every row that is fetched. */
-  readonly #laid = new Map<string, Map<string, LaidCell>>();
+  readonly #unsaved = new Map<string, Map<string, LaidCell>>();
   #settledTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #settled = new Map<string, TableRow>();
   /** Reloads after a membership change, because missing records may be reachable now. */
-  readonly #fillIn = oneAtATime(() => this.reload());
+  readonly #reloadMissing = oneAtATime(() => this.reload());
   readonly #takeChanges = oneAtATime(() => this.#readChanged());
 
   constructor(ports: TablePorts, bucket: string, { widths = {}, places = [], order = BY_NAME }: FolderLook = {}) {
     this.#ports = ports;
     this.#widths = widths;
-    this.#places = places;
+    this.#columnOrder = places;
     this.order = order;
     this.bucket = bucket;
     this.#unsubscribes = [ports.onEvent((event) => this.#onEvent(event)), ports.onReconnect(() => void this.reload())];
@@ -136,26 +136,26 @@ export class RecordTable {
     const isFirst = this.rows.length === 0;
     const read = { rows: [] as TableRow[], others: 0, partial: new Set<number>() };
     this.loading = true;
-    const ask = (limit: number, after?: string): Promise<RecordPage> =>
+    const fetchPage = (limit: number, after?: string): Promise<RecordPage> =>
       this.#ports.client.rows({ bucket: this.bucket, limit, ...(after !== undefined && { after }) });
     try {
-      for (let asked: Promise<RecordPage> | undefined = ask(FIRST_ROWS); asked !== undefined;) {
-        const page: RecordPage = await asked;
+      for (let requested: Promise<RecordPage> | undefined = fetchPage(FIRST_ROWS); requested !== undefined;) {
+        const page: RecordPage = await requested;
         if (load !== this.#load) return;
         this.isCut = page.next !== undefined && read.rows.length + page.rows.length >= ROWS_MAX;
         // Requests the next page while this one is parsed.
-        asked = page.next === undefined || this.isCut ? undefined : ask(LATER_ROWS, page.next);
-        asked?.catch(() => undefined);
-        const rows = await inSlices(page.rows);
+        requested = page.next === undefined || this.isCut ? undefined : fetchPage(LATER_ROWS, page.next);
+        requested?.catch(() => undefined);
+        const rows = await parseInSlices(page.rows);
         if (load !== this.#load) return;
         read.rows.push(...rows);
         read.others += page.others + page.rows.length - rows.length;
         for (const partition of page.partial ?? []) read.partial.add(partition);
         // Shows the rows each time their number doubles, so that they are sorted a few times rather than once per page.
         const added = read.rows.length - this.rows.length;
-        if (isFirst && (asked === undefined || added >= this.rows.length))
+        if (isFirst && (requested === undefined || added >= this.rows.length))
           this.#show(read.rows.slice(-added), read.rows);
-        else if (asked === undefined) this.#show(read.rows, read.rows);
+        else if (requested === undefined) this.#show(read.rows, read.rows);
       }
       [this.others, this.partial, this.error] = [read.others, [...read.partial], null];
     } catch (error) {
@@ -170,7 +170,7 @@ export class RecordTable {
   }
 
   set filter(words: string) {
-    this.#holdEdited();
+    this.#resetExemptions();
     this.#filter = words;
   }
 
@@ -181,7 +181,7 @@ export class RecordTable {
   /** @param filter `null` removes the column's filter. */
   filterColumn(name: string, filter: ColumnFilter | null): void {
     const others = [...this.#columnFilters].filter(([column]) => column !== name);
-    this.#holdEdited();
+    this.#resetExemptions();
     this.#columnFilters = new Map(filter === null ? others : [...others, [name, filter]]);
   }
 
@@ -198,7 +198,7 @@ export class RecordTable {
   hold(key: string): void {
     this.release();
     this.#edited = { key, isGone: false };
-    this.#keepInSight([key]);
+    this.#exemptFromFilter([key]);
   }
 
   release(): void {
@@ -209,7 +209,7 @@ export class RecordTable {
 
   /** Shows records that were changed or created locally. */
   take(rows: readonly TableRow[]): void {
-    this.#keepInSight(rows.map(({ key }) => key));
+    this.#exemptFromFilter(rows.map(({ key }) => key));
     this.#replace([], rows);
   }
 
@@ -219,9 +219,9 @@ export class RecordTable {
    */
   lay(cells: readonly LaidCell[], seen?: TableRow): void {
     for (const cell of cells)
-      this.#laid.set(cell.key, new Map([...(this.#laid.get(cell.key) ?? []), [cell.column, cell]]));
+      this.#unsaved.set(cell.key, new Map([...(this.#unsaved.get(cell.key) ?? []), [cell.column, cell]]));
     const keys = new Set(cells.map(({ key }) => key));
-    this.#keepInSight([...keys]);
+    this.#exemptFromFilter([...keys]);
     const rows = this.rows.filter(({ key }) => keys.has(key));
     this.#replace([], seen === undefined || rows.length > 0 ? rows : [seen]);
   }
@@ -231,12 +231,12 @@ export class RecordTable {
    * @param row The saved record, or `undefined` if the cell was not saved and the record must be fetched again.
    */
   settle(cell: LaidCell, row: TableRow | undefined): void {
-    const laid = this.#laid.get(cell.key);
-    if (laid?.get(cell.column) === cell) laid.delete(cell.column);
-    if (laid?.size === 0) this.#laid.delete(cell.key);
-    if (row === undefined) return this.#readSoon(cell.key);
+    const unsaved = this.#unsaved.get(cell.key);
+    if (unsaved?.get(cell.column) === cell) unsaved.delete(cell.column);
+    if (unsaved?.size === 0) this.#unsaved.delete(cell.key);
+    if (row === undefined) return this.#scheduleRefresh(cell.key);
     this.#settled.set(row.key, row);
-    if (this.#laid.size === 0) this.#showSettled();
+    if (this.#unsaved.size === 0) this.#showSettled();
     else this.#settledTimer ??= setTimeout(() => this.#showSettled(), SETTLED_PAUSE_MS);
   }
 
@@ -247,7 +247,7 @@ export class RecordTable {
 
   /** @param to The zero-based target index. */
   moveColumn(name: string, to: number): void {
-    this.#places = placesAfter(this.columns, name, to);
+    this.#columnOrder = placesAfter(this.columns, name, to);
   }
 
   /** Sets a column's width, by default to fit its widest cell. Returns the width after clamping. */
@@ -263,8 +263,8 @@ export class RecordTable {
   /** Fetches these records again. */
   async refresh(keys: readonly string[]): Promise<void> {
     const load = this.#load;
-    for (let from = 0; from < keys.length; from += ONLY_MAX) {
-      const only = keys.slice(from, from + ONLY_MAX);
+    for (let from = 0; from < keys.length; from += KEYS_PER_REQUEST_MAX) {
+      const only = keys.slice(from, from + KEYS_PER_REQUEST_MAX);
       const { rows } = await this.#ports.client.rows({ bucket: this.bucket, only });
       if (load !== this.#load) return;
       this.#replace(
@@ -274,8 +274,9 @@ export class RecordTable {
     }
   }
 
-  #keepInSight(keys: readonly string[]): void {
-    if (this.isFiltered && keys.some((key) => !this.#held.has(key))) this.#held = new Set([...this.#held, ...keys]);
+  #exemptFromFilter(keys: readonly string[]): void {
+    if (this.isFiltered && keys.some((key) => !this.#exemptKeys.has(key)))
+      this.#exemptKeys = new Set([...this.#exemptKeys, ...keys]);
   }
 
   #showSettled(): void {
@@ -286,21 +287,21 @@ export class RecordTable {
     this.#replace([], rows);
   }
 
-  #withLaid(row: TableRow): TableRow {
-    const laid = this.#laid.get(row.key);
-    if (laid === undefined || row.inConflict) return row;
-    return withFields(row, new Map([...laid.values()].map(({ column, written }) => [column, written])));
+  #withUnsaved(row: TableRow): TableRow {
+    const unsaved = this.#unsaved.get(row.key);
+    if (unsaved === undefined || row.inConflict) return row;
+    return withFields(row, new Map([...unsaved.values()].map(({ column, written }) => [column, written])));
   }
 
   /** Resets the filter's exemptions when it changes. Only the record that is being edited stays exempt. */
-  #holdEdited(): void {
-    this.#held = new Set(this.#edited === null ? [] : [this.#edited.key]);
+  #resetExemptions(): void {
+    this.#exemptKeys = new Set(this.#edited === null ? [] : [this.#edited.key]);
   }
 
   #matching(): readonly TableRow[] {
     if (!this.isFiltered) return this.rows;
-    const [passing, held] = [this.#passing(), this.#held];
-    return this.rows.filter((row) => passing(row) || held.has(row.key));
+    const [passing, exempt] = [this.#passing(), this.#exemptKeys];
+    return this.rows.filter((row) => passing(row) || exempt.has(row.key));
   }
 
   /** @param except A column whose filter is ignored. */
@@ -314,19 +315,19 @@ export class RecordTable {
   }
 
   #show(added: readonly TableRow[], all: readonly TableRow[]): void {
-    this.#grow(added);
+    this.#addColumns(added);
     this.#allColumns = widenedColumns(this.#allColumns, added, this.#widths);
     const edited = this.rows.find(({ key }) => key === this.#edited?.key);
     const isGone = edited !== undefined && !all.some(({ key }) => key === edited.key);
     if (edited !== undefined) this.#edited = { key: edited.key, isGone };
-    this.rows = (isGone ? [...all, edited] : all).map((row) => this.#withLaid(row)).toSorted(this.#comparing());
+    this.rows = (isGone ? [...all, edited] : all).map((row) => this.#withUnsaved(row)).toSorted(this.#comparing());
   }
 
-  #replace(asked: readonly string[], found: readonly TableRow[]): void {
-    const rows = this.#laid.size === 0 ? found : found.map((row) => this.#withLaid(row));
-    const gone = new Set(asked);
+  #replace(requested: readonly string[], found: readonly TableRow[]): void {
+    const rows = this.#unsaved.size === 0 ? found : found.map((row) => this.#withUnsaved(row));
+    const gone = new Set(requested);
     // A fetched row is at least as new as a saved row that awaits display.
-    for (const key of asked) this.#settled.delete(key);
+    for (const key of requested) this.#settled.delete(key);
     const read = new Map(rows.map((row) => [row.key, row]));
     const edited = this.#edited?.key;
     if (edited !== undefined && (gone.delete(edited) || read.has(edited)))
@@ -339,7 +340,7 @@ export class RecordTable {
     });
     const compare = this.#comparing();
     for (const row of read.values()) next = inserted(next, row, compare);
-    this.#grow(rows);
+    this.#addColumns(rows);
     this.rows = next;
   }
 
@@ -347,28 +348,28 @@ export class RecordTable {
     return comparing(this.order, this.#allColumns.find(({ name }) => name === this.order.column)?.decimalMark);
   }
 
-  #grow(rows: readonly TableRow[]): void {
+  #addColumns(rows: readonly TableRow[]): void {
     this.#allColumns = grownColumns(this.#allColumns, rows, this.#widths);
     const added = this.#allColumns.filter(
-      ({ name }) => !this.#telling.has(name) && (name === NAME_COLUMN || !repeatsNames(rows, name)),
+      ({ name }) => !this.#usefulColumns.has(name) && (name === NAME_COLUMN || !repeatsNames(rows, name)),
     );
-    if (added.length > 0) this.#telling = new Set([...this.#telling, ...added.map(({ name }) => name)]);
+    if (added.length > 0) this.#usefulColumns = new Set([...this.#usefulColumns, ...added.map(({ name }) => name)]);
   }
 
-  #columnsInSight(): readonly Column[] {
-    const inSight = new Set([...this.#telling].slice(0, COLUMNS_MAX));
+  #visibleColumns(): readonly Column[] {
+    const visibleNames = new Set([...this.#usefulColumns].slice(0, COLUMNS_MAX));
     return inPlaces(
-      this.#allColumns.filter(({ name }) => inSight.has(name)),
-      this.#places,
+      this.#allColumns.filter(({ name }) => visibleNames.has(name)),
+      this.#columnOrder,
     );
   }
 
   #onEvent(event: ApiEvent): void {
-    if (event.type === 'members' && this.partial.length > 0) void this.#fillIn();
-    if (isChange(event) && event.bucket === this.bucket) this.#readSoon(event.key);
+    if (event.type === 'members' && this.partial.length > 0) void this.#reloadMissing();
+    if (isChange(event) && event.bucket === this.bucket) this.#scheduleRefresh(event.key);
   }
 
-  #readSoon(key: string): void {
+  #scheduleRefresh(key: string): void {
     this.#changed.add(key);
     clearTimeout(this.#changesTimer);
     this.#changesTimer = setTimeout(() => void this.#takeChanges().catch(() => undefined), CHANGES_PAUSE_MS);
@@ -384,7 +385,7 @@ export class RecordTable {
 }
 
 /** Parses records in time slices, so that the page can paint and handle input in between. */
-async function inSlices(records: RecordPage['rows']): Promise<readonly TableRow[]> {
+async function parseInSlices(records: RecordPage['rows']): Promise<readonly TableRow[]> {
   const rows: TableRow[] = [];
   let beganMs = performance.now();
   for (const record of records) {

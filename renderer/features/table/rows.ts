@@ -171,14 +171,14 @@ export function comparing({ column, isDown }: Order, decimalMark?: DecimalMark):
   const byName = (a: TableRow, b: TableRow): number => compareNames(a.key, b.key);
   const sign = isDown ? -1 : 1;
   if (column === NAME_COLUMN) return (a, b) => sign * byName(a, b);
-  const places = new Map<TableRow, Place>();
-  const placeOf = (row: TableRow): Place => {
-    const place = places.get(row) ?? placeFor(valueIn(row, column), decimalMark);
-    places.set(row, place);
-    return place;
+  const positions = new Map<TableRow, SortPosition>();
+  const positionOf = (row: TableRow): SortPosition => {
+    const position = positions.get(row) ?? sortPosition(valueIn(row, column), decimalMark);
+    positions.set(row, position);
+    return position;
   };
   return (a, b) => {
-    const [left, right] = [placeOf(a), placeOf(b)];
+    const [left, right] = [positionOf(a), positionOf(b)];
     if (left.rank !== right.rank)
       return Math.max(left.rank, right.rank) === emptyKind.sortRank
         ? left.rank - right.rank
@@ -218,12 +218,12 @@ export function inserted(
 }
 
 /** Values are ordered by `rank`, then by `key`. */
-interface Place {
+interface SortPosition {
   readonly rank: number;
   readonly key: number | string;
 }
 
-function placeFor(value: unknown, decimalMark: DecimalMark | undefined): Place {
+function sortPosition(value: unknown, decimalMark: DecimalMark | undefined): SortPosition {
   const amount = amountOf(value, decimalMark);
   if (amount !== undefined) return { rank: numberKind.sortRank, key: amount };
   const { sortRank, sortKey } = kindOf(value === '' ? null : value);

@@ -13,7 +13,7 @@
   import { notify } from '../../ui/notices.ts';
   import { FileExport } from './file-export.svelte.ts';
   import { missedWords } from '../../client/missed-words.ts';
-  import TroubleCard from './TroubleCard.svelte';
+  import ErrorCard from './ErrorCard.svelte';
   import { bucketIn } from '../../context/screens.ts';
   import { t } from './messages.ts';
 
@@ -107,7 +107,7 @@
   {:else if file.stage === 'stopped'}
     <p role="status" data-testid="export-stopped">{t('nothingSaved')}</p>
   {:else if file.trouble !== null}
-    <TroubleCard trouble={file.trouble} testid="export-trouble" />
+    <ErrorCard trouble={file.trouble} testid="export-trouble" />
   {/if}
   {#snippet footer()}
     {#if file.stage === 'choose'}

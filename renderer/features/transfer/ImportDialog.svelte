@@ -14,7 +14,7 @@
   import { FileImport } from './file-import.svelte.ts';
   import { changesOf, linesWords } from '../../client/transfer-messages.ts';
   import ReportFigures from './ReportFigures.svelte';
-  import TroubleCard from './TroubleCard.svelte';
+  import ErrorCard from './ErrorCard.svelte';
   import { t } from './messages.ts';
 
   const app = getApp();
@@ -63,7 +63,7 @@
   $effect(() => (file.isRunning ? app.overlays.hold() : undefined));
   $effect(() => (file.stage === 'choose' ? app.overlays.giveWay() : undefined));
 
-  function take({ currentTarget }: Event & { readonly currentTarget: HTMLInputElement }): void {
+  function chooseFile({ currentTarget }: Event & { readonly currentTarget: HTMLInputElement }): void {
     const chosen = currentTarget.files?.[0];
     if (chosen !== undefined && isSpreadsheet(chosen.name)) app.overlays.showSheet('', chosen);
     else if (chosen !== undefined) void file.check(chosen);
@@ -99,7 +99,7 @@
     tabindex="-1"
     aria-hidden="true"
     data-testid="import-file"
-    onchange={take}
+    onchange={chooseFile}
   />
   {#if file.stage !== 'choose'}
     <p class="file" data-testid="import-name">
@@ -117,7 +117,7 @@
       </p>
     </div>
   {:else if file.trouble !== null}
-    <TroubleCard trouble={file.trouble} testid="import-trouble" />
+    <ErrorCard trouble={file.trouble} testid="import-trouble" />
   {/if}
   {#if file.report !== null && !file.isRunning && (file.stage !== 'failed' || changes > 0)}
     <ReportFigures id="import-figures" report={file.report} stopped={file.stage === 'stopped'} />

@@ -15,7 +15,7 @@
   import { SheetImport } from './sheet-import.svelte.ts';
   import { keepLook } from '../table/folder-memory.ts';
   import SheetColumns from './SheetColumns.svelte';
-  import TroubleCard from './TroubleCard.svelte';
+  import ErrorCard from './ErrorCard.svelte';
   import { getUploads } from '../files/uploads.svelte.ts';
   import { t } from './messages.ts';
   import { translate } from '../../../main/shared/i18n/translator.ts';
@@ -52,7 +52,7 @@
   $effect(() => (isBusy ? app.overlays.hold() : undefined));
   $effect(() => (isBusy || sheet.stage === 'done' ? undefined : app.overlays.giveWay()));
 
-  function take({ currentTarget }: Event & { readonly currentTarget: HTMLInputElement }): void {
+  function chooseFile({ currentTarget }: Event & { readonly currentTarget: HTMLInputElement }): void {
     const chosen = currentTarget.files?.[0];
     if (chosen !== undefined) void sheet.check(chosen);
     // Lets the user choose the same file again.
@@ -85,11 +85,11 @@
     if (sheet.folderFault !== null) return;
     const imported = await sheet.importNow();
     // A stopped import can be undone too.
-    const taken =
+    const undoable =
       imported.records.length === 0
         ? null
         : GoingBack.imported(app.client, imported.folder, imported.name, imported.records);
-    if (taken !== null) app.wentBack.add(taken);
+    if (undoable !== null) app.wentBack.add(undoable);
     if (!imported.isWhole) return;
     keepLook(window.localStorage, app.status?.team?.teamId ?? '', imported.folder, { view: 'table' });
     app.overlays.sheetsTaken += 1;
@@ -106,13 +106,13 @@
     notify(
       'success',
       written,
-      taken === null ? undefined : { label: t('undoImport'), onClick: () => app.overlays.undoImport(taken) },
+      undoable === null ? undefined : { label: t('undoImport'), onClick: () => app.overlays.undoImport(undoable) },
     );
   }
 </script>
 
 <!-- Skipped parts, warnings and failures. They precede the long column list, so that they are visible. -->
-{#snippet told()}
+{#snippet remarks()}
   {#if sheet.report?.leftOut !== undefined}
     {@const { above = [], totalRow, sheets = [], links, comments } = sheet.report.leftOut}
     <div class="left" data-testid="sheet-left">
@@ -161,7 +161,7 @@
     tabindex="-1"
     aria-hidden="true"
     data-testid="sheet-file"
-    onchange={take}
+    onchange={chooseFile}
   />
   {#if sheet.stage !== 'choose'}
     <p class="name">
@@ -172,7 +172,7 @@
         </span>{/if}
     </p>
   {/if}
-  {#if sheet.trouble !== null}<TroubleCard trouble={sheet.trouble} testid="sheet-trouble" />{/if}
+  {#if sheet.trouble !== null}<ErrorCard trouble={sheet.trouble} testid="sheet-trouble" />{/if}
   {#if sheet.stage === 'preview'}
     <form id="sheet" onsubmit={(event) => (event.preventDefault(), void importNow())}>
       <Field
@@ -194,7 +194,7 @@
         />
       </label>
     {/if}
-    {@render told()}
+    {@render remarks()}
     {#if sheet.columns.length > 0}<SheetColumns {sheet} />{/if}
     <div class="outcome" role="status" data-testid="sheet-outcome">
       {#if sheet.isChecking}
@@ -238,7 +238,7 @@
   {:else if sheet.stage === 'done' && sheet.report !== null}
     <p role="status" data-testid="sheet-done">{written}</p>
   {/if}
-  {#if sheet.stage !== 'preview'}{@render told()}{/if}
+  {#if sheet.stage !== 'preview'}{@render remarks()}{/if}
   {#snippet footer()}
     {#if sheet.stage === 'choose'}
       <Button onclick={close}>{t('cancel')}</Button>

@@ -10,7 +10,7 @@
   import type { Form } from '../form.svelte.ts';
   import ChecklistRow from './ChecklistRow.svelte';
   import RecordForm from './RecordForm.svelte';
-  import TheirItem from './TheirItem.svelte';
+  import RemoteItem from './RemoteItem.svelte';
   import { getTypedAhead } from '../typed-ahead.ts';
   import { t } from './messages.ts';
 
@@ -45,11 +45,11 @@
     const ahead = typedAhead.take(form.entry);
     if (readOnly || (items.length > 0 && ahead === null)) return;
     adder?.focus();
-    if (ahead !== null) void addAhead(ahead);
+    if (ahead !== null) void addTypedAhead(ahead);
   });
 
   /** Adds the text that was typed before the form loaded, one item per line. */
-  async function addAhead(ahead: string): Promise<void> {
+  async function addTypedAhead(ahead: string): Promise<void> {
     const lines = ahead.split('\n').filter((line) => line.trim() !== '');
     if (lines.length === 0) return;
     await go({
@@ -157,7 +157,7 @@
 
 {#snippet added(after: string | null)}
   {#each form.marks.added.filter((one) => one.after === after) as { item } (item.key)}
-    <TheirItem {form} {item} />
+    <RemoteItem {form} {item} />
   {/each}
 {/snippet}
 

@@ -11,7 +11,7 @@
   import { getApp } from '../../../context/app.svelte.ts';
   import type { Form } from '../form.svelte.ts';
   import { showing } from './showing.ts';
-  import TheirWords from './TheirWords.svelte';
+  import RemoteInput from './RemoteInput.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -35,7 +35,7 @@
 
   const app = getApp();
   let field = $state<HTMLTextAreaElement>();
-  let isWriting = $state(false);
+  let hasFocus = $state(false);
   let isOver = $state(false);
   const readOnly = $derived(form.entry.readOnly || isRemoved);
   const mark = $derived(form.marks.items.get(item.key));
@@ -73,10 +73,10 @@
 
   function onfieldkey(event: KeyboardEvent & { currentTarget: HTMLTextAreaElement }): void {
     if (event.isComposing || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
-    if (acted(event)) event.preventDefault();
+    if (handleKey(event)) event.preventDefault();
   }
 
-  function acted({ key, currentTarget: area }: KeyboardEvent & { currentTarget: HTMLTextAreaElement }): boolean {
+  function handleKey({ key, currentTarget: area }: KeyboardEvent & { currentTarget: HTMLTextAreaElement }): boolean {
     if (key === 'ArrowUp' || key === 'ArrowDown') return step(area, key === 'ArrowUp' ? -1 : 1);
     if (readOnly) return false;
     const isEmpty = area.value === '';
@@ -118,7 +118,7 @@
     return { from: at(area.selectionStart), to: at(area.selectionEnd) };
   }
 
-  function carry(event: DragEvent & { currentTarget: HTMLElement }): void {
+  function startDrag(event: DragEvent & { currentTarget: HTMLElement }): void {
     event.dataTransfer?.setData('text/plain', item.text);
     const row = event.currentTarget.closest('li');
     if (row !== null) event.dataTransfer?.setDragImage(row, 12, 16);
@@ -162,7 +162,7 @@
       draggable="true"
       role="presentation"
       title={t('dragItem')}
-      ondragstart={carry}
+      ondragstart={startDrag}
       ondragend={() => onCarry(null)}
     >
       <GripVertical size={14} aria-hidden="true" />
@@ -180,10 +180,10 @@
     <textarea
       bind:this={field}
       rows="1"
-      {@attach showing(toField(isWriting ? item.text : (mark?.text ?? item.text)))}
-      class={{ theirs: !isWriting && mark?.text !== undefined }}
-      onfocus={() => (isWriting = true)}
-      onblur={() => (isWriting = false)}
+      {@attach showing(toField(hasFocus ? item.text : (mark?.text ?? item.text)))}
+      class={{ theirs: !hasFocus && mark?.text !== undefined }}
+      onfocus={() => (hasFocus = true)}
+      onblur={() => (hasFocus = false)}
       readonly={readOnly}
       aria-label={t('item', { position: String(place) })}
       data-testid="item-text"
@@ -194,7 +194,7 @@
       }}
       onkeydown={onfieldkey}
       {onpaste}></textarea>
-    <TheirWords {isRemoved} beside={besideOf(mark, mark?.text, isWriting)} />
+    <RemoteInput {isRemoved} beside={besideOf(mark, mark?.text, hasFocus)} />
   </div>
   {#if item.more.length > 0}
     <span class="more" title={t('extraFieldsTitle', { names: item.more.join(', ') })}>

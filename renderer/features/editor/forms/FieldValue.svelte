@@ -15,7 +15,7 @@
   import FieldPicture from '../../files/FieldPicture.svelte';
 
   import { showing } from './showing.ts';
-  import TheirWords from './TheirWords.svelte';
+  import RemoteInput from './RemoteInput.svelte';
   import { getUploads } from '../../files/uploads.svelte.ts';
   import { t } from './messages.ts';
 
@@ -36,20 +36,20 @@
   const kind = $derived(kindNamed(field.shown));
   const isNumeric = $derived(kind.filter === 'numbers');
   const held = $derived(form.heldAt(place));
-  let isWriting = $state(false);
+  let hasFocus = $state(false);
   const mark = $derived(form.marks.fields.get(field.name));
   /** The field with teammates' unsaved input applied. */
   const now = $derived(mark?.field ?? field);
-  const words = $derived(isWriting ? undefined : mark?.field && textOf(mark.field));
+  const remoteText = $derived(hasFocus ? undefined : mark?.field && textOf(mark.field));
   const readOnly = $derived(form.entry.readOnly || isRemoved);
   const common = $derived({
     'aria-label': visible(field.name),
     'aria-invalid': held !== undefined,
     'aria-describedby': held === undefined ? undefined : whyId,
     autocomplete: 'off',
-    class: { theirs: words !== undefined },
-    onfocus: () => (isWriting = true),
-    onblur: () => (isWriting = false),
+    class: { theirs: remoteText !== undefined },
+    onfocus: () => (hasFocus = true),
+    onblur: () => (hasFocus = false),
     'data-testid': 'field-value',
   } as const);
 
@@ -60,7 +60,7 @@
   }
 
   /** Resets the switch, so that it changes only when the record does. */
-  function turn(event: Event & { readonly currentTarget: HTMLInputElement }): void {
+  function toggle(event: Event & { readonly currentTarget: HTMLInputElement }): void {
     const { name } = field;
     const wanted = String(event.currentTarget.checked);
     event.currentTarget.checked = now.written === 'true';
@@ -80,11 +80,14 @@
   }
 
   /** Stores pasted or dropped files next to the record, and inserts a link to each at the caret. */
-  function take(event: Event & { readonly currentTarget: HTMLTextAreaElement }, data: DataTransfer | null): void {
+  function attachFiles(
+    event: Event & { readonly currentTarget: HTMLTextAreaElement },
+    data: DataTransfer | null,
+  ): void {
     const files = [...(data?.files ?? [])];
     // Spreadsheets and word processors put an image of the copied text on the clipboard too. The text wins.
-    const isWords = event.type === 'paste' && data?.types.includes('text/plain') === true;
-    if (files.length === 0 || readOnly || isWords) return;
+    const hasText = event.type === 'paste' && data?.types.includes('text/plain') === true;
+    if (files.length === 0 || readOnly || hasText) return;
     event.preventDefault();
     const input = event.currentTarget;
     const { entry } = form;
@@ -103,11 +106,11 @@
   <textarea
     {...common}
     rows="1"
-    {@attach showing(toField(words ?? field.text))}
+    {@attach showing(toField(remoteText ?? field.text))}
     readonly={readOnly}
     oninput={(event) => write(JSON.stringify(fromField(event.currentTarget.value, field.text)))}
-    onpaste={(event) => take(event, event.clipboardData)}
-    ondrop={(event) => take(event, event.dataTransfer)}></textarea>
+    onpaste={(event) => attachFiles(event, event.clipboardData)}
+    ondrop={(event) => attachFiles(event, event.dataTransfer)}></textarea>
   <FieldPicture text={field.text} record={form.entry} />
 {:else if kind.control === 'line' || kind.control === 'calendar'}
   <div class="line">
@@ -118,7 +121,7 @@
       type="text"
       inputmode={isNumeric ? 'decimal' : undefined}
       placeholder={kind.placeholder}
-      {@attach showing(held?.typed ?? words ?? textOf(field))}
+      {@attach showing(held?.typed ?? remoteText ?? textOf(field))}
       readonly={readOnly}
       oninput={(event) => writeLine(event.currentTarget.value)}
       onpaste={isNumeric ? pasteOwnCells : undefined}
@@ -152,7 +155,7 @@
       disabled={form.entry.readOnly}
       aria-label={visible(field.name)}
       data-testid="field-value"
-      onchange={turn}
+      onchange={toggle}
     />
     <span aria-hidden="true">{kind.format(now.written)}</span>
   </label>
@@ -164,11 +167,11 @@
     rows="1"
     class={['json', common.class]}
     spellcheck="false"
-    {@attach showing(held?.typed ?? toField(words ?? field.written))}
+    {@attach showing(held?.typed ?? toField(remoteText ?? field.written))}
     readonly={readOnly}
     oninput={(event) => writeJson(event.currentTarget.value)}></textarea>
 {/if}
-<TheirWords {isRemoved} beside={besideOf(mark, mark?.field && textOf(mark.field), isWriting)} />
+<RemoteInput {isRemoved} beside={besideOf(mark, mark?.field && textOf(mark.field), hasFocus)} />
 
 <style>
   textarea,

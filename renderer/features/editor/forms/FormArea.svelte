@@ -12,15 +12,15 @@
   }
   let { form }: Props = $props();
   let area = $state<HTMLElement>();
-  let standing = $state.raw<Standing | null>(null);
+  let cursor = $state.raw<Cursor | null>(null);
 
-  interface Standing {
+  interface Cursor {
     readonly place: FormPlace;
     readonly caret: number;
   }
 
   /** Records which item or field has the focus: `null` if none has, or if the window is inactive. */
-  function look(): void {
+  function trackFocus(): void {
     const focused = area?.contains(document.activeElement) === true ? document.activeElement : null;
     const [item, name] = [
       focused?.closest<HTMLElement>('[data-item]')?.dataset['item'],
@@ -29,15 +29,15 @@
     const place = item !== undefined ? { item } : name === undefined ? undefined : { field: name };
     const caret =
       focused instanceof HTMLTextAreaElement || focused instanceof HTMLInputElement ? (focused.selectionStart ?? 0) : 0;
-    standing = place === undefined || !document.hasFocus() ? null : { place, caret };
+    cursor = place === undefined || !document.hasFocus() ? null : { place, caret };
     form.writeIn(place ?? null);
   }
 
-  $effect(() => form.stand(standing));
+  $effect(() => form.stand(cursor));
   /** An edit may have renamed or removed the focused field. */
   $effect(() => {
     void form.entry.text;
-    look();
+    trackFocus();
   });
   $effect(() => () => form.stand(null));
 
@@ -49,31 +49,31 @@
   }
 
   function command(event: KeyboardEvent): boolean {
-    if (event.key.toLowerCase() !== 's' || form.entry.heldBack === null) return turned(event);
+    if (event.key.toLowerCase() !== 's' || form.entry.heldBack === null) return handleUndo(event);
     area?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus();
     return true;
   }
 
   /** Handles undo and redo for the whole form. An input's native undo would cover only that input. */
-  function turned(event: KeyboardEvent | InputEvent): boolean {
-    const way = turningOf(event);
+  function handleUndo(event: KeyboardEvent | InputEvent): boolean {
+    const direction = turningOf(event);
     // The name of a new field is not in the form's history yet, so native undo applies.
     const isDraft =
       event.target instanceof HTMLInputElement && event.target.closest('form') !== null && event.target.value !== '';
-    if (way === undefined || isDraft) return false;
-    void stay(() => (way === 'undo' ? form.undo() : form.redo()));
+    if (direction === undefined || isDraft) return false;
+    void keepFocus(() => (direction === 'undo' ? form.undo() : form.redo()));
     return true;
   }
 
   function onbeforeinput(event: InputEvent): void {
-    if (turned(event)) event.preventDefault();
+    if (handleUndo(event)) event.preventDefault();
   }
 
   /** Runs an undo or redo. If that removes the focused input, the input that takes its position gets the focus. */
-  async function stay(turn: () => boolean): Promise<void> {
+  async function keepFocus(step: () => boolean): Promise<void> {
     const fields = (): HTMLElement[] => [...(area?.querySelectorAll<HTMLElement>('textarea, input') ?? [])];
     const place = fields().findIndex((field) => field === document.activeElement);
-    if (!turn()) return;
+    if (!step()) return;
     await tick();
     if (area?.contains(document.activeElement) !== true)
       fields()[Math.min(Math.max(0, place), fields().length - 1)]?.focus();
@@ -84,7 +84,7 @@
   }
 </script>
 
-<svelte:document onselectionchange={look} />
+<svelte:document onselectionchange={trackFocus} />
 
 <!-- The key events bubble up from the inputs, which have their own roles. -->
 <!-- svelte-ignore a11y_no_static_element_interactions -->
@@ -94,8 +94,8 @@
   data-testid="form"
   {onkeydown}
   {onbeforeinput}
-  onfocusin={look}
-  onfocusout={() => (form.pause(), setTimeout(look))}
+  onfocusin={trackFocus}
+  onfocusout={() => (form.pause(), setTimeout(trackFocus))}
 >
   <div class="page">
     {#if form.shape?.form === 'checklist'}

@@ -41,11 +41,11 @@
    * The first text field. It receives the text that was typed before the form loaded, which a date or a number could
    * not hold.
    */
-  const written = $derived(fields.find(({ kind }) => kind === 'text')?.name);
+  const firstTextField = $derived(fields.find(({ kind }) => kind === 'text')?.name);
   onMount(() => {
-    const ahead = written === undefined || title !== undefined ? null : typedAhead.take(form.entry);
-    if (written !== undefined && ahead !== null)
-      void focusField(written).then(() => typeInto(document.activeElement, ahead));
+    const ahead = firstTextField === undefined || title !== undefined ? null : typedAhead.take(form.entry);
+    if (firstTextField !== undefined && ahead !== null)
+      void focusField(firstTextField).then(() => typeInto(document.activeElement, ahead));
   });
 
   $effect(() => {
@@ -103,7 +103,7 @@
       {form}
       {names}
       isFirst={fields.length === 0}
-      isNext={written === undefined && title === undefined}
+      isNext={firstTextField === undefined && title === undefined}
       onAdded={(name) => void focusField(name)}
     />
   {/if}

@@ -36,7 +36,7 @@ test('SH-6 a bucket is exported with the key as its first column', async () => {
   assert.deepEqual([leftOut, inConflict], [1, 1]);
 });
 
-test('TB-10 the window\'s export omits keys that a field duplicates', async () => {
+test("TB-10 the window's export omits keys that a field duplicates", async () => {
   const bucket = new OneBucket()
     .put('00031', '{"Item":"Scales","No.":"00031"}')
     .put('00032', '{"Item":"Oven","No.":"00032","Room":"B12"}');

@@ -478,7 +478,7 @@ test('SH-10 importing a wide record takes time linear in its columns', TIMEOUT, 
   }
 });
 
-test('SH-4 new fields are appended in the record\'s own layout', async () => {
+test("SH-4 new fields are appended in the record's own layout", async () => {
   for (const [before, after] of [
     ['{}', '{\n  "id": "k",\n  "a": 1,\n  "b": "x"\n}'],
     ['{"id":"k"}', '{"id":"k","a":1,"b":"x"}'],

@@ -32,7 +32,7 @@ const plain = (): OneBucket =>
     .put('7', '{"Number":7,"Name":"Lamp","Postcode":123}')
     .put('8', '{"Number":8,"Name":"Chair","Postcode":4567}');
 
-test('SH-14 a new record\'s key has the displayed leading zeros', async () => {
+test("SH-14 a new record's key has the displayed leading zeros", async () => {
   const bucket = new OneBucket();
   await take(bucket, ROWS);
   assert.deepEqual(

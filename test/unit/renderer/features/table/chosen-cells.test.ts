@@ -107,7 +107,7 @@ const PLAIN: Copied = { types: ['text/plain'], getData: () => '' };
 const GERMAN = { decimalMark: ',', isMonthFirst: false } as const;
 const AMERICAN = { decimalMark: '.', isMonthFirst: true } as const;
 
-test('TB-11 pasted numbers are read in the spreadsheet\'s notation', async () => {
+test("TB-11 pasted numbers are read in the spreadsheet's notation", async () => {
   const { table, mark, editing } = await choose({
     a: { place: '1', n: 1 },
     b: { place: '2', n: 2 },
@@ -165,7 +165,7 @@ test('TB-11 pasted numbers are read in the spreadsheet\'s notation', async () =>
   table.close();
 });
 
-test('TB-11 pasted dates and booleans are read in the spreadsheet\'s notation', () => {
+test("TB-11 pasted dates and booleans are read in the spreadsheet's notation", () => {
   const dates = ['02.03.2026', '2/3/2026', '2026/03/02', '31/12/2026', '12/31/2026', 'soon'];
   const read = (writing: typeof GERMAN | typeof AMERICAN): string[] =>
     dates.map((cell) => valuesFrom(SHEET, [], writing)(cell, 'date', 0));

@@ -66,7 +66,7 @@ test('TB-12 a bulk edit is applied and undone as a whole', async () => {
   table.close();
 });
 
-test('TB-12 a bulk edit starts with the records\' shared value', () => {
+test("TB-12 a bulk edit starts with the records' shared value", () => {
   const rows = [row('a', { room: 'B12', n: 1, works: true }), row('b', { room: 'B12', n: 2, works: true })];
   assert.deepEqual(
     ['room', 'n', 'works', 'other'].map((name) => sharedValue(rows, name)),

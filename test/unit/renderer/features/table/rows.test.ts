@@ -151,7 +151,7 @@ test('TB-13 a column filter passes only the matching values', () => {
   );
 });
 
-test('TB-13 a range bound is parsed with the column\'s decimal mark', () => {
+test("TB-13 a range bound is parsed with the column's decimal mark", () => {
   const read = (typed: string, decimalMark?: ',' | '.') =>
     typedEnd(typed, decimalMark === undefined ? {} : { decimalMark });
   assert.deepEqual(

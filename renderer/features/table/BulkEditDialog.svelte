@@ -36,7 +36,7 @@
   const NAMES_MAX = 20;
   const fields = $derived(table.columns.filter(({ name }) => name !== NAME_COLUMN).map(({ name }) => name));
   let chosen = $state('');
-  let tried = $state(false);
+  let isSubmitted = $state(false);
   let step = $state.raw<CellStep | null>(null);
   const name = $derived(chosen === '' ? (column === NAME_COLUMN ? (fields[0] ?? '') : column) : chosen);
   /** Starts with the value that all records share, if any. */
@@ -57,15 +57,15 @@
 
   async function begin(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    tried = true;
+    isSubmitted = true;
     if (plan.fault !== null || plan.changes.length === 0) return;
-    const begun = editing.stepOf(plan.changes);
-    step = begun;
-    const told = await editing.run(begun);
-    if (told !== null && begun.saved === begun.size) onDone(told);
+    const started = editing.stepOf(plan.changes);
+    step = started;
+    const told = await editing.run(started);
+    if (told !== null && started.saved === started.size) onDone(told);
   }
 
-  function wordsOf(written: string | undefined): string {
+  function previewText(written: string | undefined): string {
     if (written === undefined || written === 'null' || written === '""') return t('empty');
     return written.startsWith('"') ? String(JSON.parse(written)) : written;
   }
@@ -95,7 +95,7 @@
         <Field
           label={t('newValue')}
           bind:value={typed}
-          error={tried ? plan.fault : null}
+          error={isSubmitted ? plan.fault : null}
           onfocus={({ currentTarget }) => currentTarget.select()}
           data-testid="many-value"
         />
@@ -109,7 +109,7 @@
           <li>
             <span class="name">{visible(seen.key)}</span><span class="value">
               <del>{visibleText(cellWords(seen.fields.get(changed)) || t('empty'))}</del> → {visibleText(
-                wordsOf(written),
+                previewText(written),
               )}
             </span>
           </li>
