@@ -1,6 +1,6 @@
 /**
- * What the core needs of the world. The real ones are `libp2p/`, `storage/` and the wall clock;
- * the simulator brings its own. Nothing else in `p2p/` may touch time, chance, disk or network.
+ * The engine's ports. The real implementations are `libp2p/`, `storage/` and the system clock; the simulator has its
+ * own. No other code in `p2p/` may access time, randomness, disk or network.
  */
 import type { CausalContext } from './causality/causal-context.ts';
 import type { Retention } from './causality/retention.ts';
@@ -20,7 +20,7 @@ export interface Random {
   uint32(): number;
 }
 
-/** Ed25519 under the member's libp2p key. Synchronous: used once a new record, never once a request. */
+/** Ed25519 signatures with the member's libp2p key. Synchronous, since it runs per new record, not per request. */
 export interface Signer {
   readonly member: MemberId;
   sign(bytes: Uint8Array): Uint8Array;
@@ -29,60 +29,59 @@ export interface Signer {
 }
 
 /**
- * Who may talk. The transport asks before it hands over a peer; the core answers from its signed
- * member records. The bytes are what one side shows the other in the first frame of a lane.
+ * Admission control. The transport consults the gate before it accepts a peer, and the engine decides from its signed
+ * member records. Credentials travel in a lane's hello.
  */
 export interface Gate {
   /** This member's record and the admissions that lead back to the founder. */
   credentials(): Uint8Array;
-  /** Checks what `from` (proven by noise) showed; true = it is a member, let it in. Never throws. */
+  /** Verifies the credentials of `from`, whom Noise has authenticated. Returns true for a member. Never throws. */
   admit(from: MemberId, credentials: Uint8Array): boolean;
   isMember(member: MemberId): boolean;
-  /** The verdict that a removed member is shown when it is refused: signed records, or nothing. Never throws. */
+  /** The signed records that prove a member's removal to it, or no bytes. Never throws. */
   verdict(member: MemberId): Uint8Array;
-  /** `from` refused us and showed this. Checked like anything else that is shown. Never throws. */
+  /** Handles a verdict with which `from` refused us. It is verified like any other record. Never throws. */
   refused(from: MemberId, verdict: Uint8Array): void;
 }
 
-/** `quorum` carries requests that people wait for; `bulk` carries repair, transfer and files. */
+/** `quorum` carries foreground requests; `bulk` carries repair, transfers and files. */
 export type Lane = 'quorum' | 'bulk';
 
 /**
- * Where the parts of files are: a bucket as any other, so that each release keeps and repairs them. Clients of this
- * one see files, not parts.
+ * The bucket for file chunks. It is an ordinary bucket, so every release stores and repairs it; clients see only whole
+ * files.
  */
 export const PARTS_BUCKET = '.ringleaf-file-parts';
 
-/** Parts are large, and many come in a row: on a lane of their own they hold up nobody. */
+/** File chunks are large and come in bursts, so they use the bulk lane. */
 export function laneOfBucket(bucket: BucketName): Lane {
   return bucket === PARTS_BUCKET ? 'bulk' : 'quorum';
 }
 
 export type PeerEvent =
   | { readonly kind: 'connected'; readonly member: MemberId; readonly address: string }
-  /** One of its connections has ended, with what was on it. It is connected still, by another one. */
+  /** One of the member's connections closed, losing its frames in flight; another is still open. */
   | { readonly kind: 'moved'; readonly member: MemberId; readonly address: string }
   | { readonly kind: 'disconnected'; readonly member: MemberId }
-  /** Frames to or from it take long, and have got on since this was told last. Again about every second while they do. */
+  /** A long transfer to or from the member is making progress. Repeated about once per second. */
   | { readonly kind: 'moving'; readonly member: MemberId }
   | { readonly kind: 'dial-failed'; readonly member: MemberId; readonly reason: string }
-  /** Two runs of this member were seen: none of them is let in. */
+  /** Two instances of the member were seen, and both are refused. */
   | { readonly kind: 'copied'; readonly member: MemberId }
-  /** This member does not let us in: it has seen two runs of us. */
+  /** The member refuses us because it has seen two instances of us. */
   | { readonly kind: 'refused-as-copy'; readonly member: MemberId };
 
 /**
- * Frames between admitted members. Best effort: `send` returns nothing, replies are messages, a
- * loss is seen only as a timer. A frame arrives whole, at most once, or not at all; frames of one
- * lane between two members keep their order while the connection lives.
+ * Best-effort delivery of frames between admitted members. Replies are ordinary messages, and loss is detected only by
+ * timeout. A frame arrives whole and at most once. Frames on one lane stay in order for the lifetime of the connection.
  */
 export interface Transport {
   send(to: MemberId, lane: Lane, frame: Uint8Array): void;
-  /** To every reachable member, lossy and unordered (gossipsub). A hint, never the truth. */
+  /** Sends to every reachable member by gossipsub. Lossy and unordered, so correctness must not depend on it. */
   broadcast(frame: Uint8Array): void;
-  /** This connection is of no use: end it, so that a fresh one is dialled. Soon, not within the call. */
+  /** Asynchronously closes the member's connections, so that a new one is dialled. */
   drop(member: MemberId): void;
-  /** Where to find members: the addresses of their records, dialled as needed. */
+  /** Supplies members' addresses, to be dialled as needed. */
   introduce(peers: readonly { readonly member: MemberId; readonly addresses: readonly string[] }[]): void;
   onFrame(handler: (from: MemberId, frame: Uint8Array) => void): void;
   onPeer(handler: (event: PeerEvent) => void): void;
@@ -116,10 +115,10 @@ export interface BucketLeaves {
 
 export interface HintsQuery {
   readonly target: MemberId;
-  /** Those behind this key id; `undefined`: from the first. */
+  /** Start after this key id, or at the beginning if `undefined`. */
   readonly afterId: string | undefined;
   readonly limit: number;
-  /** Limit for their objects together. */
+  /** Limit on the total size of the objects. */
   readonly bytesMax: number;
 }
 
@@ -133,24 +132,26 @@ export interface KeptVersions {
   readonly versions: readonly Uint8Array[];
   /** When each of them was replaced here, wall ms. */
   readonly keptAt: readonly number[];
-  /** False when there are more than `bytesMax` had room for. */
+  /** False if `bytesMax` cut the list short. */
   readonly isWhole: boolean;
 }
 
-/** A key of which only deletions are left here. */
+/** A key whose only local siblings are tombstones. */
 export interface DeletionNote {
   readonly bucket: BucketName;
   readonly key: string;
-  /** Wall ms of this device when it came to be so. */
+  /** Local wall time (ms) at which the key became deleted. */
   readonly notedAt: number;
 }
 
 export interface AddedVersion {
   readonly dot: Dot;
   readonly sibling: Uint8Array;
-  /** Wall ms at which another device saw it replaced; absent: it was replaced here and now. */
+  /** Wall time (ms) at which another device saw the version replaced. Defaults to now. */
   readonly keptAt?: number;
-  /** What its writer had seen, if it was replaced here before it came: its place among the others follows from this. */
+  /**
+   * The writer's context, if the version was already replaced when it arrived. Determines its position in the history.
+   */
   readonly seen?: CausalContext;
 }
 
@@ -183,67 +184,67 @@ export type Mutation =
    */
   | { readonly kind: 'drop'; readonly ref: KeyRef; readonly leafDelta: Uint8Array; readonly keysDelta: number }
   /**
-   * Makes a Merkle leaf anew, in each bucket, from the good records under it: a damaged record is
-   * then lacking in it. Other mutations of the batch fold into the result. Cost: the leaf's keys.
-   * With `replaced`, whose damaged record the batch writes anew or drops, the count of keys loses what
-   * its index row describes: a writer that cannot read the record cannot compute that change.
+   * Rebuilds a Merkle leaf in every bucket from the intact records under it, leaving out damaged ones. Other mutations
+   * in the batch are folded into the result. Cost: the leaf's keys.
+   *
+   * `replaced` names a damaged record that the batch rewrites or drops. The store subtracts its index row from the key
+   * count, which a writer that cannot read the record cannot do.
    */
   | { readonly kind: 'recount'; readonly partition: PartitionId; readonly leaf: number; readonly replaced?: KeyRef }
-  /** Keeps a whole object for a member that is away. One a (target, key): a later one replaces it. */
+  /** Stores an object for an offline member. Replaces any earlier hint for the same target and key. */
   | { readonly kind: 'hint'; readonly target: MemberId; readonly ref: KeyRef; readonly object: Uint8Array }
   /** Deletes a hint if its bytes are still `object`'s (a newer hint stays). */
   | { readonly kind: 'hint-done'; readonly target: MemberId; readonly ref: KeyRef; readonly object: Uint8Array }
   /**
-   * Keeps replaced siblings (opaque bytes) as earlier versions of their key, and drops what `retained` of
-   * `causality/retention.ts` no longer keeps. `added` may be empty: then it only drops. A dot that is kept
-   * already stays as it is.
+   * Stores replaced siblings (opaque bytes) as earlier versions, and prunes the history with `retained` from
+   * `causality/retention.ts`. With an empty `added` it only prunes. Dots already present are left unchanged.
    */
   | {
       readonly kind: 'history';
       readonly ref: KeyRef;
       readonly added: readonly AddedVersion[];
-      /** Wall ms: now. */
+      /** The current wall time, in ms. */
       readonly keptAt: number;
       readonly retention: Retention;
     }
-  /** Notes that only deletions are left of a key, since `notedAt` (wall ms); `undefined`: it lives. */
+  /** Marks a key as deleted since `notedAt` (wall ms). `undefined` clears the mark. */
   | { readonly kind: 'deletion'; readonly ref: KeyRef; readonly notedAt: number | undefined }
   /** Small named facts: member records, team, settings. `undefined` deletes. */
   | { readonly kind: 'meta'; readonly name: string; readonly bytes: Uint8Array | undefined };
 
-/** Identity of a store that was just opened. Finding it out takes O(1). */
+/** The identity of a store for the current boot. Determined in O(1) on opening. */
 export interface StoreIdentity {
-  /** The author of the dots of this opening: random, never used before or after it. */
+  /** The actor for this boot's dots. Random, and never used by another boot. */
   readonly actor: ActorId;
-  /** Dots are minted from this on; `leaseDots` moves the fsynced bound. */
+  /** The first counter for new dots. `leaseDots` raises the durable upper bound. */
   readonly nextCounter: number;
   /** Counts openings of this store. */
   readonly boots: number;
   /** Random, new at each opening. */
   readonly bootNonce: string;
   /**
-   * The latest opening, by `boots`, at which it turned out to have been copied or put back from a
-   * backup: it may lack what this device acknowledged since. 0 = never.
+   * The latest boot at which the store was found to be copied or restored, and so may lack acknowledged writes. 0 if
+   * never.
    */
   readonly restoredAt: number;
-  /** Rows may be gone of which nothing tells but the Merkle leaves, and no scan has begun since. */
+  /** Rows may have been lost in a way that only the Merkle leaves reveal, and no scan has started since. */
   readonly hasLost?: boolean;
-  /** Parts of the disk that had objects cannot be read, and no scan has begun since. */
+  /** Parts of the disk that contained objects are unreadable, and no scan has started since. */
   readonly hasGaps?: boolean;
-  /** Sentences for people about this opening ("set aside a damaged store: …"). */
+  /** User-facing warnings from opening the store ("set aside a damaged store: …"). */
   readonly warnings: readonly string[];
 }
 
 export interface StoreCounts {
   readonly keys: number;
-  /** Keys with several siblings, by bucket, where there are any; buckets that show only the latest have some too. */
+  /** Number of keys with several siblings, per bucket that has any. Includes last-writer-wins buckets. */
   readonly conflicts: ReadonlyMap<BucketName, number>;
   readonly hints: ReadonlyMap<MemberId, number>;
-  /** Bytes of the objects in them, for the same members. Kept with each batch, never scanned for. */
+  /** Total size of each member's hints. Updated with every batch, without scanning. */
   readonly hintBytes: ReadonlyMap<MemberId, number>;
-  /** False: hints are being counted anew, and there may be more of them. */
+  /** False while hints are being recounted, so that the figures may be too low. */
   readonly knowsHints: boolean;
-  /** False: something of this is being counted anew, and there may be more of it. */
+  /** False while any count is being recomputed and may be too low. */
   readonly isCounted: boolean;
   /** Records whose checksum failed since opening. */
   readonly corrupt: number;
@@ -255,7 +256,7 @@ export function totalHintBytes({ hintBytes }: Pick<StoreCounts, 'hintBytes'>): n
   return [...hintBytes.values()].reduce((sum, bytes) => sum + bytes, 0);
 }
 
-/** For whoever must not keep more than a bound: hints that are not known may be without end. */
+/** An upper bound for enforcing the quota: `Infinity` while hints are being recounted. */
 export function hintBytesAtMost(counts: Pick<StoreCounts, 'hintBytes' | 'knowsHints'>): number {
   return counts.knowsHints ? totalHintBytes(counts) : Infinity;
 }
@@ -268,23 +269,23 @@ export interface LeafPlace {
 
 /** The result of reading every record under some leaves. */
 export interface ScanPage {
-  /** Records looked at. */
+  /** Number of records checked. */
   readonly records: number;
   /** Records whose checksum fails, or that cannot be found under their name. */
   readonly damaged: readonly KeyRef[];
-  /** Records that are good, and whose row in the index is damaged or lost. */
+  /** Intact records whose index row is damaged or missing. */
   readonly unlisted: readonly KeyRef[];
-  /** Leaves that are not the sum of the good records under them. A write at the same time may look so too. */
+  /** Leaves that do not match their intact records. A concurrent write can cause a false positive. */
   readonly miscounted: readonly LeafPlace[];
-  /** Where to go on; `undefined` at the end. */
+  /** Where to continue, or `undefined` at the end. */
   readonly next: LeafPlace | undefined;
 }
 
 /** A page of the keys with more than one sibling. */
 export interface ConflictsQuery {
-  /** Only of this bucket. */
+  /** Restricts the query to this bucket. */
   readonly bucket: BucketName | undefined;
-  /** Exclusive, by bucket, then by key. */
+  /** An exclusive cursor, ordered by bucket and then key. */
   readonly after: { readonly bucket: BucketName; readonly key: string } | undefined;
   readonly limit: number;
 }
@@ -296,8 +297,8 @@ export interface ConflictsQuery {
 export interface Store {
   readonly identity: StoreIdentity;
   /**
-   * @throws CorruptRecordError when its checksum fails, or when it is listed and not there: a write must not take it for a key that was
-   * never written, or it would claim to have seen what is lost here and lives elsewhere.
+   * @throws CorruptRecordError if the checksum fails, or if the key is indexed but missing. A write must not treat such
+   * a key as new, or it would claim to have seen versions that survive only on peers.
    */
   read(ref: KeyRef): Promise<Uint8Array | undefined>;
   /**
@@ -324,7 +325,7 @@ export interface Store {
   conflicts(query: ConflictsQuery): Promise<readonly { readonly bucket: BucketName; readonly entry: IndexEntry }[]>;
   /** The Merkle leaves of a partition, bucket by bucket; buckets without a key in it are left out. */
   leaves(partition: PartitionId): Promise<readonly BucketLeaves[]>;
-  /** Clock hashes of neighbouring leaves of a partition, for the last step of an exchange. Cost: one seek, and their rows. */
+  /** The clock hashes under a span of leaves, for the last step of an exchange. Cost: one seek plus their rows. */
   leafEntries(
     partition: PartitionId,
     leaves: LeafSpan,
@@ -336,28 +337,31 @@ export interface Store {
     limit: number,
   ): Promise<readonly { readonly ref: KeyRef; readonly object: Uint8Array }[]>;
   /**
-   * Looks at all records under whole leaves, in order from `from` on, until `recordsMax` of them
-   * were seen. Damage is told, not thrown, and hides nothing behind it.
+   * Checks the records of whole leaves, starting at `from`, until `recordsMax` have been seen. Damage is reported
+   * rather than thrown, and does not hide later records.
    */
   scan(from: LeafPlace | undefined, recordsMax: number): Promise<ScanPage>;
-  /** Hints for a member in order of their keys' ids: so many and so large, yet one if there is one. */
+  /** A page of a member's hints, ordered by key id. Returns at least one if any exists, even beyond `bytesMax`. */
   hints(query: HintsQuery): Promise<readonly StoredHint[]>;
-  /** Earlier versions of a key as `history` mutations kept them, newest first, at most `bytesMax`. @param except These are left out. */
+  /**
+   * A key's earlier versions, newest first, up to `bytesMax`.
+   * @param except Versions to omit.
+   */
   history(ref: KeyRef, bytesMax: number, except?: readonly Dot[]): Promise<KeptVersions>;
-  /** The writes of the earlier versions of each of these keys, without their bytes. */
+  /** The dots of each key's earlier versions. */
   versionDots(refs: readonly KeyRef[]): Promise<readonly (readonly Dot[])[]>;
-  /** Keys with earlier versions, in order of their ids, after an id: for those that grow too old. */
+  /** A page of the keys that have earlier versions, ordered by id. Used to expire old versions. */
   histories(afterId: string | undefined, limit: number): Promise<readonly HistoryRow[]>;
-  /** Keys of which only deletions are left, in order of their ids, after an id. */
+  /** A page of the keys that have only tombstones, ordered by id. */
   deletions(afterId: string | undefined, limit: number): Promise<readonly DeletionNote[]>;
-  /** Members for whom hints are kept here, whether or not they are counted. */
+  /** The members that have hints here. Accurate even during a recount. */
   hintTargets(): Promise<readonly MemberId[]>;
-  /** Is a hint of the key kept here, for whomever? Cost: a look for each member that hints are kept for. */
+  /** Whether any hint for the key exists. Cost: one lookup per hint target. */
   isHinted(ref: KeyRef): Promise<boolean>;
   /**
-   * From here on no damage to the disk can show anything that was overwritten or deleted before the call:
-   * it is in no file any more. Cost: the store is read and rewritten once, beside other work.
-   * @throws when it cannot be done now, or only in part.
+   * Removes all overwritten and deleted data from the store's files, so that later disk damage cannot resurrect it.
+   * Cost: one rewrite of the store, concurrent with other work.
+   * @throws if it cannot be completed now.
    */
   purge(): Promise<void>;
   meta(prefix: string): Promise<readonly { readonly name: string; readonly bytes: Uint8Array }[]>;
@@ -365,11 +369,11 @@ export interface Store {
   /** Free space on the disk, measured after the last commit and at most a second ago. `Infinity` if it is unknown. */
   freeBytes(): number;
   /**
-   * Called when something was taken out of the store, before anything that it answers from then on: rows may be
-   * gone, or as they were earlier. What was so at the opening is in `identity` alone.
+   * Registers a handler for lost or reverted rows. It runs before any later result is delivered. Losses found on
+   * opening are reported only in `identity`.
    */
   onLoss(handler: () => void): void;
-  /** Clean end: marks it so, releases the lock. */
+  /** Records a clean shutdown and releases the lock. */
   close(): Promise<void>;
 }
 
@@ -382,12 +386,12 @@ export interface LeafSpan {
 /** Leaves of each partition's Merkle tree: fixed ranges of position, in ring order. */
 export const LEAVES_PER_PARTITION = 64;
 
-/** A record whose checksum fails: neither served nor taken for absent. */
+/** A record failed its checksum. It must be neither served nor treated as absent. */
 export class CorruptRecordError extends Error {
   readonly code = 'CORRUPT_RECORD';
 }
 
-/** The disk refused a write; reads go on. */
+/** The disk refused a write. Reads still work. */
 export class StoreReadOnlyError extends Error {
   readonly code = 'STORE_READ_ONLY';
 }

@@ -1,7 +1,6 @@
 /**
- * Merges the copies of a key that members are known to hold: one of each kind is fetched, from
- * whoever has it. Not a quorum read, because who holds what is known already: a read that counts
- * stand-ins could do without the only owner that is not behind.
+ * Fetches and merges the distinct copies of a key, one from each group of members known to have the same copy. This is
+ * not a quorum read, because a quorum that counts fallbacks could skip the only up-to-date owner.
  */
 import { EMPTY_OBJECT, merge } from '../causality/key-object.ts';
 import { decodeObject } from '../causality/object-codec.ts';
@@ -13,10 +12,10 @@ import type { KeyRef, MemberId } from '../types.ts';
 
 export interface CopiesRequest {
   readonly ref: KeyRef;
-  /** A copy of each kind, with all who hold it. */
+  /** The members that have the key, grouped by identical copy. */
   readonly kinds: readonly (readonly MemberId[])[];
   readonly timeoutMs: number;
-  /** The merge of those that could be had. `isWhole`: that is each kind. */
+  /** Receives the merged copies. `isWhole` is true if every group contributed. */
   readonly done: (object: KeyObject, isWhole: boolean) => void;
 }
 
@@ -45,7 +44,7 @@ export class CopiesReader {
     }
   }
 
-  /** From the first who answers; the next is asked when one fails, takes long, or has given its copy away. */
+  /** Tries the members in turn, moving on when one fails, is slow, or has handed off its copy. */
   #fetch(
     ref: KeyRef,
     holders: readonly MemberId[],

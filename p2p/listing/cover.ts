@@ -1,25 +1,27 @@
 /**
- * Whom to ask so that every partition is answered for by enough of its owners, and few members are
- * asked: set cover with multiplicities, by the greedy rule (Chvátal, 1979), which asks whoever
- * helps most partitions next. Riak's coverage plans ask one owner of each partition; here it is as
- * many as a read of the bucket needs, so that a list shows what reads show.
+ * Chooses few members to query so that enough owners of every partition reply. This is set multicover, solved greedily
+ * (Chvátal, 1979): the member that covers the most partitions is picked next. Riak's coverage plans query one owner per
+ * partition; this queries a read quorum, so that listings agree with reads.
  *
- *     partition   0  1  2  3        needed 1: A alone would do for 0 to 2, D for 3
- *     owners      AB AC AD BD       asked  A (helps 3), then B or D (helps 1)
+ *     partition   0  1  2  3        with 1 reply needed: A covers 0 to 2
+ *     owners      AB AC AD BD       chosen: A (covers 3 partitions), then B or D (covers 1)
  *
- * Invariant: a fallback is called in only where there are not enough primaries that can be asked.
+ * Invariant: a fallback is chosen only if too few primaries are available.
  */
 import type { MemberId } from '../types.ts';
 
-/** A partition of the buckets with one number of copies. */
+/** One partition of the buckets with a given `n`. */
 export interface Slot {
   readonly primaries: readonly MemberId[];
   readonly fallbacks: readonly MemberId[];
-  /** Answers that it lacks. */
+  /** Replies still needed. */
   readonly lacking: number;
 }
 
-/** @param canAsk Not asked yet, and there. @returns Whom to ask besides, most helpful first. */
+/**
+ * @param canAsk Whether a member is online and not yet queried.
+ * @returns The additional members to query, most useful first.
+ */
 export function extendCover(slots: readonly Slot[], canAsk: (member: MemberId) => boolean): readonly MemberId[] {
   const lacking = slots.map((slot) => slot.lacking);
   const helpers = slots.map((slot) => helpersOf(slot, canAsk));
@@ -39,7 +41,7 @@ export function extendCover(slots: readonly Slot[], canAsk: (member: MemberId) =
     for (const index of helped.get(member) ?? []) {
       const left = (lacking[index] ?? 0) - 1;
       lacking[index] = left;
-      // Whoever else could have helped there helps no more.
+      // The slot is covered, so it adds nothing to other members' gains.
       if (left === 0) lower(gains, helpers[index] ?? []);
     }
   }

@@ -1,4 +1,4 @@
-/** Which partitions the streams of a coverage query answer for, and who has to be asked besides. */
+/** Tracks which partitions a coverage query's streams cover, and which members must still be queried. */
 import type { TeamState } from '../membership/team-state.ts';
 import { countsLostStores, mayHaveAlone } from '../quorum/absent-owners.ts';
 import { overlapSize, quorumSize } from '../quorum/quorum-size.ts';
@@ -7,11 +7,11 @@ import type { MemberId, PartitionId, QuorumSpec, WriteQuorumSpec } from '../type
 import { extendCover } from './cover.ts';
 import type { RangeStream } from './range-stream.ts';
 
-/** Buckets of `n` copies (0 = all), and how many owners of a partition a read of them asks at most. */
+/** The buckets with `n` copies (0 = all), and their read quorums. */
 export interface BucketClass {
   readonly n: number;
   readonly reads: readonly QuorumSpec[];
-  /** How many have each write of theirs when it is acknowledged. Absent: a list need not have each. */
+  /** The write quorum. Absent if the listing need not include every acknowledged write. */
   readonly w?: WriteQuorumSpec;
 }
 
@@ -21,9 +21,9 @@ interface Place {
   readonly primaries: readonly MemberId[];
   readonly fallbacks: readonly MemberId[];
   readonly needed: number;
-  /** Answers that have an owner in common with each acknowledged write, `needed` at least. */
+  /** Replies required to overlap every write quorum. At least `needed`. */
   readonly wanted: number;
-  /** Of the bucket; absent where a list need not have each write. */
+  /** The bucket's write quorum, unless the listing need not include every write. */
   readonly w: WriteQuorumSpec | undefined;
 }
 
@@ -31,7 +31,7 @@ export class CoveragePlan {
   readonly #team: TeamState;
   readonly #streams: ReadonlyMap<MemberId, RangeStream>;
   readonly #places: readonly Place[];
-  /** Partitions of which each is a primary, in the class where they are most. */
+  /** Each member's number of primary partitions, in the class where it has the most. */
   readonly #most = new Map<MemberId, number>();
 
   constructor(team: TeamState, classes: readonly BucketClass[], streams: ReadonlyMap<MemberId, RangeStream>) {
@@ -40,18 +40,18 @@ export class CoveragePlan {
     this.#places = classes.flatMap((one) => this.#placesOf(one));
   }
 
-  /** How many of the rows in a range are its, about: between 0 and 1. */
+  /** The approximate fraction of a range's rows that the member stores. */
   share(member: MemberId): number {
     return (this.#most.get(member) ?? 0) / this.#team.partitions;
   }
 
-  /** Members that have to be asked too, so that each partition has enough answers. */
+  /** Additional members to query so that every partition gets enough replies. */
   lacking(): readonly MemberId[] {
     const slots = this.#places.map((place) => ({ ...place, lacking: place.wanted - this.#count(place, place.wanted) }));
     return extendCover(slots, (member) => this.#canAsk(member));
   }
 
-  /** Members to ask though they may be away: nobody else keeps some of the partitions. */
+  /** Suspected members to query anyway, because no other primary covers some partition. */
   doubtful(): readonly MemberId[] {
     const slots = this.#places.map((place) => ({
       ...place,
@@ -61,7 +61,7 @@ export class CoveragePlan {
     return extendCover(slots, (member) => !this.#streams.has(member) && this.#team.liveness(member) === 'suspect');
   }
 
-  /** Is an answer that takes long still missing somewhere? Stand-ins are enough, but for them alone a list is partial. */
+  /** Whether a slow primary's reply is still needed. Fallbacks satisfy the count, but leave the listing partial. */
   needsLate(): boolean {
     const isLate = (stream: RangeStream): boolean => stream.state === 'asking' && stream.isLate;
     if (![...this.#streams.values()].some(isLate)) return false;
@@ -70,7 +70,7 @@ export class CoveragePlan {
     return this.#places.some((place) => lacks(place) && this.#hasPrimary(place, isLate));
   }
 
-  /** Is an owner of some partition not there? */
+  /** Whether any partition has an offline owner. */
   hasAbsentOwner(): boolean {
     const absent = new Set(
       this.#team.placement.members
@@ -80,14 +80,14 @@ export class CoveragePlan {
     return absent.size > 0 && this.#places.some(({ primaries }) => primaries.some((member) => absent.has(member)));
   }
 
-  /** Did fewer owners than a read needs answer for some partition? */
+  /** Whether some partition had fewer replies than a read quorum. */
   isShort(): boolean {
     return this.#places.some(
       ({ n, partition, primaries, needed }) => this.#answeredOf(primaries, n, partition).length < needed,
     );
   }
 
-  /** Owners that did not answer where they are so many that they may have acknowledged a write alone. */
+  /** Owners that did not reply, if there are enough of them to have acknowledged a write on their own. */
   away(): readonly MemberId[] {
     const away = new Set<MemberId>();
     for (const { n, partition, primaries, needed, w } of this.#places) {
@@ -101,13 +101,13 @@ export class CoveragePlan {
     return [...away];
   }
 
-  /** Partitions that none of their owners answered for. */
+  /** Partitions for which no owner replied. */
   partial(): readonly PartitionId[] {
     const missing = this.#places.filter((place) => !this.#hasPrimary(place, ({ state }) => state === 'heard'));
     return [...new Set(missing.map(({ partition }) => partition))].sort((a, b) => a - b);
   }
 
-  /** Owners that have answered for a partition. */
+  /** The owners that have replied for a partition. */
   answered(n: number, partition: PartitionId): readonly MemberId[] {
     return this.#answeredOf(this.#team.placement.preferenceList(partition, copiesOf({ n })).primaries, n, partition);
   }
@@ -126,7 +126,7 @@ export class CoveragePlan {
       const { primaries, fallbacks } = this.#team.placement.preferenceList(partition, copiesOf({ n }));
       for (const member of primaries) owned.set(member, (owned.get(member) ?? 0) + 1);
       const needed = Math.max(...reads.map((r) => quorumSize(r, primaries.length)));
-      // Whoever asks for one answer gets what that one has.
+      // A read quorum of one makes no overlap guarantee.
       const w = needed === 1 ? undefined : acknowledging;
       const wanted =
         w === undefined ? needed : wantsAll ? primaries.length : Math.max(needed, overlapSize(w, primaries.length));
@@ -136,7 +136,7 @@ export class CoveragePlan {
     return places;
   }
 
-  /** Stand-ins count only as far as there are too few primaries that were, or can be, asked. */
+  /** Fallbacks count only to make up for unavailable primaries. */
   #count(place: Place, wanted: number): number {
     const counts = (member: MemberId): boolean => {
       const stream = this.#streams.get(member);

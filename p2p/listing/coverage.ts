@@ -1,6 +1,6 @@
 /**
- * Questions to the whole team: listing a bucket, conflicts, buckets. Rows of one key are joined,
- * and where copies differ they are fetched and merged, so the answer is what reads would say.
+ * Coverage queries over the whole team: the keys of a bucket, conflicts, and bucket names. Where replicas of a key
+ * differ, they are fetched and merged, so that results agree with reads.
  */
 import { compareText } from '../bytes/text-order.ts';
 import { clockHash } from '../causality/object-codec.ts';
@@ -26,11 +26,11 @@ export interface ListRequest {
   readonly prefix: string;
   readonly after: string | undefined;
   readonly limit: number;
-  /** Keys of which only deletions are left, too. */
+  /** Include keys whose only siblings are tombstones. */
   readonly withDeleted: boolean;
-  /** Asks a majority of owners at least, and everybody who is there. */
+  /** Query every online member, and at least a majority of owners. */
   readonly isThorough: boolean;
-  /** Asks nobody else, if this device keeps the whole bucket. */
+  /** Query only this device, if it stores the whole bucket. */
   readonly isHere: boolean;
 }
 
@@ -90,7 +90,7 @@ export class Coverage {
     });
   }
 
-  /** A key that is in conflict at one owner may be merged at another: then the key is read. */
+  /** Lists conflicts. A key that only some owners report is read, since the others may have resolved it. */
   conflicts(
     { bucket, after, limit }: ConflictsQuery,
     isHere: boolean,
@@ -113,7 +113,7 @@ export class Coverage {
     });
   }
 
-  /** Everybody is asked: a bucket with few keys may be at few members. */
+  /** Queries every member, because a small bucket may exist on only a few. */
   buckets(respond: (outcome: BucketsOutcome) => void): void {
     const answers = new Map<MemberId, readonly BucketName[]>();
     const waiting = new Set<MemberId>([this.#team.self, ...this.#team.alivePeers()]);
@@ -163,18 +163,18 @@ export class Coverage {
     }).start();
   }
 
-  /** What this device still fetches, others are asked for. */
+  /** Whether this device owns the whole bucket. Peers are still queried for partitions that it has not fetched. */
   #keepsAll(bucket: BucketName): boolean {
     return this.#team.keepsAll(this.#team.buckets.settings(bucket).n);
   }
 
-  /** Of a bucket that this device keeps completely: each partition has the same owners. */
+  /** For a bucket that this device owns entirely, so that all partitions have the same owners. */
   #absentOwners(bucket: BucketName): readonly MemberId[] {
     const settings = this.#team.buckets.settings(bucket);
     return absentOwners(this.#team, settings, this.#team.placement.preferenceList(0, settings.n).primaries);
   }
 
-  /** Could too few owners be asked for later writes? */
+  /** Whether too few owners are reachable for a read quorum. */
   #isAlone(bucket: BucketName): boolean {
     if (this.#fencing.isQuarantined) return true;
     const { n, r } = this.#team.buckets.settings(bucket);
@@ -205,7 +205,8 @@ export class Coverage {
         kinds,
         timeoutMs,
         done: (object, isWhole) => {
-          // Where only the latest counts, rows do not tell which it is: their times are of clocks that differ.
+          // In a last-writer-wins bucket, index rows cannot identify the winner, because their times come from
+          // different clocks.
           const isRead =
             object.siblings.length > 0 &&
             (isWhole || (this.#team.isLatestOnly(row.bucket) && showsValue(this.#team, ref, object)));
@@ -226,13 +227,13 @@ export class Coverage {
     }
   }
 
-  /** Whoever had it did not answer, or gave it to somebody who had not got it when the rows were asked for. */
+  /** The best-effort row for a key whose replica did not reply, or handed it off after the rows were listed. */
   #unread({ bucket, entry }: Row): Row {
     if (!this.#team.isLatestOnly(bucket)) return { bucket, entry };
     return { bucket, entry: { ...entry, live: Math.min(1, entry.live), siblings: Math.min(1, entry.siblings) } };
   }
 
-  /** Has this device not fetched some partition of its own, of which too few other owners are there? */
+  /** Whether this device is still fetching a partition that has too few other owners online. */
   #isCutOff(): boolean {
     if (this.#fencing.isQuarantined) return true;
     const { self, partitions, placement } = this.#team;
@@ -246,7 +247,7 @@ export class Coverage {
     );
   }
 
-  /** Partitions none of whose primaries answered. */
+  /** Partitions for which no primary replied. */
   #unasked(answers: ReadonlyMap<MemberId, unknown>): readonly PartitionId[] {
     const everybody = [this.#team.self, ...this.#team.peers()].every((member) => answers.has(member));
     if (everybody) return [];
@@ -260,7 +261,7 @@ export class Coverage {
   }
 }
 
-/** A page that says no more than the one before would be asked for again and again. */
+/** Whether the page advances the cursor. Guards against requesting the same page forever. */
 function goesOn(after: BucketName | undefined, page: readonly BucketName[]): boolean {
   const last = page.at(-1);
   return last !== undefined && (after === undefined || compareText(last, after) > 0);

@@ -1,7 +1,7 @@
 /**
- * Answers for the keys kept here when somebody asks the whole team: a page of rows in order, whether
- * there are more, and, where the asker may see it differently, which partitions the answer is good
- * for. Who owes a partition, or does not own it by its own view, does not answer for it.
+ * Serves the local part of coverage queries: a sorted page of rows, whether more follow, and, if the requester's view
+ * may differ, the partitions that the page covers. A member does not cover a partition that it is still fetching or
+ * does not consider its own.
  */
 import { bytesEqual } from '../bytes/bytes.ts';
 import { compareText } from '../bytes/text-order.ts';
@@ -19,14 +19,14 @@ export interface Row {
   readonly entry: IndexEntry;
 }
 
-/** A bit for each partition, for the buckets of `n` copies (0 = all). */
+/** A bitmap of covered partitions for each class of `n` copies (0 = all). */
 export type AnswersFor = readonly { readonly n: number; readonly partitions: Uint8Array }[];
 
 export interface RangePage {
   readonly rows: readonly Row[];
   /** There are rows after the last one. */
   readonly isMore: boolean;
-  /** Absent: for all that is the member's by the asker's view. */
+  /** Absent if the page covers everything that the member owns in the requester's view. */
   readonly answersFor: AnswersFor | undefined;
 }
 
@@ -43,13 +43,13 @@ export type RangeQuestion =
 export interface ListingServerParts {
   readonly owes: (scope: Scope, partition: PartitionId) => boolean;
   readonly isSettled: () => boolean;
-  /** The peer sees another team than we do. */
+  /** Starts gossip with a peer whose view of the team differs from ours. */
   readonly contact: (peer: MemberId) => void;
 }
 
-/** An answer ends after about so many bytes; the asker asks on. */
+/** Approximate size limit of a page. */
 const ANSWER_BYTES = 256 * 1024;
-/** Memory of a row beside its texts, about. */
+/** Approximate memory of a row, excluding its strings. */
 const ROW_BYTES = 100;
 
 export class ListingServer {
@@ -73,7 +73,10 @@ export class ListingServer {
     });
   }
 
-  /** @param view The asker's. A disk that fails answers for nothing. */
+  /**
+   * If the store query fails, the page covers no partitions.
+   * @param view The requester's placement hash.
+   */
   page(question: RangeQuestion, view: Uint8Array, done: (page: RangePage) => void): void {
     const limit = question.limit + 1;
     const query = question.kind === 'list' ? { ...question, limit, conflictsOnly: false } : { ...question, limit };
@@ -89,7 +92,7 @@ export class ListingServer {
     });
   }
 
-  /** A page of names. Nobody is told of buckets that could not be read. */
+  /** Replies with a page of bucket names, or not at all if the store query fails. */
   buckets({ id, after }: MessageOf<'buckets'>, answer: Answer): void {
     this.#kernel.query({ kind: 'buckets' }, (found) => {
       if (found?.kind !== 'buckets') return answer();
@@ -124,7 +127,7 @@ export function hasBit(bits: Uint8Array, partition: PartitionId): boolean {
   return (((bits[partition >> 3] ?? 0) >> (partition & 7)) & 1) === 1;
 }
 
-/** At least one row, so that whoever asks on gets on. */
+/** Truncates to the size limit, but keeps at least one row so that paging makes progress. */
 function fitting(rows: readonly Row[]): readonly Row[] {
   let bytes = 0;
   const end = rows.findIndex(({ bucket, entry }, index) => {

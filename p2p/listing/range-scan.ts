@@ -1,16 +1,15 @@
 /**
- * One page of a list over the whole team: a merge of the members' own ordered rows, in windows.
+ * Produces one page of a team-wide listing by merging the members' sorted rows, a window at a time.
  *
- *     ada    a  c  d  g │ more         each member is asked for about its share of the page
+ *     ada    a  c  d  g │ more         each member is asked for roughly its share of the page
  *     ben    a  b  d │ more
  *     cleo   b  e  h │ no more
- *     frontier       d                 beyond it ben may have what nobody has sent yet
- *     settled  a b c d                 shown; the page is not full, so ben is asked on after d
+ *     frontier       d                 beyond d, ben may have keys that have not been received
+ *     settled  a b c d                 returned; the page is not full, so ben continues after d
  *
- * Invariants: nothing beyond the least end of those who have more is shown, so no key is passed
- * over; each key is settled once, from all that was sent of it; whoever answers late or not at all
- * is replaced by another owner of its partitions; rows read and sent follow the limit, and neither
- * rounds nor reads nor time are without bound.
+ * Invariants: no key beyond the frontier is returned, so none is skipped; each key is settled once, from all rows
+ * received for it; a slow or silent member is replaced by another owner of its partitions; the rows read and sent are
+ * proportional to the limit; rounds, reads and time are bounded.
  */
 import { bytesEqual } from '../bytes/bytes.ts';
 import type { RowName } from '../kernel/commands.ts';
@@ -25,19 +24,21 @@ import { compareNames, nameOf, RangeStream } from './range-stream.ts';
 
 export interface ScanRequest {
   readonly classes: readonly BucketClass[];
-  /** Everybody who is there is asked: a key that only a stand-in holds is not missed. */
+  /** Query every online member, to include keys that only a fallback has. */
   readonly isThorough: boolean;
-  /** This device has all of it, and nobody else is asked while its disk answers. */
+  /** This device has all the data, so peers are queried only if its disk does not respond. */
   readonly isOwn: boolean;
   readonly question: (after: RowName | undefined, limit: number) => RangeQuestion;
   readonly after: RowName | undefined;
   readonly limit: number;
-  /** Is it an answer to the question at all? */
+  /** Whether a row matches the query. A member that returns any other row counts as failed. */
   readonly belongs: (row: Row) => boolean;
   readonly isWanted: (row: Row) => boolean;
-  /** Copies that are all the same do not say what the key shows: they are read. */
+  /** Whether the key must be read even if all replicas agree, because the index row is inconclusive. */
   readonly isOpen: (row: Row) => boolean;
-  /** A row counts only if all owners that answered have it; without, what some lack is only not there yet. */
+  /**
+   * Whether a row missing on a responding owner casts doubt on it. Otherwise it is assumed not to have replicated yet.
+   */
   readonly mustBeAtAll: boolean;
   readonly respond: (page: ScanPage) => void;
 }
@@ -46,39 +47,42 @@ export interface ScanPage {
   readonly rows: readonly Row[];
   readonly next: RowName | undefined;
   readonly partial: readonly PartitionId[];
-  /** Fewer owners of some partition answered than a read needs. */
+  /** Some partition had fewer replies than a read quorum. */
   readonly isMaybeStale: boolean;
-  /** Owners that did not answer, and are so many that they may have acknowledged a write alone. */
+  /** Owners that did not reply, if there are enough of them to have acknowledged a write on their own. */
   readonly away: readonly MemberId[];
 }
 
 export interface ScanParts {
   readonly listingServer: ListingServer;
-  /** Gives the rows of these keys as the merge of their copies shows them. */
+  /** Merges the replicas of these keys and returns the resulting rows. */
   readonly read: (keys: readonly DoubtfulKey[], timeoutMs: number, done: (rows: readonly Row[]) => void) => void;
 }
 
 /** A key whose copies differ. */
 export interface DoubtfulKey {
-  /** The likely one, for when not each kind can be had. */
+  /** The best guess, used if some copies cannot be fetched. */
   readonly row: Row;
-  /** Copies of each kind, with all who hold it. */
+  /** The members that have the key, grouped by identical copy. */
   readonly kinds: readonly (readonly MemberId[])[];
 }
 
-/** All that was sent of one key. */
+/** All rows received for one key. */
 interface Group {
   readonly name: RowName;
   readonly rows: readonly { readonly member: MemberId; readonly row: Row }[];
 }
 
-/** In a larger team somebody is always away, and a page must not cost a question to everybody. */
+/**
+ * Most peers to query when an owner is offline. In larger teams that is always the case, and querying everyone would
+ * cost too much.
+ */
 const ASKED_ALL_MAX = 16;
-/** So often members are asked on for one page; after that it is given as short as it is. */
+/** Most query rounds per page. After that, a short page is returned. */
 const ROUNDS_MAX = 8;
-/** Keys whose copies are fetched because they differ, at most, for one page. */
+/** Most differing keys to fetch per page. */
 const READS_MAX = 1_000;
-/** The least share of what was looked through that is taken to be wanted of what comes. */
+/** Lower bound on the estimated fraction of rows that pass the filter. */
 const WANTED_LEAST = 1 / 16;
 
 export class RangeScan {
@@ -94,10 +98,10 @@ export class RangeScan {
   readonly #deadlineMs: number;
   /** All keys up to here are settled. */
   #settled: RowName | undefined;
-  #lookedThrough = 0;
+  #examined = 0;
   #rounds = 1;
   #reads = 0;
-  /** The members to ask have to be chosen anew. */
+  /** The coverage plan must be recomputed. */
   #isUncovered = true;
   #isReading = false;
   #isOver = false;
@@ -115,9 +119,9 @@ export class RangeScan {
 
   start(): void {
     this.#after(this.#kernel.config.requestTimeoutMs / 2, () => this.#stopWaiting());
-    // Reading this device costs no message, and its own writes must be seen.
+    // Always include this device: it costs no message, and clients must see their own writes.
     this.#begin(this.#team.self, false);
-    // Any fallback may hold writes from while owners are away.
+    // While an owner is offline, any fallback may have writes.
     const others = this.#team.alivePeers();
     const asksAll =
       this.#request.isThorough ||
@@ -129,10 +133,10 @@ export class RangeScan {
   #begin(member: MemberId, isDoubted: boolean): void {
     const stream = new RangeStream(member, this.#settled, isDoubted);
     this.#streams.set(member, stream);
-    this.#ask(stream, this.#target());
+    this.#fetchPage(stream, this.#target());
   }
 
-  #ask(stream: RangeStream, target: number): void {
+  #fetchPage(stream: RangeStream, target: number): void {
     stream.state = 'asking';
     const question = this.#request.question(stream.end, windowOf(this.#cover.share(stream.member), target));
     const view = this.#team.placementHash();
@@ -140,7 +144,7 @@ export class RangeScan {
     const done = (page: RangePage | undefined): void => {
       this.#kernel.timers.cancel(hedge);
       this.#timers.delete(hedge);
-      this.#heard(stream, page);
+      this.#receivePage(stream, page);
     };
     if (stream.member === this.#team.self) {
       this.#parts.listingServer.page(question, view, done);
@@ -156,19 +160,19 @@ export class RangeScan {
     this.#requestIds.add(id);
   }
 
-  #heard(stream: RangeStream, page: RangePage | undefined): void {
+  #receivePage(stream: RangeStream, page: RangePage | undefined): void {
     if (this.#isDone || stream.state !== 'asking') return;
     const wasRestricted = stream.isRestricted;
     const wasLate = stream.isLate;
     if (page === undefined || !page.rows.every((row) => this.#request.belongs(row))) stream.state = 'failed';
     else stream.take(page);
-    // Whoever took long may tell of keys that were settled without it.
+    // A late reply may contain keys that are already settled.
     if (this.#settled !== undefined) stream.dropThrough(this.#settled);
     if (stream.state === 'failed' || wasLate || stream.isRestricted !== wasRestricted) this.#isUncovered = true;
     this.#evaluate();
   }
 
-  /** Somebody else is asked in its place, and it is asked whether it hears us. */
+  /** Probes a slow member and queries another in its place. */
   #late(stream: RangeStream): void {
     if (this.#isDone || stream.state !== 'asking') return;
     if (stream.member !== this.#team.self) this.#team.prober.probe(stream.member);
@@ -191,7 +195,7 @@ export class RangeScan {
       for (const member of this.#cover.lacking()) this.#begin(member, false);
       for (const member of this.#cover.doubtful()) this.#begin(member, true);
     }
-    // A stand-in may be the only one to hold a key: where none is to be missed, it is waited for as well.
+    // A thorough scan also waits for late members, since a fallback may have the only copy of a key.
     const isAwaited =
       [...this.#streams.values()].some(
         ({ state, isLate }) => state === 'asking' && (!isLate || this.#request.isThorough),
@@ -199,29 +203,29 @@ export class RangeScan {
     if (this.#isOver || !isAwaited) this.#settle();
   }
 
-  /** Takes keys in order, as far as they are certain, until the page is full. */
+  /** Settles keys in order, up to the frontier or until the page is full. */
   #settle(): void {
     const frontier = this.#frontier();
     const groups = this.#groups(frontier);
     const taken: Row[] = [];
     const doubtful: DoubtfulKey[] = [];
-    let looked = 0;
+    let examined = 0;
     for (const group of groups) {
       if (
         this.#shown.length + taken.length + doubtful.length >= this.#request.limit ||
         this.#reads + doubtful.length >= READS_MAX
       )
         break;
-      looked += 1;
+      examined += 1;
       const newest = newestOf(group.rows);
       const kinds = this.#kindsOf(group);
       if (kinds.length > 1 || this.#request.isOpen(newest))
         doubtful.push({ row: this.#likelyRow(group) ?? newest, kinds });
       else if (this.#request.isWanted(newest)) taken.push(newest);
     }
-    const isEnd = looked === groups.length && frontier === undefined;
-    const through = looked === groups.length ? frontier : groups[looked - 1]?.name;
-    this.#lookedThrough += looked;
+    const isEnd = examined === groups.length && frontier === undefined;
+    const through = examined === groups.length ? frontier : groups[examined - 1]?.name;
+    this.#examined += examined;
     this.#reads += doubtful.length;
     this.#isReading = true;
     this.#read(doubtful, (read) => {
@@ -249,29 +253,29 @@ export class RangeScan {
       return;
     }
     this.#rounds += 1;
-    this.#askOn();
+    this.#fetchMore();
     this.#evaluate();
   }
 
-  /** Only those whose rows are used up, or soon will be. */
-  #askOn(): void {
+  /** Requests more rows from the members whose buffered rows are running out. */
+  #fetchMore(): void {
     const target = this.#target();
     for (const stream of this.#streams.values()) {
       if (stream.state !== 'heard' || !stream.isOpen) continue;
       if (stream.rows.length < this.#cover.share(stream.member) * target || stream.rows.length === 0)
-        this.#ask(stream, target);
+        this.#fetchPage(stream, target);
     }
   }
 
-  /** Keys that it may take to fill the page, going by what was wanted so far. */
+  /** Estimates the keys needed to fill the page, from the filter's pass rate so far. */
   #target(): number {
     const left = this.#request.limit - this.#shown.length;
-    if (this.#lookedThrough === 0) return left;
-    const wanted = Math.max(this.#shown.length / this.#lookedThrough, WANTED_LEAST);
+    if (this.#examined === 0) return left;
+    const wanted = Math.max(this.#shown.length / this.#examined, WANTED_LEAST);
     return Math.min(this.#request.limit, Math.ceil(left / wanted));
   }
 
-  /** The least end of those who have more; absent when nobody has. */
+  /** The lowest last key among members with more rows, or `undefined` if none has more. */
   #frontier(): RowName | undefined {
     let least: RowName | undefined;
     for (const { state, isOpen, end } of this.#streams.values()) {
@@ -299,13 +303,13 @@ export class RangeScan {
     return [...groups.values()].sort((a, b) => compareNames(a.name, b.name));
   }
 
-  /** A value that may stand beside a later deletion is shown rather than hidden, unless only the latest counts. */
+  /** Prefers a live value over a possibly concurrent deletion, except in last-writer-wins buckets. */
   #likelyRow({ name, rows }: Group): Row | undefined {
     const live = rows.filter(({ row }) => row.entry.live > 0);
     return live.length === 0 || this.#team.isLatestOnly(name.bucket) ? undefined : newestOf(live);
   }
 
-  /** Members by the copy of the key that they hold, as far as is known. If all hold the same, there is no doubt. */
+  /** Groups members by the copy they have. A single group means that the replicas agree. */
   #kindsOf({ name, rows }: Group): readonly (readonly MemberId[])[] {
     const kinds: { readonly hash: Uint8Array; readonly holders: MemberId[] }[] = [];
     for (const { member, row } of rows) {
@@ -359,7 +363,9 @@ export class RangeScan {
   }
 }
 
-/** Rows to ask a member for so that `target` keys in a row are likely among them; of all keys, exactly those. */
+/**
+ * How many rows to request from a member so that they likely span `target` consecutive keys. Never more than `target`.
+ */
 function windowOf(share: number, target: number): number {
   const mean = share * target;
   return Math.min(target, Math.ceil(mean + 2 * Math.sqrt(mean)) + 2);

@@ -1,4 +1,4 @@
-/** One member's answer to a coverage query: pages of its rows, in order, as far as it was asked. */
+/** One member's reply to a coverage query: the sorted rows received so far. */
 import { compareText } from '../bytes/text-order.ts';
 import type { RowName } from '../kernel/commands.ts';
 import type { MemberId, PartitionId } from '../types.ts';
@@ -7,17 +7,17 @@ import { hasBit } from './listing-server.ts';
 
 export class RangeStream {
   readonly member: MemberId;
-  /** Waited for, heard as far as it was asked, or given up. */
+  /** A page is pending, all requested pages have arrived, or the member has failed. */
   state: 'asking' | 'heard' | 'failed' = 'asking';
-  /** It takes long: others are asked in its place, but it may still answer. */
+  /** The member is slow. Others are queried in its place, but its reply is still accepted. */
   isLate = false;
-  /** It was asked though it may not be there. */
+  /** The member was queried although it is suspected to be offline. */
   readonly isDoubted: boolean;
-  /** It may have rows after `end`. */
+  /** The member may have rows after `end`. */
   isOpen = true;
-  /** All its rows up to here have come, or are settled; absent = from the beginning. */
+  /** All rows up to here have arrived or are settled. `undefined` means the start. */
   end: RowName | undefined;
-  /** Those that are not settled yet. */
+  /** The rows that are not settled yet. */
   rows: readonly Row[] = [];
   #answersFor: AnswersFor | undefined;
 
@@ -27,7 +27,7 @@ export class RangeStream {
     this.isDoubted = isDoubted;
   }
 
-  /** Counts for the partitions that it answers for. */
+  /** Whether this stream counts towards the quorum of the partitions it covers. */
   get isCounted(): boolean {
     return this.state !== 'failed' && !this.isLate;
   }
@@ -36,7 +36,9 @@ export class RangeStream {
     return this.#answersFor !== undefined;
   }
 
-  /** False for a page that is none: not in order, or the end of nothing. It is given up then. */
+  /**
+   * Appends a page. Fails the stream and returns false if the page is unsorted, or is empty but claims to have more.
+   */
   take({ rows, isMore, answersFor }: RangePage): boolean {
     let last = this.end;
     for (const row of rows) {
@@ -55,8 +57,8 @@ export class RangeStream {
   }
 
   /**
-   * Buckets whose `n` has just changed are of another class for a member that has not heard of it yet: it
-   * answers for them where it answers for all its classes.
+   * Whether the stream covers a partition. A member that has not yet learned of a change to `n` reports another class;
+   * it then counts only if it covers the partition in all its classes.
    */
   answers(n: number, partition: PartitionId): boolean {
     if (this.#answersFor === undefined) return true;
@@ -65,7 +67,7 @@ export class RangeStream {
     return those.length > 0 && those.every(({ partitions }) => hasBit(partitions, partition));
   }
 
-  /** Rows up to here are settled: who took so long that its own end is before that is asked on from there. */
+  /** Discards settled rows. A stream that has fallen behind resumes after `name`. */
   dropThrough(name: RowName): void {
     if (this.state === 'heard' && this.end !== undefined && compareNames(this.end, name) < 0) this.end = name;
     const first = this.rows.findIndex((row) => compareNames(nameOf(row), name) > 0);

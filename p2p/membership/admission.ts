@@ -1,16 +1,15 @@
 /**
- * Admission: a member is let in by the signature of one that is in already, back to the founder,
- * whom the team's id names. Removal: any other member's signature takes it out. Nothing that gossip
- * merely claims counts.
+ * Admission and removal. A member is admitted by the signature of an existing member, in a chain back to the founder,
+ * who is bound to the team id. Any other member's signature removes it. Unsigned gossip has no effect.
  *
- *     team id ── founder ──signs──► Ada ──signs──► Ben ──signs──► Ada is out
+ *     team id ── founder ──signs──► Ada ──signs──► Ben ──signs──► Ada is removed
  *
- * A removal counts whether or not its signer was removed too. Asked the other way, who is out would
- * hang on which of two removals was first, and two members that remove each other while apart could
- * not be agreed on; so both are out, everywhere, and somebody who is still in invites whom they want.
+ * A removal is valid even if its signer was removed too. Otherwise the result would depend on the order of removals,
+ * and two members that remove each other during a partition could never be reconciled. Instead both are removed
+ * everywhere, and a remaining member can invite either back.
  *
- * What a removed member admits after its removal, or was not known to have admitted at its removal, is
- * void: see `outlivesRemoval`.
+ * An admission is void if its signer made it after being removed, or if it was unknown at the time of that removal: see
+ * `outlivesRemoval`.
  */
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { Signer } from '../ports.ts';
@@ -24,7 +23,7 @@ export function admitMember(team: Team, signer: Signer, member: MemberId, at: nu
   return { by: signer.member, at, signature: signer.sign(admissionBody(team, member, at)) };
 }
 
-/** @param at Wall ms; not before any admission by `member` that is to go on counting. */
+/** @param at Wall ms. Must not precede any admission by `member` that should remain valid. */
 export function removeMember(
   team: Team,
   signer: Signer,
@@ -41,12 +40,12 @@ export function signRecord(record: UnsignedRecord, signer: Signer): MemberRecord
   return { ...body, signature: signer.sign(recordBody(body)), removal: undefined };
 }
 
-/** Did `admission.by` sign this member in? Who that is, is another question. */
+/** Whether `admission.by` signed this admission. Does not check that the signer is a member. */
 export function isSignedIn(team: Team, member: MemberId, admission: Admission, signer: Signer): boolean {
   return signer.verify(admission.by, admissionBody(team, member, admission.at), admission.signature);
 }
 
-/** The record is its member's own, one of the team let it in, and one of the team removed it, if any. */
+/** Whether the record is signed by its member, and its admission and any removal by known members. */
 export function isAuthentic(
   team: Team,
   record: MemberRecord,
@@ -65,16 +64,15 @@ export function isAuthentic(
 }
 
 /**
- * Does what a member let in stay, after its removal? What was dated after it does not. Dates are the
- * signers' own, and a thief of a device lies in them; so where the removal says whom the member was
- * known to have let in, nobody else was.
+ * Whether an admission stays valid after its signer's removal. It must be dated no later than the removal. A device
+ * thief can backdate, so if the removal lists the known admissions, only those stay valid.
  */
 export function outlivesRemoval(member: MemberId, admission: Admission, removal: Removal | undefined): boolean {
   if (removal === undefined) return true;
   return admission.at <= removal.at && (removal.known === undefined || isAmong(removal.known, member));
 }
 
-/** Leaving is one's own to say, and is another thing: nobody removes itself. */
+/** Validates a removal. A member cannot remove itself; it leaves instead. */
 function isRemoval(
   team: Team,
   member: MemberId,

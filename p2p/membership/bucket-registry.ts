@@ -1,10 +1,10 @@
 /**
- * Settings of buckets, known to all members: the higher (version, writer, settings) wins, the same in any
- * order of arrival. They travel with the member records, because placement needs both.
+ * Bucket settings, replicated to all members. The highest (version, writer, settings) wins, regardless of arrival
+ * order. They are gossiped with the member records, because placement depends on both.
  *
- * The first release does not know `merging`, so what it writes lacks the field. A version that right after
- * one with `merging: auto` changes something else and lacks the field is therefore read as if it had it.
- * Setting `merging` to `people` therefore skips versions: more than others can have made meanwhile.
+ * The first release does not know the `merging` field and drops it when writing. If a version directly follows one with
+ * `merging: auto`, changes something else and lacks the field, the field is therefore restored. To avoid that, setting
+ * `merging` to `people` skips more versions than peers could have created meanwhile.
  */
 import { BUCKET_BYTES_MAX, COPIES_MAX, MEMBER_BYTES_MAX, SETTINGS_VERSION_MAX } from '../bounds.ts';
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
@@ -21,7 +21,7 @@ export const DEFAULT_SETTINGS: BucketSettings = {
   historyDays: 30,
 };
 
-/** Bounds of the history's settings; the versions also bound what a key costs. */
+/** Limits of the history settings. The version limit also bounds the storage per key. */
 export const HISTORY_VERSIONS_MAX = 100;
 export const HISTORY_DAYS_MAX = 3_650;
 
@@ -32,14 +32,14 @@ export interface BucketRecord {
   readonly settings: BucketSettings;
 }
 
-/** Changes that others make to a bucket while they do not know yet that people are to merge it: seldom one. */
+/** Versions skipped when `merging` is set to `people`. Far more than the concurrent changes to expect. */
 const PEOPLE_MERGE_STEP = 100;
-/** Buckets with settings of their own: a bound for hostile peers. */
+/** Most buckets with their own settings, as a defence against hostile peers. */
 const BUCKETS_MAX = 10_000;
 const SETTINGS_BYTES_MAX = 1024;
 
 export class BucketRegistry {
-  /** Counts what changed: what was worked out from the settings holds while it stays. */
+  /** Incremented on every change, for invalidating derived data. */
   revision = 0;
   readonly #records = new Map<BucketName, BucketRecord>();
 
@@ -59,7 +59,7 @@ export class BucketRegistry {
     return this.#records.get(bucket);
   }
 
-  /** The smallest `n` in use: with that many members away, some bucket may miss a key. */
+  /** The smallest `n` in use. With that many members offline, some keys may be unavailable. */
   narrowestN(): number {
     let narrowest = 3;
     for (const { settings } of this.#records.values())
@@ -67,7 +67,7 @@ export class BucketRegistry {
     return narrowest;
   }
 
-  /** True when the record is news: `get` then has what to keep. */
+  /** Returns true if the registry changed; `get` then returns the record to persist. */
   merge(record: BucketRecord): boolean {
     const known = this.#records.get(record.bucket);
     const merged =
@@ -83,8 +83,8 @@ export class BucketRegistry {
   }
 
   /**
-   * Settings out of a backup, for a bucket that has none: version 0, so that whatever a person set
-   * or sets anywhere wins over them. `undefined` where there are settings, or no room.
+   * A record for settings restored from a backup. It has version 0, so any user's settings override it. `undefined` if
+   * the bucket has settings or the registry is full.
    */
   adoption(bucket: BucketName, settings: BucketSettings, by: MemberId): BucketRecord | undefined {
     return this.#records.has(bucket) || this.#records.size >= BUCKETS_MAX
@@ -92,7 +92,7 @@ export class BucketRegistry {
       : { bucket, version: 0, by, settings };
   }
 
-  /** A record that `merge` takes for a change. `undefined` when there is no room for more, or somebody used up the versions of this one. */
+  /** The next record for a change. `undefined` if the registry is full or the bucket's versions are exhausted. */
   next(bucket: BucketName, change: Partial<BucketSettings>, by: MemberId): BucketRecord | undefined {
     const known = this.#records.get(bucket);
     const version = (known?.version ?? 0) + (change.merging === 'people' ? PEOPLE_MERGE_STEP : 1);
@@ -101,7 +101,7 @@ export class BucketRegistry {
   }
 }
 
-/** @throws RangeError when a part is over its bound. */
+/** @throws RangeError if a field exceeds its limit. */
 export function encodeBucketRecord(record: BucketRecord): Uint8Array {
   if (!isSettings(record.settings)) throw new RangeError(`not settings: ${settingsText(record.settings)}`);
   return new ByteWriter()
@@ -126,12 +126,12 @@ export function decodeBucketRecord(bytes: Uint8Array): BucketRecord {
 function isNewer(a: BucketRecord, b: BucketRecord): boolean {
   if (a.version !== b.version) return a.version > b.version;
   if (a.by !== b.by) return a.by > b.by;
-  // An earlier release hands the record on without the field that it does not know.
+  // An older release relays the same record without the `merging` field.
   if (a.settings.merging !== b.settings.merging) return a.settings.merging === 'auto';
   return settingsText(a.settings) > settingsText(b.settings);
 }
 
-/** `later`, with the setting that its writer did not know. */
+/** Restores `merging` in `later` if its writer dropped the field. */
 function withMergingOf(earlier: BucketRecord, later: BucketRecord): BucketRecord {
   const isLost =
     later.version === earlier.version + 1 && earlier.settings.merging === 'auto' && later.settings.merging !== 'auto';
@@ -140,7 +140,7 @@ function withMergingOf(earlier: BucketRecord, later: BucketRecord): BucketRecord
   return settingsText(settings) === settingsText(earlier.settings) ? later : { ...later, settings };
 }
 
-/** The fields in one order, and no others: equal settings give equal bytes. */
+/** A canonical encoding: known fields only, in a fixed order. */
 function settingsText(settings: BucketSettings): string {
   return JSON.stringify(fieldsOf(settings));
 }

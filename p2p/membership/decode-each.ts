@@ -1,9 +1,9 @@
-/** Records that travel or are kept together: one that cannot be read costs itself, not the others. */
+/** Decodes a list of records, skipping malformed ones without affecting the rest. */
 import { MalformedError } from '../bytes/byte-reader.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { MemberId } from '../types.ts';
 
-/** @param from Whose they are: it is traced which of them were rejected. */
+/** @param from The source, named in the trace event for each rejected record. */
 export function decodeEach<T>(
   kernel: Kernel,
   from: MemberId,

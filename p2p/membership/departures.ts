@@ -1,14 +1,13 @@
 /**
- * How members go: by their own will, once others have what they kept, or taken out by another.
+ * How members depart: by leaving after a handoff, or by being removed by another member.
  *
- *     up ──leave──► leaving ──everything handed over──► left        own, undone by joining again
- *                      └──all are leaving──► up                    one of them
- *     any ──a member's signature──► removed                         for good, for this member id
+ *     up ──leave──► leaving ──handoff complete──► left      voluntary; undone by joining again
+ *                      └──all are leaving──► up            for one of them
+ *     any ──a member's signature──► removed                 permanent for this member id
  *
- * A leaver closes before it looks for the last time whether everything is handed over: from then on it
- * coordinates no write and is no copy of one, so nothing is told of that only it has. That it has left is
- * on its disk before anybody hears of it: one that crashed in between would take itself for an owner, and
- * nobody would ask it.
+ * Before its final handoff check, a leaving member closes: it stops coordinating and accepting writes, so it never
+ * acknowledges data that only it has. The `left` status is durable before it is announced. Otherwise a member that
+ * crashed in between would consider itself an owner while peers ignored it.
  */
 import type { MemberRefusal, Outcome } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -18,17 +17,17 @@ import { sendRecords } from './record-delta.ts';
 import type { TeamState } from './team-state.ts';
 
 export interface DepartureEvents {
-  /** This member's own word of itself. */
+  /** The status that this member declares for itself. */
   readonly status: () => OwnStatus;
-  /** Sign and spread a new word of this member about itself. */
+  /** Signs and publishes a new status for this member. */
   readonly declare: (status: OwnStatus) => void;
-  /** Declare `left` once that is durable: false when the disk refused it, and nothing is said. */
+  /** Declares `left` once it is durable. If the commit fails, reports false and publishes nothing. */
   readonly declareLeft: (done: (isDurable: boolean) => void) => void;
-  /** Records are new: the ring and what follows from it. */
+  /** Called when records changed, to update the ring. */
   readonly changed: (news: readonly MemberRecord[]) => void;
-  /** `durable-changes.ts`. */
+  /** See `durable-changes.ts`. */
   readonly change: DurableChanges['change'];
-  /** Where a record is kept. */
+  /** The meta row that stores a record. */
   readonly rowOf: (record: MemberRecord) => Pick<DurableChange, 'row' | 'bytes'>;
 }
 
@@ -42,7 +41,7 @@ export class Departures {
   readonly #on: DepartureEvents;
   #isClosed = false;
   #isGoing = false;
-  /** Members that are here and had not taken all at the last look. A full disk may be the reason. */
+  /** Online members that were still missing data at the last check, for example because of a full disk. */
   lacking: readonly MemberId[] = [];
 
   constructor(kernel: Kernel, team: TeamState, on: DepartureEvents) {
@@ -51,7 +50,10 @@ export class Departures {
     this.#on = on;
   }
 
-  /** `handoff/partition-handoff.ts` does the work and calls `handedOver`. @param force Do not wait for others to have what this member keeps. */
+  /**
+   * Starts leaving. `handoff/partition-handoff.ts` moves the data and calls `handedOver`.
+   * @param force Leave without waiting for the handoff.
+   */
   leave(force: boolean): Outcome {
     if (this.#team.departed !== undefined) return outOfTeam(this.#team.departed);
     if (!force && !this.hasHeirs) {
@@ -64,7 +66,7 @@ export class Departures {
     return { kind: 'departing' };
   }
 
-  /** @param respond Once the removal is on this disk, and known. */
+  /** @param respond Called once the removal is durable and in effect. */
   remove(member: MemberId, respond: (outcome: Outcome) => void): void {
     const refusal = this.#refusal(member);
     if (refusal !== undefined) {
@@ -105,31 +107,31 @@ export class Departures {
     return this.#on.status() === 'leaving' && this.#team.departed === undefined;
   }
 
-  /** It takes no write any more, neither as its coordinator nor as a copy. */
+  /** Whether this member has stopped accepting writes, as coordinator and as replica. */
   get isClosed(): boolean {
     return this.#isClosed;
   }
 
-  /** Before the last look at what others have of what is here. */
+  /** Stops accepting writes, before the final handoff check. */
   close(): void {
     this.#isClosed = true;
   }
 
-  /** Others lack something yet: it goes on serving meanwhile. */
+  /** Resumes accepting writes while the handoff is incomplete. */
   open(): void {
     this.#isClosed = this.#isGoing;
   }
 
-  /** Leaving ends once others keep everything that this member has. */
+  /** Completes the departure once the new owners have all of this member's data. */
   handedOver(): void {
     if (!this.isLeaving) return;
     if (this.hasHeirs) this.#depart();
     else this.#stayIfFirst();
   }
 
-  /** False: all are leaving at once. Then the first of them by id stays, and takes over from the others. */
+  /** False if all members are leaving at once. The one with the lowest id then stays and takes over. */
   get hasHeirs(): boolean {
-    return this.#heirs().length > 0;
+    return this.#successors().length > 0;
   }
 
   #stayIfFirst(): void {
@@ -141,17 +143,20 @@ export class Departures {
     return this.#team.peers().reduce((first, other) => (other < first ? other : first), this.#team.self);
   }
 
-  /** Those who are to keep what a leaver has, and are not here to take it or have not taken all. */
+  /** The successors that are offline or still missing data. */
   waitingFor(): readonly MemberId[] {
     if (!this.isLeaving) return [];
-    const heirs = this.hasHeirs ? this.#heirs() : [this.#first()];
-    return heirs.filter(
+    const successors = this.hasHeirs ? this.#successors() : [this.#first()];
+    return successors.filter(
       (member) =>
         member !== this.#team.self && (this.#team.liveness(member) !== 'alive' || this.lacking.includes(member)),
     );
   }
 
-  /** Lets a removed member know, for it hears of nothing else any more; and whoever missed the farewell of this one. */
+  /**
+   * Sends a removed member the proof of its removal, since it gets no other gossip. After leaving, sends this member's
+   * final record instead.
+   */
   tell(member: MemberId): void {
     const own = this.#team.departed === 'left' ? this.#team.roster.get(this.#team.self) : undefined;
     const news = own === undefined ? this.#team.roster.verdict(member) : [own];
@@ -167,35 +172,35 @@ export class Departures {
 
   #go(): void {
     this.#on.declareLeft((isDurable) => {
-      if (isDurable) this.#sayFarewell(FAREWELLS);
+      if (isDurable) this.#announceLeft(FAREWELLS);
       else if (this.#team.departed === undefined) this.#kernel.after(DISK_AGAIN_MS, () => this.#go());
     });
   }
 
-  /** Until those who are connected close the door, which is how they show that they have heard. */
-  #sayFarewell(times: number): void {
+  /** Repeats the final record until connected peers confirm it by disconnecting. */
+  #announceLeft(times: number): void {
     const own = this.#team.roster.get(this.#team.self);
     const here = this.#team.roster.all().filter(({ member }) => this.#team.detector.isConnected(member));
     if (own === undefined || times === 0 || here.length === 0) return;
     for (const { member } of here) sendRecords(this.#kernel, this.#team, member, [own]);
-    this.#kernel.after(FAREWELL_EVERY_MS, () => this.#sayFarewell(times - 1));
+    this.#kernel.after(FAREWELL_EVERY_MS, () => this.#announceLeft(times - 1));
   }
 
-  #heirs(): readonly MemberId[] {
+  #successors(): readonly MemberId[] {
     return this.#team
       .peers()
       .filter((member) => ['joining', 'up'].includes(this.#team.roster.get(member)?.status ?? ''));
   }
 }
 
-/** The refusal of whatever needs a team, in the last moments in it. */
+/** The refusal for writes during the last phase of leaving. */
 export const GOING: MemberRefusal = {
   kind: 'no-team',
   message:
     'This device is just leaving the team and takes no more writes. Write on another device, or try again if it does not leave.',
 };
 
-/** The refusal of whatever needs a team. */
+/** The refusal for commands that need a team, after leaving or removal. */
 export function outOfTeam(why: 'left' | 'removed'): MemberRefusal {
   const message =
     why === 'left'

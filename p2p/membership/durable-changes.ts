@@ -1,47 +1,46 @@
 /**
- * What a person changes about the team here (settings of a bucket, a removal) is on this disk before
- * it counts: then it takes effect, spreads and is answered. What the disk refuses never was.
+ * Makes a user's change to the team (bucket settings, a removal) durable before it takes effect, is gossiped or is
+ * acknowledged. If the commit fails, the change has no effect.
  *
- *     change ─► one at a time ─► made from what is known ─► commit ─► still news? ──yes──► told
- *                                        ▲                                └──no──┐
- *                                        └──── others said something newer ◄─────┘
+ *     change ─► queue ─► built from current state ─► commit ─► still current? ──yes──► applied
+ *                                    ▲                              └──no──┐
+ *                                    └──── a peer sent a newer version ◄───┘
  *
- * Invariant: nobody hears of a fact that this disk may lose, and no answer claims one.
+ * Invariant: no peer or client learns of a change that this disk could lose.
  */
 import type { Refusal } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 
-/** Made, and known to nobody yet. */
+/** A change that is prepared but not yet applied. */
 export interface DurableChange {
   readonly row: string;
   readonly bytes: Uint8Array;
-  /** False: what it was made from is not what is known now. */
+  /** False if the state it was built from has changed. */
   readonly isCurrent: () => boolean;
-  /** It takes effect and spreads. */
+  /** Applies and publishes the change. */
   readonly tell: () => void;
 }
 
-/** `undefined`: there was nothing to change, or no way to. */
+/** `refusal` is `undefined` if the change was applied or `make` produced none. */
 export type FactsDone = (refusal: Refusal | undefined) => void;
 
-/** Somebody else would have to change the same thing as often within one commit each. */
+/** Exhausted only if peers change the same fact during each of this many commits. */
 const TRIES_MAX = 8;
 
 export class DurableChanges {
   readonly #kernel: Kernel;
-  /** The first is under way. */
+  /** The first is in progress. */
   readonly #changes: (() => void)[] = [];
 
   constructor(kernel: Kernel) {
     this.#kernel = kernel;
   }
 
-  /** A change is under way. */
   get isBusy(): boolean {
     return this.#changes.length > 0;
   }
 
-  /** @param make Called once the changes before this one are done, and again if others come before it. */
+  /** @param make Called when earlier changes are done, and again if a peer's change intervenes. */
   change(make: () => DurableChange | undefined, done: FactsDone): void {
     let answer: FactsDone | undefined = done;
     const end: FactsDone = (refusal) => {

@@ -1,14 +1,12 @@
 /**
- * A small Merkle tree (Merkle, 1987) over all that a team agrees on, the facts: each member's
- * record and the settings of each bucket. Two members compare one root; only where it differs do
- * they compare ranges, then the facts of the ranges that differ.
+ * A small Merkle tree (Merkle, 1987) over the team's shared state, its "facts": the member records and bucket settings.
+ * Two members compare roots; if those differ, they compare ranges, and then the facts in differing ranges.
  *
  *     root ── hash of 256 ranges ── range = h(fact 1) ⊕ h(fact 2) ⊕ …
  *
- * A fact's hash is over its name and all of its bytes, so whatever changes a record is news. A
- * fact's range follows from its name alone. XOR is order-free, and undone by itself: a record that
- * changes is taken out and put in anew. The rest is worked out at the first look after a change:
- * changes are rare, looks are not.
+ * A fact's hash covers its name and all its bytes; its range depends only on its name. XOR is commutative and its own
+ * inverse, so a changed record is simply folded out and in again. The rest of the tree is recomputed lazily, since
+ * changes are rare and reads frequent.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { ByteWriter } from '../bytes/byte-writer.ts';
@@ -23,7 +21,7 @@ import type { Roster } from './roster.ts';
 export const FACT_HASH_BYTES = 8;
 const FACT_HASH_WORDS = FACT_HASH_BYTES / 4;
 
-/** `m` and a member's id, or `b` and a bucket's name. */
+/** `m` followed by a member id, or `b` followed by a bucket name. */
 export type FactName = string;
 type FactKind = 'm' | 'b';
 
@@ -35,7 +33,7 @@ export class FactTree {
   readonly #roster: Roster;
   readonly #buckets: BucketRegistry;
   #revision = -1;
-  /** The ranges of member records alone, from the first look on. */
+  /** Range hashes of the member records only. Built on first use. */
   #members: Uint32Array | undefined;
   #ranges: Uint8Array = new Uint8Array(FACT_RANGES * FACT_HASH_BYTES);
   #root: Uint8Array = new Uint8Array(FACT_HASH_BYTES);
@@ -55,25 +53,25 @@ export class FactTree {
     return this.#roster.size + this.#buckets.size;
   }
 
-  /** FACT_HASH_BYTES. Equal for equal facts. */
+  /** The root hash, `FACT_HASH_BYTES` long. */
   root(): Uint8Array {
     this.#refresh();
     return this.#root;
   }
 
-  /** The root of a member that knows the same facts, but not the setting `merging`. */
+  /** The root that a release without the `merging` setting would compute from the same facts. */
   rootWithoutMerging(): Uint8Array {
     this.#refresh();
     return this.#rootWithoutMerging;
   }
 
-  /** FACT_RANGES × FACT_HASH_BYTES. */
+  /** The concatenated hashes of all `FACT_RANGES` ranges. */
   ranges(): Uint8Array {
     this.#refresh();
     return this.#ranges;
   }
 
-  /** Ranges whose hash is another than in `theirs`. */
+  /** The ranges whose hash differs from `theirs`. */
   differing(theirs: Uint8Array): readonly number[] {
     const ours = this.ranges();
     const differing: number[] = [];
@@ -134,7 +132,7 @@ interface Digest {
   readonly words: readonly number[];
 }
 
-/** Records are immutable and looked at more than once: kept as long as the record is. */
+/** Records are immutable, so their digests are cached for their lifetime. */
 const digests = new WeakMap<MemberRecord | BucketRecord, Digest>();
 
 function memberDigest(record: MemberRecord): Digest {
@@ -145,7 +143,7 @@ function bucketDigest(record: BucketRecord): Digest {
   return digests.get(record) ?? digestOf('b', record.bucket, record, encodeBucketRecord(record));
 }
 
-/** Kept like digests, so that theirs are too. */
+/** Caches the stripped records, so that their digests are cached too. */
 const withoutMergings = new WeakMap<BucketRecord, BucketRecord>();
 
 function withoutMerging(record: BucketRecord): BucketRecord {
@@ -180,7 +178,7 @@ function bytesOf(words: Iterable<number>): Uint8Array {
   return new Uint8Array(view.buffer);
 }
 
-/** FACT_HASH_BYTES over name and content. */
+/** A `FACT_HASH_BYTES` long hash of the fact's name and content. */
 export function factHash(fact: Fact): Uint8Array {
   return bytesOf((fact.kind === 'member' ? memberDigest(fact.record) : bucketDigest(fact.record)).words);
 }
@@ -189,7 +187,7 @@ export function encodeFact(fact: Fact): Uint8Array {
   return fact.kind === 'member' ? encodeRecord(fact.record) : encodeBucketRecord(fact.record);
 }
 
-/** FNV-1a, folded to a byte: spreads names evenly, and promises no more. */
+/** FNV-1a folded to a byte. It spreads names evenly but is not cryptographic. */
 export function rangeOf(kind: FactKind, name: string): number {
   let hash = Math.imul(0x811c9dc5 ^ kind.charCodeAt(0), 0x01000193);
   for (let index = 0; index < name.length; index += 1) hash = Math.imul(hash ^ name.charCodeAt(index), 0x01000193);

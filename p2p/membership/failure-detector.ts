@@ -1,44 +1,44 @@
 /**
- * Who seems alive, from here. A local opinion (Dynamo, 2007, section 4.8.3): it steers requests
- * and never changes the ring.
+ * The failure detector. Its verdicts are local (Dynamo, 2007, section 4.8.3): they route requests but never change the
+ * ring.
  *
  *     alive ──closed connection, unanswered probe, silence > suspectAfter──► suspect
- *     suspect ──silence > downAfter, or refused dials and silence──► down
- *     any ──a prompt answer to something that we asked──► alive
+ *     suspect ──silence > downAfter, or failed dials and silence──► down
+ *     any ──a prompt reply to one of our requests──► alive
  *
- * Two kinds of evidence are kept apart, because a cable can be cut one way. Being heard ends a
- * silence. Only an answer shows that the member hears us too, so only that ends a doubt: otherwise
- * a member that speaks and does not hear would change its state at every frame.
+ * Links can fail in one direction, so two kinds of evidence are distinguished. Any message ends a silence. Only a reply
+ * proves that the member also receives our messages, so only a reply clears a failed probe. Otherwise a member that can
+ * send but not receive would flap with every frame.
  *
- * A team larger than `connectedMembersMax` cannot be connected each to each. There, members that are
- * not connected live as long as their heartbeats arrive, and die when one that lost its connection
- * says so and no later heartbeat contradicts (SWIM, Das et al., 2002, section 4.2).
+ * A team larger than `connectedMembersMax` has no full mesh. An unconnected member is then alive while its heartbeats
+ * arrive, and goes down when a peer reports losing it and no later heartbeat refutes that (SWIM, Das et al., 2002,
+ * section 4.2).
  */
 import type { DetectorConfig } from '../config.ts';
 import type { Liveness, MemberId } from '../types.ts';
 import { Column, MemberSlots } from './member-slots.ts';
 
-/** The least silence that means something, whatever the config says. See `gossip/pace.ts`. */
+/** Lower bounds on the timeouts, which override the config. See `gossip/pace.ts`. */
 export interface Silence {
   readonly members: number;
   readonly connectedMs: number;
   readonly distantMs: number;
-  /** How long an answer may be owed. */
+  /** How long a reply may be outstanding. */
   readonly answerMs: number;
 }
 
-/** A probe went unanswered, and nothing was answered since. */
+/** A probe timed out, and there has been no prompt reply since. */
 const DOUBTED = 1;
 const REFUSED = 2;
-/** Its connection closed, and nobody passed on a later heartbeat. */
+/** The connection closed, and no later heartbeat has been relayed. */
 const LOST = 4;
 
-/** A member that is heard, and does not answer though it is asked at each beat, gets this much longer. */
-const HEARD_PATIENCE = 2;
+/** Timeout multiplier for a member that sends messages but does not reply. */
+const ONE_WAY_TIMEOUT_FACTOR = 2;
 
-interface Owed {
+interface Outstanding {
   readonly sinceMs: number;
-  /** It speaks, and does not answer: it may not hear us. */
+  /** The member has sent messages but no reply, so it may not be receiving ours. */
   readonly isHeard: boolean;
 }
 
@@ -52,11 +52,11 @@ export class FailureDetector {
   readonly #slots: MemberSlots;
   readonly #heardMs = new Column(Number.NaN);
   readonly #marks = new Column(0, 'byte');
-  /** The oldest exchange that is unanswered, of those connected. */
-  readonly #owed = new Map<MemberId, Owed>();
+  /** The oldest unanswered exchange with each connected member. */
+  readonly #outstanding = new Map<MemberId, Outstanding>();
   readonly #rumours = new Map<MemberId, Rumour>();
   readonly #connected = new Set<MemberId>();
-  /** When this machine woke last, and who has answered nothing that was asked since. */
+  /** When this machine last woke from sleep, and the peers that have not replied to a request sent since. */
   #wokeMs = Number.NEGATIVE_INFINITY;
   readonly #unheard = new Set<MemberId>();
   #silence: Silence = { members: 0, connectedMs: 0, distantMs: 0, answerMs: 0 };
@@ -70,43 +70,43 @@ export class FailureDetector {
     this.#silence = silence;
   }
 
-  /** A frame from the member itself: it lives, and may yet not hear us. */
+  /** Records a frame from the member. It is running, but may not be receiving our messages. */
   heardDirectly(member: MemberId, nowMs: number): void {
     this.#heardMs.set(this.#slots.of(member), nowMs);
-    const owed = this.#owed.get(member);
-    if (owed?.isHeard === false) this.#owed.set(member, { ...owed, isHeard: true });
+    const outstanding = this.#outstanding.get(member);
+    if (outstanding?.isHeard === false) this.#outstanding.set(member, { ...outstanding, isHeard: true });
   }
 
   /**
-   * It answered what we asked. Only this clears a doubt, a new connection apart.
-   * @param isPrompt Within the time of a probe: one that always answers late stays in doubt, rather
-   * than change its state at each answer.
+   * Records a reply. Only this or a new connection clears a failed probe.
+   * @param isPrompt Whether it arrived within the probe timeout. A consistently slow member stays suspected instead of
+   * flapping.
    */
   answered(member: MemberId, isPrompt: boolean, nowMs: number, askedMs = nowMs): void {
     this.heardDirectly(member, nowMs);
     if (askedMs >= this.#wokeMs) this.#unheard.delete(member);
-    this.#owed.delete(member);
+    this.#outstanding.delete(member);
     if (isPrompt) this.#unmark(member, DOUBTED);
   }
 
-  /** Others passed on a newer heartbeat: it lives, though we may not reach it. */
+  /** Records a newer heartbeat relayed by a peer. The member is running, but may be unreachable from here. */
   heardOf(member: MemberId, nowMs: number): void {
     this.#heardMs.set(this.#slots.of(member), nowMs);
-    if (!this.#isTight) this.#unmark(member, LOST);
+    if (!this.#isFullMesh) this.#unmark(member, LOST);
   }
 
   connected(member: MemberId, nowMs: number): void {
     this.heardDirectly(member, nowMs);
     this.#connected.add(member);
     this.#unheard.delete(member);
-    this.#owed.delete(member);
+    this.#outstanding.delete(member);
     this.#rumours.delete(member);
     this.#unmark(member, DOUBTED | REFUSED | LOST);
   }
 
   disconnected(member: MemberId): void {
     this.#connected.delete(member);
-    this.#owed.delete(member);
+    this.#outstanding.delete(member);
     this.#mark(member, LOST);
   }
 
@@ -114,9 +114,9 @@ export class FailureDetector {
     this.#mark(member, REFUSED);
   }
 
-  /** An exchange was begun; `answered` ends the wait. */
+  /** Records the start of an exchange, which `answered` ends. */
   asked(member: MemberId, nowMs: number): void {
-    if (this.isConnected(member) && !this.#owed.has(member)) this.#owed.set(member, { sinceMs: nowMs, isHeard: false });
+    if (this.isConnected(member) && !this.#outstanding.has(member)) this.#outstanding.set(member, { sinceMs: nowMs, isHeard: false });
   }
 
   /** A request and a probe after it went unanswered. */
@@ -124,7 +124,7 @@ export class FailureDetector {
     if (this.isConnected(member)) this.#mark(member, DOUBTED);
   }
 
-  /** Somebody lost it when its heartbeat stood at `heartbeat`. True when that is news. */
+  /** Records a rumour that the member was lost at `heartbeat`. Returns true if the rumour is new. */
   rumoured(member: MemberId, heartbeat: number, nowMs: number): boolean {
     const known = this.#rumours.get(member);
     if (known !== undefined && known.heartbeat >= heartbeat) return false;
@@ -132,37 +132,40 @@ export class FailureDetector {
     return true;
   }
 
-  /** A heartbeat contradicts an older rumour. True when it ended one. */
+  /** Refutes an older rumour with a heartbeat. Returns true if there was one. */
   contradicted(member: MemberId, heartbeat: number): boolean {
     const known = this.#rumours.get(member);
     return known !== undefined && known.heartbeat < heartbeat && this.#rumours.delete(member);
   }
 
-  /** The heartbeat at which somebody lost it, if that stands. */
+  /** The heartbeat of the member's unrefuted rumour, if any. */
   rumourOf(member: MemberId): number | undefined {
     return this.#rumours.get(member)?.heartbeat;
   }
 
   /**
-   * This machine slept: that is not everybody else's silence, nor their failure to answer.
-   * @param gapMs What of the sleep the monotonic clock counted: 0 where it stands still meanwhile.
+   * Adjusts for a sleep of this machine, so that peers are not blamed for the silence.
+   * @param gapMs The part of the sleep that the monotonic clock counted; 0 where that clock pauses.
    */
   forgive(gapMs: number, nowMs: number): void {
     this.#wokeMs = nowMs;
     for (const member of this.#connected) this.#unheard.add(member);
-    // Who was down before stays so, and was last heard when it was.
+    // Members that were already down keep their last contact time.
     const downAfterMs =
       this.#config.downAfterMs * this.#stretch(Math.max(this.#silence.connectedMs, this.#silence.distantMs));
     this.#heardMs.update((heardMs) =>
       nowMs - gapMs - heardMs > downAfterMs ? heardMs : Math.min(nowMs, heardMs + gapMs),
     );
-    for (const member of this.#owed.keys()) this.#owed.set(member, { sinceMs: nowMs, isHeard: false });
+    for (const member of this.#outstanding.keys()) this.#outstanding.set(member, { sinceMs: nowMs, isHeard: false });
     for (const [member, { heartbeat, sinceMs }] of this.#rumours) {
       this.#rumours.set(member, { heartbeat, sinceMs: Math.min(nowMs, sinceMs + gapMs) });
     }
   }
 
-  /** What comes from it may have waited here while this machine slept: a connection keeps its order, and brought no later answer yet. */
+  /**
+   * Whether the member's messages may have been buffered while this machine slept. Connections are ordered, so a reply
+   * to a later request rules that out.
+   */
   mayBeLate(member: MemberId): boolean {
     return this.#unheard.has(member);
   }
@@ -175,17 +178,17 @@ export class FailureDetector {
     return this.#connected;
   }
 
-  /** It was asked and has not answered yet. */
+  /** Whether a reply from the member is outstanding. */
   owesAnswer(member: MemberId): boolean {
-    return this.#owed.has(member);
+    return this.#outstanding.has(member);
   }
 
-  /** Connected, and without an answer for so long that a fresh connection is worth a try. */
+  /** Whether a reply has been outstanding long enough to try a new connection. */
   owesTooLong(member: MemberId, nowMs: number): boolean {
-    const owed = this.#owed.get(member);
-    if (owed === undefined) return false;
+    const outstanding = this.#outstanding.get(member);
+    if (outstanding === undefined) return false;
     const limitMs = Math.max(this.#config.suspectAfterMs, this.#silence.answerMs);
-    return nowMs - owed.sinceMs > (owed.isHeard ? HEARD_PATIENCE : 1) * limitMs;
+    return nowMs - outstanding.sinceMs > (outstanding.isHeard ? ONE_WAY_TIMEOUT_FACTOR : 1) * limitMs;
   }
 
   /** Monotonic ms, or `undefined` before any evidence. */
@@ -198,40 +201,40 @@ export class FailureDetector {
     return this.livenessAt(this.#slots.find(member), member, nowMs);
   }
 
-  /** The same, for whoever goes through all and has the slot at hand. */
+  /** Like `liveness`, for callers that already have the slot. */
   livenessAt(slot: number | undefined, member: MemberId, nowMs: number): Liveness {
     const silenceMs = nowMs - this.#heardMs.get(slot);
     if (Number.isNaN(silenceMs)) return 'suspect';
     const marks = this.#marks.get(slot);
     return this.isConnected(member)
-      ? this.#nearby(member, marks, silenceMs, nowMs)
-      : this.#away(member, marks, silenceMs, nowMs);
+      ? this.#connectedLiveness(member, marks, silenceMs, nowMs)
+      : this.#unconnectedLiveness(member, marks, silenceMs, nowMs);
   }
 
-  #nearby(member: MemberId, marks: number, silenceMs: number, nowMs: number): Liveness {
+  #connectedLiveness(member: MemberId, marks: number, silenceMs: number, nowMs: number): Liveness {
     const stretch = this.#stretch(this.#silence.connectedMs);
     if (silenceMs > this.#config.downAfterMs * stretch) return 'down';
     const isSilent = silenceMs > this.#config.suspectAfterMs * stretch;
     return isSilent || (marks & DOUBTED) !== 0 || this.owesTooLong(member, nowMs) ? 'suspect' : 'alive';
   }
 
-  #away(member: MemberId, marks: number, silenceMs: number, nowMs: number): Liveness {
+  #unconnectedLiveness(member: MemberId, marks: number, silenceMs: number, nowMs: number): Liveness {
     const stretch = this.#stretch(this.#silence.distantMs);
     const isSilent = silenceMs > this.#config.suspectAfterMs * stretch;
     if (silenceMs > this.#config.downAfterMs * stretch) return 'down';
     if ((marks & REFUSED) !== 0 && isSilent) return 'down';
     const rumour = this.#rumours.get(member);
     if (rumour !== undefined && nowMs - rumour.sinceMs > this.#config.downAfterMs) return 'down';
-    const isAbsent = this.#isTight || (marks & LOST) !== 0 || rumour !== undefined;
+    const isAbsent = this.#isFullMesh || (marks & LOST) !== 0 || rumour !== undefined;
     return isAbsent || isSilent ? 'suspect' : 'alive';
   }
 
-  /** Everybody is to be connected to everybody. */
-  get #isTight(): boolean {
+  /** Whether the team is a full mesh. */
+  get #isFullMesh(): boolean {
     return this.#silence.members <= this.#config.connectedMembersMax;
   }
 
-  /** The times as set, or both stretched alike to the least silence that means something. */
+  /** The factor that stretches both configured timeouts up to the minimum for this team size. */
   #stretch(leastMs: number): number {
     return Math.max(1, leastMs / this.#config.suspectAfterMs);
   }

@@ -19,12 +19,12 @@ export class Heartbeats {
     return this.#counts.get(this.#slots.find(member));
   }
 
-  /** The run of the member that the heartbeat is of: its boot nonce, empty when none was heard. */
+  /** The boot nonce of the member's latest heartbeat, or empty if there is none. */
   lifeOf(member: MemberId): string {
     return this.#boots[this.#slots.find(member) ?? -1] ?? '';
   }
 
-  /** True when it is higher than what was known. */
+  /** Returns true if the heartbeat is higher than the known one. */
   merge(member: MemberId, heartbeat: number, boot = ''): boolean {
     const slot = this.#slots.of(member);
     if (heartbeat <= this.#counts.get(slot)) return false;

@@ -1,6 +1,6 @@
 /**
- * What is new of members and buckets goes to the disk for the next start. If the disk refuses, it is asked again: by
- * then, whoever said it may have left for good, and nobody else knows.
+ * Persists member and bucket records received by gossip. Failed commits are retried, because the record's only source
+ * may have left for good.
  */
 import type { Kernel } from '../kernel/kernel.ts';
 
@@ -9,11 +9,13 @@ const AGAIN_MS = 1_000;
 export class KeptNews {
   readonly #kernel: Kernel;
   readonly #isChanging: () => boolean;
-  /** By row: the latest that the disk has not taken yet. */
+  /** The latest uncommitted bytes of each row. */
   readonly #unsaved = new Map<string, Uint8Array>();
   #isWaiting = false;
 
-  /** @param isChanging Somebody writes such rows elsewhere just now, and an older one must not come after it. */
+  /**
+   * @param isChanging Whether these rows are being written elsewhere. A retry must not overwrite them with older data.
+   */
   constructor(kernel: Kernel, isChanging: () => boolean) {
     this.#kernel = kernel;
     this.#isChanging = isChanging;
@@ -24,7 +26,7 @@ export class KeptNews {
     this.#save([[row, bytes]]);
   }
 
-  /** Something later is on the disk in its place. */
+  /** Cancels the retry for a row that has been overwritten with newer data. */
   replaced(row: string): void {
     this.#unsaved.delete(row);
   }

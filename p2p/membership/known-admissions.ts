@@ -1,15 +1,13 @@
 /**
- * What a removal says of the admissions that the removed member had made, as far as its signer knew
- * them. The key of a removed member may be in other hands, and dates are whatever those hands write;
- * what was known at the removal they cannot change.
+ * The list, inside a removal, of the removed member's admissions that the signer knew of. A stolen key can backdate
+ * admissions, but cannot change this list.
  *
- *     founder ──► Ben ──removes──► Ada, who is known to have let in { Cleo, Dan }
- *         └─────► Ada ──lets in──► Cleo, Dan, and Eve, dated back
+ *     founder ──► Ben ──removes──► Ada, known to have admitted { Cleo, Dan }
+ *         └─────► Ada ──admits──► Cleo, Dan, and Eve (backdated)
  *
- * Eve could take Ada out as well, and name herself. So this counts only of a signer that does not owe
- * its own place to the removed member, and the signer shows that it does not: the path holds the
- * admissions from it up to the founder, and the removed member signed none of them. All of it is in
- * the removal, so two removals can be compared without anything else, and merge in any order.
+ * Eve could also remove Ada, and list herself. A list therefore counts only if its signer's membership does not derive
+ * from the removed member. As proof, it includes the admission path from the signer to the founder, none of it signed
+ * by the removed member. A removal is thus self-contained, so removals can be compared and merged in any order.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { ByteReader } from '../bytes/byte-reader.ts';
@@ -20,14 +18,17 @@ import { utf8Encode } from '../bytes/utf8.ts';
 import type { Admission, KnownAdmissions, MemberId, MemberRecord } from '../types.ts';
 import { readStatement, writeStatement } from './statement.ts';
 
-/** 2^128 keys to try for another one that is in the list. */
+/** Finding another key with a listed hash takes 2^128 attempts. */
 const HASH_BYTES = 16;
-/** A removal has to fit beside a record. For a member that has let in more, dates decide. */
+/** Keeps a removal small enough to travel with a record. Beyond this, only dates decide. */
 export const ADMITTED_MAX = 256;
-/** So far from the founder; whoever is farther away removes by dates. */
+/** Longest path to the founder. For signers further away, only dates decide. */
 export const PATH_MAX = 8;
 
-/** The admissions that `signer` knows, or `undefined` if they are too many, or if it owes its place to `removed`. */
+/**
+ * The admissions that `signer` knows of. `undefined` if there are too many, or if its own membership derives from
+ * `removed`.
+ */
 export function knownAdmissions(
   records: ReadonlyMap<MemberId, MemberRecord>,
   founder: MemberId,
@@ -46,7 +47,10 @@ export function knownAdmissions(
   return { admitted: letIn.map(({ member }) => memberHash(member)).sort(compareBytes), path };
 }
 
-/** Does the path lead from `signer` to the founder, past `removed`? @param isSignedIn Did `admission.by` sign it? */
+/**
+ * Whether the path leads from `signer` to the founder without passing through `removed`.
+ * @param isSignedIn Verifies an admission's signature.
+ */
 export function isPathPast(
   { path }: KnownAdmissions,
   ends: { readonly signer: MemberId; readonly founder: MemberId; readonly removed: MemberId },
@@ -65,7 +69,7 @@ export function isAmong({ admitted }: KnownAdmissions, member: MemberId): boolea
   return admitted.some((one) => bytesEqual(one, hash));
 }
 
-/** @throws RangeError for more than is read, or in another order. */
+/** @throws RangeError if a list is too long or the hashes are unsorted. */
 export function writeKnown(writer: ByteWriter, { admitted, path }: KnownAdmissions): ByteWriter {
   writer.varint(admitted.length, ADMITTED_MAX);
   const isSound = admitted.every((hash, index) => hash.length === HASH_BYTES && comesAfter(admitted[index - 1], hash));

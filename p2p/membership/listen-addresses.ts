@@ -1,6 +1,6 @@
 /**
- * Which of its addresses a member tells. A machine with containers, tunnels and temporary IPv6
- * addresses listens on dozens; others dial the first few, so the likeliest to be reached go first.
+ * Chooses the addresses that a member advertises. A machine with containers, tunnels and temporary IPv6 addresses
+ * listens on dozens, and peers dial only the first few, so the most likely reachable come first.
  */
 import { ADDRESS_BYTES_MAX, ADDRESSES_TOLD_MAX } from '../bounds.ts';
 import { utf8Encode } from '../bytes/utf8.ts';

@@ -1,9 +1,8 @@
 /**
- * This member's place in the team: its own record, what it believes of the others, the ring that
- * follows from both, and who seems alive.
+ * This member's view of the team: its own record, its peers' records, and the ring derived from them.
  *
- *     joining ──everything that it is to keep is here──► up
- *     leaving ──everything that it keeps is elsewhere──► left     see departures.ts
+ *     joining ──all its partitions are fetched──► up
+ *     leaving ──all its data is handed off─────► left     see departures.ts
  */
 import { INCARNATION_MAX, MEMBER_NAME_BYTES_MAX, RENAMINGS_A_BOOT } from '../bounds.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
@@ -39,15 +38,15 @@ import type { TeamState } from './team-state.ts';
 /** The part of its record that a member decides itself. */
 export interface OwnProfile {
   readonly name: string;
-  /** The person who works at it; absent = it does not say. */
+  /** The device's user name, if set. */
   readonly person?: string | undefined;
   readonly machine: MachineId;
   readonly zone: string | undefined;
   readonly weight: number;
   readonly admission: Admission;
-  /** The founder is up at once; everybody else first fetches what it is to keep. */
+  /** The founder starts as `up`; other members first fetch their partitions. */
   readonly firstStatus: OwnStatus;
-  /** Records learnt at joining, for the first start. */
+  /** The records received when joining, used on first start. */
   readonly introduced: readonly MemberRecord[];
 }
 
@@ -55,7 +54,7 @@ export interface MemberSnapshot extends PeerStatsSnapshot {
   readonly record: MemberRecord;
   readonly liveness: Liveness;
   readonly heartbeat: number;
-  /** Ms since it was last heard, `undefined` = never, or this member. */
+  /** Milliseconds since the last contact. `undefined` if there was none, and for this member. */
   readonly lastHeardMs: number | undefined;
   readonly partitionsOwned: number;
   readonly address: string | undefined;
@@ -63,33 +62,33 @@ export interface MemberSnapshot extends PeerStatsSnapshot {
 
 export type Naming = Pick<OwnProfile, 'name' | 'person'>;
 
-/** The place of this member in its team. */
+/** This member's membership status. */
 export interface MemberStanding {
   readonly status: MemberStatus;
-  /** The removal of this member; `undefined` also when its inviter was out before it let this member in. */
+  /** This member's removal. Also `undefined` if it is out because its inviter had been removed. */
   readonly removal: Removal | undefined;
-  /** Members that are connected now. */
+  /** Number of connected members. */
   readonly connected: number;
 }
 
 export interface MemberParts {
   readonly peerStats: PeerStats;
-  /** The least incarnation that this run may sign. */
+  /** The lowest incarnation that this boot may sign. */
   readonly firstIncarnation: () => number;
-  /** A record of this member came back that its store has not signed. */
+  /** Called when a record of this member arrives that this store did not sign. */
   readonly recordSeen: (incarnation: number) => void;
-  /** The store turns out not to have what it had. */
+  /** Called when the store is found to have lost data. */
   readonly lost: () => void;
 }
 
-/** Names of the meta rows that a node keeps. */
+/** Prefixes of the meta rows for member records and bucket settings. */
 export const MEMBER_ROW = 'member/';
 export const BUCKET_ROW = 'bucket/';
 
 export class LocalMember {
   readonly departures: Departures;
   readonly #durable: DurableChanges;
-  readonly #news: KeptNews;
+  readonly #persister: KeptNews;
   readonly #placement: PlacementUpdater;
   readonly #kernel: Kernel;
   readonly #team: TeamState;
@@ -97,11 +96,11 @@ export class LocalMember {
   #profile: OwnProfile;
   #renamings = 0;
   #isCompleting = false;
-  /** Words of this member about itself that wait for the disk. */
+  /** Number of this member's own records waiting to be committed. */
   #declaring = 0;
   readonly #addresses = new Map<MemberId, string>();
   #listen: readonly string[] = [];
-  /** The status that this device declares, whatever older records of it come back. */
+  /** The status that this device declares, regardless of older records received from peers. */
   #status: OwnStatus;
 
   constructor(kernel: Kernel, team: TeamState, profile: OwnProfile, parts: MemberParts) {
@@ -111,7 +110,7 @@ export class LocalMember {
     this.#profile = profile;
     this.#status = profile.firstStatus;
     this.#durable = new DurableChanges(kernel);
-    this.#news = new KeptNews(kernel, () => this.#durable.isBusy || this.#declaring > 0);
+    this.#persister = new KeptNews(kernel, () => this.#durable.isBusy || this.#declaring > 0);
     this.#placement = new PlacementUpdater(kernel, team);
     this.departures = new Departures(kernel, team, {
       status: () => this.#status,
@@ -123,7 +122,7 @@ export class LocalMember {
     });
   }
 
-  /** @param remembered Meta rows of an earlier run, checked like a stranger's. */
+  /** @param remembered The meta rows loaded at startup. They are validated like untrusted input. */
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): void {
     const { self } = this.#team;
     const rows = (kind: string): readonly Uint8Array[] =>
@@ -131,7 +130,7 @@ export class LocalMember {
     const records = decodeEach(this.#kernel, self, rows(MEMBER_ROW), decodeRecord);
     for (const record of decodeEach(this.#kernel, self, rows(BUCKET_ROW), decodeBucketRecord))
       this.#team.buckets.merge(record);
-    // Records of this device that others remember say nothing of what is on its disk now.
+    // Take the status only from the local disk. Peers' records of this device may describe a different store.
     const own = records.find(({ member }) => member === self);
     this.#status = own?.said ?? this.#profile.firstStatus;
     this.#listen = addressesToTell(own?.addresses ?? []);
@@ -141,7 +140,7 @@ export class LocalMember {
     if (this.#team.departed === undefined) this.#declare(this.#status);
   }
 
-  /** Merges records that somebody sent; unauthentic ones are dropped. */
+  /** Merges records from a peer, and drops those that fail verification. */
   offer(records: readonly MemberRecord[]): void {
     const news = this.#team.roster.offer(records);
     const own = news.find(({ member }) => member === this.#team.self);
@@ -150,8 +149,8 @@ export class LocalMember {
   }
 
   /**
-   * Others know more of this device than its store does: the store was lost, or put back from an
-   * older copy. It says what it is, and fetches everything before it answers for it.
+   * Handles a newer record of this device than its store has, which means that the store was lost or restored.
+   * Republishes the actual status and refetches all partitions.
    */
   #contradict({ incarnation }: MemberRecord): void {
     this.#parts.recordSeen(incarnation);
@@ -164,7 +163,10 @@ export class LocalMember {
     if (buckets.merge(record)) this.#keepBucket(buckets.get(record.bucket) ?? record);
   }
 
-  /** @param propose Settings over those that are known. @param done Is given those that are kept, or why none are. */
+  /**
+   * @param propose Builds the new record from the current settings.
+   * @param done Receives the stored record or a refusal.
+   */
   changeBucket(
     bucket: BucketName,
     propose: () => BucketRecord | undefined,
@@ -181,7 +183,7 @@ export class LocalMember {
           isCurrent: () => buckets.get(bucket) === known,
           tell: () => {
             kept = buckets.merge(record) ? record : undefined;
-            if (kept !== undefined) this.#news.replaced(row);
+            if (kept !== undefined) this.#persister.replaced(row);
           },
         }
       );
@@ -190,10 +192,10 @@ export class LocalMember {
   }
 
   #keepBucket(record: BucketRecord): void {
-    this.#news.keep(`${BUCKET_ROW}${record.bucket}`, encodeBucketRecord(record));
+    this.#persister.keep(`${BUCKET_ROW}${record.bucket}`, encodeBucketRecord(record));
   }
 
-  /** Peers reach us elsewhere now. */
+  /** Publishes new listening addresses. */
   moved(listened: readonly string[]): void {
     const own = this.#team.roster.get(this.#team.self);
     const addresses = addressesToTell(listened);
@@ -203,7 +205,7 @@ export class LocalMember {
     this.#declare(this.#status);
   }
 
-  /** Says what it is called now; what it says already is not said again. */
+  /** Publishes new device and user names, unless they are unchanged. */
   rename({ name, person }: Naming): Outcome {
     if (!isFit(name, person))
       return { kind: 'bad-request', code: 'BAD_REQUEST', message: 'no name of a device or of a person' };
@@ -223,7 +225,7 @@ export class LocalMember {
     this.#addresses.set(member, address);
   }
 
-  /** Joining ends once this member has fetched everything that it is to keep. */
+  /** Ends joining. Call once all of this member's partitions are fetched. */
   complete(): void {
     if (this.#status !== 'joining' || this.#team.departed !== undefined || this.#isCompleting) return;
     this.#isCompleting = true;
@@ -272,7 +274,7 @@ export class LocalMember {
     return owned;
   }
 
-  /** Signs a newer record of this member: nobody else can. */
+  /** Signs and publishes a newer record of this member. */
   #declare(status: OwnStatus): void {
     this.#status = status;
     const record = this.#sign(status);
@@ -281,8 +283,8 @@ export class LocalMember {
   }
 
   /**
-   * Nobody hears of it before it is durable: started again, this member would say something else. What
-   * it said of itself meanwhile is later, and then it is said anew, if it is still to be said.
+   * Publishes a status only once it is durable, so that a restart cannot contradict it. If another record was published
+   * meanwhile, the status is signed again, provided it still applies.
    */
   #declareDurably(status: OwnStatus, isStillSo: () => boolean, done: (isDurable: boolean) => void): void {
     const record = this.#sign(status);
@@ -311,7 +313,7 @@ export class LocalMember {
       INCARNATION_MAX,
       Math.max((known?.incarnation ?? 0) + 1, this.#parts.firstIncarnation()),
     );
-    // Chosen once: another one would move all that this member keeps.
+    // The seed is chosen once, because changing it would move all of this member's data.
     const seed = known === undefined ? this.#chooseSeed() : (known.seed ?? 0);
     const given = { ...(person !== undefined && { person }), ...(seed > 0 && { seed }) };
     return signRecord(
@@ -342,14 +344,14 @@ export class LocalMember {
     for (const record of news) {
       const { member, status, incarnation } = record;
       const { row, bytes } = rowOf(record);
-      this.#news.keep(row, bytes);
+      this.#persister.keep(row, bytes);
       this.#kernel.emit({ kind: 'trace', event: { kind: 'member', member, status, incarnation } });
       if (status === 'removed' && this.#team.detector.isConnected(member)) this.departures.tell(member);
       if (member !== this.#team.self && this.#team.detector.lastHeardMs(member) === undefined) {
         this.#team.detector.heardOf(member, this.#kernel.now.nowMs);
       }
     }
-    this.#team.departed = this.#standingOut();
+    this.#team.departed = this.#departure();
     this.#placement.update(news.some(({ member }) => member === this.#team.self));
     const peers = this.#team
       .peers()
@@ -358,8 +360,8 @@ export class LocalMember {
     this.#kernel.notify(() => ({ kind: 'members' }));
   }
 
-  /** To leave is this device's own to say, as its disk has it; others may hold an older word of it. */
-  #standingOut(): 'left' | 'removed' | undefined {
+  /** The `left` status is taken from local state only, since peers may have an outdated record. */
+  #departure(): 'left' | 'removed' | undefined {
     if (this.#team.roster.get(this.#team.self)?.status === 'removed') return 'removed';
     return this.#status === 'left' ? 'left' : undefined;
   }

@@ -1,14 +1,14 @@
 /**
- * Stores that went without handing over what they had: those of removed devices, and those that began anew. Each took
- * its copies with it, so fewer owners are left with a write than acknowledged it.
+ * Tracks stores that disappeared without a handoff: those of removed devices, and of devices that restarted empty.
+ * Their copies are gone, so fewer owners have a write than acknowledged it.
  *
  *     w = 2     ada ✓    ben ✓    cleo    dan       a write is acknowledged
- *               lost     away     cleo    dan       two of three answer, and neither has it
+ *               lost     offline  cleo    dan       two of three reply, and neither has it
  *
- * So a lost store counts as one more silent owner, until this device has compared everything with each owner that
- * stayed. All that is left of such writes is here then. Laptops may never be there at the same time, so it is as good to
- * compare with one that had done so before. Where other members take the place of a lost one, they fetch what it had
- * before they answer, and nothing is counted.
+ * A lost store therefore counts as one more silent owner until this device has fully synced with every remaining owner,
+ * and so has all surviving writes. Laptops may never be online together, so syncing with one member that has already
+ * done so also suffices. If other members replace the lost one, they fetch its data before replying, and no adjustment
+ * is needed.
  */
 import { MEMBER_BYTES_MAX } from '../bounds.ts';
 import { ByteReader } from '../bytes/byte-reader.ts';
@@ -32,13 +32,13 @@ interface Kept {
 const NOTHING: Kept = { removed: new Set(), lost: new Set(), unheard: new Set(), machines: 0 };
 
 export class LostStores {
-  /** Called after each loss: this device has to compare with everybody. */
+  /** Called after each loss, to start syncing with every peer. */
   onLost: () => void = () => undefined;
-  /** Counts losses. A comparison that began before the latest says nothing of it. */
+  /** Counts losses. An exchange that began before the latest loss does not count. */
   revision = 0;
   readonly #kernel: Kernel;
   readonly #self: MemberId;
-  /** `undefined` until the first look at a store that an earlier release kept: what it recorded counts as settled. */
+  /** `undefined` until the first update of a store from an older release, whose existing removals count as settled. */
   #kept: Kept | undefined;
   #hasRow = false;
 
@@ -47,7 +47,7 @@ export class LostStores {
     this.#self = self;
   }
 
-  /** @param isNew The store was just made: it has compared nothing with anybody. */
+  /** @param isNew The store was just created and has not synced with any peer. */
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[], isNew: boolean): void {
     const rows = remembered.filter(({ name }) => name === LOST_STORES_ROW).map(({ bytes }) => bytes);
     const [known] = decodeEach(this.#kernel, this.#self, rows, decodeKept);
@@ -55,7 +55,7 @@ export class LostStores {
     this.#kept = known ?? (isNew ? NOTHING : undefined);
   }
 
-  /** Lost stores that count. */
+  /** Number of unsettled losses. */
   get count(): number {
     return this.#kept?.lost.size ?? 0;
   }
@@ -64,18 +64,18 @@ export class LostStores {
     return this.#kept?.lost ?? [];
   }
 
-  /** Has this device all that was left when these were removed? */
+  /** Whether this device has all data that survived the removal of these members. */
   isOver(removed: readonly MemberId[]): boolean {
     const kept = this.#kept;
     return kept?.lost.size === 0 && removed.every((member) => kept.removed.has(member));
   }
 
-  /** Machines that there were before the first of these losses. */
+  /** The number of machines before the first unsettled loss. */
   get machines(): number {
     return this.#kept?.machines ?? 0;
   }
 
-  /** Has this device yet to compare with this owner? */
+  /** Whether this device still has to sync with the owner. */
   isUnheard(member: MemberId): boolean {
     return this.#kept?.unheard.has(member) === true;
   }
@@ -84,17 +84,24 @@ export class LostStores {
     return this.#kept?.unheard ?? [];
   }
 
-  /** Before the disk has a removal: without a row, a start would take it for one that an earlier release recorded. */
+  /**
+   * Call before a removal is persisted. Without this row, a restart would treat the removal as an older release's, and
+   * thus as settled.
+   */
   expectRemoval(): void {
-    if (!this.#hasRow && this.#kept !== undefined) this.#keep(this.#kept);
+    if (!this.#hasRow && this.#kept !== undefined) this.#persist(this.#kept);
   }
 
-  /** @param before The ring until now. @param after The ring that follows from the records. */
+  /**
+   * Detects losses after a membership change.
+   * @param before The previous ring.
+   * @param after The ring derived from the current records.
+   */
   look(roster: Roster, before: Placement, after: Placement): void {
     const removed = new Set<MemberId>();
     for (const { member, status } of roster.records()) if (status === 'removed') removed.add(member);
     const kept = this.#kept ?? { ...NOTHING, removed };
-    // Who had left before handed everything over, and who was still joining had acknowledged nothing alone.
+    // A member that had left handed off everything, and one still joining had acknowledged nothing on its own.
     const isTaken = (member: MemberId): boolean => {
       const record = roster.get(member);
       return (
@@ -112,14 +119,14 @@ export class LostStores {
     if (lost.length === 0) {
       const unheard = new Set([...kept.unheard].filter((member) => staying.has(member)));
       if (removed.size !== kept.removed.size || unheard.size < kept.unheard.size)
-        this.#keep({ ...kept, removed, unheard });
+        this.#persist({ ...kept, removed, unheard });
       else this.#kept = kept;
       return;
     }
     staying.delete(this.#self);
     this.revision += 1;
     const machines = Math.max(before.machineCount, after.machineCount);
-    this.#keep({
+    this.#persist({
       removed,
       lost: new Set([...kept.lost, ...lost]),
       unheard: staying,
@@ -128,24 +135,30 @@ export class LostStores {
     this.onLost();
   }
 
-  /** This device has all that the owner had. @param since The revision when the comparison began. */
+  /**
+   * Records a full sync with the owner.
+   * @param since The revision at the start of the exchange.
+   */
   heard(member: MemberId, since: number): void {
     const kept = this.#kept;
     if (kept === undefined || since !== this.revision || !kept.unheard.has(member)) return;
-    this.#keep({ ...kept, unheard: new Set([...kept.unheard].filter((other) => other !== member)) });
+    this.#persist({ ...kept, unheard: new Set([...kept.unheard].filter((other) => other !== member)) });
   }
 
-  /** This device has all that one had for which these losses were over. @param since As above. */
+  /**
+   * Records a full sync with a member that had already settled these losses.
+   * @param since The revision at the start of the exchange.
+   */
   heardAll(since: number): void {
     if (this.#kept !== undefined && since === this.revision && this.count > 0)
-      this.#keep({ ...this.#kept, unheard: new Set() });
+      this.#persist({ ...this.#kept, unheard: new Set() });
   }
 
-  #keep(kept: Kept): void {
-    // Where nobody is left who may have more, nothing is in doubt.
+  #persist(kept: Kept): void {
+    // The losses are settled once no owner remains to sync with.
     this.#kept = kept.unheard.size === 0 ? { ...NOTHING, removed: kept.removed } : kept;
     this.#hasRow = true;
-    // What a disk refuses is written with the next change.
+    // If the commit fails, the next change rewrites the row.
     this.#kernel.commit([{ kind: 'meta', name: LOST_STORES_ROW, bytes: encodeKept(this.#kept) }], () => undefined);
   }
 }

@@ -1,15 +1,15 @@
 /**
- * Member records: what each member says of itself, what others say to take it out, and their merge.
+ * Member records and their merge. A record has two parts: the member's own signed statement, and an optional removal
+ * signed by another member.
  *
- * What a member says forms a chain, ordered by (incarnation, said, signature); a removal stands
- * beside it, and of two the later counts, but one that says what it knew before one that does not. Merge takes the greater of both parts, each by itself:
+ * Statements are ordered by (incarnation, said, signature). A removal with known admissions outranks one without;
+ * otherwise the later wins. Merge takes the maximum of each part independently:
  *
  *     { up, 7 } ∨ { up, 3, removed by Ben } = { up, 7, removed by Ben }
  *
- * So it is commutative, associative and idempotent, no incarnation undoes a removal, and every
- * member that saw the same records holds the same one, in whatever order they came (Shapiro et al.,
- * "Conflict-free Replicated Data Types", 2011, section 2; incarnations as in SWIM, Das et al., 2002,
- * section 4.2).
+ * Merge is thus commutative, associative and idempotent, no incarnation undoes a removal, and members that saw the same
+ * records converge (Shapiro et al., "Conflict-free Replicated Data Types", 2011, section 2; incarnations as in SWIM,
+ * Das et al., 2002, section 4.2).
  */
 import {
   ADDRESS_BYTES_MAX,
@@ -32,10 +32,10 @@ import { readKnown, writeKnown } from './known-admissions.ts';
 import { isPersonName } from './person-name.ts';
 import { readStatement, writeStatement } from './statement.ts';
 
-/** In the order in which a member goes through them. */
+/** In lifecycle order. */
 const STATUSES: readonly OwnStatus[] = ['joining', 'up', 'leaving', 'left'];
 
-/** The form of the removal that follows a record's signature. */
+/** Tags for the removal that follows a record's signature. */
 const REMOVAL_FORMS = { none: 0, dated: 1, known: 2 } as const;
 
 const SEED_MAX = 0xffff;
@@ -46,14 +46,14 @@ export type UnsignedRecord = Omit<MemberRecord, 'signature' | 'said' | 'removal'
   readonly status: OwnStatus;
 };
 
-/** The least record that says all that the two say. */
+/** The least upper bound of two records. */
 export function mergeRecords(a: MemberRecord, b: MemberRecord): MemberRecord {
   const own = compareSaid(a, b) >= 0 ? a : b;
   const removal = weightierRemoval(a.removal, b.removal);
   return own.removal === removal ? own : { ...own, removal, status: removal === undefined ? own.said : 'removed' };
 }
 
-/** Does `known` say all that `offered` says? */
+/** Whether merging `offered` into `known` would change nothing. */
 export function saysAll(known: MemberRecord, offered: MemberRecord): boolean {
   return compareSaid(known, offered) >= 0 && weightierRemoval(known.removal, offered.removal) === known.removal;
 }
@@ -66,7 +66,7 @@ function compareSaid(a: MemberRecord, b: MemberRecord): number {
   );
 }
 
-/** One that says what it knew counts more than any that does not: who says it owes nothing to the removed member. */
+/** A removal with known admissions wins, because its signer is proven independent of the removed member. */
 function weightierRemoval(a: Removal | undefined, b: Removal | undefined): Removal | undefined {
   if (a === undefined || b === undefined) return a ?? b;
   const order =
@@ -77,7 +77,10 @@ function weightierRemoval(a: Removal | undefined, b: Removal | undefined): Remov
   return order >= 0 ? a : b;
 }
 
-/** The bytes that the member signs. @throws RangeError when a part is over its bound: nobody would read it. */
+/**
+ * The bytes that the member signs.
+ * @throws RangeError if a field exceeds the limit that decoders accept.
+ */
 export function recordBody(record: Omit<MemberRecord, 'signature' | 'removal' | 'status'>): Uint8Array {
   const writer = new ByteWriter()
     .text('ringleaf-member-1')
@@ -92,7 +95,7 @@ export function recordBody(record: Omit<MemberRecord, 'signature' | 'removal' | 
     .varint(record.addresses.length, RECORD_ADDRESSES_MAX);
   for (const address of record.addresses) writer.text(address, ADDRESS_BYTES_MAX);
   writeStatement(writer, record.admission);
-  // At the end, and nothing where nobody is named: such a record has the bytes that it had before there were persons.
+  // Optional and last, so that records without a user name keep their original encoding.
   if (record.person !== undefined) writer.text(personOf(record.person), PERSON_BYTES_MAX);
   return writer.finish();
 }

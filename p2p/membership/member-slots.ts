@@ -1,7 +1,6 @@
 /**
- * A small number for each member that was ever named here, so that what is counted of every member
- * stands in flat columns: at 10,000 members a column of numbers takes 80 KB, a map of objects 1 MB.
- * Numbers are given in order of first use, kept for ever, and mean nothing outside this process.
+ * Assigns each member a small integer, so that per-member data fits in flat arrays. At 10,000 members a numeric column
+ * takes 80 KB, and a map of objects 1 MB. Slots are assigned on first use, never freed, and local to this process.
  */
 import type { MemberId } from '../types.ts';
 
@@ -13,7 +12,7 @@ export class MemberSlots {
     return this.#members.length;
   }
 
-  /** Gives a number to a member that has none. */
+  /** Returns the member's slot, assigning one if needed. */
   of(member: MemberId): number {
     const known = this.#slots.get(member);
     if (known !== undefined) return known;

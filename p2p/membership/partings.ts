@@ -1,10 +1,10 @@
 /**
- * When this device was last together with each member that is away: what a record was at that moment both have, and
- * whatever they make of it apart comes from it. `causality/retention.ts` keeps the versions of these moments for the merge.
+ * Records when this device lost contact with each offline member. The version that a key had at that time is the common
+ * ancestor of whatever both sides write afterwards, so `causality/retention.ts` keeps it as a merge base.
  *
- *     together ────┬──── this device goes on ───────────┬──── one again
- *                  └──── the other one goes on ─────────┘
- *               parted                               returned, and forgotten once both know all
+ *     connected ───┬──── this device continues ─────────┬──── reconnected
+ *                  └──── the peer continues ────────────┘
+ *               parted                               forgotten once both have synced
  */
 import { MEMBER_BYTES_MAX } from '../bounds.ts';
 import { ByteReader } from '../bytes/byte-reader.ts';
@@ -14,42 +14,45 @@ import type { Mutation } from '../ports.ts';
 import type { MemberId } from '../types.ts';
 import { decodeEach } from './decode-each.ts';
 
-/** Names of the rows by which a start knows of partings before it. */
+/** Prefix of the meta rows that persist partings. */
 export const PARTING_ROW = 'parted/';
-/** Repair has compared all that both keep by then, and a conflict that it found keeps its base by itself. */
+/**
+ * How long a parting is kept after the member returns. By then anti-entropy has run, and any conflict retains its own
+ * base.
+ */
 const REPAIRED_MS = 60 * 60_000;
-/** Somebody who comes and goes more often has been given most things meanwhile. */
+/** Partings kept per member. A member that reconnects more often has received most changes in between. */
 const PARTINGS_MAX = 3;
-/** Back for less, it was given little: many short visits count as one, so that the parting before them is not forgotten. */
+/** Shorter reconnections sync little, so consecutive ones count as one and do not evict the earlier parting. */
 const BRIEFLY_MS = 60_000;
-/** A large team loses many at once: their rows go to the disk together. */
+/** Batches the writes, since a large team may lose many members at once. */
 const SAVED_AFTER_MS = 1_000;
-/** Handed on of all: what stood at the latest of them is most likely what the next conflict comes from. */
+/** Most parting times reported. The latest are the likeliest bases of the next conflict. */
 const TIMES_MAX = 64;
 
 interface Parted {
-  /** Wall ms of this device, the latest first. */
+  /** Local wall times in ms, newest first. */
   readonly atMs: readonly number[];
-  /** Monotonic ms; `undefined` while it is away. */
+  /** When the member returned (monotonic ms), or `undefined` while it is offline. */
   readonly returnedMs?: number;
-  /** The latest visit was a short one. */
+  /** The latest reconnection was shorter than `BRIEFLY_MS`. */
   readonly isBrief?: boolean;
 }
 
 export class Partings {
   readonly #kernel: Kernel;
   readonly #parted = new Map<MemberId, Parted>();
-  /** `undefined`: to be gathered anew. */
+  /** Cached result of `times`. */
   #times: readonly number[] | undefined;
   readonly #unsaved = new Set<MemberId>();
-  /** Those with a row on the disk. */
+  /** The members that have a stored row. */
   readonly #stored = new Set<MemberId>();
 
   constructor(kernel: Kernel) {
     this.#kernel = kernel;
   }
 
-  /** Wall ms of this device, the latest first: of those who are away, and of those who returned lately. */
+  /** Parting times (local wall ms, newest first) of members that are offline or returned recently. */
   get times(): readonly number[] {
     this.#times ??= [...new Set([...this.#parted.values()].flatMap(({ atMs }) => atMs))]
       .sort((a, b) => b - a)
@@ -58,8 +61,9 @@ export class Partings {
   }
 
   /**
-   * @param remembered Rows of an earlier run.
-   * @param peers Others of the team. Nothing was written here since this device stopped: for those who were there then, now is as good.
+   * @param remembered The meta rows loaded at startup.
+   * @param peers Peers that were online at shutdown get a parting at the current time, which is equivalent because
+   * nothing was written since.
    */
   start(
     remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[],
@@ -77,7 +81,7 @@ export class Partings {
     this.#times = undefined;
   }
 
-  /** @param heardMs When it was heard last, monotonic. */
+  /** @param heardMs Monotonic time of the last contact. */
   lost(member: MemberId, heardMs: number): void {
     const {
       now: { nowMs },
@@ -106,7 +110,7 @@ export class Partings {
     if (parted === undefined) this.#parted.delete(member);
     else this.#parted.set(member, parted);
     this.#times = undefined;
-    // Without a row, a start takes it that they were together until then.
+    // No row is needed: without one, a restart assumes that the member was online.
     if (parted?.returnedMs !== undefined && !this.#stored.has(member)) return;
     if (this.#unsaved.size === 0) this.#kernel.after(SAVED_AFTER_MS, () => this.#save());
     this.#unsaved.add(member);

@@ -1,13 +1,11 @@
 /**
- * What is seen of a peer besides that it lives: how long an answer of it takes, how far its clock is
- * from ours, and which release it runs. For people to read: nothing is decided by it.
+ * Per-peer statistics: round-trip time, clock offset and release. They are for display only.
  *
- *     A ── about ──────────────► B        A's wall clock at the answer: t, round trip: d
- *     A ◄── B's wall clock, b ── B        offset of B = b + d/2 − t, at most d/2 wrong
+ *     A ── about ──────────────► B        t: A's wall clock at the reply, d: round trip
+ *     A ◄── B's wall clock, b ── B        B's offset = b + d/2 − t, accurate to d/2
  *
- * (Cristian, "Probabilistic Clock Synchronization", 1989.) One peer is asked at a time, and each when it
- * connects, so an idle member says no more in a large team than in a small one. A neighbour that
- * does not know the question drops it, and stays unknown.
+ * (Cristian, "Probabilistic Clock Synchronization", 1989.) Each peer is queried when it connects, and then one peer per
+ * interval, so idle traffic does not grow with the team. Older releases ignore the query.
  */
 import { utf8Encode } from '../bytes/utf8.ts';
 import type { Kernel, ReplyMessage } from '../kernel/kernel.ts';
@@ -17,11 +15,11 @@ import type { MessageOf } from '../wire/message.ts';
 import type { TeamState } from './team-state.ts';
 
 export interface PeerStatsSnapshot {
-  /** `undefined` while it is not connected, or has not answered yet. */
+  /** `undefined` while the peer is disconnected or has not replied yet. */
   readonly roundTripMs: number | undefined;
-  /** Its wall clock less ours, ms, as last known. */
+  /** The peer's wall clock minus ours, as last measured. */
   readonly clockOffsetMs: number | undefined;
-  /** The last release that it told; `undefined` also for a member that does not say. */
+  /** The release that the peer last reported, if any. */
   readonly release: string | undefined;
 }
 
@@ -33,9 +31,9 @@ interface Seen {
 }
 
 export const ABOUT_EVERY_MS = 5_000;
-/** Answers that wait for no disk. */
+/** Replies that involve no disk access. */
 const PROMPT: readonly ReplyMessage['kind'][] = ['about-reply', 'gossip-beat-reply', 'probe-reply'];
-/** Share of a new value in the mean: as TCP smooths its round trips (RFC 6298). */
+/** Weight of a new sample in the moving average, as in TCP (RFC 6298). */
 const SHARE = 1 / 8;
 
 export class PeerStats {
@@ -80,14 +78,14 @@ export class PeerStats {
     });
   }
 
-  /** Any answer of a peer shows how far away it is. */
+  /** Samples the round-trip time from a reply. */
   answered(member: MemberId, kind: ReplyMessage['kind'], tookMs: number): void {
     if (!PROMPT.includes(kind)) return;
     const seen = this.#of(member);
     seen.roundTripMs = seen.roundTripMs === undefined ? tookMs : seen.roundTripMs + (tookMs - seen.roundTripMs) * SHARE;
   }
 
-  /** Another connection may go another way. */
+  /** Resets the round-trip time, since the next connection may take another route. */
   disconnected(member: MemberId): void {
     const seen = this.#seen.get(member);
     if (seen !== undefined) seen.roundTripMs = undefined;

@@ -1,20 +1,19 @@
 /**
- * The name of the person who works at a device, as a member may say it in its record: text that
- * shows, in the order in which it is written. A record that says another is refused: who reads it
- * is to believe who wrote a version, and a name that turns the words around it says something else.
+ * Validates the user name in a member record. Readers rely on it to identify an author, so a record is rejected if the
+ * name could reorder the text around it.
  *
- * Only characters whose kind can never change are refused, so that members of any two releases
- * agree on which records there are. Others that show nothing are marked where a name is shown.
+ * Only characters whose Unicode category can never change are rejected, so that all releases agree on which records are
+ * valid. Other invisible characters are marked when the name is displayed.
  */
 import { PERSON_BYTES_MAX } from '../bounds.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
 
-/** Controls, halves of a character, ends of lines, and what embeds, overrides or isolates a direction. */
+/** Control characters, lone surrogates, line separators, and bidi embeddings, overrides and isolates. */
 const REFUSED = /[\p{Cc}\p{Cs}\u2028\u2029\u202A-\u202E\u2066-\u2069]/u;
 
-/** One line of text in one direction: no name that shows nothing but spaces either. */
+/** Whether the text is a single non-blank line without bidi controls, within the size limit. */
 export function isPersonName(text: string): boolean {
-  // A character has a byte at least: what is longer is not encoded to be measured.
+  // Every character takes at least one byte, so overlong text is rejected without encoding it.
   if (text.length > PERSON_BYTES_MAX || text.trim() === '' || REFUSED.test(text)) return false;
   return utf8Encode(text).length <= PERSON_BYTES_MAX;
 }

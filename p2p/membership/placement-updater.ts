@@ -1,20 +1,19 @@
 /**
- * When news of members change who keeps what. To work that out takes a while, in one step, and a
- * member may sign new weights as often as it likes: so the first few changes count at once, and those
- * that follow on their heels together, some time later. Until then this member is as one that has
- * heard of them later, which gossip makes of anybody.
+ * Recomputes placement when membership changes. This is expensive and runs in a single step, and a member can sign new
+ * weights at any rate, so updates are limited by a token bucket. The first few apply immediately and later ones are
+ * batched, which is indistinguishable from delayed gossip.
  *
  *     change  change  change  change │ change change change …        change
- *       at once, as long as there is credit │ together, once there is some
+ *     immediate, while there is credit │ batched, once credit returns
  *
- * What this member says of itself counts at once: to leave, it has to know who is to have what it keeps.
+ * Changes to this member's own record always apply immediately, because a leaving member must know its successors.
  */
 import type { Kernel } from '../kernel/kernel.ts';
 import { Placement } from '../ring/placement.ts';
 import type { MemberRecord } from '../types.ts';
 import type { TeamState } from './team-state.ts';
 
-/** Rings that come about at once, and how long one of them takes to be allowed for again. */
+/** The token bucket's capacity and refill interval. */
 export const CREDIT_MAX = 4;
 export const CREDIT_EVERY_MS = 2_000;
 
@@ -30,7 +29,7 @@ export class PlacementUpdater {
     this.#team = team;
   }
 
-  /** @param isOwn News of this member are among what has changed. */
+  /** @param isOwn Whether this member's own record changed. */
   update(isOwn: boolean): void {
     const { now } = this.#kernel;
     const team = this.#team;
@@ -54,7 +53,7 @@ export class PlacementUpdater {
       this.#kernel.emit({ kind: 'trace', event: { kind: 'ring', version: ring.version, members: up.length } });
   }
 
-  /** If not, it is tried again as soon as it may. */
+  /** Takes a token, or schedules a retry for when one is available. */
   #mayChange(): boolean {
     const { nowMs } = this.#kernel.now;
     const earned = Math.floor((nowMs - this.#creditedMs) / CREDIT_EVERY_MS);
@@ -75,7 +74,7 @@ export class PlacementUpdater {
     return false;
   }
 
-  /** Whoever is out is a ring of one, for reading what it has. */
+  /** A departed member forms a ring of its own, so that it can still read its data. */
   #records(): readonly MemberRecord[] {
     const { roster, self, departed } = this.#team;
     const own = roster.get(self);
@@ -83,12 +82,12 @@ export class PlacementUpdater {
   }
 }
 
-/** Where only those stay who are to keep nothing, they keep it all: a ring of nobody would lose what a leaver hands over. */
+/** If all remaining members have weight 0, they get weight 1. An empty ring would lose a leaving member's data. */
 function keepers(records: readonly MemberRecord[]): readonly MemberRecord[] {
   return records.some(({ weight }) => weight > 0) ? records : records.map((record) => ({ ...record, weight: 1 }));
 }
 
-/** The one that is known goes on, with what was worked out of it, if nothing is new. */
+/** Reuses the existing placement and its caches if nothing changed. */
 function changed(known: Placement, next: Placement): Placement {
   return known.version === next.version ? known : next;
 }

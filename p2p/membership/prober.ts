@@ -1,7 +1,6 @@
 /**
- * Asks a member that left a request unanswered whether it hears us. A slow disk answers a probe, a
- * hung process and a cable cut one way do not; so only those are doubted, and a slow member does
- * not change its state at each request.
+ * Probes a member that left a request unanswered. A member with a slow disk still answers the probe, while a hung
+ * process or a one-way link does not. Only the latter become suspect, so slow members do not flap.
  */
 import type { Kernel } from '../kernel/kernel.ts';
 import type { MemberId } from '../types.ts';
@@ -17,7 +16,7 @@ export class Prober {
     this.#detector = detector;
   }
 
-  /** One probe of a member at a time, however many requests wait for it. */
+  /** At most one probe per member is in flight. */
   probe(member: MemberId): void {
     if (this.#probed.has(member) || !this.#detector.isConnected(member)) return;
     this.#probed.add(member);

@@ -1,4 +1,4 @@
-/** Member records sent to a peer outside the digests' turn. */
+/** Sends member records to a peer outside the regular gossip exchange. */
 import type { Kernel } from '../kernel/kernel.ts';
 import type { MemberId, MemberRecord } from '../types.ts';
 import { RECORDS_IN_DELTA } from '../wire/limits.ts';
@@ -6,7 +6,7 @@ import { memberFactName } from './fact-tree.ts';
 import { encodeRecord } from './member-record.ts';
 import type { TeamState } from './team-state.ts';
 
-/** @param wantedMembers Those whose records the peer is to send back as it knows them. */
+/** @param wantedMembers Members whose records the peer should send back. */
 export function sendRecords(
   kernel: Kernel,
   team: TeamState,

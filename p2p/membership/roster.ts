@@ -1,6 +1,6 @@
 /**
- * The member records that this member believes: signed, admitted, merged. The only source of the
- * ring. Each record's `status` is worked out here, of all records together.
+ * The verified and merged member records, from which the ring is derived. Each record's `status` is computed here from
+ * the whole set.
  */
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
@@ -10,23 +10,23 @@ import { isAuthentic, outlivesRemoval, removeMember } from './admission.ts';
 import { knownAdmissions } from './known-admissions.ts';
 import { decodeRecord, encodeRecord, mergeRecords, RECORD_BYTES_MAX, saysAll } from './member-record.ts';
 
-/** Members of a team: the product is for 50; the bound keeps a hostile peer from filling memory. */
+/** The product targets 50 members; this limit only keeps a hostile peer from exhausting memory. */
 export const MEMBERS_MAX = 20_000;
 /** Records in one set of credentials: a chain of admissions is short. */
 const CREDENTIALS_MAX = 64;
-/** Room for a record's signature and its removal, with all whom the removed member is known to have let in. */
+/** Space for a record's signature and removal, including the known admissions. */
 const STATEMENTS_BYTES_MAX = 8 * 1_024;
 
 export class Roster {
   readonly team: Team;
   readonly #signer: Signer;
-  /** Rises with each record that is taken in. */
+  /** Incremented whenever a record changes. */
   revision = 0;
-  /** Called with each record that changes, and what was there before: the fact tree follows. */
+  /** Called for each changed record, to keep the fact tree up to date. */
   onChange: (before: MemberRecord | undefined, after: MemberRecord) => void = () => undefined;
   readonly #records: Map<MemberId, MemberRecord>;
 
-  /** @param records What is believed already. */
+  /** @param records Records that are already verified. */
   constructor(team: Team, signer: Signer, records = new Map<MemberId, MemberRecord>()) {
     this.team = team;
     this.#signer = signer;
@@ -45,24 +45,24 @@ export class Roster {
     return [...this.#records.values()];
   }
 
-  /** The same to go through, without a copy. */
+  /** Iterates over the records without copying. */
   records(): Iterable<MemberRecord> {
     return this.#records.values();
   }
 
-  /** Those that take part. */
+  /** The active members. */
   members(): readonly MemberId[] {
     const members: MemberId[] = [];
     for (const { member, status } of this.records()) if (isActive(status)) members.push(member);
     return members;
   }
 
-  /** May it talk to us? */
+  /** Whether the member is active, and so may connect. */
   isMember(member: MemberId): boolean {
     return isActive(this.#records.get(member)?.status);
   }
 
-  /** Merges what is authentic; records may stand before those that they need. Returns what is new. */
+  /** Merges the authentic records, which may be in any order. Returns the records that changed. */
   offer(records: readonly MemberRecord[]): readonly MemberRecord[] {
     const news = new Set<MemberId>();
     let waiting = records.filter((record) => this.#isNews(record)).flatMap(inParts);
@@ -77,10 +77,10 @@ export class Roster {
   }
 
   /**
-   * The removal of another member, with this member's signature; it counts once it is offered. Once only:
-   * `undefined` when there is one, unless somebody removed it without saying what it knew, and this member may say so.
-   * @param wallMs Now. The removal is dated no earlier than what the member is known to have signed, and
-   * says whom it is known to have let in, so that those stay in.
+   * Signs the removal of another member; it takes effect once passed to `offer`. Returns `undefined` if the member is
+   * already removed, unless this removal can add known admissions that the existing one lacks.
+   * @param wallMs The current time. The removal is dated no earlier than the member's known admissions, and lists them,
+   * so that they stay valid.
    */
   removal(member: MemberId, wallMs: number): MemberRecord | undefined {
     const record = this.#records.get(member);
@@ -94,7 +94,7 @@ export class Roster {
     return { ...record, removal: removeMember(this.team, this.#signer, member, at, known), status: 'removed' };
   }
 
-  /** Our record and those of the chain that admitted it, for a peer that has not heard of us. */
+  /** A member's record and its chain of admissions, for a peer that does not know the member yet. */
   credentials(member: MemberId): Uint8Array {
     const chain: MemberRecord[] = [];
     let record = this.#records.get(member);
@@ -102,11 +102,11 @@ export class Roster {
       chain.push(record);
       record = this.#records.get(record.admission.by);
     }
-    // A removal is checked by the remover's own chain, which is not shown here: gossip brings it.
+    // Strip removals: verifying them needs the remover's chain, which gossip delivers later.
     return encodeRecords(chain.map((one) => ({ ...one, removal: undefined })));
   }
 
-  /** Why a removed member is refused, so that it believes it; nothing for anybody else. */
+  /** The records that prove a member's removal to it. Empty if it was not removed. */
   verdict(member: MemberId): readonly MemberRecord[] {
     if (this.#records.get(member)?.status !== 'removed') return [];
     const shown = new Set<MemberId>([member]);
@@ -123,7 +123,7 @@ export class Roster {
     return known === undefined ? this.#records.size < MEMBERS_MAX : !saysAll(known, record);
   }
 
-  /** Asks again whether it is news: one batch may bring several records of one member. */
+  /** Rechecks that the record is new, since a batch may contain several for one member. */
   #accept(record: MemberRecord): boolean {
     if (!this.#isNews(record)) return false;
     const isKnown = (member: MemberId): boolean => this.#records.has(member);
@@ -139,10 +139,10 @@ export class Roster {
     this.onChange(before, after);
   }
 
-  /** The status of each member follows from all records, not from the order in which they came. */
+  /** Recomputes every status from the whole set, so that arrival order does not matter. */
   #settle(news: Set<MemberId>): void {
     const records = this.all();
-    // Where nobody was removed, no admission can be void.
+    // Without any removal, no admission can be void.
     const isAnyRemoved = records.some(({ removal }) => removal !== undefined);
     for (const record of records) {
       const isOut = isAnyRemoved && (record.removal !== undefined || !this.#isAdmitted(record));
@@ -153,7 +153,7 @@ export class Roster {
     }
   }
 
-  /** Each admission on the way to the founder outlives the removal of its signer, if there is one. */
+  /** Whether every admission on the path to the founder survives any removal of its signer. */
   #isAdmitted(record: MemberRecord): boolean {
     const passed = new Set<MemberId>();
     for (let at: MemberRecord | undefined = record; at !== undefined && !passed.has(at.member);) {
@@ -167,14 +167,13 @@ export class Roster {
 }
 
 /**
- * The founder may have been removed by somebody whom it let in: each of the two would wait for the
- * other. What a member said of itself needs no removal to be believed, so it goes first.
+ * Splits off the removal, so that the member's own statement can be verified first. Otherwise a founder removed by a
+ * member it admitted would create a circular dependency.
  */
 function inParts(record: MemberRecord): readonly MemberRecord[] {
   return record.removal === undefined ? [record] : [{ ...record, removal: undefined, status: record.said }, record];
 }
 
-/** Takes part: what left or was removed does not. */
 export function isActive(status: MemberStatus | undefined): boolean {
   return status === 'joining' || status === 'up' || status === 'leaving';
 }
@@ -190,7 +189,10 @@ export function decodeRecords(bytes: Uint8Array): readonly MemberRecord[] {
   return readParts(bytes, CREDENTIALS_MAX).map(decodeRecord);
 }
 
-/** Records of a whole team: one that cannot be read costs itself, not the others. @throws MalformedError when it is no list. */
+/**
+ * Decodes a whole team's records, skipping malformed ones.
+ * @throws MalformedError if the list itself is malformed.
+ */
 export function decodeTeamRecords(bytes: Uint8Array): readonly MemberRecord[] {
   return readParts(bytes, MEMBERS_MAX).flatMap((part) => {
     try {

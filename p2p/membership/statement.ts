@@ -1,4 +1,4 @@
-/** Admissions and removals have one form: who, when, signed. */
+/** Admissions and removals share one encoding: signer, time, signature. */
 import { MEMBER_BYTES_MAX, SIGNATURE_BYTES_MAX } from '../bounds.ts';
 import type { ByteReader } from '../bytes/byte-reader.ts';
 import { MalformedError } from '../bytes/byte-reader.ts';

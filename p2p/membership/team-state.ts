@@ -1,6 +1,6 @@
 /**
- * What this member knows of its team: who is in it, who seems alive, and who keeps what. All of it
- * follows from records that members have signed, bucket settings, and what the failure detector hears.
+ * This member's view of its team: membership, liveness and placement. All of it derives from signed member records,
+ * bucket settings and the failure detector.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { ByteWriter } from '../bytes/byte-writer.ts';
@@ -29,9 +29,9 @@ import { Roster } from './roster.ts';
 export interface TeamInit {
   readonly team: Team;
   readonly signer: Signer;
-  /** Records of the team that are already accepted; by default none. */
+  /** Records that are already verified. Empty by default. */
   readonly roster?: Roster;
-  /** Shared by nodes of one process to save memory; by default its own. */
+  /** May be shared by the nodes of one process, to save memory. */
   readonly slots?: MemberSlots;
 }
 
@@ -43,11 +43,11 @@ export class TeamState implements Team {
   readonly nonce: Uint8Array;
   readonly self: MemberId;
   readonly signer: Signer;
-  /** Seals the contexts that clients are given. */
+  /** Authenticates the context tokens given to clients. */
   readonly seal: Seal;
   readonly roster: Roster;
   readonly buckets = new BucketRegistry();
-  /** All that the team agrees on, for comparison. */
+  /** The Merkle tree that gossip compares. */
   readonly facts: FactTree;
   readonly slots: MemberSlots;
   readonly heartbeats: Heartbeats;
@@ -55,13 +55,13 @@ export class TeamState implements Team {
   readonly prober: Prober;
   readonly partings: Partings;
   readonly lostStores: LostStores;
-  /** Placement of all keys now, on members that are up or leaving. */
+  /** The current placement, on members that are up or leaving. */
   placement: Placement;
-  /** The same once those who are joining are in: they get new writes and repair already. */
+  /** The placement once all joins and leaves complete. Its owners already receive writes and repairs. */
   pendingPlacement: Placement;
-  /** When either of them last changed. */
+  /** When either placement last changed. */
   ringChangedMs = Number.NEGATIVE_INFINITY;
-  /** Set once this member is no longer of the team: then it stands alone with what it has. */
+  /** Set once this member has left or been removed. It then serves only its local data. */
   departed: 'left' | 'removed' | undefined;
   readonly #kernel: Kernel;
   #view:
@@ -99,7 +99,7 @@ export class TeamState implements Team {
     return keyRef(bucket, key, this.partitions);
   }
 
-  /** Does this bucket keep the latest write only? */
+  /** Whether the bucket is last-writer-wins. */
   isLatestOnly(bucket: BucketName): boolean {
     return this.buckets.settings(bucket).resolution === 'lww';
   }
@@ -108,17 +108,17 @@ export class TeamState implements Team {
     return member === this.self ? 'alive' : this.detector.liveness(member, this.#kernel.now.nowMs);
   }
 
-  /** Copies on one machine are one copy. */
+  /** Copies on the same machine count as one. */
   machineOf(member: MemberId): MachineId {
     return this.roster.get(member)?.machine ?? member;
   }
 
-  /** Members of the team besides us that seem alive. */
+  /** The peers that are currently considered alive. */
   alivePeers(): readonly MemberId[] {
     return this.peers().filter((member) => this.liveness(member) === 'alive');
   }
 
-  /** May it talk to us, and we to it? */
+  /** Whether both the member and this device are active in the team. */
   isPeer(member: MemberId): boolean {
     return this.departed === undefined && this.roster.isMember(member);
   }
@@ -127,36 +127,38 @@ export class TeamState implements Team {
     return this.departed === undefined ? this.roster.members().filter((member) => member !== this.self) : [];
   }
 
-  /** Does it keep, or is it about to keep, a partition of the buckets with `n` copies? */
+  /** Whether the member is a current or pending primary of the partition, for buckets with `n` copies. */
   isOwner(member: MemberId, partition: PartitionId, n: number | 'all'): boolean {
     return this.placement.isPrimary(member, partition, n) || this.pendingPlacement.isPrimary(member, partition, n);
   }
 
-  /** The owners of a key, and the members that can stand in for them, in order. */
+  /** A key's primaries and fallbacks, in order. */
   preferenceList({ bucket, partition }: KeyRef): PreferenceList {
     return this.placement.preferenceList(partition, this.buckets.settings(bucket).n);
   }
 
-  /** Everybody who keeps a partition or is about to. */
+  /** The current and pending primaries of a partition. */
   ownersOf(partition: PartitionId, n: number | 'all'): readonly MemberId[] {
     const now = this.placement.preferenceList(partition, n).primaries;
     const soon = this.pendingPlacement.preferenceList(partition, n).primaries;
     return now === soon ? now : [...new Set([...now, ...soon])];
   }
 
-  /** Is this device to keep every key of the buckets with `n` copies? What others write comes by itself then. */
+  /**
+   * Whether this device is a primary of every partition for buckets with `n` copies, and so receives all their writes.
+   */
   keepsAll(n: number | 'all'): boolean {
     for (let partition = 0; partition < this.partitions; partition += 1)
       if (!this.placement.isPrimary(this.self, partition, n)) return false;
     return true;
   }
 
-  /** Does every member keep, or is it about to keep, every key of it? */
+  /** Whether every machine stores every key of the scope, in both the current and the pending ring. */
   isKeptByAll({ n }: Scope): boolean {
     return n === 0 || n >= Math.max(this.placement.machineCount, this.pendingPlacement.machineCount);
   }
 
-  /** Partitions that both keep or are about to, in order. Both work out the same from one view. */
+  /** The partitions that both members own, in order. With the same view, both compute the same list. */
   sharedPartitions(a: MemberId, b: MemberId, n: number | 'all'): readonly PartitionId[] {
     const shared: PartitionId[] = [];
     for (let partition = 0; partition < this.partitions; partition += 1) {
@@ -171,7 +173,7 @@ export class TeamState implements Team {
     return [...ns].sort((a, b) => a - b).map((n) => ({ n, bucket: undefined }));
   }
 
-  /** Hash of all that decides who keeps what. Members with equal hashes agree on it. */
+  /** A hash of all inputs to placement. Members with equal hashes agree on who owns what. */
   placementHash(): Uint8Array {
     const { placement, pendingPlacement, buckets } = this;
     const known = this.#view;

@@ -1,6 +1,6 @@
 /**
- * A team's constitution. Its id is a hash of the founder and the fixed choices, so whoever knows
- * the id can check who founded it, and nobody can change Q or the founder under the same id.
+ * A team's immutable parameters. The id is their hash, so anyone with the id can verify the founder, and neither the
+ * founder nor the partition count can change.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { MEMBER_BYTES_MAX, PARTITIONS_MAX, TEAM_NAME_BYTES_MAX } from '../bounds.ts';

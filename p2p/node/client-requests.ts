@@ -1,6 +1,6 @@
 /**
- * Takes the requests of clients, here and forwarded, checks them against the team's settings and
- * hands each to its coordinator.
+ * Validates client requests, local and forwarded, against the team's settings and dispatches them to their
+ * coordinators.
  */
 import { toHex } from '../bytes/bytes.ts';
 import type { Fencing } from '../fencing/fencing.ts';
@@ -56,7 +56,7 @@ export interface ClientParts {
   readonly mergePresence: MergePresence;
   readonly liveTyping: LiveTyping;
   readonly pace: { readonly reads: PartPace; readonly writes: PartPace };
-  /** Has this device still to fetch the key's partition? */
+  /** Whether this device has yet to fetch the key's partition. */
   readonly owesKey: (ref: KeyRef) => boolean;
 }
 
@@ -82,7 +82,7 @@ export class ClientRequests {
     this.#parts = parts;
   }
 
-  /** Requests that were not answered yet, or of which this disk has something to do still. */
+  /** Requests that are unanswered or still have local disk work pending. */
   get underWay(): number {
     return this.#load.requests;
   }
@@ -94,16 +94,16 @@ export class ClientRequests {
       return;
     }
     const isOfFile = 'bucket' in command && command.bucket === PARTS_BUCKET;
-    // Repair makes way for files, too.
+    // File requests make repair yield, but must not throttle other file chunks.
     if (isOfFile) this.#kernel.foreground += 1;
     else this.#kernel.servePeople();
-    const room = new Reservation(weightOf(command), [this.#load]);
+    const reservation = new Reservation(weightOf(command), [this.#load]);
     const respond = (outcome: Outcome): void => {
-      room.release();
+      reservation.release();
       this.#kernel.reply(token, outcome);
     };
-    const serve = (told: (outcome: Outcome) => void): void =>
-      this.#kernel.reservations.within(room, () => this.#serve(command, told));
+    const serve = (reply: (outcome: Outcome) => void): void =>
+      this.#kernel.reservations.within(reservation, () => this.#serve(command, reply));
     if (!isOfFile) return serve(respond);
     const { reads, writes } = this.#parts.pace;
     const begin = (done: () => void): void =>
@@ -111,7 +111,7 @@ export class ClientRequests {
         respond(outcome);
         done();
       });
-    // How large a part is that is read is known only then.
+    // A chunk's size is unknown until it has been read.
     if (command.kind === 'get') reads.take(Infinity, begin);
     else writes.take(weightOf(command), begin);
   }
@@ -169,7 +169,7 @@ export class ClientRequests {
     }
   }
 
-  /** Before it costs anything. */
+  /** Admission checks, made before any work is done. */
   #refusal(command: Command): Refusal | MemberRefusal | undefined {
     const { kind } = command;
     const { config } = this.#kernel;
@@ -184,7 +184,7 @@ export class ClientRequests {
     return this.#parts.members.departures.isClosed ? GOING : undefined;
   }
 
-  /** A member that is no replica of the key asks us to coordinate. */
+  /** Coordinates a write forwarded by a member that is not a replica of the key. */
   forwarded(from: MemberId, message: MessageOf<'forward-put'>, answer: Answer): void {
     const respond = (outcome: WriteOutcome | Refusal): void => {
       answer(replyOf(message.id, outcome));
@@ -251,7 +251,7 @@ export class ClientRequests {
         r,
         sloppy: command.sloppy ?? settings.sloppy,
         timeoutMs: Math.max(1, Math.floor(deadlineMs - this.#kernel.now.nowMs)),
-        // A client that asks for several answers by number gets them, or a refusal.
+        // An explicit `r` other than one is strict: the client gets that many replies or a refusal.
         acceptsStale: command.r === undefined || command.r === 'one' || command.r === 1,
         isThorough: false,
         acceptsMiss: command.acceptsMiss ?? isOneEnough(settings.w),
@@ -333,7 +333,7 @@ export class ClientRequests {
   }
 }
 
-/** Memory that its values take, bytes. */
+/** The memory of a command's values, in bytes. */
 function weightOf(command: Command): number {
   if (command.kind === 'put') return command.value?.length ?? 0;
   return command.kind === 'import' ? command.siblings.reduce((sum, { value }) => sum + (value?.length ?? 0), 0) : 0;

@@ -1,9 +1,9 @@
 /**
- * The three objects that the mechanisms of a node share, from the ground up. Each takes those that it needs.
+ * The three objects shared by all parts of a node, from the lowest layer up:
  *
  *     kernel    time, timers, requests to peers and to the store
- *     team      who is in the team, who is alive, who keeps what
- *     fencing   whether this store may take part
+ *     team      membership, liveness and placement
+ *     fencing   whether this store may take part in replication
  */
 import { Fencing } from '../fencing/fencing.ts';
 import type { KernelInit } from '../kernel/kernel.ts';
@@ -14,7 +14,7 @@ import { TeamState } from '../membership/team-state.ts';
 import { isGossip } from '../wire/message.ts';
 
 export interface CoreInit extends KernelInit, TeamInit {
-  /** Release of the program, as peers are told; by default nothing. */
+  /** The program's release, reported to peers. */
   readonly release?: string;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Runs one node over the real ports: the only loop of the core that waits. Every answer of a port
- * becomes an event, every effect a call of a port.
+ * Runs one node on the real ports. This is the engine's only asynchronous code: each port result becomes an event, and
+ * each effect a port call.
  */
 import { MalformedError } from '../bytes/byte-reader.ts';
 import type { NodeConfig } from '../config.ts';
@@ -33,7 +33,10 @@ export interface DriverInit {
   readonly config: NodeConfig;
   readonly release?: string;
   readonly trace?: (event: TraceEvent) => void;
-  /** The store is too old to be used, and `writes` may be in it alone: see `fencing/collection-epoch.ts`. Called within a step. */
+  /**
+   * Called during a step when the store must be archived (`fencing/collection-epoch.ts`). `writes` may exist only in
+   * this store.
+   */
   readonly setAside: (writes: readonly WritesOfActor[]) => void;
 }
 
@@ -44,14 +47,14 @@ export interface RingSnapshot {
 }
 
 export interface ScrubSnapshot extends DamageCounts {
-  /** Wall ms at which every record had been looked at last. */
+  /** Wall time (ms) at which the last full scrub finished. */
   readonly lastMs: number | undefined;
-  /** Records looked at since the start. */
+  /** Records checked since startup. */
   readonly looked: number;
 }
 
 export interface TransfersSnapshot {
-  /** Partitions that this member owns and does not have all of yet, counted once a scope. */
+  /** Owned partitions that are not fully fetched, counted once per scope. */
   readonly owed: number;
   /** Keys repaired, fetched or handed over since the start. */
   readonly keysMoved: number;
@@ -65,7 +68,7 @@ export class Driver {
   readonly #replies = new Map<Token, (outcome: Outcome) => void>();
   readonly #listeners = new Set<(notice: Notice) => void>();
   #transport: Transport | undefined;
-  /** Members to introduce once there is a transport. */
+  /** Peers to introduce once a transport is attached. */
   #introduced: Parameters<Transport['introduce']>[0] = [];
   #token = 0;
   #freeBytes = Infinity;
@@ -78,7 +81,7 @@ export class Driver {
     this.#node = node;
     const { core } = node;
     const { self, roster } = core.team;
-    // A member that has left still answers its peers until they have heard of it and close the door.
+    // A member that has left keeps talking to peers until they learn of it and disconnect.
     const mayTalk = (member: MemberId): boolean => core.team.departed !== 'removed' && roster.isMember(member);
     this.gate = {
       credentials: () => roster.credentials(self),
@@ -111,7 +114,10 @@ export class Driver {
     return driver;
   }
 
-  /** Frames and peers from now on. @param addresses Where peers can reach this member. */
+  /**
+   * Starts receiving frames and peer events.
+   * @param addresses This member's listening addresses.
+   */
   attach(transport: Transport, addresses: readonly string[]): void {
     this.#transport = transport;
     transport.onFrame((from, frame) => this.#receive(from, frame));
@@ -153,14 +159,14 @@ export class Driver {
     return this.#node.members.standing();
   }
 
-  /** For what may be too old: wall ms, which a clock that is ahead for a while does not change. */
+  /** The wall time (ms) for expiring data. A briefly wrong clock does not affect it. */
   earliestMs(): number {
     const { kernel } = this.#node.core;
     kernel.now = this.#now();
     return kernel.calendar.earliestMs;
   }
 
-  /** Members whose absence keeps this one from leaving. */
+  /** The members that this member's departure is waiting for. */
   leaveWaitsFor(): readonly MemberId[] {
     this.#node.core.kernel.now = this.#now();
     return this.#node.members.departures.waitingFor();
@@ -175,7 +181,7 @@ export class Driver {
     return this.#node.core.team.roster.get(member)?.name ?? '';
   }
 
-  /** `undefined` when it did not say, or is not known. */
+  /** The member's user name, or `undefined` if it is unset or the member is unknown. */
   personOf(member: MemberId): string | undefined {
     return this.#node.core.team.roster.get(member)?.person;
   }
@@ -194,12 +200,12 @@ export class Driver {
     return this.#node.core.team.buckets.settings(bucket);
   }
 
-  /** Those with settings of their own, also without a key. */
+  /** The buckets that have their own settings, including empty ones. */
   bucketsWithSettings(): readonly { readonly bucket: BucketName; readonly settings: BucketSettings }[] {
     return this.#node.core.team.buckets.all();
   }
 
-  /** Those who keep a key and seem to be there, in the order of its preference list. */
+  /** A key's live primaries, in preference list order. */
   ownersOf(bucket: BucketName, key: string): readonly MemberId[] {
     const { kernel, team } = this.#node.core;
     kernel.now = this.#now();
@@ -215,13 +221,13 @@ export class Driver {
     return { lastRoundMs, differing, repaired };
   }
 
-  /** Records that the scrub has read, and what became of damaged ones. */
+  /** Scrub progress and counts of damaged records. */
   scrub(): ScrubSnapshot {
     const { scrub, corruptionRepair } = this.#node;
     return { lastMs: scrub.finishedMs, looked: scrub.records, ...corruptionRepair.counts };
   }
 
-  /** Why this member takes no part for now, and what else a person should know of this moment. */
+  /** The reason for any quarantine, and current warnings for the user. */
   condition(): {
     readonly quarantine: string | undefined;
     readonly warnings: readonly string[];
@@ -229,7 +235,7 @@ export class Driver {
   } {
     const { core, diskReserve } = this.#node;
     core.kernel.now = this.#now();
-    // An empty store that has met nobody yet is in no trouble: it waits, as a first sync does.
+    // A new store waiting for its first peer is normal, so it is not reported as quarantined.
     const { fencing } = core;
     const isNew = !fencing.clones.isCloned && fencing.epoch.state === 'blank';
     return {
@@ -253,23 +259,23 @@ export class Driver {
     };
   }
 
-  /** Writes made here that are not on enough other machines. O(1), but once after a change of the ring. */
+  /** Local writes that have not reached enough other machines. O(1), except for the first call after a ring change. */
   writes(): WritesSnapshot {
     return this.#node.confirmations.snapshot();
   }
 
-  /** How much more this member may keep for those who are away. */
+  /** Usage of the hint quota. */
   hintRoom(): HintQuotaSnapshot {
     return this.#node.hintQuota.snapshot(totalHintBytes(this.#init.store.counts()));
   }
 
-  /** Keys that somebody else merges at this moment. */
+  /** The keys that peers are currently merging. */
   merging(): readonly MergingKey[] {
     this.#node.core.kernel.now = this.#now();
     return this.#node.mergePresence.snapshot();
   }
 
-  /** No event after this; what is under way in the store finishes there. */
+  /** Stops processing events. Store operations in flight still complete. */
   stop(): void {
     this.#isStopped = true;
     for (const [token, resolve] of this.#replies) {
@@ -287,7 +293,10 @@ export class Driver {
     }
   }
 
-  /** One step after the other: what is fed while effects are performed waits, or a later wake would undo an earlier one. */
+  /**
+   * Serializes steps. Events raised while effects are performed are queued; otherwise an older `wake-at` could override
+   * a newer one.
+   */
   #feed(event: Event): void {
     if (this.#isStopped) return;
     if (this.#isPerforming) {
@@ -315,7 +324,7 @@ export class Driver {
       case 'broadcast':
       case 'drop':
       case 'introduce':
-        return this.#reach(effect);
+        return this.#performNetwork(effect);
       case 'read':
         return this.#await(effect.token, store.read(effect.ref), (object) => ({
           kind: 'read',
@@ -323,7 +332,7 @@ export class Driver {
           object,
         }));
       case 'query':
-        return this.#await(effect.token, ask(store, effect.query), (answer) => ({
+        return this.#await(effect.token, runQuery(store, effect.query), (answer) => ({
           kind: 'answered',
           token: effect.token,
           answer,
@@ -366,8 +375,8 @@ export class Driver {
     this.#feed({ kind: 'free-space', bytes });
   }
 
-  /** Nobody is reached before there is a transport. */
-  #reach(effect: Extract<Effect, { readonly kind: 'send' | 'broadcast' | 'drop' | 'introduce' }>): void {
+  /** Performs a network effect. Messages are dropped until a transport is attached. */
+  #performNetwork(effect: Extract<Effect, { readonly kind: 'send' | 'broadcast' | 'drop' | 'introduce' }>): void {
     switch (effect.kind) {
       case 'send':
         return this.#encoded(effect.message, (frame) => this.#transport?.send(effect.to, effect.lane, frame));
@@ -381,7 +390,7 @@ export class Driver {
     }
   }
 
-  /** A message that no decoder would take is reported and not sent: its loss costs less than this member. */
+  /** A message that exceeds the wire limits is traced and dropped, which is better than crashing the member. */
   #encoded(message: Message, send: (frame: Uint8Array) => void): void {
     let frame: Uint8Array;
     try {
@@ -413,7 +422,7 @@ export class Driver {
   }
 }
 
-/** Empty for whoever was not removed. */
+/** Empty unless the member was removed. */
 function verdictOf({ roster }: TeamState, member: MemberId): Uint8Array {
   const records = roster.verdict(member);
   return records.length === 0 ? new Uint8Array() : encodeRecords(records);
@@ -424,8 +433,7 @@ function failureOf(error: unknown): StoreFailure {
   return error instanceof StoreReadOnlyError ? 'read-only' : 'transient';
 }
 
-/** A question to the store, as the core asks it. */
-async function ask(store: Store, query: StoreQuery): Promise<StoreAnswer> {
+async function runQuery(store: Store, query: StoreQuery): Promise<StoreAnswer> {
   switch (query.kind) {
     case 'list':
       return { kind: 'list', entries: await store.list(query) };

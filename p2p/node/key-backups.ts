@@ -1,16 +1,15 @@
 /**
- * Backups of single keys: read whole, and written back without ever taking anything back
- * (`causality/import-plan.ts` says what is written).
+ * Exports and imports single keys. An import never reverts a newer write; `causality/import-plan.ts` decides what to
+ * write.
  *
- *     import ─► read all that is there ─► plan ─► for each lacking sibling: a write as any other
+ *     import ─► read the current state ─► plan ─► an ordinary write for each missing sibling
  *
- * The read waits for every primary that seems alive and wants the word of a majority of them, not of
- * stand-ins that hold nothing: what it misses would be taken for lacking. Where a write counts before a
- * majority has it, a majority may miss one, and the answer names who was away. A coordinator looks again,
- * with the key's lock held, before it makes the dot.
+ * The read waits for every live primary and needs a majority of primaries. Empty fallbacks do not count, since anything
+ * the read misses is treated as missing. If the write quorum is below a majority, the read may still miss a write, so
+ * the outcome lists the offline owners. The coordinator rechecks under the key's lock before it assigns a dot.
  *
- * Somebody at a window imports without a majority as well. What this device lacks keeps its write id, so where
- * others have that write, or one that replaced it, people see it once or not at all.
+ * With `acceptsStale`, an import proceeds without a majority. Imported siblings keep their write ids, so one that peers
+ * already have, or have replaced, appears once or not at all.
  */
 import { covers } from '../causality/causal-context.ts';
 import { compareDots, parseDot } from '../causality/dot.ts';
@@ -38,7 +37,7 @@ export interface BackupParts {
   readonly router: PutRouter;
   readonly members: LocalMember;
   readonly dotAllocator: DotAllocator;
-  /** Is its record here known to be damaged, with nobody who could have another? */
+  /** Whether the local record is damaged and no peer can have a copy. */
   readonly isLost: (ref: KeyRef) => boolean;
 }
 
@@ -47,7 +46,7 @@ type Respond = (outcome: Outcome) => void;
 
 interface Writing {
   readonly w: WriteQuorumSpec;
-  /** Of the import, once all is written. */
+  /** The outcome to report once all writes succeed. */
   readonly outcome: Outcome;
   readonly respond: Respond;
 }
@@ -101,13 +100,13 @@ export class KeyBackups {
       if (command.dryRun) respond(outcome);
       else this.#writeAll(ref, plan.writes, { w: this.#copiesFor(ref, acceptsStale), outcome, respond });
     };
-    // A backup may have what is lost for good. The write looks again.
+    // The backup may restore a permanently lost record. The write checks again.
     const unread = (refusal: Refusal): void =>
       refusal.kind === 'unreachable' && this.#parts.isLost(ref)
         ? found({ object: EMPTY_OBJECT, away: [] })
         : respond(refusal);
     if (command.isNew === true) found({ object: EMPTY_OBJECT, away: [] });
-    else if (acceptsStale && this.#aliveOwners(ref).length < this.#ownersToHear(ref))
+    else if (acceptsStale && this.#aliveOwners(ref).length < this.#repliesNeeded(ref))
       this.#readHere(ref, respond, found);
     else this.#read(ref, unread, found);
   }
@@ -146,7 +145,7 @@ export class KeyBackups {
     }
     this.#parts.gets.coordinate({
       ref,
-      r: this.#ownersToHear(ref),
+      r: this.#repliesNeeded(ref),
       sloppy: this.#team.buckets.settings(ref.bucket).sloppy,
       timeoutMs: this.#kernel.config.requestTimeoutMs,
       acceptsStale: false,
@@ -169,19 +168,19 @@ export class KeyBackups {
     return this.#ownersOf(ref).filter((member) => this.#team.liveness(member) === 'alive');
   }
 
-  #ownersToHear(ref: KeyRef): number {
+  #repliesNeeded(ref: KeyRef): number {
     const { length } = this.#ownersOf(ref);
     return Math.max(quorumSize('quorum', length), quorumSize(this.#team.buckets.settings(ref.bucket).r, length));
   }
 
-  /** Those that the bucket asks for. If fewer devices are there, this one is enough: it hands its copy over. */
+  /** The bucket's write quorum, or `any` if `acceptsStale` is set and too few devices are online. */
   #copiesFor(ref: KeyRef, acceptsStale: boolean): WriteQuorumSpec {
     const { w } = this.#team.buckets.settings(ref.bucket);
     const isShort = this.#team.alivePeers().length + 1 < quorumSize(w, this.#ownersOf(ref).length);
     return acceptsStale && isShort ? 'any' : w;
   }
 
-  /** The line of a file as an object, or what is wrong with it. */
+  /** Validates an import command and converts it to an object. */
   #backupOf(ref: KeyRef, command: CommandOf<'import'>): KeyObject | Refusal {
     const reader = { seal: this.#team.seal, dotAllocator: this.#parts.dotAllocator };
     const given = parseBackupContext(reader, ref, command.context);
@@ -203,7 +202,7 @@ export class KeyBackups {
     return isTwice ? refused('two siblings have one dot') : { context, siblings };
   }
 
-  /** One after the other, each a write of its own. The first that fails ends it: the rest is lacking still. */
+  /** Performs the writes in sequence, and stops at the first failure. */
   #writeAll(ref: KeyRef, left: readonly PlannedWrite[], writing: Writing): void {
     const [next, ...others] = left;
     const { w, outcome, respond } = writing;

@@ -1,10 +1,9 @@
 /**
- * One member's engine: `step(event, now) → effects`, and nothing else. No clock, no timer, no
- * promise, no socket, no disk: the driver (or the simulator) performs the effects and feeds the
- * answers back as events.
+ * One member's engine: `step(event, now) → effects`. It has no clock, timer, promise, socket or disk. The driver or the
+ * simulator performs the effects and feeds the results back as events.
  *
- * Invariants: a step runs to its end before the next; every client request is replied to exactly
- * once; what a peer or a person sends never throws past `step`, only a bug does.
+ * Invariants: each step completes before the next begins; every client request gets exactly one reply; only a bug
+ * throws from `step`, never input from a peer or a user.
  */
 import { MalformedError } from '../bytes/byte-reader.ts';
 import { COLLECTION_ROWS } from '../fencing/collection-epoch.ts';
@@ -68,10 +67,10 @@ export interface NodeInit extends CoreInit {
   readonly remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[];
 }
 
-/** How much is under way: each is bounded, and falls back to nothing at rest (but timers). */
+/** Counts of work in progress. Each is bounded, and all but `timers` return to zero when idle. */
 export interface NodeLoad {
   readonly requests: number;
-  /** Requests of all peers to this member. */
+  /** Requests from peers. */
   readonly peerRequests: number;
   readonly storeOperations: number;
   readonly timers: number;
@@ -80,7 +79,7 @@ export interface NodeLoad {
   readonly clientRequests: number;
 }
 
-/** A step that comes this late, by either clock, means that the machine slept. */
+/** A step delayed by more than this, on either clock, means that the machine slept. */
 const SLEPT_MS = 3_000;
 
 /** Prefixes of the meta rows that a node is started with. */
@@ -126,7 +125,8 @@ export class Node {
     this.core = new Core(init);
     const { kernel, team, fencing, peerStats } = this.core;
     const pace = { reads: new PartPace(kernel, 2), writes: new PartPace(kernel, 1) };
-    // Its own: two members that upload would wait for each other, each with the copy of the other behind its own part.
+    // Peers' chunks get a separate pacer. With a shared one, two uploading members would each queue the other's copy
+    // behind their own chunk.
     this.peerLimiter = new PeerLimiter(kernel, new PartPace(kernel, 1));
     const trees = new MerkleTrees(kernel, team);
     this.#merkleTrees = trees;
@@ -273,7 +273,7 @@ export class Node {
     });
   }
 
-  /** The first effects: call once, before any event. */
+  /** Returns the initial effects. Call once, before any event. */
   start(now: Now): readonly Effect[] {
     this.core.kernel.now = now;
     this.#steppedAt = now;
@@ -362,7 +362,10 @@ export class Node {
     }
   }
 
-  /** Own writes may be among them, which live on elsewhere; and a key that was looked at may be another now. */
+  /**
+   * Handles lost rows. They may include our own writes, which survive on peers, so the actor is renewed and derived
+   * state is discarded.
+   */
   #lostRows(): void {
     this.#dotAllocator.renewActor();
     this.#merkleTrees.forgetAll();
@@ -388,7 +391,10 @@ export class Node {
     this.peerLimiter.take(from, message, (answer) => this.#serve(from, message, answer));
   }
 
-  /** Copies that are given, or asked for, because they differ. Those of new writes come all day, and would let no turn end. */
+  /**
+   * Whether the message belongs to an anti-entropy exchange. Replication of new writes does not, since it would keep a
+   * turn open forever.
+   */
   #isOfExchange(message: Message): boolean {
     const given = message.kind === 'replicate-reply' ? this.core.kernel.asked(message.id) : message;
     if (given?.kind === 'replicate') return !given.asPrimary && given.standsFor === undefined;
@@ -397,7 +403,10 @@ export class Node {
     );
   }
 
-  /** Of a key that all keep: others have it too, and are to wait with theirs. */
+  /**
+   * Whether the message delivers a hint for a key that all members own. Other peers have it too, and should wait their
+   * turn.
+   */
   #isHint({ bucket, asPrimary, standsFor }: MessageOf<'replicate'>): boolean {
     const { team } = this.core;
     return (
@@ -405,7 +414,7 @@ export class Node {
     );
   }
 
-  /** Each calls `answer`, now or in a later step. */
+  /** Every handler calls `answer`, now or in a later step. */
   #serve(from: string, request: CountedRequest, answer: Answer): void {
     switch (request.kind) {
       case 'read':
@@ -447,8 +456,8 @@ export class Node {
   }
 
   /**
-   * Who gave a write up, while this machine slept on it, has had it made elsewhere. Made here as well, it would come after
-   * what has replaced it since.
+   * Rejects a forwarded write that may have been buffered while this machine slept. Its sender has retried it
+   * elsewhere, and applying it now could resurrect a replaced value.
    */
   #forwarded(from: string, message: MessageOf<'forward-put'>, answer: Answer): void {
     const { detector, prober } = this.core.team;
@@ -457,7 +466,10 @@ export class Node {
     answer(replyOf(message.id, { kind: 'unreachable', needed: 1, acks: 0, durable: 0 }));
   }
 
-  /** It was read before a collection that is over here, on a slow way or by a store that is behind: let that one hear of it. */
+  /**
+   * Rejects data that was read before a sealed collection, because it was delayed or its store is behind. Gossip then
+   * updates the sender.
+   */
   #refuse(
     from: string,
     message: MessageOf<'replicate' | 'read-reply' | 'fetch-keys-reply' | 'versions-reply' | 'reap'>,
@@ -478,7 +490,7 @@ export class Node {
     else if (message.kind.endsWith('-reply')) this.core.kernel.abandon(from, message.id);
   }
 
-  /** Starts the work that had to wait for disk space, or until it was known how old this store is. */
+  /** Starts the work that was waiting for disk space or for the store to become sure. */
   #takePart(): void {
     for (const peer of this.core.team.alivePeers()) {
       this.#hintedHandoff.drain(peer);
@@ -547,9 +559,8 @@ export class Node {
   }
 
   /**
-   * A sleep shows as a wake that comes late, where the monotonic clock goes on meanwhile, or as
-   * wall time that ran ahead of it, where that stands still. A clock that is set by hand looks like
-   * the latter and is forgiven like it: nothing, but answers that are still owed.
+   * Detects a sleep: a late wake if the monotonic clock kept running, or a jump in wall time if it paused. Setting the
+   * clock forward looks like the latter, which is harmless because it only resets the timers of outstanding replies.
    */
   #noticeSleep(now: Now): void {
     const aheadMs = now.wallMs - this.#steppedAt.wallMs - (now.nowMs - this.#steppedAt.nowMs);

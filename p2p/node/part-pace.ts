@@ -1,11 +1,10 @@
 /**
- * Parts of files make way for what people do. While somebody asks this member for anything else, here or through a
- * peer, parts go one after another, with a rest between them that is as long as the last one took. So a request waits
- * for one of them and not for all that have come, and half of the time of a slow computer or network is left to it. A
- * moment after the last request they go as fast as they can again.
+ * Throttles file chunks in favour of interactive requests. While such requests arrive, from clients or peers, chunks
+ * run one after another, each followed by a pause as long as it took. A request thus waits for at most one chunk, and
+ * gets half of a slow computer or network. Shortly after the last request, chunks run at full speed again.
  *
- *     people      ·         ·    ·          ·
- *     parts    ■■■■■■■ ■   ■   ■   ■   ■   ■   ■■■■■■■■■
+ *     requests    ·         ·    ·          ·
+ *     chunks   ■■■■■■■ ■   ■   ■   ■   ■   ■   ■■■■■■■■■
  */
 import type { Kernel } from '../kernel/kernel.ts';
 
@@ -16,11 +15,11 @@ interface Waiting {
   readonly sinceMs: number;
 }
 
-/** None waits for longer, whoever asks and whatever holds up the one before it: its sender would give it up. */
+/** Longest delay for a chunk, so that its sender does not time out. */
 const WAIT_MS_MAX = 1_000;
-/** So often it is looked whether people still ask. */
-const LOOK_EVERY_MS = 50;
-/** Notes about files are in the same bucket, and cost what a note costs. */
+/** How often to check whether interactive requests have stopped. */
+const POLL_EVERY_MS = 50;
+/** Smaller values, such as file metadata in the same bucket, are not throttled. */
 const PART_BYTES_MIN = 64 * 1024;
 
 export class PartPace {
@@ -28,17 +27,17 @@ export class PartPace {
   readonly #atOnce: number;
   readonly #waiting: Waiting[] = [];
   #underWay = 0;
-  /** When the rest is over. */
+  /** When the current pause ends. */
   #restedMs = Number.NEGATIVE_INFINITY;
-  #isLooking = false;
+  #isPolling = false;
 
-  /** @param atOnce While people ask. */
+  /** @param atOnce Concurrent chunks allowed while throttling. */
   constructor(kernel: Kernel, atOnce: number) {
     this.#kernel = kernel;
     this.#atOnce = atOnce;
   }
 
-  /** @param work Runs now or in a later step, and says when it is done. */
+  /** @param work Runs now or in a later step, and calls `done` when it finishes. */
   take(bytes: number, work: PartWork): void {
     if (bytes < PART_BYTES_MIN) {
       work(() => undefined);
@@ -53,12 +52,12 @@ export class PartPace {
       this.#waiting.shift();
       this.#begin(next.work);
     }
-    if (this.#waiting.length === 0 || this.#isLooking) return;
-    this.#isLooking = true;
+    if (this.#waiting.length === 0 || this.#isPolling) return;
+    this.#isPolling = true;
     const { nowMs } = this.#kernel.now;
-    const restMs = this.#restedMs > nowMs ? this.#restedMs - nowMs : LOOK_EVERY_MS;
-    this.#kernel.after(Math.min(restMs, LOOK_EVERY_MS), () => {
-      this.#isLooking = false;
+    const restMs = this.#restedMs > nowMs ? this.#restedMs - nowMs : POLL_EVERY_MS;
+    this.#kernel.after(Math.min(restMs, POLL_EVERY_MS), () => {
+      this.#isPolling = false;
       this.#go();
     });
   }

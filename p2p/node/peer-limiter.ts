@@ -1,20 +1,17 @@
 /**
- * How much of this member each peer may take up. A request counts from its arrival until it is
- * answered and this disk owes nothing of it (`kernel/reservations.ts`), whatever became of its connection meanwhile;
- * one too many is answered with `overloaded` before it costs anything. Who asked goes elsewhere with
- * what people wait for, and waits a while with repair, hints and transfers (`kernel/request-with-retry.ts`), which are
- * slowed down by that and never given up.
+ * Limits the resources that each peer can use on this member. A request counts from its arrival until it is answered
+ * and its disk work is done (`kernel/reservations.ts`), even if its connection closes. Requests over the limit get
+ * `overloaded-reply` before any work is done. The sender then redirects foreground requests, and backs off with
+ * background ones (`kernel/request-with-retry.ts`).
  *
- *     request ── room? ──yes──► counted ──► worked on ──► answer (or nothing to say) ──► room again
- *                  └──no──► overloaded-reply    └ in turns, if its answer may be large: `response-budget.ts`
+ *     request ── within limits? ──yes──► reserved ──► served ──► reply, if any ──► released
+ *                     └──no──► overloaded-reply         └ queued if the reply may be large: `response-budget.ts`
  *
- * While people ask for something here, answers that cost a look through many keys wait a moment: a
- * peer that fetches all it is to keep would otherwise ask again as fast as this member can answer.
+ * During foreground activity, replies that scan many keys are delayed briefly. Otherwise a peer fetching its partitions
+ * would keep this member fully busy. Each peer has separate budgets for foreground and background requests.
  *
- * Two accounts a peer, so that its repair takes no room from its people, nor the other way round.
- *
- * Invariants: no account is over its bounds, but for one request that is larger than all the room;
- * an answer gives its room back once, however often it is said.
+ * Invariants: no account exceeds its limits, except for a single oversized request; a reservation is released once,
+ * however often `answer` is called.
  */
 import { MalformedError } from '../bytes/byte-reader.ts';
 import type { Answer, Kernel, ReplyMessage } from '../kernel/kernel.ts';
@@ -28,13 +25,15 @@ import type { PartPace } from './part-pace.ts';
 import type { Grant } from './response-budget.ts';
 import { ResponseBudget } from './response-budget.ts';
 
-/** How long an answer that costs a look through many keys waits while people ask: with 2 × 16 keys under way, at most some 1,200 a second. */
+/**
+ * Delay of scan replies during foreground activity. With 2 × 16 keys in flight, it allows about 1,200 keys per second.
+ */
 const REST_MS = 25;
 
 export class PeerLimiter {
   readonly #kernel: Kernel;
   readonly #pace: PartPace;
-  /** Only those who have something under way. */
+  /** Contains only accounts with requests in progress. */
   readonly #loads = new Map<string, Usage>();
   readonly #all: Usage = { requests: 0, bytes: 0 };
   readonly #budget: ResponseBudget;
@@ -45,43 +44,45 @@ export class PeerLimiter {
     this.#budget = new ResponseBudget(kernel);
   }
 
-  /** Requests of all peers that are not done with. */
+  /** Requests in progress from all peers. */
   get underWay(): number {
     return this.#all.requests;
   }
 
-  /** @param work Calls what it is given, now or in a later step. It does not run where there is no room, and the peer is told. */
+  /**
+   * @param work Must call `answer`, now or in a later step. Over the limit it does not run, and the peer is notified.
+   */
   take(from: MemberId, request: CountedRequest, work: (answer: Answer) => void): void {
     const { account, lane, bytes, answerBytes, isScan } = costOf(request, this.#kernel.config.objectBytesMax);
     const name = `${account} ${from}`;
     const load = this.#loads.get(name) ?? { requests: 0, bytes: 0 };
-    if (!this.#hasRoom(load, bytes)) {
+    if (!this.#fits(load, bytes)) {
       this.#kernel.emit({ kind: 'trace', event: { kind: 'overloaded', from } });
       if (request.id !== 0) this.#kernel.send(from, lane, { kind: 'overloaded-reply', id: request.id });
       return;
     }
     this.#loads.set(name, load);
-    const room = new Reservation(bytes, [load, this.#all], () => {
+    const reservation = new Reservation(bytes, [load, this.#all], () => {
       if (load.requests === 0) this.#loads.delete(name);
     });
     if (account === 'people') this.#kernel.servePeople();
-    let turn: Grant | undefined;
+    let grant: Grant | undefined;
     let endPart: (() => void) | undefined;
     let isDone = false;
-    const say: Answer = (reply) => {
+    const respond: Answer = (reply) => {
       if (isDone) return;
       isDone = true;
       if (reply !== undefined && request.id !== 0) this.#kernel.send(from, lane, reply);
-      room.release();
-      turn?.end();
+      reservation.release();
+      grant?.end();
       endPart?.();
     };
     const rested: Answer = (reply) => {
-      turn?.is(objectBytesIn(reply));
-      if (this.#kernel.servesPeople) this.#kernel.after(REST_MS, () => say(reply));
-      else say(reply);
+      grant?.is(objectBytesIn(reply));
+      if (this.#kernel.servesPeople) this.#kernel.after(REST_MS, () => respond(reply));
+      else respond(reply);
     };
-    const run = (): void => this.#run(from, room, () => work(isScan ? rested : say), say);
+    const run = (): void => this.#run(from, reservation, () => work(isScan ? rested : respond), respond);
     if (answerBytes === 0) {
       this.#pace.take(partBytesIn(request), (done) => {
         endPart = done;
@@ -89,15 +90,15 @@ export class PeerLimiter {
       });
     } else {
       this.#budget.take(name, answerBytes, (given) => {
-        turn = given;
+        grant = given;
         run();
       });
     }
   }
 
-  #run(from: MemberId, room: Reservation, work: () => void, giveUp: () => void): void {
+  #run(from: MemberId, reservation: Reservation, work: () => void, giveUp: () => void): void {
     try {
-      this.#kernel.reservations.within(room, work);
+      this.#kernel.reservations.within(reservation, work);
     } catch (error) {
       giveUp();
       if (!(error instanceof MalformedError)) throw error;
@@ -105,15 +106,18 @@ export class PeerLimiter {
     }
   }
 
-  /** One request always fits, however large, or it would never be taken. */
-  #hasRoom({ requests, bytes }: Usage, more: number): boolean {
+  /** A peer's first request always fits, or an oversized one could never be served. */
+  #fits({ requests, bytes }: Usage, more: number): boolean {
     const { peerRequestsMax, peerBytesMax, peersBytesMax } = this.#kernel.config;
     if (requests >= peerRequestsMax) return false;
     return requests === 0 || (bytes + more <= peerBytesMax && this.#all.bytes + more <= peersBytesMax);
   }
 }
 
-/** Of a part of a file that is to be written here. One that is forwarded waits for others, who may wait for this member, and took its turn where it came from. */
+/**
+ * The size of a file chunk to be written here. Forwarded chunks are exempt: they were throttled at their origin, and
+ * wait for peers that may be waiting for this member.
+ */
 function partBytesIn(request: CountedRequest): number {
   return request.kind === 'replicate' && request.bucket === PARTS_BUCKET ? request.object.length : 0;
 }

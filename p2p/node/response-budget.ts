@@ -1,28 +1,24 @@
 /**
- * Answers to peers that hold whole objects or histories are made in turns, so that what all of them
- * take of memory is bounded, however large the objects are and however many are asked for at once.
- * How much one takes is not known before the disk has answered: what it may take is set aside first.
+ * Bounds the memory of replies that contain whole objects or histories, by queueing them. A reply's size is unknown
+ * until the disk responds, so its maximum size is reserved first.
  *
- *     read, history, fetch ── room for what it may hold? ──yes──► made ──► what it holds ──► sent
- *                                         └──no──► waits, in the order of its peer
+ *     read, history, fetch ── maximum fits? ──yes──► built ──► reservation adjusted ──► sent
+ *                                  └──no──► waits in its peer's queue
  *
- * Who waits holds nothing but its question, and counts in `peer-limiter.ts` meanwhile.
+ * A waiting request holds no data, and still counts in `peer-limiter.ts`.
  *
- * Invariant: no peer, and not all together, have more set aside than their bound, but for one
- * answer that is larger than all the room.
+ * Invariant: reservations never exceed the per-peer or total limit, except for a single oversized reply.
  */
 import type { MemberId } from '../types.ts';
 
 export interface BudgetBounds {
-  /** Room of one peer, bytes. */
   readonly peerBytesMax: number;
-  /** Room of all peers together, bytes. */
   readonly peersBytesMax: number;
 }
 
-/** A place among the answers that are being made. */
+/** The reservation for one reply. */
 export interface Grant {
-  /** Tells the size of the answer once it is known. */
+  /** Adjusts the reservation once the reply's size is known. */
   is(bytes: number): void;
   end(): void;
 }
@@ -40,32 +36,35 @@ interface Peer {
 
 export class ResponseBudget {
   readonly #of: { readonly config: BudgetBounds };
-  /** Only those who have something made, or wait. Whoever had a turn last stands last. */
+  /** Peers with active or waiting replies, least recently served first. */
   readonly #peers = new Map<MemberId, Peer>();
   #bytes = 0;
   #answers = 0;
-  #isGiving = false;
+  #isGranting = false;
 
   constructor(of: { readonly config: BudgetBounds }) {
     this.#of = of;
   }
 
-  /** @param bytes What the answer may hold. @param work Runs now, or in a later turn. */
+  /**
+   * @param bytes The reply's maximum size.
+   * @param work Runs now, or when the budget allows.
+   */
   take(from: MemberId, bytes: number, work: (turn: Grant) => void): void {
     const peer = this.#peers.get(from) ?? { bytes: 0, answers: 0, waiting: [] };
     this.#peers.set(from, peer);
     peer.waiting.push({ bytes, work });
-    this.#give();
+    this.#grantWaiting();
   }
 
-  /** One after the other: an answer that is made at once gives its room to the next from here. */
-  #give(): void {
-    if (this.#isGiving) return;
-    this.#isGiving = true;
+  /** Grants waiting requests in a loop, so that synchronous replies do not recurse. */
+  #grantWaiting(): void {
+    if (this.#isGranting) return;
+    this.#isGranting = true;
     try {
       for (let next = this.#next(); next !== undefined; next = this.#next()) next();
     } finally {
-      this.#isGiving = false;
+      this.#isGranting = false;
     }
   }
 
@@ -74,7 +73,7 @@ export class ResponseBudget {
     for (const [from, peer] of this.#peers) {
       const [first] = peer.waiting;
       if (first === undefined || !this.#fits(peer.answers, peer.bytes + first.bytes, peerBytesMax)) continue;
-      // Not the next peer in its place, or a large answer would never be made.
+      // Do not skip to the next peer, or a large reply could starve.
       if (!this.#fits(this.#answers, this.#bytes + first.bytes, peersBytesMax)) return undefined;
       peer.waiting.shift();
       this.#peers.delete(from);
@@ -103,7 +102,7 @@ export class ResponseBudget {
       is: (known) => {
         if (isOver) return;
         grow(known - bytes);
-        this.#give();
+        this.#grantWaiting();
       },
       end: () => {
         if (isOver) return;
@@ -112,7 +111,7 @@ export class ResponseBudget {
         peer.answers -= 1;
         this.#answers -= 1;
         if (peer.answers === 0 && peer.waiting.length === 0 && this.#peers.get(from) === peer) this.#peers.delete(from);
-        this.#give();
+        this.#grantWaiting();
       },
     };
   }

@@ -1,18 +1,17 @@
 /**
- * Who may ask to be let in, and when. A member is asked only while its person has opened the door: for a
- * while, by one device at a time, and by so many in vain. That bounds how often a person is disturbed.
+ * Rate-limits pairing requests, which bounds how often the user is interrupted. A member accepts them only after its
+ * user enables pairing: for a limited time, from one device at a time, and up to a number of failed attempts.
  *
- * Only those whose words were shown count as in vain. A device can break off before, as often as it likes:
- * were that counted, any stranger could close the door for everybody. The guesses that somebody in between
- * (`pairing.ts`) makes so are bounded by the time alone, which leaves it millions, of 2⁶⁶.
+ * An attempt counts as failed only once its words were shown. Otherwise any stranger could disable pairing by aborting
+ * repeatedly. A man in the middle (`pairing.ts`) is therefore limited only by time, to millions of guesses out of 2⁶⁶.
  */
 import { DOOR_OPEN_MAX_MS } from '../bounds.ts';
 import type { MemberId } from '../types.ts';
 import type { Refusal } from './messages.ts';
 
-/** Who was refused by a person is not heard for so long, also after the door was opened anew. */
+/** How long a declined device stays blocked, even if pairing is enabled again. */
 export const REFUSED_FOR_MS = 2 * 60_000;
-/** Devices whose words are shown and that are not let in, whatever the reason, before the door closes by itself. */
+/** Pairing is disabled after this many attempts that showed their words but did not succeed. */
 export const ASKED_IN_VAIN_MAX = 10;
 const REFUSED_MAX = 256;
 
@@ -25,31 +24,31 @@ interface Turn {
 export class Door {
   #opensUntilMs = Number.NEGATIVE_INFINITY;
   #turn: Turn | undefined;
-  #askedInVain = 0;
-  /** Until when, the oldest first. */
+  #failedAttempts = 0;
+  /** When each device's block expires, oldest first. */
   readonly #refused = new Map<MemberId, number>();
 
   open(nowMs: number, forMs: number): void {
     this.#opensUntilMs = nowMs + Math.min(forMs, DOOR_OPEN_MAX_MS);
-    this.#askedInVain = 0;
+    this.#failedAttempts = 0;
   }
 
-  /** Nobody can begin to ask. Whoever has begun may go on. */
+  /** Rejects new requests. A session in progress may continue. */
   close(): void {
     this.#opensUntilMs = Number.NEGATIVE_INFINITY;
   }
 
-  /** Closes, and whoever has begun to ask is not shown any more, also if the door is opened again. */
+  /** Closes, and also keeps the session in progress from being shown, even after reopening. */
   turnAway(): void {
     this.close();
     if (this.#turn !== undefined) this.#turn = { ...this.#turn, isTurnedAway: true };
   }
 
   isOpen(nowMs: number): boolean {
-    return nowMs < this.#opensUntilMs && this.#askedInVain < ASKED_IN_VAIN_MAX;
+    return nowMs < this.#opensUntilMs && this.#failedAttempts < ASKED_IN_VAIN_MAX;
   }
 
-  /** A device asks. `undefined`: it is its turn until `end`. */
+  /** Returns a refusal, or `undefined` to start a session that lasts until `end`. */
   begin(joiner: MemberId, nowMs: number): Refusal | undefined {
     if (!this.isOpen(nowMs) || (this.#refused.get(joiner) ?? nowMs) > nowMs) return 'no';
     if (this.#turn !== undefined) return 'busy';
@@ -57,20 +56,20 @@ export class Door {
     return undefined;
   }
 
-  /** The words of this device are to be shown. False: it has no turn, or was turned away since it began. */
+  /** Call before showing a device's words. Returns false if it has no session or was turned away. */
   show(joiner: MemberId): boolean {
     if (this.#turn?.joiner !== joiner || this.#turn.isTurnedAway) return false;
     this.#turn = { ...this.#turn, isShown: true };
     return true;
   }
 
-  /** @param outcome `gone`: it did not wait, was too slow, or broke off. */
+  /** @param outcome `gone` means that the device disconnected or timed out. */
   end(joiner: MemberId, outcome: 'let-in' | 'refused' | 'gone', nowMs: number): void {
     if (this.#turn?.joiner !== joiner) return;
     const { isShown } = this.#turn;
     this.#turn = undefined;
-    if (outcome === 'let-in') this.#askedInVain = 0;
-    else if (isShown) this.#askedInVain += 1;
+    if (outcome === 'let-in') this.#failedAttempts = 0;
+    else if (isShown) this.#failedAttempts += 1;
     if (outcome === 'refused') this.#refuse(joiner, nowMs);
   }
 

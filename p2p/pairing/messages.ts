@@ -1,6 +1,6 @@
 /**
- * What two devices say while they are paired, a frame each. Hostile: whoever reaches a device can say
- * anything. The first byte is the version; another one is malformed, and so ends the pairing.
+ * The pairing messages, one per frame. All input is untrusted. A request starts with a version byte, and any other
+ * version ends the pairing.
  */
 import { MEMBER_NAME_BYTES_MAX, PERSON_BYTES_MAX } from '../bounds.ts';
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
@@ -8,17 +8,16 @@ import { ByteWriter } from '../bytes/byte-writer.ts';
 
 export const NONCE_BYTES = 32;
 export const COMMITMENT_BYTES = 32;
-/** An invitation is shorter than this as a link. */
+/** Exceeds the length of any invite link. */
 const INVITE_BYTES_MAX = 8 * 1_024;
 const VERSION = 1;
-/** Of the largest frame. */
 export const PAIRING_FRAME_BYTES_MAX = INVITE_BYTES_MAX + 16;
 
-/** Who asks to be let in, as that device says. */
+/** The joining device's self-reported names. */
 export interface Asker {
   /** The device's name. */
   readonly name: string;
-  /** The person at it; empty: it does not say. */
+  /** The device's user name, or empty. */
   readonly person: string;
 }
 
@@ -26,7 +25,7 @@ export interface Request extends Asker {
   readonly commitment: Uint8Array;
 }
 
-/** `no`: its person does not want this device. `busy`: it is asked by another one just now. */
+/** `no`: the request was declined. `busy`: the member is pairing with another device. */
 export type Refusal = 'no' | 'busy';
 
 export type Answer =

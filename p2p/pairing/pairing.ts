@@ -1,18 +1,17 @@
 /**
- * Two devices that have never met, and how their people know that nobody is in between: both show a
- * short authentication string, here as words, and people compare it. It covers both devices' keys, which
- * the encrypted connection has proven, and a nonce of each that was made for this connection.
+ * Pairs two devices that have never met, ruling out a man in the middle. Both display a short authentication string as
+ * words, and their users compare it. The string covers both devices' keys, which the encrypted connection has
+ * authenticated, and a fresh nonce from each.
  *
  *     joiner ── commitment to its nonce, names ──▶ member
  *     joiner ◀───────── nonce ──────────────────── member
- *     joiner ── its own nonce ───────────────────▶ member     both know the words
- *     joiner ◀───────── invite, or no ──────────── member     its person has compared them
+ *     joiner ── its own nonce ───────────────────▶ member     both can compute the words
+ *     joiner ◀───────── invite, or refusal ─────── member     after the user has compared them
  *
- * Somebody in between holds two conversations, and so two strings that have to look alike. The joiner is
- * bound to its nonce before it hears the member's, and the member says its own before it hears the
- * joiner's. So whoever chooses a nonce knows of no string yet what it will be: each conversation is one
- * guess at 66 bits, and no amount of computing makes it two. Without the commitment some 2³³ tries would
- * find a pair.
+ * A man in the middle runs two sessions, whose strings must match. The joiner commits to its nonce before it sees the
+ * member's, and the member reveals its own before it sees the joiner's. Neither can thus predict the string when
+ * choosing a nonce: each session is one guess at 66 bits, regardless of computing power. Without the commitment, about
+ * 2³³ attempts would find a collision.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesEqual } from '../bytes/bytes.ts';
@@ -22,7 +21,7 @@ import type { MemberId } from '../types.ts';
 import { decodeAnswer, decodeRequest, encodeAnswer, encodeRequest, NONCE_BYTES } from './messages.ts';
 import type { Asker, Refusal } from './messages.ts';
 
-/** Both ends, as the encrypted connection has proven them. */
+/** The two peer ids, as authenticated by the encrypted connection. */
 export interface Ends {
   readonly joiner: MemberId;
   readonly member: MemberId;
@@ -34,16 +33,16 @@ export interface SideInit extends Ends {
 }
 
 export type JoinerStep =
-  /** `say` is to be sent; from now on `digest` is shown, as words. */
+  /** Send the frame, and display `digest` as words. */
   | { readonly kind: 'compare'; readonly digest: Uint8Array; readonly say: Uint8Array }
   | { readonly kind: 'invited'; readonly invite: string }
   | { readonly kind: 'refused'; readonly why: Refusal }
-  /** The other side does not keep to the protocol. */
+  /** The peer violated the protocol. */
   | { readonly kind: 'broken' };
 
 export class PairingJoiner {
   readonly #init: SideInit;
-  /** The first message of all. */
+  /** The protocol's first message. */
   readonly opening: Uint8Array;
   #isComparing = false;
 
@@ -65,9 +64,9 @@ export class PairingJoiner {
 }
 
 export type MemberStep =
-  /** `say` is to be sent, if this device may ask at all. */
+  /** Send the frame, if this device is allowed to pair. */
   | { readonly kind: 'asked'; readonly say: Uint8Array }
-  /** `digest` is shown, as words, until the person has decided. */
+  /** Display `digest` as words until the user decides. */
   | { readonly kind: 'compare'; readonly digest: Uint8Array; readonly asker: Asker }
   | { readonly kind: 'broken' };
 
@@ -88,12 +87,12 @@ export class PairingMember {
 
   take(frame: Uint8Array): MemberStep {
     if (this.#isOver) return { kind: 'broken' };
-    const step = this.#asked === undefined ? this.#hearRequest(frame) : this.#hearNonce(frame, this.#asked);
+    const step = this.#asked === undefined ? this.#receiveRequest(frame) : this.#receiveNonce(frame, this.#asked);
     this.#isOver = step.kind !== 'asked';
     return step;
   }
 
-  #hearRequest(frame: Uint8Array): MemberStep {
+  #receiveRequest(frame: Uint8Array): MemberStep {
     const request = orBroken(() => decodeRequest(frame));
     if ('kind' in request) return request;
     const { commitment, name, person } = request;
@@ -101,7 +100,7 @@ export class PairingMember {
     return { kind: 'asked', say: encodeAnswer({ kind: 'nonce', nonce: this.#init.nonce }) };
   }
 
-  #hearNonce(nonce: Uint8Array, { request, commitment, asker }: Asked): MemberStep {
+  #receiveNonce(nonce: Uint8Array, { request, commitment, asker }: Asked): MemberStep {
     if (nonce.length !== NONCE_BYTES || !bytesEqual(commitmentTo(nonce, this.#init), commitment))
       return { kind: 'broken' };
     return {
@@ -112,21 +111,21 @@ export class PairingMember {
   }
 }
 
-/** The joiner's nonce cannot be told from it, nor another one be found that fits. */
+/** A hiding and binding commitment to the joiner's nonce. */
 function commitmentTo(nonce: Uint8Array, { joiner, member }: Ends): Uint8Array {
   return sha256(new ByteWriter().text('ringleaf pairing commitment 1').text(joiner).text(member).bytes(nonce).finish());
 }
 
-interface Said {
+interface Transcript {
   readonly request: Uint8Array;
   readonly member: Uint8Array;
   readonly joiner: Uint8Array;
 }
 
-/** Of all that was said, so that nothing of it can differ between the two screens. */
-function digestOf({ joiner, member }: Ends, said: Said): Uint8Array {
+/** Hashes the whole transcript, so that any tampering changes the words. */
+function digestOf({ joiner, member }: Ends, transcript: Transcript): Uint8Array {
   const writer = new ByteWriter().text('ringleaf pairing words 1').text(joiner).text(member);
-  return sha256(writer.bytes(said.request).bytes(said.member).bytes(said.joiner).finish());
+  return sha256(writer.bytes(transcript.request).bytes(transcript.member).bytes(transcript.joiner).finish());
 }
 
 function orBroken<T>(decode: () => T): T | { readonly kind: 'broken' } {

@@ -1,6 +1,6 @@
 /**
- * Owners that do not answer, where they are so many that a write may have been acknowledged by them alone. A lost store
- * is one more of them as long as somebody may have what it had: see `membership/lost-stores.ts`.
+ * Detects when enough owners are silent to have acknowledged a write on their own. A lost store counts as one more
+ * silent owner until its loss is settled (`membership/lost-stores.ts`).
  */
 import type { TeamState } from '../membership/team-state.ts';
 import { classOf } from '../ring/scope.ts';
@@ -9,13 +9,13 @@ import { overlapSize, quorumSize } from './quorum-size.ts';
 
 type Settings = Pick<BucketSettings, 'n' | 'w'>;
 
-/** @returns none while fewer are away: others have each acknowledged write too. */
+/** @returns The offline primaries, or none if the rest must have every acknowledged write. */
 export function absentOwners(team: TeamState, settings: Settings, primaries: readonly MemberId[]): readonly MemberId[] {
   const away = primaries.filter((member) => team.liveness(member) !== 'alive');
   return mayHaveAlone(team, settings, primaries, away) ? away : [];
 }
 
-/** May these alone have acknowledged a write? @param silent Those of the primaries that did not answer. */
+/** Whether the silent primaries could have formed a write quorum on their own. */
 export function mayHaveAlone(
   team: TeamState,
   settings: Settings,
@@ -26,7 +26,7 @@ export function mayHaveAlone(
   return countsLostStores(team, settings) && mayHaveWithLost(team, settings, primaries, silent);
 }
 
-/** Where others took the place of a lost store, they answer only once they have what it had. */
+/** Losses count only for fully replicated buckets. Elsewhere, a replacement owner fetches the data before replying. */
 export function countsLostStores(team: TeamState, { n }: Pick<BucketSettings, 'n'>): boolean {
   return team.lostStores.count > 0 && team.isKeptByAll({ n: classOf(n), bucket: undefined });
 }
@@ -37,7 +37,7 @@ function mayHaveWithLost(
   primaries: readonly MemberId[],
   silent: readonly MemberId[],
 ): boolean {
-  // What this device has taken from an owner since counts only where it answers for itself.
+  // Data that this device has synced from an owner counts only if this device is among the repliers.
   const speaksForOthers = primaries.includes(self) && !silent.includes(self);
   const unheard = speaksForOthers ? silent.filter((member) => lostStores.isUnheard(member)).length : silent.length;
   const copies = n === 'all' ? lostStores.machines : Math.min(n, lostStores.machines);

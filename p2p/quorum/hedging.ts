@@ -1,13 +1,13 @@
 /**
- * What a request does about replicas that fail or are slow, the same for reads and writes.
+ * Handles failed and slow replicas, for both reads and writes.
  *
- *     asked ──answers──► counted
- *       ├─────fails────► a fallback is asked in its place
- *       └─────is silent► probed and doubted, a fallback is asked in its place
- *                          └─► again after twice the time, while that one is silent too
+ *     sent ──reply────► counted
+ *       ├────failure──► a fallback is tried instead
+ *       └────silence──► probed, marked as lagging, and a fallback is tried too
+ *                          └─► repeated after twice the delay if the fallback is also silent
  *
- * A replica that is doubted still counts when it answers. Each place in the preference list has at
- * most one fallback that neither failed nor is doubted.
+ * A lagging replica's reply still counts. Each position in the preference list has at most one fallback that is neither
+ * failed nor lagging.
  */
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
@@ -16,7 +16,10 @@ import type { KeyRef, MemberId } from '../types.ts';
 import type { Tally } from './tally.ts';
 import type { Target } from './targets.ts';
 
-/** Four parts of a file come at once, 2 MiB: a slow network would carry each twice. */
+/**
+ * Delay multiplier for file chunks. Four are sent at once (2 MiB), and early hedging would send them twice over a slow
+ * network.
+ */
 const BULK_TIMES = 5;
 
 export interface Hedged {
@@ -25,16 +28,16 @@ export interface Hedged {
   readonly requestIds: number[];
   readonly timers: ReturnType<Kernel['after']>[];
   readonly isAnswered: boolean;
-  /** The hedging time is over: who is silent is not waited for where that is a choice. */
+  /** The hedge delay has passed, so optional replies are not awaited. */
   isHedged: boolean;
 }
 
 export interface HedgeSteps<R> {
   readonly ask: (request: R, fallback: Target) => void;
-  /** Each time that the silent ones have been dealt with. */
+  /** Called after each round of hedging. */
   readonly hedged: (request: R) => void;
   readonly evaluate: (request: R) => void;
-  /** A write wants all its copies, also after its client has been answered. */
+  /** Keep calling fallbacks after the client is answered, so that a write gets all its copies. */
   readonly wantsAll: boolean;
 }
 
@@ -59,7 +62,7 @@ export class Hedging<R extends Hedged> {
     if (!request.isAnswered) this.#callFallbackFor(request, member);
   }
 
-  /** Nothing more is awaited. */
+  /** Cancels the request's timers and pending peer requests. */
   end({ timers, requestIds }: R): void {
     for (const timer of timers) this.#kernel.timers.cancel(timer);
     for (const id of requestIds) this.#kernel.forget(id);
@@ -82,7 +85,7 @@ export class Hedging<R extends Hedged> {
     this.#steps.evaluate(request);
   }
 
-  /** @param silent A primary, or who stands in for one. */
+  /** @param silent A primary, or its fallback. */
   #callFallbackFor(request: R, silent: MemberId): void {
     const {
       tally,

@@ -1,14 +1,14 @@
 /**
- * For whom a write that they missed is kept as a hint. A hint is a copy of the whole object: where all
- * members own each key and twenty laptops are shut, one for each would be twenty copies of every write. Some are
- * enough to bring a write out at once; whoever comes back also compares its trees, and gets the rest so.
+ * Chooses which absent owners get a hint. A hint is a full copy of the object, so with full replication and twenty
+ * laptops offline, every write would be stored twenty times. A few hints suffice to spread a write quickly; the other
+ * owners get it by anti-entropy when they return.
  */
 import type { MemberId } from '../types.ts';
 
-/** At most as many hints as a bucket usually has copies. */
+/** Equal to the default `n`. */
 const HINTED_OWNERS_MAX = 3;
 
-/** @param hinted How many have a hint of this write already. */
+/** @param hinted The number of owners that already have a hint for this write. */
 export function ownersToHint(missing: readonly MemberId[], hinted = 0): readonly MemberId[] {
   return missing.slice(0, Math.max(0, HINTED_OWNERS_MAX - hinted));
 }

@@ -1,7 +1,7 @@
 /** How many replies a request needs (Dynamo, 2007, section 4.5). */
 import type { QuorumSpec, WriteQuorumSpec } from '../types.ts';
 
-/** @param copies min(n, machines). A number above it is all of them: a small team has no more. */
+/** @param copies min(n, machines). Larger quorums are capped to it, for small teams. */
 export function quorumSize(spec: QuorumSpec | WriteQuorumSpec, copies: number): number {
   switch (spec) {
     case 'any':
@@ -17,20 +17,20 @@ export function quorumSize(spec: QuorumSpec | WriteQuorumSpec, copies: number): 
 }
 
 /**
- * Replies of owners among which is one of each acknowledged write: R + W > N. A majority is fewer where a write
- * counts before a majority has it, as in folders on every device.
- * @param w Of the bucket. @param copies As above.
+ * The number of replies that overlaps every write quorum: R + W > N. This exceeds a majority if W is below one, as in
+ * fully replicated folders.
+ * @param copies min(n, machines).
  */
 export function overlapSize(w: WriteQuorumSpec, copies: number): number {
   return copies - quorumSize(w, copies) + 1;
 }
 
-/** Writes count with one copy: whoever chose that has accepted that a read may miss one. */
+/** Whether one copy acknowledges a write. Choosing that accepts that reads may miss writes. */
 export function isOneEnough(w: WriteQuorumSpec): boolean {
   return w === 'any' || w === 'one' || w === 1;
 }
 
-/** A number of replies that a bucket of `n` copies can never give is a mistake of the caller. */
+/** Whether a bucket with `n` copies can ever meet this quorum. */
 export function isPossible(spec: QuorumSpec | WriteQuorumSpec, n: number | 'all'): boolean {
   if (typeof spec === 'string') return true;
   return Number.isInteger(spec) && spec >= 1 && (n === 'all' || spec <= n);
