@@ -1,6 +1,4 @@
-/**
- * The nouns that every room of `p2p/` shares. Values only: nothing here has behaviour.
- */
+/** The types shared by all of `p2p/`. */
 
 /** A member: its libp2p peer id as a string (base58btc, Ed25519). */
 export type MemberId = string;
@@ -9,8 +7,8 @@ export type MemberId = string;
 export type MachineId = string;
 
 /**
- * The author of dots: one opening of one store (11 characters, base64url of 8 random bytes). Each
- * opening writes under a new one, so no copy of a disk can repeat the dots of another.
+ * The author of dots: one boot of one store (8 random bytes as 11 base64url characters). Each boot has a new actor, so
+ * a copied disk can never repeat another's dots.
  */
 export type ActorId = string;
 
@@ -20,10 +18,10 @@ export type BucketName = string;
 /** Number of a partition, 0 to Q-1. */
 export type PartitionId = number;
 
-/** A place on the ring: 16 bytes, big endian. */
+/** A ring position: 16 bytes, big endian. */
 export type Position = Uint8Array;
 
-/** A key with its place. `id` is unique over buckets and cheap to compare. */
+/** A key and its ring position. `id` is unique across buckets and cheap to compare. */
 export interface KeyRef {
   readonly bucket: BucketName;
   readonly key: string;
@@ -35,7 +33,7 @@ export interface KeyRef {
   readonly id: string;
 }
 
-/** The event of one write: the counter-th of its actor. */
+/** Identifies one write by its actor and counter. */
 export interface Dot {
   readonly actor: ActorId;
   readonly counter: number;
@@ -50,10 +48,10 @@ export interface WritesOfActor {
 /** How a bucket treats concurrent writes. */
 export type Resolution = 'siblings' | 'lww';
 
-/** `auto`: members merge what nobody disputes. `people`: every conflict waits for somebody. */
+/** `auto`: members merge non-overlapping edits automatically. `people`: users resolve every conflict. */
 export type Merging = 'auto' | 'people';
 
-/** A number of replies, or a word for one. */
+/** A quorum size, as a number or a keyword. */
 export type QuorumSpec = number | 'one' | 'quorum' | 'all';
 export type WriteQuorumSpec = QuorumSpec | 'any';
 
@@ -64,11 +62,11 @@ export interface BucketSettings {
   readonly w: WriteQuorumSpec;
   readonly sloppy: boolean;
   readonly resolution: Resolution;
-  /** Earlier versions kept of a key at each replica, 0 to 100; a conflict's base is kept beyond. */
+  /** Earlier versions that each replica keeps per key, 0 to 100. A conflict's base is kept in addition. */
   readonly historyVersions: number;
   /** Days for which a replaced version is kept at most, 1 to 3,650. */
   readonly historyDays: number;
-  /** Decides whether members merge concurrent versions that do not touch each other; absent = people do. */
+  /** Defaults to `people`. */
   readonly merging?: Merging;
 }
 
@@ -82,69 +80,68 @@ export interface Copy {
   readonly durable: boolean;
 }
 
-/** The status that a member can declare itself: everything but that it was removed. */
+/** The statuses that a member can declare for itself. */
 export type OwnStatus = Exclude<MemberStatus, 'removed'>;
 
 /**
- * What a member says of itself, signed by it, and what another member says to take it out. Records
- * merge: see `membership/member-record.ts`.
+ * A member's signed description of itself, plus any removal signed by another member. See `membership/member-record.ts`
+ * for how records merge.
  */
 export interface MemberRecord {
   readonly member: MemberId;
   readonly incarnation: number;
-  /** The status that follows from `said`, `removal` and its admission. Never on the wire. */
+  /** The effective status, derived from `said`, `removal` and the admission. Never transmitted. */
   readonly status: MemberStatus;
-  /** The member's own word. */
+  /** The status that the member declared. */
   readonly said: OwnStatus;
   readonly name: string;
-  /** The person who works at it; absent = it did not say. */
+  /** The device's user name, if set. */
   readonly person?: string;
   readonly machine: MachineId;
   readonly zone: string | undefined;
-  /** Share of the ring relative to 1, 0 = holds nothing. */
+  /** The member's relative share of the ring. With 0 it stores nothing. */
   readonly weight: number;
-  /** Which layout of its virtual nodes it chose when it joined (`ring/seed-choice.ts`), absent = 0. */
+  /** Selects the layout of its virtual nodes; chosen on joining (`ring/seed-choice.ts`). Defaults to 0. */
   readonly seed?: number;
   /** Multiaddrs, `/p2p/…` included. */
   readonly addresses: readonly string[];
   readonly admission: Admission;
-  /** By `member`, over all of the above but `status`. */
+  /** Signed by `member`, over all fields above except `status`. */
   readonly signature: Uint8Array;
-  /** Once there is one the member is out for good. */
+  /** A removal is permanent. */
   readonly removal: Removal | undefined;
 }
 
 /** Takes a member out of the team. Any other member of the team may sign it. */
 export interface Removal {
   readonly by: MemberId;
-  /** Wall ms of `by`, and never before an admission by the removed member that `by` knew. */
+  /** The signer's wall time in ms. Never earlier than a known admission by the removed member. */
   readonly at: number;
-  /** By `by`, over (team id, removed member, at, known). */
+  /** Signed by `by`, over (team id, removed member, at, known). */
   readonly signature: Uint8Array;
-  /** Absent where `by` owes its own place to the removed member: `membership/known-admissions.ts`. */
+  /** Absent if the signer's own membership derives from the removed member (`membership/known-admissions.ts`). */
   readonly known?: KnownAdmissions;
 }
 
-/** The members that a removed one is known to have let in, by the word of a member that does not owe it its place. */
+/** The members that a removed member is known to have admitted, according to an independent signer. */
 export interface KnownAdmissions {
-  /** Hashes of member ids, in order, none twice. */
+  /** Hashes of member ids, sorted and unique. */
   readonly admitted: readonly Uint8Array[];
-  /** The admission of the removal's signer, of whoever let it in, and so on up to the founder. */
+  /** The chain of admissions from the removal's signer up to the founder. */
   readonly path: readonly Admission[];
 }
 
-/** The member that let another one in. The founder admits itself; all others lead back to the founder. */
+/** A member's signed admission of another. The founder admits itself; all other admissions chain back to it. */
 export interface Admission {
   readonly by: MemberId;
   /** Wall ms. */
   readonly at: number;
-  /** By `by`, over (team id, admitted member, at). */
+  /** Signed by `by`, over (team id, admitted member, at). */
   readonly signature: Uint8Array;
 }
 
-/** A team, as its members keep it. */
 export interface Team {
-  /** Commits to the founder: `membership/team.ts`. */
+  /** A hash of the other fields (`membership/team.ts`). */
   readonly id: string;
   readonly name: string;
   /** Q: a power of two, 1 to 65,536, fixed for ever. */

@@ -116,7 +116,8 @@ export class FailureDetector {
 
   /** Records the start of an exchange, which `answered` ends. */
   asked(member: MemberId, nowMs: number): void {
-    if (this.isConnected(member) && !this.#outstanding.has(member)) this.#outstanding.set(member, { sinceMs: nowMs, isHeard: false });
+    if (this.isConnected(member) && !this.#outstanding.has(member))
+      this.#outstanding.set(member, { sinceMs: nowMs, isHeard: false });
   }
 
   /** A request and a probe after it went unanswered. */

@@ -1,14 +1,14 @@
 /**
- * A request that found no quorum because the ring has changed under it is tried once more: members
- * who refuse send what they know of the team, and a moment later both sides see the same ring.
+ * Retries a request once if it missed its quorum because the ring changed. A member that refuses a request also gossips
+ * its view, so both sides soon see the same ring.
  */
 import { bytesEqual } from '../bytes/bytes.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 
-/** For the newer records to come over and back. */
+/** Time for the gossip exchange to complete. */
 const RETRY_AFTER_MS = 150;
-/** With less than this left a second try has no chance. */
+/** Minimum remaining time for a retry. */
 const WORTHWHILE_MS = 100;
 
 export interface Tried {
@@ -19,7 +19,10 @@ export interface Tried {
   readonly isRefused: boolean;
 }
 
-/** False when there is no reason for a second try, or no time. @param again Is given the time that is left. */
+/**
+ * Returns false if there is no reason or no time to retry.
+ * @param again Receives the remaining time.
+ */
 export function retryOnRingChange(
   kernel: Kernel,
   team: TeamState,

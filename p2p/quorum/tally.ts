@@ -1,6 +1,6 @@
 /**
- * Counting replies. Each target is counted once; an answer outweighs a failure, whichever came
- * first. `met` is final. `impossible` is not: a late answer, or a fallback called in, undoes it.
+ * Counts replies towards a quorum. Each target counts once, and a reply overrides a failure in either order. `met` is
+ * final; `impossible` can be undone by a late reply or an added fallback.
  */
 import type { Copy, MemberId } from '../types.ts';
 import type { Target } from './targets.ts';
@@ -8,16 +8,16 @@ import type { Target } from './targets.ts';
 export type Verdict = 'pending' | 'met' | 'impossible';
 
 /**
- * What makes a quorum. `machines`, for writes: copies on distinct machines. `places`, for reads: of
- * these also distinct places in the preference list, where a primary and all who stand in for it
- * share one. Two who stand in for one primary may both have nothing while the others have the key.
+ * How replies are counted. Writes count distinct `machines`. Reads also count distinct `places` in the preference list,
+ * where a primary and its fallbacks share one place: two fallbacks for the same primary may both be empty while other
+ * owners have the key.
  */
 export type Counting = 'machines' | 'places';
 
-/** Something that counts once, however many targets share it: a machine, or a place in the preference list. */
+/** A machine or a preference list position, which counts once however many targets share it. */
 interface Share {
   readonly name: string;
-  /** The last count that it was in. */
+  /** The last counting pass that included this share. */
   countedAt: number;
 }
 
@@ -30,16 +30,16 @@ interface Entry {
 
 export class Tally {
   readonly needed: number;
-  /** A few, in the order in which they were asked: looked through faster than looked up. */
+  /** In request order. There are few, so a linear search beats a map. */
   readonly #entries: Entry[] = [];
   readonly #machineOf: (member: MemberId) => string;
   readonly #counting: Counting;
-  /** Seldom any. */
+  /** Allocated lazily, since it is usually empty. */
   #lagging: Set<MemberId> | undefined;
   #counts = 0;
   #awaited = 0;
 
-  /** @param machineOf members on one machine count once. */
+  /** @param machineOf Members on the same machine count once. */
   constructor(
     targets: readonly Target[],
     needed: number,
@@ -55,7 +55,7 @@ export class Tally {
     }
   }
 
-  /** A fallback called in later, for one that is slow. */
+  /** Adds a target after the request has started. */
   add(target: Target): void {
     if (!this.has(target.member)) this.#enter(target, this.#entries.length);
   }
@@ -78,16 +78,16 @@ export class Tally {
   answer(member: MemberId): boolean {
     const entry = this.#entryOf(member);
     if (entry === undefined || entry.state === 'answered') return false;
-    this.#turn(entry, 'answered');
+    this.#transition(entry, 'answered');
     return true;
   }
 
   fail(member: MemberId): void {
     const entry = this.#entryOf(member);
-    if (entry?.state === 'awaited') this.#turn(entry, 'failed');
+    if (entry?.state === 'awaited') this.#transition(entry, 'failed');
   }
 
-  /** Its answer still counts, but somebody else may be asked in its place. */
+  /** Marks a target as slow. Its reply still counts, but a fallback may be tried. */
   lag(member: MemberId): void {
     this.#lagging ??= new Set();
     this.#lagging.add(member);
@@ -101,7 +101,7 @@ export class Tally {
     return this.#entryOf(member)?.target.role === 'primary';
   }
 
-  /** Some fallback that has neither failed nor lagged was asked to stand in for it. */
+  /** Whether the primary has a fallback that is neither failed nor lagging. */
   isStoodFor(primary: MemberId): boolean {
     return this.#entries.some(
       ({ target, state }) =>
@@ -113,7 +113,7 @@ export class Tally {
     return this.#lagging?.has(member) ?? false;
   }
 
-  /** The primary whose place in the quorum a target has: its own, or whom it stands in for. */
+  /** The primary that a target represents: itself, or the one it is a fallback for. */
   primaryOf(member: MemberId): MemberId | undefined {
     const target = this.#entryOf(member)?.target;
     return target?.role === 'primary' ? member : target?.standsFor;
@@ -123,12 +123,12 @@ export class Tally {
     return this.#entryOf(member)?.state === 'answered';
   }
 
-  /** Answers as they count: by machine, in reads also by place. */
+  /** Replies, counted by machine and, for reads, by place. */
   get acks(): number {
     return this.#count(isAnswered);
   }
 
-  /** The same, of those answers alone that count as evidence. */
+  /** Like `acks`, but only for the targets that `isEvidence` accepts. */
   acksOf(isEvidence: (target: Target) => boolean): number {
     return this.#count((entry) => isAnswered(entry) && isEvidence(entry.target));
   }
@@ -145,7 +145,7 @@ export class Tally {
     return this.answered().map(({ member, role }) => ({ member, role, durable: true }));
   }
 
-  /** Is there a target that has neither answered nor failed? */
+  /** Whether any target has neither answered nor failed. */
   get isAwaiting(): boolean {
     return this.#awaited > 0;
   }
@@ -174,7 +174,7 @@ export class Tally {
     return undefined;
   }
 
-  #turn(entry: Entry, state: 'answered' | 'failed'): void {
+  #transition(entry: Entry, state: 'answered' | 'failed'): void {
     if (entry.state === 'awaited') this.#awaited -= 1;
     entry.state = state;
   }
@@ -197,7 +197,7 @@ export class Tally {
     return this.#counting === 'machines' ? machines : Math.min(machines, places);
   }
 
-  /** 1 the first time in a count. */
+  /** Returns 1 the first time a share is seen in a counting pass. */
   #isNew(share: Share): 0 | 1 {
     if (share.countedAt === this.#counts) return 0;
     share.countedAt = this.#counts;

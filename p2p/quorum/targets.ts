@@ -1,11 +1,10 @@
 /**
- * Whom a request goes to. Sloppy (Dynamo, 2007, section 4.6): the first N healthy members of the
- * preference list; each unhealthy primary is stood in for by the next healthy fallback, which keeps
- * a hint for it. Unhealthy primaries that may yet answer are asked as well: a suspicion is only an
- * opinion, and a copy where it belongs is worth more than a hint.
+ * Chooses a request's targets. A sloppy quorum (Dynamo, 2007, section 4.6) uses the first N healthy members of the
+ * preference list: each unhealthy primary is replaced by the next healthy fallback, which stores a hint for it.
+ * Suspected primaries are contacted too, since the suspicion may be wrong and a real copy is better than a hint.
  *
  *     list   A   B   C │ D   E          B is suspect:   A primary
- *            primaries │ fallbacks                      B primary, doubtful
+ *            primaries │ fallbacks                      B primary, suspect
  *                                                       C primary
  *                                                       D fallback for B
  */
@@ -15,7 +14,7 @@ import type { Liveness, MemberId } from '../types.ts';
 export interface Target {
   readonly member: MemberId;
   readonly role: 'primary' | 'fallback';
-  /** The primary that a fallback stands in for. */
+  /** For a fallback, the primary that it replaces. */
   readonly standsFor: MemberId | undefined;
 }
 
@@ -30,8 +29,8 @@ export function chooseTargets(
   if (!sloppy) return primaries;
   const unhealthy = list.primaries.filter((member) => liveness(member) !== 'alive');
   const healthyFallbacks = list.fallbacks.filter((member) => liveness(member) === 'alive');
-  const standIns = healthyFallbacks
+  const fallbacks = healthyFallbacks
     .slice(0, unhealthy.length)
     .map((member, index): Target => ({ member, role: 'fallback', standsFor: unhealthy[index] }));
-  return [...primaries, ...standIns];
+  return [...primaries, ...fallbacks];
 }

@@ -1,24 +1,24 @@
 /**
- * Coordinates reads (Dynamo, 2007, section 4.5; Riak's get FSM). One replica is asked for the object,
- * the others for its clock hash, which is enough when they agree.
+ * Coordinates reads (Dynamo, 2007, section 4.5; Riak's get FSM). One replica returns the object, and the others only
+ * its clock hash, which suffices if they agree.
  *
- *     ask ─► replies ─► R of them, each with its object known ─► merge ─► answer
- *                └─► later ones too ─► all in, or time is up ─► read repair of those behind
+ *     send ─► replies ─► R replies, each with a known object ─► merge ─► answer
+ *                └─► late replies ─► all received, or timeout ─► read repair
  *
- * While all owners are there and the ring rests, only enough of them are asked, and the rest as soon as there is a
- * doubt: one is silent, refuses, has another state or none. Each eighth read asks all at once, so that
- * reading goes on to find replicas that are behind.
+ * While all owners are online and the ring is stable, only as many as needed are queried. The rest are added as soon as
+ * one is slow, refuses, differs or lacks the key. Every eighth read queries all owners, so that reads keep finding
+ * stale replicas.
  *
- * A stand-in that holds nothing fills a place of the quorum, and is no evidence. So the evidence is
- * counted apart: owners that answered, and stand-ins that hold a copy.
+ * An empty fallback fills a place in the quorum but proves nothing. Evidence is therefore counted separately: owners
+ * that replied, and fallbacks that have a copy.
  *
- *     a value is there   enough evidence ─► shown     less ─► shown as maybe stale, once no owner is awaited
- *     nothing is there   every owner that can be reached is awaited, then: all owners answered, none returned lately?
- *                          yes ─► not found         no ─► other members are asked for stray copies
- *                                                         ─► a value, or enough evidence: not found, or a refusal
+ *     value found   enough evidence ─► returned     less ─► returned as maybe stale, once no owner is pending
+ *     no value      wait for every reachable owner; did all reply, and none return recently?
+ *                     yes ─► not found     no ─► search other members for stray copies
+ *                                                ─► a value; else not found with enough evidence; else a refusal
  *
- * Enough is R, and so many owners that one of them has each acknowledged write (R + W > N). A read that asks for
- * one answer takes that one.
+ * Enough evidence means R replies, including enough owners to overlap every write quorum (R + W > N). A read with R = 1
+ * accepts its single reply.
  */
 import { toHex } from '../bytes/bytes.ts';
 import { EMPTY_OBJECT, merge, superseded } from '../causality/key-object.ts';
@@ -46,24 +46,24 @@ import { findStrayCopies } from './stray-copies.ts';
 export interface GetParts {
   readonly readRepair: ReadRepair;
   readonly replicaServer: ReplicaServer;
-  /** Has this member been connected for long enough to have been given all hints for it? */
+  /** Whether the member has been online long enough to have received all its hints. */
   readonly isSettled: (member: MemberId) => boolean;
 }
 
-/** Of so many reads one asks all owners, whether there is a doubt or not. */
+/** One in this many reads queries all owners. */
 const ALL_EVERY = 8;
-/** An owner that answers later than this is not waited for alone. A few times what a busy one needs. */
+/** The remaining owners are queried after this delay, a few times a busy replica's latency. */
 const SPARE_AFTER_MS = 50;
 
-/** `''` = the member keeps nothing of the key. */
+/** A clock hash in hex, or `''` if the member does not have the key. */
 type HashText = string;
 
 interface Get {
   readonly request: GetRequest;
   readonly tally: Tally;
-  /** Owners of whom one has each acknowledged write. */
+  /** The number of owners that overlaps every write quorum. */
   readonly overlap: number;
-  /** Owners that were not asked yet. */
+  /** Owners that have not been queried yet. */
   spare: readonly Target[];
   readonly hashes: Map<MemberId, HashText>;
   readonly objects: Map<HashText, KeyObject>;
@@ -71,26 +71,26 @@ interface Get {
   readonly requestIds: number[];
   readonly timers: ReturnType<Kernel['after']>[];
   readonly startedMs: number;
-  /** Hash of the placement, as this member saw it at the beginning. */
+  /** The placement hash when the request started. */
   readonly placementHash: Uint8Array;
-  /** The request has failed once already, on a view of the ring that was old. */
+  /** This is the retry after a failure caused by an outdated ring. */
   readonly isSecond: boolean;
-  /** Somebody said that it is not the one to ask. */
+  /** A replica refused the request. */
   isRefused: boolean;
   isAnswered: boolean;
   isSettled: boolean;
-  /** The hedging time is over. */
+  /** The hedge delay has passed. */
   isHedged: boolean;
-  /** The least epoch at which any of it was read. */
+  /** The lowest read epoch among the replies. */
   readEpoch: number;
-  /** The copy on this device of a key that it may not answer for. */
+  /** The local copy, if this device has one that does not count towards the quorum. */
   own: KeyObject | undefined;
-  /** Whether this device was looked at for a copy: at once where it is asked as others are. */
+  /** Progress of the check for a local copy. Already `over` if this device is a target. */
   look: 'not begun' | 'under way' | 'over';
   strays: readonly StrayCopy[];
   search: 'not begun' | 'under way' | 'over';
   stopSearch: () => void;
-  /** The wait for silent owners, before a key counts as missing. */
+  /** Progress of the wait for silent owners, before the key is reported as missing. */
   patience: 'not begun' | 'under way' | 'over';
 }
 
@@ -108,7 +108,7 @@ export class GetCoordinator {
     this.#fencing = fencing;
     this.#parts = parts;
     this.#hedging = new Hedging(kernel, team, {
-      ask: (get, { member }) => this.#ask(get, member, false),
+      ask: (get, { member }) => this.#query(get, member, false),
       hedged: (get) => this.#fetchUnseen(get),
       evaluate: (get) => this.#evaluate(get),
       wantsAll: false,
@@ -120,7 +120,7 @@ export class GetCoordinator {
       this.#team.buckets.settings(request.ref.bucket).w,
       this.#team.preferenceList(request.ref).primaries.length,
     );
-    const { tally, spare } = this.#firstAsked(request, overlap);
+    const { tally, spare } = this.#initialTargets(request, overlap);
     const get: Get = {
       request,
       tally,
@@ -147,16 +147,16 @@ export class GetCoordinator {
       patience: 'not begun',
     };
     get.timers.push(this.#kernel.after(request.timeoutMs, () => this.#settle(get)));
-    if (spare.length > 0) get.timers.push(this.#kernel.after(SPARE_AFTER_MS, () => this.#askSpare(get)));
+    if (spare.length > 0) get.timers.push(this.#kernel.after(SPARE_AFTER_MS, () => this.#querySpare(get)));
     this.#hedging.begin(get);
     const targets = tally.outstanding();
     const whole = targets.find(({ member }) => member === this.#team.self) ?? targets[0];
-    for (const { member } of targets) this.#ask(get, member, member !== whole?.member);
+    for (const { member } of targets) this.#query(get, member, member !== whole?.member);
     this.#evaluate(get);
   }
 
-  /** This device first, the others in turn. */
-  #firstAsked(request: GetRequest, overlap: number): Pick<Get, 'tally' | 'spare'> {
+  /** Chooses the initial targets: this device first, then the others round-robin. */
+  #initialTargets(request: GetRequest, overlap: number): Pick<Get, 'tally' | 'spare'> {
     const targets = this.#targetsOf(request);
     const { primaries } = this.#team.preferenceList(request.ref);
     const tallyOf = (asked: readonly Target[]): Tally =>
@@ -181,7 +181,7 @@ export class GetCoordinator {
     const tally = tallyOf([]);
     const wanted = tally.needed === 1 ? 1 : Math.max(tally.needed, overlap);
     let asked = 0;
-    // Members on one machine count once: then more of them are needed.
+    // Members on the same machine count once, so more targets may be needed.
     for (const target of inTurn) {
       if (asked >= wanted && tally.verdict() !== 'impossible') break;
       tally.add(target);
@@ -190,17 +190,17 @@ export class GetCoordinator {
     return { tally, spare: inTurn.slice(asked) };
   }
 
-  #askSpare(get: Get): void {
+  #querySpare(get: Get): void {
     const { spare } = get;
     if (spare.length === 0) return;
     get.spare = [];
     for (const target of spare) {
       get.tally.add(target);
-      this.#ask(get, target.member, true);
+      this.#query(get, target.member, true);
     }
   }
 
-  #ask(get: Get, member: MemberId, digest: boolean): void {
+  #query(get: Get, member: MemberId, digest: boolean): void {
     const { ref } = get.request;
     const asPrimary = get.tally.isPrimary(member);
     if (member === this.#team.self) {
@@ -235,10 +235,10 @@ export class GetCoordinator {
     const known = object === undefined ? hash : clockHash(get.request.ref, object);
     const text = known === undefined ? '' : toHex(known);
     if (object !== undefined) get.objects.set(text, object);
-    const said = get.hashes.get(member);
-    if (said !== undefined && said !== text) get.fetching.delete(said);
+    const previous = get.hashes.get(member);
+    if (previous !== undefined && previous !== text) get.fetching.delete(previous);
     get.hashes.set(member, text);
-    if (text === '' || !isOneState(get.hashes)) this.#askSpare(get);
+    if (text === '' || !isOneState(get.hashes)) this.#querySpare(get);
     for (const [other, otherText] of get.hashes) {
       if (get.objects.has(otherText)) get.tally.answer(other);
       else this.#fetchWhole(get, other, otherText);
@@ -250,15 +250,15 @@ export class GetCoordinator {
     for (const [member, hash] of get.hashes) if (!get.objects.has(hash)) this.#fetchWhole(get, member, hash);
   }
 
-  /** A digest that nobody's object explains: ask its sender, once the awaited object is in. */
+  /** Fetches the object behind an unknown digest, unless the pending local read may supply it. */
   #fetchWhole(get: Get, member: MemberId, hash: HashText): void {
     const awaitsWhole = !get.isHedged && get.objects.size === 1 && get.tally.isOutstanding(this.#team.self);
     if (awaitsWhole || get.fetching.has(hash)) return;
     get.fetching.add(hash);
-    this.#ask(get, member, false);
+    this.#query(get, member, false);
   }
 
-  /** It is no owner by its own view, has not fetched the key yet, or cannot read its record. */
+  /** Handles a refusal: the member is not an owner, has not fetched the key yet, or cannot read it. */
   #refused(get: Get, member: MemberId): void {
     get.isRefused = true;
     this.#failed(get, member);
@@ -269,7 +269,7 @@ export class GetCoordinator {
     const hash = get.hashes.get(member);
     if (hash !== undefined) get.fetching.delete(hash);
     get.hashes.delete(member);
-    this.#askSpare(get);
+    this.#querySpare(get);
     this.#hedging.failed(get, member);
     this.#fetchUnseen(get);
     this.#evaluate(get);
@@ -294,21 +294,21 @@ export class GetCoordinator {
     else this.#judgeMissing(get, kept, isSure);
   }
 
-  /** A key that seems to be missing: who may have it all the same is asked first. */
+  /** Before reporting a key as missing, checks every member that might still have it. */
   #judgeMissing(get: Get, kept: KeyObject, isSure: boolean): void {
     const { isThorough, acceptsMiss } = get.request;
     const isVouched = isSure || (acceptsMiss && this.#evidence(get) >= get.tally.needed);
-    if ((isThorough || get.patience !== 'over') && this.#awaitsOwner(get)) this.#waitPatiently(get);
+    if ((isThorough || get.patience !== 'over') && this.#awaitsOwner(get)) this.#waitForOwners(get);
     else if (this.#hasUnseenCopy(get)) return;
-    else if (get.look !== 'over') this.#lookHere(get);
+    else if (get.look !== 'over') this.#checkLocal(get);
     else if (isVouched && this.#isWhole(get)) this.#answer(get, this.#withStrays(get, kept));
-    else if (get.search !== 'over') this.#seek(get);
+    else if (get.search !== 'over') this.#searchStrays(get);
     else if (isVouched || showsValue(this.#team, get.request.ref, this.#withStrays(get, kept)))
       this.#answer(get, this.#withStrays(get, kept));
     else this.#unreachable(get);
   }
 
-  /** No acknowledged write can be missed. What a stand-in holds is no word on what it does not. */
+  /** Whether no acknowledged write can have been missed. A fallback's reply says nothing about the writes it lacks. */
   #isSure(get: Get): boolean {
     const { tally, overlap } = get;
     if (this.#evidence(get) < tally.needed) return false;
@@ -319,25 +319,28 @@ export class GetCoordinator {
     );
   }
 
-  /** Owners that answered, and stand-ins that hold something. */
+  /** Counts the owners that replied, and the fallbacks that have a copy. */
   #evidence({ tally, hashes }: Get): number {
     return tally.acksOf(({ member, role }) => role === 'primary' || hashes.get(member) !== '');
   }
 
-  /** This device may have the only copy to show, and a refusal says how many owners answered. A disk that hangs is not waited for. */
+  /**
+   * Whether to wait for the local disk, which may have the only copy and affects a refusal's counts. The wait ends at
+   * the hedge delay.
+   */
   #awaitsOwnDisk({ tally, isHedged }: Get): boolean {
     return !isHedged && tally.isOutstanding(this.#team.self);
   }
 
-  /** An owner that can be reached has not answered yet. */
+  /** Whether a live owner has yet to reply. */
   #awaitsOwner({ tally }: Get): boolean {
     return tally
       .outstanding()
       .some(({ member, role }) => role === 'primary' && this.#team.liveness(member) === 'alive');
   }
 
-  /** Waits as long as a probe takes to tell whether it hears us: a slow disk must not hold up each read of a missing key. */
-  #waitPatiently(get: Get): void {
+  /** Waits only as long as a probe takes, so that one slow disk does not delay every read of a missing key. */
+  #waitForOwners(get: Get): void {
     if (get.patience !== 'not begun') return;
     get.patience = 'under way';
     const { config, now } = this.#kernel;
@@ -350,20 +353,20 @@ export class GetCoordinator {
     );
   }
 
-  /** Somebody has told the hash of a copy that nobody has shown yet. */
+  /** Whether a replica reported a hash whose object has not been fetched. */
   #hasUnseenCopy(get: Get): boolean {
     return [...get.hashes.values()].some((hash) => !get.objects.has(hash));
   }
 
-  /** Every owner has answered, and no hint for one of them is on its way. */
+  /** Whether every owner has replied and none can still be receiving hints. */
   #isWhole({ request: { ref }, tally }: Get): boolean {
     return this.#team
       .preferenceList(ref)
       .primaries.every((member) => tally.hasAnswered(member) && this.#parts.isSettled(member));
   }
 
-  /** This device may stand in for an owner whose disk has refused the record, and is not asked otherwise. */
-  #lookHere(get: Get): void {
+  /** Checks the local store, which may have a fallback copy for an owner whose disk refused the write. */
+  #checkLocal(get: Get): void {
     if (get.look !== 'not begun') return;
     get.look = 'under way';
     const end = (): void => {
@@ -371,7 +374,7 @@ export class GetCoordinator {
       get.look = 'over';
       this.#evaluate(get);
     };
-    // A disk that hangs is not waited for.
+    // Do not wait for a stalled disk.
     get.timers.push(this.#kernel.after(this.#kernel.config.hedgeAfterMs, end));
     this.#parts.replicaServer.readHere(get.request.ref, (held) => {
       if (typeof held !== 'string') get.own ??= held?.object;
@@ -379,7 +382,7 @@ export class GetCoordinator {
     });
   }
 
-  #seek(get: Get): void {
+  #searchStrays(get: Get): void {
     if (get.search !== 'not begun') return;
     get.search = 'under way';
     get.stopSearch = findStrayCopies(this.#kernel, this.#team, this.#fencing, {
@@ -410,16 +413,16 @@ export class GetCoordinator {
       replies: this.#replies(get),
       needed,
       evidence: this.#evidence(get),
-      away: this.#away(get),
+      away: this.#offlineOwners(get),
     });
   }
 
-  /** Who answers in a moment is not away, though a read that asks for one answer does not wait for it. */
-  #away(get: Get): readonly MemberId[] {
+  /** The owners to report as offline. Live owners whose reply is merely pending are excluded. */
+  #offlineOwners(get: Get): readonly MemberId[] {
     const { tally, spare, isHedged, isSettled } = get;
     const silent = this.#silentOwners(get);
     if (!this.#mayMiss(get, silent)) return [];
-    // The request's time is over: nobody is awaited any more.
+    // The request has timed out, so no reply is pending.
     if (isSettled) return silent;
     const awaited = new Set([...spare, ...(isHedged ? [] : tally.outstanding())].map(({ member }) => member));
     const away = silent.filter((member) => !awaited.has(member) || this.#team.liveness(member) !== 'alive');
@@ -430,7 +433,7 @@ export class GetCoordinator {
     return this.#team.preferenceList(ref).primaries.filter((member) => !tally.hasAnswered(member));
   }
 
-  /** May a write have been acknowledged by these alone? */
+  /** Whether the silent owners could have acknowledged a write on their own. */
   #mayMiss({ request: { ref } }: Get, silent: readonly MemberId[]): boolean {
     return mayHaveAlone(
       this.#team,
@@ -440,7 +443,7 @@ export class GetCoordinator {
     );
   }
 
-  /** All whose copies the reading was made of. */
+  /** All members whose copies contributed to the result. */
   #replies({ tally, own, strays }: Get): readonly Target[] {
     const holders = [...(own === undefined ? [] : [this.#team.self]), ...strays.map(({ member }) => member)].filter(
       (member) => !tally.hasAnswered(member),
@@ -470,9 +473,9 @@ export class GetCoordinator {
     const { acceptsStale, isThorough } = get.request;
     const isAnsweredByOthers = get.tally.answered().some(({ member }) => member !== this.#team.self);
     if (acceptsStale && (get.isRefused || isAnsweredByOthers)) {
-      // An owner is there that has not fetched everything: what it has is better than nothing.
+      // An owner is online but still fetching. Its partial data is better than nothing.
       if (get.isRefused && get.search !== 'over' && !get.isSettled) {
-        this.#seek(get);
+        this.#searchStrays(get);
         return;
       }
       const all = this.#withStrays(get, this.#merged(get));
@@ -483,7 +486,7 @@ export class GetCoordinator {
     }
     get.isAnswered = true;
     const acks = this.#evidence(get);
-    // If the key seems to be missing, more than a quorum is needed: every owner that can be reached.
+    // Confirming that a key is missing takes more than a quorum: every reachable owner.
     const needed = Math.max(get.tally.needed, get.tally.needed === 1 ? 1 : get.overlap, acks + 1);
     get.request.respond({ kind: 'unreachable', needed, acks, durable: 0, silent: this.#silentOwners(get) });
   }
@@ -497,7 +500,7 @@ export class GetCoordinator {
     this.#repair(get);
   }
 
-  /** Primaries that answered with less get the whole. */
+  /** Sends the merged object to the primaries that returned less. */
   #repair(get: Get): void {
     const answered = get.tally.answered();
     if (answered.length === get.hashes.size && isOneState(get.hashes)) return;
@@ -516,7 +519,7 @@ export class GetCoordinator {
   }
 
   #merged(get: Get): KeyObject {
-    // Nearly always: what all of them hold is here once.
+    // Common case: all replicas agree.
     const [first] = get.hashes.values();
     const only = first !== undefined && isOneState(get.hashes) ? get.objects.get(first) : undefined;
     if (only !== undefined && get.tally.acks > 0) return only;
@@ -526,7 +529,7 @@ export class GetCoordinator {
     return objects.reduce(merge, EMPTY_OBJECT);
   }
 
-  /** This device counts when primaries are away: its own writes must be readable. */
+  /** Includes this device while a primary is offline, so that it can read its own writes. */
   #targetsOf(request: GetRequest): readonly Target[] {
     const list = this.#team.preferenceList(request.ref);
     const targets = chooseTargets(list, (member) => this.#team.liveness(member), request.sloppy);
@@ -537,7 +540,7 @@ export class GetCoordinator {
   }
 }
 
-/** All who said what they hold hold the same. */
+/** Whether all replies have the same hash. */
 function isOneState(hashes: ReadonlyMap<MemberId, HashText>): boolean {
   let first: HashText | undefined;
   for (const hash of hashes.values()) {

@@ -9,13 +9,16 @@ export interface GetRequest {
   readonly r: QuorumSpec;
   readonly sloppy: boolean;
   readonly timeoutMs: number;
-  /** Where owners can be reached but have not fetched everything, what there is without a quorum is an answer, marked as maybe stale. */
+  /** If owners are reachable but still fetching, return the available data without a quorum, marked as maybe stale. */
   readonly acceptsStale: boolean;
-  /** Waits for every owner that can be reached, also for a value: an export or import would take what it misses for absent. */
+  /**
+   * Wait for every reachable owner even after finding a value. Exports and imports would treat missed siblings as
+   * absent.
+   */
   readonly isThorough: boolean;
   /**
-   * A quorum's word is enough to say that nothing is there, though a write may have been acknowledged by devices
-   * that are away alone. For work that cannot wait until all are there, and says whom it did not hear.
+   * Report "not found" on a quorum's replies, even if offline devices alone may have acknowledged a write. For work
+   * that cannot wait for them, and reports which owners were silent.
    */
   readonly acceptsMiss: boolean;
   readonly respond: (reading: Reading | Refusal) => void;
@@ -23,14 +26,14 @@ export interface GetRequest {
 
 export interface Reading {
   readonly kind: 'reading';
-  /** The siblings that are shown: in a last-writer-wins bucket the latest alone. */
+  /** The visible siblings; in a last-writer-wins bucket only the latest. */
   readonly object: KeyObject;
-  /** Siblings that are kept and not shown. */
+  /** Siblings that are stored but not visible. */
   readonly hidden: readonly StoredSibling[];
   readonly replies: readonly Target[];
   readonly needed: number;
-  /** Owners that answered and others that hold a copy, counted as a quorum is. With fewer than `needed`, others may have a later write. */
+  /** Owners that replied plus fallbacks with a copy, counted like a quorum. Below `needed`, a later write may exist. */
   readonly evidence: number;
-  /** Owners that did not answer, if they are so many that a write may have been acknowledged by them alone; else empty. */
+  /** Owners that did not reply, if there are enough of them to have acknowledged a write on their own. */
   readonly away: readonly MemberId[];
 }

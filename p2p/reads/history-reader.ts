@@ -1,9 +1,9 @@
 /**
- * Earlier versions of a key, asked over its replicas: each keeps what it saw replaced, so what one
- * never had another may hold. Versions are joined by their dots.
+ * Reads a key's earlier versions from its replicas. Each replica keeps only the versions it saw replaced, so the
+ * results are united by dot.
  *
- *     history  read the key ─► ask all replicas ─► join ─► without the current ones, newest first
- *     base     this device's history ─► is it the latest that siblings can have? ─no─► ask replicas
+ *     history  read the key ─► query all replicas ─► unite ─► drop current siblings, sort newest first
+ *     base     local history ─► is it the latest possible ancestor? ─no─► query the replicas
  */
 import { ByteReader } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
@@ -42,28 +42,28 @@ import { originOf } from '../write-id.ts';
 
 interface Versions {
   readonly versions: readonly StoredSibling[];
-  /** When each of them was replaced, wall ms: of this device alone. */
+  /** When each version was replaced (wall ms). Present only for the local history. */
   readonly keptAt?: readonly number[];
   readonly isWhole: boolean;
 }
 
 type Answers = ReadonlyMap<MemberId, Versions>;
 
-/** Whose base is looked for, and until when. */
-interface Looked {
+/** A search for a merge base, with its deadline. */
+interface BaseSearch {
   readonly ref: KeyRef;
   readonly reading: Reading;
   readonly deadlineMs: number;
 }
 
-/** More versions of a key than that wait for people. */
+/** Conflicts with more siblings are left to users. */
 const MERGED_IN_ROUNDS_MAX = 32;
 
-interface Question {
+interface HistoryQuery {
   readonly ref: KeyRef;
-  /** Those to ask besides this device. */
+  /** The peers to query, in addition to this device. */
   readonly members: readonly MemberId[];
-  /** Only the latest version that all of these cover; empty = all versions. */
+  /** Return only the latest versions covered by all of these contexts. If empty, return all. */
   readonly seen: readonly CausalContext[];
   readonly withinMs: number;
   readonly isEnough: (answer: Versions) => boolean;
@@ -75,7 +75,7 @@ export class HistoryReader {
   readonly #gets: GetCoordinator;
   readonly #isLost: (ref: KeyRef) => boolean;
 
-  /** @param isLost Is its record here known to be damaged, with nobody who could have another? */
+  /** @param isLost Whether the local record is damaged and no peer can have a copy. */
   constructor(kernel: Kernel, team: TeamState, gets: GetCoordinator, isLost: (ref: KeyRef) => boolean) {
     this.#kernel = kernel;
     this.#team = team;
@@ -110,8 +110,8 @@ export class HistoryReader {
       }
       const members = this.#replicas(ref, reading);
       const withinMs = this.#leftMs(deadlineMs, timeoutMs / 2);
-      this.#ask({ ref, members, seen: [], withinMs, isEnough: () => false }, (answers) => {
-        // This device is among them if its disk does not say what it keeps.
+      this.#query({ ref, members, seen: [], withinMs, isEnough: () => false }, (answers) => {
+        // Includes this device if its store query failed.
         const silent = [this.#team.self, ...members].filter((member) => !answers.has(member));
         respond(present(this.#team, { ref, reading, answers, silent, withOlder: command.withOlder ?? false }));
       });
@@ -131,7 +131,7 @@ export class HistoryReader {
     });
   }
 
-  /** A record that is lost for good may have earlier versions that are not. */
+  /** Returns the earlier versions of a permanently lost record, which may have survived. */
   #withoutCurrent(
     ref: KeyRef,
     refusal: Refusal,
@@ -158,11 +158,11 @@ export class HistoryReader {
   }
 
   /**
-   * The latest retained version that all siblings of a reading come from.
-   * @param deadlineMs Monotonic; the answer comes by then, whoever is silent.
+   * Finds the latest retained common ancestor of a reading's siblings.
+   * @param deadlineMs Monotonic time by which `done` is called, even if replicas are silent.
    */
   base(ref: KeyRef, reading: Reading, deadlineMs: number, done: (base: Base | undefined) => void): void {
-    // A late retry of what was replaced shows nowhere, and knows less than those that replaced it.
+    // Ignore late retries of replaced writes: they are hidden, and have older contexts.
     const siblings = distinctWrites(reading.object.siblings);
     // A writer without any context has no common ancestor with others.
     if (siblings.length < 2 || siblings.some(({ seen }) => seen.upper.size === 0)) {
@@ -179,21 +179,21 @@ export class HistoryReader {
     });
   }
 
-  /** `undefined`: one of them has none, or an old one. */
+  /** Finds a base for each round. Yields `undefined` if any is missing or outdated. */
   #basesOf(
-    looked: Looked,
+    search: BaseSearch,
     [round, ...others]: readonly Round[],
     found: readonly BasedRound[],
     done: (found: readonly BasedRound[] | undefined) => void,
   ): void {
     if (round === undefined) return done(found);
-    this.#baseOf(looked, round, (base) => {
+    this.#baseOf(search, round, (base) => {
       if (base === undefined || base.isOld) done(undefined);
-      else this.#basesOf(looked, others, [...found, { of: round.map(({ dot }) => dot), base: base.version }], done);
+      else this.#basesOf(search, others, [...found, { of: round.map(({ dot }) => dot), base: base.version }], done);
     });
   }
 
-  #baseOf({ ref, reading, deadlineMs }: Looked, siblings: Round, done: (base: Base | undefined) => void): void {
+  #baseOf({ ref, reading, deadlineMs }: BaseSearch, siblings: Round, done: (base: Base | undefined) => void): void {
     const contexts = siblings.map(({ seen }) => seen);
     const found = (versions: readonly StoredSibling[]): void => done(baseOf(contexts, versions));
     const merge = mergeOfAllCommon(siblings, reading.object.siblings);
@@ -202,13 +202,13 @@ export class HistoryReader {
       return;
     }
     const isEnough = ({ versions }: Pick<Versions, 'versions'>): boolean => baseOf(contexts, versions)?.isOld === false;
-    const question = {
+    const query = {
       ref,
       seen: contexts,
       isEnough,
       withinMs: this.#leftMs(deadlineMs, this.#kernel.config.hedgeAfterMs),
     };
-    this.#ask({ ...question, members: [] }, (own) => {
+    this.#query({ ...query, members: [] }, (own) => {
       const local = [...own.values()].flatMap(({ versions }) => versions);
       const members = this.#replicas(ref, reading);
       if (members.length === 0 || isEnough({ versions: local })) {
@@ -216,13 +216,13 @@ export class HistoryReader {
         return;
       }
       const withinMs = this.#leftMs(deadlineMs, this.#kernel.config.hedgeAfterMs);
-      this.#ask({ ...question, members, withinMs }, (answers) => {
+      this.#query({ ...query, members, withinMs }, (answers) => {
         found([...answers.values()].flatMap(({ versions }) => versions));
       });
     });
   }
 
-  /** Our part of another member's question. */
+  /** Serves a peer's history query. */
   answer(message: MessageOf<'history'>, say: Answer): void {
     const ref = this.#team.keyRef(message.bucket, message.key);
     const seen = message.seen.map(decodeContext);
@@ -244,7 +244,7 @@ export class HistoryReader {
     });
   }
 
-  #ask({ ref, members, seen, withinMs, isEnough }: Question, done: (answers: Answers) => void): void {
+  #query({ ref, members, seen, withinMs, isEnough }: HistoryQuery, done: (answers: Answers) => void): void {
     const answers = new Map<MemberId, Versions>();
     const waiting = new Set<MemberId>([this.#team.self, ...members]);
     const requestIds: number[] = [];
@@ -260,10 +260,10 @@ export class HistoryReader {
       if (answer !== undefined) answers.set(member, answer);
       if (waiting.size === 0 || (answer !== undefined && isEnough(answer))) finish();
     };
-    const question = { kind: 'history', bucket: ref.bucket, key: ref.key, seen: seen.map(encodeContext) } as const;
+    const query = { kind: 'history', bucket: ref.bucket, key: ref.key, seen: seen.map(encodeContext) } as const;
     for (const member of members) {
       const lane = seen.length > 0 ? 'quorum' : 'bulk';
-      const id = this.#kernel.request(member, lane, question, (reply) => {
+      const id = this.#kernel.request(member, lane, query, (reply) => {
         settle(
           member,
           reply?.kind === 'history-reply'
@@ -276,7 +276,7 @@ export class HistoryReader {
     this.#own(ref, seen, (answer) => settle(this.#team.self, answer));
   }
 
-  /** Other members that are to keep the key or answered for it; one that is away is silent at once. */
+  /** The key's other primaries, plus any member that replied to the read. Offline ones fail immediately. */
   #replicas(ref: KeyRef, reading: Reading): readonly MemberId[] {
     const { n } = this.#team.buckets.settings(ref.bucket);
     const { primaries } = this.#team.placement.preferenceList(ref.partition, n);
@@ -343,7 +343,7 @@ function present(team: TeamState, { ref, reading, answers, silent, withOlder }: 
   };
 }
 
-/** The latest that a merge had seen are what it was made of. */
+/** Reconstructs the inputs of an automatic merge: the latest versions that it had seen. */
 function mergeOf(
   team: TeamState,
   ref: KeyRef,
@@ -376,9 +376,9 @@ function mergeOf(
 }
 
 /**
- * Of several latest versions in common none is the base: what members made of them by themselves is. One side may
- * have gone on from the conflict while the other merged it. Not where somebody takes that merge apart: a version
- * that is back beside it would look like one that undid the edits of the others.
+ * When there are several latest common ancestors, their automatic merge serves as the base: one side may have continued
+ * from the conflict while the other merged it. This does not apply after a user undoes that merge, since a restored
+ * version would seem to revert the others' edits.
  */
 function mergeOfAllCommon(siblings: Round, read: readonly StoredSibling[]): StoredSibling | undefined {
   if (siblings.some(({ writeId }) => originOf(writeId) === 'apart')) return undefined;
@@ -391,9 +391,9 @@ function mergeOfAllCommon(siblings: Round, read: readonly StoredSibling[]): Stor
 }
 
 /**
- * What programs are listed: as many versions as the bucket says, and the base of a conflict. Where windows save
- * each second these are of some seconds, so in such buckets, and for people, landmarks are listed too.
- * @param versions Of one replica, newest first.
+ * The versions listed by default: the bucket's configured number, plus a conflict's base. Auto-merge buckets are saved
+ * every second, so their newest versions span only seconds; they list landmarks too.
+ * @param versions One replica's versions, newest first.
  */
 function shown(
   team: TeamState,

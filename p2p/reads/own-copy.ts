@@ -1,6 +1,6 @@
 /**
- * Reads what this device holds of a key, and asks nobody. A person sees it at once, with the cable out as
- * well; others may have a later write, so the ordinary read follows.
+ * Reads the local copy of a key without contacting peers, so that the user sees it immediately, even offline. Peers may
+ * have a later write, so a normal read should follow.
  */
 import { liveSiblings, superseded } from '../causality/key-object.ts';
 import type { Fencing } from '../fencing/fencing.ts';
@@ -15,11 +15,11 @@ import type { Reading } from './get-request.ts';
 
 export interface OwnCopies {
   readonly replicaServer: ReplicaServer;
-  /** Has this device still to fetch the key's partition? */
+  /** Whether this device has yet to fetch the key's partition. */
   readonly owesKey: (ref: KeyRef) => boolean;
 }
 
-/** @param done `undefined`: no value is here, or the disk does not say so in time. */
+/** @param done Receives `undefined` if there is no local value or the disk is too slow. */
 export function readOwnCopy(
   core: { readonly kernel: Kernel; readonly team: TeamState; readonly fencing: Fencing },
   { replicaServer, owesKey }: OwnCopies,
@@ -42,7 +42,7 @@ export function readOwnCopy(
     const settings = team.buckets.settings(ref.bucket);
     const { primaries } = team.placement.preferenceList(ref.partition, settings.n);
     const role = primaries.includes(team.self) ? 'primary' : 'fallback';
-    // A store that lacks something speaks for nobody.
+    // An incomplete store is not evidence.
     const isEvidence = !fencing.isQuarantined && !owesKey(ref);
     answer({
       kind: 'reading',

@@ -1,9 +1,8 @@
 /**
- * Who holds a key, and which siblings of it, asked of each holder now. No values travel where they
- * need not: holders say the hash of their clocks, and equal hashes are equal siblings. Which those
- * are the own copy tells, or one that is fetched from one of those who hold it.
+ * Finds out which members currently have a key, and which siblings each has. Members return clock hashes, since equal
+ * hashes imply equal siblings. An object is fetched only once per hash that differs from the local copy.
  *
- *     ada (asks)   x:2           ben: 7f3a ✓ as here    cleo: 7f3a ✓    dan: 51c0 → fetched once
+ *     ada (local)   x:2           ben: 7f3a ✓ same    cleo: 7f3a ✓    dan: 51c0 → fetched once
  */
 import { MalformedError } from '../bytes/byte-reader.ts';
 import { toHex } from '../bytes/bytes.ts';
@@ -20,10 +19,10 @@ import type { KeyRef, MemberId } from '../types.ts';
 
 export type Found = Pick<PlacementOutcome, 'holders' | 'dots' | 'silent'>;
 
-/** Nothing is stored there. */
+/** The hash of a member that does not have the key. */
 const NOTHING = '';
 
-/** One lookup: make it, start it once. */
+/** A single-use lookup. */
 export class PlacementLookup {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
@@ -34,9 +33,9 @@ export class PlacementLookup {
   /** Clock hashes, by the member that answered. */
   readonly #hashes = new Map<MemberId, string>();
   readonly #objects = new Map<string, KeyObject>();
-  /** From whom the object of their hash was fetched. */
+  /** Members whose object has been requested. */
   readonly #tried = new Set<MemberId>();
-  /** Hashes whose objects are on their way: of each, one holder is asked at a time. */
+  /** Hashes whose object is being fetched, from one member at a time. */
   readonly #fetching = new Set<string>();
   readonly #silent: MemberId[] = [];
   readonly #requestIds: number[] = [];
@@ -65,7 +64,7 @@ export class PlacementLookup {
       );
     });
     for (const member of others) {
-      this.#ask(member, true, (reply) =>
+      this.#query(member, true, (reply) =>
         this.#answered(
           member,
           reply === undefined ? undefined : reply.hash === undefined ? NOTHING : toHex(reply.hash),
@@ -74,16 +73,19 @@ export class PlacementLookup {
     }
   }
 
-  /** @param hash `undefined` = it did not say. */
+  /** @param hash `undefined` if the member did not reply. */
   #answered(member: MemberId, hash: string | undefined): void {
     if (this.#isDone || !this.#waiting.delete(member)) return;
     if (hash === undefined) this.#silent.push(member);
     else this.#hashes.set(member, hash);
-    this.#goOn();
+    this.#advance();
   }
 
-  /** Objects that the own copy does not explain are fetched once it has been read. If one was written anew or went away meanwhile, others are asked. */
-  #goOn(): void {
+  /**
+   * After the local read, fetches the objects with unknown hashes. If one has changed or vanished, another member is
+   * tried.
+   */
+  #advance(): void {
     if (!this.#waiting.has(this.#team.self)) {
       for (const [member, hash] of this.#hashes) {
         const isLacking = hash !== NOTHING && !this.#objects.has(hash) && !this.#fetching.has(hash);
@@ -96,11 +98,11 @@ export class PlacementLookup {
   #fetch(from: MemberId, hash: string): void {
     this.#fetching.add(hash);
     this.#tried.add(from);
-    this.#ask(from, false, (reply) => {
+    this.#query(from, false, (reply) => {
       this.#fetching.delete(hash);
       const object = reply?.object && this.#decoded(from, reply.object);
       if (object !== undefined && this.#hashOf(object) === hash) this.#objects.set(hash, object);
-      this.#goOn();
+      this.#advance();
     });
   }
 
@@ -114,7 +116,7 @@ export class PlacementLookup {
     }
   }
 
-  #ask(
+  #query(
     member: MemberId,
     digest: boolean,
     done: (

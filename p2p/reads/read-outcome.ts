@@ -1,4 +1,4 @@
-/** A reading as a client sees it. */
+/** Converts a reading to the outcome that clients receive. */
 import type { Base } from '../causality/common-base.ts';
 import { dotName } from '../causality/dot.ts';
 import { distinctWrites } from '../causality/replaced-writes.ts';
@@ -10,7 +10,7 @@ import type { KeyRef } from '../types.ts';
 import type { Reading } from './get-request.ts';
 import { originOf } from '../write-id.ts';
 
-/** @param base What its siblings come from, where that is known. */
+/** @param base The siblings' merge base, if known. */
 export function toReadOutcome(team: TeamState, ref: KeyRef, reading: Reading, base: Base | undefined): ReadOutcome {
   return {
     kind: 'read',
@@ -24,7 +24,7 @@ export function toReadOutcome(team: TeamState, ref: KeyRef, reading: Reading, ba
     replies: reading.replies.map(({ member, role }) => ({ member, role })),
     needed: reading.needed,
     acks: reading.replies.length,
-    // Out of the team nobody hears what those who stayed have written.
+    // A departed member receives no further writes.
     isMaybeStale: reading.evidence < reading.needed || reading.away.length > 0 || team.departed !== undefined,
     ...(reading.away.length > 0 && { away: reading.away }),
   };

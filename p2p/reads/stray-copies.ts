@@ -1,7 +1,7 @@
 /**
- * Looks for copies of a key outside the owners that answered. A write that was taken while owners were
- * away is with stand-ins until it is handed over, and an owner that still fetches its partition may have
- * the record already. A copy that is found proves that the key exists; that none is found proves nothing.
+ * Searches for copies of a key beyond the owners that replied. A write accepted while owners were offline stays on
+ * fallbacks until handoff, and an owner that is still fetching may already have it. Finding a copy proves that the key
+ * exists; finding none proves nothing.
  */
 import { decodeObject } from '../causality/object-codec.ts';
 import type { KeyObject } from '../causality/sibling.ts';
@@ -10,7 +10,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { KeyRef, MemberId } from '../types.ts';
 
-/** In a large team those next on the preference list, who stand in first. */
+/** In a large team, only the first members of the preference list are queried. */
 const ASKED_MAX = 16;
 
 export interface StrayCopy {
@@ -25,7 +25,7 @@ export interface StraySearch {
   readonly done: (found: readonly StrayCopy[]) => void;
 }
 
-/** @returns Gives up; `done` is not called then. */
+/** @returns A function that cancels the search without calling `done`. */
 export function findStrayCopies(
   kernel: Kernel,
   team: TeamState,
@@ -45,11 +45,11 @@ export function findStrayCopies(
     done(found);
   };
   const timer = kernel.after(waiting.size === 0 ? 0 : withinMs, finish);
-  const question = { kind: 'read', bucket: ref.bucket, key: ref.key, digest: false, asPrimary: false } as const;
+  const query = { kind: 'read', bucket: ref.bucket, key: ref.key, digest: false, asPrimary: false } as const;
   for (const member of waiting) {
-    const id = kernel.request(member, 'quorum', question, (reply) => {
+    const id = kernel.request(member, 'quorum', query, (reply) => {
       if (!waiting.delete(member)) return;
-      // A copy from before a collection may be of what was deleted since.
+      // A copy read before a collection may contain a deleted value.
       const isUsable = reply?.kind === 'read-reply' && !reply.refused && !fencing.epoch.isBefore(reply.readEpoch);
       if (isUsable && reply.object !== undefined) found.push({ member, object: decodeObject(reply.object) });
       if (waiting.size === 0) finish();

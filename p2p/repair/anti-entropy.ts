@@ -1,14 +1,14 @@
 /**
- * Background repair with one peer (Dynamo, 2007, section 4.7), for each class of buckets with equal
- * `n`: what both keep of it is compared from the top down, and keys that differ are made the same.
+ * Anti-entropy with one peer (Dynamo, 2007, section 4.7). For each class of buckets with equal `n`, the shared
+ * partitions are compared top-down, and differing keys are repaired.
  *
- *     we ── one hash over all shared partitions ──► peer ── same: done, a few bytes
- *     we ◄── a hash a group of partitions ───────── peer     when it differs
- *     we ◄── roots, leaves, keys in brief ───────── peer     each only under what differs
- *     theirs are fetched and merged, ours are sent
+ *     we ── one hash over all shared partitions ──► peer     if equal: done, in a few bytes
+ *     we ◄── one hash per group of partitions ───── peer     otherwise
+ *     we ◄── roots, leaves, key hashes ──────────── peer     each only where the level above differs
+ *     their keys are fetched and merged, ours are sent
  *
- * A key is taken only where we are an owner, or have something of it; it is given only to owners. A
- * stale store (`fencing/clone-detector.ts`) only takes: what the others lack may have been deleted meanwhile.
+ * A key is fetched only if we own it or already have a copy, and is sent only to owners. A stale store
+ * (`fencing/clone-detector.ts`) only fetches, because keys that peers lack may have been deleted.
  */
 import { bytesEqual } from '../bytes/bytes.ts';
 import type { Fencing } from '../fencing/fencing.ts';
@@ -27,17 +27,17 @@ import type { MerkleTrees } from './merkle-trees.ts';
 
 /** Partitions whose keys are compared together: bounds the memory of an exchange. */
 const PARTITIONS_AT_ONCE = 32;
-/** Between looks whether it is a peer's turn; once more as long at most. */
+/** Retry interval while waiting for a turn, plus up to as much jitter. */
 const TURN_MS = 1_000;
-/** A person waits for a comparison: until the peer knows the same team, and has made keys the same with others. */
+/** Retries for a user-requested repair, while the peer has another view or is busy with other exchanges. */
 const TRIES_MAX = 20;
 
 export interface ExchangeResult {
   readonly partitions: number;
-  /** Keys. */
+  /** Number of keys that differed. */
   readonly differing: number;
   readonly repaired: number;
-  /** Not everything was compared: the peer did not answer, or had no turn for it. */
+  /** The comparison is incomplete: the peer did not reply, or was busy. */
   readonly isCut?: true;
 }
 
@@ -45,23 +45,25 @@ export interface PartitionOutcome {
   readonly partition: PartitionId;
   readonly differing: number;
   readonly repaired: number;
-  /** We have everything now that the peer had. */
+  /** We now have everything that the peer had. */
   readonly isTaken: boolean;
-  /** The peer has everything now that we had. */
+  /** The peer now has everything that we had. */
   readonly isGiven: boolean;
-  /** The peer does not have all of it yet itself. */
+  /** The peer is itself still fetching this partition. */
   readonly isOwing: boolean;
-  /** Ids of keys of ours that the peer did not have just so when we looked. */
+  /** Ids of our keys that differed on the peer at the time of the comparison. */
   readonly unlike: ReadonlySet<string>;
 }
 
 export interface SyncRequest {
   readonly peer: MemberId;
   readonly scope: Scope;
-  /** In order. */
+  /** Sorted. */
   readonly partitions: readonly PartitionId[];
   readonly onPartition?: (outcome: PartitionOutcome) => void;
-  /** Leave out, and say nothing of, what either side is fetching by itself: else each key would travel several times. */
+  /**
+   * Skip partitions that either side is already fetching, so that keys are not sent several times. They get no outcome.
+   */
   readonly skipsOwed?: boolean;
 }
 
@@ -69,7 +71,7 @@ interface Round {
   readonly peer: MemberId;
   readonly scopes: readonly Scope[];
   readonly skipsOwed: boolean;
-  /** How often a peer that cannot compare now is asked again. */
+  /** Remaining retries if the peer cannot compare yet. */
   readonly triesLeft: number;
 }
 
@@ -77,21 +79,21 @@ export interface AntiEntropyParts {
   readonly trees: MerkleTrees;
   readonly walk: MerkleDiff;
   readonly repair: KeyRepair;
-  /** Does this member own the partition without having all of it yet, and fetch it now? */
+  /** Whether this member is currently fetching the partition. */
   readonly isFetching: (scope: Scope, partition: PartitionId) => boolean;
-  /** The peer sees another team than we do. */
+  /** Starts gossip with a peer whose view of the team differs from ours. */
   readonly contact: (peer: MemberId) => void;
   readonly turns: ExchangeTurns;
-  /** Hints are on their way to it from here. */
+  /** Whether hints are being delivered to the peer. */
   readonly isHanding: (peer: MemberId) => boolean;
-  /** Has it been there for long enough for others to have compared with it? */
+  /** Whether the peer has been online long enough for others to have synced with it. */
   readonly isSettled: (peer: MemberId) => boolean;
 }
 
-interface Heard {
-  /** The revision of the losses when the round began. */
+interface RoundReport {
+  /** The lost stores' revision when the round began. */
   readonly losses: number;
-  /** The peer had all that was left of them by then. */
+  /** The peer had settled those losses by then. */
   readonly hadAll: boolean;
   readonly isWhole: boolean;
 }
@@ -108,12 +110,12 @@ export class AntiEntropy {
   readonly #team: TeamState;
   readonly #fencing: Fencing;
   readonly #parts: AntiEntropyParts;
-  /** A round with each peer at a time, and those that wait for it. */
+  /** The peers with a running round, and the rounds queued behind each. */
   readonly #rounds = new Map<MemberId, (() => void)[]>();
-  /** Peers to compare with in a moment: of everything, or only of what all members keep. */
+  /** Peers with a scheduled round, over all buckets or only fully replicated ones. */
   readonly #later = new Map<MemberId, 'everything' | 'of-all'>();
 
-  /** Peers that have all that lost stores left, and the revision of the losses when they said so. */
+  /** Peers that reported having settled the lost stores, with the revision at that time. */
   readonly #whole = new Map<MemberId, number>();
 
   constructor(kernel: Kernel, team: TeamState, fencing: Fencing, parts: AntiEntropyParts) {
@@ -137,12 +139,15 @@ export class AntiEntropy {
     });
   }
 
-  /** A round in the background with somebody who has come, once the hints for either are there: nobody need compare what they bring. */
+  /**
+   * Schedules a background round with a peer that came online. It waits for hinted handoff, which makes much of the
+   * comparison unnecessary.
+   */
   meet(peer: MemberId): void {
     this.#compareLater(peer, 'everything');
   }
 
-  /** Compares all that both keep of these scopes. Waits for a round with that peer that is running. */
+  /** Compares all shared partitions in these scopes, after any running round with that peer. */
   round(peer: MemberId, scopes: readonly Scope[], done: (result: ExchangeResult) => void): void {
     this.#round({ peer, scopes, skipsOwed: false, triesLeft: TRIES_MAX }, done);
   }
@@ -166,20 +171,23 @@ export class AntiEntropy {
       this.#rounds.delete(peer);
       this.lastRoundMs = this.#kernel.now.wallMs;
       const { partitions, differing, repaired, isCut = false } = result;
-      if (round.skipsOwed) this.#heard(peer, { losses, hadAll, isWhole: !isCut });
+      if (round.skipsOwed) this.#recordRound(peer, { losses, hadAll, isWhole: !isCut });
       this.#kernel.emit({ kind: 'trace', event: { kind: 'exchange', peer, partitions, differing, repaired } });
       done(result);
       for (const run of next) run();
     });
   }
 
-  /** Reads count lost stores until this is done with every owner. Who does not keep everything waits until all can have done it among themselves. */
-  #heard(peer: MemberId, { losses, hadAll, isWhole }: Heard): void {
+  /**
+   * Records a round's progress towards settling lost stores. A member that does not store everything just waits until
+   * the owners have had time to sync with each other.
+   */
+  #recordRound(peer: MemberId, { losses, hadAll, isWhole }: RoundReport): void {
     const { lostStores } = this.#team;
     if (lostStores.count === 0) return;
     const keepsAll = this.#team.keepsAll('all');
     if (keepsAll && isWhole && hadAll) return lostStores.heardAll(losses);
-    if (keepsAll && isWhole) this.#askForAll(peer, losses);
+    if (keepsAll && isWhole) this.#queryLostStores(peer, losses);
     if (!lostStores.isUnheard(peer)) return;
     if (!keepsAll) {
       const unheard = [...lostStores.unheard];
@@ -189,8 +197,11 @@ export class AntiEntropy {
     else this.#compareLater(peer, 'of-all');
   }
 
-  /** One that has met those who are away now has what they had: then another comparison with it is enough. Earlier releases say nothing. */
-  #askForAll(peer: MemberId, losses: number): void {
+  /**
+   * Asks whether the peer has settled the losses. If so, one more round with it replaces syncing with the offline
+   * owners. Older releases do not reply.
+   */
+  #queryLostStores(peer: MemberId, losses: number): void {
     const { lostStores } = this.#team;
     const removed = [...lostStores.lost];
     if (removed.length > MEMBERS_IN_LIST) return;
@@ -207,7 +218,7 @@ export class AntiEntropy {
     });
   }
 
-  /** Makes these partitions the same as the peer's, as far as each owns them. */
+  /** Syncs these partitions with the peer, in each direction as far as the receiver owns them. */
   sync(request: SyncRequest, done: Done): void {
     this.#rootsOf(request, request.partitions, NOTHING, (result, isComplete) => {
       this.differing += result.differing;
@@ -229,12 +240,12 @@ export class AntiEntropy {
     });
   }
 
-  /** In the background, what all members keep is made the same with one of them at a time. */
+  /** Background rounds over fully replicated buckets sync with one peer at a time. */
   #top(round: Round, scope: Scope, done: Done): void {
     const { turns } = this.#parts;
     if (!round.skipsOwed || !this.#team.isKeptByAll(scope)) this.#compare(round, scope, () => true, done);
     else if (turns.isBusy) {
-      // The rest of the round did not wait.
+      // The rest of the round continues without this scope.
       this.#compareLater(round.peer, 'of-all');
       done({ ...NOTHING, isCut: true }, true);
     } else {
@@ -258,7 +269,7 @@ export class AntiEntropy {
       const wanted = this.#later.get(peer) ?? what;
       this.#later.delete(peer);
       const liveness = this.#team.liveness(peer);
-      // One that is only doubted is soon alive again without a new connection, or down.
+      // A suspected peer is retried, since it may recover without reconnecting.
       if (liveness === 'down') return;
       const classes = this.#team.classes();
       if (liveness === 'suspect' || this.#rounds.has(peer) || this.#parts.isHanding(peer))
@@ -271,7 +282,7 @@ export class AntiEntropy {
     });
   }
 
-  /** @param goesOn Asked once it is known that the peer differs. */
+  /** @param goesOn Decides whether to continue, once the peer is known to differ. */
   #compare(round: Round, scope: Scope, goesOn: () => boolean, done: Done): void {
     const { peer, skipsOwed, triesLeft } = round;
     const shared = this.#team.sharedPartitions(this.#team.self, peer, copiesOf(scope));
@@ -361,10 +372,10 @@ export class AntiEntropy {
         done(result, false);
         return;
       }
-      this.#mend(request, found, (mended) => {
+      this.#repair(request, found, (repairs) => {
         let sum = result;
         for (const partition of partitions) {
-          const outcome = outcomeOf(partition, found, mended, roots);
+          const outcome = outcomeOf(partition, found, repairs, roots);
           request.onPartition?.(outcome);
           sum = add(sum, { partitions: 1, differing: outcome.differing, repaired: outcome.repaired });
         }
@@ -373,7 +384,7 @@ export class AntiEntropy {
     });
   }
 
-  #mend({ peer, scope }: SyncRequest, found: readonly Difference[], done: (mended: Mended) => void): void {
+  #repair({ peer, scope }: SyncRequest, found: readonly Difference[], done: (repairs: Repairs) => void): void {
     const n = copiesOf(scope);
     const isOurs = ({ partition }: Difference): boolean => this.#team.isOwner(this.#team.self, partition, n);
     const isSource = !this.#fencing.clones.isStale;
@@ -382,15 +393,15 @@ export class AntiEntropy {
       (difference) => difference.isTheirs && (difference.ours !== undefined || isOurs(difference)),
     );
     const gives = found.filter((difference) => !difference.isTheirs && isTheirs(difference));
-    const mended: Mended = { wanted: new Set([...takes, ...gives]), done: new Set() };
-    const onKey = (difference: Difference, isMended: boolean): void => {
-      if (isMended) mended.done.add(difference);
+    const repairs: Repairs = { wanted: new Set([...takes, ...gives]), done: new Set() };
+    const onKey = (difference: Difference, isRepaired: boolean): void => {
+      if (isRepaired) repairs.done.add(difference);
     };
-    this.#parts.repair.repair({ peer, scope, takes, gives, isTheirs, onKey }, () => done(mended));
+    this.#parts.repair.repair({ peer, scope, takes, gives, isTheirs, onKey }, () => done(repairs));
   }
 }
 
-interface Mended {
+interface Repairs {
   readonly wanted: ReadonlySet<Difference>;
   readonly done: Set<Difference>;
 }
@@ -410,16 +421,16 @@ function sameOutcome(partition: PartitionId, { owing }: DifferingRoots): Partiti
 function outcomeOf(
   partition: PartitionId,
   found: readonly Difference[],
-  mended: Mended,
+  repairs: Repairs,
   { owing }: DifferingRoots,
 ): PartitionOutcome {
   const within = found.filter((difference) => difference.partition === partition);
-  const wanted = within.filter((difference) => mended.wanted.has(difference));
-  const left = within.filter((difference) => !mended.done.has(difference));
+  const wanted = within.filter((difference) => repairs.wanted.has(difference));
+  const left = within.filter((difference) => !repairs.done.has(difference));
   return {
     partition,
     differing: wanted.length,
-    repaired: wanted.filter((difference) => mended.done.has(difference)).length,
+    repaired: wanted.filter((difference) => repairs.done.has(difference)).length,
     isTaken: !left.some(({ isTheirs }) => isTheirs),
     isGiven: !left.some(({ ours }) => ours !== undefined),
     isOwing: owing.has(partition),

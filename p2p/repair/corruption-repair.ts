@@ -1,10 +1,9 @@
 /**
- * A record that turned out to be damaged is fetched from the key's other owners and written anew.
- * The Merkle leaf still counts what the record was, so whoever compares would take it for whole, and
- * give up a copy for its sake. So the leaf of what no owner can give is counted anew: then whoever else
- * has the key brings it.
+ * Repairs a damaged record by fetching it from the key's other owners. Until then its Merkle leaf still includes the
+ * record, so a peer could consider it intact and drop its own copy. If no owner can supply it, the leaf is therefore
+ * recounted, and anti-entropy fetches it from any member that has it.
  *
- * What nobody else has stays as it is, refused, and is tried again whenever it is come across.
+ * A record with no other copy stays unreadable, and is retried whenever it is encountered.
  */
 import { MalformedError } from '../bytes/byte-reader.ts';
 import { forEachLimit } from '../kernel/for-each-limit.ts';
@@ -15,17 +14,17 @@ import type { Replica } from '../replica/replica.ts';
 import type { KeyRef } from '../types.ts';
 import type { MerkleTrees } from './merkle-trees.ts';
 
-/** Keys being mended at once; what is found beyond it is found again. */
-const MENDING_MAX = 64;
-/** Damaged records remembered by name; one beyond it counts anew each time. */
+/** Most concurrent repairs. Skipped records will be found again. */
+const REPAIRS_MAX = 64;
+/** Most damaged keys to track. Further ones are counted each time they are found. */
 const DAMAGED_MAX = 10_000;
 
 export interface DamageCounts {
   /** Records found damaged since the start. */
   readonly found: number;
-  /** Records of these that were written anew since. */
+  /** How many of them have been repaired. */
   readonly mended: number;
-  /** Damaged still: refused, never served. */
+  /** Records that are still damaged, and are never served. */
   readonly refused: number;
 }
 
@@ -41,9 +40,9 @@ export class CorruptionRepair {
   readonly #team: TeamState;
   readonly #parts: CorruptionRepairParts;
   readonly #damaged = new Set<string>();
-  readonly #mending = new Set<string>();
+  readonly #repairing = new Set<string>();
   #found = 0;
-  #mended = 0;
+  #repaired = 0;
 
   constructor(kernel: Kernel, team: TeamState, parts: CorruptionRepairParts) {
     this.#kernel = kernel;
@@ -52,7 +51,7 @@ export class CorruptionRepair {
   }
 
   get counts(): DamageCounts {
-    return { found: this.#found, mended: this.#mended, refused: this.#damaged.size };
+    return { found: this.#found, mended: this.#repaired, refused: this.#damaged.size };
   }
 
   found(ref: KeyRef): void {
@@ -63,30 +62,30 @@ export class CorruptionRepair {
       this.#parts.lost();
       this.#kernel.emit({ kind: 'trace', event: { kind: 'damaged', key: ref.key } });
     }
-    this.#mend(ref, () => {
-      if (isNew && this.#damaged.has(ref.id)) this.#uncount(ref);
+    this.#repair(ref, () => {
+      if (isNew && this.#damaged.has(ref.id)) this.#recount(ref);
     });
   }
 
-  /** It was found damaged, and this device is the only one of its team: nobody can have another copy. */
+  /** Whether the record is damaged and this device has no peers that could have a copy. */
   isLost({ id }: KeyRef): boolean {
     return this.#damaged.has(id) && this.#team.peers().length === 0;
   }
 
-  /** The record was written anew, or dropped. */
+  /** Call when a damaged record has been rewritten or dropped. */
   replaced(ref: KeyRef): void {
     if (!this.#damaged.delete(ref.id)) return;
-    this.#mended += 1;
+    this.#repaired += 1;
     this.#kernel.emit({ kind: 'trace', event: { kind: 'mended', key: ref.key } });
   }
 
-  #uncount({ partition, leaf }: KeyRef): void {
+  #recount({ partition, leaf }: KeyRef): void {
     this.#kernel.commit([{ kind: 'recount', partition, leaf }], () => this.#parts.trees.changed(partition));
   }
 
-  #mend(ref: KeyRef, done: () => void): void {
-    if (this.#mending.has(ref.id) || this.#mending.size >= MENDING_MAX) return;
-    this.#mending.add(ref.id);
+  #repair(ref: KeyRef, done: () => void): void {
+    if (this.#repairing.has(ref.id) || this.#repairing.size >= REPAIRS_MAX) return;
+    this.#repairing.add(ref.id);
     const { bucket, key, partition } = ref;
     const owners = this.#team.ownersOf(partition, this.#team.buckets.settings(bucket).n);
     const others = owners.filter((member) => member !== this.#team.self && this.#team.liveness(member) === 'alive');
@@ -106,7 +105,7 @@ export class CorruptionRepair {
         );
       },
       () => {
-        this.#mending.delete(ref.id);
+        this.#repairing.delete(ref.id);
         done();
       },
     );

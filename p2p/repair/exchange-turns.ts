@@ -1,17 +1,17 @@
 /**
- * Where every member keeps every key, whoever comes back differs from all others in the same way. If all of them
- * exchanged with it at once, each key would travel once for each. So of such buckets a member makes keys the same
- * with one peer at a time; the others compare later, and find nothing.
+ * Serializes anti-entropy for fully replicated buckets. A returning member differs from all peers in the same way, so
+ * concurrent exchanges would send each key once per peer. It therefore syncs with one peer at a time; the others
+ * compare later and find no difference.
  *
- *     returned ──► m1: differs ──► keys move ──► the same
- *     m2 … m49 ──► returned: not now             m2 … m49: the same, a few bytes each
+ *     returned ──► m1: differs ──► keys move ──► equal
+ *     m2 … m49 ──► returned: busy                m2 … m49: equal, a few bytes each
  *
- * Two members that begin with each other at once would send everything twice: the one with the lower id goes on.
+ * If two members start an exchange with each other at once, only the one with the lower id continues.
  */
 import type { Kernel } from '../kernel/kernel.ts';
 import type { MemberId } from '../types.ts';
 
-/** A peer that says nothing for so long has ended its exchange, or is gone. */
+/** A peer's turn expires after this much silence. */
 const SILENT_MS = 2_000;
 
 export class ExchangeTurns {
@@ -19,7 +19,7 @@ export class ExchangeTurns {
   readonly #self: MemberId;
   #peer: MemberId | undefined;
   #heardMs = Number.NEGATIVE_INFINITY;
-  /** It is the peer that walks through the trees. */
+  /** Whether the peer initiated the exchange. */
   #isServing = false;
 
   constructor(kernel: Kernel, self: MemberId) {
@@ -27,19 +27,19 @@ export class ExchangeTurns {
     this.#self = self;
   }
 
-  /** Keys move between this member and some peer. */
+  /** Whether an exchange with some peer is in progress. */
   get isBusy(): boolean {
     return this.#peer !== undefined && this.#kernel.now.nowMs - this.#heardMs < SILENT_MS;
   }
 
-  /** May the peer be told how it differs? It goes on from there. */
+  /** Takes the turn for an exchange that the peer initiated. Returns false if busy. */
   serve(peer: MemberId): boolean {
     if (this.isBusy && !(this.#peer === peer && this.#isServing)) return false;
     this.#take(peer, true);
     return true;
   }
 
-  /** We know how the peer differs. False: another exchange makes it the same. */
+  /** Takes the turn for an exchange that we initiated. Returns false if another one is running. */
   begin(peer: MemberId): boolean {
     const isBoth = this.#peer === peer && this.#isServing;
     if (this.isBusy && !(isBoth && this.#self < peer)) return false;
@@ -52,8 +52,9 @@ export class ExchangeTurns {
   }
 
   /**
-   * Something of an exchange came from the peer. A turn that is over does not begin again by it.
-   * @param isAnswer To whoever walks through the trees: where that is the peer, it answers something else, such as a hint.
+   * Extends the peer's turn when an exchange message arrives, unless the turn has expired.
+   * @param isAnswer Whether the message is a reply. Replies from an initiating peer concern something else, such as a
+   * hint.
    */
   heard(peer: MemberId, isAnswer: boolean): void {
     if (this.#peer === peer && this.isBusy && !(isAnswer && this.#isServing)) this.#heardMs = this.#kernel.now.nowMs;

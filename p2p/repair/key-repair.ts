@@ -1,7 +1,6 @@
 /**
- * Makes keys that differ the same on both sides: theirs are fetched, merged and, if they lacked
- * something, sent back; those that only we have are sent. A few at a time, and with a pause while
- * people's requests are under way.
+ * Repairs differing keys. The peer's versions are fetched, merged, and sent back if the peer lacked something; keys
+ * that only we have are sent. Work is batched, and throttled during foreground requests.
  */
 import { MalformedError } from '../bytes/byte-reader.ts';
 import { bytesEqual, toHex } from '../bytes/bytes.ts';
@@ -22,28 +21,28 @@ import type { Difference } from './merkle-diff.ts';
 import type { Arrival } from './version-gathering.ts';
 import { seenBy, type VersionTransfer } from './version-transfer.ts';
 
-const ALONE = { keysInFetch: KEYS_IN_FETCH, fetches: 2, gifts: 16 };
-/** While people are waiting: a fetch is worked on in one go, and they wait for its end, and for that of each beside it. */
-const BESIDE_PEOPLE = { keysInFetch: 16, fetches: 1, gifts: 4 };
-/** While people are waiting, so many times as long as a batch took is rested after it … */
+const FULL_SPEED = { keysInFetch: KEYS_IN_FETCH, fetches: 2, pushes: 16 };
+/** Smaller batches during foreground activity, because each fetch blocks requests while it is processed. */
+const THROTTLED = { keysInFetch: 16, fetches: 1, pushes: 4 };
+/** During foreground activity, pause this many times as long as a batch took. */
 const REST_TIMES = 4;
-/** … but no longer than this: a batch that a slow peer held up is no sign of work here. */
+/** Caps the pause, since a batch delayed by a slow peer does not indicate local load. */
 const REST_MAX_MS = 250;
 
 export interface RepairRequest {
   readonly peer: MemberId;
   readonly scope: Scope;
-  /** Keys of the peer that we want. */
+  /** Keys to fetch from the peer. */
   readonly takes: readonly Difference[];
-  /** Keys of ours that the peer is to have. */
+  /** Keys to send to the peer. */
   readonly gives: readonly Difference[];
-  /** Does the peer keep this partition? Then it also gets what our merge added to its own. */
+  /** Whether the peer owns the partition, and so should receive the merged result. */
   readonly isTheirs: (difference: Difference) => boolean;
-  /** Told of each once: is it the same on both sides now, as far as it was to be? */
-  readonly onKey: (difference: Difference, isMended: boolean) => void;
+  /** Called once per key, with whether its repair succeeded. */
+  readonly onKey: (difference: Difference, isRepaired: boolean) => void;
 }
 
-/** An object, and the epoch of its holder when it was read there. */
+/** An object, and the read epoch of the store it came from. */
 interface Given {
   readonly ref: KeyRef;
   readonly object: Uint8Array;
@@ -52,11 +51,11 @@ interface Given {
 
 interface Taken extends Given {
   readonly difference: Difference;
-  /** What others saw replaced. */
+  /** Earlier versions fetched from peers. */
   readonly earlier: readonly AddedVersion[];
 }
 
-const NOTHING_CAME = { objects: [], readEpoch: 0 } as const;
+const NO_REPLY = { objects: [], readEpoch: 0 } as const;
 
 export class KeyRepair {
   readonly #kernel: Kernel;
@@ -76,7 +75,7 @@ export class KeyRepair {
   }
 
   repair(request: RepairRequest, done: () => void): void {
-    const { keysInFetch, fetches, gifts } = this.#kernel.servesPeople ? BESIDE_PEOPLE : ALONE;
+    const { keysInFetch, fetches, pushes } = this.#kernel.servesPeople ? THROTTLED : FULL_SPEED;
     const wasRefused = (difference: Difference): boolean => this.#replica.reserve.wasRefused(stateOf(difference));
     for (const difference of request.takes.filter(wasRefused)) request.onKey(difference, false);
     const takes = request.takes.filter((difference) => !wasRefused(difference));
@@ -87,7 +86,7 @@ export class KeyRepair {
       () => {
         forEachLimit(
           request.gives,
-          gifts,
+          pushes,
           (difference, next) => this.#give(request, difference, this.#paced(next)),
           done,
         );
@@ -100,7 +99,7 @@ export class KeyRepair {
     const { peer, scope } = request;
     const keys = batch.map(({ partition, leaf, brief }) => ({ partition, leaf, brief }));
     requestWithRetry(this.#kernel, peer, { kind: 'fetch-keys', scope, keys }, (reply) => {
-      const { objects, readEpoch } = reply?.kind === 'fetch-keys-reply' ? reply : NOTHING_CAME;
+      const { objects, readEpoch } = reply?.kind === 'fetch-keys-reply' ? reply : NO_REPLY;
       const taken = objects.flatMap(({ bucket, key, object }) => {
         const ref = this.#team.keyRef(bucket, key);
         const name = nameOf({ ...ref, brief: briefOf(ref.position) });
@@ -135,9 +134,9 @@ export class KeyRepair {
     { ref, object: incoming, readEpoch, earlier, difference }: Taken,
     next: () => void,
   ): void {
-    const settle = (isMended: boolean): void => {
-      this.moved += Number(isMended);
-      request.onKey(difference, isMended);
+    const settle = (isRepaired: boolean): void => {
+      this.moved += Number(isRepaired);
+      request.onKey(difference, isRepaired);
       next();
     };
     try {
@@ -153,7 +152,7 @@ export class KeyRepair {
     }
   }
 
-  /** What is malformed is told of when it is merged. */
+  /** Malformed objects are skipped here and reported when they are merged. */
   #withPast({ ref, object: bytes, difference: { ours } }: Omit<Taken, 'earlier'>): readonly Arrival[] {
     const object = decodeStored(bytes);
     return object !== undefined && this.#versions.mayHavePast(ref, object)
@@ -162,9 +161,9 @@ export class KeyRepair {
   }
 
   #give(request: RepairRequest, difference: Difference, next: () => void): void {
-    const settle = (isMended: boolean): void => {
-      this.moved += Number(isMended);
-      request.onKey(difference, isMended);
+    const settle = (isRepaired: boolean): void => {
+      this.moved += Number(isRepaired);
+      request.onKey(difference, isRepaired);
       next();
     };
     const { ours } = difference;
@@ -192,7 +191,7 @@ export class KeyRepair {
     );
   }
 
-  /** While people's requests come in, repair works a fifth of the time; the busier all are, the longer it takes and rests. */
+  /** Limits repair to a fifth of the time during foreground activity. Higher load lengthens both batches and pauses. */
   #paced(next: () => void): () => void {
     const { foreground, now } = this.#kernel;
     return () => {
@@ -203,7 +202,7 @@ export class KeyRepair {
   }
 }
 
-/** Names the peer's state of a key. */
+/** Identifies the peer's version of a key. */
 function stateOf(difference: Difference): string {
   return `${nameOf(difference)}/${toHex(difference.theirHash ?? new Uint8Array())}`;
 }

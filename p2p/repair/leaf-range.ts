@@ -1,45 +1,47 @@
 /**
- * The keys under a leaf, in brief: 8 bytes of the key's position and its clock hash. Leaves are
- * fixed, so with millions of keys one holds hundreds; then the range is cut in 16 by the next four
- * bits, and only parts whose XOR differs go on. So an exchange costs the difference and the
- * logarithm of the number of keys.
+ * Compares the keys under a Merkle leaf. Each key is summarized by 8 bytes of its position (its "brief") and its clock
+ * hash. The number of leaves is fixed, so with millions of keys a leaf has hundreds. Its range is then split into 16
+ * parts by the next four bits, and only parts whose XOR differs are descended into. An exchange thus costs the
+ * difference times the logarithm of the key count.
  *
  *     leaf ── 16 parts ── 16 parts ── … ── at most ENTRIES_WHOLE_MAX keys: listed
  */
 import type { KeyRef, PartitionId, Position } from '../types.ts';
 import { LEAF_BYTES } from './merkle-hash.ts';
 
-/** A leaf, or the part of it that the path leads to: one number from 0 to 15 a level. */
+/** A leaf, or a part of it. `path` has one number from 0 to 15 per level. */
 export interface LeafRange {
   readonly partition: PartitionId;
   readonly leaf: number;
   readonly path: Uint8Array;
 }
 
-/** The path to all of a leaf. */
 export const WHOLE_LEAF = new Uint8Array();
 
 export interface Entry {
   readonly ref: KeyRef;
-  /** Its clock hash. */
+  /** The key's clock hash. */
   readonly hash: Uint8Array;
 }
 
 export const PARTS = 16;
-/** Bytes of a position that name a key within its leaf. The first ones are the leaf's own. */
+/**
+ * How many bytes of a position identify a key within its leaf. The leading bytes are skipped, since they select the
+ * leaf.
+ */
 export const BRIEF_BYTES = 8;
 export const PATH_MAX = 2 * BRIEF_BYTES;
 export const ENTRY_BYTES = BRIEF_BYTES + LEAF_BYTES;
-/** Up to here listing costs about what another cut would. */
+/** Up to this many keys, listing them costs about as much as another split. */
 const ENTRIES_WHOLE_MAX = 32;
 const BRIEF_FROM = 8;
 
-/** Leaves that are read in one go: bounds what is held of them at once. */
+/** Most leaves per store query, which bounds memory. */
 const SPAN_MAX = 16;
-/** A leaf between two that are wanted costs less than another seek; more of them do not. */
+/** Reading one unwanted leaf is cheaper than another seek, but reading more is not. */
 const GAP_MAX = 1;
 
-/** Ranges in runs of neighbouring leaves, in their order, each run to be read in one go. */
+/** Groups ranges into runs of nearby leaves, each to be read with one query. */
 export function runsOf(ranges: readonly LeafRange[]): readonly (readonly LeafRange[])[] {
   const runs: LeafRange[][] = [];
   for (const range of ranges) {
@@ -61,7 +63,7 @@ export function briefOf(position: Position): Uint8Array {
   return position.subarray(BRIEF_FROM, BRIEF_FROM + BRIEF_BYTES);
 }
 
-/** Is the position in this part of its leaf? */
+/** Whether the position lies in the part of its leaf that `path` selects. */
 export function isWithin(position: Position, path: Uint8Array): boolean {
   return path.every((part, level) => partAt(position, level) === part);
 }
@@ -70,7 +72,10 @@ export function isListed(entries: readonly Entry[], path: Uint8Array): boolean {
   return entries.length <= ENTRIES_WHOLE_MAX || path.length >= PATH_MAX;
 }
 
-/** The XOR of each part's hashes: PARTS × LEAF_BYTES. @param entries those within `path`. */
+/**
+ * The XOR of each part's hashes: `PARTS × LEAF_BYTES` bytes.
+ * @param entries The entries within `path`.
+ */
 export function partHashes(entries: readonly Entry[], path: Uint8Array): Uint8Array {
   const hashes = new Uint8Array(PARTS * LEAF_BYTES);
   for (const { ref, hash } of entries) {
@@ -93,7 +98,7 @@ export function differingParts(range: LeafRange, ours: Uint8Array, theirs: Uint8
   return ranges;
 }
 
-/** `brief · hash` of each. */
+/** Encodes each entry as `brief · hash`. */
 export function encodeEntries(entries: readonly Entry[]): Uint8Array {
   const bytes = new Uint8Array(entries.length * ENTRY_BYTES);
   for (const [index, { ref, hash }] of entries.entries()) {
@@ -103,7 +108,7 @@ export function encodeEntries(entries: readonly Entry[]): Uint8Array {
   return bytes;
 }
 
-/** Views of the bytes; a last piece that is too short is left out. */
+/** Returns views into the bytes. An incomplete last entry is ignored. */
 export function decodeEntries(bytes: Uint8Array): readonly { readonly brief: Uint8Array; readonly hash: Uint8Array }[] {
   return Array.from({ length: Math.floor(bytes.length / ENTRY_BYTES) }, (_, index) => {
     const from = index * ENTRY_BYTES;

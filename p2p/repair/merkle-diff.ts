@@ -1,7 +1,7 @@
 /**
- * Finds what differs between this member's keys and a peer's, in few bytes: roots of partitions,
- * leaves of those that differ, parts of leaves that hold many keys, and in the end 16 bytes for each
- * key under what differs. Only reads; every step compares with what is here at that moment.
+ * Finds the keys that differ from a peer's, using few bytes. It compares partition roots, then the leaves of differing
+ * partitions, then parts of large leaves, and finally 16 bytes per key. It only reads, and each step uses the local
+ * state at that time.
  */
 import { bytesEqual, toHex } from '../bytes/bytes.ts';
 import { forEachLimit } from '../kernel/for-each-limit.ts';
@@ -23,7 +23,7 @@ export interface Difference {
   readonly partition: PartitionId;
   readonly leaf: number;
   readonly brief: Uint8Array;
-  /** `undefined` = we keep nothing of it. */
+  /** `undefined` if we do not have the key. */
   readonly ours: KeyRef | undefined;
   readonly isTheirs: boolean;
   /** The peer's clock hash, if it has the key. */
@@ -32,9 +32,9 @@ export interface Difference {
 
 export interface DifferingRoots {
   readonly differing: readonly PartitionId[];
-  /** Partitions that the peer itself does not have all of yet. */
+  /** Partitions that the peer has not fully fetched. */
   readonly owing: ReadonlySet<PartitionId>;
-  /** And gets just now, from whomever. */
+  /** Whether the peer is actively fetching them. */
   readonly isFetching: boolean;
 }
 
@@ -57,7 +57,10 @@ export class MerkleDiff {
     this.#trees = trees;
   }
 
-  /** @param partitions In order, at most PARTITIONS_IN_TREE. `undefined` = no answer. */
+  /**
+   * Yields `undefined` on failure.
+   * @param partitions Sorted, at most `PARTITIONS_IN_TREE`.
+   */
   roots(
     peer: MemberId,
     scope: Scope,
@@ -79,7 +82,7 @@ export class MerkleDiff {
     });
   }
 
-  /** All keys of these partitions that differ. `undefined` = no answer. */
+  /** Finds all differing keys in these partitions. Yields `undefined` on failure. */
   differences(
     peer: MemberId,
     scope: Scope,
@@ -150,7 +153,7 @@ export class MerkleDiff {
   }
 }
 
-/** Compares one range: gives the keys that differ, or the parts of it that do. */
+/** Compares one range, and records its differing keys or queues its differing parts. */
 function compare(
   walk: Walk,
   range: LeafRange | undefined,

@@ -1,13 +1,12 @@
 /**
- * The Merkle tree of a partition (Dynamo, 2007, section 4.7): fixed leaves, each the XOR of its
- * keys' clock hashes, so that a write changes one leaf by one XOR and no scan; the root is the hash
- * of the leaves. Above the roots stand, for what two members share, groups and one top; below a
- * leaf that holds many keys, `leaf-range.ts` goes on.
+ * A partition's Merkle tree (Dynamo, 2007, section 4.7). It has a fixed set of leaves, each the XOR of its keys' clock
+ * hashes, so a write updates one leaf without a scan. The root is the hash of the leaves. The roots of the partitions
+ * that two members share are hashed into groups and one top; `leaf-range.ts` subdivides large leaves.
  *
  *     top ── groups ── roots ── root = hash of 64 leaves ── leaf = h(key 1) ⊕ h(key 2) ⊕ …
  *
- * XOR is order-free and undoes itself, which is what makes it incremental, and what lets the tree
- * of several buckets be the XOR of theirs. The root of nothing is all zeros.
+ * XOR is commutative and its own inverse, which makes updates incremental and lets the leaves of several buckets be
+ * combined. An empty tree's root is all zeros.
  */
 import { shortHash } from '../bytes/short-hash.ts';
 import { batchesOf } from '../kernel/batches.ts';
@@ -24,7 +23,7 @@ export function rootOf(leaves: Uint8Array): Uint8Array {
   return shortHash(leaves, LEAF_BYTES);
 }
 
-/** Numbers of the leaves that are not the same. */
+/** The indexes of the leaves that differ. */
 export function differingLeaves(a: Uint8Array, b: Uint8Array): readonly number[] {
   const differing: number[] = [];
   for (let leaf = 0; leaf < LEAVES_PER_PARTITION; leaf += 1) {
@@ -38,7 +37,7 @@ function sameLeaf(a: Uint8Array, b: Uint8Array, offset: number): boolean {
   return true;
 }
 
-/** The leaves of several buckets together. @returns LEAVES_PER_PARTITION × LEAF_BYTES. */
+/** Combines the leaves of several buckets by XOR. */
 export function sumLeaves(buckets: readonly Uint8Array[]): Uint8Array {
   const sum = new Uint8Array(LEAVES_PER_PARTITION * LEAF_BYTES);
   for (const leaves of buckets)
@@ -46,7 +45,7 @@ export function sumLeaves(buckets: readonly Uint8Array[]): Uint8Array {
   return sum;
 }
 
-/** One hash over many, in their order; zero when all are. */
+/** Hashes a sequence of hashes. The result is zero if all of them are. */
 export function hashOfAll(hashes: readonly Uint8Array[]): Uint8Array {
   if (hashes.every(isEmptyRoot)) return EMPTY_ROOT;
   const joined = new Uint8Array(hashes.length * LEAF_BYTES);

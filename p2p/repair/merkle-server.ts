@@ -1,4 +1,4 @@
-/** Answers what peers ask of this member's trees and, for repair, of its keys. Keeps no state of theirs. */
+/** Serves peers' anti-entropy requests for tree nodes and keys. Keeps no per-peer state. */
 import { MalformedError } from '../bytes/byte-reader.ts';
 import { bytesEqual, toHex } from '../bytes/bytes.ts';
 import type { Fencing } from '../fencing/fencing.ts';
@@ -17,22 +17,22 @@ import { briefOf, encodeEntries, isListed, partHashes, runsOf, WHOLE_LEAF } from
 import { EMPTY_ROOT, groupsOf, hashOfAll, LEAF_BYTES } from './merkle-hash.ts';
 import type { MerkleTrees } from './merkle-trees.ts';
 
-/** An answer ends after about so many bytes; the peer asks for the rest. */
+/** Approximate size limit of a reply. The peer requests the rest separately. */
 const ANSWER_BYTES = 256 * 1024;
 const READS_AT_ONCE = 16;
 
 export interface MerkleServerParts {
   readonly reserve: DiskReserve;
-  /** The peer sees another team than we do. */
+  /** Starts gossip with a peer whose view of the team differs from ours. */
   readonly contact: (peer: MemberId) => void;
-  /** Do we own this partition without having all of it yet? */
+  /** Whether we own the partition but have not fully fetched it. */
   readonly owes: (scope: Scope, partition: PartitionId) => boolean;
-  /** Does it get what it owes, by itself, just now? */
+  /** Whether this member is actively fetching its pending partitions. */
   readonly isFetching: () => boolean;
-  /** Where rows may have been lost, leaves may count what is gone. */
+  /** Verifies the partitions' leaves, which may include lost rows. */
   readonly check: (partitions: readonly PartitionId[], done: (isSure: boolean) => void) => void;
   readonly turns: ExchangeTurns;
-  /** Hints are on their way to it from here. */
+  /** Whether hints are being delivered to the peer. */
   readonly isHanding: (peer: MemberId) => boolean;
 }
 
@@ -52,7 +52,7 @@ export class MerkleServer {
   top(from: MemberId, { id, scope, view, top }: MessageOf<'tree-top'>, answer: Answer): void {
     const reply = { kind: 'tree-top-reply', id, groups: new Uint8Array() } as const;
     if (this.#fencing.clones.isStale) {
-      // Keys that are here may have been deleted elsewhere: nobody may take them from a store that is behind.
+      // A stale store must not serve its keys, since they may have been deleted elsewhere.
       answer({ ...reply, verdict: 'other-view' });
       return;
     }
@@ -61,7 +61,7 @@ export class MerkleServer {
       this.#on.contact(from);
       return;
     }
-    // Placement is worked out and kept for each n that is asked for: of equal views all have the same.
+    // Placement is computed and cached per `n`, so reject values that no bucket uses.
     if (!this.#team.classes().some(({ n }) => n === scope.n)) throw new MalformedError('no bucket has so many copies');
     const shared = this.#team.sharedPartitions(this.#team.self, from, copiesOf(scope));
     this.#trees.roots(scope, shared, (roots) => {
@@ -70,7 +70,7 @@ export class MerkleServer {
         hashOfAll(group.map((partition) => roots.get(partition) ?? EMPTY_ROOT)),
       );
       if (bytesEqual(hashOfAll(hashes), top)) answer({ ...reply, verdict: 'same' });
-      // To earlier releases as well this says: not now.
+      // Older releases also understand `other-view` as "try later".
       else if (this.#on.isHanding(from) || this.#on.reserve.isUninformed(from))
         answer({ ...reply, verdict: 'other-view' });
       else if (this.#team.isKeptByAll(scope) && !this.#on.turns.serve(from))
@@ -79,7 +79,7 @@ export class MerkleServer {
     });
   }
 
-  /** Whoever compares with this member from now on has all that it had. */
+  /** Reports whether this member has settled these losses, so that syncing with it suffices. */
   lostStores({ id, removed }: MessageOf<'lost-stores'>, answer: Answer): void {
     const isOver = !this.#fencing.clones.isStale && this.#team.keepsAll('all') && this.#team.lostStores.isOver(removed);
     answer({ kind: 'lost-stores-reply', id, isOver });
@@ -159,7 +159,7 @@ export class MerkleServer {
             return;
           }
           this.#on.reserve.readFor(from, ref, (object) => {
-            // The first goes whatever its size, or it would never go.
+            // Always include the first object, or an oversized one could never be sent.
             if (object !== undefined && (bytes === 0 || bytes + object.length <= ANSWER_BYTES)) {
               objects.push({ bucket: ref.bucket, key: ref.key, object });
               bytes += object.length;
@@ -177,7 +177,7 @@ export class MerkleServer {
       throw new MalformedError('a partition is not there');
   }
 
-  /** Keys by their briefs, a run of leaves at a time. */
+  /** Resolves briefs to keys, one run of leaves at a time. */
   #find(scope: Scope, keys: MessageOf<'fetch-keys'>['keys'], done: (refs: readonly KeyRef[]) => void): void {
     const ranges = new Map<string, LeafRange>();
     const wanted = new Set<string>();

@@ -1,6 +1,6 @@
 /**
- * This member's Merkle trees as an exchange asks for them: leaves, roots, keys under leaves, each
- * over the buckets of a scope. Roots of the classes in use are kept until a write changes them.
+ * Reads this member's Merkle trees for a scope: leaves, roots, and the keys under leaves. Roots of the classes in use
+ * are cached until a write changes them.
  */
 import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -12,7 +12,7 @@ import type { Entry, LeafRange } from './leaf-range.ts';
 import { isWithin } from './leaf-range.ts';
 import { EMPTY_ROOT, rootOf, sumLeaves } from './merkle-hash.ts';
 
-/** Questions to the store under way at once, of one exchange. */
+/** Concurrent store queries per exchange. */
 const QUERIES_AT_ONCE = 64;
 
 type Roots = ReadonlyMap<PartitionId, Uint8Array>;
@@ -20,10 +20,10 @@ type Roots = ReadonlyMap<PartitionId, Uint8Array>;
 export class MerkleTrees {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
-  /** Roots are kept for classes only: the settings bound their number. */
+  /** Cached for whole classes only, so the settings bound the cache size. */
   readonly #roots = new Map<string, Map<PartitionId, Uint8Array>>();
   readonly #changedMs = new Map<PartitionId, number>();
-  /** Counts calls of `changed`: what was read before a change must not outlive it. */
+  /** Counts changes, so that a root read before a change is not cached. */
   #changes = 0;
   #revision = 0;
   #startedMs = 0;
@@ -43,18 +43,18 @@ export class MerkleTrees {
     for (const roots of this.#roots.values()) roots.delete(partition);
   }
 
-  /** Leaves may be as they were earlier. */
+  /** Clears the cache after the store has lost or reverted rows. */
   forgetAll(): void {
     this.#changes += 1;
     this.#roots.clear();
   }
 
-  /** Ms since the last change of the partition here, since the start if there was none. */
+  /** Time since the partition last changed locally, or since startup. */
   quietMs(partition: PartitionId): number {
     return this.#kernel.now.nowMs - (this.#changedMs.get(partition) ?? this.#startedMs);
   }
 
-  /** `undefined` when the store cannot say. */
+  /** Yields `undefined` if the store query fails. */
   leaves(scope: Scope, partition: PartitionId, done: (leaves: Uint8Array | undefined) => void): void {
     this.#kernel.query({ kind: 'leaves', partition }, (answer) => {
       if (answer?.kind !== 'leaves') {
@@ -66,7 +66,7 @@ export class MerkleTrees {
     });
   }
 
-  /** `undefined` when the store cannot say. */
+  /** Yields `undefined` if a store query fails. */
   roots(scope: Scope, partitions: readonly PartitionId[], done: (roots: Roots | undefined) => void): void {
     const known = this.#rootsOf(scope);
     const roots = new Map<PartitionId, Uint8Array>();
@@ -93,7 +93,7 @@ export class MerkleTrees {
     );
   }
 
-  /** Keys of each range of a run (`runsOf`), in order of position. `undefined` when the store cannot say. */
+  /** The keys of each range in a run (`runsOf`), ordered by position. Yields `undefined` if the store query fails. */
   entries(
     scope: Scope,
     run: readonly LeafRange[],
@@ -128,7 +128,7 @@ export class MerkleTrees {
     return isInScope(scope, bucket, this.#team.buckets.settings(bucket));
   }
 
-  /** A place to keep roots; one that is thrown away for a scope that is not kept. */
+  /** The scope's root cache, or a throwaway map if the scope is not cached. */
   #rootsOf(scope: Scope): Map<PartitionId, Uint8Array> {
     const { buckets } = this.#team;
     if (this.#revision !== buckets.revision) {

@@ -1,6 +1,7 @@
 /**
- * Keys that are here without the earlier versions of another device: it went, was too busy, or is still giving them. It
- * does not know that they are lacking, and equal states are not compared any further. So each has a row, by which the next run asks.
+ * Persists the keys whose earlier versions have yet to be fetched from a peer that went offline, was busy, or is still
+ * sending. The peer does not know that they are missing, and anti-entropy ignores keys with equal state, so each gets a
+ * row from which the next boot retries.
  */
 import { BUCKET_BYTES_MAX, KEY_BYTES_MAX, MEMBER_BYTES_MAX } from '../bounds.ts';
 import { ByteReader } from '../bytes/byte-reader.ts';
@@ -12,7 +13,10 @@ import type { Mutation } from '../ports.ts';
 import type { KeyRef, MemberId } from '../types.ts';
 
 export const OWED_VERSIONS_ROW = 'self/owed-versions/';
-/** Beyond it the oldest gives way, and is asked for by this run alone: a device that never answers is not to keep others out. */
+/**
+ * Beyond this the oldest row is evicted, and retried only until shutdown. A peer that never replies must not crowd out
+ * others.
+ */
 const ROWS_MAX = 10_000;
 
 interface Owed {
@@ -30,7 +34,7 @@ export class OwedVersions {
     this.#team = team;
   }
 
-  /** @returns what an earlier run did not get, of those who may still give it. */
+  /** @returns The fetches left over from earlier boots, for peers that are still members. */
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): readonly Owed[] {
     const rows = remembered.filter(({ name }) => name.startsWith(OWED_VERSIONS_ROW)).map(({ bytes }) => bytes);
     const all = decodeEach(this.#kernel, this.#team.self, rows, (bytes) => this.#decode(bytes));
@@ -45,7 +49,7 @@ export class OwedVersions {
     return left;
   }
 
-  /** @param done Once the next run would know, or the disk has refused. */
+  /** @param done Called once the rows are durable, or the commit has failed. */
   add(from: MemberId, refs: readonly KeyRef[], done: () => void = () => undefined): void {
     const rows: Extract<Mutation, { readonly kind: 'meta' }>[] = [];
     for (const ref of refs) {

@@ -1,8 +1,7 @@
 /**
- * Read repair (Dynamo, 2007, section 5): primaries that answered a read with less than others get
- * the whole. Who has no room for it at the moment is asked again, as `kernel/request-with-retry.ts` does, for some
- * seconds; so that many reads of what an overloaded replica lacks do not pile up, a few wait at
- * once, one a member and key. What is beyond is offered by the next read, or found by an exchange.
+ * Read repair (Dynamo, 2007, section 5): sends the merged object to primaries that returned less. An overloaded replica
+ * is retried for a few seconds (`kernel/request-with-retry.ts`). Pending repairs are bounded, with at most one per
+ * member and key; skipped ones are left to the next read or to anti-entropy.
  */
 import type { Kernel } from '../kernel/kernel.ts';
 import { requestWithRetry } from '../kernel/request-with-retry.ts';
@@ -10,10 +9,10 @@ import type { TeamState } from '../membership/team-state.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { KeyRef, MemberId } from '../types.ts';
 
-/** Each holds an object in memory until it is answered. */
+/** Each pending repair keeps an object in memory. */
 const REPAIRS_AT_ONCE = 32;
 
-/** The object that members behind are to get, as it was read. */
+/** The merged object to send to stale replicas. */
 export interface Repaired {
   readonly ref: KeyRef;
   readonly bytes: Uint8Array;

@@ -1,4 +1,4 @@
-/** An exchange with everybody who is alive, because a person asked for it. */
+/** Runs anti-entropy with every live peer, on a user's request. */
 import type { RepairOutcome } from '../kernel/commands.ts';
 import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { TeamState } from '../membership/team-state.ts';

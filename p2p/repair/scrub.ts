@@ -1,15 +1,15 @@
 /**
- * Looks at every record again and again, a page at a time, because nobody may read a damaged one
- * for years (Cassandra's scrub, ZFS's): by then the other copies may be damaged too.
+ * Continuously verifies every record, a page at a time, like the scrubs of Cassandra and ZFS. Otherwise damage could go
+ * unnoticed for years, until the other copies were damaged too.
  *
- *     page ── damaged records ──────────────► corruption repair: fetched from their other owners
- *          ── good ones without index row ──► their rows are written anew
- *          ── leaves that count otherwise ──► counted anew; an exchange then sees what is lacking
+ *     page ── damaged records ───────────────► corruption repair: fetched from other owners
+ *          ── intact records, no index row ──► index rows rewritten
+ *          ── mismatched leaves ─────────────► recounted, so that anti-entropy sees what is missing
  *
- * Others give their copies up on the word of the leaves. So after a loss, partitions that somebody compares are looked at first.
+ * Peers drop their copies based on our leaves. After a loss, partitions are therefore checked before they are compared.
  *
- * Where it is and when it was through outlive a restart, so a laptop that is switched on for an hour
- * a day gets through as well. While people's requests come in, it goes at a quarter of its pace.
+ * Progress survives restarts, so a laptop that runs an hour a day also completes a pass. During foreground activity the
+ * scrub runs at a quarter of its speed.
  */
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
@@ -22,14 +22,14 @@ import type { KeyRef, PartitionId } from '../types.ts';
 import type { CorruptionRepair } from './corruption-repair.ts';
 import type { MerkleTrees } from './merkle-trees.ts';
 
-/** Records looked at in one step. */
+/** Records checked per step. */
 const PAGE = 64;
-/** The pace is divided by this while requests come in. */
-const MAKES_WAY = 4;
-/** Pages between two notes of the place: what a restart looks at again at most. */
-const NOTED_EVERY = 60;
+/** Slowdown factor during foreground activity. */
+const BUSY_SLOWDOWN = 4;
+/** Pages between checkpoints, and thus the most that a restart repeats. */
+const CHECKPOINT_EVERY = 60;
 export const SCRUB_ROW = 'self/scrub';
-/** In the place of a time: no pass has ended yet, or none since rows were lost. */
+/** Sentinels for the stored finish time: no pass has finished yet, or none since rows were lost. */
 const [NEVER, LOST] = [-1, -2];
 
 export interface ScrubParts {
@@ -39,9 +39,9 @@ export interface ScrubParts {
 }
 
 export class Scrub {
-  /** Wall ms at which all records had been looked at last; `undefined` = not yet. */
+  /** Wall time (ms) at which the last pass finished, if any has. */
   finishedMs: number | undefined;
-  /** Looked at since the start of this member. */
+  /** Records checked since startup. */
   records = 0;
   readonly #kernel: Kernel;
   readonly #team: TeamState;
@@ -50,13 +50,13 @@ export class Scrub {
   #pages = 0;
   #foreground = 0;
   #timer: ReturnType<Kernel['after']> | undefined;
-  /** A page is awaited. */
-  #isLooking = false;
-  /** Rows were lost since it was asked for. */
+  /** A scan query is in flight. */
+  #isScanning = false;
+  /** Rows were lost while that query was in flight. */
   #isOutdated = false;
-  /** Partitions that were looked at for somebody who compares them, while rows may be lost; `undefined` = none are. */
+  /** After a loss, the partitions already checked for an exchange. `undefined` if there is no unresolved loss. */
   #checked: Set<PartitionId> | undefined;
-  /** The first is under way. */
+  /** The first is in progress. */
   readonly #checks: (() => void)[] = [];
 
   constructor(kernel: Kernel, team: TeamState, parts: ScrubParts) {
@@ -67,7 +67,7 @@ export class Scrub {
 
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): void {
     const row = remembered.find(({ name }) => name === SCRUB_ROW);
-    if (row !== undefined) this.#recall(row.bytes);
+    if (row !== undefined) this.#restore(row.bytes);
     if (this.#kernel.identity.hasLost ?? false) {
       this.beginAnew();
       return;
@@ -78,19 +78,22 @@ export class Scrub {
     this.#later(isDue ? scrubIntervalMs : scrubRestMs - rested);
   }
 
-  /** Rows were lost: one pass finds which. Noted, because this run may not live to see its end. */
+  /** Starts a new pass to find lost rows. This is persisted, since the pass may outlast the process. */
   beginAnew(): void {
     [this.#place, this.finishedMs] = [undefined, undefined];
     this.#checked = new Set();
-    this.#note();
-    if (this.#isLooking) this.#isOutdated = true;
+    this.#checkpoint();
+    if (this.#isScanning) this.#isOutdated = true;
     else this.#later(this.#kernel.config.scrubIntervalMs);
   }
 
-  /** Lets the leaves of these partitions count what is there. @param done `isSure`: false if the disk did not say, or takes no writes. */
+  /**
+   * Makes these partitions' leaves match their records.
+   * @param done `isSure` is false if the scan or the correcting commit failed.
+   */
   check(partitions: readonly PartitionId[], done: (isSure: boolean) => void): void {
     if (this.#checked === undefined) return done(true);
-    // One after another: who asks again, or beside others, finds most of it looked at.
+    // Run checks in sequence, so that repeated or concurrent ones find most partitions done.
     this.#checks.push(
       this.#kernel.reservations.held(() => {
         this.#checkAll(partitions, (isSure) => {
@@ -116,7 +119,7 @@ export class Scrub {
           next();
         });
       },
-      // What is lost meanwhile may be in any of them.
+      // A loss during the check could affect any of the partitions.
       () => done(isSure && (checked === this.#checked || this.#checked === undefined)),
     );
   }
@@ -124,10 +127,10 @@ export class Scrub {
   #check(from: LeafPlace, checked: Set<PartitionId>, done: (isChecked: boolean) => void): void {
     this.#kernel.query({ kind: 'scan', from, recordsMax: PAGE }, (answer) => {
       if (answer?.kind !== 'scan') return done(false);
-      this.#mend(answer, (isCounted) => {
+      this.#repair(answer, (isCounted) => {
         if (!isCounted) return done(false);
         if (answer.next?.partition === from.partition) return this.#check(answer.next, checked, done);
-        // A page goes on into the next partitions, and in a small store through all of them.
+        // A page may extend into later partitions, or through all of them in a small store.
         const end = answer.next?.partition ?? this.#team.partitions;
         for (let partition = from.partition; partition < end; partition += 1) checked.add(partition);
         done(true);
@@ -144,23 +147,23 @@ export class Scrub {
     const { foreground, config } = this.#kernel;
     const isBusy = foreground !== this.#foreground;
     this.#foreground = foreground;
-    if (isBusy) this.#timer = this.#kernel.after((MAKES_WAY - 1) * config.scrubIntervalMs, () => this.#page());
+    if (isBusy) this.#timer = this.#kernel.after((BUSY_SLOWDOWN - 1) * config.scrubIntervalMs, () => this.#page());
     else this.#page();
   }
 
   #page(): void {
     const { scrubIntervalMs, scrubRestMs } = this.#kernel.config;
-    this.#isLooking = true;
+    this.#isScanning = true;
     this.#kernel.query({ kind: 'scan', from: this.#place, recordsMax: PAGE }, (answer) => {
       const isOutdated = this.#isOutdated;
-      [this.#isLooking, this.#isOutdated] = [false, false];
+      [this.#isScanning, this.#isOutdated] = [false, false];
       if (answer?.kind !== 'scan') {
         this.#later(scrubIntervalMs);
         return;
       }
       this.records += answer.records;
       this.#pages += 1;
-      this.#mend(answer, () => undefined);
+      this.#repair(answer, () => undefined);
       if (isOutdated) {
         this.#later(scrubIntervalMs);
         return;
@@ -171,13 +174,13 @@ export class Scrub {
         this.#checked = undefined;
         this.#kernel.emit({ kind: 'trace', event: { kind: 'scrubbed', records: this.records } });
       }
-      if (answer.next === undefined || this.#pages % NOTED_EVERY === 0) this.#note();
+      if (answer.next === undefined || this.#pages % CHECKPOINT_EVERY === 0) this.#checkpoint();
       this.#later(answer.next === undefined ? scrubRestMs : scrubIntervalMs);
     });
   }
 
-  /** @param counted Whether the leaves count what is there: a disk that takes no writes leaves them as they are. */
-  #mend({ damaged, unlisted, miscounted }: ScanPage, counted: (isCounted: boolean) => void): void {
+  /** @param counted Receives whether the leaves are now correct. They are not if the disk refuses writes. */
+  #repair({ damaged, unlisted, miscounted }: ScanPage, counted: (isCounted: boolean) => void): void {
     for (const ref of damaged) if (this.#isWhole(ref)) this.#parts.corruptionRepair.found(ref);
     for (const ref of unlisted) if (this.#isWhole(ref)) this.#list(ref);
     if (miscounted.length === 0) return counted(true);
@@ -197,14 +200,14 @@ export class Scrub {
     });
   }
 
-  /** A name that is damaged itself names no key, or another one. */
+  /** Whether the key's name matches its position. A damaged name denotes no key, or the wrong one. */
   #isWhole({ bucket, key, partition, leaf }: KeyRef): boolean {
     const ref = this.#team.keyRef(bucket, key);
     return ref.partition === partition && ref.leaf === leaf;
   }
 
-  /** @see NOTED_EVERY */
-  #note(): void {
+  /** Persists the scrub's position. */
+  #checkpoint(): void {
     const { partition = 0, leaf = 0 } = this.#place ?? {};
     const bytes = new ByteWriter()
       .u8(this.#place === undefined ? 0 : 1)
@@ -215,7 +218,7 @@ export class Scrub {
     this.#kernel.commit([{ kind: 'meta', name: SCRUB_ROW, bytes }], () => undefined);
   }
 
-  #recall(bytes: Uint8Array): void {
+  #restore(bytes: Uint8Array): void {
     try {
       const reader = new ByteReader(bytes);
       const [isUnderWay, partition, leaf, finishedMs] = [reader.flag(), reader.varint(), reader.varint(), reader.f64()];

@@ -1,6 +1,6 @@
 /**
- * What others keep of a key's earlier versions, fetched from each of them. Each replica saw other versions replaced, so
- * others than the one that gave the key are asked as well, and name what they have only once.
+ * Fetches a key's earlier versions from peers. Each replica saw different versions replaced, so other owners are
+ * queried in addition to the key's source. Each version is transferred only once.
  */
 import type { CausalContext } from '../causality/causal-context.ts';
 import { sameDot } from '../causality/dot.ts';
@@ -16,31 +16,31 @@ import type { Dot, KeyRef, MemberId } from '../types.ts';
 import { HISTORY_REPLY_BYTES, OBJECTS_AT_ONCE, VERSIONS_IN_REPLY } from '../wire/limits.ts';
 import type { KnownQuestion } from './known-question.ts';
 
-/** Of one key: each has what another may lack, and more would say the same again. */
+/** Most peers to query per key. More would mostly return duplicates. */
 const SOURCES_MAX = 3;
-/** Versions in memory until they are written with their keys: of a deleted record they are all that is large. */
+/** Memory budget for versions waiting to be written with their keys. For a deleted key, they are most of its size. */
 const GATHERED_BYTES = 32 * 1024 * 1024;
 
 /** By key id. */
 export type VersionsOfKeys = ReadonlyMap<string, readonly AddedVersion[]>;
 
-/** A key that comes from another device, with a past that may be lacking here. */
+/** A key received from a peer, whose history may be missing here. */
 export interface Arrival {
   readonly ref: KeyRef;
-  /** What the writers of its siblings had seen; empty: that is not known. */
+  /** The contexts of its siblings' writers, or empty if unknown. */
   readonly seen: readonly CausalContext[];
-  /** Nothing of the key was here before. */
+  /** The key did not exist here before. */
   readonly isNew: boolean;
 }
 
-/** They did not give what they keep of these keys, and are to be asked again. */
+/** Reports that a source did not supply these keys' versions, and must be retried. */
 type Missed = (source: MemberId, refs: readonly KeyRef[]) => void;
 
 interface Gathering {
-  /** Versions that are here already, of keys that lack others. */
+  /** For each key with missing versions, the dots already stored here. */
   readonly known: Map<string, readonly Dot[]>;
   readonly found: Map<string, AddedVersion[]>;
-  /** Ids of keys for which there was no room: never the first. */
+  /** Ids of the keys that exceeded the memory budget. Never includes the first key. */
   readonly left: Set<string>;
   bytes: number;
 }
@@ -59,8 +59,9 @@ export class VersionGathering {
   }
 
   /**
-   * What others keep of keys that are about to be here, or have just come. @param from The one that gives them.
-   * @param done `left`: ids of keys that are to be gathered anew, once the others are written. The first key is none of them.
+   * Fetches the earlier versions of keys that are arriving.
+   * @param from The keys' source.
+   * @param done `left` lists the keys to gather again once the others are written. It never includes the first key.
    */
   gather(
     arrivals: readonly Arrival[],
@@ -71,7 +72,7 @@ export class VersionGathering {
     forEachLimit(
       arrivals,
       OBJECTS_AT_ONCE,
-      (arrival, next) => this.#look(arrival, all, next),
+      (arrival, next) => this.#findMissing(arrival, all, next),
       () => {
         const asked = new Map<MemberId, KeyRef[]>();
         const lacking = arrivals.filter(({ ref }) => all.known.has(ref.id));
@@ -83,17 +84,17 @@ export class VersionGathering {
         for (const arrival of lacking) {
           const sources = this.#sources(arrival, from);
           for (const source of sources) asked.set(source, [...(asked.get(source) ?? []), arrival.ref]);
-          // Whoever wrote it went right after.
+          // The writer went offline right after the write.
           if (from === undefined && sources.length === 0)
             for (const owner of this.#otherOwners(arrival.ref).slice(0, SOURCES_MAX)) this.#miss(owner, [arrival.ref]);
         }
-        // All at once: each may be of an earlier release.
+        // Probe all sources in parallel, since each may run an older release.
         for (const source of asked.keys()) this.#peers.ask(source);
         forEachLimit(
           [...asked],
           1,
           ([source, theirs], next) =>
-            this.#ask(
+            this.#fetchFrom(
               source,
               theirs.filter(({ id }) => !all.left.has(id)),
               all,
@@ -105,8 +106,8 @@ export class VersionGathering {
     );
   }
 
-  /** Nobody is asked about a key of which the writes before these are here. */
-  #look({ ref, seen, isNew }: Arrival, { known }: Gathering, done: () => void): void {
+  /** Determines whether a key has missing versions. It has none if its siblings' parents are stored here. */
+  #findMissing({ ref, seen, isNew }: Arrival, { known }: Gathering, done: () => void): void {
     if (isNew) {
       known.set(ref.id, []);
       done();
@@ -130,7 +131,7 @@ export class VersionGathering {
     });
   }
 
-  /** Who else keeps a key that is here will go on to keep what it saw replaced. */
+  /** For a key that already existed here, only its source is queried; the other owners keep their own history. */
   #sources({ ref, isNew }: Arrival, from: MemberId | undefined): readonly MemberId[] {
     const owners = this.#otherOwners(ref).filter((owner) => this.#team.liveness(owner) === 'alive');
     const sources = from === undefined ? owners : isNew ? [...new Set([from, ...owners])] : [from];
@@ -143,7 +144,7 @@ export class VersionGathering {
       .filter((owner) => owner !== this.#team.self);
   }
 
-  #ask(source: MemberId, refs: readonly KeyRef[], all: Gathering, done: () => void): void {
+  #fetchFrom(source: MemberId, refs: readonly KeyRef[], all: Gathering, done: () => void): void {
     if (refs.length === 0) {
       done();
       return;
@@ -178,9 +179,9 @@ export class VersionGathering {
       const last = reply.versions.at(-1)?.of;
       if (reply.isWhole || last === undefined || all.bytes === before) done();
       else if (all.bytes < GATHERED_BYTES || (last === 0 && bytesOf(all, refs[0]) < GATHERED_BYTES))
-        this.#ask(source, refs.slice(last), all, done);
+        this.#fetchFrom(source, refs.slice(last), all, done);
       else {
-        // Of a key that has more than that, what has come is written before the rest is asked for.
+        // For a key that alone exceeds the budget, write what has arrived before fetching the rest.
         if (last === 0) this.#miss(source, refs.slice(0, 1));
         for (const { id } of refs.slice(Math.max(1, last))) {
           all.left.add(id);
@@ -192,7 +193,7 @@ export class VersionGathering {
   }
 }
 
-/** What a peer says again, or beyond what anybody keeps, is no news. */
+/** Ignores duplicates, and versions beyond what any replica retains. */
 function add(all: Gathering, id: string, version: AddedVersion): void {
   const versions = all.found.get(id) ?? [];
   if (versions.length >= VERSIONS_IN_REPLY || versions.some(({ dot }) => sameDot(dot, version.dot))) return;

@@ -1,4 +1,4 @@
-/** What this member saw replaced, for those who are about to keep the keys: see `version-gathering.ts`. */
+/** Serves this member's earlier versions to new owners. See `version-gathering.ts`. */
 import type { Fencing } from '../fencing/fencing.ts';
 import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { Answer, Kernel } from '../kernel/kernel.ts';
@@ -7,7 +7,7 @@ import type { MemberId } from '../types.ts';
 import { HISTORY_REPLY_BYTES, VERSIONS_IN_REPLY } from '../wire/limits.ts';
 import type { MessageOf } from '../wire/message.ts';
 
-/** An answer ends after about so many bytes; the rest is asked for again. */
+/** Approximate size limit of a reply. The peer requests the rest separately. */
 const ANSWER_BYTES = 256 * 1024;
 
 export class VersionServer {
@@ -21,8 +21,8 @@ export class VersionServer {
     this.#fencing = fencing;
   }
 
-  /** Key by key, so that all before the last one of an answer are done with. */
-  answer(from: MemberId, { id, keys }: MessageOf<'versions'>, say: Answer): void {
+  /** Processes keys in order, so that every key before the last one in a reply is complete. */
+  answer(from: MemberId, { id, keys }: MessageOf<'versions'>, respond: Answer): void {
     const { readEpoch } = this.#fencing.epoch;
     const versions: { readonly of: number; readonly sibling: Uint8Array; readonly keptAt: number }[] = [];
     let bytes = 0;
@@ -39,13 +39,13 @@ export class VersionServer {
           { kind: 'history', ref: this.#team.keyRef(bucket, key), bytesMax: HISTORY_REPLY_BYTES, except: known },
           (kept) => {
             if (kept?.kind !== 'history') {
-              // Nobody knows what is there.
+              // The store query failed.
               isWhole = false;
               next();
               return;
             }
             for (const [index, sibling] of kept.versions.entries()) {
-              // The first goes whatever its size, or it would never go.
+              // Always include the first version, or an oversized one could never be sent.
               if (
                 versions.length > 0 &&
                 (bytes + sibling.length > ANSWER_BYTES || versions.length >= VERSIONS_IN_REPLY)
@@ -61,9 +61,11 @@ export class VersionServer {
         );
       },
       () => {
-        // What it was offered, it answers after it has taken these.
+        // The peer answers our offer only after fetching these, so this counts as progress.
         if (versions.length > 0) this.#kernel.moving(from);
-        say(isWhole || versions.length > 0 ? { kind: 'versions-reply', id, versions, isWhole, readEpoch } : undefined);
+        respond(
+          isWhole || versions.length > 0 ? { kind: 'versions-reply', id, versions, isWhole, readEpoch } : undefined,
+        );
       },
     );
   }

@@ -1,13 +1,13 @@
 /**
- * Earlier versions go with their key: who gets a key that it did not have, or a state of it that comes after writes it has
- * missed, asks others for what they saw replaced. Else histories and the texts of deleted records would end with the devices
- * that saw them.
+ * Transfers earlier versions along with their key. A member that receives a new key, or a state that follows writes it
+ * missed, fetches the history from peers. Otherwise histories and deleted records would be lost with the devices that
+ * stored them.
  *
- *     repair takes a key ──► its versions ──► both in one batch: whoever has the key has them
- *     repair or a hint gives a key ──► on disk ──► its versions ──► only then it is said to be here
- *     a write brings a key ──► its versions are asked for a moment later
+ *     repair fetches a key ──► fetch its versions ──► commit both in one batch
+ *     repair or a hint delivers a key ──► commit ──► fetch its versions ──► acknowledge
+ *     a write delivers a key ──► its versions are fetched shortly afterwards
  *
- * Members of releases without this drop the question. So each peer is asked for nothing first, and left out if it is silent.
+ * Older releases drop these requests, so each peer is probed first and skipped if it stays silent.
  */
 import type { CausalContext } from '../causality/causal-context.ts';
 import { hasPast } from '../causality/key-object.ts';
@@ -23,21 +23,24 @@ import { KnownQuestion } from './known-question.ts';
 import { OwedVersions } from './owed-versions.ts';
 import { type Arrival, VersionGathering } from './version-gathering.ts';
 
-/** A giver waits for so long while nothing of its versions gets on, which is less than it is patient: one that is too busy to give them would never be done. */
-const GIVER_WAITS_MS = 5_000;
-/** Keys wait for it to be heard whether a peer knows the question: one that is busy is asked again later. */
+/**
+ * How long to delay a source's acknowledgement while its versions make no progress. It is below the source's timeout,
+ * or a source too busy to send them would never finish.
+ */
+const SOURCE_WAIT_MS = 5_000;
+/** How long keys wait for a peer's probe. A busy peer is retried later. */
 const KNOWN_WITHIN_MS = 2_000;
-/** Keys that came by writes: they come in bursts. */
+/** Delay for keys delivered by writes, which come in bursts. */
 const LATER_MS = 500;
 const WAITING_MAX = 10_000;
 
 interface Waiting extends Arrival {
-  /** Who gave it; `undefined`: it came by a write. */
+  /** The key's source, or `undefined` if a write delivered it. */
   readonly from: MemberId | undefined;
   readonly done: Taken;
 }
 
-/** `isWhole`: what the giver keeps of the key is on disk here. */
+/** `isWhole` is true if all of the source's versions of the key are stored here. */
 type Taken = (isWhole: boolean) => void;
 
 export class VersionTransfer {
@@ -49,9 +52,11 @@ export class VersionTransfer {
   readonly #owesKey: (ref: KeyRef) => boolean;
   readonly #peers: KnownQuestion;
   readonly #owed: OwedVersions;
-  /** By key and giver. */
+  /** By key and source. */
   readonly #waiting = new Map<string, Waiting>();
-  /** The same of keys that came without what the giver saw replaced, because it went or did not answer, or this disk refused them, in this run or an earlier one. */
+  /**
+   * Fetches that failed, in this boot or an earlier one, because the source did not reply or the local disk refused.
+   */
   readonly #missed = new Map<string, Waiting>();
   #timer: ReturnType<Kernel['after']> | undefined;
   #isWorking = false;
@@ -69,7 +74,7 @@ export class VersionTransfer {
       {
         withinMs: KNOWN_WITHIN_MS,
         heard: (peer, isKnown) => {
-          if (isKnown) this.#remember(peer);
+          if (isKnown) this.#retryMissed(peer);
           else this.#peers.askLater(peer);
         },
       },
@@ -77,20 +82,20 @@ export class VersionTransfer {
     this.gathering = new VersionGathering(kernel, team, this.#peers, (source, refs) => this.#miss(source, refs));
   }
 
-  /** Once the members are known, and before one of them is met. */
+  /** Call after the roster is loaded and before any peer connects. */
   start(remembered: readonly { readonly name: string; readonly bytes: Uint8Array }[]): void {
     for (const { ref, from } of this.#owed.start(remembered))
       this.#missed.set(nameOf(ref, from), { ref, seen: [], isNew: false, from, done: () => undefined });
   }
 
-  /** It has connected, perhaps with another release: if that knows the question, what is missing is asked for. */
+  /** Call when a peer connects. It may now run a different release, so missed fetches trigger a new probe. */
   met(peer: MemberId): void {
     this.#peers.forget(peer);
     if ([...this.#missed.values()].some(({ from }) => from === peer)) this.#peers.ask(peer);
   }
 
-  /** What it was asked for in vain. */
-  #remember(peer: MemberId): void {
+  /** Requeues the fetches that failed for this peer. */
+  #retryMissed(peer: MemberId): void {
     for (const [name, one] of this.#missed) {
       if (one.from !== peer || this.#replica.reserve.wasRefused(name)) continue;
       this.#missed.delete(name);
@@ -98,38 +103,41 @@ export class VersionTransfer {
     }
   }
 
-  /** A write has brought a key that was not here, or one that comes after writes that were missed. */
+  /** Handles a write that delivered a new key, or a state that follows missed writes. */
   arrived(ref: KeyRef, object: KeyObject, isNew: boolean): void {
     if (this.#waiting.size >= WAITING_MAX || !this.#isOurs(ref) || !this.mayHavePast(ref, object)) return;
-    // One that no write says anything of had a past if others kept it before this member.
+    // A key whose contexts show no history may still have one on its former owners.
     if (hasPast(object) || this.#owesKey(ref))
       this.#wait({ ref, seen: seenBy(object), isNew, from: undefined, done: () => undefined });
   }
 
   /**
-   * Another device gave an object that is on disk now. It may be about to drop its own, or to leave the team.
-   * @param done Called once what it saw replaced is here as well, or is sure to be asked for again.
+   * Handles an object that a peer delivered and that is now stored. The peer may be about to drop its copy or leave.
+   * @param done Called once the peer's versions are stored too, or a retry is persisted.
    */
   given(ref: KeyRef, object: KeyObject, from: MemberId, done: () => void): void {
     if (!this.#isOurs(ref) || !this.mayHavePast(ref, object)) {
       done();
       return;
     }
-    const told = this.#inTime(from, (isWhole) => {
+    const finished = this.#inTime(from, (isWhole) => {
       if (isWhole) done();
       else this.#owed.add(from, [ref], done);
     });
-    this.#take({ ref, seen: seenBy(object) }, from, told);
+    this.#take({ ref, seen: seenBy(object) }, from, finished);
   }
 
-  /** Another device names versions that are not here, of keys that are. @param done Called once they are on disk, or will not come for now. */
+  /**
+   * Handles a peer's offer of versions that are missing here.
+   * @param done Called once they are stored, or the attempt has failed.
+   */
   offered(refs: readonly KeyRef[], from: MemberId, done: Taken): void {
     this.#peers.learn(from);
     if (refs.length === 0) {
       done(true);
       return;
     }
-    // Versions for which a full disk has no room would cross the network with each offer.
+    // Check that the disk is writable first, or a full disk would download the versions again with every offer.
     this.#fencing.epoch.flush((isWritable) => {
       let isWhole = isWritable;
       forEachLimit(
@@ -150,7 +158,7 @@ export class VersionTransfer {
     else done(false);
   }
 
-  /** `done`, called once: at the latest when the giver has waited for long enough. */
+  /** Wraps `done` so that it is called once, at the latest when the source has waited too long. */
   #inTime(giver: MemberId, done: Taken): Taken {
     const startMs = this.#kernel.now.nowMs;
     let timer: ReturnType<Kernel['after']> | undefined;
@@ -160,27 +168,30 @@ export class VersionTransfer {
       if (!isDone) done(isWhole);
       isDone = true;
     };
-    const look = (): void => {
-      const leftMs = Math.max(startMs, this.#kernel.movingMs(giver)) + GIVER_WAITS_MS - this.#kernel.now.nowMs;
-      if (leftMs > 0) timer = this.#kernel.after(leftMs, look);
+    const checkDeadline = (): void => {
+      const leftMs = Math.max(startMs, this.#kernel.movingMs(giver)) + SOURCE_WAIT_MS - this.#kernel.now.nowMs;
+      if (leftMs > 0) timer = this.#kernel.after(leftMs, checkDeadline);
       else finish(false);
     };
-    look();
+    checkDeadline();
     return finish;
   }
 
-  /** Where the latest write wins, none says what it replaced. */
+  /** In a last-writer-wins bucket, contexts do not show what was replaced. */
   mayHavePast({ bucket }: KeyRef, object: KeyObject): boolean {
     return this.#team.isLatestOnly(bucket) ? this.#team.buckets.settings(bucket).historyVersions > 0 : hasPast(object);
   }
 
-  /** The records themselves are kept without delay: their giver may never be back. */
+  /**
+   * Schedules a retry for the versions. The keys themselves are stored without waiting, since their source may never
+   * return.
+   */
   #miss(source: MemberId, refs: readonly KeyRef[]): void {
     if (refs.length > 0) this.#peers.askLater(source);
     this.#owed.add(source, refs);
     for (const ref of refs) {
       const [oldest] = this.#missed.keys();
-      // Those of a device that never answers are not to keep others out.
+      // Evict the oldest, so that a peer that never replies cannot crowd out others.
       if (this.#missed.size >= WAITING_MAX && oldest !== undefined) this.#missed.delete(oldest);
       this.#missed.set(nameOf(ref, source), { ref, seen: [], isNew: false, from: source, done: () => undefined });
     }
@@ -195,7 +206,7 @@ export class VersionTransfer {
       one.done(isWhole);
     };
     this.#missed.delete(name);
-    // What explains the one may not explain the other.
+    // A history that is complete for one arrival may not be for the other.
     this.#waiting.set(name, { ...one, seen: before === undefined ? one.seen : [], done });
     this.#workLater(one.from === undefined ? LATER_MS : 0);
   }
@@ -209,7 +220,7 @@ export class VersionTransfer {
     });
   }
 
-  /** Keys of one giver at a time; those of writes, for which nobody waits, come last. */
+  /** Processes one source's keys at a time. Keys from writes come last, since nothing waits for them. */
   #work(): void {
     this.#isWorking = true;
     const all = [...this.#waiting.values()];

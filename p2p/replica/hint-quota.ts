@@ -1,45 +1,47 @@
 /**
- * How much of this disk the hints of others may take. Over the bound a member refuses to stand in,
- * before it keeps anything, and says why: the coordinator goes on to the next fallback, or answers
- * with the copies that there are. So no write is acknowledged by a copy that was not made.
+ * Limits the disk space used by hints. Over the quota, a member refuses to act as a fallback before it stores anything.
+ * The coordinator then tries the next fallback, or replies with the copies it has, so no write is acknowledged by a
+ * copy that does not exist.
  *
- *     replicate for somebody who is away ── room? ──yes──► kept, with a hint ──► durable
- *                                             └──no──► hints-full-reply
+ *     replicate for an offline owner ── within quota? ──yes──► stored with a hint ──► durable
+ *                                            └──no──► hints-full-reply
  *
- * Only what is taken for another coordinator asks for room. What this member coordinates itself is
- * kept whatever the bound says: a person must be able to write on a device that is alone, and of a
- * key that this member owns its hints are at most its own record again for each other owner. Both
- * count, so a device that has much of its own to hand over stands in for nobody.
+ * Only writes from other coordinators are checked. Locally coordinated writes are always stored, since a user must be
+ * able to write on an isolated device; they add at most one hint per other owner. Both kinds count towards the quota,
+ * so a device with a large backlog of its own is not used as a fallback.
  *
- * Invariant: what was taken for others never made the hints here more than the bound, but for what
- * a merge with a sibling that was here already adds to an object.
+ * Invariant: hints accepted for other coordinators never exceed the quota, except by the growth from merging with
+ * existing siblings.
  */
 import type { Kernel } from '../kernel/kernel.ts';
 
 export interface HintQuotaSnapshot {
   readonly bytesMax: number;
-  /** Requests to stand in that were refused since the start. */
+  /** Fallback requests refused since startup. */
   readonly refused: number;
-  /** The last one was refused, and nothing has been handed over since. */
+  /** The latest request was refused, and no space has been freed since. */
   readonly isFull: boolean;
 }
 
 export class HintQuota {
   readonly #kernel: Kernel;
-  /** Asked for, and not on disk yet. */
+  /** Bytes reserved but not yet on disk. */
   #underWay = 0;
   #refused = 0;
-  /** Bytes of all hints here when the last one was refused. */
+  /** Total hint bytes at the latest refusal. */
   #fullAtBytes: number | undefined;
 
   constructor(kernel: Kernel) {
     this.#kernel = kernel;
   }
 
-  /** @param done Is given what to call once the hint is on disk or will not be; `undefined`: there is no room. */
+  /**
+   * @param done Receives a function to call once the hint is committed or has failed, or `undefined` if the quota is
+   * full.
+   */
   take(bytes: number, done: (release: (() => void) | undefined) => void): void {
     this.#underWay += bytes;
-    // Hints on their way may be counted by the disk already: counting them twice is on the safe side.
+    // The store may already count hints in flight. Counting them twice errs on the safe side.
     const underWay = this.#underWay;
     const release = (): void => {
       this.#underWay -= bytes;
@@ -58,7 +60,7 @@ export class HintQuota {
     });
   }
 
-  /** @param bytes Of all hints that are here now. */
+  /** @param bytes The current total size of all hints. */
   snapshot(bytes: number): HintQuotaSnapshot {
     const isFull = this.#fullAtBytes !== undefined && bytes >= this.#fullAtBytes;
     return { bytesMax: this.#kernel.config.hintBytesMax, refused: this.#refused, isFull };

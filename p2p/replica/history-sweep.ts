@@ -1,6 +1,6 @@
 /**
- * Drops earlier versions that have grown too old, of keys that nobody writes any more: a page of
- * names at a time, then a rest. Keys that are written drop theirs in the same batch.
+ * Expires old versions of keys that are no longer written, one page at a time. Keys that are written prune their
+ * history in the same batch.
  */
 import { EXTRAS_MAX } from '../causality/retention.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -8,7 +8,7 @@ import type { TeamState } from '../membership/team-state.ts';
 import type { HistoryRow } from '../ports.ts';
 import type { Replica } from './replica.ts';
 
-/** Names looked at in one step: rows of a few hundred bytes, no values. */
+/** Keys checked per step. The rows are a few hundred bytes each, without values. */
 const PAGE = 64;
 const DAY_MS = 24 * 3_600_000;
 
@@ -53,7 +53,7 @@ export class HistorySweep {
     );
   }
 
-  /** Under the key's lock: what its siblings are decides whether a base has to stay. */
+  /** Prunes under the key's lock, because its siblings determine whether a merge base must stay. */
   #drop({ bucket, key }: HistoryRow): void {
     this.#replica.mutate({
       ref: this.#team.keyRef(bucket, key),

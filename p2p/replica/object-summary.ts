@@ -1,4 +1,4 @@
-/** Everything that readers need of a stored object: its siblings, its token, and its row in a listing. */
+/** Views of a stored object: its visible siblings, its token and its index row. */
 import { MalformedError } from '../bytes/byte-reader.ts';
 import { contextToken } from '../causality/context-token.ts';
 import { isLive, latestOnly, liveSiblings } from '../causality/key-object.ts';
@@ -10,7 +10,7 @@ import type { TeamState } from '../membership/team-state.ts';
 import type { KeySummary } from '../ports.ts';
 import type { KeyRef } from '../types.ts';
 
-/** Bytes of this device's own disk that are no object are damage, whatever their checksum says. */
+/** Returns `undefined` for undecodable bytes. They count as damage even if their checksum is valid. */
 export function decodeStored(bytes: Uint8Array): KeyObject | undefined {
   try {
     return decodeObject(bytes);
@@ -21,25 +21,24 @@ export function decodeStored(bytes: Uint8Array): KeyObject | undefined {
 }
 
 /**
- * What a key shows, of what is kept of it: all siblings, or in a last-writer-wins bucket the latest. It is
- * found anew at each reading, so a bucket whose setting changed shows at once what the new one says, and
- * nothing has to be written for it.
+ * The siblings that a read returns: all of them, or only the latest in a last-writer-wins bucket. This is decided at
+ * read time, so a changed setting applies immediately, without rewriting data.
  */
 export function visibleSiblings(team: TeamState, { bucket }: Pick<KeyRef, 'bucket'>, object: KeyObject): KeyObject {
   return team.isLatestOnly(bucket) ? latestOnly(object) : object;
 }
 
-/** A value may stand behind a deletion where only the latest write is shown: then the key is as good as missing. */
+/** Whether a read returns a value. In a last-writer-wins bucket, a later tombstone hides a stored value. */
 export function showsValue(team: TeamState, ref: Pick<KeyRef, 'bucket'>, object: KeyObject): boolean {
   return isLive(visibleSiblings(team, ref, object));
 }
 
-/** The token of a reading of `object`: what it covers, the newest writes of that, and the latest stamp. */
+/** The context token for a read of the object, with its newest writes and latest stamp. */
 export function tokenOf(team: TeamState, ref: KeyRef, { context, siblings }: KeyObject): string {
   return contextToken(ref, context, team.seal, { stamp: latestStamp(siblings), writes: replacedBy(siblings) });
 }
 
-/** Several deletions and nothing else are no conflict: `siblings` counts what a person would see. */
+/** Builds the index row. `siblings` counts what a user would see, so several tombstones alone are not a conflict. */
 export function summarize(object: KeyObject, hash: Uint8Array): KeySummary {
   const [first, ...others] = object.siblings;
   if (others.length === 0)

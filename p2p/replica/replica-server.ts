@@ -1,7 +1,7 @@
 /**
- * What other members ask of the keys kept here. Who is asked as a primary and is none by its own
- * view, or has not fetched the key's partition yet, says so instead of answering with nothing, and
- * sends what it knows of the team, so that the two views meet.
+ * Serves peers' reads and writes of local keys. A member addressed as a primary refuses, rather than returning nothing,
+ * if it is not an owner in its own view or has not fetched the partition yet. If it is not an owner, it also gossips
+ * with the sender so that their views converge.
  */
 import { MalformedError } from '../bytes/byte-reader.ts';
 import { clockHash, decodeObject } from '../causality/object-codec.ts';
@@ -18,17 +18,17 @@ import type { Changed, Replica } from './replica.ts';
 
 export interface ReplicaServerParts {
   readonly replica: Replica;
-  /** Fetches a key that this member is to keep and does not have yet. */
+  /** Fetches a key that this member owns but has not received yet. */
   readonly fetch: (ref: KeyRef, done: (isHere: boolean) => void) => void;
   readonly damaged: (ref: KeyRef) => void;
-  /** Another member gave an object in repair: its earlier versions are to come as well before `done`. */
+  /** Handles an object delivered by repair, and fetches its earlier versions before `done`. */
   readonly given: (ref: KeyRef, object: KeyObject, from: MemberId, done: () => void) => void;
   readonly hintQuota: HintQuota;
   readonly departures: Departures;
   readonly contact: (peer: MemberId) => void;
 }
 
-/** A view is sent to one peer at most so often: refusals come in bursts. */
+/** Minimum interval between gossip contacts with one peer, since refusals come in bursts. */
 const GREET_EVERY_MS = 200;
 
 export class ReplicaServer {
@@ -75,8 +75,9 @@ export class ReplicaServer {
   }
 
   /**
-   * Damage is noticed here, and mended. While the ring changes, a write that has come counts on being read:
-   * `writes/pending-replicas.ts`. Nor is a key denied while a slow disk has yet to take a write of it: others may show that already.
+   * Reads the local copy, and reports damage for repair. During a ring change it waits for pending writes, as
+   * `writes/pending-replicas.ts` requires. It also waits before reporting a key as missing, since peers may already
+   * show a write that the local disk has yet to commit.
    */
   readHere(ref: KeyRef, done: (held: Changed | ReadFailure | undefined) => void): void {
     const { replica } = this.#parts;
@@ -89,7 +90,7 @@ export class ReplicaServer {
     else this.#readNow(ref, done);
   }
 
-  /** Is somebody about to keep what others keep now, or may a write be under way that began when somebody was? */
+  /** Whether the ring is changing, or changed so recently that a write from that period may still be running. */
   get #isRingChanging(): boolean {
     const { config, now } = this.#kernel;
     const { placement, pendingPlacement, ringChangedMs } = this.#team;
@@ -105,7 +106,7 @@ export class ReplicaServer {
     });
   }
 
-  /** May this member answer for the key as its primary? At once, if it need not fetch it first. */
+  /** Reports whether this member may answer as the key's primary, fetching the key first if necessary. */
   complete(ref: KeyRef, done: (isComplete: boolean) => void): void {
     this.#parts.fetch(ref, done);
   }
@@ -114,24 +115,24 @@ export class ReplicaServer {
     const { id, bucket, key, object, standsFor, asPrimary, readEpoch } = message;
     const ref = this.#team.keyRef(bucket, key);
     if (this.#parts.departures.isClosed) {
-      answer(goingReply(id));
+      answer(leavingReply(id));
       return;
     }
     if (standsFor !== undefined) {
-      this.#standIn(from, ref, { ...message, standsFor }, answer);
+      this.#storeAsFallback(from, ref, { ...message, standsFor }, answer);
       return;
     }
     const notOwner = asPrimary && !this.#isOwner(from, ref);
     this.#parts.replica.merge(ref, object, { readEpoch }, (result) => {
-      const say = (): void => answer({ kind: 'replicate-reply', id, durable: result.ok, notOwner });
-      // Whoever repairs may give its own copy up once this one is said to be here.
-      if (asPrimary || !result.ok) say();
-      else this.#parts.given(ref, decodeObject(object), from, say);
+      const acknowledge = (): void => answer({ kind: 'replicate-reply', id, durable: result.ok, notOwner });
+      // A repairing peer may drop its own copy once we acknowledge, so fetch its versions first.
+      if (asPrimary || !result.ok) acknowledge();
+      else this.#parts.given(ref, decodeObject(object), from, acknowledge);
     });
   }
 
-  /** With a hint, if there is room for it. */
-  #standIn(
+  /** Stores a write as a fallback, with a hint, if the quota allows. */
+  #storeAsFallback(
     from: MemberId,
     ref: KeyRef,
     { id, object, standsFor, readEpoch }: MessageOf<'replicate'> & { readonly standsFor: MemberId },
@@ -145,7 +146,7 @@ export class ReplicaServer {
       }
       if (this.#parts.departures.isClosed) {
         release();
-        answer(goingReply(id));
+        answer(leavingReply(id));
         return;
       }
       try {
@@ -168,7 +169,7 @@ export class ReplicaServer {
     return false;
   }
 
-  /** By this member's view it is not the one to ask: the other gets to know what that view is. */
+  /** Records a refusal by a non-owner, and gossips this member's view to the sender. */
   refuse(from: MemberId, ref: KeyRef): void {
     const { now } = this.#kernel;
     this.#kernel.emit({ kind: 'trace', event: { kind: 'refused', from, key: ref.key } });
@@ -179,7 +180,7 @@ export class ReplicaServer {
   }
 }
 
-/** The answer of a leaver in its last moments: it keeps nothing, and soon is no owner. */
-function goingReply(id: number): MessageOf<'replicate-reply'> {
+/** The reply of a member that has closed to leave: not stored, and not an owner. */
+function leavingReply(id: number): MessageOf<'replicate-reply'> {
   return { kind: 'replicate-reply', id, durable: false, notOwner: true };
 }

@@ -1,6 +1,6 @@
 /**
- * The keys that this device keeps. One mutation in flight a key: read, change, commit, and only
- * then the next, so that no two changes start from the same state and lose a sibling.
+ * The keys stored on this device. Mutations of one key are serialized (read, change, commit), so that no two start from
+ * the same state and lose a sibling.
  *
  *     change 1   read ── change ── commit ──► done
  *     change 2        · waits ·             read ── change ── commit ──► done
@@ -24,15 +24,15 @@ import { originOf } from '../write-id.ts';
 
 export interface Change {
   readonly object: KeyObject;
-  /** The object's bytes, where they are at hand. */
+  /** The encoded object, if already available. */
   readonly bytes?: Uint8Array;
-  /** Written though the object stays: its rows anew, or its history without versions that are too old. */
+  /** Work to do even if the object is unchanged: rewrite its rows, or prune its history. */
   readonly also?: 'rows' | 'history';
-  /** What others saw replaced of the key, for a device that is new to it. */
+  /** Earlier versions fetched from peers. */
   readonly earlier?: readonly AddedVersion[];
-  /** What has come only now, and was replaced here before. */
+  /** Incoming siblings that were already superseded here. */
   readonly late?: readonly StoredSibling[];
-  /** Some of it comes after writes that never were here. */
+  /** Some incoming sibling follows writes that this replica never saw. */
   readonly isAfterMissed?: boolean;
   /** Members for whom a hint of the new state goes into the same atomic batch. */
   readonly hintTargets: readonly MemberId[];
@@ -46,27 +46,32 @@ export interface Changed {
 export interface Mutate {
   readonly ref: KeyRef;
   /**
-   * What to do when the record on disk is damaged: a write must not claim to have seen it. One that
-   * cannot be read for now fails whatever this says: nobody knows what would be overwritten.
+   * How to handle a damaged record; a write must not claim to have seen it. A temporarily unreadable record always
+   * fails, since its contents are unknown.
    */
   readonly onDamage: 'fail' | 'start-empty';
   /** The data comes from a teammate, and is refused if the disk reserve has no space for it. */
   readonly keepsReserve?: boolean;
-  /** The next state, or `undefined` to leave it. Runs with the key's lock held. @param isDamaged It starts empty because of that. */
+  /**
+   * Returns the next state, or `undefined` for no change. Runs under the key's lock.
+   * @param isDamaged `before` is empty because the record is damaged.
+   */
   readonly change: (before: KeyObject, isDamaged: boolean) => Change | 'drop' | undefined;
-  /** Called when the commit is under way (or done, if the disk is in doubt): the moment to send. */
+  /**
+   * Called when the change may be replicated: as the commit starts, or after it if the disk has been refusing writes.
+   */
   readonly prepared?: (changed: Changed) => void;
   /** After the commit is durable, or failed, or there was nothing to do. */
   readonly done: (result: CommitResult, changed: Changed) => void;
 }
 
-/** Removal of a key from this disk. */
+/** The conditions for removing a key from this disk. */
 export interface Drop {
-  /** Its clock hash. */
+  /** The clock hash that the key must still have. */
   readonly hash: Uint8Array;
-  /** Asked when its turn comes. */
+  /** Checked under the key's lock. Returning true cancels the drop. */
   readonly isKept: () => boolean;
-  /** A damaged record goes as well, if it is not kept: whoever asks knows that it was nothing else. */
+  /** Also drop a damaged record, because the caller knows what it contained. */
   readonly alsoDamaged: boolean;
 }
 
@@ -75,9 +80,9 @@ const NO_HASH = new Uint8Array(HASH_BYTES);
 
 /** Where an object comes from. */
 export interface Origin {
-  /** The epoch of its holder when it was read there: `fencing/collection-epoch.ts`. */
+  /** The read epoch of the store that it came from (`fencing/collection-epoch.ts`). */
   readonly readEpoch: number;
-  /** Keeps a hint for that primary as well. */
+  /** Also store a hint for this primary. */
   readonly standsFor?: MemberId | undefined;
   readonly earlier?: readonly AddedVersion[];
 }
@@ -94,11 +99,14 @@ export interface ReplicaEvents {
   readonly changed: (partition: PartitionId) => void;
   /** A record here is lost: own writes that it held may live on elsewhere. */
   readonly damaged: (ref: KeyRef) => void;
-  /** This key is given away: own writes of it live on at its owners alone. `undefined` = it was damaged, and nobody knows what it had seen. */
+  /**
+   * A key was dropped, so our own writes to it survive only on its owners. `seen` is `undefined` if the record was
+   * damaged.
+   */
   readonly dropped: (seen: CausalContext | undefined) => void;
-  /** A damaged record was written anew, or dropped. */
+  /** A damaged record was rewritten or dropped. */
   readonly replaced: (ref: KeyRef) => void;
-  /** It is new here, or comes after missed writes, and came without what others may have seen replaced of it. */
+  /** A key arrived without its history, and is either new or follows missed writes. */
   readonly arrived: (ref: KeyRef, object: KeyObject, isNew: boolean) => void;
 }
 
@@ -108,7 +116,7 @@ export class Replica {
   readonly #team: TeamState;
   readonly #fencing: Fencing;
   readonly #on: ReplicaEvents;
-  /** By key id: its key, and what waits for the mutation in flight. */
+  /** By key id: the mutations waiting behind the one in flight. */
   readonly #queues = new Map<string, { readonly ref: KeyRef; readonly waiting: (() => void)[] }>();
 
   constructor(kernel: Kernel, team: TeamState, fencing: Fencing, reserve: DiskReserve, on: ReplicaEvents) {
@@ -136,7 +144,7 @@ export class Replica {
     this.#run(mutation);
   }
 
-  /** Merges what another replica holds, unless it was read there before a collection that is over here. */
+  /** Merges another replica's object, unless it was read before a sealed collection. */
   merge(
     ref: KeyRef,
     bytes: Uint8Array,
@@ -164,7 +172,7 @@ export class Replica {
     });
   }
 
-  /** Adds what others saw replaced of a key that is here, unless it was read there before a collection that is over here. */
+  /** Adds earlier versions to an existing key, unless they were read before a sealed collection. */
   keepVersions(
     ref: KeyRef,
     earlier: readonly AddedVersion[],
@@ -187,19 +195,19 @@ export class Replica {
     return this.#queues.has(ref.id);
   }
 
-  /** Once each write of the key that has come is on disk, or was refused. */
+  /** Calls `done` once every pending write to the key has been committed or has failed. */
   afterWrites(ref: KeyRef, done: () => void): void {
     if (this.isWriting(ref)) this.mutate({ ref, onDamage: 'fail', change: () => undefined, done });
     else done();
   }
 
-  /** Once all that is under way now, of any key, is on disk, or was refused. */
+  /** Calls `done` once all currently pending mutations have been committed or have failed. */
   settled(done: () => void): void {
     const busy = [...this.#queues.values()].map(({ ref }) => ref);
     forEachLimit(busy, Math.max(1, busy.length), (ref, next) => this.afterWrites(ref, next), done);
   }
 
-  /** Removes a key, if it still is what is to go when its turn comes. `isGone` also when nothing was here. */
+  /** Removes a key if it still meets the conditions under its lock. `isGone` is also true if the key did not exist. */
   drop(ref: KeyRef, { hash, isKept, alsoDamaged }: Drop, done: (isDropped: boolean, isGone: boolean) => void): void {
     let isDropped = false;
     let isAbsent = false;
@@ -207,7 +215,7 @@ export class Replica {
       ref,
       onDamage: alsoDamaged ? 'start-empty' : 'fail',
       change: (before, isDamaged) => {
-        // A record that could not be read is not gone.
+        // A damaged record does not count as absent.
         isAbsent = before === EMPTY_OBJECT && !isDamaged;
         const isSame = isDamaged || bytesEqual(clockHash(ref, before), hash);
         isDropped = isSame && !isAbsent && !isKept();
@@ -279,7 +287,7 @@ export class Replica {
         this.#finish(mutation, NO_SPACE, changed);
         return;
       }
-      // A disk that refuses is asked first: a write that it cannot keep is not spread either.
+      // If the disk has been refusing writes, commit first, so that a write it cannot store is not replicated.
       const isTrusted = this.#kernel.readOnly === undefined || batch.length === 0;
       if (isTrusted) mutation.prepared?.(changed);
       if (batch.length === 0) {
@@ -299,7 +307,7 @@ export class Replica {
     });
   }
 
-  /** A damaged record is only replaced, and the deletion of a stored key frees space. */
+  /** The reserve does not apply to replacing a damaged record, or to deleting a stored key, which frees space. */
   #hasSpace(
     { keepsReserve = false }: Mutate,
     { object, earlier = [] }: Change,
@@ -315,7 +323,7 @@ export class Replica {
     if (earlier === undefined && (isNew || isAfterMissed)) this.#on.arrived(ref, object, isNew);
   }
 
-  /** A key that is being removed is not repaired: that would bring it back. */
+  /** Do not repair a key that is being dropped, which would resurrect it. */
   #found(ref: KeyRef, change: Change | 'drop' | undefined): void {
     if (change !== 'drop') this.#on.damaged(ref);
   }
@@ -351,7 +359,7 @@ export class Replica {
     after: Changed,
   ): readonly Mutation[] {
     if (bytesBefore !== undefined && bytesEqual(bytesBefore, after.bytes)) return [];
-    // The store makes a copy with a checksum of it.
+    // The store copies the bytes to add a checksum.
     this.#kernel.reservations.grow(after.bytes.length);
     const hash = clockHash(ref, after.object);
     const hashBefore = bytesBefore === undefined ? NO_HASH : clockHash(ref, before);
@@ -378,20 +386,23 @@ export class Replica {
     return [object, ...history, ...this.#noteOf(ref, wasSummary, summary)];
   }
 
-  /** Where the latest is shown, it may be a late retry, which shows nowhere else: the row says that it is not all. */
+  /**
+   * In a last-writer-wins bucket the winner may be a late retry that the summary hides. The row then counts it, so that
+   * listings read the key.
+   */
   #rowOf({ bucket }: KeyRef, { context, siblings }: KeyObject, summary: KeySummary): KeySummary {
     if (siblings.length < 2 || !this.#team.isLatestOnly(bucket)) return summary;
     const writes = onePerWrite(siblings);
     return liveSiblings({ context, siblings: writes }).length === 0 ? summary : { ...summary, siblings: writes.length };
   }
 
-  /** A deletion that is joined by another one counts as new. */
+  /** Updates the deletion mark. A further tombstone restarts its age. */
   #noteOf(ref: KeyRef, was: KeySummary, is: KeySummary): readonly Mutation[] {
     if (is.live === 0) return [{ kind: 'deletion', ref, notedAt: this.#kernel.calendar.latestMs }];
     return was.live === 0 && was.siblings > 0 ? [{ kind: 'deletion', ref, notedAt: undefined }] : [];
   }
 
-  /** For an object that stays as it is; nothing when it has changed, or there is none. */
+  /** The extra mutations for an unchanged object. Empty if the object changed or does not exist. */
   #also({ also }: Change, ref: KeyRef, bytesBefore: Uint8Array | undefined, after: Changed): readonly Mutation[] {
     if (also === undefined || bytesBefore === undefined || !bytesEqual(bytesBefore, after.bytes)) return [];
     if (also === 'history') return [this.#historyOf(ref, after.object, [])];
@@ -446,7 +457,10 @@ export class Replica {
   }
 }
 
-/** What was replaced here before it came is kept as an earlier version: perhaps nobody else has it. */
+/**
+ * Merges two objects. Incoming siblings that are already superseded become history, since no other replica may have
+ * them.
+ */
 function joined(before: KeyObject, incoming: KeyObject): Pick<Change, 'object' | 'late' | 'isAfterMissed'> {
   const object = merge(before, incoming);
   const hasMissed = ({ upper }: CausalContext): boolean =>
@@ -463,7 +477,7 @@ function sizesOf(batch: readonly Mutation[], { earlier = [], late = [] }: Change
   return [...objects, ...earlier.map(({ sibling }) => sibling.length), ...late.map(({ value }) => value?.length ?? 0)];
 }
 
-/** Nobody knows what the leaf and the counts have of a record that cannot be read. */
+/** Recounts a damaged record's leaf, because its contribution to the leaf and the counts is unknown. */
 function withoutDamaged(ref: KeyRef, isDamaged: boolean): readonly Mutation[] {
   return isDamaged ? [{ kind: 'recount', partition: ref.partition, leaf: ref.leaf, replaced: ref }] : [];
 }

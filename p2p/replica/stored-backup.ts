@@ -1,4 +1,4 @@
-/** Objects as backups have them: contexts as tokens that the members of their team can read. */
+/** Converts objects to backup form, with contexts as tokens sealed by their team. */
 import { type CausalContext, difference, only, unionOf } from '../causality/causal-context.ts';
 import { contextToken, type Seal, sealOf } from '../causality/context-token.ts';
 import { dotName } from '../causality/dot.ts';
@@ -8,9 +8,9 @@ import type { Dot, KeyRef, Team, WritesOfActor } from '../types.ts';
 import { decodeStored } from './object-summary.ts';
 
 /**
- * For objects on a disk without its member.
- * @param writes Only siblings that were written by these.
- * @returns `undefined` for bytes that are no object.
+ * Returns a converter for objects read from a store whose member is not running. It yields `undefined` for undecodable
+ * bytes.
+ * @param writes Include only the siblings created by these writes.
  */
 export function storedBackups(
   team: Pick<Team, 'nonce'>,
@@ -31,7 +31,7 @@ export function storedBackups(
   };
 }
 
-/** The others as if they had never been seen: an import would else take them for replaced, also where the team has them. */
+/** Also removes the omitted siblings from the context. Otherwise an import would treat them as replaced. */
 function partOf({ context, siblings }: KeyObject, isPart: (dot: Dot) => boolean): KeyObject {
   const others = siblings.filter(({ dot }) => !isPart(dot));
   return {
@@ -59,7 +59,7 @@ export function backupOf(ref: KeyRef, { context, siblings }: KeyObject, seal: Se
   };
 }
 
-/** Empty for what nobody has seen yet. */
+/** An empty context gives an empty token. */
 export function backupToken(ref: KeyRef, context: CausalContext, seal: Seal): string {
   return context.upper.size === 0 ? '' : contextToken(ref, context, seal);
 }

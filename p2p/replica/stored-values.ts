@@ -1,4 +1,4 @@
-/** The content of a stored object for readers of this device's own disk, such as its search. */
+/** The values of a stored object, for direct readers of the local store such as search. */
 import { latestOnly, liveSiblings } from '../causality/key-object.ts';
 import { clockHash } from '../causality/object-codec.ts';
 import type { KeyObject } from '../causality/sibling.ts';
@@ -8,23 +8,26 @@ import { decodeStored } from './object-summary.ts';
 export interface StoredValue {
   readonly value: Uint8Array;
   readonly contentType: string;
-  /** Wall ms of the writer. */
+  /** The writer's wall time, in ms. */
   readonly writtenAt: number;
 }
 
 export interface StoredKey {
-  /** As the store's Merkle leaves have it. */
+  /** The clock hash, as used in the store's Merkle leaves. */
   readonly hash: Uint8Array;
   readonly values: readonly StoredValue[];
 }
 
-/** @param showsLatest The bucket shows the latest write alone. @returns nothing for a deleted key, and for bytes that are no object. */
+/**
+ * @param showsLatest Whether the bucket is last-writer-wins.
+ * @returns No values for a deleted key or undecodable bytes.
+ */
 export function storedValues(bytes: Uint8Array, showsLatest: boolean): readonly StoredValue[] {
   const object = decodeStored(bytes);
   return object === undefined ? [] : valuesOf(object, showsLatest);
 }
 
-/** The same with the hash of the key's siblings. @returns `undefined` for bytes that are no object. */
+/** Like `storedValues`, plus the key's clock hash. Returns `undefined` for undecodable bytes. */
 export function storedKey(ref: KeyRef, bytes: Uint8Array, showsLatest: boolean): StoredKey | undefined {
   const object = decodeStored(bytes);
   return object && { hash: clockHash(ref, object), values: valuesOf(object, showsLatest) };

@@ -1,34 +1,32 @@
 /**
- * Nobody keeps much more or less than its fair share: copies move from members beyond their bound
- * to members within it (Mirrokni, Thorup, Zadimoghaddam, "Consistent Hashing with Bounded Loads",
- * 2016).
+ * Keeps every member's load near its fair share, by moving copies from members outside their bounds to members within
+ * them (Mirrokni, Thorup, Zadimoghaddam, "Consistent Hashing with Bounded Loads", 2016).
  *
- *     too full ──partition 7──► at its bound ──partition 90──► has room
+ *     overloaded ──partition 7──► at its bound ──partition 90──► has capacity
  *
- * Walking on to the next member with room, as that paper does, makes the outcome depend on which
- * partition walks first, and one join then moves copies all over the ring. Here the outcome is the
- * assignment within the bounds that leaves the fewest copies away from the members whom the walk
- * meets first, and among those the one with the shortest walks: a min-cost flow by successive
- * shortest paths (Ahuja, Magnanti, Orlin, "Network Flows", 1993, section 9.7). The best assignment
- * of almost the same ring is almost the same.
+ * The paper walks on to the next member with capacity. That makes the result depend on partition order, so one join
+ * moves copies all over the ring. Here the result is the assignment within the bounds that displaces the fewest copies
+ * from their natural owners, with ties broken by the shortest walks. It is a min-cost flow, solved by successive
+ * shortest paths (Ahuja, Magnanti, Orlin, "Network Flows", 1993, section 9.7). Similar rings thus get similar
+ * assignments. Each path unloads one member; those in between pass on as many copies as they receive.
  *
- * Each path makes one member less full; its inner members pass on as many as they take.
- *
- * A search goes from member to member, not from copy to copy: what one member keeps and another may
- * take stands in a tree of prices of the two, and a step changes few of these. Among copies of one
- * price the first in the order of `#kept` moves, and members are looked at in the order in which a
- * search through all copies would come upon them: the outcome is that search's, to the bit (RG-30).
- * Members that place in different ways would not agree on who keeps what.
+ * The search runs over members rather than copies. The possible moves between two members are kept in a price tree, and
+ * each step changes few of them. Among equal prices the first copy in `#kept` moves, and members are visited in the
+ * order that a search over all copies would reach them. The result is bit-identical to that search (RG-30), as it must
+ * be for all members to agree on placement.
  */
 import type { PartitionId } from '../types.ts';
 import { RING_STEPS } from './position.ts';
 import { PriceTree } from './price-tree.ts';
 
-/** A member that the walk of a partition meets. */
+/** A member encountered on a partition's walk around the ring. */
 export interface Meeting {
   /** Index into the bounds. */
   readonly member: number;
-  /** From the partition's end, clockwise, in whole steps of which `RING_STEPS` go around: sums of costs have to be exact. */
+  /**
+   * Clockwise distance from the partition's end, in units of 1/`RING_STEPS` of the ring. An integer, so that sums of
+   * costs are exact.
+   */
   readonly distance: number;
   /** Equal for members that count as one zone. */
   readonly zone: string;
@@ -39,10 +37,10 @@ export interface Bounds {
   readonly most: number;
 }
 
-/** Ranks in a partition's walk of those that keep its copies. */
+/** The ranks, in a partition's walk, of the members that store its copies. */
 export type Holders = readonly number[];
 
-/** Cost of a copy that is one place away from the first that the walk meets. */
+/** The cost of displacing a copy from its natural owners. */
 const AWAY_COST = 16 * RING_STEPS;
 
 interface Step {
@@ -51,7 +49,7 @@ interface Step {
   readonly to: number;
 }
 
-/** @param first The unbounded choice: ranks of the walk, `copies` for each partition. */
+/** @param first The unbounded assignment: `copies` ranks for each partition. */
 export function boundLoads(
   walks: readonly (readonly Meeting[])[],
   first: readonly Holders[],
@@ -69,20 +67,20 @@ export function boundLoads(
   return loads.holders;
 }
 
-/** Copies that one member keeps and another one may take. */
+/** The copies that could move from one member to another. */
 interface Passage {
-  readonly giver: number;
-  readonly taker: number;
-  /** By the place of the copy among all that the giver keeps. */
+  readonly source: number;
+  readonly receiver: number;
+  /** Indexed by the copy's place in the source member's `partitions`. */
   readonly prices: PriceTree;
 }
 
-/** The partitions of a member, in the order in which they came. A place is not used again. */
+/** A member's partitions, in order of assignment. Places are never reused. */
 interface Keeper {
   readonly partitions: PartitionId[];
   readonly ranks: number[];
   readonly places: Map<PartitionId, number>;
-  /** By taker. */
+  /** By receiving member. */
   readonly passages: Map<number, Passage>;
 }
 
@@ -90,13 +88,13 @@ class BoundedLoads {
   readonly holders: number[][];
   readonly #walks: readonly (readonly Meeting[])[];
   readonly #bounds: readonly Bounds[];
-  /** By partition, then rank: what a copy there costs. */
+  /** The cost of a copy, by partition and then rank. */
   readonly #costs: readonly Float64Array[];
   /** By partition: member → rank. */
   readonly #ranks: readonly ReadonlyMap<number, number>[];
   readonly #kept: readonly Keeper[];
   readonly #ranksMax: number;
-  /** Copies that a member keeps, about. */
+  /** The average number of copies per member. */
   readonly #share: number;
 
   constructor(walks: readonly (readonly Meeting[])[], first: readonly Holders[], bounds: readonly Bounds[]) {
@@ -115,53 +113,58 @@ class BoundedLoads {
     for (const [partition, ranks] of first.entries()) for (const rank of ranks) this.#keep(partition, rank);
   }
 
-  /** Moves copies along cheapest paths until nobody gives or nobody takes. */
+  /** Moves copies along cheapest paths until no source or no receiver is left. */
   shift(gives: (load: number, bounds: Bounds) => boolean, takes: (load: number, bounds: Bounds) => boolean): void {
     const select = (wanted: typeof gives): number[] =>
       this.#bounds.flatMap((bounds, member) => (wanted(this.#kept[member]?.places.size ?? 0, bounds) ? [member] : []));
-    // Each path moves one copy out of a giver, so more paths than copies would be going in circles.
+    // Each path moves one copy off a source, so more paths than copies would mean a cycle.
     for (let left = this.holders.length * (this.holders[0]?.length ?? 0); left > 0; left -= 1) {
-      const [givers, takers] = [select(gives), select(takes)];
-      if (givers.length === 0 || takers.length === 0) return;
-      const path = this.#cheapestPath(givers, takers);
+      const [sources, receivers] = [select(gives), select(takes)];
+      if (sources.length === 0 || receivers.length === 0) return;
+      const path = this.#cheapestPath(sources, receivers);
       if (path === undefined) return;
       for (const step of path) this.#take(step);
     }
   }
 
-  /** From some giver to some taker; label-correcting, as moving a copy back home costs less than nothing. */
-  #cheapestPath(givers: readonly number[], takers: readonly number[]): readonly Step[] | undefined {
+  /**
+   * The cheapest path from any source to any receiver. Label-correcting, because returning a copy to its natural owner
+   * has negative cost.
+   */
+  #cheapestPath(sources: readonly number[], receivers: readonly number[]): readonly Step[] | undefined {
     const cost = new Float64Array(this.#bounds.length).fill(Infinity);
     const arrival: (Passage | undefined)[] = [];
-    const queue = [...givers];
+    const queue = [...sources];
     const queued = new Set(queue);
-    for (const giver of givers) cost[giver] = 0;
+    for (const source of sources) cost[source] = 0;
     for (let at = 0; at < queue.length && at < this.#bounds.length ** 2; at += 1) {
       const member = queue[at] ?? 0;
       const base = cost[member] ?? 0;
       queued.delete(member);
       const found: { readonly next: number; readonly at: number }[] = [];
       for (const [next, passage] of this.#kept[member]?.passages ?? []) {
-        const room = (cost[next] ?? 0) - base;
+        const slack = (cost[next] ?? 0) - base;
         const price = passage.prices.lowest;
-        if (price >= room) continue;
+        if (price >= slack) continue;
         cost[next] = base + price;
         arrival[next] = passage;
-        if (!queued.has(next)) found.push({ next, at: this.#orderOf(passage, passage.prices.firstBelow(room)) });
+        if (!queued.has(next)) found.push({ next, at: this.#orderOf(passage, passage.prices.firstBelow(slack)) });
       }
       for (const { next } of found.sort((a, b) => a.at - b.at)) {
         queued.add(next);
         queue.push(next);
       }
     }
-    const cheapest = takers.reduce((best, taker) => ((cost[taker] ?? 0) < (cost[best] ?? 0) ? taker : best));
+    const cheapest = receivers.reduce((best, receiver) =>
+      (cost[receiver] ?? 0) < (cost[best] ?? 0) ? receiver : best,
+    );
     return cost[cheapest] === Infinity ? undefined : this.#pathTo(cheapest, arrival);
   }
 
-  /** By place, then by rank. */
-  #orderOf({ giver, taker }: Passage, place: number): number {
-    const partition = this.#kept[giver]?.partitions[place] ?? 0;
-    return place * this.#ranksMax + (this.#ranks[partition]?.get(taker) ?? 0);
+  /** A sort key: by place, then by rank. */
+  #orderOf({ source, receiver }: Passage, place: number): number {
+    const partition = this.#kept[source]?.partitions[place] ?? 0;
+    return place * this.#ranksMax + (this.#ranks[partition]?.get(receiver) ?? 0);
   }
 
   #pathTo(last: number, arrival: readonly (Passage | undefined)[]): readonly Step[] {
@@ -172,20 +175,23 @@ class BoundedLoads {
       passage !== undefined && path.length < this.#bounds.length;
       passage = arrival[member]
     ) {
-      const { giver, taker, prices } = passage;
+      const { source, receiver, prices } = passage;
       const place = prices.firstLowest();
-      const partition = this.#kept[giver]?.partitions[place] ?? 0;
+      const partition = this.#kept[source]?.partitions[place] ?? 0;
       path.unshift({
         partition,
-        from: this.#kept[giver]?.ranks[place] ?? 0,
-        to: this.#ranks[partition]?.get(taker) ?? 0,
+        from: this.#kept[source]?.ranks[place] ?? 0,
+        to: this.#ranks[partition]?.get(receiver) ?? 0,
       });
-      member = giver;
+      member = source;
     }
     return path;
   }
 
-  /** Steps of one path can meet in a partition; what is not allowed any more waits for the next path. */
+  /**
+   * Applies a step. Two steps of a path can affect the same partition; one that became invalid is left to the next
+   * path.
+   */
   #take(step: Step): void {
     const { partition, from, to } = step;
     const ranks = this.holders[partition];
@@ -217,7 +223,7 @@ class BoundedLoads {
     for (let to = 0; to < (this.#walks[partition]?.length ?? 0); to += 1) this.#price({ partition, from: rank, to });
   }
 
-  /** Updates the moves of another member that keeps the partition. @param rank Its rank. */
+  /** Reprices the moves of the partition's other holder at `rank`. */
   #noticeMove({ partition, from, to }: Step, rank: number): void {
     const walk = this.#walks[partition] ?? [];
     const [left, come] = [walk[from]?.zone, walk[to]?.zone];
@@ -230,18 +236,21 @@ class BoundedLoads {
 
   #price(step: Step): void {
     const { partition, from, to } = step;
-    const [giver, taker] = [this.#walks[partition]?.[from]?.member ?? -1, this.#walks[partition]?.[to]?.member ?? -1];
-    const keeper = this.#kept[giver];
+    const [source, receiver] = [
+      this.#walks[partition]?.[from]?.member ?? -1,
+      this.#walks[partition]?.[to]?.member ?? -1,
+    ];
+    const keeper = this.#kept[source];
     const place = keeper?.places.get(partition);
-    if (keeper === undefined || place === undefined || giver === taker) return;
-    let passage = keeper.passages.get(taker);
+    if (keeper === undefined || place === undefined || source === receiver) return;
+    let passage = keeper.passages.get(receiver);
     if (passage === undefined)
-      keeper.passages.set(taker, (passage = { giver, taker, prices: new PriceTree(this.#share) }));
+      keeper.passages.set(receiver, (passage = { source, receiver, prices: new PriceTree(this.#share) }));
     const costs = this.#costs[partition];
     passage.prices.set(place, this.#isAllowed(step) ? (costs?.[to] ?? 0) - (costs?.[from] ?? 0) : Infinity);
   }
 
-  /** The walk meets a machine once, so only zones can clash: a partition never loses one. */
+  /** Whether a move preserves the partition's zone count. Machines cannot clash, since a walk meets each only once. */
   #isAllowed({ partition, from, to }: Step): boolean {
     const walk = this.#walks[partition] ?? [];
     const [leaving, coming] = [walk[from]?.zone, walk[to]?.zone];

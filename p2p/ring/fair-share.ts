@@ -1,11 +1,11 @@
 /**
- * What each member is to hold: shares in proportion to weights, bounded by what distinct machines
- * and distinct zones allow.
+ * Computes each member's fair share: proportional to its weight, within the limits imposed by distinct machines and
+ * zones.
  *
  *     copies n ──► zones ──► machines of a zone ──► members of a machine
  *              0…1 each      at most 1 each         by weight
  *
- * With fewer zones than copies a zone has at least one and may have more.
+ * With fewer zones than copies, each zone gets at least one copy and may get more.
  */
 import type { MemberId } from '../types.ts';
 import type { RingMember } from './ring-member.ts';
@@ -17,7 +17,7 @@ interface Bounds {
   readonly most: number;
 }
 
-/** Halvings of the level's interval: more than a float has bits. */
+/** Bisection steps: more than a float has bits of precision. */
 const HALVINGS = 64;
 
 /** The share of all partitions that each member is to hold when there are `n` copies. */
@@ -48,7 +48,7 @@ export function fairShares(members: readonly RingMember[], n: number): ReadonlyM
   return shares;
 }
 
-/** The level at which clamp(level · weight) adds up to the total, found by halving. */
+/** Divides the total, by bisecting for the level at which the clamped `level · weight` values sum to it. */
 function divide(total: number, parts: readonly Bounds[]): readonly number[] {
   const at = (level: number): number[] =>
     parts.map(({ weight, least, most }) => Math.min(most, Math.max(least, level * weight)));

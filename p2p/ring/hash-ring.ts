@@ -3,7 +3,7 @@
  *
  *          50 A   80 B   130 A
  *        ────●──────●──────●────►  clockwise
- *       key at 35: A at 50, then B at 80; the A at 130 is skipped, that machine has a copy already
+ *       key at 35: A at 50, then B at 80; the A at 130 is skipped, since that machine has a copy
  */
 import type { MachineId, MemberId } from '../types.ts';
 
@@ -12,7 +12,7 @@ export interface VirtualNode {
   readonly member: MemberId;
 }
 
-/** Where a member stands: copies go to distinct machines, and to distinct zones if there are enough. */
+/** A member's failure domains. Copies go to distinct machines, and to distinct zones if there are enough. */
 export interface Seat {
   readonly machine: MachineId;
   readonly zone: string | undefined;
@@ -25,7 +25,7 @@ export function createRing(nodes: readonly VirtualNode[]): HashRing {
   return nodes.toSorted((a, b) => (a.token === b.token ? (a.member < b.member ? -1 : 1) : a.token < b.token ? -1 : 1));
 }
 
-/** Index of the virtual node that owns a position: the first with token ≥ position, around the end. */
+/** The index of the virtual node that owns a position: the first with token ≥ position, wrapping around. */
 export function ownerIndex(ring: HashRing, position: bigint): number {
   let low = 0;
   let high = ring.length;
@@ -37,7 +37,7 @@ export function ownerIndex(ring: HashRing, position: bigint): number {
   return low === ring.length ? 0 : low;
 }
 
-/** Virtual nodes clockwise of a position, one a machine, at most `limit`. */
+/** The first `limit` virtual nodes clockwise from a position, one per machine. */
 export function walk(
   ring: HashRing,
   position: bigint,
@@ -58,8 +58,8 @@ export function walk(
 }
 
 /**
- * The first `n` of a walk are its primaries, but a zone that has one already waits until every
- * zone has one. Members without a zone are a zone each.
+ * Reorders a walk so that its first `n` nodes are in distinct zones where possible. A member without a zone counts as
+ * its own zone.
  */
 export function preferZones(
   nodes: readonly VirtualNode[],

@@ -1,8 +1,7 @@
 /**
- * Who keeps what: a pure function of the member records, so members that know the same records
- * agree without a coordinator. Partitions are fixed (Dynamo, 2007, section 6.2, strategy 2 and 3);
- * each takes the machines that the walk from the end of its arc meets first, but nobody much more
- * than its fair share.
+ * Assigns partitions to members. Placement is a pure function of the member records, so members with the same records
+ * agree without coordination. Partitions are fixed (Dynamo, 2007, section 6.2, strategies 2 and 3). Each goes to the
+ * first machines on the walk from the end of its arc, subject to bounded loads.
  *
  *     walk ──► zones ──► bounds ──► primaries · fallbacks
  */
@@ -20,33 +19,33 @@ import type { RingMember } from './ring-member.ts';
 import { zoneOf } from './ring-member.ts';
 import { virtualNodes } from './virtual-nodes.ts';
 
-/** Which way of placing this is: members that place in different ways must not take their rings for equal. */
+/** The algorithm's version. It is part of the ring's hash, so that different algorithms never appear to agree. */
 const METHOD = 2;
-/** How many machines after the primaries may stand in for them. */
+/** Most fallbacks per preference list. */
 const FALLBACKS_MAX = 16;
 /** How far from its fair share a member's load may be. */
 const TOLERANCE = 0.1;
-/** Below as many copies one more or less is much, and holding members to a least would move more than it evens. */
+/** Shares below this get no lower bound, since enforcing one would move more data than it balances. */
 const FEW_COPIES = 10;
-/** Machines after the primaries that can take a copy from one of them. */
+/** How many machines after the primaries are candidates for a displaced copy. */
 const TAKERS_MAX = 32;
 
 export interface PreferenceList {
   readonly primaries: readonly MemberId[];
-  /** In the order in which they stand in. */
+  /** In order of preference. */
   readonly fallbacks: readonly MemberId[];
 }
 
-/** Immutable; the ring and the lists for each number of copies are worked out at their first use and kept. */
+/** Immutable. The ring and the preference lists for each `n` are computed on first use and cached. */
 export class Placement {
   readonly partitions: number;
   /** Equal for equal rings. */
   readonly version: string;
   readonly machineCount: number;
-  /** By member id; those of weight 0 are not in it. */
+  /** Sorted by id. Members with weight 0 are excluded. */
   readonly members: readonly RingMember[];
   readonly #index: ReadonlyMap<MemberId, number>;
-  readonly #seats: ReadonlyMap<MemberId, RingMember>;
+  readonly #domains: ReadonlyMap<MemberId, RingMember>;
   readonly #hasZones: boolean;
   /** By copies, then partition. */
   readonly #lists = new Map<number, readonly PreferenceList[]>();
@@ -61,7 +60,7 @@ export class Placement {
     this.version = versionOf(this.members);
     this.machineCount = new Set(this.members.map(({ machine }) => machine)).size;
     this.#index = new Map(this.members.map(({ member }, index) => [member, index]));
-    this.#seats = new Map(this.members.map((member) => [member.member, member]));
+    this.#domains = new Map(this.members.map((member) => [member.member, member]));
     this.#hasZones = this.members.some(({ zone }) => zone !== undefined);
   }
 
@@ -69,7 +68,7 @@ export class Placement {
   preferenceList(partition: PartitionId, n: number | 'all'): PreferenceList {
     const copies = n === 'all' ? this.machineCount : Math.min(n, this.machineCount);
     let lists = this.#lists.get(copies);
-    if (lists === undefined) this.#lists.set(copies, (lists = this.#work(copies)));
+    if (lists === undefined) this.#lists.set(copies, (lists = this.#compute(copies)));
     return lists[partition] ?? { primaries: [], fallbacks: [] };
   }
 
@@ -77,13 +76,13 @@ export class Placement {
     return this.preferenceList(partition, n).primaries.includes(member);
   }
 
-  #work(copies: number): readonly PreferenceList[] {
+  #compute(copies: number): readonly PreferenceList[] {
     const walks = Array.from({ length: this.partitions }, (_, partition) => this.#walk(partition, copies));
     const first = walks.map((): Holders => Array.from({ length: copies }, (_, rank) => rank));
     const isFree = copies < this.machineCount;
     const holders = isFree
       ? boundLoads(
-          walks.map((met, partition) => this.#meetings(met, partition)),
+          walks.map((met, partition) => this.#candidates(met, partition)),
           first,
           this.#bounds(copies),
         )
@@ -100,22 +99,22 @@ export class Placement {
     });
   }
 
-  /** Machines in the order in which they are met, those that bring a zone of their own before others. */
+  /** The machines in ring order, with those that add a new zone first. */
   #walk(partition: PartitionId, copies: number): readonly VirtualNode[] {
     this.#ring ??= createRing(this.members.flatMap(virtualNodes));
     const met = walk(
       this.#ring,
       partitionEnd(partition, this.partitions),
-      this.#seats,
+      this.#domains,
       this.#hasZones ? this.machineCount : copies + TAKERS_MAX,
     );
-    return this.#hasZones ? preferZones(met, this.#seats, copies) : met;
+    return this.#hasZones ? preferZones(met, this.#domains, copies) : met;
   }
 
-  #meetings(met: readonly VirtualNode[], partition: PartitionId): readonly Meeting[] {
+  #candidates(met: readonly VirtualNode[], partition: PartitionId): readonly Meeting[] {
     const end = partitionEnd(partition, this.partitions);
     return met.map(({ member, token }) => {
-      const seat = this.#seats.get(member);
+      const seat = this.#domains.get(member);
       return {
         member: this.#index.get(member) ?? 0,
         distance: ringSteps(token - end),

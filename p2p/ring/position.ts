@@ -1,9 +1,9 @@
 /**
- * Where things stand on the ring: 128-bit positions, the first 16 bytes of SHA-256 (Dynamo, 2007,
- * section 4.2, uses MD5), cut into Q equal partitions and each partition into Merkle leaves.
+ * Ring positions: the first 128 bits of a SHA-256 hash (Dynamo, 2007, section 4.2, uses MD5). The ring is divided into
+ * Q equal partitions, and each partition into Merkle leaves.
  *
- * Arcs are (previous token, token]: a position that equals a boundary belongs to the arc that it
- * ends. So partition i is (i·2^128/Q, (i+1)·2^128/Q], and position 0 ends the last one.
+ * Arcs are half-open, (previous token, token]. Partition i is thus (i·2^128/Q, (i+1)·2^128/Q], and position 0 belongs
+ * to the last partition.
  */
 import { PARTITIONS_MAX } from '../bounds.ts';
 import { toHex } from '../bytes/bytes.ts';
@@ -14,9 +14,8 @@ import type { BucketName, KeyRef, PartitionId, Position } from '../types.ts';
 
 export const POSITION_BYTES = 16;
 const POSITION_BITS = 8 * POSITION_BYTES;
-/** Positions on the whole ring. */
 export const RING_SIZE = 1n << BigInt(POSITION_BITS);
-/** Steps around the ring, where a number has to do: sums of some are exact. */
+/** Resolution of ring distances as plain numbers, small enough for sums to be exact. */
 const STEP_BITS = 24;
 export const RING_STEPS = 2 ** STEP_BITS;
 const LEAF_BITS = Math.log2(LEAVES_PER_PARTITION);
@@ -30,11 +29,11 @@ export function hashPosition(text: string): Position {
   return shortHash(utf8Encode(text), POSITION_BYTES);
 }
 
-/** Keys that were asked for last: a write is heard of by several parts of a member, and each asks where its key stands. */
+/** Size of the key cache. Several parts of the engine resolve the same key for each write. */
 const KNOWN_MAX = 1_024;
 const known = new Map<string, { readonly ref: KeyRef; readonly partitions: number }>();
 
-/** @param partitions Q of the team. */
+/** @param partitions The team's partition count. */
 export function keyRef(bucket: BucketName, key: string, partitions: number): KeyRef {
   const id = `${bucket}\0${key}`;
   const before = known.get(id);
@@ -63,7 +62,7 @@ export function partitionEnd(partition: PartitionId, partitions: number): bigint
   return (((BigInt(partition) + 1n) * RING_SIZE) / BigInt(partitions)) % RING_SIZE;
 }
 
-/** A distance along the ring, or any difference of two positions, clockwise and in whole steps. */
+/** Converts a difference of two positions to a clockwise distance in whole steps. */
 export function ringSteps(distance: bigint): number {
   return Number(BigInt.asUintN(POSITION_BITS, distance) >> BigInt(POSITION_BITS - STEP_BITS));
 }

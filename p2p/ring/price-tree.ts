@@ -1,22 +1,22 @@
 /**
- * Prices in a fixed order, of which the lowest, and the first below a limit, are found in steps of
- * the tree's height; the lowest of each half is kept above it.
+ * A min segment tree over a sequence of prices. It finds the lowest price, or the first below a limit, in logarithmic
+ * time.
  *
  *               3
  *          3         5
  *       7    3     5    ∞
  *
- * `Infinity` = not to be had.
+ * `Infinity` marks an unavailable entry.
  */
 const LEAVES_MIN = 4;
 
 export class PriceTree {
-  /** The root is at 1, the halves of `node` at 2·node and 2·node + 1, the prices in the last half. */
+  /** The root is at index 1, the children of `node` at 2·node and 2·node + 1, and the prices in the second half. */
   #lowest: Float64Array;
-  /** False: only the prices are there. */
+  /** False while only the leaves are valid. */
   #isBuilt = false;
 
-  /** @param expected Prices, about; there may be more. */
+  /** @param expected The initial capacity. The tree grows as needed. */
   constructor(expected: number) {
     let leaves = LEAVES_MIN;
     while (leaves < expected) leaves *= 2;
@@ -41,13 +41,13 @@ export class PriceTree {
     }
   }
 
-  /** The first of the lowest price. There has to be one. */
+  /** The first index with the lowest price, which must exist. */
   firstLowest(): number {
     const price = this.lowest;
     return this.#first((lowest) => lowest === price);
   }
 
-  /** The first below the limit. There has to be one. */
+  /** The first index with a price below the limit, which must exist. */
   firstBelow(limit: number): number {
     this.#build();
     return this.#first((lowest) => lowest < limit);

@@ -1,4 +1,4 @@
-/** The fields of a member's record that placement uses: nothing else moves a copy. */
+/** The fields of a member record that affect placement. */
 import type { MachineId, MemberId } from '../types.ts';
 
 export interface RingMember {
@@ -6,9 +6,9 @@ export interface RingMember {
   readonly machine: MachineId;
   /** A member without a zone is a zone of its own. */
   readonly zone: string | undefined;
-  /** Share of the ring relative to 1, 0 = holds nothing. */
+  /** The member's relative share of the ring. With 0 it stores nothing. */
   readonly weight: number;
-  /** Which layout of its virtual nodes it chose when it joined (`seed-choice.ts`), absent = 0. */
+  /** Selects the layout of its virtual nodes; chosen on joining (`seed-choice.ts`). Defaults to 0. */
   readonly seed?: number;
 }
 

@@ -1,14 +1,13 @@
 /**
- * Whose keys a tree is over. Buckets differ in how many copies they keep, so members that own a
- * partition at one `n` do not at another: an exchange is over the buckets of equal `n`, among the
- * primaries at that `n`, or over a single bucket of them.
+ * The set of keys that a Merkle tree covers. A partition's owners depend on the bucket's `n`, so an exchange covers
+ * either all buckets with the same `n` (a "class"), or a single bucket.
  */
 import type { BucketName, BucketSettings } from '../types.ts';
 
 export interface Scope {
-  /** Copies of each key; 0 = one at every member. */
+  /** Copies of each key; 0 means one on every member. */
   readonly n: number;
-  /** Only this bucket. */
+  /** Restricts the scope to this bucket. */
   readonly bucket: BucketName | undefined;
 }
 

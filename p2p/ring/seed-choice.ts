@@ -1,12 +1,11 @@
 /**
- * Which layout of its virtual nodes a joiner takes. It tries some and keeps the one that leaves
- * the team most even: it then takes partitions mostly from those that hold too much. It says its
- * choice in its record, so placement stays a function of the records, and two that join at the
- * same time only choose a little less well (Cassandra's token allocation, CASSANDRA-7032, chooses
- * tokens in this way).
+ * Chooses the layout of a joining member's virtual nodes. The joiner tries several seeds and keeps the one that
+ * balances the team best, so it mostly takes partitions from overloaded members. The seed is published in its record,
+ * so placement remains a function of the records; concurrent joiners merely choose slightly worse. Cassandra allocates
+ * tokens the same way (CASSANDRA-7032).
  *
- * Why: bounds alone keep loads even, but where they bind, a join or a leave moves the copies of
- * others too. Evenness that is chosen leaves the bounds little to do.
+ * Load bounds alone would balance the ring, but when they are active, a join or leave also moves other members' copies.
+ * A well-chosen layout rarely activates them.
  */
 import type { MemberId } from '../types.ts';
 import { fairShares } from './fair-share.ts';
@@ -16,20 +15,20 @@ import { partitionEnd } from './position.ts';
 import type { RingMember } from './ring-member.ts';
 import { tokenCount, virtualNodes } from './virtual-nodes.ts';
 
-/** Evenness is for what most buckets keep. */
+/** Balance is optimized for the default `n`. */
 const COPIES = 3;
 const SEEDS_TRIED = 512;
-/** Virtual nodes hashed in all: the engine does nothing else meanwhile. */
+/** Most virtual nodes to hash in total, since the search blocks the engine. */
 const TOKENS_MAX = 16_384;
 
-/** The last of those whom a partition's walk meets in time. */
+/** The last primary on a partition's walk. */
 interface Last {
   readonly end: bigint;
   readonly member: MemberId;
   readonly token: bigint;
 }
 
-/** @param members Those the joiner will share the ring with; a record of its own does not count. */
+/** @param members The ring's members. The joiner's own record is ignored. */
 export function chooseSeed(members: readonly RingMember[], joiner: RingMember, partitions: number): number {
   const others = members.filter(({ member, weight }) => member !== joiner.member && weight > 0);
   if (joiner.weight <= 0 || new Set(others.map(({ machine }) => machine)).size < COPIES) return 0;
@@ -69,11 +68,11 @@ function walkAll(
   return { loads, lasts };
 }
 
-/** Members that give up a partition because the joiner is met before. */
+/** The members that lose a partition because the joiner precedes them on its walk. */
 function losers(lasts: readonly Last[], own: readonly VirtualNode[]): readonly MemberId[] {
   const isMetBefore = ({ end, token }: Last): boolean => {
     const first = own[ownerIndex(own, end)]?.token ?? token;
-    // The way from the partition's end to that member may lead past zero.
+    // The arc from the partition's end to that member may wrap past zero.
     return end <= token ? end <= first && first < token : end <= first || first < token;
   };
   return lasts.filter(isMetBefore).map(({ member }) => member);

@@ -1,9 +1,9 @@
-/** Where a member's virtual nodes stand: a pure function of its id and of the seed that it chose. */
+/** The positions of a member's virtual nodes: a pure function of its id and seed. */
 import type { VirtualNode } from './hash-ring.ts';
 import { hashPosition, positionToBigint } from './position.ts';
 import type { RingMember } from './ring-member.ts';
 
-/** Virtual nodes of a member of weight 1: evens out the arcs, costs memory and set-up time. */
+/** Virtual nodes per unit of weight. More give more even arcs, but cost memory and setup time. */
 export const TOKENS_PER_WEIGHT = 32;
 
 export function tokenCount(weight: number): number {

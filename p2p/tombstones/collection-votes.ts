@@ -1,15 +1,15 @@
 /**
- * This member's vote on tombstone collection (`tombstone-collector.ts` asks): does it hold nothing of the key but the very
- * deletion that is to go, and no hint of it?
+ * This member's side of tombstone collection (`tombstone-collector.ts` proposes). It agrees only if it stores nothing
+ * for the key except that exact tombstone, and has no hint for it.
  *
- *     hold   watch the key, look at it, raise the epoch and sign that     nothing older is here
- *            purge the store                                              nor below, in older tables
- *     seal   still watched: look again, raise the minimum epoch           nothing older came meanwhile, nor will
- *     drop   if it is still the same: gone, with its history
+ *     hold   watch and check the key, raise and sign the epoch     nothing older is stored
+ *            purge the store                                       nor remains in older tables
+ *     seal   check again, raise the minimum epoch                  nothing older has arrived or can arrive
+ *     drop   if unchanged, delete the key and its history
  *
- * Anything that happens to the key in between takes the consent back: a write, an older copy, a hint, a restart. So what is
- * read of it with the new epoch is the deletion or nothing, and what was read before is refused by the minimum epoch
- * (`fencing/collection-epoch.ts`): nobody can bring back what the deletion had replaced.
+ * Any event on the key between the phases withdraws the vote: a write, an older copy, a hint or a restart. A read at
+ * the new epoch thus returns the tombstone or nothing, and earlier reads are rejected by the minimum epoch
+ * (`fencing/collection-epoch.ts`), so the deleted value cannot be resurrected.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { ByteWriter } from '../bytes/byte-writer.ts';
@@ -30,28 +30,31 @@ import type { Watch } from './store-purges.ts';
 
 export type ReapQuestion = Omit<MessageOf<'reap'>, 'kind' | 'id'>;
 
-/** The keys, by their numbers in the question, of which it may go on. */
+/** The indexes of the proposed keys that this member agrees to. */
 export type Consent = readonly number[];
 
 interface Vote {
   readonly hash: Uint8Array;
   readonly by: MemberId;
   readonly epoch: number;
-  /** Hash of the team at that time: a later member has not raised its epoch, and may be below the minimum. */
+  /**
+   * The membership hash at the time of the vote. A member that joins later has not raised its epoch, and may be below
+   * the minimum.
+   */
   readonly team: Uint8Array;
   readonly heldMs: number;
-  /** Valid as long as nothing happens to the key, also from one question to the next. */
+  /** Stays valid across proposals until the key changes. */
   readonly watch: Watch;
   isHeld: boolean;
   isSealed: boolean;
 }
 
-const LOOKS_AT_ONCE = 16;
-/** Keys watched at once; the oldest give way. */
+const CHECKS_AT_ONCE = 16;
+/** Most keys watched at once; the oldest are evicted. */
 const VOTES_MAX = 4_096;
 
 export class CollectionVotes {
-  /** Keys whose deletion was collected here since the start. */
+  /** Tombstones collected here since startup. */
   reaped = 0;
   readonly #kernel: Kernel;
   readonly #team: TeamState;
@@ -71,22 +74,22 @@ export class CollectionVotes {
     kernel.onBatch = (batch) => this.#watch(batch);
   }
 
-  answer(from: MemberId, question: ReapQuestion, done: (consent: Consent) => void): void {
-    if (!this.#isFit(question)) {
+  answer(from: MemberId, proposal: ReapQuestion, done: (consent: Consent) => void): void {
+    if (!this.#isFit(proposal)) {
       done([]);
       return;
     }
-    switch (question.phase) {
+    switch (proposal.phase) {
       case 'hold':
-        return this.#hold(from, question, done);
+        return this.#hold(from, proposal, done);
       case 'seal':
-        return this.#seal(from, question, done);
+        return this.#seal(from, proposal, done);
       case 'drop':
-        return this.#drop(from, question, done);
+        return this.#drop(from, proposal, done);
     }
   }
 
-  /** Whoever is behind, fetches, or sees another team has no say; neither has a proposer who is. */
+  /** Voting requires that neither side is stale or behind, and that both see the same members. */
   #isFit({ team, readEpoch, minEpoch }: ReapQuestion): boolean {
     const { departed } = this.#team;
     const { clones } = this.#fencing;
@@ -99,10 +102,10 @@ export class CollectionVotes {
     );
   }
 
-  #hold(from: MemberId, question: ReapQuestion, done: (consent: Consent) => void): void {
+  #hold(from: MemberId, proposal: ReapQuestion, done: (consent: Consent) => void): void {
     const { now } = this.#kernel;
     const { epoch: readEpoch } = this.#fencing;
-    const { epoch, keys } = question;
+    const { epoch, keys } = proposal;
     if (epoch <= readEpoch.highest) {
       done([]);
       return;
@@ -116,7 +119,7 @@ export class CollectionVotes {
         hash: key.hash.slice(),
         by: from,
         epoch,
-        team: question.team.slice(),
+        team: proposal.team.slice(),
         heldMs: now.nowMs,
         watch,
         isHeld: false,
@@ -124,14 +127,14 @@ export class CollectionVotes {
       });
     }
     this.#bound();
-    // Hints that were on their way to the disk when the watch began are there once this is.
+    // The flush ensures that hints in flight when the watch began are on disk.
     readEpoch.flush((isFlushed) => {
-      const all = isFlushed ? this.#standing(from, question, () => true) : [];
-      this.#look(question, all, (found) => {
+      const all = isFlushed ? this.#validVotes(from, proposal, () => true) : [];
+      this.#check(proposal, all, (found) => {
         if (found.length === 0 || epoch <= readEpoch.highest) done([]);
         else {
           readEpoch.raise(epoch, (isDurable) => {
-            const consent = isDurable ? this.#mark(from, question, found, 'isHeld') : [];
+            const consent = isDurable ? this.#mark(from, proposal, found, 'isHeld') : [];
             readEpoch.proofs.showOwn(from);
             this.#purges.later();
             done(consent);
@@ -141,19 +144,19 @@ export class CollectionVotes {
     });
   }
 
-  #seal(from: MemberId, question: ReapQuestion, done: (consent: Consent) => void): void {
+  #seal(from: MemberId, proposal: ReapQuestion, done: (consent: Consent) => void): void {
     const { now, config } = this.#kernel;
     const { epoch } = this.#fencing;
-    const quiet = this.#standing(from, question, ({ isHeld, watch, heldMs, team }) => {
-      return isHeld && watch.isPurged && now.nowMs - heldMs >= config.reapQuietMs && bytesEqual(team, question.team);
+    const quiet = this.#validVotes(from, proposal, ({ isHeld, watch, heldMs, team }) => {
+      return isHeld && watch.isPurged && now.nowMs - heldMs >= config.reapQuietMs && bytesEqual(team, proposal.team);
     });
-    // Else a store that is put back later could not be shown that it was there.
-    if (quiet.length === 0 || !epoch.proofs.coverTeam(question.epoch)) {
+    // Every member's signature is needed, to prove to a store restored later that it took part.
+    if (quiet.length === 0 || !epoch.proofs.coverTeam(proposal.epoch)) {
       done([]);
       return;
     }
-    epoch.seal(question.epoch, (isDurable) => {
-      this.#look(question, isDurable ? quiet : [], (found) => done(this.#mark(from, question, found, 'isSealed')));
+    epoch.seal(proposal.epoch, (isDurable) => {
+      this.#check(proposal, isDurable ? quiet : [], (found) => done(this.#mark(from, proposal, found, 'isSealed')));
     });
   }
 
@@ -161,13 +164,13 @@ export class CollectionVotes {
     return [...this.#votes.values()].flatMap(({ isHeld, watch }) => (isHeld && !watch.isPurged ? [watch] : []));
   }
 
-  #drop(from: MemberId, question: ReapQuestion, done: (consent: Consent) => void): void {
+  #drop(from: MemberId, proposal: ReapQuestion, done: (consent: Consent) => void): void {
     const gone: number[] = [];
     let keys = 0;
-    const mayGo = new Set(this.#standing(from, question, (vote) => this.mayGo(vote)));
+    const mayGo = new Set(this.#validVotes(from, proposal, (vote) => this.mayGo(vote)));
     forEachLimit(
-      [...question.keys.entries()],
-      LOOKS_AT_ONCE,
+      [...proposal.keys.entries()],
+      CHECKS_AT_ONCE,
       ([number, key], next) => {
         const answered = (isDropped: boolean, isGone: boolean): void => {
           if (isGone) gone.push(number);
@@ -176,7 +179,8 @@ export class CollectionVotes {
         };
         const [ref, hash] = [this.#refOf(key), key.hash.slice()];
         if (mayGo.has(number)) this.dropKey(ref, hash, answered);
-        // Whoever dropped it before, and whose answer was lost, has no vote any more.
+        // A member that already dropped the key, but whose reply was lost, has no vote; just confirm that the key is
+        // gone.
         else this.#replica.drop(ref, { hash, isKept: () => true, alsoDamaged: false }, answered);
       },
       () => {
@@ -187,7 +191,7 @@ export class CollectionVotes {
     );
   }
 
-  /** The store may have changed: whatever was looked at has to be read again. */
+  /** Withdraws all votes, because the store may have changed. */
   forgetAll(): void {
     this.#votes.clear();
   }
@@ -197,8 +201,8 @@ export class CollectionVotes {
   }
 
   /**
-   * `isGone` also when nothing was here. A record that was damaged since it was looked at is the deletion all the
-   * same, as long as the vote stands. Were it left, nobody else would have it to mend it from.
+   * `isGone` is also true if the key did not exist. While the vote stands, a record damaged since the check is still
+   * the tombstone, and is dropped too: no peer would have a copy to repair it from.
    */
   dropKey(ref: KeyRef, hash: Uint8Array, done: (isDropped: boolean, isGone: boolean) => void): void {
     const isKept = (): boolean => !this.#votes.has(ref.id);
@@ -208,8 +212,8 @@ export class CollectionVotes {
     });
   }
 
-  /** Numbers of keys whose consent stands. */
-  #standing(from: MemberId, { keys, epoch }: ReapQuestion, holds: (vote: Vote) => boolean): Consent {
+  /** The indexes of the keys whose vote is still valid. */
+  #validVotes(from: MemberId, { keys, epoch }: ReapQuestion, holds: (vote: Vote) => boolean): Consent {
     return [...keys.entries()].flatMap(([number, key]) => {
       const vote = this.#votes.get(this.#refOf(key).id);
       const isSame = vote !== undefined && vote.by === from && vote.epoch === epoch && bytesEqual(vote.hash, key.hash);
@@ -217,23 +221,23 @@ export class CollectionVotes {
     });
   }
 
-  #mark(from: MemberId, question: ReapQuestion, found: Consent, mark: 'isHeld' | 'isSealed'): Consent {
-    const standing = new Set(this.#standing(from, question, () => true));
-    const marked = found.filter((number) => standing.has(number));
+  #mark(from: MemberId, proposal: ReapQuestion, found: Consent, mark: 'isHeld' | 'isSealed'): Consent {
+    const valid = new Set(this.#validVotes(from, proposal, () => true));
+    const marked = found.filter((number) => valid.has(number));
     for (const number of marked) {
-      const key = question.keys[number];
+      const key = proposal.keys[number];
       const vote = key && this.#votes.get(this.#refOf(key).id);
       if (vote !== undefined) vote[mark] = true;
     }
     return marked;
   }
 
-  /** Looks at each key in its turn among the mutations of the key, and for hints of it. */
-  #look({ keys }: ReapQuestion, numbers: Consent, done: (found: Consent) => void): void {
+  /** Checks each key under its lock, and checks for hints. */
+  #check({ keys }: ReapQuestion, numbers: Consent, done: (found: Consent) => void): void {
     const found: number[] = [];
     forEachLimit(
       numbers,
-      LOOKS_AT_ONCE,
+      CHECKS_AT_ONCE,
       (number, next) => {
         const key = keys[number];
         const ref = key && this.#refOf(key);
@@ -265,7 +269,10 @@ export class CollectionVotes {
     });
   }
 
-  /** The next write here has to be later than the deletion, also where that lives on a while. */
+  /**
+   * In a last-writer-wins bucket, later local writes must be stamped above the tombstone, which may survive elsewhere
+   * for a while.
+   */
   #isPast({ bucket }: KeyRef, stamp: number): boolean {
     return !this.#team.isLatestOnly(bucket) || this.#kernel.clock.promisePast(stamp);
   }
@@ -292,7 +299,7 @@ export class CollectionVotes {
   }
 }
 
-/** Names all members: two that see different ones may not know who holds a copy. */
+/** A hash of the member list. Members with different lists may overlook a copy. */
 export function teamOf(team: TeamState): Uint8Array {
   const writer = new ByteWriter();
   for (const member of [team.self, ...team.peers()].sort()) writer.text(member);

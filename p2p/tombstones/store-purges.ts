@@ -1,28 +1,28 @@
 /**
- * When this member's store is purged, so that nothing older is left under the deletions that it has
- * agreed to forget (`collection-votes.ts`).
+ * Schedules store purges, so that no older data remains beneath the tombstones that this member has voted to collect
+ * (`collection-votes.ts`).
  *
- *     keys held ──a part of the pause, for others to ask as well──► purge ──► each that was held at its beginning is purged
+ *     keys held ──wait for other proposals──► purge ──► keys held at its start are marked as purged
  *
- * One purge serves all that is held by then; what it served stays so while nothing happens to the key,
- * so that a slow disk is done the next time. The pause is long enough for two.
+ * One purge serves all keys held at its start. The mark lasts until the key changes, so a slow disk succeeds in the
+ * next round. The pause between phases is long enough for two purges.
  */
 import type { Kernel } from '../kernel/kernel.ts';
 
-/** A hold on a key that lasts as long as nothing happens to it. */
+/** A hold on a key, valid until the key changes. */
 export interface Watch {
-  /** The store was purged since it began. */
+  /** The store has been purged since the hold began. */
   isPurged: boolean;
 }
 
-/** Parts of the pause: the first is waited for others to ask as well. */
+/** The pause is divided into this many parts. The first waits for other proposals. */
 const PURGES_IN_QUIET = 3;
-/** Times as long as the last purge took, before another one. */
+/** Minimum delay before a purge, as a multiple of the previous one's duration. */
 const PURGE_RESTS = 4;
 
 export class StorePurges {
   readonly #kernel: Kernel;
-  /** Holds on keys. One that ends meanwhile no longer counts for any vote. */
+  /** Returns the holds that still need a purge. */
   readonly #unpurged: () => readonly Watch[];
   #isPurging = false;
   #tookMs = 0;

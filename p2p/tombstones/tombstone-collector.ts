@@ -1,17 +1,16 @@
 /**
- * Collects tombstones: the first primary of a deleted key proposes it, once it has had the deletion
- * for `reapAfterDays` and for as long as the bucket keeps history, by its own calendar.
+ * Collects tombstones. A deleted key's first primary proposes it once the tombstone is older than both `reapAfterDays`
+ * and the bucket's history period, by the local calendar.
  *
- *     notes of deletions, a page at a time ──► old enough, and ours to propose
- *        └─ hold ──► everybody agrees ── quiet ── seal ──► everybody agrees ──► drop: others, then here
+ *     scan deletion marks ──► old enough, and ours to propose
+ *        └─ hold ──► all agree ── pause ── seal ──► all agree ──► drop: peers first, then here
  *
- * Everybody is every member of the team, not the owners alone: stand-ins, former owners and hints
- * may be anywhere. Who is away does not agree, so nothing goes while a member is away for months,
- * and it finds the deletion when it comes back. A drop that reaches only some is undone by the next
- * exchange, and begun again.
+ * Every member votes, not just the owners, because fallbacks, former owners and hints can be anywhere. An offline
+ * member blocks collection, even for months, and so still finds the tombstone when it returns. A drop that reaches only
+ * some members is undone by anti-entropy and proposed again.
  *
- * The pause is not for safety, which `fencing/collection-epoch.ts` gives at any pause: it lets what is under way end,
- * so that the minimum epoch refuses none of it.
+ * Safety comes from `fencing/collection-epoch.ts`, not from the pause. The pause only lets requests in flight finish,
+ * so that the new minimum epoch rejects none of them.
  */
 import { EPOCH_MAX } from '../bounds.ts';
 import { clockHash } from '../causality/object-codec.ts';
@@ -28,19 +27,19 @@ import { KEYS_IN_REAP } from '../wire/limits.ts';
 import type { Consent, ReapQuestion, CollectionVotes } from './collection-votes.ts';
 import { teamOf } from './collection-votes.ts';
 
-/** Notes looked at in one step: names and times, no values. */
+/** Deletion marks scanned per step. They contain no values. */
 const PAGE = 256;
 const READS_AT_ONCE = 16;
 const DROP_TRIES = 3;
-/** Others measure the pause by their own clocks. */
+/** Margin for clock drift, since peers measure the pause on their own clocks. */
 const CLOCKS_DIFFER = 1.001;
 
 export interface CollectionSnapshot {
-  /** Deletions old enough that this member is to propose, at the last look. */
+  /** Expired tombstones that this member must propose, as of the last scan. */
   readonly waiting: number;
-  /** Keys whose deletion was collected here since the start. */
+  /** Tombstones collected here since startup. */
   readonly reaped: number;
-  /** Members that did not agree, or are away. */
+  /** Members that did not agree, or are offline. */
   readonly blockedBy: readonly MemberId[];
 }
 
@@ -53,7 +52,7 @@ export class TombstoneCollector {
   readonly #votes: CollectionVotes;
   #waiting = 0;
   #blockedBy: readonly MemberId[] = [];
-  /** The highest epoch that anybody told of. */
+  /** Highest epoch reported by any peer. */
   #highest = 0;
 
   constructor(kernel: Kernel, team: TeamState, fencing: Fencing, votes: CollectionVotes) {
@@ -71,12 +70,12 @@ export class TombstoneCollector {
     return { waiting: this.#waiting, reaped: this.#votes.reaped, blockedBy: this.#blockedBy };
   }
 
-  /** Everybody who has to agree, beside this member. */
+  /** The peers that must agree. */
   others(): readonly MemberId[] {
     return this.#team.peers();
   }
 
-  /** Page by page through all notes; proposes what fits one question. */
+  /** Scans all deletion marks, then proposes as many as fit in one request. */
   #walk(afterId: string | undefined, due: readonly KeyRef[], waiting: number): void {
     this.#kernel.query({ kind: 'deletions', afterId, limit: PAGE }, (answer) => {
       if (answer?.kind !== 'deletions') {
@@ -113,20 +112,20 @@ export class TombstoneCollector {
   }
 
   #propose(refs: readonly KeyRef[], done: () => void): void {
-    const away = refs.length === 0 ? [] : this.others().filter((member) => this.#team.liveness(member) !== 'alive');
-    if (refs.length === 0 || away.length > 0) {
-      this.#blockedBy = away;
+    const offline = refs.length === 0 ? [] : this.others().filter((member) => this.#team.liveness(member) !== 'alive');
+    if (refs.length === 0 || offline.length > 0) {
+      this.#blockedBy = offline;
       done();
       return;
     }
-    // Two proposers that met in one epoch do not meet again.
+    // Random jitter keeps two proposers from colliding repeatedly.
     const pauseMs = this.#kernel.random.uint32() % this.#kernel.config.reapIntervalMs;
     this.#describe(refs, (keys) => this.#kernel.after(pauseMs, () => this.#begin(keys, done)));
   }
 
   #begin(keys: Keys, done: () => void): void {
     this.#highest = Math.max(this.#highest, this.#fencing.epoch.highest);
-    // Nobody would read a later one.
+    // Decoders reject higher epochs.
     if (this.#highest >= EPOCH_MAX) return done();
     this.#highest += 1;
     const epoch = this.#highest;
@@ -141,7 +140,7 @@ export class TombstoneCollector {
     });
   }
 
-  /** The present state of each key; those that are no longer deletions are left out. */
+  /** Reads each key's current state, and skips keys that are no longer deleted. */
   #describe(refs: readonly KeyRef[], done: (keys: Keys) => void): void {
     const keys: Keys[number][] = [];
     forEachLimit(
@@ -178,7 +177,7 @@ export class TombstoneCollector {
       members,
       members.length,
       (member, next) => {
-        this.#ask(member, phase, epoch, keys, (consent = []) => {
+        this.#requestVote(member, phase, epoch, keys, (consent = []) => {
           if (consent.length === 0) refusing.push(member);
           agreed = new Set(consent.filter((number) => agreed.has(number)));
           next();
@@ -191,7 +190,10 @@ export class TombstoneCollector {
     );
   }
 
-  /** Here last, and only what has gone from all others: as long as it is here, it is begun again. */
+  /**
+   * Drops locally last, and only keys that all peers have dropped. While a tombstone remains here, it is proposed
+   * again.
+   */
   #drop(epoch: number, keys: Keys, done: () => void, asked = this.others(), tries = DROP_TRIES): void {
     if (keys.length === 0) {
       done();
@@ -204,7 +206,7 @@ export class TombstoneCollector {
       asked,
       Math.max(1, asked.length),
       (member, next) => {
-        this.#ask(member, 'drop', epoch, keys, (consent) => {
+        this.#requestVote(member, 'drop', epoch, keys, (consent) => {
           if (consent === undefined) silent.push(member);
           else {
             if (consent.length < keys.length) keeping.push(member);
@@ -216,15 +218,15 @@ export class TombstoneCollector {
       () => {
         this.#blockedBy = [...silent, ...keeping];
         const left = keys.filter((_, number) => gone.has(number));
-        if (silent.length === 0) this.#ask(this.#team.self, 'drop', epoch, left, done);
+        if (silent.length === 0) this.#requestVote(this.#team.self, 'drop', epoch, left, done);
         else if (tries > 1) this.#drop(epoch, left, done, silent, tries - 1);
         else done();
       },
     );
   }
 
-  /** `undefined` = no answer. */
-  #ask(
+  /** Yields `undefined` if there is no reply. */
+  #requestVote(
     member: MemberId,
     phase: ReapQuestion['phase'],
     epoch: number,
@@ -232,13 +234,13 @@ export class TombstoneCollector {
     done: (consent: Consent | undefined) => void,
   ): void {
     const { readEpoch, minEpoch } = this.#fencing.epoch;
-    const question: ReapQuestion = { phase, epoch, keys, readEpoch, minEpoch, team: teamOf(this.#team) };
+    const proposal: ReapQuestion = { phase, epoch, keys, readEpoch, minEpoch, team: teamOf(this.#team) };
     if (member === this.#team.self) {
-      this.#votes.answer(member, question, done);
+      this.#votes.answer(member, proposal, done);
       return;
     }
     if (phase === 'seal') this.#fencing.epoch.proofs.show(member, 'bulk');
-    requestWithRetry(this.#kernel, member, { kind: 'reap', ...question }, (reply) => {
+    requestWithRetry(this.#kernel, member, { kind: 'reap', ...proposal }, (reply) => {
       const answer = reply?.kind === 'reap-reply' ? reply : undefined;
       this.#highest = Math.max(this.#highest, answer?.highest ?? 0);
       done(answer?.agreed);

@@ -1,6 +1,6 @@
 /**
- * Messages as frames: `u8 version · u8 kind · fields`. The numbers of kinds are for ever; a kind
- * that a newer version added is counted and dropped by an older one.
+ * Encodes messages as frames: `u8 version · u8 kind · fields`. Kind numbers are permanent. An older release counts and
+ * drops kinds that it does not know.
  */
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';

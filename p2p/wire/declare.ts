@@ -1,15 +1,16 @@
 /**
- * How a kind of message is declared: its number for ever, what it is for, its fields, and what a request
- * costs the peer that gets it. Everything else that treats kinds differently asks the declaration.
+ * Declares a kind of message: its permanent number, class, fields and, for requests, its cost to the receiver. All code
+ * that treats kinds differently consults the declaration.
  */
 import type { Lane } from '../ports.ts';
 import type { Schema, Struct } from './schema.ts';
 import { struct } from './schema.ts';
 
 /**
- * `request`: counted at the peer until it is answered. `question`: answered at once and not counted, because
- * it tells who lives. `notice`: needs no answer. `gossip`: news of members; a store that may not take part
- * still sends and hears it.
+ * - `request`: counts against the sender's limits until it is answered.
+ * - `question`: answered immediately and not counted, since failure detection depends on it.
+ * - `notice`: has no reply.
+ * - `gossip`: membership traffic, which even a quarantined store sends and receives.
  */
 export type MessageClass = 'request' | 'question' | 'reply' | 'notice' | 'gossip';
 
@@ -20,19 +21,19 @@ interface Declaration<C extends MessageClass, T> {
 }
 
 export interface RequestCost {
-  /** Requests of people, and repair with hints, transfers and tombstone collection, do not take each other's room. */
+  /** Client requests and background work have separate budgets. */
   readonly account: 'people' | 'upkeep';
-  /** Lane of the answer. One that may be long takes `bulk`, which leaves room for those that people wait for. */
+  /** The reply's lane. Potentially long replies use `bulk`, so that they do not delay foreground ones. */
   readonly lane: Lane;
-  /** Memory that it takes until it is answered, roughly: what came with it, or what it asks for. */
+  /** Approximate memory used until the reply is sent: the payload, or the requested data. */
   readonly bytes: number;
-  /** Objects that its answer may hold, roughly; 0 if it holds none. */
+  /** Approximate maximum size of the objects in the reply, or 0. */
   readonly answerBytes: number;
-  /** The answer costs a look through many keys. */
+  /** Whether the reply requires scanning many keys. */
   readonly isScan: boolean;
 }
 
-/** `objectBytesMax`: what a large object takes. Larger ones come about where parts of a team meet. */
+/** `objectBytesMax` is the size of a large object. Larger ones can arise when a partitioned team reconnects. */
 type CostOf<T> = (request: T, objectBytesMax: number) => RequestCost;
 
 interface RequestDeclaration<T> extends Declaration<'request', T> {

@@ -1,7 +1,6 @@
 /**
- * Every message between members, declared once (`declare.ts` says what a declaration holds). A request has
- * an `id`; its reply carries the same. Numbers are for ever, those of kinds that are gone too: a
- * new kind takes the next one above the highest.
+ * All messages between members (see `declare.ts`). A reply carries its request's `id`. Kind numbers are never reused,
+ * even those of removed kinds: a new kind takes the next number above the highest.
  */
 import * as bounds from '../bounds.ts';
 import { STAMP_MAX } from '../causality/stamp.ts';
@@ -18,7 +17,7 @@ const epoch = uint(bounds.EPOCH_MAX);
 const bucket = text(bounds.BUCKET_BYTES_MAX);
 const key = text(bounds.KEY_BYTES_MAX);
 const member = text(bounds.MEMBER_BYTES_MAX);
-/** The run of a member that a heartbeat is of: its boot nonce. */
+/** The boot nonce that a heartbeat belongs to. */
 const boot = text(limits.BOOT_NONCE_BYTES);
 const hash = bytes(HASH_BYTES);
 const object = bytes(limits.OBJECT_BYTES);
@@ -39,13 +38,13 @@ const indexEntry = struct({
   hash,
 });
 
-/** Partitions that an answer is good for, a bit each; absent = all that are the sender's by the view that was sent. */
+/** A bitmap of the partitions that a reply covers. If absent, all that the replier owns in the requester's view. */
 const answersFor = optional(
   list(struct({ n: uint(bounds.COPIES_MAX), partitions: bytes(bounds.PARTITIONS_MAX / 8) }), bounds.COPIES_MAX + 1),
 );
 
 const dot = struct({ actor: text(bounds.ACTOR_BYTES_MAX), counter: uint() });
-/** Fields of a write out of a backup: see `Imported` in `writes/put-request.ts`. `seen` is a token. */
+/** The fields of an imported write; see `Imported` in `writes/put-request.ts`. `seen` is a token. */
 const imported = struct({
   origin: optional(dot),
   writtenAt: float,
@@ -53,9 +52,9 @@ const imported = struct({
   seen: text(bounds.TOKEN_CHARS_MAX),
 });
 const factName = text(limits.FACT_NAME_BYTES);
-/** `isLost`: somebody lost its connection to `member` when its heartbeat stood there. */
+/** `isLost` marks a rumour: a peer lost its connection to `member` at this heartbeat. */
 const news = struct({ member, heartbeat: uint(bounds.HEARTBEAT_MAX), boot, isLost: flag });
-/** `raised`, `minEpoch`, `isSure`: how far the sender took part in tombstone collection, and whether it knows; `fencing/collection-epoch.ts`. */
+/** `raised`, `minEpoch` and `isSure` are the sender's collection state (`fencing/collection-epoch.ts`). */
 const beat = {
   heartbeat: uint(bounds.HEARTBEAT_MAX),
   boot,
@@ -65,22 +64,22 @@ const beat = {
   isSure: flag,
   news: list(news, limits.NEWS_MAX),
 };
-/** The epoch of the object's holder when it was read there. */
+/** The read epoch of the store that an object came from. */
 const readEpoch = epoch;
 
 const copy = struct({ member, role: oneOf('primary', 'fallback'), durable: flag });
 
 export const messages = {
-  /** Send back the object, or only its clock hash when `digest`. `asPrimary`: only if you own the key. */
+  /** Requests an object, or only its clock hash if `digest` is set. With `asPrimary`, a non-owner refuses. */
   read: request(1, { id, bucket, key, digest: flag, asPrimary: flag }, (_, objectBytesMax) =>
     people(0, objectBytesMax),
   ),
   /**
-   * `hash` absent = nothing stored. `object` absent = as `hash` says, or only a digest was asked.
-   * `refused` = no answer at all: not an owner, not complete yet, or the record is damaged.
+   * `hash` is absent if the key is not stored; `object` also for a digest read. `refused` means that the member is not
+   * an owner, is still fetching, or cannot read the record.
    */
   'read-reply': reply(2, { id, refused: flag, hash: optional(hash), object: optional(object), readEpoch }),
-  /** Merge this object; keep a hint when standing in for somebody. Answered once it is durable. */
+  /** Merges an object, and stores a hint if `standsFor` is set. Answered once it is durable. */
   replicate: request(
     3,
     { id, bucket, key, object, standsFor: optional(member), asPrimary: flag, readEpoch },
@@ -89,13 +88,16 @@ export const messages = {
       account: asPrimary || standsFor !== undefined ? 'people' : 'upkeep',
     }),
   ),
-  /** `durable` false = refused by the disk. `isOther` = kept, but not as the primary that was asked. */
+  /**
+   * `durable` is false if the object was not stored. `notOwner` means that the receiver is not the primary it was
+   * addressed as.
+   */
   'replicate-reply': reply(4, { id, durable: flag, notOwner: flag }),
-  /** Instead of any other reply: too much of yours is under way here. Nothing was done; try again later. */
+  /** Replaces any reply when the sender is over its limits. Nothing was done, and the request can be retried. */
   'overloaded-reply': reply(60, { id }),
-  /** Instead of a `replicate-reply` to who is to stand in: hints have all their room here. Nothing was done. */
+  /** Replaces `replicate-reply` when a fallback's hint quota is full. Nothing was stored. */
   'hints-full-reply': reply(62, { id }),
-  /** Be the coordinator of this write: the sender is no replica of the key. */
+  /** Asks the receiver to coordinate a write, because the sender is not a replica of the key. */
   'forward-put': request(
     5,
     {
@@ -124,14 +126,14 @@ export const messages = {
     siblings: uint(limits.SIBLINGS_MAX),
     message: text(limits.MESSAGE_BYTES),
   }),
-  /** Rows of the bucket that you keep, in order, after `after`. `view`: what the sender takes the team for. */
+  /** Requests a sorted page of a bucket's rows. `view` is the sender's placement hash. */
   list: request(
     50,
     { id, view: hash, bucket, prefix: text(bounds.KEY_BYTES_MAX), after: optional(key), limit: uint(limits.PAGE_MAX) },
     ({ limit }) => people(limit * limits.ROW_BYTES),
   ),
   'list-reply': reply(51, { id, entries: list(indexEntry, limits.PAGE_MAX), isMore: flag, answersFor }),
-  /** Names of buckets that you keep, in order, after `after`. */
+  /** Requests a sorted page of bucket names. */
   buckets: request(9, { id, after: optional(bucket) }, () => people()),
   'buckets-reply': reply(10, { id, buckets: list(bucket, limits.PAGE_MAX), isMore: flag }),
   conflicts: request(
@@ -151,20 +153,20 @@ export const messages = {
     isMore: flag,
     answersFor,
   }),
-  /** Earlier versions that you keep; with `seen` only the latest that all of these contexts cover. */
+  /** Requests a key's earlier versions; with `seen`, only the latest that all those contexts cover. */
   history: request(
     46,
     { id, bucket, key, seen: list(bytes(bounds.TOKEN_CHARS_MAX), limits.SIBLINGS_MAX) },
     ({ seen }) => ({ ...people(0, limits.HISTORY_REPLY_BYTES), lane: seen.length === 0 ? 'bulk' : 'quorum' }),
   ),
   'history-reply': reply(47, { id, versions: list(object, limits.VERSIONS_IN_REPLY), isWhole: flag }),
-  /** What you saw replaced of these keys, but for `known`: the sender is about to keep them. The answer may end early. */
+  /** Requests the earlier versions of these keys, except `known`, for a new owner. The reply may be partial. */
   versions: request(
     66,
     { id, keys: list(struct({ bucket, key, known: list(dot, limits.VERSIONS_IN_REPLY) }), limits.KEYS_IN_FETCH) },
     (_, objectBytesMax) => scan(limits.TREE_ANSWER_BYTES, objectBytesMax * limits.OBJECTS_AT_ONCE),
   ),
-  /** `of`: the number of the key in the question. `keptAt`: when the sender saw the version replaced, wall ms. */
+  /** `of` is the key's index in the request. `keptAt` is when the sender saw the version replaced (wall ms). */
   'versions-reply': reply(67, {
     id,
     versions: list(
@@ -174,19 +176,19 @@ export const messages = {
     isWhole: flag,
     readEpoch,
   }),
-  /** The sender keeps these earlier versions, and may give the keys up: answered once those that are lacking here have come. */
+  /** Offers earlier versions before the sender drops the keys. Answered once the missing ones have been fetched. */
   'versions-offer': request(
     70,
     { id, keys: list(struct({ bucket, key, kept: list(dot, limits.VERSIONS_IN_REPLY) }), limits.KEYS_IN_FETCH) },
     upkeep,
   ),
   'versions-offer-reply': reply(71, { id }),
-  /** Have you all that was left when these members were removed? */
+  /** Asks whether the receiver has all data that survived the removal of these members. */
   'lost-stores': request(68, { id, removed: list(member, limits.MEMBERS_IN_LIST) }, upkeep),
   'lost-stores-reply': reply(69, { id, isOver: flag }),
-  /** Somebody at the sender merges this key now, or no more. A courtesy: unanswered, never stored. */
+  /** A user on the sender started or stopped merging this key. Advisory, and never stored. */
   merging: notice(61, { bucket, key, isOn: flag }),
-  /** A window at the sender has this key open, or no more, and has typed `unsaved`. A courtesy: unanswered, never stored. */
+  /** A window on the sender opened, edited or closed this key. Advisory, and never stored. */
   typing: notice(65, {
     bucket,
     key,
@@ -194,14 +196,14 @@ export const messages = {
     isOpen: flag,
     unsaved: text(bounds.UNSAVED_BYTES_MAX),
   }),
-  /** Broadcast: I live, and, when it changed, what I say of myself. */
+  /** A broadcast heartbeat, with the member's own record if that changed. */
   heartbeat: gossip(13, {
     member,
     heartbeat: uint(bounds.HEARTBEAT_MAX),
     boot,
     record: optional(bytes(limits.RECORD_BYTES)),
   }),
-  /** Do you hear me? Asked after a request that stayed unanswered. */
+  /** Checks that the peer receives our messages, after a request went unanswered. */
   probe: question(33, { id }),
   'probe-reply': reply(34, { id }),
   /** Asks for the time by the peer's clock, and for its release. */
@@ -210,24 +212,27 @@ export const messages = {
   /** Announces the sender's level of free disk space: see `replica/disk-reserve.ts`. */
   'disk-space': question(72, { id, level: oneOf('ample', 'low', 'critical') }),
   'disk-space-reply': reply(73, { id }),
-  /** To a few peers at each beat: I live, all that I know hashes to `root`, and news of others. */
+  /** Sent to a few peers each round: a heartbeat, the root hash of all facts, and news about other members. */
   'gossip-beat': gossip(14, { id, ...beat }),
   'gossip-beat-reply': gossip(30, { id, ...beat }),
-  /** The roots differ: hashes of all ranges of facts. */
+  /** Sent when the roots differ: the hashes of all fact ranges. */
   'gossip-ranges': gossip(31, { ranges: bytes(FACT_RANGES * HASH_BYTES) }),
-  /** All facts that the sender has in these ranges, in brief. No range = all of them. */
+  /** Names and hashes of the sender's facts in these ranges. An empty `ranges` means all. */
   'gossip-briefs': gossip(32, {
     ranges: list(uint(FACT_RANGES - 1), FACT_RANGES),
     facts: list(struct({ name: factName, hash }), limits.BRIEFS_MAX),
   }),
-  /** Whole facts that the other lacks; `wanted` names those that the sender lacks itself. */
+  /** Facts that the receiver lacks. `wanted` names those that the sender lacks. */
   'gossip-delta': gossip(15, {
     root: hash,
     records: list(bytes(limits.RECORD_BYTES), limits.RECORDS_IN_DELTA),
     buckets: list(bytes(limits.RECORD_BYTES), limits.RECORDS_IN_DELTA),
     wanted: list(factName, limits.RECORDS_IN_DELTA),
   }),
-  /** Roots of the trees of partitions, 8 bytes each; `owing` are those that are not complete there, and that it is fetching now if `isFetching`. */
+  /**
+   * Requests partition roots, 8 bytes each. `owing` lists the partitions that the replier has not fully fetched, and
+   * `isFetching` whether it is working on them.
+   */
   'tree-roots': request(16, { id, scope, partitions }, () => upkeep()),
   'tree-roots-reply': reply(17, {
     id,
@@ -244,8 +249,8 @@ export const messages = {
     leaves: list(sparse(LEAVES_PER_PARTITION, HASH_BYTES), limits.PARTITIONS_IN_TREE),
   }),
   /**
-   * Merkle exchange, first: one hash over all that both members keep of the scope, if both see the
-   * same team (`view`). When it differs the answer has one hash a group of partitions.
+   * Opens a Merkle exchange with one hash over all shared partitions of the scope. Both sides must have the same
+   * `view`. If the hash differs, the reply has one hash per group of partitions.
    */
   'tree-top': request(40, { id, scope, view: hash, top: hash }, () => upkeep()),
   'tree-top-reply': reply(41, {
@@ -253,7 +258,7 @@ export const messages = {
     verdict: oneOf('same', 'differs', 'other-view'),
     groups: bytes(limits.TREE_GROUPS * HASH_BYTES),
   }),
-  /** Keys under leaves, or hashes of the parts of a leaf. The answer may end early; ask for the rest. */
+  /** Requests the keys under leaves, or the part hashes of large leaves. The reply may be partial. */
   'tree-entries': request(
     42,
     { id, scope, ranges: list(struct({ partition, leaf, path: bytes(limits.PATH_BYTES) }), limits.RANGES_IN_TREE) },
@@ -263,7 +268,7 @@ export const messages = {
     id,
     ranges: list(struct({ isCut: flag, hashes: bytes(limits.RANGE_BYTES) }), limits.RANGES_IN_TREE),
   }),
-  /** Objects by the 8 bytes that name each within its leaf. The answer may end early. */
+  /** Requests objects by the 8 bytes that identify each within its leaf. The reply may be partial. */
   'fetch-keys': request(
     44,
     { id, scope, keys: list(struct({ partition, leaf, brief: hash }), limits.KEYS_IN_FETCH) },
@@ -274,7 +279,10 @@ export const messages = {
     objects: list(struct({ bucket, key, object }), limits.OBJECTS_IN_REPLY),
     readEpoch,
   }),
-  /** May these deletions be forgotten? Of each: its clock hash, and its latest stamp. See `tombstones/collection-votes.ts`. */
+  /**
+   * Proposes tombstones for collection, each with its clock hash and latest stamp. See
+   * `tombstones/collection-votes.ts`.
+   */
   reap: request(
     48,
     {
@@ -288,9 +296,9 @@ export const messages = {
     },
     () => ({ ...upkeep(), lane: 'quorum' }),
   ),
-  /** `agreed`: numbers of keys. `highest`: no epoch that the sender knows is above it. */
+  /** `agreed` contains indexes of the proposed keys. `highest` is the sender's highest epoch. */
   'reap-reply': reply(49, { id, highest: epoch, agreed: ascending(limits.KEYS_IN_REAP - 1, limits.KEYS_IN_REAP) }),
-  /** `member` has signed this boot of its own, which got so far; without a signature: can you show that? */
+  /** A member's signed boot. Without a signature, a request for it. */
   'gossip-life': gossip(64, {
     member,
     boot,
@@ -298,7 +306,7 @@ export const messages = {
     isPassedOn: flag,
     signature: optional(bytes(bounds.SIGNATURE_BYTES_MAX)),
   }),
-  /** How far members have signed that their epochs are raised. */
+  /** Members' signed collection epochs. */
   'gossip-raised': gossip(63, {
     proofs: list(struct({ member, epoch, signature: bytes(bounds.SIGNATURE_BYTES_MAX) }), limits.PROOFS_IN_MESSAGE),
   }),
@@ -312,7 +320,7 @@ export type Message = {
 }[MessageKind];
 export type MessageOf<K extends MessageKind> = Extract<Message, { readonly kind: K }>;
 
-/** A request that its peer counts until it is answered. */
+/** A request that counts against the sender's limits until it is answered. */
 export type CountedRequest = {
   [K in MessageKind]: (typeof messages)[K]['class'] extends 'request' ? MessageOf<K> : never;
 }[MessageKind];
@@ -330,6 +338,6 @@ export function costOf(counted: CountedRequest, objectBytesMax: number): Request
     readonly cost: (request: CountedRequest, objectBytesMax: number) => RequestCost;
   };
   const found = cost(counted, objectBytesMax);
-  // Parts of files are many and large: they leave room for what people read and write meanwhile.
+  // File chunks are many and large, so they use the background budget and the bulk lane.
   return 'bucket' in counted && counted.bucket === PARTS_BUCKET ? { ...found, account: 'upkeep', lane: 'bulk' } : found;
 }

@@ -1,7 +1,7 @@
 /**
- * Schemas of wire values: one declaration gives the type, the encoder and a decoder that checks
- * every length before it allocates. Both hold to the same bounds: what the encoder would write and
- * the decoder refuse is a RangeError of the encoder. Decoding gives plain objects with declared fields only.
+ * Schemas for wire values. One declaration provides the type, an encoder, and a decoder that checks every length before
+ * allocating. Both enforce the same limits: the encoder throws a RangeError for anything the decoder would reject.
+ * Decoding yields plain objects with only the declared fields.
  */
 import type { ByteReader } from '../bytes/byte-reader.ts';
 import { MalformedError } from '../bytes/byte-reader.ts';
@@ -40,7 +40,7 @@ export function text(maxBytes: number): Schema<string> {
   return { write: (writer, value) => void writer.text(value, maxBytes), read: (reader) => reader.text(maxBytes) };
 }
 
-/** Read as a view of the frame: copy what outlives it in bulk. */
+/** Decodes to a view into the frame. Copy it if it is kept for long. */
 export function bytes(max: number): Schema<Uint8Array> {
   return { write: (writer, value) => void writer.bytes(value, max), read: (reader) => reader.bytes(max) };
 }
@@ -69,7 +69,7 @@ export function list<T>(schema: Schema<T>, max: number): Schema<readonly T[]> {
   };
 }
 
-/** Numbers in rising order, each once, as the gaps between them. */
+/** A strictly increasing list of numbers, delta-encoded. */
 export function ascending(max: number, lengthMax: number): Schema<readonly number[]> {
   return {
     write: (writer, values) => {
@@ -93,7 +93,7 @@ export function ascending(max: number, lengthMax: number): Schema<readonly numbe
   };
 }
 
-/** `count` hashes of `width` bytes in a row, most of them zero: a bit each, then those that are not. */
+/** `count` hashes of `width` bytes, mostly zero. Encoded as a bitmap followed by the non-zero hashes. */
 export function sparse(count: number, width: number): Schema<Uint8Array> {
   const isZero = (bytes: Uint8Array): boolean => bytes.every((byte) => byte === 0);
   const at = (bytes: Uint8Array, index: number): Uint8Array => bytes.subarray(index * width, (index + 1) * width);

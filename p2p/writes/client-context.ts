@@ -1,9 +1,9 @@
 /**
- * Contexts that come from outside: read, and held against what this member knows of itself.
+ * Parses and validates contexts from clients and backup files.
  *
- * A client hands back what a member of this team has sealed. A file may come from another team, so
- * it may hold contexts that nobody here has sealed: whether honest or made up, their actors are
- * given other names, the same at every import. They then claim nothing of any write of this team.
+ * A client's token must be sealed by this team. A backup may come from another team, so its contexts may be unsealed,
+ * whether honest or forged. Their actors are then renamed deterministically, so that they cannot cover any of this
+ * team's writes.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { toBase64url } from '../bytes/base64url.ts';
@@ -17,20 +17,20 @@ import type { Refusal } from '../kernel/commands.ts';
 import type { ActorId, Dot, KeyRef } from '../types.ts';
 import type { DotAllocator } from './dot-allocator.ts';
 
-/** Actors of stores have the same length. */
+/** The same length as real actors. */
 const ACTOR_BYTES = 8;
 const PURPOSE = 'ringleaf foreign actor';
 
 export interface Seen {
   readonly seen: CausalContext;
-  /** The latest stamp that was shown, or 0. */
+  /** The latest stamp that the client saw, or 0. */
   readonly seenStamp: number;
   /** The newest writes with ids that `seen` covers, as its token tells. */
   readonly seenWrites: readonly ReplacedWrite[];
 }
 
 export interface SeenInFile extends Seen {
-  /** A dot of the file as it is known here. */
+  /** Maps a dot from the file to its local name. */
   readonly known: (dot: Dot) => Dot;
 }
 
@@ -49,7 +49,7 @@ export function parseContext(reader: Reader, ref: KeyRef, token: string | undefi
   return reading.isSealed ? reading : refused('the context was not given out by a member of this team');
 }
 
-/** The same for a token in a file. */
+/** Like `parseContext`, for a token from a backup file. */
 export function parseBackupContext(reader: Reader, ref: KeyRef, token: string): SeenInFile | Refusal {
   const reading = token === '' ? { ...NOTHING, isSealed: true } : sealedOrNot(reader, ref, token);
   if ('kind' in reading) return reading;

@@ -1,19 +1,18 @@
 /**
- * Which writes made here are on enough other machines: what "safe to close this device?" needs.
+ * Tracks which local writes have reached enough other machines, to tell whether the device is safe to shut down.
  *
- * Enough is what the bucket's w asks for, or all others where there are fewer. Only writes that are
- * not there yet are remembered; a write that reaches its quorum at once costs a few counters.
+ * Enough is the bucket's `w`, or all other owners if there are fewer. Only unconfirmed writes are remembered; a write
+ * that reaches its quorum immediately costs a few counters.
  *
  *     begin ─► acks ─► enough ──────────────► forgotten
- *                └──► settled, not enough ──► remembered by key ─► others have it ─► enough ─► forgotten
+ *                └──► settled, not enough ──► remembered by key ─► confirmed later ─► forgotten
  *
- * That others have it shows by an ack, by a hint that was delivered, also while the write is open,
- * and by asking them: copies get there in ways that this member does not see (`copy-check.ts`).
+ * A write is confirmed by an ack, by a delivered hint, or by polling the owners (`copy-check.ts`), since copies also
+ * spread in ways that this member does not see.
  *
- * Invariant: an ack is for the whole object as it was here, so one entry a key is enough, that of the latest
- * write. But others may have seen that write replaced elsewhere, and nothing of one that stood beside it here: so
- * the entry names those as well. In memory only: what waited before a restart shows as hints, and
- * nothing more is claimed.
+ * Invariant: an ack covers the whole object, so one entry per key suffices, for the latest write. A peer may have seen
+ * that write replaced elsewhere without ever seeing its local siblings, so the entry lists those too. The state is in
+ * memory only; after a restart, unconfirmed writes show only as hints.
  */
 import type { CausalContext } from '../causality/causal-context.ts';
 import { covers, EMPTY_CONTEXT } from '../causality/causal-context.ts';
@@ -27,39 +26,39 @@ import type { Dot, KeyRef, MachineId, MemberId } from '../types.ts';
 export interface Confirmation {
   readonly ref: KeyRef;
   readonly dot: Dot;
-  /** What its writer had seen, and itself. */
+  /** The writer's context, including this write. */
   readonly known: CausalContext;
-  /** Earlier writes of the key that wait with it, and that it did not replace. */
+  /** Earlier unconfirmed writes to the key that this one did not replace. */
   beside: readonly Dot[];
   readonly machines: Set<MachineId>;
-  /** Rises from write to write. */
+  /** A sequence number. */
   readonly order: number;
-  /** How many are enough. */
+  /** The number of other machines required. */
   wanted: number;
   isOpen: boolean;
 }
 
 export interface WritesSnapshot {
-  /** Writes that are being copied, and are not on enough other machines yet. */
+  /** Writes still being replicated that have not reached enough other machines. */
   readonly underWay: number;
-  /** Keys whose latest write made here waits to be on enough other machines. */
+  /** Keys whose latest local write has not reached enough other machines. */
   readonly unconfirmed: number;
-  /** The part of them that is on no other machine at all. */
+  /** How many of those are on no other machine. */
   readonly hereOnly: number;
-  /** False: there were more of them than are remembered. */
+  /** False if there were too many to track. */
   readonly isWhole: boolean;
 }
 
-/** Keys remembered: about 10 MB. */
+/** Most keys to track: about 10 MB. */
 export const UNCONFIRMED_MAX = 10_000;
 
 export class Confirmations {
   readonly #team: TeamState;
-  /** By key: the latest write that is settled and not on enough machines. Those looked at longest ago come first. */
+  /** By key, the latest settled but unconfirmed write. Least recently checked first. */
   readonly #byKey = new Map<string, Confirmation>();
-  /** By key: writes of which acks are awaited. */
+  /** By key, the writes still awaiting acks. */
   readonly #open = new Map<string, Set<Confirmation>>();
-  /** The ring by which it was last decided how many are enough: one that comes back is another change. */
+  /** When the ring used for `wanted` last changed. A time, so that a change back to an earlier ring also counts. */
   #ringChangedMs: number;
   #revision: number;
   #order = 0;
@@ -99,14 +98,17 @@ export class Confirmations {
     this.#closeIfEnough(confirmation);
   }
 
-  /** No more acks are awaited. @param isKeptHere False: this disk refused it, so nothing waits here. */
+  /**
+   * Stops awaiting acks.
+   * @param isKeptHere False if the local commit failed, which leaves nothing to confirm.
+   */
   settle(confirmation: Confirmation, isKeptHere: boolean): void {
     if (!confirmation.isOpen) return;
     this.#close(confirmation);
     if (isKeptHere) this.#remember(confirmation);
   }
 
-  /** Is it of interest who has this key? */
+  /** Whether the key has an unconfirmed write. */
   isWaiting({ id }: KeyRef): boolean {
     return this.#open.has(id) || this.#byKey.has(id);
   }
@@ -116,7 +118,7 @@ export class Confirmations {
     return [this.#byKey.get(id), ...(this.#open.get(id) ?? [])].some((write) => write?.machines.size === 0);
   }
 
-  /** A member has on its disk all that the context covers. */
+  /** Records that a member has stored everything that the context covers. */
   held({ id }: KeyRef, member: MemberId, context: CausalContext): void {
     const waiting = this.#byKey.get(id);
     if (waiting !== undefined && ![waiting.dot, ...waiting.beside].every((dot) => covers(context, dot))) return;
@@ -125,7 +127,7 @@ export class Confirmations {
     }
   }
 
-  /** Some that are settled and not on enough machines, in turn. */
+  /** Returns some settled but unconfirmed writes, round-robin. */
   unconfirmed(limit: number): readonly Confirmation[] {
     const next: Confirmation[] = [];
     for (const waiting of this.#byKey.values()) {
@@ -140,8 +142,8 @@ export class Confirmations {
   }
 
   /**
-   * What this disk has of the key covers this much. Writes that it does not cover are not waited for: the owners
-   * took the key over, or all agreed to forget it, and what is there now was written since.
+   * Stops tracking writes that the local copy's context no longer covers. The key was handed off or collected, and any
+   * current value was written since.
    */
   kept(waiting: Confirmation, context = EMPTY_CONTEXT): void {
     const { id } = waiting.ref;
@@ -152,12 +154,12 @@ export class Confirmations {
       this.#byKey.set(id, { ...waiting, dot, beside });
   }
 
-  /** There were more than are remembered, and now there are none: what is left shows as hints. */
+  /** Whether tracking overflowed and has since drained. Untracked writes then show only as hints. */
   get isToRecount(): boolean {
     return !this.#isWhole && this.#byKey.size === 0 && this.#underWay === 0;
   }
 
-  /** No hints are left here either. */
+  /** Clears the overflow flag. Call when no hints remain. */
   recounted(): void {
     if (this.isToRecount) this.#isWhole = true;
   }
@@ -167,14 +169,14 @@ export class Confirmations {
     const waiting = new Set<string>();
     const hereOnly = new Set<string>();
     for (const { ref, machines } of this.#byKey.values()) {
-      const thing = thingOf(ref);
-      waiting.add(thing);
-      if (machines.size === 0) hereOnly.add(thing);
+      const item = itemOf(ref);
+      waiting.add(item);
+      if (machines.size === 0) hereOnly.add(item);
     }
     return { underWay: this.#underWay, unconfirmed: waiting.size, hereOnly: hereOnly.size, isWhole: this.#isWhole };
   }
 
-  /** With other owners or settings, other numbers are enough: looked at once for each change. */
+  /** Recomputes the required counts, once per change of the ring or the settings. */
   #reconsider(): void {
     const {
       ringChangedMs,
@@ -192,7 +194,7 @@ export class Confirmations {
   #closeIfEnough(confirmation: Confirmation): void {
     if (confirmation.machines.size < confirmation.wanted) return;
     this.#close(confirmation);
-    // Whoever has this write has what it replaced, and nothing of a later one.
+    // This write's confirmation covers earlier writes, but not later ones.
     const known = this.#byKey.get(confirmation.ref.id);
     if (known !== undefined && known.order <= confirmation.order) this.#byKey.delete(confirmation.ref.id);
   }
@@ -207,7 +209,7 @@ export class Confirmations {
     if (open?.size === 0) this.#open.delete(id);
   }
 
-  /** By those who keep the key now and by those who are to: a device that is about to be one may be off for long. */
+  /** The higher requirement of the current and the pending ring, since a joining device may stay offline for long. */
   #wanted(ref: KeyRef): number {
     const { placement, pendingPlacement } = this.#team;
     const wanted = this.#wantedBy(placement, ref);
@@ -241,7 +243,7 @@ function putBeside(later: Confirmation, earlier: Confirmation): void {
   later.beside = [...later.beside, ...earlier.beside, earlier.dot].filter((dot) => !covers(later.known, dot));
 }
 
-/** All parts of a file are one thing to people. */
-function thingOf({ bucket, key, id }: KeyRef): string {
+/** Counts all chunks of a file as one item. */
+function itemOf({ bucket, key, id }: KeyRef): string {
   return bucket === PARTS_BUCKET ? key.slice(0, key.lastIndexOf('/')) : id;
 }

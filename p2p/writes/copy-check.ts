@@ -1,11 +1,11 @@
 /**
- * Asks the owners of keys whether they have what was written here, as long as too few are known to:
- * hints that others keep, exchanges and reads bring copies there in ways that this member does not see.
+ * Polls the owners of keys with unconfirmed local writes. Other members' hints, anti-entropy and read repair also
+ * deliver copies, without this member seeing it.
  *
- *     keys not confirmed ──► each alive owner that is not known to have it: its hash ── equal: it has
- *                                                                          └─ not ──► its object: does it cover the write?
+ *     unconfirmed key ──► each live unconfirmed owner: its hash ── equal: confirmed
+ *                                                         └─ differs ──► its object: does it cover the write?
  *
- * A few at a time, and as long as that confirms anything without a rest.
+ * Keys are checked in small batches, with no pause while batches keep confirming writes.
  */
 import { bytesEqual } from '../bytes/bytes.ts';
 import type { CausalContext } from '../causality/causal-context.ts';
@@ -19,7 +19,7 @@ import { decodeStored } from '../replica/object-summary.ts';
 import type { KeyRef, MemberId } from '../types.ts';
 import type { Confirmation, Confirmations } from './confirmations.ts';
 
-const LOOK_EVERY_MS = 1_000;
+const POLL_EVERY_MS = 1_000;
 const KEYS_AT_ONCE = 32;
 
 export class CopyCheck {
@@ -28,7 +28,7 @@ export class CopyCheck {
   readonly #confirmations: Confirmations;
   readonly #isHanding: (member: MemberId) => boolean;
 
-  /** @param isHanding Hints are on their way there: each says by itself what it brought. */
+  /** @param isHanding Whether hints are being delivered to the member. Each delivery confirms its own write. */
   constructor(kernel: Kernel, team: TeamState, confirmations: Confirmations, isHanding: (member: MemberId) => boolean) {
     this.#kernel = kernel;
     this.#team = team;
@@ -37,37 +37,37 @@ export class CopyCheck {
   }
 
   start(): void {
-    this.#kernel.after(LOOK_EVERY_MS, () => this.#look());
+    this.#kernel.after(POLL_EVERY_MS, () => this.#poll());
   }
 
-  #look(): void {
+  #poll(): void {
     if (this.#team.departed !== undefined) return;
     if (this.#confirmations.isToRecount) this.#recount();
     const waiting = this.#team.alivePeers().length === 0 ? [] : this.#confirmations.unconfirmed(KEYS_AT_ONCE);
     forEachLimit(
       waiting,
       KEYS_AT_ONCE,
-      (one, next) => this.#lookAt(one, next),
+      (one, next) => this.#check(one, next),
       () => {
-        if (waiting.some(({ ref }) => !this.#confirmations.isWaiting(ref))) this.#look();
+        if (waiting.some(({ ref }) => !this.#confirmations.isWaiting(ref))) this.#poll();
         else this.start();
       },
     );
   }
 
-  #lookAt(waiting: Confirmation, done: () => void): void {
+  #check(waiting: Confirmation, done: () => void): void {
     const { ref } = waiting;
-    const members = this.#unheard(waiting);
+    const members = this.#unconfirmedOwners(waiting);
     this.#kernel.read(ref, (bytes, failure) => {
       const own = bytes && decodeStored(bytes);
-      // Of a record that is damaged, nobody knows what it covers.
+      // A damaged record's context is unknown.
       if (failure === undefined && (bytes === undefined || own !== undefined))
         this.#confirmations.kept(waiting, own?.context);
       forEachLimit(
         members,
         KEYS_AT_ONCE,
         (member, next) => {
-          this.#ask(ref, own, member, (context) => {
+          this.#fetchContext(ref, own, member, (context) => {
             if (context !== undefined) this.#confirmations.held(ref, member, context);
             next();
           });
@@ -77,8 +77,8 @@ export class CopyCheck {
     });
   }
 
-  /** Owners, and those who are about to be, that are there, on machines that are not known to have the write. */
-  #unheard({ ref, machines }: Confirmation): readonly MemberId[] {
+  /** The live current and pending owners on machines that have not confirmed the write. */
+  #unconfirmedOwners({ ref, machines }: Confirmation): readonly MemberId[] {
     const { n } = this.#team.buckets.settings(ref.bucket);
     const own = this.#team.machineOf(this.#team.self);
     return this.#team.ownersOf(ref.partition, n).filter((member) => {
@@ -89,8 +89,8 @@ export class CopyCheck {
     });
   }
 
-  /** The member's context of the key. `undefined` = nothing, or no answer. */
-  #ask(
+  /** Fetches the member's context for the key. Yields `undefined` if it lacks the key or does not reply. */
+  #fetchContext(
     ref: KeyRef,
     own: KeyObject | undefined,
     member: MemberId,

@@ -1,11 +1,10 @@
 /**
- * Makes dots. Counters are reserved on disk in blocks before they are used, so a counter is never
- * given out twice, whatever was lost of the tail of the log.
+ * Allocates dots. Counters are leased on disk in blocks before use, so none is issued twice, even if the tail of the
+ * log is lost.
  *
- * A context says of an actor "all its writes of this key up to n", which is true only as long as
- * the actor's own disk holds each of them. When the disk refuses a write whose dot is on its way
- * to others already, or gives away a key with writes of the actor, that actor is finished, and the
- * next writes come from a new one.
+ * A context entry means "all of this actor's writes to the key up to n", which holds only while the actor's own disk
+ * has them all. The actor is therefore retired, and a new one takes over, when the disk refuses a write that was
+ * already sent to peers, or when a key with the actor's writes is dropped.
  */
 import { toBase64url } from '../bytes/base64url.ts';
 import type { CausalContext } from '../causality/causal-context.ts';
@@ -20,7 +19,7 @@ export class DotAllocator {
   #next: number;
   #leasedThrough: number;
   #isLeasing = false;
-  /** Those are called without a counter who wait no longer. */
+  /** Callbacks waiting for a counter. A cancelled one receives `undefined`. */
   readonly #waiting: ((counter: number | undefined) => void)[] = [];
 
   constructor(kernel: Kernel) {
@@ -35,8 +34,8 @@ export class DotAllocator {
   }
 
   /**
-   * Runs `then` with a counter that is its own; usually at once. In order of the calls.
-   * @returns For a request that is over: it waits no more. A disk that stays full would keep its room for ever.
+   * Calls `then` with a fresh counter, usually immediately, in order of the calls.
+   * @returns A function that cancels the wait. Otherwise a full disk would hold the request's reservation forever.
    */
   ready(then: (counter: number) => void): () => void {
     if (this.#leasedThrough - this.#next < this.#kernel.config.dotLease / 2) this.#lease();
@@ -55,26 +54,29 @@ export class DotAllocator {
   }
 
   /**
-   * The dot of the write that is made now, under a counter of `ready`. What is known of the key must
-   * not cover it already: a context may claim counters that were never given out.
+   * Creates the dot for a counter from `ready`. Renews the actor if a known context already covers that dot, since a
+   * context may claim counters that were never issued.
    */
   mint(counter: number, known: readonly CausalContext[]): Dot {
     if (known.some((context) => (context.upper.get(this.#actor) ?? 0) >= counter)) this.renewActor();
     return { actor: this.#actor, counter };
   }
 
-  /** The disk no longer has a key that had seen this (`undefined` = nobody knows what): the next write of the key must not claim that it has. */
+  /**
+   * Call when a key is dropped, with its context or `undefined` if that is unknown. The next write must not claim to
+   * have seen the dropped writes.
+   */
   gaveAway(seen: CausalContext | undefined): void {
     if (seen === undefined || seen.upper.has(this.#actor)) this.renewActor();
   }
 
-  /** Writes of the old actor may be known to others and not to this disk. */
+  /** Switches to a new actor, because peers may have writes of the old one that this disk lacks. */
   renewActor(): void {
     const bytes = new Uint8Array(ACTOR_BYTES).map(() => this.#kernel.random.uint32());
     this.#actor = toBase64url(bytes);
   }
 
-  /** False for a counter of ours that was never given out. */
+  /** False if the context contains a counter of our actor that was never issued. */
   mayKnow(upper: ReadonlyMap<ActorId, number>): boolean {
     return (upper.get(this.#actor) ?? 0) < this.#next;
   }
@@ -90,7 +92,7 @@ export class DotAllocator {
     this.#lease();
   }
 
-  /** The disk refused: nobody waits for ever, the requests' own timers answer. */
+  /** Retries later. Waiting requests are ended by their own timeouts. */
   leaseFailed(): void {
     this.#isLeasing = false;
     this.#kernel.after(1_000, () => {

@@ -1,15 +1,15 @@
 /**
- * A write and those who keep its key once the ring has changed. A quorum of those who keep it now may
- * be one of none who will: before it is told of, enough of the next have it as well.
+ * Replicates a write to a key's pending owners during a ring change. A quorum of the current owners may not include any
+ * pending owner, so enough pending owners must also have the write before it is acknowledged.
  *
- *     sent ──on its disk──────────────────────────────────────────► counts
- *      └──silent until the write is hedged──► probed, behind the write on the same lane
- *                  ├──answers: the write is with it──► a hint here ──► counts, if the write is strict
- *                  └──does not──► doubted ─────────────────────────► not waited for
+ *     sent ──durable there────────────────────────────────────────► counts
+ *      └──silent until the hedge──► probed, behind the write on the same lane
+ *                  ├──replies: it has received the write──► local hint ──► counts, if the write is strict
+ *                  └──no reply──► suspected ──────────────► not awaited
  *
- * What counts is that no quorum of the next owners misses the write. Who has it and has not kept it
- * yet answers no read of its key before it has, while the ring changes (`Replica.afterWrites`). The
- * hint is for the case that it forgets: it crashes, or its disk refuses.
+ * The goal is that no quorum of pending owners misses the write. During a ring change, a member that has received a
+ * write answers no read of that key until it is committed (`Replica.afterWrites`). The hint covers the case that it
+ * crashes or its disk refuses.
  */
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
@@ -34,7 +34,10 @@ export class PendingReplicas {
     this.#replica = replica;
   }
 
-  /** `undefined` where nobody else is among them. @param primaries Who keeps the key now. */
+  /**
+   * Returns `undefined` if the key gains no new owners.
+   * @param primaries The key's current primaries.
+   */
   tally({ ref, w }: PutRequest, primaries: readonly MemberId[]): Tally | undefined {
     const next = this.#of(ref);
     if (next === primaries || next.every((member) => primaries.includes(member))) return undefined;
@@ -42,8 +45,8 @@ export class PendingReplicas {
     return new Tally(targets, quorumSize(w, next.length), (member) => this.#team.machineOf(member));
   }
 
-  /** Those who are about to keep the key, or have come to since this began, get the write too: no copies yet, but none is missed. */
-  send(put: Put, heard: () => void): void {
+  /** Sends the write to owners that are pending or were added since it began. They do not count as copies yet. */
+  send(put: Put, onReply: () => void): void {
     const { ref } = put.request;
     const object = put.changed?.bytes;
     for (const member of this.#of(ref)) {
@@ -64,38 +67,38 @@ export class PendingReplicas {
         if (isDurable) put.pending.delete(member);
         if (isDurable && !reply.notOwner) put.next?.answer(member);
         else put.next?.fail(member);
-        heard();
+        onReply();
       });
       put.requestIds.push(id);
     }
-    // Members that were to keep the key when this began, and no longer are, are not asked.
+    // Give up on members that have stopped being pending owners since the write began.
     for (const { member } of put.next?.outstanding() ?? []) {
       if (member !== this.#team.self && !put.primaries.includes(member) && !put.pending.has(member))
         put.next?.fail(member);
     }
   }
 
-  /** Next owners that are away or in doubt are not waited for, and get a hint. */
+  /** Whether to keep waiting for pending owners. Offline or suspected ones get a hint instead. */
   awaits({ next, request, isHedged }: Put): boolean {
     if (next === undefined || next.verdict() === 'met' || (isHedged && !isStrict(request))) return false;
     return next.outstanding().some(({ member }) => this.#team.liveness(member) === 'alive');
   }
 
-  hedge(put: Put, heard: () => void): void {
+  hedge(put: Put, onReply: () => void): void {
     for (const { member } of put.next?.outstanding() ?? []) {
       if (!put.tally.has(member)) this.#team.prober.probe(member);
-      if (put.pending.has(member) && isStrict(put.request)) this.#askWhetherItCame(put, member, heard);
+      if (put.pending.has(member) && isStrict(put.request)) this.#confirmReceipt(put, member, onReply);
     }
   }
 
-  /** A lane keeps its order, and a probe costs no disk. */
-  #askWhetherItCame(put: Put, member: MemberId, heard: () => void): void {
+  /** Lanes are ordered and a probe needs no disk, so its reply proves that the write arrived. */
+  #confirmReceipt(put: Put, member: MemberId, onReply: () => void): void {
     const id = this.#kernel.request(member, 'quorum', { kind: 'probe' }, (reply) => {
-      // A hint follows from what is on this disk.
+      // A hint can be stored only once the local commit has succeeded.
       if (reply === undefined || put.isSettled || !put.tally.hasAnswered(this.#team.self)) return;
       this.#keepHint(put, member, () => {
         put.next?.answer(member);
-        heard();
+        onReply();
       });
     });
     put.requestIds.push(id);

@@ -1,16 +1,15 @@
 /**
  * Coordinates writes (Dynamo, 2007, sections 4.4 to 4.6; Riak's put FSM).
  *
- *     client ─► self a replica? ──no──► forwarded once to a primary that is
+ *     client ─► is this a replica? ──no──► forward once to a primary
  *                     │yes
  *                     ▼
  *        lock key, read, mint the dot, write
- *           ├─► commit here ─────────────► ack ┐
+ *           ├─► local commit ────────────► ack ┐
  *           ├─► replicate to primaries ──► ack ├─► tally: met, pending, impossible ─► one reply
- *           └─► stand-ins with hints ────► ack ┘        late acks ─► notice; the missed ─► hints
+ *           └─► fallbacks, with hints ───► ack ┘        late acks ─► notice; missed owners ─► hints
  *
- * A retry carries its write id: where the write is known already, also as replaced, no second dot
- * is made.
+ * A retry carries the same write id. If that write is already known, even as replaced, no second dot is minted.
  */
 import { covers } from '../causality/causal-context.ts';
 import { contextToken } from '../causality/context-token.ts';
@@ -48,7 +47,7 @@ export interface PutParts {
   readonly dotAllocator: DotAllocator;
   readonly confirmations: Confirmations;
   readonly departures: Departures;
-  /** Is its record here known to be damaged, with nobody who could have another? */
+  /** Whether the local record is damaged and no peer can have a copy. */
   readonly isLost: (ref: KeyRef) => boolean;
 }
 
@@ -82,15 +81,15 @@ export class PutCoordinator {
     });
   }
 
-  /** This member keeps the key, or, unless the write is strict, stands in for those who do. */
+  /** Coordinates a write as a primary or, unless the write is strict, as a fallback. */
   coordinate(request: PutRequest): void {
     this.#begin(request, undefined);
   }
 
-  /** @param tried The same request, which has failed. */
+  /** @param tried The failed first attempt, if this is a retry. */
   #begin(asked: PutRequest, tried: Put | undefined): void {
     if (this.#team.departed !== undefined || this.#departures.isClosed) {
-      // Its ring is this member alone, or about to be: nobody would ever read what it took now.
+      // This member has left or is leaving, so no peer would ever read the write.
       asked.respond({
         kind: 'unreachable',
         needed: tried?.tally.needed ?? 1,
@@ -139,18 +138,18 @@ export class PutCoordinator {
     if (put.isSettled) return;
     this.#replica.mutate({
       ref: request.ref,
-      // What is lost for good must not keep its name for ever.
+      // A permanently lost record must not block its key forever.
       onDamage: this.#isLost(request.ref) ? 'start-empty' : 'fail',
       keepsReserve: request.isForwarded === true && put.tried === undefined,
       change: (before) => {
-        // It waited for its turn until this member no longer takes any.
+        // The member closed while this write waited for the key's lock.
         if (this.#departures.isClosed) this.#unreachable(put);
         const object = put.isAnswered ? undefined : this.#apply(put, before, counter);
         if (object === undefined) return undefined;
         return { object, hintTargets: this.#hintTargets(put) };
       },
       prepared: (changed) => {
-        // A disk in doubt has answered too late: what it took stays, and repair spreads it.
+        // The commit finished after the timeout. The write stays, and repair will spread it.
         if (put.isSettled) return;
         put.changed = changed;
         put.readEpoch = this.#fencing.epoch.readEpoch;
@@ -199,14 +198,17 @@ export class PutCoordinator {
     return written.object;
   }
 
-  /** The newest writes with ids for the answer. Those that its context does not cover are left out first: the list is bounded. */
+  /**
+   * The newest writes with ids, for the reply's token. Uncovered ones are filtered out first, because the list is
+   * bounded.
+   */
   #writesWith({ request, context }: Put, { siblings }: KeyObject, dot: Dot): readonly ReplacedWrite[] {
     const written = siblings.find((sibling) => sameDot(sibling.dot, dot));
     const replaced = (written?.replaced ?? []).filter((write) => covers(context, write.dot));
     return replacedBy([{ ...(written ?? request), dot, replaced }], request.seenWrites) ?? [];
   }
 
-  /** The disk may have lost since what it took then: with another dot it would be two writes. */
+  /** Merges in the first attempt if the disk has lost it since. A new dot would duplicate the write. */
   #withTried({ tried }: Put, stored: KeyObject): KeyObject {
     if (
       tried?.dot === undefined ||
@@ -218,13 +220,13 @@ export class PutCoordinator {
     return merge(stored, tried.changed.object);
   }
 
-  /** Its dot, if it was made before: what has seen that may have replaced it, and remembers no more of it. */
+  /** The write's existing dot, if any. The first attempt is checked first, since a successor may no longer list it. */
   #dotOf({ request, tried }: Put, before: KeyObject): Dot | undefined {
     if (tried?.dot !== undefined && covers(before.context, tried.dot)) return tried.dot;
     return request.imported?.origin === undefined ? dotOfWrite(before, request) : undefined;
   }
 
-  /** In every bucket: any may come to show the latest only. */
+  /** Writes are stamped in every bucket, since any may switch to last-writer-wins. */
   #stampOf({ imported, seenStamp }: PutRequest, before: KeyObject): number {
     const held = latestStamp(before.siblings);
     return imported === undefined
@@ -264,13 +266,13 @@ export class PutCoordinator {
 
   #committed(put: Put, result: CommitResult): void {
     if (put.changed === undefined) {
-      // Refused, or its time was over before its turn came: nothing was written anywhere.
+      // The write was refused, or timed out waiting for the lock. Nothing was stored anywhere.
       if (!result.ok) this.#refuse(put, { kind: 'read-only', message: result.message });
     } else if (result.ok) {
       this.#acked(put, this.#team.self);
     } else {
       this.#dotAllocator.renewActor();
-      // Copies that were sent already live on at others: then those who have one say how it ended.
+      // If copies were already sent, the replicas' replies decide the outcome.
       if (result.readOnly && put.requestIds.length === 0)
         this.#refuse(put, { kind: 'read-only', message: result.message });
       this.#failed(put, this.#team.self);
@@ -279,12 +281,12 @@ export class PutCoordinator {
   }
 
   #acked(put: Put, member: MemberId): void {
-    // Its timer may come after what was on its way when this machine stood still.
+    // After a pause of this machine, a buffered ack may be processed before the overdue timer.
     if (this.#kernel.now.nowMs > put.startedMs + put.request.timeoutMs) this.#expire(put);
     put.next?.answer(member);
     if (!put.tally.answer(member)) return;
     if (put.confirmation !== undefined) this.#confirmations.confirm(put.confirmation, member);
-    // Later than its time nothing is said: a stand-in that answered may have handed its copy on.
+    // Report no copies after the timeout, since a fallback may have handed off its copy by then.
     if (put.isAnswered && !put.isTriedAgain && !put.isSettled) this.#noticeCopies(put);
     this.#evaluate(put);
   }
@@ -299,7 +301,7 @@ export class PutCoordinator {
     const verdict = put.tally.verdict();
     const waitsForMore = put.request.w === 'any' && put.tally.isAwaiting && !put.isHedged;
     if (verdict === 'met' && !waitsForMore && !this.#next.awaits(put)) this.#answer(put);
-    // Not before this disk has answered: the refusal says how many copies there are all the same.
+    // Wait for the local commit, so that the refusal reports the number of copies correctly.
     if (verdict === 'impossible' && !put.tally.isOutstanding(this.#team.self)) this.#unreachable(put);
     if (!put.tally.isAwaiting && put.pending.size === 0 && put.isAnswered) this.#settle(put);
   }
@@ -313,7 +315,7 @@ export class PutCoordinator {
     const { primaries } = this.#team.preferenceList(ref);
     const isAlone = primaries.length === 1 && primaries[0] === this.#team.self;
     const hereOnly = w === 'any' && !elsewhere && !isAlone;
-    // Others seem to be there, and may not be: after a crash only a hint tells that they lack it.
+    // Peers appear online but have not acknowledged. After a crash, only a hint would record that they lack the write.
     if (hereOnly) this.#hintMissed(put);
     this.#kernel.emit({ kind: 'trace', event: { kind: 'write-acknowledged', evidence: evidenceOf(put, this.#team) } });
     put.request.respond({
@@ -340,7 +342,7 @@ export class PutCoordinator {
         put.request.respond(refusal);
       else this.#begin({ ...put.request, timeoutMs }, put);
     };
-    // If the own disk has not kept the write, it lives on at others alone: only they can tell what became of it.
+    // Retry only if the write is stored locally. Otherwise only peers know what became of it.
     const isKept = put.tally.hasAnswered(this.#team.self);
     put.isTriedAgain =
       refusal.kind === 'unreachable' && isKept && retryOnRingChange(this.#kernel, this.#team, put, again);
@@ -362,17 +364,17 @@ export class PutCoordinator {
     this.#settle(put);
   }
 
-  /** Nothing more is coming. */
+  /** Stops waiting for replies. */
   #settle(put: Put): void {
     if (put.isSettled) return;
     put.isSettled = true;
     put.stopWaiting();
     this.#hedging.end(put);
-    // A disk that hangs may take the write all the same: until it has answered, the write is under way.
+    // A stalled disk may still commit the write, so conclude only once it has responded.
     if (!put.tally.isOutstanding(this.#team.self) || put.changed === undefined) this.#conclude(put);
   }
 
-  /** Everybody has answered, or is not waited for, and this disk has. */
+  /** Runs once the write is settled and the local commit has finished. */
   #conclude(put: Put): void {
     put.isConcluded = true;
     if (put.confirmation !== undefined)
@@ -380,11 +382,11 @@ export class PutCoordinator {
     this.#hintMissed(put);
   }
 
-  /** Whoever lacks the write gets a hint here, unless a stand-in has one. */
+  /** Stores a hint for owners that lack the write, unless a fallback has one. */
   #hintMissed(put: Put): void {
     const object = put.changed?.bytes;
     const isKeptHere = put.tally.hasAnswered(this.#team.self);
-    // An object that was read before a collection must not be kept beyond it: an exchange brings those who lack it the present one.
+    // An object read before a collection must not outlive it. Anti-entropy delivers the current state instead.
     if (object === undefined || !isKeptHere || this.#fencing.epoch.isBefore(put.readEpoch)) return;
     const others = put.tally.answered().filter(({ member }) => member !== this.#team.self);
     const covered = new Set(others.map(({ standsFor }) => standsFor));
@@ -399,12 +401,12 @@ export class PutCoordinator {
     const kept = ({ ok }: CommitResult): void => {
       if (!ok) for (const target of targets) put.hinted.delete(target);
     };
-    // In the key's turn: a later write of it may have left newer hints.
+    // Write under the key's lock, since a later write may have stored newer hints.
     if (targets.length > 0)
       this.#replica.readdress(put.request.ref, object, { readEpoch: put.readEpoch, targets }, kept);
   }
 
-  /** Primaries that are away and that no other stands in for: this device keeps their hint. */
+  /** The offline primaries without another fallback, whose hints this device stores. */
   #hintTargets(put: Put): readonly MemberId[] {
     const stoodFor = new Set(
       put.tally
@@ -422,7 +424,7 @@ export class PutCoordinator {
     return hinted;
   }
 
-  /** Of a file that is kept here anyway, hints would be as much again: whoever comes back gets it by comparing. */
+  /** File chunks that this device owns get no hints, which would double their size. Anti-entropy delivers them. */
   #toHint({ request: { ref }, hinted }: Put, missing: readonly MemberId[]): readonly MemberId[] {
     const isKeptAnyway =
       ref.bucket === PARTS_BUCKET && this.#team.preferenceList(ref).primaries.includes(this.#team.self);

@@ -1,7 +1,6 @@
 /**
- * A write whose key is kept elsewhere: handed once to a primary, which becomes its coordinator. If
- * none answers, this member stands in for them (sloppy), under the same write id, so a write that
- * did arrive is not made twice.
+ * Forwards a write to a primary, which coordinates it. If no primary replies, a sloppy write is coordinated here as a
+ * fallback. It keeps its write id, so a write that did arrive is not duplicated.
  */
 import { contextToken } from '../causality/context-token.ts';
 import { NO_RETRY } from '../causality/replaced-writes.ts';
@@ -17,24 +16,23 @@ import type { PutCoordinator } from './put-coordinator.ts';
 import type { PutRequest } from './put-request.ts';
 import { isStrict } from './put-request.ts';
 
-/** Part of a request's remaining time that one primary gets to answer, before the next is tried. */
+/** The fraction of the remaining time that each primary gets to reply. */
 const SHARE_OF_TIME = 0.4;
 
-/** A write on its way to a coordinator. */
 interface Forwarding {
   readonly request: PutRequest;
-  /** Token of `request.seen`. */
+  /** The token for `request.seen`. */
   readonly context: string | undefined;
   readonly startedMs: number;
-  /** Hash of the placement, as this member saw it at the beginning. */
+  /** The placement hash when the request started. */
   readonly placementHash: Uint8Array;
-  /** The write has failed once already, on a view of the ring that was old. */
+  /** This is the retry after a failure caused by an outdated ring. */
   readonly isSecond: boolean;
-  /** Somebody said that it is not the one to ask, or has nothing of it. */
+  /** A primary refused the write without storing it. */
   isRefused: boolean;
 }
 
-/** Where a write of this device, or of its clients, goes. */
+/** Routes this device's writes to their coordinator. */
 export class PutRouter {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
@@ -46,17 +44,20 @@ export class PutRouter {
     this.#puts = puts;
   }
 
-  /** Coordinates the write here, if this member keeps the key, or hands it on. @param context Of `request.seen`. */
+  /**
+   * Coordinates the write here if this member is a primary, and forwards it otherwise.
+   * @param context The token for `request.seen`.
+   */
   route(context: string | undefined, request: PutRequest, isSecond = false): void {
     const primaries = this.#primariesOf(request);
     if (primaries.includes(this.#team.self)) {
       this.#puts.coordinate(request);
       return;
     }
-    const handedOn = { ...request, writeId: retryable(request.writeId) };
+    const forwarded = { ...request, writeId: retryable(request.writeId) };
     this.#forward(
       {
-        request: handedOn,
+        request: forwarded,
         context,
         startedMs: this.#kernel.now.nowMs,
         placementHash: this.#team.placementHash(),
@@ -72,12 +73,12 @@ export class PutRouter {
     const leftMs = Math.max(0, Math.floor(forwarding.startedMs + request.timeoutMs - this.#kernel.now.nowMs));
     const isSloppy = !isStrict(request);
     const alive = primaries.filter((member) => this.#team.liveness(member) === 'alive');
-    // A strict write has nobody else: those in doubt are tried too, last.
+    // A strict write has no fallback, so suspected primaries are tried last.
     const doubted = isSloppy ? [] : primaries.filter((member) => this.#team.liveness(member) === 'suspect');
     const [next, ...others] = [...alive, ...doubted];
     if (next === undefined) {
       if (isSloppy) this.#puts.coordinate({ ...request, timeoutMs: leftMs });
-      else this.#nobody(forwarding);
+      else this.#retryOrRefuse(forwarding);
       return;
     }
     const { ref, value, contentType, w, sloppy, writeId, writtenBy } = request;
@@ -109,7 +110,7 @@ export class PutRouter {
       this.#kernel.timers.cancel(timer);
       const answer = reply?.kind === 'forward-put-reply' ? reply : undefined;
       forwarding.isRefused ||= answer !== undefined && isRefusal(answer);
-      // A primary whose disk is full, or that is none, says nothing of the others. With `w=any` this member is the last resort.
+      // One primary's refusal or full disk does not rule out the others. With `w=any`, this member is the last resort.
       const hasAlternative = others.length > 0 || w === 'any';
       const isFinal = answer !== undefined && !isRefusal(answer) && (answer.outcome !== 'read-only' || !hasAlternative);
       if (!isFinal) return this.#forward(forwarding, others);
@@ -121,8 +122,8 @@ export class PutRouter {
     });
   }
 
-  /** No primary took a strict write. Those who are none have sent what they know of the team: once more, by that. */
-  #nobody(forwarding: Forwarding): void {
+  /** Handles a strict write that no primary accepted. Refusing members have gossiped their view, so retry once. */
+  #retryOrRefuse(forwarding: Forwarding): void {
     const { request, context } = forwarding;
     const again = (timeoutMs: number): void => this.route(context, { ...request, timeoutMs }, true);
     if (retryOnRingChange(this.#kernel, this.#team, forwarding, again)) return;
@@ -135,17 +136,17 @@ export class PutRouter {
   }
 }
 
-/** It has written nothing itself, be it that it keeps no copy of the key by its own view. */
+/** Whether the coordinator stored nothing, for example because it is not an owner in its own view. */
 function isRefusal({ outcome, acks }: MessageOf<'forward-put-reply'>): boolean {
   return outcome === 'unreachable' && acks === 0;
 }
 
-/** The id of a write whose client gave none. */
+/** Generates an id for a write whose client supplied none. */
 export function newWriteId({ random }: Kernel): string {
   return `${NO_RETRY}${random.uint32().toString(36)}-${random.uint32().toString(36)}-${random.uint32().toString(36)}`;
 }
 
-/** A write that is handed on may be made at two coordinators. */
+/** Strips `NO_RETRY`, because a forwarded write may reach two coordinators. */
 function retryable(writeId: string): string {
   return writeId.startsWith(NO_RETRY) ? writeId.slice(NO_RETRY.length) : writeId;
 }

@@ -1,4 +1,4 @@
-/** Reasons to refuse a user's write once the state of its key is known. Imports are never refused: they lose nothing. */
+/** Checks on a user's write that depend on the key's current state. Imports are exempt, so that they lose no data. */
 import { covers } from '../causality/causal-context.ts';
 import { isReused } from '../causality/replaced-writes.ts';
 import type { KeyObject } from '../causality/sibling.ts';
@@ -7,7 +7,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { PutRequest } from './put-request.ts';
 
-/** @param before What is there; the write is none that it knows already. */
+/** @param before The stored object, which does not already contain this write. */
 export function refusalOf(
   request: PutRequest,
   before: KeyObject,
@@ -20,7 +20,7 @@ export function refusalOf(
     return { kind: 'bad-request', code: 'BAD_REQUEST', message };
   }
   const { objectBytesMax, siblingsMax } = kernel.config;
-  // A write of a last-writer-wins bucket replaces what is here.
+  // A last-writer-wins write replaces all existing siblings.
   const beside = team.isLatestOnly(ref.bucket) ? [] : before.siblings;
   const bytes = beside.reduce((sum, sibling) => sum + (sibling.value?.length ?? 0), value?.length ?? 0);
   if (value !== undefined && bytes > objectBytesMax) {

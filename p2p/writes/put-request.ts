@@ -1,17 +1,18 @@
-/** The request to the coordinator of a write. */
 import type { CausalContext } from '../causality/causal-context.ts';
 import type { ReplacedWrite } from '../causality/sibling.ts';
 import type { Refusal, WriteOutcome } from '../kernel/commands.ts';
 import type { Dot, KeyRef, MemberId, WriteQuorumSpec } from '../types.ts';
 
-/** The part of a write out of a backup that stays as it was first made. */
+/** The original metadata of a write imported from a backup. */
 export interface Imported {
-  /** Its dot then: nothing is written where the key has seen it. `undefined` = it was never made. */
+  /**
+   * The original dot; nothing is written if the key's context covers it. `undefined` for a value edited in the backup.
+   */
   readonly origin: Dot | undefined;
   readonly writtenAt: number;
-  /** Its place among concurrent writes. */
+  /** The original last-writer-wins stamp. */
   readonly stamp: number;
-  /** Context of its first writer. */
+  /** The original writer's context. */
   readonly seen: CausalContext;
 }
 
@@ -30,14 +31,14 @@ export interface PutRequest {
   readonly writeId: string;
   readonly writtenBy: MemberId;
   readonly imported: Imported | undefined;
-  /** Tell the window about copies that come late. */
+  /** Whether to notify local clients of copies that are acknowledged late. */
   readonly isLocal: boolean;
-  /** Another member handed the write to this one. */
+  /** Another member forwarded the write. */
   readonly isForwarded?: true;
   readonly respond: (outcome: WriteOutcome | Refusal) => void;
 }
 
-/** Only primaries count. */
+/** Whether only primaries count towards the quorum. */
 export function isStrict({ sloppy, w }: Pick<PutRequest, 'sloppy' | 'w'>): boolean {
   return !sloppy && w !== 'any';
 }

@@ -1,4 +1,4 @@
-/** A write on its way, and how far it is. `put-coordinator.ts` moves it on. */
+/** The state of a write in progress, driven by `put-coordinator.ts`. */
 import type { CausalContext } from '../causality/causal-context.ts';
 import type { ReplacedWrite } from '../causality/sibling.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -8,17 +8,16 @@ import type { Dot, MemberId } from '../types.ts';
 import type { Confirmation } from './confirmations.ts';
 import type { PutRequest } from './put-request.ts';
 
-/** One write on its way. */
 export interface Put {
   readonly request: PutRequest;
   readonly tally: Tally;
-  /** Owners of the key when this began, asked or not: hints take care of those who are away. */
+  /** The key's primaries when the write began, including offline ones. */
   readonly primaries: readonly MemberId[];
-  /** For whom a hint of this write is on disk here, or in the batch of it. */
+  /** The members for which a hint is stored here, or is in the write's batch. */
   readonly hinted: Set<MemberId>;
   readonly requestIds: number[];
   readonly timers: ReturnType<Kernel['after']>[];
-  /** It may wait for a dot still. */
+  /** Cancels the wait for a dot. */
   stopWaiting: () => void;
   changed: Changed | undefined;
   readEpoch: number;
@@ -28,27 +27,27 @@ export interface Put {
   writes: readonly ReplacedWrite[];
   /** The write's own dot, once it has one. */
   dot: Dot | undefined;
-  /** On which other machines it is known to be. */
+  /** Tracks the other machines known to have the write. */
   confirmation: Confirmation | undefined;
-  /** Those who keep the key once the ring has changed, where others are among them. */
+  /** The tally of the pending owners, if a ring change adds any. */
   readonly next: Tally | undefined;
-  /** Members that are about to keep the key, and have not said that they have this write. */
+  /** Pending owners that have not acknowledged the write. */
   readonly pending: Set<MemberId>;
   readonly startedMs: number;
-  /** Hash of the placement, as this member saw it at the beginning. */
+  /** The placement hash when the request started. */
   readonly placementHash: Uint8Array;
-  /** The request has failed once already, on a view of the ring that was old. */
+  /** This is the retry after a failure caused by an outdated ring. */
   readonly isSecond: boolean;
-  /** What came of it then: it is one write, whatever became of it since. */
+  /** The first attempt's result, so that the retry remains the same write. */
   readonly tried: Pick<Put, 'dot' | 'changed' | 'readEpoch'> | undefined;
-  /** Somebody keeps the write, and says that it is not one of its primaries. */
+  /** A replica replied that it is not a primary of the key. */
   isRefused: boolean;
   isAnswered: boolean;
-  /** Not answered by this try, but to be by another. */
+  /** A retry will answer the client instead of this attempt. */
   isTriedAgain: boolean;
   isSettled: boolean;
-  /** This disk has answered as well. */
+  /** The write is settled and the local commit has finished. */
   isConcluded: boolean;
-  /** `w=any` no longer waits to hear of more copies. */
+  /** The hedge delay has passed, so `w=any` stops waiting for more copies. */
   isHedged: boolean;
 }

@@ -1,4 +1,4 @@
-/** Why a write was answered as it was: the copies that counted, and the owners that had none to show. */
+/** Explains a write's outcome: the copies that counted, and the owners that did not acknowledge. */
 import type { WriteEvidence } from '../kernel/trace.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { Put } from './put.ts';
