@@ -6,7 +6,6 @@ import type { StoredSibling } from '../../../../p2p/causality/sibling.ts';
 import { latestOnly, liveSiblings } from '../../../../p2p/causality/key-object.ts';
 import { distinctWrites } from '../../../../p2p/causality/replaced-writes.ts';
 
-/** Numbers below the last that are not among them. */
 const dot = (counter: number): { actor: string; counter: number } => ({ actor: 'x', counter });
 
 /** A write whose writer had seen exactly the numbered writes. */

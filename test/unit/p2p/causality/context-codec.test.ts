@@ -1,4 +1,4 @@
-/** CV-2: the bytes of a context, and those that are none. */
+/** CV-2: the encoding of contexts, valid and malformed. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ByteReader, MalformedError } from '../../../../p2p/bytes/byte-reader.ts';
@@ -9,7 +9,7 @@ import { readContext, writeContext } from '../../../../p2p/causality/object-code
 
 const decode = (bytes: Uint8Array): CausalContext => readContext(new ByteReader(bytes));
 
-/** All writes of x up to 9, except those of the entries: a counter, or 0, the first and how many follow. */
+/** Encodes all writes of x up to 9, with exceptions. Each entry is `[counter]` or `[0, from, to - from]`. */
 function contextBut(...entries: readonly (readonly number[])[]): Uint8Array {
   const writer = new ByteWriter().varint(1);
   writeActor(writer, 'x');

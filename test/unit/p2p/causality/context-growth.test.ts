@@ -1,4 +1,4 @@
-/** The cost of an actor for each opening of a store. */
+/** The cost of using one actor per boot. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { test } from 'node:test';
@@ -12,7 +12,7 @@ import { keyRef } from '../../../../p2p/ring/position.ts';
 const REF = keyRef('b', 'k', 8);
 const SEAL = sealOf({ nonce: new Uint8Array(16) });
 
-/** A key that is written ten times in each opening, by somebody who has seen all before. */
+/** A key written ten times per boot, each time with the latest context. */
 function writtenIn(openings: number): KeyObject {
   let object = EMPTY_OBJECT;
   for (let opening = 0; opening < openings; opening += 1) {
@@ -31,7 +31,7 @@ function writtenIn(openings: number): KeyObject {
   return object;
 }
 
-test('CV-17 each opening of a store costs written keys 11 bytes', () => {
+test('CV-17 each boot adds 11 bytes to a written key\'s context', () => {
   const [one, many] = [writtenIn(1), writtenIn(1_001)];
   assert.equal(many.context.upper.size, 1_001);
   const perOpening =
@@ -41,7 +41,7 @@ test('CV-17 each opening of a store costs written keys 11 bytes', () => {
   assert.ok(bytes < 22.2, `${bytes} bytes of the object an opening: its context, and what its sibling has seen`);
 });
 
-test('CV-17 a key written in 4,000 openings is read and replaced', () => {
+test('CV-17 the token of a key written in 4,000 boots is readable', () => {
   const upper = new Map(Array.from({ length: 4_000 }, () => [randomBytes(8).toString('base64url'), 1_000]));
   const token = contextToken(REF, { upper, except: [] }, SEAL);
   assert.ok(token.length <= TOKEN_CHARS_MAX);

@@ -1,4 +1,4 @@
-/** QP-40, QP-41: the writes that a token tells of. */
+/** QP-40, QP-41: the writes listed in a token. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { test } from 'node:test';
@@ -53,7 +53,7 @@ test('QP-41 each write costs 11 bytes; tokens without any stay readable', () => 
   assert.ok(reading.kind === 'context' && reading.writes.length === 0);
 });
 
-test('QP-41 a context that fills a token goes without writes', () => {
+test('QP-41 a token at its size limit omits the writes', () => {
   const upper = new Map(Array.from({ length: 4_462 }, () => [randomBytes(8).toString('base64url'), 1_000]));
   assert.ok(TOKEN_CHARS_MAX - contextToken(REF, { upper, except: [] }, SEAL).length < 100);
   const [actor = ''] = upper.keys();
@@ -68,7 +68,7 @@ test('QP-41 a context that fills a token goes without writes', () => {
 
 test('QP-41 invented writes, too many and empty lists are malformed', () => {
   const token = fromBase64url(written([write('a', 1)])) ?? assert.fail();
-  // From the end: seal, check, counter, number of the actor, tag, count.
+  // Fields from the end: seal, check, counter, actor index, tag, count.
   const at = { counter: token.length - 13, actor: token.length - 14, count: token.length - 23 };
   const body = (index: number, value: number): string => {
     const changed = token.with(index, value).subarray(0, token.length - 12);

@@ -19,7 +19,7 @@ function kept(marks: readonly VersionMark[], retention: Partial<Retention>, nowM
   );
 }
 
-test('CV-13 beyond the count or too old: whichever comes first', () => {
+test('CV-13 versions are dropped by count or age, whichever comes first', () => {
   assert.deepEqual(kept(MARKS, { versions: 2 }), [1, 4, 5], 'the newest, and the landmark of the last minute');
   assert.deepEqual(kept(MARKS, { keptSince: 3 }), [3, 4, 5]);
   assert.deepEqual(kept(MARKS, { versions: 2, keptSince: 5 }), [5]);
@@ -32,7 +32,7 @@ test('CV-13 a clock that jumps does not change the newest versions', () => {
   assert.deepEqual(kept(marks, { versions: 2 }), [1, 3, 4]);
 });
 
-test('CV-6 what comes late stands before all that replaced it', () => {
+test('CV-6 a late version is inserted before its successors', () => {
   const added = (counter: number, seen?: CausalContext): number[] =>
     withAdded([mark(1), mark(3), mark(4)], [{ dot: { actor: 'x', counter }, ...(seen && { seen }) }], 50).map(
       ({ dot }) => dot.counter,
@@ -43,7 +43,7 @@ test('CV-6 what comes late stands before all that replaced it', () => {
   assert.deepEqual(added(3, upTo(2)), [1, 3, 4], 'it is kept already');
 });
 
-test('CV-21 what another device saw replaced stands behind what its writer had seen, whenever that was replaced here', () => {
+test('CV-21 a fetched version is inserted after its ancestors, regardless of time', () => {
   const theirs = [3, 2].map((counter) => ({ ...mark(counter), seen: upTo(counter - 1) }));
   assert.deepEqual(
     withAdded([mark(1, 40)], theirs, 50).map(({ dot }) => dot.counter),
@@ -51,7 +51,7 @@ test('CV-21 what another device saw replaced stands behind what its writer had s
   );
 });
 
-test('CV-21 where the latest write wins, what another device saw replaced is put in by time', () => {
+test('CV-21 under last-writer-wins, fetched versions are inserted by time', () => {
   const theirs = [2, 5].map((counter) => mark(counter));
   assert.deepEqual(
     withAdded(
@@ -63,7 +63,7 @@ test('CV-21 where the latest write wins, what another device saw replaced is put
   );
 });
 
-test('CV-13 of a burst of saves, the version that stood before it stays', () => {
+test('CV-13 the version that was current before a burst of saves is kept', () => {
   const ages = [600, 599.9, 599.8, 40, 39.9, 39.8, 0.25].map((minutes) => minutes * MINUTE_MS);
   const marks = ages.map((age, index) => mark(index + 1, DAY_MS - age));
   assert.deepEqual(kept(marks, { versions: 1 }, DAY_MS), [1, 4, 7]);
@@ -71,12 +71,12 @@ test('CV-13 of a burst of saves, the version that stood before it stays', () => 
   assert.deepEqual(kept(marks, { versions: 0 }, DAY_MS), []);
 });
 
-test('CV-13 a version that arrives late does not displace one that stood long', () => {
+test('CV-13 a late version does not displace a long-lived one', () => {
   const marks = [mark(1, 0), mark(2, DAY_MS), mark(3, DAY_MS / 2), mark(4, DAY_MS)];
   assert.ok(kept(marks, { versions: 1 }, DAY_MS).includes(3));
 });
 
-test('CV-13 a replaced version stays for three quarters of the time that it stood', () => {
+test('CV-13 a replaced version is kept for three quarters of its lifetime', () => {
   // From a second to twelve days, each order of magnitude equally often.
   const pause = fc.integer({ min: 0, max: 60 }).map((tenths) => Math.round(1_000 * 10 ** (tenths / 10)));
   const sessions = fc.array(fc.tuple(pause, pause, fc.integer({ min: 1, max: 20 })), {
@@ -126,7 +126,7 @@ test('CV-13 thirty days of saves leave few versions of every age', () => {
   }
 });
 
-test('CV-20 what stood at a parting stays, and what came next', () => {
+test('CV-20 the version current at a disconnection is kept, with its successor', () => {
   assert.deepEqual(kept(MARKS, { versions: 1, parted: [3] }), [1, 3, 4, 5]);
   assert.deepEqual(kept(MARKS, { versions: 1, parted: [9] }), [1, 5], 'nothing was replaced since');
   const many = Array.from({ length: 100 }, (_, index) => mark(index + 1));

@@ -4,7 +4,7 @@ import { EMPTY_CONTEXT, only, union } from '../../../../p2p/causality/causal-con
 import type { StoredSibling } from '../../../../p2p/causality/sibling.ts';
 import { unbrokenOf } from '../../../../p2p/causality/unbroken.ts';
 
-/** A write like `a3` whose writer had seen these. */
+/** Builds a write such as `a3`, whose writer had seen the given writes. */
 function version(name: string, ...seen: readonly string[]): StoredSibling {
   const dotOf = (text: string): { actor: string; counter: number } => ({
     actor: text.slice(0, 1),

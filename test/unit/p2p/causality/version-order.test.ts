@@ -6,7 +6,7 @@ import { commonBase } from '../../../../p2p/causality/common-base.ts';
 import type { StoredSibling } from '../../../../p2p/causality/sibling.ts';
 import { newestFirst } from '../../../../p2p/causality/version-order.ts';
 
-/** The write `name`, whose writer had seen those and all that they had seen. */
+/** Builds the write `name`, which descends from the writes in `from`. */
 function written(name: string, from: readonly StoredSibling[], writtenAt: number): StoredSibling {
   const seen = from.reduce((context, one) => union(context, withWrite(one.seen, one.dot)), EMPTY_CONTEXT);
   const dot = { actor: name, counter: 1 };

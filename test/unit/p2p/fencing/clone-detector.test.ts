@@ -1,4 +1,4 @@
-/** A member against what its team remembers of it: restarts, backups that were put back, copies. */
+/** Detection of restarts, restored backups and clones from the heartbeats that peers report. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { HEARTBEAT_MAX, INCARNATION_MAX, BOOTS_MAX } from '../../../../p2p/bounds.ts';
@@ -36,7 +36,7 @@ function started(boots: number, remembered: { name: string; bytes: Uint8Array }[
   return node;
 }
 
-/** Hears a heartbeat of a boot that was shown before. */
+/** Delivers a boot's signature, then its heartbeat. */
 function hears(node: Node, heartbeat: number, boot: string, now = at(1_000)): readonly Effect[] {
   showsLife(node, boot, Math.floor(heartbeat / LIFE), now);
   return isTold(node, heartbeat, boot, now);
@@ -71,7 +71,7 @@ const putOutcome = (node: Node, now: Now) => {
   return effects.find((effect) => effect.kind === 'reply')?.outcome.kind;
 };
 
-test('MB-26 a restart counts above everything that its earlier boot said', () => {
+test('MB-26 a restart\'s heartbeats exceed all those of the previous boot', () => {
   const node = started(6);
   const own = ownBeat(node);
   hears(node, 5 * LIFE + 900_000_000, 'the run before');
@@ -82,7 +82,7 @@ test('MB-26 a restart counts above everything that its earlier boot said', () =>
   );
 });
 
-test('MB-26 a stale store goes on above the boot others know', () => {
+test('MB-26 a stale store jumps past the boot that peers report', () => {
   const node = started(3);
   const effects = hears(node, 42 * LIFE + 7, 'later');
   assert.ok(ownBeat(node) > 42 * LIFE + 7);
@@ -180,7 +180,7 @@ test('MB-27 a stale store hands over no hint and no partition', () => {
   );
 });
 
-test('MB-28 one observer’s word limits a copy to gossip', () => {
+test('MB-28 one peer\'s report restricts a clone to gossip', () => {
   const node = started(3);
   node.step({ kind: 'peer', event: { kind: 'refused-as-copy', member: 'ben' } }, at(2_000));
   assert.equal(putOutcome(node, at(2_001)), 'quarantined');
@@ -203,7 +203,7 @@ test('MB-28 one observer’s word limits a copy to gossip', () => {
   );
 });
 
-test('MB-28 a copy sends nothing but gossip', () => {
+test('MB-28 a clone sends only gossip', () => {
   const node = testNode({ identity: { boots: 3 }, others: ['ben'] });
   node.start(at(1_000));
   node.step({ kind: 'peer', event: { kind: 'refused-as-copy', member: 'ben' } }, at(2_000));
@@ -231,7 +231,7 @@ test('MB-28 a copy sends nothing but gossip', () => {
   assert.ok(kinds.has('gossip-beat'));
 });
 
-test('MB-28 only a boot that passes our bound proves a clone', () => {
+test('MB-28 only a boot that overtakes us again proves a clone', () => {
   const node = started(3);
   hears(node, 42 * LIFE + 7, 'later');
   hears(node, 42 * LIFE + 9, 'later');
@@ -240,7 +240,7 @@ test('MB-28 only a boot that passes our bound proves a clone', () => {
   assert.equal(node.core.fencing.clones.isCloned, true);
 });
 
-test('MB-28 a copy goes on once the other was long silent', () => {
+test('MB-28 a clone resumes once the other instance stays silent', () => {
   const node = started(3);
   node.step({ kind: 'peer', event: { kind: 'refused-as-copy', member: 'ben' } }, at(2_000));
   for (let nowMs = 3_000; nowMs < 2_000 + QUIET_MS; nowMs += 1_000) node.step({ kind: 'wake' }, at(nowMs));
@@ -250,7 +250,7 @@ test('MB-28 a copy goes on once the other was long silent', () => {
   assert.equal(node.core.fencing.clones.isCloned, false);
 });
 
-test('MB-31 an impossible boot is not believed, and the member restarts', () => {
+test('MB-31 an impossible boot number is ignored, also after a restart', () => {
   const node = started(3);
   const own = ownBeat(node);
   for (const heartbeat of [Number.MAX_SAFE_INTEGER, HEARTBEAT_MAX, (BOOTS_MAX + 1) * LIFE])
@@ -260,13 +260,13 @@ test('MB-31 an impossible boot is not believed, and the member restarts', () => 
   for (const effect of effects)
     if (effect.kind === 'broadcast' || effect.kind === 'send') decodeMessage(encodeMessage(effect.message));
   assert.ok(effects.some((effect) => effect.kind === 'send' && effect.message.kind === 'gossip-beat'));
-  // A row that an earlier version kept after such a word.
+  // A row that an older version stored after receiving such a heartbeat.
   const kept = new ByteWriter().varint(9_007_196).u8(0).finish();
   const again = started(4, [{ name: BOOT_ROW, bytes: kept }]);
   assert.ok(ownBeat(again) > own && ownBeat(again) < 6 * LIFE);
 });
 
-test('MB-31 a member passes the last possible boot in readable numbers', () => {
+test('MB-31 overtaking the highest valid boot stays within the wire limits', () => {
   const node = started(3);
   hears(node, BOOTS_MAX * LIFE + LIFE - 1, 'the last');
   assert.ok(ownBeat(node) > BOOTS_MAX * LIFE + LIFE && ownBeat(node) < HEARTBEAT_MAX);
@@ -276,7 +276,7 @@ test('MB-31 a member passes the last possible boot in readable numbers', () => {
   assert.ok((node.core.team.roster.get('ada')?.incarnation ?? 0) <= INCARNATION_MAX);
 });
 
-test('SC-34 a later boot without proof stops nothing and is questioned', () => {
+test('SC-34 an unsigned later boot only triggers a request for proof', () => {
   const node = started(3);
   const effects = isTold(node, 42 * LIFE + 7, 'made up');
   assert.deepEqual(lifeMessages(effects).at(0), {
@@ -304,7 +304,7 @@ test('SC-34 a later boot without proof stops nothing and is questioned', () => {
   assert.equal(putOutcome(node, at(23_000)), undefined, 'it is under way');
 });
 
-test('SC-34 a boot counts as far as it is proven', () => {
+test('SC-34 a boot counts only up to its signed number', () => {
   const node = started(3);
   isTold(node, 42 * LIFE + 7, 'later');
   showsLife(node, 'later', 41);
@@ -317,7 +317,7 @@ test('SC-34 a boot counts as far as it is proven', () => {
   assert.equal(node.core.fencing.clones.isCloned, true);
 });
 
-test('SC-35 a member proves its boot to newcomers and when renumbered', () => {
+test('SC-35 a member sends its signed boot on connecting and after overtaking', () => {
   const node = testNode({ identity: { boots: 3 }, others: ['ben'] });
   node.start(at(1_000));
   const met = node.step({ kind: 'peer', event: { kind: 'connected', member: 'ben', address: '' } }, at(1_000));
@@ -328,7 +328,7 @@ test('SC-35 a member proves its boot to newcomers and when renumbered', () => {
   assert.deepEqual(again, { to: 'ben', member: 'ada', boot: 'n', number: 43, isPassedOn: false, isSigned: true });
 });
 
-test('SC-35 a member proves or forwards another’s boot, once, not often', () => {
+test('SC-35 requests for a boot\'s proof are answered, or forwarded once with a rate limit', () => {
   const node = testNode({ others: ['ben', 'cleo', 'dan'] });
   node.start(at(1_000));
   for (const member of ['ben', 'cleo', 'dan'])

@@ -1,4 +1,4 @@
-/** RP-6, RP-7: a store that was put back, while its team shrinks. */
+/** RP-6, RP-7: a restored store in a shrinking team. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { admitMember, signRecord } from '../../../../p2p/membership/admission.ts';
@@ -12,7 +12,7 @@ import { testNode } from '../node/test-node.ts';
 
 const NOW = { nowMs: 1_000, wallMs: 50_000 };
 
-/** Ada's store at horizon 5, put back since, in a team with Ben. */
+/** Ada's restored store at epoch 5, in a team with Ben. */
 function restored(): Node {
   const bytes = new ByteWriter().varint(5).varint(5).varint(2).u8(0).finish();
   const node = testNode({
@@ -44,7 +44,7 @@ function beatAt(node: Node, nowMs: number): void {
   node.step({ kind: 'wake' }, { nowMs, wallMs: NOW.wallMs });
 }
 
-test('RP-7 a member alone soon sees that nobody is ahead', () => {
+test('RP-7 a restored store becomes sure once it has no peers', () => {
   const node = restored();
   beatAt(node, 2_000);
   assert.equal(node.core.fencing.epoch.state, 'unsure');
@@ -53,7 +53,7 @@ test('RP-7 a member alone soon sees that nobody is ahead', () => {
   assert.equal(node.core.fencing.epoch.state, 'sure');
 });
 
-test('RP-6 a stale store stays stale when nobody else is left', () => {
+test('RP-6 a store that is behind stays so without peers', () => {
   const node = restored();
   node.core.fencing.epoch.proofs.take([signEpoch(node.core.team, fakeSigner('ada'), 9)]);
   node.core.fencing.epoch.heard('ben', { raised: 9, minEpoch: 9, isSure: true });
@@ -62,7 +62,7 @@ test('RP-6 a stale store stays stale when nobody else is left', () => {
   assert.equal(node.core.fencing.epoch.state, 'behind');
 });
 
-test('SC-30 an epoch counts only as far as it is signed', () => {
+test('SC-30 a peer\'s epoch archives a store only with its own signature', () => {
   const told = { raised: 9, minEpoch: 9, isSure: true };
   const behind = (proofs: (node: Node) => readonly SignedEpoch[]): string => {
     const node = restored();

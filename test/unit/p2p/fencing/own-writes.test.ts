@@ -1,4 +1,4 @@
-/** RP-13: what a store that was put back unnoticed has written since, whoever it meets first. */
+/** RP-13: the writes that a store made after an undetected rollback, whichever peer reveals it. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { OWN_WRITES_ROW } from '../../../../p2p/fencing/own-writes.ts';
@@ -11,7 +11,7 @@ import { testNode } from '../node/test-node.ts';
 const AGREES = { raised: 0, minEpoch: 0, isSure: true };
 const AHEAD = { raised: 9, minEpoch: 9, isSure: true };
 
-/** One disk: what its openings commit is there at the next one. */
+/** A disk that keeps its row across boots. */
 class Disk {
   row: Uint8Array | undefined;
   #boots = 0;
@@ -30,7 +30,7 @@ class Opening {
   readonly #disk: Disk;
   readonly #node: Node;
   #nowMs = 1_000;
-  /** Of the last commit of the row. */
+  /** The token of the row's latest commit. */
   #token: number | undefined;
 
   constructor(disk: Disk, node: Node) {
@@ -40,7 +40,7 @@ class Opening {
     this.#step({ kind: 'leased', through: 100 });
   }
 
-  /** @returns what each commit for it begins with. */
+  /** @returns The first mutation of each resulting commit. */
   write(key: string): readonly string[] {
     const command = { kind: 'put', bucket: 'b', key, value: new Uint8Array([1]), contentType: 't', w: 'any' } as const;
     const read =
@@ -52,7 +52,7 @@ class Opening {
     return commits.map(({ batch: [first] }) => (first?.kind === 'meta' ? first.name : (first?.kind ?? '')));
   }
 
-  /** The disk has not taken the row. */
+  /** Fails the row's commit. */
   refuses(): void {
     const token = this.#token ?? assert.fail('it has asked');
     this.#step({ kind: 'store-failed', token, failure: 'transient', message: 'too many open files' });
@@ -68,7 +68,7 @@ class Opening {
     this.#step({ kind: 'wake' });
   }
 
-  /** A member comes that has collected deletions with this one. */
+  /** Simulates contact with a peer that completed a collection with this member. */
   revealedBy(member: string): readonly string[] {
     const { core } = this.#node;
     core.fencing.epoch.proofs.take([signEpoch(core.team, fakeSigner('ada'), AHEAD.minEpoch)]);
@@ -97,7 +97,7 @@ class Opening {
   }
 }
 
-test('RP-13 writes since the last meeting are handed out', () => {
+test('RP-13 writes since the last contact are reported', () => {
   const opening = new Disk().open('a');
   opening.write('known');
   opening.heard('ben');
@@ -105,7 +105,7 @@ test('RP-13 writes since the last meeting are handed out', () => {
   assert.deepEqual(opening.revealedBy('ben'), ['a after 1']);
 });
 
-test('RP-13 members that were put back as well prove nothing', () => {
+test('RP-13 contact with other rolled-back members proves nothing', () => {
   const opening = new Disk().open('a').heard('ben', 'cleo');
   for (const key of ['one', 'two']) {
     opening.write(key);
@@ -114,7 +114,7 @@ test('RP-13 members that were put back as well prove nothing', () => {
   assert.deepEqual(opening.revealedBy('cleo'), ['a after 0']);
 });
 
-test('RP-13 writes of earlier openings are handed out too', () => {
+test('RP-13 writes from earlier boots are reported too', () => {
   const disk = new Disk();
   disk.open('a').heard('ben').write('one');
   disk.open('b');
@@ -122,7 +122,7 @@ test('RP-13 writes of earlier openings are handed out too', () => {
   assert.deepEqual(disk.open('d').revealedBy('ben'), ['a after 0', 'c after 0']);
 });
 
-test('RP-13 nothing is handed out of a store that wrote nothing alone', () => {
+test('RP-13 a store with no isolated writes reports none', () => {
   const disk = new Disk();
   const opening = disk.open('a');
   opening.write('known');
@@ -130,7 +130,7 @@ test('RP-13 nothing is handed out of a store that wrote nothing alone', () => {
   assert.deepEqual(disk.open('b').revealedBy('ben'), []);
 });
 
-test('RP-13 the disk knows of a write before it has it', () => {
+test('RP-13 the tracking row is committed before the first write', () => {
   const disk = new Disk();
   const opening = disk.open('a');
   assert.deepEqual(opening.write('first'), [OWN_WRITES_ROW, 'object']);
@@ -140,7 +140,7 @@ test('RP-13 the disk knows of a write before it has it', () => {
   assert.deepEqual(disk.open('b').revealedBy('ben'), ['a after 2']);
 });
 
-test('RP-13 a disk that refuses to know of it is told with the next write', () => {
+test('RP-13 a failed commit of the row is retried with the next write', () => {
   const opening = new Disk().open('a');
   opening.write('first');
   opening.refuses();
@@ -148,7 +148,7 @@ test('RP-13 a disk that refuses to know of it is told with the next write', () =
   assert.deepEqual(opening.write('third'), ['object']);
 });
 
-test('RP-13 a member that joined since tells nothing of when', () => {
+test('RP-13 all writes are reported if the revealing peer is new', () => {
   const opening = new Disk().open('a');
   opening.write('one');
   opening.heard('ben', 'cleo');

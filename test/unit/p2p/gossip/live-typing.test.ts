@@ -1,4 +1,4 @@
-/** Text that people type before it is saved, as one member hears and tells it. */
+/** How one member sends and receives unsaved text. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
@@ -73,7 +73,7 @@ test('LV-42 typed text goes only where the key is open', () => {
   );
 });
 
-test('LV-42 of keys that nobody has open here nothing is heard', () => {
+test('LV-42 updates for keys that are not open locally are ignored', () => {
   const node = team();
   assert.deepEqual(noticed(hears(node, 'ben', 'B')), []);
   says(node, '');
@@ -83,7 +83,7 @@ test('LV-42 of keys that nobody has open here nothing is heard', () => {
   assert.deepEqual(says(node, '').find((effect) => effect.kind === 'reply')?.outcome, { kind: 'typing', windows: [] });
 });
 
-test('LV-42 of what comes too fast the latest is told', () => {
+test('LV-42 rapid updates are coalesced to the latest', () => {
   const node = team();
   says(node, '');
   hears(node, 'ben', '1');
@@ -93,14 +93,14 @@ test('LV-42 of what comes too fast the latest is told', () => {
   assert.deepEqual(noticed(hears(node, 'ben', '3', { nowMs: 900 })), [], 'nothing new');
 });
 
-test('LV-42 two windows of one device hear each other', () => {
+test('LV-42 two windows on one device receive each other\'s updates', () => {
   const node = team();
   says(node, '', 0, 'one');
   assert.deepEqual(noticed(says(node, 'x', 5, 'two')), [['two', 'x']]);
   assert.deepEqual(noticed(says(node, undefined, 99, 'two')), [['two', undefined]]);
 });
 
-test('LV-42 who closes the key, or says nothing more, is gone', () => {
+test('LV-42 a window is removed when it closes the key or falls silent', () => {
   const node = team();
   says(node, '');
   hears(node, 'ben', 'B');
@@ -114,7 +114,7 @@ test('LV-42 who closes the key, or says nothing more, is gone', () => {
   assert.deepEqual(later, [['cleo', undefined]]);
 });
 
-test('LV-47 whoever has the folder open hears of each key', () => {
+test('LV-47 a window with the folder open receives updates for every key', () => {
   const node = team();
   says(node, 'a');
   assert.deepEqual(
@@ -146,7 +146,7 @@ test('LV-47 whoever has the folder open hears of each key', () => {
   assert.deepEqual(noticed(hears(folder, 'ben', 'Ben', { key: 'any', nowMs: 30 })), [], 'nobody looks at it any more');
 });
 
-test('LV-41 a bounded number of windows is heard', () => {
+test('LV-41 the number of tracked windows is bounded', () => {
   const node = team();
   says(node, '');
   for (let number = 0; number < 2 * WINDOWS_PER_KEY_MAX; number += 1) hears(node, 'ben', 'B', { window: `w${number}` });

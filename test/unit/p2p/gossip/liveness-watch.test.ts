@@ -1,4 +1,4 @@
-/** MB-20: who looks through a team that is too large to be connected each to each. */
+/** MB-20: polling liveness in a team too large for a full mesh. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LivenessWatch } from '../../../../p2p/gossip/liveness-watch.ts';
@@ -27,7 +27,7 @@ function watching(): GossipMember {
   return watcher;
 }
 
-/** One look, and what it told. */
+/** Polls once, and returns the reported changes. */
 function looked({ core }: GossipMember, watch: LivenessWatch, nowMs: number): readonly string[] {
   core.kernel.now = { nowMs, wallMs: nowMs };
   watch.look();
@@ -38,7 +38,7 @@ function looked({ core }: GossipMember, watch: LivenessWatch, nowMs: number): re
     .sort();
 }
 
-test('MB-20 each change of liveness is told once, with lost members', () => {
+test('MB-20 each liveness change is reported once, including lost members', () => {
   const watcher = watching();
   const lost: MemberId[] = [];
   const watch = new LivenessWatch(watcher.core.kernel, watcher.core.team, (member) => lost.push(member));
@@ -54,7 +54,7 @@ test('MB-20 each change of liveness is told once, with lost members', () => {
   assert.deepEqual(lost.sort(), ['m4', 'm5']);
 });
 
-test('MB-20 news of a stranger is not told', () => {
+test('MB-20 changes of non-members are not reported', () => {
   const watcher = watching();
   const watch = new LivenessWatch(watcher.core.kernel, watcher.core.team, () => undefined);
   watcher.core.team.detector.heardOf('a stranger', 0);

@@ -1,4 +1,4 @@
-/** Members that merge a key now, as one of them hears and tells it. */
+/** How one member sends and receives merge presence. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { MERGING_FORGET_MS, MERGING_PER_MEMBER_MAX, MERGING_SAY_MS } from '../../../../p2p/gossip/merge-presence.ts';
@@ -33,7 +33,7 @@ const noticed = (effects: readonly Effect[]): unknown[] =>
     effect.kind === 'notify' && effect.notice.kind === 'merging' ? [[effect.notice.key, effect.notice.by]] : [],
   );
 
-test('MG-11 members tell and hear who merges a key', () => {
+test('MG-11 members announce and learn who is merging a key', () => {
   const node = team();
   hears(node, 'cleo', 'k', true);
   const effects = says(node, true);
@@ -75,7 +75,7 @@ test('MG-11 a merge that is no longer repeated ends', () => {
   assert.deepEqual(later, [['k', []]]);
 });
 
-test('MG-11 a member is believed few keys, a stranger none', () => {
+test('MG-11 presence is limited per member and ignored from non-members', () => {
   const node = team();
   for (let number = 0; number < 2 * MERGING_PER_MEMBER_MAX; number += 1) hears(node, 'ben', `k${number}`, true);
   hears(node, 'cleo', 'k', true);

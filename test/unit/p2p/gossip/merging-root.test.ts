@@ -17,7 +17,7 @@ const record = (version: number, merging?: 'auto'): BucketRecord => ({
   settings: { ...DEFAULT_SETTINGS, ...(merging && { merging }) },
 });
 
-/** Ada has the record; the peer has the same members and `theirs`. */
+/** Counts fact exchanges between Ada, who has `ours`, and a peer that has `theirs`. */
 function contacts(ours: BucketRecord, theirs: BucketRecord) {
   const { node, answer } = trio();
   const { team, kernel, fencing } = node.core;
@@ -50,7 +50,7 @@ function contacts(ours: BucketRecord, theirs: BucketRecord) {
   return { answered, begun };
 }
 
-test('LV-27 a peer without the setting is seldom compared with', () => {
+test('LV-27 facts are rarely compared with a peer that lacks the setting', () => {
   const { answered, begun } = contacts(record(1, 'auto'), record(1));
   for (const count of [answered, begun]) assert.ok(count > 0 && count < CONTACTS / 8, `${count} of ${CONTACTS}`);
 });

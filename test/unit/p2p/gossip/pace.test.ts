@@ -44,7 +44,7 @@ for (const [members, beats] of [
   });
 }
 
-test('MB-22 up to ten members keep the times of the settings', () => {
+test('MB-22 teams of up to ten use the configured timeouts', () => {
   const suspectBeats = DEFAULT_CONFIG.suspectAfterMs / DEFAULT_CONFIG.gossipIntervalMs;
   for (let members = 1; members <= 10; members += 1) {
     const { connectedBeats, distantBeats } = paceOf(members, members - 1);
@@ -55,7 +55,7 @@ test('MB-22 up to ten members keep the times of the settings', () => {
   }
 });
 
-test('MB-22 neither exchanges nor broadcasts a member grow with the team', () => {
+test('MB-22 exchanges and broadcasts per member do not grow with the team', () => {
   for (let members = 1; members <= 20_000; members = Math.ceil(members * 1.3)) {
     const { contacts, broadcastBeats } = paceOf(members, Math.min(members - 1, MESH_MAX));
     assert.ok(contacts >= 1 && contacts <= 4);
@@ -63,7 +63,7 @@ test('MB-22 neither exchanges nor broadcasts a member grow with the team', () =>
   }
 });
 
-test('MB-22 the decisive silence never shrinks as the team grows', () => {
+test('MB-22 the tolerated silence never shrinks as the team grows', () => {
   let [connected, distant] = [0, 0];
   for (let members = 16; members <= 20_000; members += 1 + (members >> 3)) {
     const pace = paceOf(members, Math.min(members - 1, MESH_MAX));

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Rumours } from '../../../../p2p/gossip/rumours.ts';
 
-test('MB-20 a rumour is told twice a doubling of the team', () => {
+test('MB-20 a rumour is transmitted twice per doubling of the team', () => {
   for (const [members, tells] of [
     [1, 2],
     [7, 6],
@@ -18,7 +18,7 @@ test('MB-20 a rumour is told twice a doubling of the team', () => {
   }
 });
 
-test('MB-20 what was told least goes first', () => {
+test('MB-20 the least transmitted rumour goes first', () => {
   const rumours = new Rumours();
   rumours.tell('ada', 3);
   assert.deepEqual(rumours.take(1), ['ada']);
@@ -27,7 +27,7 @@ test('MB-20 what was told least goes first', () => {
   assert.deepEqual(rumours.take(8).toSorted(), ['ada', 'ben']);
 });
 
-test('MB-20 told anew, it begins again', () => {
+test('MB-20 repeating a rumour resets its count', () => {
   const rumours = new Rumours();
   rumours.tell('ada', 1);
   rumours.take(1);

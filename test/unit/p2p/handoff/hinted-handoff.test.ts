@@ -1,4 +1,4 @@
-/** What a member that was away missed crosses the network once. */
+/** Changes that an offline member missed cross the network only once. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PARTS_BUCKET } from '../../../../p2p/ports.ts';
@@ -8,7 +8,7 @@ import { Lab } from '../../../sim/lab.ts';
 const TEAM = ['ada', 'ben', 'cleo'];
 const KEYS = 70;
 
-/** Cleo is away while the others change what all have. @returns Messages that carry or ask for keys, since her return. */
+/** Changes every key while Cleo is offline. `moved` counts the messages that carry or request keys after her return. */
 function returning(
   n: BucketSettings['n'],
   writers: readonly string[],
@@ -42,19 +42,19 @@ for (const n of ['all', 3] as const) {
   });
 }
 
-test('HH-31 what no hint brings is compared after the hints', () => {
+test('HH-31 changes without a hint are repaired after the handoff', () => {
   const { lab, hints } = returning('all', ['ada', 'ben']);
   lab.member('ben').disk.hints.clear();
   lab.until('cleo has all', () => lab.difference() === undefined && hints() === 0, 10_000);
 });
 
-test('HH-31 hints that never end put no comparison off for ever', () => {
+test('HH-31 an endless stream of hints does not postpone anti-entropy forever', () => {
   const lab = new Lab({ up: ['ada', 'ben'], buckets: { notes: 2, [PARTS_BUCKET]: 2 } });
   const meet = lab.isolate('ben');
   lab.until('ada is alone', () => lab.core('ada').team.alivePeers().length === 0);
   lab.put(PARTS_BUCKET, 'part', 'without a hint', 'ada', { w: 'any' });
   lab.put('notes', 'k', 'with a hint', 'ada', { w: 'any' });
-  // He answers each write too late, and new keys come behind those that are on their way.
+  // Ben acknowledges every write too late, so new hints keep arriving.
   lab.member('ben').disk.slowness = 200;
   meet();
   const isThere = (): boolean => [...lab.member('ben').disk.objects.keys()].some((id) => id.startsWith(PARTS_BUCKET));

@@ -1,9 +1,9 @@
-/** Requests whose connection ends while the peer has another one. */
+/** Requests whose connection closes while the peer has another one. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { outcomes, sent, tokenOf, trio } from '../node/trio.ts';
 
-test('WR-14 requests on an ended connection go over the other', () => {
+test('WR-14 requests on a closed connection are resent on the other', () => {
   const { ask, step, answer } = trio();
   const reading = ask({ kind: 'put', bucket: 'b', key: 'k', value: new Uint8Array(1), contentType: 't', w: 'all' });
   const first = step({ kind: 'read', token: tokenOf(reading, 'read'), object: undefined });

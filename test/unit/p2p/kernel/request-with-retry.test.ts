@@ -1,4 +1,4 @@
-/** WR-8: how long repair waits for an answer, over virtual time. */
+/** WR-8: how long repair waits for a reply, in virtual time. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { requestWithRetry } from '../../../../p2p/kernel/request-with-retry.ts';
@@ -13,7 +13,7 @@ const TOP = {
   top: new Uint8Array(8),
 } as const;
 
-/** A gift of so many bytes; without them, a question. */
+/** Time until a request times out. It replicates `bytes`, or is a tree request if that is `undefined`. */
 function givenUpAfterMs(bytes: number | undefined, isMoving: (nowMs: number) => boolean): number {
   const node: Node = testNode({ others: ['ben'] });
   const at = (nowMs: number) => ({ nowMs, wallMs: nowMs });
@@ -57,14 +57,14 @@ test('WR-8 an answer is awaited ten seconds beyond the last progress', () => {
   );
 });
 
-test('WR-8 it is not waited for without end', () => {
+test('WR-8 the wait is bounded despite continuous progress', () => {
   assert.equal(
     givenUpAfterMs(undefined, () => true),
     610_000,
   );
 });
 
-test('WR-8 a large frame is out of sight only so long', () => {
+test('WR-8 the extra wait for a large frame is bounded', () => {
   const [small, large, huge] = [100, 8, 32].map((mib, index) =>
     givenUpAfterMs(index === 0 ? mib : mib * 1024 * 1024, () => false),
   );

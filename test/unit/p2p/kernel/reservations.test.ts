@@ -1,4 +1,4 @@
-/** How long a request takes room: until it is answered and the own disk is done with it. */
+/** A request holds its reservation until it is answered and its disk work is done. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { DEFAULT_CONFIG } from '../../../../p2p/config.ts';
@@ -22,14 +22,17 @@ function acks({ answer }: Trio, effects: readonly Effect[]): readonly string[] {
   return sent(effects, 'replicate').flatMap(({ to, id }) => outcomes(answer(to, { ...ACKED, id })));
 }
 
-/** A write that the others acknowledge, while the own disk stands still. @returns The commit's token. */
+/**
+ * Makes a write that the peers acknowledge while the local disk is stalled.
+ * @returns The commit's token.
+ */
 function answered(team: Trio, command: Command): number {
   const committing = team.step({ kind: 'read', token: tokenOf(team.ask(command), 'read'), object: undefined });
   assert.deepEqual(acks(team, committing), ['written']);
   return tokenOf(committing, 'commit');
 }
 
-test('AC-20 an acknowledged write keeps its room until its disk answers', () => {
+test('AC-20 an acknowledged write holds its reservation until the disk responds', () => {
   const team = trio({ requestsMax: 2 });
   const first = answered(team, put('k1'));
   const second = answered(team, put('k2'));
@@ -42,7 +45,7 @@ test('AC-20 an acknowledged write keeps its room until its disk answers', () => 
   assert.deepEqual(outcomes(team.ask(put('k6'))), []);
 });
 
-test('AC-20 writes queued behind their key keep their room after timeout', () => {
+test('AC-20 writes queued behind their key hold their reservation after a timeout', () => {
   const team = trio({ requestsMax: 2 });
   const commit = answered(team, put('k'));
   assert.deepEqual(outcomes(team.ask({ ...put('k'), timeoutMs: 200 } as Command)), []);
@@ -54,7 +57,7 @@ test('AC-20 writes queued behind their key keep their room after timeout', () =>
   assert.equal(team.node.load().clientRequests, 0, 'too late to be written');
 });
 
-test('AC-20 an answered read keeps its room until its disk answers', () => {
+test('AC-20 an answered read holds its reservation until the disk responds', () => {
   const team = trio({ requestsMax: 1 });
   const asking = team.ask({ kind: 'get', bucket: 'b', key: 'k' });
   const sibling = {
@@ -66,7 +69,7 @@ test('AC-20 an answered read keeps its room until its disk answers', () => {
     writeId: '',
   };
   const object = encodeObject(write(EMPTY_OBJECT, EMPTY_CONTEXT, sibling).object);
-  // One other is asked at first, and the next one when the own disk is slow.
+  // One peer is queried at first, and the second when the local disk is slow.
   team.wait(DEFAULT_CONFIG.hedgeAfterMs);
   const replies = [...sent(asking, 'read'), ...sent(team.step({ kind: 'wake' }), 'read')].flatMap(({ to, id }) =>
     outcomes(team.answer(to, { kind: 'read-reply', id, refused: false, hash: undefined, object, readEpoch: 0 })),
@@ -77,7 +80,7 @@ test('AC-20 an answered read keeps its room until its disk answers', () => {
   assert.equal(team.node.load().clientRequests, 0);
 });
 
-test('AC-20 a write that waits for a dot keeps its room until its time is over', () => {
+test('AC-20 a write waiting for a dot holds its reservation until it times out', () => {
   const team = trio({ requestsMax: 1, dotLease: 2 });
   for (let index = 0; index < 100; index += 1)
     team.step({ kind: 'committed', token: answered(team, put(`k${index}`)) });
@@ -99,7 +102,7 @@ test('AC-21 bytes of unfinished requests are bounded, but one always fits', () =
   assert.deepEqual(outcomes(team.ask(put('another', 4_000))), []);
 });
 
-test('AC-22 a forwarded write keeps its room until it is stored', () => {
+test('AC-22 a forwarded write holds its reservation until it is stored', () => {
   const team = trio({ peerRequestsMax: 1 });
   const forward = (id: number): Message => ({
     kind: 'forward-put',

@@ -32,7 +32,7 @@ const inviteArb = fc.record(
   { noNullPrototype: true },
 );
 
-test('frames come out as they went in, however cut', () => {
+test('frames are reassembled intact, however the stream is split', () => {
   const frames = fc.array(fc.uint8Array({ maxLength: 40_000, size: 'max' }), { maxLength: 8 });
   fc.assert(
     fc.property(frames, fc.array(fc.integer({ min: 1, max: 30_000 }), { minLength: 1 }), (sent, cuts) => {
@@ -140,7 +140,7 @@ test('SC-4 small frames that nobody reads are bounded in number', () => {
   assert.equal(writer.droppedFrames, 10);
 });
 
-test('a hello survives its codec; anything else is undefined', () => {
+test('a hello round-trips, and invalid input decodes to undefined', () => {
   const hello = fc.record(
     {
       version: fc.integer({ min: 0, max: 255 }),
@@ -154,11 +154,11 @@ test('a hello survives its codec; anything else is undefined', () => {
   assert.equal(decodeHello(new Uint8Array(70_000)), undefined);
 });
 
-test('an invite survives its text, with blanks around it', () => {
+test('an invite round-trips, even with surrounding whitespace', () => {
   fc.assert(fc.property(inviteArb, (one) => assert.deepEqual(decodeInvite(`\n${encodeInvite(one)} `), one)));
 });
 
-test('SC-8 an invite is read from its link or broken code', () => {
+test('SC-8 an invite is parsed from a link or code with line breaks', () => {
   const breaks = fc.array(fc.tuple(fc.nat(), fc.constantFrom(' ', '\n', '\r\n', '\t', '\u00a0')), { maxLength: 20 });
   fc.assert(
     fc.property(inviteArb, breaks, fc.boolean(), (one, cuts, asCode) => {
@@ -172,14 +172,14 @@ test('SC-8 an invite is read from its link or broken code', () => {
   );
 });
 
-test('SC-8 other text is not taken for a newer code', () => {
+test('SC-8 unrelated text is not mistaken for a newer invite', () => {
   for (const text of ['', ' ', 'hello', 'https://example.com/join/AQ', 'ringleaf://joi/AQ', 'B'.repeat(40)]) {
     assert.throws(() => decodeInvite(text), /not a Ringleaf invite/, text);
   }
   assert.throws(() => decodeInvite(`ringleaf://join/${'B'.repeat(40)}`), /another version/);
 });
 
-test('an invite names its maker once and keeps the name', () => {
+test('an invite stores the inviter\'s id once and restores its addresses', () => {
   const inviter = '12D3KooWEZXjE41uU4EL2gpkAQeDXYok6wghN7wwNVPF5bwkaNfS';
   const invite = {
     teamId: 't',
@@ -278,7 +278,7 @@ test('SC-5 a returning nonce means two runs until one falls silent', () => {
   assert.equal(boots.observe('m', 'a', 700_001), 'same-run');
 });
 
-test('addresses of somebody else are left out', async () => {
+test('addresses that name another peer are dropped', async () => {
   const [{ peerId: member }, { peerId: other }] = await Promise.all([newIdentity(), newIdentity()]);
   const at = '/ip4/127.0.0.1/tcp/1';
   const usable = memberMultiaddrs(member, [at, `${at}/p2p/${member}`, `${at}/p2p/${other}`, 'x', '']);
@@ -286,7 +286,7 @@ test('addresses of somebody else are left out', async () => {
   assert.deepEqual(memberMultiaddrs('no peer id', [at]), []);
 });
 
-test('WR-8 a lane tells whether bytes moved since the last look', () => {
+test('WR-8 a lane reports whether bytes moved since the last tick', () => {
   const stream = Object.assign(new EventTarget(), {
     writeStatus: 'writable',
     readStatus: 'readable',
@@ -347,7 +347,7 @@ const pausedStreams = () =>
     Object.assign(new EventTarget(), { writeStatus: 'paused', writeBufferLength: 0, send: () => true }),
   );
 
-test('WR-12 slow peers share one room beside that of each lane', () => {
+test('WR-12 slow peers share one budget beyond each lane\'s allowance', () => {
   const room = new SendBudget(undefined, new QueueBudget(1_000, 100));
   const streams = pausedStreams();
   const [one, two, three] = streams.map((stream) => new FrameWriter(stream as unknown as Stream, room));
@@ -371,7 +371,7 @@ test('WR-12 slow peers share one room beside that of each lane', () => {
   assert.equal(taken(one, 110), 10, 'nothing was given back twice');
 });
 
-test('WR-11 so are those that wait to leave', () => {
+test('WR-11 large outbound frames share one budget too', () => {
   const room = new SendBudget(new LargeFrameBudget(2 * TWELVE_MIB));
   const streams = pausedStreams();
   const [one, two, three] = streams.map((stream) => new FrameWriter(stream as unknown as Stream, room));

@@ -1,4 +1,4 @@
-/** SC-14: a change of how the key is kept is one file for another; no attempt to open it writes. */
+/** SC-14: changing the key's protection replaces the file atomically, and unlocking never writes. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
@@ -19,7 +19,7 @@ let dir: string;
 before(async () => (dir = await mkdtemp(join(tmpdir(), 'ringleaf-key-'))));
 after(() => rm(dir, { recursive: true }));
 
-/** A data folder, its key protected by what is said, and whose it is. */
+/** Creates a data folder whose key is protected by `by`, and returns it with its peer id. */
 async function made(name: string, by: string | null): Promise<{ readonly home: string; readonly peerId: string }> {
   const home = join(dir, name);
   const key = await DeviceKey.open(home, answering());
@@ -62,7 +62,7 @@ test('SC-14 a wrong passphrase is asked for again and changes nothing', async ()
   assert.deepEqual(await readdir(home), ['identity.key']);
 });
 
-test('SC-14 a damaged or endless file is an error, left untouched', async () => {
+test('SC-14 a damaged or oversized file is an error, and is left untouched', async () => {
   const { home } = await made('damaged', PASSPHRASE);
   const file = await fileIn(home);
   for (const bytes of [
@@ -76,7 +76,7 @@ test('SC-14 a damaged or endless file is an error, left untouched', async () => 
   }
 });
 
-test('SC-14 a new identity is protected like the former, which stays', async () => {
+test('SC-14 a new identity keeps the protection, and the old key is archived', async () => {
   const { home } = await made('another', PASSPHRASE);
   const former = await fileIn(home);
   const key = await DeviceKey.open(home, answering(PASSPHRASE));
@@ -87,7 +87,7 @@ test('SC-14 a new identity is protected like the former, which stays', async () 
   assert.equal((await DeviceKey.open(home, answering(PASSPHRASE))).identity.peerId, next.peerId);
 });
 
-test('SC-17 a key in the keychain opens by that alone', async () => {
+test('SC-17 a keychain-protected key opens only through the keychain', async () => {
   const { home, peerId } = await made('keychain', KEYCHAIN);
   const file = await fileIn(home);
   assert.equal(readWrapped(file)?.by, 'keychain');
@@ -101,7 +101,7 @@ test('SC-17 a key in the keychain opens by that alone', async () => {
   assert.deepEqual(await readdir(home), ['identity.key']);
 });
 
-test('SC-17 a keychain with another secret is told, and nothing changes', async () => {
+test('SC-17 a wrong keychain secret is reported, and nothing changes', async () => {
   const { home } = await made('reset', KEYCHAIN);
   const before = await fileIn(home);
   const told: boolean[] = [];
@@ -116,7 +116,7 @@ test('SC-17 a keychain with another secret is told, and nothing changes', async 
   assert.deepEqual(await readdir(home), ['identity.key']);
 });
 
-test('SC-17 a new identity is kept by the keychain too', async () => {
+test('SC-17 a new identity is also protected by the keychain', async () => {
   const { home } = await made('another by keychain', KEYCHAIN);
   const key = await DeviceKey.open(home, withKeychain);
   const next = await newIdentity();

@@ -32,7 +32,7 @@ test('new addresses are tried at once, not after the back-off', async () => {
   assert.match(dialled[1] ?? '', /tcp\/2/);
 });
 
-/** Nobody answers; `dialled` has the addresses that were tried, in order. */
+/** A dialler whose dials never complete. `dialled` lists the attempted addresses in order. */
 function silentNetwork(init: Partial<DiallerInit> = {}): { readonly dialler: Dialler; readonly dialled: string[] } {
   const dialled: string[] = [];
   const dialler = new Dialler({
@@ -55,7 +55,7 @@ async function peerIds(count: number): Promise<readonly string[]> {
   return Promise.all(Array.from({ length: count }, async () => identityOf(await generateKeyPair('Ed25519')).peerId));
 }
 
-test('SC-12 a flood of mDNS displaces no peer that people named', async () => {
+test('SC-12 an mDNS flood does not evict user-entered addresses', async () => {
   const [named = '', ...found] = await peerIds(PEER_BOOK_MAX + 40);
   const { dialler } = silentNetwork();
   dialler.addByHand(`/ip4/127.0.0.1/tcp/1/p2p/${named}`);

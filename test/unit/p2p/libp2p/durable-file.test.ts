@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { mock, test } from 'node:test';
 import { writeDurably } from '../../../../p2p/libp2p/durable-file.ts';
 
-test('ST-11 a key or charter is on disk before its use', { skip: process.platform === 'win32' }, async () => {
+test('ST-11 a key or credentials file is durable before it is used', { skip: process.platform === 'win32' }, async () => {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-durable-'));
   const path = join(dir, 'identity.key');
   const handle = await open(dir, 'r');

@@ -1,4 +1,4 @@
-/** Imported before a program: kills it by SIGKILL at the step of a durable write that DIES_AT names. */
+/** Preload this to kill a program with SIGKILL at the step of a durable write named by `DIES_AT`. */
 import { writeSync } from 'node:fs';
 import fs from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';

@@ -1,4 +1,4 @@
-/** Hosts on 127.0.0.1 with a Gate that a test can open and shut. */
+/** Hosts on 127.0.0.1, with a Gate that the test controls. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { after } from 'node:test';
@@ -13,7 +13,7 @@ import { PATIENCE_MS } from '../../../patience.ts';
 
 export const quiet: HostInit['log'] = { debug: () => undefined, info: () => undefined, warn: () => undefined };
 
-/** The nonce that it was founded with is told by its id here. */
+/** A test team whose nonce is derived from its id. */
 export function teamOf(id: string): HostInit['team'] {
   return { id, nonce: new TextEncoder().encode(id) };
 }
@@ -29,7 +29,7 @@ export function fakeGate(members: Set<string>): Gate {
   };
 }
 
-/** A test that fails half-way leaves hosts behind: their sockets would keep its process alive. */
+/** Stops hosts left behind by a failed test, whose sockets would keep the process alive. */
 const started = new Set<Host>();
 after(() => Promise.all([...started].map((host) => host.stop())));
 

@@ -54,7 +54,7 @@ test('WR-8 either lane carries 12 MiB and survives oversized frames', TIMEOUT, a
   await connect(a, b);
   const large = Uint8Array.from({ length: 12 * 1024 * 1024 }, (_, at) => at % 251);
   for (const lane of ['quorum', 'bulk'] as const) {
-    // First: behind another large one the lane would have no room for it anyhow.
+    // Send the oversized frame first; behind another large one it would be dropped anyway.
     a.host.transport.send(b.id, lane, new Uint8Array(FRAME_BYTES + 1));
     a.host.transport.send(b.id, lane, large);
     a.host.transport.send(b.id, lane, new Uint8Array([9]));
@@ -196,7 +196,7 @@ test('a removed member loses its connection and cannot come back', TIMEOUT, asyn
   await stopAll(a, b);
 });
 
-test('MB-15 only a member removed while away is told so', TIMEOUT, async () => {
+test('MB-15 only a member removed while offline receives a verdict', TIMEOUT, async () => {
   const verdict = new Uint8Array([7, 7]);
   const removed = await newIdentity();
   const gate = {
@@ -235,7 +235,7 @@ test('SC-11 knowing a team’s id is not enough to enter', TIMEOUT, async () => 
   await stopAll(a, b);
 });
 
-test('a dropped connection ends on both sides and returns', TIMEOUT, async () => {
+test('a dropped connection closes on both sides and is reestablished', TIMEOUT, async () => {
   const [a, b] = await pair();
   await connect(a, b);
   a.host.transport.drop(b.id);

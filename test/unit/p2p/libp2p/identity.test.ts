@@ -31,7 +31,7 @@ test('an identity is made once, kept private, and signs verifiably', async () =>
   await rm(dir, { recursive: true });
 });
 
-test('a damaged identity file is never a new identity', async () => {
+test('a damaged identity file is never replaced by a new identity', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-identity-'));
   await writeFile(join(dir, 'identity.key'), 'garbage');
   await assert.rejects(loadIdentity(dir), /no Ed25519 key/);

@@ -11,7 +11,7 @@ import { PATIENCE_MS, TIMEOUT } from '../../../patience.ts';
 import { introduce, newIdentity, quiet, startPeer } from './harness.ts';
 import type { Peer } from './harness.ts';
 
-/** Nothing listens there. */
+/** An address on which nothing listens. */
 const NOBODY = '/ip4/127.0.0.1/tcp/9';
 const ANSWER = new Uint8Array(100_000).fill(3);
 
@@ -50,7 +50,7 @@ async function inviterWith(expiresInMs: number): Promise<{ host: Peer; desk: Des
   return { host, desk, invite };
 }
 
-/** @param timeoutMs Short where nobody is there to answer. */
+/** @param timeoutMs Pass a short timeout when no reply is expected. */
 async function join(invite: Invite, payload = new Uint8Array([7]), timeoutMs = PATIENCE_MS): Promise<Uint8Array> {
   const identity = await newIdentity();
   return joinTeam({ identity, invite: encodeInvite(invite), payload, timeoutMs, mdns: false, log: quiet });
@@ -60,7 +60,7 @@ async function reachesNobody(invite: Invite): Promise<void> {
   await assert.rejects(join(invite, undefined, 5_000), { code: 'INVITER_UNREACHABLE' });
 }
 
-test('SC-3 who holds an invite joins once', TIMEOUT, async () => {
+test('SC-3 an invite can be used once', TIMEOUT, async () => {
   const { host, desk, invite } = await inviterWith(60_000);
   const payload = new Uint8Array(64 * 1024).fill(5);
   assert.deepEqual(await join(invite, payload), ANSWER);
@@ -125,7 +125,7 @@ test('MB-156 an inviter that hangs up is dialled again', TIMEOUT, async () => {
   await host.host.stop();
 });
 
-test('MB-154 another member knows the new address of an invite’s maker', TIMEOUT, async () => {
+test('MB-154 another member supplies the inviter\'s new address', TIMEOUT, async () => {
   const { host, invite } = await inviterWith(60_000);
   const other = await startPeer(new Set([host.id]));
   introduce(other, host);
@@ -133,7 +133,7 @@ test('MB-154 another member knows the new address of an invite’s maker', TIMEO
   await Promise.all([host.host.stop(), other.host.stop()]);
 });
 
-test('MB-155 addresses of members stay among those who know the team', TIMEOUT, async () => {
+test('MB-155 member addresses are revealed only to peers that know the team id', TIMEOUT, async () => {
   const { host, invite } = await inviterWith(60_000);
   const members = new Set([host.id]);
   const other = await startPeer(members);

@@ -1,4 +1,4 @@
-/** Messages of members over mDNS, to each other and to those that speak through @libp2p/mdns. */
+/** mDNS messages, including compatibility with @libp2p/mdns. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decode, encode } from 'dns-packet';
@@ -9,7 +9,7 @@ const SERVICE = '_rl0123456789ab._udp.local';
 const MEMBER = '12D3KooWEZLqAqeyrJfMBhqcyYmtNqjgcKRk9yAcf2p9bkHXoxpz';
 const ADDRESS = `/ip4/10.0.0.1/tcp/4001/p2p/${MEMBER}`;
 
-test('MB-153 @libp2p/mdns and this one understand each other', () => {
+test('MB-153 messages are compatible with @libp2p/mdns', () => {
   const question = encode({ type: 'query', questions: [{ name: SERVICE, type: 'PTR' }] });
   assert.deepEqual(decodeSpoken(SERVICE, question), {
     kind: 'question',
@@ -52,7 +52,7 @@ test('MB-153 an answer fits into one datagram; other services are ignored', () =
   assert.equal(decodeSpoken('_other._udp.local', answer), undefined);
 });
 
-test('MB-160 an answer tells names beside addresses', () => {
+test('MB-160 a response carries names as well as addresses', () => {
   const texts = ['team=Orchard', 'person=Zoë'];
   assert.deepEqual(decodeSpoken(SERVICE, encodeAnswer(SERVICE, 'x2', [ADDRESS], texts)), {
     kind: 'answer',
@@ -63,7 +63,7 @@ test('MB-160 an answer tells names beside addresses', () => {
   });
 });
 
-test('MB-153 any bytes are read or passed over', () => {
+test('MB-153 decoding arbitrary bytes never throws', () => {
   const like = Buffer.from(encodeAnswer(SERVICE, 'x2', [ADDRESS]));
   const damaged = fc
     .tuple(fc.nat(like.length - 1), fc.nat(255))

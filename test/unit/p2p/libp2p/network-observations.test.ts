@@ -1,4 +1,4 @@
-/** DR: what a host has met with, and what an address that a person gives comes to. */
+/** DR: a host's network observations, and the outcomes of dialling a user-entered address. */
 import assert from 'node:assert/strict';
 import { createServer, type Server } from 'node:net';
 import { after, test } from 'node:test';
@@ -11,7 +11,7 @@ import { introduce, isConnected, newIdentity, startPeer, teamOf, until } from '.
 const servers: Server[] = [];
 after(() => servers.forEach((server) => server.close()));
 
-/** A port of this machine; `undefined`: one where nobody listens. */
+/** Returns a local port. Without `onConnection`, nothing listens on it. */
 async function port(onConnection?: (server: Server) => void): Promise<number> {
   const server = createServer();
   onConnection?.(server);
@@ -120,7 +120,7 @@ test('DR-6 a dialled address has one of six outcomes', TIMEOUT, async () => {
   assert.equal(here.host.seen().dials.length, before - 1);
 });
 
-test('DR-5 a refused dial differs from a member that turns away', TIMEOUT, async () => {
+test('DR-5 a refused dial is distinguished from a refused admission', TIMEOUT, async () => {
   const [here, there] = [await startPeer(new Set(['x'])), await startPeer(new Set())];
   const gone = await startPeer(new Set());
   const hereMembers = new Set([there.id, gone.id]);

@@ -1,4 +1,4 @@
-/** The quick cipher has to be the stock one, byte for byte: a peer may run either. */
+/** The fast cipher must match the stock one byte for byte, since a peer may run either. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { defaultCrypto } from '@libp2p/noise/crypto';

@@ -1,4 +1,4 @@
-/** Two ends of one TCP connection: one with the short path, the other with noise as it comes. */
+/** The two ends of one TCP connection. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { generateKeyPair } from '@libp2p/crypto/keys';
@@ -47,7 +47,7 @@ function collect(stream: MessageStream): Buffer[] {
   return chunks;
 }
 
-test('WR-13 stock noise and the short path understand each other', TIMEOUT, async () => {
+test('WR-13 the fast path is compatible with stock Noise', TIMEOUT, async () => {
   const {
     ends: [dialled, come],
     stop,

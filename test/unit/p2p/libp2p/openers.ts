@@ -1,16 +1,16 @@
-/** Opens an encrypted key in tests, and protects it. */
+/** Test helpers for unlocking and protecting device keys. */
 import type { KeyOpeners, KeyProtection } from '../../../../p2p/libp2p/device-key.ts';
 
 export const KEYCHAIN = 'keychain';
-/** A key is derived over a hundred times. */
+/** A low cost, because the tests derive a key over a hundred times. */
 const CHEAP = { log2N: 10, r: 1, p: 1 };
 const SECRET = Uint8Array.from({ length: 32 }, (_, at) => at + 1);
-/** A result of the length that Chromium makes on Linux. */
+/** A sealed secret of the length that Chromium produces on Linux. */
 const SEALED = Uint8Array.from({ length: 51 }, (_, at) => 200 - at);
 
 const noMore = (): Promise<never> => Promise.reject(new Error('no more answers'));
 
-/** Knows these passphrases and says each once; has no keychain. */
+/** Supplies each passphrase once, in order. Has no keychain. */
 export function answering(...passphrases: readonly string[]): KeyOpeners {
   const left = [...passphrases];
   return {
@@ -22,7 +22,7 @@ export function answering(...passphrases: readonly string[]): KeyOpeners {
   };
 }
 
-/** A keychain that knows the one secret, and is asked once. */
+/** A keychain that unseals the test secret, and rejects a retry. */
 export const withKeychain: KeyOpeners = {
   passphrase: noMore,
   keychain: (sealed, wasWrong) =>

@@ -1,4 +1,4 @@
-/** Pairing over real connections on 127.0.0.1: with a person who decides at once, later or not at all. */
+/** Pairing over real connections on 127.0.0.1, with a user who decides immediately, later or never. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { askToBeLetIn } from '../../../../p2p/libp2p/pairing.ts';
@@ -33,7 +33,7 @@ async function ask(
   return { end, digest };
 }
 
-test('SC-160 SC-165 a member is asked only while its door is open', TIMEOUT, async () => {
+test('SC-160 SC-165 a member accepts pairing requests only while pairing is enabled', TIMEOUT, async () => {
   const member = await startPeer(new Set());
   assert.deepEqual(await ask(member), { end: { kind: 'closed' }, digest: undefined });
   const shown: Asked[] = [];
@@ -49,7 +49,7 @@ test('SC-160 SC-165 a member is asked only while its door is open', TIMEOUT, asy
   await member.host.stop();
 });
 
-test('SC-163 who comes while another asks is told so', TIMEOUT, async () => {
+test('SC-163 a second device is refused as busy', TIMEOUT, async () => {
   const member = await startPeer(new Set());
   await member.host.openDoor(
     OFFER,
@@ -59,7 +59,7 @@ test('SC-163 who comes while another asks is told so', TIMEOUT, async () => {
   await member.host.stop();
 });
 
-test('SC-163 a device that goes away asks no more', TIMEOUT, async () => {
+test('SC-163 a request is withdrawn when its device disconnects', TIMEOUT, async () => {
   const member = await startPeer(new Set());
   let isAsked = false;
   const desk = deskThat((_, signal) => {

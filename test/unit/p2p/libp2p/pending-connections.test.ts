@@ -25,7 +25,7 @@ function roomFor(): {
   return { arrivals, knock, out };
 }
 
-test('SC-4 a newcomer takes the oldest place of a greedy address', () => {
+test('SC-4 a new connection evicts the oldest from the busiest address', () => {
   const { arrivals, knock, out } = roomFor();
   for (let at = 0; at < ROOM; at += 1) assert.ok(knock('10.0.0.9').isIn);
   assert.deepEqual(out, []);
@@ -48,7 +48,7 @@ test('SC-4 strangers push out each other, never a member’s address', () => {
   );
 });
 
-test('SC-4 a stranger finds no room where only members wait', () => {
+test('SC-4 a stranger is refused when members fill every slot', () => {
   const { knock, out } = roomFor();
   for (let at = 0; at < ROOM; at += 1) knock(at % 2 === 0 ? '10.0.0.1' : '10.0.0.11');
   assert.equal(knock('10.0.0.8').isIn, false);

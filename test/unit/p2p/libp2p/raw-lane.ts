@@ -1,4 +1,4 @@
-/** A lane that a test opens with its own hands, as the side that dials, up to where the hellos begin. */
+/** A manually driven lane on the dialling side, opened up to the hellos. */
 import type { Connection, Stream } from '@libp2p/interface';
 import { frameHeader, FrameReader } from '../../../../p2p/libp2p/frame-reader.ts';
 import { LANE_PROTOCOLS } from '../../../../p2p/libp2p/links.ts';
@@ -8,11 +8,11 @@ import type { Lane } from '../../../../p2p/ports.ts';
 export interface RawLane {
   readonly stream: Stream;
   say(payload: Uint8Array): void;
-  /** The next frame that comes. */
+  /** Resolves with the next frame. */
   next(): Promise<Uint8Array>;
 }
 
-/** @param secret Of the team; any other bytes make somebody who does not belong. */
+/** @param secret The team secret. Any other bytes simulate an outsider. */
 export async function openRawLane(
   connection: Connection,
   lane: Lane,

@@ -23,7 +23,7 @@ const ADMISSION_TIMEOUT_MS = 1_500;
 const limits = { admissionTimeoutMs: ADMISSION_TIMEOUT_MS, strangersMax: 3 };
 const tags = teamTags('team-1');
 
-/** A test that fails half-way leaves nodes behind: their sockets would keep its process alive. */
+/** Stops nodes left behind by a failed test, whose sockets would keep the process alive. */
 const nodes = new Set<{ stop(): Promise<void> | void }>();
 after(() => Promise.all([...nodes].map(async (node) => node.stop())));
 
@@ -81,7 +81,7 @@ test('SC-11 a stranger at a member’s address is shown nothing', TIMEOUT, async
   const other = await startPeer(new Set(), { limits });
   const said: Uint8Array[] = [];
   const answers = [
-    // Nothing of the right length, something of it, and what a true member answers to the same nonce.
+    // Three wrong proofs: too short, the right length, and one relayed from a real member.
     async (nonce: Uint8Array) => nonce.slice(0, 5),
     async () => new Uint8Array(PROOF_MAX_BYTES),
     async (nonce: Uint8Array) => {
@@ -119,7 +119,7 @@ test('SC-11 a stranger at a member’s address is shown nothing', TIMEOUT, async
 });
 
 test('SC-11 an unproven connection is reset, a non-member refused at hello', TIMEOUT, async () => {
-  // So long that nothing but the reset closes a connection here.
+  // The timeout is long enough that only a reset can close a connection.
   const host = await startPeer(new Set(), { limits: { ...limits, admissionTimeoutMs: 2 * PATIENCE_MS } });
   const node = await stranger();
   const knock = async (): Promise<Connection> => node.dial(multiaddr(host.host.addresses()[0] ?? ''));
@@ -168,7 +168,7 @@ test('strangers are bounded in number; a member still gets in', TIMEOUT, async (
   await Promise.all([...strangers.map(async (node) => node.stop()), host.host.stop(), friend.host.stop()]);
 });
 
-test('SC-19 an admitted member no longer takes a stranger’s place', TIMEOUT, async () => {
+test('SC-19 an admitted member frees its stranger slot', TIMEOUT, async () => {
   const known = new Set<string>();
   const gate = { ...fakeGate(known), admit: (from: string) => known.add(from).size > 0 };
   const host = await startPeer(known, { gate, limits: { admissionTimeoutMs: 2 * PATIENCE_MS, strangersMax: 1 } });
@@ -186,7 +186,7 @@ test('SC-19 an admitted member no longer takes a stranger’s place', TIMEOUT, a
   await Promise.all([...nodes.map(async (node) => node.stop()), host.host.stop(), friend.host.stop()]);
 });
 
-test('who was refused is let in once it is admitted', TIMEOUT, async () => {
+test('a refused peer connects once it is admitted', TIMEOUT, async () => {
   const ofHost = new Set<string>();
   const ofOther = new Set<string>();
   const host = await startPeer(ofHost, { limits });

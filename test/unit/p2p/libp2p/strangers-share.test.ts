@@ -1,4 +1,4 @@
-/** SC: places for strangers, who have proved a key that is no member's. */
+/** SC: connection slots for strangers, that is, authenticated non-members. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Connection } from '@libp2p/interface';
@@ -69,7 +69,7 @@ const from = (host: string, port = 1): string => `/ip4/${host}/tcp/${port}`;
 const from6 = (host: string): string => `/ip6/${host}/tcp/1`;
 const openOf = (knocks: readonly Knock[]): number => knocks.filter(({ status }) => status === 'open').length;
 
-test('SC-19 an address with all places makes room for another', () => {
+test('SC-19 an address that fills every slot yields to another', () => {
   const { links, knock } = door();
   const crowd = Array.from({ length: 3 * ROOM }, (_, port) => knock(from('10.0.0.9', port + 1)));
   assert.equal(openOf(crowd), ROOM, 'with nobody else about it may have them all');
@@ -86,7 +86,7 @@ test('SC-19 an IPv6 network of 64 bits is one address', () => {
   assert.deepEqual([joiner.status, openOf([...crowd, ...more])], ['open', ROOM - 1]);
 });
 
-test('SC-19 members, dialled peers and closed connections take no stranger’s place', () => {
+test('SC-19 members, outbound and closed connections use no stranger slot', () => {
   const { links, knock } = door(new Set(['peer 1', 'peer 2', 'peer 3']));
   const members = [1, 2, 3].map(() => knock(from('10.0.0.1')));
   const dialled = knock(from('10.0.0.4'), 'outbound');
@@ -98,7 +98,7 @@ test('SC-19 members, dialled peers and closed connections take no stranger’s p
   assert.equal(openOf([...members, ...strangers, next, knock(from('10.0.3.1'))]), 3 + ROOM, 'one a place');
 });
 
-test('SC-19 the network of an address belongs to one device', () => {
+test('SC-19 IPv6 addresses are grouped by /64, and others by host', () => {
   const networks: readonly (readonly [string, string])[] = [
     [from('10.0.0.9'), '10.0.0.9'],
     [from6('2001:db8::1'), '2001:db8:0:0::/64'],

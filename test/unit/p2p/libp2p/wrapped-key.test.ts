@@ -1,4 +1,4 @@
-/** SC-13: what is in an encrypted key's file is hostile, and only its passphrase opens it. */
+/** SC-13: an encrypted key file is untrusted, and opens only with its passphrase. */
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
@@ -16,7 +16,7 @@ async function unwrap(bytes: Uint8Array, passphrase: string): Promise<Unwrapped 
   return wrapped?.by === 'passphrase' ? wrapped.open(passphrase) : { outcome: 'unreadable' };
 }
 
-/** With the check of what is there now, as somebody would make it who knows the format. */
+/** Recomputes the checksum, as an attacker who knows the format would. */
 function rechecked(bytes: Uint8Array): Uint8Array {
   const said = bytes.subarray(0, bytes.byteLength - CHECK_BYTES);
   return new Uint8Array([...said, ...createHash('sha256').update(said).digest().subarray(0, CHECK_BYTES)]);
@@ -48,7 +48,7 @@ test('SC-13 a new file costs at least what OWASP asks', async () => {
   assert.equal((await unwrap(file, 'correct horse')).outcome, 'opened');
 });
 
-test('SC-13 a damaged file is told from a wrong passphrase', async () => {
+test('SC-13 a damaged file is distinguished from a wrong passphrase', async () => {
   const file = (await passphraseLock('correct horse', CHEAP)).wrap(PLAIN);
   await fc.assert(
     fc.asyncProperty(fc.nat(file.byteLength - 1), fc.integer({ min: 1, max: 255 }), async (at, flip) => {
@@ -60,7 +60,7 @@ test('SC-13 a damaged file is told from a wrong passphrase', async () => {
 
 test('SC-13 authenticated parts resist change, and excessive cost is refused', async () => {
   const file = (await passphraseLock('correct horse', CHEAP)).wrap(PLAIN);
-  // Below the costs, whose bounds are looked at in the next lines.
+  // Flip bytes after the cost parameters, whose limits are tested below.
   await fc.assert(
     fc.asyncProperty(
       fc.integer({ min: HEAD_BYTES, max: file.byteLength - CHECK_BYTES - 1 }),
@@ -97,7 +97,7 @@ function unseal(bytes: Uint8Array, secret: Uint8Array): Unwrapped | { readonly o
   return wrapped?.by === 'keychain' ? wrapped.open(secret) : { outcome: 'unreadable' };
 }
 
-test('SC-17 a key in the keychain opens by that secret alone', () => {
+test('SC-17 a keychain-protected key opens only with its secret', () => {
   const file = keychainLock(SECRET, SEALED).wrap(PLAIN);
   const wrapped = readWrapped(file);
   assert.ok(wrapped?.by === 'keychain');
@@ -111,7 +111,7 @@ test('SC-17 a key in the keychain opens by that secret alone', () => {
   for (const secret of [PLAIN, SECRET]) assert.equal(Buffer.from(file).includes(Buffer.from(secret)), false);
 });
 
-test('SC-17 a damaged file is told from a keychain that forgot', () => {
+test('SC-17 a damaged file is distinguished from a lost keychain secret', () => {
   const file = keychainLock(SECRET, SEALED).wrap(PLAIN);
   for (let at = 0; at < file.byteLength; at += 1) {
     const damaged = file.map((byte, index) => (index === at ? byte ^ 4 : byte));
@@ -128,7 +128,7 @@ test('SC-17 a damaged file is told from a keychain that forgot', () => {
   );
 });
 
-test('SC-17 lengths in a file are checked before they are believed', () => {
+test('SC-17 lengths in a file are validated before use', () => {
   const file = keychainLock(SECRET, SEALED).wrap(PLAIN);
   const saying = (length: number): Uint8Array =>
     rechecked(

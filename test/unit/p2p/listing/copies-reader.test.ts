@@ -1,4 +1,4 @@
-/** From whom a copy of a key is fetched. */
+/** Which member a key's copy is fetched from. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
@@ -20,7 +20,10 @@ const OBJECT = write(EMPTY_OBJECT, EMPTY_CONTEXT, {
   writeId: '',
 }).object;
 
-/** Reads of members that answer at once; a member without an answer is silent. @returns how many siblings, and whether each kind could be had. */
+/**
+ * Reads from members that reply immediately; those missing from `answers` stay silent.
+ * @returns The number of siblings, and whether every group contributed.
+ */
 function read(
   kinds: readonly (readonly string[])[],
   answers: Readonly<Record<string, 'whole' | 'nothing' | 'refused'>>,
@@ -53,7 +56,7 @@ function read(
   return found[0];
 }
 
-test('LW-8 a member without its copy is passed over for others', () => {
+test('LW-8 a member without its copy is skipped for another', () => {
   assert.deepEqual(read([['ben', 'cleo']], { ben: 'nothing', cleo: 'whole' }), [1, true]);
   assert.deepEqual(read([['ben', 'cleo']], { ben: 'refused', cleo: 'whole' }), [1, true]);
   assert.deepEqual(read([['ben', 'cleo']], { ben: 'whole' }), [1, true]);
@@ -65,6 +68,6 @@ test('LW-8 nothing is read if no owner has a copy left', () => {
   assert.deepEqual(read([['ben', 'cleo']], { ben: 'refused', cleo: 'refused' }), [0, false]);
 });
 
-test('LW-8 what can be had is read if one kind cannot', () => {
+test('LW-8 the available copies are merged if one group fails', () => {
   assert.deepEqual(read([['ben'], ['cleo']], { ben: 'whole', cleo: 'refused' }), [1, false]);
 });

@@ -1,4 +1,4 @@
-/** The cost of lists, counted at the stores and on the wire, and the members that are asked. */
+/** The cost of listings at the stores and on the wire, and which members they query. */
 import assert from 'node:assert/strict';
 import { before, describe, it, test } from 'node:test';
 import type { Command, ConflictsOutcome, ListOutcome } from '../../../../p2p/kernel/commands.ts';
@@ -48,7 +48,7 @@ describe('pages of 100 of many keys', () => {
           assert.ok(small);
           assert.ok(rowsMost <= 130 && rows <= members * 130, `${name}: ${rows} rows, ${rowsMost} at one`);
           assert.ok(bytes <= members * 130 * WINDOW_BYTES, `${name}: ${bytes} bytes`);
-          // A folder of 1,000 keys has 20, of 100,000 keys 2,000.
+          // Skip pages of different sizes: a folder has 20 of the 1,000 keys, but 2,000 of the 100,000.
           if (shown !== small.shown) continue;
           assert.ok(rows <= 1.2 * small.rows + 10, `${name}: ${rows} rows of many, ${small.rows} of few`);
           assert.ok(bytes <= 1.2 * small.bytes + 1_000, `${name}: ${bytes} bytes of many, ${small.bytes} of few`);
@@ -64,7 +64,7 @@ describe('pages of 100 of many keys', () => {
         assert.ok(conflicts.frames <= 2 * members, `${conflicts.frames} frames`);
       });
 
-      it('CQ-3 not everybody is asked', () => {
+      it('CQ-3 not every member is queried', () => {
         for (const { name, asked } of many) assert.ok(asked < members - 1, `${name}: ${asked} besides the asker`);
       });
     });
@@ -173,7 +173,7 @@ test('CQ-4 a member with another view answers for what it owns', () => {
   assert.equal(asked.size, before + 1, 'somebody else is asked for what it does not answer for');
 });
 
-test('CQ-5 unanswered partitions are partial, and show copies of stand-ins', () => {
+test('CQ-5 uncovered partitions are partial, and show the fallbacks\' copies', () => {
   const team = teamWith(5, names(100), { n: 2 });
   const [gone = '', other = ''] = ['m4', 'm5'];
   for (const name of [gone, other]) team.takeAway(name);
@@ -199,7 +199,7 @@ test('CQ-5 unanswered partitions are partial, and show copies of stand-ins', () 
   }
 });
 
-test('CQ-6 a conflict that another owner has seen merged is none', () => {
+test('CQ-6 a conflict resolved on another owner is not listed', () => {
   const team = teamWith(3, names(5));
   const open = makeRow('notes', 'k0003', PARTITIONS, 2);
   team.put(makeRow('notes', 'k0001', PARTITIONS, 2));

@@ -26,7 +26,7 @@ test('CQ-1 a stream continues its page, and forgets what is settled', () => {
   assert.equal(stream.isOpen, false);
 });
 
-test('CQ-1 a late page continues where the others are', () => {
+test('CQ-1 a late stream resumes at the settled position', () => {
   const stream = new RangeStream('m', undefined, false);
   stream.dropThrough(at('c'));
   assert.ok(stream.take(page(true, 'a', 'b')), 'it was asked from the beginning, and answers that');
@@ -34,7 +34,7 @@ test('CQ-1 a late page continues where the others are', () => {
   assert.deepEqual([stream.end, stream.rows], [at('c'), []]);
 });
 
-test('CQ-1 an unordered, repeated or endless page is no answer', () => {
+test('CQ-1 an unsorted, repeated or endless page fails the stream', () => {
   const pages = [page(false, 'b', 'a'), page(false, 'b', 'b'), page(false, 'a'), page(true)];
   for (const bad of pages) {
     const stream = new RangeStream('m', at('a'), false);
@@ -52,7 +52,7 @@ test('CQ-4 a stream answers only for partitions that it named', () => {
   );
 });
 
-test('TR-111 a stream answers for an unknown class if for all', () => {
+test('TR-111 a stream covers an unknown class only where it covers all classes', () => {
   const stream = new RangeStream('m', undefined, false);
   stream.take({
     ...page(false, 'a'),

@@ -34,7 +34,7 @@ function ask(
   command: Command,
 ): { readonly outcome: Outcome | undefined; readonly effects: readonly Effect[] } {
   const effects = begin(node, command);
-  // The disk takes everything at once.
+  // Complete every commit immediately.
   for (const effect of effects)
     if (effect.kind === 'commit') effects.push(...node.step({ kind: 'committed', token: effect.token }, NOW));
   const replies = effects.flatMap((effect) => (effect.kind === 'reply' ? [effect.outcome] : []));
@@ -45,7 +45,7 @@ function begin(node: Node, command: Command): Effect[] {
   return [...node.step({ kind: 'client', token: 9, command }, NOW)];
 }
 
-/** The disk has kept all that the last effects asked for. */
+/** Completes all commits among the effects. */
 function commitAll(node: Node, effects: readonly Effect[]): readonly Effect[] {
   return effects.flatMap((effect) =>
     effect.kind === 'commit' ? node.step({ kind: 'committed', token: effect.token }, NOW) : [],
@@ -60,7 +60,7 @@ function isHeard(effects: readonly Effect[]): boolean {
   );
 }
 
-test('MB-16 a returning member joins, whatever others remember of its leaving', () => {
+test('MB-16 a returning member joins despite old records of its leaving', () => {
   const node = testNode({
     profile: { firstStatus: 'joining', introduced: [recordOf('ada', 7, 'left'), recordOf('ben', 1, 'up')] },
   });
@@ -91,7 +91,7 @@ test('MB-16 a leave names the members it needs, and ends cleanly', () => {
   assert.equal(ask(node, PUT).outcome?.kind, 'no-team');
 });
 
-test('TR-32 a leave is on disk before anybody hears of it', () => {
+test('TR-32 leaving is durable before it is announced', () => {
   const node = testNode({ profile: { introduced: [recordOf('ada', 1, 'up'), recordOf('ben', 1, 'up')] } });
   node.start(NOW);
   node.step({ kind: 'peer', event: { kind: 'connected', member: 'ben', address: '/x' } }, NOW);
@@ -105,7 +105,7 @@ test('TR-32 a leave is on disk before anybody hears of it', () => {
     [node.members.status, node.core.team.roster.get('ada')?.said, isHeard(asked)],
     ['leaving', 'leaving', false],
   );
-  // Its word of meanwhile is the later one on the disk, so it says once more that it leaves.
+  // The rename's record is newer on disk, so the member signs `left` again.
   const again = commitAll(node, asked);
   assert.deepEqual([node.members.status, isHeard(again)], ['leaving', false]);
   assert.ok(isHeard(commitAll(node, again)));
@@ -115,7 +115,7 @@ test('TR-32 a leave is on disk before anybody hears of it', () => {
   );
 });
 
-test('TR-32 a disk that refuses the leave is asked again first', () => {
+test('TR-32 a failed commit of the leave is retried before announcing it', () => {
   const node = testNode({ profile: { introduced: [recordOf('ada', 1, 'up'), recordOf('ben', 1, 'up')] } });
   node.start(NOW);
   node.step({ kind: 'peer', event: { kind: 'connected', member: 'ben', address: '/x' } }, NOW);
@@ -171,7 +171,7 @@ test('MB-15 a connected member is told of its removal and ignored', () => {
   );
 });
 
-test('MB-13 unknown is not found, oneself refused, and twice is once', () => {
+test('MB-13 removal rejects unknown members and oneself, and is idempotent', () => {
   const node = testNode({ profile: { introduced: [recordOf('ada', 1, 'up'), recordOf('ben', 1, 'up')] } });
   node.start(NOW);
   assert.equal(ask(node, { kind: 'remove-member', member: 'zoe' }).outcome?.kind, 'not-found');

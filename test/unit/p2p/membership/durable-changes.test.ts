@@ -1,4 +1,4 @@
-/** A change of the team is on disk before it counts. */
+/** A change to the team is durable before it takes effect. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Command, Outcome } from '../../../../p2p/kernel/commands.ts';
@@ -19,7 +19,7 @@ function answers(effects: readonly Effect[]): readonly Outcome[] {
   return effects.flatMap((effect) => (effect.kind === 'reply' ? [effect.outcome] : []));
 }
 
-/** Changes that go to the disk, with the tokens of their commits. The note that a removal is about to come is none. */
+/** The committed changes and their tokens, excluding the lost-stores row written before a removal. */
 function rows(
   effects: readonly Effect[],
 ): readonly { readonly token: number; readonly name: string; readonly bytes: Uint8Array }[] {
@@ -40,7 +40,7 @@ function onlyRow(effects: readonly Effect[]): ReturnType<typeof rows>[number] {
   return row;
 }
 
-/** Settings as another member says them. */
+/** Delivers bucket settings from a peer. */
 function heard({ node }: ReturnType<typeof trio>, record: BucketRecord): void {
   node.members.offerBucket(record);
   node.step({ kind: 'wake' }, node.core.kernel.now);
@@ -155,7 +155,7 @@ test('MB-51 settings that clash with others’ are refused, and retries end', ()
   );
 });
 
-test('MB-50 what a full disk refused does not come after a later change', () => {
+test('MB-50 a retried commit does not overwrite a later change', () => {
   const { node, ask, step, wait } = trio();
   node.members.offerBucket({ bucket: 'b', version: 1, by: 'zoe', settings: { ...DEFAULT_SETTINGS, n: 5 } });
   const refused = onlyRow(step({ kind: 'wake' }));
@@ -173,7 +173,7 @@ test('MB-50 what a full disk refused does not come after a later change', () => 
   );
 });
 
-test('MB-52 a stalled disk is answered in time and counts later', () => {
+test('MB-52 a change on a stalled disk times out, but applies once committed', () => {
   const { node, ask, step, wait } = trio({ requestsMax: 2 });
   const { token } = onlyRow(ask(set({ n: 5 })));
   ask(set({ n: 5 }, 'other'));

@@ -356,7 +356,7 @@ for (const { name, happened, at, expected } of distantCases) {
   });
 }
 
-test('MB-10 sleeping for an hour makes nobody else seem away', () => {
+test('MB-10 an hour\'s sleep does not make peers appear offline', () => {
   const detector = new FailureDetector(CONFIG);
   detector.connected('ada', 1_000);
   detector.connected('ben', 0);
@@ -369,7 +369,7 @@ test('MB-10 sleeping for an hour makes nobody else seem away', () => {
   assert.equal(detector.liveness('ada', 3_606_002), 'suspect');
 });
 
-test('MB-10 who was away before a sleep was last heard as long ago as it was', () => {
+test('MB-10 a peer offline before a sleep keeps its last contact time', () => {
   const detector = new FailureDetector(CONFIG);
   detector.connected('ada', 0);
   detector.disconnected('ada');

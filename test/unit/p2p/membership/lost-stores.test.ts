@@ -1,4 +1,4 @@
-/** QP-106: what a lost store had acknowledged with an owner that is away is not denied. */
+/** QP-106: a write acknowledged by a lost store and an offline owner is not reported as missing. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Command, Outcome } from '../../../../p2p/kernel/commands.ts';
@@ -10,7 +10,10 @@ const OLD = { kind: 'get', bucket: 'notes', key: 'old' } as const;
 const NONE = { kind: 'get', bucket: 'notes', key: 'none' } as const;
 const LIST = { kind: 'list', bucket: 'notes', prefix: '', limit: 10 } as const;
 
-/** A folder as a window makes it. Ada and Ben alone have the plan, and a later text of an old record; then both are away. */
+/**
+ * A fully replicated folder in which only Ada and Ben have the plan and the latest text of an old record. Both are
+ * offline.
+ */
 function teamWithoutWriters(up: readonly string[]): Lab {
   const lab = new Lab({ up, buckets: { notes: 'all' } });
   lab.ask('ada', { kind: 'set-bucket', bucket: 'notes', settings: { w: 2 } });
@@ -45,7 +48,7 @@ const textsAt = (lab: Lab, name: string, commands: readonly Command[]): readonly
 const WITHOUT_BEN = ['refused without ben', 'first, maybe stale, without ben', 'old, without ben', 'old, without ben'];
 const ASKED = [PLAN, OLD, LIST, { ...LIST, isHere: true }];
 
-test('QP-106 a removed device takes no record with it', () => {
+test('QP-106 removing a device does not make its records appear missing', () => {
   const lab = teamWithoutWriters(['ada', 'ben', 'cleo', 'dan']);
   assert.equal(lab.ask('dan', { kind: 'remove-member', member: 'ada' })?.kind, 'removed');
   lab.run(60_000);
@@ -68,9 +71,9 @@ test('QP-106 a removed device takes no record with it', () => {
   );
 });
 
-test('QP-106 a store that began anew denies nothing that it had', () => {
+test('QP-106 a wiped store does not report its former records as missing', () => {
   const lab = teamWithoutWriters(['ada', 'ben', 'cleo', 'dan', 'eve']);
-  // She meets nobody with the disk that she had.
+  // Ada contacts no peer before her disk is wiped.
   lab.member('ada').start();
   lab.wipe('ada');
   lab.member('ada').start();
@@ -81,7 +84,7 @@ test('QP-106 a store that began anew denies nothing that it had', () => {
   assert.deepEqual(textsAt(lab, 'ada', [PLAN, NONE]), ['the plan', 'nothing']);
 });
 
-test('QP-106 where all that stayed are there, nothing is marked after a removal', () => {
+test('QP-106 reads are not marked stale if all remaining owners are online', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'], buckets: { notes: 'all' } });
   lab.ask('ada', { kind: 'set-bucket', bucket: 'notes', settings: { w: 2 } });
   lab.put('notes', 'old', 'first');
@@ -95,7 +98,7 @@ test('QP-106 where all that stayed are there, nothing is marked after a removal'
   assert.deepEqual(textsAt(lab, 'dan', [OLD, LIST, NONE]), ['first', 'old', 'nothing']);
 });
 
-/** A folder as a window makes it, with a record that everybody has. */
+/** A fully replicated folder with one record that every member has. */
 function teamOfFive(): Lab {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan', 'eve'], buckets: { notes: 'all' } });
   lab.ask('ada', { kind: 'set-bucket', bucket: 'notes', settings: { w: 2 } });
@@ -104,7 +107,7 @@ function teamOfFive(): Lab {
   return lab;
 }
 
-test('QP-106 a new device marks nothing for the sake of a removal that is over for the others', () => {
+test('QP-106 a new device ignores a loss that its peers have settled', () => {
   const lab = teamOfFive();
   lab.member('eve').crash();
   lab.run(AWAY_MS);
@@ -118,7 +121,7 @@ test('QP-106 a new device marks nothing for the sake of a removal that is over f
   assert.deepEqual(textsAt(lab, 'gus', [OLD, LIST, NONE]), ['first', 'old', 'nothing']);
 });
 
-test('QP-106 who never meets an owner has what it had from others that did', () => {
+test('QP-106 a loss is settled indirectly, through a peer that synced', () => {
   const lab = teamOfFive();
   const shut = (name: string): void => {
     lab.member(name).crash();
@@ -139,7 +142,7 @@ test('QP-106 who never meets an owner has what it had from others that did', () 
   assert.deepEqual(textsAt(lab, 'ada', [PLAN, OLD, NONE]), ['the plan', 'first', 'nothing']);
 });
 
-test('QP-106 who left by itself has handed everything over', () => {
+test('QP-106 a voluntary leave does not count as a lost store', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'], buckets: { notes: 'all' } });
   lab.ask('ada', { kind: 'set-bucket', bucket: 'notes', settings: { w: 2 } });
   lab.put('notes', 'old', 'first');

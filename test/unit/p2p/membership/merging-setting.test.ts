@@ -1,4 +1,4 @@
-/** The setting of who merges, in teams where some members do not know it. */
+/** The `merging` setting in teams where some releases do not know it. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
@@ -68,7 +68,7 @@ test('LV-27 a person can reset it together with other settings', () => {
   }
 });
 
-test('LV-27 a choice of people outlives changes made at once', () => {
+test('LV-27 choosing manual merging wins over concurrent changes', () => {
   const [ada, ben] = [new BucketRegistry(), new BucketRegistry()];
   for (const registry of [ada, ben]) registry.merge(record('auto'));
   const chosen = ada.next('b', { merging: 'people' }, 'ada') ?? assert.fail('no room');

@@ -1,4 +1,4 @@
-/** MB-32, MB-33: the person in a member record. */
+/** MB-32, MB-33: the user name in a member record. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -13,7 +13,7 @@ import type { MemberRecord } from '../../../../p2p/types.ts';
 import { memberRecord, person } from '../../../property/arbitraries.ts';
 import { fakeSigner } from '../../../sim/fake-signer.ts';
 
-/** No bytes of one record may ever be those of another: these were written before there were persons. */
+/** Records encoded before user names existed. Their bytes must never change. */
 const BEFORE = [
   '5d1172696e676c6561662d6d656d6265722d310362656ed10f010a46726f6e74206465736b026d320468616c6c3ff80000000000000701162f6970342f31302e302e302e322f7463702f34303031036164614278bcfe56800000030102030309080700',
   '591172696e676c6561662d6d656d6265722d310362656ed10f010a46726f6e74206465736b026d32003ff80000000000000701162f6970342f31302e302e302e322f7463702f34303031036164614278bcfe5680000003010203030908070104636c656f4278bcfe5680000003010203',
@@ -56,7 +56,7 @@ test('MB-32 a record without a person keeps its old bytes', () => {
   assert.deepEqual([second?.status, 'person' in (second ?? {})], ['removed', false]);
 });
 
-test('MB-32 a record says its person, and its signature covers it', () => {
+test('MB-32 a record\'s signature covers its user name', () => {
   const team = foundTeam({ name: 'T', partitions: 8, founder: 'ada', nonce: new Uint8Array(16) });
   const ada = fakeSigner('ada');
   const known = (member: string): boolean => member === 'ada';
@@ -100,7 +100,7 @@ test('MB-33 a record with an invalid person is never written', () => {
   assert.equal(isPersonName('\ud800'), false, 'half of a character');
 });
 
-test('MB-33 what stands in people’s names is taken', () => {
+test('MB-33 real-world names are accepted', () => {
   const names = [
     'Anna Berg',
     'O’Neill-Ōtani',

@@ -1,4 +1,4 @@
-/** RG-31: how often news of members make this one work out who keeps what. */
+/** RG-31: how often membership changes cause placement to be recomputed. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { admitMember, signRecord } from '../../../../p2p/membership/admission.ts';
@@ -19,7 +19,7 @@ function recordOf(node: Node, member: string, weight: number, status: OwnStatus 
   );
 }
 
-/** A node of a team that has been quiet, and how time goes on for it. */
+/** A node in an idle team, with helpers to advance its time. */
 function quietTeam(): {
   readonly node: Node;
   readonly offer: (record: MemberRecord) => void;
@@ -53,7 +53,7 @@ function quietTeam(): {
 const weightOf = (node: Node, member: string): number | undefined =>
   node.core.team.placement.members.find((one) => one.member === member)?.weight;
 
-test('RG-31 first ring changes count at once, quick ones together', () => {
+test('RG-31 the first ring changes apply immediately, and rapid ones are batched', () => {
   const { node, offer, wait, rings } = quietTeam();
   for (let index = 1; index <= 100; index += 1) offer(recordOf(node, 'ben', 1 + index / 8));
   assert.deepEqual([rings(), weightOf(node, 'ben')], [CREDIT_MAX, 1 + CREDIT_MAX / 8]);

@@ -1,4 +1,4 @@
-/** MB-34: what a member is called, while it runs. */
+/** MB-34: renaming a running member. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { RENAMINGS_A_BOOT } from '../../../../p2p/bounds.ts';
@@ -40,7 +40,7 @@ test('MB-34 a renamed member signs and keeps a newer record', () => {
   assert.equal(kept.length, 1);
 });
 
-test('MB-34 an unchanged name is not signed; the person can go', () => {
+test('MB-34 an unchanged name is not signed again; the user name can be cleared', () => {
   const node = testNode({ profile: { person: 'Anna Berg' } });
   node.start(NOW);
   const said = node.core.team.roster.get('ada');
@@ -65,7 +65,7 @@ test('MB-34 impossible names and endless renaming are refused', () => {
   assert.equal(rename(node, last?.name ?? '').outcome?.kind, 'renamed', 'to say the same costs nothing');
 });
 
-test('MB-34 who has left or was removed signs nothing more', () => {
+test('MB-34 a departed member signs no more records', () => {
   const node = testNode({ others: ['ben'] });
   node.start(NOW);
   const effects = node.step({ kind: 'client', token: 1, command: { kind: 'leave', force: true } }, NOW);

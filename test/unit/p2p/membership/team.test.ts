@@ -61,7 +61,7 @@ test('MB-7 a change raises the version; unset buckets have the defaults', () => 
   assert.equal(registry.merge({ ...record, version: 1, by: 'zoe' }), false);
 });
 
-test('MB-31 settings change as long as others read them', () => {
+test('MB-31 settings changes stop at the limits that peers accept', () => {
   const registry = new BucketRegistry();
   registry.merge({ bucket: 'birds', version: SETTINGS_VERSION_MAX, by: 'zoe', settings: DEFAULT_SETTINGS });
   assert.equal(registry.next('birds', { n: 5 }, 'ada'), undefined);

@@ -1,4 +1,4 @@
-/** The driver over a real store: what kind of failure the engine is told of. */
+/** How the driver classifies failures of a real store. */
 import assert from 'node:assert/strict';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

@@ -34,7 +34,7 @@ function teamOf(change: Partial<SimOptions> = {}): Simulator {
   return sim;
 }
 
-/** All at once, each at its member; in the order of the question. */
+/** Runs the commands concurrently, each on its member, and returns the outcomes in order. */
 function ask(sim: Simulator, ...questions: readonly (readonly [string, Command])[]): readonly (Outcome | undefined)[] {
   const answers = new Map<number, Outcome | undefined>();
   for (const [index, [member, command]] of questions.entries())
@@ -107,7 +107,7 @@ test('BK-4 two imports at once still show one sibling', () => {
   assert.ok(apart > 0, 'sometimes neither knew of the other');
 });
 
-test('BK-17 an import alone adds no question once others are back', () => {
+test('BK-17 an offline import causes no conflict when peers return', () => {
   const everywhere: BucketSettings = { ...SETTINGS, n: 'all', w: 2, sloppy: true };
   const sim = teamOf({ buckets: [{ name: 'b', settings: everywhere }] });
   const others = ['ben', 'cleo'];
@@ -197,7 +197,7 @@ test('BK-13 the highest importable stamp leaves room above it', () => {
   );
 });
 
-test('BK-165 an edited value is noticed where the latest counts', () => {
+test('BK-165 an edited value is detected in a last-writer-wins bucket', () => {
   const sim = teamOf({
     members: 1,
     buckets: [{ name: 'b', settings: { ...SETTINGS, n: 1, w: 1, resolution: 'lww' } }],
@@ -255,7 +255,7 @@ test('BK-4 siblings larger than a user’s limit are imported', () => {
   assert.deepEqual(outcome, { kind: 'imported', written: 5, present: 0, superseded: 0, changed: 0 });
 });
 
-test('BK-5 a line that no export writes is refused whole', () => {
+test('BK-5 a line that no export could produce is rejected entirely', () => {
   const sim = teamOf();
   const other = contextToken(
     keyRef('b', 'other', OPTIONS.partitions),
@@ -364,7 +364,7 @@ test('BK-10 a dry run predicts the import and writes nothing', () => {
   assert.deepEqual(ask(sim, ['ada', line]), [dry]);
 });
 
-/** A line of a file that no member of the simulator's team has sealed. */
+/** An import line whose context was sealed by another team. */
 const foreign = (...siblings: readonly BackupSibling[]): Command => ({
   ...(importOf(...siblings) as Extract<Command, { kind: 'import' }>),
   context: contextToken(
@@ -438,7 +438,8 @@ test('CV-18 a forged file cannot claim future writes', () => {
     context: claims,
   };
   const put = { kind: 'put', bucket: 'b', key: 'k', value: new Uint8Array([7]), contentType: 't/x', w: 1 } as const;
-  // A majority is two of two, so the file goes in before the cut is noticed, and the write where nobody has heard of it.
+  // A majority is two of two, so import before the partition is detected, and write on the member that has not seen the
+  // import.
   const [imported, written] = ask(sim, [other, line], [writer, put]);
   undo();
   if (imported?.kind !== 'imported')

@@ -1,4 +1,4 @@
-/** A disk that answers when the time of the request is over: nothing more is asked, and nothing more is said. */
+/** A disk that responds after the request has timed out causes no further requests or notices. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { dotName } from '../../../../p2p/causality/dot.ts';
@@ -27,7 +27,7 @@ function told(effects: readonly Effect[]): readonly (readonly string[])[] {
   );
 }
 
-test('QP-13 a write that a doubted disk takes too late ends', () => {
+test('QP-13 a write that a failing disk commits late is not replicated', () => {
   const { node, step, ask, expire } = trio();
   node.core.kernel.readOnly = 'the disk was full';
   const committing = step({ kind: 'read', token: tokenOf(ask(PUT), 'read'), object: undefined });
@@ -53,14 +53,14 @@ test('QP-13 copies are reported while the request runs, not after', () => {
 test('QP-13 late copies name the write, also one replaced since', () => {
   const { step, ask, answer } = trio();
   const reply = { kind: 'replicate-reply', durable: true, notOwner: false } as const;
-  /** @returns what was told of the copy that came after the answer. */
+  /** @returns The notice for the copy acknowledged after the reply. */
   const write = (put: Partial<Extract<Command, { kind: 'put' }>>, before: Uint8Array | undefined) => {
     const writing = step({ kind: 'read', token: tokenOf(ask({ ...PUT, ...put, w: 2 }), 'read'), object: before });
     const [ben, cleo] = writing.flatMap((effect) =>
       effect.kind === 'send' && effect.message.kind === 'replicate' ? [{ to: effect.to, message: effect.message }] : [],
     );
     assert.ok(ben !== undefined && cleo !== undefined);
-    // What is there already is not written again.
+    // An unchanged object is not committed again.
     const committed = writing.some(({ kind }) => kind === 'commit')
       ? step({ kind: 'committed', token: tokenOf(writing, 'commit') })
       : [];
@@ -80,7 +80,7 @@ test('QP-13 late copies name the write, also one replaced since', () => {
   assert.equal(write({ writeId: 'first' }, second.object).dot, first.dot, 'tried again');
 });
 
-test('QP-13 no write is reported longer than copies surely stay', () => {
+test('QP-13 copies are reported only while fallbacks must keep them', () => {
   const { step, ask, answer, wait } = trio();
   const writing = step({
     kind: 'read',
@@ -101,7 +101,7 @@ test('QP-13 no write is reported longer than copies surely stay', () => {
   );
 });
 
-test('QP-13 a read whose own disk fails too late asks nobody', () => {
+test('QP-13 a local read failure after the timeout triggers no requests', () => {
   const { step, ask, answer, expire } = trio();
   const reading = ask(GET);
   for (const { to, id } of sent(reading, 'read')) {
@@ -117,7 +117,7 @@ test('QP-13 a read whose own disk fails too late asks nobody', () => {
   );
 });
 
-test('QP-9 a write that the own disk refused lives at others', () => {
+test('QP-9 a write that the local disk refused survives on peers', () => {
   const { step, ask, answer } = trio();
   const writing = step({ kind: 'read', token: tokenOf(ask({ ...PUT, w: 2 }), 'read'), object: undefined });
   const [ben, cleo] = sent(writing, 'replicate');
@@ -152,7 +152,7 @@ test('QP-9 a failed write says how many copies it left', () => {
   assert.deepEqual(failed?.kind === 'reply' && failed.outcome, { kind: 'unreachable', needed: 2, acks: 1, durable: 1 });
 });
 
-test('QP-9 a refused write that nobody else got left nothing', () => {
+test('QP-9 a refused write that reached no peer leaves no copy', () => {
   const node = testNode();
   node.start(START);
   node.step({ kind: 'leased', through: 100 }, START);

@@ -1,4 +1,4 @@
-/** A peer that answers what cannot be used has failed at once: nobody waits for its time to be over. */
+/** A malformed reply fails its peer immediately, without waiting for the timeout. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Command } from '../../../../p2p/kernel/commands.ts';

@@ -26,7 +26,7 @@ test('CV-1 a context with invented counters does not swallow later writes', () =
   assert.notEqual(mint.mint(2, [claimed]).actor, 'epoch');
 });
 
-test('CV-1 a key that is given away takes only its actor', () => {
+test('CV-1 dropping a key renews the actor only if it wrote the key', () => {
   const mint = new DotAllocator(testNode().core.kernel);
   mint.gaveAway({ upper: new Map([['other', 9]]), except: [] });
   assert.equal(mint.mint(1, [EMPTY_CONTEXT]).actor, 'epoch');
@@ -135,7 +135,7 @@ test('QP-10 one request too many is refused, and later taken', () => {
   assert.equal(of(get(10_000), 'read').length, 1);
 });
 
-/** A node that knows ben, connected, and has asked him something that he has not answered yet. */
+/** A node that is connected to Ben and awaits a reply from him. */
 function nodeThatAsks(): ReturnType<typeof testNode> {
   const node = testNode();
   node.start(NOW);
@@ -147,7 +147,7 @@ function nodeThatAsks(): ReturnType<typeof testNode> {
 test('MB-10 wall time that ran ahead counts as a sleep', () => {
   const node = nodeThatAsks();
   const { detector } = node.core.team;
-  // Awake for 9 s in which ben is heard and does not answer; then the lid is closed for an hour.
+  // Awake for 9 s, in which Ben sends but does not reply; then asleep for an hour.
   for (let second = 1; second <= 9; second += 1) {
     node.step({ kind: 'wake' }, { nowMs: NOW.nowMs + second * 1_000, wallMs: NOW.wallMs + second * 1_000 });
     detector.heardDirectly('ben', node.core.kernel.now.nowMs);
@@ -182,7 +182,7 @@ test('MB-10 repeated short sleeps are forgiven for their own length', () => {
   let nowMs = NOW.nowMs;
   const expected: string[] = [];
   for (let sleep = 1; sleep <= 12; sleep += 1) {
-    // Asleep for 10 s and awake for 1 s, in which ben says nothing.
+    // Asleep for 10 s and awake for 1 s, in which Ben is silent.
     nowMs += 10_000;
     for (let beat = 0; beat < 10; beat += 1) {
       node.step({ kind: 'wake' }, { nowMs, wallMs: nowMs });
@@ -194,7 +194,7 @@ test('MB-10 repeated short sleeps are forgiven for their own length', () => {
   assert.notEqual(expected.at(-1), 'alive', 'silent for 12 s of waking time');
 });
 
-test('MB-9 a late probe leaves the doubt, however many requests wait', () => {
+test('MB-9 concurrent probes are merged, and a timeout makes the peer suspect', () => {
   const node = testNode();
   node.start(NOW);
   node.core.team.detector.connected('ben', NOW.nowMs);

@@ -1,4 +1,4 @@
-/** FI-24: parts of files beside what people ask for, step by step. */
+/** FI-24: throttling of file chunks during interactive requests. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
@@ -15,7 +15,7 @@ const BYTES = 100_000;
 const STEP_MS = 5;
 const NOTE: Command = { kind: 'get', bucket: 'notes', key: 'k' };
 
-/** A node, its clock, and parts that take so long each. */
+/** A node with a clock, and chunks that each take a given time. */
 class World {
   readonly node: Node = testNode({ others: ['ben'] });
   readonly pace = new PartPace(this.node.core.kernel, 1);
@@ -46,7 +46,7 @@ class World {
     }
   }
 
-  /** @param asks People ask all the time. */
+  /** @param asks Whether interactive requests arrive throughout. */
   wait(ms: number, asks: boolean): void {
     for (const endMs = this.nowMs + ms; this.nowMs < endMs;) {
       this.nowMs += STEP_MS;
@@ -57,7 +57,7 @@ class World {
   }
 }
 
-test('FI-24 while people ask, half of the time is theirs', () => {
+test('FI-24 interactive requests get half of the time', () => {
   const world = new World();
   world.ask();
   world.bring(4, 100);
@@ -71,7 +71,7 @@ test('FI-24 while people ask, half of the time is theirs', () => {
   }, first);
 });
 
-test('FI-24 without people parts go as fast as they come', () => {
+test('FI-24 chunks are not throttled without interactive requests', () => {
   const world = new World();
   world.bring(4, 100);
   assert.equal(world.begun.length, 4);
@@ -83,7 +83,7 @@ test('FI-24 without people parts go as fast as they come', () => {
   assert.equal(world.begun.length, 8, 'people have gone, and none is left behind');
 });
 
-test('FI-24 a part that hangs holds up no other for long', () => {
+test('FI-24 a stalled chunk does not delay others for long', () => {
   const world = new World();
   world.ask();
   world.bring(50, 1e9);
@@ -93,7 +93,7 @@ test('FI-24 a part that hangs holds up no other for long', () => {
 
 const NOW = { nowMs: 10_000, wallMs: 10_000 };
 
-/** How many parts the disk is asked about. It gives numbers for writes at once. */
+/** Counts the disk reads of chunks. Dot leases are granted immediately. */
 function partsIn(node: Node, effects: readonly Effect[]): number {
   return effects.reduce((sum, effect) => {
     if (effect.kind === 'lease')
@@ -102,7 +102,7 @@ function partsIn(node: Node, effects: readonly Effect[]): number {
   }, 0);
 }
 
-/** Somebody has just asked it for something. */
+/** A node that has just received an interactive request. */
 function askedNode(others: readonly string[]): Node {
   const node = testNode({ others });
   partsIn(node, node.start(NOW));
@@ -110,7 +110,7 @@ function askedNode(others: readonly string[]): Node {
   return node;
 }
 
-test('FI-24 parts that are written and read here make way', () => {
+test('FI-24 local chunk reads and writes are throttled', () => {
   const node = askedNode([]);
   const begun = (token: number, command: Command): number =>
     partsIn(node, node.step({ kind: 'client', token, command }, NOW));
@@ -128,7 +128,7 @@ test('FI-24 parts that are written and read here make way', () => {
   assert.deepEqual([get(4), get(5), get(6)], [1, 1, 0], 'somebody waits for a file that is read');
 });
 
-test("FI-24 a teammate's parts make way here as well", () => {
+test('FI-24 a peer\'s chunks are throttled too', () => {
   const node = askedNode(['ben']);
   const dot = { actor: node.core.kernel.identity.actor, counter: 1 };
   const sibling = {

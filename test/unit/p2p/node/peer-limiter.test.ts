@@ -1,4 +1,4 @@
-/** QP-14: what one peer may take up, step by step. */
+/** QP-14: per-peer resource limits. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Effect, Event } from '../../../../p2p/kernel/events.ts';
@@ -37,7 +37,7 @@ function list(id: number, limit: number): Message {
   return { kind: 'list', id, bucket: 'b', view: new Uint8Array(8), prefix: '', after: undefined, limit };
 }
 
-/** Its immediate answers, if any. */
+/** The messages sent among the effects, as recipient and kind. */
 function repliesIn(effects: readonly Effect[]): readonly string[] {
   return effects.flatMap((effect) => (effect.kind === 'send' ? [`${effect.to} ${effect.message.kind}`] : []));
 }
@@ -46,7 +46,7 @@ function isOverloaded(effects: readonly Effect[]): boolean {
   return repliesIn(effects).some((text) => text.endsWith('overloaded-reply'));
 }
 
-test('QP-14 one request too many of a peer is refused alone', () => {
+test('QP-14 only the peer over its limit is refused', () => {
   const node = started({ peerRequestsMax: MAX });
   const tokens: number[] = [];
   for (let id = 1; id <= MAX; id += 1) {
@@ -71,7 +71,7 @@ test('QP-14 one request too many of a peer is refused alone', () => {
   assert.equal(isOverloaded(ask(node, 'ben', read(101))), true);
 });
 
-test('QP-14 a closed connection frees no room before the work ends', () => {
+test('QP-14 closing a connection does not release its reservations early', () => {
   const node = started({ peerRequestsMax: MAX });
   for (let id = 1; id <= MAX; id += 1) ask(node, 'ben', read(id));
   for (const kind of ['disconnected', 'connected'] as const)
@@ -91,7 +91,7 @@ test('QP-14 bytes are bounded, but one request always fits', () => {
   );
 });
 
-test('QP-14 a malformed or unanswerable request gives its room back', () => {
+test('QP-14 a malformed or unanswerable request releases its reservation', () => {
   const node = started({ peerRequestsMax: 1 });
   const object = new Uint8Array([255, 255, 255]);
   ask(node, 'ben', {
@@ -135,9 +135,9 @@ test('QP-19 a peer that reconnects often is compared with once', () => {
   assert.equal(rounds, 1);
 });
 
-test('QP-20 scans wait a moment while people ask, nothing else does', () => {
+test('QP-20 only scans are delayed during foreground activity', () => {
   const node = started({});
-  /** A peer's look at a tree, with all that the disk is asked answered at once. */
+  /** Sends a peer's tree request, and answers all store queries immediately. */
   const look = (id: number, nowMs: number): readonly string[] => {
     const now = { nowMs, wallMs: nowMs };
     const told: string[] = [];

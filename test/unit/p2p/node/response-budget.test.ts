@@ -1,4 +1,4 @@
-/** AC-23: answers that hold objects are made within bounds. */
+/** AC-23: replies that contain objects stay within a memory budget. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { encodeObject } from '../../../../p2p/causality/object-codec.ts';
@@ -9,7 +9,7 @@ import type { Effect } from '../../../../p2p/kernel/events.ts';
 import type { Message } from '../../../../p2p/wire/message.ts';
 import { trio } from './trio.ts';
 
-/** Turns that were given, by name, in order. */
+/** A budget that records its grants by name, in order. */
 function turns(peerBytesMax: number, peersBytesMax: number) {
   const given = new Map<string, Grant>();
   const all = new ResponseBudget({ config: { peerBytesMax, peersBytesMax } });
@@ -20,7 +20,7 @@ function turns(peerBytesMax: number, peersBytesMax: number) {
   };
 }
 
-test('AC-23 room for answers is reserved first, and others wait', () => {
+test('AC-23 memory for a reply is reserved first, and other replies wait', () => {
   const { given, names, take } = turns(100, 1_000);
   for (const name of ['b1', 'b2', 'b3', 'b4']) take('ben', name, 40);
   take('cleo', 'c1', 40);
@@ -33,7 +33,7 @@ test('AC-23 room for answers is reserved first, and others wait', () => {
   assert.deepEqual(names(), ['b1', 'b2', 'c1', 'b3', 'b4'], 'once');
 });
 
-test('AC-23 one answer always fits, and counts as it turns out', () => {
+test('AC-23 a single reply always fits, and counts with its actual size', () => {
   const { given, names, take } = turns(100, 1_000);
   take('ben', 'large', 5_000);
   take('ben', 'small', 1);
@@ -58,7 +58,7 @@ test('AC-23 answers are bounded together, and peers take turns', () => {
   assert.deepEqual(names().slice(6), ['d1'], 'and then there is no room left');
 });
 
-test('AC-23 answers that are made at once do not nest', () => {
+test('AC-23 synchronous replies do not recurse', () => {
   const all = new ResponseBudget({ config: { peerBytesMax: 1, peersBytesMax: 1 } });
   const turn: Grant[] = [];
   all.take('ben', 1, (first) => turn.push(first));
@@ -102,7 +102,7 @@ test('AC-23 many objects are sent with few in memory', () => {
   assert.deepEqual([replies, node.load().peerRequests], [20, 0]);
 });
 
-test('AC-23 what is malformed gives its turn back', () => {
+test('AC-23 a malformed request releases its grant', () => {
   const { step, answer } = trio({ peerBytesMax: 1, objectBytesMax: 1 });
   const first = answer('ben', { kind: 'read', id: 1, bucket: 'b', key: 'k', digest: false, asPrimary: false });
   const history: Message = { kind: 'history', id: 2, bucket: 'b', key: 'k', seen: [new Uint8Array([255])] };

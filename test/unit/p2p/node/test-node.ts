@@ -1,4 +1,4 @@
-/** A node of one member, driven step by step: what it asks of the world is looked at, not performed. */
+/** A single node driven step by step. Its effects are inspected, not performed. */
 import type { NodeConfig } from '../../../../p2p/config.ts';
 import { DEFAULT_CONFIG } from '../../../../p2p/config.ts';
 import { admitMember, signRecord } from '../../../../p2p/membership/admission.ts';
@@ -14,7 +14,7 @@ interface Given {
   readonly remembered?: NodeInit['remembered'];
   /** Members besides ada, all up. */
   readonly others?: readonly string[];
-  /** The differences from Ada, the founder, who is up. */
+  /** Overrides for the profile of Ada, the founder. */
   readonly profile?: Partial<OwnProfile>;
   readonly config?: Partial<NodeConfig>;
 }

@@ -1,4 +1,4 @@
-/** A node that keeps every key with two others, and what it asks of the world. */
+/** A node in a fully replicated team of three, with helpers for inspecting its effects. */
 import assert from 'node:assert/strict';
 import type { NodeConfig } from '../../../../p2p/config.ts';
 import type { Command } from '../../../../p2p/kernel/commands.ts';
@@ -10,7 +10,7 @@ export const START: Now = { nowMs: 1_000, wallMs: 1_000 };
 /** Time limit of requests that these tests let expire. */
 export const TIMEOUT_MS = 200;
 
-/** Ada, who keeps every key with Ben and Cleo, and what she asks of the world for one request. */
+/** Ada's node, connected to Ben and Cleo. */
 export function trio(config: Partial<NodeConfig> = {}) {
   const node = testNode({ others: ['ben', 'cleo'], config });
   node.start(START);
@@ -34,7 +34,7 @@ export function trio(config: Partial<NodeConfig> = {}) {
   };
 }
 
-/** Of the last one: before a write is committed, the store may note that there are writes. */
+/** The token of the last such effect, since a write may be preceded by a commit of the own-writes row. */
 export function tokenOf(effects: readonly Effect[], kind: 'read' | 'commit' | 'query'): number {
   const effect = effects.findLast((one) => one.kind === kind);
   return effect?.kind === kind ? effect.token : assert.fail(`no ${kind}`);

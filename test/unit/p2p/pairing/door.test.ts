@@ -9,7 +9,7 @@ function openDoor(forMs = DOOR_OPEN_MAX_MS): Door {
   return door;
 }
 
-test('SC-163 a door is open for ten minutes at most', () => {
+test('SC-163 pairing stays enabled for ten minutes at most', () => {
   assert.equal(new Door().begin('a', 0), 'no');
   const door = openDoor(2 * DOOR_OPEN_MAX_MS);
   assert.equal(door.isOpen(DOOR_OPEN_MAX_MS - 1), true);
@@ -20,7 +20,7 @@ test('SC-163 a door is open for ten minutes at most', () => {
   assert.equal(door.begin('a', DOOR_OPEN_MAX_MS), 'no');
 });
 
-test('SC-163 one device asks at a time', () => {
+test('SC-163 one device pairs at a time', () => {
   const door = openDoor();
   assert.equal(door.begin('a', 0), undefined);
   assert.equal(door.begin('b', 0), 'busy');
@@ -31,7 +31,7 @@ test('SC-163 one device asks at a time', () => {
   assert.equal(door.begin('b', 0), undefined);
 });
 
-test('SC-164 a refused device is not heard for a while', () => {
+test('SC-164 a declined device is blocked for a while', () => {
   const door = openDoor();
   door.begin('a', 0);
   door.end('a', 'refused', 0);
@@ -58,7 +58,7 @@ test('SC-163 a device that is turned away is not shown', () => {
   assert.equal(door.show('a'), true, 'it has asked again');
 });
 
-test('SC-164 conversations that break off do not close a door', () => {
+test('SC-164 aborted sessions do not disable pairing', () => {
   const door = openDoor();
   for (let at = 0; at < 2 * ASKED_IN_VAIN_MAX; at += 1) {
     assert.equal(door.begin(`${at}`, 0), undefined);
@@ -67,7 +67,7 @@ test('SC-164 conversations that break off do not close a door', () => {
   assert.equal(door.isOpen(0), true);
 });
 
-test('SC-164 after ten devices that were shown in vain a door closes', () => {
+test('SC-164 ten failed attempts disable pairing', () => {
   const door = openDoor();
   const askInVain = (times: number): void => {
     for (let at = 0; at < times; at += 1) {

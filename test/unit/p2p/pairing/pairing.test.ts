@@ -1,4 +1,4 @@
-/** Two devices that meet, and a third one in between that has to show both the same words. */
+/** Pairing two devices, and a man in the middle who must show both the same words. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { test } from 'node:test';
@@ -9,7 +9,7 @@ import type { JoinerStep, MemberStep } from '../../../../p2p/pairing/pairing.ts'
 
 const BEN = { name: 'Workshop', person: 'Ben Ito' };
 
-/** A device with a key of its own; `to` and `from` are whom it believes to talk to. */
+/** Each side takes its own id and the id of the peer it believes it is talking to. */
 const joinerAt = (joiner: string, member: string, nonce = randomBytes(NONCE_BYTES)) =>
   new PairingJoiner({ joiner, member, nonce }, BEN);
 const memberAt = (member: string, joiner: string, nonce = randomBytes(NONCE_BYTES)) =>
@@ -20,7 +20,7 @@ function is<K extends string, S extends { readonly kind: string }>(step: S, kind
   return step as Extract<S, { readonly kind: K }>;
 }
 
-/** Everything up to the comparison, with nobody in between. */
+/** Runs the protocol up to the comparison, without interference. */
 function meet(joiner: PairingJoiner, member: PairingMember) {
   const asked = is<'asked', MemberStep>(member.take(joiner.opening), 'asked');
   const there = is<'compare', JoinerStep>(joiner.take(asked.say), 'compare');
@@ -43,24 +43,24 @@ test('SC-161 a device in between shows both sides different words', () => {
   const passedOn = is<'asked', MemberStep>(member.take(joiner.opening), 'asked');
   const there = is<'compare', JoinerStep>(joiner.take(passedOn.say), 'compare');
   is<'broken', MemberStep>(member.take(there.say), 'broken');
-  // Two conversations of its own, with the same nonces as far as it may choose them.
+  // The attacker runs two sessions, reusing its nonce wherever it can choose one.
   const own = randomBytes(NONCE_BYTES);
   const towardsMember = meet(joinerAt('T', 'M', own), memberAt('M', 'T'));
   const towardsJoiner = meet(joinerAt('J', 'T'), memberAt('T', 'J', own));
   assert.notDeepEqual(towardsMember.here.digest, towardsJoiner.there.digest);
 });
 
-test('SC-161 who is bound to a nonce cannot look for a better one', () => {
+test('SC-161 a joiner cannot change its nonce after committing', () => {
   const member = memberAt('M', 'T');
   const inBetween = joinerAt('T', 'M');
   const { say } = is<'asked', MemberStep>(member.take(inBetween.opening), 'asked');
   is<'compare', JoinerStep>(inBetween.take(say), 'compare');
-  // It knows the member's nonce now, and so the words of any nonce of its own.
+  // The attacker now has the member's nonce, and could compute the words for any nonce of its own.
   is<'broken', MemberStep>(member.take(randomBytes(NONCE_BYTES)), 'broken');
   is<'broken', MemberStep>(member.take(randomBytes(NONCE_BYTES)), 'broken');
 });
 
-test('SC-161 an answer is heard in its turn only', () => {
+test('SC-161 an answer out of order ends the pairing', () => {
   const early = joinerAt('J', 'M');
   is<'broken', JoinerStep>(early.take(encodeAnswer({ kind: 'invite', invite: 'link' })), 'broken');
   const nonce = encodeAnswer({ kind: 'nonce', nonce: randomBytes(NONCE_BYTES) });
@@ -72,7 +72,7 @@ test('SC-161 an answer is heard in its turn only', () => {
   });
 });
 
-test('SC-162 any bytes are read or end the pairing', () => {
+test('SC-162 arbitrary bytes never throw', () => {
   const like = encodeRequest({ ...BEN, commitment: randomBytes(32) });
   const damaged = fc
     .tuple(fc.nat(like.length - 1), fc.nat(255))

@@ -8,7 +8,7 @@ import { Hedging } from '../../../../p2p/quorum/hedging.ts';
 import { Tally } from '../../../../p2p/quorum/tally.ts';
 import { keyRef } from '../../../../p2p/ring/position.ts';
 
-/** Ada asks three owners; dan, eve and fay can stand in. */
+/** A request from Ada to three owners, with Dan, Eve and Fay as fallbacks. */
 function hedged({ sloppy = true, wantsAll = false, bucket = 'b' } = {}) {
   const timers: { readonly afterMs: number; readonly run: () => void }[] = [];
   const asked: string[] = [];
@@ -43,7 +43,7 @@ function hedged({ sloppy = true, wantsAll = false, bucket = 'b' } = {}) {
   return { hedging, request, tally, asked, timers };
 }
 
-test('QP-12 each silent place has one hopeful fallback at a time', () => {
+test('QP-12 each silent primary has one active fallback at a time', () => {
   const { hedging, request, tally, asked, timers } = hedged();
   hedging.begin(request);
   tally.answer('ada');
@@ -67,7 +67,7 @@ test('QP-12 a strict request never calls in fallbacks', () => {
   assert.deepEqual(asked, []);
 });
 
-test('QP-12 only a write still wants copies once answered', () => {
+test('QP-12 only a write keeps calling fallbacks after its reply', () => {
   for (const wantsAll of [false, true]) {
     const { hedging, request, asked, timers } = hedged({ wantsAll });
     hedging.begin(request);
@@ -78,7 +78,7 @@ test('QP-12 only a write still wants copies once answered', () => {
   }
 });
 
-test('QP-12 a part of a file has longer to arrive', () => {
+test('QP-12 a file chunk has a longer hedge delay', () => {
   const { hedging, request, timers } = hedged({ bucket: PARTS_BUCKET });
   hedging.begin(request);
   assert.deepEqual(

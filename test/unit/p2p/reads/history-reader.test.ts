@@ -8,7 +8,10 @@ import type { SimOptions } from '../../../sim/options.ts';
 import { QUIET } from '../../../sim/options.ts';
 import { Simulator, UNWATCHED } from '../../../sim/simulator.ts';
 
-/** Three members that all keep everything, and what travels between them. @param isFirstRelease None gives its earlier versions along. */
+/**
+ * Three fully replicated members, and the messages between them.
+ * @param isFirstRelease Drops version transfers, as the first release does.
+ */
 function team(settings = DEFAULT_SETTINGS, isFirstRelease = false) {
   const seen: Message[] = [];
   const options: SimOptions = { ...QUIET, buckets: [{ name: 'b', settings }] };
@@ -62,7 +65,7 @@ test('CV-15 a history is joined over replicas and names silent ones', () => {
   assert.deepEqual([textsOf(without.versions), without.silent], [['one'], ['cleo']]);
 });
 
-test('CV-15 a disk that does not say what it keeps is named', () => {
+test('CV-15 a member whose history query fails is reported as silent', () => {
   const { sim, ask, put } = team();
   put('ada', 'two', put('ada', 'one'));
   sim.run(100);
@@ -71,7 +74,7 @@ test('CV-15 a disk that does not say what it keeps is named', () => {
   assert.deepEqual([textsOf(versions), silent], [['one'], ['ben']]);
 });
 
-test('LV-7 saves of each second push nothing out that is older', () => {
+test('LV-7 saving every second does not evict older versions', () => {
   for (const merging of ['auto', 'people'] as const) {
     const { sim, ask, put } = team({ ...DEFAULT_SETTINGS, historyVersions: 3, merging });
     let context = put('ada', 'yesterday');
@@ -112,7 +115,7 @@ test('LV-26 a history says what a version was merged from', () => {
   assert.deepEqual(merge && [textsOf(merge.versions).sort(), textsOf([merge.base])], [['one', 'two'], ['base']]);
 });
 
-test('CV-15 a base that this device cannot know is sought elsewhere', () => {
+test('CV-15 a base that is missing locally is fetched from peers', () => {
   const { sim, seen, ask, put } = team(DEFAULT_SETTINGS, true);
   const one = put('ada', 'one');
   sim.run(100);

@@ -1,4 +1,4 @@
-/** A device shows its own copies without asking anybody. */
+/** Local reads and listings that contact no peer. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Outcome } from '../../../../p2p/kernel/commands.ts';
@@ -24,7 +24,7 @@ function lab(): {
 const textsOf = (outcome: Outcome): readonly string[] =>
   outcome.kind === 'read' ? outcome.siblings.map(({ value }) => new TextDecoder().decode(value)) : [outcome.kind];
 
-test('QP-110 the own copy is answered without a question, maybe old', () => {
+test('QP-110 a local read contacts no peer and is marked maybe stale', () => {
   const { team, messages } = lab();
   team.put('notes', 'k', 'one');
   const [here, asked] = messages(() => team.ask('ada', { kind: 'get', bucket: 'notes', key: 'k', isHere: true }));
@@ -46,7 +46,7 @@ test('QP-110 without a value here, the owners are asked', () => {
   assert.deepEqual([textsOf(missing), asked > 0], [[], true], 'that there is none is the word of all');
 });
 
-test('QP-111 a bucket that is whole here is listed offline too', () => {
+test('QP-111 a fully local bucket can be listed offline', () => {
   const { team, messages } = lab();
   team.fill('notes', 5, 'ben');
   const list = (): Outcome | undefined =>
@@ -64,7 +64,7 @@ test('QP-111 a bucket that is whole here is listed offline too', () => {
   team.until('all have it', () => team.difference() === undefined);
 });
 
-test('QP-111 a list from here names those who may have more', () => {
+test('QP-111 a local listing names the offline owners that may have more', () => {
   const { team } = lab();
   team.ask('ada', { kind: 'set-bucket', bucket: 'notes', settings: { w: 2 } });
   team.fill('notes', 2, 'ben');
@@ -100,7 +100,7 @@ test('QP-111 others are asked for a bucket that is incomplete here', () => {
   assert.equal(wiped?.kind === 'listed' && wiped.entries.length, 5);
 });
 
-test('QP-110 a replaced write that came late is no value', () => {
+test('QP-110 a late retry of a replaced write is not a value', () => {
   const team = new Lab({ up: TEAM.slice(0, 3) });
   const put = (
     by: string,
@@ -133,7 +133,7 @@ test('QP-110 a replaced write that came late is no value', () => {
   const [[id, before] = assert.fail()] = objects;
   put('ben', 'new', { context: contextAt('ben') });
   team.run(1_000);
-  // Her disk is behind: what she has shows a deletion, and the retry of what that replaced.
+  // Ada's disk is behind: it has a deletion, and a retry of the write that the deletion replaced.
   objects.set(id, before);
   const read = team.ask('ada', { kind: 'get', bucket: 'notes', key: 'k', r: 'one' }) ?? assert.fail();
   assert.deepEqual(textsOf(read), ['new']);

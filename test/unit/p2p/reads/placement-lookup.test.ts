@@ -1,4 +1,4 @@
-/** The lookup of a key's holders, step by step: its questions, and its use of the answers. */
+/** The lookup of a key's holders: its requests, and how it uses the replies. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
@@ -10,7 +10,7 @@ import { testNode } from '../node/test-node.ts';
 const NOW: Now = { nowMs: 1_000, wallMs: 1_000 };
 const VALUE = new Uint8Array(100_000);
 
-/** The write that this actor numbered so, which has seen its earlier ones. */
+/** An object with one write by this actor, whose context covers the actor's earlier writes. */
 const written = (actor: string, counter: number): KeyObject => ({
   context: { upper: new Map([[actor, counter]]), except: [] },
   siblings: [
@@ -28,7 +28,7 @@ const written = (actor: string, counter: number): KeyObject => ({
 const OLD = written('x', 1);
 const NEW = written('x', 2);
 
-/** Ada asks; she holds `own`, or her disk has not said yet. */
+/** Starts a lookup on Ada, whose local copy is `own`. With `late`, her disk has not responded yet. */
 function lookUp(own: KeyObject | undefined | 'late') {
   const node = testNode({ others: ['ben', 'cleo'] });
   node.start(NOW);
@@ -116,7 +116,7 @@ test('TS-12 an unknown copy is fetched once, however many hold it', () => {
   assert.deepEqual(said(placed()), [{ holders: { ben: ['x:2'], cleo: ['x:2'] }, dots: ['x:2'], silent: [] }]);
 });
 
-test('TS-12 an older copy is told from the newer one', () => {
+test('TS-12 an older copy is distinguished from the newer one', () => {
   const { digest, send, values, placed } = lookUp(OLD);
   digest('ben', undefined);
   digest('cleo', NEW);
@@ -162,7 +162,7 @@ test('TS-7 a late holder of a unique copy is asked', () => {
   assert.deepEqual([values(), placed()], [['ben', 'cleo'], []]);
 });
 
-test('TS-7 silent members are unknown after the time, answered once', () => {
+test('TS-7 silent members are reported at the timeout, in a single reply', () => {
   const { node, digest, readHere, placed, effects } = lookUp('late');
   digest('ben', NEW);
   digest('cleo', undefined);

@@ -1,4 +1,4 @@
-/** Reads, lists and exports while owners are away or have not fetched everything, on virtual time. */
+/** Reads, listings and exports while owners are offline or still fetching, in virtual time. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Command, Outcome } from '../../../../p2p/kernel/commands.ts';
@@ -18,7 +18,7 @@ function teamOf(members: number, change: Partial<SimOptions> = {}): Simulator {
   return sim;
 }
 
-/** All at once; in the order of the commands. */
+/** Runs the commands concurrently, and returns the outcomes in order. */
 function ask(sim: Simulator, member: string, commands: readonly Command[]): readonly (Outcome | undefined)[] {
   const answers = new Map<number, Outcome | undefined>();
   for (const [index, command] of commands.entries())
@@ -52,7 +52,7 @@ const isFound = (outcome: Outcome | undefined): boolean =>
   outcome?.kind === 'read' && outcome.siblings.some(({ value }) => value !== undefined);
 const LIST = { kind: 'list', bucket: 'b', prefix: '', limit: 100 } as const;
 
-/** Members that are asked at once by each of these reads. */
+/** The number of peers that each read queries initially. */
 function askedBy(sim: Simulator, keys: readonly string[]): readonly number[] {
   const under = (): number => sim.member('ada').node?.load().requests ?? 0;
   return keys.map((key) => {
@@ -72,7 +72,7 @@ test('QP-6 a read asks as many owners as it needs', () => {
   assert.deepEqual(askedBy(sim, KEYS.slice(0, 8)).toSorted(), [1, 1, 1, 1, 1, 1, 1, 2]);
 });
 
-test('QP-100 with two of three owners away the third is believed', () => {
+test('QP-100 with two of three owners offline, the third one\'s value is returned', () => {
   const sim = teamOf(5);
   writeAll(sim, 'ada');
   for (const name of ['ada', 'ben']) sim.member(name).crash();
@@ -103,7 +103,7 @@ test('QP-101 a refusal counts the copy on this device', () => {
   }
 });
 
-test('QP-101 what too few owners answer for is marked, or refused', () => {
+test('QP-101 a read with too few owners is marked stale or refused', () => {
   const sim = teamOf(5);
   writeAll(sim, 'ada');
   for (const name of ['ada', 'ben']) sim.member(name).crash();
@@ -155,7 +155,7 @@ test('QP-102 a device restored from a copy shows people its records', () => {
   }
 });
 
-test('CQ-100 a thorough list is whole, or says otherwise', () => {
+test('CQ-100 a thorough listing is complete, or marked as incomplete', () => {
   const sim = teamOf(5);
   const image = sim.member('cleo').disk.image();
   writeAll(sim, 'ada');
@@ -177,7 +177,9 @@ test('CQ-100 a thorough list is whole, or says otherwise', () => {
   }
 });
 
-/** Of a folder that is on every device `ada` and `ben` alone have one record, and the later text of another: they are away. */
+/**
+ * A fully replicated folder in which only Ada and Ben have one record and the latest text of another. Both are offline.
+ */
 function teamWithAbsentWriters(): Simulator {
   const sim = teamOf(5, { buckets: [EVERYWHERE] });
   const put = (key: string, value: string): Command => ({
@@ -202,7 +204,7 @@ function teamWithAbsentWriters(): Simulator {
 
 const EVERYWHERE: SimOptions['buckets'][number] = { name: 'e', settings: { ...DEFAULT_SETTINGS, n: 'all', w: 2 } };
 
-test('QP-104 what two absent devices may have acknowledged alone is not denied', () => {
+test('QP-104 a write that only offline devices may have is not reported missing', () => {
   const sim = teamWithAbsentWriters();
   const bucket = EVERYWHERE.name;
   const get = { kind: 'get', bucket, key: 'new' } as const;
@@ -275,7 +277,7 @@ test('QP-101 a read that runs out of time names those who were still awaited', (
   ]);
 });
 
-test('QP-104 with one device away nothing is marked, and nothing is refused', () => {
+test('QP-104 with one device offline, no read is marked stale or refused', () => {
   const sim = teamOf(5, { buckets: [EVERYWHERE] });
   const bucket = EVERYWHERE.name;
   sim.member('ben').crash();

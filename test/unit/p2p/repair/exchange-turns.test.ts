@@ -1,4 +1,4 @@
-/** Exchanges where every member keeps every key: each key travels to a member about once. */
+/** Anti-entropy with full replication: each key is sent to a member about once. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PARTS_BUCKET } from '../../../../p2p/ports.ts';
@@ -10,13 +10,13 @@ import { Lab } from '../../../sim/lab.ts';
 const TEAM = ['ada', 'ben', 'cleo', 'dan', 'eve', 'fay'];
 const KEYS = 40;
 
-/** Everybody but ada is away while she writes; then these return at once. */
+/** Ada writes while all others are offline; then the named members return together. */
 function returning(names: readonly string[]): { readonly lab: Lab; readonly travelled: () => number } {
   const lab = new Lab({ up: TEAM, buckets: { notes: 'all' } });
   for (const name of TEAM.slice(1)) lab.member(name).crash();
   lab.until('ada is alone', () => lab.core('ada').team.alivePeers().length === 0);
   for (let index = 0; index < KEYS; index += 1) lab.put('notes', `k${index}`, 'v', 'ada', { w: 'any' });
-  // Hints would bring keys by another way.
+  // Hints would deliver the keys without anti-entropy.
   lab.member('ada').disk.hints.clear();
   let count = 0;
   lab.onMessage = (_from, _to, message) => {
@@ -27,7 +27,7 @@ function returning(names: readonly string[]): { readonly lab: Lab; readonly trav
   return { lab, travelled: () => count };
 }
 
-test('AE-40 whoever returns gets each key once, however many have it', () => {
+test('AE-40 a returning member receives each key once, however many peers have it', () => {
   const { lab, travelled } = returning(TEAM.slice(1, 5));
   lab.until('those who are there have all', () =>
     TEAM.slice(1, 5).every((name) => lab.member(name).disk.objects.size === KEYS),
@@ -57,7 +57,7 @@ test('AE-7 a repair on demand waits for its turn', () => {
   assert.equal(lab.member('fay').disk.objects.size, KEYS);
 });
 
-test('AE-40 a repair on demand names those who had no turn for it', () => {
+test('AE-40 a repair on demand names the peers that were busy', () => {
   const lab = new Lab({ up: TEAM, buckets: { notes: 'all' } });
   const { team } = lab.core('ada');
   const nothing = { partitions: 1, differing: 0, repaired: 0 };
@@ -70,7 +70,7 @@ test('AE-40 a repair on demand names those who had no turn for it', () => {
   assert.deepEqual(outcomes, [['dan']]);
 });
 
-test('AE-40 who waits for a turn compares nothing else meanwhile', (context) => {
+test('AE-40 a member waiting for its turn does not repeat other comparisons', (context) => {
   const lab = new Lab({ up: TEAM, buckets: { notes: 'all', stock: 3 }, config: { exchangeIntervalMs: 3_600_000 } });
   lab.member('fay').crash();
   lab.until('fay is away', () => !lab.core('ada').team.alivePeers().includes('fay'));
@@ -99,7 +99,7 @@ test('AE-40 new writes keep no turn open', () => {
   const meet = lab.isolate('ben');
   lab.until('each is alone', () => ['ada', 'ben'].every((name) => lab.core(name).team.alivePeers().length === 0));
   lab.put(PARTS_BUCKET, 'part', 'without a hint', 'ada', { w: 'any' });
-  // Hints go both ways: each takes a turn for the other.
+  // Hints go both ways, so each member takes a turn for the other.
   for (const name of ['ada', 'ben']) lab.put('notes', name, 'with a hint', name, { w: 'any' });
   meet();
   for (let second = 0; second < 20; second += 1) {

@@ -1,4 +1,4 @@
-/** SC-33: what a peer may ask of trees. */
+/** SC-33: limits on peers' Merkle tree requests. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { COPIES_MAX } from '../../../../p2p/bounds.ts';
@@ -7,7 +7,7 @@ import { testNode } from '../node/test-node.ts';
 
 const NOW = { nowMs: 1_000, wallMs: 50_000 };
 
-test('SC-33 a question about an unused n is malformed and cheap', () => {
+test('SC-33 a request for an unused n is rejected cheaply', () => {
   const node = testNode({ others: ['ben', 'cleo', 'dan', 'eve', 'fay'] });
   node.start(NOW);
   for (const effect of node.step(

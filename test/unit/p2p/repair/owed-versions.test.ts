@@ -1,4 +1,4 @@
-/** CV-21: which earlier versions the next start asks for. */
+/** CV-21: which earlier versions are fetched again after a restart. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { CommitResult, Kernel } from '../../../../p2p/kernel/kernel.ts';
@@ -11,7 +11,7 @@ const FULL: CommitResult = { ok: false, readOnly: true, message: 'no space' };
 
 interface Made {
   readonly owed: OwedVersions;
-  /** Names of the rows on disk, by those that the disk is asked for from now on. */
+  /** The names of the rows on disk. */
   readonly rows: Set<string>;
   readonly write: (result?: CommitResult) => void;
   readonly ref: (key: string) => KeyRef;
@@ -39,7 +39,7 @@ function write(kernel: Kernel, rows: Set<string>, result: CommitResult): void {
   }
 }
 
-test('CV-21 what a full disk refused to note is noted later', () => {
+test('CV-21 a row that a full disk refused is written later', () => {
   const { owed, rows, write: answer, ref } = made();
   owed.add('ben', [ref('k')]);
   answer(FULL);
@@ -48,7 +48,7 @@ test('CV-21 what a full disk refused to note is noted later', () => {
   assert.equal(rows.size, 1);
 });
 
-test('CV-21 a device that never answers keeps no other one out of what is noted', () => {
+test('CV-21 a peer that never replies does not crowd out other peers\' rows', () => {
   const { owed, rows, write: answer, ref } = made();
   owed.add(
     'ben',
@@ -62,7 +62,7 @@ test('CV-21 a device that never answers keeps no other one out of what is noted'
   assert.equal(rows.size, 10_000);
 });
 
-test('CV-21 what a device owes that is gone is forgotten in one commit', () => {
+test('CV-21 a former member\'s rows are deleted in one commit', () => {
   const { team, kernel } = testNode({ others: ['ben'] }).core;
   const batches = (): readonly (readonly Mutation[])[] =>
     kernel.takeEffects().flatMap((effect) => (effect.kind === 'commit' ? [effect.batch] : []));

@@ -1,4 +1,4 @@
-/** The pace of the scrub, and what it asks for. */
+/** The scrub's pace and its store operations. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { DEFAULT_CONFIG } from '../../../../p2p/config.ts';
@@ -34,12 +34,12 @@ interface Asked {
 
 interface Told {
   readonly each?: () => void;
-  /** Rows are lost while this page is looked for. */
+  /** Whether to report lost rows while this page is being scanned. */
   readonly loses?: (from: LeafPlace | undefined) => boolean;
   readonly startMs?: number;
 }
 
-/** Steps through `forMs`; scans are answered by `page`, the rest as a store of good records would. */
+/** Runs the node for `forMs`. `page` answers scans; everything else behaves like a healthy store. */
 function run(
   node: Node,
   forMs: number,
@@ -115,7 +115,7 @@ test('AE-10 the scrub rests after a pass, also over a restart', () => {
   assert.equal(askedFrom(START_MS, [{ name: SCRUB_ROW, bytes: new Uint8Array([7, 7]) }]), 1, 'a broken note is none');
 });
 
-test('AE-10 records lost at an opening are looked for at once', () => {
+test('AE-10 a loss found on opening starts a scrub immediately', () => {
   const rows = rowsOf(run(testNode(), 60 * PACE_MS, () => EMPTY_PAGE).effects);
   const startMs = START_MS + REST_MS / 2;
   const cutShort = run(testNode({ remembered: rows, identity: { hasLost: true } }), 2 * PACE_MS, endless, { startMs });
@@ -125,7 +125,7 @@ test('AE-10 records lost at an opening are looked for at once', () => {
   assert.equal(run(testNode({ remembered }), 60 * PACE_MS, () => EMPTY_PAGE, { startMs }).asked.length, 1);
 });
 
-test('AE-10 a loss within a pass makes it begin anew', () => {
+test('AE-10 a loss during a pass restarts it', () => {
   const { asked, effects } = run(testNode(), 8 * PACE_MS, endless, { loses: (from) => from?.leaf === 3 });
   assert.deepEqual(
     asked.slice(0, 6).map(({ from }) => from?.leaf),
@@ -204,7 +204,7 @@ test('AE-9 index rows and leaves are rebuilt, damaged names left alone', () => {
   assert.deepEqual(node.corruptionRepair.counts, { found: 0, mended: 0, refused: 0 });
 });
 
-/** What others are told of leaves after a loss, by a store of few records: one page goes through all of it. */
+/** Runs `questions` checks after a loss, on a store small enough for one page. */
 function checked(questions: number, isFull = false) {
   const node = testNode({ identity: { hasLost: true } });
   const now = { nowMs: 0, wallMs: START_MS };
@@ -240,10 +240,10 @@ function checked(questions: number, isFull = false) {
   return { said, scans };
 }
 
-test('AE-13 records are looked at once for all who compare leaves after a loss', () => {
+test('AE-13 concurrent checks after a loss share one scan', () => {
   assert.deepEqual(checked(3), { said: [true, true, true], scans: 1 });
 });
 
-test('AE-13 leaves that a full disk cannot count anew are not told', () => {
+test('AE-13 a check fails if a full disk cannot recount the leaves', () => {
   assert.deepEqual(checked(1, true).said, [false]);
 });

@@ -1,4 +1,4 @@
-/** Versions that grow too old where nobody writes. */
+/** Expiry of old versions of keys that are not written. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { DEFAULT_CONFIG } from '../../../../p2p/config.ts';
@@ -16,7 +16,10 @@ const WALL_MS = 1_000 * DAY_MS;
 
 type Answers = (effect: Effect) => Event | undefined;
 
-/** Steps through `forMs` in seconds, answering effects. @returns all effects. */
+/**
+ * Runs the node for `forMs` in one-second steps, answering its effects.
+ * @returns All effects.
+ */
 function run(node: Node, forMs: number, answer: Answers): Effect[] {
   const all: Effect[] = [];
   for (let nowMs = 0; nowMs <= forMs; nowMs += 1_000) {

@@ -1,4 +1,4 @@
-/** The content of a bucket where writes were made apart, and its resolution changes, in a team on virtual time. */
+/** What a bucket shows after concurrent writes and a change of its resolution, in virtual time. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { utf8Decode, utf8Encode } from '../../../../p2p/bytes/utf8.ts';
@@ -20,7 +20,7 @@ const SETTINGS: BucketSettings = {
 };
 const REF = keyRef('b', 'k', QUIET.partitions);
 
-/** Ben writes a little later than ada, and before anything of hers can arrive. */
+/** Ben writes slightly after Ada, before her write can arrive. */
 function writtenApart(values: { readonly ada: string | undefined; readonly ben: string | undefined }): {
   readonly sim: Simulator;
   readonly notices: readonly Notice['kind'][];
@@ -83,7 +83,7 @@ function looks(sim: Simulator): readonly unknown[] {
   ];
 }
 
-test('LW-2 LW-7 the latest of separate writes is shown, the rest kept', () => {
+test('LW-2 LW-7 the latest concurrent write is shown, and the rest are kept', () => {
   const { sim, notices } = writtenApart({ ada: 'one', ben: 'two' });
   assert.deepEqual(looks(sim), ['two', '1 of 1 by ben', 0]);
   assert.ok(!notices.includes('conflict'), 'nobody is asked to merge');

@@ -1,4 +1,4 @@
-/** The example of the seed: three devices with four virtual nodes each, on a ring of 400. */
+/** An example ring: three devices with four virtual nodes each, and 400 positions. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createRing, preferZones, walk } from '../../../../p2p/ring/hash-ring.ts';
@@ -14,7 +14,7 @@ const at = (position: number, limit = 3): string =>
     .map(({ member, token }) => `${member}${token}`)
     .join(' ');
 
-test('RG-4 the seed example: preference lists of five keys', () => {
+test('RG-4 preference lists of five keys on the example ring', () => {
   assert.equal(at(120), 'A130 C160 B190');
   assert.equal(at(35), 'A50 B80 C160');
   assert.equal(at(300), 'B310 A340 C360');

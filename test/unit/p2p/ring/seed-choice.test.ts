@@ -29,7 +29,7 @@ test('RG-11 a seed follows from the records and the joiner’s place', () => {
   assert.ok(seed > 0, 'of five hundred the first is hardly the best');
 });
 
-test('RG-11 no seed is chosen where all or nothing is kept', () => {
+test('RG-11 no seed is chosen if the joiner stores everything or nothing', () => {
   const joiner: RingMember = { member: 'new', machine: 'new', zone: undefined, weight: 1 };
   assert.equal(chooseSeed(grownTeam(2), joiner, PARTITIONS), 0);
   assert.equal(chooseSeed(grownTeam(9), { ...joiner, weight: 0 }, PARTITIONS), 0);

@@ -1,4 +1,4 @@
-/** A member's word on the writes that were made at it, over a simulated team of three. */
+/** How a member tracks confirmation of its own writes, in a simulated team of three. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { only, withWrite } from '../../../../p2p/causality/causal-context.ts';
@@ -90,7 +90,7 @@ test('TS-110 a write made while cut off becomes safe later', () => {
   }
 });
 
-test('TS-112 what is no longer kept here waits for nobody', () => {
+test('TS-112 writes to keys that are not stored here stop being tracked', () => {
   const { sim, ada, writes } = team();
   const { confirmations, core } = ada.node ?? assert.fail();
   for (let number = 1; number <= UNCONFIRMED_MAX + 1; number += 1) {
@@ -104,7 +104,7 @@ test('TS-112 what is no longer kept here waits for nobody', () => {
   assert.deepEqual(writes(), { underWay: 0, unconfirmed: 0, hereOnly: 0, isWhole: true }, 'nothing of them is here');
 });
 
-test('TS-112 what all agreed to forget does not wait beside a later write', () => {
+test('TS-112 a collected write is not tracked beside a later one', () => {
   const { sim, ada, put, counts } = team();
   const { confirmations, core } = ada.node ?? assert.fail();
   put('k', { w: 'all' });
@@ -114,7 +114,7 @@ test('TS-112 what all agreed to forget does not wait beside a later write', () =
   assert.deepEqual(counts(), [0, 0, 0]);
 });
 
-test('TS-111 a late earlier write says nothing of a later one', () => {
+test('TS-111 confirming an earlier write does not confirm a later one', () => {
   const { ada, counts } = team();
   const { confirmations, core } = ada.node ?? assert.fail();
   const write = (counter: number) => confirmations.begin(core.team.keyRef('b', 'k'), { actor: 'a', counter });
@@ -149,7 +149,7 @@ test('TS-2 a later write on enough machines confirms the earlier one', () => {
   assert.deepEqual(counts(), [0, 0, 0]);
 });
 
-test('TS-2 who has seen the latest write replaced need not have the one beside it', () => {
+test('TS-2 confirming the latest write does not confirm its sibling', () => {
   const { ada, counts } = team();
   const { confirmations, core } = ada.node ?? assert.fail();
   const ref = core.team.keyRef('b', 'k');
@@ -164,7 +164,7 @@ test('TS-2 who has seen the latest write replaced need not have the one beside i
   assert.deepEqual(counts(), [0, 0, 0]);
 });
 
-test('TS-1 a write waits as long as this disk may still take it', () => {
+test('TS-1 a write stays under way while the local commit is pending', () => {
   const { sim, ada, counts, crash } = team();
   crash('ben', 'cleo');
   ada.disk.slowness = 120;
@@ -180,7 +180,7 @@ test('TS-1 a write waits as long as this disk may still take it', () => {
   assert.deepEqual(counts(), [0, 1, 1], 'it is here, and nowhere else');
 });
 
-test('TS-2 fewer others make fewer enough', () => {
+test('TS-2 removing a member lowers the number of required copies', () => {
   const { sim, ada, put, counts, crash } = team();
   crash('cleo');
   put('k');
@@ -202,7 +202,7 @@ test('TS-3 the record of writes is bounded, and says when exceeded', () => {
   assert.deepEqual([writes().unconfirmed, writes().isWhole], [UNCONFIRMED_MAX, false]);
 });
 
-test('TS-3 what this disk refused does not wait here', () => {
+test('TS-3 a write that the local disk refused is not tracked', () => {
   const { ada, counts } = team();
   const { confirmations, core } = ada.node ?? assert.fail();
   confirmations.settle(confirmations.begin(core.team.keyRef('b', 'k'), { actor: 'a', counter: 1 }), false);
@@ -231,7 +231,7 @@ test('TS-11 a placement leaves out copies known to be replaced', () => {
   const value = new TextEncoder().encode('new');
   ada.execute({ kind: 'put', bucket: 'b', key: 'k', value, contentType: 't', context }, () => undefined);
   sim.run(4_000);
-  // The copy that waits for cleo waits at ada.
+  // Ada has the hint for Cleo.
   ada.crash();
   sim.member('cleo').start();
   const ben = sim.member('ben');
@@ -256,7 +256,7 @@ test('TS-11 a placement leaves out copies known to be replaced', () => {
   }
 });
 
-test('FI-7 unsafe parts of a file count once, without hints', () => {
+test('FI-7 a file\'s unconfirmed chunks count once, and get no hints', () => {
   const { ada, put, counts, crash, back } = team();
   crash('ben', 'cleo');
   for (const part of ['00000', '00001', '00002'])

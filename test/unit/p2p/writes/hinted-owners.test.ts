@@ -1,11 +1,11 @@
-/** Hints where every member owns every key, and many are away. */
+/** Hints with full replication and many members offline. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Lab } from '../../../sim/lab.ts';
 
 const TEAM = ['ada', 'ben', 'cleo', 'dan', 'eve', 'fay'];
 
-/** All but ada are gone, and she has written a key. */
+/** Ada writes one key while all others are offline. */
 function aloneWithOneKey(): { readonly lab: Lab; readonly hinted: readonly string[] } {
   const lab = new Lab({ up: TEAM, buckets: { notes: 'all' } });
   for (const name of TEAM.slice(1)) lab.member(name).crash();
@@ -16,7 +16,7 @@ function aloneWithOneKey(): { readonly lab: Lab; readonly hinted: readonly strin
   return { lab, hinted };
 }
 
-test('HH-30 three absent owners get a hint, others compare', () => {
+test('HH-30 three offline owners get a hint, and the rest use anti-entropy', () => {
   const { lab, hinted } = aloneWithOneKey();
   assert.equal(hinted.length, 3);
   for (const name of TEAM.slice(1)) lab.member(name).start();
@@ -28,7 +28,7 @@ test('TS-110 copies that came without a hint make a write safe', () => {
   const unconfirmed = (): number | undefined => lab.member('ada').node?.confirmations.snapshot().unconfirmed;
   assert.equal(unconfirmed(), 1);
   const others = TEAM.slice(1).filter((name) => !hinted.includes(name));
-  // A majority of six is wanted elsewhere: two will say so at their hints.
+  // Four other copies are needed, and only two of them come from hints.
   for (const name of [...others, ...hinted.slice(0, 2)]) lab.member(name).start();
   lab.until('it is safe', () => unconfirmed() === 0, 20_000);
 });

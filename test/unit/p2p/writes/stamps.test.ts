@@ -1,4 +1,4 @@
-/** Stamps as a coordinator gives them: the same in every bucket. */
+/** The stamps that a coordinator assigns, which are the same in every bucket. */
 import { DEFAULT_SETTINGS } from '../../../../p2p/membership/bucket-registry.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -31,7 +31,7 @@ function nodeOf(resolution: Resolution, others: readonly string[] = []): Node {
   return node;
 }
 
-/** A forger who knows how tokens are made, and sealed, makes this. */
+/** Builds a validly sealed token with an arbitrary stamp. */
 function forgedToken(
   {
     core: {
@@ -45,7 +45,10 @@ function forgedToken(
   return toBase64url(Uint8Array.of(...body, ...sha256(body).subarray(0, 4), ...seal(body)));
 }
 
-/** A write through the node whose disk holds `held`. @returns what it commits, and the context of its answer. */
+/**
+ * Writes through a node whose disk contains `held`.
+ * @returns The committed siblings and the reply's context.
+ */
 function put(node: Node, held: Uint8Array | undefined, context: string | undefined) {
   const command = {
     kind: 'put',
