@@ -36,12 +36,12 @@ interface Watched {
   readonly member: MemberId;
   readonly window: string;
   unsaved: string;
-  saidMs: number;
+  seenMs: number;
   /** For local windows: when the window was last announced to all peers. */
   announcedMs: number;
   /** When local windows were last notified of this window's text. */
-  toldMs: number;
-  isOwed: boolean;
+  notifiedMs: number;
+  isNotifyPending: boolean;
 }
 
 export class LiveTyping {
@@ -74,7 +74,7 @@ export class LiveTyping {
     const own = known ?? watched(ref, self, window, Number.NEGATIVE_INFINITY);
     const isAnnounced = nowMs - own.announcedMs < OPEN_SAY_MS / 2;
     const isSame = own.unsaved === unsaved;
-    Object.assign(own, { unsaved, saidMs: nowMs, ...(!isAnnounced && { announcedMs: nowMs }) });
+    Object.assign(own, { unsaved, seenMs: nowMs, ...(!isAnnounced && { announcedMs: nowMs }) });
     this.#windows.set(id, own);
     const openAt = new Set(others.map(({ member }) => member));
     for (const member of this.#team.alivePeers()) {
@@ -110,7 +110,7 @@ export class LiveTyping {
     const { nowMs } = this.#kernel.now;
     const other = known ?? watched({ bucket, key }, from, window, nowMs);
     const isNews = known === undefined || known.unsaved !== unsaved;
-    Object.assign(other, { unsaved, saidMs: nowMs });
+    Object.assign(other, { unsaved, seenMs: nowMs });
     this.#windows.set(id, other);
     if (isNews) this.#notifyThrottled(other);
     if (known === undefined) for (const one of own) this.#send(from, one);
@@ -150,19 +150,19 @@ export class LiveTyping {
 
   /** Throttles notifications: the first is immediate, and later ones are coalesced. */
   #notifyThrottled(one: Watched): void {
-    if (one.isOwed) return;
-    const waitMs = one.toldMs + TYPING_TELL_MS - this.#kernel.now.nowMs;
+    if (one.isNotifyPending) return;
+    const waitMs = one.notifiedMs + TYPING_TELL_MS - this.#kernel.now.nowMs;
     if (waitMs <= 0) return this.#notify(one, one.unsaved);
-    one.isOwed = true;
+    one.isNotifyPending = true;
     this.#kernel.after(waitMs, () => {
-      one.isOwed = false;
+      one.isNotifyPending = false;
       if (this.#windows.get(idOf(one, one.member, one.window)) === one) this.#notify(one, one.unsaved);
     });
   }
 
   #notify(one: Watched, unsaved: string | undefined): void {
     const { bucket, key, member, window } = one;
-    one.toldMs = this.#kernel.now.nowMs;
+    one.notifiedMs = this.#kernel.now.nowMs;
     this.#kernel.notify(() => ({ kind: 'typing', bucket, key, member, window, unsaved }));
   }
 
@@ -200,8 +200,8 @@ export class LiveTyping {
     else this.#forget(id, one);
   }
 
-  #isOpen({ member, saidMs }: Watched): boolean {
-    if (this.#kernel.now.nowMs - saidMs >= OPEN_FORGET_MS) return false;
+  #isOpen({ member, seenMs }: Watched): boolean {
+    if (this.#kernel.now.nowMs - seenMs >= OPEN_FORGET_MS) return false;
     return member === this.#team.self || (this.#team.isPeer(member) && this.#team.liveness(member) !== 'down');
   }
 }
@@ -215,10 +215,10 @@ function watched({ bucket, key }: KeyName, member: MemberId, window: string, ann
     member,
     window,
     unsaved: '',
-    saidMs: announcedMs,
+    seenMs: announcedMs,
     announcedMs,
-    toldMs: Number.NEGATIVE_INFINITY,
-    isOwed: false,
+    notifiedMs: Number.NEGATIVE_INFINITY,
+    isNotifyPending: false,
   };
 }
 

@@ -28,7 +28,7 @@ interface Merger {
   readonly bucket: BucketName;
   readonly key: string;
   readonly member: MemberId;
-  saidMs: number;
+  seenMs: number;
 }
 
 export class MergePresence {
@@ -60,11 +60,11 @@ export class MergePresence {
       return;
     }
     if (known !== undefined) {
-      known.saidMs = this.#kernel.now.nowMs;
+      known.seenMs = this.#kernel.now.nowMs;
       return;
     }
     if (this.#keysOf(from) >= MERGING_PER_MEMBER_MAX) return;
-    this.#mergers.set(id, { bucket, key, member: from, saidMs: this.#kernel.now.nowMs });
+    this.#mergers.set(id, { bucket, key, member: from, seenMs: this.#kernel.now.nowMs });
     this.#notify(bucket, key);
     this.#scheduleExpiry();
   }
@@ -90,9 +90,9 @@ export class MergePresence {
     return [...this.#mergers.values()].filter((merger) => this.#isOn(merger));
   }
 
-  #isOn({ member, saidMs }: Merger): boolean {
+  #isOn({ member, seenMs }: Merger): boolean {
     return (
-      this.#kernel.now.nowMs - saidMs < MERGING_FORGET_MS &&
+      this.#kernel.now.nowMs - seenMs < MERGING_FORGET_MS &&
       this.#team.isPeer(member) &&
       this.#team.liveness(member) !== 'down'
     );

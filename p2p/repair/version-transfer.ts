@@ -159,7 +159,7 @@ export class VersionTransfer {
   }
 
   /** Wraps `done` so that it is called once, at the latest when the source has waited too long. */
-  #inTime(giver: MemberId, done: Taken): Taken {
+  #inTime(peer: MemberId, done: Taken): Taken {
     const startMs = this.#kernel.now.nowMs;
     let timer: ReturnType<Kernel['after']> | undefined;
     let isDone = false;
@@ -169,7 +169,7 @@ export class VersionTransfer {
       isDone = true;
     };
     const checkDeadline = (): void => {
-      const leftMs = Math.max(startMs, this.#kernel.movingMs(giver)) + SOURCE_WAIT_MS - this.#kernel.now.nowMs;
+      const leftMs = Math.max(startMs, this.#kernel.movingMs(peer)) + SOURCE_WAIT_MS - this.#kernel.now.nowMs;
       if (leftMs > 0) timer = this.#kernel.after(leftMs, checkDeadline);
       else finish(false);
     };
@@ -224,22 +224,22 @@ export class VersionTransfer {
   #work(): void {
     this.#isWorking = true;
     const all = [...this.#waiting.values()];
-    const giver = all.find(({ from }) => from !== undefined)?.from;
-    const batch = all.filter(({ from }) => from === giver).slice(0, KEYS_IN_FETCH);
-    for (const { ref } of batch) this.#waiting.delete(nameOf(ref, giver));
+    const peer = all.find(({ from }) => from !== undefined)?.from;
+    const batch = all.filter(({ from }) => from === peer).slice(0, KEYS_IN_FETCH);
+    for (const { ref } of batch) this.#waiting.delete(nameOf(ref, peer));
     const { readEpoch } = this.#fencing.epoch;
     this.gathering.gather(
       batch.filter(({ ref }) => this.#isOurs(ref)),
-      giver,
+      peer,
       (found, left) => {
         for (const one of batch) if (left.has(one.ref.id)) this.#wait(one);
         const keep = ({ ref, done }: Waiting, next: () => void): void =>
           this.#replica.keepVersions(ref, found.get(ref.id) ?? [], readEpoch, (result) => {
             const isKept = result.ok;
-            if (!result.ok && result.isReserve) this.#replica.reserve.noteRefused(nameOf(ref, giver));
-            if (!isKept && giver !== undefined) this.#miss(giver, [ref]);
-            const isWhole = isKept && !this.#missed.has(nameOf(ref, giver));
-            if (isWhole && giver !== undefined) this.#owed.over({ ref, from: giver });
+            if (!result.ok && result.isReserve) this.#replica.reserve.noteRefused(nameOf(ref, peer));
+            if (!isKept && peer !== undefined) this.#miss(peer, [ref]);
+            const isWhole = isKept && !this.#missed.has(nameOf(ref, peer));
+            if (isWhole && peer !== undefined) this.#owed.over({ ref, from: peer });
             done(isWhole);
             next();
           });

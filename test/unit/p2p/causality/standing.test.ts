@@ -40,7 +40,7 @@ test('TS-120 a version was current until its direct successor was written', () =
   assert.equal(until(a2, [merged, b1, a2, a1]), 90, 'a version beside it replaces nothing');
 });
 
-test('TS-120 a blind write does not determine a version\'s end time', () => {
+test("TS-120 a blind write does not determine a version's end time", () => {
   const [a1, a9] = [version('a1', 1), version('a9', 50)];
   assert.equal(until(a1, [a9, a1]), undefined);
   assert.equal(until(a1, [a9, a1], 5), 5);

@@ -71,7 +71,7 @@ const putOutcome = (node: Node, now: Now) => {
   return effects.find((effect) => effect.kind === 'reply')?.outcome.kind;
 };
 
-test('MB-26 a restart\'s heartbeats exceed all those of the previous boot', () => {
+test("MB-26 a restart's heartbeats exceed all those of the previous boot", () => {
   const node = started(6);
   const own = ownBeat(node);
   hears(node, 5 * LIFE + 900_000_000, 'the run before');
@@ -180,7 +180,7 @@ test('MB-27 a stale store hands over no hint and no partition', () => {
   );
 });
 
-test('MB-28 one peer\'s report restricts a clone to gossip', () => {
+test("MB-28 one peer's report restricts a clone to gossip", () => {
   const node = started(3);
   node.step({ kind: 'peer', event: { kind: 'refused-as-copy', member: 'ben' } }, at(2_000));
   assert.equal(putOutcome(node, at(2_001)), 'quarantined');
@@ -328,7 +328,7 @@ test('SC-35 a member sends its signed boot on connecting and after overtaking', 
   assert.deepEqual(again, { to: 'ben', member: 'ada', boot: 'n', number: 43, isPassedOn: false, isSigned: true });
 });
 
-test('SC-35 requests for a boot\'s proof are answered, or forwarded once with a rate limit', () => {
+test("SC-35 requests for a boot's proof are answered, or forwarded once with a rate limit", () => {
   const node = testNode({ others: ['ben', 'cleo', 'dan'] });
   node.start(at(1_000));
   for (const member of ['ben', 'cleo', 'dan'])

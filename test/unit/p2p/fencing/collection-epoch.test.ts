@@ -62,7 +62,7 @@ test('RP-6 a store that is behind stays so without peers', () => {
   assert.equal(node.core.fencing.epoch.state, 'behind');
 });
 
-test('SC-30 a peer\'s epoch archives a store only with its own signature', () => {
+test("SC-30 a peer's epoch archives a store only with its own signature", () => {
   const told = { raised: 9, minEpoch: 9, isSure: true };
   const behind = (proofs: (node: Node) => readonly SignedEpoch[]): string => {
     const node = restored();

@@ -93,7 +93,7 @@ test('LV-42 rapid updates are coalesced to the latest', () => {
   assert.deepEqual(noticed(hears(node, 'ben', '3', { nowMs: 900 })), [], 'nothing new');
 });
 
-test('LV-42 two windows on one device receive each other\'s updates', () => {
+test("LV-42 two windows on one device receive each other's updates", () => {
   const node = team();
   says(node, '', 0, 'one');
   assert.deepEqual(noticed(says(node, 'x', 5, 'two')), [['two', 'x']]);

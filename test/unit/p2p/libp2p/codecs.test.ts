@@ -179,7 +179,7 @@ test('SC-8 unrelated text is not mistaken for a newer invite', () => {
   assert.throws(() => decodeInvite(`ringleaf://join/${'B'.repeat(40)}`), /another version/);
 });
 
-test('an invite stores the inviter\'s id once and restores its addresses', () => {
+test("an invite stores the inviter's id once and restores its addresses", () => {
   const inviter = '12D3KooWEZXjE41uU4EL2gpkAQeDXYok6wghN7wwNVPF5bwkaNfS';
   const invite = {
     teamId: 't',
@@ -347,7 +347,7 @@ const pausedStreams = () =>
     Object.assign(new EventTarget(), { writeStatus: 'paused', writeBufferLength: 0, send: () => true }),
   );
 
-test('WR-12 slow peers share one budget beyond each lane\'s allowance', () => {
+test("WR-12 slow peers share one budget beyond each lane's allowance", () => {
   const room = new SendBudget(undefined, new QueueBudget(1_000, 100));
   const streams = pausedStreams();
   const [one, two, three] = streams.map((stream) => new FrameWriter(stream as unknown as Stream, room));

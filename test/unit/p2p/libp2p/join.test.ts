@@ -125,7 +125,7 @@ test('MB-156 an inviter that hangs up is dialled again', TIMEOUT, async () => {
   await host.host.stop();
 });
 
-test('MB-154 another member supplies the inviter\'s new address', TIMEOUT, async () => {
+test("MB-154 another member supplies the inviter's new address", TIMEOUT, async () => {
   const { host, invite } = await inviterWith(60_000);
   const other = await startPeer(new Set([host.id]));
   introduce(other, host);

@@ -173,7 +173,7 @@ test('CQ-4 a member with another view answers for what it owns', () => {
   assert.equal(asked.size, before + 1, 'somebody else is asked for what it does not answer for');
 });
 
-test('CQ-5 uncovered partitions are partial, and show the fallbacks\' copies', () => {
+test("CQ-5 uncovered partitions are partial, and show the fallbacks' copies", () => {
   const team = teamWith(5, names(100), { n: 2 });
   const [gone = '', other = ''] = ['m4', 'm5'];
   for (const name of [gone, other]) team.takeAway(name);

@@ -356,7 +356,7 @@ for (const { name, happened, at, expected } of distantCases) {
   });
 }
 
-test('MB-10 an hour\'s sleep does not make peers appear offline', () => {
+test("MB-10 an hour's sleep does not make peers appear offline", () => {
   const detector = new FailureDetector(CONFIG);
   detector.connected('ada', 1_000);
   detector.connected('ben', 0);

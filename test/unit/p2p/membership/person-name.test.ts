@@ -56,7 +56,7 @@ test('MB-32 a record without a person keeps its old bytes', () => {
   assert.deepEqual([second?.status, 'person' in (second ?? {})], ['removed', false]);
 });
 
-test('MB-32 a record\'s signature covers its user name', () => {
+test("MB-32 a record's signature covers its user name", () => {
   const team = foundTeam({ name: 'T', partitions: 8, founder: 'ada', nonce: new Uint8Array(16) });
   const ada = fakeSigner('ada');
   const known = (member: string): boolean => member === 'ada';

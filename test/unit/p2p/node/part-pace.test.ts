@@ -128,7 +128,7 @@ test('FI-24 local chunk reads and writes are throttled', () => {
   assert.deepEqual([get(4), get(5), get(6)], [1, 1, 0], 'somebody waits for a file that is read');
 });
 
-test('FI-24 a peer\'s chunks are throttled too', () => {
+test("FI-24 a peer's chunks are throttled too", () => {
   const node = askedNode(['ben']);
   const dot = { actor: node.core.kernel.identity.actor, counter: 1 };
   const sibling = {

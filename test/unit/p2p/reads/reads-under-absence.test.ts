@@ -72,7 +72,7 @@ test('QP-6 a read asks as many owners as it needs', () => {
   assert.deepEqual(askedBy(sim, KEYS.slice(0, 8)).toSorted(), [1, 1, 1, 1, 1, 1, 1, 2]);
 });
 
-test('QP-100 with two of three owners offline, the third one\'s value is returned', () => {
+test("QP-100 with two of three owners offline, the third one's value is returned", () => {
   const sim = teamOf(5);
   writeAll(sim, 'ada');
   for (const name of ['ada', 'ben']) sim.member(name).crash();

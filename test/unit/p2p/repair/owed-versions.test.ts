@@ -48,7 +48,7 @@ test('CV-21 a row that a full disk refused is written later', () => {
   assert.equal(rows.size, 1);
 });
 
-test('CV-21 a peer that never replies does not crowd out other peers\' rows', () => {
+test("CV-21 a peer that never replies does not crowd out other peers' rows", () => {
   const { owed, rows, write: answer, ref } = made();
   owed.add(
     'ben',
@@ -62,7 +62,7 @@ test('CV-21 a peer that never replies does not crowd out other peers\' rows', ()
   assert.equal(rows.size, 10_000);
 });
 
-test('CV-21 a former member\'s rows are deleted in one commit', () => {
+test("CV-21 a former member's rows are deleted in one commit", () => {
   const { team, kernel } = testNode({ others: ['ben'] }).core;
   const batches = (): readonly (readonly Mutation[])[] =>
     kernel.takeEffects().flatMap((effect) => (effect.kind === 'commit' ? [effect.batch] : []));
