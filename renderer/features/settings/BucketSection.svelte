@@ -169,6 +169,7 @@
   }
   footer {
     display: flex;
+    flex-wrap: wrap;
     grid-column: 1 / -1;
     align-items: center;
     justify-content: flex-end;
