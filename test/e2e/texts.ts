@@ -39,7 +39,8 @@ export function overflowingTexts(page: Page): Promise<readonly string[]> {
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
       const text = node.textContent?.trim() ?? '';
       const parent = node.parentElement;
-      if (text === '' || parent?.checkVisibility({ visibilityProperty: true }) !== true || parent.closest('svg')) continue;
+      if (text === '' || parent?.checkVisibility({ visibilityProperty: true }) !== true || parent.closest('svg'))
+        continue;
       const range = document.createRange();
       range.selectNode(node);
       const box = exceededBox(range.getBoundingClientRect(), parent);
