@@ -9,7 +9,7 @@ import type { Dispatch } from './dispatch.ts';
 import { discard, type Exchange } from './http/exchange.ts';
 import { toBucket, toKey } from '../formats/names.ts';
 import { versionIn } from '../files/one-version.ts';
-import { checkParams, checkWriteId, PARAMS } from '../formats/params.ts';
+import { checkParams, checkWriteId, writeParams } from '../formats/schemas.ts';
 
 /** Uploads and downloads together, some 3 MiB each. */
 const FILES_AT_ONCE = 32;
@@ -40,11 +40,7 @@ export class FileTransfers {
   ): Promise<FileRecord> {
     try {
       // An upload is not worth its time if the write at its end will be refused.
-      const { bucket, key, contentType, writeId, w } = checkParams(PARAMS.put, {
-        ...options,
-        value: '',
-        encoding: 'utf8',
-      });
+      const { bucket, key, contentType, writeId, w } = checkParams(writeParams, options);
       const uploadId = typeof upload === 'string' ? checkWriteId(upload, 'upload') : writeId;
       const place = placeOf(request);
       if (place.from > 0 && uploadId === undefined)

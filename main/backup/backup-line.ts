@@ -16,7 +16,7 @@ import { toIso } from '../engine/answers.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Encoding } from '../contract/index.ts';
 import { isWellFormed, toKey, toStoredBucket } from '../formats/names.ts';
-import { checkParams, SETTINGS } from '../formats/params.ts';
+import { checkParams, SETTINGS } from '../formats/schemas.ts';
 import type { FileLine } from '../formats/json-lines.ts';
 import { parseLine } from '../formats/json-lines.ts';
 import { recordLine, type RecordLine } from './record-line.ts';

@@ -14,7 +14,7 @@ import { ApiError } from '../contract/api-error.ts';
 import { memberSource } from '../formats/json-lines.ts';
 import { typeOfName } from '../formats/name-type.ts';
 import { toBucket, toKey } from '../formats/names.ts';
-import { checkParams } from '../formats/params.ts';
+import { checkParams } from '../formats/schemas.ts';
 import type { Reach } from '../engine/offline-fallback.ts';
 import { decodeValue, toContentType } from '../formats/values.ts';
 

@@ -1,5 +1,5 @@
 /** Recent events, in the contract's words. */
-import type { MemberStatus } from './membership-status.ts';
+import type { MemberStatus } from './team.ts';
 
 /** Something that happened, as this device saw it. */
 export type ActivityFact =

@@ -52,6 +52,9 @@ export function statusOf(code: ErrorCode): number {
   return STATUS[code];
 }
 
+/** The `STORE_READ_ONLY` message without the path of the file that failed. */
+export const DISK_REFUSES_WRITES = 'the disk refuses writes';
+
 /** How the store and the system name a disk that takes no writes. */
 const DISK_REFUSES: readonly unknown[] = ['STORE_READ_ONLY', 'ENOSPC', 'EDQUOT', 'EROFS'];
 
@@ -66,7 +69,7 @@ export function expectedOf(error: unknown): unknown {
     return error;
   return new ApiError(
     'STORE_READ_ONLY',
-    error.code === 'STORE_READ_ONLY' ? error.message : `the disk refuses writes: ${error.message}`,
+    error.code === 'STORE_READ_ONLY' ? error.message : `${DISK_REFUSES_WRITES}: ${error.message}`,
   );
 }
 

@@ -1,4 +1,15 @@
-/** The answer to a search. */
+/** Full-text search. */
+
+export interface SearchCalls {
+  /** Over what this device keeps. Every word of `q` has to begin a word of a name, a text or a field. */
+  search: (params: {
+    readonly q: string;
+    readonly bucket?: string;
+    readonly folder?: string;
+    readonly limit?: number;
+    readonly after?: string;
+  }) => SearchPage;
+}
 
 export interface SearchHit {
   readonly bucket: string;

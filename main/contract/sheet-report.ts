@@ -1,6 +1,6 @@
 /** The result of importing a spreadsheet. */
 import type { ErrorCode } from './error-code.ts';
-import type { RestoredKey } from './restore-report.ts';
+import type { RestoredKey } from './history.ts';
 import type { Phrase } from './phrase.ts';
 
 /** The part of the file that was read. */

@@ -1,5 +1,6 @@
 /** The core's outcomes in the contract's words, and its refusals as `ApiError`s. */
 import type {
+  Command,
   ConflictsOutcome,
   HistoryOutcome,
   IndexEntry,
@@ -26,6 +27,7 @@ import type {
   KeyPage,
   KeyRow,
   MemberInfo,
+  Params,
   ReadResult,
   RemovedBy,
   Sibling,
@@ -53,6 +55,23 @@ export function expect<K extends Outcome['kind']>(outcome: Outcome, kind: K): Ex
   if (outcome.kind === 'no-team') throw new ApiError('NO_TEAM', outcome.message);
   if (outcome.kind === 'not-found') throw new ApiError('NOT_FOUND', outcome.message);
   throw isRefusal(outcome) ? refusalError(outcome) : new Error(`asked for ${kind}, the core answered ${outcome.kind}`);
+}
+
+/** Runs a command and returns its outcome. @throws ApiError if the engine refuses the command. */
+export async function execute<K extends Outcome['kind']>(
+  engine: Pick<Engine, 'execute'>,
+  command: Command,
+  kind: K,
+): Promise<Extract<Outcome, { readonly kind: K }>> {
+  return expect(await engine.execute(command), kind);
+}
+
+export function readKey(engine: Engine, { here: isHere = false, ...params }: Params<'get'>): Promise<ReadOutcome> {
+  return execute(engine, { kind: 'get', ...params, isHere }, 'read');
+}
+
+export async function readHistory(engine: Engine, params: Params<'history'>): Promise<HistoryResult> {
+  return toHistoryResult(await execute(engine, { kind: 'history', ...params }, 'history'), whoIn(engine));
 }
 
 function isKind<K extends Outcome['kind']>(

@@ -3,7 +3,7 @@ import type { IndexEntry, ListOutcome } from '../../p2p/index.ts';
 import type { Engine } from './engine.ts';
 import { expect } from './answers.ts';
 import { ApiError } from '../contract/api-error.ts';
-import { KEYS_LIMIT_MAX } from '../formats/params.ts';
+import { KEYS_LIMIT_MAX } from '../formats/schemas.ts';
 import { executeHearingAll, executePatiently } from './backoff.ts';
 
 /** Keys read at once; they keep their order. */

@@ -1,24 +1,56 @@
 /** The exports and imports of windows that are under way. */
 import { randomBytes } from 'node:crypto';
 import { ApiError } from '../contract/api-error.ts';
+import type { ExportPart, ImportPart, ImportReport, SheetPart } from '../contract/index.ts';
 
 /** A page that is gone asks no more. */
 export const FORGOTTEN_AFTER_MS = 60_000;
+/** The same limit as over HTTP: an import may hold a line of 136 MiB. */
+export const WINDOW_TRANSFERS_MAX = 4;
 const ID_BYTES = 16;
 
 export interface Transfer {
   stop(): Promise<unknown>;
 }
 
+export interface Export extends Transfer {
+  next(): Promise<ExportPart>;
+}
+
+interface BackupImport extends Transfer {
+  feed(bytes: Uint8Array | undefined, isLast: boolean): Promise<ImportPart>;
+  stop(): Promise<ImportReport>;
+}
+
+interface SheetImport extends Transfer {
+  feed(bytes: Uint8Array | undefined, isLast: boolean): Promise<SheetPart>;
+  takeWritten(): Pick<SheetPart, 'written'>;
+}
+
+/** All kinds of transfer, under one shared limit. */
+export class WindowTransfers {
+  readonly #isFull = (): boolean => this.exports.size + this.imports.size + this.sheets.size >= WINDOW_TRANSFERS_MAX;
+  readonly exports: OpenTransfers<Export> = new OpenTransfers(this.#isFull);
+  readonly imports: OpenTransfers<BackupImport> = new OpenTransfers(this.#isFull);
+  readonly sheets: OpenTransfers<SheetImport> = new OpenTransfers(this.#isFull);
+}
+
 /** The transfers of one kind, by their id; who is not asked for long is stopped. */
-export class OpenTransfers<T extends Transfer> {
+class OpenTransfers<T extends Transfer> {
   readonly #all = new Map<string, { readonly transfer: T; readonly timer: NodeJS.Timeout; isBusy: boolean }>();
+  readonly #isFull: () => boolean;
+
+  constructor(isFull: () => boolean) {
+    this.#isFull = isFull;
+  }
 
   get size(): number {
     return this.#all.size;
   }
 
-  add(transfer: T): string {
+  /** @throws ApiError `OVERLOADED`. */
+  add(transfer: T): { readonly transferId: string } {
+    if (this.#isFull()) throw new ApiError('OVERLOADED', 'Too many exports and imports at once; try again.');
     const id = randomBytes(ID_BYTES).toString('hex');
     const timer = setTimeout(() => {
       if (this.#all.get(id)?.isBusy === true) timer.refresh();
@@ -26,7 +58,7 @@ export class OpenTransfers<T extends Transfer> {
     }, FORGOTTEN_AFTER_MS);
     timer.unref();
     this.#all.set(id, { transfer, timer, isBusy: false });
-    return id;
+    return { transferId: id };
   }
 
   /** One question at a time; what is done or has failed is over. */

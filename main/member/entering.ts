@@ -1,6 +1,7 @@
 /** The ways into a team for a device that is in none: making one, or joining with an invite. */
 import { ApiError } from '../contract/api-error.ts';
-import type { Backend } from '../api/backend.ts';
+import type { Params } from '../contract/index.ts';
+import type { NewTeam } from '../team/calls.ts';
 import type { Charter, Identity, Log, Parts } from '../engine/engine.ts';
 import { mustListen } from '../device/listen-ports.ts';
 import { mustBeFormer } from '../device/new-identity.ts';
@@ -29,7 +30,7 @@ export class Entering {
     this.#init = init;
   }
 
-  create({ person, ...choices }: Parameters<Backend['createTeam']>[0]): Promise<Charter> {
+  create({ person, ...choices }: NewTeam): Promise<Charter> {
     const { parts } = this.#init;
     return this.#enter(person, (identity) => {
       mustBeFormer(this.#former, undefined);
@@ -37,7 +38,7 @@ export class Entering {
     });
   }
 
-  join({ invite, person }: Parameters<Backend['join']>[0]): Promise<Charter> {
+  join({ invite, person }: Params<'join'>): Promise<Charter> {
     return this.#enter(person, (identity) => {
       // Before the invite is used up. One that cannot be read is refused later.
       const reading = this.#init.parts.readInvite(invite);

@@ -1,29 +1,34 @@
 /** All that clients ask of this member, handed to whoever does it: the `Backend` of the API. */
 import { join } from 'node:path';
-import { expect, toIso, type InviteRecord } from '../engine/answers.ts';
-import type { MemberId } from '../../p2p/index.ts';
+import { expect, toIso } from '../engine/answers.ts';
+import type { MemberId, StoreCounts } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
-import type { Backend } from '../api/backend.ts';
-import type { PhoneDesk } from '../contract/phones.ts';
+import type { Backend } from '../api/dispatch.ts';
+import type { NetworkFacts } from '../contract/doctor-facts.ts';
 import type {
   AccessInfo,
   InviteFacts,
   KeyChoice,
-  KeyName,
   LeaveResult,
   MembershipInfo,
   NewInvite,
+  Params,
+  PhoneDesk,
   TeamInfo,
 } from '../contract/index.ts';
 import { memberWords } from '../formats/member-words.ts';
-import type { Files } from '../files/files.ts';
+import { WindowTransfers } from '../engine/open-transfers.ts';
+import { FileLinks } from '../files/file-links.ts';
+import type { Manifest } from '../formats/manifest.ts';
+import type { Text } from '../shared/phrases.ts';
+import { SheetExport } from '../sheets/sheet-transfers.ts';
 import { ActivityLog } from '../status/activity.ts';
 import { fileMode, httpTokenFile } from '../device/data-dir.ts';
 import type { Charter, Engine, Log, Parts, Profile } from '../engine/engine.ts';
 import { Entering } from './entering.ts';
 import { type Keychain, protectionOf } from '../device/key-asking.ts';
 import { createMetrics, type Metrics } from '../status/metrics.ts';
-import type { LettingIn } from '../team/pairing-host.ts';
+import type { NewTeam } from '../team/calls.ts';
 import { KEY_FILE } from '../device/new-identity.ts';
 import { Newcomer } from '../team/pairing-guest.ts';
 import type { StartOptions } from '../device/options.ts';
@@ -31,8 +36,9 @@ import type { NameChange, OwnNames } from '../device/own-names.ts';
 import type { Seat } from './local-state.ts';
 import { peerWarnings } from '../device/peer-address.ts';
 import type { SetAsideStores } from '../backup/archive.ts';
-import { removedText } from '../team/status-messages.ts';
+import { removedPhrase } from '../team/status-messages.ts';
 import { TeamStay } from './team-lifecycle.ts';
+import type { TeamSession } from './team-session.ts';
 
 export interface DeskInit {
   readonly parts: Parts;
@@ -66,6 +72,10 @@ export async function openTeamDesk(init: DeskInit): Promise<TeamDesk> {
 class Desk implements TeamDesk {
   readonly metrics: Metrics;
   readonly activity = new ActivityLog(Date.now);
+  readonly links = new FileLinks();
+  readonly manifests = new Map<string, Manifest>();
+  readonly transfers = new WindowTransfers();
+  readonly exportSheet: Backend['exportSheet'] = (engine, selection) => new SheetExport(engine, selection);
   readonly #init: DeskInit;
   readonly #doorHandlers = new Set<() => void>();
   readonly #newcomer: Newcomer;
@@ -104,6 +114,11 @@ class Desk implements TeamDesk {
       stay: this.#stay,
       namePerson: (person) => this.rename({ person }),
     });
+  }
+
+  /** @throws ApiError `NO_TEAM`. */
+  get session(): TeamSession {
+    return this.#stay.present;
   }
 
   get memberId(): string {
@@ -181,46 +196,26 @@ class Desk implements TeamDesk {
     return this.#stay.membership();
   }
 
-  counts(): ReturnType<Backend['counts']> {
+  counts(): StoreCounts {
     return this.#init.seat.store.counts();
   }
 
-  warnings(): readonly string[] {
+  warnings(): readonly Text[] {
     const { seat, options } = this.#init;
     const standing = this.membership();
     return [
-      ...(standing?.status === 'removed' ? [removedText(standing)] : []),
+      ...(standing?.status === 'removed' ? [removedPhrase(standing)] : []),
       ...seat.warnings,
       ...peerWarnings(options.peers),
     ];
   }
 
-  network(): ReturnType<Backend['network']> {
+  network(): NetworkFacts | null {
     return this.#stay.session?.network() ?? null;
   }
 
   keptAddresses(): readonly string[] {
     return this.#stay.session?.keptAddresses() ?? [];
-  }
-
-  async dial(address: string): ReturnType<Backend['dial']> {
-    return this.#stay.present.dial(address);
-  }
-
-  async search(question: Parameters<Backend['search']>[0]): ReturnType<Backend['search']> {
-    return this.#stay.present.search.find(question);
-  }
-
-  async mergeItself(name: KeyName): Promise<boolean> {
-    return this.#stay.present.merging.merge(name);
-  }
-
-  files(): Files {
-    return this.#stay.present.files;
-  }
-
-  async forgetAddress(address: string): Promise<void> {
-    await this.#stay.present.forgetAddress(address);
   }
 
   /** One change after the other: each begins with the names that the one before left. */
@@ -230,11 +225,11 @@ class Desk implements TeamDesk {
     return done;
   }
 
-  async createTeam(choices: Parameters<Backend['createTeam']>[0]): Promise<TeamInfo> {
+  async createTeam(choices: NewTeam): Promise<TeamInfo> {
     return infoOf(await this.#entering.create(choices));
   }
 
-  async join(invitation: Parameters<Backend['join']>[0]): Promise<TeamInfo> {
+  async join(invitation: Params<'join'>): Promise<TeamInfo> {
     return infoOf(await this.#entering.join(invitation));
   }
 
@@ -243,21 +238,9 @@ class Desk implements TeamDesk {
     return this.#newcomer;
   }
 
-  lettingIn(): LettingIn {
-    return this.#stay.present.lettingIn;
-  }
-
   onDoor(handler: () => void): () => void {
     this.#doorHandlers.add(handler);
     return () => void this.#doorHandlers.delete(handler);
-  }
-
-  async invites(): Promise<readonly InviteRecord[]> {
-    return this.#stay.present.invites.list();
-  }
-
-  async withdrawInvite(inviteId: string): Promise<void> {
-    await this.#stay.present.invites.withdraw(inviteId);
   }
 
   readInvite(invite: string): InviteFacts {
@@ -267,11 +250,11 @@ class Desk implements TeamDesk {
     return { teamId, teamName, inviter, words: memberWords(inviter), expiresAt: toIso(expiresAt) };
   }
 
-  async invite({ expiresInMs }: { readonly expiresInMs: number }): Promise<NewInvite> {
+  async invite(expiresInMs: number): Promise<NewInvite> {
     return this.#stay.belonging.invite(expiresInMs);
   }
 
-  leave(choice: Parameters<Backend['leave']>[0]): Promise<LeaveResult> {
+  leave(choice: Required<Params<'leave'>>): Promise<LeaveResult> {
     return this.#stay.leave(choice);
   }
 

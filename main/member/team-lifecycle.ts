@@ -8,7 +8,7 @@ import { Leaving } from './leaving.ts';
 import type { StartOptions } from '../device/options.ts';
 import type { OwnNames } from '../device/own-names.ts';
 import type { Seat } from './local-state.ts';
-import { removedText, standingOf } from '../team/status-messages.ts';
+import { removedPhrase, standingOf } from '../team/status-messages.ts';
 import { startSession, type TeamSession } from './team-session.ts';
 
 export interface StayInit {
@@ -74,7 +74,7 @@ export class TeamStay {
   get belonging(): TeamSession {
     const { present } = this;
     const standing = standingOf(present.engine);
-    if (standing.status === 'removed') throw new ApiError('NO_TEAM', removedText(standing));
+    if (standing.status === 'removed') throw new ApiError('NO_TEAM', removedPhrase(standing));
     return present;
   }
 

@@ -3,7 +3,7 @@ import { addressesToTell, StoreReadOnlyError } from '../../p2p/index.ts';
 import type { MemberId, MemberRecord, Store, TraceEvent, WritesOfActor } from '../../p2p/index.ts';
 import { toIso } from '../engine/answers.ts';
 import { ApiError, noTeam } from '../contract/api-error.ts';
-import type { Backend } from '../api/backend.ts';
+import type { TeamServices } from '../team/calls.ts';
 import type { NewInvite } from '../contract/index.ts';
 import type { DialOutcome, NetworkFacts } from '../contract/doctor-facts.ts';
 import { Collector } from '../files/collector.ts';
@@ -22,23 +22,18 @@ import { LettingIn } from '../team/pairing-host.ts';
 import { type ListenPlan, mustListen, planListening } from '../device/listen-ports.ts';
 import type { StartOptions } from '../device/options.ts';
 
-export interface TeamSession {
+export interface TeamSession extends TeamServices {
   readonly charter: Charter;
   readonly engine: Engine;
   /** Once other devices can be reached. Rejects when an address cannot be listened on. */
   readonly online: Promise<void>;
   addresses(): readonly string[];
-  readonly invites: Pick<Invites, 'list' | 'withdraw'>;
   readonly search: Pick<Search, 'find'>;
   readonly merging: Pick<MergingItself, 'merge'>;
   readonly files: Files;
-  readonly lettingIn: LettingIn;
   invite(expiresInMs: number): Promise<NewInvite>;
   /** `null` for who was removed, and before it runs. */
   network(): NetworkFacts | null;
-  keptAddresses(): readonly string[];
-  dial: Backend['dial'];
-  forgetAddress: Backend['forgetAddress'];
   stop(): Promise<void>;
 }
 

@@ -1,8 +1,7 @@
 /** HTTP over one listener (TCP or the data dir's socket): limits first, then guard, then routes. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { ApiError } from '../../contract/api-error.ts';
-import type { Backend } from '../backend.ts';
-import type { Dispatch } from '../dispatch.ts';
+import type { Backend, Dispatch } from '../dispatch.ts';
 import { parseTarget, sendJson, type Exchange } from './exchange.ts';
 import type { Guard } from './guard.ts';
 import { bracketed, openListener, type ListenerInit } from './listener.ts';
@@ -12,7 +11,7 @@ import { filesToSpare } from '../socket/open-files.ts';
 import { route, type RouteTable, tableOf } from './router.ts';
 import { keyRoutes } from './routes/keys.ts';
 import { metricsRoutes } from './routes/metrics.ts';
-import { teamRoutes } from './routes/team.ts';
+import { callRoutes } from './routes/calls.ts';
 import { sheetRoutes } from './routes/sheets.ts';
 import { transferRoutes } from './routes/transfer.ts';
 import { createSocketDoor } from '../socket/socket.ts';
@@ -64,7 +63,7 @@ export async function startHttp({
       });
       const routes = tableOf([
         ...keyRoutes(dispatch),
-        ...teamRoutes(dispatch),
+        ...callRoutes(dispatch),
         ...transferRoutes(dispatch, watchers),
         ...sheetRoutes(dispatch),
         ...metricsRoutes(backend),

@@ -1,16 +1,18 @@
 /** Query parameters as the calls want them. A parameter given twice or half is refused. */
 import { ApiError } from '../../contract/api-error.ts';
-
-type Kind = 'text' | 'number' | 'boolean' | 'quorum';
+import type { QueryType } from '../../engine/call.ts';
 
 /** The named parameters that are there, converted. @throws ApiError `BAD_REQUEST`. */
-export function pick(query: URLSearchParams, kinds: Readonly<Record<string, Kind>>): Record<string, unknown> {
+export function pick(
+  query: URLSearchParams,
+  kinds: Readonly<Record<string, QueryType | undefined>>,
+): Record<string, unknown> {
   const picked: Record<string, unknown> = {};
   if (query.size === 0) return picked;
   if ('dryRun' in kinds) checkSpelling(query.keys());
   for (const [name, kind] of Object.entries(kinds)) {
     const [text, ...more] = query.getAll(name);
-    if (text === undefined) continue;
+    if (text === undefined || kind === undefined) continue;
     if (more.length > 0) throw new ApiError('BAD_REQUEST', `${name}: given more than once`);
     // Whoever asks for page after page has nothing to go on after at first.
     if (name === 'after' && text === '') continue;
@@ -30,7 +32,7 @@ function checkSpelling(names: Iterable<string>): void {
 export const READ_QUERY = { r: 'quorum', sloppy: 'boolean', timeoutMs: 'number', here: 'boolean' } as const;
 export const WRITE_QUERY = { w: 'quorum', sloppy: 'boolean', timeoutMs: 'number' } as const;
 
-function convert(name: string, kind: Kind, text: string): unknown {
+function convert(name: string, kind: QueryType, text: string): unknown {
   switch (kind) {
     case 'text':
       return text;

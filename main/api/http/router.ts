@@ -1,11 +1,12 @@
 /** Which route a request takes. Paths are lists of segments; `:name` takes any one segment. */
 import { ApiError } from '../../contract/api-error.ts';
+import type { Method } from '../../engine/call.ts';
 import type { Exchange } from './exchange.ts';
 
 export type Handler = (exchange: Exchange, args: Readonly<Record<string, string>>) => Promise<void> | void;
 
 export interface Route {
-  readonly method: 'GET' | 'PUT' | 'POST' | 'DELETE';
+  readonly method: Method;
   readonly path: string;
   readonly handle: Handler;
 }

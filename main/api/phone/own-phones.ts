@@ -6,14 +6,14 @@ import * as v from 'valibot';
 import { ApiError, noTeam } from '../../contract/api-error.ts';
 import type { NewPhone, PhoneInfo, Phones } from '../../contract/index.ts';
 import type { Dispatch } from '../dispatch.ts';
-import type { PhoneDesk } from '../../contract/phones.ts';
+import type { PhoneDesk } from '../../contract/index.ts';
 import type { Dismissal } from '../socket/socket.ts';
 import type { ServeFile } from '../http/static-files.ts';
 import type { Log } from '../../engine/engine.ts';
 import { keptPort } from '../../device/listen-ports.ts';
 import { type Door, type Entered, NO_KEY, openDoor, type PhoneKey } from './phone-server.ts';
 import { lanHosts } from './lan-hosts.ts';
-import { phoneDispatch } from './phone-calls.ts';
+import { phoneDispatch } from './phone-dispatch.ts';
 import { CODE_LIVES_MS, KEY_IDLE_MS, PhoneKeys, phonesForm } from './phone-keys.ts';
 
 export interface OwnPhonesInit {

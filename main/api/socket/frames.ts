@@ -9,7 +9,7 @@ import { ApiError, errorBody } from '../../contract/api-error.ts';
 import type { ApiEvent, ServerFrame } from '../../contract/index.ts';
 import type { Dispatch } from '../dispatch.ts';
 import { OpenKeys } from './open-keys.ts';
-import { isCallName } from '../../formats/params.ts';
+import { isCallName } from '../calls.ts';
 
 export interface FrameSession {
   /** A frame as it came, already parsed. Never throws. */

@@ -2,7 +2,8 @@
 import { ALL_KEYS } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { Dispatch } from '../dispatch.ts';
-import { checkParams, PARAMS } from '../../formats/params.ts';
+import { checkParams } from '../../formats/schemas.ts';
+import { CALLS } from '../calls.ts';
 
 interface OpenKey extends KeyName {
   readonly window: string;
@@ -25,7 +26,7 @@ export class OpenKeys {
 
   /** Before the call is made, so that no event of then on is missed. @throws ApiError `BAD_REQUEST`. */
   take(params: unknown): void {
-    const { bucket, key, window, unsaved } = checkParams(PARAMS.sayTyping, params);
+    const { bucket, key, window, unsaved } = checkParams(CALLS.sayTyping.params, params);
     const id = JSON.stringify([bucket, key, window]);
     if (unsaved === null) this.#windows.delete(id);
     else this.#windows.set(id, { bucket, key, window });

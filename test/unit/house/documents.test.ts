@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import { test } from 'node:test';
+import { CALLS } from '../../../main/api/calls.ts';
 import { helpOf } from '../../../main/cli/help.ts';
 import { blocksOf, pageAt, pages, proseOf, ROOT, type Page } from './documents.ts';
 
@@ -110,9 +111,9 @@ test('every npm script that a page names exists', () => {
 test('the reference has every HTTP request, error code and metric', () => {
   const sources = readAll('main/api/http/routes/*.ts') + read('main/api/http/http-server.ts');
   const withoutNames = (path: string): string => path.replaceAll(/:\w+|\{\w+\}/g, '*');
-  const requests = unique(
-    [...sources.matchAll(/'(\/(?:v1\/[^'\s]+|metrics|healthz))'/g)].map(([, path = '']) => withoutNames(path)),
-  );
+  const handWritten = [...sources.matchAll(/'(\/(?:v1\/[^'\s]+|metrics|healthz))'/g)].map(([, path = '']) => path);
+  const declared = Object.values(CALLS).flatMap(({ http }) => http?.path ?? []);
+  const requests = unique([...handWritten, ...declared].map(withoutNames));
   assert.ok(requests.length > 20);
   const page = pageAt('docs/reference/http.md');
   assert.deepEqual(missingIn({ ...page, text: withoutNames(page.text) }, requests), []);

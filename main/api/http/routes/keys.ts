@@ -11,7 +11,7 @@ import type { ReadResult, WriteResult } from '../../../contract/index.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import { JSON_TYPE, readStart, sendJson, sendWhole, type Exchange } from '../exchange.ts';
 import { FileTransfers } from '../../file-transfers.ts';
-import { checkContext, checkWriteId } from '../../../formats/params.ts';
+import { checkContext, checkWriteId } from '../../../formats/schemas.ts';
 import { pick, READ_QUERY, WRITE_QUERY } from '../query.ts';
 import type { Route } from '../router.ts';
 import { valueType } from '../value-type.ts';
@@ -24,20 +24,6 @@ const UNSEEN = Uint8Array.of(0xff);
 export function keyRoutes(dispatch: Dispatch): readonly Route[] {
   const transfers = new FileTransfers(dispatch);
   return [
-    {
-      method: 'GET',
-      path: '/v1/buckets/:bucket/keys',
-      async handle({ query, response }, args) {
-        const page = pick(query, {
-          prefix: 'text',
-          after: 'text',
-          limit: 'number',
-          deleted: 'boolean',
-          here: 'boolean',
-        });
-        sendJson(response, 200, await dispatch.call('keys', { ...args, ...page }));
-      },
-    },
     {
       method: 'GET',
       path: KEY,
@@ -97,13 +83,6 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
         });
         if (result.context === '' && result.versions.length === 0) throw notFound(response, result);
         sendJson(response, 200, result);
-      },
-    },
-    {
-      method: 'GET',
-      path: `${KEY}/placement`,
-      async handle({ response }, args) {
-        sendJson(response, 200, await dispatch.call('placement', args));
       },
     },
   ];

@@ -1,5 +1,5 @@
 /** The metrics page, for Prometheus and those who read its text format. */
-import type { Backend } from '../../backend.ts';
+import type { Backend } from '../../dispatch.ts';
 import { sendBytes } from '../exchange.ts';
 import type { Route } from '../router.ts';
 

@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { createDispatch } from '../../../../main/api/dispatch.ts';
+import { createDispatch, type Backend } from '../../../../main/api/dispatch.ts';
 import { errorBody } from '../../../../main/contract/api-error.ts';
-import type { Backend } from '../../../../main/api/backend.ts';
 import type { ApiEvent, ServerFrame } from '../../../../main/contract/index.ts';
 import { openSession } from '../../../../main/api/socket/frames.ts';
 import { ActivityLog } from '../../../../main/status/activity.ts';

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { keyLine } from '../../../../main/backup/backup-line.ts';
 import type { ExportPart, ImportPart } from '../../../../main/contract/index.ts';
 import { restorePart } from '../../../../main/history/restore.ts';
-import { transferCalls } from '../../../../main/api/transfer-calls.ts';
+import { transferCalls } from '../api/transfer-calls.ts';
 import type { Engine } from '../../../../main/engine/engine.ts';
 import { exportTable } from '../../../../main/sheets/index.ts';
 import { DEFAULT_SETTINGS, type BackupSibling, type Command, type Outcome } from '../../../../p2p/index.ts';

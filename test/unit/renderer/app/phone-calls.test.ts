@@ -3,13 +3,19 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
-import { isCallName } from '../../../../main/formats/params.ts';
-import { PHONE_CALL_NAMES } from '../../../../main/api/phone/phone-calls.ts';
+import { isCallName, PHONE_CALL_NAMES } from '../../../../main/api/calls.ts';
 
 const ROOT = join(import.meta.dirname, '../../../..');
 /** Screens and dialogs to which nothing leads on a phone. */
-const ELSEWHERE =
-  /^renderer\/views\/((activity|doctor|ring|settings|team|transfer|trash|welcome)\/|history\/GoBackDialog)/;
+const ELSEWHERE = new RegExp(
+  `^renderer/features/(${[
+    'diagnostics/.*',
+    'settings/.*',
+    'team/.*',
+    'transfer/.*',
+    'history/(TrashView|GoBackDialog)',
+  ].join('|')})\\.svelte$`,
+);
 /** Modules of the phone's screens ask for these on computers alone: for what was merged by itself, for letting devices in, to make, rename or keep a folder as a whole, and for addresses of files. */
 const ON_COMPUTERS = [
   'activity',

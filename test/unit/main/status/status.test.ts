@@ -1,7 +1,7 @@
 /** The status of damage on this device's disk, and of copies that it keeps for others. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { hintRoomFrom, roomWarning, scrubFrom } from '../../../../../main/api/http/status.ts';
+import { hintRoomFrom, roomWarning, scrubFrom } from '../../../../main/status/status.ts';
 
 test('AE-9 the status says what the scrub found and repaired', () => {
   const scrub = { lastMs: 0, looked: 64, found: 3, mended: 2, refused: 1 };

@@ -4,7 +4,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { checkContext, checkParams, checkWriteId, PARAMS } from '../../../../main/formats/params.ts';
+import { checkContext, checkParams, checkWriteId } from '../../../../main/formats/schemas.ts';
+import { CALLS } from '../../../../main/api/calls.ts';
 import { startMember } from '../../../../main/member/member.ts';
 import { parseStartOptions } from '../../../../main/device/options.ts';
 import { realParts } from '../../../../main/member/parts.ts';
@@ -14,12 +15,12 @@ const CJK = '東'.repeat(43);
 
 test('WR-10 a team’s name has 1 to 128 bytes', () => {
   assert.equal(Buffer.byteLength(CJK), 129);
-  assert.throws(() => checkParams(PARAMS.createTeam, { name: CJK }), {
+  assert.throws(() => checkParams(CALLS.createTeam.params, { name: CJK }), {
     code: 'BAD_REQUEST',
     message: /name: .*128 bytes/,
   });
-  assert.throws(() => checkParams(PARAMS.createTeam, { name: ' ' }), { code: 'BAD_REQUEST' });
-  assert.deepEqual(checkParams(PARAMS.createTeam, { name: ` ${CJK.slice(1)}` }), { name: CJK.slice(1) });
+  assert.throws(() => checkParams(CALLS.createTeam.params, { name: ' ' }), { code: 'BAD_REQUEST' });
+  assert.deepEqual(checkParams(CALLS.createTeam.params, { name: ` ${CJK.slice(1)}` }), { name: CJK.slice(1) });
 });
 
 test('WR-10 a team with an unreadable charter is not made', async () => {
@@ -50,11 +51,14 @@ test('WR-10 the id of a team follows from its charter', () => {
 
 test('RG-32 a new team has up to 4,096 partitions', () => {
   for (const partitions of [1, 1_024, 4_096]) {
-    assert.deepEqual(checkParams(PARAMS.createTeam, { name: 'Plans', partitions }), { name: 'Plans', partitions });
+    assert.deepEqual(checkParams(CALLS.createTeam.params, { name: 'Plans', partitions }), {
+      name: 'Plans',
+      partitions,
+    });
     assert.equal(parseStartOptions(['--partitions', String(partitions)], {}).partitions, partitions);
   }
   for (const partitions of [0, 0.5, 1.5, 3, 8_192, 65_536]) {
-    assert.throws(() => checkParams(PARAMS.createTeam, { name: 'Plans', partitions }), {
+    assert.throws(() => checkParams(CALLS.createTeam.params, { name: 'Plans', partitions }), {
       code: 'BAD_REQUEST',
       message: /partitions: a power of two from 1 to 4096/,
     });
@@ -74,21 +78,21 @@ test('CL-178 a message about a header names it', () => {
 
 test('CL-178 a message about a parameter says what would be right', () => {
   const wrong = [
-    [PARAMS.keys, { bucket: 'b', limit: 5_000 }, 'limit: at most 1,000'],
-    [PARAMS.keys, { bucket: 'b', limit: 0 }, 'limit: at least 1'],
-    [PARAMS.keys, { bucket: 'b', limit: 1.5 }, 'limit: a whole number'],
-    [PARAMS.keys, { bucket: 'b', limit: 'ten' }, 'limit: a number'],
-    [PARAMS.keys, { bucket: 'b', deleted: 'no' }, 'deleted: true or false'],
-    [PARAMS.keys, {}, 'bucket is missing'],
-    [PARAMS.keys, 7, 'parameters: an object'],
-    [PARAMS.setBucket, { bucket: 'b', merging: 'never' }, 'merging: one of auto, people'],
+    [CALLS.keys.params, { bucket: 'b', limit: 5_000 }, 'limit: at most 1,000'],
+    [CALLS.keys.params, { bucket: 'b', limit: 0 }, 'limit: at least 1'],
+    [CALLS.keys.params, { bucket: 'b', limit: 1.5 }, 'limit: a whole number'],
+    [CALLS.keys.params, { bucket: 'b', limit: 'ten' }, 'limit: a number'],
+    [CALLS.keys.params, { bucket: 'b', deleted: 'no' }, 'deleted: true or false'],
+    [CALLS.keys.params, {}, 'bucket is missing'],
+    [CALLS.keys.params, 7, 'parameters: an object'],
+    [CALLS.setBucket.params, { bucket: 'b', merging: 'never' }, 'merging: one of auto, people'],
     [
-      PARAMS.setBucket,
+      CALLS.setBucket.params,
       { bucket: 'b', copies: 3 },
       'copies: there is no such field; there are bucket, n, r, w, sloppy, resolution, historyVersions, historyDays, merging',
     ],
-    [PARAMS.join, { invite: ' ' }, 'invite: empty'],
-    [PARAMS.join, { invite: 'a'.repeat(5_000) }, 'invite: too long: at most 4,096'],
+    [CALLS.join.params, { invite: ' ' }, 'invite: empty'],
+    [CALLS.join.params, { invite: 'a'.repeat(5_000) }, 'invite: too long: at most 4,096'],
   ] as const;
   for (const [schema, params, message] of wrong)
     assert.throws(() => checkParams(schema, params), { code: 'BAD_REQUEST', message });

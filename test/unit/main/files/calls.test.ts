@@ -1,25 +1,25 @@
 /** Files as calls of a window. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fileCalls, type FileCallsInit } from '../../../../main/files/file-calls.ts';
+import { FILE_CALLS, type FilesHost } from '../../../../main/files/calls.ts';
 import { encodeManifest, PART_BYTES, storedTypeOf } from '../../../../main/formats/manifest.ts';
 
-function callsFor(bytes: Buffer): ReturnType<typeof fileCalls> {
+function hostWith(bytes: Buffer): FilesHost {
   const facts = { id: 'A'.repeat(22), size: bytes.length, contentType: 'text/plain' };
   const hashes = Array.from({ length: Math.ceil(bytes.length / PART_BYTES) }, () => Buffer.alloc(32, 1));
   const version = {
     dot: 'a:1',
-    value: encodeManifest({ ...facts, partBytes: PART_BYTES, hashes }).toString('base64'),
-    encoding: 'base64',
+    value: encodeManifest({ ...facts, partBytes: PART_BYTES, hashes }),
     contentType: storedTypeOf(facts),
-    deleted: false,
+    writtenAt: 0,
   };
   const files = { read: (_record: object, from: number, to: number) => [bytes.subarray(from, to)] };
-  return fileCalls({
-    files: () => files,
-    get: () => ({ siblings: [version] }),
-    history: () => ({ versions: [] }),
-  } as unknown as FileCallsInit);
+  const engine = {
+    execute: () => ({ kind: 'read', siblings: [version], replies: [] }),
+    nameOf: () => '',
+    personOf: () => undefined,
+  };
+  return { engine: () => engine, session: { files }, manifests: new Map() } as unknown as FilesHost;
 }
 
 test('FI-23 the beginning of a large text is read in its encoding', async () => {
@@ -28,7 +28,7 @@ test('FI-23 the beginning of a large text is read in its encoding', async () => 
     const bytes = Buffer.from((encoding === 'utf16le' ? '\ufeff' : '') + line.repeat(30_000), encoding);
     // Cut within a letter: ü begins at the second byte of a line.
     const length = 100 * Buffer.byteLength(line) + 2;
-    const { text } = await callsFor(bytes).readFile({
+    const { text } = await FILE_CALLS.readFile.handle(hostWith(bytes), {
       bucket: 'b',
       key: 'k',
       dot: 'a:1',

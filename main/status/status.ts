@@ -1,33 +1,55 @@
 /** The status of this member, with or without a team. */
-import { DEFAULT_CONFIG, DEFAULT_SETTINGS, totalHintBytes } from '../../../p2p/index.ts';
-import type { StoreCounts } from '../../../p2p/index.ts';
-import { conflictsShown } from '../../records/conflicts-shown.ts';
-import type { Engine } from '../../engine/engine.ts';
-import { toIso } from '../../engine/answers.ts';
-import type { Backend } from '../backend.ts';
-import { closingOf } from '../../status/closing.ts';
-import type { Closing, Status } from '../../contract/index.ts';
-import type { ScrubInfo } from '../../contract/scrub-info.ts';
+import { DEFAULT_CONFIG, DEFAULT_SETTINGS, totalHintBytes } from '../../p2p/index.ts';
+import type { StoreCounts } from '../../p2p/index.ts';
+import { conflictsShown } from '../records/conflicts-shown.ts';
+import type { Engine } from '../engine/engine.ts';
+import { toIso } from '../engine/answers.ts';
+import type { EngineHost } from '../engine/call.ts';
+import type { Files } from '../files/files.ts';
+import { english, type Text } from '../shared/phrases.ts';
+import { closingOf } from './closing.ts';
+import type {
+  AccessInfo,
+  Closing,
+  MembershipInfo,
+  ScrubInfo,
+  SetAsideStore,
+  Status,
+  TeamInfo,
+} from '../contract/index.ts';
+
+export interface StatusSource extends EngineHost, Pick<Status, 'memberId' | 'name' | 'person' | 'version' | 'dataDir'> {
+  readonly session: { readonly files: Files };
+  readonly setAside: { readonly all: readonly SetAsideStore[] };
+  /** The multiaddrs that peers can dial; empty without a team. */
+  listen(): readonly string[];
+  access(): AccessInfo;
+  team(): TeamInfo | undefined;
+  membership(): MembershipInfo | undefined;
+  counts(): StoreCounts;
+  warnings(): readonly Text[];
+}
 
 const MEBIBYTE = 1024 * 1024;
 
-export function statusFrom(backend: Backend): Status {
-  const engine = backend.engine();
-  const counts = backend.counts();
+export function statusFrom(source: StatusSource): Status {
+  const engine = source.engine();
+  const counts = source.counts();
   const overview = engine?.overview() ?? { partitionsOwned: 0, alive: 0, members: 0, joining: [] };
   const repair = engine?.antiEntropy();
   const hintRoom = hintRoomFrom(counts, engine);
   const condition = engine?.condition() ?? { quarantine: undefined, warnings: [] };
+  const warnings = [...source.warnings(), ...condition.warnings, ...roomWarning(hintRoom)];
   return {
-    memberId: backend.memberId,
-    name: backend.name,
-    person: backend.person,
-    version: backend.version,
-    dataDir: backend.dataDir,
-    listen: backend.listen(),
-    access: backend.access(),
-    team: backend.team() ?? null,
-    membership: backend.membership() ?? null,
+    memberId: source.memberId,
+    name: source.name,
+    person: source.person,
+    version: source.version,
+    dataDir: source.dataDir,
+    listen: source.listen(),
+    access: source.access(),
+    team: source.team() ?? null,
+    membership: source.membership() ?? null,
     counts: {
       keys: counts.keys,
       partitions: overview.partitionsOwned,
@@ -48,13 +70,14 @@ export function statusFrom(backend: Backend): Status {
     disk: { readOnly: counts.readOnly ?? null, corruptRecords: counts.corrupt, scrub: scrubFrom(engine) },
     quorum: { n: DEFAULT_SETTINGS.n, r: DEFAULT_SETTINGS.r, w: DEFAULT_SETTINGS.w },
     quarantine: condition.quarantine ?? null,
-    closing: closingFrom(backend),
-    warnings: [...backend.warnings(), ...condition.warnings, ...roomWarning(hintRoom)],
-    ...setAsideFrom(backend),
+    closing: closingFrom(source),
+    warnings: warnings.map(english),
+    warningPhrases: warnings,
+    ...setAsideFrom(source),
   };
 }
 
-function setAsideFrom({ setAside: { all } }: Backend): Pick<Status, 'setAside'> {
+function setAsideFrom({ setAside: { all } }: StatusSource): Pick<Status, 'setAside'> {
   return all.length > 0 ? { setAside: all } : {};
 }
 
@@ -81,12 +104,12 @@ export function scrubFrom(engine: Pick<Engine, 'scrub'> | undefined): ScrubInfo 
   return { last: lastMs === undefined ? null : toIso(lastMs), records: looked, damaged: found, mended, refused };
 }
 
-function closingFrom(backend: Backend): Closing {
-  const engine = backend.engine();
-  const counts = backend.counts();
-  const standing = backend.membership()?.status;
+function closingFrom(source: StatusSource): Closing {
+  const engine = source.engine();
+  const counts = source.counts();
+  const standing = source.membership()?.status;
   const writes = engine?.writes() ?? { underWay: 0, unconfirmed: 0, hereOnly: 0, isWhole: true, inherited: 0 };
-  const files = engine === undefined ? 0 : (backend.files().scarce?.inherited ?? 0);
+  const files = engine === undefined ? 0 : (source.session.files.scarce?.inherited ?? 0);
   return closingOf({
     readOnly: counts.readOnly ?? null,
     isMember: standing !== undefined && standing !== 'left' && standing !== 'removed',

@@ -1,5 +1,30 @@
-/** Messages to a window about its exports and imports. */
+/** Exports and imports that a window transfers in chunks. */
 import type { ApiErrorBody } from './error-code.ts';
+
+export interface BackupCalls {
+  /** Begins an export of a bucket, or of all; it is forgotten when nothing is asked of it for a minute. With `format`, the records of the bucket as a spreadsheet, or with `keys` these alone, in this order. With `reachable`, a backup has what can be read now, however few devices are there. */
+  startExport: (params: {
+    readonly bucket?: string;
+    readonly format?: 'csv' | 'xlsx';
+    readonly keys?: readonly string[];
+    readonly reachable?: boolean;
+  }) => { readonly transferId: string };
+  /** The next piece of the file, of half a second's work at most. What cannot be read ends the export. */
+  nextExport: (params: { readonly transferId: string }) => ExportPart;
+  stopExport: (params: { readonly transferId: string }) => Record<string, never>;
+  /** With `bringBack`, what was replaced since the export is written again, over what is there now. With `from`, the records of a store that was set aside: no bytes are handed on. */
+  startImport: (params: { readonly dryRun: boolean; readonly bringBack?: boolean; readonly from?: string }) => {
+    readonly transferId: string;
+  };
+  /** Hands on the next bytes of the file, in base64, or none; answers within a second, how far it is. */
+  feedImport: (params: {
+    readonly transferId: string;
+    readonly bytes?: string;
+    readonly isLast?: boolean;
+  }) => ImportPart;
+  /** Takes no more lines. What is written stays, and is counted. */
+  stopImport: (params: { readonly transferId: string }) => ImportReport;
+}
 
 export interface ImportReport {
   readonly dryRun: boolean;

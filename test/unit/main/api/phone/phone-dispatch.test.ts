@@ -3,8 +3,8 @@ import { test } from 'node:test';
 import { ApiError } from '../../../../../main/contract/api-error.ts';
 import type { ApiEvent, CallName, MemberInfo, Status } from '../../../../../main/contract/index.ts';
 import type { SessionDispatch } from '../../../../../main/api/socket/frames.ts';
-import { PARAMS } from '../../../../../main/formats/params.ts';
-import { PHONE_CALL_NAMES, phoneDispatch } from '../../../../../main/api/phone/phone-calls.ts';
+import { CALL_NAMES, PHONE_CALL_NAMES } from '../../../../../main/api/calls.ts';
+import { phoneDispatch } from '../../../../../main/api/phone/phone-dispatch.ts';
 
 const DISK_FULL = 'the disk refuses writes: IO error: /home/ada/Ringleaf/store/000005.log: No space left on device';
 const STATUS = {
@@ -39,17 +39,16 @@ function fakeDispatch(answers: Readonly<Partial<Record<CallName, unknown>>> = {}
 test('PH-2 a phone can call what its list names, and nothing else', async () => {
   const { dispatch, asked } = fakeDispatch({ status: STATUS, members: [] });
   const phone = phoneDispatch(dispatch, 'Ada’s phone', () => true);
-  const calls = Object.keys(PARAMS) as CallName[];
   const refused: string[] = [];
-  for (const call of calls)
+  for (const call of CALL_NAMES)
     await phone.call(call, {}).catch(({ code }: { code: string }) => refused.push(`${call} ${code}`));
   assert.deepEqual(
     asked,
-    calls.filter((call) => PHONE_CALL_NAMES.includes(call)),
+    CALL_NAMES.filter((call) => PHONE_CALL_NAMES.includes(call)),
   );
   assert.deepEqual(
     refused,
-    calls.filter((call) => !PHONE_CALL_NAMES.includes(call)).map((call) => `${call} FORBIDDEN`),
+    CALL_NAMES.filter((call) => !PHONE_CALL_NAMES.includes(call)).map((call) => `${call} FORBIDDEN`),
   );
   await assert.rejects(phone.call('constructor' as CallName, {}), { code: 'FORBIDDEN' });
   assert.deepEqual([...PHONE_CALL_NAMES].sort(), [

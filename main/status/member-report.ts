@@ -1,47 +1,54 @@
 /** The facts of a running member, and the report on them. */
 import { networkInterfaces } from 'node:os';
-import type { Backend } from './backend.ts';
-import { diagnose } from '../status/diagnose.ts';
-import type { DoctorFacts, InterfaceFact, MemberFact } from '../contract/doctor-facts.ts';
+import { diagnose } from './diagnose.ts';
+import type { DoctorFacts, InterfaceFact, MemberFact, NetworkFacts } from '../contract/doctor-facts.ts';
 import { reportOf, type DoctorReport } from '../contract/doctor-report.ts';
-import { freeBytesOf } from '../status/folder.ts';
+import { freeBytesOf } from './folder.ts';
+import type { StatusSource } from './status.ts';
+
+export interface ReportSource extends StatusSource {
+  /** `null` without a team, and after this device was removed. */
+  network(): NetworkFacts | null;
+  /** The peer addresses that the user entered. */
+  keptAddresses(): readonly string[];
+}
 
 const INTERFACES_MAX = 64;
 
-export async function memberReport(backend: Backend): Promise<DoctorReport> {
-  const facts = await memberFacts(backend);
+export async function memberReport(source: ReportSource): Promise<DoctorReport> {
+  const facts = await memberFacts(source);
   return reportOf(diagnose(facts), facts, new Date().toISOString());
 }
 
-async function memberFacts(backend: Backend): Promise<DoctorFacts> {
-  const engine = backend.engine();
-  const membership = backend.membership();
-  const { readOnly = null, corrupt } = backend.counts();
+async function memberFacts(source: ReportSource): Promise<DoctorFacts> {
+  const engine = source.engine();
+  const membership = source.membership();
+  const { readOnly = null, corrupt } = source.counts();
   const { owed = 0, keysMoved = 0 } = engine?.transfers() ?? {};
-  const freeBytes = await freeBytesOf(backend.dataDir);
+  const freeBytes = await freeBytesOf(source.dataDir);
   return {
-    release: backend.version,
+    release: source.version,
     platform: process.platform,
     team:
       membership === undefined ? null : { standing: membership.status, removedBy: membership.removed?.byName ?? null },
     quarantine: engine?.condition().quarantine ?? null,
     interfaces: interfacesNow(),
-    listen: backend.listen(),
-    keptAddresses: backend.keptAddresses(),
-    members: membersOf(backend),
-    network: backend.network(),
+    listen: source.listen(),
+    keptAddresses: source.keptAddresses(),
+    members: membersOf(source),
+    network: source.network(),
     disk: { readOnly, corruptRecords: corrupt, refusedRecords: engine?.scrub().refused ?? 0, freeBytes },
     lowPeerDisks: engine?.condition().lowPeerDisks ?? [],
     sync: { owed, keysMoved },
   };
 }
 
-function membersOf(backend: Backend): readonly MemberFact[] {
-  return (backend.engine()?.members() ?? []).map(
+function membersOf(source: ReportSource): readonly MemberFact[] {
+  return (source.engine()?.members() ?? []).map(
     ({ record, liveness, lastHeardMs, address, roundTripMs, clockOffsetMs, release }) => ({
       memberId: record.member,
       name: record.name,
-      self: record.member === backend.memberId,
+      self: record.member === source.memberId,
       machine: record.machine,
       status: record.status,
       liveness,

@@ -1,0 +1,49 @@
+/** The call registry: the calls of all features, and what their handlers need from the member. */
+import { BACKUP_CALLS, type BackupHost } from '../backup/calls.ts';
+import type { CallName } from '../contract/index.ts';
+import { DEVICE_CALLS, type DeviceHost } from '../device/calls.ts';
+import type { Call } from '../engine/call.ts';
+import { FILE_CALLS, type FilesHost } from '../files/calls.ts';
+import { HISTORY_CALLS } from '../history/calls.ts';
+import { RECORD_CALLS, type RecordsHost } from '../records/calls.ts';
+import { SEARCH_CALLS, type SearchHost } from '../search/calls.ts';
+import { SHEET_CALLS, type SheetsHost } from '../sheets/calls.ts';
+import { STATUS_CALLS, type StatusHost } from '../status/calls.ts';
+import { TEAM_CALLS, type TeamHost } from '../team/calls.ts';
+
+/** A host's `session` holds the services that exist only in a team. Reading it without a team throws `NO_TEAM`. */
+export type CallHost = BackupHost &
+  DeviceHost &
+  FilesHost &
+  RecordsHost &
+  SearchHost &
+  SheetsHost &
+  StatusHost &
+  TeamHost;
+
+const DECLARED = {
+  ...RECORD_CALLS,
+  ...HISTORY_CALLS,
+  ...FILE_CALLS,
+  ...SEARCH_CALLS,
+  ...BACKUP_CALLS,
+  ...SHEET_CALLS,
+  ...TEAM_CALLS,
+  ...DEVICE_CALLS,
+  ...STATUS_CALLS,
+};
+
+/** If a call is in the contract but no feature declares it, the compiler names the missing property here. */
+type SchemaOf<Name extends CallName> = Pick<typeof DECLARED, CallName>[Name]['params'];
+
+export const CALLS: { readonly [Name in CallName]: Call<Name, CallHost, SchemaOf<Name>> } = DECLARED;
+
+export function isCallName(name: unknown): name is CallName {
+  return typeof name === 'string' && Object.hasOwn(CALLS, name);
+}
+
+export const CALL_NAMES: readonly CallName[] = Object.keys(CALLS).filter(isCallName);
+export const PHONE_CALL_NAMES: readonly CallName[] = CALL_NAMES.filter((name) => CALLS[name].phone !== undefined);
+export const PARAMS = Object.fromEntries(CALL_NAMES.map((name) => [name, CALLS[name].params])) as {
+  readonly [Name in CallName]: SchemaOf<Name>;
+};

@@ -1,0 +1,39 @@
+/** The JSON routes that the calls declare in their `http` field. */
+import type { IncomingMessage } from 'node:http';
+import { ApiError } from '../../../contract/api-error.ts';
+import type { CallName } from '../../../contract/index.ts';
+import { CALL_NAMES, CALLS } from '../../calls.ts';
+import type { Dispatch } from '../../dispatch.ts';
+import { readJson, sendJson } from '../exchange.ts';
+import { pick } from '../query.ts';
+import type { Route } from '../router.ts';
+import type { JsonRoute } from '../../../engine/call.ts';
+
+const JSON_BYTES_MAX = 64 * 1024;
+
+export function callRoutes(dispatch: Dispatch): readonly Route[] {
+  return CALL_NAMES.flatMap((name) => routeOf(dispatch, name) ?? []);
+}
+
+function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route | undefined {
+  const http: JsonRoute<Name> | undefined = CALLS[name].http;
+  if (http === undefined) return undefined;
+  const { method, path, query: queryTypes, status, body } = http;
+  const hasBody = method !== 'GET' && queryTypes === undefined;
+  return {
+    method,
+    path,
+    async handle({ request, query, response }, pathParams) {
+      const params = hasBody ? await readJsonObject(request) : pick(query, queryTypes ?? {});
+      const result = await dispatch.call(name, { ...params, ...pathParams });
+      sendJson(response, status?.(result) ?? 200, body?.(result) ?? result);
+    },
+  };
+}
+
+/** @throws ApiError `BAD_REQUEST`. */
+async function readJsonObject(request: IncomingMessage): Promise<object> {
+  const body = await readJson(request, JSON_BYTES_MAX);
+  if (typeof body === 'object' && body !== null && !Array.isArray(body)) return body;
+  throw new ApiError('BAD_REQUEST', 'The body is a JSON object.');
+}

@@ -1,0 +1,49 @@
+/** Restricts a phone to the calls that are declared with `phone`, and to the events that its screens need. */
+import { ApiError, DISK_REFUSES_WRITES } from '../../contract/api-error.ts';
+import type { ApiEvent, CallName, Result } from '../../contract/index.ts';
+import { CALLS, isCallName } from '../calls.ts';
+import type { SessionDispatch } from '../socket/frames.ts';
+
+const PHONE_EVENTS: ReadonlySet<ApiEvent['type']> = new Set([
+  'put',
+  'delete',
+  'conflict',
+  'resolved',
+  'copies',
+  'merging',
+  'typing',
+  'members',
+  'team',
+  'missed',
+]);
+
+/** The calls of one phone. @param isLetIn Asked before each call and after it: a key that was taken back gets no answer. */
+export function phoneDispatch(dispatch: SessionDispatch, name: string, isLetIn: () => boolean): SessionDispatch {
+  const checkKey = (): void => {
+    if (!isLetIn()) throw new ApiError('UNAUTHORIZED', 'This phone is no longer let in.');
+  };
+  return {
+    async call<C extends CallName>(call: C, params: unknown): Promise<Result<C>> {
+      checkKey();
+      const access = isCallName(call) ? CALLS[call].phone : undefined;
+      if (access === undefined)
+        throw new ApiError('FORBIDDEN', 'This cannot be done on a phone. Do it on the computer.');
+      const result = await dispatch.call(call, params).catch((error: unknown) => {
+        throw withoutPath(error);
+      });
+      checkKey();
+      return access === true ? result : access(result, { name });
+    },
+    onEvent: (handler) =>
+      dispatch.onEvent((event) => {
+        if (PHONE_EVENTS.has(event.type) && isLetIn()) handler(event);
+      }),
+  };
+}
+
+/** The store says which file the disk refuses. */
+function withoutPath(error: unknown): unknown {
+  return error instanceof ApiError && error.code === 'STORE_READ_ONLY'
+    ? new ApiError(error.code, DISK_REFUSES_WRITES, error.facts)
+    : error;
+}

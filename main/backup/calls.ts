@@ -1,0 +1,85 @@
+/**
+ * Calls that export and import backups. Neither a WebSocket nor a MessagePort carries a stream, so the window fetches
+ * or sends one chunk per call, and neither side holds more than a few chunks. HTTP streams instead: see
+ * api/http/routes/transfer.ts.
+ */
+import * as v from 'valibot';
+import { ApiError } from '../contract/api-error.ts';
+import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
+import type { Engine } from '../engine/engine.ts';
+import type { Export, WindowTransfers } from '../engine/open-transfers.ts';
+import type { ScarceFiles } from '../files/scarce-files.ts';
+import { bucket, feedParams, flag, key, optional, text, transferParams } from '../formats/schemas.ts';
+import { SetAsideImport } from './archive-import.ts';
+import type { SetAsideStores } from './archive.ts';
+import { ExportTransfer, ImportTransfer } from './window-transfers.ts';
+
+export interface BackupHost extends EngineHost {
+  readonly transfers: WindowTransfers;
+  readonly setAside: Pick<SetAsideStores, 'open' | 'settle'>;
+  readonly session: { readonly files: { readonly scarce: Pick<ScarceFiles, 'note'> | undefined } };
+  /** Spreadsheet exports share the export calls, but this folder may not import `sheets/`. */
+  exportSheet(engine: Engine, options: SheetSelection): Export;
+}
+
+interface SheetSelection {
+  readonly bucket: string;
+  readonly format: 'csv' | 'xlsx';
+  readonly keys: readonly string[] | undefined;
+}
+
+const FOLDER_CHARS_MAX = 256;
+
+export const BACKUP_CALLS = defineCalls<BackupHost>()({
+  startExport: {
+    params: v.strictObject({
+      bucket: optional(bucket),
+      format: optional(v.picklist(['csv', 'xlsx'])),
+      keys: optional(v.array(key)),
+      reachable: flag,
+    }),
+    handle(host, { bucket, format, keys, reachable = false }) {
+      const { exports } = host.transfers;
+      if (format === undefined) return exports.add(new ExportTransfer(engineOf(host), bucket, reachable));
+      if (bucket === undefined) throw new ApiError('BAD_REQUEST', 'bucket: a spreadsheet has the records of one');
+      return exports.add(host.exportSheet(engineOf(host), { bucket, format, keys }));
+    },
+  },
+  nextExport: {
+    params: transferParams,
+    handle: (host, { transferId }) => host.transfers.exports.use(transferId, (transfer) => transfer.next()),
+  },
+  stopExport: {
+    params: transferParams,
+    async handle(host, { transferId }) {
+      await host.transfers.exports.take(transferId).stop();
+      return {};
+    },
+  },
+
+  startImport: {
+    params: v.strictObject({ dryRun: v.boolean(), bringBack: flag, from: optional(text(FOLDER_CHARS_MAX)) }),
+    async handle(host, { from, ...choice }) {
+      const { imports } = host.transfers;
+      const engine = engineOf(host);
+      const options = { ...choice, alone: host.session.files.scarce ?? { note: () => Promise.resolve() } };
+      if (from === undefined) return imports.add(new ImportTransfer(engine, options));
+      const transfer = await SetAsideImport.begin(engine, { from, stores: host.setAside, options });
+      try {
+        return imports.add(transfer);
+      } catch (error) {
+        await transfer.stop();
+        throw error;
+      }
+    },
+  },
+  feedImport: {
+    params: feedParams,
+    handle: (host, { transferId, bytes, isLast = false }) =>
+      host.transfers.imports.use(transferId, (transfer) => transfer.feed(bytes, isLast)),
+  },
+  stopImport: {
+    params: transferParams,
+    handle: (host, { transferId }) => host.transfers.imports.take(transferId).stop(),
+  },
+});

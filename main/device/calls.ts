@@ -1,0 +1,65 @@
+/** Calls that configure this device: its names, its key and its phones. */
+import * as v from 'valibot';
+import { PASSPHRASE_CHARS_MAX, PASSPHRASE_CHARS_MIN } from '../../p2p/bounds.ts';
+import type { AccessInfo, KeyChoice, PhoneDesk } from '../contract/index.ts';
+import { defineCalls } from '../engine/call.ts';
+import { hexId, noParams, optional, person, title } from '../formats/schemas.ts';
+import type { NameChange } from './own-names.ts';
+
+export interface DeviceHost {
+  readonly name: string;
+  /** The device's user; `null` if none was given. */
+  readonly person: string | null;
+  readonly phones: PhoneDesk;
+  /** @throws ApiError `BAD_REQUEST`, `OVERLOADED`, `STORE_READ_ONLY`. */
+  rename(change: NameChange): Promise<void>;
+  /** @throws ApiError `KEYCHAIN_UNAVAILABLE`. */
+  protectKey(choice: KeyChoice): Promise<AccessInfo>;
+}
+
+/** Each step has its own message, because Valibot's default messages quote the input. */
+const passphrase = v.pipe(
+  v.string('a text'),
+  v.check(
+    (text) => text.length >= PASSPHRASE_CHARS_MIN && text.length <= PASSPHRASE_CHARS_MAX,
+    `${PASSPHRASE_CHARS_MIN} to ${PASSPHRASE_CHARS_MAX} characters`,
+  ),
+);
+
+const keyChoice = v.pipe(
+  v.strictObject({ passphrase: optional(v.nullable(passphrase)), keychain: optional(v.literal(true)) }),
+  v.rawTransform(({ dataset, addIssue, NEVER }): KeyChoice => {
+    const { passphrase, keychain } = dataset.value;
+    if (passphrase === undefined && keychain === true) return { keychain };
+    if (passphrase !== undefined && keychain === undefined) return { passphrase };
+    addIssue({ message: 'either passphrase or keychain' });
+    return NEVER;
+  }),
+);
+
+export const DEVICE_CALLS = defineCalls<DeviceHost>()({
+  rename: {
+    params: v.strictObject({ name: optional(title()), person: optional(person) }),
+    http: { method: 'PUT', path: '/v1/names' },
+    async handle(host, change) {
+      await host.rename(change);
+      return { name: host.name, person: host.person };
+    },
+  },
+  protectKey: {
+    params: keyChoice,
+    http: { method: 'PUT', path: '/v1/key-protection' },
+    handle: (host, choice) => host.protectKey(choice),
+  },
+  phones: { params: noParams, http: { method: 'GET', path: '/v1/phones' }, handle: (host) => host.phones.list() },
+  addPhone: {
+    params: v.strictObject({ name: title(), host: optional(v.pipe(v.string(), v.ip('an IP address'))) }),
+    http: { method: 'POST', path: '/v1/phones' },
+    handle: (host, phone) => host.phones.add(phone),
+  },
+  removePhone: {
+    params: v.strictObject({ phoneId: hexId(16) }),
+    http: { method: 'DELETE', path: '/v1/phones/:phoneId' },
+    handle: (host, { phoneId }) => host.phones.remove(phoneId),
+  },
+});

@@ -1,0 +1,58 @@
+/**
+ * Declares calls. Each feature lists its calls in its own `calls.ts`, and `api/calls.ts` collects them. The window, a
+ * phone, HTTP and the command line all go through the same declaration.
+ */
+import type * as v from 'valibot';
+import { noTeam } from '../contract/api-error.ts';
+import type { CallName, Params, Result } from '../contract/index.ts';
+import type { Engine } from './engine.ts';
+
+export interface Call<Name extends CallName, Host, Schema extends v.GenericSchema> {
+  /** Validates and converts the parameters. */
+  readonly params: Schema;
+  /** Runs before `params`, to reject input with another error than `BAD_REQUEST`. */
+  readonly precheck?: (params: unknown) => void;
+  readonly handle: (host: Host, params: v.InferOutput<Schema>) => Result<Name> | Promise<Result<Name>>;
+  readonly http?: JsonRoute<Name>;
+  /** Allows the call on phones. A function also removes what a phone must not see from the result. */
+  readonly phone?: true | ((result: Result<Name>, phone: { readonly name: string }) => Result<Name>);
+}
+
+export type Method = 'GET' | 'PUT' | 'POST' | 'DELETE';
+/** A `quorum` is a number or a word such as `all`. */
+export type QueryType = 'text' | 'number' | 'boolean' | 'quorum';
+
+/** An HTTP route that responds with the call's result as JSON. */
+export interface JsonRoute<Name extends CallName> {
+  readonly method: Method;
+  /** Each `:name` segment becomes a parameter. */
+  readonly path: `/v1/${string}`;
+  /** Parameters in the query string. Without this field, every method but GET reads them from a JSON body. */
+  readonly query?: Readonly<Partial<Record<keyof Params<Name>, QueryType>>>;
+  /** Defaults to 200. */
+  readonly status?: (result: Result<Name>) => number;
+  /** Defaults to the whole result. */
+  readonly body?: (result: Result<Name>) => unknown;
+}
+
+/**
+ * Checks a feature's calls against the contract. `Host` is the part of the member that the handlers use. The second
+ * pair of parentheses lets TypeScript infer each handler's parameters from its schema.
+ */
+export function defineCalls<Host>() {
+  return <Schemas extends Readonly<Record<string, v.GenericSchema>>>(calls: {
+    readonly [Name in keyof Schemas]: Call<Name & CallName, Host, Schemas[Name]>;
+  }) => calls;
+}
+
+export interface EngineHost {
+  /** `undefined` without a team. */
+  engine(): Engine | undefined;
+}
+
+/** @throws ApiError `NO_TEAM`. */
+export function engineOf(host: EngineHost): Engine {
+  const engine = host.engine();
+  if (engine === undefined) throw noTeam();
+  return engine;
+}

@@ -1,0 +1,158 @@
+/**
+ * Calls that transfer large files. Neither a WebSocket nor a MessagePort carries a stream, so the window sends and
+ * fetches one part at a time. Uploads keep no state between calls, and can resume after either side restarts.
+ */
+import * as v from 'valibot';
+import { ApiError } from '../contract/api-error.ts';
+import type { KeyName, WriteResult } from '../contract/index.ts';
+import { expect, readHistory, readKey, toReadResult, toWriteResult, whoIn } from '../engine/answers.ts';
+import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
+import { readBeginning, readText } from '../formats/charset.ts';
+import { decodeManifest, FILE_BYTES_MAX, manifestOf, PART_BYTES, type Manifest } from '../formats/manifest.ts';
+import {
+  base64Bytes,
+  bucket,
+  contentType,
+  context,
+  dot,
+  flag,
+  integer,
+  keyName,
+  list,
+  optional,
+  writeId,
+  writeOptions,
+  type writeParams,
+} from '../formats/schemas.ts';
+import type { FileLinks } from './file-links.ts';
+import type { Files } from './files.ts';
+import { findVersion } from './one-version.ts';
+
+export interface WriteHost extends EngineHost {
+  readonly session: { readonly files: Files };
+}
+
+export interface FilesHost extends WriteHost {
+  readonly links: FileLinks;
+  /** Caches the manifests of the files that are being read, by dot, oldest first. */
+  readonly manifests: Map<string, Manifest>;
+}
+
+/** A manifest has at most 128 KiB. */
+const CACHED_MANIFESTS_MAX = 16;
+const PARTS_MAX = FILE_BYTES_MAX / PART_BYTES;
+
+const byteCount = integer(0);
+/** 16 bytes in base64url. The last character holds only two bits. */
+const fileId = v.pipe(v.string(), v.regex(/^[\w-]{21}[AQgw]$/, 'not the id of a file'));
+const partHash = v.pipe(v.string(), v.regex(/^[\w-]{43}$/, 'not a SHA-256'));
+const upload = { uploadId: writeId, fileId: optional(fileId) };
+
+export const FILE_CALLS = defineCalls<FilesHost>()({
+  folderFiles: {
+    params: v.strictObject({ bucket }),
+    http: { method: 'GET', path: '/v1/buckets/:bucket/files' },
+    handle: (host, { bucket }) => host.session.files.folders.look(bucket),
+  },
+  limitFiles: {
+    params: v.strictObject({ bucket, bytesMax: v.nullable(integer(0, Number.MAX_SAFE_INTEGER)) }),
+    http: { method: 'PUT', path: '/v1/buckets/:bucket/files' },
+    async handle(host, { bucket, bytesMax }) {
+      const { folders } = host.session.files;
+      await folders.limit(bucket, bytesMax);
+      return folders.look(bucket);
+    },
+  },
+  beginFile: {
+    params: v.strictObject({ ...keyName, uploadId: writeId, size: byteCount }),
+    phone: true,
+    async handle(host, { uploadId, size, ...name }) {
+      const { id, parts } = await host.session.files.begin(name, uploadId, size);
+      return {
+        fileId: id,
+        partBytes: PART_BYTES,
+        parts: parts.map(({ index, hash }) => ({ index, hash: hash.toString('base64url') })),
+      };
+    },
+  },
+  putPart: {
+    params: v.strictObject({
+      ...keyName,
+      ...upload,
+      index: integer(0, PARTS_MAX - 1),
+      bytes: base64Bytes,
+      w: optional(v.literal('any')),
+    }),
+    phone: true,
+    async handle(host, { bucket, key, ...part }) {
+      const hash = await host.session.files.storePart({ bucket, key }, part);
+      return { hash: hash.toString('base64url') };
+    },
+  },
+  putFile: {
+    params: v.strictObject({
+      ...keyName,
+      ...writeOptions,
+      ...upload,
+      size: byteCount,
+      hashes: list(partHash, PARTS_MAX),
+      contentType,
+      context: optional(context),
+    }),
+    phone: true,
+    async handle(host, { uploadId, fileId, size, hashes, contentType, ...write }) {
+      const parts = hashes.map((hash) => Buffer.from(hash, 'base64url'));
+      const record = await host.session.files.recordOf(write, { uploadId, fileId, size, contentType, hashes: parts });
+      return writeKey(host, { ...write, contentType: record.contentType }, record.value);
+    },
+  },
+  readFile: {
+    params: v.strictObject({ ...keyName, dot, offset: byteCount, length: optional(byteCount), asText: flag }),
+    phone: true,
+    async handle(host, { dot, offset, length = Infinity, asText = false, ...name }) {
+      const manifest = host.manifests.get(dot) ?? (await loadManifest(host, name, dot));
+      const partEnd = (Math.floor(offset / manifest.partBytes) + 1) * manifest.partBytes;
+      const end = Math.min(manifest.size, offset + length, partEnd);
+      const pieces: Buffer[] = [];
+      if (offset < end) for await (const piece of host.session.files.read(manifest, offset, end)) pieces.push(piece);
+      const bytes = Buffer.concat(pieces);
+      const text = asText ? (end < manifest.size ? readBeginning : readText)(bytes, manifest.contentType) : undefined;
+      return { bytes: bytes.toString('base64'), ...(text !== undefined && { text }) };
+    },
+  },
+  linkFile: {
+    params: v.strictObject({ ...keyName, dot }),
+    handle: (host, { dot, ...name }) => ({ path: host.links.make(name, dot) }),
+  },
+});
+
+/** Writes a value. A file manifest goes through `Files.keep`, which protects the file's parts from collection. */
+export async function writeKey(
+  host: WriteHost,
+  params: v.InferOutput<typeof writeParams>,
+  value: Uint8Array,
+): Promise<WriteResult> {
+  const put = async (): Promise<WriteResult> =>
+    toWriteResult(expect(await engineOf(host).execute({ kind: 'put', ...params, value }), 'written'));
+  const manifest = decodeManifest(value, params.contentType);
+  return manifest === undefined ? put() : host.session.files.keep(params, manifest, put);
+}
+
+async function loadManifest(host: FilesHost, name: KeyName, dot: string): Promise<Manifest> {
+  const engine = engineOf(host);
+  const version = await findVersion(
+    {
+      get: async (params) => toReadResult(await readKey(engine, params), whoIn(engine)),
+      history: (params) => readHistory(engine, params),
+    },
+    name,
+    dot,
+  );
+  const manifest = version && manifestOf(version);
+  if (manifest === undefined) throw new ApiError('NOT_FOUND', 'There is no such version, or it is no file.');
+  const { manifests } = host;
+  const [oldest] = manifests.keys();
+  if (manifests.size >= CACHED_MANIFESTS_MAX && oldest !== undefined) manifests.delete(oldest);
+  manifests.set(dot, manifest);
+  return manifest;
+}

@@ -1,0 +1,67 @@
+/** Calls that read earlier versions and restore a bucket to an earlier time. */
+import * as v from 'valibot';
+import { readHistory } from '../engine/answers.ts';
+import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
+import {
+  bucket,
+  context,
+  dot,
+  flag,
+  key,
+  keyName,
+  list,
+  optional,
+  parsed,
+  prefix,
+  quorum,
+  timeoutMs,
+} from '../formats/schemas.ts';
+import { toMoment } from '../formats/timestamp.ts';
+import { restoreBucket, restorePart, undoRestore } from './restore.ts';
+
+/** Keys per call. */
+const RESTORED_MAX = 200;
+
+const pastTime = v.pipe(
+  parsed(toMoment),
+  v.check((ms) => Number.isFinite(ms) && ms <= Date.now(), 'a time in the past, as 2026-03-02T16:40'),
+);
+const restoredKey = v.strictObject({
+  key,
+  becomes: v.picklist(['earlier', 'back', 'deleted']),
+  context,
+  was: dot,
+  then: optional(dot),
+});
+
+export const HISTORY_CALLS = defineCalls<EngineHost>()({
+  // Its HTTP route answers 404 for an unknown key: see api/http/routes/keys.ts.
+  history: {
+    params: v.strictObject({ ...keyName, r: optional(quorum), timeoutMs: optional(timeoutMs), withOlder: flag }),
+    phone: true,
+    handle: (host, params) => readHistory(engineOf(host), params),
+  },
+  restoreBucket: {
+    params: v.strictObject({ bucket, at: pastTime, prefix: optional(prefix), dryRun: flag }),
+    http: {
+      method: 'POST',
+      path: '/v1/buckets/:bucket/restore',
+      query: { at: 'text', prefix: 'text', dryRun: 'boolean' },
+    },
+    handle: (host, params) => restoreBucket(engineOf(host), { prefix: '', dryRun: false, ...params }),
+  },
+  restorePart: {
+    params: v.strictObject({
+      bucket,
+      at: pastTime,
+      dryRun: v.boolean(),
+      after: optional(key),
+      only: optional(list(key, RESTORED_MAX)),
+    }),
+    handle: (host, params) => restorePart(engineOf(host), params),
+  },
+  undoRestore: {
+    params: v.strictObject({ bucket, restored: list(restoredKey, RESTORED_MAX) }),
+    handle: (host, { bucket, restored }) => undoRestore(engineOf(host), bucket, restored),
+  },
+});

@@ -1,0 +1,282 @@
+/** Calls that read, write and list records, and that configure their buckets. */
+import * as v from 'valibot';
+import { ALL_KEYS, PARTS_BUCKET, type BucketSettings } from '../../p2p/index.ts';
+import { ApiError } from '../contract/api-error.ts';
+import type { BucketInfo } from '../contract/index.ts';
+import { execute, readKey, toConflictPage, toKeyPage, toReadResult, toWriteResult, whoIn } from '../engine/answers.ts';
+import { defineCalls, engineOf } from '../engine/call.ts';
+import { writeKey, type WriteHost } from '../files/calls.ts';
+import { fromCursor } from '../formats/cursor.ts';
+import {
+  bucket,
+  context,
+  flag,
+  key,
+  keyName,
+  KEYS_LIMIT_MAX,
+  list,
+  noParams,
+  optional,
+  pageLimit,
+  parsed,
+  prefix,
+  quorum,
+  SETTINGS,
+  timeoutMs,
+  writeOptions,
+  writeParams,
+} from '../formats/schemas.ts';
+import { encodeUnsaved, toTypingWindow, unsaved, windowName } from '../formats/unsaved.ts';
+import { decodeValue } from '../formats/values.ts';
+import type { MergingItself } from './auto-merge.ts';
+import { readCopies } from './copies.ts';
+import { answerEverywhere, beginBucket, everywhereOffer } from './everywhere.ts';
+import { keepFolder, madeFolders } from './made-folders.ts';
+import { readRows, recordPage } from './record-rows.ts';
+import { readSummaries } from './summaries.ts';
+
+export type RecordsHost = WriteHost & { readonly session: { readonly merging: Pick<MergingItself, 'merge'> } };
+
+const KEYS_LIMIT_DEFAULT = 100;
+/** A value has up to 1 MiB, so this also limits a result to 64 MiB. */
+const NAMED_KEYS_MAX = 64;
+/** Time limit for skipping empty pages. */
+const EMPTY_PAGES_MS = 5_000;
+
+const namedKeys = list(key, NAMED_KEYS_MAX);
+const listing = { bucket, prefix: optional(prefix), after: optional(key), limit: optional(pageLimit) };
+
+export const RECORD_CALLS = defineCalls<RecordsHost>()({
+  // `get`, `put` and `delete` carry raw bytes and headers over HTTP: see api/http/routes/keys.ts.
+  get: {
+    params: v.strictObject({
+      ...keyName,
+      r: optional(quorum),
+      sloppy: flag,
+      timeoutMs: optional(timeoutMs),
+      here: flag,
+    }),
+    phone: true,
+    async handle(host, params) {
+      const engine = engineOf(host);
+      return toReadResult(await readKey(engine, params), whoIn(engine));
+    },
+  },
+  put: {
+    params: v.strictObject({ ...writeParams.entries, value: v.string(), encoding: v.picklist(['utf8', 'base64']) }),
+    phone: true,
+    handle: (host, { value, encoding, ...params }) => writeKey(host, params, decodeValue(value, encoding)),
+  },
+  delete: {
+    precheck: requireContext,
+    params: v.strictObject({ ...keyName, ...writeOptions, context }),
+    phone: true,
+    async handle(host, params) {
+      return toWriteResult(
+        await execute(engineOf(host), { kind: 'put', ...params, value: undefined, contentType: '' }, 'written'),
+      );
+    },
+  },
+
+  keys: {
+    params: v.strictObject({ ...listing, deleted: flag, here: flag }),
+    http: {
+      method: 'GET',
+      path: '/v1/buckets/:bucket/keys',
+      query: { prefix: 'text', after: 'text', limit: 'number', deleted: 'boolean', here: 'boolean' },
+    },
+    phone: true,
+    async handle(host, { after, deleted = false, here = false, ...range }) {
+      return toKeyPage(await listKeys(host, { ...range, withDeleted: deleted, isHere: here }, after));
+    },
+  },
+  rows: {
+    params: v.strictObject({ ...listing, only: optional(namedKeys) }),
+    phone: true,
+    async handle(host, { after, only, ...range }) {
+      const engine = engineOf(host);
+      if (only !== undefined) return { rows: await readRows(engine, range.bucket, only), others: 0 };
+      return recordPage(
+        engine,
+        range.bucket,
+        await listKeys(host, { ...range, withDeleted: false, isHere: true }, after),
+      );
+    },
+  },
+  summaries: {
+    params: v.strictObject({ bucket, keys: namedKeys }),
+    phone: true,
+    handle: async (host, { bucket, keys }) => ({ summaries: await readSummaries(engineOf(host), bucket, keys) }),
+  },
+  copies: {
+    params: v.strictObject({ bucket, keys: namedKeys }),
+    phone: true,
+    handle: async (host, { bucket, keys }) => ({ copies: await readCopies(engineOf(host), bucket, keys) }),
+  },
+  placement: {
+    params: v.strictObject(keyName),
+    http: { method: 'GET', path: '/v1/buckets/:bucket/keys/:key/placement' },
+    phone: true,
+    async handle(host, name) {
+      const placed = await execute(engineOf(host), { kind: 'placement', ...name }, 'placed');
+      const { partition, position, primaries, fallbacks, holders, dots, silent, hereOnly } = placed;
+      return { partition, position, primaries, fallbacks, holders, dots, silent, ...(hereOnly && { hereOnly }) };
+    },
+  },
+
+  conflicts: {
+    params: v.strictObject({
+      bucket: optional(bucket),
+      after: optional(parsed(fromCursor)),
+      limit: optional(pageLimit),
+    }),
+    http: { method: 'GET', path: '/v1/conflicts', query: { bucket: 'text', after: 'text', limit: 'number' } },
+    phone: true,
+    async handle(host, { limit = KEYS_LIMIT_MAX, after, ...filter }) {
+      const page = await skipEmptyPages(after, (cursor) =>
+        execute(engineOf(host), { kind: 'conflicts', limit, ...filter, ...cursor }, 'conflicts'),
+      );
+      return toConflictPage(page);
+    },
+  },
+  mergeItself: {
+    params: v.strictObject(keyName),
+    phone: true,
+    handle: async (host, name) => ({ isOne: await host.session.merging.merge(name) }),
+  },
+  merging: {
+    params: noParams,
+    http: { method: 'GET', path: '/v1/merging' },
+    phone: true,
+    handle: (host) => engineOf(host).merging(),
+  },
+  sayMerging: {
+    params: v.strictObject({ ...keyName, isOn: v.boolean() }),
+    phone: true,
+    async handle(host, params) {
+      const { by } = await execute(engineOf(host), { kind: 'say-merging', ...params }, 'merging');
+      return { bucket: params.bucket, key: params.key, by };
+    },
+  },
+  sayTyping: {
+    params: v.strictObject({
+      bucket,
+      key: v.union([v.literal(ALL_KEYS), key]),
+      window: windowName,
+      unsaved: v.nullable(unsaved),
+    }),
+    http: { method: 'PUT', path: '/v1/buckets/:bucket/keys/:key/typing' },
+    phone: true,
+    async handle(host, params) {
+      const unsaved = params.unsaved === null ? undefined : encodeUnsaved(params.unsaved);
+      const { windows } = await execute(engineOf(host), { kind: 'say-typing', ...params, unsaved }, 'typing');
+      return windows.map(toTypingWindow);
+    },
+  },
+
+  buckets: {
+    params: noParams,
+    http: { method: 'GET', path: '/v1/buckets' },
+    phone: true,
+    async handle(host) {
+      const { buckets, partial } = await execute(engineOf(host), { kind: 'buckets' }, 'buckets');
+      return { buckets: buckets.filter((name) => name !== PARTS_BUCKET), ...(partial.length > 0 && { partial }) };
+    },
+  },
+  getBucket: {
+    params: v.strictObject({ bucket }),
+    http: { method: 'GET', path: '/v1/buckets/:bucket' },
+    phone: true,
+    handle: (host, { bucket }) => toBucketInfo(bucket, engineOf(host).bucketSettings(bucket)),
+  },
+  setBucket: {
+    params: v.strictObject({
+      bucket,
+      n: optional(SETTINGS.n),
+      r: optional(SETTINGS.r),
+      w: optional(SETTINGS.w),
+      sloppy: optional(SETTINGS.sloppy),
+      resolution: optional(SETTINGS.resolution),
+      historyVersions: optional(SETTINGS.historyVersions),
+      historyDays: optional(SETTINGS.historyDays),
+      merging: optional(SETTINGS.merging),
+    }),
+    http: { method: 'PUT', path: '/v1/buckets/:bucket' },
+    async handle(host, { bucket, ...changes }) {
+      const { settings } = await execute(engineOf(host), { kind: 'set-bucket', bucket, settings: changes }, 'settings');
+      return toBucketInfo(bucket, settings);
+    },
+  },
+  beginBucket: {
+    params: v.strictObject({ bucket }),
+    phone: true,
+    handle: async (host, { bucket }) => toBucketInfo(bucket, await beginBucket(engineOf(host), bucket)),
+  },
+  madeFolders: { params: noParams, phone: true, handle: (host) => ({ folders: madeFolders(engineOf(host)) }) },
+  keepFolder: {
+    params: v.strictObject({ bucket, isKept: v.boolean() }),
+    async handle(host, { bucket, isKept }) {
+      await keepFolder(engineOf(host), bucket, isKept);
+      return {};
+    },
+  },
+  everywhere: { params: noParams, handle: (host) => everywhereOffer(engineOf(host)) },
+  answerEverywhere: {
+    params: v.strictObject({ isWanted: v.boolean() }),
+    async handle(host, { isWanted }) {
+      await answerEverywhere(engineOf(host), isWanted);
+      return {};
+    },
+  },
+});
+
+function requireContext(params: unknown): void {
+  if (typeof params === 'object' && params !== null && 'context' in params && params.context !== undefined) return;
+  throw new ApiError('CONTEXT_REQUIRED', 'A delete needs the context of a read: it deletes exactly what was seen.');
+}
+
+interface KeyRange {
+  readonly bucket: string;
+  readonly prefix?: string;
+  readonly limit?: number;
+  readonly withDeleted: boolean;
+  readonly isHere: boolean;
+}
+
+function listKeys(host: RecordsHost, range: KeyRange, after: string | undefined) {
+  return skipEmptyPages(after, (cursor) =>
+    execute(engineOf(host), { kind: 'list', prefix: '', limit: KEYS_LIMIT_DEFAULT, ...range, ...cursor }, 'listed'),
+  );
+}
+
+interface Page<Cursor> {
+  readonly entries: readonly unknown[];
+  readonly next: Cursor | undefined;
+  readonly partial: readonly number[];
+  readonly isMaybeStale?: boolean;
+  readonly away?: readonly string[];
+}
+
+/** The engine scans a fixed number of keys per page, and all of them may be deleted. Reads on until a page has rows. */
+async function skipEmptyPages<Cursor, P extends Page<Cursor>>(
+  after: Cursor | undefined,
+  readPage: (cursor: { readonly after?: Cursor }) => Promise<P>,
+): Promise<P> {
+  const untilMs = performance.now() + EMPTY_PAGES_MS;
+  let page = await readPage(after === undefined ? {} : { after });
+  while (page.entries.length === 0 && page.next !== undefined && performance.now() < untilMs) {
+    const next = await readPage({ after: page.next });
+    const away = page.away ?? next.away;
+    page = {
+      ...next,
+      partial: [...new Set([...page.partial, ...next.partial])],
+      ...(page.isMaybeStale === true && { isMaybeStale: true }),
+      ...(away && { away }),
+    };
+  }
+  return page;
+}
+
+function toBucketInfo(bucket: string, { merging = 'people', ...settings }: BucketSettings): BucketInfo {
+  return { bucket, ...settings, merging };
+}

@@ -1,0 +1,32 @@
+import * as v from 'valibot';
+import { defineCalls } from '../engine/call.ts';
+import { bucket, integer, optional, prefix } from '../formats/schemas.ts';
+import type { Search } from './search.ts';
+
+export interface SearchHost {
+  readonly session: { readonly search: Pick<Search, 'find'> };
+}
+
+const QUERY_CHARS_MAX = 256;
+const HITS_LIMIT_MAX = 100;
+const HITS_LIMIT_DEFAULT = 20;
+
+export const SEARCH_CALLS = defineCalls<SearchHost>()({
+  search: {
+    params: v.strictObject({
+      q: v.pipe(v.string(), v.maxLength(QUERY_CHARS_MAX, `at most ${QUERY_CHARS_MAX} characters`)),
+      bucket: optional(bucket),
+      folder: optional(v.pipe(prefix, v.regex(/^$|\/$/, 'ends with a slash'))),
+      limit: optional(integer(1, HITS_LIMIT_MAX)),
+      after: optional(v.pipe(v.string(), v.regex(/^\d{1,6}$/, 'not of an answer'))),
+    }),
+    http: {
+      method: 'GET',
+      path: '/v1/search',
+      query: { q: 'text', bucket: 'text', folder: 'text', limit: 'number', after: 'text' },
+    },
+    phone: true,
+    handle: (host, { limit = HITS_LIMIT_DEFAULT, after = '0', ...query }) =>
+      host.session.search.find({ ...query, limit, from: Number(after) }),
+  },
+});

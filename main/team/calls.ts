@@ -1,0 +1,221 @@
+/** Calls that create, join and leave a team, and that manage its members, invites and addresses. */
+import * as v from 'valibot';
+import {
+  ADDRESS_BYTES_MAX,
+  DOOR_OPEN_MAX_MS,
+  MEMBER_BYTES_MAX,
+  PARTITIONS_FOUNDED_MAX,
+  TEAM_NAME_BYTES_MAX,
+} from '../../p2p/bounds.ts';
+import type { MemberId } from '../../p2p/index.ts';
+import { ApiError } from '../contract/api-error.ts';
+import type {
+  DialResult,
+  InviteFacts,
+  InviteInfo,
+  LeaveResult,
+  MemberInfo,
+  NeighboursInfo,
+  NewInvite,
+  Params,
+  TeamInfo,
+} from '../contract/index.ts';
+import { execute, toInviteInfo, toMemberInfo, whoIn } from '../engine/answers.ts';
+import { defineCalls, engineOf, type EngineHost } from '../engine/call.ts';
+import { toDialAddress } from '../formats/dial-address.ts';
+import { answerWords } from '../formats/dial-messages.ts';
+import { flag, hexId, integer, noParams, optional, person, text, timeoutMs, title } from '../formats/schemas.ts';
+import type { Invites } from './invites.ts';
+import type { Newcomer } from './pairing-guest.ts';
+import type { LettingIn } from './pairing-host.ts';
+
+export interface TeamHost extends EngineHost {
+  readonly memberId: MemberId;
+  readonly session: TeamServices;
+  founder(): MemberId | undefined;
+  /** @throws ApiError `ALREADY_IN_TEAM`, `CANNOT_LISTEN`. */
+  createTeam(team: NewTeam): Promise<TeamInfo>;
+  /** @throws ApiError `ALREADY_IN_TEAM`, `INVITE_INVALID`, `INVITE_REFUSED`, `INVITER_UNREACHABLE`, `CANNOT_LISTEN`. */
+  join(params: Params<'join'>): Promise<TeamInfo>;
+  /** @throws ApiError `NO_TEAM`; `BAD_REQUEST` for the last member, unless `force` is set. */
+  leave(params: Required<Params<'leave'>>): Promise<LeaveResult>;
+  /** @throws ApiError `NO_TEAM`, also after this device was removed. */
+  invite(expiresInMs: number): Promise<NewInvite>;
+  /** @throws ApiError `INVITE_INVALID`. */
+  readInvite(invite: string): InviteFacts;
+  /** @throws ApiError `ALREADY_IN_TEAM`. */
+  newcomer(): Pick<Newcomer, 'look' | 'ask' | 'confirm' | 'stopAsking'>;
+}
+
+export type NewTeam = Params<'createTeam'> & { readonly partitions: number };
+
+export interface TeamServices {
+  readonly invites: Pick<Invites, 'list' | 'withdraw'>;
+  readonly lettingIn: Pick<LettingIn, 'info' | 'open' | 'close' | 'answer'>;
+  /** The peer addresses that the user entered. */
+  keptAddresses(): readonly string[];
+  /** @throws ApiError `NO_TEAM`, `OVERLOADED`. */
+  dial(address: string): Promise<Pick<DialResult, 'outcome' | 'member' | 'kept'>>;
+  /** @throws ApiError `STORE_READ_ONLY`. */
+  forgetAddress(address: string): Promise<void>;
+}
+
+const PARTITIONS_DEFAULT = 1024;
+const LEAVE_TIMEOUT_MS_DEFAULT = 20_000;
+const INVITE_CHARS_MAX = 4_096;
+const INVITE_EXPIRES_S_DEFAULT = 24 * 3_600;
+const INVITE_EXPIRES_S_MAX = 30 * 24 * 3_600;
+const PAIRING_S_MAX = DOOR_OPEN_MAX_MS / 1_000;
+
+const invite = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(INVITE_CHARS_MAX));
+const memberId = v.pipe(v.string(), v.minLength(1), v.maxLength(MEMBER_BYTES_MAX));
+const address = v.pipe(text(ADDRESS_BYTES_MAX), v.transform(toDialAddress));
+const partitions = v.pipe(
+  v.number(),
+  v.check(
+    (count) => count >= 1 && count <= PARTITIONS_FOUNDED_MAX && Number.isInteger(Math.log2(count)),
+    `a power of two from 1 to ${PARTITIONS_FOUNDED_MAX}`,
+  ),
+);
+
+export const TEAM_CALLS = defineCalls<TeamHost>()({
+  createTeam: {
+    params: v.strictObject({
+      name: title(TEAM_NAME_BYTES_MAX),
+      partitions: optional(partitions),
+      person: optional(person),
+    }),
+    http: { method: 'POST', path: '/v1/team' },
+    handle: (host, team) => host.createTeam({ partitions: PARTITIONS_DEFAULT, ...team }),
+  },
+  join: {
+    params: v.strictObject({ invite, person: optional(person) }),
+    http: { method: 'POST', path: '/v1/join' },
+    handle: (host, params) => host.join(params),
+  },
+  leave: {
+    params: v.strictObject({ force: flag, timeoutMs: optional(timeoutMs) }),
+    http: { method: 'POST', path: '/v1/leave', status: ({ status }) => (status === 'left' ? 200 : 202) },
+    handle: (host, params) => host.leave({ force: false, timeoutMs: LEAVE_TIMEOUT_MS_DEFAULT, ...params }),
+  },
+
+  members: {
+    params: noParams,
+    http: { method: 'GET', path: '/v1/members' },
+    phone: (members) => members.map((member) => ({ ...member, machine: '', zone: null, address: null })),
+    handle: listMembers,
+  },
+  removeMember: {
+    params: v.strictObject({ member: memberId }),
+    http: { method: 'POST', path: '/v1/members/:member/remove' },
+    async handle(host, { member }) {
+      await execute(engineOf(host), { kind: 'remove-member', member }, 'removed');
+      const removed = listMembers(host).find((one) => one.memberId === member);
+      if (removed === undefined) throw new ApiError('NOT_FOUND', 'No member of the team has this id.');
+      return removed;
+    },
+  },
+  ring: {
+    params: noParams,
+    http: { method: 'GET', path: '/v1/ring' },
+    handle(host) {
+      const { partitions, tokensPerMember, version, owners } = engineOf(host).ring();
+      return { partitions, tokensPerMember, version, owners };
+    },
+  },
+
+  invites: { params: noParams, http: { method: 'GET', path: '/v1/invites' }, handle: listInvites },
+  invite: {
+    params: v.strictObject({
+      expiresInS: optional(integer(1, INVITE_EXPIRES_S_MAX)),
+      role: optional(v.picklist(['member'])),
+    }),
+    http: { method: 'POST', path: '/v1/invites' },
+    handle: (host, { expiresInS = INVITE_EXPIRES_S_DEFAULT }) => host.invite(expiresInS * 1_000),
+  },
+  withdrawInvite: {
+    params: v.strictObject({ inviteId: hexId(16) }),
+    http: { method: 'DELETE', path: '/v1/invites/:inviteId' },
+    async handle(host, { inviteId }) {
+      await host.session.invites.withdraw(inviteId);
+      return listInvites(host);
+    },
+  },
+  readInvite: {
+    params: v.strictObject({ invite }),
+    http: { method: 'POST', path: '/v1/invites/read' },
+    handle: (host, { invite }) => host.readInvite(invite),
+  },
+
+  neighbours: {
+    params: noParams,
+    http: { method: 'GET', path: '/v1/neighbours', body: withoutPhrase },
+    handle: (host) => host.newcomer().look(),
+  },
+  askNeighbour: {
+    params: v.strictObject({ id: memberId, person: optional(person), confirms: flag }),
+    http: { method: 'POST', path: '/v1/neighbours/:id/ask', body: withoutPhrase },
+    handle: (host, { id, person, confirms }) => host.newcomer().ask(id, person, confirms),
+  },
+  confirmWords: {
+    params: noParams,
+    http: { method: 'POST', path: '/v1/neighbours/asked/confirm', body: withoutPhrase },
+    handle: (host) => host.newcomer().confirm(),
+  },
+  stopAsking: {
+    params: noParams,
+    http: { method: 'DELETE', path: '/v1/neighbours/asked', body: withoutPhrase },
+    handle: (host) => host.newcomer().stopAsking(),
+  },
+
+  door: { params: noParams, http: { method: 'GET', path: '/v1/door' }, handle: (host) => host.session.lettingIn.info },
+  openDoor: {
+    params: v.strictObject({ forS: optional(integer(1, PAIRING_S_MAX)) }),
+    http: { method: 'PUT', path: '/v1/door' },
+    handle: (host, { forS = PAIRING_S_MAX }) => host.session.lettingIn.open(forS * 1_000),
+  },
+  closeDoor: {
+    params: noParams,
+    http: { method: 'DELETE', path: '/v1/door' },
+    handle: (host) => host.session.lettingIn.close(),
+  },
+  answerDoor: {
+    params: v.strictObject({ member: memberId, isWelcome: v.boolean() }),
+    http: { method: 'POST', path: '/v1/door/answer' },
+    handle: (host, { member, isWelcome }) => host.session.lettingIn.answer(member, isWelcome),
+  },
+
+  dial: {
+    params: v.strictObject({ address }),
+    http: { method: 'POST', path: '/v1/dial' },
+    async handle(host, { address }) {
+      const dialled = await host.session.dial(address);
+      const memberName = dialled.member === null ? null : host.engine()?.nameOf(dialled.member) || null;
+      return { address, ...dialled, memberName, words: answerWords(dialled.outcome) };
+    },
+  },
+  forgetAddress: {
+    params: v.strictObject({ address }),
+    http: { method: 'POST', path: '/v1/dial/forget' },
+    async handle({ session }, { address }) {
+      await session.forgetAddress(address);
+      return { keptAddresses: session.keptAddresses() };
+    },
+  },
+});
+
+function listMembers(host: TeamHost): readonly MemberInfo[] {
+  const engine = engineOf(host);
+  const viewer = { self: host.memberId, founder: host.founder(), whoIs: whoIn(engine) };
+  return engine.members().map((member) => toMemberInfo(member, viewer));
+}
+
+async function listInvites(host: TeamHost): Promise<readonly InviteInfo[]> {
+  const invites = await host.session.invites.list();
+  return invites.map((record) => toInviteInfo(record, whoIn(host.engine())));
+}
+
+/** Phrases are for the window only. `JSON.stringify` omits undefined fields. */
+function withoutPhrase(info: NeighboursInfo): object {
+  return { ...info, asked: info.asked && { ...info.asked, phrase: undefined } };
+}

@@ -1,0 +1,28 @@
+import type * as v from 'valibot';
+import { CALLS } from '../../../../main/api/calls.ts';
+import type { BackupHost } from '../../../../main/backup/calls.ts';
+import type { CallName, Result } from '../../../../main/contract/index.ts';
+import type { Engine } from '../../../../main/engine/engine.ts';
+import { WindowTransfers } from '../../../../main/engine/open-transfers.ts';
+import { SheetExport } from '../../../../main/sheets/sheet-transfers.ts';
+
+type TransferCall = Extract<CallName, `${string}${'Export' | 'Import' | 'Sheet'}`>;
+export type TransferCalls = {
+  readonly [C in TransferCall]: (params: v.InferOutput<(typeof CALLS)[C]['params']>) => Result<C> | Promise<Result<C>>;
+};
+
+/** Binds the handlers of the export and import calls to an engine. They take parameters that are already validated. */
+export function transferCalls(engine: () => Engine): TransferCalls {
+  const host: BackupHost = {
+    engine,
+    transfers: new WindowTransfers(),
+    setAside: {} as never,
+    session: { files: { scarce: undefined } },
+    exportSheet: (...args) => new SheetExport(...args),
+  };
+  const bound = Object.entries(CALLS).map(([name, { handle }]) => [
+    name,
+    (params: never) => handle(host as never, params),
+  ]);
+  return Object.fromEntries(bound) as TransferCalls;
+}
