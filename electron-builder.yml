@@ -1,15 +1,18 @@
 appId: org.ringleaf.desktop
 productName: Ringleaf
 directories: { output: release, buildResources: build }
+artifactName: ${productName}-${version}-${os}-${arch}.${ext}
+# The release workflow uploads the installers, and the app has no updater.
+publish: null
 npmRebuild: false
 asar: true
-# The project's own manifest names no start: an installation by npm has no Electron.
+# package.json has no `main`, because an installation from npm has no Electron.
 extraMetadata: { main: dist/main/index.js }
-# The program of an AppImage that needs no FUSE 2, which current systems lack.
+# This AppImage runtime does not need FUSE 2, which current distributions lack.
 toolsets: { appimage: '1.0.3' }
-# Everything is bundled but the packages with a binary: the database, and SQLite for the search, whose
-# binary is the same everywhere. `${platform}` would be the machine that builds, so each platform below
-# adds its own binary: as a filter, because only those count for packages.
+# All packages are bundled except LevelDB and SQLite, which have binaries. SQLite's WebAssembly is portable. Each
+# platform below adds its own LevelDB binary, because `${platform}` would expand to the build machine's. It does so with
+# `filter`, the only form that applies to node_modules.
 files:
   - dist/main/*.{js,cjs}
   - dist/main/tray/*.png
@@ -24,7 +27,7 @@ files:
 asarUnpack: ['**/*.node']
 protocols: { name: Ringleaf invite, schemes: [ringleaf] }
 electronFuses:
-  # A changed program loses its signature, and Apple Silicon starts none without.
+  # Flipping fuses invalidates the signature, and Apple Silicon does not run unsigned programs.
   resetAdHocDarwinSignature: true
   runAsNode: false
   enableNodeOptionsEnvironmentVariable: false
@@ -32,14 +35,14 @@ electronFuses:
   enableEmbeddedAsarIntegrityValidation: true
   onlyLoadAppFromAsar: true
   grantFileProtocolExtraPrivileges: false
-# Licences of what is bundled stand beside those of Electron and Chromium.
-extraFiles:
-  - { from: LICENSE, to: LICENSE.ringleaf.txt }
-  - { from: dist/main/THIRD-PARTY.txt, to: THIRD-PARTY.txt }
-  - { from: dist/renderer/THIRD-PARTY.txt, to: THIRD-PARTY-window.txt }
-# The .deb is made of the packed folder by main/scripts/deb.ts (`npm run dist`), with /usr/bin/ringleaf.
+# main/scripts/deb.ts builds the .deb, which adds /usr/bin/ringleaf.
 linux:
   target: [AppImage]
+  # The licences of bundled packages go next to those of Electron and Chromium.
+  extraFiles: &licences
+    - { from: LICENSE, to: LICENSE.ringleaf.txt }
+    - { from: dist/main/THIRD-PARTY.txt, to: THIRD-PARTY.txt }
+    - { from: dist/renderer/THIRD-PARTY.txt, to: THIRD-PARTY-window.txt }
   files: [{ filter: ['node_modules/classic-level/prebuilds/linux-${arch}/classic-level?(.armv8).node'] }]
   executableName: ringleaf
   category: Office
@@ -47,6 +50,7 @@ linux:
   synopsis: A team's records on every desk, without a server
 win:
   target: [nsis]
+  extraFiles: *licences
   files: [{ filter: ['node_modules/classic-level/prebuilds/win32-${arch}/*.node'] }]
   executableName: Ringleaf
   icon: build/icon.png
@@ -58,6 +62,8 @@ nsis:
   license: LICENSE
 mac:
   target: [dmg]
+  # codesign rejects plain files directly in Contents/, where extraFiles would go.
+  extraResources: *licences
   files: [{ filter: ['node_modules/classic-level/prebuilds/darwin-*/*.node'] }]
   category: public.app-category.productivity
   icon: build/icon.png

@@ -1,8 +1,11 @@
 /**
- * `npm run dist:dir`: the app as a folder that runs on this platform, made by electron-builder and
- * with no network when an Electron is at hand. `npm run dist` adds the Debian package of it.
+ * Packs the desktop app for this system with electron-builder.
  *
- *     node main/scripts/pack.ts [--electron-dist DIR] [--electron-version V] [--out DIR] [--deb] [--for-test]
+ *     npm run dist:dir          the app as a folder; works offline once Electron is downloaded
+ *     npm run dist              the folder and a Debian package (`--deb`)
+ *     npm run dist:installers   .deb and AppImage, NSIS .exe, or .dmg (`--installers`); downloads packaging tools
+ *
+ * Further options: `--electron-dist DIR`, `--electron-version V`, `--out DIR`, `--for-test`.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
@@ -14,17 +17,19 @@ import { makeDeb } from './deb.ts';
 import { findElectron } from './electron-binary.ts';
 
 export interface PackOptions {
-  /** Folder of an unpacked Electron, instead of the official one in `node_modules`. */
+  /** The folder of an unpacked Electron to use instead of the one in `node_modules`. */
   readonly electronDist?: string | undefined;
-  /** The Electron version to pack; by default the one in the folder's `version` file. */
+  /** Defaults to the `version` file in the Electron folder. */
   readonly electronVersion?: string | undefined;
-  /** Below it comes `linux-unpacked` or the like; `release` by default. */
+  /** The output folder. Defaults to `release`. */
   readonly outDir?: string | undefined;
-  /** Never to be shipped: lets Playwright in by `--inspect`, and drops a stand-in Electron's own app. */
+  /** Enables `--inspect` for Playwright and removes the test Electron's loader. Never ship such a build. */
   readonly forTest?: boolean;
+  /** Also builds the targets in electron-builder.yml. */
+  readonly installers?: boolean;
 }
 
-/** @returns the folder of the packed app. @throws one line when there is no Electron to pack. */
+/** @returns the folder of the packed app. @throws if there is no Electron to pack. */
 export async function pack(options: PackOptions = {}): Promise<string> {
   const electron = await electronOf(options);
   await build();
@@ -32,9 +37,9 @@ export async function pack(options: PackOptions = {}): Promise<string> {
   let packed = '';
   await runBuilder({
     projectDir: PROJECT_ROOT,
-    targets: Platform.current().createTarget(DIR_TARGET),
+    targets: Platform.current().createTarget(options.installers ? null : DIR_TARGET),
     publish: 'never',
-    // Laid over electron-builder.yml.
+    // Overrides electron-builder.yml.
     config: {
       electronDist: electron.dist,
       electronVersion: electron.version,
@@ -55,8 +60,8 @@ interface ElectronFolder {
 }
 
 async function electronOf(options: PackOptions): Promise<ElectronFolder> {
-  const asked = options.electronDist ?? process.env['ELECTRON_DIST'];
-  const dist = resolve(asked ?? (await officialDist()));
+  const requested = options.electronDist ?? process.env['ELECTRON_DIST'];
+  const dist = resolve(requested ?? (await officialDist()));
   const versionFile = join(dist, 'version');
   const version = options.electronVersion ?? (existsSync(versionFile) ? readFileSync(versionFile, 'utf8').trim() : '');
   if (version === '') throw new Error(`${dist} does not tell its version: say --electron-version`);
@@ -76,17 +81,21 @@ async function main(): Promise<void> {
       'electron-version': { type: 'string' },
       out: { type: 'string' },
       deb: { type: 'boolean', default: false },
+      installers: { type: 'boolean', default: false },
       'for-test': { type: 'boolean', default: false },
     },
   });
+  // CI passes a missing secret as an empty string, which electron-builder would treat as the path of a certificate.
+  for (const name of ['CSC_LINK', 'WIN_CSC_LINK']) if (process.env[name] === '') delete process.env[name];
   const packed = await pack({
     electronDist: values['electron-dist'],
     electronVersion: values['electron-version'],
     outDir: values.out,
     forTest: values['for-test'],
+    installers: values.installers,
   });
   console.log(packed);
-  if (values.deb)
+  if (values.deb || (values.installers && process.platform === 'linux'))
     console.log(await makeDeb({ appDir: packed, outDir: dirname(packed), compressed: !values['for-test'] }));
 }
 
