@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, type Plugin } from 'vite';
 
-/** Lucide's icons are data and a component that draws them; the drawing is ours, and quicker. */
+/** Replaces Lucide's generic icon component with our faster one. */
 const ownIcon: Plugin = {
   name: 'ringleaf-icon',
   enforce: 'pre',
@@ -13,7 +13,7 @@ const ownIcon: Plugin = {
   },
 };
 
-/** The file of each icon, by all of its names. */
+/** Icon file names by icon name or alias. */
 const ICONS = new Map(
   ['icons/index.js', 'aliases/aliases.js'].flatMap((index) => {
     const text = readFileSync(new URL(`node_modules/@lucide/svelte/dist/${index}`, import.meta.url), 'utf8');
@@ -23,7 +23,7 @@ const ICONS = new Map(
   }),
 );
 
-/** Each icon from its own file: by the package's index all 1,900 would be compiled, two thirds of the time of a build. */
+/** Imports each icon from its own file. Compiling all 1,900 icons of the index would triple the build time. */
 const singleIcons: Plugin = {
   name: 'ringleaf-single-icons',
   enforce: 'pre',
@@ -46,8 +46,8 @@ const singleIcons: Plugin = {
 };
 
 /**
- * What the reader of PDFs loads by these names when a file needs it, with the licences: a decoder for scans, character maps of
- * Chinese, Japanese and Korean, and the two fonts of symbols that systems lack.
+ * Files that pdf.js loads by name on demand, with their licences: a JPEG 2000 decoder, CJK character maps, and two
+ * symbol fonts that systems lack.
  */
 const PDF_PARTS = [
   { from: 'wasm', to: 'pdf', names: /^openjpeg_nowasm_fallback\.js$|^LICENSE\w*_OPENJPEG$/ },
@@ -69,8 +69,8 @@ const pdfParts: Plugin = {
 };
 
 /**
- * pdf.js drops an image over its `maxImageSize` without telling the page, and counts neither masks nor totals. This makes it ask
- * our own budget, and report a refused image as it reports one that it cannot decode: as `null` among the page's objects.
+ * pdf.js silently drops images above `maxImageSize`, and counts neither masks nor totals. This patch applies our own
+ * budget, and reports a refused image like an undecodable one: as `null` among the page's objects.
  */
 const pdfImageBudget: Plugin = {
   name: 'ringleaf-pdf-image-budget',
@@ -90,9 +90,10 @@ const pdfImageBudget: Plugin = {
   },
 };
 
-/** The script that dials runs as soon as it is here. As a mere import of the other one it would wait for all of that. */
+/** Gives the preconnect chunk its own script tag, so that it runs without waiting for the main bundle. */
 const dialFirst: Plugin = {
   name: 'ringleaf-dial-first',
+  apply: 'build',
   transformIndexHtml: {
     order: 'post',
     handler(html) {
@@ -108,22 +109,24 @@ const dialFirst: Plugin = {
   },
 };
 
-/** The window, built as static files that the member serves and Electron loads by `app://`. */
+/** Builds the window as static files, which the member serves and Electron loads from `app://`. */
 export default defineConfig({
   root: 'renderer',
   base: './',
   plugins: [singleIcons, ownIcon, svelte(), pdfParts, dialFirst],
-  // The reader of PDFs, which loads its decoders as modules.
+  // The pdf.js worker loads its decoders as modules.
   worker: { format: 'es', plugins: () => [pdfImageBudget] },
+  // Pre-bundling would bypass the two icon plugins.
+  optimizeDeps: { exclude: ['@lucide/svelte'] },
   build: {
     outDir: '../dist/renderer',
     emptyOutDir: true,
-    // Chromium of the chosen Electron, and browsers that know `light-dark()`.
+    // Electron's Chromium, and browsers that support `light-dark()`.
     target: ['chrome130', 'firefox130', 'safari18'],
-    // The content security policy allows no inlined scripts, and images only as files or data.
+    // The content security policy forbids inline scripts.
     modulePreload: { polyfill: false },
     chunkSizeWarningLimit: 1_500,
-    // One file of what every window needs: a dozen small ones cost a dozen requests before anything shows.
+    // One chunk holds the startup code, which saves a dozen requests before the first paint.
     rolldownOptions: {
       output: {
         codeSplitting: {

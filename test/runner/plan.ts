@@ -91,6 +91,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
     reason: 'installing, packaging and developer commands',
     files: [
       'test/cluster/documented-commands.test.ts',
+      'test/e2e/dev.test.ts',
       'test/e2e/installing.test.ts',
       'test/e2e/packed-app.test.ts',
       'test/e2e/packed-platforms.test.ts',

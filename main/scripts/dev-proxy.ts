@@ -1,0 +1,69 @@
+/**
+ * Serves a member's API and Vite's modules from one origin, as the window expects. The proxy applies the member's own
+ * Host and Origin check before it rewrites those headers, and the member still checks the token.
+ */
+import { once } from 'node:events';
+import { type ClientRequest, createServer, type IncomingMessage, request as httpRequest } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { pipeline } from 'node:stream';
+import { sourceCheck } from '../api/http/guard.ts';
+import { LINKS_DIR } from '../files/file-links.ts';
+
+export const LOOPBACK = '127.0.0.1';
+const MEMBER_PATH = new RegExp(`^/(?:v1|metrics|healthz|${LINKS_DIR})(?:[/?]|$)`);
+
+export interface ProxyInit {
+  /** 0 picks a free port. */
+  readonly port: number;
+  readonly vitePort: number;
+  /** Called for every request, because the port changes when the member restarts. */
+  readonly memberPort: () => number;
+}
+
+/** Listens until the process exits. @returns the port. */
+export async function startProxy({ port: wantedPort, vitePort, memberPort }: ProxyInit): Promise<number> {
+  const server = createServer().listen(wantedPort, LOOPBACK);
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  const checkSource = sourceCheck(LOOPBACK, port);
+
+  /** @returns `undefined` if the request has a foreign Host or Origin. */
+  const forward = (request: IncomingMessage): ClientRequest | undefined => {
+    try {
+      checkSource(request);
+    } catch {
+      return undefined;
+    }
+    const { method, url: path = '/', headers } = request;
+    const target = MEMBER_PATH.test(path) ? memberPort() : vitePort;
+    const host = `${LOOPBACK}:${target}`;
+    const origin = headers.origin === undefined ? {} : { origin: `http://${host}` };
+    return httpRequest({ host: LOOPBACK, port: target, method, path, headers: { ...headers, host, ...origin } });
+  };
+
+  server.on('request', (request, response) => {
+    const upstream = forward(request);
+    if (upstream === undefined) return void response.writeHead(403).end();
+    upstream.on('error', () => response.destroy());
+    upstream.on('response', (reply) => {
+      pipeline(reply, response.writeHead(reply.statusCode ?? 502, reply.headers), () => undefined);
+    });
+    request.pipe(upstream);
+  });
+
+  server.on('upgrade', (request, socket) => {
+    const close = (): void => void socket.destroy();
+    socket.on('error', close);
+    const upstream = forward(request);
+    if (upstream === undefined) return close();
+    upstream.on('error', close).on('response', close);
+    upstream.on('upgrade', ({ headers }, upstreamSocket, head) => {
+      const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
+      socket.write(`HTTP/1.1 101 Switching Protocols\r\n${lines.join('')}\r\n`);
+      socket.write(head);
+      pipeline(socket, upstreamSocket, socket, close);
+    });
+    upstream.end();
+  });
+  return port;
+}

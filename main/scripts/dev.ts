@@ -1,0 +1,81 @@
+/**
+ * `npm run dev [-- --port N]`: the sample team, with one browser window per member on ports N to N + 2. Vite hot-reloads
+ * the window, and a change to the member's code restarts the members. The data stays in `.cache/dev`.
+ */
+import { once } from 'node:events';
+import { createServer as createHttpServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join, relative, sep } from 'node:path';
+import { parseArgs } from 'node:util';
+import { createServer as createViteServer, type ViteDevServer } from 'vite';
+import { PROJECT_ROOT } from './build.ts';
+import { LOOPBACK, startProxy } from './dev-proxy.ts';
+import { runUntilStopped, SampleTeam } from './sample-team.ts';
+
+const DATA_DIR = '.cache/dev';
+const VITE_CACHE = '.cache/vite';
+const MEMBER_FOLDERS = ['p2p', 'storage', 'main'];
+const MEMBER_SOURCE = /^(?:p2p|storage|main(?!\/(?:desktop|scripts)\/))\/.*\.ts$/;
+/** Vite serves these without a token. Its default, the whole project, would include the members' keys. */
+const WINDOW_SOURCES = ['renderer', 'main/shared', 'p2p/write-id.ts', 'docs/guide', 'node_modules', VITE_CACHE];
+/** Saving several files at once causes only one restart. */
+const DEBOUNCE_MS = 200;
+
+const inProject = (path: string): string => join(PROJECT_ROOT, path);
+
+const { values } = parseArgs({ options: { port: { type: 'string', default: '5173' } } });
+const firstPort = Number(values.port);
+const team = new SampleTeam(inProject(DATA_DIR), { showErrors: true });
+
+await runUntilStopped(main, () => team.close());
+
+async function main(): Promise<void> {
+  const { vite, port: vitePort } = await startVite();
+  await team.open();
+  restartOnChange(vite);
+  for (const [index, member] of team.members.entries()) {
+    const port = await startProxy({
+      port: firstPort === 0 ? 0 : firstPort + index,
+      vitePort,
+      memberPort: () => Number(member.url.port),
+    });
+    console.log(`${`${member.person}, ${member.name}`.padEnd(24)} http://${LOOPBACK}:${port}/${member.url.search}`);
+  }
+  console.log(`Watching for changes. Delete ${DATA_DIR} to reset the team. Ctrl-C stops all.`);
+}
+
+/** In middleware mode, because Vite otherwise exits on SIGTERM before the members have stopped. */
+async function startVite(): Promise<{ vite: ViteDevServer; port: number }> {
+  const server = createHttpServer().listen(0, LOOPBACK);
+  await once(server, 'listening');
+  const vite = await createViteServer({
+    configFile: inProject('vite.config.ts'),
+    root: inProject('renderer'),
+    cacheDir: inProject(VITE_CACHE),
+    clearScreen: false,
+    server: { middlewareMode: true, hmr: { server }, fs: { allow: WINDOW_SOURCES.map(inProject) } },
+  });
+  server.on('request', vite.middlewares);
+  return { vite, port: (server.address() as AddressInfo).port };
+}
+
+function restartOnChange({ watcher }: ViteDevServer): void {
+  let timer: NodeJS.Timeout | undefined;
+  let restarts = Promise.resolve();
+  watcher.add(MEMBER_FOLDERS.map(inProject)).on('all', (_event, file) => {
+    const path = relative(PROJECT_ROOT, file).replaceAll(sep, '/');
+    if (!MEMBER_SOURCE.test(path)) return;
+    clearTimeout(timer);
+    timer = setTimeout(() => (restarts = restarts.then(() => restart(path))), DEBOUNCE_MS);
+  });
+}
+
+async function restart(changedPath: string): Promise<void> {
+  console.log(`${changedPath} changed. Restarting the members…`);
+  try {
+    await team.restart();
+    console.log('The members are running.');
+  } catch (error) {
+    console.log(`${error instanceof Error ? error.message : error}. Waiting for the next change.`);
+  }
+}

@@ -1,0 +1,88 @@
+/** One member of the sample team: a `ringleaf start` process that listens on loopback only. */
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { createInterface } from 'node:readline';
+import { fileURLToPath } from 'node:url';
+
+export interface SampleMemberInit {
+  readonly name: string;
+  readonly person: string;
+  readonly dir: string;
+  /** A distinct id makes each member count as a separate machine for replica placement. */
+  readonly machine: string;
+  readonly listen: string;
+  /** Prints the member's errors to stderr. */
+  readonly showErrors: boolean;
+}
+
+const LAUNCHER = fileURLToPath(new URL('../ringleaf.js', import.meta.url));
+const START_TIMEOUT_MS = 120_000;
+const STOP_TIMEOUT_MS = 12_000;
+
+export class SampleMember {
+  readonly name: string;
+  readonly person: string;
+  /** Reused after a restart, so that the other members can reconnect. */
+  listen: string;
+  /** The window's URL, with the token. Its port changes with every start. */
+  url = new URL('http://127.0.0.1:0');
+  readonly #init: SampleMemberInit;
+  #child: ChildProcess | undefined;
+
+  constructor(init: SampleMemberInit) {
+    this.#init = init;
+    this.name = init.name;
+    this.person = init.person;
+    this.listen = init.listen;
+  }
+
+  /** Resolves once the member is ready. */
+  async start(args: readonly string[] = []): Promise<void> {
+    const { dir, machine, showErrors } = this.#init;
+    const identity = ['--data-dir', dir, '--name', this.name, '--person', this.person, '--machine', machine];
+    const loopback = ['--no-mdns', '--no-dht', '--http', '127.0.0.1:0', '--phones', '127.0.0.1:0'];
+    const child = spawn(
+      process.execPath,
+      [LAUNCHER, 'start', ...identity, ...loopback, '--listen', this.listen, ...args],
+      {
+        env: { RINGLEAF_LOG_LEVEL: 'error', ...process.env },
+        stdio: ['ignore', 'pipe', showErrors ? 'inherit' : 'ignore'],
+        // Ctrl-C then reaches only the parent, which stops its members cleanly.
+        detached: process.platform !== 'win32',
+      },
+    );
+    this.#child = child;
+    const timer = setTimeout(() => child.kill('SIGKILL'), START_TIMEOUT_MS);
+    const line = await new Promise<string | undefined>((resolve) => {
+      createInterface({ input: child.stdout }).once('line', resolve);
+      child.once('exit', () => resolve(undefined));
+    });
+    clearTimeout(timer);
+    if (line === undefined) throw new Error(`${this.name} did not start (${child.exitCode ?? child.signalCode})`);
+    const ready = JSON.parse(line) as { ui: string; listen: readonly string[] };
+    this.url = new URL(ready.ui);
+    this.listen = (ready.listen[0] ?? this.listen).replace(/\/p2p\/.*$/, '');
+  }
+
+  async stop(): Promise<void> {
+    const child = this.#child;
+    if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
+    const timer = setTimeout(() => child.kill('SIGKILL'), STOP_TIMEOUT_MS);
+    child.kill('SIGTERM');
+    await once(child, 'exit');
+    clearTimeout(timer);
+  }
+
+  request(
+    method: string,
+    path: string,
+    init: { headers?: Record<string, string>; body?: string } = {},
+  ): Promise<Response> {
+    const authorization = `Bearer ${this.url.searchParams.get('token')}`;
+    return fetch(new URL(path, this.url), { ...init, method, headers: { ...init.headers, authorization } });
+  }
+
+  async json<T>(method: string, path: string): Promise<T> {
+    return (await (await this.request(method, path)).json()) as T;
+  }
+}

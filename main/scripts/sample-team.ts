@@ -1,0 +1,192 @@
+/** The team of `npm run demo` and `npm run dev`: three members with sample records and two real conflicts. */
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { countryRecords } from './demo-countries.ts';
+import { SampleMember } from './sample-member.ts';
+
+const SETTLE_TIMEOUT_MS = 60_000;
+const POLL_MS = 200;
+const WRITE_CONCURRENCY = 32;
+const NOTE_KEY = 'notes/shopping.md';
+const NOTE = 'Shopping\n\n- Coffee\n- Paper\n';
+const STOCK_KEY = 'inventory/desk-lamp';
+const STOCK = { item: 'Desk lamp', count: 12, shelf: 'A3' };
+
+export class SampleTeam {
+  readonly members: readonly [SampleMember, SampleMember, SampleMember];
+  readonly #dir: string;
+  /** Lists the members' addresses. It is written last, so it exists only if the team is complete. */
+  readonly #addressFile: string;
+  #isClosed = false;
+
+  constructor(dir: string, { showErrors = false } = {}) {
+    this.#dir = dir;
+    this.#addressFile = join(dir, 'addresses.txt');
+    const addresses = existsSync(this.#addressFile) ? readFileSync(this.#addressFile, 'utf8').split('\n') : [];
+    const member = (index: number, name: string, person: string): SampleMember => {
+      const listen = addresses[index] ?? '/ip4/127.0.0.1/tcp/0';
+      return new SampleMember({
+        name,
+        person,
+        dir: this.#dirOf(index),
+        machine: `demo-${index + 1}`,
+        listen,
+        showErrors,
+      });
+    };
+    this.members = [
+      member(0, 'Front desk', 'Anna Berg'),
+      member(1, 'Workshop', 'Ben Ito'),
+      member(2, 'Office', 'Cleo Diaz'),
+    ];
+  }
+
+  /** Starts the team that is stored in the folder, or creates it. */
+  async open(): Promise<void> {
+    console.log('Starting three members on this machine…');
+    if (existsSync(this.#addressFile)) return this.restart();
+    await this.#create();
+    await this.#writeRecords();
+    await this.#writeConflicts();
+    writeFileSync(this.#addressFile, this.members.map(({ listen }) => listen).join('\n'));
+  }
+
+  async restart(): Promise<void> {
+    await this.#stopAll();
+    await Promise.all(this.members.map((member) => this.#start(member)));
+  }
+
+  /** Stops all members. An `open` or `restart` that is still running starts no more of them. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await this.#stopAll();
+  }
+
+  async #create(): Promise<void> {
+    for (const index of this.members.keys()) rmSync(this.#dirOf(index), { recursive: true, force: true });
+    const [founder, ...joiners] = this.members;
+    await this.#start(founder, ['--create-team', 'Demo', '--partitions', '256']);
+    for (const joiner of joiners) {
+      const { invite } = await founder.json<{ invite: string }>('POST', '/v1/invites');
+      await this.#start(joiner, ['--join', invite]);
+    }
+    await this.#untilConnected();
+  }
+
+  async #writeRecords(): Promise<void> {
+    const [first] = this.members;
+    const records = await countryRecords();
+    console.log(`Writing ${records.length} records…`);
+    for (let from = 0; from < records.length; from += WRITE_CONCURRENCY) {
+      const batch = records.slice(from, from + WRITE_CONCURRENCY);
+      await Promise.all(batch.map(({ name, text, contentType }) => write(first, name, text, contentType)));
+    }
+    await write(first, NOTE_KEY, NOTE, 'text/markdown');
+    await write(first, STOCK_KEY, JSON.stringify(STOCK), 'application/json');
+  }
+
+  /** Two members change the same keys, each while the other two are stopped. */
+  async #writeConflicts(): Promise<void> {
+    console.log('Two members now write the same keys while they are apart…');
+    const [first, second, third] = this.members;
+    const note = await readContext(first, NOTE_KEY);
+    const stock = await readContext(first, STOCK_KEY);
+    await Promise.all([second.stop(), third.stop()]);
+    await write(first, NOTE_KEY, `${NOTE}- Tea\n`, 'text/markdown', note);
+    await write(first, STOCK_KEY, JSON.stringify({ ...STOCK, count: 10 }), 'application/json', stock);
+    await first.stop();
+    await this.#start(second);
+    await write(second, NOTE_KEY, `${NOTE}- Envelopes\n`, 'text/markdown', note);
+    await write(second, STOCK_KEY, JSON.stringify({ ...STOCK, count: 9, shelf: 'B1' }), 'application/json', stock);
+    await this.#start(third);
+    await this.#start(first);
+    await this.#untilConnected();
+    await until('every member lists both conflicts', async () => {
+      // Read repair brings the two versions together without waiting for anti-entropy.
+      for (const key of [NOTE_KEY, STOCK_KEY]) await readContext(first, key);
+      const lists = await this.#getFromAll<{ conflicts: readonly unknown[] }>('/v1/conflicts');
+      return lists.every(({ conflicts }) => conflicts.length >= 2);
+    });
+  }
+
+  #untilConnected(): Promise<void> {
+    return until('the members are connected', async () => {
+      const views = await this.#getFromAll<readonly { status: string; liveness: string }[]>('/v1/members');
+      return views.every(
+        (view) =>
+          view.filter(({ status, liveness }) => status === 'up' && liveness === 'alive').length === views.length,
+      );
+    });
+  }
+
+  #getFromAll<T>(path: string): Promise<T[]> {
+    return Promise.all(this.members.map((member) => member.json<T>('GET', path)));
+  }
+
+  async #start(member: SampleMember, args?: readonly string[]): Promise<void> {
+    if (this.#isClosed) throw new Error('the team is closed');
+    await member.start(args);
+  }
+
+  async #stopAll(): Promise<void> {
+    await Promise.all(this.members.map((member) => member.stop()));
+  }
+
+  #dirOf(index: number): string {
+    return join(this.#dir, `member-${index + 1}`);
+  }
+}
+
+/** Runs `main`, waits for Ctrl-C or another stop signal, runs `cleanUp` and exits. */
+export async function runUntilStopped(main: () => Promise<void>, cleanUp: () => Promise<void>): Promise<never> {
+  const stopped = new Promise((resolve) => {
+    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, resolve);
+  });
+  try {
+    await Promise.race([main(), stopped]);
+    await stopped;
+  } catch (error) {
+    console.error(error instanceof Error ? error.message : error);
+    process.exitCode = 1;
+  }
+  await cleanUp();
+  process.exit();
+}
+
+async function readContext(member: SampleMember, record: string): Promise<string> {
+  let context = '';
+  await until(`${member.name} can read ${record}`, async () => {
+    context = (await member.request('GET', pathOf(record))).headers.get('x-causal-context') ?? '';
+    return context !== '';
+  });
+  return context;
+}
+
+/** An update uses `w=any`, so that it succeeds on an isolated member. */
+async function write(
+  member: SampleMember,
+  record: string,
+  body: string,
+  type: string,
+  context?: string,
+): Promise<void> {
+  const headers = { 'content-type': type, ...(context === undefined ? {} : { 'x-causal-context': context }) };
+  const query = context === undefined ? '' : '?w=any';
+  const response = await member.request('PUT', pathOf(record) + query, { headers, body });
+  if (!response.ok) throw new Error(`${member.name} could not write ${record}: ${await response.text()}`);
+}
+
+/** @param record `bucket/key` */
+function pathOf(record: string): string {
+  const [bucket = '', ...key] = record.split('/');
+  return `/v1/buckets/${bucket}/keys/${encodeURIComponent(key.join('/'))}`;
+}
+
+async function until(description: string, condition: () => Promise<boolean>): Promise<void> {
+  const deadline = performance.now() + SETTLE_TIMEOUT_MS;
+  while (!(await condition())) {
+    if (performance.now() > deadline) throw new Error(`timed out waiting until ${description}`);
+    await sleep(POLL_MS);
+  }
+}
