@@ -1,4 +1,4 @@
-/** Draws every image of the app from icon.svg: `node build/icon.ts`. Drawn ones are committed. */
+/** Renders the app's icons from icon.svg. Run `node build/icon.ts` and commit the results. */
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium, type Page } from 'playwright-core';
@@ -7,10 +7,10 @@ import { provideChromium } from '../test/provide/index.ts';
 
 const folder = import.meta.dirname;
 const SIZES = [16, 24, 32, 48, 64, 128, 256, 512];
-/** A tray's place is 16 to 22 points. */
+/** Tray icons are 16 to 22 points, depending on the system. */
 const TRAY_POINTS = 22;
 
-/** States differ by shape, not by colour alone: nothing, a count's dot, a hollow dot, a triangle. */
+/** The states differ in shape as well as colour: no mark, a filled dot, a hollow dot, a triangle. */
 const MARKS: Readonly<Record<TrayState, string>> = {
   fine: '',
   conflicts: '<circle cx="384" cy="384" r="128" fill="#f3c64b" stroke="#10382b" stroke-width="28"/>',

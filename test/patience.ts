@@ -1,9 +1,8 @@
 /**
- * How long a test waits for what has to come. Only a broken product takes so long: a test that bounds a
- * step more tightly fails on a machine that is busy with something else.
- * Whoever mends a test sets `TEST_PATIENCE_MS` to know sooner.
+ * The timeout for each wait in a test. It is generous, so that a busy machine does not fail tests. Lower
+ * `TEST_PATIENCE_MS` to see failures sooner while debugging.
  */
 export const PATIENCE_MS = Number(process.env['TEST_PATIENCE_MS'] ?? 300_000);
 
-/** Limit for a test, which takes many steps: against one that hangs. */
+/** The timeout for a whole test, which may wait many times. */
 export const TIMEOUT = { timeout: 6 * PATIENCE_MS } as const;

@@ -1,6 +1,6 @@
 /**
- * `npm test` gives property tests the same input each time: what fails then was broken by a change, and is no
- * old fault that chance has found. `TEST_SEED` takes other input, and a test file alone takes new input each time.
+ * The runner gives property tests a fixed seed, so that a new failure points to a change rather than to chance.
+ * `TEST_SEED` sets another seed. A test file that is run directly uses a random seed.
  */
 import fc from 'fast-check';
 

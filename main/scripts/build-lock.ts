@@ -2,11 +2,11 @@ import { closeSync, openSync, readFileSync, rmSync, writeSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 const POLL_MS = 100;
-/** A build takes seconds, and minutes where much else runs. */
+/** A build takes seconds, but minutes on a busy machine. */
 const WAIT_MAX_MS = 900_000;
-const TOLD_AFTER_MS = 10_000;
+const NOTICE_AFTER_MS = 10_000;
 
-/** One build at a time: tests that start together would swap folders under each other. */
+/** Runs `work` under a lock file, so that test processes that start together do not replace each other's output. */
 export async function withLock<T>(file: string, work: () => Promise<T>): Promise<T> {
   await acquire(file);
   try {
@@ -19,7 +19,7 @@ export async function withLock<T>(file: string, work: () => Promise<T>): Promise
 async function acquire(file: string): Promise<void> {
   for (let waitedMs = 0; waitedMs < WAIT_MAX_MS; waitedMs += POLL_MS) {
     if (tryCreate(file)) return;
-    if (waitedMs === TOLD_AFTER_MS) console.error(`waiting for another build, which holds ${file}`);
+    if (waitedMs === NOTICE_AFTER_MS) console.error(`waiting for another build, which holds ${file}`);
     if (holderIsGone(file)) rmSync(file, { force: true });
     else await sleep(POLL_MS);
   }
@@ -41,7 +41,7 @@ function tryCreate(file: string): boolean {
 function holderIsGone(file: string): boolean {
   try {
     const pid = Number(readFileSync(file, 'utf8'));
-    // Empty: the holder has made the file and not yet written its id.
+    // The file is empty if its owner has not written its process id yet.
     if (pid > 0) process.kill(pid, 0);
     return false;
   } catch (error) {

@@ -7,22 +7,19 @@ import { withLock } from './build-lock.ts';
 import { packageCollector, writeThirdParty } from './licences.ts';
 
 /**
- * Builds what Electron and a browser run: `dist/renderer` and `dist/main`. A part whose sources did
- * not change since its last build is left alone, so every start may call this.
+ * Builds `dist/renderer` and `dist/main`. A part whose sources are unchanged is skipped, so it is cheap to call this on
+ * every start.
  */
 export const PROJECT_ROOT = resolve(import.meta.dirname, '../..');
 
-/** The folder that Electron starts. */
+/** The app folder to pass to Electron. */
 export const DESKTOP_APP = join(PROJECT_ROOT, 'dist/main');
 const WINDOW_ICON = 'build/icons/128x128.png';
 
-/** Node 20.18 is that of Electron 33 in the tests; Electron 45 has Node 24. */
+/** The tests run Electron 33, which has Node 20.18. Electron 45 has Node 24. */
 const NODE_TARGET = 'node20.18';
 
-/**
- * What has to stay a package: the runtime's own module, and what an installation brings, which is the
- * one with a native binary. All others are bundled, and so are devDependencies.
- */
+/** Everything is bundled except Electron and the `dependencies`, which contain binaries. */
 const MANIFEST = JSON.parse(readFileSync(join(PROJECT_ROOT, 'package.json'), 'utf8')) as Manifest;
 const EXTERNAL: readonly string[] = ['electron', ...Object.keys(MANIFEST.dependencies)];
 
@@ -34,16 +31,16 @@ interface Manifest {
 
 interface Part {
   readonly name: PartName;
-  /** Files and folders whose change calls for a new build. */
+  /** A change in these files and folders triggers a rebuild. */
   readonly sources: readonly string[];
-  /** Absent yet = the part is skipped. */
+  /** The part is skipped if this file does not exist. */
   readonly needs: string;
   readonly build: (root: string, outDir: string) => Promise<void>;
 }
 
 /**
- * What is started by itself, by the name of its bundle. The member of the desktop and the command line
- * share their chunks; the desktop shares none, so that an installation without Electron can leave it out.
+ * Entry points by bundle name. The member and the command line share chunks. The desktop shares none, so that an
+ * installation without Electron can omit it.
  */
 const MAIN_BUNDLES: readonly Pick<Bundle, 'entries' | 'format'>[] = [
   { format: 'es', entries: { index: 'index.ts' } },
@@ -84,7 +81,7 @@ const PARTS: readonly Part[] = [
       const packages = new Set<string>();
       for (const one of MAIN_BUNDLES) await bundle({ ...one, folder: join(root, 'main'), outDir, packages });
       writeThirdParty(outDir, packages);
-      // Electron starts a folder by its manifest. The project's own names no `main`: npm would ship that file.
+      // Electron needs a manifest with `main`. The project's manifest has none, because npm would publish that file.
       const { name, version } = MANIFEST;
       writeFileSync(
         join(outDir, 'package.json'),
@@ -105,7 +102,7 @@ export interface BuildOptions {
   readonly force?: boolean;
 }
 
-/** @returns names of the parts that were built. */
+/** @returns the parts that were rebuilt. */
 export async function build(options: BuildOptions = {}): Promise<readonly PartName[]> {
   const { root = PROJECT_ROOT, only = ['renderer', 'main'], force = false } = options;
   const dist = join(root, 'dist');
@@ -120,7 +117,7 @@ export async function build(options: BuildOptions = {}): Promise<readonly PartNa
   });
 }
 
-/** Builds beside the old one and swaps, so that a failed build leaves the last good one. */
+/** Builds into a new folder and then swaps it in, so that a failed build keeps the previous output. */
 async function buildPart(part: Part, root: string, force: boolean): Promise<boolean> {
   const outDir = join(root, 'dist', part.name);
   const stamp = join(outDir, '.stamp');
@@ -136,12 +133,12 @@ async function buildPart(part: Part, root: string, force: boolean): Promise<bool
 }
 
 interface Bundle {
-  /** Source files below `folder` by the names of their bundles. */
+  /** Entry files relative to `folder`, by bundle name. */
   readonly entries: Readonly<Record<string, string>>;
   readonly folder: string;
   readonly outDir: string;
   readonly format: 'es' | 'cjs';
-  /** Gets the folders of the packages that it holds. */
+  /** Receives the folders of the bundled packages. */
   readonly packages: Set<string>;
 }
 
@@ -164,14 +161,14 @@ async function bundle({ entries, folder, outDir, format, packages }: Bundle): Pr
       rolldownOptions: {
         input,
         external: [...EXTERNAL],
-        // Flat: code finds the interface's files from where it stands.
+        // No subfolders, because chunks locate `dist/renderer` relative to themselves.
         output: { format, entryFileNames: `[name].${ending}`, chunkFileNames: `[name]-[hash].${ending}` },
       },
     },
   });
 }
 
-/** Over names, sizes and times of change: a deleted file counts as a change too. */
+/** Hashes the names, sizes and modification times of the files, so a deletion also counts as a change. */
 async function fingerprint(root: string, sources: readonly string[]): Promise<string> {
   const hash = createHash('sha256');
   for (const source of sources) {

@@ -1,16 +1,16 @@
-/** The texts of the Debian package, as Debian's policy and the freedesktop.org specifications ask for them. */
+/** The text files of the Debian package, following Debian policy and the freedesktop.org specifications. */
 import { CLI_SWITCH, HEADLESS_SWITCHES } from '../desktop/cli-mode.ts';
 
 export const APP_FOLDER = '/opt/Ringleaf';
 
 export interface DebFacts {
   readonly version: string;
-  /** Debian's name of it: `amd64`, `arm64`. */
+  /** Debian's architecture name: `amd64` or `arm64`. */
   readonly architecture: string;
   readonly installedKib: number;
 }
 
-/** Libraries that Electron links or loads; the second name is that of the 64-bit time_t transition. */
+/** Libraries that Electron needs. The `t64` alternatives are the names after Debian's 64-bit time_t transition. */
 const DEPENDS = [
   'libasound2 | libasound2t64',
   'libatk-bridge2.0-0 | libatk-bridge2.0-0t64',
@@ -59,7 +59,7 @@ StartupNotify=true
 `;
 }
 
-/** A command starts the command line. No argument, a link or a switch starts the desktop. */
+/** `/usr/bin/ringleaf`: runs the command line if the first argument is a command, and the desktop app otherwise. */
 export function launcherText(): string {
   return `#!/bin/sh
 # ringleaf: the desktop app; with a command ("ringleaf status"), the command line.
@@ -72,7 +72,7 @@ exec "$app" ${HEADLESS_SWITCHES.join(' ')} ${CLI_SWITCH} -- "$@"
 `;
 }
 
-/** Chromium's sandbox needs its helper to be root's and setuid where user namespaces are closed. */
+/** Without user namespaces, Chromium's sandbox needs a setuid root helper. */
 export function postinstText(): string {
   return `#!/bin/sh
 set -e

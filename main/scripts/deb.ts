@@ -1,6 +1,6 @@
 /**
- * The Debian package, made of the packed folder with dpkg-deb alone: electron-builder's own way
- * fetches a tool from the network first.
+ * Builds the Debian package from the packed app with dpkg-deb. electron-builder's deb target would download a tool
+ * first.
  */
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -36,14 +36,14 @@ const PROGRAM = 0o755;
 const SETUID = 0o4755;
 
 export interface DebOptions {
-  /** The packed app: `linux-unpacked`. */
+  /** The packed app, such as `release/linux-unpacked`. */
   readonly appDir: string;
   readonly outDir: string;
-  /** Compression takes most of the time, and a test throws the package away. */
+  /** Tests turn compression off, because it takes most of the time. */
   readonly compressed: boolean;
 }
 
-/** @returns the package's path. @throws when dpkg-deb is not there. */
+/** @returns the package's path. @throws if dpkg-deb is not installed. */
 export async function makeDeb({ appDir, outDir, compressed }: DebOptions): Promise<string> {
   const { version } = JSON.parse(readFileSync(join(PROJECT_ROOT, 'package.json'), 'utf8')) as { version: string };
   const architecture = ARCHITECTURES[process.arch] ?? process.arch;

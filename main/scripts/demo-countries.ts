@@ -1,8 +1,8 @@
-/** What the demo shows of the countries of the world: a table, a note and a checklist. */
+/** Sample records about the countries of the world: a table, a note and a checklist. */
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 
-/** As the package `world-countries` has them. */
+/** An entry of the `world-countries` package. */
 interface Country {
   readonly name: { readonly common: string };
   readonly capital: readonly string[];
@@ -15,7 +15,7 @@ interface Country {
 }
 
 export interface DemoRecord {
-  /** A bucket and a key, with a slash between them. */
+  /** `bucket/key` */
   readonly name: string;
   readonly text: string;
   readonly contentType: string;

@@ -11,14 +11,14 @@ export type ElectronSearch =
   | { readonly found: true; readonly path: string }
   | { readonly found: false; readonly why: string };
 
-/** Where the npm package `electron` keeps, or would keep, its program. */
+/** The path of the `electron` package's executable, which may not be downloaded yet. */
 export function electronPath(root: string): string {
   const dist = process.env['ELECTRON_OVERRIDE_DIST_PATH'] ?? join(root, 'node_modules/electron/dist');
   if (process.platform === 'darwin') return join(dist, 'Electron.app/Contents/MacOS/Electron');
   return join(dist, process.platform === 'win32' ? 'electron.exe' : 'electron');
 }
 
-/** Electron 45 fetches its program at first use. That is tried once a day, and given up when it stalls. */
+/** Downloads Electron on first use. After a failed download, the next attempt is a day later. */
 export async function findElectron(root: string): Promise<ElectronSearch> {
   const path = electronPath(root);
   if (existsSync(path)) return { found: true, path };
@@ -33,7 +33,7 @@ export async function findElectron(root: string): Promise<ElectronSearch> {
   return { found: false, why };
 }
 
-/** A slow line may take its time as long as bytes arrive; no new byte for `STALL_MS` ends it. */
+/** Aborts after `STALL_MS` without progress. There is no overall timeout, so slow connections work. */
 async function download(installer: string, folder: string): Promise<void> {
   mkdirSync(folder, { recursive: true });
   const env = { ...process.env, TMPDIR: folder, TEMP: folder, TMP: folder };

@@ -1,4 +1,4 @@
-/** The licence texts of what is bundled: their packages go into the app without their folders. */
+/** Collects the licence texts of bundled packages, whose own folders are not shipped. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
@@ -6,7 +6,7 @@ import type { Plugin } from 'vite';
 export const THIRD_PARTY_FILE = 'THIRD-PARTY.txt';
 const LICENCE_NAME = /^(?:licen[cs]e|copying|notice)(?:[-.].*)?$/i;
 
-/** Notes the folders of packages whose code gets into a bundle. */
+/** Adds the folder of every bundled package to `packages`. */
 export function packageCollector(packages: Set<string>): Plugin {
   return {
     name: 'ringleaf-licences',
@@ -22,7 +22,7 @@ export function packageCollector(packages: Set<string>): Plugin {
   };
 }
 
-/** `…/node_modules/@a/b/dist/x.js` → `…/node_modules/@a/b`. The innermost `node_modules` counts. */
+/** `…/node_modules/@a/b/dist/x.js` → `…/node_modules/@a/b`. Uses the innermost `node_modules`. */
 export function packageFolderOf(moduleId: string): string | null {
   const path = moduleId
     .replace(/^\0+/, '')
@@ -31,7 +31,7 @@ export function packageFolderOf(moduleId: string): string | null {
   return /^(.*\/node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(path)?.[1] ?? null;
 }
 
-/** @throws when a package says nothing of its licence: it could not be shipped. */
+/** @throws if a package declares no licence, since it could not be shipped. */
 export function writeThirdParty(outDir: string, packages: ReadonlySet<string>): void {
   const notices = new Map([...packages].map((folder) => noticeOf(folder)));
   const texts = [...notices].sort(([a], [b]) => (a < b ? -1 : 1)).map(([name, text]) => `${name}\n\n${text}\n`);

@@ -4,24 +4,24 @@ import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { build, DESKTOP_APP, PROJECT_ROOT } from './build.ts';
 import { findElectron } from './electron-binary.ts';
-import { whyItDied } from './no-window.ts';
+import { diagnoseCrash } from './no-window.ts';
 
-/** `npm start`: the desktop app; where that cannot be, the same interface in a browser. */
-interface End {
+/** `npm start`: opens the desktop app, or the same window in a browser if Electron cannot run. */
+interface Exit {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
   readonly afterMs: number;
-  /** The beginning of what it wrote to stderr, where that was a pipe. */
-  readonly said: string;
+  /** The start of the process's stderr, if it was piped. */
+  readonly errorOutput: string;
 }
 
-/** An Electron that dies by a signal this early lacks a library or its sandbox. */
+/** If Electron crashes this early, a library or its sandbox is missing. */
 const FAILED_START_MS = 5_000;
 const FATAL_SIGNALS: readonly unknown[] = ['SIGTRAP', 'SIGABRT', 'SIGSEGV', 'SIGILL'];
 const MISSING_LIBRARY_EXIT = 127;
-const SAID_CHARS_MAX = 16_384;
-/** Its helpers may hold the pipe a little longer than it lives. */
-const LAST_WORDS_MS = 1_000;
+const ERROR_OUTPUT_CHARS_MAX = 16_384;
+/** Electron's helper processes may keep stderr open briefly after it exits. */
+const STDERR_CLOSE_MS = 1_000;
 
 async function start(args: readonly string[]): Promise<number> {
   await build();
@@ -35,17 +35,17 @@ async function start(args: readonly string[]): Promise<number> {
   return exitCodeOf(await run(process.execPath, [cli, 'start', '--open', ...http, ...args], 'inherit'));
 }
 
-/** @returns its exit code, or why there is no window. */
+/** @returns Electron's exit code, or the reason why it could not open a window. */
 async function startDesktop(args: readonly string[]): Promise<number | string> {
   const electron = await findElectron(PROJECT_ROOT);
   if (!electron.found) return electron.why;
   const asRoot = process.platform === 'linux' && process.getuid?.() === 0;
   if (asRoot) console.error('Ringleaf runs as root: Electron starts without its sandbox (--no-sandbox).');
-  const end = await run(electron.path, [...(asRoot ? ['--no-sandbox'] : []), DESKTOP_APP, ...args], 'pipe');
-  const died = FATAL_SIGNALS.includes(end.signal) || end.code === MISSING_LIBRARY_EXIT;
-  return died && end.afterMs < FAILED_START_MS
-    ? whyItDied(end.said, join(dirname(electron.path), 'chrome-sandbox'))
-    : exitCodeOf(end);
+  const exit = await run(electron.path, [...(asRoot ? ['--no-sandbox'] : []), DESKTOP_APP, ...args], 'pipe');
+  const died = FATAL_SIGNALS.includes(exit.signal) || exit.code === MISSING_LIBRARY_EXIT;
+  return died && exit.afterMs < FAILED_START_MS
+    ? diagnoseCrash(exit.errorOutput, join(dirname(electron.path), 'chrome-sandbox'))
+    : exitCodeOf(exit);
 }
 
 function hasDisplay(): boolean {
@@ -53,14 +53,14 @@ function hasDisplay(): boolean {
   return ['DISPLAY', 'WAYLAND_DISPLAY'].some((name) => (process.env[name] ?? '') !== '');
 }
 
-async function run(program: string, args: readonly string[], stderr: 'inherit' | 'pipe'): Promise<End> {
+async function run(program: string, args: readonly string[], stderr: 'inherit' | 'pipe'): Promise<Exit> {
   const startedAt = performance.now();
   const env = { ...process.env };
   delete env['ELECTRON_RUN_AS_NODE'];
   const child = spawn(program, args, { stdio: ['inherit', 'inherit', stderr], env });
-  let said = '';
+  let errorOutput = '';
   child.stderr?.on('data', (chunk: Buffer) => {
-    if (said.length < SAID_CHARS_MAX) said += String(chunk);
+    if (errorOutput.length < ERROR_OUTPUT_CHARS_MAX) errorOutput += String(chunk);
     process.stderr.write(chunk);
   });
   const pass = (signal: NodeJS.Signals): void => void child.kill(signal);
@@ -69,13 +69,13 @@ async function run(program: string, args: readonly string[], stderr: 'inherit' |
   process.off('SIGINT', pass).off('SIGTERM', pass);
   const afterMs = performance.now() - startedAt;
   const { stderr: pipe } = child;
-  if (pipe?.closed === false) await Promise.race([once(pipe, 'close'), sleep(LAST_WORDS_MS)]);
+  if (pipe?.closed === false) await Promise.race([once(pipe, 'close'), sleep(STDERR_CLOSE_MS)]);
   pipe?.destroy();
-  return { code, signal, afterMs, said };
+  return { code, signal, afterMs, errorOutput };
 }
 
-function exitCodeOf(end: End): number {
-  return end.code ?? 1;
+function exitCodeOf(exit: Exit): number {
+  return exit.code ?? 1;
 }
 
 process.exitCode = await start(process.argv.slice(2));

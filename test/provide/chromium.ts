@@ -3,7 +3,7 @@ import { provideProgram } from './apt.ts';
 
 export interface Chromium {
   readonly executablePath: string;
-  /** Quiet on the network, and able to run as root in a container. */
+  /** Flags that disable background network traffic and allow running as root. */
   readonly args: readonly string[];
 }
 
@@ -17,10 +17,11 @@ const ARGS: readonly string[] = [
   '--disable-sync',
 ];
 
-/** `RINGLEAF_CHROMIUM` names another one. */
+/** Set `RINGLEAF_CHROMIUM` to use a specific executable. */
 export async function provideChromium(): Promise<Chromium> {
-  const asked = process.env['RINGLEAF_CHROMIUM'];
-  if (asked !== undefined && !existsSync(asked)) throw new Error(`RINGLEAF_CHROMIUM names no file: ${asked}`);
+  const configured = process.env['RINGLEAF_CHROMIUM'];
+  if (configured !== undefined && !existsSync(configured))
+    throw new Error(`RINGLEAF_CHROMIUM names no file: ${configured}`);
   const names = ['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome'];
-  return { executablePath: asked ?? (await provideProgram(names)), args: ARGS };
+  return { executablePath: configured ?? (await provideProgram(names)), args: ARGS };
 }

@@ -1,4 +1,4 @@
-/** The programs that the tests need: found, or installed, or one line says what is missing. */
+/** Finds or installs the programs that the tests need. Each function throws a one-line error if it cannot. */
 import { provideChromium } from './chromium.ts';
 import { provideElectron } from './electron.ts';
 import { provideNamespaces } from './namespaces.ts';
@@ -10,7 +10,7 @@ export { provideNamespaces } from './namespaces.ts';
 export { provideNode } from './node.ts';
 export { provideXvfb, type Xvfb } from './xvfb.ts';
 
-/** All of it at once, before the first test that needs any. @throws one line. */
+/** Provides everything up front, so that a missing program fails the run early. */
 export async function provideAll(): Promise<void> {
   await provideNamespaces();
   await provideChromium();

@@ -1,6 +1,6 @@
 import { provideProgram } from './apt.ts';
 
-/** Path of LibreOffice. Its 300 MB are installed only for the command that needs it. */
+/** The path of LibreOffice. It takes 300 MB, so `provideAll` does not install it. */
 export function provideLibreOffice(): Promise<string> {
   return provideProgram(['soffice'], ['libreoffice-calc']);
 }

@@ -4,7 +4,7 @@ import { provideProgram } from './apt.ts';
 
 const run = promisify(execFile);
 
-/** Network namespaces for the tests that cut cables. @throws one line when this machine has none. */
+/** @throws if this process cannot create the network namespaces that the network tests use. */
 export async function provideNamespaces(): Promise<void> {
   const ip = await provideProgram(['ip']);
   await provideProgram(['nft']);

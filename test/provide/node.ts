@@ -9,8 +9,9 @@ const ROOT = resolve(import.meta.dirname, '../..');
 const DOWNLOAD_TIMEOUT_MS = 300_000;
 
 /**
- * The newest Node of a major version, from the npm registry, fetched once into `.cache`.
- * @returns the folder that `PATH` needs. @throws one line.
+ * Downloads the latest Node of a major version from the npm registry into `.cache`, once.
+ *
+ * @returns the folder to add to `PATH`.
  */
 export async function provideNode(major: number): Promise<string> {
   const folder = join(ROOT, '.cache', `node-${major}`);
@@ -22,7 +23,7 @@ export async function provideNode(major: number): Promise<string> {
   return bin;
 }
 
-/** The packages that bring a checkout its own Node, in another version: npm takes the fitting one. */
+/** Installs the per-platform packages of build/node in another version. npm picks the one for this platform. */
 async function download(major: number, folder: string): Promise<void> {
   const { optionalDependencies } = JSON.parse(readFileSync(join(ROOT, 'build/node/package.json'), 'utf8')) as Record<
     string,

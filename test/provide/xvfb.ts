@@ -3,23 +3,23 @@ import { once } from 'node:events';
 import { provideProgram } from './apt.ts';
 
 export interface Xvfb {
-  /** Value for `DISPLAY`. */
+  /** The value for `DISPLAY`. */
   readonly display: string;
   readonly stop: () => Promise<void>;
 }
 
 const START_TIMEOUT_MS = 15_000;
 
-/** A display of its own: Xvfb chooses a free number and tells it when it listens. */
+/** Starts a private display. Xvfb picks a free number and reports it once it is listening. */
 export async function provideXvfb(): Promise<Xvfb> {
   const program = await provideProgram(['Xvfb']);
   const args = ['-displayfd', '3', '-screen', '0', '1600x1000x24', '-nolisten', 'tcp', '-noreset'];
   const child = spawn(program, args, { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] });
   const exited = once(child, 'exit');
-  const killWithUs = (): void => void child.kill('SIGKILL');
-  process.once('exit', killWithUs);
+  const killOnExit = (): void => void child.kill('SIGKILL');
+  process.once('exit', killOnExit);
   const stop = async (): Promise<void> => {
-    process.removeListener('exit', killWithUs);
+    process.removeListener('exit', killOnExit);
     child.kill('SIGTERM');
     await exited;
   };

@@ -4,8 +4,8 @@ import { promisify } from 'node:util';
 import { inflateRaw } from 'node:zlib';
 
 /**
- * Reads what a ZIP's central directory lists (APPNOTE.TXT 4.3), stored or deflated, below 4 GiB.
- * Enough for one known archive whose hash was checked, so that no `unzip` has to be installed.
+ * A minimal ZIP reader (APPNOTE.TXT 4.3) for stored or deflated entries below 4 GiB. It reads only one archive with a
+ * verified hash, and avoids a dependency on `unzip`.
  */
 interface Entry {
   readonly name: string;
@@ -27,7 +27,7 @@ const inflate = promisify(inflateRaw);
 
 export interface Extraction {
   readonly to: string;
-  /** Where an entry goes, relative to `to`; `null` leaves it out. */
+  /** Returns an entry's destination relative to `to`, or `null` to skip the entry. */
   readonly place: (name: string) => string | null;
 }
 

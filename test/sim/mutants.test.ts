@@ -1,4 +1,4 @@
-/** The checkers can fail: each deliberate defect is caught, by a checker that is meant for it. */
+/** Tests the invariant checkers: each deliberate defect must be caught by a checker that is meant to catch it. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { huntMutant } from './hunt.ts';

@@ -1,4 +1,4 @@
-/** Runs with faults, each from its seed. `npm run sim -- seed N` replays one. */
+/** Seeded simulations with random faults. `npm run sim -- seed N` replays a seed. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { drawPlan } from './plan.ts';
@@ -30,7 +30,7 @@ for (const { seed, more, found } of REGRESSIONS) {
   });
 }
 
-test('one seed gives one run, another one another', () => {
+test('a run is determined by its seed', () => {
   const hashes = [3, 11, 42].map((seed) => {
     const [first, second] = [runSeed(seed), runSeed(seed, {}, {}, 'kept')];
     assert.ok(first.steps > 100, 'something happens');
@@ -40,7 +40,7 @@ test('one seed gives one run, another one another', () => {
   assert.equal(new Set(hashes).size, hashes.length);
 });
 
-test('a plan is read from its text as it was', () => {
+test('a plan survives a round trip through text', () => {
   for (const seed of [1, 5, 7, 30, 64]) {
     const plan = drawPlan(drawSwarm(seed));
     const [team = '', ...lines] = planText(plan).split('\n');

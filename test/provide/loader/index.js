@@ -1,6 +1,6 @@
 /**
- * The stand-in Electron has no default_app.asar, which starts the app named on the command line:
- * this does. A top-level await, so that the app runs before `ready`.
+ * Replaces default_app.asar, which the substitute Electron lacks: starts the app named on the command line. The
+ * top-level await makes the app run before `ready`.
  */
 import { app } from 'electron';
 import { readFileSync } from 'node:fs';

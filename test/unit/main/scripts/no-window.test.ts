@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { whyItDied } from '../../../../main/scripts/no-window.ts';
+import { diagnoseCrash } from '../../../../main/scripts/no-window.ts';
 
 /** Electron 33 prints this in a user namespace that allows no further ones. */
 const CLOSED =
   "[32301:1221/053831.935706:FATAL:setuid_sandbox_host.cc(163)] The SUID sandbox helper binary was found, but is not configured correctly. Rather than run without sandboxing I'm aborting now. You need to make sure that /x/chrome-sandbox is owned by root and has mode 4755.\n";
 
 test('DM-144 closed user namespaces are named, with the command that helps', () => {
-  const why = whyItDied(CLOSED, '/home/ada/My Projects/electron/chrome-sandbox');
+  const why = diagnoseCrash(CLOSED, '/home/ada/My Projects/electron/chrome-sandbox');
   assert.match(why, /user namespaces/);
   assert.ok(
     why.endsWith(
@@ -15,7 +15,7 @@ test('DM-144 closed user namespaces are named, with the command that helps', () 
     ),
   );
   assert.match(
-    whyItDied(
+    diagnoseCrash(
       '[1:1:FATAL:zygote_host_impl_linux.cc(128)] No usable sandbox! If you are running on Ubuntu 23.10+',
       '/s',
     ),
@@ -25,11 +25,11 @@ test('DM-144 closed user namespaces are named, with the command that helps', () 
 
 test('DM-144 a missing library is named', () => {
   assert.match(
-    whyItDied(
+    diagnoseCrash(
       '/x/electron: error while loading shared libraries: libnss3.so: cannot open shared object file: No such file or directory\n',
       '/s',
     ),
     /the library libnss3\.so;/,
   );
-  assert.match(whyItDied('', '/s'), /^Electron could not start here/);
+  assert.match(diagnoseCrash('', '/s'), /^Electron could not start here/);
 });
