@@ -3,9 +3,9 @@
  * Host and Origin check before it rewrites those headers, and the member still checks the token.
  */
 import { once } from 'node:events';
-import { type ClientRequest, createServer, type IncomingMessage, request as httpRequest } from 'node:http';
+import { type ClientRequest, createServer, type IncomingMessage, request as httpRequest, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { pipeline } from 'node:stream';
+import { finished } from 'node:stream';
 import { sourceCheck } from '../api/http/guard.ts';
 import { LINKS_DIR } from '../files/file-links.ts';
 
@@ -20,8 +20,7 @@ export interface ProxyInit {
   readonly memberPort: () => number;
 }
 
-/** Listens until the process exits. @returns the port. */
-export async function startProxy({ port: wantedPort, vitePort, memberPort }: ProxyInit): Promise<number> {
+export async function startProxy({ port: wantedPort, vitePort, memberPort }: ProxyInit): Promise<Server> {
   const server = createServer().listen(wantedPort, LOOPBACK);
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
@@ -46,8 +45,9 @@ export async function startProxy({ port: wantedPort, vitePort, memberPort }: Pro
     if (upstream === undefined) return void response.writeHead(403).end();
     upstream.on('error', () => response.destroy());
     upstream.on('response', (reply) => {
-      pipeline(reply, response.writeHead(reply.statusCode ?? 502, reply.headers), () => undefined);
+      reply.on('error', () => response.destroy()).pipe(response.writeHead(reply.statusCode ?? 502, reply.headers));
     });
+    response.on('close', () => upstream.destroy());
     request.pipe(upstream);
   });
 
@@ -61,9 +61,10 @@ export async function startProxy({ port: wantedPort, vitePort, memberPort }: Pro
       const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
       socket.write(`HTTP/1.1 101 Switching Protocols\r\n${lines.join('')}\r\n`);
       socket.write(head);
-      pipeline(socket, upstreamSocket, socket, close);
+      upstreamSocket.on('error', close).on('close', close).pipe(socket).pipe(upstreamSocket);
+      finished(socket, () => upstreamSocket.destroy());
     });
     upstream.end();
   });
-  return port;
+  return server;
 }

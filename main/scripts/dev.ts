@@ -34,11 +34,12 @@ async function main(): Promise<void> {
   await team.open();
   restartOnChange(vite);
   for (const [index, member] of team.members.entries()) {
-    const port = await startProxy({
+    const proxy = await startProxy({
       port: firstPort === 0 ? 0 : firstPort + index,
       vitePort,
       memberPort: () => Number(member.url.port),
     });
+    const { port } = proxy.address() as AddressInfo;
     console.log(`${`${member.person}, ${member.name}`.padEnd(24)} http://${LOOPBACK}:${port}/${member.url.search}`);
   }
   console.log(`Watching for changes. Delete ${DATA_DIR} to reset the team. Ctrl-C stops all.`);
@@ -66,7 +67,9 @@ function restartOnChange({ watcher }: ViteDevServer): void {
     const path = relative(PROJECT_ROOT, file).replaceAll(sep, '/');
     if (!MEMBER_SOURCE.test(path)) return;
     clearTimeout(timer);
-    timer = setTimeout(() => (restarts = restarts.then(() => restart(path))), DEBOUNCE_MS);
+    timer = setTimeout(() => {
+      restarts = restarts.then(() => restart(path));
+    }, DEBOUNCE_MS);
   });
 }
 

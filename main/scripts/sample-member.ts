@@ -52,6 +52,10 @@ export class SampleMember {
       },
     );
     this.#child = child;
+    // A crash of this process must not leave the detached member running.
+    const terminate = (): void => void child.kill('SIGTERM');
+    process.once('exit', terminate);
+    child.once('exit', () => process.off('exit', terminate));
     const timer = setTimeout(() => child.kill('SIGKILL'), START_TIMEOUT_MS);
     const line = await new Promise<string | undefined>((resolve) => {
       createInterface({ input: child.stdout }).once('line', resolve);

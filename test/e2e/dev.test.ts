@@ -40,7 +40,7 @@ describe('npm run dev', TIMEOUT, () => {
 
   async function printed(pattern: RegExp): Promise<void> {
     await soon(async () => assert.ok(pattern.test(output) || dev.exitCode !== null, output));
-    assert.match(output, pattern);
+    assert.match(output, pattern, output);
   }
 
   function request(path: string, init: RequestInit & { headers?: Record<string, string> } = {}): Promise<Response> {
@@ -79,7 +79,7 @@ describe('npm run dev', TIMEOUT, () => {
     await printed(/broken on purpose[^]*Waiting for the next change/);
     writeFileSync(file, `${source}\nconsole.error('new code runs');`);
     await printed(/new code runs[^]*The members are running/);
-    await soon(async () => assert.ok((await request('/v1/buckets/restarted/keys/a', { method: 'PUT', body: 'a' })).ok));
+    assert.ok((await request('/v1/buckets/restarted/keys/a?w=any', { method: 'PUT', body: 'kept' })).ok);
     await page.getByTestId('sidebar').getByText('restarted').waitFor();
     assert.equal(pageLoads, 0);
   });
@@ -101,6 +101,6 @@ describe('npm run dev', TIMEOUT, () => {
       await assert.rejects(once(socket, 'connect'), { code: 'ECONNREFUSED' });
     }
     await start();
-    await soon(async () => assert.equal((await request('/v1/buckets/restarted/keys/a')).ok, true));
+    await soon(async () => assert.equal(await (await request('/v1/buckets/restarted/keys/a')).text(), 'kept'));
   });
 });

@@ -59,6 +59,6 @@ test('a plan survives a round trip through text', () => {
   }
 });
 
-test('a plan without members, operations and faults holds', () => {
+test('an empty plan violates no invariant', () => {
   assert.equal(runPlan({ options: drawPlan(drawSwarm(1)).options, steps: [] }).violation, undefined);
 });
