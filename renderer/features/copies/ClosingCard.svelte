@@ -3,6 +3,9 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import type { Closing } from '../../../main/contract/index.ts';
+  import { closingText } from '../../../main/shared/phrases.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     closing: Closing;
@@ -10,65 +13,57 @@
   let { closing }: Props = $props();
 
   const app = getApp();
-  const titles = {
-    safe: 'Yes, this device can be closed',
-    covered: 'Yes, this device can be closed',
-    saving: 'In a moment',
-    waiting: 'Better leave this device on',
-    'here-only': 'No: some records are only here',
-    alone: 'Closing changes nothing',
-    'read-only': 'This device cannot save anything',
-  } as const;
+  const detail = $derived(visible(closingText(closing).detail));
   const hints = $derived(Object.entries(app.status?.hints ?? {}).filter(([, count]) => count > 0));
   const owed = $derived(app.status?.transfers.owed ?? 0);
   const out = $derived((app.status?.transfers.underWay ?? []).filter(({ direction }) => direction === 'out'));
 
-  function liveness(member: string): string {
-    const found = app.members.find(({ memberId }) => memberId === member)?.liveness;
-    return found === 'alive' ? 'here now' : found === 'suspect' ? 'in doubt' : 'away';
+  function livenessOf(member: string): string {
+    return app.members.find(({ memberId }) => memberId === member)?.liveness ?? 'down';
   }
 </script>
 
-<h2>{titles[closing.verdict]}</h2>
-<p class="detail" data-testid="closing-detail">{closing.detail}</p>
+<h2>{t('closingTitle', { verdict: closing.verdict })}</h2>
+<p class="detail" data-testid="closing-detail">{detail}</p>
 {#if closing.verdict !== 'alone'}
   <dl>
     <div>
-      <dt>Being copied now</dt>
+      <dt>{t('inFlight')}</dt>
       <dd data-testid="closing-under-way">{closing.underWay}</dd>
     </div>
     <div>
-      <dt>Records on too few other devices</dt>
+      <dt>{t('unconfirmed')}</dt>
       <dd data-testid="closing-unconfirmed">{closing.unconfirmed}</dd>
     </div>
     <div>
-      <dt>Records on no other device</dt>
+      <dt>{t('localOnly')}</dt>
       <dd data-testid="closing-here-only">{closing.hereOnly}</dd>
     </div>
     {#if closing.inherited > 0}<div>
-        <dt>Copies from before the last start, at most</dt>
+        <dt>{t('inherited')}</dt>
         <dd>{closing.inherited}</dd>
       </div>{/if}
     {#each hints as [member, count] (member)}
       <div data-testid="closing-hint">
-        <dt>Waiting here for {app.nameOf(member)}, {liveness(member)}</dt>
+        <dt>{t('hintsFor', { name: app.nameOf(member), liveness: livenessOf(member) })}</dt>
         <dd>{count}</dd>
       </div>
     {/each}
     {#each out as transfer (transfer.peer)}
       <div>
-        <dt>Being handed over to {app.nameOf(transfer.peer)}</dt>
-        <dd>{transfer.partitions} {transfer.partitions === 1 ? 'part' : 'parts'} of the records</dd>
+        <dt>{t('handingOver', { name: app.nameOf(transfer.peer) })}</dt>
+        <dd>{t('partitions', { count: transfer.partitions })}</dd>
       </div>
     {/each}
     {#if owed > 0}<div>
-        <dt>Parts of the records that this device still fetches</dt>
+        <dt>{t('partitionsToFetch')}</dt>
         <dd>{owed}</dd>
       </div>{/if}
   </dl>
   <p class="fine">
-    This counts what was written on this device since it started. <a href={hrefOf({ screen: 'activity' })}>
-      What happened lately
+    {t('closingScope')}
+    <a href={hrefOf({ screen: 'activity' })}>
+      {t('showActivity')}
     </a>
   </p>
 {/if}

@@ -12,6 +12,7 @@
   import { CopiesLookup } from './copies-lookup.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { readKey } from '../../client/reading.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     bucket: string;
@@ -31,26 +32,26 @@
   const rows = $derived(
     lookup.found === null ? [] : copyRows({ ...lookup.found, members: app.members, hints: app.status?.hints ?? {} }),
   );
-  const nameOf = (member: string): string => (member === app.status?.memberId ? 'this device' : app.nameOf(member));
+  const nameOf = (member: string): string => (member === app.status?.memberId ? t('thisDevice') : app.nameOf(member));
   const icons = { held: HardDrive, older: HardDriveDownload, missing: Hourglass, unknown: CircleHelp };
 
   function about(row: CopyRow): string {
     const away =
       row.liveness === 'down' && row.lastHeardMs !== null
-        ? `away for ${spanWords(row.lastHeardMs)}`
+        ? t('offlineFor', { span: spanWords(row.lastHeardMs) })
         : row.liveness === 'suspect'
-          ? 'in doubt'
+          ? t('suspect')
           : '';
-    return [row.isSelf ? 'this device' : '', row.zone === null ? '' : `zone ${row.zone}`, away]
+    return [row.isSelf ? t('thisDevice') : '', row.zone === null ? '' : t('zone', { zone: row.zone }), away]
       .filter((part) => part !== '')
       .join(' · ');
   }
 </script>
 
 <header>
-  <h2>Where the copies are</h2>
+  <h2>{t('copiesTitle')}</h2>
   <IconButton
-    label="Ask again"
+    label={t('refresh')}
     disabled={lookup.asking}
     data-testid="copies-refresh"
     onclick={() => void lookup.refresh()}
@@ -59,13 +60,13 @@
   </IconButton>
 </header>
 {#if lookup.found === null && lookup.error === null}
-  <p class="quiet"><Spinner /> Asking those who keep it…</p>
+  <p class="quiet"><Spinner /> {t('lookingUp')}</p>
 {:else if lookup.found === null}
-  <p class="quiet" role="alert" data-testid="copies-error">That cannot be found out now. {lookup.error}</p>
-  <Button onclick={() => void lookup.refresh()}>Try again</Button>
+  <p class="quiet" role="alert" data-testid="copies-error">{t('lookupFailed', { error: lookup.error ?? '' })}</p>
+  <Button onclick={() => void lookup.refresh()}>{t('retry')}</Button>
 {:else}
   <p class="sum" data-testid="copies-summary">{summaryWords(copySummary(rows))}</p>
-  {#if lookup.error !== null}<p class="quiet" role="status">This may be old. {lookup.error}</p>{/if}
+  {#if lookup.error !== null}<p class="quiet" role="status">{t('lookupStale', { error: lookup.error })}</p>{/if}
   <ul>
     {#each rows as row (row.member)}
       {@const Icon = icons[row.state]}
@@ -84,7 +85,7 @@
   </ul>
   <p class="fine">
     {#if !app.isPhone}<a href={hrefOf({ screen: 'ring', bucket, key: entryKey })} data-testid="show-on-ring">
-        Why on these devices
+        {t('showOnRing')}
       </a>{/if}
   </p>
 {/if}

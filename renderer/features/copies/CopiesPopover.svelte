@@ -3,6 +3,7 @@
   import { Popover } from 'bits-ui';
   import CopiesCard from './CopiesCard.svelte';
   import { visible } from '../../../main/shared/visible.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     bucket: string;
@@ -19,7 +20,7 @@
     <Popover.Content
       class="popover"
       role="dialog"
-      aria-label={`Where the copies of ${visible(entryKey)} are`}
+      aria-label={t('copiesOf', { key: visible(entryKey) })}
       customAnchor={anchor}
       side="right"
       align="start"

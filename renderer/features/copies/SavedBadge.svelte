@@ -11,6 +11,7 @@
   } from '@lucide/svelte';
   import Badge from '../../ui/Badge.svelte';
   import type { SavedKind, SavedState } from './saved-state.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     saved: SavedState;
@@ -30,7 +31,7 @@
   const look = $derived(looks[saved.kind]);
 </script>
 
-<span role="status" aria-label="Saved state">
+<span role="status" aria-label={t('savedState')}>
   <Badge tone={look.tone} data-testid="saved-state" data-state={saved.kind}>
     <look.icon aria-hidden="true" />{saved.words}
   </Badge>

@@ -1,5 +1,6 @@
 /** Pure: who should hold what is there now, who does, and what is known of those who do not say. */
 import type { MemberInfo, Placement } from '../../../main/contract/index.ts';
+import { t } from './messages.ts';
 
 export type CopyState = 'held' | 'older' | 'missing' | 'unknown';
 
@@ -75,45 +76,38 @@ export function copySummary(rows: readonly CopyRow[]): CopySummary {
     held: held.length,
     wanted: rows.filter(({ rank }) => rank !== null).length,
     unknown: rows.filter(({ state }) => state === 'unknown').length,
-    zones: new Set(held.map(({ zone, member }) => (zone === null ? `member ${member}` : `zone ${zone}`))).size,
+    zones: new Set(held.map(({ zone, member }) => (zone === null ? `member:${member}` : `zone:${zone}`))).size,
     isZoned: rows.some(({ zone }) => zone !== null),
   };
 }
 
 /** "3 of 3 copies on disk", and what is not known. */
 export function summaryWords({ held, wanted, unknown, zones, isZoned }: CopySummary): string {
-  const copies = `${held} of ${wanted} ${wanted === 1 ? 'copy' : 'copies'} on disk`;
-  const where = isZoned && held > 1 ? `, in ${zones === 1 ? 'one zone' : `${zones} zones`}` : '';
-  const asked =
-    unknown === 0 ? '' : unknown === 1 ? '. One device could not be asked' : `. ${unknown} devices could not be asked`;
-  return `${copies}${where}${asked}.`;
+  const copies = t(isZoned && held > 1 ? 'summaryWithZones' : 'summary', { held, wanted, zones });
+  return unknown === 0 ? copies : `${copies} ${t('summaryUnknown', { count: unknown })}`;
 }
 
 /** The words of a row, beside its name. */
 export function stateWords(row: CopyRow, nameOf: (member: string) => string): string {
-  const standing = row.rank === null ? ', standing in for one that is away' : '';
+  const role = row.rank === null ? 'fallback' : 'primary';
   switch (row.state) {
     case 'held':
-      return `Has it on disk${standing}`;
+      return t('held', { role });
     case 'older':
-      return `Has an older version${standing}. ${returnWords(row, nameOf)}`;
+      return `${t('older', { role })} ${outlook(row, nameOf)}`;
     case 'missing':
-      return `Has no copy yet. ${returnWords(row, nameOf)}`;
+      return `${t('missing')} ${outlook(row, nameOf)}`;
     case 'unknown':
-      return `${row.liveness === 'alive' ? 'Did not answer' : 'Away'}: not known. ${returnWords(row, nameOf)}`;
+      return `${t(row.liveness === 'alive' ? 'silent' : 'offline')} ${outlook(row, nameOf)}`;
   }
 }
 
-function returnWords({ handedBy, liveness, isSelf }: CopyRow, nameOf: (member: string) => string): string {
-  if (isSelf) return 'It comes by itself.';
-  if (handedBy.length === 0)
-    return liveness === 'alive'
-      ? 'It gets what it lacks by itself.'
-      : 'When it returns, it gets what it lacks from the others.';
-  const names = handedBy.map(nameOf).join(' and ');
-  return liveness === 'alive'
-    ? `${names} ${handedBy.length === 1 ? 'hands' : 'hand'} it over.`
-    : `When it returns, ${names} ${handedBy.length === 1 ? 'hands' : 'hand'} it over.`;
+function outlook({ handedBy, liveness, isSelf }: CopyRow, nameOf: (member: string) => string): string {
+  if (isSelf) return t('repairLocal');
+  const isOnline = liveness === 'alive';
+  if (handedBy.length === 0) return t(isOnline ? 'repairNow' : 'repairLater');
+  const names = handedBy.map(nameOf).reduce((first, second) => t('twoNames', { first, second }));
+  return t(isOnline ? 'handoffNow' : 'handoffLater', { names, count: handedBy.length });
 }
 
 function stateOf(placement: Placement, dots: readonly string[], member: string): CopyState {

@@ -1,6 +1,7 @@
 /** Pure: what the badge beside a key's name says. */
 import type { CopyInfo } from '../../../main/contract/index.ts';
 import { isEnough } from './copy-rows.ts';
+import { t } from './messages.ts';
 
 export type SavedKind = 'new' | 'unsaved' | 'saving' | 'failed' | 'here' | 'spreading' | 'safe' | 'unknown';
 
@@ -24,20 +25,20 @@ export interface SavedFacts {
 }
 
 export function savedState(facts: SavedFacts): SavedState {
-  if (facts.saving) return { kind: 'saving', words: 'Saving…' };
-  if (facts.failed) return { kind: 'failed', words: 'Not saved' };
+  if (facts.saving) return { kind: 'saving', words: t('saving') };
+  if (facts.failed) return { kind: 'failed', words: t('saveFailed') };
   if (facts.dirty)
-    return facts.isOwed ? { kind: 'saving', words: 'Saving…' } : { kind: 'unsaved', words: 'Not saved yet' };
-  if (facts.isNew) return { kind: 'new', words: 'New' };
-  if (facts.copies === null) return { kind: 'unknown', words: 'Saved' };
+    return facts.isOwed ? { kind: 'saving', words: t('saving') } : { kind: 'unsaved', words: t('unsaved') };
+  if (facts.isNew) return { kind: 'new', words: t('new') };
+  if (facts.copies === null) return { kind: 'unknown', words: t('saved') };
   return copiesState(facts.copies, facts.copiesWanted, facts.selfId);
 }
 
 function copiesState(copies: NonNullable<SavedFacts['copies']>, wanted: number, selfId: string): SavedState {
   const durable = new Set(copies.filter((copy) => copy.durable).map((copy) => copy.member));
-  if (durable.size <= 1 && durable.has(selfId) && wanted > 1) return { kind: 'here', words: 'On this device' };
-  const one = durable.has(selfId) ? 'On this device' : 'On one device';
+  if (durable.size <= 1 && durable.has(selfId) && wanted > 1) return { kind: 'here', words: t('onThisDevice') };
+  const one = durable.has(selfId) ? t('onThisDevice') : t('onOneDevice');
   if (isEnough(durable.size, wanted))
-    return { kind: 'safe', words: wanted === 1 ? one : `On ${Math.min(durable.size, wanted)} devices` };
-  return { kind: 'spreading', words: `On ${durable.size} of ${wanted} devices` };
+    return { kind: 'safe', words: wanted === 1 ? one : t('onDevices', { count: Math.min(durable.size, wanted) }) };
+  return { kind: 'spreading', words: t('onSomeDevices', { count: durable.size, wanted }) };
 }

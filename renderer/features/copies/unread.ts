@@ -1,6 +1,7 @@
 /** Where a record is that this device cannot show, in words. */
 import type { ApiErrorBody } from '../../../main/contract/index.ts';
 import { listed } from '../../client/history-messages.ts';
+import { t } from './messages.ts';
 
 export interface Unread {
   readonly title: string;
@@ -11,10 +12,6 @@ export interface Unread {
 export function unreadWords(body: ApiErrorBody | null, nameOf: (member: string) => string): Unread | undefined {
   const silent = body?.silent ?? [];
   if (silent.length === 0) return undefined;
-  const [on, are, back] =
-    silent.length === 1 ? ['another device', 'is', 'that device is'] : ['other devices', 'are', 'one of them is'];
-  return {
-    title: `This is on ${on}`,
-    text: `It is kept on ${listed(silent.map(nameOf))}, which ${are} off or out of reach. It opens by itself when ${back} back.`,
-  };
+  const count = silent.length;
+  return { title: t('unreadTitle', { count }), text: t('unreadText', { count, names: listed(silent.map(nameOf)) }) };
 }

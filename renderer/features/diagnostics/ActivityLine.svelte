@@ -17,6 +17,7 @@
   import RelativeTime from '../../context/RelativeTime.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     line: Line;
@@ -63,7 +64,7 @@
         {#each shown as link, index (index)}<a href={linkOf(link)}>{visible(link.key)}</a>{/each}
         {#if shown.length < line.keys.length}
           <button type="button" data-testid="activity-more" onclick={() => (showsAll = true)}>
-            and {line.keys.length - shown.length} more
+            {t('moreKeys', { count: line.keys.length - shown.length })}
           </button>
         {/if}
       </p>

@@ -19,6 +19,7 @@
   import { notWritten } from '../../client/transfer-messages.ts';
   import ActivityLine from './ActivityLine.svelte';
   import Unanswered from '../../context/Unanswered.svelte';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const screen = new ActivityScreen({
@@ -66,8 +67,8 @@
     app.actions.offer([
       {
         id: 'activity-export',
-        label: 'Export the changes',
-        detail: 'Changes',
+        label: t('exportAction'),
+        detail: t('changes'),
         can: () => (screen.entries?.length ?? 0) > 0,
         run: () => void download(),
       },
@@ -80,39 +81,38 @@
 <div class="activity" data-testid="activity">
   <header>
     <div class="words">
-      <h1>Changes</h1>
+      <h1>{t('changes')}</h1>
       <p>
-        What this device has seen{#if screen.since !== null}&nbsp;since it started: {momentWithin(
-            screen.since,
-            app.clock.nowMs,
-          )}{/if}. Older changes are in the history of each note.
+        {screen.since === null
+          ? t('activityIntro')
+          : t('activityIntroSince', { time: momentWithin(screen.since, app.clock.nowMs) })}
       </p>
     </div>
     <Button
       variant="ghost"
       disabled={(screen.entries?.length ?? 0) === 0}
-      title="All that is known, as a text file with a line each"
+      title={t('exportHint')}
       data-testid="activity-export"
       onclick={download}
     >
-      <Download aria-hidden="true" />Export
+      <Download aria-hidden="true" />{t('export')}
     </Button>
   </header>
-  <div class="tools" role="search" aria-label="Filter the changes">
+  <div class="tools" role="search" aria-label={t('filterLabel')}>
     <div class="field">
       <SearchField
-        label="Words to find"
+        label={t('filterField')}
         bind:field
         bind:value={screen.sought}
         onkeydown={onfieldkey}
-        placeholder="Filter"
+        placeholder={t('filter')}
         data-testid="activity-search"
       >
         <Kbd keys={['f']} />
       </SearchField>
     </div>
-    <div class="topics" role="group" aria-label="Show only">
-      {#each TOPICS as { topic, words } (topic)}
+    <div class="topics" role="group" aria-label={t('showOnly')}>
+      {#each TOPICS as topic (topic)}
         <button
           type="button"
           aria-pressed={screen.topics.has(topic)}
@@ -120,52 +120,46 @@
           data-topic={topic}
           onclick={() => screen.toggle(topic)}
         >
-          {words}
+          {t('topic', { topic })}
         </button>
       {/each}
     </div>
   </div>
   {#if screen.trouble !== null && screen.entries !== null && app.link === 'open'}
     <Banner tone="warn" testid="activity-stale">
-      This is what was known last: {screen.trouble}
-      {#snippet actions()}<Button onclick={() => void screen.refresh()}>Ask again</Button>{/snippet}
+      {t('activityStale', { error: screen.trouble })}
+      {#snippet actions()}<Button onclick={() => void screen.refresh()}>{t('refresh')}</Button>{/snippet}
     </Banner>
   {/if}
   {#each app.wentBack.open as back (back)}
+    {@const time = momentWithin(new Date(back.at).toISOString(), app.clock.nowMs)}
+    {@const values = { count: back.written, folder: visible(back.bucket), time }}
     <Banner tone="info" testid="went-back">
       {#snippet icon()}<History />{/snippet}
-      {back.written.toLocaleString('en')}
-      {back.written === 1 ? 'record' : 'records'}
-      {back.file === null
-        ? `of ${visible(back.bucket)} went back to`
-        : `came into ${visible(back.bucket)} from ${visible(back.file)},`}
-      {momentWithin(new Date(back.at).toISOString(), app.clock.nowMs)}.
+      {back.file === null ? t('restored', values) : t('imported', { ...values, file: visible(back.file) })}
       {#snippet actions()}<Button data-testid="went-back-undo" onclick={() => app.overlays.showGone(back)}>
-          Undo…
+          {t('undo')}
         </Button>{/snippet}
     </Banner>
   {/each}
   <div class="list">
     {#if screen.entries === null}
       <Unanswered
-        waiting="Asking what happened…"
-        title="What happened is not known"
+        waiting={t('activityLoading')}
+        title={t('activityUnknown')}
         trouble={screen.trouble}
         onRetry={() => void screen.refresh()}
         testid="activity-retry"
       />
     {:else if lines.length === 0 && screen.isFiltered}
-      <EmptyState title="Nothing like that" text="Nothing that happened lately is like what you look for.">
+      <EmptyState title={t('noMatches')} text={t('noMatchesText')}>
         {#snippet icon()}<SearchX />{/snippet}
         {#snippet action()}<Button data-testid="activity-show-all" onclick={() => screen.showAll()}>
-            Show all
+            {t('showAll')}
           </Button>{/snippet}
       </EmptyState>
     {:else if lines.length === 0}
-      <EmptyState
-        title="Quiet so far"
-        text="What your team writes, merges and deletes is told here as it happens, and who comes and goes."
-      >
+      <EmptyState title={t('noActivity')} text={t('noActivityText')}>
         {#snippet icon()}<History />{/snippet}
       </EmptyState>
     {:else}

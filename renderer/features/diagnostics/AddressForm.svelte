@@ -4,6 +4,9 @@
   import Field from '../../ui/Field.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import type { Doctor } from './doctor.svelte.ts';
+  import type { DialResult } from '../../../main/contract/index.ts';
+  import { dialAnswer, translated } from '../../../main/shared/phrases.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     doctor: Doctor;
@@ -12,25 +15,30 @@
 
   const reached = $derived(doctor.result?.outcome === 'reached');
 
+  function answerOf({ outcome, memberName: name }: DialResult): string {
+    if (reached && name !== null) return t('memberReached', { name });
+    return translated(dialAnswer(outcome, doctor.platform));
+  }
+
   function onsubmit(event: SubmitEvent): void {
     event.preventDefault();
     void doctor.dial();
   }
 </script>
 
-<section aria-label="Connect by address">
+<section aria-label={t('connectByAddress')}>
   <form {onsubmit} aria-busy={doctor.dialling}>
     <Field
-      label="Connect by address"
+      label={t('connectByAddress')}
       bind:value={doctor.address}
       placeholder="192.168.1.20:4001"
-      hint="The other device shows it under Settings, Advanced. Tried at once, and again by itself, also after a start."
+      hint={t('addressHint')}
       error={doctor.refusal}
       disabled={doctor.dialling}
       data-testid="doctor-address"
     />
     <Button type="submit" busy={doctor.dialling} disabled={doctor.address.trim() === ''} data-testid="doctor-dial">
-      Connect
+      {t('connect')}
     </Button>
   </form>
   <p
@@ -40,21 +48,23 @@
     data-outcome={doctor.result?.outcome}
   >
     {#if doctor.dialling}
-      Connecting…
+      {t('connecting')}
     {:else if doctor.result !== null}
       {#if reached}<CircleCheck size={16} aria-hidden="true" />{:else}<CircleX size={16} aria-hidden="true" />{/if}
       <span>
-        {reached && doctor.result.memberName !== null ? `${doctor.result.memberName} is reached.` : doctor.result.words}
+        {answerOf(doctor.result)}
       </span>
     {/if}
   </p>
   {#if doctor.keptAddresses.length > 0}
-    <h3>Addresses that are tried</h3>
+    <h3>{t('savedAddresses')}</h3>
     <ul>
       {#each doctor.keptAddresses as address (address)}
         <li data-testid="doctor-kept">
           <code>{address}</code>
-          <IconButton label={`Take out ${address}`} onclick={() => void doctor.forget(address)}><X /></IconButton>
+          <IconButton label={t('forgetAddress', { address })} onclick={() => void doctor.forget(address)}>
+            <X />
+          </IconButton>
         </li>
       {/each}
     </ul>

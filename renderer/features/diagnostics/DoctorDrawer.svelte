@@ -3,23 +3,22 @@
   import { onDestroy } from 'svelte';
   import Drawer from '../../ui/Drawer.svelte';
   import { getApp } from '../../context/app.svelte.ts';
-  import { Doctor } from './doctor.svelte.ts';
+  import { Doctor, summaryOf } from './doctor.svelte.ts';
   import AddressForm from './AddressForm.svelte';
   import FindingList from './FindingList.svelte';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const doctor = new Doctor(app);
   onDestroy(() => doctor.close());
-  const description = $derived(
-    doctor.report === null ? 'Looks at this device, its network and its team.' : `${doctor.report.summary}.`,
-  );
+  const description = $derived(doctor.report === null ? t('doctorIntro') : summaryOf(doctor.report));
 </script>
 
-<Drawer title="Connection help" {description} width="narrow" testid="doctor" onClose={() => app.overlays.close()}>
+<Drawer title={t('connectionHelp')} {description} width="narrow" testid="doctor" onClose={() => app.overlays.close()}>
   <div class="all">
     <!-- A long list is scrolled by keyboard too. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <div class="body" role="region" aria-label="What was found" tabindex="0"><FindingList {doctor} /></div>
+    <div class="body" role="region" aria-label={t('findingsRegion')} tabindex="0"><FindingList {doctor} /></div>
     {#if doctor.canDial}<footer><AddressForm {doctor} /></footer>{/if}
   </div>
 </Drawer>

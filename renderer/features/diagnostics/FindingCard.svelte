@@ -2,12 +2,15 @@
   import { CircleCheck, CircleX, Info, TriangleAlert } from '@lucide/svelte';
   import type { Finding } from '../../../main/contract/index.ts';
   import { layerWords, SEVERITY_WORDS } from '../../client/doctor-messages.ts';
+  import { findingTexts } from './doctor.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     finding: Finding;
   }
   let { finding }: Props = $props();
 
+  const { title, seen, todo } = $derived(findingTexts(finding));
   const icons = { ok: CircleCheck, note: Info, warning: TriangleAlert, problem: CircleX };
   const Icon = $derived(icons[finding.severity]);
 </script>
@@ -15,13 +18,13 @@
 <li class={finding.severity} data-testid="finding" data-id={finding.id} data-severity={finding.severity}>
   <span class="icon"><Icon size={18} aria-hidden="true" /></span>
   <div class="words">
-    <h3><span class="visually-hidden">{SEVERITY_WORDS[finding.severity]}: </span>{finding.title}</h3>
+    <h3><span class="visually-hidden">{SEVERITY_WORDS[finding.severity]}: </span>{title}</h3>
     {#if finding.severity !== 'ok'}<p class="layer" data-testid="finding-layer">{layerWords(finding.layer)}</p>{/if}
     <!-- Two devices of one name have the same lines. -->
-    {#each finding.seen as line, index (index)}<p class="seen">{line}</p>{/each}
-    {#if finding.todo.length > 0}
-      <ul class="todo" aria-label="What to do">
-        {#each finding.todo as step, index (index)}<li>{step}</li>{/each}
+    {#each seen as line, index (index)}<p class="seen">{line}</p>{/each}
+    {#if todo.length > 0}
+      <ul class="todo" aria-label={t('advice')}>
+        {#each todo as step, index (index)}<li>{step}</li>{/each}
       </ul>
     {/if}
   </div>

@@ -3,6 +3,7 @@
   import type { Doctor } from './doctor.svelte.ts';
   import Spinner from '../../ui/Spinner.svelte';
   import FindingCard from './FindingCard.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     doctor: Doctor;
@@ -12,11 +13,11 @@
 
 {#if doctor.error !== null}<p class="error" role="alert" data-testid="doctor-error">{doctor.error}</p>{/if}
 {#if doctor.report !== null}
-  <ul class="findings" aria-label="Findings" data-testid="findings" data-verdict={doctor.report.verdict}>
+  <ul class="findings" aria-label={t('findings')} data-testid="findings" data-verdict={doctor.report.verdict}>
     {#each doctor.report.findings as finding (finding.id)}<FindingCard {finding} />{/each}
   </ul>
 {:else if doctor.error === null}
-  <div class="loading"><Spinner label="Looking" /></div>
+  <div class="loading"><Spinner label={t('checking')} /></div>
 {/if}
 
 <style>

@@ -10,6 +10,8 @@
   import { hrefOf } from '../../context/router.svelte.ts';
   import type { RingScreen } from './ring.svelte.ts';
   import { colourOf } from './look.ts';
+  import Message from '../../ui/Message.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     screen: RingScreen;
@@ -24,12 +26,7 @@
     placement === null ? [] : keepersOf(placement, (id) => members.find(({ memberId }) => memberId === id)?.liveness),
   );
   const kept = $derived(rows.filter(({ state }) => state === 'kept').length);
-  const states = {
-    kept: { icon: HardDrive, words: 'Has it on disk' },
-    unsynced: { icon: Hourglass, words: 'Is writing it' },
-    missing: { icon: Hourglass, words: 'Has none yet' },
-    unreachable: { icon: CircleOff, words: 'Cannot be asked' },
-  };
+  const ICONS = { kept: HardDrive, unsynced: Hourglass, missing: Hourglass, unreachable: CircleOff };
 </script>
 
 {#if lookup !== null}
@@ -38,25 +35,36 @@
       <h2 id="looked-up">
         <a href={hrefOf({ screen: 'keys', ...lookup.name })}>{visibleKey(lookup.name.bucket, lookup.name.key)}</a>
       </h2>
-      <IconButton label="Show no key" data-testid="ring-lookup-clear" onclick={() => app.router.go({ screen: 'ring' })}>
+      <IconButton
+        label={t('lookupClear')}
+        data-testid="ring-lookup-clear"
+        onclick={() => app.router.go({ screen: 'ring' })}
+      >
         <X />
       </IconButton>
     </header>
     {#if lookup.state === 'failed'}
       <p class="failed" role="alert">{lookup.message}</p>
     {:else if placement === null}
-      <p><Spinner /> Asking who has it…</p>
+      <p><Spinner /> {t('lookingUp')}</p>
     {:else}
       <p>
-        Partition {placement.partition}, position
-        <code title={placement.position}>{placement.position.slice(0, 8)}</code>.
-        {#if kept === 0 && !rows.some(({ state }) => state === 'unreachable')}Nobody has it: it was never written, or
-          long ago deleted.{:else}{kept}
-          {kept === 1 ? 'copy' : 'copies'} on disk.{/if}
+        <Message
+          parts={t.rich('position', {
+            partition: String(placement.partition),
+            position: placement.position.slice(0, 8),
+          })}
+        >
+          {#snippet code(text: string)}<code title={placement.position}>{text}</code>{/snippet}
+        </Message>
+        {kept === 0 && !rows.some(({ state }) => state === 'unreachable')
+          ? t('noCopies')
+          : t('copiesOnDisk', { count: kept })}
       </p>
       <ol>
         {#each rows as row (row.member)}
-          {@const state = states[row.state]}
+          {@const Icon = ICONS[row.state]}
+          {@const state = t('copyState', { state: row.state })}
           <li
             data-testid="ring-keeper"
             data-member={row.member}
@@ -66,11 +74,11 @@
             <span class="rank" aria-hidden="true">{row.rank ?? '+'}</span>
             <span class="name">
               {app.nameOf(row.member)}<span class="visually-hidden">
-                {row.rank === null ? ', stands in' : `, copy ${row.rank}`}
+                {row.rank === null ? t('fallbackRank') : t('copyRank', { rank: row.rank })}
               </span>
             </span>
             <span class={['state', row.state]}>
-              <state.icon size={13} aria-hidden="true" />{state.words}{row.rank === null ? ', standing in' : ''}
+              <Icon size={13} aria-hidden="true" />{row.rank === null ? t('asFallback', { state }) : state}
             </span>
           </li>
         {/each}

@@ -4,6 +4,7 @@
   import SearchField from '../../ui/SearchField.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     bucket: string | undefined;
@@ -33,7 +34,7 @@
       typed === shown && bucket !== undefined && entryKey !== undefined
         ? { bucket, key: entryKey }
         : nameOf(typed.trim());
-    error = name === null && typed.trim() !== '' ? 'Type a bucket, a slash and a key.' : null;
+    error = name === null && typed.trim() !== '' ? t('lookupInvalid') : null;
     if (name !== null) app.router.go({ screen: 'ring', ...name });
     else if (error === null) app.router.go({ screen: 'ring' });
   }
@@ -48,19 +49,19 @@
 
 <svelte:window {onkeydown} />
 
-<form {onsubmit} role="search" aria-label="Look up a key on the ring">
+<form {onsubmit} role="search" aria-label={t('lookupForm')}>
   <div class="field">
     <SearchField
-      label="Bucket and key"
+      label={t('lookupField')}
       bind:field
       bind:value={typed}
-      placeholder="Look up bucket/key"
+      placeholder={t('lookupPlaceholder')}
       aria-invalid={error !== null}
       aria-describedby={error === null ? undefined : 'lookup-error'}
       data-testid="ring-lookup"
     />
   </div>
-  <Button type="submit" data-testid="ring-lookup-submit">Look up</Button>
+  <Button type="submit" data-testid="ring-lookup-submit">{t('lookUp')}</Button>
   {#if error !== null}<p id="lookup-error" role="alert">{error}</p>{/if}
 </form>
 

@@ -3,7 +3,8 @@
   import type { MemberInfo, RingInfo } from '../../../main/contract/index.ts';
   import { sharesOf } from './ownership.ts';
   import type { RingScreen } from './ring.svelte.ts';
-  import { colourOf } from './look.ts';
+  import { colourOf, memberLabel, memberState } from './look.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     screen: RingScreen;
@@ -13,25 +14,20 @@
   let { screen, ring, members }: Props = $props();
 
   const shares = $derived(sharesOf(ring.owners));
-  const looks = {
-    alive: { icon: CircleCheck, words: 'Here' },
-    suspect: { icon: CircleHelp, words: 'Not answering' },
-    down: { icon: CircleOff, words: 'Away' },
-  };
-  const stages = { joining: ', joining', up: '', leaving: ', leaving', left: '', removed: '' };
+  const ICONS = { alive: CircleCheck, suspect: CircleHelp, down: CircleOff };
 </script>
 
 <section aria-labelledby="ring-members">
-  <h2 id="ring-members">Members</h2>
+  <h2 id="ring-members">{t('members')}</h2>
   <ul>
     {#each members as member (member.memberId)}
-      {@const look = looks[member.liveness]}
+      {@const Icon = ICONS[member.liveness]}
       {@const share = shares.get(member.memberId)}
       <li>
         <button
           type="button"
           aria-pressed={screen.selected === member.memberId}
-          title="Show its partitions alone"
+          title={t('selectMember')}
           style:--ink={colourOf(members, member.memberId)}
           data-testid="ring-member"
           data-member={member.memberId}
@@ -39,14 +35,12 @@
           onclick={() => screen.select(member.memberId)}
         >
           <span class={['swatch', member.liveness]} aria-hidden="true"></span>
-          <span class="name">{member.name}{member.self ? ' (this device)' : ''}</span>
+          <span class="name">{memberLabel(member)}</span>
           <span class={['liveness', member.liveness]}>
-            <look.icon size={13} aria-hidden="true" />{look.words}{stages[member.status]}
+            <Icon size={13} aria-hidden="true" />{memberState(member)}
           </span>
           <span class="share">
-            {Math.round(((share?.first ?? 0) / ring.partitions) * 100)} % of first copies, {(
-              share?.any ?? 0
-            ).toLocaleString()} partitions in all
+            {t('share', { percent: Math.round(((share?.first ?? 0) / ring.partitions) * 100), count: share?.any ?? 0 })}
           </span>
         </button>
       </li>

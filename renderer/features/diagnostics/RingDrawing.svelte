@@ -10,6 +10,7 @@
   import { colourOf, ownerWords } from './look.ts';
   import RingLines from './RingLines.svelte';
   import RingSeat from './RingSeat.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     screen: RingScreen;
@@ -37,8 +38,12 @@
   });
   const words = $derived(
     spot === null
-      ? `${ring.partitions.toLocaleString()} partitions. Point at the ring, or use the arrow keys, to see who keeps what.`
-      : `Partition ${spot.partition} of ${ring.partitions.toLocaleString()}: ${ownerWords(spot.owners, (member) => app.nameOf(member))}`,
+      ? t('ringHint', { count: ring.partitions })
+      : t('partitionOwners', {
+          partition: String(spot.partition),
+          count: ring.partitions,
+          owners: ownerWords(spot.owners, (member) => app.nameOf(member)),
+        }),
   );
   let drawing = $state<SVGSVGElement>();
 
@@ -79,7 +84,7 @@
     class="dial"
     role="slider"
     tabindex="0"
-    aria-label="Partitions of the ring"
+    aria-label={t('ringSlider')}
     aria-valuemin={0}
     aria-valuemax={ring.partitions - 1}
     aria-valuenow={spot?.partition ?? 0}
@@ -140,7 +145,7 @@
     </svg>
   </div>
   <p class="words" data-testid="ring-words">{words}</p>
-  <p class="fine">Outermost: first copies. Further in: second and third. Hatched: away. Dotted: not answering.</p>
+  <p class="fine">{t('ringKey')}</p>
 </div>
 
 <style>

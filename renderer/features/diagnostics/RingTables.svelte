@@ -3,7 +3,9 @@
   import type { MemberInfo, RingInfo } from '../../../main/contract/index.ts';
   import { sharesOf, type OwnerGroup } from './ownership.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { ownerWords } from './look.ts';
+  import { memberLabel, memberState, ownerWords } from './look.ts';
+  import Message from '../../ui/Message.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     ring: RingInfo;
@@ -16,36 +18,35 @@
   const app = getApp();
   const shares = $derived(sharesOf(ring.owners));
   const underWay = $derived(app.status?.transfers.underWay ?? []);
-  const states = { alive: 'Here', suspect: 'Not answering', down: 'Away' };
-  const stages = { joining: ', joining', up: '', leaving: ', leaving', left: '', removed: '' };
 
   function movingWith(member: string): string {
     const moving = underWay
       .filter(({ peer }) => peer === member)
-      .map(({ direction, partitions }) => `${partitions} ${direction}`);
+      .map(({ direction, partitions }) => t('moving', { direction, count: partitions }));
     return moving.length === 0 ? '–' : moving.join(', ');
   }
 </script>
 
 <div class="tables" data-testid="ring-tables">
   <table>
-    <caption>Members of the ring</caption>
+    <caption>{t('membersCaption')}</caption>
     <thead>
       <tr>
-        <th scope="col">Member</th><th scope="col">State</th><th scope="col" class="number">First copies</th>
-        <th scope="col" class="number">All copies</th><th scope="col" class="number">Writes kept for it</th><th
-          scope="col"
-          class="number"
-        >
-          Partitions moving
+        <th scope="col">{t('memberColumn')}</th><th scope="col">{t('stateColumn')}</th><th scope="col" class="number">
+          {t('firstCopiesColumn')}
+        </th>
+        <th scope="col" class="number">{t('allCopiesColumn')}</th><th scope="col" class="number">
+          {t('hintsColumn')}
+        </th><th scope="col" class="number">
+          {t('movingColumn')}
         </th>
       </tr>
     </thead>
     <tbody>
       {#each members as member (member.memberId)}
         <tr data-testid="ring-table-member" data-member={member.memberId}>
-          <th scope="row">{member.name}{member.self ? ' (this device)' : ''}</th>
-          <td>{states[member.liveness]}{stages[member.status]}</td>
+          <th scope="row">{memberLabel(member)}</th>
+          <td>{memberState(member)}</td>
           <td class="number">{shares.get(member.memberId)?.first ?? 0}</td>
           <td class="number">{shares.get(member.memberId)?.any ?? 0}</td>
           <td class="number">{member.self ? '–' : member.hintsFor}</td>
@@ -56,14 +57,14 @@
   </table>
 
   <table>
-    <caption>Partitions by who keeps them, fewest copies at hand first</caption>
+    <caption>{t('groupsCaption')}</caption>
     <thead>
       <tr>
-        <th scope="col">Kept by, first copy first</th><th scope="col" class="number">Partitions</th><th
+        <th scope="col">{t('ownersColumn')}</th><th scope="col" class="number">{t('partitionsColumn')}</th><th
           scope="col"
           class="number"
         >
-          Copies at hand
+          {t('availableColumn')}
         </th>
       </tr>
     </thead>
@@ -73,18 +74,19 @@
           <th scope="row">{ownerWords(group.owners, (member) => app.nameOf(member))}</th>
           <td class="number">{group.partitions}</td>
           <td class={['number', { lacking: group.atHand < group.owners.length }]}>
-            {group.atHand} of {group.owners.length}
+            {t('countOf', { count: group.atHand, total: group.owners.length })}
           </td>
         </tr>
       {/each}
     </tbody>
   </table>
   {#if groups.length > GROUPS_SHOWN}<p>
-      And {groups.length - GROUPS_SHOWN} more combinations, with no fewer copies at hand than these.
+      {t('moreGroups', { count: groups.length - GROUPS_SHOWN })}
     </p>{/if}
   <p>
-    {ring.partitions.toLocaleString()} partitions, {ring.tokensPerMember} virtual nodes for each unit of weight, version
-    <code>{ring.version}</code>.
+    <Message
+      parts={t.rich('ringParameters', { count: ring.partitions, tokens: ring.tokensPerMember, version: ring.version })}
+    />
   </p>
 </div>
 

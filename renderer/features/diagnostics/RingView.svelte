@@ -16,6 +16,7 @@
   import RingTables from './RingTables.svelte';
   import Traffic from './Traffic.svelte';
   import Unanswered from '../../context/Unanswered.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     bucket: string | undefined;
@@ -54,8 +55,8 @@
     app.actions.offer([
       {
         id: 'ring-table',
-        label: 'Ring as drawing or table',
-        detail: 'Ring',
+        label: t('ringToggleAction'),
+        detail: t('ring'),
         run: () => (screen.showsTable = !screen.showsTable),
       },
     ]),
@@ -67,7 +68,7 @@
 <div class="ring" data-testid="ring">
   <header>
     <div class="words">
-      <h1>Ring</h1>
+      <h1>{t('ring')}</h1>
       {#if screen.ring !== null}
         <p class={{ lacking: !isWhole }} data-testid="ring-coverage">
           {coverageWords(coverage, app.status?.quorum.n ?? 'all')}
@@ -78,23 +79,25 @@
     <Button
       aria-pressed={screen.showsTable}
       data-testid="ring-table-toggle"
-      title="The same as tables (t)"
+      title={t('ringToggleHint')}
       onclick={() => (screen.showsTable = !screen.showsTable)}
     >
-      {#if screen.showsTable}<CircleDashed aria-hidden="true" />Drawing{:else}<Table2 aria-hidden="true" />Table{/if}
+      {#if screen.showsTable}<CircleDashed aria-hidden="true" />{t('drawing')}{:else}<Table2 aria-hidden="true" />{t(
+          'table',
+        )}{/if}
       <Kbd keys={['t']} />
     </Button>
   </header>
   {#if screen.trouble !== null && screen.ring !== null && app.link === 'open'}
     <Banner tone="warn" testid="ring-stale">
-      This is the ring as last known: {screen.trouble}
-      {#snippet actions()}<Button onclick={() => void screen.refresh()}>Ask again</Button>{/snippet}
+      {t('ringStale', { error: screen.trouble })}
+      {#snippet actions()}<Button onclick={() => void screen.refresh()}>{t('refresh')}</Button>{/snippet}
     </Banner>
   {/if}
   {#if screen.ring === null || members.length === 0}
     <Unanswered
-      waiting="Asking for the ring…"
-      title="The ring is not known"
+      waiting={t('ringLoading')}
+      title={t('ringUnknown')}
       trouble={screen.trouble}
       onRetry={() => void screen.refresh()}
       testid="ring-retry"
@@ -108,7 +111,7 @@
           <RingDrawing {screen} ring={screen.ring} {members} />
         {/if}
       </div>
-      <aside aria-label="About the ring">
+      <aside aria-label={t('aboutRing')}>
         <LookupAnswer {screen} {members} />
         <MemberLegend {screen} ring={screen.ring} {members} />
         <Traffic {members} />

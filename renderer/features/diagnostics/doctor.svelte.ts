@@ -2,6 +2,10 @@
 import type { DialResult, DoctorReport } from '../../../main/contract/index.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { messageOf } from '../../client/client.ts';
+import type { Finding, FindingTexts } from '../../../main/contract/doctor-report.ts';
+import { type Text, translated } from '../../../main/shared/phrases.ts';
+import { visible } from '../../../main/shared/visible.ts';
+import { t } from './messages.ts';
 
 export type DoctorPorts = {
   readonly client: Pick<App['client'], 'doctor' | 'dial' | 'forgetAddress'>;
@@ -32,6 +36,12 @@ export class Doctor {
   readonly canDial = $derived.by(() => {
     const facts = this.report?.facts;
     return facts !== undefined && 'network' in facts && facts.network !== null;
+  });
+
+  /** The member's operating system, which may differ from the browser's. */
+  readonly platform = $derived.by(() => {
+    const facts = this.report?.facts;
+    return facts !== undefined && 'platform' in facts ? facts.platform : '';
   });
 
   constructor(ports: DoctorPorts) {
@@ -83,4 +93,19 @@ export class Doctor {
     }
     await this.ask();
   }
+}
+
+/** The texts of a finding in the current language. */
+export function findingTexts(finding: Finding): FindingTexts<string> {
+  if (finding.phrases === undefined) return finding;
+  const { title, seen, todo } = finding.phrases;
+  const show = (text: Text): string => visible(translated(text));
+  return { title: show(title), seen: seen.map(show), todo: todo.map(show) };
+}
+
+/** Names the most severe finding, and counts the others of its severity if they need action. */
+export function summaryOf({ findings, verdict }: DoctorReport): string {
+  const [first, ...others] = findings.filter(({ severity }) => severity === verdict);
+  const more = verdict === 'ok' || verdict === 'note' ? 0 : others.length;
+  return t('doctorSummary', { title: first === undefined ? '' : findingTexts(first).title, more });
 }

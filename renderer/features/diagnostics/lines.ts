@@ -5,16 +5,11 @@
 import type { ActivityEntry } from '../../../main/contract/index.ts';
 import { dateFormat } from '../../ui/english-dates.ts';
 import { visible, visibleKey } from '../../../main/shared/visible.ts';
+import { t } from './messages.ts';
 
 export type Topic = 'writes' | 'conflicts' | 'members' | 'copies' | 'trouble';
 
-export const TOPICS: readonly { readonly topic: Topic; readonly words: string }[] = [
-  { topic: 'writes', words: 'Written' },
-  { topic: 'conflicts', words: 'To merge' },
-  { topic: 'members', words: 'Devices' },
-  { topic: 'copies', words: 'Copies' },
-  { topic: 'trouble', words: 'Trouble' },
-];
+export const TOPICS: readonly Topic[] = ['writes', 'conflicts', 'members', 'copies', 'trouble'];
 
 export interface KeyLink {
   readonly bucket: string;
@@ -170,8 +165,11 @@ function lineOf(bundle: Bundle, names: Names): Line {
   };
 }
 
-function wordsOf(bundle: Bundle, names: Names): { readonly words: string; readonly detail: string } {
+type LineText = Pick<Line, 'words' | 'detail'>;
+
+function wordsOf(bundle: Bundle, names: Names): LineText {
   const [entry] = bundle;
+  const name = 'member' in entry ? memberName(entry.member, names) : '';
   switch (entry.kind) {
     case 'put':
     case 'delete':
@@ -179,117 +177,60 @@ function wordsOf(bundle: Bundle, names: Names): { readonly words: string; readon
     case 'resolved':
       return writeWords(entry, bundle, names);
     case 'away':
-      return {
-        words: `${memberName(entry.member, names)} went away${times(entry.count)}`,
-        detail: 'What is written for it waits with others.',
-      };
+      return { words: repeated(t('wentOffline', { name }), entry.count), detail: t('wentOfflineDetail') };
     case 'back':
-      return { words: `${memberName(entry.member, names)} is back${times(entry.count)}`, detail: '' };
-    case 'status':
-      return statusWords(entry, memberName(entry.member, names));
-    case 'hints':
-      return {
-        words: `${records(entry.keys)} handed to ${memberName(entry.member, names)}`,
-        detail: `Written while ${memberName(entry.member, names)} was away, and kept here until now.`,
-      };
-    case 'repair':
-      return {
-        words: `${records(entry.keys)} mended with ${memberName(entry.member, names)}`,
-        detail: 'The copies were not the same; now they are.',
-      };
-    case 'transfer':
-      return {
-        words: `${records(entry.keys)} moved with ${memberName(entry.member, names)}`,
-        detail: 'The team has changed, so who keeps what has changed.',
-      };
-    case 'dropped':
-      return { words: `${records(entry.keys)} let go here`, detail: 'Others keep them now, and have confirmed it.' };
-    case 'damaged':
-      return {
-        words: `${records(entry.keys)} damaged on this disk`,
-        detail: 'Damage is never shown as a value. It is fetched from other devices.',
-      };
-    case 'mended':
-      return {
-        words: `${records(entry.keys)} of this disk mended`,
-        detail: 'Damaged here, and written anew from the copies of other devices.',
-      };
-    case 'reaped':
-      return {
-        words: `${entry.keys === 1 ? '1 deletion' : `${entry.keys.toLocaleString()} deletions`} forgotten here`,
-        detail: 'They were old enough, and every device of the team agreed.',
-      };
+      return { words: repeated(t('cameBack', { name }), entry.count), detail: '' };
+    case 'status': {
+      const { status } = entry;
+      const isGone = status === 'left' || status === 'removed';
+      return { words: t('status', { name, status }), detail: isGone ? '' : t('statusDetail', { status }) };
+    }
     case 'trouble':
-      return { words: `The disk refused${times(entry.count)}`, detail: entry.message };
+      return { words: repeated(t('diskError'), entry.count), detail: entry.message };
+    case 'hints':
+    case 'repair':
+    case 'transfer':
+    case 'dropped':
+    case 'damaged':
+    case 'mended':
+    case 'reaped': {
+      const values = { name, count: entry.keys, records: t('records', { count: entry.keys }) };
+      return { words: t(entry.kind, values), detail: t(`${entry.kind}Detail`, values) };
+    }
   }
 }
 
 type Write = Extract<ActivityEntry, { readonly by: string }>;
 
-function writeWords(entry: Write, bundle: Bundle, names: Names): { readonly words: string; readonly detail: string } {
-  if (isMerged(entry)) {
-    const count = mergedByItself(bundle);
-    const detail = 'People had changed different places. The history takes it apart again.';
-    return {
-      words:
-        count === 1
-          ? `${visibleKey(entry.bucket, entry.key)} was merged by itself`
-          : `${records(count)} were merged by themselves`,
-      detail,
-    };
-  }
-  const who = writerName(entry.by, names, true);
-  const keys = new Set(bundle.flatMap((one) => ('key' in one ? [one.key] : []))).size;
-  const what = keys === 1 ? visibleKey(entry.bucket, entry.key) : `${records(keys)} in ${visible(entry.bucket)}`;
-  const saves = bundle.reduce((sum, { count }) => sum + count, 0);
-  const again = saves > keys ? `${saves.toLocaleString()} saves.` : '';
-  if (entry.kind === 'conflict')
-    return {
-      words: `${what} has versions that were edited apart`,
-      detail: `The latest is from ${writerName(entry.by, names)}. All are kept until somebody merges.`,
-    };
-  if (entry.kind === 'resolved') return { words: `${who} merged ${what}`, detail: '' };
-  if (isLate(entry))
-    return {
-      words: `${what} ${entry.kind === 'put' ? 'arrived' : 'arrived as deleted'} from ${writerName(entry.by, names)}`,
-      detail: 'Written earlier, while it could not reach this device.',
-    };
-  return { words: `${who} ${entry.kind === 'put' ? 'wrote' : 'deleted'} ${what}`, detail: again };
-}
-
-function statusWords(
-  { status }: Extract<ActivityEntry, { readonly kind: 'status' }>,
-  who: string,
-): { readonly words: string; readonly detail: string } {
-  switch (status) {
-    case 'joining':
-      return { words: `${who} is joining`, detail: 'It fetches what it is to keep.' };
-    case 'up':
-      return { words: `${who} is in the team`, detail: 'It has all that it is to keep.' };
-    case 'leaving':
-      return { words: `${who} is leaving`, detail: 'It hands over what it keeps.' };
-    case 'left':
-      return { words: `${who} has left the team`, detail: '' };
-    case 'removed':
-      return { words: `${who} was removed from the team`, detail: '' };
-  }
+function writeWords(entry: Write, bundle: Bundle, names: Names): LineText {
+  const { kind, by } = entry;
+  const key = visibleKey(entry.bucket, entry.key);
+  if (isMerged(entry))
+    return { words: t('autoMerged', { key, count: mergedByItself(bundle) }), detail: t('autoMergedDetail') };
+  const count = new Set(bundle.flatMap((part) => ('key' in part ? [part.key] : []))).size;
+  const what = count === 1 ? key : t('recordsIn', { count, folder: visible(entry.bucket) });
+  const name = writerName(by, names);
+  if (kind === 'conflict') return { words: t('conflict', { what }), detail: t('conflictDetail', { name }) };
+  if (kind !== 'resolved' && isLate(entry))
+    return { words: t('arrived', { kind, what, name }), detail: t('arrivedDetail') };
+  const saves = bundle.reduce((sum, part) => sum + part.count, 0);
+  return {
+    words: by === names.self ? t('youChanged', { kind, what }) : t('otherChanged', { kind, what, name }),
+    detail: kind !== 'resolved' && saves > count ? t('saves', { count: saves }) : '',
+  };
 }
 
 function memberName(member: string, { nameOf, self }: Names): string {
-  return member === self ? 'this device' : nameOf(member);
+  return member === self ? t('thisDevice') : nameOf(member);
 }
 
-function writerName(member: string, { writerOf, self }: Names, isSubject = false): string {
-  if (member !== self) return member === '' ? 'Somebody' : writerOf(member);
-  return isSubject ? 'You' : 'this device';
+function writerName(member: string, { writerOf, self }: Names): string {
+  if (member === self) return t('thisDevice');
+  return member === '' ? t('somebody') : writerOf(member);
 }
 
-function records(count: number): string {
-  return count === 1 ? '1 record' : `${count.toLocaleString()} records`;
-}
-
-function times(count: number): string {
-  return count > 1 ? ` (${count} times)` : '';
+function repeated(event: string, count: number): string {
+  return count > 1 ? t('repeated', { event, count }) : event;
 }
 
 /** Lines under the day on which they happened: "Today", "Yesterday", "Monday 23 November". */
@@ -307,13 +248,13 @@ export function daysOf(
   return [...days].map(([day, of]) => ({ day, lines: of }));
 }
 
-const LONG_DAY = dateFormat({ weekday: 'long', day: 'numeric', month: 'long' });
+const LONG_DAY = { weekday: 'long', day: 'numeric', month: 'long' } as const;
 
 function dayWords(date: Date, now: Date): string {
   const yesterday = new Date(now);
   yesterday.setDate(now.getDate() - 1);
-  if (date.toDateString() === now.toDateString()) return 'Today';
-  return date.toDateString() === yesterday.toDateString() ? 'Yesterday' : LONG_DAY.format(date);
+  if (date.toDateString() === now.toDateString()) return t('today');
+  return date.toDateString() === yesterday.toDateString() ? t('yesterday') : dateFormat(LONG_DAY).format(date);
 }
 
 /** One entry a line, oldest first: for programs and for whoever is asked for help. */

@@ -1,6 +1,7 @@
 /** Colours and words of members on the ring. */
 import type { MemberInfo } from '../../../main/contract/index.ts';
 import { COLOURS } from './ownership.ts';
+import { t } from './messages.ts';
 
 export function colourOf(members: readonly MemberInfo[], memberId: string): string {
   const index = members.findIndex((member) => member.memberId === memberId);
@@ -25,6 +26,14 @@ export function shortName(name: string): string {
 /** "Ada, then Ben and Cleo": first copy, further copies. */
 export function ownerWords(owners: readonly string[], nameOf: (member: string) => string): string {
   const [first, ...others] = owners.map(nameOf);
-  if (first === undefined) return 'nobody';
-  return others.length === 0 ? first : `${first}, then ${others.join(', ')}`;
+  if (first === undefined) return t('nobody');
+  return others.length === 0 ? first : t('owners', { first, others: others.join(', ') });
+}
+
+export function memberLabel({ name, self }: MemberInfo): string {
+  return self ? t('ownMember', { name }) : name;
+}
+
+export function memberState({ liveness, status }: MemberInfo): string {
+  return t('memberState', { liveness: t('liveness', { liveness }), status });
 }

@@ -1,5 +1,6 @@
 /** Counts the partitions of each member: for the words beside the ring and for the tables in its place. */
 import type { MemberInfo, Placement } from '../../../main/contract/index.ts';
+import { t } from './messages.ts';
 
 /** The colours of tokens.css; members beyond share them, and names tell them apart. */
 export const COLOURS = 8;
@@ -76,22 +77,21 @@ export function coverageOf(groups: readonly OwnerGroup[]): Coverage {
 }
 
 /** The state of all copies in one or two sentences. @param wanted Copies that the team's default asks for. */
-export function coverageWords({ partitions, copies, lacking }: Coverage, wanted: number | 'all'): string {
-  const number = (count: number): string => count.toLocaleString();
-  const few =
-    wanted !== 'all' && copies < wanted
-      ? ` There are devices for ${copies} of the ${wanted} copies that are wanted.`
-      : '';
-  const having = (atHand: number): string =>
-    atHand === 0 ? 'no copy at hand' : `${atHand} of ${copies} copies at hand`;
-  if (lacking.every((count) => count === 0))
-    return `Every partition has ${copies === 1 ? 'its one copy' : `all ${copies} copies`} at hand.${few}`;
-  const alike = lacking.indexOf(partitions);
-  if (alike >= 0) return `All ${number(partitions)} partitions have ${having(alike)}.${few}`;
-  const said = lacking.flatMap((count, atHand) =>
-    count === 0 ? [] : [`${number(count)} ${count === 1 ? 'has' : 'have'} ${having(atHand)}`],
+export function coverageWords(coverage: Coverage, wanted: number | 'all'): string {
+  const { copies } = coverage;
+  const text = availability(coverage);
+  return wanted !== 'all' && copies < wanted ? `${text} ${t('tooFewDevices', { copies, wanted })}` : text;
+}
+
+function availability({ partitions, copies, lacking }: Coverage): string {
+  if (lacking.every((count) => count === 0)) return t('allAvailable', { copies });
+  const available = (count: number): string => t('available', { count, copies });
+  const uniform = lacking.indexOf(partitions);
+  if (uniform >= 0) return t('allLacking', { partitions, available: available(uniform) });
+  const groups = lacking.flatMap((count, index) =>
+    count === 0 ? [] : [t('lackingGroup', { count, available: available(index) })],
   );
-  return `Of ${number(partitions)} partitions ${said.join(', ')}.${few}`;
+  return t('someLacking', { partitions, groups: groups.join(', ') });
 }
 
 export type CopyState = 'kept' | 'unsynced' | 'missing' | 'unreachable';

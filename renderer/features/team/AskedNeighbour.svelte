@@ -6,6 +6,9 @@
   import Spinner from '../../ui/Spinner.svelte';
   import type { Neighbours } from './neighbours.svelte.ts';
   import type { Welcome } from './team.svelte.ts';
+  import { translated } from '../../../main/shared/phrases.ts';
+  import Message from '../../ui/Message.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     neighbours: Neighbours;
@@ -13,21 +16,23 @@
     welcome: Welcome;
   }
   let { neighbours, asked, welcome }: Props = $props();
-  const there = $derived(asked.person ?? 'Your teammate');
+  const person = $derived(asked.person ?? t('yourTeammate'));
 </script>
 
-<section aria-label="Asking to join" data-testid="asked-neighbour" data-state={asked.state}>
+{#snippet name(text: string)}<bdi>{text}</bdi>{/snippet}
+
+<section aria-label={t('askingToJoin')} data-testid="asked-neighbour" data-state={asked.state}>
   <div class="text" role="status">
     {#if asked.state === 'reaching'}
-      <p><Spinner /> Asking <bdi>{there}</bdi>…</p>
+      <p><Spinner /> <Message parts={t.rich('askingHost', { person })} {name} /></p>
     {:else if asked.toConfirm}
-      <p class="lead">Does the screen of <bdi>{there}</bdi> show the same six words?</p>
+      <p class="lead"><Message parts={t.rich('compareWithHost', { person })} {name} /></p>
     {:else if asked.state === 'comparing'}
-      <p class="lead"><Spinner /> Waiting until <bdi>{there}</bdi> has let you in…</p>
+      <p class="lead"><Spinner /> <Message parts={t.rich('waitingForHost', { person })} {name} /></p>
     {:else if asked.state === 'joining'}
-      <p><Spinner /> <bdi>{there}</bdi> has let you in. Joining…</p>
+      <p><Spinner /> <Message parts={t.rich('admitted', { person })} {name} /></p>
     {:else}
-      <p class="error" role="alert">{asked.message}</p>
+      <p class="error" role="alert">{translated(asked.phrase ?? asked.message ?? '')}</p>
     {/if}
   </div>
   {#if asked.words.length > 0 && asked.state !== 'failed'}
@@ -35,22 +40,22 @@
   {/if}
   {#if asked.toConfirm}
     <p class="hint">
-      Read them to each other. If one differs, or that screen shows none, choose “No”: somebody else has answered.
+      {t('compareHint')}
     </p>
   {/if}
   <div class="actions">
     {#if asked.state === 'failed'}
-      <Button data-testid="asked-back" onclick={() => void neighbours.stop()}>Back</Button>
+      <Button data-testid="asked-back" onclick={() => void neighbours.stop()}>{t('back')}</Button>
       <Button variant="primary" data-testid="ask-again" onclick={() => void neighbours.ask(asked, welcome.who)}>
-        Ask again
+        {t('askAgain')}
       </Button>
     {:else if asked.toConfirm}
-      <Button data-testid="stop-asking" onclick={() => void neighbours.stop()}>No</Button>
+      <Button data-testid="stop-asking" onclick={() => void neighbours.stop()}>{t('no')}</Button>
       <Button variant="primary" data-testid="same-words" onclick={() => void neighbours.confirm()}>
-        Same words: join
+        {t('sameWordsJoin')}
       </Button>
     {:else if asked.state !== 'joining'}
-      <Button data-testid="stop-asking" onclick={() => void neighbours.stop()}>Stop</Button>
+      <Button data-testid="stop-asking" onclick={() => void neighbours.stop()}>{t('stop')}</Button>
     {/if}
   </div>
 </section>

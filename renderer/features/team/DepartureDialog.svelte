@@ -3,6 +3,7 @@
   import Dialog from '../../ui/Dialog.svelte';
   import { writerAt, writerWords } from '../../client/writer.ts';
   import type { Departure } from './departure.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     departure: Departure;
@@ -14,18 +15,12 @@
     const { asked, alone } = departure;
     if (asked?.kind === 'remove') {
       return {
-        title: `Remove ${writerWords(writerAt(asked.member))}?`,
-        text: 'For a device that will not come back. Every other device refuses it from now on, and keeps its share of the copies. It cannot be undone: to come back it needs a new invitation, and is then a new member. What was written on it alone stays there until then.',
-        action: 'Remove',
+        title: t('removeTitle', { name: writerWords(writerAt(asked.member)) }),
+        text: t('removeText'),
+        action: t('remove'),
       };
     }
-    return {
-      title: `Leave ${team}?`,
-      text: alone
-        ? 'Nobody else is in the team. Its records are kept on this device, and can be brought into the next team that you start or join.'
-        : 'This device first hands over what it keeps, and serves until that is done. Then its records are set aside in its data folder, and no longer shown here.',
-      action: 'Leave',
-    };
+    return { title: t('leaveTitle', { team }), text: alone ? t('leaveAloneText') : t('leaveText'), action: t('leave') };
   });
 </script>
 
@@ -39,7 +34,7 @@
   >
     {#if departure.error !== null}<p class="error" role="alert">{departure.error}</p>{/if}
     {#snippet footer()}
-      <Button onclick={() => departure.cancel()}>Cancel</Button>
+      <Button onclick={() => departure.cancel()}>{t('cancel')}</Button>
       <Button
         variant="danger"
         busy={departure.busy}

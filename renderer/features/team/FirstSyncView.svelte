@@ -10,6 +10,7 @@
   import FindingList from '../diagnostics/FindingList.svelte';
   import WelcomePage from './WelcomePage.svelte';
   import { getIsolation } from '../copies/isolated.svelte.ts';
+  import { t } from './messages.ts';
 
   const LOOK_EVERY_MS = 1_000;
 
@@ -37,30 +38,30 @@
   });
 </script>
 
-<WelcomePage {banners} title={`Joined ${app.status?.team?.name ?? ''}`} testid="first-sync" width="34rem">
+<WelcomePage {banners} title={t('joined', { team: app.status?.team?.name ?? '' })} testid="first-sync" width="34rem">
   {#snippet intro()}
     {#if doctor === null}
-      <p>This device is fetching what your team has written.</p>
+      <p>{t('syncIntro')}</p>
     {:else}
-      <p>No other device is reached yet, so nothing can be fetched.</p>
+      <p>{t('syncIsolated')}</p>
     {/if}
   {/snippet}
   {#if doctor === null}
     <div class="progress">
-      <Progress label="First sync" done={firstSync.done} of={firstSync.most} />
+      <Progress label={t('firstSync')} done={firstSync.done} of={firstSync.most} />
       <p role="status" data-testid="first-sync-words">
         {firstSyncWords(firstSync)}
       </p>
     </div>
   {:else}
     <div class="doctor">
-      <h2 class="visually-hidden">Connection help</h2>
+      <h2 class="visually-hidden">{t('connectionHelp')}</h2>
       {#if doctor.canDial}<div class="address"><AddressForm {doctor} /></div>{/if}
       <FindingList {doctor} />
     </div>
   {/if}
   <p class="skip">
-    <Button data-testid="first-sync-skip" onclick={() => firstSync.skip()}>Open Ringleaf meanwhile</Button>
+    <Button data-testid="first-sync-skip" onclick={() => firstSync.skip()}>{t('skipSync')}</Button>
   </p>
 </WelcomePage>
 

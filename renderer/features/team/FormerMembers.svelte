@@ -1,8 +1,9 @@
 <script lang="ts">
   import type { MemberInfo } from '../../../main/contract/index.ts';
-  import RelativeTime from '../../context/RelativeTime.svelte';
 
   import { writerAt, writerBy, writerWords } from '../../client/writer.ts';
+  import TimeMessage from './TimeMessage.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     members: readonly MemberInfo[];
@@ -11,17 +12,20 @@
 </script>
 
 <section aria-labelledby="former-members">
-  <h2 id="former-members">No longer in the team</h2>
+  <h2 id="former-members">{t('formerMembers')}</h2>
   <ul>
     {#each members as member (member.memberId)}
       <li data-testid="former-member" data-member={member.memberId}>
         <strong>{writerWords(writerAt(member))}</strong>
         {#if member.status === 'left'}
-          left
+          {t('formerLeft')}
         {:else if member.removed === null}
-          removed
+          {t('formerRemoved')}
         {:else}
-          removed by {writerWords(writerBy(member.removed))}, <RelativeTime at={member.removed.at} />
+          <TimeMessage
+            parts={t.rich('formerRemovedBy', { name: writerWords(writerBy(member.removed)) })}
+            at={member.removed.at}
+          />
         {/if}
       </li>
     {/each}

@@ -3,9 +3,11 @@
   import type { InviteInfo, MemberInfo } from '../../../main/contract/index.ts';
   import Button from '../../ui/Button.svelte';
   import MemberWords from '../../ui/MemberWords.svelte';
-  import RelativeTime from '../../context/RelativeTime.svelte';
 
   import { writerBy, writerWords } from '../../client/writer.ts';
+  import Message from '../../ui/Message.svelte';
+  import TimeMessage from './TimeMessage.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     invite: InviteInfo;
@@ -21,17 +23,22 @@
   {#if invite.used === null}
     <MailOpen size={18} aria-hidden="true" />
     <div>
-      <p>Open: whoever has it can join, until it stops working <RelativeTime at={invite.expiresAt} />.</p>
-      {#if invite.madeAt !== null}<p class="quiet">Made <RelativeTime at={invite.madeAt} /></p>{/if}
+      <p><TimeMessage parts={t.rich('invitationOpen')} at={invite.expiresAt} /></p>
+      {#if invite.madeAt !== null}<p class="quiet">
+          <TimeMessage parts={t.rich('invitationMade')} at={invite.madeAt} />
+        </p>{/if}
     </div>
-    <Button {busy} data-testid="withdraw-invite" onclick={onWithdraw}>Withdraw</Button>
+    <Button {busy} data-testid="withdraw-invite" onclick={onWithdraw}>{t('withdraw')}</Button>
   {:else}
+    {@const name = invite.used.byName === '' ? t('unknownDevice') : writerWords(writerBy(invite.used))}
     <span class="used"><UserCheck size={18} aria-hidden="true" /></span>
     <div>
       <p>
-        Used by <strong>
-          {invite.used.byName === '' ? 'a device that has not been heard of since' : writerWords(writerBy(invite.used))}
-        </strong>{#if invite.used.at !== null}, <RelativeTime at={invite.used.at} />{/if}
+        {#if invite.used.at === null}
+          <Message parts={t.rich('usedBy', { name })} />
+        {:else}
+          <TimeMessage parts={t.rich('usedByAt', { name })} at={invite.used.at} />
+        {/if}
       </p>
       {#if member !== null}<MemberWords words={member.words} />{/if}
     </div>

@@ -10,40 +10,38 @@
   import { Invitations } from './invitation.svelte.ts';
   import { notify } from '../../ui/notices.ts';
   import InvitationItem from './InvitationItem.svelte';
+  import { t } from './messages.ts';
 
   const app = getApp();
-  const invitations = new Invitations({
-    client: app.client,
-    onWithdrawn: () => notify('success', 'Invitation withdrawn. Nobody gets in by it.'),
-  });
+  const invitations = new Invitations({ client: app.client, onWithdrawn: () => notify('success', t('withdrawn')) });
   void invitations.refresh();
   onDestroy(app.onEvent(({ type }) => void (type === 'members' && invitations.refresh())));
   onDestroy(app.onReconnect(() => void invitations.refresh()));
 </script>
 
 <Drawer
-  title="Invitations"
-  description="Made on this device, until they stop working. Those of other devices are listed there."
+  title={t('invitations')}
+  description={t('invitationsText')}
   testid="invitations"
   onClose={() => app.overlays.close()}
 >
   <div class="body">
     {#if invitations.error !== null}<p class="error" role="alert">{invitations.error}</p>{/if}
     {#if invitations.all === null}
-      {#if invitations.error === null}<p class="quiet"><Spinner /> Asking…</p>{/if}
+      {#if invitations.error === null}<p class="quiet"><Spinner /> {t('invitationsLoading')}</p>{/if}
     {:else if invitations.all.length === 0}
-      <EmptyState title="No invitation is open" text="Nobody can join by an invitation of this device now.">
+      <EmptyState title={t('noInvitations')} text={t('noInvitationsText')}>
         {#snippet icon()}<MailX />{/snippet}
         {#snippet action()}<Button
             variant="primary"
             data-testid="invitations-invite"
             onclick={() => app.overlays.show('invite')}
           >
-            Invite
+            {t('invite')}
           </Button>{/snippet}
       </EmptyState>
     {:else}
-      <ul aria-label="Invitations">
+      <ul aria-label={t('invitations')}>
         {#each invitations.all as invite (invite.inviteId)}
           <InvitationItem
             {invite}

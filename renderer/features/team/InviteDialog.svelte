@@ -4,25 +4,27 @@
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import MemberWords from '../../ui/MemberWords.svelte';
-  import RelativeTime from '../../context/RelativeTime.svelte';
   import Spinner from '../../ui/Spinner.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { Invitation } from './invitation.svelte.ts';
   import Later from '../../ui/Later.svelte';
+  import Message from '../../ui/Message.svelte';
+  import TimeMessage from './TimeMessage.svelte';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const invitation = new Invitation(app.client);
   void invitation.create();
   onDestroy(app.onEvent(({ type }) => void (type === 'members' && invitation.look())));
 
-  const comer = $derived(app.members.find(({ memberId }) => memberId === invitation.used?.by) ?? null);
+  const joiner = $derived(app.members.find(({ memberId }) => memberId === invitation.used?.by) ?? null);
   const qrCode = () => import('../../ui/qr/QrCode.svelte');
 </script>
 
 <Dialog
   open
-  title={`Invite to ${app.status?.team?.name ?? 'the team'}`}
-  description="Send this link to one teammate on the same network, in a message that only they can read. Whoever has it can join."
+  title={t('inviteTitle', { team: app.status?.team?.name ?? t('theTeam') })}
+  description={t('inviteText')}
   testid="invite-dialog"
   onClose={() => app.overlays.close()}
 >
@@ -31,57 +33,53 @@
       <input
         readonly
         value={invitation.made.invite}
-        aria-label="Invitation link"
+        aria-label={t('inviteLink')}
         data-testid="invite-link"
         onfocus={(event) => event.currentTarget.select()}
       />
       <Button variant="primary" data-testid="copy-invite" onclick={() => void invitation.copy()}>
-        {#if invitation.copied}<Check aria-hidden="true" />Copied{:else}<Copy aria-hidden="true" />Copy{/if}
+        {#if invitation.copied}<Check aria-hidden="true" />{t('copied')}{:else}<Copy aria-hidden="true" />{t(
+            'copy',
+          )}{/if}
       </Button>
     </div>
     <div class="picture">
       <div class="code">
         <Later load={qrCode}>
-          {#snippet children(QrCode)}<QrCode
-              text={invitation.made?.invite ?? ''}
-              label="QR code of the invitation link"
-            />{/snippet}
+          {#snippet children(QrCode)}<QrCode text={invitation.made?.invite ?? ''} label={t('inviteQrCode')} />{/snippet}
         </Later>
       </div>
       <p class="fine">
-        Or show this picture: a photo or a screenshot of it is enough to join. The part of the link after <code>
-          join/
-        </code> works alone, too.
+        <Message parts={t.rich('inviteByPicture')} />
       </p>
     </div>
     {#if app.self !== null}
       <section aria-labelledby="own-words">
-        <h3 id="own-words">Your teammate should see these words</h3>
+        <h3 id="own-words">{t('ownWords')}</h3>
         <MemberWords words={app.self.words} large testid="own-words" />
       </section>
     {/if}
     <div role="status">
       {#if invitation.used === null}
         <p class="fine" data-testid="invite-expiry">
-          It stops working <RelativeTime at={invitation.made.expiresAt} />. Keep this device on until your teammate is
-          in.
+          <TimeMessage parts={t.rich('inviteExpiry')} at={invitation.made.expiresAt} />
         </p>
       {:else}
         <p class="came" data-testid="invite-used">
           <UserCheck size={16} aria-hidden="true" /><span>
-            <strong>{comer?.name ?? 'Your teammate'}</strong> came in by it.
+            <Message parts={t.rich('inviteUsedBy', { name: joiner?.name ?? t('yourTeammate') })} />
           </span>
         </p>
-        {#if comer !== null}<MemberWords words={comer.words} testid="comer-words" />{/if}
+        {#if joiner !== null}<MemberWords words={joiner.words} testid="comer-words" />{/if}
       {/if}
     </div>
   {:else if invitation.error === null}
-    <p class="fine"><Spinner /> Making a link…</p>
+    <p class="fine"><Spinner /> {t('creatingInvite')}</p>
   {/if}
   {#if invitation.error !== null}<p class="error" role="alert">{invitation.error}</p>{/if}
   {#if invitation.used !== null}
     <div class="again">
-      <Button data-testid="invite-another" onclick={() => void invitation.create()}>Invite another</Button>
+      <Button data-testid="invite-another" onclick={() => void invitation.create()}>{t('inviteAnother')}</Button>
     </div>
   {/if}
 </Dialog>

@@ -2,7 +2,7 @@
   /** A picture of the QR code: chosen, or pasted anywhere on the page. */
   import { QrCode } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
-  import { InvitePicture } from './invite-picture.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     onText: (text: string) => void;
@@ -10,22 +10,33 @@
   }
   let { onText, disabled }: Props = $props();
 
-  const picture = new InvitePicture((text) => onText(text));
+  let busy = $state(false);
+  let error = $state<string | null>(null);
   let input = $state<HTMLInputElement>();
 
-  function take(file: File | undefined): void {
-    if (file !== undefined && !disabled) void picture.take(file);
+  async function read(file: File | undefined): Promise<void> {
+    if (file === undefined || disabled || busy) return;
+    busy = true;
+    error = null;
+    try {
+      const { readPicture } = await import('../../ui/qr/read-picture.ts');
+      onText(await readPicture(file));
+    } catch (thrown) {
+      error = thrown instanceof Error ? thrown.message : String(thrown);
+    } finally {
+      busy = false;
+    }
   }
 
   function onpaste(event: ClipboardEvent): void {
     const file = [...(event.clipboardData?.files ?? [])].find(({ type }) => type.startsWith('image/'));
     if (file === undefined) return;
     event.preventDefault();
-    take(file);
+    void read(file);
   }
 
   function onchange({ currentTarget }: Event & { readonly currentTarget: HTMLInputElement }): void {
-    take(currentTarget.files?.[0]);
+    void read(currentTarget.files?.[0]);
     // The same file may be chosen again.
     currentTarget.value = '';
   }
@@ -43,12 +54,12 @@
     data-testid="invite-picture-file"
     {onchange}
   />
-  <Button variant="ghost" {disabled} busy={picture.busy} data-testid="invite-picture" onclick={() => input?.click()}>
-    <QrCode aria-hidden="true" />From a picture of the QR code…
+  <Button variant="ghost" {disabled} {busy} data-testid="invite-picture" onclick={() => input?.click()}>
+    <QrCode aria-hidden="true" />{t('fromPicture')}
   </Button>
-  <span class="hint">or paste one</span>
+  <span class="hint">{t('orPaste')}</span>
 </div>
-{#if picture.error !== null}<p class="error" role="alert" data-testid="invite-picture-error">{picture.error}</p>{/if}
+{#if error !== null}<p class="error" role="alert" data-testid="invite-picture-error">{error}</p>{/if}
 
 <style>
   .picture {

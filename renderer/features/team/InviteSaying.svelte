@@ -3,8 +3,10 @@
   import { TriangleAlert } from '@lucide/svelte';
   import type { InviteFacts } from '../../../main/contract/index.ts';
   import MemberWords from '../../ui/MemberWords.svelte';
-  import RelativeTime from '../../context/RelativeTime.svelte';
   import { getApp } from '../../context/app.svelte.ts';
+  import Message from '../../ui/Message.svelte';
+  import TimeMessage from './TimeMessage.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     facts: InviteFacts;
@@ -14,21 +16,22 @@
   const isOver = $derived(Date.parse(facts.expiresAt) <= app.clock.nowMs);
 </script>
 
-<section aria-label="What the invitation says" data-testid="invite-saying">
+<section aria-label={t('inviteContent')} data-testid="invite-saying">
   <p>
-    Into the team <strong><bdi data-testid="invite-team">{facts.teamName}</bdi></strong>, by the device with these
-    words:
+    <Message parts={t.rich('inviteInto', { team: facts.teamName })}>
+      {#snippet team(text: string)}<strong><bdi data-testid="invite-team">{text}</bdi></strong>{/snippet}
+    </Message>
   </p>
   <MemberWords words={facts.words} large testid="invite-words" />
-  <p class="fine">Compare with the words on the inviting device. If one differs, do not join.</p>
+  <p class="fine">{t('compareWithInviter')}</p>
   {#if isOver}
     <p class="over" data-testid="invite-over">
       <TriangleAlert size={15} aria-hidden="true" /><span>
-        It stopped working <RelativeTime at={facts.expiresAt} />, by this device’s clock. Ask for a new one.
+        <TimeMessage parts={t.rich('inviteExpired')} at={facts.expiresAt} />
       </span>
     </p>
   {:else}
-    <p class="fine">It stops working <RelativeTime at={facts.expiresAt} />.</p>
+    <p class="fine"><TimeMessage parts={t.rich('inviteExpires')} at={facts.expiresAt} /></p>
   {/if}
 </section>
 

@@ -7,6 +7,7 @@
   import { Welcome } from './team.svelte.ts';
   import InviteSaying from './InviteSaying.svelte';
   import PersonField from './PersonField.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     invite: string;
@@ -27,16 +28,12 @@
 
 <Dialog
   open
-  title={team === null
-    ? 'Join a team with this link?'
-    : isOwn
-      ? 'This device is in that team already'
-      : 'This device is in a team already'}
+  title={team === null ? t('linkTitle') : isOwn ? t('linkToOwnTeamTitle') : t('linkToOtherTeamTitle')}
   description={team === null
-    ? 'A link asks this device to become a member of a team. Join only if a teammate gave it to you: all members can read and change what is written in a team.'
+    ? t('linkText')
     : isOwn
-      ? `The link leads into “${team.name}”. Open it on a device that is to join.`
-      : `It is a member of “${team.name}”, and a device is in one team at a time. To use the link, leave that team first.`}
+      ? t('linkToOwnTeam', { team: team.name })
+      : t('linkToOtherTeam', { team: team.name })}
   testid="join-link-dialog"
   onClose={close}
 >
@@ -48,7 +45,7 @@
   {#if team === null && welcome.reading.error === null}<PersonField {welcome} />{/if}
   {#if welcome.reading.error !== null}<p class="error" role="alert">{welcome.reading.error}</p>{/if}
   {#if welcome.error !== null}<p class="error" role="alert">{welcome.error}</p>{/if}
-  <p role="status">{welcome.busy ? 'Reaching the inviting device…' : ''}</p>
+  <p role="status">{welcome.busy ? t('reachingInviter') : ''}</p>
   {#snippet footer()}
     {#if team === null}<Button
         variant="primary"
@@ -57,9 +54,9 @@
         disabled={welcome.reading.error !== null}
         onclick={() => void welcome.submit()}
       >
-        Join the team
+        {t('submitJoin')}
       </Button>{/if}
-    <Button data-testid="join-link-cancel" onclick={close}>{team === null ? 'Not now' : 'Close'}</Button>
+    <Button data-testid="join-link-cancel" onclick={close}>{team === null ? t('notNow') : t('close')}</Button>
   {/snippet}
 </Dialog>
 

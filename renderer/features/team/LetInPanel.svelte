@@ -7,6 +7,8 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { notify } from '../../ui/notices.ts';
   import { getPairingHost } from './pairing-host.svelte.ts';
+  import Message from '../../ui/Message.svelte';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const pairingHost = getPairingHost();
@@ -18,27 +20,26 @@
 
   async function answer(isWelcome: boolean): Promise<void> {
     const name = await pairingHost.answer(isWelcome);
-    if (name !== null) notify('success', `${name} is let in.`);
+    if (name !== null) notify('success', t('guestAdmitted', { name }));
   }
 </script>
 
-<section class={{ asked: asking !== null }} aria-label="Let somebody in" data-testid="let-in">
+{#snippet name(text: string)}<bdi>{text}</bdi>{/snippet}
+
+<section class={{ asked: asking !== null }} aria-label={t('letSomebodyIn')} data-testid="let-in">
   <span class="icon" aria-hidden="true"><DoorOpen /></span>
   <div class="text" role="status">
     {#if asking !== null && who !== null}
-      <h2><bdi>{who.who}</bdi>{who.where} wants to join</h2>
-      <p>Look at that screen. Does it show the same six words?</p>
+      <h2><Message parts={t.rich('wantsToJoin', who)} {name} /></h2>
+      <p>{t('compareWithGuest')}</p>
     {:else if pairingHost.info.openUntil !== null}
-      <h2>Waiting for a computer nearby</h2>
+      <h2>{t('pairingOpen')}</h2>
       <p>
-        It finds “{app.status?.team?.name}” under “Teams near you” when Ringleaf starts there. Open for {minutes} more {minutes ===
-        1
-          ? 'minute'
-          : 'minutes'}.
+        {t('pairingOpenText', { team: app.status?.team?.name ?? '', minutes })}
       </p>
     {:else}
-      <h2>Is somebody beside you?</h2>
-      <p>Their computer can join without a link, as long as both are in the same network.</p>
+      <h2>{t('pairingClosed')}</h2>
+      <p>{t('pairingClosedText')}</p>
     {/if}
     {#if pairingHost.error !== null}<p class="error" role="alert" data-testid="let-in-error">
         {pairingHost.error}
@@ -46,21 +47,21 @@
   </div>
   {#if asking !== null}
     <div class="words"><MemberWords words={asking.words} large testid="let-in-words" /></div>
-    <p class="warning">If one word differs, or nobody you know is asking, choose “No”.</p>
+    <p class="warning">{t('refuseGuestHint')}</p>
   {/if}
   <div class="actions">
     {#if asking !== null}
-      <Button data-testid="let-in-no" disabled={pairingHost.busy} onclick={() => void answer(false)}>No</Button>
+      <Button data-testid="let-in-no" disabled={pairingHost.busy} onclick={() => void answer(false)}>{t('no')}</Button>
       <Button variant="primary" data-testid="let-in-yes" disabled={pairingHost.busy} onclick={() => void answer(true)}>
-        Same words: let in
+        {t('sameWordsAdmit')}
       </Button>
     {:else if pairingHost.info.openUntil !== null}
       <Button data-testid="let-in-stop" disabled={pairingHost.busy} onclick={() => void pairingHost.close()}>
-        Stop
+        {t('stop')}
       </Button>
     {:else}
       <Button data-testid="let-in-open" busy={pairingHost.busy} onclick={() => void pairingHost.open()}>
-        Let somebody in
+        {t('letSomebodyIn')}
       </Button>
     {/if}
   </div>

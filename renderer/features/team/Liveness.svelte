@@ -3,33 +3,32 @@
   import type { MemberInfo } from '../../../main/contract/index.ts';
   import { seenWords } from '../../ui/time.ts';
   import { getApp } from '../../context/app.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     member: MemberInfo;
   }
   let { member }: Props = $props();
 
-  const looks = {
-    alive: { icon: CircleCheck, words: 'Here' },
-    suspect: { icon: CircleHelp, words: 'Not answering' },
-    down: { icon: CircleOff, words: 'Away' },
-  };
+  const ICONS = { alive: CircleCheck, suspect: CircleHelp, down: CircleOff };
   /** Whoever was just let in begins anew with its network: that is no trouble yet. */
-  const isComing = $derived(member.status === 'joining' && member.liveness === 'suspect');
-  const look = $derived(isComing ? { icon: CircleDashed, words: 'Connecting' } : looks[member.liveness]);
+  const isConnecting = $derived(member.status === 'joining' && member.liveness === 'suspect');
+  const Icon = $derived(isConnecting ? CircleDashed : ICONS[member.liveness]);
   const app = getApp();
   const heard = $derived.by(() => {
-    if (member.self || isComing || member.liveness === 'alive') return '';
+    if (member.self || isConnecting || member.liveness === 'alive') return '';
     return member.lastHeardMs === null
-      ? 'Not seen yet'
-      : `Last seen ${seenWords(app.clock.nowMs - member.lastHeardMs, app.clock.nowMs)}`;
+      ? t('neverSeen')
+      : t('lastSeen', { when: seenWords(app.clock.nowMs - member.lastHeardMs, app.clock.nowMs) });
   });
 </script>
 
-<div class={['liveness', !isComing && member.liveness]}>
-  <look.icon size={16} aria-hidden="true" />
+<div class={['liveness', !isConnecting && member.liveness]}>
+  <Icon size={16} aria-hidden="true" />
   <span>
-    <span class="word" data-testid="liveness">{look.words}</span>
+    <span class="word" data-testid="liveness">
+      {isConnecting ? t('connecting') : t('liveness', { liveness: member.liveness })}
+    </span>
     <span class="heard" data-testid="last-heard">{heard}</span>
   </span>
 </div>

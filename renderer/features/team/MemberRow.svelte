@@ -9,6 +9,7 @@
   import { writerAt, writerParts, writerShort, writerWords } from '../../client/writer.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import Liveness from './Liveness.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     member: MemberInfo;
@@ -19,11 +20,8 @@
 
   const writer = $derived(writerAt(member));
   const parts = $derived(writerParts(writer));
-  const statusWords = { joining: 'Joining', up: 'Member', leaving: 'Leaving', left: 'Left', removed: 'Removed' };
+
   const warning = $derived(member.self ? null : clockWarning(member));
-  const hints = $derived(
-    member.hintsFor === 1 ? '1 change waits for it' : `${member.hintsFor.toLocaleString()} changes wait for it`,
-  );
 </script>
 
 <li data-testid="member" data-member={member.memberId} data-liveness={member.liveness}>
@@ -31,26 +29,28 @@
   <div class="who">
     <h2>
       <span>{parts.who}<span class="device">{parts.where}</span></span>
-      {#if member.role === 'founder'}<Badge>Founder</Badge>{/if}
-      {#if member.self}<Badge tone="ok">This device</Badge>{/if}
-      {#if member.status !== 'up'}<Badge tone="warn">{statusWords[member.status]}</Badge>{/if}
+      {#if member.role === 'founder'}<Badge>{t('founder')}</Badge>{/if}
+      {#if member.self}<Badge tone="ok">{t('thisDevice')}</Badge>{/if}
+      {#if member.status !== 'up'}<Badge tone="warn">{t('memberStatus', { status: member.status })}</Badge>{/if}
     </h2>
     {#if member.self && member.person === null}<p class="nobody">
-        <a href={hrefOf({ screen: 'settings' })} data-testid="say-person">Add your name</a>
+        <a href={hrefOf({ screen: 'settings' })} data-testid="say-person">{t('addName')}</a>
       </p>{/if}
   </div>
   <div class="alive"><Liveness {member} /></div>
   {#if warning !== null}<p class="warning" data-testid="clock-warning">{warning}</p>{/if}
   <div class="rest">
-    {#if member.hintsFor > 0}<Badge tone="warn" data-testid="hints-for">{hints}</Badge>{/if}
+    {#if member.hintsFor > 0}<Badge tone="warn" data-testid="hints-for">
+        {t('hintsQueued', { count: member.hintsFor })}
+      </Badge>{/if}
     {#if !member.self && onRemove !== undefined}
       <Button
         variant="ghost"
         data-testid="remove-member"
-        aria-label={`Remove ${writerWords(writer)}…`}
+        aria-label={t('removeMember', { name: writerWords(writer) })}
         onclick={onRemove}
       >
-        <UserMinus aria-hidden="true" />Remove…
+        <UserMinus aria-hidden="true" />{t('removeButton')}
       </Button>
     {/if}
   </div>

@@ -5,6 +5,8 @@
   import type { Neighbours } from './neighbours.svelte.ts';
   import type { Welcome } from './team.svelte.ts';
   import PersonField from './PersonField.svelte';
+  import Message from '../../ui/Message.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     neighbours: Neighbours;
@@ -17,13 +19,14 @@
   let { neighbours, welcome, asksAbove, isNext }: Props = $props();
 </script>
 
+{#snippet name(text: string)}<bdi>{text}</bdi>{/snippet}
+
 <section aria-labelledby="near-you" data-testid="near-you">
-  <h2 id="near-you"><Radar size={16} aria-hidden="true" />Teams near you</h2>
+  <h2 id="near-you"><Radar size={16} aria-hidden="true" />{t('teamsNearby')}</h2>
   {#if asksAbove}<PersonField {welcome} {isNext} />{/if}
   {#if neighbours.info.neighbours.length === 0}
     <p class="hint">
-      None yet. A teammate beside you chooses <strong>Team</strong>, <strong>Let somebody in</strong>, and the team is
-      listed here.
+      <Message parts={t.rich('noTeamsNearby')} />
     </p>
   {:else}
     <ul>
@@ -31,9 +34,11 @@
         <li data-testid="neighbour">
           <span class="names">
             <strong><bdi>{neighbour.team}</bdi></strong>
-            {#if neighbour.person !== null}<span class="hint"><bdi>{neighbour.person}</bdi> lets you in</span>{/if}
+            {#if neighbour.person !== null}<span class="hint">
+                <Message parts={t.rich('letsYouIn', { person: neighbour.person })} {name} />
+              </span>{/if}
             {#if neighbours.isDouble(neighbour)}<span class="double">
-                <TriangleAlert size={14} aria-hidden="true" />Two devices say this. Compare the words well.
+                <TriangleAlert size={14} aria-hidden="true" />{t('duplicateTeam')}
               </span>{/if}
           </span>
           <Button
@@ -42,7 +47,7 @@
             data-testid="ask-neighbour"
             onclick={() => void neighbours.ask(neighbour, welcome.who)}
           >
-            Ask to join
+            {t('askToJoin')}
           </Button>
         </li>
       {/each}

@@ -2,6 +2,7 @@
   /** The person who comes in with this device. Optional; an earlier name is there already. */
   import Field from '../../ui/Field.svelte';
   import type { Welcome } from './team.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     welcome: Welcome;
@@ -12,10 +13,10 @@
 </script>
 
 <Field
-  label="Your name"
+  label={t('personName')}
   bind:value={welcome.person}
-  placeholder="Anna Berg"
-  hint="Optional. Your team sees it beside what you write."
+  placeholder={t('personNameExample')}
+  hint={t('personNameHint')}
   error={welcome.personError}
   disabled={welcome.busy}
   data-testid="welcome-person"

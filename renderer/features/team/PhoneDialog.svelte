@@ -3,11 +3,13 @@
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import Field from '../../ui/Field.svelte';
-  import RelativeTime from '../../context/RelativeTime.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { PhoneAdding, type PhoneList } from './phones.svelte.ts';
   import Later from '../../ui/Later.svelte';
+  import Message from '../../ui/Message.svelte';
+  import TimeMessage from './TimeMessage.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     list: PhoneList;
@@ -17,7 +19,7 @@
 
   const app = getApp();
   const person = app.status?.person ?? null;
-  const adding = new PhoneAdding(app.client, person === null ? 'Phone' : `${person}’s phone`);
+  const adding = new PhoneAdding(app.client, person === null ? t('phone') : t('personsPhone', { person }));
   const hosts = $derived(list.all?.hosts ?? []);
   const came = $derived(adding.cameIn(list.all));
   const step = $derived(adding.made === null ? 'name' : came === undefined ? 'code' : 'done');
@@ -29,27 +31,25 @@
   }
 </script>
 
-<Dialog open title="Use a phone" {step} testid="phone-dialog" {onClose}>
+<Dialog open title={t('phoneTitle')} {step} testid="phone-dialog" {onClose}>
   {#if adding.made === null}
     <form onsubmit={submit}>
       <p>
-        Its browser opens your notes and lists. It can read, write, merge and add photos, under the name of this device.
-        It cannot change the team or any settings.
+        {t('phoneText')}
       </p>
       <p class="open-air" data-testid="phone-warning">
         <TriangleAlert size={16} aria-hidden="true" />
         <span>
-          <strong>Only in a network that you trust.</strong> Between phone and computer nothing is encrypted: others in the
-          same Wi-Fi could read along, and use its key.
+          <Message parts={t.rich('phoneWarning')} />
         </span>
       </p>
-      <Field label="Name of the phone" bind:value={adding.name} data-testid="phone-name" />
+      <Field label={t('phoneName')} bind:value={adding.name} data-testid="phone-name" />
       {#if hosts.length > 1}
         <label>
-          This computer in the phone’s network
+          {t('phoneHost')}
           <select bind:value={adding.host} data-testid="phone-host">
             {#each hosts as host, index (host)}<option value={index === 0 ? '' : host}>
-                {host}{index === 0 ? ' (likely)' : ''}
+                {index === 0 ? t('likelyHost', { host }) : host}
               </option>{/each}
           </select>
         </label>
@@ -63,40 +63,36 @@
           disabled={adding.name.trim() === ''}
           data-testid="show-phone-code"
         >
-          Show the code
+          {t('showCode')}
         </Button>
       </div>
     </form>
   {:else if came === undefined}
     <p>
-      Point the phone’s camera at this picture, and open the address that it finds. The phone has to be in the same
-      network.
+      {t('scanCode')}
     </p>
     <div class="code">
       <Later load={qrCode}>
-        {#snippet children(QrCode)}<QrCode
-            text={adding.made?.url ?? ''}
-            label="QR code with the address for the phone"
-          />{/snippet}
+        {#snippet children(QrCode)}<QrCode text={adding.made?.url ?? ''} label={t('phoneQrCode')} />{/snippet}
       </Later>
     </div>
     <input
       readonly
       value={adding.made.url}
-      aria-label="Address for the phone"
+      aria-label={t('phoneAddress')}
       data-testid="phone-address"
       onfocus={(event) => event.currentTarget.select()}
     />
     <p class="fine" role="status">
-      It lets one phone in, and stops working <RelativeTime at={adding.made.expiresAt} />.
+      <TimeMessage parts={t.rich('phoneCodeExpiry')} at={adding.made.expiresAt} />
     </p>
   {:else}
     <p class="came" role="status" data-testid="phone-came">
       <Check size={16} aria-hidden="true" /><span>
-        <strong>{visible(came.name)}</strong> is in. Its key is listed under Team, where you can take it back.
+        <Message parts={t.rich('phoneAdded', { name: visible(came.name) })} />
       </span>
     </p>
-    <div class="end"><Button variant="primary" onclick={onClose}>Done</Button></div>
+    <div class="end"><Button variant="primary" onclick={onClose}>{t('done')}</Button></div>
   {/if}
 </Dialog>
 

@@ -4,11 +4,12 @@
   import { onDestroy } from 'svelte';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
-  import RelativeTime from '../../context/RelativeTime.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { PhoneList } from './phones.svelte.ts';
   import PhoneDialog from './PhoneDialog.svelte';
+  import TimeMessage from './TimeMessage.svelte';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const list = new PhoneList(app.client);
@@ -19,44 +20,42 @@
   const phones = $derived(list.all?.phones ?? []);
 
   $effect(() =>
-    app.actions.offer([{ id: 'use-phone', label: 'Use a phone…', detail: 'Team', run: () => (isAdding = true) }]),
+    app.actions.offer([{ id: 'use-phone', label: t('usePhone'), detail: t('team'), run: () => (isAdding = true) }]),
   );
 </script>
 
 <section aria-labelledby="phones" data-testid="phones">
   <header>
     <div>
-      <h2 id="phones">Phones</h2>
+      <h2 id="phones">{t('phones')}</h2>
       <p>
-        {phones.length === 0
-          ? 'A phone in this network can tick a list and add a photo, in its browser.'
-          : 'They come in through this device while it is on.'}
+        {phones.length === 0 ? t('noPhonesText') : t('phonesText')}
       </p>
     </div>
     <Button data-testid="use-phone" onclick={() => (isAdding = true)}>
-      <Smartphone aria-hidden="true" />Use a phone…
+      <Smartphone aria-hidden="true" />{t('usePhone')}
     </Button>
   </header>
   {#if list.all?.trouble}<p class="trouble" role="status">{list.all.trouble}</p>{/if}
   {#if list.error !== null}<p class="error" role="alert">{list.error}</p>{/if}
   {#if phones.length > 0}
-    <ul aria-label="Phones">
+    <ul aria-label={t('phones')}>
       {#each phones as phone (phone.phoneId)}
         <li data-testid="phone">
           <strong>{visible(phone.name)}</strong>
           <span class="seen">
-            {#if phone.isHere}<Badge tone="ok">Here</Badge>
-            {:else if phone.seenAt === null}Its code has not been scanned yet
-            {:else}Last there <RelativeTime at={phone.seenAt} />{/if}
+            {#if phone.isHere}<Badge tone="ok">{t('phoneOnline')}</Badge>
+            {:else if phone.seenAt === null}{t('phoneNotScanned')}
+            {:else}<TimeMessage parts={t.rich('phoneLastSeen')} at={phone.seenAt} />{/if}
           </span>
           <Button
             variant="ghost"
             busy={list.busy === phone.phoneId}
             data-testid="take-phone-back"
-            aria-label={`Take back the key of ${visible(phone.name)}`}
+            aria-label={t('revokePhone', { name: visible(phone.name) })}
             onclick={() => void list.takeBack(phone)}
           >
-            Take back its key
+            {t('revokePhoneButton')}
           </Button>
         </li>
       {/each}

@@ -3,6 +3,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { Welcome } from './team.svelte.ts';
   import WelcomeForm from './WelcomeForm.svelte';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const welcome = new Welcome(app);
@@ -12,8 +13,8 @@
 
 <Dialog
   open
-  title="Join a team"
-  description="This device becomes a new member. What it keeps now is set aside in its data folder, and no longer shown here."
+  title={t('joinMode')}
+  description={t('rejoinText')}
   testid="rejoin-dialog"
   onClose={() => app.overlays.close()}
 >

@@ -16,6 +16,7 @@
   import MemberRow from './MemberRow.svelte';
   import PhoneSection from './PhoneSection.svelte';
   import Unanswered from '../../context/Unanswered.svelte';
+  import { t } from './messages.ts';
 
   const app = getApp();
   const departure = new Departure(app, (words) => notify('success', words));
@@ -47,8 +48,8 @@
     app.actions.offer([
       {
         id: 'leave-team',
-        label: 'Leave the team…',
-        detail: 'Team',
+        label: t('leaveAction'),
+        detail: t('team'),
         can: () => !isOut,
         run: () => departure.ask({ kind: 'leave' }),
       },
@@ -63,32 +64,31 @@
     <div>
       <h1>{app.status?.team?.name}</h1>
       {#if members.length > 0}<p>
-          {alive} of {members.length}
-          {members.length === 1 ? 'device' : 'devices'} here now
+          {t('devicesOnline', { alive, count: members.length })}
         </p>{/if}
     </div>
     <div class="actions">
       <Button variant="ghost" data-testid="open-doctor" onclick={() => app.overlays.show('doctor')}>
-        <Stethoscope aria-hidden="true" />Connection help
+        <Stethoscope aria-hidden="true" />{t('connectionHelp')}
       </Button>
       {#if isOut}
         <Button variant="primary" data-testid="rejoin" onclick={() => app.overlays.show('rejoin')}>
-          <UserPlus aria-hidden="true" />Join again…
+          <UserPlus aria-hidden="true" />{t('rejoin')}
         </Button>
       {:else}
         <Button variant="ghost" data-testid="leave-team" onclick={() => departure.ask({ kind: 'leave' })}>
-          <LogOut aria-hidden="true" />Leave team…
+          <LogOut aria-hidden="true" />{t('leaveButton')}
         </Button>
         <Button variant="ghost" data-testid="open-invitations" onclick={() => app.overlays.show('invitations')}>
-          <MailOpen aria-hidden="true" />Invitations{#if open > 0}&nbsp;<Badge
+          <MailOpen aria-hidden="true" />{t('invitations')}{#if open > 0}&nbsp;<Badge
               tone="info"
               data-testid="invitations-open"
             >
-              {open} open
+              {t('openInvitations', { count: open })}
             </Badge>{/if}
         </Button>
         <Button variant="primary" data-testid="invite" onclick={() => app.overlays.show('invite')}>
-          <UserPlus aria-hidden="true" />Invite
+          <UserPlus aria-hidden="true" />{t('invite')}
         </Button>
       {/if}
     </div>
@@ -96,13 +96,13 @@
   {#if !isOut}<LetInPanel />{/if}
   {#if app.members.length === 0}
     <Unanswered
-      waiting="Reading who is in the team…"
-      title="Who is in the team is not known"
+      waiting={t('membersLoading')}
+      title={t('membersUnknown')}
       trouble={app.trouble}
       onRetry={() => void app.refreshTeam()}
     />
   {/if}
-  <ul aria-label="People and devices">
+  <ul aria-label={t('members')}>
     {#each members as member (member.memberId)}<MemberRow
         {member}
         onRemove={isOut ? undefined : () => departure.ask({ kind: 'remove', member })}
@@ -110,25 +110,21 @@
   </ul>
   {#if members.length > 0}
     <p class="meaning" data-testid="words-meaning">
-      <Fingerprint size={14} aria-hidden="true" />The six words under a device are its own. Whoever joins sees those of
-      the device that invited, and can compare them with these.
+      <Fingerprint size={14} aria-hidden="true" />{t('sixWordsHint')}
     </p>
   {/if}
   {#if former.length > 0}<FormerMembers members={former} />{/if}
   {#if alone && !isOut}
     <!-- No taller than its words: more follows below. -->
     <div class="alone">
-      <EmptyState
-        title="You are alone so far"
-        text="With a second device, everything has a copy that survives this one. Invite a teammate, or your own other computer."
-      >
+      <EmptyState title={t('alone')} text={t('aloneText')}>
         {#snippet icon()}<UserPlus />{/snippet}
       </EmptyState>
     </div>
   {/if}
   {#if !isOut}<PhoneSection />{/if}
 </div>
-<DepartureDialog {departure} team={app.status?.team?.name ?? 'the team'} />
+<DepartureDialog {departure} team={app.status?.team?.name ?? t('theTeam')} />
 
 <style>
   .team {

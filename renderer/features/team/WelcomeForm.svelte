@@ -6,6 +6,7 @@
   import InvitePictureField from './InvitePictureField.svelte';
   import InviteSaying from './InviteSaying.svelte';
   import PersonField from './PersonField.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     welcome: Welcome;
@@ -14,6 +15,7 @@
   }
   let { welcome, asksBelow = true }: Props = $props();
 
+  const LINK_EXAMPLE = 'ringleaf://join/…';
   const joining = $derived(welcome.mode === 'join');
 
   $effect(() => {
@@ -37,10 +39,10 @@
 <form {onsubmit} aria-busy={welcome.busy}>
   {#if joining}
     <Field
-      label="Invitation link or code"
+      label={t('inviteField')}
       bind:value={welcome.invite}
-      placeholder="ringleaf://join/…"
-      hint="A teammate makes one under Team, Invite."
+      placeholder={LINK_EXAMPLE}
+      hint={t('inviteFieldHint')}
       error={welcome.error ?? welcome.reading.error}
       disabled={welcome.busy}
       data-testid="invite-input"
@@ -50,9 +52,9 @@
     {#if welcome.reading.facts !== null}<InviteSaying facts={welcome.reading.facts} />{/if}
   {:else}
     <Field
-      label="Name of the team"
+      label={t('teamName')}
       bind:value={welcome.name}
-      placeholder="Orchard"
+      placeholder={t('teamNameExample')}
       error={welcome.error}
       disabled={welcome.busy}
       data-testid="team-name"
@@ -61,11 +63,11 @@
     {#if asksBelow}<PersonField {welcome} />{/if}
   {/if}
   <Button variant="primary" type="submit" busy={welcome.busy} disabled={!welcome.ready} data-testid="welcome-submit">
-    {joining ? 'Join the team' : 'Start the team'}
+    {joining ? t('submitJoin') : t('submitCreate')}
   </Button>
   <p class="progress" role="status" data-testid="welcome-progress">
     {#if welcome.busy}
-      {joining ? 'Reaching the inviting device…' : 'Making the team…'}
+      {joining ? t('reachingInviter') : t('creating')}
     {/if}
   </p>
 </form>

@@ -11,6 +11,8 @@
   import { personPlace, type PersonPlace } from './person-place.ts';
   import WelcomeForm from './WelcomeForm.svelte';
   import WelcomePage from './WelcomePage.svelte';
+  import Message from '../../ui/Message.svelte';
+  import { t } from './messages.ts';
 
   let { banners }: { banners: Snippet } = $props();
   const app = getApp();
@@ -34,30 +36,30 @@
     place = personPlace(field, isTouched);
   });
 
-  const ways = [
-    { mode: 'create', icon: Users, title: 'Start a team', text: 'You are the first; invite the others next.' },
-    { mode: 'join', icon: Link, title: 'Join a team', text: 'With a link or picture from a teammate.' },
-  ] as const;
+  const ways = $derived([
+    { mode: 'create', icon: Users, title: t('createMode'), text: t('createModeText') },
+    { mode: 'join', icon: Link, title: t('joinMode'), text: t('joinModeText') },
+  ] as const);
 </script>
 
 <svelte:window onpointerdowncapture={touch} onkeydowncapture={touch} />
 
 <WelcomePage
   {banners}
-  title={asked === null ? 'Welcome to Ringleaf' : `Join ${asked.team}`}
+  title={asked === null ? t('welcome') : t('joinNamedTeam', { team: asked.team })}
   testid="welcome"
   width="30rem"
   compact={asked !== null || (welcome.mode === 'join' && welcome.reading.facts !== null)}
 >
   {#snippet intro()}<p>
-      Your team's records, on your team's own devices. No server, no account, no lost edit.
+      {t('tagline')}
     </p>{/snippet}
   {#if asked !== null}
     <AskedNeighbour {neighbours} {asked} {welcome} />
   {:else}
     {#if neighbours.info.isLooking}<NeighbourTeams {neighbours} {welcome} {asksAbove} isNext={place.isNext} />{/if}
     <fieldset>
-      <legend class="visually-hidden">How do you want to begin?</legend>
+      <legend class="visually-hidden">{t('howToBegin')}</legend>
       {#each ways as way (way.mode)}
         <label class={{ chosen: welcome.mode === way.mode }}>
           <input
@@ -77,12 +79,9 @@
     <WelcomeForm {welcome} asksBelow={place.asksBelow} />
   {/if}
   <p class="device">
-    This device is called <strong>{app.status?.name}</strong>. <Button
-      variant="ghost"
-      data-testid="welcome-doctor"
-      onclick={() => app.overlays.show('doctor')}
-    >
-      Connection help
+    <Message parts={t.rich('deviceName', { name: app.status?.name ?? '' })} />
+    <Button variant="ghost" data-testid="welcome-doctor" onclick={() => app.overlays.show('doctor')}>
+      {t('connectionHelp')}
     </Button>
   </p>
 </WelcomePage>

@@ -2,6 +2,7 @@
 import type { MemberInfo } from '../../../main/contract/index.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { isCode, messageOf } from '../../client/client.ts';
+import { t } from './messages.ts';
 
 /** The window is not held longer; a leave goes on by itself. */
 const LEAVE_WAITS_MS = 4_000;
@@ -69,16 +70,13 @@ export class Departure {
         if (!alone || !isCode(error, 'BAD_REQUEST')) throw error;
         return client.leave({ force: true, timeoutMs: LEAVE_WAITS_MS });
       });
-    if (status === 'left')
-      this.#announce(`You left the team. What this device kept is in ${setAside ?? 'its data folder'}.`);
-    else
-      this.#announce(
-        `Leaving: handing over to ${waitingFor.map((id) => this.#app.nameOf(id)).join(', ') || 'the others'}, as soon as they are here and have room.`,
-      );
+    const names = waitingFor.map((id) => this.#app.nameOf(id)).join(', ');
+    if (status === 'left') this.#announce(setAside === null ? t('leftTeam') : t('leftTeamInto', { path: setAside }));
+    else this.#announce(names === '' ? t('leaving') : t('leavingTo', { names }));
   }
 
   async #remove({ memberId, name }: MemberInfo): Promise<void> {
     await this.#app.client.removeMember({ member: memberId });
-    this.#announce(`${name} is no longer in the team`);
+    this.#announce(t('memberRemoved', { name }));
   }
 }

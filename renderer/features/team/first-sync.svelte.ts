@@ -1,6 +1,7 @@
 /** How far a device that has just joined is with fetching what it is to keep. */
 import type { Status } from '../../../main/contract/index.ts';
 import { createContext } from 'svelte';
+import { t } from './messages.ts';
 
 /** Sooner, or with less of it here, nobody can tell how long the rest takes. */
 const TOLD_AFTER_MS = 5_000;
@@ -67,19 +68,8 @@ export function firstSyncWords({
   sources,
   minutesLeft,
 }: Pick<FirstSync, 'here' | 'sources' | 'minutesLeft'>): string {
-  const come =
-    here === 0
-      ? 'Nothing is here yet'
-      : here === 1
-        ? 'One note is here'
-        : `${here.toLocaleString()} notes and records are here`;
-  const from =
-    sources === 0
-      ? 'Looking for the others'
-      : `${here === 0 ? 'It' : 'The rest'} comes from ${sources === 1 ? 'one device' : `${sources} devices`}`;
-  const left =
-    minutesLeft === null ? '' : minutesLeft <= 1 ? ', in about a minute' : `, in about ${minutesLeft} minutes`;
-  return `${come}. ${from}${left}.`;
+  const progress = { sources, received: here, minutes: minutesLeft ?? 0 };
+  return `${t('syncReceived', { count: here })} ${t(minutesLeft === null ? 'syncSources' : 'syncSourcesWithEstimate', progress)}`;
 }
 
 export const [getFirstSync, setFirstSync] = createContext<FirstSync>();

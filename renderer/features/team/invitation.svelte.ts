@@ -1,6 +1,7 @@
 /** Getting others into the team: a new invitation, and those that this device has made. */
 import type { InviteInfo, NewInvite } from '../../../main/contract/index.ts';
 import { messageOf, type Client } from '../../client/client.ts';
+import { t } from './messages.ts';
 
 /** How long an invitation may be used. */
 const INVITE_EXPIRES_IN_S = 24 * 3_600;
@@ -43,7 +44,7 @@ export class Invitation {
       await navigator.clipboard.writeText(this.made.invite);
       this.copied = true;
     } catch {
-      this.error = 'The clipboard is not available. Select the link and copy it.';
+      this.error = t('noClipboard');
     }
   }
 }

@@ -1,6 +1,7 @@
 /** Reads an invitation as it is typed, pasted or taken from a picture. */
 import type { InviteFacts } from '../../../main/contract/index.ts';
 import { CallError, messageOf, type Client } from '../../client/client.ts';
+import { t } from './messages.ts';
 
 /** Whoever types on is not told of half a code. */
 const PAUSE_MS = 250;
@@ -33,7 +34,7 @@ export class InviteReading {
     } catch (error) {
       if (turn !== this.#turn) return;
       const isTooLong = error instanceof CallError && error.code === 'BAD_REQUEST';
-      this.error = isTooLong ? 'This is not a Ringleaf invite: it is too long.' : messageOf(error);
+      this.error = isTooLong ? t('inviteTooLong') : messageOf(error);
     }
   }
 }

@@ -15,10 +15,10 @@ export class Welcome {
   invite = $state('');
   readonly reading: InviteReading;
   busy = $state(false);
-  #failure = $state<string | null>(null);
-  readonly personError = $derived(errorOfField(this.#failure, 'person'));
+  #failure = $state.raw<unknown>(null);
+  readonly personError = $derived(this.#failure === null ? null : errorOfField(this.#failure, 'person'));
   /** The refusal, unless it is about the person. */
-  readonly error = $derived(this.personError === null ? this.#failure : null);
+  readonly error = $derived(this.#failure !== null && this.personError === null ? messageOf(this.#failure) : null);
   /** Called once this device is in a team. */
   onDone: () => void = () => undefined;
 
@@ -61,7 +61,7 @@ export class Welcome {
       if (this.#app.router.route === route) this.#app.router.replace({ screen: 'keys' });
       this.onDone();
     } catch (error) {
-      this.#failure = messageOf(error);
+      this.#failure = error;
     } finally {
       this.busy = false;
     }

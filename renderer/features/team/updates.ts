@@ -1,5 +1,6 @@
 /** Whether others of the team run a newer Ringleaf. It is only said: nothing installs itself. */
 import type { MemberInfo } from '../../../main/contract/index.ts';
+import { t } from './messages.ts';
 
 interface NewerRelease {
   readonly release: string;
@@ -15,10 +16,7 @@ export function newerRelease(
   const newer = team.flatMap(({ release }) => (release !== null && compare(release, own) > 0 ? [release] : []));
   const [newest] = newer.toSorted((a, b) => compare(b, a));
   if (newest === undefined) return null;
-  return {
-    release: newest,
-    words: `${newer.length} of ${team.length} devices ${newer.length === 1 ? 'runs' : 'run'} a newer Ringleaf`,
-  };
+  return { release: newest, words: t('newerRelease', { count: newer.length, total: team.length }) };
 }
 
 /** By the numbers of a release; what stands behind a hyphen does not count. */

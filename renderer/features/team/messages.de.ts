@@ -1,0 +1,247 @@
+import type { Translation } from '../../../main/shared/i18n/translator.ts';
+import type { t } from './messages.ts';
+
+export default {
+  team: {
+    team: 'Team',
+    theTeam: 'das Team',
+    back: 'Zurück',
+    no: 'Nein',
+    stop: 'Beenden',
+    cancel: 'Abbrechen',
+    close: 'Schließen',
+    done: 'Fertig',
+    connectionHelp: 'Verbindungshilfe',
+    yourTeammate: 'Ihr Teammitglied',
+
+    welcome: 'Willkommen bei Ringleaf',
+    tagline: 'Die Daten Ihres Teams auf den eigenen Geräten. Kein Server, kein Konto, keine verlorene Änderung.',
+    howToBegin: 'Wie möchten Sie beginnen?',
+    createMode: 'Team gründen',
+    createModeText: 'Sie fangen an und laden dann die anderen ein.',
+    joinMode: 'Einem Team beitreten',
+    joinModeText: 'Mit einem Link oder Bild aus dem Team.',
+    joinNamedTeam: '{ $team } beitreten',
+    deviceName: 'Dieses Gerät heißt <strong>{ $name }</strong>.',
+    teamName: 'Name des Teams',
+    teamNameExample: 'Obstgarten',
+    personName: 'Ihr Name',
+    personNameExample: 'Anna Berg',
+    personNameHint: 'Optional. Ihr Team sieht ihn neben dem, was Sie schreiben.',
+    inviteField: 'Einladungslink oder Code',
+    inviteFieldHint: 'Ein Teammitglied erstellt ihn unter „Team“, „Einladen“.',
+    inviteTooLong: 'Das ist keine Ringleaf-Einladung: Der Text ist zu lang.',
+    fromPicture: 'Aus einem Bild des QR-Codes…',
+    orPaste: 'oder ein Bild einfügen',
+    submitCreate: 'Team gründen',
+    submitJoin: 'Dem Team beitreten',
+    creating: 'Team wird erstellt…',
+    reachingInviter: 'Verbindung zum einladenden Gerät…',
+    inviteContent: 'Inhalt der Einladung',
+    inviteInto: 'In das Team <team>{ $team }</team>, vom Gerät mit diesen Wörtern:',
+    compareWithInviter:
+      'Vergleichen Sie mit den Wörtern auf dem einladenden Gerät. Weicht eines ab, treten Sie nicht bei.',
+    inviteExpired: 'Nach der Uhr dieses Geräts ist sie abgelaufen (<time/>). Bitten Sie um eine neue.',
+    inviteExpires: 'Sie läuft <time/> ab.',
+    linkTitle: 'Mit diesem Link einem Team beitreten?',
+    linkText:
+      'Ein Link lädt dieses Gerät in ein Team ein. Treten Sie nur bei, wenn er von einem Teammitglied stammt: Alle Mitglieder können lesen und ändern, was im Team geschrieben wird.',
+    linkToOwnTeamTitle: 'Dieses Gerät ist schon in diesem Team',
+    linkToOwnTeam: 'Der Link führt zu „{ $team }“. Öffnen Sie ihn auf dem Gerät, das beitreten soll.',
+    linkToOtherTeamTitle: 'Dieses Gerät ist schon in einem Team',
+    linkToOtherTeam:
+      'Es ist Mitglied von „{ $team }“, und ein Gerät kann nur in einem Team sein. Verlassen Sie dieses Team, um den Link zu verwenden.',
+    notNow: 'Nicht jetzt',
+    rejoinText:
+      'Dieses Gerät wird ein neues Mitglied. Seine jetzigen Daten werden im Datenordner archiviert und hier nicht mehr angezeigt.',
+
+    teamsNearby: 'Teams in der Nähe',
+    noTeamsNearby:
+      'Noch keine. Wählt ein Teammitglied neben Ihnen <strong>Team</strong>, <strong>Jemanden hereinlassen</strong>, erscheint das Team hier.',
+    letsYouIn: '<name>{ $person }</name> lässt Sie herein',
+    duplicateTeam: 'Zwei Geräte melden dasselbe. Vergleichen Sie die Wörter genau.',
+    askToJoin: 'Beitritt anfragen',
+    askingToJoin: 'Beitrittsanfrage',
+    askingHost: '<name>{ $person }</name> wird gefragt…',
+    compareWithHost: 'Sieht <name>{ $person }</name> dieselben sechs Wörter?',
+    compareHint:
+      'Lesen Sie sie einander vor. Weicht eines ab oder zeigt der Bildschirm keine, wählen Sie „Nein“: Dann hat jemand anderes geantwortet.',
+    waitingForHost: 'Warten, bis <name>{ $person }</name> Sie hereinlässt…',
+    admitted: '<name>{ $person }</name> hat Sie hereingelassen. Beitritt läuft…',
+    askAgain: 'Erneut anfragen',
+    sameWordsJoin: 'Gleiche Wörter: beitreten',
+
+    letSomebodyIn: 'Jemanden hereinlassen',
+    pairingClosed: 'Ist jemand neben Ihnen?',
+    pairingClosedText: 'Ein Computer im selben Netzwerk kann ohne Link beitreten.',
+    pairingOpen: 'Warten auf einen Computer in der Nähe',
+    pairingOpenText: `Er findet „{ $team }“ unter „Teams in der Nähe“, wenn Ringleaf dort startet. { $minutes ->
+      [one] Noch 1 Minute offen.
+     *[other] Noch { $minutes } Minuten offen.
+    }`,
+    wantsToJoin: '<name>{ $who }</name>{ $where } möchte beitreten',
+    compareWithGuest: 'Sehen Sie auf den anderen Bildschirm. Zeigt er dieselben sechs Wörter?',
+    refuseGuestHint: 'Weicht ein Wort ab oder fragt niemand, den Sie kennen, wählen Sie „Nein“.',
+    sameWordsAdmit: 'Gleiche Wörter: hereinlassen',
+    guestAdmitted: '{ $name } wurde hereingelassen.',
+
+    joined: '{ $team } beigetreten',
+    firstSync: 'Erster Abgleich',
+    syncIntro: 'Dieses Gerät holt die Daten Ihres Teams.',
+    syncIsolated: 'Noch ist kein anderes Gerät erreichbar, deshalb lässt sich nichts holen.',
+    syncReceived: `{ $count ->
+      [0] Noch ist nichts da.
+      [one] Eine Notiz ist da.
+     *[other] { $count } Notizen und Einträge sind da.
+    }`,
+    syncSources: `{ $sources ->
+      [0] Die anderen Geräte werden gesucht
+     *[other] { $received ->
+        [0] Die Daten kommen
+       *[other] Der Rest kommt
+      } von { $sources ->
+        [one] einem Gerät
+       *[other] { $sources } Geräten
+      }
+    }.`,
+    syncSourcesWithEstimate: `{ $sources ->
+      [0] Die anderen Geräte werden gesucht
+     *[other] { $received ->
+        [0] Die Daten kommen
+       *[other] Der Rest kommt
+      } von { $sources ->
+        [one] einem Gerät
+       *[other] { $sources } Geräten
+      }
+    }, Restzeit etwa { $minutes ->
+      [0] eine Minute
+      [one] eine Minute
+     *[other] { $minutes } Minuten
+    }.`,
+    skipSync: 'Ringleaf schon öffnen',
+
+    devicesOnline: `{ $alive } von { $count ->
+      [one] 1 Gerät
+     *[other] { $count } Geräten
+    } erreichbar`,
+    membersLoading: 'Mitglieder werden geladen…',
+    membersUnknown: 'Die Mitglieder sind nicht bekannt',
+    members: 'Personen und Geräte',
+    sixWordsHint:
+      'Die sechs Wörter unter einem Gerät gehören nur ihm. Wer beitritt, sieht die Wörter des einladenden Geräts und kann sie mit diesen vergleichen.',
+    alone: 'Noch sind Sie allein',
+    aloneText:
+      'Mit einem zweiten Gerät hat alles eine Kopie, die dieses überlebt. Laden Sie ein Teammitglied oder Ihren zweiten Computer ein.',
+    founder: 'Gründer',
+    thisDevice: 'Dieses Gerät',
+    addName: 'Namen hinzufügen',
+    memberStatus: `{ $status ->
+      [joining] Tritt bei
+      [leaving] Tritt aus
+      [left] Ausgetreten
+      [removed] Entfernt
+     *[up] Mitglied
+    }`,
+    liveness: `{ $liveness ->
+      [alive] Erreichbar
+      [suspect] Antwortet nicht
+     *[down] Nicht erreichbar
+    }`,
+    connecting: 'Verbindet sich',
+    neverSeen: 'Noch nie gesehen',
+    lastSeen: 'Zuletzt gesehen: { $when }',
+    hintsQueued: `{ $count ->
+      [one] 1 Änderung wartet
+     *[other] { $count } Änderungen warten
+    }`,
+    newerRelease: `{ $count ->
+      [one] 1 von { $total } Geräten hat ein neueres Ringleaf
+     *[other] { $count } von { $total } Geräten haben ein neueres Ringleaf
+    }`,
+    formerMembers: 'Nicht mehr im Team',
+    formerLeft: 'ausgetreten',
+    formerRemoved: 'entfernt',
+    formerRemovedBy: 'entfernt von { $name }, <time/>',
+    rejoin: 'Erneut beitreten…',
+
+    leaveButton: 'Team verlassen…',
+    leaveAction: 'Das Team verlassen…',
+    leaveTitle: '{ $team } verlassen?',
+    leaveText:
+      'Dieses Gerät übergibt zuerst seine Daten und arbeitet so lange weiter mit. Danach werden seine Einträge im Datenordner archiviert und hier nicht mehr angezeigt.',
+    leaveAloneText:
+      'Niemand sonst ist im Team. Die Einträge bleiben auf diesem Gerät und lassen sich in Ihr nächstes Team übernehmen.',
+    leave: 'Verlassen',
+    leftTeam: 'Sie haben das Team verlassen. Die Daten dieses Geräts liegen in seinem Datenordner.',
+    leftTeamInto: 'Sie haben das Team verlassen. Die Daten dieses Geräts liegen in { $path }.',
+    leaving: 'Austritt: Die Daten gehen an die anderen, sobald sie erreichbar sind und Platz haben.',
+    leavingTo: 'Austritt: Die Daten gehen an { $names }, sobald die Geräte erreichbar sind und Platz haben.',
+    removeButton: 'Entfernen…',
+    removeMember: '{ $name } entfernen…',
+    removeTitle: '{ $name } entfernen?',
+    removeText:
+      'Für ein Gerät, das nicht wiederkommt. Alle anderen weisen es ab sofort ab und übernehmen seine Kopien. Das lässt sich nicht rückgängig machen: Für die Rückkehr braucht es eine neue Einladung und ist dann ein neues Mitglied. Was nur auf ihm geschrieben wurde, bleibt bis dahin dort.',
+    remove: 'Entfernen',
+    memberRemoved: '{ $name } ist nicht mehr im Team',
+
+    invite: 'Einladen',
+    inviteTitle: 'In { $team } einladen',
+    inviteText:
+      'Senden Sie diesen Link an eine Person im selben Netzwerk, in einer Nachricht, die nur sie lesen kann. Wer ihn hat, kann beitreten.',
+    inviteLink: 'Einladungslink',
+    inviteQrCode: 'QR-Code des Einladungslinks',
+    inviteByPicture:
+      'Oder zeigen Sie dieses Bild: Ein Foto oder Screenshot davon genügt zum Beitreten. Auch der Teil des Links nach <code>join/</code> reicht allein.',
+    ownWords: 'Ihr Teammitglied sollte diese Wörter sehen',
+    inviteExpiry: 'Der Link läuft <time/> ab. Lassen Sie dieses Gerät an, bis die Person beigetreten ist.',
+    inviteUsedBy: '<strong>{ $name }</strong> ist damit beigetreten.',
+    creatingInvite: 'Link wird erstellt…',
+    inviteAnother: 'Weitere Person einladen',
+    copy: 'Kopieren',
+    copied: 'Kopiert',
+    noClipboard: 'Die Zwischenablage ist nicht verfügbar. Markieren Sie den Link und kopieren Sie ihn.',
+    invitations: 'Einladungen',
+    openInvitations: '{ $count } offen',
+    invitationsText: 'Auf diesem Gerät erstellt und noch nicht abgelaufen. Andere Geräte zeigen ihre eigenen.',
+    invitationsLoading: 'Wird geladen…',
+    noInvitations: 'Keine offene Einladung',
+    noInvitationsText: 'Zurzeit kann niemand mit einer Einladung dieses Geräts beitreten.',
+    invitationOpen: 'Offen: Wer sie hat, kann beitreten, bis sie <time/> abläuft.',
+    invitationMade: 'Erstellt: <time/>',
+    usedBy: 'Verwendet von <strong>{ $name }</strong>',
+    usedByAt: 'Verwendet von <strong>{ $name }</strong>, <time/>',
+    unknownDevice: 'einem Gerät, das sich seitdem nicht gemeldet hat',
+    withdraw: 'Zurückziehen',
+    withdrawn: 'Einladung zurückgezogen. Niemand kann damit beitreten.',
+
+    phones: 'Handys',
+    noPhonesText: 'Ein Handy in diesem Netzwerk kann im Browser Listen abhaken und Fotos hinzufügen.',
+    phonesText: 'Sie greifen über dieses Gerät zu, solange es läuft.',
+    usePhone: 'Handy verwenden…',
+    phoneOnline: 'Verbunden',
+    phoneNotScanned: 'Der Code wurde noch nicht gescannt',
+    phoneLastSeen: 'Zuletzt verbunden: <time/>',
+    revokePhoneButton: 'Schlüssel entziehen',
+    revokePhone: '{ $name } den Schlüssel entziehen',
+    phoneTitle: 'Handy verwenden',
+    phoneText:
+      'Sein Browser öffnet Ihre Notizen und Listen. Es kann im Namen dieses Geräts lesen, schreiben, zusammenführen und Fotos hinzufügen. Team und Einstellungen kann es nicht ändern.',
+    phoneWarning:
+      '<strong>Nur in einem Netzwerk, dem Sie vertrauen.</strong> Zwischen Handy und Computer ist nichts verschlüsselt: Andere im selben WLAN könnten mitlesen und seinen Schlüssel verwenden.',
+    phoneName: 'Name des Handys',
+    phone: 'Handy',
+    personsPhone: 'Handy von { $person }',
+    phoneHost: 'Dieser Computer im Netzwerk des Handys',
+    likelyHost: '{ $host } (wahrscheinlich)',
+    showCode: 'Code anzeigen',
+    scanCode:
+      'Richten Sie die Handykamera auf dieses Bild und öffnen Sie die erkannte Adresse. Das Handy muss im selben Netzwerk sein.',
+    phoneQrCode: 'QR-Code mit der Adresse für das Handy',
+    phoneAddress: 'Adresse für das Handy',
+    phoneCodeExpiry: 'Der Code gilt für ein Handy und läuft <time/> ab.',
+    phoneAdded: '<strong>{ $name }</strong> ist verbunden. Unter „Team“ können Sie ihm den Schlüssel wieder entziehen.',
+    phoneLocked: 'Dieses Handy hat keinen Zugang',
+    phoneLockedText:
+      'Sein Schlüssel wurde entzogen, sein Code ist verbraucht oder zu alt, oder es war 30 Tage nicht verbunden. Wählen Sie am Computer „Team“, dann „Handy verwenden“, und scannen Sie den neuen Code.',
+  },
+} satisfies Translation<typeof t>;

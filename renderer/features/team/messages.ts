@@ -1,0 +1,243 @@
+import { translator } from '../../../main/shared/i18n/translator.ts';
+
+export const t = translator('team', {
+  team: 'Team',
+  theTeam: 'the team',
+  back: 'Back',
+  no: 'No',
+  stop: 'Stop',
+  cancel: 'Cancel',
+  close: 'Close',
+  done: 'Done',
+  connectionHelp: 'Connection help',
+  yourTeammate: 'Your teammate',
+
+  welcome: 'Welcome to Ringleaf',
+  tagline: "Your team's records, on your team's own devices. No server, no account, no lost edit.",
+  howToBegin: 'How do you want to begin?',
+  createMode: 'Start a team',
+  createModeText: 'You are the first; invite the others next.',
+  joinMode: 'Join a team',
+  joinModeText: 'With a link or picture from a teammate.',
+  joinNamedTeam: 'Join { $team }',
+  deviceName: 'This device is called <strong>{ $name }</strong>.',
+  teamName: 'Name of the team',
+  teamNameExample: 'Orchard',
+  personName: 'Your name',
+  personNameExample: 'Anna Berg',
+  personNameHint: 'Optional. Your team sees it beside what you write.',
+  inviteField: 'Invitation link or code',
+  inviteFieldHint: 'A teammate makes one under Team, Invite.',
+  inviteTooLong: 'This is not a Ringleaf invite: it is too long.',
+  fromPicture: 'From a picture of the QR code…',
+  orPaste: 'or paste one',
+  submitCreate: 'Start the team',
+  submitJoin: 'Join the team',
+  creating: 'Making the team…',
+  reachingInviter: 'Reaching the inviting device…',
+  inviteContent: 'What the invitation says',
+  inviteInto: 'Into the team <team>{ $team }</team>, by the device with these words:',
+  compareWithInviter: 'Compare with the words on the inviting device. If one differs, do not join.',
+  inviteExpired: 'It stopped working <time/>, by this device’s clock. Ask for a new one.',
+  inviteExpires: 'It stops working <time/>.',
+  linkTitle: 'Join a team with this link?',
+  linkText:
+    'A link asks this device to become a member of a team. Join only if a teammate gave it to you: all members can read and change what is written in a team.',
+  linkToOwnTeamTitle: 'This device is in that team already',
+  linkToOwnTeam: 'The link leads into “{ $team }”. Open it on a device that is to join.',
+  linkToOtherTeamTitle: 'This device is in a team already',
+  linkToOtherTeam:
+    'It is a member of “{ $team }”, and a device is in one team at a time. To use the link, leave that team first.',
+  notNow: 'Not now',
+  rejoinText:
+    'This device becomes a new member. What it keeps now is set aside in its data folder, and no longer shown here.',
+
+  teamsNearby: 'Teams near you',
+  noTeamsNearby:
+    'None yet. A teammate beside you chooses <strong>Team</strong>, <strong>Let somebody in</strong>, and the team is listed here.',
+  letsYouIn: '<name>{ $person }</name> lets you in',
+  duplicateTeam: 'Two devices say this. Compare the words well.',
+  askToJoin: 'Ask to join',
+  askingToJoin: 'Asking to join',
+  askingHost: 'Asking <name>{ $person }</name>…',
+  compareWithHost: 'Does the screen of <name>{ $person }</name> show the same six words?',
+  compareHint:
+    'Read them to each other. If one differs, or that screen shows none, choose “No”: somebody else has answered.',
+  waitingForHost: 'Waiting until <name>{ $person }</name> has let you in…',
+  admitted: '<name>{ $person }</name> has let you in. Joining…',
+  askAgain: 'Ask again',
+  sameWordsJoin: 'Same words: join',
+
+  letSomebodyIn: 'Let somebody in',
+  pairingClosed: 'Is somebody beside you?',
+  pairingClosedText: 'Their computer can join without a link, as long as both are in the same network.',
+  pairingOpen: 'Waiting for a computer nearby',
+  pairingOpenText: `It finds “{ $team }” under “Teams near you” when Ringleaf starts there. { $minutes ->
+    [one] Open for 1 more minute.
+   *[other] Open for { $minutes } more minutes.
+  }`,
+  wantsToJoin: '<name>{ $who }</name>{ $where } wants to join',
+  compareWithGuest: 'Look at that screen. Does it show the same six words?',
+  refuseGuestHint: 'If one word differs, or nobody you know is asking, choose “No”.',
+  sameWordsAdmit: 'Same words: let in',
+  guestAdmitted: '{ $name } is let in.',
+
+  joined: 'Joined { $team }',
+  firstSync: 'First sync',
+  syncIntro: 'This device is fetching what your team has written.',
+  syncIsolated: 'No other device is reached yet, so nothing can be fetched.',
+  syncReceived: `{ $count ->
+    [0] Nothing is here yet.
+    [one] One note is here.
+   *[other] { $count } notes and records are here.
+  }`,
+  syncSources: `{ $sources ->
+    [0] Looking for the others
+   *[other] { $received ->
+      [0] It
+     *[other] The rest
+    } comes from { $sources ->
+      [one] one device
+     *[other] { $sources } devices
+    }
+  }.`,
+  syncSourcesWithEstimate: `{ $sources ->
+    [0] Looking for the others
+   *[other] { $received ->
+      [0] It
+     *[other] The rest
+    } comes from { $sources ->
+      [one] one device
+     *[other] { $sources } devices
+    }
+  }, in about { $minutes ->
+    [0] a minute
+    [one] a minute
+   *[other] { $minutes } minutes
+  }.`,
+  skipSync: 'Open Ringleaf meanwhile',
+
+  devicesOnline: `{ $alive } of { $count ->
+    [one] 1 device
+   *[other] { $count } devices
+  } here now`,
+  membersLoading: 'Reading who is in the team…',
+  membersUnknown: 'Who is in the team is not known',
+  members: 'People and devices',
+  sixWordsHint:
+    'The six words under a device are its own. Whoever joins sees those of the device that invited, and can compare them with these.',
+  alone: 'You are alone so far',
+  aloneText:
+    'With a second device, everything has a copy that survives this one. Invite a teammate, or your own other computer.',
+  founder: 'Founder',
+  thisDevice: 'This device',
+  addName: 'Add your name',
+  memberStatus: `{ $status ->
+    [joining] Joining
+    [leaving] Leaving
+    [left] Left
+    [removed] Removed
+   *[up] Member
+  }`,
+  liveness: `{ $liveness ->
+    [alive] Here
+    [suspect] Not answering
+   *[down] Away
+  }`,
+  connecting: 'Connecting',
+  neverSeen: 'Not seen yet',
+  lastSeen: 'Last seen { $when }',
+  hintsQueued: `{ $count ->
+    [one] 1 change waits for it
+   *[other] { $count } changes wait for it
+  }`,
+  newerRelease: `{ $count ->
+    [one] 1 of { $total } devices runs a newer Ringleaf
+   *[other] { $count } of { $total } devices run a newer Ringleaf
+  }`,
+  formerMembers: 'No longer in the team',
+  formerLeft: 'left',
+  formerRemoved: 'removed',
+  formerRemovedBy: 'removed by { $name }, <time/>',
+  rejoin: 'Join again…',
+
+  leaveButton: 'Leave team…',
+  leaveAction: 'Leave the team…',
+  leaveTitle: 'Leave { $team }?',
+  leaveText:
+    'This device first hands over what it keeps, and serves until that is done. Then its records are set aside in its data folder, and no longer shown here.',
+  leaveAloneText:
+    'Nobody else is in the team. Its records are kept on this device, and can be brought into the next team that you start or join.',
+  leave: 'Leave',
+  leftTeam: 'You left the team. What this device kept is in its data folder.',
+  leftTeamInto: 'You left the team. What this device kept is in { $path }.',
+  leaving: 'Leaving: handing over to the others, as soon as they are here and have room.',
+  leavingTo: 'Leaving: handing over to { $names }, as soon as they are here and have room.',
+  removeButton: 'Remove…',
+  removeMember: 'Remove { $name }…',
+  removeTitle: 'Remove { $name }?',
+  removeText:
+    'For a device that will not come back. Every other device refuses it from now on, and keeps its share of the copies. It cannot be undone: to come back it needs a new invitation, and is then a new member. What was written on it alone stays there until then.',
+  remove: 'Remove',
+  memberRemoved: '{ $name } is no longer in the team',
+
+  invite: 'Invite',
+  inviteTitle: 'Invite to { $team }',
+  inviteText:
+    'Send this link to one teammate on the same network, in a message that only they can read. Whoever has it can join.',
+  inviteLink: 'Invitation link',
+  inviteQrCode: 'QR code of the invitation link',
+  inviteByPicture:
+    'Or show this picture: a photo or a screenshot of it is enough to join. The part of the link after <code>join/</code> works alone, too.',
+  ownWords: 'Your teammate should see these words',
+  inviteExpiry: 'It stops working <time/>. Keep this device on until your teammate is in.',
+  inviteUsedBy: '<strong>{ $name }</strong> came in by it.',
+  creatingInvite: 'Making a link…',
+  inviteAnother: 'Invite another',
+  copy: 'Copy',
+  copied: 'Copied',
+  noClipboard: 'The clipboard is not available. Select the link and copy it.',
+  invitations: 'Invitations',
+  openInvitations: '{ $count } open',
+  invitationsText: 'Made on this device, until they stop working. Those of other devices are listed there.',
+  invitationsLoading: 'Asking…',
+  noInvitations: 'No invitation is open',
+  noInvitationsText: 'Nobody can join by an invitation of this device now.',
+  invitationOpen: 'Open: whoever has it can join, until it stops working <time/>.',
+  invitationMade: 'Made <time/>',
+  usedBy: 'Used by <strong>{ $name }</strong>',
+  usedByAt: 'Used by <strong>{ $name }</strong>, <time/>',
+  unknownDevice: 'a device that has not been heard of since',
+  withdraw: 'Withdraw',
+  withdrawn: 'Invitation withdrawn. Nobody gets in by it.',
+
+  phones: 'Phones',
+  noPhonesText: 'A phone in this network can tick a list and add a photo, in its browser.',
+  phonesText: 'They come in through this device while it is on.',
+  usePhone: 'Use a phone…',
+  phoneOnline: 'Here',
+  phoneNotScanned: 'Its code has not been scanned yet',
+  phoneLastSeen: 'Last there <time/>',
+  revokePhoneButton: 'Take back its key',
+  revokePhone: 'Take back the key of { $name }',
+  phoneTitle: 'Use a phone',
+  phoneText:
+    'Its browser opens your notes and lists. It can read, write, merge and add photos, under the name of this device. It cannot change the team or any settings.',
+  phoneWarning:
+    '<strong>Only in a network that you trust.</strong> Between phone and computer nothing is encrypted: others in the same Wi-Fi could read along, and use its key.',
+  phoneName: 'Name of the phone',
+  phone: 'Phone',
+  personsPhone: '{ $person }’s phone',
+  phoneHost: 'This computer in the phone’s network',
+  likelyHost: '{ $host } (likely)',
+  showCode: 'Show the code',
+  scanCode:
+    'Point the phone’s camera at this picture, and open the address that it finds. The phone has to be in the same network.',
+  phoneQrCode: 'QR code with the address for the phone',
+  phoneAddress: 'Address for the phone',
+  phoneCodeExpiry: 'It lets one phone in, and stops working <time/>.',
+  phoneAdded: '<strong>{ $name }</strong> is in. Its key is listed under Team, where you can take it back.',
+  phoneLocked: 'This phone is not let in',
+  phoneLockedText:
+    'Its key was taken back, its code was used or is too old, or it has not been here for 30 days. On the computer, choose Team, then Use a phone, and scan the new code.',
+});
