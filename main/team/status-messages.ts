@@ -16,7 +16,3 @@ export function removedPhrase({ removed }: MembershipInfo): Phrase {
   if (removed === null) return t.phrase('removedWithInviter');
   return t.phrase('removedBy', { name: whoWrote({ id: removed.by, name: removed.byName, person: removed.byPerson }) });
 }
-
-export function removedText(membership: MembershipInfo): string {
-  return removedPhrase(membership).text;
-}

@@ -1,7 +1,8 @@
 /** SC-17, SC-18: what a member says when its key is in a keychain, and what a change of protection needs. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { checkParams, PARAMS } from '../../../../main/formats/params.ts';
+import { CALLS } from '../../../../main/api/calls.ts';
+import { checkParams } from '../../../../main/formats/schemas.ts';
 import { type Keychain, KeychainError, openersOf, protectionOf } from '../../../../main/device/key-asking.ts';
 
 const SEALED = new Uint8Array([9, 9, 9]);
@@ -64,18 +65,20 @@ test('SC-17 each choice of a keychain has its own secret', async () => {
 });
 
 test('SC-17 one protection is chosen, and no message reveals it', () => {
-  assert.deepEqual(checkParams(PARAMS.protectKey, { keychain: true }), { keychain: true });
-  assert.deepEqual(checkParams(PARAMS.protectKey, { passphrase: null }), { passphrase: null });
-  assert.deepEqual(checkParams(PARAMS.protectKey, { passphrase: 'correct horse' }), { passphrase: 'correct horse' });
+  assert.deepEqual(checkParams(CALLS.protectKey.params, { keychain: true }), { keychain: true });
+  assert.deepEqual(checkParams(CALLS.protectKey.params, { passphrase: null }), { passphrase: null });
+  assert.deepEqual(checkParams(CALLS.protectKey.params, { passphrase: 'correct horse' }), {
+    passphrase: 'correct horse',
+  });
   for (const neither of [{}, { keychain: true, passphrase: 'correct horse' }, { keychain: true, passphrase: null }]) {
-    assert.throws(() => checkParams(PARAMS.protectKey, neither), {
+    assert.throws(() => checkParams(CALLS.protectKey.params, neither), {
       code: 'BAD_REQUEST',
       message: /either passphrase or keychain$/,
     });
   }
-  assert.throws(() => checkParams(PARAMS.protectKey, { keychain: false }), { code: 'BAD_REQUEST' });
+  assert.throws(() => checkParams(CALLS.protectKey.params, { keychain: false }), { code: 'BAD_REQUEST' });
   assert.throws(
-    () => checkParams(PARAMS.protectKey, { passphrase: 'seven77' }),
+    () => checkParams(CALLS.protectKey.params, { passphrase: 'seven77' }),
     ({ message }: Error) => !message.includes('seven77'),
   );
 });
