@@ -148,11 +148,11 @@ function storedVersion(
  * @param found The key of the existing record.
  */
 function columnsFor(
-  { key, isRespelled, namedBy }: KeyedRow,
+  { key, isNormalized, namedBy }: KeyedRow,
   found: string,
   { columns }: KeyedTable,
 ): readonly Column[] {
-  return isRespelled === true || found !== key ? columns.filter(({ index }) => index !== namedBy?.index) : columns;
+  return isNormalized === true || found !== key ? columns.filter(({ index }) => index !== namedBy?.index) : columns;
 }
 
 async function importRow(

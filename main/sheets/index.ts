@@ -73,7 +73,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
   if (table.columns.length === 0) throw new ApiError('BAD_REQUEST', t.phrase('tableEmpty'));
   const source = { ...sheet.workbook, headerRow: table.head?.number ?? 0 };
   const named = withPlainKeys(keyRows(table, keyColumn));
-  const keyed = sheet.hasWrongBytes === true ? failDamagedRows(named) : named;
+  const keyed = sheet.hasInvalidBytes === true ? failDamagedRows(named) : named;
   onTable?.(table, source);
   const respelled = await findNormalizedNames(keyed, engine, request);
   const onColumns = (known: readonly Column[]): void =>
@@ -131,7 +131,7 @@ function readSheet(bytes: Uint8Array, { contentType, sheet }: SheetImport): Prom
 
 /** The report's fields on how the file was decoded and which parts were skipped. */
 function fileNotes(
-  { letters, strayQuotes, workbook, links, comments }: Sheet,
+  { encoding, strayQuotes, workbook, links, comments }: Sheet,
   above: readonly number[],
   total: number | undefined,
 ): Pick<SheetReport, 'charset' | 'isGuess' | 'strayQuotes' | 'leftOut'> {
@@ -144,7 +144,7 @@ function fileNotes(
     ...(comments !== undefined && { comments }),
   };
   return {
-    ...letters,
+    ...encoding,
     ...(strayQuotes !== undefined && { strayQuotes: strayQuotes.slice(0, ROWS_TOLD_MAX) }),
     ...(Object.keys(leftOut).length > 0 && { leftOut }),
   };

@@ -100,7 +100,7 @@ export function withNamesThere(table: KeyedTable, respelled: readonly Respelled[
     const [key, ...others] = found.get(row.number) ?? [];
     if (key === undefined || row.key instanceof ApiError) return row;
     const isSure = others.length === 0 && rowsOf.get(key) === 1;
-    return isSure ? { ...row, key, isRespelled: true } : { ...row, key: ambiguousName(nameIn(row), [key, ...others]) };
+    return isSure ? { ...row, key, isNormalized: true } : { ...row, key: ambiguousName(nameIn(row), [key, ...others]) };
   });
   return { ...table, rows };
 }

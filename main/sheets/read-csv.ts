@@ -42,11 +42,11 @@ export async function readCsv(bytes: Uint8Array, contentType: string): Promise<S
   const declared = SEPARATOR_LINE.exec(content);
   const text = content.slice(declared?.[0].length ?? 0);
   const { charset, isGuess } = reading;
-  const letters = charset === 'utf-8' ? { hasWrongBytes: isGuess } : { letters: { charset, isGuess } };
+  const encoding = charset === 'utf-8' ? { hasInvalidBytes: isGuess } : { encoding: { charset, isGuess } };
   const named = declared?.[1] ?? (essenceOf(contentType) === TAB_TYPE ? TAB : undefined);
   const drawn = named === undefined ? drawnRows(text) : undefined;
   if (drawn !== undefined)
-    return { rows: drawn.map((cells, at) => ({ number: at + 1, cells })), isTyped: false, ...letters };
+    return { rows: drawn.map((cells, at) => ({ number: at + 1, cells })), isTyped: false, ...encoding };
   const separator = named ?? separatorOf(text);
   const rows: TableRow[] = [];
   const strayQuotes: number[] = [];
@@ -56,7 +56,7 @@ export async function readCsv(bytes: Uint8Array, contentType: string): Promise<S
     rows.push({ number: rows.length + 1, cells: cells.map(unguarded) });
     if (hasStrayQuote) strayQuotes.push(rows.length);
   }
-  return { rows, isTyped: false, ...(strayQuotes.length > 0 && { strayQuotes }), ...letters };
+  return { rows, isTyped: false, ...(strayQuotes.length > 0 && { strayQuotes }), ...encoding };
 }
 
 /** A table copied from a chat or a Markdown page may have a code fence around it. */

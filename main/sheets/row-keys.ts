@@ -25,7 +25,7 @@ export interface KeyedRow extends TableRow {
   /** The key to use if only it exists: `7` for a number that is displayed as `0007`. */
   readonly plainKey?: string;
   /** The key is that of an existing record, and the cell has a reformatted version of it. */
-  readonly isRespelled?: true;
+  readonly isNormalized?: true;
 }
 
 export interface KeyedTable {

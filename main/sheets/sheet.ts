@@ -18,11 +18,11 @@ export interface Sheet {
    */
   readonly isTyped: boolean;
   /** Some bytes could not be decoded and were replaced by U+FFFD. */
-  readonly hasWrongBytes?: boolean;
+  readonly hasInvalidBytes?: boolean;
   /** The numbers of the rows with an unclosed quote. */
   readonly strayQuotes?: readonly number[];
   /** The charset of a text file, unless it is UTF-8. */
-  readonly letters?: Pick<TextReading, 'charset' | 'isGuess'>;
+  readonly encoding?: Pick<TextReading, 'charset' | 'isGuess'>;
   /** The name of this sheet, and those of all sheets of its workbook that have a value. */
   readonly workbook?: { readonly sheet: string; readonly sheets: readonly string[] };
   /** References of the first cells with a link address that their text does not show. */
