@@ -1,4 +1,4 @@
-/** MB: a record that cannot be read costs that record, never the others, the connection or the member. */
+/** MB: an unreadable record is skipped without affecting other records, the connection or the member. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { DEFAULT_SETTINGS, encodeBucketRecord } from '../../p2p/membership/bucket-registry.ts';

@@ -1,6 +1,6 @@
 /**
- * People bring back what was written on a device alone before its store was set aside, for being from before a reaping:
- * the window offers it.
+ * Simulates users restoring records, as the window offers to: records written on an isolated device whose store was
+ * then archived because it predates a tombstone collection.
  */
 import { keyRef } from '../../p2p/ring/position.ts';
 import type { History } from './history.ts';
@@ -19,7 +19,7 @@ export class BringingBack {
     this.#history = history;
   }
 
-  /** `undefined`: all is back. */
+  /** Describes the records still to be restored, or `undefined` if there are none. */
   get findLeft(): string | undefined {
     return this.#left === 0 ? undefined : `${this.#left} records of stores that were set aside are not back`;
   }

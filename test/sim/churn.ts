@@ -1,4 +1,4 @@
-/** How the ring changes: one line for each kind of `step.ts`. */
+/** Applies the ring changes defined in `step.ts`. */
 import type { Goings } from './goings.ts';
 import type { Simulator } from './simulator.ts';
 import type { ChurnKind, ChurnStep } from './step.ts';
@@ -12,7 +12,7 @@ const CHURN: Readonly<Record<ChurnKind, (team: Team, step: ChurnStep) => void>> 
   join: ({ sim }, { member }) => sim.join(member),
   leave: ({ goings }, { member }) => goings.leave(member),
   return: ({ goings }, { member }) => goings.comeBack(member),
-  /** A device is gone for good, and somebody takes it out of the team. */
+  /** A device is lost permanently, and another member removes it from the team. */
   lose: ({ goings }, { member }) => goings.lose(member),
   weigh: ({ sim }, { member, amount = 1 }) => sim.weigh(member, amount),
 };

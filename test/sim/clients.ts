@@ -1,4 +1,4 @@
-/** Carries out the operations of a plan, as clients do who know nothing but the answers they get. */
+/** Runs a plan's operations as clients that know only the replies they receive. */
 import { NO_RETRY } from '../../p2p/causality/replaced-writes.ts';
 import type { Command, Outcome, ReadOutcome } from '../../p2p/kernel/commands.ts';
 import { keyRef } from '../../p2p/ring/position.ts';
@@ -21,7 +21,7 @@ import type { Simulator } from './simulator.ts';
 import type { Operation } from './step.ts';
 import { demand } from './violation.ts';
 
-/** A client's knowledge of a key: a context, and the writes that it was shown with it. */
+/** What a client knows of a key: a context, and the writes that were returned with it. */
 interface Known {
   readonly context: string;
   readonly seen: ReadonlySet<string>;
@@ -30,15 +30,15 @@ interface Known {
 export type Done = (outcome: Outcome | undefined) => void;
 
 const NOTHING: Known = { context: '', seen: new Set() };
-/** A client that meets nobody tries again after this. */
+/** Retry delay for a client that finds no running member. */
 const ALONE_MS = 500;
 const RETRY_MS = 200;
 const BACKUP_AGE_MS = 4_000;
-/** Few, so that a list takes several pages. */
+/** Small, so that a list takes several pages. */
 const PAGE = 2;
 
 export class Clients {
-  /** No retry, and no second half of a merge, begins any more. */
+  /** When set, no retry and no write step of a merge is started. */
   isStopped = false;
   readonly #sim: Simulator;
   readonly #history: History;
@@ -77,12 +77,12 @@ export class Clients {
     }
   }
 
-  /** Was a context kept under this name? */
+  /** True if a context was saved under this name. */
   hasKept(name: string, ref: KeyRef): boolean {
     return this.#known.has(`${name} ${ref.id}`);
   }
 
-  /** A context that came in another way than by a get or a put: it stands for all that is effective now. */
+  /** Saves a context that did not come from a get or a put. It is taken to cover all currently effective writes. */
   keep(name: string, ref: KeyRef, context: string): void {
     this.#known.set(`${name} ${ref.id}`, { context, seen: new Set(this.#history.effective(ref).map(({ id }) => id)) });
   }
@@ -112,7 +112,7 @@ export class Clients {
     this.#attempt(operation, write, known, done);
   }
 
-  /** A window that has one version on the screen does this; several are merged first. */
+  /** Like the window, edits only if there is a single version; several versions must be merged first. */
   #edit(operation: Operation, ref: KeyRef, read: Outcome | undefined, done: Done): void {
     const versions = read?.kind === 'read' ? read.siblings : [];
     const text = versions[0]?.value && new TextDecoder().decode(versions[0].value);
@@ -175,7 +175,7 @@ export class Clients {
       const wanted = { buckets: 'buckets', where: 'placed', history: 'history', 'set-bucket': 'settings' }[
         operation.verb as 'where'
       ];
-      // Settings that the disk does not take are answered so (MB-50).
+      // `read-only` is the reply when the disk rejects the settings (MB-50).
       const isUnsaved = operation.verb === 'set-bucket' && outcome?.kind === 'read-only';
       demand(
         isRefused(outcome) || isUnsaved || outcome?.kind === wanted,
@@ -188,7 +188,7 @@ export class Clients {
     });
   }
 
-  /** At one member from its beginning to its end. */
+  /** Runs the whole export on one member. */
   #export(operation: Operation, done: Done): void {
     const member = this.#near(operation.member);
     if (member === undefined) {
@@ -207,7 +207,7 @@ export class Clients {
     });
   }
 
-  /** Of a backup that was made some seconds ago: what the key still has, or had replaced, stays as it is. */
+  /** Imports a backup that is a few seconds old. Writes that the key still has, or has replaced, are unaffected. */
   #import(operation: Operation, ref: KeyRef, done: Done): void {
     const { bucket, key } = ref;
     this.#near(operation.member)?.execute({ kind: 'export', bucket, key }, (backup) => {
@@ -318,7 +318,7 @@ export class Clients {
     });
   }
 
-  /** The member that the client wants, or the next that runs. */
+  /** The named member if it is running, otherwise the next running member. */
   #near(name: string): SimMember | undefined {
     const wanted = this.#sim.members.get(name);
     if (wanted?.isRunning === true) return wanted;
@@ -340,7 +340,10 @@ export class Clients {
   }
 }
 
-/** Its member ended, met too few, had too much to do, runs twice or did not know yet how old its store is: each may happen to any request. */
+/**
+ * True for failures that any request may meet: the member stopped, reached too few peers, was overloaded, was cloned,
+ * or did not yet know whether its store is stale.
+ */
 function isRefused(outcome: Outcome | undefined): boolean {
   return outcome === undefined || ['unreachable', 'overloaded', 'no-team', 'quarantined'].includes(outcome.kind);
 }

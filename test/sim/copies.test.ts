@@ -1,8 +1,8 @@
 /**
- * One member whose folder was cloned, or put back from a backup, in a team of three on virtual
- * time. The transport's own refusal of a second run is left out: what must hold does not rest on it.
+ * A team of three on virtual time, in which one member's folder is cloned or restored from a backup. The transport's
+ * rejection of a second process is omitted, because the guarantees must not depend on it.
  *
- *     ada#1 ── ben ── cleo ── ada#2      nobody meets both copies
+ *     ada#1 ── ben ── cleo ── ada#2      no member connects to both clones
  */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -28,7 +28,7 @@ const PARTITIONS = 8;
 const KEY = keyRef('b', 'k', PARTITIONS);
 const LATENCY_MS = 5;
 
-/** A disk that can be had again as it once was. */
+/** A disk with a log of its batches, from which an earlier state can be rebuilt. */
 interface Kept {
   readonly disk: Disk;
   readonly batches: (readonly Mutation[])[];
@@ -37,7 +37,7 @@ interface Kept {
 class Lab {
   readonly queue = new EventQueue();
   readonly members = new Map<string, SimMember>();
-  /** Messages that each run has sent. */
+  /** The messages sent by each process. */
   readonly sent: { readonly from: string; readonly kind: string }[] = [];
   readonly #random: SeededRandom;
   readonly #links = new Set<string>();
@@ -60,7 +60,7 @@ class Lab {
     return { disk, batches };
   }
 
-  /** The same bytes on another disk, which was opened as often. */
+  /** Creates a disk with the same content, opened `openings` times. */
   cloneOf(name: string, { batches }: Kept, openings: number): Kept {
     const clone = this.keptDisk(name);
     for (let opening = 0; opening < openings; opening += 1) {
@@ -72,7 +72,7 @@ class Lab {
     return clone;
   }
 
-  /** A process of member `id` before the `#`. */
+  /** Starts a process. The part of `id` before `#` is the member's name. */
   start(id: string, { disk }: Kept): SimMember {
     const [name = ''] = id.split('#');
     const records = NAMES.map((member) => this.#record(member));
@@ -204,7 +204,9 @@ class Lab {
   }
 }
 
-/** Two copies of ada write the key before anybody has heard of either. @returns what ben and cleo hold at last. */
+/**
+ * Two clones of ada write the key before any peer knows of either. @returns The values that ben and cleo end up with.
+ */
 function clonedTeam(flaws: DiskFlaws = {}, seed = 1): { lab: Lab; held: string[][] } {
   const lab = new Lab(flaws, seed);
   const [ada, ben, cleo] = [lab.keptDisk('ada'), lab.keptDisk('ben'), lab.keptDisk('cleo')];
@@ -228,7 +230,7 @@ function clonedTeam(flaws: DiskFlaws = {}, seed = 1): { lab: Lab; held: string[]
   return { lab, held: [lab.held(ben.disk), lab.held(cleo.disk)] };
 }
 
-test('MB-28 both copies of a folder stop, and keep their writes', () => {
+test('MB-28 both clones of a folder are quarantined and keep their writes', () => {
   const { lab, held } = clonedTeam();
   assert.deepEqual(held, [
     ['by ada#1', 'by ada#2'],
@@ -245,7 +247,7 @@ test('MB-28 both copies of a folder stop, and keep their writes', () => {
   assert.equal(lab.put('ada#1', 'alone')?.kind, 'written');
 });
 
-test('MB-28 both copies know, whoever has met the other', () => {
+test('MB-28 both clones detect the cloning, in any connection order', () => {
   for (const seed of [2, 3, 13]) {
     const { lab } = clonedTeam({}, seed);
     assert.deepEqual(
@@ -256,11 +258,11 @@ test('MB-28 both copies know, whoever has met the other', () => {
   }
 });
 
-test('MB-28 a shared actor would lose a write, as a check', () => {
+test('MB-28 control: clones that share an actor lose a write', () => {
   assert.throws(() => assert.deepEqual(clonedTeam({ sharesActor: true }).held[0], ['by ada#1', 'by ada#2']));
 });
 
-test('MB-27 a restored backup catches up before it hands on', () => {
+test('MB-27 a restored backup catches up before it passes data on', () => {
   const lab = new Lab();
   const [ada, ben, cleo] = [lab.keptDisk('ada'), lab.keptDisk('ben'), lab.keptDisk('cleo')];
   const meet = (): void => {

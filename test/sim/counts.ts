@@ -1,4 +1,4 @@
-/** How often something is in force. */
+/** Reference counts by name. */
 export class Counts {
   readonly #counts = new Map<string, number>();
 

@@ -1,8 +1,8 @@
 /**
- *     npm run sim -- coverage [keys …]
+ * npm run sim -- coverage [keys …]
  *
- * What a page of a list costs the whole team: rows read in all stores, members asked, frames and
- * bytes by the real codec, round trips. One key in ten is deleted, twenty are in conflict.
+ * Measures the team-wide cost of one list page: rows read in all stores, members queried, frames and bytes (with the
+ * real codec), and round trips. One key in ten is deleted, and twenty are in conflict.
  */
 import type { Command, Outcome } from '../../p2p/kernel/commands.ts';
 import type { Cost } from './coverage-team.ts';
@@ -18,11 +18,11 @@ const ASKER = 'm2';
 
 export interface PageCost extends Cost {
   readonly name: string;
-  /** Rows in the answer. */
+  /** Rows in the reply. */
   readonly shown: number;
 }
 
-/** @param counts Of keys. @param teams Of members. */
+/** @param counts Numbers of keys. @param teams Team sizes. */
 export function printCoverageReport(counts: readonly number[], teams: readonly number[]): void {
   console.log('| keys | members | page | shown | rows read (most at one) | asked | frames | bytes | round trips |');
   console.log('| --- | --- | --- | --- | --- | --- | --- | --- | --- |');
@@ -39,7 +39,7 @@ export function printCoverageReport(counts: readonly number[], teams: readonly n
   }
 }
 
-/** Fifty folders in which keys lie alike: `folder-07/key-000123`. */
+/** Spreads the keys evenly over fifty folders: `folder-07/key-000123`. */
 export function manyRows(count: number): readonly Row[] {
   const conflictEvery = Math.floor(count / CONFLICTS);
   return Array.from({ length: count }, (_, number) => {

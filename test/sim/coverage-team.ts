@@ -1,6 +1,6 @@
 /**
- * A team whose only business is coverage queries: real nodes and the real codec over stores that
- * count what they read. Members can be stale, silent or away; nothing repairs them but reads.
+ * A team for measuring coverage queries: real nodes and the real codec, over stores that count the rows they read.
+ * Members can be stale, silent or offline. Read repair is the only repair.
  */
 import { DEFAULT_CONFIG } from '../../p2p/config.ts';
 import { OWNERSHIP_ROW } from '../../p2p/handoff/partition-fetcher.ts';
@@ -23,7 +23,7 @@ import { RowStore } from './row-store.ts';
 
 const HOP_MS = 1;
 const FOUNDER = 'm1';
-/** Messages that a coverage query sends, its reads included. */
+/** The messages of a coverage query, including its reads. */
 const COUNTED: ReadonlySet<MessageKind> = new Set([
   'list',
   'list-reply',
@@ -59,7 +59,7 @@ export interface Cost {
   readonly rowsMost: number;
   readonly frames: number;
   readonly bytes: number;
-  /** Members that were asked over the network. */
+  /** Members queried over the network. */
   readonly asked: number;
   readonly tookMs: number;
 }
@@ -73,7 +73,7 @@ export class CoverageTeam {
   readonly names: readonly string[];
   readonly placement: Placement;
   readonly stores = new Map<string, RowStore>();
-  /** Called for each frame that is under way, before it arrives. */
+  /** Called for each frame in flight, before it is delivered. */
   onFrame: (from: string, to: string, kind: MessageKind) => void = () => undefined;
   readonly #nodes = new Map<string, Node>();
   readonly #queue = new EventQueue();
@@ -165,17 +165,17 @@ export class CoverageTeam {
       .primaries;
   }
 
-  /** On every disk that it belongs on. */
+  /** Stores the row on all its owners. */
   put(row: Row): void {
     for (const owner of this.ownersOf(row)) this.store(owner).put(row);
   }
 
-  /** It is connected, and answers nothing. */
+  /** Keeps the member connected but stops it from replying. */
   silence(name: string): void {
     this.#silent.add(name);
   }
 
-  /** Everybody knows that it is not there. */
+  /** Silences the member and disconnects it from all its peers. */
   takeAway(name: string): void {
     this.silence(name);
     for (const other of this.names) {

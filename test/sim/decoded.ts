@@ -1,8 +1,8 @@
-/** Objects on simulated disks: whoever looks at one again, as checkers do all the time, gets it without decoding. */
+/** Caches decoded objects, because the checkers inspect the same ones repeatedly. */
 import { decodeObject } from '../../p2p/causality/object-codec.ts';
 import type { KeyObject } from '../../p2p/causality/sibling.ts';
 
-/** Bytes on a disk never change: another state is another array. */
+/** Keyed by identity: a simulated disk replaces byte arrays and never mutates them. */
 const known = new WeakMap<Uint8Array, KeyObject>();
 
 export function decoded(bytes: Uint8Array): KeyObject {

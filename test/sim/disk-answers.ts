@@ -1,4 +1,4 @@
-/** The answers of a simulated disk to the questions of the Store port. */
+/** Answers the queries of the Store port from a simulated disk. */
 import { compareText } from '../../p2p/bytes/text-order.ts';
 import { sameDot } from '../../p2p/causality/dot.ts';
 import type { StoreAnswer, StoreQuery } from '../../p2p/kernel/events.ts';
@@ -82,7 +82,7 @@ export function answerFrom(disk: DiskContent, query: AnsweredQuery): StoreAnswer
   }
 }
 
-/** Newest first, up to the first that has no room. */
+/** Returns versions newest first, stopping at the first that exceeds `bytesMax`. */
 function historyOf(
   kept: KeptHistory['versions'],
   { bytesMax, except = [] }: Extract<StoreQuery, { readonly kind: 'history' }>,

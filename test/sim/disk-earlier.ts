@@ -1,14 +1,14 @@
 /**
- * What a disk has of rows after they were written over or deleted: older tables hold it. Where the
- * block with the newest state is lost, one of these is what is read.
+ * Stale rows: the overwritten or deleted states that older tables still hold. If the block with the newest state is
+ * lost, a read returns one of these.
  */
 import type { StoredHint } from '../../p2p/ports.ts';
 import type { StoredObject } from './disk-image.ts';
 
-/** `undefined`: the key was not there. */
+/** `undefined` if the key was absent. */
 export type EarlierState = StoredObject | undefined;
 
-/** Earlier states that are kept of a key. */
+/** The number of earlier states kept per key. */
 const STATES_MAX = 8;
 
 export class EarlierStates {
@@ -38,7 +38,7 @@ export class EarlierStates {
     return [...new Set([...this.#states.keys(), ...this.#hints.keys()])];
   }
 
-  /** A compaction of everything. */
+  /** Simulates a full compaction. */
   purge(): void {
     this.#states.clear();
     this.#hints.clear();

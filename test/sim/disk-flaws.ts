@@ -3,14 +3,14 @@ export interface DiskFlaws {
   readonly answersBeforeDurable?: boolean;
   readonly keepsActorAndCounter?: boolean;
   readonly forgetsHints?: boolean;
-  /** Hints do not outlive the process. */
+  /** Hints are lost on restart. */
   readonly losesHintsAtStart?: boolean;
   readonly servesDamage?: boolean;
-  /** The first of two roots or more is answered from memory, as it was at the first question. */
+  /** In a query for two or more roots, the first root is cached from the first query and never refreshed. */
   readonly staleLeaves?: boolean;
   readonly sharesActor?: boolean;
-  /** Overwritten rows stay where damage shows them again. */
+  /** Overwritten rows are never purged, so damage can expose them again. */
   readonly purgesNothing?: boolean;
-  /** A restored or copied store goes on under its old actor and counter. */
+  /** A restored or cloned store keeps its old actor and counter. */
   readonly trustsBackups?: boolean;
 }

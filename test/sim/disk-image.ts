@@ -1,4 +1,4 @@
-/** The content of a simulated disk, which outlives it as a backup or a copied folder. */
+/** The content of a simulated disk, for backups and cloned folders. */
 import { compareText } from '../../p2p/bytes/text-order.ts';
 import type { VersionMark } from '../../p2p/causality/retention.ts';
 import type { KeySummary, StoredHint } from '../../p2p/ports.ts';
@@ -22,13 +22,13 @@ export interface KeptHistory {
   readonly versions: readonly Version[];
 }
 
-/** A key of which only deletions are left. */
+/** A key whose siblings are all deletions. */
 export interface Deleted {
   readonly ref: KeyRef;
   readonly notedAt: number;
 }
 
-/** All that is on a disk, as a backup or a copied folder holds it. */
+/** A snapshot of a whole disk. */
 export interface DiskImage {
   readonly objects: ReadonlyMap<string, StoredObject>;
   readonly hints: ReadonlyMap<MemberId, ReadonlyMap<string, StoredHint>>;
@@ -42,13 +42,13 @@ export interface DiskImage {
   readonly restoredAt: number;
 }
 
-/** The map holds these values and no others. */
+/** Replaces the map's entries with `values`. */
 export function refill<K, V>(map: Map<K, V>, values: ReadonlyMap<K, V> | undefined): void {
   map.clear();
   for (const [key, value] of values ?? []) map.set(key, value);
 }
 
-/** Rows after an id, in the order of their ids. */
+/** Returns the rows after `afterId`, in id order. */
 export function pageOf<T>(
   rows: ReadonlyMap<string, T>,
   { afterId, limit }: { readonly afterId: string | undefined; readonly limit: number },

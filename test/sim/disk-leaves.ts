@@ -1,4 +1,4 @@
-/** The Merkle leaves on a simulated disk: by partition, then bucket, one XOR a leaf. */
+/** The Merkle leaves of a simulated disk, by partition and then bucket. Each leaf is an XOR of digests. */
 import type { BucketLeaves, LeafPlace } from '../../p2p/ports.ts';
 import { bytesEqual } from '../../p2p/bytes/bytes.ts';
 import { LEAVES_PER_PARTITION } from '../../p2p/ports.ts';
@@ -25,7 +25,7 @@ export class DiskLeaves {
     this.#leaves.set(partition, new Map(buckets).set(bucket, leaves));
   }
 
-  /** One leaf of every bucket. */
+  /** Zeroes one leaf in every bucket of the partition. */
   clear(partition: number, leaf: number): void {
     const [from, to] = [leaf * LEAF_BYTES, (leaf + 1) * LEAF_BYTES];
     const emptied = [...(this.#leaves.get(partition) ?? [])].map(
@@ -34,7 +34,7 @@ export class DiskLeaves {
     this.#leaves.set(partition, new Map(emptied));
   }
 
-  /** Leaves that count something. */
+  /** The positions of the non-zero leaves. */
   places(): readonly LeafPlace[] {
     return [...this.#leaves].flatMap(([partition, buckets]) =>
       Array.from({ length: LEAVES_PER_PARTITION }, (_, leaf) => ({ partition, leaf })).filter(({ leaf }) =>
@@ -49,7 +49,7 @@ export class DiskLeaves {
     return buckets.every((bucket) => bytesEqual(at(ours?.get(bucket), leaf), at(theirs?.get(bucket), leaf)));
   }
 
-  /** Later changes do not change the image. */
+  /** Returns a snapshot that later changes do not affect. */
   image(): LeavesImage {
     return new Map(this.#leaves);
   }

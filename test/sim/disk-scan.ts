@@ -1,4 +1,4 @@
-/** The scan of the Store port, over a simulated disk: leaf by leaf, damage told. */
+/** The Store port's scan of a simulated disk. It proceeds leaf by leaf and reports damage. */
 import type { StoreQuery } from '../../p2p/kernel/events.ts';
 import type { LeafPlace, ScanPage } from '../../p2p/ports.ts';
 import { LEAVES_PER_PARTITION } from '../../p2p/ports.ts';
@@ -37,7 +37,7 @@ export function scanDisk(
   return { records, damaged: found, unlisted: [], miscounted, next: undefined };
 }
 
-/** Leaves with keys, and leaves that count something, by number. */
+/** Groups objects by leaf number, including non-zero leaves that have no objects. */
 function underPlaces(
   objects: readonly StoredObject[],
   leaves: DiskLeaves,

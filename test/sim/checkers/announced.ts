@@ -1,6 +1,6 @@
 /**
- * TR-110: a member that others took for one that has everything knows that itself when it is started
- * again. Otherwise it refuses to answer as long as those are away whom it fetched everything from.
+ * TR-110: if peers consider a member fully joined, the member must remember that after a restart. Otherwise it would
+ * refuse requests for as long as the peers it fetched its data from are offline.
  */
 import { OWNERSHIP_ROW } from '../../../p2p/handoff/partition-fetcher.ts';
 import { decodeLedger } from '../../../p2p/handoff/pending-transfers-codec.ts';
@@ -10,7 +10,7 @@ import { demand } from '../violation.ts';
 
 export function checkAnnounced(sim: Simulator, process: string): void {
   const member = sim.members.get(process);
-  // A disk that was lost, copied or put back may know less than others do, and then says so.
+  // A lost, cloned or restored disk may legitimately be behind its peers.
   if (member === undefined || !member.isOriginal || sim.hadClones) return;
   const hasToldOf = sim
     .running()
@@ -23,7 +23,7 @@ export function checkAnnounced(sim: Simulator, process: string): void {
     );
   if (hasToldOf === undefined) return;
   const status = member.node?.core.team.roster.get(process)?.status;
-  // It may have begun to leave, which they have not heard.
+  // The member may have started to leave without its peers knowing yet.
   demand(
     status !== undefined && status !== 'joining',
     'I7',
@@ -34,7 +34,7 @@ export function checkAnnounced(sim: Simulator, process: string): void {
   demand(!isNew, 'I7', () => `${process} takes its store for new after a start, and ${hasToldOf.name} takes it for up`);
 }
 
-/** Founders have had everything since before the run. */
+/** Founders hold all their partitions from the start of the run. */
 function isFounder({ options }: Simulator, process: string): boolean {
   return NAMES.slice(0, options.members).some((name) => name === process);
 }

@@ -1,13 +1,13 @@
 /**
- * I8: queues and memory stay within their bounds, and what is done with is let go: once a team is
- * at rest, each of its queues is found empty now and again.
+ * I8: queues and memory stay within bounds, and nothing leaks: once the team is idle, each queue is empty from time to
+ * time.
  */
 import type { NodeLoad } from '../../../p2p/node/node.ts';
 import type { SimMember } from '../member.ts';
 import type { Simulator } from '../simulator.ts';
 import { demand } from '../violation.ts';
 
-/** Each a few times what 2,000 seeds came to at most (`sweep` prints it). */
+/** Each bound is a few times the peak over 2,000 seeds (`sweep` prints the peaks). */
 export const BOUNDS: Readonly<Record<keyof NodeLoad | 'effects' | 'inFlight', number>> = {
   requests: 600,
   peerRequests: 600,
@@ -23,9 +23,11 @@ export const BOUNDS: Readonly<Record<keyof NodeLoad | 'effects' | 'inFlight', nu
 type Bound = keyof typeof BOUNDS;
 
 const LOOK_EVERY_MS = 250;
-/** For longer than questions to a silent device are out, one behind the other: those of the first release are asked now and then. */
+/**
+ * Enough samples to outlast consecutive requests to a silent device; first-release members are queried periodically.
+ */
 const LOOKS_AT_REST = 400;
-/** Timers are always under way: the next heartbeat, the next exchange. */
+/** Timers are excluded, because the next heartbeat and the next exchange are always scheduled. */
 const AT_REST: readonly (keyof NodeLoad)[] = [
   'requests',
   'peerRequests',
@@ -36,7 +38,7 @@ const AT_REST: readonly (keyof NodeLoad)[] = [
 ];
 
 export class Bounds {
-  /** The most that was seen of each. */
+  /** The highest value observed for each bound. */
   readonly peaks: Record<Bound, number> = {
     requests: 0,
     peerRequests: 0,
@@ -76,7 +78,10 @@ export class Bounds {
   }
 }
 
-/** Nobody asks for anything: what is found under way at every look is never let go. Members of the first release are played by this one, with questions that nobody gets. */
+/**
+ * With no client traffic, work that is pending in every sample has leaked. First-release members are skipped: they are
+ * emulated by the current code, and some of their requests are never delivered.
+ */
 export function checkAtRest(sim: Simulator): void {
   const busy = new Map<string, number>();
   const judged = [...sim.members].filter(([name]) => !sim.options.released.includes(name));

@@ -1,6 +1,7 @@
 /**
- * I5 of "safe to close?": while a member says that no write of its waits, each write that was made there since its start,
- * and is on its disk, has been on another machine. On how many it is to be, what this disk has refused for a while does not say.
+ * I5 for "safe to close?": while a member reports no pending writes, every write on its disk that it made since startup
+ * has reached another machine. Only one other copy is required, because a disk that rejected writes for a while does
+ * not show how many were needed.
  */
 import { covers } from '../../../p2p/causality/causal-context.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
@@ -15,7 +16,7 @@ const LOOK_EVERY_MS = 1_000;
 export class Closing {
   readonly #sim: Simulator;
   readonly #history: History;
-  /** Disks that lost their record of a key: what is not there any more is not lost by closing. */
+  /** The process and key of each record that a disk has lost. Closing cannot lose these records again. */
   readonly #lost = new Set<string>();
 
   constructor(sim: Simulator, history: History) {
@@ -25,14 +26,14 @@ export class Closing {
 
   start(): void {
     this.#sim.queue.after(LOOK_EVERY_MS, () => {
-      // With other owners or settings, other numbers are enough.
+      // The required number of copies changes with the owners and the settings.
       if (!this.#sim.hadClones && !isRingMoving(this.#sim))
         for (const member of this.#sim.running()) this.#look(member);
       this.start();
     });
   }
 
-  /** @param keyId `undefined`: the disk lost all. */
+  /** @param keyId `undefined` if the whole disk was lost. */
   lost(process: string, keyId: string | undefined): void {
     if (keyId !== undefined) this.#lost.add(`${process} ${keyId}`);
   }
@@ -52,7 +53,7 @@ export class Closing {
           this.#sim.isForgotten(ref.id, dot)
         )
           continue;
-        // One that was tried elsewhere too may be there under that attempt's name.
+        // A write that was retried on another member may be stored under that attempt's dot.
         const others = [...this.#sim.members.keys()].filter((name) =>
           [...dots.values()].some((one) => covers(this.#history.seenBy(name, ref), one.dot)),
         );

@@ -1,7 +1,7 @@
-/** TS-110: what a member says of its writes becomes true: once all are back, it waits for nobody. */
+/** TS-110: once all members are back online, no member reports unconfirmed writes. */
 import type { Simulator } from '../simulator.ts';
 
-/** A member that still takes a write for one on too few machines, or `undefined`. */
+/** Describes a member that still reports an under-replicated write, or returns `undefined`. */
 export function findUnconfirmed(sim: Simulator): string | undefined {
   for (const { name, node } of sim.running()) {
     if (node === undefined || node.core.team.departed !== undefined) continue;

@@ -1,4 +1,4 @@
-/** I2: all primaries of a key hold the same bytes. Tells of the first difference. */
+/** I2: all primaries of a key hold the same bytes. Describes the first difference found. */
 import { bytesEqual } from '../../../p2p/bytes/bytes.ts';
 import { covers } from '../../../p2p/causality/causal-context.ts';
 import { EMPTY_OBJECT } from '../../../p2p/causality/key-object.ts';
@@ -40,7 +40,7 @@ function copyOf({ disk }: SimMember, keyId: string): Uint8Array | undefined {
   return disk.damaged.has(keyId) ? undefined : disk.objects.get(keyId)?.bytes;
 }
 
-/** A member outside of the primaries that keeps a sibling that they have never seen. */
+/** Finds a non-primary that holds a sibling the primaries have never seen. */
 function findUnknown(sim: Simulator, keyId: string, primary: Uint8Array | undefined): string | undefined {
   const known = primary === undefined ? EMPTY_OBJECT : decoded(primary);
   for (const member of sim.members.values()) {
@@ -52,7 +52,7 @@ function findUnknown(sim: Simulator, keyId: string, primary: Uint8Array | undefi
   return undefined;
 }
 
-/** With all healed, everybody takes everybody for alive, and all who joined are in. */
+/** Once all faults are healed, every member must consider every peer alive, and all joins must be complete. */
 function findDoubt(sim: Simulator): string | undefined {
   for (const { name, node } of sim.members.values()) {
     const gone = node?.core.team.roster
@@ -71,7 +71,7 @@ function findDoubt(sim: Simulator): string | undefined {
   return undefined;
 }
 
-/** A member that has not fetched yet what it is to keep: it refuses reads of it. */
+/** Finds a member with partitions still to fetch. Such a member refuses reads of those partitions. */
 function findDebt(sim: Simulator): string | undefined {
   const debtor = sim.running().find(({ node }) => node?.partitionFetcher.isSettled === false);
   return debtor === undefined
@@ -81,7 +81,7 @@ function findDebt(sim: Simulator): string | undefined {
 
 function findOtherSettings(sim: Simulator, history: History): string | undefined {
   const [first, ...others] = sim.running();
-  // Members of the first release know one setting less.
+  // First-release members do not have the `merging` setting.
   const hasReleased = sim.options.released.length > 0;
   const settingsAt = ({ node }: SimMember, bucket: string): string => {
     const { merging, ...settings } = node?.core.team.buckets.settings(bucket) ?? {};

@@ -1,4 +1,4 @@
-/** I5: reported copies are true: durable on that many distinct machines, at the moment of the answer. */
+/** I5: when a write is acknowledged, it is durable on as many distinct machines as the reply reports. */
 import type { CausalContext } from '../../../p2p/causality/causal-context.ts';
 import { covers, union } from '../../../p2p/causality/causal-context.ts';
 import { readToken } from '../../../p2p/causality/context-token.ts';
@@ -11,7 +11,7 @@ import { cloneOf } from '../network.ts';
 import type { Simulator } from '../simulator.ts';
 import { demand } from '../violation.ts';
 
-/** The request, and whether the ring was moving then: roles are those of the ring that a write begins with. */
+/** The requested quorum, and whether the ring was changing. Roles refer to the ring at the start of the write. */
 export interface Asked {
   readonly w: WriteQuorumSpec | undefined;
   readonly wasMoving: boolean;
@@ -48,7 +48,10 @@ export function checkCopies(
 /** The token's content is checked, not its seal. */
 const NO_SEAL = (): Uint8Array => new Uint8Array();
 
-/** A later word on copies: each of them has to have the write, or what replaced it, or it was a deletion that is forgotten by now. What its writer had seen besides, some may lack. */
+/**
+ * Checks a later `copies` notice: each listed member must have the write or its replacement, unless the write is a
+ * deletion that has since been reaped. A member may lack other writes that the writer had seen.
+ */
 export function checkNotice(history: History, ref: KeyRef, notice: Extract<Notice, { readonly kind: 'copies' }>): void {
   const reading = readToken(ref, notice.context(), NO_SEAL);
   demand(reading.kind === 'context', 'I5', () => `the context of a notice is ${reading.kind}`);
@@ -67,7 +70,7 @@ export function checkNotice(history: History, ref: KeyRef, notice: Extract<Notic
   }
 }
 
-/** TS-7: who is said to hold siblings had them on its disk, or has dropped the key since. */
+/** TS-7: every reported holder had the siblings on its disk, or has since dropped the key. */
 export function checkHolders(history: History, ref: KeyRef, { holders }: PlacementOutcome): void {
   for (const { member, dots, durable } of holders) {
     const seen = seenBy(history, member, ref);
@@ -83,18 +86,20 @@ export function checkHolders(history: History, ref: KeyRef, { holders }: Placeme
   }
 }
 
-/** On its disk now, or replaced there; or once, before the disk was lost, or all forgot the deletion that replaced it. */
+/**
+ * True if the member's disk has or once had the write or its replacement, or if a reaped deletion replaced the write.
+ */
 function hasHeld(history: History, { ref, dots }: WriteRecord, member: string): boolean {
   const seen = seenBy(history, member, ref);
   return [...dots.values()].some(({ dot }) => covers(seen, dot) || history.isReplacedByReaped(ref, dot));
 }
 
-/** By the member, or by a copy of it that runs beside it. */
+/** The dots seen by the member or by its running clone. */
 function seenBy(history: History, member: string, ref: KeyRef): CausalContext {
   return union(history.seenBy(member, ref), history.seenBy(cloneOf(member), ref));
 }
 
-/** While the ring stays as it is, a copy's role is its place on the list. */
+/** While the ring is stable, a copy's role must match its position in the preference list. */
 function checkRoles(sim: Simulator, history: History, ref: KeyRef, { copies }: WriteOutcome): void {
   const known = history.settings.get(ref.bucket) ?? [];
   const core = sim.running()[0]?.node?.core;
@@ -109,7 +114,7 @@ function checkRoles(sim: Simulator, history: History, ref: KeyRef, { copies }: W
   }
 }
 
-/** All that the number may be: more than one only while the ring or the settings change. */
+/** The valid quorum sizes. There are several only while the ring or the settings change. */
 function wantedCopies(
   sim: Simulator,
   history: History,
@@ -126,7 +131,7 @@ function wantedCopies(
   return wanted;
 }
 
-/** Those that keep something; while the ring moves, all that were ever there. */
+/** Counts the machines with a non-zero weight or, while the ring changes, all machines that were ever members. */
 function machinesOf(sim: Simulator, isMoving: boolean): number {
   const { weights } = sim.options;
   const all = [...sim.members.keys(), ...sim.gone];

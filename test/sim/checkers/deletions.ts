@@ -1,7 +1,7 @@
 /**
- * I3: nothing deleted comes back. On each disk by itself, at every commit: what an object had seen
- * and no longer held, it never holds again. And in the end: nothing is shown that a deletion had
- * seen, reaped or not.
+ * I3: deleted data never reappears. At every commit on every disk: an object never regains a sibling that it has seen
+ * and dropped. At the end of the run: no write that a deletion had seen is visible, whether or not the deletion was
+ * reaped.
  */
 import { covers } from '../../../p2p/causality/causal-context.ts';
 import { dotName } from '../../../p2p/causality/dot.ts';
@@ -34,7 +34,7 @@ export class Deletions {
     }
   }
 
-  /** A deletion that was reaped is remembered by nobody: here only. */
+  /** Members forget a reaped deletion, so this check relies on the simulator's history. */
   #checkForgotten(process: string, ref: KeyRef, { siblings }: KeyObject): void {
     for (const { dot, value, writeId } of siblings) {
       const write = this.#history.writes.get(nameOf(writeId));
@@ -51,7 +51,7 @@ export class Deletions {
     }
   }
 
-  /** The disk lost a record, or all. */
+  /** Records the loss of one record, or of the whole disk if `keyId` is `undefined`. */
   lost(process: string, keyId: string | undefined): void {
     if (keyId === undefined) this.#before.delete(process);
     else this.#before.get(process)?.delete(keyId);

@@ -1,7 +1,7 @@
 /**
- * I1 of each read and list, also after devices were removed: what as many owners acknowledged as the bucket asks, and a
- * disk of the team still has, is shown unless somebody has replaced it. An answer without it is refused, marked as maybe
- * stale, or names who is away.
+ * I1 for each read and list, including after devices were removed: a write that reached the bucket's write quorum and
+ * is still on one of the team's disks is visible unless it was replaced. A reply without the write must be a refusal,
+ * be marked as possibly stale, or name the offline members.
  */
 import { covers } from '../../../p2p/causality/causal-context.ts';
 import { quorumSize } from '../../../p2p/quorum/quorum-size.ts';
@@ -12,7 +12,10 @@ import type { SimMember } from '../member.ts';
 import type { Simulator } from '../simulator.ts';
 import { demand } from '../violation.ts';
 
-/** Judges an answer that `member` gives from now on. @returns To be told what it shows of a key, if it is sure of it. */
+/**
+ * Starts watching a request to `member`. @returns A callback that checks the writes shown for a key in a definitive
+ * reply.
+ */
 export function watchDenied(
   sim: Simulator,
   history: History,
@@ -21,7 +24,7 @@ export function watchDenied(
   r?: QuorumSpec,
 ): (ref: KeyRef, shown: ReadonlySet<string>) => void {
   const { boots } = member;
-  // A disk that lost a block meanwhile may have had the write before and after, and not when it was asked.
+  // A disk that lost a block meanwhile may have had the write before and after the request, but not during it.
   const losses = new Map(refs.map((ref) => [ref.id, lossesOf(sim, ref)]));
   const before = new Map(refs.map((ref) => [ref.id, lastingWrites(sim, history, member, ref)]));
   return (ref, shown) => {
@@ -47,14 +50,14 @@ function lossesOf({ members }: Simulator, { id }: KeyRef): number {
   return [...members.values()].reduce((sum, { disk }) => sum + disk.lossesOf(id), 0);
 }
 
-/** Acknowledged by enough owners, of whom one at least is still there. None has lost it: a removed device took it along. */
+/** Writes acknowledged by enough owners, at least one of which remains. Copies were lost only by removing devices. */
 function lastingWrites(sim: Simulator, history: History, member: SimMember, ref: KeyRef): readonly WriteRecord[] {
   const team = member.node?.core.team;
   const isJudged = history.knowsAll && !sim.hadClones && history.settings.get(ref.bucket)?.length === 1;
   if (!isJudged || team === undefined || team.departed !== undefined) return [];
   const { n, w } = team.buckets.settings(ref.bucket);
   const { primaries } = team.preferenceList(ref);
-  // Who kept each key, and was removed since, was one more that a quorum was of.
+  // If every member keeps each key, owners removed since the write also counted towards its quorum size.
   const copiesThen = (owners: readonly string[]): number =>
     n === 'all' ? new Set([...primaries, ...owners]).size : Math.max(primaries.length, owners.length);
   return history.writesOf(ref).filter(({ value, owners, dots }) => {
@@ -73,7 +76,7 @@ function lastingWrites(sim: Simulator, history: History, member: SimMember, ref:
   });
 }
 
-/** Whoever asks for one answer takes what that one has. */
+/** True if the read quorum is 1. Such a read accepts whatever a single replica holds. */
 export function isForOne(member: SimMember, ref: KeyRef, r: QuorumSpec | undefined): boolean {
   const team = member.node?.core.team;
   return (

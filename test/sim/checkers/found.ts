@@ -1,6 +1,6 @@
 /**
- * I1 at every moment: a record that a member has which can be reached, and that nothing replaced, is
- * found. A read may be refused, an export may break off; neither may say that there is no such record.
+ * I1 at all times: a record that a reachable member holds, and that nothing replaced, is found. A read may be refused
+ * and an export may abort, but neither may report the record as absent.
  */
 import { covers } from '../../../p2p/causality/causal-context.ts';
 import type { KeyObject } from '../../../p2p/causality/sibling.ts';
@@ -12,14 +12,14 @@ import type { SimMember } from '../member.ts';
 import type { Simulator } from '../simulator.ts';
 import { demand } from '../violation.ts';
 
-/** A copy as it was when the question was asked. */
+/** A replica as it was when the request started. */
 interface Held {
   readonly holder: SimMember;
   readonly boots: number;
   readonly bytes: Uint8Array;
 }
 
-/** Judges an answer that `member` gives from now on. @returns To be told of each key that it says is not there. */
+/** Starts watching a request to `member`. @returns A callback for each key that the reply reports as absent. */
 export function watchFound(
   sim: Simulator,
   history: History,
@@ -27,13 +27,13 @@ export function watchFound(
   refs: readonly KeyRef[],
 ): (missing: KeyRef) => void {
   const { network } = sim;
-  // A question that was asked before the network healed may have been lost.
+  // A request sent before the network healed may have been lost.
   const { isLossless, overdueFrames } = network;
   const { boots } = member;
   const known = new Map(refs.map((ref) => [ref.id, heldNow(sim, member, ref)]));
   return (missing) => {
     if (!history.knowsAll || sim.hadClones) return;
-    // Out of the team it exports what it has.
+    // A member that has left the team exports only its local data.
     if (member.node?.core.team.departed !== undefined) return;
     if (!isLossless || network.overdueFrames !== overdueFrames || member.boots !== boots) return;
     for (const { holder, boots: before, bytes } of known.get(missing.id) ?? []) {
@@ -60,7 +60,7 @@ function heldNow(sim: Simulator, member: SimMember, ref: KeyRef): readonly Held[
   });
 }
 
-/** It hears the question, reads the record in time, and may answer. */
+/** True if `holder` can receive the request, read the record in time and is allowed to reply. */
 function canTell(sim: Simulator, member: SimMember, holder: SimMember, ref: KeyRef): boolean {
   const { disk, node } = holder;
   const isWell =
@@ -78,7 +78,7 @@ function canTell(sim: Simulator, member: SimMember, holder: SimMember, ref: KeyR
   );
 }
 
-/** A value that no write, finished or not, has seen, and that the disk has not lost since. */
+/** Finds a value that no finished or unfinished write has seen, and that the disk has not lost since. */
 function firstStanding(history: History, ref: KeyRef, { siblings }: KeyObject, now: KeyObject): string | undefined {
   const seen = history.seenByWrites(ref);
   return siblings

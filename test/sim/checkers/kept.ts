@@ -1,6 +1,6 @@
 /**
- * I5 of what a team remembers: each earlier version of a write that was acknowledged is on some disk in the end, though
- * those who kept it first may have left, or handed the key over and dropped it.
+ * I5 for version history: every earlier version of an acknowledged write is on some disk at the end, even if its first
+ * holders left, or handed the key off and dropped it.
  */
 import { dotName } from '../../../p2p/causality/dot.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
@@ -11,7 +11,10 @@ import { showsWrite, type Shown } from './shown.ts';
 
 const DAY_MS = 86_400_000;
 
-/** A version that nobody has, or `undefined`. Not judged where disks lost rows, or members of the first release hand none over. */
+/**
+ * Describes a version that no member has, or returns `undefined`. Skips rows that disks lost, and runs with
+ * first-release members, which do not transfer versions.
+ */
 export function findForgotten(sim: Simulator, history: History, shown: Shown): string | undefined {
   if (!history.knowsAll || sim.hadClones || sim.options.released.length > 0) return undefined;
   for (const ref of history.keys.values()) {
@@ -19,7 +22,7 @@ export function findForgotten(sim: Simulator, history: History, shown: Shown): s
       ({ dots }) => ![...dots.values()].every(({ dot }) => sim.lostVersions.has(versionName(ref.id, dot))),
     );
     const [settings, ...others] = history.settings.get(ref.bucket) ?? [];
-    // Versions are dropped after days, of which a jump makes many pass.
+    // Versions expire after some days, and a clock jump can skip that many.
     if (
       settings !== undefined &&
       [...sim.members.values()].some(({ strayedMs }) => strayedMs >= (settings.historyDays * DAY_MS) / 2)
@@ -46,7 +49,7 @@ function earlierOf(history: History, shown: Shown, ref: KeyRef): readonly WriteR
   return history.effective(ref).filter((write) => {
     if (write.value === undefined || !write.isAcknowledged || isRepeated(write) || showsWrite(shown, write))
       return false;
-    // With a deletion that was forgotten, its past is.
+    // Reaping a deletion also removes the versions before it.
     return !lastingDots(write.dots).some(({ dot }) => history.isReplacedByReaped(ref, dot));
   });
 }

@@ -1,6 +1,6 @@
 /**
- * I4 for the whole team at once: lists and conflicts say what the reads of each key said, in one
- * page and in small ones, whoever is asked.
+ * I4 across the whole team: on any member and with any page size, lists and conflict lists agree with the reads of each
+ * key.
  */
 import { compareText } from '../../../p2p/bytes/text-order.ts';
 import type { History } from '../history.ts';
@@ -13,7 +13,7 @@ import { demand } from '../violation.ts';
 import type { Shown } from './shown.ts';
 
 const ENOUGH = 200;
-/** Pages are asked for one after the other. */
+/** Allows for fetching the pages sequentially. */
 const ANSWERING_MS = 60_000;
 const LOOK_EVERY_MS = 250;
 
@@ -77,7 +77,10 @@ export function checkLooks(sim: Simulator, history: History, shown: Shown): void
   demand(left === 0, 'replies', () => 'a list was left unanswered');
 }
 
-/** The row of a key with a late retry is of the time when it was written: it shows where the latest only is shown, and nowhere else. */
+/**
+ * The index row of a key with a late retry reflects the bucket's resolution when the row was written: the retry is
+ * visible under last-writer-wins only.
+ */
 function isDoubled(history: History, { bucket, key }: { readonly bucket: string; readonly key: string }): boolean {
   return history.hasChanged(bucket) && history.writesOf({ id: `${bucket}\0${key}` }).some(isRepeated);
 }

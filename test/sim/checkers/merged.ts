@@ -1,6 +1,6 @@
 /**
- * I9: what nobody disputes is merged by members, whoever of them merge at once and whoever do not: in
- * the end each text is one version, which has every edit that was made.
+ * I9: members merge non-conflicting edits, whichever of them auto-merge and even if several do so at once. At the end,
+ * each text has one version that contains every edit.
  */
 import { distinctWrites } from '../../../p2p/causality/replaced-writes.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
@@ -12,7 +12,7 @@ import { demand } from '../violation.ts';
 import type { Shown } from './shown.ts';
 import { MERGED } from '../../../p2p/write-id.ts';
 
-/** A text that some member still shows in several versions: retries of what was merged since are kept, and not shown. */
+/** Finds a text that some member still shows in several versions. Retries of merged writes are stored but not shown. */
 export function findUnmerged(sim: Simulator, history: History): string | undefined {
   for (const ref of papersIn(history)) {
     for (const { name, disk } of sim.running()) {
@@ -27,7 +27,7 @@ export function findUnmerged(sim: Simulator, history: History): string | undefin
 export function checkMerged(history: History, shown: Shown): void {
   for (const ref of papersIn(history)) {
     const writes = history.effective(ref);
-    // Not even its beginning reached a disk.
+    // Not even the initial text reached a disk.
     if (writes.length === 0) continue;
     const edits = writes.map(({ id }) => id).filter((id) => !id.startsWith(MERGED) && editOf(id) > 0);
     const texts = (shown.get(ref.id) ?? []).map(({ value }) => value);
@@ -39,7 +39,10 @@ export function checkMerged(history: History, shown: Shown): void {
   }
 }
 
-/** Those whose edits can always be merged. What comes from a write that was made twice may know one attempt of it alone: then people are asked. */
+/**
+ * The texts whose edits can always be merged. Texts with a duplicated write are excluded: a later edit may have seen
+ * only one of the attempts, which needs a manual merge.
+ */
 function papersIn(history: History): readonly KeyRef[] {
   const isKept = ({ bucket }: KeyRef): boolean =>
     history.settings.get(bucket)?.every(({ historyVersions }) => historyVersions >= MANY_VERSIONS) === true;
@@ -49,8 +52,8 @@ function papersIn(history: History): readonly KeyRef[] {
 }
 
 /**
- * A merge by an older version than the latest that two have in common takes a change that was put back for none, and undoes it.
- * @param siblings What the writer of each had seen.
+ * Checks that a merge uses the latest common ancestor. With an older base, a revert looks like no change and is undone.
+ * @param siblings For each sibling, the writes that its writer had seen.
  */
 export function checkBase(history: History, siblings: readonly ReadonlySet<string>[], base: WriteRecord): void {
   const known = new Set([base.id, ...base.seen]);
@@ -65,7 +68,7 @@ export function checkBase(history: History, siblings: readonly ReadonlySet<strin
   }
 }
 
-/** Each of them may have seen another attempt of it: then they have no version of it in common. */
+/** Two writers may each have seen a different attempt of a duplicated write, so it is not a common ancestor. */
 function isMadeTwice(history: History, id: string): boolean {
   const write = history.writes.get(id);
   return write !== undefined && isRepeated(write);

@@ -1,6 +1,6 @@
 /**
- * I1 of each read: what so many owners keep as acknowledge a write is shown, unless somebody has replaced it. A read
- * that met too few of them is refused, or marked as maybe stale.
+ * I1 for each read: a write held by a write quorum of owners is visible unless it was replaced. A read that reached too
+ * few owners is refused or marked as possibly stale.
  */
 import { covers } from '../../../p2p/causality/causal-context.ts';
 import type { Command, Outcome } from '../../../p2p/kernel/commands.ts';
@@ -18,8 +18,8 @@ import { isForOne } from './denied.ts';
 type Get = Extract<Command, { readonly kind: 'get' }>;
 
 /**
- * Judges a list of the bucket, from its first page to its last, that `member` is asked for now.
- * @returns Given the keys that were listed with a value, and the partitions that were named as missing.
+ * Starts watching a listing of the bucket on `member`, from the first page to the last.
+ * @returns A callback that takes the keys listed with a value and the partitions reported as missing.
  */
 export function watchListed(
   sim: Simulator,
@@ -61,7 +61,7 @@ export function watchListed(
   };
 }
 
-/** Judges the answer to a read that `member` is asked for now. */
+/** Starts watching a read on `member`, and returns a callback that checks the outcome. */
 export function watchOverlooked(
   sim: Simulator,
   history: History,
@@ -88,14 +88,14 @@ export function watchOverlooked(
   };
 }
 
-/** Values, with the owners that have them on their disks, running or not. */
+/** Writes with a value, and the owners that have each on disk, whether running or not. */
 interface Kept {
   readonly owners: ReadonlyMap<WriteRecord, readonly string[]>;
-  /** With so many owners a read has to show it. */
+  /** A read must show a write that this many owners hold. */
   readonly needed: number;
 }
 
-/** By enough owners before and after, and these the same. */
+/** The writes that enough of the same owners held both before and after. */
 function keptThroughout(before: Kept, after: Kept): readonly WriteRecord[] {
   return [...before.owners]
     .filter(
@@ -104,7 +104,7 @@ function keptThroughout(before: Kept, after: Kept): readonly WriteRecord[] {
     .map(([write]) => write);
 }
 
-/** @param forAnyRead Enough is also so many that whichever owners are read, one of them has it. */
+/** @param forAnyRead Also require enough owners that every possible read quorum includes one. */
 function keptWrites(sim: Simulator, history: History, member: SimMember, ref: KeyRef, forAnyRead = false): Kept {
   const team = member.node?.core.team;
   if (team === undefined) return { owners: new Map(), needed: 1 };
@@ -117,7 +117,7 @@ function keptWrites(sim: Simulator, history: History, member: SimMember, ref: Ke
   const contexts = primaries.flatMap((owner) => {
     const { disk } = sim.member(owner);
     const bytes = disk.damaged.has(ref.id) ? undefined : disk.objects.get(ref.id)?.bytes;
-    // A disk that lost a block has forgotten some, and may have got them back since.
+    // A disk that lost a block may have lost writes and regained them since, so it counts as a different owner.
     return bytes === undefined ? [] : [{ owner: `${owner} ${disk.lossesOf(ref.id)}`, context: decoded(bytes).context }];
   });
   const writes = contexts.length < needed ? [] : history.writesOf(ref).filter(({ value }) => value !== undefined);

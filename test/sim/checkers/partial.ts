@@ -1,7 +1,6 @@
 /**
- * I5 of lists: `partial` tells the truth. A partition none of whose owners ran, from before the
- * question until after the answer, was not answered for, and has to be named. That nothing is named
- * without need is looked at where everybody is well (`progress.ts`, `looks.ts`).
+ * I5 for lists: `partial` is accurate. It must name every partition whose owners were all down for the whole request.
+ * `progress.ts` and `looks.ts` check that it names no partition in a healthy team.
  */
 import type { Placement } from '../../../p2p/ring/placement.ts';
 import type { BucketName, MemberId, PartitionId } from '../../../p2p/types.ts';
@@ -11,7 +10,7 @@ import { demand } from '../violation.ts';
 
 type Verdict = (partial: readonly PartitionId[]) => void;
 
-/** Judges the page that `member` is asked for now. */
+/** Starts watching a page request on `member`, and returns a callback that checks its `partial`. */
 export function watchPartial(sim: Simulator, member: SimMember, bucket: BucketName | undefined): Verdict {
   const before = stateOf(sim, member, bucket);
   return (partial) => {
@@ -41,13 +40,16 @@ export function watchPartial(sim: Simulator, member: SimMember, bucket: BucketNa
 interface State {
   readonly placement: Placement;
   readonly n: number | 'all';
-  /** How often those who do not run now have been started. */
+  /** The boot count of each member that is currently down. */
   readonly boots: ReadonlyMap<MemberId, number>;
-  /** Folders that were copied so far. */
+  /** The number of data folders cloned so far. */
   readonly copied: number;
 }
 
-/** All buckets at once are not checked: they differ in their owners. Nor is a place where a copied folder runs: it answers in the name of a member that does not. */
+/**
+ * Returns `undefined` for queries over all buckets, whose owners differ, and while a clone runs, because the clone
+ * replies in the name of a member that may be down.
+ */
 function stateOf(sim: Simulator, { node }: SimMember, bucket: BucketName | undefined): State | undefined {
   if (node === undefined || bucket === undefined || node.core.team.departed !== undefined || sim.clones.size > 0)
     return undefined;

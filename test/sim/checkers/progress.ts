@@ -1,7 +1,7 @@
 /**
- * I7: with a healthy quorum reachable, work goes on. While nothing is wrong, and nothing was wrong
- * a moment ago, every request succeeds. And while one direction between two members is dead for
- * good, so does every request whose coordinator reaches enough machines both ways.
+ * I7: requests make progress while a healthy quorum is reachable. Every request succeeds if there is no current or
+ * recent fault. If one direction between two members is cut permanently, every request succeeds whose coordinator
+ * reaches enough machines in both directions.
  */
 import type { Outcome } from '../../../p2p/kernel/commands.ts';
 import { countsLostStores } from '../../../p2p/quorum/absent-owners.ts';
@@ -12,13 +12,13 @@ import type { Simulator } from '../simulator.ts';
 import type { Operation } from '../step.ts';
 import { demand } from '../violation.ts';
 
-/** After the last fault ends: doubts are cleared, connections made again. */
+/** Time after the last fault for suspicions to clear and connections to be re-established. */
 const CALM_AFTER_MS = 6_000;
-/** A request with less time than this may fail for want of time. */
+/** A request with a shorter timeout may legitimately time out. */
 const ENOUGH_MS = 3_000;
-/** A key takes one write at a time. With more than this of its writes waiting, a request may fail for want of time. */
+/** Writes to a key are serialized. A request may time out if the queued writes take longer than this. */
 const QUEUE_MS = 1_500;
-/** From a cut until everybody works around it. */
+/** Time for all members to route around a cut link. */
 const USED_TO_IT_MS = 12_000;
 const WAITS_MAX = 10;
 
@@ -29,7 +29,7 @@ interface Performer {
 export class Progress {
   readonly #sim: Simulator;
   readonly #faults: Faults;
-  /** Requests that had to succeed. */
+  /** The number of requests that were required to succeed. */
   demanded = 0;
 
   constructor(sim: Simulator, faults: Faults) {
@@ -37,7 +37,7 @@ export class Progress {
     this.#faults = faults;
   }
 
-  /** Judges the outcome of a request that begins now. */
+  /** Starts watching a request, and returns a callback that checks the outcome. */
   begin({ timeoutMs }: Operation): (outcome: Outcome | undefined) => void {
     if (!this.#isCalm() || (timeoutMs ?? ENOUGH_MS) < ENOUGH_MS) return () => undefined;
     const { changes } = this.#faults;
@@ -56,9 +56,9 @@ export class Progress {
     if (!network.isLossless || options.lastingCut !== undefined) return false;
     if (this.#faults.active > 0 || queue.nowMs - this.#faults.lastChangeMs < CALM_AFTER_MS || !network.isWhole)
       return false;
-    // Whoever waited for it may still be in doubt about its sender.
+    // The recipient of a late frame may still suspect its sender.
     if (queue.nowMs - network.lastLateMs < CALM_AFTER_MS) return false;
-    // Each reads the key, may have to wait until more dots are on the disk, and then for its own commit.
+    // Each write reads the key, may wait for a new lease of dots to be synced, and then waits for its own commit.
     const writeMs = options.readMs + 2 * options.syncMs;
     if (
       [...members.values()].some(
@@ -67,7 +67,7 @@ export class Progress {
       )
     )
       return false;
-    // Who is just leaving takes no write for a moment.
+    // A leaving member briefly refuses writes.
     if ([...members.values()].some(({ node }) => node?.members.departures.isLeaving === true)) return false;
     return [...members.values()].every(
       ({ isRunning, isFrozen, disk, node }) =>
@@ -82,15 +82,15 @@ export class Progress {
   }
 }
 
-/** Everything is healed but one direction: everybody writes and reads all the same. */
+/** Checks that every member can still write and read when the only fault is a one-way cut. */
 export function checkProgressUnderCut(sim: Simulator, clients: Performer, cut: string): void {
   const [from = '', to = ''] = cut.split(' ');
   const undo = sim.network.mute(from, to);
-  // A connection that is gone may be held on to for long, and a slow disk still has much to write: other faults than this one.
+  // Wait out the effects of other faults: a dead connection can linger, and a slow disk may have a backlog.
   const isCalm = (): boolean =>
     sim.network.isWhole &&
     sim.running().every(({ disk, node }) => disk.isIdle && node?.core.fencing.isQuarantined === false);
-  // Of a copy that ran beside it, a member may hear last once that is gone.
+  // A member may learn of its clone only after the clone has stopped.
   for (let [waits, wasCalm] = [0, false]; !(wasCalm && isCalm()) && waits < WAITS_MAX; waits += 1) {
     wasCalm = isCalm();
     sim.run(USED_TO_IT_MS);
@@ -135,7 +135,7 @@ export function checkProgressUnderCut(sim: Simulator, clients: Performer, cut: s
   undo();
 }
 
-/** Whoever may coordinate it reaches, both ways, as many machines as are needed. */
+/** True if every possible coordinator reaches enough machines in both directions. */
 function canWork(sim: Simulator, { verb, member, bucket, key }: Operation, cut: readonly [string, string]): boolean {
   const core = sim.member(member).node?.core;
   if (core === undefined) return false;
@@ -143,16 +143,16 @@ function canWork(sim: Simulator, { verb, member, bucket, key }: Operation, cut: 
   const { n, w } = core.team.buckets.settings(bucket);
   const { primaries, fallbacks } = core.team.placement.preferenceList(partition, n);
   const majority = Math.floor(primaries.length / 2) + 1;
-  // Where a store was lost, any other owner may have what it acknowledged with it.
+  // After a store is lost, any other owner may hold the only copy of a write that the lost store acknowledged.
   const toHear = countsLostStores(core.team, { n }) ? primaries.length : overlapSize(w, primaries.length);
   const needed = verb === 'get' && !isOneEnough(w) ? Math.max(majority, toHear) : majority;
   const coordinators = verb === 'get' || primaries.includes(member) ? [member] : primaries;
   return coordinators.every((coordinator) => {
-    // The key may not be there yet, and that only owners can tell.
+    // Reads need primaries, because only they can confirm that a key is absent.
     const asked = verb === 'get' ? primaries : [...primaries, ...fallbacks];
     const reached = asked.filter((other) => {
       const isHeard = !(cut.includes(coordinator) && cut.includes(other)) || other === coordinator;
-      // A member that was put back from a backup may not reach enough of those it has to fetch from.
+      // A member restored from a backup may be unable to reach enough of the peers it must fetch from.
       return isHeard && (verb === 'put' || sim.member(other).node?.partitionFetcher.isSettled === true);
     });
     return new Set(reached.map((other) => sim.machines.get(other))).size >= needed;

@@ -1,4 +1,4 @@
-/** The final state of every key: its id, and the writes that are its siblings. */
+/** The final siblings of every key, by key id. */
 import type { WriteRecord } from '../history.ts';
 
 export type Shown = ReadonlyMap<string, readonly WriteRecord[]>;

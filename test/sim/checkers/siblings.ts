@@ -1,7 +1,6 @@
 /**
- * I4: siblings are exactly the concurrent writes. In a bucket that shows the latest only: exactly
- * the latest of all writes by (stamp, dot). In one that did so for a while: of the concurrent writes at
- * least those than which none is later.
+ * I4: the siblings are exactly the concurrent writes. A last-writer-wins bucket shows exactly the latest write by
+ * (stamp, dot). A bucket that was last-writer-wins for a while shows at least the latest of the concurrent writes.
  */
 import { REPLACED_MAX } from '../../../p2p/causality/replaced-writes.ts';
 import type { BucketName, KeyRef } from '../../../p2p/types.ts';
@@ -46,8 +45,8 @@ function checkConcurrent(history: History, ref: KeyRef, siblings: readonly Write
 }
 
 /**
- * A write made twice (a retry that met another coordinator) may have been seen only once. Whoever
- * replaced it tells it from a new one all the same, unless it replaced too many with ids (CV-11).
+ * A write that was retried through another coordinator exists twice, and its replacement may have seen only one
+ * attempt. The replacement still recognizes the other attempt, unless it replaced too many writes with ids (CV-11).
  */
 function remembers(history: History, { seen }: WriteRecord, write: WriteRecord): boolean {
   if (!write.hasId || !seen.has(write.id) || history.wasLatestOnly(write.ref.bucket)) return false;

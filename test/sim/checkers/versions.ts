@@ -1,6 +1,6 @@
 /**
- * I5 of histories: one that names nobody as silent has every earlier version that an owner keeps and can tell, before the
- * question and after the answer.
+ * I5 for history requests: a reply that reports no silent member includes every earlier version that an owner held, and
+ * could serve, throughout the request.
  */
 import { covers, EMPTY_CONTEXT } from '../../../p2p/causality/causal-context.ts';
 import { readToken } from '../../../p2p/causality/context-token.ts';
@@ -13,7 +13,7 @@ import type { Simulator } from '../simulator.ts';
 import { demand } from '../violation.ts';
 import { isRingMoving } from './copies.ts';
 
-/** Judges the history that `member` is asked for now. */
+/** Starts watching a history request on `member`, and returns a callback that checks the outcome. */
 export function watchVersions(
   sim: Simulator,
   history: History,
@@ -38,7 +38,7 @@ export function watchVersions(
     for (const version of before) {
       const { id, holder } = version;
       const write = history.writes.get(id);
-      // One attempt may be earlier, and another one current for a moment.
+      // One attempt of a repeated write may be in the history while another is briefly current.
       const isMissing =
         after.has(nameOf(version)) && !listed.has(id) && write !== undefined && !isRepeated(write) && !isCurrent(write);
       demand(
@@ -52,8 +52,8 @@ export function watchVersions(
 }
 
 /**
- * Was a write current in the reading that the answer rests on? That had it, and none that replaces it. Disks do not tell:
- * it may have been on its way when the question was asked, and replaced everywhere before the answer.
+ * Returns a test for whether a write was current in the read behind the reply: the read saw the write and nothing that
+ * replaces it. Disks cannot show this, because a write may arrive and be replaced everywhere during the request.
  */
 function currentIn(history: History, ref: KeyRef, token: string): (write: WriteRecord) => boolean {
   const reading = readToken(ref, token, () => new Uint8Array());
@@ -71,13 +71,13 @@ function currentIn(history: History, ref: KeyRef, token: string): (write: WriteR
 interface KeptVersion {
   readonly id: string;
   readonly holder: string;
-  /** Changes with each version that the holder drops. */
+  /** Changes whenever the holder drops a version. */
   readonly since: number | undefined;
 }
 
 const nameOf = ({ id, holder, since }: KeptVersion): string => `${holder} ${since} ${id}`;
 
-/** One owner may drop a version while another one gets it, or gives it back: neither has it for the whole of a question. */
+/** Versions are tracked per owner: one may drop a version while another receives it, so neither holds it throughout. */
 function keptVersions(sim: Simulator, history: History, { node }: SimMember, ref: KeyRef): readonly KeptVersion[] {
   const owners = node?.core.team.preferenceList(ref).primaries ?? [];
   return owners.flatMap((name) => {

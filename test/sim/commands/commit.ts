@@ -1,4 +1,4 @@
-/** The commit that is checked out, for a failure that somebody else has to find again. */
+/** The checked-out commit, printed so that a failure can be reproduced. */
 import { spawnSync } from 'node:child_process';
 
 export function commitName(): string {

@@ -1,4 +1,4 @@
-/** Kinds of faults by name, from the command line: `--fault wipe=4000 --fault clone=8000 --no-joins --devices --folders`. */
+/** Command-line options that add faults: `--fault wipe=4000 --fault clone=8000 --no-joins --devices --folders`. */
 import { FAULT_KINDS, type FaultKind } from '../fault-kinds.ts';
 import type { DrawMore } from '../swarm.ts';
 
@@ -18,7 +18,7 @@ export interface MoreValues {
   readonly folders: boolean;
 }
 
-/** @throws Error for a kind that does not exist. */
+/** @throws Error for an unknown fault kind. */
 export function moreOf(values: MoreValues): DrawMore {
   const faults: Partial<Record<FaultKind, number>> = {};
   for (const text of values.fault) {

@@ -1,6 +1,6 @@
 /**
- * `npm run sim -- gossip [--sizes 10,100,1000,10000] [--losses 0,0.01,0.1] [--seed 1]` prints what
- * `gossip-scale.ts` measures, one row for each size and share of lost messages.
+ * `npm run sim -- gossip [--sizes 10,100,1000,10000] [--losses 0,0.01,0.1] [--seed 1]` prints the measurements of
+ * `gossip-scale.ts`, one row per team size and message loss rate.
  */
 import { parseArgs } from 'node:util';
 import { measureGossip } from '../gossip-scale.ts';

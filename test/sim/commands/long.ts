@@ -1,7 +1,6 @@
 /**
- * Goes on with fresh seeds for hours. The next seed is kept in a file, so that the next campaign
- * takes up where this one ended. Of each kind of failure the first is cut down and printed; others
- * of its kind are named, to be run again once the first is mended.
+ * Runs new seeds for hours. The next seed is saved to a file, so that the next campaign resumes there. The first
+ * failure of each kind is shrunk and printed; later ones are only listed, to be rerun once the first is fixed.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -47,7 +46,7 @@ export async function main(args: readonly string[]): Promise<number> {
 }
 
 class Campaign {
-  /** The first of each kind. */
+  /** The first failure of each invariant. */
   readonly failures = new Map<string, Failure>();
   readonly #counter: string;
   readonly #more: DrawMore;
@@ -68,7 +67,7 @@ class Campaign {
     this.#isStopped = true;
   }
 
-  /** @returns whether to go on. */
+  /** @returns Whether to continue. */
   turn(sum: Turn, next: number): boolean {
     this.#sum = sum;
     this.#next = next;

@@ -1,4 +1,4 @@
-/** Hunts each deliberate defect from seed 1 on, and prints who noticed it. */
+/** Runs each mutant from seed 1 until a checker catches it, and prints which checker did. */
 import { huntMutant } from '../hunt.ts';
 import { MUTANTS } from '../mutants.ts';
 

@@ -1,4 +1,4 @@
-/** Cuts a failing run down, and prints it as a scenario that plays again. */
+/** Shrinks a failing run and prints it as a replayable scenario. */
 import { parseArgs } from 'node:util';
 import { MUTANTS } from '../mutants.ts';
 import { drawPlan } from '../plan.ts';
@@ -35,7 +35,7 @@ export interface ShrinkJob {
   readonly withinMs: number;
 }
 
-/** A scenario with its seed, commit and options above it, or `undefined` when nothing fails. */
+/** Returns the scenario, headed by its seed, commit and options, or `undefined` if the seed passes. */
 export function shrunkText(seed: number, { more, tamper, withinMs }: ShrinkJob): string | undefined {
   const { plan, result, runs } = shrink(drawPlan(drawSwarm(seed, more)), tamper, withinMs);
   if (result.violation === undefined) return undefined;
