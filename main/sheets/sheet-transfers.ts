@@ -3,10 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Engine } from '../engine/engine.ts';
 import { spell } from '../shared/fields/cell.ts';
 import type { TableRow } from './sheet.ts';
-import type { ExportPart, RestoredKey, SheetPart, SheetReport, SheetSource } from '../contract/index.ts';
+import type { ExportPart, Params, RestoredKey, SheetPart, SheetReport, SheetSource } from '../contract/index.ts';
 import { beginBucket } from '../records/everywhere.ts';
 import type { Transfer } from '../engine/open-transfers.ts';
-import type { Checked } from '../formats/params.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { t } from '../shared/messages/sheets.ts';
 
@@ -22,7 +21,7 @@ const sheets = () => import('./index.ts');
 
 export class SheetImportTransfer implements Transfer {
   readonly #engine: Engine;
-  readonly #options: Checked<'startSheet'>;
+  readonly #options: Params<'startSheet'>;
   readonly #pieces: Uint8Array[] = [];
   #bytes = 0;
   #running: Promise<void> | undefined;
@@ -33,7 +32,7 @@ export class SheetImportTransfer implements Transfer {
   /** Writes that the window has not received yet. */
   #written: RestoredKey[] = [];
 
-  constructor(engine: Engine, options: Checked<'startSheet'>) {
+  constructor(engine: Engine, options: Params<'startSheet'>) {
     this.#engine = engine;
     this.#options = options;
   }

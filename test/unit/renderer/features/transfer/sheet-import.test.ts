@@ -4,8 +4,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import writeWorkbookFile from 'write-excel-file/node';
 import type { Api, CallName, Params, Result } from '../../../../../main/contract/index.ts';
-import { checkParams, PARAMS } from '../../../../../main/formats/params.ts';
-import { transferCalls } from '../../../../../main/api/transfer-calls.ts';
+import { checkParams } from '../../../../../main/formats/schemas.ts';
+import { CALLS } from '../../../../../main/api/calls.ts';
+import { transferCalls } from '../../../main/api/transfer-calls.ts';
 import { OneBucket } from '../../../main/sheets/one-bucket.ts';
 
 const { SheetImport } = await import('../../../../../renderer/features/transfer/sheet-import.svelte.ts');
@@ -18,7 +19,7 @@ function apiOf(bucket: OneBucket): Api {
     <C extends CallName & keyof typeof calls>(name: C) =>
     async (params: Params<C>): Promise<Result<C>> => {
       const handler = calls[name] as (checked: unknown) => Result<C> | Promise<Result<C>>;
-      return await handler(checkParams(PARAMS[name], params));
+      return await handler(checkParams(CALLS[name].params, params));
     };
   const names = ['startSheet', 'feedSheet', 'stopSheet', 'startExport', 'nextExport', 'stopExport'] as const;
   return Object.fromEntries(names.map((name) => [name, call(name)])) as unknown as Api;
