@@ -1,4 +1,4 @@
-/** Two people at two devices in one note and one checklist: nobody saves, nobody is asked, nothing is lost. */
+/** Two people on two devices edit the same keys: everything is saved automatically, without conflicts or losses. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
@@ -24,7 +24,7 @@ async function write(key: string, body: string, type = 'text/markdown'): Promise
   await writeToAll(stage.member(), `/v1/buckets/desk/keys/${key}`, { headers: { 'content-type': type }, body });
 }
 
-/** The same at every member, and one version. */
+/** Asserts that all members return the same single version, and returns it. */
 async function valueOf(key: string): Promise<string> {
   const answers = await Promise.all(
     stage.members.map((member) => answered(() => member.ask('GET', `/v1/buckets/desk/keys/${key}?r=all`))),
@@ -43,7 +43,7 @@ async function typeAfter(page: Page, line: string, words: string): Promise<void>
   await page.keyboard.type(words, { delay: 20 });
 }
 
-test('LV-1 a note saves itself and says where it is', TIMEOUT, async () => {
+test('LV-1 a note is saved automatically and shows its copies', TIMEOUT, async () => {
   await write('alone', NOTE);
   const opened = await stage.open('#/keys/desk/alone');
   const { page } = opened;
@@ -93,7 +93,7 @@ test('LV-2 two people write in one note and both see everything', TIMEOUT, async
 });
 
 test('LV-40 each sees what the other types before it is saved', TIMEOUT, async () => {
-  // An invalid value is not saved, so it stays for as long as one looks.
+  // Invalid JSON is never saved, so the unsaved typing stays visible.
   await write('numbers.json', '[1, 2]', 'application/json');
   const windows = await openBoth('numbers.json');
   const [anna, ben] = windows.map(({ page }) => page) as [Page, Page];
@@ -117,7 +117,7 @@ test('LV-40 each sees what the other types before it is saved', TIMEOUT, async (
   await close(windows[0] ?? assert.fail('Anna has no window'));
 });
 
-test('LV-2 two people tick one checklist, and nobody is asked', TIMEOUT, async () => {
+test('LV-2 two people tick one checklist without a conflict', TIMEOUT, async () => {
   await write('shopping', LIST, 'application/json');
   const windows = await openBoth('shopping');
   const [anna, ben] = windows.map(({ page }) => page) as [Page, Page];
@@ -142,7 +142,7 @@ test('LV-2 two people tick one checklist, and nobody is asked', TIMEOUT, async (
     ),
   );
 
-  // LV-48: `n` would begin a note.
+  // LV-48: outside an input, `n` is the shortcut for a new note.
   await anna.getByTestId('item-text').nth(2).click();
   await ben.getByTestId('checklist-item').nth(2).hover();
   await ben.getByTestId('item-remove').nth(2).click();
@@ -169,7 +169,7 @@ test('LV-44 each sees what the other types in a list, record and table', TIMEOUT
   await anna.keyboard.press('Home');
   await bensText.nth(1).click();
   await ben.keyboard.press('End');
-  // Words that go on are not saved yet.
+  // Continuous typing postpones the save.
   const typing = ben.keyboard.type(', two loaves of rye and one of wheat', { delay: 60 });
   await soon(async () => assert.match(await annasText.nth(1).inputValue(), /^Bread, two/));
   await anna

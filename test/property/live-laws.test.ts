@@ -1,4 +1,4 @@
-/** Two or three people in one open note, over a key that answers late: all end with one text, and all words are in it. */
+/** Several people edit one note over a slow store. All end with the same text, and no word is lost. */
 import '../unit/renderer/svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
@@ -33,7 +33,7 @@ interface Written extends Sibling {
   readonly writeId: string;
 }
 
-/** A key with the contract's causality. Contexts are lists of dots. */
+/** A fake store for one key with causal versioning. A context is a list of dots. */
 class Team {
   readonly #versions: Written[];
   readonly #handlers = new Set<(event: ApiEvent) => void>();
@@ -60,7 +60,7 @@ class Team {
   get = (): Promise<ReadResult> => this.#late(() => this.#read());
   put = (params: Params<'put'>, by: string): Promise<WriteResult> => this.#late(() => this.#write(params, by));
 
-  /** Each window's latest, told to the others in the order in which it was said. */
+  /** Broadcasts each window's typing in order. */
   sayTyping = async ({ window, unsaved }: Params<'sayTyping'>, member: string): Promise<readonly TypingWindow[]> => {
     await new Promise((resolve) => setTimeout(resolve, LAN_MS));
     if (unsaved === null) this.#typing.delete(window);
@@ -168,7 +168,7 @@ function appOf(team: Team, person: string): App {
   } as unknown as App;
 }
 
-/** A word on the line that this person writes, which begins at the end of the note. */
+/** Appends a word to this person's line, creating the line at the end of the note if needed. */
 function typeWord(entry: Entry, person: string, word: string): void {
   const lines = entry.text.split('\n');
   const own = lines.findIndex((line) => line.startsWith(person));
@@ -207,7 +207,7 @@ test('LV-28 people who write at once get every word', async (context) => {
         const [text] = team.siblings.map(({ value }) => value ?? '');
         assert.equal(team.siblings.length, 1);
         for (const { entry } of people)
-          assert.deepEqual([entry.text, entry.elsewhere, entry.dirty], [text, null, false]);
+          assert.deepEqual([entry.text, entry.remoteVersion, entry.dirty], [text, null, false]);
         for (const [name, typed] of words)
           if (typed.length > 0)
             assert.ok(text?.includes([name, ...typed].join(' ')), `${name}: ${typed.join(' ')} in\n${text}`);
@@ -218,7 +218,7 @@ test('LV-28 people who write at once get every word', async (context) => {
   );
 });
 
-/** The text with what others type drawn into it. */
+/** The text as displayed, including other people's unsaved typing. */
 function onScreen({ text }: Entry, { marks }: LiveTyping): string {
   let [shown, at] = ['', 0];
   for (const { from, to, insert } of marks) {
@@ -230,13 +230,13 @@ function onScreen({ text }: Entry, { marks }: LiveTyping): string {
 
 interface Writer {
   readonly name: string;
-  /** What stands before their words. */
+  /** The text after which this writer types. */
   readonly mark: string;
 }
 
 /**
- * Letters at the pace of people, with pauses in which saves come in between.
- * @param seenAfterMs Then each letter is on the other's screen, at any time.
+ * Simulates typing at human speed, with pauses that trigger saves.
+ * @param seenAfterMs Every character must be on the other screen within this time.
  */
 async function writeTogether(
   context: TestContext,
@@ -273,7 +273,7 @@ async function writeTogether(
       nextMs: 500,
     };
   });
-  const look = (): void => people.forEach(({ live }) => live.look());
+  const look = (): void => people.forEach(({ live }) => live.update());
   const pass = async (forMs: number): Promise<void> => {
     for (const end = nowMs + forMs; nowMs < end; nowMs += tickMs) {
       context.mock.timers.tick(tickMs);
@@ -303,7 +303,7 @@ async function writeTogether(
         onScreen(entry, live).includes(`${other.mark}${due}`),
         `${name} at ${nowMs} ms lacks ${due.slice(-20)}: ${JSON.stringify(onScreen(entry, live).slice(-60))}`,
       );
-      assert.equal(entry.elsewhere, null, `${name} at ${nowMs} ms is asked`);
+      assert.equal(entry.remoteVersion, null, `${name} at ${nowMs} ms is asked`);
     }
   }
   await pass(QUIET_MS);
@@ -331,7 +331,7 @@ test('LV-40 two people write for minutes and see each letter', async (context) =
   assert.deepEqual(values, [`Mon${anna}\n\nTue${ben}\n`]);
 });
 
-test('LV-43 two people share a line, and nobody is asked', async (context) => {
+test('LV-43 two people share a line without a conflict', async (context) => {
   const writers = [
     { name: 'Anna', mark: 'Mon:' },
     { name: 'Ben', mark: 'Tue:' },
@@ -343,7 +343,7 @@ test('LV-43 two people share a line, and nobody is asked', async (context) => {
   assert.deepEqual(values, [`Mon:${anna} Tue:${ben}\nWed:\n`]);
 });
 
-test('LV-43 two people share a field of a record, and nobody is asked', async (context) => {
+test('LV-43 two people share a field of a record without a conflict', async (context) => {
   const writers = [
     { name: 'Anna', mark: 'Mon:' },
     { name: 'Ben', mark: 'Tue:' },

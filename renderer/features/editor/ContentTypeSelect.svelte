@@ -1,6 +1,7 @@
 <script lang="ts">
   import { CONTENT_KINDS, essenceOf, labelOf } from '../../../main/shared/content-type.ts';
   import type { Entry } from './entry.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     entry: Pick<Entry, 'contentType' | 'readOnly' | 'setContentType'>;
@@ -14,7 +15,7 @@
 <select
   bind:value={() => essence, (contentType) => entry.setContentType(contentType)}
   disabled={entry.readOnly}
-  aria-label="Content type"
+  aria-label={t('contentType')}
   data-testid="content-type"
 >
   {#each CONTENT_KINDS as kind (kind.contentType)}

@@ -1,9 +1,10 @@
 <script lang="ts">
-  /** How far the last save has come; a press shows where the copies are. */
+  /** Shows the state of the last save. A click opens the list of copies. */
   import { Popover } from 'bits-ui';
   import type { Entry } from './entry.svelte.ts';
   import SavedBadge from '../copies/SavedBadge.svelte';
   import CopiesCard from '../copies/CopiesCard.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     entry: Entry;
@@ -12,14 +13,14 @@
 </script>
 
 <Popover.Root>
-  <Popover.Trigger class="copies-trigger" title="Where the copies are" data-testid="toggle-copies">
-    <SavedBadge saved={entry.saved} /><span class="visually-hidden">Where the copies are</span>
+  <Popover.Trigger class="copies-trigger" title={t('whereCopiesAre')} data-testid="toggle-copies">
+    <SavedBadge saved={entry.saved} /><span class="visually-hidden">{t('whereCopiesAre')}</span>
   </Popover.Trigger>
   <Popover.Portal>
     <Popover.Content
       class="popover"
       role="dialog"
-      aria-label="Where the copies are"
+      aria-label={t('whereCopiesAre')}
       sideOffset={6}
       collisionPadding={12}
       data-testid="copies-popover"

@@ -2,23 +2,25 @@
   import { GitMerge, HardDrive } from '@lucide/svelte';
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
+  import Message from '../../ui/Message.svelte';
   import CharsetSelect from '../../client/CharsetSelect.svelte';
   import { fromBase64 } from '../../client/base64.ts';
   import { writerOf, writerWords } from '../../client/writer.ts';
   import { messageOf } from '../../client/client.ts';
   import type { Entry } from './entry.svelte.ts';
-  import { giveUp } from './discard.ts';
+  import { offerUndo } from './discard.ts';
   import { notify } from '../../ui/notices.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { charsetChoices } from '../../client/charsets.ts';
   import { getOfflineDevices } from '../copies/offline-devices.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     entry: Entry;
   }
   let { entry }: Props = $props();
   const offlineDevices = getOfflineDevices();
-  const other = $derived(entry.elsewhere?.siblings.at(-1));
+  const other = $derived(entry.remoteVersion?.siblings.at(-1));
   const charsets = $derived(
     entry.readAs !== null && entry.current?.encoding === 'base64'
       ? charsetChoices(fromBase64(entry.current.value ?? ''))
@@ -32,10 +34,9 @@
 
 {#if entry.readAs !== null}
   <Banner tone="info" testid="read-as">
-    {entry.readAs.isGuess ? 'This was read as' : 'This is'}
-    {entry.readAs.charset}{entry.readAs.isGuess ? ', which is a guess' : ''}. {entry.readAs.value.includes('\uFFFD')
-      ? 'What could not be read is shown as \uFFFD. '
-      : ''}Once you change and save it, it is UTF-8.
+    {t(entry.readAs.isGuess ? 'charsetGuessed' : 'charsetDeclared', { charset: entry.readAs.charset })}
+    {#if entry.readAs.value.includes('\uFFFD')}{t('unreadableCharacters')}{/if}
+    {t('savedAsUtf8')}
     {#snippet actions()}
       {#if charsets.length > 0 && !entry.dirty}<CharsetSelect
           choices={charsets}
@@ -45,61 +46,58 @@
     {/snippet}
   </Banner>
 {/if}
-<!-- Who is away is said once, below the folder. -->
-{#if entry.isMaybeOld && offlineDevices.mayHaveNewer.length === 0}
+<!-- Offline devices are reported once, below the folder. -->
+{#if entry.mayBeStale && offlineDevices.mayHaveNewer.length === 0}
   <Banner tone="info" testid="maybe-stale">
-    <strong>This may be an older version.</strong> Too few of the devices that keep it can be asked. You can go on writing:
-    nothing that others wrote is lost.
+    <Message parts={t.rich('mayBeStale')} />
   </Banner>
 {/if}
 {#if entry.inConflict}
   <Banner tone="conflict" testid="conflict-banner">
     {#snippet icon()}<GitMerge />{/snippet}
-    <strong>{entry.read?.siblings.length} versions were written at the same time.</strong> All are kept; merge them to
-    go on writing.
+    <Message parts={t.rich('inConflict', { count: entry.read?.siblings.length ?? 0 })} />
     {#snippet actions()}
-      <a href={hrefOf({ screen: 'merge', bucket: entry.bucket, key: entry.key })} data-testid="open-conflict">Merge</a>
+      <a href={hrefOf({ screen: 'merge', bucket: entry.bucket, key: entry.key })} data-testid="open-conflict">
+        {t('merge')}
+      </a>
     {/snippet}
   </Banner>
 {/if}
 {#if entry.saveError !== null}
   <Banner tone="danger" testid="save-error">
-    <strong>Not saved.</strong>
+    <strong>{t('notSaved')}</strong>
     {entry.saveError}
-    {entry.draft.isBehind
-      ? 'There is no room for a draft either: leave this window open, or copy your text. Saving is tried again.'
-      : 'Your text is kept on this device as a draft, and saving is tried again.'}
-    {#snippet actions()}<Button onclick={() => void entry.save()}>Try now</Button>{/snippet}
+    {entry.draft.isOutOfSpace ? t('draftOutOfSpace') : t('draftStored')}
+    {#snippet actions()}<Button onclick={() => void entry.save()}>{t('retry')}</Button>{/snippet}
   </Banner>
 {/if}
 {#if entry.saved.kind === 'here'}
   <Banner tone="warn" testid="here-only">
     {#snippet icon()}<HardDrive />{/snippet}
-    <strong>Saved on this device only.</strong> The others get their copies by themselves once they can be reached.
+    <Message parts={t.rich('savedLocally')} />
   </Banner>
 {/if}
-{#if entry.elsewhere !== null}
+{#if entry.remoteVersion !== null}
   <Banner tone="warn" testid="changed-elsewhere">
     <strong>
-      {other === undefined ? 'Somebody' : writerWords(writerOf(other))}
-      {other?.deleted ? 'deleted this' : 'changed this'} elsewhere.
+      {other === undefined
+        ? t('changedByUnknown')
+        : t(other.deleted ? 'deletedRemotely' : 'changedRemotely', { writer: writerWords(writerOf(other)) })}
     </strong>
-    {entry.dirty
-      ? 'You both changed the same place. Keep yours, and both versions wait to be merged.'
-      : 'What you see is the version before.'}
+    {entry.dirty ? t('bothChanged') : t('showingOlderVersion')}
     {#snippet actions()}
-      {#if entry.dirty}<Button data-testid="keep-mine" onclick={() => entry.keepMine()}>Keep mine</Button>{/if}
-      <Button data-testid="take-theirs" onclick={() => giveUp(entry, 'takeElsewhere')}>
-        {entry.dirty ? 'Drop mine, show theirs' : 'Show it'}
+      {#if entry.dirty}<Button data-testid="keep-mine" onclick={() => entry.keepMine()}>{t('keepMine')}</Button>{/if}
+      <Button data-testid="take-theirs" onclick={() => offerUndo(entry.takeRemote())}>
+        {entry.dirty ? t('takeRemote') : t('showRemote')}
       </Button>
     {/snippet}
   </Banner>
 {:else if entry.draftRestored}
   <Banner tone="info" testid="draft-restored">
-    This is your unsaved draft. It is saved once you go on writing.
+    {t('draftRestored')}
     {#snippet actions()}
-      <Button data-testid="save-draft" onclick={() => void entry.save()}>Save it</Button>
-      <Button data-testid="discard-draft" onclick={() => giveUp(entry, 'discardDraft')}>Discard it</Button>
+      <Button data-testid="save-draft" onclick={() => void entry.save()}>{t('saveDraft')}</Button>
+      <Button data-testid="discard-draft" onclick={() => offerUndo(entry.discardDraft())}>{t('discardDraft')}</Button>
     {/snippet}
   </Banner>
 {/if}

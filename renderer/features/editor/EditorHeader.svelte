@@ -12,6 +12,7 @@
   import { hrefOf } from '../../context/router.svelte.ts';
   import ContentTypeSelect from './ContentTypeSelect.svelte';
   import TitleField from './TitleField.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     entry: Entry;
@@ -25,7 +26,7 @@
 </script>
 
 <header>
-  <a class="back" href={hrefOf({ screen: 'keys', bucket: entry.bucket })} aria-label="Back to the list">
+  <a class="back" href={hrefOf({ screen: 'keys', bucket: entry.bucket })} aria-label={t('backToList')}>
     <ArrowLeft size={16} />
   </a>
   <div class="title">
@@ -34,22 +35,24 @@
       {#if version !== null && writer !== null}
         {#if entry.current !== null}<Avatar name={writerShort(writer)} size="small" />{/if}
         <span title={writerWords(writer)}>
-          {entry.current === null ? 'Deleted by ' : ''}{writerWords(writer)} · <RelativeTime at={version.writtenAt} />
+          {entry.current === null ? t('deletedBy', { writer: writerWords(writer) }) : writerWords(writer)} · <RelativeTime
+            at={version.writtenAt}
+          />
         </span>
       {:else if entry.read !== null}
-        <span>Not saved for the team yet</span>
+        <span>{t('notSavedYet')}</span>
       {/if}
     </p>
   </div>
   <div class="tools">
     {#if entry.read !== null}
       <CopiesBadge {entry} />
-      <!-- Pages and forms say it beside their source. -->
+      <!-- Notes and forms show the content type in their source view. -->
       {#if !entry.binary && languageOf(entry.contentType) === 'text'}<ContentTypeSelect {entry} />{/if}
     {/if}
     <IconButton
-      label="History"
-      title="History (Ctrl+H)"
+      label={t('history')}
+      title={t('historyHint')}
       disabled={entry.isNew && entry.tombstone === null}
       data-testid="open-history"
       onclick={onHistory}
@@ -57,7 +60,7 @@
       <History />
     </IconButton>
     <IconButton
-      label="Move…"
+      label={t('move')}
       disabled={entry.current === null}
       data-testid="move-key"
       onclick={() => app.moves.ask({ bucket: entry.bucket, key: entry.key, isFolder: false })}
@@ -65,7 +68,7 @@
       <FolderInput />
     </IconButton>
     <IconButton
-      label="Delete"
+      label={t('delete')}
       disabled={entry.current === null}
       data-testid="delete-key"
       onclick={() => deletion.ask({ bucket: entry.bucket, key: entry.key })}
@@ -136,7 +139,7 @@
     .tools > :global(:nth-last-child(3)) {
       margin-left: auto;
     }
-    /* Nobody changes it on a phone. */
+    /* Phones do not offer a choice of content type. */
     .tools > :global(select) {
       display: none;
     }

@@ -12,6 +12,7 @@
   import Later from '../../ui/Later.svelte';
   import Unanswered from '../../context/Unanswered.svelte';
   import { getClosedEntries } from './closed-entries.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     bucket: string;
@@ -39,10 +40,9 @@
     else void entry.save();
   }
 
-  /** Its code comes when it is first opened. */
   const historyDrawer = () =>
     import('../history/HistoryDrawer.svelte').catch(() => {
-      notify('error', 'The history could not be loaded. Close the window and open it again.');
+      notify('error', t('historyNotLoaded'));
       showHistory = false;
       return null;
     });
@@ -51,28 +51,28 @@
     app.actions.offer([
       {
         id: 'history',
-        label: 'History',
-        detail: 'Editor',
+        label: t('history'),
+        detail: t('commandGroup'),
         can: () => !entry.isNew || entry.tombstone !== null,
         run: () => (showHistory = true),
       },
       {
         id: 'delete',
-        label: 'Delete this note',
-        detail: 'Editor',
+        label: t('deleteNote'),
+        detail: t('commandGroup'),
         can: () => entry.current !== null,
         run: () => deletion.ask({ bucket, key: entryKey }),
       },
       {
         id: 'key-on-ring',
-        label: 'Where its copies are, in detail',
-        detail: 'Editor',
+        label: t('copiesInDetail'),
+        detail: t('commandGroup'),
         run: () => app.router.go({ screen: 'ring', bucket, key: entryKey }),
       },
       {
         id: 'merge-key',
-        label: 'Merge this note',
-        detail: 'Editor',
+        label: t('mergeNote'),
+        detail: t('commandGroup'),
         can: () => entry.inConflict,
         run: () => app.router.go({ screen: 'merge', bucket, key: entryKey }),
       },
@@ -84,27 +84,27 @@
     untrack(() => app.recent.visit(app.status?.team?.teamId ?? '', { bucket: home, key }));
   });
 
-  /** A record that could not be read, or only an old copy of it, is asked for again when somebody is back. */
+  /** Retries a failed or stale read whenever the team's membership changes. */
   $effect(() => {
     if (entry.loadError === null && entry.read?.maybeStale !== true) return undefined;
     return app.onEvent(({ type }) => {
-      if (type === 'members') void entry.lookAgain();
+      if (type === 'members') void entry.refresh();
     });
   });
 </script>
 
-<svelte:window {onkeydown} onbeforeunload={() => entry.leave()} />
-<svelte:document onvisibilitychange={() => document.hidden && entry.leave()} />
+<svelte:window {onkeydown} onbeforeunload={() => entry.flush()} />
+<svelte:document onvisibilitychange={() => document.hidden && entry.flush()} />
 
 <section class="editor" aria-label={visible(entryKey)} data-testid="editor">
   <EditorHeader {entry} {deletion} onHistory={() => (showHistory = true)} />
   <EditorBanners {entry} />
   {#if entry.read === null}
     <Unanswered
-      waiting="Reading…"
-      title={entry.away?.title ?? 'This could not be read'}
+      waiting={t('reading')}
+      title={entry.offline?.title ?? t('readFailed')}
       trouble={entry.loadError}
-      isCalm={entry.away !== null}
+      isCalm={entry.offline !== null}
       onRetry={() => void entry.load()}
     />
   {:else}

@@ -1,10 +1,10 @@
 <script lang="ts">
-  /** The value of the open key: as a form where its text has one, else as text. */
+  /** Shows the value of the open key as a form if it has one, and otherwise as text. */
   import { onDestroy, untrack } from 'svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import type { Entry } from './entry.svelte.ts';
   import { languageOf } from '../../../main/shared/content-type.ts';
-  import { giveUp } from './discard.ts';
+  import { offerUndo } from './discard.ts';
   import type * as Paper from '../notes/paper.ts';
   import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
   import { Form } from './form.svelte.ts';
@@ -19,6 +19,7 @@
   import FormBar from './forms/FormBar.svelte';
   import { bodyOf, printSheet } from './print-sheet.ts';
   import TextArea from './TextArea.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     entry: Entry;
@@ -55,46 +56,64 @@
 
   $effect(() =>
     app.actions.offer([
-      { id: 'save', label: 'Save', detail: 'Editor', can: () => !entry.readOnly, run: () => void entry.save() },
-      { id: 'form-or-source', label: 'Form or source', detail: 'Editor', can: () => form.hasForm || isNote, run: turn },
-      { id: 'print', label: 'Print', detail: 'Editor', can: () => !entry.binary, run: () => void print() },
-      { id: 'undo-form', label: 'Undo', detail: 'Editor', can: () => entry.canUndo, run: () => void form.undo() },
+      {
+        id: 'save',
+        label: t('save'),
+        detail: t('commandGroup'),
+        can: () => !entry.readOnly,
+        run: () => void entry.save(),
+      },
+      {
+        id: 'form-or-source',
+        label: t('formOrSource'),
+        detail: t('commandGroup'),
+        can: () => form.hasForm || isNote,
+        run: turn,
+      },
+      { id: 'print', label: t('print'), detail: t('commandGroup'), can: () => !entry.binary, run: () => void print() },
+      {
+        id: 'undo-form',
+        label: t('undo'),
+        detail: t('commandGroup'),
+        can: () => entry.canUndo,
+        run: () => void form.undo(),
+      },
       {
         id: 'discard-draft',
-        label: 'Discard the draft',
-        detail: 'Editor',
+        label: t('discardTheDraft'),
+        detail: t('commandGroup'),
         can: () => entry.draftRestored,
-        run: () => giveUp(entry, 'discardDraft'),
+        run: () => offerUndo(entry.discardDraft()),
       },
       {
         id: 'keep-mine',
-        label: 'Keep mine beside theirs',
-        detail: 'Editor',
-        can: () => entry.elsewhere !== null && entry.dirty,
+        label: t('keepMineBeside'),
+        detail: t('commandGroup'),
+        can: () => entry.remoteVersion !== null && entry.dirty,
         run: () => entry.keepMine(),
       },
       {
         id: 'take-theirs',
-        label: 'Show what changed elsewhere',
-        detail: 'Editor',
-        can: () => entry.elsewhere !== null,
-        run: () => giveUp(entry, 'takeElsewhere'),
+        label: t('showRemoteChanges'),
+        detail: t('commandGroup'),
+        can: () => entry.remoteVersion !== null,
+        run: () => offerUndo(entry.takeRemote()),
       },
     ]),
   );
 
   const pictures = untrack(() => new Pictures(app.client, entry, follow));
-  $effect(() => live.look());
+  $effect(() => live.update());
 
   let paper: typeof Paper | undefined;
   const loadPaper = async () => (paper ??= await import('../notes/paper.ts'));
 
-  /** Outside edge: the system prints without waiting, so what it needs is there before. */
+  /** `beforeprint` cannot wait for an import, so load the print renderer in advance. */
   $effect(() => {
     if (isNote) void loadPaper();
   });
 
-  /** Pictures that nobody has scrolled to are fetched first. */
+  /** Fetches the pictures that were never scrolled into view, then prints. */
   async function print(): Promise<void> {
     if (isNote) await pictures.ready((await loadPaper()).picturesIn(entry.text));
     window.print();
@@ -106,7 +125,7 @@
 
   let sheet: HTMLElement | undefined;
 
-  /** Paper has all of the value, and nothing else of the page. */
+  /** Adds the sheet that is printed instead of the page. */
   function layOut(): void {
     clearAway();
     if (entry.binary || entry.read === null) return;

@@ -1,26 +1,27 @@
 <script lang="ts">
-  /** Above a text: what is looked for there, where one is, and what comes in its place. */
+  /** The find-and-replace bar above a text. */
   import { ArrowDown, ArrowUp, CaseSensitive, WholeWord, X } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import { PLACES_MAX, type TextFind } from './text-find.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     find: TextFind;
   }
   let { find }: Props = $props();
-  /** By which CodeMirror knows the field that has the words. */
+  /** CodeMirror identifies the search input by this attribute. */
   const MAIN_FIELD = { 'main-field': 'true' };
 
-  const counted = $derived(
-    find.count < PLACES_MAX ? find.count.toLocaleString('en') : `more than ${(PLACES_MAX - 1).toLocaleString('en')}`,
-  );
-  const said = $derived.by(() => {
-    if (find.replaced + find.left > 0)
-      return `${find.replaced.toLocaleString('en')} replaced${find.left > 0 ? `, ${find.left.toLocaleString('en')} left` : ''}`;
+  const status = $derived.by(() => {
+    const { replaced, left, number } = find;
+    if (replaced + left > 0) return left > 0 ? t('replacedSome', { replaced, left }) : t('replaced', { replaced });
     if (find.sought.words === '') return '';
-    if (find.count === 0) return 'Not found';
-    return find.number === 0 ? counted : `${find.number.toLocaleString('en')} of ${counted}`;
+    if (find.count === 0) return t('notFound');
+    const isCapped = find.count >= PLACES_MAX;
+    const count = isCapped ? PLACES_MAX - 1 : find.count;
+    if (number === 0) return t(isCapped ? 'manyMatches' : 'matchCount', { count });
+    return t(isCapped ? 'matchPositionAmongMany' : 'matchPosition', { number, count });
   });
 
   function onkeydown(event: KeyboardEvent): void {
@@ -34,37 +35,37 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
-<div class="find" role="search" aria-label="Find in this text" data-testid="find-bar" {onkeydown}>
+<div class="find" role="search" aria-label={t('findBar')} data-testid="find-bar" {onkeydown}>
   <div class="row">
     <label class="field">
-      <span class="visually-hidden">Find</span>
+      <span class="visually-hidden">{t('find')}</span>
       <input
         {...MAIN_FIELD}
         name="words"
         type="text"
-        placeholder="Find"
+        placeholder={t('find')}
         autocomplete="off"
         spellcheck="false"
         data-testid="find-words"
         bind:value={() => find.sought.words, (words) => find.seek({ words })}
       />
       <span class={['said', { none: find.count === 0 && find.replaced === 0 }]} role="status" data-testid="find-said">
-        {said}
+        {status}
       </span>
     </label>
-    <IconButton label="Place before" title="Place before (Shift+Enter)" onclick={() => find.next(true)}>
+    <IconButton label={t('previousMatch')} title={t('previousMatchHint')} onclick={() => find.next(true)}>
       <ArrowUp />
     </IconButton>
-    <IconButton label="Next place" title="Next place (Enter)" onclick={() => find.next()}><ArrowDown /></IconButton>
+    <IconButton label={t('nextMatch')} title={t('nextMatchHint')} onclick={() => find.next()}><ArrowDown /></IconButton>
     <IconButton
-      label="Exactly as typed, with case and accents"
+      label={t('matchExactly')}
       aria-pressed={find.sought.isExact}
       onclick={() => find.seek({ isExact: !find.sought.isExact })}
     >
       <CaseSensitive />
     </IconButton>
     <IconButton
-      label="Whole words only"
+      label={t('wholeWords')}
       aria-pressed={find.sought.isWhole}
       onclick={() => find.seek({ isWhole: !find.sought.isWhole })}
     >
@@ -74,22 +75,24 @@
   {#if !find.isReadOnly}
     <div class="row">
       <label class="field">
-        <span class="visually-hidden">Replace with</span>
+        <span class="visually-hidden">{t('replaceWith')}</span>
         <input
           name="replacement"
           type="text"
-          placeholder="Replace with"
+          placeholder={t('replaceWith')}
           autocomplete="off"
           spellcheck="false"
           data-testid="find-replacement"
           bind:value={() => find.sought.replacement, (replacement) => find.seek({ replacement })}
         />
       </label>
-      <Button onclick={() => find.replace()}>Replace</Button>
-      <Button data-testid="replace-all" onclick={() => find.replaceAll()}>Replace all</Button>
+      <Button onclick={() => find.replace()}>{t('replace')}</Button>
+      <Button data-testid="replace-all" onclick={() => find.replaceAll()}>{t('replaceAll')}</Button>
     </div>
   {/if}
-  <div class="close"><IconButton label="Close" title="Close (Esc)" onclick={() => find.close()}><X /></IconButton></div>
+  <div class="close">
+    <IconButton label={t('close')} title={t('closeHint')} onclick={() => find.close()}><X /></IconButton>
+  </div>
 </div>
 
 <style>

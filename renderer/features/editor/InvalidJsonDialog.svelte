@@ -2,26 +2,21 @@
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import type { Entry } from './entry.svelte.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     entry: Entry;
   }
   let { entry }: Props = $props();
-  const close = (): null => (entry.jsonFault = null);
+  const close = (): void => entry.dismissJsonError();
 </script>
 
-{#if entry.jsonFault !== null}
-  <Dialog
-    open
-    title="This is not valid JSON"
-    description="Go on editing, or save it as plain text for now."
-    testid="invalid-json"
-    onClose={close}
-  >
-    <p class="fault">{entry.jsonFault}</p>
+{#if entry.jsonError !== null}
+  <Dialog open title={t('invalidJson')} description={t('invalidJsonAdvice')} testid="invalid-json" onClose={close}>
+    <p class="fault">{entry.jsonError}</p>
     {#snippet footer()}
-      <Button data-testid="save-as-text" onclick={() => void entry.saveAsText()}>Save as plain text</Button>
-      <Button variant="primary" onclick={close}>Go on editing</Button>
+      <Button data-testid="save-as-text" onclick={() => void entry.saveAsText()}>{t('saveAsText')}</Button>
+      <Button variant="primary" onclick={close}>{t('continueEditing')}</Button>
     {/snippet}
   </Dialog>
 {/if}

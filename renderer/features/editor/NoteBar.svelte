@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Shows the formats at the cursor, and changes them; and leads to the source. */
+  /** The formatting toolbar of a note, with the switch to its Markdown source. */
   import {
     Bold,
     Code,
@@ -32,6 +32,7 @@
   import type { Entry } from './entry.svelte.ts';
   import type { NoteView } from '../notes/note-view.svelte.ts';
   import ContentTypeSelect from './ContentTypeSelect.svelte';
+  import { t } from './messages.ts';
 
   interface Props {
     entry: Entry;
@@ -42,33 +43,41 @@
   let { entry, note, readOnly, onDo }: Props = $props();
   const app = getApp();
 
-  const lines: readonly (readonly [LineKind, string])[] = [
-    ['text', 'Text'],
-    ['h1', 'Heading 1'],
-    ['h2', 'Heading 2'],
-    ['h3', 'Heading 3'],
-  ];
-  const spans: readonly (readonly [SpanKind, string, typeof Bold])[] = [
-    ['strong', 'Bold (Ctrl+B)', Bold],
-    ['emphasis', 'Italic (Ctrl+I)', Italic],
-    ['gone', 'Struck out (Ctrl+Shift+X)', Strikethrough],
-    ['code', 'Code within a line', Code],
-  ];
-  const blocks: readonly (readonly [LineKind, string, typeof Bold])[] = [
-    ['bullet', 'List (Ctrl+Shift+8)', List],
-    ['number', 'Numbered list (Ctrl+Shift+7)', ListOrdered],
-    ['tick', 'List to tick off (Ctrl+Shift+9)', ListChecks],
-    ['quote', 'Quote', Quote],
-  ];
+  interface Tool {
+    readonly label: string;
+    /** The key of its Ctrl shortcut. */
+    readonly key?: string;
+    readonly shift?: boolean;
+  }
+
+  const lines: readonly (readonly [LineKind, string])[] = $derived([
+    ['text', t('bodyText')],
+    ['h1', t('heading', { level: 1 })],
+    ['h2', t('heading', { level: 2 })],
+    ['h3', t('heading', { level: 3 })],
+  ]);
+  const spans: readonly (readonly [SpanKind, typeof Bold, Tool])[] = $derived([
+    ['strong', Bold, { label: t('bold'), key: 'B' }],
+    ['emphasis', Italic, { label: t('italic'), key: 'I' }],
+    ['gone', Strikethrough, { label: t('strikethrough'), key: 'X', shift: true }],
+    ['code', Code, { label: t('inlineCode') }],
+  ]);
+  const blocks: readonly (readonly [LineKind, typeof Bold, Tool])[] = $derived([
+    ['bullet', List, { label: t('bulletList'), key: '8', shift: true }],
+    ['number', ListOrdered, { label: t('numberedList'), key: '7', shift: true }],
+    ['tick', ListChecks, { label: t('taskList'), key: '9', shift: true }],
+    ['quote', Quote, { label: t('quote') }],
+  ]);
   const { line, spans: chosen } = $derived(note.formats);
   const heading = $derived(lines.some(([kind]) => kind === line) ? line : 'text');
-  const labelOf = (words: string): string => words.replace(/ \(.*/, '');
+  const titleOf = ({ label, key, shift }: Tool): string =>
+    key === undefined ? label : t(shift === true ? 'withShiftShortcut' : 'withShortcut', { label, key });
 
   let chooser = $state<HTMLInputElement>();
 
   function onchange(event: Event & { readonly currentTarget: HTMLInputElement }): void {
     const files = [...(event.currentTarget.files ?? [])];
-    // The same file can be chosen again.
+    // Reset the input, so that choosing the same file again fires another event.
     event.currentTarget.value = '';
     take(files);
   }
@@ -77,104 +86,65 @@
     onDo((view) => (view.dispatch({ effects: chosenFiles.of(files) }), true));
   }
 
-  /** The words keep the focus: a button is pressed, and one writes on. */
+  /** Keeps the focus in the text when a button is clicked. */
   const keepFocus = (event: MouseEvent): void => event.preventDefault();
 </script>
 
+{#snippet button(id: string, Icon: typeof Bold, tool: Tool, onclick: () => void, isPressed?: boolean)}
+  <IconButton
+    label={tool.label}
+    title={titleOf(tool)}
+    aria-pressed={isPressed}
+    disabled={readOnly}
+    data-testid="note-{id}"
+    onmousedown={keepFocus}
+    {onclick}
+  >
+    <Icon />
+  </IconButton>
+{/snippet}
+
 <div class="bar">
   {#if note.isPage}
-    <div class="tools" role="toolbar" aria-label="Format" data-testid="note-tools">
+    <div class="tools" role="toolbar" aria-label={t('formatBar')} data-testid="note-tools">
       {#if app.isPhone}<PhotoButton disabled={readOnly} onmousedown={keepFocus} onPhoto={take} />{/if}
       <select
         value={heading}
         disabled={readOnly}
-        aria-label="Text or heading"
+        aria-label={t('lineStyle')}
         data-testid="note-heading"
         onchange={(event) => onDo(setLines(event.currentTarget.value as LineKind))}
       >
-        {#each lines as [kind, words] (kind)}<option value={kind}>{words}</option>{/each}
+        {#each lines as [kind, label] (kind)}<option value={kind}>{label}</option>{/each}
       </select>
-      {#each spans as [kind, words, Icon] (kind)}
-        <IconButton
-          label={labelOf(words)}
-          title={words}
-          aria-pressed={chosen.has(kind)}
-          disabled={readOnly}
-          data-testid="note-{kind}"
-          onmousedown={keepFocus}
-          onclick={() => onDo(toggleSpan(kind))}
-        >
-          <Icon />
-        </IconButton>
+      {#each spans as [kind, Icon, tool] (kind)}
+        {@render button(kind, Icon, tool, () => onDo(toggleSpan(kind)), chosen.has(kind))}
       {/each}
       <span class="gap"></span>
-      {#each blocks as [kind, words, Icon] (kind)}
-        <IconButton
-          label={labelOf(words)}
-          title={words}
-          aria-pressed={line === kind}
-          disabled={readOnly}
-          data-testid="note-{kind}"
-          onmousedown={keepFocus}
-          onclick={() => onDo(setLines(kind))}
-        >
-          <Icon />
-        </IconButton>
+      {#each blocks as [kind, Icon, tool] (kind)}
+        {@render button(kind, Icon, tool, () => onDo(setLines(kind)), line === kind)}
       {/each}
       <span class="gap"></span>
-      <IconButton
-        label="Link"
-        title="Link (Ctrl+Shift+K)"
-        disabled={readOnly}
-        data-testid="note-link"
-        onmousedown={keepFocus}
-        onclick={() => onDo(insertLink)}
-      >
-        <Link />
-      </IconButton>
-      <IconButton
-        label="Table"
-        disabled={readOnly}
-        data-testid="note-table"
-        onmousedown={keepFocus}
-        onclick={() => onDo(insertTable)}
-      >
-        <Table2 />
-      </IconButton>
-      <IconButton
-        label="Picture or file"
-        disabled={readOnly}
-        data-testid="note-file"
-        onmousedown={keepFocus}
-        onclick={() => chooser?.click()}
-      >
-        <ImagePlus />
-      </IconButton>
+      {@render button('link', Link, { label: t('link'), key: 'K', shift: true }, () => onDo(insertLink))}
+      {@render button('table', Table2, { label: t('table') }, () => onDo(insertTable))}
+      {@render button('file', ImagePlus, { label: t('attach') }, () => chooser?.click())}
       <input bind:this={chooser} type="file" multiple hidden {onchange} />
-      <IconButton
-        label="Lines of code"
-        disabled={readOnly}
-        data-testid="note-lines-of-code"
-        onmousedown={keepFocus}
-        onclick={() => onDo(insertCode)}
-      >
-        <SquareCode />
-      </IconButton>
+      {@render button('lines-of-code', SquareCode, { label: t('codeBlock') }, () => onDo(insertCode))}
     </div>
   {:else}
-    <p>This is the Markdown that is kept.</p>
+    <p>{t('sourceShown')}</p>
     {#if !app.isPhone}<ContentTypeSelect {entry} />{/if}
   {/if}
   <button
     type="button"
     aria-pressed={!note.isPage}
-    aria-label="Source"
-    title="Markdown, or formatted (Ctrl+E)"
+    aria-label={t('source')}
+    title={t('sourceHint')}
     data-testid="note-source"
     onmousedown={keepFocus}
     onclick={() => note.show(!note.isPage)}
   >
-    <CodeXml size={16} aria-hidden="true" /><span>Source</span>
+    <CodeXml size={16} aria-hidden="true" /><span>{t('source')}</span>
   </button>
 </div>
 
@@ -249,7 +219,7 @@
       padding: 0 var(--space-2);
     }
   }
-  /* Beside the list, in a window of the usual size, each tool has room only without this word. */
+  /* Next to the list in a normal-sized window, the tools fit only without this label. */
   @container (max-width: 42rem) {
     button span {
       display: none;

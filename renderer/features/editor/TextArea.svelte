@@ -22,6 +22,7 @@
   import type { OthersTyping } from './others-typing.ts';
   import { getUploads } from '../files/uploads.svelte.ts';
   import { getTypedAhead } from './typed-ahead.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     entry: Entry;
@@ -30,7 +31,7 @@
     pictures: Pictures;
     onFollow: (target: WrittenTarget) => void;
     focus: boolean;
-    /** Where the JSON breaks off, as an offset. */
+    /** The offset of a JSON syntax error. */
     faultAt?: number | null;
     onTyped?: () => void;
     onReady?: (editor: TextEditor) => void;
@@ -44,7 +45,7 @@
   const home = $derived({ bucket: entry.bucket, key: entry.key });
   let editor = $state.raw<TextEditor | null>(null);
 
-  /** Whoever has searched sees the words that were found. */
+  /** Scrolls to the match when the key was opened from a search result. */
   $effect(() => {
     const { sought } = app.overlays;
     if (editor === null || sought?.name.bucket !== home.bucket || sought.name.key !== home.key) return;
@@ -52,7 +53,7 @@
     void tick().then(() => editor?.reveal(sought.words));
   });
 
-  /** From anywhere in the window: the text is what is open. */
+  /** Ctrl+F searches the open text, wherever the focus is. */
   function onkeydown(event: KeyboardEvent): void {
     if (!(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey || event.key.toLowerCase() !== 'f') return;
     if (event.defaultPrevented || editor === null || app.layers.cover(event)) return;
@@ -64,8 +65,8 @@
     app.actions.offer([
       {
         id: 'find-in-text',
-        label: 'Find and replace in this text',
-        detail: 'Editor',
+        label: t('findAndReplace'),
+        detail: t('commandGroup'),
         can: () => editor !== null,
         run: () => editor?.find(),
       },
@@ -76,17 +77,17 @@
     return at === undefined ? undefined : { text: entry.text, at };
   }
 
+  const notLinked = (): string => t('attachmentNotLinked', { key: visible(home.key) });
   const attach: Attach = {
     keep: (file) => keepBeside({ client: app.client, uploads, notify }, home, file),
     putLate: (left, markdown) =>
       void putLate(app.client, home, left, markdown).then(
-        (isThere) => !isThere && notify('info', `What you added is in the folder, but not in ${visible(home.key)}.`),
-        (error: unknown) =>
-          notify('error', `What you added is in the folder, but not in ${visible(home.key)}. ${messageOf(error)}`),
+        (isThere) => !isThere && notify('info', notLinked()),
+        (error: unknown) => notify('error', `${notLinked()} ${messageOf(error)}`),
       ),
   };
 
-  /** Outside edge: CodeMirror owns its DOM, and comes as a chunk of its own. */
+  /** Mounts CodeMirror, which manages its own DOM and is loaded lazily. */
   const codemirror: Attachment<HTMLElement> = (parent) => {
     let page = $state.raw<TextEditorState['page']>(null);
     let gone = false;
@@ -105,7 +106,7 @@
       others = othersTyping((at) => (live.cursor = at === null ? null : keptOffset(entry.text, at)));
       editor = new Editor({
         parent,
-        label: `Text of ${visible(entry.key)}`,
+        label: t('textOf', { key: visible(entry.key) }),
         onEdit: (changes, typing) => {
           onTyped?.();
           entry.edit(changes, 'source', typing);

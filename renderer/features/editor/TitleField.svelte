@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The title of what is open. A click, or F2, and it can be written anew; Enter renames, Esc leaves it. */
+  /** The title of the open key. A click or F2 edits it, Enter renames the key, and Esc cancels. */
   import { tick } from 'svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
@@ -7,6 +7,7 @@
   import type { Entry } from './entry.svelte.ts';
   import { nameFault } from '../../client/key-name.ts';
   import { notify } from '../../ui/notices.ts';
+  import { t } from './messages.ts';
 
   interface Props {
     entry: Entry;
@@ -34,25 +35,25 @@
     notify('error', why);
     typed = title;
     await tick();
-    // Whoever writes in the text by now goes on there.
+    // Do not steal the focus if the user has moved on to the text.
     if (document.activeElement === document.body) field?.focus();
   }
 
-  /** @returns why not; `null`: it has that title. */
+  /** @returns an error message, or `null` on success. */
   async function moved(title: string): Promise<string | null> {
     const { bucket, key } = entry;
     return (await app.moves.go({ bucket, key, isFolder: false }, { bucket, key: title }))
       ? null
-      : (app.moves.error ?? 'It could not be renamed.');
+      : (app.moves.error ?? t('renameFailed'));
   }
 
-  /** Who looks into another window comes back to a half-written title. */
+  /** Switching to another window does not commit a half-written title. */
   function onblur(): void {
     if (document.hasFocus()) void rename();
   }
 
   function onkeydown(event: KeyboardEvent): void {
-    // This Enter takes a word that an input method offers.
+    // During IME composition, Enter confirms a candidate.
     if (event.isComposing) return;
     if (event.key === 'Enter') field?.blur();
     else if (event.key === 'Escape') typed = null;
@@ -69,7 +70,7 @@
 
   $effect(() =>
     app.actions.offer([
-      { id: 'rename', label: 'Rename', detail: 'Editor', can: () => canRename, run: () => void begin() },
+      { id: 'rename', label: t('rename'), detail: t('commandGroup'), can: () => canRename, run: () => void begin() },
     ]),
   );
 </script>
@@ -78,7 +79,7 @@
 
 {#if typed === null}
   <h2 title={visible(entry.key)}>
-    {#if canRename}<button type="button" title="Rename (F2)" data-testid="title" onclick={() => void begin()}>
+    {#if canRename}<button type="button" title={t('renameHint')} data-testid="title" onclick={() => void begin()}>
         {visible(entry.key)}
       </button>{:else}{visible(entry.key)}{/if}
   </h2>
@@ -88,7 +89,7 @@
     bind:value={typed}
     {onkeydown}
     {onblur}
-    aria-label="Title"
+    aria-label={t('title')}
     autocomplete="off"
     spellcheck="false"
     data-testid="title-edit"

@@ -1,65 +1,84 @@
-/** When what is typed is saved without being asked: after a pause, now and then while it goes on, and again after a failure. */
+/** Schedules automatic saves: after a pause in typing, periodically during typing, and with backoff after a failure. */
 
 const PAUSE_MS = 1_000;
-/** Whoever types without a pause is saved all the same. */
+/** Continuous typing is saved at least this often. */
 const TYPING_MS_MAX = 5_000;
-const AGAIN_MS = 2_000;
-const AGAIN_MS_MAX = 60_000;
+const RETRY_MS = 2_000;
+const RETRY_MS_MAX = 60_000;
+/** How long to wait for a collaborator's save, which is due within `TYPING_MS_MAX`. */
+const YIELD_MS_MAX = 7_000;
 
-export class SavingItself {
+export class Autosave {
   readonly #save: () => void;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  #sinceMs: number | undefined;
-  #againMs = AGAIN_MS;
-  #isStopped = false;
+  #typingSinceMs: number | undefined;
+  #yieldingSinceMs: number | undefined;
+  /** The collaborator who goes first has just saved, and will not save again for a second. */
+  #hasTurn = false;
+  #retryMs = RETRY_MS;
+  #isSuspended = false;
 
   constructor(save: () => void) {
     this.#save = save;
   }
 
-  /** Something was typed. */
+  get isSuspended(): boolean {
+    return this.#isSuspended;
+  }
+
   soon(): void {
     const nowMs = performance.now();
-    this.#sinceMs ??= nowMs;
-    this.#after(Math.max(0, Math.min(PAUSE_MS, this.#sinceMs + TYPING_MS_MAX - nowMs)));
+    this.#typingSinceMs ??= nowMs;
+    this.#schedule(Math.max(0, Math.min(PAUSE_MS, this.#typingSinceMs + TYPING_MS_MAX - nowMs)));
   }
 
-  /** What was typed has waited long enough, and does not wait for the next letter either. */
+  /** Saves without a pause. Further typing does not postpone this save. */
   now(): void {
-    this.#sinceMs = Number.NEGATIVE_INFINITY;
-    this.#after(0);
+    this.#typingSinceMs = Number.NEGATIVE_INFINITY;
+    this.#schedule(0);
   }
 
-  /** It did not come through: each time it waits for longer. */
-  again(): void {
-    this.#after(this.#againMs);
-    this.#againMs = Math.min(AGAIN_MS_MAX, this.#againMs * 2);
+  retry(): void {
+    this.#schedule(this.#retryMs);
+    this.#retryMs = Math.min(RETRY_MS_MAX, this.#retryMs * 2);
   }
 
   succeeded(): void {
-    this.#againMs = AGAIN_MS;
+    this.#retryMs = RETRY_MS;
   }
 
-  get isStopped(): boolean {
-    return this.#isStopped;
-  }
-
-  stop(): void {
-    this.#isStopped = true;
+  suspend(): void {
+    this.#isSuspended = true;
     clearTimeout(this.#timer);
   }
 
-  goOn(): void {
-    this.#isStopped = false;
+  resume(): void {
+    this.#isSuspended = false;
     this.soon();
   }
 
-  #after(ms: number): void {
+  /** Call before each save. Windows that edit the same line take turns, because concurrent saves would conflict. */
+  shouldYield(otherSavesFirst: boolean): boolean {
+    const nowMs = performance.now();
+    const sinceMs = this.#yieldingSinceMs ?? nowMs;
+    const yields = !this.#hasTurn && otherSavesFirst && nowMs - sinceMs < YIELD_MS_MAX;
+    this.#hasTurn = false;
+    this.#yieldingSinceMs = yields ? sinceMs : undefined;
+    return yields;
+  }
+
+  /** Call when a collaborator has saved. @returns whether this window was waiting for that save. */
+  takeTurn(): boolean {
+    this.#hasTurn = this.#yieldingSinceMs !== undefined;
+    return this.#hasTurn;
+  }
+
+  #schedule(delayMs: number): void {
     clearTimeout(this.#timer);
-    if (this.#isStopped) return;
+    if (this.#isSuspended) return;
     this.#timer = setTimeout(() => {
-      this.#sinceMs = undefined;
+      this.#typingSinceMs = undefined;
       this.#save();
-    }, ms);
+    }, delayMs);
   }
 }

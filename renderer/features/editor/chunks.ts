@@ -1,4 +1,4 @@
-/** What a note, a list or a record is shown with. It is too much to come with the first rows, and comes right after them. */
+/** The lazily loaded editors. They are too large for the first paint and are prefetched right after it. */
 import { chunk } from '../../ui/lazy-import.ts';
 
 export const formArea = chunk(() => import('./forms/FormArea.svelte'));
@@ -12,13 +12,13 @@ export const textEditor = chunk(async () => {
   return { TextEditor, notePage, othersTyping };
 });
 
-/** Once the window has nothing else to do: whoever opens something then does not wait for code. */
+/** Prefetches the editors when the window is idle, so that opening a key does not wait for code. */
 export function fetchEditors(): void {
   const fetchAll = (): void => {
-    // Whoever opens something asks again, and hears why it does not come.
+    // Opening a key retries a failed import and reports the error.
     for (const load of [textEditor, noteBar, formArea]) void Promise.resolve(load()).catch(() => undefined);
   };
-  // Safari has no such callback.
+  // Safari has no `requestIdleCallback`.
   if ('requestIdleCallback' in window) window.requestIdleCallback(fetchAll);
   else setTimeout(fetchAll);
 }

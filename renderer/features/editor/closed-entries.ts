@@ -1,6 +1,6 @@
 /**
- * Keys that were closed before all that was typed in them was saved. Each goes on trying until it is, or until the key is
- * opened again: then that one saves it.
+ * Entries that were closed with unsaved edits. Each keeps retrying until its save succeeds, or until the key is
+ * reopened and the new entry takes over.
  */
 import type { KeyName } from '../../../main/contract/index.ts';
 import type { Draft } from './drafts.ts';
@@ -12,42 +12,42 @@ export interface ClosedEntry {
   readonly entry: OpenText;
   readonly text: { readonly text: string };
   readonly draft: { readonly unsaved: Draft | null };
-  readonly saving: Pick<EntrySaving, 'isOwed' | 'isWanted' | 'writing' | 'stop' | 'goOn'>;
+  readonly saving: Readonly<Pick<EntrySaving, 'needsSave' | 'mustExist' | 'lastSave' | 'suspend' | 'resume'>>;
 }
 
 export class ClosedEntries {
   readonly #moves: Pick<Moves, 'hold'>;
-  readonly #all = new Map<string, { readonly closed: ClosedEntry; readonly letGo: () => void }>();
+  readonly #all = new Map<string, { readonly closed: ClosedEntry; readonly release: () => void }>();
 
   constructor(moves: Pick<Moves, 'hold'>) {
     this.#moves = moves;
   }
 
   add(closed: ClosedEntry): void {
-    this.#all.set(idOf(closed.entry), { closed, letGo: this.#moves.hold(closed.entry) });
+    this.#all.set(idOf(closed.entry), { closed, release: this.#moves.hold(closed.entry) });
   }
 
-  /** All of it is saved, or nobody wants it any more. */
+  /** Call when the entry's edits are saved or discarded. */
   remove(entry: OpenText): void {
     const held = this.#all.get(idOf(entry));
     if (held?.closed.entry !== entry) return;
-    held.letGo();
+    held.release();
     this.#all.delete(idOf(entry));
   }
 
-  /** For whoever opens the key again, and saves it from now on. */
+  /** Suspends the closed entry of a key and hands it to the entry that reopens the key. */
   take(name: KeyName): ClosedEntry | undefined {
     const closed = this.#all.get(idOf(name))?.closed;
     if (closed === undefined) return undefined;
-    closed.saving.stop();
+    closed.saving.suspend();
     this.remove(closed.entry);
     return closed;
   }
 
-  /** Nobody else saves it any more. */
+  /** Resumes a closed entry whose edits the reopened key did not take over. */
   giveBack(closed: ClosedEntry): void {
     this.add(closed);
-    closed.saving.goOn();
+    closed.saving.resume();
   }
 }
 

@@ -1,4 +1,4 @@
-/** The editor itself, outside of Svelte: languages, colours from the tokens, and the keys. */
+/** The CodeMirror text editor: languages, theme and key bindings. */
 import { closeCompletion } from '@codemirror/autocomplete';
 import { defaultKeymap, indentWithTab } from '@codemirror/commands';
 import { json } from '@codemirror/lang-json';
@@ -39,8 +39,9 @@ import { shownOffset, toKept, toShown } from '../text/line-ends.ts';
 import FindBar from './FindBar.svelte';
 import { firstPlaceOf, TextFind } from './text-find.svelte.ts';
 import { markdownSupport } from '../notes/editor-syntax.ts';
+import { t } from './messages.ts';
 
-/** A text after a step back or forth, and where in it that was. */
+/** The text after an undo or redo, and the offset of the change. */
 export interface Turn {
   readonly text: string;
   readonly at: number;
@@ -49,14 +50,14 @@ export interface Turn {
 export interface TextEditorOptions {
   readonly parent: HTMLElement;
   readonly label: string;
-  /** `typing`: goes on where the edit before ended. */
+  /** `typing` is true if the edit continues where the previous one ended. */
   readonly onEdit: (changes: Changes, typing: boolean) => void;
-  /** `undefined`: there is nothing to take back. */
+  /** Returns `undefined` if there is nothing to undo. */
   readonly onUndo: () => Turn | undefined;
   readonly onRedo: () => Turn | undefined;
   readonly onSave: () => void;
   readonly onLeave: () => void;
-  /** Drawn into the text beside it. */
+  /** An extension that draws other people's typing. */
   readonly beside: Extension;
 }
 
@@ -64,18 +65,17 @@ export interface TextEditorState {
   readonly text: string;
   readonly language: EditorLanguage;
   readonly readOnly: boolean;
-  /** How a text is shown that is no source to its reader; `null`: as source. */
+  /** The extension that shows Markdown formatted; `null` shows the source. */
   readonly page: Extension | null;
 }
 
-/** Letters that come faster than this are one step back. */
+/** Keystrokes less than this far apart form one undo step. */
 const TYPING_MS = 500;
 const PARSING_MS_MAX = 500;
 
 /**
- * An editor that is told what to show, and tells what a person types. It has no way back of its
- * own: that is its owner's, who knows what was typed and what came from elsewhere. Line ends and
- * offsets are told as they are in the text that it was given.
+ * A controlled editor: its owner sets the text and receives the edits. The owner also keeps the undo history, because
+ * only it can distinguish local from remote edits. Edits use the line endings and offsets of the owner's text.
  */
 export class TextEditor {
   readonly #view: EditorView;
@@ -87,9 +87,9 @@ export class TextEditor {
   });
   #shown: TextEditorState = { text: '', language: 'text', readOnly: false, page: null };
   #telling = true;
-  /** Where and when the last edit ended. */
+  /** The offset and time of the last edit's end. */
   #typed = { at: -1, ms: 0 };
-  /** Made of a document last: it is long, and asked for twice at each letter. */
+  /** Caches `doc.toString()`, which is slow for long texts. */
   #made: { readonly doc: Text; readonly text: string } | undefined;
 
   constructor(options: TextEditorOptions) {
@@ -103,7 +103,7 @@ export class TextEditor {
 
   show(next: TextEditorState): void {
     if (next.language !== this.#shown.language || next.page !== this.#shown.page) {
-      // What a page is about to offer would look for a page that is gone.
+      // A pending completion would access the extension that is being removed.
       closeCompletion(this.#view);
       this.#view.dispatch({
         effects: this.#language.reconfigure([next.page ?? source, languageExtension(next.language)]),
@@ -121,7 +121,7 @@ export class TextEditor {
     this.#telling = false;
     this.#view.dispatch({ changes, selection: laidOver(state, changes) });
     this.#telling = true;
-    // Else a busy computer shows the marks of a note first, and then what they mean.
+    // Without this, a busy computer briefly shows raw Markdown before formatting it.
     if (before === '') forceParsing(this.#view, this.#view.viewport.to, PARSING_MS_MAX);
   }
 
@@ -129,7 +129,7 @@ export class TextEditor {
     this.#view.focus();
   }
 
-  /** As if it were typed now, at the end. */
+  /** Appends text as if the user had typed it. */
   type(words: string): void {
     this.#view.dispatch({ selection: { anchor: this.#view.state.doc.length } });
     for (const [index, line] of words.split('\n').entries()) {
@@ -139,13 +139,13 @@ export class TextEditor {
     }
   }
 
-  /** Does what a button says, where the cursor is. */
+  /** Runs a toolbar command at the cursor. */
   run(command: Command): void {
     command(this.#view);
     this.#view.focus();
   }
 
-  /** Shows where the first of these words stands that is there. */
+  /** Selects and scrolls to the first search word that occurs in the text. */
   reveal(words: string): void {
     const place = firstPlaceOf(this.#view.state, words);
     if (place === undefined) return;
@@ -156,12 +156,12 @@ export class TextEditor {
     keepInSight(this.#view);
   }
 
-  /** Opens the bar for finding and replacing, with the words that are selected. */
+  /** Opens the find bar with the selected text. */
   find(): void {
     this.#find.open(this.#view);
   }
 
-  /** Underlines where the text breaks off; `null`: nowhere. */
+  /** Underlines a syntax error; `null` clears the mark. */
   mark(at: number | null): void {
     this.#view.dispatch({ effects: markFault.of(at === null ? null : shownOffset(this.#shown.text, at)) });
   }
@@ -176,7 +176,7 @@ export class TextEditor {
     this.#view.destroy();
   }
 
-  /** Tells what a person did, as changes of the text as it was given. */
+  /** Reports a user's edit as changes to the owner's text. */
   #tell(update: ViewUpdate, onEdit: TextEditorOptions['onEdit']): void {
     const splices: Splice[] = [];
     update.changes.iterChanges(
@@ -222,7 +222,7 @@ export class TextEditor {
       indentOnInput(),
       bracketMatching(),
       EditorView.lineWrapping,
-      placeholder('Write something…'),
+      placeholder(t('placeholder')),
       theme,
       faultMark,
       beside,
@@ -231,7 +231,7 @@ export class TextEditor {
       EditorView.updateListener.of((update) => {
         if (update.docChanged && this.#telling) this.#tell(update, onEdit);
       }),
-      // The menu of the system undoes by this event, without a key.
+      // The system's Edit menu sends this event instead of a keystroke.
       EditorView.domEventHandlers({
         beforeinput: ({ inputType }) => (inputType === 'historyUndo' ? undo() : inputType === 'historyRedo' && redo()),
       }),
@@ -246,11 +246,11 @@ export class TextEditor {
   }
 }
 
-/** Pictures above what is shown come later and would push it away: it stays in the middle until somebody does something. */
+/** Keeps the selection centred until the user interacts. Pictures above it load late and would push it out of view. */
 function keepInSight(view: EditorView): void {
   const end = new AbortController();
   const options = { capture: true, passive: true, signal: end.signal };
-  // The height that a picture takes is known when it is drawn.
+  // A picture's height is known only after layout.
   const again = (): void =>
     void requestAnimationFrame(() => {
       if (!end.signal.aborted)
@@ -261,7 +261,7 @@ function keepInSight(view: EditorView): void {
     view.dom.addEventListener(type, () => end.abort(), options);
 }
 
-/** The selection where it was in its line, also when a line comes in right above. */
+/** Maps the selection through remote changes. A cursor stays in its line when a line is inserted directly above. */
 function laidOver({ doc, selection }: EditorState, changes: ChangeSet): EditorSelection {
   const at = (place: number): number =>
     changes.mapPos(place, place < doc.length && place === doc.lineAt(place).from ? 1 : -1);
@@ -281,7 +281,7 @@ function turningKeys(undo: () => boolean, redo: () => boolean): readonly KeyBind
 
 const markFault = StateEffect.define<number | null>();
 
-/** One character, or at the end the one before it. */
+/** Marks one character; at the end of the text, the last one. */
 const faultMark = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update(marks, { effects, changes, state }) {
@@ -324,7 +324,7 @@ const highlight = HighlightStyle.define([
   { tag: [tags.processingInstruction, tags.punctuation, tags.comment, tags.quote], color: 'var(--syntax-mark)' },
 ]);
 
-/** Extensions that only source needs. */
+/** Extensions for the source view only. */
 const source: Extension = [
   lineNumbers(),
   highlightActiveLine(),

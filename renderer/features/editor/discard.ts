@@ -1,19 +1,13 @@
-/** What somebody typed is given up with one click, and can be had back with another. */
-import type { Entry } from './entry.svelte.ts';
 import { messageOf } from '../../client/client.ts';
 import { notify } from '../../ui/notices.ts';
+import type { UndoDiscard } from './entry-draft.svelte.ts';
+import { t } from './messages.ts';
 
-export function giveUp(
-  entry: Pick<Entry, 'takeElsewhere' | 'discardDraft'>,
-  by: 'takeElsewhere' | 'discardDraft',
-): void {
-  const haveBack = entry[by]();
-  if (haveBack !== null) offer(haveBack, 'info', 'What you typed was dropped.');
-}
-
-function offer(haveBack: () => Promise<void>, kind: 'info' | 'error', words: string): void {
-  notify(kind, words, {
-    label: 'Undo',
-    onClick: () => void haveBack().catch((error: unknown) => offer(haveBack, 'error', messageOf(error))),
+/** Shows a notice whose button brings discarded edits back. The notice reappears if that fails. */
+export function offerUndo(undo: UndoDiscard | null, kind: 'info' | 'error' = 'info', text = t('editsDiscarded')): void {
+  if (undo === null) return;
+  notify(kind, text, {
+    label: t('undo'),
+    onClick: () => void undo().catch((error: unknown) => offerUndo(undo, 'error', messageOf(error))),
   });
 }

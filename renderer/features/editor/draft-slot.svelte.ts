@@ -1,60 +1,73 @@
 /**
- * The draft of one key. Each window has its own entry in the browser's storage, so two that show one key keep apart what each of
- * them owes. An entry whose window is gone is shown again by the next one, and stays until that has kept, saved or discarded it.
+ * Keeps the draft of one text or table in `localStorage`. Each window has its own item, so two windows that show the
+ * same key do not overwrite each other. The item of a closed window is adopted by the next window, and is removed only
+ * after that window has stored, saved or discarded its content.
  */
-import type { KeyName } from '../../../main/contract/index.ts';
-import { draftOf, entryOf, removeIf, type Draft } from './drafts.ts';
 import type { WindowLife } from '../../client/window-life.ts';
+import { itemsIn, parseDraft, removeIfUnchanged } from './drafts.ts';
+import type { DraftFormat, DraftStorage, StoredItem } from './drafts.ts';
 
-const PAUSE_MS = 250;
+const DEBOUNCE_MS = 250;
 
-export class DraftSlot {
-  readonly #life: Pick<WindowLife, 'id' | 'living'>;
-  readonly #entry: string;
-  readonly #own: string;
-  /** What is stored there, as far as this page knows: the one before it may have put something back. */
-  #known: string | null = null;
-  /** What a window that is gone has left. */
-  #adopted: { readonly entry: string; readonly stored: string } | undefined;
-  #isBehind = $state(false);
-  #pending: (() => Draft | null) | undefined;
+interface SlotOptions<T> {
+  readonly storage: DraftStorage;
+  readonly life: Pick<WindowLife, 'id' | 'living'>;
+  readonly format: DraftFormat<T>;
+  readonly prefix: string;
+  /** Separates slots of the same window. Without it, a slot continues the draft of its predecessor. */
+  readonly suffix?: string;
+}
+
+export class DraftSlot<T> {
+  readonly #options: SlotOptions<T>;
+  readonly #item: string;
+  /** The value last read or written here. Any other value is a predecessor's and must not be removed. */
+  #stored: string | null = null;
+  #adopted: readonly StoredItem[] = [];
+  #isOutOfSpace = $state(false);
+  #pending: (() => T | null) | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(life: Pick<WindowLife, 'id' | 'living'>, team: string, name: KeyName) {
-    this.#life = life;
-    this.#entry = entryOf(team, name);
-    this.#own = this.#entry + life.id;
+  constructor(options: SlotOptions<T>) {
+    this.#options = options;
+    this.#item = options.prefix + options.life.id + (options.suffix ?? '');
   }
 
-  /** What was typed last had no room: it lives in the window only. */
-  get isBehind(): boolean {
-    return this.#isBehind;
+  /** Whether the latest draft did not fit into the storage and exists only in memory. */
+  get isOutOfSpace(): boolean {
+    return this.#isOutOfSpace;
   }
 
-  async find(): Promise<Draft | null> {
-    this.#known = stored(this.#own);
-    if (this.#known !== null) return draftOf(this.#known);
-    const living = await this.#life.living();
-    for (const entry of entries()) {
-      if (!entry.startsWith(this.#entry) || living.has(entry.slice(this.#entry.length))) continue;
-      const left = stored(entry);
-      const draft = draftOf(left);
-      if (left === null || draft === null) continue;
-      this.#adopted = { entry, stored: left };
-      return draft;
-    }
-    return null;
+  /** Reads this window's own draft. */
+  read(): T | null {
+    this.#stored = this.#options.storage.getItem(this.#item);
+    return parseDraft(this.#options.format, this.#stored);
   }
 
-  /** After a pause in typing; `null` means that nothing is left to keep. */
-  keepSoon(draft: () => Draft | null): void {
+  /** Takes over at most `max` drafts of closed windows. */
+  async adopt(max = Infinity): Promise<readonly T[]> {
+    const { storage, life, format, prefix } = this.#options;
+    const living = [...(await life.living())];
+    const found = itemsIn(storage, prefix)
+      .filter(({ item }) => !living.some((id) => item.startsWith(prefix + id)))
+      .flatMap((item) => {
+        const draft = parseDraft(format, item.stored);
+        return draft === null ? [] : [{ ...item, draft }];
+      })
+      .slice(0, max);
+    this.#adopted = found;
+    return found.map(({ draft }) => draft);
+  }
+
+  /** Stores the draft after a pause in typing. `null` removes it. */
+  storeSoon(draft: () => T | null): void {
     this.#pending = draft;
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.flush(), PAUSE_MS);
+    this.#timer = setTimeout(() => this.flush(), DEBOUNCE_MS);
   }
 
-  flush(): void {
-    const draft = this.#pending?.();
+  /** Stores the pending draft, or the given one, now. */
+  flush(draft: T | null | undefined = this.#pending?.()): void {
     if (draft === undefined) return;
     this.#pending = undefined;
     clearTimeout(this.#timer);
@@ -62,55 +75,53 @@ export class DraftSlot {
     else this.#store(draft);
   }
 
-  /** A draft of something else, typed since, stays. */
-  dropSaved(text: string): void {
-    const kept = draftOf(stored(this.#own) ?? this.#adopted?.stored ?? null);
-    if (this.#isBehind || kept?.text === text) this.#remove();
+  /** Removes the stored draft if it has been saved. A draft of later edits stays. */
+  removeIf(isSaved: (draft: T) => boolean): void {
+    const { storage, format } = this.#options;
+    const draft = parseDraft(format, storage.getItem(this.#item) ?? this.#adopted[0]?.stored ?? null);
+    if (this.#isOutOfSpace || (draft !== null && isSaved(draft))) this.#remove();
   }
 
-  drop(): void {
-    this.#pending = undefined;
-    clearTimeout(this.#timer);
-    this.#remove();
+  /** If the storage is full, typing continues and the previous draft stays. */
+  #store(draft: T): void {
+    if (this.#tryStore(draft)) return void this.#removeAdopted();
+    if (this.#adopted.length === 0) return;
+    // There may be room for the new draft only in place of the adopted ones.
+    const removed = this.#removeAdopted();
+    if (this.#tryStore(draft)) return;
+    for (const item of removed) this.#trySet(item);
+    this.#adopted = removed;
   }
 
-  /** A full storage is no reason to stop typing: the text then lives in the window only, and what was stored before stays. */
-  #store(whole: Draft): void {
-    const { sent: _sent, ...shorter } = whole;
-    const { saved: _saved, ...shortest } = shorter;
-    for (const value of [whole, shorter, shortest]) {
-      const text = JSON.stringify(value);
-      try {
-        localStorage.setItem(this.#own, text);
-        [this.#known, this.#isBehind] = [text, false];
-        this.#dropAdopted();
-        return;
-      } catch {
-        this.#isBehind = true;
-      }
+  #tryStore(draft: T): boolean {
+    for (const stored of this.#options.format.encode(draft)) {
+      const fits = this.#trySet({ item: this.#item, stored });
+      this.#isOutOfSpace = !fits;
+      if (!fits) continue;
+      this.#stored = stored;
+      return true;
+    }
+    return false;
+  }
+
+  #trySet({ item, stored }: StoredItem): boolean {
+    try {
+      this.#options.storage.setItem(item, stored);
+      return true;
+    } catch {
+      return false;
     }
   }
 
   #remove(): void {
-    this.#isBehind = false;
-    if (this.#known !== null) removeIf(this.#own, this.#known);
-    this.#dropAdopted();
+    this.#isOutOfSpace = false;
+    if (this.#stored !== null) removeIfUnchanged(this.#options.storage, { item: this.#item, stored: this.#stored });
+    this.#removeAdopted();
   }
 
-  #dropAdopted(): void {
-    if (this.#adopted !== undefined) removeIf(this.#adopted.entry, this.#adopted.stored);
-    this.#adopted = undefined;
+  #removeAdopted(): readonly StoredItem[] {
+    const removed = this.#adopted.filter((item) => removeIfUnchanged(this.#options.storage, item));
+    this.#adopted = [];
+    return removed;
   }
-}
-
-function stored(entry: string): string | null {
-  try {
-    return localStorage.getItem(entry);
-  } catch {
-    return null;
-  }
-}
-
-function entries(): readonly string[] {
-  return Array.from({ length: localStorage.length }, (_, at) => localStorage.key(at) ?? '');
 }

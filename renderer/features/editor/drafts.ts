@@ -1,10 +1,13 @@
-/** Unsaved edits outlive a crash of the window: here is how they stand in the browser's storage. */
+/**
+ * The format of drafts in `localStorage`. An item's name is a prefix, which names the team and the key or folder,
+ * followed by its owner, which begins with a window id. Drafts of earlier releases have no owner.
+ */
 import type { KeyName } from '../../../main/contract/index.ts';
 
-/** What was typed in a field of a form and is no value yet. */
-export interface HeldText {
+/** Text typed into a form field that is not a valid value yet. */
+export interface InvalidInput {
   readonly field: string;
-  /** Whether it is the name of the field or its value. */
+  /** Whether the text is the field's name or its value. */
   readonly part: string;
   readonly typed: string;
   readonly why: string;
@@ -13,76 +16,102 @@ export interface HeldText {
 export interface Draft {
   readonly text: string;
   readonly contentType: string;
-  /** Context of the version that was read when the edit began; saving with it never hides a later write. */
+  /** The context of the version that the edit is based on. Saving with it never hides a later write. */
   readonly context: string;
-  /** The text that it was made of: what others wrote since can then be joined with it. */
+  /** The text of that version: the base for merging what others have written since. */
   readonly saved?: string;
   readonly savedType?: string;
-  /** What was being saved last: it may have come through though no answer did. */
+  /** The text of an unconfirmed save, which may have arrived although its reply did not. */
   readonly sent?: string;
-  /** It may be all that is not saved. */
-  readonly held?: readonly HeldText[];
+  /** Invalid inputs. They may be the only unsaved part. */
+  readonly held?: readonly InvalidInput[];
 }
 
-const NAME = 'ringleaf.draft:';
-/** Of the changed cells of a table: `cell-drafts.ts`. */
-export const CELLS = 'ringleaf.cells:';
-
-/** Behind it stands the window. Drafts of earlier releases have none. */
-export function entryOf(team: string, { bucket, key }: KeyName): string {
-  return NAME + JSON.stringify([team, bucket, key]);
+export interface DraftFormat<T> {
+  /** The encodings to try, the most complete first. */
+  encode(draft: T): Iterable<string>;
+  /** Returns `null` if the stored JSON is not a draft of this release. */
+  decode(json: unknown): T | null;
 }
 
-/** `null`: there is none, or another release wrote it. */
-export function draftOf(stored: string | null): Draft | null {
-  try {
-    const draft: unknown = JSON.parse(stored ?? 'null');
-    return isDraft(draft) ? draft : null;
-  } catch {
-    return null;
-  }
-}
+export type DraftStorage = Pick<Storage, 'length' | 'key' | 'getItem' | 'setItem' | 'removeItem'>;
 
-export interface StoredDraft {
-  readonly entry: string;
-  /** With an empty key, the cells of a table. */
-  readonly name: KeyName;
+export interface StoredItem {
+  readonly item: string;
   readonly stored: string;
 }
 
-/** All drafts of a team. */
-export function draftsIn(storage: Storage, team: string): readonly StoredDraft[] {
-  return Array.from({ length: storage.length }, (_, at) => storage.key(at) ?? '').flatMap((entry) => {
-    const kind = [NAME, CELLS].find((one) => entry.startsWith(one));
-    const stored = kind === undefined ? null : storage.getItem(entry);
-    if (kind === undefined || stored === null) return [];
-    const [of, bucket = '', key = ''] = JSON.parse(
-      entry.slice(kind.length, entry.lastIndexOf(']') + 1),
-    ) as readonly string[];
-    return of === team ? [{ entry, name: { bucket, key }, stored }] : [];
+export interface StoredDraft extends StoredItem {
+  /** The key is empty for the cells of a table. */
+  readonly name: KeyName;
+}
+
+const TEXT_PREFIX = 'ringleaf.draft:';
+const CELLS_PREFIX = 'ringleaf.cells:';
+
+export const TEXT_FORMAT: DraftFormat<Draft> = {
+  *encode(whole) {
+    const { sent: _sent, ...shorter } = whole;
+    const { saved: _saved, ...shortest } = shorter;
+    for (const draft of [whole, shorter, shortest]) yield JSON.stringify(draft);
+  },
+  decode: (json) => (isDraft(json) ? json : null),
+};
+
+export function textPrefix(team: string, { bucket, key }: KeyName): string {
+  return TEXT_PREFIX + JSON.stringify([team, bucket, key]);
+}
+
+export function cellsPrefix(team: string, bucket: string): string {
+  return CELLS_PREFIX + JSON.stringify([team, bucket]);
+}
+
+export function parseDraft<T>(format: DraftFormat<T>, stored: string | null): T | null {
+  try {
+    return stored === null ? null : format.decode(JSON.parse(stored));
+  } catch {
+    return format.decode(null);
+  }
+}
+
+/** All drafts of a team, of texts and of tables. */
+export function draftsIn(storage: DraftStorage, team: string): readonly StoredDraft[] {
+  return [TEXT_PREFIX, CELLS_PREFIX].flatMap((prefix) =>
+    itemsIn(storage, prefix).flatMap(({ item, stored }) => {
+      const parts = JSON.parse(item.slice(prefix.length, item.lastIndexOf(']') + 1)) as readonly string[];
+      const [itsTeam, bucket = '', key = ''] = parts;
+      return itsTeam === team ? [{ item, stored, name: { bucket, key } }] : [];
+    }),
+  );
+}
+
+export function itemsIn(storage: DraftStorage, prefix: string): readonly StoredItem[] {
+  return Array.from({ length: storage.length }, (_, index) => storage.key(index) ?? '').flatMap((item) => {
+    const stored = item.startsWith(prefix) ? storage.getItem(item) : null;
+    return stored === null ? [] : [{ item, stored }];
   });
 }
 
-/** What another window has stored there since stays. */
-export function removeIf(entry: string, stored: string): void {
-  if (localStorage.getItem(entry) === stored) localStorage.removeItem(entry);
+/** Removes an item unless another window has overwritten it. @returns whether it was removed. */
+export function removeIfUnchanged(storage: DraftStorage, { item, stored }: StoredItem): boolean {
+  const isUnchanged = storage.getItem(item) === stored;
+  if (isUnchanged) storage.removeItem(item);
+  return isUnchanged;
+}
+
+/** Whether `value` is an object whose named properties are strings. The `optional` ones may be missing. */
+export function hasStrings(
+  value: unknown,
+  required: readonly string[],
+  optional: readonly string[] = [],
+): value is object {
+  if (typeof value !== 'object' || value === null) return false;
+  const present = optional.filter((name) => Reflect.get(value, name) !== undefined);
+  return [...required, ...present].every((name) => typeof Reflect.get(value, name) === 'string');
 }
 
 function isDraft(value: unknown): value is Draft {
-  if (typeof value !== 'object' || value === null) return false;
+  if (!hasStrings(value, ['text', 'contentType', 'context'], ['saved', 'savedType', 'sent'])) return false;
   const held: unknown = Reflect.get(value, 'held') ?? [];
-  if (!Array.isArray(held) || !held.every(isHeld)) return false;
-  const isText = (name: string): boolean => typeof Reflect.get(value, name) === 'string';
-  return (
-    ['text', 'contentType', 'context'].every(isText) &&
-    ['saved', 'savedType', 'sent'].every((name) => Reflect.get(value, name) === undefined || isText(name))
-  );
-}
-
-function isHeld(value: unknown): boolean {
-  return (
-    typeof value === 'object' &&
-    value !== null &&
-    ['field', 'part', 'typed', 'why'].every((name) => typeof Reflect.get(value, name) === 'string')
-  );
+  return Array.isArray(held) && held.every((input) => hasStrings(input, ['field', 'part', 'typed', 'why']));
 }

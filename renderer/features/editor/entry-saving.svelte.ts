@@ -1,207 +1,236 @@
-/** How what is typed in an open key is saved: by itself or when asked, and again until it has come through. */
-import type { KeyName, ReadResult, WriteResult } from '../../../main/contract/index.ts';
-import { newWriteId } from '../../../main/shared/write-id.ts';
-import { messageOf, type Client } from '../../client/client.ts';
+/** Saves an open key, automatically or on request, and retries until the save succeeds. */
+import type { WriteResult } from '../../../main/contract/index.ts';
 import { jsonFault, languageOf } from '../../../main/shared/content-type.ts';
-import type { Draft } from './drafts.ts';
-import type { KeyText } from './key-text.svelte.ts';
-import { SavingItself } from './autosave.ts';
-import { SavingTurns, type Company } from './saving-turns.ts';
+import { messageOf } from '../../client/client.ts';
+import { readKey } from '../../client/reading.ts';
 import { declaredAs } from '../../client/sibling.ts';
-import { putOrHere } from '../../client/writing.ts';
+import { Autosave } from './autosave.ts';
+import type { EntryContext } from './entry-context.ts';
+import type { Collaborators, KeyText, TypedText } from './key-text.svelte.ts';
+import { IdempotentWriter, SaveQueue } from './saving.svelte.ts';
 
-interface SavingPorts {
-  readonly client: Client;
-  readonly beginBucket: (bucket: string) => Promise<void>;
-  readonly name: () => KeyName;
-  readonly text: KeyText;
-  readonly isClosed: () => boolean;
-  /** Looks for what others have saved. */
-  readonly look: () => Promise<void>;
-  /** Lays that into the text, if it can be. */
-  readonly join: (read: ReadResult) => boolean;
-  /** It came through: the key is read again before the next save. */
-  readonly onSaved: (text: string, result: WriteResult) => Promise<void>;
+interface SavingContext extends EntryContext {
+  readonly collaborators: () => Collaborators | null;
+  /** Called when a write has succeeded. */
+  readonly onWritten: (text: string, result: WriteResult) => void;
+  /** Called when the key has been read back after that write. */
+  readonly onReadBack: () => void;
 }
 
 export class EntrySaving {
-  readonly #ports: SavingPorts;
-  readonly #text: KeyText;
-  readonly #itself = new SavingItself(() => void this.saveItself());
-  readonly #turns = new SavingTurns();
-  company: Company | null = null;
-  /** The last save, until it has ended. */
-  writing: Promise<void> | undefined;
-  /** The save that is not known to have come through. */
-  #failed: { readonly text: string; readonly writeId: string } | null = null;
-  /** A save that was not answered: the team may have it. */
-  sent: Pick<Draft, 'text' | 'contentType'> | null = null;
-  /** The key was begun here, and is to be there though nothing stands in it yet. */
-  isWanted = false;
-  /** Others saved while this was saving. */
-  isMissed = false;
-  /** Something was done here that is not saved yet, and will be without being asked. */
-  isOwed = $state(false);
-  isRunning = $state(false);
-  /** Text of the save under way. */
+  readonly #context: SavingContext;
+  readonly #text: Readonly<KeyText>;
+  readonly #writer: IdempotentWriter;
+  readonly #queue = new SaveQueue();
+  readonly #autosave = new Autosave(() => void this.autosave());
+  /** Whether to refresh the key when the running save ends. */
+  #isRefreshDue = false;
+  /** Resolves when the latest save has ended. */
+  lastSave: Promise<void> | undefined;
+  /** A save that got no reply, but may have arrived. */
+  unconfirmed: TypedText | null = null;
+  /** Whether a new key is saved even if its text is unchanged. */
+  mustExist = false;
+  /** Whether there are edits to save automatically. A restored draft is dirty, but waits for the next edit. */
+  needsSave = $state(false);
   runningText = $state<string | null>(null);
   error = $state<string | null>(null);
-  /** Why the text cannot be saved as JSON; the person decides what to do. */
-  jsonFault = $state<string | null>(null);
+  /** Why the text could not be saved as JSON. A dialog lets the user decide. */
+  jsonError = $state<string | null>(null);
 
-  constructor(ports: SavingPorts) {
-    [this.#ports, this.#text] = [ports, ports.text];
+  constructor(context: SavingContext) {
+    this.#context = context;
+    this.#text = context.text;
+    this.#writer = new IdempotentWriter(context.app.client);
   }
 
-  /** A person did something. */
-  typed(): void {
-    this.isOwed = true;
-    this.#itself.soon();
+  get isRunning(): boolean {
+    return this.#queue.isBusy;
   }
 
-  /** What was done is whole: it need not wait for more. */
-  hurry(): void {
-    if (this.isOwed) this.#itself.now();
+  /** Invalid input waits for a correction, and a conflict with a remote version for the user's decision. */
+  get canAutosave(): boolean {
+    const { isEditable, invalidReason, remoteVersion } = this.#text;
+    return isEditable && invalidReason === null && remoteVersion === null && this.#syntaxError === null;
   }
 
-  /** What kept it from being saved may be over. */
-  soon(): void {
-    if (this.isOwed) this.#itself.soon();
-  }
-
-  /** Others' text is laid into what is typed. */
-  joined(): void {
-    if (this.#turns.pass()) this.#itself.now();
-    else this.soon();
-  }
-
-  /** All that was typed is saved, or given up. */
-  end(): void {
-    [this.isOwed, this.isWanted, this.error] = [false, false, null];
-  }
-
-  stop(): void {
-    this.#itself.stop();
-  }
-
-  goOn(): void {
-    this.#itself.goOn();
-  }
-
-  /** An invalid value waits for the next letter, a contradiction with another version for a decision. */
-  get mayItself(): boolean {
-    const { isNoText, heldBack, elsewhere } = this.#text;
-    return !isNoText && heldBack === null && elsewhere === null && this.#fault === null;
-  }
-
-  get #fault(): string | null {
+  get #syntaxError(): string | null {
     return languageOf(this.#text.contentType) === 'json' ? jsonFault(this.#text.text) : null;
   }
 
   get #isUnsaved(): boolean {
-    return this.#text.dirty || this.isWanted;
+    return this.#text.dirty || this.mustExist;
   }
 
-  async saveItself(): Promise<void> {
-    const { elsewhere } = this.#text;
-    if (!this.isOwed || this.isRunning || this.#itself.isStopped) return;
-    // The text may no longer contradict it after more was typed. Once the key is closed, nobody is there to be asked.
-    if (elsewhere !== null && !this.#ports.join(elsewhere) && this.#ports.isClosed()) this.#text.keepBeside();
-    if (!this.mayItself) return;
-    if (this.#text.dirty && this.#turns.waitFor(this.company)) return this.#itself.soon();
-    if (this.#isUnsaved) await this.#put();
-    else this.isOwed = false;
+  onEdit(): void {
+    this.needsSave = true;
+    this.#autosave.soon();
+  }
+
+  /** Call after a remote version was merged into unsaved edits. */
+  onMerged(): void {
+    if (this.#autosave.takeTurn()) this.#autosave.now();
+    else this.scheduleSoon();
+  }
+
+  /** Call when the unconfirmed save turns out to have arrived. Later edits are saved on top of it. */
+  onArrived(): void {
+    if (this.unconfirmed !== null) this.#text.setBase(this.unconfirmed);
+    this.unconfirmed = null;
+    this.onEdit();
+  }
+
+  forgetUnconfirmed(): void {
+    this.unconfirmed = null;
+  }
+
+  setMustExist(mustExist: boolean): void {
+    this.mustExist = mustExist;
+    if (mustExist) this.onEdit();
+  }
+
+  scheduleNow(): void {
+    if (this.needsSave) this.#autosave.now();
+  }
+
+  scheduleSoon(): void {
+    if (this.needsSave) this.#autosave.soon();
+  }
+
+  /** Call when all edits are saved or discarded. */
+  reset(): void {
+    this.needsSave = false;
+    this.mustExist = false;
+    this.error = null;
+  }
+
+  suspend(): void {
+    this.#autosave.suspend();
+  }
+
+  resume(): void {
+    this.#autosave.resume();
+  }
+
+  /** During a save, defers a refresh until the save ends. @returns whether it was deferred. */
+  deferRefresh(): boolean {
+    this.#isRefreshDue = this.isRunning;
+    return this.#isRefreshDue;
+  }
+
+  dismissJsonError(): void {
+    this.jsonError = null;
+  }
+
+  async autosave(): Promise<void> {
+    const { merge, isClosed, collaborators } = this.#context;
+    const { remoteVersion } = this.#text;
+    if (!this.needsSave || this.isRunning || this.#autosave.isSuspended) return;
+    // Further edits may have resolved the conflict. If not, a closed key has no user to ask and keeps both versions.
+    if (remoteVersion !== null && !merge(remoteVersion) && isClosed()) this.#text.keepMine();
+    if (!this.canAutosave) return;
+    if (this.#text.dirty && this.#autosave.shouldYield(collaborators()?.otherSavesFirst === true))
+      return this.#autosave.soon();
+    if (this.#isUnsaved) await this.#start();
+    else this.needsSave = false;
   }
 
   async save(): Promise<void> {
     this.#text.body.pause();
-    this.jsonFault = this.#fault;
-    if (this.jsonFault !== null) return;
-    // Whoever saves a text that they have not changed wants it to be there.
-    this.isWanted ||= !this.#text.dirty;
-    await this.#put();
+    this.jsonError = this.#syntaxError;
+    if (this.jsonError !== null) return;
+    // Saving a new key without edits creates it.
+    this.mustExist ||= !this.#text.dirty;
+    await this.#start();
   }
 
   async saveAsText(): Promise<void> {
-    this.jsonFault = null;
-    this.#text.contentType = 'text/plain';
-    await this.#put();
+    this.jsonError = null;
+    this.#text.setContentType('text/plain');
+    await this.#start();
   }
 
-  /** Saves all that is typed, also a draft. @returns false where that cannot be done now. */
+  /** Saves the edits as a sibling of the remote version. */
+  keepMine(): void {
+    this.#text.keepMine();
+    this.needsSave = true;
+    void this.autosave();
+  }
+
+  /** Saves all edits, including a restored draft. @returns false if that is not possible now. */
   async settle(): Promise<boolean> {
-    if (this.isRunning) await this.writing;
-    if (this.#isUnsaved && !this.isRunning && this.mayItself) await this.#put();
+    if (this.isRunning) await this.lastSave;
+    if (this.#isUnsaved && !this.isRunning && this.canAutosave) await this.#start();
     return !this.#isUnsaved;
   }
 
-  /** The same bytes under the encoding that a person names: every device then reads them so, and another choice can follow. */
+  /** Saves the same bytes with a declared charset, so that every device decodes them alike and the choice is reversible. */
   async chooseCharset(charset: string): Promise<void> {
     const { current, read, dirty } = this.#text;
     if (current === null || read === null || dirty || this.isRunning) return;
-    const put = { ...this.#ports.name(), ...declaredAs(current, charset), context: read.context };
-    this.isRunning = true;
+    const put = { ...this.#context.name(), ...declaredAs(current, charset), context: read.context };
     try {
-      await putOrHere(this.#ports.client, { ...put, writeId: this.#writeIdOf(put) });
-      this.#failed = null;
+      await this.#queue.run(() => this.#writer.put(put));
     } finally {
-      this.isRunning = false;
-      // What was typed and what others saved meanwhile waited for it.
-      this.soon();
-      await this.#ports.look();
+      // Edits and remote changes had to wait for this write.
+      this.scheduleSoon();
+      await this.#context.refresh();
     }
   }
 
-  #put(): Promise<void> {
+  #start(): Promise<void> {
     const { text, contentType } = this.#text;
-    this.isOwed = true;
-    const isSame = this.sent === null || (this.sent.text === text && this.sent.contentType === contentType);
-    this.writing = isSame ? this.#write() : this.#writeOn();
-    return this.writing;
+    const sent = this.unconfirmed;
+    const isSameText = sent === null || (sent.text === text && sent.contentType === contentType);
+    this.needsSave = true;
+    this.lastSave = isSameText ? this.#run() : this.#refreshAndRun();
+    return this.lastSave;
   }
 
-  /** More was typed since a save that was not answered. If that came through, this one has to replace it. */
-  async #writeOn(): Promise<void> {
-    const asked = this.#text.elsewhere?.context;
-    await this.#ports.look();
-    if (!this.isRunning && !this.#itself.isStopped && this.#text.elsewhere?.context === asked && this.#isUnsaved)
-      await this.#write();
+  /** The text has changed since an unconfirmed save. If that save arrived, this one needs its context to replace it. */
+  async #refreshAndRun(): Promise<void> {
+    const before = this.#text.remoteVersion?.context;
+    await this.#context.refresh();
+    const hasNewConflict = this.#text.remoteVersion?.context !== before;
+    if (!this.isRunning && !this.#autosave.isSuspended && !hasNewConflict && this.#isUnsaved) await this.#run();
+  }
+
+  async #run(): Promise<void> {
+    const { isClosed, refresh } = this.#context;
+    await this.#queue.run(() => this.#write());
+    if (this.needsSave && this.error === null) await (isClosed() ? this.autosave() : this.#autosave.soon());
+    if (this.#isRefreshDue && !isClosed()) await refresh();
   }
 
   async #write(): Promise<void> {
-    const name = this.#ports.name();
-    const { client, beginBucket, isClosed, look, onSaved } = this.#ports;
+    const { app, name, onWritten, onReadBack } = this.#context;
     const { text, value, contentType, read } = this.#text;
     const context = read?.context ?? '';
-    [this.isRunning, this.runningText, this.sent] = [true, text, { text, contentType }];
+    const put = { ...name(), value, encoding: 'utf8' as const, contentType, ...(context !== '' && { context }) };
+    this.runningText = text;
+    this.unconfirmed = { text, contentType };
     this.#text.body.keep();
     try {
-      const put = { ...name, value, encoding: 'utf8' as const, contentType, ...(context !== '' && { context }) };
-      // Without it people merge, as in buckets that programs make.
-      if (context === '') await beginBucket(name.bucket).catch(() => undefined);
-      const result = await putOrHere(client, { ...put, writeId: this.#writeIdOf(put) });
-      [this.#failed, this.sent, this.isWanted, this.error] = [null, null, false, null];
-      this.#text.saved(text, contentType);
-      this.#itself.succeeded();
-      this.isOwed = this.#text.dirty;
-      await onSaved(text, result);
+      // Turns on automatic merging for a new bucket. If that fails, its conflicts are left to people.
+      if (context === '') await app.beginBucket(put.bucket).catch(() => undefined);
+      const result = await this.#writer.put(put);
+      this.unconfirmed = null;
+      this.mustExist = false;
+      this.error = null;
+      this.#text.markSaved({ text, contentType });
+      this.#autosave.succeeded();
+      this.needsSave = this.#text.dirty;
+      onWritten(text, result);
+      const readBack = await readKey(app.client, name(), { r: 'one', here: true }).catch(() => null);
+      if (!this.#text.confirmSaved(readBack, result.context)) this.#isRefreshDue = true;
+      onReadBack();
     } catch (error) {
-      // It may have been given up meanwhile.
-      if (this.isOwed) {
-        this.error = messageOf(error);
-        this.#itself.again();
-      }
+      // The edits may have been discarded meanwhile.
+      if (!this.needsSave) return;
+      this.error = messageOf(error);
+      this.#autosave.retry();
     } finally {
-      [this.isRunning, this.runningText] = [false, null];
+      this.runningText = null;
     }
-    if (this.isOwed && this.error === null) await (isClosed() ? this.saveItself() : this.#itself.soon());
-    if (this.isMissed && !isClosed()) await look();
-  }
-
-  /** Saving the same again after a failure is the same write: its first attempt may have arrived. */
-  #writeIdOf(put: object): string {
-    const text = JSON.stringify(put);
-    this.#failed = this.#failed?.text === text ? this.#failed : { text, writeId: newWriteId() };
-    return this.#failed.writeId;
   }
 }

@@ -1,7 +1,6 @@
 /**
- * The open key as a form: which form its text has, edits of it, and what is typed but cannot be
- * saved. The text of the entry stays the only truth: drafts, undo, saving and banners know nothing
- * of forms.
+ * The form view of the open key: its shape, its edits and its invalid inputs. The entry's text remains the single
+ * source of truth, so drafts, undo and saving need no special case for forms.
  */
 import { SvelteMap } from 'svelte/reactivity';
 import { FieldMemory, type ShownField } from '../forms/field-memory.ts';
@@ -12,8 +11,9 @@ import { shapeOf, type Shape } from '../forms/shape.ts';
 import { withStaying } from '../forms/staying.ts';
 import { NO_MARKS, type FormMarks } from '../text/form-marks.ts';
 import { languageOf } from '../../../main/shared/content-type.ts';
-import type { HeldText } from './drafts.ts';
+import type { InvalidInput } from './drafts.ts';
 import type { Entry } from './entry.svelte.ts';
+import { t } from './messages.ts';
 
 export type FormEntry = Pick<
   Entry,
@@ -25,25 +25,24 @@ export type FormEntry = Pick<
   | 'binary'
   | 'heldBack'
   | 'edit'
-  | 'pause'
+  | 'endUndoStep'
   | 'undo'
   | 'redo'
   | 'startedAs'
-  | 'hurry'
+  | 'autosaveNow'
   | 'setContentType'
-  | 'heldTexts'
-  | 'keepHeld'
+  | 'invalidInputs'
+  | 'storeInvalidInputs'
 >;
 
-/** Text that is typed in a field while it is no value. */
+/** Text in an input that is not a valid value. */
 export interface Held {
   readonly typed: string;
   readonly why: string;
-  /** The name of its field. */
   readonly field?: string;
 }
 
-/** What others type in the same text. */
+/** The part of live typing that a form uses. */
 export interface FormCompany {
   readonly formMarks: FormMarks;
   readonly hasOthers: boolean;
@@ -56,21 +55,21 @@ export class Form {
   readonly entry: FormEntry;
   readonly #company: FormCompany | undefined;
   readonly #memory = new FieldMemory();
-  /** Counts the kinds that people chose: a kind can change without the text. */
+  /** Incremented when the user chooses a field's kind, which can change without the text changing. */
   #chosen = $state(0);
-  /** The view that the person chose; a text without a form is shown as source all the same. */
+  /** The view that the user chose. A text without a form is always shown as source. */
   #view = $state<'form' | 'source' | null>(null);
-  /** Said to ears when it changes. */
+  /** The latest announcement for screen readers. */
   said = $state('');
   hidesDone = $state(false);
   readonly #held = new SvelteMap<string, Held>();
-  /** The items of the last reading. */
+  /** The items of the last parse. */
   #items: readonly ChecklistItem[] = [];
   #before: Shape['form'] = 'none';
-  /** The item and the field that somebody is in here. What is done here may take them away, what others do may not. */
+  /** The focused item and field. They stay on screen when someone else removes them, but not when the user does. */
   #item = $state<string | null>(null);
   #field = $state<string | null>(null);
-  /** As they are on the page. */
+  /** The rows currently on screen. */
   #itemRows: readonly ChecklistItem[] = [];
   #fieldRows: readonly ShownField[] = [];
 
@@ -90,19 +89,19 @@ export class Form {
     this.#company = company;
   }
 
-  /** What others have typed in it and not saved, and where they are. */
+  /** Other people's unsaved edits and cursors. */
   get marks(): FormMarks {
     return this.#company?.formMarks ?? NO_MARKS;
   }
 
-  /** Others see where one is, also after items came in above. `null`: elsewhere. */
+  /** Publishes the cursor as an offset in the text; `null` if it is outside the form. */
   stand(at: { readonly place: FormPlace; readonly caret: number } | null): void {
     if (this.#company === undefined) return;
     this.#company.cursor =
       at === null || !this.#company.hasOthers ? null : (offsetOf(this.entry.text, at.place, at.caret) ?? null);
   }
 
-  /** `null`: in none. Unlike `stand`, also while another window has the focus. */
+  /** Records the focused item or field. Unlike the published cursor, it stays set while the window is inactive. */
   writeIn(place: FormPlace | null): void {
     this.#item = place !== null && 'item' in place ? place.item : null;
     this.#field = place !== null && 'field' in place ? place.field : null;
@@ -112,7 +111,7 @@ export class Form {
     return this.entry.startedAs === 'json' ? 'source' : 'form';
   }
 
-  /** False: something typed here is no value yet, and would be lost. */
+  /** @returns false if the text has no form, or if switching would lose an invalid input. */
   show(view: 'form' | 'source'): boolean {
     if (view === this.view) return true;
     if (this.entry.heldBack !== null || (view === 'form' && !this.hasForm)) return false;
@@ -120,12 +119,12 @@ export class Form {
     return true;
   }
 
-  /** Somebody writes in the source: it stays, though the text become one that has a form. */
+  /** Stays in the source view even if the user's typing turns the text into a form. */
   keepSource(): void {
     this.#view = 'source';
   }
 
-  /** `what` names the place; typing on there is one step back. */
+  /** `what` names the edited part. With `typing`, consecutive edits of that part form one undo step. */
   edit(what: string, change: (source: string) => string, typing = false): void {
     const { entry } = this;
     const after = entry.readOnly ? entry.text : change(entry.text);
@@ -134,19 +133,19 @@ export class Form {
     entry.edit(after, what, typing);
   }
 
-  /** One click is all of a change: it is saved at once. */
+  /** Applies a one-click edit and saves it immediately. */
   choose(what: string, change: (source: string) => string): void {
     this.edit(what, change);
-    this.entry.hurry();
+    this.entry.autosaveNow();
   }
 
-  /** Items with the one that others have removed while somebody is in it; without those that are hidden. */
+  /** The visible items, plus the focused one if someone else has removed it. */
   shownItems(items: readonly ChecklistItem[]): readonly ChecklistItem[] {
     this.#itemRows = withStaying(this.#itemRows, items, this.#item ?? undefined);
     return this.hidesDone ? this.#itemRows.filter(({ key, done }) => !done || key === this.#item) : this.#itemRows;
   }
 
-  /** Fields with the places and kinds that they have on the page, and the one that others have removed while somebody is in it. */
+  /** The fields in their on-screen order and kinds, plus the focused one if someone else has removed it. */
   shownFields(fields: readonly RecordField[]): readonly ShownField[] {
     void this.#chosen;
     const shown = this.#memory.show(fields);
@@ -159,7 +158,7 @@ export class Form {
     return this.#fieldRows;
   }
 
-  /** A field is shown as this kind from now on; `change` gives it a value of the kind. */
+  /** Changes a field's kind. `change` converts its value. */
   turnField(name: string, kind: FieldKind, change: (source: string) => string): void {
     this.#memory.choose(name, kind);
     this.edit('fields', change);
@@ -169,62 +168,62 @@ export class Form {
   renameField(place: string, name: string, next: string): void {
     this.#memory.rename(name, next);
     for (const [at, held] of this.#held) if (held.field === name) this.#held.set(at, { ...held, field: next });
-    if (this.entry.heldBack !== null) this.#keepHeld();
+    if (this.entry.heldBack !== null) this.#storeInvalidInputs();
     this.edit(place, (source) => renameField(source, name, next), true);
   }
 
-  /** The writing goes on elsewhere: the next letter is a step of its own. */
   pause(): void {
-    this.entry.pause();
+    this.entry.endUndoStep();
   }
 
-  /** Discards typed text that is no value yet first. */
+  /** Discards invalid inputs if there are any, and otherwise undoes the last edit. */
   undo(): boolean {
-    if (this.entry.heldBack === null) return this.#turned(this.entry.undo(), 'Undone');
+    if (this.entry.heldBack === null) return this.#turned(this.entry.undo(), t('undone'));
     this.release(...this.#held.keys());
-    this.said = 'Undone';
+    this.said = t('undone');
     return true;
   }
 
   redo(): boolean {
-    return this.#turned(this.entry.redo(), 'Done again');
+    return this.#turned(this.entry.redo(), t('redone'));
   }
 
   heldAt(place: string): Held | undefined {
     return this.entry.heldBack === null ? undefined : this.#held.get(place);
   }
 
-  /** Keeps what is typed at a place while it is no value. */
+  /** Keeps an invalid input, which blocks saving until it is released. */
   hold(place: string, typed: string, why: string, field?: string): void {
     if (this.entry.heldBack === null) this.#held.clear();
     this.#held.set(place, { typed, why, ...(field !== undefined && { field }) });
     this.entry.heldBack = why;
-    this.#keepHeld();
+    this.#storeInvalidInputs();
   }
 
   /**
-   * What was typed before the record was closed or another version was opened, and is no value yet, stands in its fields again.
-   * @returns what has no field any more: it delays no save.
+   * Puts the draft's invalid inputs back into their fields.
+   * @returns the inputs whose field no longer exists. They do not block saving.
    */
-  takeUp(fields: readonly ShownField[]): readonly HeldText[] {
-    // Another version may have those fields.
+  takeUp(fields: readonly ShownField[]): readonly InvalidInput[] {
+    // The missing fields may exist in another sibling.
     if (this.entry.readOnly) return [];
-    const { heldTexts } = this.entry;
+    const { invalidInputs } = this.entry;
     const keys = new Map(fields.map(({ name, key }) => [name, key]));
-    for (const { field, part, typed, why } of heldTexts) {
+    for (const { field, part, typed, why } of invalidInputs) {
+      // eslint-disable-next-line ringleaf/no-bare-text -- The id of an input, never displayed.
       const place = `${part} of ${keys.get(field)}`;
       if (keys.has(field) && this.heldAt(place)?.typed !== typed) this.hold(place, typed, why, field);
     }
     const lost = [...this.#held].flatMap(([place, { field }]) =>
       field === undefined || keys.has(field) ? [] : [place],
     );
-    if (this.entry.heldBack === null) this.entry.keepHeld([]);
+    if (this.entry.heldBack === null) this.entry.storeInvalidInputs([]);
     else if (lost.length > 0) this.release(...lost);
-    return heldTexts.filter(({ field }) => !keys.has(field));
+    return invalidInputs.filter(({ field }) => !keys.has(field));
   }
 
-  #keepHeld(): void {
-    this.entry.keepHeld(
+  #storeInvalidInputs(): void {
+    this.entry.storeInvalidInputs(
       [...this.#held].flatMap(([place, { typed, why, field }]) =>
         field === undefined ? [] : [{ field, part: place.slice(0, place.indexOf(' ')), typed, why }],
       ),
@@ -235,10 +234,10 @@ export class Form {
     for (const place of places) this.#held.delete(place);
     if (this.entry.heldBack === null) return;
     this.entry.heldBack = [...this.#held.values()].at(-1)?.why ?? null;
-    this.#keepHeld();
+    this.#storeInvalidInputs();
   }
 
-  /** Unlike any other, on whatever device it is made. */
+  /** A random item id that is unique across devices. */
   newId(): string {
     const bytes = crypto.getRandomValues(new Uint8Array(ID_LENGTH));
     return [...bytes].map((byte) => (byte % 36).toString(36)).join('');

@@ -1,174 +1,213 @@
-/**
- * The text of an open key: the versions that were read, what is typed on top of them, and how the two come together.
- * It asks nobody and saves nothing.
- */
+/** The text of an open key: the versions that were read, the edits on top of them, and their merge. It does no I/O. */
 import type { ReadResult, Sibling } from '../../../main/contract/index.ts';
-import { joinedChoice, joinedText } from '../text/joining.ts';
 import { essenceOf, guessContentType } from '../../../main/shared/content-type.ts';
-import type { Draft, HeldText } from './drafts.ts';
-import { EditedText } from '../text/edited-text.svelte.ts';
 import { NOTHING_READ } from '../../client/reading.ts';
-import type { Company } from './saving-turns.ts';
 import { asText, newest } from '../../client/sibling.ts';
-import { unmarked } from './was-saved.ts';
+import { EditedText } from '../text/edited-text.svelte.ts';
+import { joinedChoice, joinedText } from '../text/joining.ts';
+import type { Draft, InvalidInput } from './drafts.ts';
+import { splitBom } from './was-saved.ts';
+
+/** The other windows that have the key open, as far as they affect saving. */
+export interface Collaborators {
+  /** Whether another window edits the same line and has the right to save first. */
+  readonly otherSavesFirst: boolean;
+  /** Merges edits of one line as both screens showed them. `undefined` if this window and `by` did not see each other. */
+  interleave(by: string, common: string, mine: string, theirs: string): string | undefined;
+}
+
+export type TypedText = Pick<Draft, 'text' | 'contentType'>;
 
 export class KeyText {
-  read = $state.raw<ReadResult | null>(null);
-  /** Somebody else's newer version, not taken over yet. */
-  elsewhere = $state.raw<ReadResult | null>(null);
-  /** Versions beside which somebody wants to keep what is typed here: they are no question any more. */
-  #beside: ReadonlySet<string> = new Set();
-  /** Versions that were shown and replaced since: a reading of nothing else is an old one. */
-  readonly #replaced = new Set<string>();
   readonly body = new EditedText();
-  /** A mark of the encoding before the text: it is kept, and no editor shows it. */
-  #mark = '';
+  read = $state.raw<ReadResult | null>(null);
+  /** Someone else's newer version that awaits the user's decision. */
+  remoteVersion = $state.raw<ReadResult | null>(null);
   contentType = $state('text/plain');
-  /** The text that was read or saved last, on which the edit is based. */
+  /** The text last read or saved, on which the edits are based. */
   savedText = $state('');
-  savedType = $state('text/plain');
-  /** Why what is typed in a form is no value yet; nothing is saved before it is. */
-  heldBack = $state<string | null>(null);
-  /** What its form has in its fields that is no value yet. It is kept with the draft. */
-  heldTexts = $state.raw<readonly HeldText[]>([]);
+  #savedType = $state('text/plain');
+  /** Why an input in the form is invalid. Nothing is saved until it is corrected. */
+  invalidReason = $state<string | null>(null);
+  /** Stored with the draft. */
+  invalidInputs = $state.raw<readonly InvalidInput[]>([]);
+  /** The dots of remote versions for which the user chose "Keep mine". */
+  #keptBeside: ReadonlySet<string> = new Set();
+  /** The dots of superseded versions. A read that returns only these is stale. */
+  readonly #replaced = new Set<string>();
+  /** The byte order mark, if any. It is preserved but not shown. */
+  #bom = '';
+  /** The type of a new key, guessed from its name. */
+  readonly #defaultType: string;
 
-  /** By its name, the type of a text that is not there yet. */
-  readonly #firstType: string;
-
-  readonly #live = $derived((this.read?.siblings ?? []).filter((sibling) => !sibling.deleted));
-  /** The version shown; of several, the newest by its writer's clock. */
-  readonly current = $derived(newest(this.#live));
+  /** The version shown. Among siblings, the newest by its writer's clock. */
+  readonly current = $derived(newest((this.read?.siblings ?? []).filter((sibling) => !sibling.deleted)));
   readonly inConflict = $derived((this.read?.siblings.length ?? 0) > 1);
-  /** No text to write in. A PDF can be one to the byte, and is none to people. */
+  /** A PDF counts as binary even if its bytes are valid UTF-8. */
   readonly binary = $derived(
     this.current !== null && (asText(this.current).encoding === 'base64' || isPdf(this.current)),
   );
-  readonly isNoText = $derived(this.read === null || this.inConflict || this.binary);
+  readonly isEditable = $derived(this.read !== null && !this.inConflict && !this.binary);
 
   constructor(key: string) {
-    this.#firstType = guessContentType(key);
+    this.#defaultType = guessContentType(key);
   }
 
   get text(): string {
     return this.body.text;
   }
 
-  /** As it is saved. */
+  /** The text as it is stored, with its byte order mark. */
   get value(): string {
-    return this.#mark + this.text;
+    return this.#bom + this.text;
   }
 
   get dirty(): boolean {
-    return this.text !== this.savedText || this.contentType !== this.savedType || this.heldBack !== null;
+    return this.text !== this.savedText || this.contentType !== this.#savedType || this.invalidReason !== null;
   }
 
-  /** What of it is not saved. @param sent Text of a save that was not answered. */
-  unsaved(sent: string | undefined): Draft | null {
-    const { text, contentType, heldTexts: held } = this;
+  setContentType(contentType: string): void {
+    this.contentType = contentType;
+  }
+
+  setInvalidReason(reason: string | null): void {
+    this.invalidReason = reason;
+  }
+
+  setInvalidInputs(inputs: readonly InvalidInput[]): void {
+    this.invalidInputs = inputs;
+  }
+
+  /** Returns `null` if everything is saved. @param sent The text of an unconfirmed save. */
+  toDraft(sent: string | undefined): Draft | null {
+    const { text, contentType, invalidInputs: held } = this;
     if (!this.dirty && held.length === 0) return null;
-    const madeOf = {
+    return {
+      text,
+      contentType,
       context: this.read?.context ?? '',
       saved: this.savedText,
-      savedType: this.savedType,
+      savedType: this.#savedType,
       ...(sent !== undefined && sent !== text && { sent }),
+      ...(held.length > 0 && { held }),
     };
-    return { text, contentType, ...madeOf, ...(held.length > 0 && { held }) };
   }
 
-  /** Shows a version that was read. Only edits that are saved can be undone afterwards. */
-  adopt(read: ReadResult): void {
+  /** Replaces the text with a version that was read. The undo history survives only if there were no unsaved edits. */
+  show(read: ReadResult): void {
     const isClean = this.read !== null && !this.dirty;
-    this.#turnTo(read);
-    [this.elsewhere, this.#beside, this.heldBack, this.heldTexts] = [null, new Set(), null, []];
+    this.#advanceTo(read);
+    this.#keptBeside = new Set();
+    this.invalidReason = null;
+    this.invalidInputs = [];
     const shown = this.current === null ? null : asText(this.current);
-    const value = shown?.encoding === 'utf8' ? (shown.value ?? '') : '';
-    const [mark, text] = unmarked(value);
-    this.#mark = mark;
-    this.contentType = this.savedType = shown?.contentType ?? this.#firstType;
-    if (isClean) this.body.receive({ common: this.savedText, theirs: text, contentType: this.contentType }, text);
+    const [bom, text] = splitBom(shown?.encoding === 'utf8' ? (shown.value ?? '') : '');
+    const contentType = shown?.contentType ?? this.#defaultType;
+    this.#bom = bom;
+    this.contentType = contentType;
+    if (isClean) this.body.receive({ common: this.savedText, theirs: text, contentType }, text);
     else this.body.open(text);
-    this.savedText = text;
+    this.setBase({ text, contentType });
   }
 
-  /** Shows what was typed on some version. @returns false where others have written since: that is to be joined with it. */
-  open({ text, contentType, context, saved, savedType, held = [] }: Draft, read: ReadResult): boolean {
+  /** Shows the initial text of a new key. @param isEdit Whether the choice of the type counts as an unsaved edit. */
+  showTemplate({ text, contentType }: TypedText, isEdit: boolean): void {
     this.body.open(text);
-    [this.contentType, this.heldTexts] = [contentType, held];
+    this.contentType = contentType;
+    if (!isEdit) this.#savedType = contentType;
+  }
+
+  /** @returns false if the key has changed since the draft was made, so that `read` has to be merged in. */
+  showDraft({ text, contentType, context, saved, savedType, held = [] }: Draft, read: ReadResult): boolean {
+    this.body.open(text);
+    this.contentType = contentType;
+    this.invalidInputs = held;
     if (context === read.context) return true;
     this.read = { ...read, context };
-    // Earlier releases did not keep the type: then it is what others chose meanwhile.
-    if (saved !== undefined) [this.savedText, this.savedType] = [saved, savedType ?? contentType];
+    // Drafts of earlier releases lack `savedType`; the fallback lets a type that others chose win.
+    if (saved !== undefined) this.setBase({ text: saved, contentType: savedType ?? contentType });
     return false;
   }
 
-  /** Lays one newer text into this one. False: it is no one text, or contradicts what is typed here. */
-  join(read: ReadResult, company: Company | null): boolean {
+  /** Merges a newer version into the text. @returns false if it is not a single text, or conflicts with the edits. */
+  merge(read: ReadResult, collaborators: Collaborators | null): boolean {
     const [only, ...others] = read.siblings;
-    const theirs = only === undefined ? undefined : asText(only);
-    if (theirs === undefined || others.length > 0 || this.binary || theirs.value === null || theirs.encoding !== 'utf8')
-      return false;
-    const [mark, text] = unmarked(theirs.value);
-    const contentType = joinedChoice(this.savedType, this.contentType, theirs.contentType);
+    if (only === undefined || others.length > 0 || this.binary) return false;
+    const remote = asText(only);
+    if (remote.value === null || remote.encoding !== 'utf8') return false;
+    const [bom, theirs] = splitBom(remote.value);
+    const contentType = joinedChoice(this.#savedType, this.contentType, remote.contentType);
     if (contentType === undefined) return false;
-    const joined =
-      joinedText({ common: this.savedText, mine: this.text, theirs: text, contentType }) ??
-      company?.woven(only?.writtenBy ?? '', this.savedText, this.text, text);
-    if (joined === undefined) return false;
-    this.body.receive({ common: this.savedText, theirs: text, contentType }, joined);
-    this.#mark = mark;
-    [this.savedText, this.savedType, this.contentType] = [text, theirs.contentType, contentType];
-    this.#turnTo(read);
-    this.elsewhere = null;
+    const { savedText: common, text: mine } = this;
+    const merged =
+      joinedText({ common, mine, theirs, contentType }) ??
+      collaborators?.interleave(only.writtenBy, common, mine, theirs);
+    if (merged === undefined) return false;
+    this.body.receive({ common, theirs, contentType }, merged);
+    this.#bom = bom;
+    this.contentType = contentType;
+    this.setBase({ text: theirs, contentType: remote.contentType });
+    this.#advanceTo(read);
     return true;
   }
 
-  /** A deletion is said first: what somebody reads does not vanish under their eyes. */
-  isForShow({ siblings }: ReadResult): boolean {
+  /** Whether `read` may replace the text without asking. A deletion may not: the text would vanish while being read. */
+  canShow({ siblings }: ReadResult): boolean {
     return !this.dirty && (siblings.length > 1 || this.inConflict || siblings[0]?.deleted === false);
   }
 
-  /** Somebody has to decide about it, unless they have. */
-  ask(read: ReadResult): void {
-    const isDecided = read.siblings.every(
-      ({ dot, value }) => this.#beside.has(dot) || value === this.#mark + this.savedText,
-    );
-    if (this.#beside.size === 0 || !isDecided) this.elsewhere = read;
+  /** Whether the user has already chosen "Keep mine" for all remote versions in `read`. */
+  isDecided({ siblings }: ReadResult): boolean {
+    const isKnown = ({ dot, value }: Sibling): boolean =>
+      this.#keptBeside.has(dot) || value === this.#bom + this.savedText;
+    return this.#keptBeside.size > 0 && siblings.every(isKnown);
   }
 
-  /** The old context stays, so this is saved beside the other version. */
-  keepBeside(): void {
-    if (this.elsewhere !== null) this.#beside = new Set(this.elsewhere.siblings.map(({ dot }) => dot));
-    this.elsewhere = null;
+  setRemoteVersion(read: ReadResult): void {
+    this.remoteVersion = read;
   }
 
-  isOld({ siblings }: ReadResult): boolean {
+  /** Dismisses the remote version. The old context stays, so the next save becomes its sibling. */
+  keepMine(): void {
+    if (this.remoteVersion !== null) this.#keptBeside = new Set(this.remoteVersion.siblings.map(({ dot }) => dot));
+    this.remoteVersion = null;
+  }
+
+  isStale({ siblings }: ReadResult): boolean {
     return siblings.length > 0 && siblings.every(({ dot }) => this.#replaced.has(dot));
   }
 
-  /** This text has replaced what was read. */
-  saved(text: string, contentType: string): void {
-    for (const { dot } of this.read?.siblings ?? []) this.#replaced.add(dot);
-    [this.savedText, this.savedType] = [text, contentType];
-  }
-
-  /** @param read What the key holds after a save: normally that alone. @returns false where there is more to look at. */
-  turnToSaved(read: ReadResult | null, context: string): boolean {
-    const [only, ...others] = read?.siblings ?? [];
-    const isAlone =
-      read !== null &&
-      others.length === 0 &&
-      only?.value === this.#mark + this.savedText &&
-      !this.#replaced.has(only.dot);
-    if (isAlone) this.#turnTo(read);
-    else this.read = { ...(this.read ?? NOTHING_READ), context };
-    this.elsewhere = null;
-    return isAlone;
-  }
-
-  #turnTo(read: ReadResult): void {
-    const now = new Set(read.siblings.map(({ dot }) => dot));
-    for (const { dot } of this.read?.siblings ?? []) if (!now.has(dot)) this.#replaced.add(dot);
+  /** Takes a new read of the same versions, which may have more replies. */
+  confirm(read: ReadResult): void {
     this.read = read;
+  }
+
+  setBase({ text, contentType }: TypedText): void {
+    this.savedText = text;
+    this.#savedType = contentType;
+  }
+
+  /** Records that a save has replaced the versions that were read. */
+  markSaved(saved: TypedText): void {
+    for (const { dot } of this.read?.siblings ?? []) this.#replaced.add(dot);
+    this.setBase(saved);
+  }
+
+  /** Takes the read that follows a save. @returns false unless it holds exactly the saved text. */
+  confirmSaved(read: ReadResult | null, context: string): boolean {
+    const [only, ...others] = read?.siblings ?? [];
+    const isOwn = others.length === 0 && only?.value === this.#bom + this.savedText && !this.#replaced.has(only.dot);
+    if (read !== null && isOwn) this.#advanceTo(read);
+    else this.read = { ...(this.read ?? NOTHING_READ), context };
+    this.remoteVersion = null;
+    return isOwn;
+  }
+
+  #advanceTo(read: ReadResult): void {
+    const dots = new Set(read.siblings.map(({ dot }) => dot));
+    for (const { dot } of this.read?.siblings ?? []) if (!dots.has(dot)) this.#replaced.add(dot);
+    this.read = read;
+    this.remoteVersion = null;
   }
 }
 

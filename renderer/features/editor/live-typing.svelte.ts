@@ -1,238 +1,148 @@
 /**
- * What others type in the open key before they save it, and what is typed here, told to them.
+ * Live typing in the open key: publishes what is typed here, and turns other windows' unsaved typing into marks.
  *
- * Nothing of it gets into the text: the editor draws it, and the save that follows brings it. So undo,
- * drafts and saves know nothing of it, and if it fails, others' work comes with their saves.
+ * The marks are only drawn and never enter the text, so undo, drafts and saves ignore them. If live typing fails,
+ * other people's edits still arrive with their saves.
  */
-import type { ApiEvent, TypingWindow, Unsaved } from '../../../main/contract/index.ts';
 import { untrack } from 'svelte';
+import type { TypingWindow, Unsaved } from '../../../main/contract/index.ts';
+import { languageOf } from '../../../main/shared/content-type.ts';
 import { formMarks, NO_MARKS, type FormMarks } from '../text/form-marks.ts';
 import { marksOf, type Mark } from '../text/marks.ts';
 import { isShared, woven } from '../text/one-line.ts';
+import { ALL_KEYS, idOf, TypingChannel, type TypingPorts } from '../text/typing-channel.svelte.ts';
 import { NOTHING_TYPED, textsOf, typedOver, unsavedOf, wasTold, withSaved, type SavedText } from '../text/unsaved.ts';
-import { newWriteId } from '../../../main/shared/write-id.ts';
-import type { App } from '../../context/app.svelte.ts';
-import type { Unsubscribe } from '../../client/client.ts';
-import { languageOf } from '../../../main/shared/content-type.ts';
 import type { Entry } from './entry.svelte.ts';
-import type { Company } from './saving-turns.ts';
+import type { Collaborators } from './key-text.svelte.ts';
 
-/** Letters that come faster are told together. */
-export const TELL_MS = 40;
-/** In place of a key: a table has the whole folder open. */
-export const ALL_KEYS = '';
-/** The member forgets what is not said again for 25 s. */
-export const REPEAT_MS = 10_000;
-/** Of a window: some ten seconds of typing, which is longer than a save takes. */
-const TOLD_MAX = 200;
+/** Messages kept per window: about ten seconds of typing, which is longer than a save takes. */
+const RECEIVED_MAX = 200;
 
-interface Looked {
-  readonly text: string;
-  readonly savedText: string;
-  readonly savingText: string | null;
-  readonly cursor: number | null;
-}
+type Snapshot = Pick<Entry, 'text' | 'savedText' | 'savingText'> & { readonly cursor: number | null };
 
-export class LiveTyping implements Company {
-  readonly #app: App;
+export class LiveTyping implements Collaborators {
   readonly #entry: Entry;
-  readonly #window = newWriteId();
-  readonly #unsubscribes: readonly Unsubscribe[];
-  readonly #repeating: ReturnType<typeof setInterval>;
-  /** Also tables of the folder, which show what is typed here. */
-  #others = $state.raw<readonly TypingWindow[]>([]);
-  /** What each of them told last, the latest last: its save has one of these texts. */
-  #toldBy: ReadonlyMap<string, readonly Unsaved[]> = new Map();
-  /** Texts that were saved while this was open, the newest first. */
+  readonly #channel: TypingChannel;
+  /** Recent messages by window, oldest first. A save from that window has one of these texts. */
+  #received: ReadonlyMap<string, readonly Unsaved[]> = new Map();
+  /** The texts saved while the key was open, newest first. */
   #saved = $state.raw<readonly SavedText[]>([]);
-  #ownSave: string | null = null;
-  /** Something was typed here before somebody who is here now could see it, as while this window was cut off. It holds until that is saved. */
-  #unseen: { readonly saving: string | null } | null = null;
-  #next: Looked = { text: '', savedText: '', savingText: null, cursor: null };
-  #timer: ReturnType<typeof setTimeout> | undefined;
-  #toldMs = Number.NEGATIVE_INFINITY;
-  #told = '';
-  #isClosed = false;
+  #lastOwnSave: string | null = null;
+  /** Set if a window joined while this one had unsaved edits, which it did not see being typed. Cleared by their save. */
+  #unseen: { readonly savingText: string | null } | null = null;
+  #snapshot: Snapshot = { text: '', savedText: '', savingText: null, cursor: null };
+  #lastMessage = '';
 
-  /** Where the cursor is, as an offset of the text; `null`: elsewhere. */
+  /** The cursor's offset in the text, or `null` if the focus is elsewhere. */
   cursor = $state<number | null>(null);
-  /** Others have nothing to show over a text that contradicts theirs. */
-  readonly marks = $derived.by((): readonly Mark[] => {
-    const { text, elsewhere, readOnly } = this.#entry;
-    return elsewhere !== null || readOnly || this.#others.length === 0
-      ? []
-      : marksOf(text, this.#saved, this.#others, this.#window);
-  });
 
-  /** The same for a form. */
+  readonly marks = $derived.by((): readonly Mark[] =>
+    this.#showsMarks ? marksOf(this.#entry.text, this.#saved, this.#channel.others, this.#channel.window) : [],
+  );
+
   readonly formMarks = $derived.by((): FormMarks => {
-    const { text, elsewhere, readOnly } = this.#entry;
     const [newest] = this.#saved;
-    if (newest === undefined || elsewhere !== null || readOnly || this.#others.length === 0) return NO_MARKS;
-    return formMarks(newest.text, text, textsOf(this.#saved, this.#others));
+    if (newest === undefined || !this.#showsMarks) return NO_MARKS;
+    return formMarks(newest.text, this.#entry.text, textsOf(this.#saved, this.#channel.others));
   });
 
-  constructor(app: App, entry: Entry) {
-    this.#app = app;
+  constructor(ports: TypingPorts, entry: Entry) {
     this.#entry = entry;
-    this.#unsubscribes = [app.onEvent((event) => this.#onEvent(event)), app.onReconnect(() => this.#begin())];
-    this.#repeating = setInterval(() => this.#tell(true), REPEAT_MS);
+    this.#channel = new TypingChannel(ports, {
+      bucket: () => entry.bucket,
+      isSubscribed: (key) => key === entry.key || key === ALL_KEYS,
+      keepAlive: () => this.#publish({ force: true }),
+      onChange: (before) => this.#onOthersChanged(before),
+    });
   }
 
-  /** Call when the text, what is saved of it or the cursor may have changed. */
-  look(): void {
+  /** Call whenever the text, the saved text or the cursor may have changed. */
+  update(): void {
     const { text, savedText, savingText, current } = this.#entry;
-    const [last, next] = [this.#next, { text, savedText, savingText, cursor: this.cursor }];
-    this.#next = next;
-    this.#entry.company = this;
-    if (
-      this.#saved.length > 0 &&
-      text === last.text &&
-      savedText === last.savedText &&
-      savingText === last.savingText &&
-      next.cursor === last.cursor
-    )
-      return;
+    const { cursor } = this;
+    const last = this.#snapshot;
+    this.#snapshot = { text, savedText, savingText, cursor };
+    this.#entry.collaborators = this;
+    const isSameText = text === last.text && savedText === last.savedText && savingText === last.savingText;
+    if (this.#saved.length > 0 && isSameText && cursor === last.cursor) return;
     untrack(() => {
-      if (savingText !== null) this.#ownSave = savingText;
+      if (savingText !== null) this.#lastOwnSave = savingText;
       if (savedText !== this.#saved[0]?.text) {
-        const by =
-          savedText === this.#ownSave
-            ? this.#self
-            : current === null || current.origin === 'merged'
-              ? null
-              : current.writtenBy;
-        this.#saved = withSaved(this.#saved, savedText, by);
-        // A save that was under way then has only a part of it.
-        if (savedText === this.#ownSave && savedText !== this.#unseen?.saving) this.#unseen = null;
+        const isOwn = savedText === this.#lastOwnSave;
+        const writer = current === null || current.origin === 'merged' ? null : current.writtenBy;
+        this.#saved = withSaved(this.#saved, savedText, isOwn ? this.#channel.memberId : writer);
+        // A save that was already running when the window joined covers only part of the unseen edits.
+        if (isOwn && savedText !== this.#unseen?.savingText) this.#unseen = null;
       }
       if (text === savedText) this.#unseen = null;
-      // Others join it with their own letters only if they have seen it.
-      if (savingText !== last.savingText && savingText === text) this.#tell(false);
-      if (this.#told === '' || this.#others.length > 0) this.#tellSoon();
+      // Other windows interleave a save only if they have seen its text, so skip the throttle.
+      if (savingText !== last.savingText && savingText === text) this.#publish();
+      if (this.#lastMessage === '' || this.hasOthers) this.#channel.throttled(() => this.#publish());
     });
   }
 
   close(): void {
-    this.#isClosed = true;
-    if (this.#entry.company === this) this.#entry.company = null;
-    clearInterval(this.#repeating);
-    clearTimeout(this.#timer);
-    for (const unsubscribe of this.#unsubscribes) unsubscribe();
-    this.#say(null);
+    if (this.#entry.collaborators === this) this.#entry.collaborators = null;
+    this.#channel.close();
+    this.#channel.publish(this.#entry.key, null);
   }
 
-  /** Others have it open: they are told where the cursor is. */
+  /** Whether another window has this key open, or its folder as a table. */
   get hasOthers(): boolean {
-    return this.#others.length > 0;
+    return this.#channel.others.length > 0;
   }
 
-  /** Of windows that write in one line, the one with the lowest name goes first. */
-  get isFirst(): boolean {
+  /** Among windows that edit the same line, the one with the lowest id saves first. */
+  get otherSavesFirst(): boolean {
     const { text, savedText, contentType } = this.#entry;
-    return this.#others.some(
+    return this.#channel.others.some(
       ({ window, member, unsaved }) =>
-        window < this.#window &&
+        window < this.#channel.window &&
         isShared({ common: savedText, mine: text, contentType }, typedOver(this.#saved, unsaved, member), this.#isJson),
     );
   }
 
-  woven(by: string, common: string, mine: string, theirs: string): string | undefined {
-    const other = this.#others.find(
+  interleave(by: string, common: string, mine: string, theirs: string): string | undefined {
+    const { key, contentType, draftRestored } = this.#entry;
+    const other = this.#channel.others.find(
       (one) =>
-        one.member === by &&
-        one.key === this.#entry.key &&
-        wasTold(theirs, this.#saved, this.#toldBy.get(idOf(one)) ?? []),
+        one.member === by && one.key === key && wasTold(theirs, this.#saved, this.#received.get(idOf(one)) ?? []),
     );
-    if (other === undefined || this.#unseen !== null || this.#entry.draftRestored) return undefined;
-    return woven(
-      { common, mine, theirs, contentType: this.#entry.contentType },
-      this.#isJson,
-      other.window < this.#window,
-    );
+    if (other === undefined || this.#unseen !== null || draftRestored) return undefined;
+    return woven({ common, mine, theirs, contentType }, this.#isJson, other.window < this.#channel.window);
+  }
+
+  /** Marks cannot be placed in a text that conflicts with the one the other windows have. */
+  get #showsMarks(): boolean {
+    return this.#entry.remoteVersion === null && !this.#entry.readOnly && this.hasOthers;
   }
 
   get #isJson(): boolean {
     return languageOf(this.#entry.contentType) === 'json';
   }
 
-  get #self(): string {
-    return this.#app.status?.memberId ?? '';
+  #publish({ force = false } = {}): void {
+    const { text, savingText, cursor } = this.#snapshot;
+    const { memberId } = this.#channel;
+    const isSaving = savingText !== null && savingText !== this.#saved[0]?.text;
+    const saved = isSaving ? withSaved(this.#saved, savingText, memberId) : this.#saved;
+    const unsaved = this.hasOthers ? unsavedOf(text, saved, memberId, cursor) : NOTHING_TYPED;
+    const message = JSON.stringify(unsaved);
+    if (message === this.#lastMessage && !force) return;
+    this.#lastMessage = message;
+    this.#channel.publish(this.#entry.key, unsaved);
   }
 
-  /** After a reconnect the member knows nothing of this window, and events were missed. */
-  #begin(): void {
-    this.#others = [];
-    this.#tell(true);
-  }
-
-  #tellSoon(): void {
-    if (this.#timer !== undefined) return;
-    const waitMs = this.#toldMs + TELL_MS - performance.now();
-    if (waitMs <= 0) return this.#tell(false);
-    this.#timer = setTimeout(() => {
-      this.#timer = undefined;
-      this.#tell(false);
-    }, waitMs);
-  }
-
-  #tell(isRepeated: boolean): void {
-    const { text, savingText, cursor } = this.#next;
-    const saved =
-      savingText === null || savingText === this.#saved[0]?.text
-        ? this.#saved
-        : withSaved(this.#saved, savingText, this.#self);
-    const unsaved = this.#others.length === 0 ? NOTHING_TYPED : unsavedOf(text, saved, this.#self, cursor);
-    const told = JSON.stringify(unsaved);
-    if (told === this.#told && !isRepeated) return;
-    this.#told = told;
-    this.#toldMs = performance.now();
-    this.#say(unsaved);
-  }
-
-  #say(unsaved: TypingWindow['unsaved'] | null): void {
-    const { bucket, key } = this.#entry;
-    // Without it others see what is typed here once it is saved.
-    this.#app.client.sayTyping({ bucket, key, window: this.#window, unsaved }).then(
-      (windows) => this.#meet(windows),
-      () => undefined,
-    );
-  }
-
-  /** Events tell of windows that are known, and may have told more than this answer. */
-  #meet(windows: readonly TypingWindow[]): void {
-    const met = windows.filter((one) => !this.#others.some((other) => isSame(other, one)));
-    if (met.length > 0) this.#take([...this.#others, ...met]);
-  }
-
-  #onEvent(event: ApiEvent): void {
-    if (event.type !== 'typing' || event.bucket !== this.#entry.bucket || event.window === this.#window) return;
-    const { key, member, window, unsaved } = event;
-    if (key !== this.#entry.key && key !== ALL_KEYS) return;
-    const rest = this.#others.filter((other) => !isSame(other, event));
-    this.#take(unsaved === null ? rest : [...rest, { key, member, window, unsaved }]);
-  }
-
-  #take(others: readonly TypingWindow[]): void {
-    const wasAlone = this.#others.length === 0;
+  #onOthersChanged(before: readonly TypingWindow[]): void {
+    const { others } = this.#channel;
     const { text, savedText, savingText } = this.#entry;
-    const isMet = others.some(({ window }) => !this.#others.some((other) => other.window === window));
-    if (isMet && text !== savedText) this.#unseen = { saving: savingText };
-    this.#others = others;
-    this.#toldBy = new Map(others.map((one) => [idOf(one), withTold(this.#toldBy.get(idOf(one)) ?? [], one.unsaved)]));
-    if (wasAlone && others.length > 0 && !this.#isClosed) this.#tell(false);
+    const hasNewWindow = others.some(({ window }) => !before.some((other) => other.window === window));
+    if (hasNewWindow && text !== savedText) this.#unseen = { savingText };
+    this.#received = new Map(others.map((one) => [idOf(one), appended(this.#received.get(idOf(one)), one.unsaved)]));
+    if (before.length === 0 && others.length > 0) this.#publish();
   }
 }
 
-/** A table has one window for its folder and for the record that is edited in it, and closes the two one by one. */
-function idOf({ key, window }: Pick<TypingWindow, 'key' | 'window'>): string {
-  return JSON.stringify([key, window]);
-}
-
-function isSame(one: Pick<TypingWindow, 'key' | 'window'>, other: Pick<TypingWindow, 'key' | 'window'>): boolean {
-  return idOf(one) === idOf(other);
-}
-
-function withTold(told: readonly Unsaved[], latest: Unsaved): readonly Unsaved[] {
-  return told.at(-1) === latest ? told : [...told, latest].slice(-TOLD_MAX);
+function appended(received: readonly Unsaved[] = [], latest: Unsaved): readonly Unsaved[] {
+  return received.at(-1) === latest ? received : [...received, latest].slice(-RECEIVED_MAX);
 }

@@ -1,7 +1,6 @@
 /**
- * What others type and have not saved, drawn into the text: their letters where they put them, struck
- * out what they delete, and their cursor. The document has none of it, so it can't be edited, undone,
- * copied or saved here.
+ * Draws other people's unsaved typing as decorations: insertions, struck-out deletions and cursors. Decorations are not
+ * part of the document, so they cannot be edited, undone, copied or saved.
  */
 import { StateField, type Extension, type Range } from '@codemirror/state';
 import { Decoration, EditorView, ViewPlugin, WidgetType, type DecorationSet } from '@codemirror/view';
@@ -15,7 +14,7 @@ export interface OthersTyping {
   show(marks: readonly DrawnMark[]): void;
 }
 
-/** @param onCursor Told where the cursor of this editor goes; `null`: it has none. */
+/** @param onCursor Receives the local cursor's offset, or `null` if the editor has no cursor. */
 export function othersTyping(onCursor: (at: number | null) => void): OthersTyping {
   let view: EditorView | undefined;
   const held = ViewPlugin.define((created) => {
@@ -50,7 +49,7 @@ const drawn = StateField.define<DecorationSet>({
             end,
           ),
         ];
-      // A cursor here stays in its line when a line comes in above it, and else before what comes in.
+      // At the start of a line, the insertion is drawn before the local cursor; elsewhere, after it.
       const side = start < doc.length && doc.lineAt(start).from === start ? -1 : 1;
       return mark.insert === '' && mark.cursor === null
         ? []
@@ -61,7 +60,7 @@ const drawn = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 });
 
-/** Letters that are not in the document, and the cursor among them. */
+/** Text that someone else has inserted, with their cursor. */
 class Typed extends WidgetType {
   readonly #mark: Omit<DrawnMark, 'from' | 'to'>;
 
@@ -90,7 +89,7 @@ class Typed extends WidgetType {
     return this.#mark.insert.split('\n').length - 1;
   }
 
-  /** A click puts the cursor beside it. */
+  /** Lets a click place the cursor next to the widget. */
   override ignoreEvent(): boolean {
     return false;
   }
@@ -124,7 +123,7 @@ const theme = EditorView.theme({
     marginRight: '-2px',
     borderLeft: '2px solid var(--ink)',
   },
-  // The name is no text of the page, so that the note reads the same with and without it. It goes when the cursor rests.
+  // The name is generated content, so it is not part of the note's text. It fades out when the cursor rests.
   '.cm-their-name::before': { content: 'attr(data-name)' },
   '.cm-their-name': {
     position: 'absolute',

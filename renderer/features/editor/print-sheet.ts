@@ -1,6 +1,6 @@
 /**
- * What goes on paper: the whole value and nothing beside it. The page itself holds only the lines
- * that are in sight, so a sheet of its own is put beside it while the system prints.
+ * Builds the element that is printed. The editor renders only the visible lines, so printing uses a separate element
+ * with the whole value.
  */
 import type { Shape } from '../forms/shape.ts';
 import { textOf } from '../../../main/shared/fields/record.ts';
@@ -15,7 +15,7 @@ export function printSheet(key: string, body: readonly (HTMLElement | string)[])
   return sheet;
 }
 
-/** A column is not made so narrow that such a word, or a price, is cut in two; an address may be. */
+/** Words up to this length, such as prices, are never broken in a table cell. Longer ones, such as URLs, may be. */
 const WHOLE_WORD_CHARS_MAX = 16;
 
 function hasShortWords(text: string): boolean {

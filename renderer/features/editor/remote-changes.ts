@@ -1,101 +1,87 @@
-/**
- * What others save in an open key: it is looked for, and laid into the text that is typed here. Only where the two contradict
- * each other a person is asked.
- */
-import type { KeyName, ReadResult } from '../../../main/contract/index.ts';
-import type { Client } from '../../client/client.ts';
+/** Fetches what others save in an open key and merges it into the text. The user is asked only about conflicts. */
+import type { ReadResult } from '../../../main/contract/index.ts';
+import { merged, readKey } from '../../client/reading.ts';
+import type { EntryContext } from './entry-context.ts';
 import type { EntryCopies } from './entry-copies.svelte.ts';
 import type { EntryDraft } from './entry-draft.svelte.ts';
 import type { EntrySaving } from './entry-saving.svelte.ts';
-import type { KeyText } from './key-text.svelte.ts';
-import { merged, readKey } from '../../client/reading.ts';
+import type { Collaborators } from './key-text.svelte.ts';
 import { hasArrived } from './was-saved.ts';
 
-interface RemotePorts {
-  readonly client: Client;
-  readonly name: () => KeyName;
-  readonly text: KeyText;
-  readonly copies: EntryCopies;
-  readonly saving: EntrySaving;
-  readonly draft: EntryDraft;
-  readonly isClosed: () => boolean;
-  /** Others' text has all that was typed here. */
-  readonly onNothingLeft: () => void;
-  /** Another version was read. */
-  readonly onNews: () => void;
+interface RemoteContext extends EntryContext {
+  readonly copies: Readonly<EntryCopies>;
+  readonly saving: Readonly<EntrySaving>;
+  readonly draft: Readonly<EntryDraft>;
+  readonly collaborators: () => Collaborators | null;
+  /** Called when a remote version contains all local edits. */
+  readonly onAllSaved: () => void;
+  readonly onNewVersion: () => void;
 }
 
 export class RemoteChanges {
-  readonly #ports: RemotePorts;
-  readonly #text: KeyText;
+  readonly #context: RemoteContext;
 
-  constructor(ports: RemotePorts) {
-    [this.#ports, this.#text] = [ports, ports.text];
+  constructor(context: RemoteContext) {
+    this.#context = context;
   }
 
-  /** A save that is under way looks once it has ended. */
-  async look(): Promise<void> {
-    const { client, name, copies, saving, draft, isClosed, onNews } = this.#ports;
-    saving.isMissed = saving.isRunning;
-    if (saving.isRunning) return;
-    const before = this.#text.read;
-    const read = await readKey(client, name())
-      .then((found) => merged(client, name(), found))
+  async refresh(): Promise<void> {
+    const { app, name, text, copies, saving, draft, isClosed, onNewVersion } = this.#context;
+    if (saving.deferRefresh()) return;
+    const before = text.read;
+    const read = await readKey(app.client, name())
+      .then((found) => merged(app.client, name(), found))
       .catch(() => null);
-    const { sent } = saving;
-    const madeOf = { context: before?.context ?? '', saved: this.#text.savedText };
-    const hasCome =
-      read !== null &&
+    if (read === null) return;
+    const sent = saving.unconfirmed;
+    const base = { context: before?.context ?? '', saved: text.savedText };
+    const isSentSaved =
       sent !== null &&
-      (await hasArrived(client, name(), { ...madeOf, text: sent.text }, read).catch(() => false));
-    // The text may have been given up meanwhile.
-    const hasSent = hasCome && saving.sent === sent;
-    if (read === null || (isClosed() && !hasSent)) return;
-    if (saving.isRunning || this.#text.read !== before) return this.look();
-    if (hasSent) {
-      [this.#text.savedText, this.#text.savedType, saving.sent] = [sent.text, sent.contentType, null];
-      // What was done since is to be saved, also if that text was given up.
-      saving.typed();
-    }
-    if (read.context === before?.context) {
-      this.#text.read = read;
-      return;
-    }
-    if (this.#text.isOld(read)) return;
-    this.take(read);
-    onNews();
-    draft.restoreWaiting(read);
-    copies.soon();
+      (await hasArrived(app.client, name(), { ...base, text: sent.text }, read).catch(() => false)) &&
+      // The edits may have been discarded meanwhile.
+      saving.unconfirmed === sent;
+    if (isClosed() && !isSentSaved) return;
+    if (saving.isRunning || text.read !== before) return this.refresh();
+    if (isSentSaved) saving.onArrived();
+    if (read.context === before?.context) return text.confirm(read);
+    if (text.isStale(read)) return;
+    this.apply(read);
+    onNewVersion();
+    draft.restorePostponed(read);
+    copies.refreshSoon();
   }
 
-  take(read: ReadResult): void {
-    // Once it is closed, nobody is there to be asked: it is saved beside the others.
-    if (this.join(read) || this.#ports.isClosed()) return;
-    if (this.#text.isForShow(read)) this.show(read);
-    else this.#text.ask(read);
+  /** Merges or shows a newer version if possible, and otherwise leaves the decision to the user. */
+  apply(read: ReadResult): void {
+    const { text, isClosed } = this.#context;
+    // A closed key has no user to ask; its edits are saved as a sibling.
+    if (this.merge(read) || isClosed()) return;
+    if (text.canShow(read)) this.show(read);
+    else if (!text.isDecided(read)) text.setRemoteVersion(read);
   }
 
-  /** Lays one newer text into this one, if it is one and they do not contradict each other. */
-  join(read: ReadResult): boolean {
-    const { copies, saving, draft, onNothingLeft } = this.#ports;
-    if (!this.#text.join(read, saving.company)) return false;
-    copies.all = null;
-    if (this.#text.dirty) {
-      draft.keepSoon();
-      saving.joined();
+  /** @returns false if `read` is not a single text, or conflicts with the edits. */
+  merge(read: ReadResult): boolean {
+    const { text, copies, saving, draft, collaborators, onAllSaved } = this.#context;
+    if (!text.merge(read, collaborators())) return false;
+    copies.set(null);
+    if (text.dirty) {
+      draft.storeSoon();
+      saving.onMerged();
     } else {
-      saving.end();
-      draft.savedByOthers();
-      onNothingLeft();
+      saving.reset();
+      draft.onSavedByOthers();
+      onAllSaved();
     }
     return true;
   }
 
-  /** In the place of what was typed here. */
+  /** Replaces the text, including any edits. */
   show(read: ReadResult): void {
-    this.#text.adopt(read);
-    this.#ports.saving.end();
-    this.#ports.draft.isRestored = false;
-    this.#ports.copies.all = null;
+    const { text, copies, saving, draft } = this.#context;
+    text.show(read);
+    saving.reset();
+    draft.onReplaced();
+    copies.set(null);
   }
 }

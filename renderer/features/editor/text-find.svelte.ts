@@ -1,6 +1,6 @@
 /**
- * Find and replace in the open text: CodeMirror looks and marks, the bar above the text is the
- * window's own. What was looked for stays for the next time that the bar is opened.
+ * Find and replace in the open text. CodeMirror searches and highlights, and `FindBar` is the user interface. The query
+ * is kept when the bar closes.
  */
 import {
   closeSearchPanel,
@@ -22,17 +22,17 @@ import type { Place } from '../../../main/shared/links/relink.ts';
 export interface Sought {
   readonly words: string;
   readonly replacement: string;
-  /** Case, accents and signs as they were typed. */
+  /** Match case, accents and punctuation exactly. */
   readonly isExact: boolean;
   readonly isWhole: boolean;
 }
 
-/** Beyond these they are not counted: it happens at each letter. */
+/** Matches are recounted at every keystroke, so counting stops here. */
 export const PLACES_MAX = 1_000;
-/** A longer selection is a passage, not what somebody looks for. */
+/** A longer selection is not used as the query. */
 const PICKED_MAX = 100;
 
-/** Puts the bar there. @returns what takes it away. */
+/** Mounts the find bar. @returns a function that unmounts it. */
 export type ShowBar = (target: HTMLElement, find: TextFind) => () => void;
 
 export class TextFind {
@@ -43,7 +43,7 @@ export class TextFind {
   #places = $state.raw<readonly Place[]>([]);
   #selected = $state.raw<Place>({ from: -1, to: -1 });
   isReadOnly = $state(false);
-  /** How many were replaced last, until something else happens, and how many that were found as well were not. */
+  /** How many matches the last "Replace all" replaced and skipped. Reset by the next change. */
   replaced = $state(0);
   left = $state(0);
 
@@ -78,7 +78,7 @@ export class TextFind {
     return this.#places.length;
   }
 
-  /** Number of the selected place, from 1; 0: none is. */
+  /** The 1-based index of the selected match, or 0 if none is selected. */
   get number(): number {
     const { from, to } = this.#selected;
     return this.#places.findIndex((place) => place.from === from && place.to === to) + 1;
@@ -121,10 +121,10 @@ export class TextFind {
     if (this.#view !== undefined) closeSearchPanel(this.#view);
   }
 
-  /** Keys of the text that also mean something in the bar. */
+  /** Runs the editor's shortcuts for a key pressed in the bar. */
   press(event: KeyboardEvent): boolean {
     if (this.#view === undefined) return false;
-    // A field has its own way back, for what was typed there.
+    // An input has its own undo history.
     const isTurn = !(event.target instanceof HTMLInputElement) && runScopeHandlers(this.#view, event, 'editor');
     return isTurn || runScopeHandlers(this.#view, event, 'search-panel');
   }
@@ -172,7 +172,7 @@ export class TextFind {
   }
 }
 
-/** What is selected, if one can read it, and goes on to the next place. */
+/** Replaces the selected match unless it is hidden markup, then moves to the next match. */
 export function replaceSelected(view: EditorView): boolean {
   return (isReadIn(view.state)(view.state.selection.main) ? replaceNext : findNext)(view);
 }
@@ -183,8 +183,9 @@ function isReadIn(state: EditorState): (place: Place) => boolean {
 }
 
 /**
- * The places that are replaced together: those that are spelt as typed, whatever their case. Who replaces `schon` does not mean
- * `schön`, which is found as well. Only where no place is spelt so, all are meant that one can read.
+ * Chooses the matches for "Replace all": the visible ones that are spelt like the query, ignoring case. A search for
+ * `schon` also finds `schön`, which must not be replaced. If no match is spelt like the query, all visible ones are
+ * chosen.
  */
 export function replacedIn(
   state: EditorState,
@@ -200,7 +201,7 @@ export function replacedIn(
 }
 
 export function firstPlaceOf(state: EditorState, words: string): Place | undefined {
-  // Vowel signs are marks, and belong to their words.
+  // Vowel signs are combining marks and belong to the word.
   for (const [word] of words.matchAll(/[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu)) {
     const found = queryOf({ words: word, replacement: '', isExact: false, isWhole: false }).getCursor(state).next();
     if (found.done === false) return found.value;

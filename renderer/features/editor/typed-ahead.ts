@@ -1,26 +1,27 @@
 /**
- * Letters that come before the editor of a new note is there: its code and its text are still on their way. A field
- * that nobody sees takes them, so that none is lost and none is taken for a shortcut.
+ * Captures what the user types while the editor of a new note is still loading. A hidden field takes the keystrokes, so
+ * none is lost or treated as a shortcut.
  */
 import type { KeyName } from '../../../main/contract/index.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import { createContext } from 'svelte';
+import { t } from './messages.ts';
 
-/** Long enough for the next letter of somebody who writes on, short enough for somebody who reads why it does not go on. */
+/** Longer than the gap between two keystrokes, but short enough not to delay a user who has stopped typing. */
 const PAUSE_MS = 1_000;
 
 export class TypedAhead {
   #taking: { name: KeyName; readonly field: HTMLTextAreaElement } | undefined;
 
-  /** From now on, for the editor of this key. */
+  /** Starts capturing keystrokes for this key's editor. */
   begin(name: KeyName): void {
     this.end();
     const field = document.createElement('textarea');
     field.className = 'visually-hidden';
-    // Below the page, where it would stand, each letter would scroll the page to it.
+    // In normal flow the field would be below the page, and every keystroke would scroll to it.
     field.style.position = 'fixed';
     field.style.top = '0';
-    field.setAttribute('aria-label', `Text of ${visible(name.key)}`);
+    field.setAttribute('aria-label', t('textOf', { key: visible(name.key) }));
     field.addEventListener('keydown', (event) => {
       if (event.key === 'Escape') this.end();
       else if (event.key === 'Tab') stay(event, field);
@@ -34,7 +35,7 @@ export class TypedAhead {
     return this.#taking !== undefined && document.activeElement === this.#taking.field;
   }
 
-  /** Does somebody write here? Whoever has written nothing yet does so within a moment, or means something else. */
+  /** Whether the user has typed into the hidden field, or does so within `PAUSE_MS`. */
   async isWriting(): Promise<boolean> {
     const field = this.#taking?.field;
     if (field === undefined || field.value !== '') return field !== undefined;
@@ -49,12 +50,12 @@ export class TypedAhead {
     });
   }
 
-  /** The key got another name than was wished for. */
+  /** Call if the key was created under a different name than requested. */
   rename(name: KeyName): void {
     if (this.#taking !== undefined) this.#taking.name = name;
   }
 
-  /** What was typed for this key, once; `null`: its editor was not waited for. */
+  /** Stops capturing and returns the text, or `null` if nothing was being captured for this key. */
   take({ bucket, key }: KeyName): string | null {
     const taking = this.#taking;
     if (taking?.name.bucket !== bucket || taking.name.key !== key) return null;
@@ -68,13 +69,16 @@ export class TypedAhead {
   }
 }
 
-/** Tab leads to the next field of a record. There is none yet, and out of here the letters behind it would be shortcuts. */
+/**
+ * Records Tab as a line break, which stands for the next field of a record. Leaving the hidden field would turn the
+ * following keystrokes into shortcuts.
+ */
 function stay(event: KeyboardEvent, field: HTMLTextAreaElement): void {
   event.preventDefault();
   if (!event.shiftKey) field.setRangeText('\n', field.selectionStart, field.selectionEnd, 'end');
 }
 
-/** Puts into a field what was typed before it was there. */
+/** Appends captured text to an input. */
 export function typeInto(field: Element | null | undefined, words: string | null): void {
   const isText = field instanceof HTMLTextAreaElement || (field instanceof HTMLInputElement && field.type === 'text');
   if (!isText || words === null || words === '') return;

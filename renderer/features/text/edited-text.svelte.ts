@@ -1,7 +1,6 @@
 /**
- * The text that editors and forms of one value share. There are two ways into it, and no third:
- * `edit` for what a person does, which can be undone, and `open` and `receive` for what comes from
- * outside, which can't.
+ * A text with undo history, shared by the editor and the form of one value. `edit` applies the user's changes, which
+ * can be undone. `open` and `receive` apply external changes, which cannot.
  */
 import { replacement, type Changes } from '../../../main/shared/merge/changes.ts';
 import { edited, kept, opened, received, redone, undone, type News, type Turned } from './own-edits.ts';
@@ -22,34 +21,34 @@ export class EditedText {
     return this.#edits.future.length > 0;
   }
 
-  /** Another text in the place of this one: nothing of before can be undone. */
+  /** Replaces the text and clears the undo history. */
   open(text: string): void {
     this.#edits = opened(text);
   }
 
-  /** `joined` is what others' text and this one make together. What was typed here can still be taken back, what they wrote can't. */
+  /** Applies a remote change; `joined` is the merged text. Local edits stay undoable, remote ones are not. */
   receive(news: News, joined: string): void {
     if (this.text !== joined || news.common !== news.theirs) this.#edits = received(this.#edits, news, joined);
   }
 
-  /** `what` names the place; `typing`: goes on with the step before, if that was at the same place. */
+  /** `what` names the edited part. With `typing`, consecutive edits of that part form one undo step. */
   edit(change: Changes | string, what: string, typing: boolean): void {
     const changes = typeof change === 'string' ? replacement(this.text, change) : change;
     this.#edits = edited(this.#edits, changes, what, typing && !this.#paused);
     this.#paused = false;
   }
 
-  /** Call when it is saved as it is now: others may go on from there while somebody types on here. */
+  /** Call when a save starts. Others may base their edits on this text while the current undo step keeps growing. */
   keep(): void {
     this.#edits = kept(this.#edits);
   }
 
-  /** The next edit is a step of its own. */
+  /** Makes the next edit start a new undo step. */
   pause(): void {
     this.#paused = true;
   }
 
-  /** Where in the text it happened; `undefined`: there was nothing to take back. */
+  /** @returns the offset of the change, or `undefined` if there is nothing to undo. */
   undo(): number | undefined {
     return this.#turn(undone(this.#edits));
   }

@@ -1,17 +1,16 @@
 /**
- * Words that somebody looks for in a text, as a regular expression that finds them as people read:
- * `mull` finds `Müll`, `kd` finds `ＫＤ`, and a straight quotation mark finds a curly one.
+ * Turns a search query into a lenient regular expression: `mull` finds `Müll`, `kd` finds `ＫＤ`, and a straight
+ * quotation mark finds a curly one.
  */
 
-/** Accents of Latin, Greek and Cyrillic. Marks of other scripts are letters of their own. */
+/** Accents of Latin, Greek and Cyrillic. In other scripts, combining marks are significant. */
 const ACCENTS = /[\u0300-\u036f]/g;
-/** Letters that are no accented ones, and are typed as if they were. */
+/** Letters without a Unicode decomposition, folded to ASCII for search. */
 const TYPED_AS: Readonly<Record<string, string>> = { ø: 'o', đ: 'd', ð: 'd', ł: 'l', ı: 'i' };
-/** Two letters that are also written as one. */
 const LIGATURES: Readonly<Record<string, string>> = { ss: 'ß', ae: 'æ', oe: 'œ', th: 'þ' };
-/** Signs that keyboards and word processors write in several ways. */
+/** Groups of equivalent punctuation and spaces. */
 const ALIKE = ["'’‘‚ʼ", '"“”„«»', '-‐‑–—−', ' \t\u00a0\u2007\u2009\u202f\u3000'] as const;
-/** First and last code points of the alphabets with accents, and of letters in full width. */
+/** The code point ranges of accented alphabets and full-width letters. */
 const BLOCKS = [
   [0xa1, 0x24f],
   [0x370, 0x4ff],
@@ -20,11 +19,11 @@ const BLOCKS = [
 ] as const;
 
 export interface FindOptions {
-  /** Case, accents and signs have to be those that were typed. */
+  /** Match case, accents and punctuation exactly. */
   readonly isExact: boolean;
 }
 
-/** The source of an expression with the flag `u`, and `i` unless it is exact. */
+/** Returns a pattern for the `u` flag, plus `i` unless the search is exact. */
 export function findPattern(words: string, { isExact }: FindOptions): string {
   if (isExact) return escaped(words);
   const letters = Array.from(plain(words));
@@ -39,7 +38,7 @@ export function findPattern(words: string, { isExact }: FindOptions): string {
   return pattern;
 }
 
-/** A text to put in its place: `$` means itself. */
+/** Escapes `$` in a replacement string. */
 export function replacementOf(text: string): string {
   return text.replaceAll('$', '$$$$');
 }
@@ -54,7 +53,7 @@ function anyOf(letter: string): string {
   return `[${letter}${variants.get(letter) ?? ''}]${/\p{Script=Latin}|\p{Script=Greek}|\p{Script=Cyrillic}/u.test(letter) ? '[\\u0300-\\u036f]*' : ''}`;
 }
 
-/** By the plain letter, all that are read as it. */
+/** Maps each base letter to its accented and full-width variants. */
 function variantsOfLetters(): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   for (const [first, last] of BLOCKS) {

@@ -1,52 +1,52 @@
 /**
- * What others have typed in a form and have not saved, joined with what is typed here, item by item
- * and field by field. It is what the form holds once all have saved:
+ * Combines other people's unsaved edits of a form with the local ones, item by item and field by field. The result
+ * previews the form after everyone has saved:
  *
- *     saved      mine       theirs       shown here
- *     Milk       Milk       Oat milk     Oat milk           they changed it alone
- *     Milk       Milk 2 l   Milk         Milk 2 l           so did I
- *     Milk       Milk 2 l   Oat milk     Milk 2 l, and theirs beside it
+ *     saved   mine       theirs     shown here
+ *     Milk    Milk       Oat milk   Oat milk
+ *     Milk    Milk 2 l   Milk       Milk 2 l
+ *     Milk    Milk 2 l   Oat milk   Milk 2 l, with theirs beside it
  *
- * It is drawn, and is no part of the text here: their saves bring it.
+ * Marks are only drawn. The remote edits enter the text when they are saved.
  */
 import type { ChecklistItem } from '../forms/checklist.ts';
 import { placeAt, type FormPlace } from '../forms/places.ts';
-import type { RecordField } from '../../../main/shared/fields/record.ts';
+import { textOf, type RecordField } from '../../../main/shared/fields/record.ts';
 import { shapeOf } from '../forms/shape.ts';
 
-/** A text as another window has it. */
+/** The text in another window. */
 export interface OtherText {
   readonly member: string;
   readonly text: string;
-  /** `null`: elsewhere. */
+  /** `null` if the cursor is outside the text. */
   readonly cursor: number | null;
 }
 
 export interface PlaceMark {
-  /** Who stands there. */
+  /** The members whose cursor is in this item or field. */
   readonly here: readonly string[];
-  /** Whose value is shown; absent: one's own. */
+  /** The member whose value is shown; absent for the local value. */
   readonly by?: string;
-  /** What others made of a text that was changed here too. */
+  /** Other members' values for a text that was also changed locally. */
   readonly beside: readonly { readonly member: string; readonly text: string }[];
-  /** Somebody has taken it away. */
+  /** Whether someone else has removed the item or field. */
   readonly isGone: boolean;
 }
 
-/** `undefined`: as it is here. */
+/** An absent property means that the local value is shown. */
 export interface ItemMark extends PlaceMark {
   readonly text?: string;
   readonly done?: boolean;
 }
 
 export interface FieldMark extends PlaceMark {
-  /** Also of a field that is not there here. */
+  /** The remote value. The field may not exist locally. */
   readonly field?: RecordField;
 }
 
 export interface AddedItem {
   readonly item: ChecklistItem;
-  /** The item before it; `null`: it is the first. */
+  /** The key of the preceding item, or `null` for the first item. */
   readonly after: string | null;
 }
 
@@ -64,7 +64,7 @@ interface Parts {
 export const NO_MARKS: FormMarks = { items: new Map(), fields: new Map(), added: [] };
 const NOTHING: PlaceMark = { here: [], beside: [], isGone: false };
 
-/** @param saved The text that all changes are over. */
+/** @param saved The common base of all edits. */
 export function formMarks(saved: string, mine: string, others: readonly OtherText[]): FormMarks {
   if (others.length === 0) return NO_MARKS;
   const before = partsOf(saved);
@@ -123,7 +123,7 @@ function markFields(
 ): void {
   for (const name of new Set([...before.fields.keys(), ...theirs.fields.keys()])) {
     const [was, mine, their] = [before.fields.get(name), own.fields.get(name), theirs.fields.get(name)];
-    // A field that was taken away here stays away.
+    // A field that was removed locally stays removed.
     if (was !== undefined && mine === undefined) continue;
     const mark: FieldMark = marks.get(name) ?? NOTHING;
     const change = joined(was?.written, (mark.field ?? mine)?.written, their?.written);
@@ -131,11 +131,11 @@ function markFields(
     if (their === undefined) {
       if (change.is === 'theirs') marks.set(name, { ...mark, isGone: true });
     } else if (change.is === 'theirs') marks.set(name, { ...mark, field: their, by: member });
-    else marks.set(name, { ...mark, beside: [...mark.beside, { member, text: wordsOf(their) }] });
+    else marks.set(name, { ...mark, beside: [...mark.beside, { member, text: textOf(their) }] });
   }
 }
 
-/** Behind the nearest item before it that is on the screen. */
+/** Places each new item after the nearest preceding item that exists locally. */
 function addedItems({ before, own, theirs }: Sides, known: readonly AddedItem[]): readonly AddedItem[] {
   const seen = new Set([...own.items.keys(), ...known.map(({ item }) => item.key)]);
   let after: string | null = null;
@@ -158,7 +158,7 @@ function stand(
   if (!mark.here.includes(member)) marks.set(name, { ...mark, here: [...mark.here, member] });
 }
 
-/** `undefined`: theirs is no change, or the one that was made here. */
+/** Returns `undefined` if their value is unchanged or equals the local one. */
 function joined<T>(was: T, mine: T, theirs: T): { readonly is: 'theirs' | 'both' } | undefined {
   if (theirs === was || theirs === mine) return undefined;
   return { is: mine === was ? 'theirs' : 'both' };
@@ -169,8 +169,8 @@ function isSameItem(one: ChecklistItem, other: ChecklistItem): boolean {
 }
 
 /**
- * What others make of the words in a place where somebody writes here: also what would stand in it, as their words are not written over.
- * A phone, a second window and the desktop can be one member, of which the latest words count.
+ * The remote values to show beside an input. While the user types in it, they include the value that would otherwise be
+ * drawn inside. A member with several windows is listed once, with the latest value.
  */
 export function besideOf(
   mark: PlaceMark | undefined,
@@ -184,12 +184,7 @@ export function besideOf(
   return [...words].map(([member, text]) => ({ member, text }));
 }
 
-/** A value as a field shows it. */
-export function wordsOf({ kind, text, written }: RecordField): string {
-  return kind === 'text' || kind === 'date' ? text : written;
-}
-
-/** `undefined`: the text has no form. */
+/** Returns `undefined` if the text has no form. */
 function partsOf(text: string): Parts | undefined {
   const shape = shapeOf(text);
   if (shape.form === 'none') return undefined;

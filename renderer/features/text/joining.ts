@@ -1,17 +1,17 @@
-/** Joins text that somebody else saved with the text that is being typed here, by the rules by which members merge. */
+/** Merges a remote save into the local text, by the same rules as the members' automatic merge. */
 import { mergedByItself } from '../../../main/shared/merge/by-itself.ts';
 import type { Version } from '../../../main/shared/merge/versions.ts';
 
 export interface Sides {
-  /** The text that both were made from. */
+  /** The common base. */
   readonly common: string;
   readonly mine: string;
   readonly theirs: string;
-  /** Decides whether fields or lines are compared. */
+  /** Determines whether the merge compares fields or lines. */
   readonly contentType: string;
 }
 
-/** `undefined`: both changed the same line or field, each in another way. */
+/** Returns `undefined` if both sides changed the same line or field differently. */
 export function joinedText({ common, mine, theirs, contentType }: Sides): string | undefined {
   if (mine === common || mine === theirs) return theirs;
   if (theirs === common) return mine;
@@ -25,7 +25,7 @@ export function joinedText({ common, mine, theirs, contentType }: Sides): string
   return mergedByItself(sides, base)?.value;
 }
 
-/** The side that changed it wins; `undefined`: each chose another. */
+/** Three-way merge of a single value. Returns `undefined` if both sides changed it differently. */
 export function joinedChoice(common: string, mine: string, theirs: string): string | undefined {
   if (mine === common || mine === theirs) return theirs;
   return theirs === common ? mine : undefined;

@@ -1,6 +1,6 @@
 /**
- * A text as an editor shows it, with one kind of line break, beside the text as it is kept. What is
- * typed is laid into the kept text at its place, so that the breaks that nobody touched stay.
+ * Converts between the stored text, which may mix line endings, and the editor's text, which has only LF.
+ * Edits are mapped onto the stored text, so untouched line endings are preserved.
  */
 import { changesOf, type Changes, type Splice } from '../../../main/shared/merge/changes.ts';
 
@@ -10,7 +10,7 @@ export function toShown(kept: string): string {
   return kept.includes('\r') ? kept.replaceAll(BREAK, '\n') : kept;
 }
 
-/** @param splices Of the text as it is shown, in order. New lines end as the line before them does. */
+/** @param splices Sorted edits of the editor's text. A new line gets the same ending as the line before it. */
 export function toKept(kept: string, splices: readonly Splice[]): Changes {
   if (!kept.includes('\r')) return changesOf(kept, splices);
   const at = offsetsIn(kept);
@@ -26,17 +26,17 @@ export function toKept(kept: string, splices: readonly Splice[]): Changes {
   return changesOf(kept, moved);
 }
 
-/** Where an offset of the kept text is in what is shown. */
+/** Maps an offset in the stored text to the editor's text. */
 export function shownOffset(kept: string, at: number): number {
   return at - (kept.slice(0, at).match(/\r\n/g)?.length ?? 0);
 }
 
-/** The same back. */
+/** Maps an offset in the editor's text to the stored text. */
 export function keptOffset(kept: string, at: number): number {
   return offsetsIn(kept)(at);
 }
 
-/** Offsets of the kept text for offsets of what is shown; to be asked in ascending order. */
+/** Returns a function that maps editor offsets to stored offsets. Call it with ascending offsets. */
 function offsetsIn(kept: string): (shown: number) => number {
   let [pairs, next] = [0, kept.indexOf('\r\n')];
   return (shown) => {
@@ -48,7 +48,7 @@ function offsetsIn(kept: string): (shown: number) => number {
   };
 }
 
-/** A break of `\r` alone and one of `\n` that come to stand side by side would be read as one. */
+/** Prevents a lone CR and a following LF from fusing into one line break. */
 function keptApart(before: string, next: string): string {
   return before.endsWith('\r') && next === '\n' ? '\r' : '';
 }

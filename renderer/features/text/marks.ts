@@ -1,14 +1,14 @@
-/** Draws text that others type into the text that is typed here. */
+/** Positions other windows' unsaved typing in the local text. */
 import type { TypingWindow } from '../../../main/contract/index.ts';
 import { laidOver, type Piece } from './rebase.ts';
 import { typedOver, typedSplices, type SavedText } from './unsaved.ts';
 
-/** Letters to show at `from`, letters from `from` to `to` that are gone there, or a cursor alone. */
+/** An insertion at `from`, a deletion from `from` to `to`, or just a cursor. */
 export interface Mark extends Piece {
   readonly member: string;
 }
 
-/** @param self This window: of two that write at one place, the one with the lower name stands first. */
+/** @param self This window's id. Insertions at the same offset are ordered by window id. */
 export function marksOf(
   text: string,
   saved: readonly SavedText[],
@@ -20,7 +20,7 @@ export function marksOf(
   const mine = typedSplices(newest.text, text);
   const placed = others.flatMap(({ member, window, unsaved }) =>
     typedOver(saved, unsaved, member).flatMap((piece) =>
-      // A cut may have parted two marks that now are at one place.
+      // A local deletion can move two marks to the same offset; `savedAt` preserves their order.
       laidOver([piece], mine, window < self).map((one) => ({ mark: { ...one, member }, window, savedAt: piece.from })),
     ),
   );

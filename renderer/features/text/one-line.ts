@@ -1,9 +1,9 @@
 /**
- * Two people who type in one line, or in one text of a form, while each sees the other's letters.
- * In a note they stand in the line itself, so what both saw is kept, letter by letter. In a form
- * they stand beside the field, and a value is more than its letters:
+ * Interleaves the edits of two people who type in the same line or form field and see each other's typing. In a note,
+ * both see all characters in the line, so all are kept. In a form, the other value is shown beside the field, and
+ * mixing characters could invent a value:
  *
- *     KD-55         KD-551, KD-553          people choose: KD-5513 is nobody's
+ *     KD-55         KD-551, KD-553          conflict: nobody wrote KD-5513
  *     a sentence    changed at both ends    both changes are kept
  */
 import type { TypedSplice } from '../../../main/contract/index.ts';
@@ -15,12 +15,12 @@ import { joinedText, type Sides } from './joining.ts';
 import { laidOver } from './rebase.ts';
 import { applied, typedSplices } from './unsaved.ts';
 
-/** What is shorter may be a name, an address or an amount. */
+/** A shorter text may be a name, an address or an amount. */
 const SENTENCE_WORDS_MIN = 5;
 
 /**
- * @param isFirst Where both put something in at one place, theirs stands first.
- * @returns `undefined`: people decide.
+ * @param isFirst Whether their insertion comes first when both insert at the same offset.
+ * @returns `undefined` for a conflict.
  */
 export function woven(
   { common, mine, theirs, contentType }: Sides,
@@ -34,7 +34,7 @@ export function woven(
 
 function wovenText(common: string, mine: string, theirs: string, isFirst: boolean): string {
   const own = typedSplices(common, mine);
-  // An edit that both made is one edit: 10 changed to 9 by each is not 99.
+  // Apply identical edits once: if both change 10 to 9, the result is not 99.
   const others = typedSplices(common, theirs).filter(
     (one) => !own.some(({ from, to, insert }) => from === one.from && to === one.to && insert === one.insert),
   );
@@ -75,14 +75,16 @@ function isSentence(text: string): boolean {
   return text.split(/\s+/).filter((word) => /\p{L}/u.test(word)).length >= SENTENCE_WORDS_MIN;
 }
 
-/** Neighbouring words may be one thing, such as a name: a whole one that nobody changed has to part the changes. */
+/** Adjacent words may form a unit, such as a name, so an unchanged word must separate the two edits. */
 function hasWordBetween(text: string, one: TypedSplice, two: TypedSplice): boolean {
   const [first, second] = one.from <= two.from ? [one, two] : [two, one];
   const [, ...rest] = text.slice(first.to, second.from).split(/\s+/);
   return rest.slice(0, -1).some((word) => /[\p{L}\p{N}]/u.test(word));
 }
 
-/** What somebody has not saved contradicts what is typed here, if each saved it now, and would not if one saved after the other. */
+/**
+ * Whether remote and local unsaved edits would conflict if saved concurrently, but can be interleaved if saved in turn.
+ */
 export function isShared(
   { common, mine, contentType }: Omit<Sides, 'theirs'>,
   splices: readonly TypedSplice[],

@@ -1,15 +1,15 @@
 /**
- * A text, and the way back and forth through what its person did to it.
+ * A text with an undo history that covers only the user's own edits.
  *
- * Text from outside comes in by `opened` and `received` alone, and is no step. A step that others
- * wrote over keeps the two texts it led between. It is taken by a merge, as two people's edits are:
+ * External text enters through `opened` and `received` and adds no step. If others have edited the text since a step,
+ * undoing that step is a three-way merge:
  *
- *      end of the step ──step──▶ its other end           common    mine
+ *      start of the step ──changes──▶ end of the step        common    mine
  *            ▲
  *            │ apart
- *         text now ─────────────▶ text after undo         theirs    merged
+ *       current text ───────────────▶ text after undo        theirs    merged
  *
- * So undo never makes a value that nobody wrote. A step that contradicts what others wrote goes.
+ * Undo therefore never produces a value that nobody wrote. A step that conflicts with remote edits is dropped.
  */
 import {
   apply,
@@ -23,47 +23,47 @@ import {
 } from '../../../main/shared/merge/changes.ts';
 import { joinedText, type Sides } from './joining.ts';
 
-/** One step away from the text that stands now: back in `past`, and forth in `future`. */
+/** An undo step in `past`, or a redo step in `future`. */
 interface Step {
-  /** The edited part; the same again within a run of typing is the same step. */
+  /** Names the edited part. Consecutive typing in the same part extends the step. */
   readonly what: string;
-  /** From the text now, or the other end of the step before this one, to where this one begins. */
+  /** The changes from the current text, or from the end of the step applied before this one, to this step's start. */
   readonly apart: Changes;
   readonly changes: Changes;
-  /** From where it begins to the text that was saved last while somebody typed on. */
+  /** The changes from this step's start to the text that was last saved while the step was still growing. */
   readonly saved?: Changes;
 }
 
 export interface OwnEdits {
   readonly text: string;
-  /** Decides how the steps are merged with what others wrote. */
+  /** Determines how steps are merged with remote edits. */
   readonly contentType: string;
-  /** The one to take back next is last. */
+  /** The undo stack. */
   readonly past: readonly Step[];
-  /** The one to do again next is last. */
+  /** The redo stack. */
   readonly future: readonly Step[];
 }
 
 export interface Turned {
   readonly edits: OwnEdits;
-  /** Where in the text it happened. */
+  /** The offset of the change. */
   readonly at: number;
 }
 
-/** What others made of the last text that was theirs as well as one's own. */
+/** A remote text and its common base with the local text. */
 export type News = Omit<Sides, 'mine'>;
 
 const STEPS_MAX = 500;
-/** Limit for the text that all steps cut out and put in. */
+/** Limit on the characters that all steps together delete and insert. */
 const CHARACTERS_MAX = 4_000_000;
-/** At one time: a merge of a long list takes some 50 ms. */
+/** Limit per operation, because merging a long list takes about 50 ms. */
 const MERGES_MAX = 10;
 
 export function opened(text: string): OwnEdits {
   return { text, contentType: '', past: [], future: [] };
 }
 
-/** `goesOn`: the same step as the one before, if that was of the same `what`. */
+/** With `goesOn`, the edit extends the last step if that step has the same `what`. */
 export function edited(edits: OwnEdits, changes: Changes, what: string, goesOn: boolean): OwnEdits {
   if (isNothing(changes)) return edits;
   const { past, future } = edits;
@@ -82,7 +82,7 @@ export function edited(edits: OwnEdits, changes: Changes, what: string, goesOn: 
   return { ...edits, text, past: bounded([...(isSame ? past.slice(0, -1) : past), step]), future: [] };
 }
 
-/** The text is being saved as it is now. */
+/** Records that the current text is being saved. */
 export function kept(edits: OwnEdits): OwnEdits {
   const last = edits.past.at(-1);
   return last === undefined || !isNothing(last.apart)
@@ -101,8 +101,10 @@ export function redone(edits: OwnEdits): Turned | undefined {
 }
 
 /**
- * @param joined What stands afterwards. Where the steps pass through the common text, theirs stands there: so undo of all
- * that is unsaved leads to what others have, and what both did is no step any more.
+ * Rebases the history onto a remote change. Where the history passes through the common base, the remote text replaces
+ * the base. Undoing all unsaved edits then yields the remote text, and an edit that both sides made is no longer a
+ * step.
+ * @param joined The merged text.
  */
 export function received({ text, past, future }: OwnEdits, news: News, joined: string): OwnEdits {
   const { contentType } = news;
@@ -129,13 +131,13 @@ function taken({ text, contentType }: OwnEdits, ahead: readonly Step[], behind: 
   };
 }
 
-/** `undefined`: others changed the same. */
+/** The text after applying a step, or `undefined` if the step conflicts with remote edits. */
 function led(text: string, { apart, changes }: Step, contentType: string): string | undefined {
   const common = apply(text, apart);
   return joinedText({ common, mine: apply(common, changes), theirs: text, contentType });
 }
 
-/** Without the next steps that lead nowhere now. */
+/** Drops steps from the top of the stack that conflict or no longer change anything. */
 function lasting(text: string, steps: readonly Step[], contentType: string): readonly Step[] {
   let left = steps;
   for (let merges = 0; merges < MERGES_MAX; merges += 1) {
@@ -148,7 +150,7 @@ function lasting(text: string, steps: readonly Step[], contentType: string): rea
   return [];
 }
 
-/** `way` leads from the text now to where the steps were before. */
+/** @param way The changes from the current text to the text that the steps applied to. */
 function movedFrom(steps: readonly Step[], way: Changes): readonly Step[] {
   const next = steps.at(-1);
   return next === undefined ? steps : [...steps.slice(0, -1), { ...next, apart: join(way, next.apart) }];
@@ -172,13 +174,16 @@ function laidOver(news: News, text: string, steps: readonly Step[], joined: stri
 }
 
 interface Parted {
-  /** Steps that lead on from the common text. */
+  /** The steps that apply from the common base onward. */
   readonly rest: readonly Step[];
-  /** Those between it and the text now, the latest last, and where each begins. */
+  /** The steps between the common base and the current text, oldest first, each with its starting text. */
   readonly unsaved: readonly { readonly what: string; readonly from: string }[];
 }
 
-/** Where they pass through it several times, the first time counts: what was done and undone since is a way round. */
+/**
+ * Splits the steps at the common base. If they pass through it several times, the deepest occurrence counts, because
+ * the steps in between cancel out.
+ */
 function partedAt(common: string, text: string, steps: readonly Step[]): Parted | undefined {
   let [at, rest, unsaved] = [text, steps, [] as Parted['unsaved']];
   let found: Parted | undefined;
@@ -199,7 +204,7 @@ function stepFrom(text: string, what: string, changes: Changes): Step {
   return { what, apart: changesOf(text, []), changes };
 }
 
-/** Beyond the bounds the oldest steps become one, or the oldest goes if others wrote in between. */
+/** Enforces the limits by joining the two oldest steps, or by dropping the oldest if a remote edit separates them. */
 function bounded(past: readonly Step[]): readonly Step[] {
   const [first, second, ...rest] = past;
   if (first === undefined || second === undefined) return past;

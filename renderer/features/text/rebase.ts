@@ -1,16 +1,15 @@
 /**
- * Changes that others made to a saved text, laid over what was typed here since. Both are splices of
- * the same text, and each device lays the same ones, so all see the same: what is put in at one place
- * stands in the order of the windows, and what anybody cuts out is cut out.
+ * Rebases remote splices onto local ones; both apply to the same saved text. Every device gets the same result:
+ * insertions at one offset are ordered by window id, and text that anyone deletes is deleted.
  */
 import type { TypedSplice } from '../../../main/contract/index.ts';
 
-/** A splice, and where in what it puts in the cursor of its window is; `null`: elsewhere. One that changes nothing holds a cursor alone. */
+/** A splice with the cursor's offset inside its insertion, or `null`. An empty splice carries only a cursor. */
 export interface Piece extends TypedSplice {
   readonly cursor: number | null;
 }
 
-/** @param isFirst Where both put something in at one place, theirs stands first. */
+/** @param isFirst Whether their insertion comes first when both insert at the same offset. */
 export function laidOver(theirs: readonly Piece[], mine: readonly TypedSplice[], isFirst: boolean): readonly Piece[] {
   return theirs.flatMap(({ from, to, insert, cursor }) => {
     const at = offsetAfter(mine, from, isFirst);
@@ -21,7 +20,10 @@ export function laidOver(theirs: readonly Piece[], mine: readonly TypedSplice[],
   });
 }
 
-/** The changes with the cursor at its place among them. @param length Of the text that they are of. */
+/**
+ * Attaches the cursor to the splice that contains it, or adds an empty splice for it. @param length The length of the
+ * text before the splices.
+ */
 export function withCursor(splices: readonly TypedSplice[], cursor: number | null, length: number): readonly Piece[] {
   const pieces: Piece[] = [];
   let [left, shift] = [cursor, 0];
@@ -42,7 +44,7 @@ export function withCursor(splices: readonly TypedSplice[], cursor: number | nul
   return pieces;
 }
 
-/** Where an offset of a text is after splices. @param isFirst Before what they put in there. */
+/** Maps an offset through splices. @param isFirst Whether the offset stays before text inserted exactly there. */
 export function offsetAfter(splices: readonly TypedSplice[], at: number, isFirst: boolean): number {
   let shift = 0;
   for (const { from, to, insert } of splices) {
@@ -53,7 +55,7 @@ export function offsetAfter(splices: readonly TypedSplice[], at: number, isFirst
   return at + shift;
 }
 
-/** The parts of a stretch that splices have left, as cuts of the text that they make. */
+/** Maps the deletion of a range through splices, as deletions of the parts that they left. */
 function keptOf(splices: readonly TypedSplice[], start: number, end: number): readonly Piece[] {
   const cuts: Piece[] = [];
   const cut = (from: number, to: number, shift: number): void => {

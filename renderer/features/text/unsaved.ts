@@ -1,11 +1,11 @@
 /**
- * What a window has typed and not saved yet, as others can show it.
+ * Encodes and decodes a window's unsaved typing.
  *
- * It is told as changes of a saved text, which both sides know by its fingerprint. Saves move that
- * text on, here a moment earlier than there, so the changes are told over the last texts too:
+ * Typing is published as splices of a saved text, identified by its fingerprint. A receiver may not have read the
+ * latest save yet, so the splices are also given against the previous saved texts:
  *
- *     here   A ──save──▶ B ──typing──▶ C        told: C over B, C over A
- *     there  A (has not read B yet)             shows C over A
+ *     sender     A ──save──▶ B ──typing──▶ C      publishes C over B, and C over A
+ *     receiver   A (has not read B yet)           shows C over A
  */
 import type { TypedSplice, TypingWindow, Unsaved } from '../../../main/contract/index.ts';
 import { trimmed } from '../../../main/shared/merge/changes.ts';
@@ -17,15 +17,15 @@ import { laidOver, withCursor, type Piece } from './rebase.ts';
 export interface SavedText {
   readonly text: string;
   readonly print: string;
-  /** The author of the change since the last saved text; `null`: several people, or it is not known. */
+  /** The member who wrote this version; `null` for a merge or if unknown. */
   readonly by: string | null;
 }
 
-/** Longer texts are compared at each letter for too long. */
+/** Longer texts are too slow to diff at every keystroke. */
 const TEXT_CHARS_MAX = 200_000;
 const INSERTED_CHARS_MAX = 8_000;
 const SPLICES_MAX = 200;
-/** How many saved texts are kept, the newest first. */
+/** The number of saved texts to keep. */
 const SAVED_MAX = 3;
 
 export const NOTHING_TYPED: Unsaved = { over: [], cursor: null };
@@ -35,9 +35,9 @@ export function withSaved(saved: readonly SavedText[], text: string, by: string 
 }
 
 /**
- * @param saved The newest first. Only a text that this window made itself leads back to the one before: in another's there may be
- * letters that the reader gets from that other, and would then see twice.
- * @returns `NOTHING_TYPED` for what is too large: others see it once it is saved.
+ * @param saved Newest first. Older texts are used only across this member's own saves: the receiver gets other members'
+ * edits from them directly, and would show them twice.
+ * @returns `NOTHING_TYPED` if the edits are too large. Others then see them once they are saved.
  */
 export function unsavedOf(text: string, saved: readonly SavedText[], self: string, cursor: number | null): Unsaved {
   if (text.length > TEXT_CHARS_MAX) return NOTHING_TYPED;
@@ -53,7 +53,7 @@ export function unsavedOf(text: string, saved: readonly SavedText[], self: strin
   return told.length === 0 ? NOTHING_TYPED : { over: told, cursor };
 }
 
-/** Lines are compared only between the equal beginning and end of both texts: people type in one place. */
+/** Trims the common prefix and suffix before diffing, since typing usually changes one place. */
 export function typedSplices(before: string, after: string): readonly TypedSplice[] {
   if (before === after) return [];
   const whole = trimmed(before, { from: 0, to: before.length, insert: after });
@@ -66,7 +66,7 @@ export function typedSplices(before: string, after: string): readonly TypedSplic
   }));
 }
 
-/** Lays somebody's typed text over the newest of the texts saved here; empty where it is over none that is known here. */
+/** Rebases a window's typing onto the newest saved text. The result is empty if none of its bases is known here. */
 export function typedOver(saved: readonly SavedText[], { over, cursor }: Unsaved, by: string): readonly Piece[] {
   const [newest] = saved;
   for (const one of saved) {
@@ -76,13 +76,13 @@ export function typedOver(saved: readonly SavedText[], { over, cursor }: Unsaved
       const pieces = withCursor(splices, cursor, one.text.length);
       return one === newest ? pieces : laidOver(pieces, typedSplices(one.text, newest.text), false);
     }
-    // The text after this one may have these letters already.
+    // This save may already contain that window's edits, so an older base would show them twice.
     if (one.by === null || one.by === by) return [];
   }
   return [];
 }
 
-/** The newest saved text as other windows have it; those that have typed nothing in it and stand elsewhere are left out. */
+/** The current text of each other window. Windows without edits or a cursor are omitted. */
 export function textsOf(saved: readonly SavedText[], windows: readonly TypingWindow[]): readonly OtherText[] {
   const text = saved[0]?.text ?? '';
   return windows.flatMap(({ member, unsaved }) => {
@@ -91,7 +91,10 @@ export function textsOf(saved: readonly SavedText[], windows: readonly TypingWin
   });
 }
 
-/** Whether a window that told all this had exactly `text` before it. What is saved without a window, or in another one, nobody saw. */
+/**
+ * Whether one of a window's messages described exactly `text`. If not, the save came from a script or another window,
+ * and was not seen being typed.
+ */
 export function wasTold(text: string, saved: readonly SavedText[], told: readonly Unsaved[]): boolean {
   return told.some(({ over }) =>
     over.some(({ saved: print, splices }) => {
@@ -114,7 +117,7 @@ export function applied(text: string, splices: readonly TypedSplice[]): string {
   return after + text.slice(at);
 }
 
-/** Where the cursor is in the text that these changes make; `null`: elsewhere. */
+/** The cursor's offset after applying the pieces, or `null` if they carry no cursor. */
 function cursorAfter(pieces: readonly Piece[]): number | null {
   let shift = 0;
   for (const { from, to, insert, cursor } of pieces) {

@@ -1,6 +1,6 @@
 /**
- * Editing in a table: the cell where one stands, saved as soon as one leaves it, or all that are chosen. The table
- * shows each change at once; what could not be saved is kept, and said, until it is.
+ * Edits the active cell or the whole selection of a table, with undo and redo. A cell is saved when the user leaves it.
+ * Changes are shown immediately; a change that fails is kept and reported until it is saved.
  */
 import { visible, visibleText } from '../../../../main/shared/visible.ts';
 import { cellKind, fitsCell, readCell, typedOf } from '../cell-edit.ts';
@@ -9,75 +9,83 @@ import { kindIn } from '../columns.ts';
 import { changesOf, filledDown, type CellAim, type Changes } from '../many-cells.ts';
 import type { Meant } from '../pasted-values.ts';
 import { NAME_COLUMN, type TableRow } from '../rows.ts';
-import type { FieldChange } from '../save-field.ts';
+import { writtenIn, type FieldChange } from '../save-field.ts';
 import type { CellMark } from './cell-mark.svelte.ts';
 import { CellStep } from './cell-step.svelte.ts';
 import { CellWrites, type CellPorts } from './cell-writes.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
-import type { TypedCell } from './table-typing.svelte.ts';
+import type { EditedCell } from './table-typing.svelte.ts';
 import type { RecordStep, StepResult } from '../../history/deleted-records.ts';
+import { t } from './messages.ts';
 
 export type Told = StepResult<Step>;
 
+type StepMessage = 'cellsUndone' | 'cellsRedone';
 type Step = CellStep | RecordStep;
 
 export interface Pasted {
   readonly aims: readonly CellAim[];
-  /** Cells that lie beyond the table, or on the names of records. */
+  /** The number of cells that fall outside the table or on the name column. */
   readonly beyond: number;
 }
 
 export type Begun = 'editing' | 'elsewhere' | 'in-conflict';
 
+interface EditingPorts extends CellPorts {
+  /** Reports the cells that a retry skipped because others had changed them. */
+  readonly onRetried?: (notice: Told) => void;
+}
+
 const UNDO_MAX = 200;
-/** Records that a message names. */
+/** The most record names that one message lists. */
 const NAMED_MAX = 5;
 
 export class CellEditing {
   readonly #table: RecordTable;
   readonly #mark: CellMark;
   readonly #writes: CellWrites;
-  /** The cell that is edited, as it was: the mark may be elsewhere when it is saved. */
+  readonly #onRetried: EditingPorts['onRetried'];
+  /** The edited cell as it was when editing began. The selection may have moved by the time it is saved. */
   #cell: { readonly seen: TableRow; readonly column: string } | undefined;
   #done = $state.raw<readonly Step[]>([]);
-  /** Taken back, the latest last. */
+  /** The redo stack. */
   #undone = $state.raw<readonly Step[]>([]);
-  /** Cells that are taken back, or changed again: records come and go when that is done. */
+  /** The running undos and redos of cells. Undoing or redoing whole records waits for them. */
   #turningCells: Promise<unknown> = Promise.resolve();
-  /** Records that come or go: the next step waits for them. */
+  /** The running undo or redo of whole records. The next undo or redo waits for it. */
   #turningRecords: Promise<void> | null = null;
-  /** Under way, or not saved: apart from what can be undone, which has a bound. */
+  /** Running and failed steps. They are tracked separately because the undo stack is bounded. */
   #open = $state.raw<readonly CellStep[]>([]);
 
-  /** Says what became of changes that were saved later than they were made. */
-  tellLater: (told: Told) => void = () => undefined;
-
-  /** `null`: nobody edits. */
+  /** The text in the cell editor, or `null` if it is closed. */
   typed = $state<string | null>(null);
   fault = $state<string | null>(null);
-  /** Steps of which some cells could not be saved. */
+  /** Steps with cells that could not be saved. */
   readonly unsaved = $derived(this.#open.filter(({ failed }) => failed > 0));
-  /** Cells that could not be saved. */
+  /** The number of cells that could not be saved. */
   readonly failed = $derived(this.unsaved.reduce((sum, step) => sum + step.failed, 0));
   readonly isSettled = $derived(
     this.typed === null && this.#open.every(({ isRunning, failed }) => !isRunning && failed === 0),
   );
-  /** Many cells that are written now. */
+  /** The bulk change that is being written. */
   readonly underWay = $derived(this.#open.find((step) => step.isRunning && step.size > 1) ?? null);
 
-  constructor(table: RecordTable, mark: CellMark, ports: CellPorts) {
-    [this.#table, this.#mark, this.#writes] = [table, mark, new CellWrites(ports, table.bucket)];
+  constructor(table: RecordTable, mark: CellMark, ports: EditingPorts) {
+    this.#table = table;
+    this.#mark = mark;
+    this.#writes = new CellWrites(ports, table.bucket);
+    this.#onRetried = ports.onRetried;
   }
 
-  /** Those that one step may change: the names of records are none. */
+  /** The number of selected cells, excluding the name column. */
   get chosenCells(): number {
     const { top, bottom } = this.#mark.chosen;
     return (bottom - top + 1) * this.#columns.length;
   }
 
-  /** @param typed Takes the place of what stands there. */
+  /** Opens the cell editor. @param typed Replaces the cell's current text. */
   begin(typed?: string): Begun {
-    // What cannot stand in the cell that is open is not thrown away for another one.
+    // Invalid input in the open cell must not be discarded by opening another cell.
     if (!this.commit()) return 'editing';
     const { row } = this.#mark;
     const column = this.#column;
@@ -91,22 +99,19 @@ export class CellEditing {
     return 'editing';
   }
 
-  /** The record with what is typed in its cell; `null`: nobody edits. */
-  get inCell(): TypedCell | null {
-    const { typed } = this;
-    if (this.#cell === undefined || typed === null) return null;
-    const { seen, column } = this.#cell;
-    const field = seen.fields.get(column);
-    const read = typed === typedOf(field) ? undefined : readCell(typed, field, kindIn(this.#table.rows, column));
-    const text = seen.text ?? '{}';
+  /** The edited record with the typed value applied, or `null` if the cell editor is closed. */
+  get inCell(): EditedCell | null {
+    if (this.typed === null || this.#cell === undefined) return null;
+    const { seen: row, column } = this.#cell;
+    const input = this.#input;
+    const text = row.text ?? '{}';
     return {
-      row: seen,
+      row,
       column,
-      text: read === undefined || 'fault' in read ? text : withField(text, column, read.written),
+      text: input === undefined || 'fault' in input ? text : withField(text, column, input.written),
     };
   }
 
-  /** What is typed is saved when the cell is left. */
   get isChanged(): boolean {
     return this.typed !== null && this.typed !== typedOf(this.#cell?.seen.fields.get(this.#cell.column));
   }
@@ -116,32 +121,29 @@ export class CellEditing {
     this.#table.release();
   }
 
-  /** False where what is typed cannot stand there: one stays in the cell. */
+  /** Saves the cell and closes its editor. @returns false if the input is invalid; the editor then stays open. */
   commit(): boolean {
-    const { typed } = this;
-    if (this.#cell === undefined || typed === null) return true;
-    const { seen, column } = this.#cell;
-    const field = seen.fields.get(column);
-    if (typed === typedOf(field)) {
-      this.cancel();
-      return true;
-    }
-    const read = readCell(typed, field, kindIn(this.#table.rows, column));
-    if ('fault' in read) {
-      this.fault = read.fault;
+    const cell = this.#cell;
+    if (cell === undefined || this.typed === null) return true;
+    const input = this.#input;
+    if (input !== undefined && 'fault' in input) {
+      this.fault = input.fault;
       return false;
     }
     this.cancel();
-    this.#change({ seen, column, written: read.written });
+    if (input !== undefined) this.#change({ ...cell, written: input.written });
     return true;
   }
 
-  /** What is typed goes into all cells that are chosen. @returns `null` where it cannot stand in one of them: one stays in the cell. */
+  /**
+   * Writes the input to all selected cells. @returns `null` if it is invalid for any of them; the editor then stays
+   * open.
+   */
   commitToAll(): Promise<Told | null> | null {
     const { typed } = this;
     if (typed === null) return Promise.resolve(null);
     const edited = this.#cell;
-    // The editor hides what others write in its cell meanwhile.
+    // Compare with the record as it was when editing began: the editor hides later remote changes to its cell.
     const aims = this.#aimsWith(typed).map((aim) =>
       aim.row?.key === edited?.seen.key && aim.column === edited?.column ? { ...aim, row: edited?.seen } : aim,
     );
@@ -157,7 +159,7 @@ export class CellEditing {
     });
   }
 
-  /** Yes becomes no, where there is one of the two; the others that are chosen become the same. */
+  /** Flips the active boolean cell, and sets the other selected boolean cells to the same value. */
   toggle(): Promise<Told | null> {
     const { row } = this.#mark;
     const field = row?.fields.get(this.#column);
@@ -172,12 +174,11 @@ export class CellEditing {
     return this.changeMany({ changes, leftOut: 0 });
   }
 
-  /** Empties all that is chosen. */
   clear(): Promise<Told | null> {
     return this.changeMany(changesOf(this.#aimsWith('')));
   }
 
-  /** The first row that is chosen goes into the others; a cell alone gets what stands above it. */
+  /** Copies the first selected row into the rows below. A single row copies the row above it. */
   fillDown(): Promise<Told | null> {
     const { top, bottom } = this.#mark.chosen;
     const rows = this.#table.shown.slice(top === bottom ? Math.max(0, top - 1) : top, bottom + 1);
@@ -185,8 +186,8 @@ export class CellEditing {
   }
 
   /**
-   * A block begins at the first cell that is chosen. Where it fits into all that are chosen once or several times, it
-   * fills them: so one value goes into each.
+   * Maps a pasted block to cells, starting at the top left of the selection. If the selection is a multiple of the
+   * block's size, the block is repeated to fill it.
    */
   pasted(block: readonly (readonly string[])[], meant: Meant = (cell) => cell): Pasted {
     const { top, bottom, left, right } = this.#mark.chosen;
@@ -203,7 +204,7 @@ export class CellEditing {
         const typed = block[down % block.length]?.[along % width];
         const row = this.#table.shown[top + down];
         if (typed === undefined) continue;
-        // A value for a whole record is meant for its fields, and a copied record keeps its own name.
+        // Skip the name column if the block is repeated across whole rows, or if it holds the record's own name.
         if (column === NAME_COLUMN && (width < columns || typed === row?.key)) continue;
         if (row === undefined || column === undefined || column === NAME_COLUMN) beyond += 1;
         else
@@ -213,7 +214,7 @@ export class CellEditing {
     return { aims, beyond };
   }
 
-  /** One step, whatever its size. @returns what there is to say of it: a cell alone says it itself. */
+  /** Applies changes as one undo step. @returns a notice, or `null` for a single cell. */
   changeMany({ changes, leftOut }: Pick<Changes, 'changes' | 'leftOut'>): Promise<Told | null> {
     const [only, ...others] = changes;
     if (only !== undefined && others.length === 0 && leftOut === 0) this.#change(only);
@@ -225,120 +226,115 @@ export class CellEditing {
     return new CellStep(this.#table, this.#writes, changes);
   }
 
-  /** @returns `null` where it was taken back before it was done. */
+  /** @returns `null` if the step was undone before it finished. */
   async run(step: CellStep, leftOut = 0): Promise<Told | null> {
     if (step.size > 0) this.#remember(step);
     if (!(await step.run())) return null;
     if (step.saved === 0 && step.failed === 0) this.#done = this.#done.filter((one) => one !== step);
-    const stay = leftOut + step.left.length;
-    const text = `${countOf(step.saved)} changed.`;
-    const isWhole = stay === 0 && step.failed === 0;
-    const told =
-      stay === 0
-        ? text
-        : `${text} ${countOf(stay)} ${stay === 1 ? 'stays' : 'stay'}: to merge first, edited in the record itself, or changed by others.`;
-    return { tone: isWhole ? 'success' : 'info', text: told, ...(step.saved > 0 && { step }) };
+    const skipped = leftOut + step.left.length;
+    const changed = t('cellsChanged', { count: step.saved });
+    const text = skipped === 0 ? changed : `${changed} ${t('cellsSkipped', { count: skipped })}`;
+    return { tone: skipped === 0 && step.failed === 0 ? 'success' : 'info', text, ...(step.saved > 0 && { step }) };
   }
 
-  /** Whole records came or went here. */
+  /** Adds a step that created or deleted whole records to the undo stack. */
   add(step: RecordStep): void {
     this.#undone = [];
     this.#done = [...this.#done, step].slice(-UNDO_MAX);
   }
 
-  /** Takes back one's own last step. @returns `null` where the cell itself says it. */
+  /** @returns a notice, or `null` if the cell itself shows the result. */
   async undo(): Promise<Told | null> {
     while (this.#turningRecords !== null) await this.#turningRecords;
     const last = this.#done.findLast((step) => !(step instanceof CellStep && step.isPassed));
-    return last === undefined ? { tone: 'info', text: 'There is nothing to undo.' } : await this.takeBack(last);
+    return last === undefined ? { tone: 'info', text: t('nothingToUndo') } : await this.takeBack(last);
   }
 
-  /** Takes back this step, wherever it stands among the others. */
+  /** Undoes a step at any position in the undo stack. */
   async takeBack(step: Step): Promise<Told | null> {
     while (this.#turningRecords !== null) await this.#turningRecords;
     if (!this.#done.includes(step)) return null;
     this.#done = this.#done.filter((one) => one !== step);
     this.#undone = [...this.#undone, step];
     return step instanceof CellStep
-      ? this.#turnCells(step, step.undo(), 'taken back')
+      ? this.#turnCells(step, step.undo(), 'cellsUndone')
       : this.#turnRecords(() => step.undo());
   }
 
-  /** Does again what was taken back last. */
   async redo(): Promise<Told | null> {
     while (this.#turningRecords !== null) await this.#turningRecords;
     const last = this.#undone.at(-1);
-    if (last === undefined) return { tone: 'info', text: 'There is nothing to do again.' };
+    if (last === undefined) return { tone: 'info', text: t('nothingToRedo') };
     this.#undone = this.#undone.slice(0, -1);
     this.#done = [...this.#done, last];
     return last instanceof CellStep
-      ? this.#turnCells(last, last.run(), 'changed again')
+      ? this.#turnCells(last, last.run(), 'cellsRedone')
       : this.#turnRecords(() => last.redo());
   }
 
-  /** Tells what is not saved yet. An effect that asks for this runs again when that may be something else. */
-  get owing(): (isClosing: boolean) => readonly FieldChange[] {
+  /**
+   * Returns a function that lists the unsaved changes, with `isClosing` also the open cell. Reading this property
+   * subscribes an effect without building the list, which may be long.
+   */
+  get unsavedChanges(): (isClosing: boolean) => readonly FieldChange[] {
     const steps = this.#open.filter(({ isRunning, failed }) => isRunning || failed > 0);
     return (isClosing) => [...steps.flatMap(({ owed }) => owed), ...(isClosing ? this.#typedNow() : [])];
   }
 
-  /** Makes changes that another window could not save. What was no value yet stands in its cell again. */
+  /** Applies the changes that a closed window could not save. Invalid input is put back into its cell editor. */
   async resume(changes: readonly FieldChange[]): Promise<Told | null> {
     const step = this.stepOf(changes.filter(({ typed }) => typed === undefined));
-    const lost = changes.filter((change) => change.typed !== undefined && !this.#beginAgain(change)).map(lostWords);
-    const told = step.size === 0 ? null : await this.run(step);
-    const { saved, left } = step;
-    const now =
-      saved === 0
-        ? []
-        : [
-            `${saved === 1 ? 'A change that was' : `${saved.toLocaleString()} changes that were`} not saved last time ${saved === 1 ? 'is' : 'are'} now.`,
-          ];
-    const words = [...now, ...(told === null ? [] : leftWords(left)), ...lost];
-    return words.length === 0 ? null : { tone: 'info', ...told, text: words.join(' ') };
+    const lost = changes
+      .filter((change) => change.typed !== undefined && !this.#beginAgain(change))
+      .map(notRestoredSentence);
+    const notice = step.size === 0 ? null : await this.run(step);
+    const sentences = [
+      ...(step.saved === 0 ? [] : [t('draftsSaved', { count: step.saved })]),
+      ...(notice === null ? [] : skippedSentences(step.left)),
+      ...lost,
+    ];
+    return sentences.length === 0 ? null : { tone: 'info', ...notice, text: sentences.join(' ') };
   }
 
-  /** What others have changed meanwhile stays, and is named. */
+  /** Retries failed cells. Cells that others have changed meanwhile are skipped and reported. */
   tryAgain(): void {
     void Promise.all(this.unsaved.map((step) => step.tryAgain())).then((left) => {
-      const [text] = leftWords(left.flat());
-      if (text !== undefined) this.tellLater({ tone: 'info', text });
+      const [text] = skippedSentences(left.flat());
+      if (text !== undefined) this.#onRetried?.({ tone: 'info', text });
     });
   }
 
-  /** False where its cell is not in sight, or somebody edits another one. */
+  /** Reopens a cell with its invalid input. @returns false if the cell is not shown or another cell is being edited. */
   #beginAgain({ seen, column, typed }: FieldChange): boolean {
     const index = this.#table.shown.findIndex(({ key }) => key === seen.key);
     const at = this.#table.columns.findIndex(({ name }) => name === column);
     if (index < 0 || at < 0 || this.typed !== null) return false;
     this.#mark.set(index, at);
     if (this.begin(typed) !== 'editing') return false;
-    // It says at once why it is no value.
+    // Shows the validation error immediately.
     this.commit();
     return true;
   }
 
-  /** As it would be saved if the cell were left, or as it is typed where it cannot stand there. */
+  /** The change in the open cell editor. Invalid input is kept as typed. */
   #typedNow(): readonly FieldChange[] {
-    const { typed } = this;
-    if (this.#cell === undefined || typed === null || !this.isChanged) return [];
-    const { seen, column } = this.#cell;
-    const field = seen.fields.get(column);
-    const read = readCell(typed, field, kindIn(this.#table.rows, column));
-    return [
-      {
-        seen,
-        column,
-        isTyped: true,
-        ...('fault' in read ? { written: field?.written, typed } : { written: read.written }),
-      },
-    ];
+    const [cell, input] = [this.#cell, this.#input];
+    if (cell === undefined || input === undefined) return [];
+    const invalid = { written: writtenIn(cell.seen, cell.column), typed: this.typed ?? '' };
+    return [{ ...cell, isTyped: true, ...('fault' in input ? invalid : { written: input.written }) }];
   }
 
-  async #turnCells(step: CellStep, turning: Promise<boolean>, what: string): Promise<Told | null> {
+  /** The parsed text of the cell editor; `undefined` if it is closed or unchanged. */
+  get #input(): ReturnType<typeof readCell> | undefined {
+    if (this.typed === null || this.#cell === undefined || !this.isChanged) return undefined;
+    const { seen, column } = this.#cell;
+    return readCell(this.typed, seen.fields.get(column), kindIn(this.#table.rows, column));
+  }
+
+  async #turnCells(step: CellStep, turning: Promise<boolean>, message: StepMessage): Promise<Told | null> {
     this.#follow(step);
     this.#turningCells = Promise.all([this.#turningCells, turning]);
-    return (await turning) ? toldOf(step, what) : null;
+    return (await turning) ? noticeOf(step, message) : null;
   }
 
   async #turnRecords(turn: () => Promise<Told | null>): Promise<Told | null> {
@@ -352,13 +348,13 @@ export class CellEditing {
     return this.#table.columns[this.#mark.column]?.name ?? NAME_COLUMN;
   }
 
-  /** Those that are chosen, without the names of the records. */
+  /** The selected columns, excluding the name column. */
   get #columns(): readonly string[] {
     const { left, right } = this.#mark.chosen;
     return this.#table.columns.slice(left, right + 1).flatMap(({ name }) => (name === NAME_COLUMN ? [] : [name]));
   }
 
-  /** @param typed For each cell that is chosen. */
+  /** Targets every selected cell with the same text. */
   #aimsWith(typed: string): readonly CellAim[] {
     const { top, bottom } = this.#mark.chosen;
     const rows = this.#table.shown.slice(Math.max(0, top), bottom + 1);
@@ -386,30 +382,24 @@ export class CellEditing {
   }
 }
 
-/** `null`: the cell itself says it. */
-function toldOf(step: CellStep, what: string): Told | null {
-  const { size, saved, left, failed } = step;
-  if (size === 1) return left.length === 0 ? null : { tone: 'info', text: 'It has been changed since, so it stays.' };
-  const text = `${countOf(saved)} ${what}.`;
+/** Returns `null` for a single cell that shows the result itself. */
+function noticeOf({ size, saved, left, failed }: CellStep, message: StepMessage): Told | null {
+  if (size === 1) return left.length === 0 ? null : { tone: 'info', text: t('cellChangedSince') };
+  const text = t(message, { count: saved });
   if (left.length === 0) return { tone: failed === 0 ? 'success' : 'info', text };
-  return { tone: 'info', text: `${text} ${countOf(left.length)} could not be: changed since, or out of reach.` };
+  return { tone: 'info', text: `${text} ${t('cellsNotReverted', { count: left.length })}` };
 }
 
-/** Nothing to say of none. */
-function leftWords(records: readonly string[]): readonly string[] {
-  const names = [...new Set(records)].map(visible);
-  const more = names.length > NAMED_MAX ? ` and ${(names.length - NAMED_MAX).toLocaleString()} more` : '';
-  return names.length === 0
-    ? []
-    : [
-        `${countOf(records.length)} ${records.length === 1 ? 'stays' : 'stay'}, changed by others since: ${names.slice(0, NAMED_MAX).join(', ')}${more}.`,
-      ];
+/** @param keys The record of each skipped cell. @returns one sentence, or none. */
+function skippedSentences(keys: readonly string[]): readonly string[] {
+  const names = [...new Set(keys)].map(visible);
+  if (names.length === 0) return [];
+  const listed = names.slice(0, NAMED_MAX).join(', ');
+  const more = names.length - NAMED_MAX;
+  const records = more > 0 ? t('recordsAndMore', { records: listed, count: more }) : listed;
+  return [t('cellsChangedByOthers', { count: keys.length, records })];
 }
 
-function lostWords({ seen, column, typed = '' }: FieldChange): string {
-  return `“${visibleText(typed)}” was typed last time for ${visible(column)} of ${visible(seen.key)}, and is not saved.`;
-}
-
-function countOf(cells: number): string {
-  return `${cells.toLocaleString()} ${cells === 1 ? 'cell' : 'cells'}`;
+function notRestoredSentence({ seen, column, typed = '' }: FieldChange): string {
+  return t('inputNotRestored', { typed: visibleText(typed), column: visible(column), record: visible(seen.key) });
 }

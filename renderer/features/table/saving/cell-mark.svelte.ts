@@ -1,6 +1,6 @@
 /**
- * Where one stands in a table, and what is chosen around that: records and columns by name, as both come and go.
- * As in spreadsheets, one stays in the cell where the choice began, and what is typed goes there.
+ * The active cell and the selection of a table. Both refer to records and columns by name, because their positions
+ * change. As in a spreadsheet, the cell where the selection began stays active and receives the typing.
  */
 import { NAME_COLUMN } from '../rows.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
@@ -12,7 +12,7 @@ const STEPS: Readonly<Record<string, readonly [rows: number, columns: number]>> 
   ArrowLeft: [0, -1],
 };
 
-/** Rows and columns that are chosen, both ends included. */
+/** The selected rows and columns, inclusive. */
 export interface Chosen {
   readonly top: number;
   readonly bottom: number;
@@ -25,11 +25,11 @@ interface Place {
   readonly columnName: string;
 }
 
-/** Opposite corners of what is chosen, with the records and columns from one to the other. */
+/** Two opposite corners of the selection, and the records and columns between them. */
 interface Range {
   readonly from: Place;
   readonly to: Place;
-  /** The second corner was put there, cell by cell. */
+  /** Whether the user placed the second corner, as opposed to selecting whole rows or columns. */
   readonly isMoving: boolean;
   readonly keys: readonly string[];
   readonly columnNames: readonly string[];
@@ -38,9 +38,9 @@ interface Range {
 export class CellMark {
   readonly #table: RecordTable;
   #place = $state.raw<Place | null>(null);
-  /** `null`: the cell alone. */
+  /** `null` if only the active cell is selected. */
   #range = $state.raw<Range | null>(null);
-  /** Where the record was last: it seldom moves, and the table may be long. */
+  /** The last known index of the active record. It saves searching a long table. */
   #at = 0;
 
   readonly index = $derived.by(() => this.#find());
@@ -59,12 +59,15 @@ export class CellMark {
     this.#table = table;
   }
 
-  /** The cell that moves when the choice grows: it has to be in sight. Two numbers, so that it is as it was where only the rows are new. */
+  /**
+   * The moving corner of the selection, which must be scrolled into view. It is derived as two numbers, so that new
+   * rows alone do not trigger effects.
+   */
   get reach(): { readonly index: number; readonly column: number } {
     return { index: this.#reachIndex, column: this.#reachColumn };
   }
 
-  /** @param isExtending What is chosen reaches from the cell where one stands to here. */
+  /** @param isExtending Select from the active cell to this one. */
   set(index: number, column: number, isExtending = false): void {
     const to = this.#placeAt(index, column);
     if (isExtending && this.#place !== null && to !== null) {
@@ -75,7 +78,7 @@ export class CellMark {
     this.#stand(to);
   }
 
-  /** All that is shown. One stays where one is. */
+  /** Selects all shown cells without moving the active cell. */
   chooseAll(): void {
     this.#choose({ top: 0, bottom: this.#table.shown.length - 1, left: 0, right: this.#table.columns.length - 1 });
   }
@@ -86,12 +89,12 @@ export class CellMark {
     this.set(from.index + rows, from.column + columns, isExtending);
   }
 
-  /** Within what is chosen, the next cell follows the last of a row or column, and the first one the last. */
+  /** Moves to the next or previous cell. Within a selection, it wraps around at the edges. */
   next({ isBack, isAlong }: { readonly isBack: boolean; readonly isAlong: boolean }): void {
     const by = isBack ? -1 : 1;
     if (!this.isRange) return this.step(isAlong ? 0 : by, isAlong ? by : 0);
     const { top, bottom, right } = this.chosen;
-    // Nothing is typed over names.
+    // The name column is not editable.
     const left = Math.min(Math.max(1, this.chosen.left), right);
     if (this.column < left) return this.#stand(this.#placeAt(this.index, left));
     const [height, width] = [bottom - top + 1, right - left + 1];
@@ -104,7 +107,7 @@ export class CellMark {
     );
   }
 
-  /** True where the key moves. */
+  /** Handles a navigation key. @returns whether the key was handled. */
   move(event: KeyboardEvent, pageRows: number): boolean {
     const [rows, columns] = STEPS[event.key] ?? [0, 0];
     const isFar = event.ctrlKey || event.metaKey;
@@ -150,7 +153,7 @@ export class CellMark {
     return { from, to, isMoving, keys, columnNames: columns.slice(left, right + 1).map(({ name }) => name) };
   }
 
-  /** `null` where others have come in between, as in another order: nobody has chosen those. */
+  /** Returns `null` if unselected rows or columns have moved between the corners, for example after sorting. */
   #areaOf(range: Range | null): Chosen | null {
     if (range === null) return null;
     const area = this.#between(range.from, range.to);
@@ -194,7 +197,7 @@ export class CellMark {
   }
 }
 
-/** Do all of these stand among the names, in that order? */
+/** Whether the names of `things` are a subsequence of `names`. */
 function isPartOf<T>(things: readonly T[], nameOf: (thing: T) => string, names: readonly string[]): boolean {
   let at = -1;
   return things.every((thing) => {

@@ -1,6 +1,6 @@
 /**
- * One step of a person in a table: a cell, or many at once, shown at once, written record by record, and taken
- * back or done again together. What somebody else changed meanwhile is left as it is, and named.
+ * One undo step in a table: a change to one cell or many. It is shown immediately, written record by record, and undone
+ * or redone as a whole. Cells that someone else has changed meanwhile are skipped and reported.
  *
  *   review ─▶ running ─▶ done ─▶ undoing ─▶ undone ─▶ running …
  */
@@ -13,16 +13,16 @@ export type StepPhase = 'review' | 'running' | 'done' | 'undoing' | 'undone';
 
 interface Cell {
   readonly change: FieldChange;
-  /** As it was shown: what an earlier step was still to save, where there is one. */
+  /** The value shown before the change, which may be an earlier step's unsaved value. */
   readonly before: string | undefined;
   earlier?: { readonly cell: Cell; readonly isBack: boolean };
-  /** The change is written, and not taken back. */
+  /** Whether the change is saved and not undone. */
   isThere: boolean;
-  /** A later step changes it once more. */
+  /** Whether a later step changes the same cell. */
   isPassed: boolean;
 }
 
-/** A cell in one direction, as the table shows it until it is saved. */
+/** A cell with the value that the table shows until the write completes. */
 interface Changing {
   readonly cell: Cell;
   readonly laid: LaidCell;
@@ -30,19 +30,22 @@ interface Changing {
 
 interface Pass {
   readonly isBack: boolean;
-  /** Done again, it leaves what somebody else wrote since, also where it was typed. */
+  /** False for an undo or redo, which skips even a typed cell if someone else has changed it since. */
   readonly isFirst: boolean;
   isStopped: boolean;
-  /** Neither saved yet nor left to somebody else. */
+  /** The cells that are neither saved nor skipped. */
   readonly owed: Set<Cell>;
-  /** Dealt with, by what came of it. A step may have many thousands of cells. */
+  /**
+   * The cells that failed, and the keys of those that were skipped. Both are mutable, because a step may have thousands
+   * of cells.
+   */
   readonly unsaved: Cell[];
   readonly left: string[];
-  /** Why no other cell could be saved now, either. */
+  /** An error that would also fail all remaining cells. */
   fault?: Error;
 }
 
-/** Failures of this device, and not of one record. */
+/** Errors that affect the whole device rather than one record. */
 const FOR_ALL = ['ENGINE_UNREACHABLE', 'STORE_READ_ONLY'] as const;
 
 export class CellStep {
@@ -52,14 +55,14 @@ export class CellStep {
   #pass: Pass = newPass(false, true);
 
   phase = $state<StepPhase>('review');
-  /** Cells that are dealt with, in this direction. */
+  /** The number of cells processed in the current pass. */
   done = $state(0);
   saved = $state(0);
-  /** Names of records whose field somebody else has changed meanwhile. */
+  /** The keys of records that were skipped because someone else changed the field. */
   left = $state.raw<readonly string[]>([]);
-  /** Cells that could not be saved. They are shown as changed, and can be saved again. */
+  /** The number of cells that could not be saved. They are shown as changed and can be retried. */
   failed = $state(0);
-  /** Why the last one that failed did. */
+  /** The message of the last failure. */
   trouble = $state<string | null>(null);
 
   constructor(table: Pick<RecordTable, 'lay' | 'settle'>, writes: CellWrites, changes: readonly FieldChange[]) {
@@ -80,7 +83,7 @@ export class CellStep {
     return this.phase === 'running' || this.phase === 'undoing';
   }
 
-  /** @returns false where another direction was taken before it was done. */
+  /** @returns false if an undo or redo superseded this pass. */
   run(): Promise<boolean> {
     return this.#go(newPass(false, this.phase === 'review'), this.#cells);
   }
@@ -89,18 +92,21 @@ export class CellStep {
     return this.#go(newPass(true, false), this.#cells);
   }
 
-  /** What could not be saved, once more. While others are still written, it waits: a pass that is overtaken keeps nothing. @returns as `left`. */
+  /**
+   * Retries the failed cells. Does nothing while a pass is running, because a superseded pass forgets its failures.
+   * @returns the keys of skipped records.
+   */
   async tryAgain(): Promise<readonly string[]> {
     if (this.isRunning) return [];
     return (await this.#go(newPass(this.#pass.isBack, this.#pass.isFirst), this.#pass.unsaved)) ? this.left : [];
   }
 
-  /** Nothing of it was ever saved, and later steps have changed all of it. */
+  /** Whether no cell was ever saved and later steps have changed them all. */
   get isPassed(): boolean {
     return !this.isRunning && this.#cells.every(({ isPassed, isThere }) => isPassed && !isThere);
   }
 
-  /** What is not saved yet, as changes that another window can make. */
+  /** The unsaved cells, as changes that another window can apply. */
   get owed(): readonly FieldChange[] {
     const { isBack, isFirst, owed } = this.#pass;
     return [...owed].map((cell) => {
@@ -111,7 +117,9 @@ export class CellStep {
     });
   }
 
-  /** What is not saved yet, and is changed once more by this step, is saved with this one alone. */
+  /**
+   * Takes over the unsaved cells of an earlier step that this step changes again, so that only this step writes them.
+   */
   takeOver(earlier: CellStep): void {
     const { isBack, owed } = earlier.#pass;
     const open = new Map([...owed].map((cell) => [placeOf(cell), cell]));
@@ -130,12 +138,12 @@ export class CellStep {
     this.failed = unsaved.length;
   }
 
-  /** Stops the writing. Cells that were written stay so. */
+  /** Stops writing. Cells that are already written stay changed. */
   stop(): void {
     this.#pass.isStopped = true;
   }
 
-  /** All records ask for their turn at once: what is typed in one of them a moment later comes after it. */
+  /** Enqueues all records synchronously, so that any later edit of one of them is written after this step. */
   async #go(pass: Pass, cells: readonly Cell[]): Promise<boolean> {
     this.#pass = pass;
     for (const cell of cells) pass.owed.add(cell);
@@ -179,7 +187,7 @@ export class CellStep {
     ]);
   }
 
-  /** @param write Asks for what is wanted when it is its turn: a step may be taken back while it is still written. */
+  /** @param write Calls `wanted` when its turn comes, because the step may be undone or stopped while it waits. */
   async #save(
     pass: Pass,
     cells: readonly Changing[],
@@ -214,7 +222,7 @@ export class CellStep {
     }
   }
 
-  /** They are shown as changed until they are saved. */
+  /** Marks cells as failed. The table keeps showing their new values. */
   #keep(pass: Pass, unsaved: readonly Changing[], failure: unknown): void {
     if (failure instanceof Error && FOR_ALL.some((code) => isCode(failure, code))) pass.fault = failure;
     for (const { cell } of unsaved) pass.unsaved.push(cell);
@@ -240,12 +248,15 @@ function swapOf(cell: Cell, isBack: boolean): FieldSwap {
   return isBack ? { column, from: [written], to: savedBefore(cell) } : { column, from: mayStand(cell), to: written };
 }
 
-/** What an undo brings back: never what was not saved. */
+/** The value that an undo restores. It is never an unsaved value. */
 function savedBefore(cell: Cell): string | undefined {
   return mayStand(cell).at(-1);
 }
 
-/** What may stand there before the change. An earlier step that could not be saved may have been, if the answer alone was lost. */
+/**
+ * The values that the field may hold before this change. An earlier step that failed may have been saved, if only its
+ * reply was lost.
+ */
 function mayStand({ before, earlier }: Cell): readonly (string | undefined)[] {
   if (earlier === undefined || earlier.cell.isThere !== earlier.isBack) return [before];
   return [before, ...(earlier.isBack ? [earlier.cell.change.written] : mayStand(earlier.cell))];

@@ -1,74 +1,77 @@
-/**
- * The writes of a table. Those of one record follow each other in the order of the steps that a person took: at
- * once, they would be versions beside each other, and ask that person to merge their own steps.
- */
+/** The writes of a table: in the order of the user's steps within each record, and a few records at a time. */
+import type { OpenText } from '../../../context/moves.svelte.ts';
+import { SaveQueue } from '../../editor/saving.svelte.ts';
 import type { TableRow } from '../rows.ts';
 import { saveField, swapFields, type FieldChange, type FieldPorts, type FieldSwap, type Saved } from '../save-field.ts';
-import type { OpenText } from '../../../context/moves.svelte.ts';
 
 export interface CellPorts extends FieldPorts {
-  /** Names a record that is to be written before it moves or is deleted. @returns how to end that. */
+  /** Makes a move or deletion of the record wait for its write. @returns a function that releases the record. */
   readonly hold?: (text: OpenText) => () => void;
 }
 
-/** Records that are written at once. */
-const AT_ONCE = 8;
+/** @param earlier The record as the previous write in its queue saved it. */
+type Write = (earlier: TableRow | undefined) => Promise<Saved | undefined>;
+
+const CONCURRENT_RECORDS_MAX = 8;
 
 export class CellWrites {
   readonly #ports: CellPorts;
   readonly #bucket: string;
-  /** By record: the last write that was asked for, and the record as that leaves it. */
-  readonly #last = new Map<string, Promise<TableRow | undefined>>();
-  #places = AT_ONCE;
-  readonly #waiting: (() => void)[] = [];
+  /** The records that have pending writes, by key. */
+  readonly #records = new Map<string, { readonly queue: SaveQueue; lastSaved?: TableRow }>();
+  readonly #waitingForSlot: (() => void)[] = [];
+  #freeSlots = CONCURRENT_RECORDS_MAX;
 
   constructor(ports: CellPorts, bucket: string) {
-    [this.#ports, this.#bucket] = [ports, bucket];
+    this.#ports = ports;
+    this.#bucket = bucket;
   }
 
-  /** What somebody typed: if others wrote in the same field meanwhile, it stands beside that. */
+  /** Saves a typed value. If someone else changed the same field meanwhile, both versions are kept. */
   save(change: FieldChange): Promise<Saved | undefined> {
-    return this.#inTurn(change.seen.key, (earlier) => saveField(this.#ports, this.#bucket, change, earlier));
+    return this.#enqueue(change.seen.key, (earlier) => saveField(this.#ports, this.#bucket, change, earlier));
   }
 
-  /** @param wanted Asked when it is this record's turn. @returns `undefined` where none is wanted, or something else stands in all of them by now. */
-  swap(key: string, wanted: () => readonly FieldSwap[]): Promise<Saved | undefined> {
-    return this.#inTurn(key, async () => {
-      const swaps = wanted();
+  /**
+   * @param swapsOf Called when it is this record's turn.
+   * @returns `undefined` if there are no swaps, or if someone else has changed all their fields.
+   */
+  swap(key: string, swapsOf: () => readonly FieldSwap[]): Promise<Saved | undefined> {
+    return this.#enqueue(key, async () => {
+      const swaps = swapsOf();
       return swaps.length === 0 ? undefined : await swapFields(this.#ports, this.#bucket, key, swaps);
     });
   }
 
-  /** @param write Told what the write before it has written, if that was still on its way. */
-  #inTurn(
-    key: string,
-    write: (earlier: TableRow | undefined) => Promise<Saved | undefined>,
-  ): Promise<Saved | undefined> {
-    const before = this.#last.get(key) ?? Promise.resolve(undefined);
-    const written = before.then((earlier) => this.#inPlace(() => write(earlier)));
+  #enqueue(key: string, write: Write): Promise<Saved | undefined> {
+    const record = this.#records.get(key) ?? { queue: new SaveQueue() };
+    this.#records.set(key, record);
+    const written = record.queue.run(async () => {
+      await this.#takeSlot();
+      const saved = await write(record.lastSaved).finally(() => this.#releaseSlot());
+      if (saved !== undefined) record.lastSaved = saved.row;
+      return saved;
+    });
     const isSaved = written.then(
       () => true,
       () => false,
     );
-    const letGo = this.#ports.hold?.({ bucket: this.#bucket, key, settle: () => isSaved, abandon: () => undefined });
-    void isSaved.then(() => letGo?.());
-    const last = Promise.all([before, written.catch(() => undefined)]).then(
-      ([earlier, saved]) => saved?.row ?? earlier,
-    );
-    this.#last.set(key, last);
-    void last.then(() => this.#last.get(key) === last && this.#last.delete(key));
+    const release = this.#ports.hold?.({ bucket: this.#bucket, key, settle: () => isSaved, abandon: () => undefined });
+    void isSaved.then(() => {
+      release?.();
+      if (!record.queue.isBusy) this.#records.delete(key);
+    });
     return written;
   }
 
-  async #inPlace<T>(write: () => Promise<T>): Promise<T> {
-    if (this.#places === 0) await new Promise<void>((resolve) => this.#waiting.push(resolve));
-    else this.#places -= 1;
-    try {
-      return await write();
-    } finally {
-      const next = this.#waiting.shift();
-      if (next === undefined) this.#places += 1;
-      else next();
-    }
+  async #takeSlot(): Promise<void> {
+    if (this.#freeSlots > 0) this.#freeSlots -= 1;
+    else await new Promise<void>((resolve) => this.#waitingForSlot.push(resolve));
+  }
+
+  #releaseSlot(): void {
+    const next = this.#waitingForSlot.shift();
+    if (next === undefined) this.#freeSlots += 1;
+    else next();
   }
 }

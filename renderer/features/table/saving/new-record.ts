@@ -1,4 +1,4 @@
-/** Records that are begun in a table: they have the fields that their neighbours have, and are there at once. */
+/** Creates records from a table. They get the fields of the last rows and are saved immediately. */
 import type { KeyName, Params, ReadResult, WriteResult } from '../../../../main/contract/index.ts';
 import { fieldsIn, recordLike } from '../../forms/neighbours.ts';
 import { visible } from '../../../../main/shared/visible.ts';
@@ -14,6 +14,7 @@ import { readKey } from '../../../client/reading.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
 import { deleteOrHere } from '../../../client/writing.ts';
 import type { RecordStep, StepResult } from '../../history/deleted-records.ts';
+import { t } from './messages.ts';
 
 const NEIGHBOURS = 20;
 const AT_ONCE = 8;
@@ -25,11 +26,13 @@ export interface NewRecordPorts {
 
 export interface Added {
   readonly rows: readonly TableRow[];
-  /** Why the others are not there, in words for people. */
+  /** An error message for each record that failed. */
   readonly faults: readonly string[];
 }
 
-/** @param block A record each: its name, then what stands in the columns beside that. A cell that fits no value stays a text. */
+/**
+ * @param block One row per record: its name, then its cells. A cell that is invalid for its column is stored as text.
+ */
 export async function addRecords(
   ports: NewRecordPorts,
   table: RecordTable,
@@ -43,8 +46,8 @@ export async function addRecords(
     AT_ONCE,
     async ([name = '', ...cells]) => {
       const key = name.trim().normalize('NFC');
-      // Written at once, two of one name would be versions of one record.
-      if (begun.has(key)) return void faults.push(takenWords(key));
+      // Two concurrent writes with the same name would become siblings.
+      if (begun.has(key)) return void faults.push(t('nameTaken', { record: visible(key) }));
       begun.add(key);
       await addRecord(ports, table.bucket, { key, text: filled(like, table, [key, ...cells]) }).then(
         (row) => rows.push(row),
@@ -64,7 +67,7 @@ async function addRecord(
   const fault = nameFault('key', key);
   if (fault !== null) throw new Error(fault);
   const { siblings, context } = await read({ bucket, key });
-  if (siblings.some(({ deleted }) => !deleted)) throw new Error(takenWords(key));
+  if (siblings.some(({ deleted }) => !deleted)) throw new Error(t('nameTaken', { record: visible(key) }));
   const result = await put({
     bucket,
     key,
@@ -74,15 +77,15 @@ async function addRecord(
     ...(context !== '' && { context }),
   });
   const row = rowOf({ key, text, context: result.context, siblings: result.siblings });
-  if (row === undefined) throw new Error(`${visible(key)} is not shown as a record.`);
+  if (row === undefined) throw new Error(t('notARecord', { record: visible(key) }));
   return row;
 }
 
-/** Records that were begun together: out again, and in again, as often as somebody likes. */
+/** The undo step for records that were created together. */
 export class BegunRecords implements RecordStep {
   readonly #ports: NewRecordPorts & { readonly client: Pick<Client, 'get' | 'delete'> };
   readonly #table: RecordTable;
-  /** Those that are there, or that were taken out last. */
+  /** The records that the last undo removed or the last redo created. */
   #rows: readonly TableRow[];
 
   constructor(
@@ -93,7 +96,7 @@ export class BegunRecords implements RecordStep {
     [this.#ports, this.#table, this.#rows] = [ports, table, rows];
   }
 
-  /** Changes of their cells may have been taken back before; any other change keeps its record. */
+  /** Deletes the records, except those whose fields differ from their initial values. */
   async undo(): Promise<StepResult | null> {
     const asked = this.#rows.map(({ key }) => key);
     const { rows, faults } = await takeOutRecords(this.#ports.client, this.#table.bucket, this.#rows);
@@ -120,7 +123,7 @@ function toldOf([first]: readonly string[]): StepResult | null {
   return first === undefined ? null : { tone: 'info', text: first };
 }
 
-/** @returns those that are gone, and why the others stay. */
+/** @returns the deleted records, and an error message for each one that stays. */
 async function takeOutRecords(
   client: Pick<Client, 'get' | 'delete'>,
   bucket: string,
@@ -130,13 +133,13 @@ async function takeOutRecords(
   await eachLimit(rows, AT_ONCE, async (row) => {
     await takeOut(client, bucket, row).then(
       (isOut) => isOut && gone.push(row),
-      (error: unknown) => faults.push(`${visible(row.key)} stays: ${messageOf(error)}`),
+      (error: unknown) => faults.push(t('recordNotRemoved', { record: visible(row.key), reason: messageOf(error) })),
     );
   });
   return { rows: gone, faults };
 }
 
-/** False where somebody has deleted it. */
+/** @returns false if the record was already deleted. */
 async function takeOut(client: Pick<Client, 'get' | 'delete'>, bucket: string, row: TableRow): Promise<boolean> {
   const name = { bucket, key: row.key };
   const { siblings, context } = await readKey(client, name);
@@ -144,7 +147,7 @@ async function takeOut(client: Pick<Client, 'get' | 'delete'>, bucket: string, r
   const isAsBegun = siblings.every(
     ({ value }) => value !== null && isSame(row, rowOf({ key: row.key, text: value, context, siblings: 1 })),
   );
-  if (!isAsBegun) throw new Error('it has been changed since.');
+  if (!isAsBegun) throw new Error(t('reasonChangedSince'));
   await deleteOrHere(client, { ...name, context });
   return true;
 }
@@ -157,11 +160,7 @@ function isSame(a: TableRow, b: TableRow | undefined): boolean {
   );
 }
 
-function takenWords(key: string): string {
-  return `There is a “${visible(key)}” already.`;
-}
-
-/** Cells that no record can take: they lie to the right of the last column. */
+/** Counts the non-empty cells to the right of the last column. */
 export function cellsBeyond({ columns }: Pick<RecordTable, 'columns'>, block: readonly (readonly string[])[]): number {
   return block.reduce(
     (sum, cells) => sum + cells.slice(Math.max(1, columns.length)).filter((cell) => cell.trim() !== '').length,
@@ -169,7 +168,7 @@ export function cellsBeyond({ columns }: Pick<RecordTable, 'columns'>, block: re
   );
 }
 
-/** Records out of a spreadsheet say their name in a field as well. */
+/** Fills a template with one row's cells. Imported records repeat their name in a field, so that field is set too. */
 function filled(
   record: string,
   { rows, columns, nameTitle }: RecordTable,

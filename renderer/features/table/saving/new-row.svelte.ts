@@ -1,13 +1,12 @@
-/** The row below the last record: a name that is typed there, or rows that are pasted, become records one after the other. */
+/** The state of the row below the last record. Names typed there and pasted rows become records, in order. */
 import { messageOf } from '../../../client/client.ts';
 
-/** Rows of cells. */
 type Block = readonly (readonly string[])[];
 
 interface NewRowPorts {
-  /** @returns why the one that was typed is not there; `null`: it is. */
+  /** @returns an error message, or `null` on success. */
   readonly add: (block: Block) => Promise<string | null>;
-  /** Cells that no record can take. */
+  /** Counts the cells to the right of the last column. */
   readonly beyond: (block: Block) => number;
 }
 
@@ -19,20 +18,20 @@ export class NewRowState {
 
   name = $state('');
   fault = $state<string | null>(null);
-  /** Pasted rows that would lose cells: people see that before anything is written. */
+  /** Pasted rows that are wider than the table and await confirmation. */
   asked = $state.raw<{ readonly block: Block; readonly beyond: number } | null>(null);
 
   constructor(ports: NewRowPorts) {
     this.#ports = ports;
   }
 
-  /** Begins the record that is named. An Enter too many begins no second one. */
+  /** Creates a record with the typed name. A repeated Enter is ignored. */
   async begin(): Promise<void> {
     const { name } = this;
     if (this.#isNaming || name.trim() === '') return;
     this.#isNaming = true;
     const fault = await this.#add([[name]]);
-    // What was typed since stays.
+    // Keep the characters typed during the write.
     if (fault === null && this.name.startsWith(name)) this.name = this.name.slice(name.length);
     this.#isNaming = false;
   }
@@ -43,7 +42,7 @@ export class NewRowState {
     else this.asked = { block: [...(this.asked?.block ?? []), ...block], beyond: (this.asked?.beyond ?? 0) + beyond };
   }
 
-  /** Without the cells that no record can take. */
+  /** Adds the pending rows without their surplus cells. */
   async accept(): Promise<void> {
     const { asked } = this;
     this.asked = null;
@@ -54,7 +53,7 @@ export class NewRowState {
     [this.name, this.fault, this.asked] = ['', null, null];
   }
 
-  /** What comes while others are added waits for them. */
+  /** Queues a block behind those that are still being added. */
   async #add(block: Block): Promise<string | null> {
     if (this.#waiting === 0) this.fault = null;
     this.#waiting += 1;

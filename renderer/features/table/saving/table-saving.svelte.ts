@@ -1,17 +1,18 @@
-/** How far the changes that were made in a table have come: the words that the badge of a record has, for all of them. */
+/** Writes a table's records and tracks the last write for the table's save badge. */
 import type { ApiEvent, CopyInfo, KeyName, Params, WriteResult } from '../../../../main/contract/index.ts';
 import type { App } from '../../../context/app.svelte.ts';
 import type { Unsubscribe } from '../../../client/client.ts';
 import { CopiesWatch } from '../../copies/copies-watch.ts';
 import { savedState, type SavedState } from '../../copies/saved-state.ts';
-import { putOrHere } from '../../../client/writing.ts';
+import { IdempotentWriter } from '../../editor/saving.svelte.ts';
 
 export class TableSaving {
   readonly #app: App;
+  readonly #writer: IdempotentWriter;
   readonly #unsubscribe: Unsubscribe;
-  readonly #copiesWatch = new CopiesWatch(() => this.#look());
-  #underWay = $state(0);
-  /** Of the last write; `null`: nothing was changed here. */
+  readonly #copiesWatch = new CopiesWatch(() => this.#fetchCopies());
+  #writesRunning = $state(0);
+  /** The last write, or `null` if there was none. */
   #last = $state.raw<{
     readonly name: KeyName;
     readonly context: string;
@@ -21,6 +22,7 @@ export class TableSaving {
 
   constructor(app: App) {
     this.#app = app;
+    this.#writer = new IdempotentWriter(app.client);
     this.#unsubscribe = app.onEvent((event) => this.#onEvent(event));
   }
 
@@ -29,9 +31,9 @@ export class TableSaving {
     this.#copiesWatch.close();
   }
 
-  /** @returns `null` while there is nothing to say: nothing was changed here. */
+  /** @returns `null` until the user changes something. */
   state({ isTyped, failed }: { readonly isTyped: boolean; readonly failed: boolean }): SavedState | null {
-    const saving = this.#underWay > 0;
+    const saving = this.#writesRunning > 0;
     if (this.#last === null && !saving && !isTyped && !failed) return null;
     return savedState({
       saving,
@@ -46,9 +48,9 @@ export class TableSaving {
   }
 
   async put(params: Params<'put'>): Promise<WriteResult> {
-    this.#underWay += 1;
+    this.#writesRunning += 1;
     try {
-      const result = await putOrHere(this.#app.client, params);
+      const result = await this.#writer.put(params);
       const { bucket, key } = params;
       this.#last = {
         name: { bucket, key },
@@ -59,7 +61,7 @@ export class TableSaving {
       this.#copiesWatch.soon();
       return result;
     } finally {
-      this.#underWay -= 1;
+      this.#writesRunning -= 1;
     }
   }
 
@@ -69,8 +71,8 @@ export class TableSaving {
       this.#last = { ...last, copies: event.copies };
   }
 
-  /** A write is answered when it has enough copies; the others come later. */
-  async #look(): Promise<boolean> {
+  /** A write returns once it has a quorum; the remaining copies follow. @returns whether the copies are complete. */
+  async #fetchCopies(): Promise<boolean> {
     const last = this.#last;
     if (last === null) return true;
     const placement = await this.#app.client.placement(last.name).catch(() => null);

@@ -1,35 +1,40 @@
 /**
- * A table that somebody works in, with what they do there. It outlives its screen for as long as something in it
- * is not saved: that is shown again, and can be saved, when they come back.
+ * An open table with its selection, edits and drafts. A session outlives its screen while it has unsaved cells, so the
+ * user finds them again on returning.
  */
 import { untrack } from 'svelte';
 import { visible } from '../../../../main/shared/visible.ts';
-import type { FolderLook } from '../folder-memory.ts';
+import { newWriteId } from '../../../../main/shared/write-id.ts';
+import { readKey } from '../../../client/reading.ts';
 import type { App } from '../../../context/app.svelte.ts';
+import { DraftSlot } from '../../editor/draft-slot.svelte.ts';
+import { cellsPrefix, type DraftStorage } from '../../editor/drafts.ts';
+import type { FolderLook } from '../folder-memory.ts';
+import { RecordTable } from '../record-table.svelte.ts';
+import type { FieldChange } from '../save-field.ts';
+import { CELLS_FORMAT } from './cell-drafts.ts';
 import { CellEditing, type Told } from './cell-editing.svelte.ts';
 import { CellMark } from './cell-mark.svelte.ts';
-import { CellDrafts, type DraftPage } from './cell-drafts.ts';
-import { readKey } from '../../../client/reading.ts';
-import { RecordTable } from '../record-table.svelte.ts';
+import { t } from './messages.ts';
 import { TableSaving } from './table-saving.svelte.ts';
 
 export interface TableOpening {
   readonly look: FolderLook;
-  /** Says on another screen what is not saved here. */
-  readonly tell: (words: string, saveAgain: () => void) => void;
-  /** Says what became of changes that were saved later than they were made, also by the window after. */
-  readonly tellLater: (told: Told, takeBack: (() => void) | null) => void;
-  /** Keeps what is not saved when the window closes. */
-  readonly page: DraftPage;
+  /** Reports unsaved cells after the user has left the table. */
+  readonly tell: (text: string, saveAgain: () => void) => void;
+  /** Reports the result of changes that were saved late: by a retry, or from a closed window's draft. */
+  readonly tellLater: (notice: Told, undo: (() => void) | null) => void;
+  readonly page: Pick<Window, 'addEventListener' | 'removeEventListener'> & { readonly localStorage: DraftStorage };
 }
 
-/** By folder, the tables that are left. The code of tables comes in later than the app, so the app does not hold them. */
-const left = new WeakMap<App, Map<string, TableSession>>();
+/** Kept outside `App`, because the table's code is loaded lazily. */
+const backgroundByApp = new WeakMap<App, Map<string, TableSession>>();
 
-export function leftTables(app: App): Map<string, TableSession> {
-  const known = left.get(app) ?? new Map<string, TableSession>();
-  left.set(app, known);
-  return known;
+/** The sessions whose screen is closed, by bucket. */
+export function backgroundSessions(app: App): Map<string, TableSession> {
+  const sessions = backgroundByApp.get(app) ?? new Map<string, TableSession>();
+  backgroundByApp.set(app, sessions);
+  return sessions;
 }
 
 export class TableSession {
@@ -37,89 +42,104 @@ export class TableSession {
   readonly mark: CellMark;
   readonly saving: TableSaving;
   readonly editing: CellEditing;
-  #isLeft = $state(false);
+  readonly #drafts: DraftSlot<readonly FieldChange[]>;
+  readonly #report: (notice: Told | null) => void;
+  #isInBackground = $state(false);
 
-  constructor(app: App, bucket: string, look: FolderLook) {
-    this.table = new RecordTable(app, bucket, look);
-    this.mark = new CellMark(this.table);
-    const saving = new TableSaving(app);
-    this.saving = saving;
-    this.editing = new CellEditing(this.table, this.mark, {
-      read: (name) => readKey(app.client, name),
-      put: (params) => saving.put(params),
-      hold: (text) => app.moves.hold(text),
-    });
-  }
-
-  /** As it was left, or new. */
-  static open(app: App, bucket: string, opening: TableOpening): TableSession {
-    const known = leftTables(app).get(bucket);
-    leftTables(app).delete(bucket);
-    if (known !== undefined) known.#isLeft = false;
-    return known ?? TableSession.#begin(app, bucket, opening);
-  }
-
-  /** The screen is gone. */
-  leave(app: App): void {
-    this.editing.commit();
-    leftTables(app).set(this.table.bucket, this);
-    this.#isLeft = true;
-  }
-
-  /** A window before this one has closed with changes that were not saved. */
-  async #resume(drafts: CellDrafts): Promise<void> {
-    const changes = await drafts.adopt();
-    const told = changes.length === 0 ? null : await this.editing.resume(changes);
-    if (told !== null) this.editing.tellLater(told);
-  }
-
-  /** Apart from the screen that opens it, whose end would end all that is derived here. */
-  static #begin(app: App, bucket: string, { look, tell, tellLater, page }: TableOpening): TableSession {
-    let session: TableSession | undefined;
-    const end = $effect.root(() => {
-      const begun = new TableSession(app, bucket, look);
-      session = begun;
-      const { editing, table } = begun;
-      editing.tellLater = (told) => {
-        const { step } = told;
-        tellLater(told, step === undefined ? null : () => void editing.takeBack(step));
-      };
-      const drafts = new CellDrafts(page, app.status?.team?.teamId ?? '', bucket);
-      const stop = app.onReconnect(() => editing.tryAgain());
-      const isRead = $derived(!table.loading && table.error === null);
-      let isResumed = false;
-      $effect(() => {
-        if (!isRead || isResumed) return;
-        isResumed = true;
-        untrack(() => void begun.#resume(drafts));
-      });
-      $effect(() => drafts.keepSoon(editing.owing));
-      const isOver = $derived(begun.#isLeft && editing.isSettled);
-      const isOwed = $derived(begun.#isLeft && editing.failed > 0);
-      $effect(() => {
-        if (!isOver) return;
-        // An effect cannot end the root that it runs in.
-        queueMicrotask(() => {
-          if (leftTables(app).get(bucket) !== begun || !editing.isSettled) return;
-          leftTables(app).delete(bucket);
-          stop();
-          table.close();
-          drafts.close();
-          begun.saving.close();
-          end();
-        });
-      });
-      $effect(() => {
-        if (isOwed)
-          untrack(() =>
-            tell(
-              `Not saved yet in ${visible(bucket)}: ${editing.failed.toLocaleString()} ${editing.failed === 1 ? 'change' : 'changes'}. ${editing.unsaved[0]?.trouble ?? ''}`,
-              () => editing.tryAgain(),
-            ),
-          );
-      });
-    });
-    if (session === undefined) throw new Error('A root runs at once.');
+  /** Resumes the folder's background session, or starts a new one. */
+  static open(app: App, bucket: string, options: TableOpening): TableSession {
+    let session = backgroundSessions(app).get(bucket);
+    backgroundSessions(app).delete(bucket);
+    if (session === undefined) {
+      // An effect root of its own keeps the session reactive after its screen is destroyed.
+      const destroy = $effect.root(() => void (session = new TableSession(app, bucket, options, () => destroy())));
+    }
+    // eslint-disable-next-line ringleaf/no-bare-text -- A programming error, never displayed.
+    if (session === undefined) throw new Error('$effect.root must run synchronously.');
+    session.#isInBackground = false;
     return session;
   }
+
+  private constructor(app: App, bucket: string, { look, tell, tellLater, page }: TableOpening, destroy: () => void) {
+    const table = (this.table = new RecordTable(app, bucket, look));
+    this.mark = new CellMark(table);
+    this.saving = new TableSaving(app);
+    this.#report = (notice) => {
+      const step = notice?.step;
+      if (notice !== null) tellLater(notice, step === undefined ? null : () => void editing.takeBack(step));
+    };
+    const editing = (this.editing = new CellEditing(table, this.mark, {
+      read: (name) => readKey(app.client, name),
+      put: (params) => this.saving.put(params),
+      hold: (text) => app.moves.hold(text),
+      onRetried: this.#report,
+    }));
+    const drafts = (this.#drafts = new DraftSlot({
+      storage: page.localStorage,
+      life: app.life,
+      format: CELLS_FORMAT,
+      prefix: cellsPrefix(app.status?.team?.teamId ?? '', bucket),
+      suffix: newWriteId(),
+    }));
+    const onPageHide = (): void => drafts.flush(orNull(editing.unsavedChanges(true)));
+    page.addEventListener('pagehide', onPageHide);
+    const unsubscribe = app.onReconnect(() => editing.tryAgain());
+
+    const isLoaded = $derived(!table.loading && table.error === null);
+    let isRestored = false;
+    $effect(() => {
+      if (!isLoaded || isRestored) return;
+      isRestored = true;
+      untrack(() => void this.#restoreDrafts());
+    });
+    $effect(() => {
+      const { unsavedChanges } = editing;
+      drafts.storeSoon(() => orNull(unsavedChanges(false)));
+    });
+
+    const hasFailed = $derived.by(() => this.#isInBackground && editing.failed > 0);
+    $effect(() => {
+      if (!hasFailed) return;
+      untrack(() => {
+        const reason = editing.unsaved[0]?.trouble ?? '';
+        tell(t('unsavedInFolder', { folder: visible(bucket), count: editing.failed, reason }), () =>
+          editing.tryAgain(),
+        );
+      });
+    });
+
+    const isFinished = $derived.by(() => this.#isInBackground && editing.isSettled);
+    $effect(() => {
+      if (!isFinished) return;
+      // An effect cannot destroy the root that it runs in.
+      queueMicrotask(() => {
+        if (backgroundSessions(app).get(bucket) !== this || !editing.isSettled) return;
+        backgroundSessions(app).delete(bucket);
+        unsubscribe();
+        page.removeEventListener('pagehide', onPageHide);
+        table.close();
+        drafts.flush();
+        this.saving.close();
+        destroy();
+      });
+    });
+  }
+
+  /** Call when the table's screen closes. */
+  leave(app: App): void {
+    this.editing.commit();
+    backgroundSessions(app).set(this.table.bucket, this);
+    this.#isInBackground = true;
+  }
+
+  /** Applies the changes that closed windows left unsaved, one per cell. */
+  async #restoreDrafts(): Promise<void> {
+    const changes = (await this.#drafts.adopt()).flat();
+    const byCell = new Map(changes.map((change) => [JSON.stringify([change.seen.key, change.column]), change]));
+    if (byCell.size > 0) this.#report(await this.editing.resume([...byCell.values()]));
+  }
+}
+
+function orNull(changes: readonly FieldChange[]): readonly FieldChange[] | null {
+  return changes.length === 0 ? null : changes;
 }

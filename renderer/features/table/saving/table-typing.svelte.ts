@@ -1,164 +1,93 @@
-/**
- * What others type in the records of a table before they save it, and what is typed in a cell here,
- * told to them. It is told as changes of the record's text, as from the record itself: so a table,
- * a form and a source of one record show each other's.
- */
-import type { Api, ApiEvent, TypingWindow } from '../../../../main/contract/index.ts';
+/** Live typing in a table: publishes the cell being edited, and shows other windows' unsaved typing in each record. */
 import { offsetOf } from '../../forms/places.ts';
 import { formMarks, NO_MARKS, type FormMarks } from '../../text/form-marks.ts';
+import { ALL_KEYS, TypingChannel, type TypingPorts } from '../../text/typing-channel.svelte.ts';
 import { NOTHING_TYPED, textsOf, unsavedOf, withSaved, type SavedText } from '../../text/unsaved.ts';
-import { newWriteId } from '../../../../main/shared/write-id.ts';
 import type { TableRow } from '../rows.ts';
-import type { App } from '../../../context/app.svelte.ts';
-import type { Unsubscribe } from '../../../client/client.ts';
-import { ALL_KEYS, REPEAT_MS, TELL_MS } from '../../editor/live-typing.svelte.ts';
 
-/** A cell that is left is shown until its save has come to the others, so that it does not turn back for a moment. */
-const SAVED_MS = 2_000;
+/** A committed cell stays published this long, so that it does not flicker back before its save arrives. */
+const LINGER_MS = 2_000;
 
-export type TableTypingPorts = Pick<App, 'onEvent' | 'onReconnect' | 'status'> & {
-  readonly client: Pick<Api, 'sayTyping'> | App['client'];
-};
-
-export interface TypedCell {
-  /** The record as it is saved. */
+export interface EditedCell {
+  /** The saved record. */
   readonly row: TableRow;
   readonly column: string;
-  /** The record with what is typed; the same while that is no value yet. */
+  /** The record's text with the typed value; unchanged while the input is invalid. */
   readonly text: string;
 }
 
 export class TableTyping {
-  readonly #ports: TableTypingPorts;
-  readonly #bucket: string;
-  readonly #window = newWriteId();
-  readonly #unsubscribes: readonly Unsubscribe[];
-  readonly #repeating: ReturnType<typeof setInterval>;
-  /** By key; `ALL_KEYS`: other tables. */
-  #others = $state.raw<ReadonlyMap<string, readonly TypingWindow[]>>(new Map());
-  #cell: TypedCell | null = null;
-  /** The same, also when it has been left. */
-  #last: TypedCell | null = null;
+  readonly #channel: TypingChannel;
+  /** By key, the timers that withdraw committed cells. */
+  readonly #lingering = new Map<string, ReturnType<typeof setTimeout>>();
+  #cell: EditedCell | null = null;
+  /** Like `#cell`, but kept after the cell is left. */
+  #lastCell: EditedCell | null = null;
   #saved: readonly SavedText[] = [];
-  #timer: ReturnType<typeof setTimeout> | undefined;
-  readonly #leaving = new Map<string, ReturnType<typeof setTimeout>>();
 
-  constructor(ports: TableTypingPorts, bucket: string) {
-    [this.#ports, this.#bucket] = [ports, bucket];
-    this.#unsubscribes = [ports.onEvent((event) => this.#onEvent(event)), ports.onReconnect(() => this.#begin())];
-    this.#repeating = setInterval(() => this.#repeat(), REPEAT_MS);
-    this.#begin();
+  constructor(ports: TypingPorts, bucket: string) {
+    const keepAlive = (): void => {
+      this.#channel.publish(ALL_KEYS, NOTHING_TYPED);
+      this.#publishCell();
+    };
+    this.#channel = new TypingChannel(ports, { bucket: () => bucket, isSubscribed: () => true, keepAlive });
+    keepAlive();
   }
 
   close(): void {
-    clearInterval(this.#repeating);
-    clearTimeout(this.#timer);
-    for (const unsubscribe of this.#unsubscribes) unsubscribe();
-    for (const [key, timer] of this.#leaving) {
-      clearTimeout(timer);
-      this.#say(key, null);
-    }
-    if (this.#cell !== null) this.#say(this.#cell.row.key, null);
-    this.#say(ALL_KEYS, null);
+    this.#channel.close();
+    for (const key of [...this.#lingering.keys()]) this.#withdraw(key);
+    if (this.#cell !== null) this.#withdraw(this.#cell.row.key);
+    this.#withdraw(ALL_KEYS);
   }
 
-  /** What others make of a record. */
   marksIn({ key, text }: TableRow): FormMarks {
-    const windows = this.#others.get(key);
-    if (windows === undefined || text === undefined) return NO_MARKS;
+    const windows = this.#channel.others.filter((other) => other.key === key);
+    if (windows.length === 0 || text === undefined) return NO_MARKS;
     return formMarks(text, text, textsOf(withSaved([], text, null), windows));
   }
 
-  /** Call when something is typed in a cell. */
-  tell(cell: TypedCell): void {
+  /** Call whenever the text in the cell editor changes. */
+  tell(cell: EditedCell): void {
     const { row } = cell;
-    const before = this.#last;
-    if (this.#cell !== null && this.#cell.row.key !== row.key) this.leave(() => undefined);
+    if (this.#cell !== null && this.#cell.row.key !== row.key) this.#withdraw(this.#cell.row.key);
     if (row.text !== undefined && row.text !== this.#saved[0]?.text) {
-      // What this table has just saved, others may not have read yet.
-      const isOwn = before?.row.key === row.key && before.text === row.text;
-      this.#saved = withSaved(isOwn ? this.#saved : [], row.text, isOwn ? this.#self : null);
+      // Other windows may not have read this table's last save yet, so keep the text before it.
+      const isOwn = this.#lastCell?.row.key === row.key && this.#lastCell.text === row.text;
+      this.#saved = withSaved(isOwn ? this.#saved : [], row.text, isOwn ? this.#channel.memberId : null);
     }
-    clearTimeout(this.#leaving.get(row.key));
-    this.#leaving.delete(row.key);
-    this.#cell = this.#last = cell;
-    this.#timer ??= setTimeout(() => {
-      this.#timer = undefined;
-      this.#sayCell();
-    }, TELL_MS);
+    this.#stopLingering(row.key);
+    this.#cell = cell;
+    this.#lastCell = cell;
+    this.#channel.throttled(() => this.#publishCell());
   }
 
-  /** The cell is left. @param textOf The text that a record has here by now: with what was typed, or without. */
+  /** Call when the cell editor closes. @param textOf A record's current text, which shows whether the cell was committed. */
   leave(textOf: (key: string) => string | undefined): void {
     const cell = this.#cell;
     if (cell === null) return;
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
     this.#cell = null;
     const { key } = cell.row;
-    const now = textOf(key);
-    if (now !== cell.text || now === cell.row.text) return this.#say(key, null);
-    this.#say(key, unsavedOf(cell.text, this.#saved, this.#self, null));
-    this.#leaving.set(
-      key,
-      setTimeout(() => {
-        this.#leaving.delete(key);
-        this.#say(key, null);
-      }, SAVED_MS),
-    );
+    if (textOf(key) !== cell.text || cell.text === cell.row.text) return this.#withdraw(key);
+    this.#channel.publish(key, unsavedOf(cell.text, this.#saved, this.#channel.memberId, null));
+    const timer = setTimeout(() => this.#withdraw(key), LINGER_MS);
+    this.#lingering.set(key, timer);
   }
 
-  get #self(): string {
-    return this.#ports.status?.memberId ?? '';
-  }
-
-  #begin(): void {
-    this.#others = new Map();
-    this.#repeat();
-  }
-
-  #repeat(): void {
-    this.#say(ALL_KEYS, NOTHING_TYPED);
-    this.#sayCell();
-  }
-
-  #sayCell(): void {
-    if (this.#cell === null || this.#others.size === 0) return;
+  #publishCell(): void {
+    if (this.#cell === null || this.#channel.others.length === 0) return;
     const { row, column, text } = this.#cell;
-    this.#say(row.key, unsavedOf(text, this.#saved, this.#self, offsetOf(text, { field: column }, Infinity) ?? null));
+    const cursor = offsetOf(text, { field: column }, Infinity) ?? null;
+    this.#channel.publish(row.key, unsavedOf(text, this.#saved, this.#channel.memberId, cursor));
   }
 
-  #say(key: string, unsaved: TypingWindow['unsaved'] | null): void {
-    const said = this.#ports.client.sayTyping({ bucket: this.#bucket, key, window: this.#window, unsaved });
-    // Without it others see what is typed here once it is saved.
-    said.then(
-      (windows) => windows.forEach((one) => this.#isKnown(one) || this.#take(one)),
-      () => undefined,
-    );
+  #withdraw(key: string): void {
+    this.#stopLingering(key);
+    this.#channel.publish(key, null);
   }
 
-  #isKnown({ key, window }: TypingWindow): boolean {
-    return this.#others.get(key)?.some((other) => other.window === window) === true;
-  }
-
-  #onEvent(event: ApiEvent): void {
-    if (event.type !== 'typing' || event.bucket !== this.#bucket) return;
-    const { key, member, window, unsaved } = event;
-    this.#take({ key, member, window, unsaved });
-  }
-
-  #take({
-    key,
-    member,
-    window,
-    unsaved,
-  }: Omit<TypingWindow, 'unsaved'> & { readonly unsaved: TypingWindow['unsaved'] | null }): void {
-    if (window === this.#window) return;
-    const rest = (this.#others.get(key) ?? []).filter((other) => other.window !== window);
-    const next = new Map(this.#others);
-    if (unsaved !== null) next.set(key, [...rest, { key, member, window, unsaved }]);
-    else if (rest.length > 0) next.set(key, rest);
-    else next.delete(key);
-    this.#others = next;
+  #stopLingering(key: string): void {
+    clearTimeout(this.#lingering.get(key));
+    this.#lingering.delete(key);
   }
 }

@@ -1,4 +1,4 @@
-/** Texts that Windows saved in another encoding, as the window shows, compares and merges them. */
+/** How the window shows, compares and merges texts in legacy encodings. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseSource, placeOf } from '../../../../../main/shared/merge/json-source.ts';
@@ -16,7 +16,7 @@ const cafe = sibling('a:1', 'Q2Fm6Q==', {
 });
 const bytes = sibling('b:1', '/wEC', { encoding: 'base64', contentType: 'application/octet-stream' });
 
-test('CL-160 the window gets text, in UTF-8 once saved', () => {
+test('CL-160 a legacy encoding is decoded, and saved as UTF-8', () => {
   const { value, encoding, contentType } = asText(cafe);
   assert.deepEqual([value, encoding, contentType], ['Café', 'utf8', 'text/plain']);
   assert.deepEqual(asText(bytes), bytes);
@@ -35,7 +35,7 @@ test('CL-160 texts in two encodings merge and compare as texts', () => {
   assert.deepEqual([beside.kind, beside.columns.map(({ value }) => value)], ['binary', ['Q2Fm6Q==', '/wEC']]);
 });
 
-test('CL-175 each encoding shows what it makes of the text', () => {
+test('CL-175 each charset choice previews its decoded text', () => {
   const privet = Uint8Array.of(0x61, 0x0a, 0x31, 0x20, 0xcf, 0xf0, 0xe8, 0xe2, 0xe5, 0xf2, 0x0a, 0xff);
   const choices = new Map(charsetChoices(privet).map(({ charset, sample }) => [charset, sample]));
   assert.deepEqual(
@@ -57,7 +57,7 @@ test('CL-175 each encoding shows what it makes of the text', () => {
   });
 });
 
-test('CL-162 a mark before JSON is passed over and stays', () => {
+test('CL-162 a byte order mark before JSON is skipped and preserved', () => {
   const text = '\ufeff{"a": 1,\n b}';
   const parsed = parseSource(text);
   assert.ok('fault' in parsed);

@@ -1,9 +1,10 @@
-/** Which devices count as copies of the open version while a teammate is off. */
+/** Which devices count as copies of the open version while a teammate is offline. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
 import type { Placement } from '../../../../../main/contract/index.ts';
+import type { EntryContext } from '../../../../../renderer/features/editor/entry-context.ts';
 import { reading, sibling } from '../conflicts/support.ts';
 
 const { EntryCopies } = await import('../../../../../renderer/features/editor/entry-copies.svelte.ts');
@@ -26,19 +27,18 @@ async function holdersOf(
     ...known,
   };
   const copies = new EntryCopies({
-    client: { placement: () => Promise.resolve(placement) },
+    app: { client: { placement: () => Promise.resolve(placement) }, status: { memberId: 'self' } },
     name: () => ({ bucket: 'notes', key: 'List.md' }),
     text: { read: reading([current]), current },
-    selfId: () => 'self',
-    look: () => Promise.resolve(),
-  });
-  copies.now();
+    refresh: () => Promise.resolve(),
+  } as unknown as EntryContext);
+  copies.refreshNow();
   await turn();
   copies.close();
   return copies.all?.map(({ member }) => member);
 }
 
-test('WN-154 a writer that is off counts as a copy', async () => {
+test('WN-154 an offline writer counts as a copy', async () => {
   assert.deepEqual(await holdersOf('ben', ['ben']), ['self', 'ben']);
 });
 
@@ -51,7 +51,7 @@ test('WN-154 a version that no other device has keeps its warning', async () => 
   assert.deepEqual(await holdersOf('ben', []), ['self'], 'the writer answers without it');
 });
 
-test('WN-154 copies are unknown while a device that may have the version is off', async () => {
+test('WN-154 copies are unknown while a possible holder is offline', async () => {
   assert.equal(await holdersOf('self', ['ben']), undefined, 'an older note of this device');
   assert.equal(await holdersOf('cleo', ['ben', 'cleo']), undefined, 'the writer is not a primary');
 });

@@ -1,15 +1,15 @@
-/** What is typed in an open key and not saved. */
+/** Drafts of an open key. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { open, settle, TEXT } from './open-entry.ts';
 
 const FULL_DISK = { code: 'STORE_READ_ONLY', message: 'The disk is full.' };
 
-test('LV-11 a text that is had back takes the place of nothing that is not saved', async (context) => {
+test('LV-11 undoing a discard never replaces unsaved edits', async (context) => {
   const { entry, api, after, theirs } = await open(context);
   entry.edit(TEXT.replace('two', 'mine'), 'source', true);
   await theirs(TEXT.replace('two', 'theirs'));
-  const haveBack = entry.takeElsewhere();
+  const haveBack = entry.takeRemote();
   const since = `${entry.text}since`;
   entry.edit(since, 'source', true);
   api.failures = [FULL_DISK];
@@ -20,17 +20,17 @@ test('LV-11 a text that is had back takes the place of nothing that is not saved
   assert.deepEqual([entry.text, api.values()], [TEXT.replace('two', 'mine'), [since]]);
 });
 
-test('FM-12 what is no value yet outlives what others save', async (context) => {
+test('FM-12 invalid input survives a remote save', async (context) => {
   const held = [{ field: 'count', part: 'value', typed: '12 pieces', why: 'This is no number.' }];
   const { entry, drafts, after, theirs } = await open(context, {
     draft: { text: TEXT, contentType: 'text/plain', context: 'c0', held },
   });
   await theirs(`${TEXT}four\n`);
   await after(1_000);
-  assert.deepEqual([entry.text, entry.heldTexts, drafts.size], [`${TEXT}four\n`, held, 1]);
+  assert.deepEqual([entry.text, entry.invalidInputs, drafts.size], [`${TEXT}four\n`, held, 1]);
 });
 
-test('LV-5 an empty note whose first save failed is no version beside what is typed later', async (context) => {
+test('LV-5 a failed save of an empty note creates no sibling later', async (context) => {
   const { app, entry, api, after, again } = await open(context, {
     there: [],
     begun: { kind: 'note', text: undefined, isWanted: true },

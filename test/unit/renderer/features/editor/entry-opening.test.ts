@@ -1,4 +1,3 @@
-/** A key that is being opened. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { open, settle } from './open-entry.ts';

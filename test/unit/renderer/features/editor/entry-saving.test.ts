@@ -1,4 +1,4 @@
-/** Saves of an open key that fail, or that something else comes in between. */
+/** Saves that fail or are interrupted. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { sibling } from '../conflicts/support.ts';
@@ -6,7 +6,7 @@ import { draftOf, open, TEXT } from './open-entry.ts';
 
 const FULL_DISK = { code: 'STORE_READ_ONLY', message: 'The disk is full.' };
 
-test('LV-5 a draft that its person saves is retried too', async (context) => {
+test('LV-5 a manually saved draft is retried too', async (context) => {
   const { entry, api, after } = await open(context, { draft: draftOf('ONE\n') });
   api.failures = [FULL_DISK];
   await entry.save();
@@ -15,7 +15,7 @@ test('LV-5 a draft that its person saves is retried too', async (context) => {
   assert.deepEqual([api.values(), entry.saveError], [[TEXT.replace('one', 'ONE')], null]);
 });
 
-test('LV-11 a text that is given up while it is saved leaves no failure behind', async (context) => {
+test('LV-11 discarding a text during its save leaves no error', async (context) => {
   const { entry, api, after, holdWrites } = await open(context);
   api.failures = [FULL_DISK];
   const goOn = holdWrites();
@@ -28,7 +28,7 @@ test('LV-11 a text that is given up while it is saved leaves no failure behind',
   assert.equal(api.writes.length, 1);
 });
 
-test('LV-11 a text that was given up goes also if its save had come through', async (context) => {
+test('LV-11 a discarded text is removed even if its save arrived', async (context) => {
   const { entry, api, after, tell } = await open(context);
   api.lost = 1;
   entry.edit(`${TEXT}a`, 'source', true);
@@ -40,26 +40,26 @@ test('LV-11 a text that was given up goes also if its save had come through', as
   assert.deepEqual([entry.text, entry.dirty, api.values()], [TEXT, false, [TEXT]]);
 });
 
-test('LV-11 a save that comes through after its text was given up for another is a version', async (context) => {
+test('LV-11 a save that arrives after a discard becomes a sibling', async (context) => {
   const { entry, api, after, theirs, tell } = await open(context);
   api.failures = [FULL_DISK];
   const mine = TEXT.replace('two', 'mine');
   entry.edit(mine, 'source', true);
   await after(1_000);
   await theirs(TEXT.replace('two', 'theirs'));
-  entry.takeElsewhere();
+  entry.takeRemote();
   api.intrude(mine);
   await tell();
-  assert.deepEqual([entry.inConflict, entry.elsewhere, entry.dirty], [true, null, false]);
+  assert.deepEqual([entry.inConflict, entry.remoteVersion, entry.dirty], [true, null, false]);
 });
 
-test('WN-163 a new note is saved before it gets another title, though nothing stands in it', async (context) => {
+test('WN-163 an empty new note is saved before it is renamed', async (context) => {
   const { entry, api } = await open(context, { there: [], begun: { kind: 'note', text: undefined, isWanted: true } });
   assert.equal(await entry.settle(), true);
   assert.deepEqual(api.values(), ['']);
 });
 
-test('LV-3 a new note that somebody else began too needs no save', async (context) => {
+test('LV-3 a new note that someone else also created needs no save', async (context) => {
   const { entry, api, after, theirs } = await open(context, {
     there: [],
     begun: { kind: 'note', text: undefined, isWanted: true },
@@ -72,7 +72,7 @@ test('LV-3 a new note that somebody else began too needs no save', async (contex
   assert.equal(api.writes.length, before);
 });
 
-test('CL-175 an encoding that cannot be saved keeps nothing else waiting', async (context) => {
+test('CL-175 a failed charset change does not block other saves', async (context) => {
   const there = sibling('ada:1', 'z/Do4uXy', {
     encoding: 'base64',
     text: { value: 'Ïðèâåò', charset: 'windows-1252', isGuess: true },
@@ -93,7 +93,7 @@ test('CL-175 an encoding that cannot be saved keeps nothing else waiting', async
   }
 });
 
-test('LV-5 an empty note that its person has saved is tried again', async (context) => {
+test('LV-5 a manual save of an empty note is retried', async (context) => {
   const { entry, api, after } = await open(context, { there: [] });
   api.failures = [FULL_DISK];
   await entry.save();

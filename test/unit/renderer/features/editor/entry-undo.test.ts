@@ -23,7 +23,7 @@ interface Case {
   readonly theirs: (text: string) => string;
 }
 
-/** What is saved after one person has saved a change, another has changed that, and the first presses undo. */
+/** Returns the saved text after one person saves a change, another edits it, and the first presses undo. */
 async function undoneAfter(context: TestContext, { before, contentType, mine, theirs }: Case): Promise<string> {
   const opened = await open(context, { there: [sibling('ada:1', before, { contentType })] });
   opened.entry.edit(mine(before), 'part', false);
@@ -71,7 +71,7 @@ function shown(text: string): string {
   return items?.map(({ text: words, done }) => `${done ? 'x' : '-'} ${words}`).join(', ') ?? 'broken';
 }
 
-test('WN-131 undo of a moved item takes along what others did to it', async (context) => {
+test('WN-131 undoing a move keeps remote edits of the item', async (context) => {
   const mine = (text: string): string => moveItem(text, MILK, 1);
   const cases: readonly (readonly [(text: string) => string, string])[] = [
     [(text) => setItemText(text, MILK, 'Oat milk'), '- Oat milk, - Bread, - Eggs'],
@@ -99,7 +99,7 @@ test('WN-131 undo of an added item leaves others’ items', async (context) => {
   assert.equal(shown(after), '- Milk, - Rice, - Bread, - Eggs');
 });
 
-test('WN-131 what others did too, before it was saved here, is no step', async (context) => {
+test('WN-131 an edit that others also made is no undo step', async (context) => {
   const { entry, after, theirs } = await open(context, {
     there: [sibling('ada:1', RECORD, { contentType: JSON_TYPE })],
   });
@@ -115,7 +115,7 @@ test('WN-131 what others did too, before it was saved here, is no step', async (
   assert.equal(entry.text, RECORD.replace('100', '200').replace('Lamp', 'Light'));
 });
 
-test('WN-131 an older step is taken back though others changed the latest', async (context) => {
+test('WN-131 an older step can be undone after others changed the latest', async (context) => {
   const { entry, after, theirs } = await open(context, {
     there: [sibling('ada:1', RECORD, { contentType: JSON_TYPE })],
   });
@@ -127,7 +127,7 @@ test('WN-131 an older step is taken back though others changed the latest', asyn
   assert.deepEqual([entry.text, entry.canUndo], [RECORD.replace('100', '300'), false]);
 });
 
-test('WN-131 words typed on after a save are taken back where others wrote in that line', async (context) => {
+test('WN-131 typing after a save is undone although others edited the line', async (context) => {
   const { entry, after, theirs } = await open(context, {
     there: [sibling('ada:1', NOTE, { contentType: 'text/markdown' })],
   });

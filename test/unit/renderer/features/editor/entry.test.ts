@@ -1,4 +1,4 @@
-/** The open key: what is saved by itself, and what others save meanwhile. */
+/** Autosave, drafts and remote changes in an open key. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { sibling } from '../conflicts/support.ts';
@@ -15,7 +15,7 @@ test('LV-1 typed text is saved after a second', async (context) => {
   assert.deepEqual([api.values(), entry.dirty], [[`${TEXT}ab`], false]);
 });
 
-test('LV-3 loading, and taking over what others saved, saves nothing', async (context) => {
+test('LV-3 loading and merging remote changes start no save', async (context) => {
   const { entry, api, after, theirs } = await open(context);
   await after(10_000);
   await theirs(`${TEXT}four\n`);
@@ -23,12 +23,12 @@ test('LV-3 loading, and taking over what others saved, saves nothing', async (co
   assert.deepEqual([entry.text, api.writes.length], [`${TEXT}four\n`, 0]);
 });
 
-test('LV-2 undo takes back the own part of a join', async (context) => {
+test('LV-2 undo after a merge reverts only the local edit', async (context) => {
   const { entry, api, after, theirs } = await open(context);
   entry.edit(TEXT.replace('three', 'three, mine'), 'source', true);
   await theirs(TEXT.replace('one', 'one, theirs'));
   const both = TEXT.replace('one', 'one, theirs').replace('three', 'three, mine');
-  assert.deepEqual([entry.text, entry.elsewhere], [both, null]);
+  assert.deepEqual([entry.text, entry.remoteVersion], [both, null]);
   await after(1_000);
   assert.deepEqual(api.values(), [both], 'one version, of both');
   entry.undo();
@@ -41,17 +41,17 @@ test('LV-4 two edits of one line wait for a decision', async (context) => {
   entry.edit(TEXT.replace('two', 'mine'), 'source', true);
   await theirs(TEXT.replace('two', 'theirs'));
   await after(10_000);
-  assert.deepEqual([entry.elsewhere !== null, api.writes.length, entry.text.includes('mine')], [true, 0, true]);
+  assert.deepEqual([entry.remoteVersion !== null, api.writes.length, entry.text.includes('mine')], [true, 0, true]);
   entry.keepMine();
   await settle();
   assert.deepEqual(api.values(), [TEXT.replace('two', 'theirs'), TEXT.replace('two', 'mine')]);
 });
 
-test('LV-4 a question that is open when the key is closed keeps both versions', async (context) => {
+test('LV-4 closing a key with an open conflict keeps both versions', async (context) => {
   const { entry, api, after, theirs } = await open(context);
   entry.edit(TEXT.replace('two', 'mine'), 'source', true);
   await theirs(TEXT.replace('two', 'theirs'));
-  entry.leave();
+  entry.flush();
   await after(10_000);
   assert.equal(api.writes.length, 0, 'the window is only hidden');
   entry.close();
@@ -70,7 +70,7 @@ test('LV-4 a decision holds also after a failed save', async (context) => {
       entry.edit(TEXT.replace('two', 'mine, more'), 'source', true);
       await theirs(TEXT.replace('two', 'theirs'));
       await after(10_000);
-      assert.deepEqual([entry.elsewhere !== null, api.values()], [true, [TEXT.replace('two', 'theirs')]]);
+      assert.deepEqual([entry.remoteVersion !== null, api.values()], [true, [TEXT.replace('two', 'theirs')]]);
       void entry[way]();
       await after(1_000);
       await after(1_000);
@@ -83,26 +83,26 @@ test('LV-4 a decision holds also after a failed save', async (context) => {
   }
 });
 
-test('LV-4 a deletion that somebody brought back here is no news to them', async (context) => {
+test('LV-4 a deletion restored in this window needs no decision', async (context) => {
   const { entry, api, tell } = await open(context);
   await api.delete({ ...NAME, context: api.read.context });
   await tell();
-  assert.deepEqual([entry.elsewhere !== null, entry.tombstone], [true, null]);
+  assert.deepEqual([entry.remoteVersion !== null, entry.tombstone], [true, null]);
   await entry.showRestored();
-  assert.deepEqual([entry.elsewhere, entry.tombstone !== null, entry.text], [null, true, '']);
+  assert.deepEqual([entry.remoteVersion, entry.tombstone !== null, entry.text], [null, true, '']);
 });
 
-test('LV-11 a text that was given up can be had back', async (context) => {
+test('LV-11 a discarded text can be brought back', async (context) => {
   const { entry, api, drafts, after, theirs } = await open(context);
   entry.edit(TEXT.replace('two', 'mine'), 'source', true);
   await theirs(TEXT.replace('two', 'theirs'));
-  const haveBack = entry.takeElsewhere();
+  const haveBack = entry.takeRemote();
   await after(1_000);
   assert.deepEqual([entry.text, entry.dirty, drafts.size], [TEXT.replace('two', 'theirs'), false, 0]);
   await haveBack?.();
   await after(10_000);
   assert.deepEqual(
-    [entry.text, entry.elsewhere !== null, api.writes.length, drafts.size],
+    [entry.text, entry.remoteVersion !== null, api.writes.length, drafts.size],
     [TEXT.replace('two', 'mine'), true, 0, 1],
   );
   entry.keepMine();
@@ -110,19 +110,19 @@ test('LV-11 a text that was given up can be had back', async (context) => {
   assert.equal(api.values().length, 2);
 });
 
-test('LV-11 with a text that was given up comes what is no value yet', async (context) => {
+test('LV-11 undoing a discard restores invalid input too', async (context) => {
   const { entry, theirs } = await open(context);
   const held = [{ field: 'price', part: 'value', typed: '12 pieces', why: 'This is no number.' }];
   entry.edit(TEXT.replace('two', 'mine'), 'source', true);
-  entry.keepHeld(held);
+  entry.storeInvalidInputs(held);
   await theirs(TEXT.replace('two', 'theirs'));
-  const haveBack = entry.takeElsewhere();
-  assert.deepEqual(entry.heldTexts, []);
+  const haveBack = entry.takeRemote();
+  assert.deepEqual(entry.invalidInputs, []);
   await haveBack?.();
-  assert.deepEqual(entry.heldTexts, held);
+  assert.deepEqual(entry.invalidInputs, held);
 });
 
-test('LV-11 a text that was given up for two versions comes back after their merge', async (context) => {
+test('LV-11 a text discarded for two siblings returns after their merge', async (context) => {
   const { entry, api, drafts, after, tell } = await open(context);
   const mine = TEXT.replace('two', 'mine');
   entry.edit(mine, 'source', true);
@@ -130,23 +130,23 @@ test('LV-11 a text that was given up for two versions comes back after their mer
   api.intrude(TEXT.replace('two', 'others'));
   api.read = { ...api.read, siblings: api.read.siblings.slice(-2) };
   await tell();
-  const haveBack = entry.takeElsewhere();
+  const haveBack = entry.takeRemote();
   assert.equal(drafts.size, 0);
   await haveBack?.();
   await after(1_000);
   assert.deepEqual([entry.inConflict, drafts.size], [true, 1], 'it waits, also for a later window');
   api.read = { ...api.read, siblings: api.read.siblings.slice(-1), context: 'merged' };
   await tell();
-  assert.deepEqual([entry.text, entry.elsewhere !== null], [mine, true]);
+  assert.deepEqual([entry.text, entry.remoteVersion !== null], [mine, true]);
 });
 
-test('LV-4 a contradiction that is taken back needs no decision', async (context) => {
+test('LV-4 a conflicting edit that is reverted needs no decision', async (context) => {
   const { entry, api, after, theirs } = await open(context);
   entry.edit(TEXT.replace('two', 'mine'), 'source', true);
   await theirs(TEXT.replace('two', 'theirs'));
   entry.undo();
   await after(1_000);
-  assert.deepEqual([entry.text, entry.elsewhere, api.writes.length], [TEXT.replace('two', 'theirs'), null, 0]);
+  assert.deepEqual([entry.text, entry.remoteVersion, api.writes.length], [TEXT.replace('two', 'theirs'), null, 0]);
 });
 
 test('LV-5 a failed save keeps the draft and is retried', async (context) => {
@@ -160,7 +160,7 @@ test('LV-5 a failed save keeps the draft and is retried', async (context) => {
   assert.equal(api.writes[0]?.writeId, api.writes[1]?.writeId, 'it is one write');
 });
 
-test('LV-5 a save whose answer was lost is no other version', async (context) => {
+test('LV-5 a save whose reply was lost is not a remote version', async (context) => {
   for (const isTold of [true, false]) {
     const { entry, api, drafts, after, tell } = await open(context);
     api.lost = 1;
@@ -169,7 +169,7 @@ test('LV-5 a save whose answer was lost is no other version', async (context) =>
     assert.deepEqual([api.values(), entry.saveError], [[TEXT.replace('two', 'two a')], 'Ringleaf has stopped.']);
     entry.edit(TEXT.replace('two', 'two ab'), 'source', true);
     if (isTold) await tell();
-    assert.equal(entry.elsewhere, null);
+    assert.equal(entry.remoteVersion, null);
     await after(10_000);
     assert.deepEqual(
       [api.values(), entry.saveError, entry.dirty, drafts.size],
@@ -179,7 +179,7 @@ test('LV-5 a save whose answer was lost is no other version', async (context) =>
   }
 });
 
-test('LV-5 letters typed after a lost answer are saved once the key is closed', async (context) => {
+test('LV-5 edits after a lost reply are saved after closing', async (context) => {
   const { entry, api, after } = await open(context);
   api.lost = 1;
   entry.edit(TEXT.replace('two', 'two a'), 'source', true);
@@ -190,15 +190,15 @@ test('LV-5 letters typed after a lost answer are saved once the key is closed', 
   assert.deepEqual(api.values(), [TEXT.replace('two', 'two ab')]);
 });
 
-test('LV-9 a draft goes on from the save that was under way when its window ended', async (context) => {
+test('LV-9 a draft is based on the save running when its window closed', async (context) => {
   const left = { text: 'one abc', contentType: 'text/plain', context: 'old', saved: 'one', sent: 'one ab' };
   const { entry, api } = await open(context, { there: [sibling('me:1', 'one ab')], draft: left, earlier: ['one'] });
-  assert.deepEqual([entry.text, entry.elsewhere, entry.draftRestored], ['one abc', null, true]);
+  assert.deepEqual([entry.text, entry.remoteVersion, entry.draftRestored], ['one abc', null, true]);
   await entry.save();
   assert.deepEqual(api.values(), ['one abc']);
 });
 
-test('LV-9 a draft leaves the type that others chose', async (context) => {
+test('LV-9 a draft keeps the content type that others chose', async (context) => {
   const { entry, api, after, again, theirs } = await open(context);
   api.failures = [{ code: 'STORE_READ_ONLY', message: 'The disk is full.' }];
   entry.edit(`${TEXT}a`, 'source', true);
@@ -213,7 +213,7 @@ test('LV-9 a draft leaves the type that others chose', async (context) => {
   );
 });
 
-test('LV-5 a draft stays where a longer one has no room', async (context) => {
+test('LV-5 a draft stays if a longer one does not fit', async (context) => {
   const { entry, api, drafts, after } = await open(context);
   const refusal = { code: 'STORE_READ_ONLY', message: 'The disk is full.' };
   api.failures = [refusal, refusal];
@@ -228,7 +228,7 @@ test('LV-5 a draft stays where a longer one has no room', async (context) => {
   assert.deepEqual([api.values(), drafts.size], [[`${TEXT}a${'b'.repeat(100)}`], 0], 'and goes once all is saved');
 });
 
-test('LV-5 an older draft that was saved takes no later letters along', async (context) => {
+test('LV-5 removing a saved draft does not drop later edits', async (context) => {
   const { entry, api, drafts, after, theirs, again } = await open(context, { earlier: [`${TEXT}a`] });
   const refusal = { code: 'STORE_READ_ONLY', message: 'The disk is full.' };
   api.failures = [refusal, refusal, refusal];
@@ -244,7 +244,7 @@ test('LV-5 an older draft that was saved takes no later letters along', async (c
   assert.match((await again()).text, /ab{100}$/);
 });
 
-test('LV-9 an old draft is joined with later versions', async (context) => {
+test('LV-9 an old draft is merged with later versions', async (context) => {
   const joined = await open(context, { draft: draftOf('one\n\n\n\nmine\n') });
   assert.deepEqual(
     [
@@ -257,18 +257,18 @@ test('LV-9 an old draft is joined with later versions', async (context) => {
   );
   context.mock.timers.reset();
   const saved = await open(context, { draft: draftOf('ONE\n'), earlier: ['ONE\n'] });
-  assert.deepEqual([saved.entry.text, saved.entry.elsewhere, saved.entry.dirty], [TEXT, null, false]);
+  assert.deepEqual([saved.entry.text, saved.entry.remoteVersion, saved.entry.dirty], [TEXT, null, false]);
   context.mock.timers.reset();
   const other = await open(context, { draft: draftOf('ONE\n') });
   assert.deepEqual([other.entry.text, other.entry.draftRestored], [TEXT.replace('one', 'ONE'), true]);
 });
 
-test('LV-9 a text that went back to an earlier one is no saved draft', async (context) => {
+test('LV-9 a draft that equals an older version is not treated as saved', async (context) => {
   const { entry, drafts } = await open(context, { draft: draftOf('ONE\n'), earlier: ['one\n', 'ONE\n'] });
   assert.deepEqual([entry.draftRestored, drafts.size], [true, 1]);
 });
 
-test('LV-9 a draft under a conflict comes back after it', async (context) => {
+test("LV-9 a draft is restored once its key's conflict is resolved", async (context) => {
   const { entry, api, drafts, theirs } = await open(context, {
     draft: draftOf('ONE\n'),
     there: [sibling('ada:1', TEXT), sibling('bo:1', 'two\n')],
@@ -281,7 +281,7 @@ test('LV-9 a draft under a conflict comes back after it', async (context) => {
   );
 });
 
-test('LV-2 a step back never breaks a list that others emptied', async (context) => {
+test('LV-2 undo never breaks a list that others emptied', async (context) => {
   const { entry, theirs } = await open(context);
   const list = '{"items": [{"id": "a", "text": "one", "done": false}]}';
   entry.setContentType('application/json');
@@ -294,7 +294,7 @@ test('LV-2 a step back never breaks a list that others emptied', async (context)
   assert.equal(entry.text, '{"items": []}');
 });
 
-test('LV-8 a device that keeps no copy looks by itself', async (context) => {
+test('LV-8 a device without a copy polls for changes', async (context) => {
   const { entry, api, after } = await open(context, { primaries: ['ada', 'ben'] });
   for (const text of ['four\n', 'five\n']) {
     api.intrude(text);
@@ -304,42 +304,42 @@ test('LV-8 a device that keeps no copy looks by itself', async (context) => {
   }
 });
 
-test('WN-152 the own copy is shown at once, then updated', async (context) => {
+test('WN-152 the local copy is shown at once, then updated', async (context) => {
   let answer = (): void => undefined;
   const asked = new Promise<void>((resolve) => (answer = resolve));
   const { entry, api, after } = await open(context, { held: { text: 'one\n\ntwo\n', asked } });
-  assert.deepEqual([entry.text, entry.isMaybeOld], ['one\n\ntwo\n', false], 'others are still being asked');
+  assert.deepEqual([entry.text, entry.mayBeStale], ['one\n\ntwo\n', false], 'others are still being asked');
   entry.edit('one, mine\n\ntwo\n', 'source', true);
   answer();
   await settle();
-  assert.deepEqual([entry.text, entry.isMaybeOld], [TEXT.replace('one', 'one, mine'), false]);
+  assert.deepEqual([entry.text, entry.mayBeStale], [TEXT.replace('one', 'one, mine'), false]);
   await after(1_000);
   assert.deepEqual(api.values(), [TEXT.replace('one', 'one, mine')]);
 });
 
-test('WN-152 an unconfirmed copy is marked as maybe old', async (context) => {
+test('WN-152 an unconfirmed copy is marked as possibly stale', async (context) => {
   const { entry, api, after } = await open(context);
   api.read = { ...api.read, maybeStale: true };
   await entry.load();
   await after(0);
-  assert.equal(entry.isMaybeOld, true);
+  assert.equal(entry.mayBeStale, true);
 });
 
-test('WN-152 letters typed while others are asked again stay', async (context) => {
+test('WN-152 edits made during a refresh are kept', async (context) => {
   const { entry, api, after } = await open(context);
   const confirmed = api.read;
   api.read = { ...confirmed, maybeStale: true };
   await entry.load();
   api.read = confirmed;
-  const looked = entry.lookAgain();
+  const looked = entry.refresh();
   entry.edit(`${TEXT}a`, 'source', true);
   await looked;
-  assert.deepEqual([entry.text, entry.isMaybeOld], [`${TEXT}a`, false]);
+  assert.deepEqual([entry.text, entry.mayBeStale], [`${TEXT}a`, false]);
   await after(1_000);
   assert.deepEqual(api.values(), [`${TEXT}a`]);
 });
 
-test('WN-163 a note that is being renamed takes no letters', async (context) => {
+test('WN-163 a note is read-only while it is renamed', async (context) => {
   const { entry, api, moves, after } = await open(context);
   entry.edit(`${TEXT}a`, 'source', true);
   void moves.go({ ...NAME, isFolder: false }, { ...NAME, key: 'later' });
@@ -348,7 +348,7 @@ test('WN-163 a note that is being renamed takes no letters', async (context) => 
   assert.deepEqual(api.values(), [`${TEXT}a`], 'what was typed before is saved');
 });
 
-test('WN-163 letters are saved before a note gets another title', async (context) => {
+test('WN-163 edits are saved before a note is renamed', async (context) => {
   const { entry, api, moves } = await open(context);
   entry.edit(`${TEXT}a`, 'source', true);
   void moves.go({ ...NAME, isFolder: false }, { ...NAME, key: 'later' });
@@ -357,14 +357,14 @@ test('WN-163 letters are saved before a note gets another title', async (context
   assert.equal(await entry.settle(), true);
 });
 
-test('NT-11 a link to no note writes nothing before somebody does', async (context) => {
+test('NT-11 following a link to a missing note writes nothing', async (context) => {
   const gone = sibling('ada:1', null, { deleted: true });
   const { entry, api, after } = await open(context, {
     there: [gone],
     begun: { kind: 'note', text: undefined, isWanted: false },
   });
   await after(10_000);
-  entry.leave();
+  entry.flush();
   await after(10_000);
   assert.deepEqual([entry.isNew, entry.dirty, api.writes.length], [true, false, 0]);
   entry.edit('a', 'source', true);
@@ -372,7 +372,7 @@ test('NT-11 a link to no note writes nothing before somebody does', async (conte
   assert.deepEqual(api.values(), ['a']);
 });
 
-test('WN-233 a note that somebody else renames stays open, with what is typed in it', async (context) => {
+test('WN-233 a remotely renamed note stays open with its edits', async (context) => {
   for (const isDeletedFirst of [true, false]) {
     const { entry, api, drafts, router, told, after, tell } = await open(context);
     entry.edit(`${TEXT}four\n`, 'source', true);
@@ -387,7 +387,7 @@ test('WN-233 a note that somebody else renames stays open, with what is typed in
       [router.route, told],
       [{ screen: 'keys', bucket: 'b', key: 'new' }, ['me renamed k: it is new now.']],
     );
-    assert.deepEqual([entry.key, entry.elsewhere, drafts.size], ['new', null, 1]);
+    assert.deepEqual([entry.key, entry.remoteVersion, drafts.size], ['new', null, 1]);
     entry.edit(`${TEXT}four\nfive\n`, 'source', true);
     await after(10_000);
     assert.deepEqual(
@@ -399,7 +399,7 @@ test('WN-233 a note that somebody else renames stays open, with what is typed in
   }
 });
 
-test('LV-6 an old reading takes nothing back', async (context) => {
+test('LV-6 a stale read reverts nothing', async (context) => {
   const { entry, api, after, tell } = await open(context);
   const old = api.read;
   entry.edit(`${TEXT}a`, 'source', true);
@@ -409,13 +409,13 @@ test('LV-6 an old reading takes nothing back', async (context) => {
   assert.equal(entry.text, `${TEXT}a`);
 });
 
-test('LV-6 a second answer takes no letters away that were typed after the first', async (context) => {
+test('LV-6 a second reply keeps the edits made after the first', async (context) => {
   for (const pauseMs of [100, 1_500]) {
     const { api, after, again, answerLate, answerAtOnce } = await open(context);
     const answers = answerLate();
     const next = await again();
     // A teammate's device has come back.
-    void next.lookAgain();
+    void next.refresh();
     await settle();
     answers.shift()?.();
     answerAtOnce();
@@ -439,7 +439,7 @@ test('LV-1 closing a key saves the last text', async (context) => {
   assert.deepEqual(api.values(), [`${TEXT}a`]);
 });
 
-test('LV-5 a text that was left is saved once that works', async (context) => {
+test('LV-5 a closed text is saved once saving works again', async (context) => {
   const { entry, api, drafts, after } = await open(context);
   const refusal = { code: 'STORE_READ_ONLY', message: 'The disk is full.' };
   api.failures = [refusal, refusal];
@@ -452,7 +452,7 @@ test('LV-5 a text that was left is saved once that works', async (context) => {
   assert.deepEqual([api.values(), drafts.size], [[`${TEXT}a`], 0]);
 });
 
-test('LV-5 a text that is opened again before it is saved goes on', async (context) => {
+test('LV-5 a reopened text continues its pending save', async (context) => {
   const { entry, api, after, again } = await open(context);
   api.failures = [{ code: 'STORE_READ_ONLY', message: 'The disk is full.' }];
   entry.edit(`${TEXT}a`, 'source', true);
@@ -497,11 +497,11 @@ test('LV-5 a text that was opened again under a conflict is still saved', async 
   assert.ok(api.values().includes(`${TEXT}typed`), api.values().join());
 });
 
-test('FM-12 what is no value yet outlives the closed record', async (context) => {
+test('FM-12 invalid input survives closing the record', async (context) => {
   const { entry, api, after, again } = await open(context);
   const held = [{ field: 'count', part: 'value', typed: '12 pieces', why: 'This is no number.' }];
   entry.heldBack = 'This is no number.';
-  entry.keepHeld(held);
+  entry.storeInvalidInputs(held);
   entry.edit(`${TEXT}a`, 'source', true);
   await after(10_000);
   assert.equal(api.writes.length, 0);
@@ -509,13 +509,13 @@ test('FM-12 what is no value yet outlives the closed record', async (context) =>
   await after(10_000);
   assert.deepEqual([api.values(), api.writes.length], [[`${TEXT}a`], 1], 'the rest is saved');
   const next = await again();
-  assert.deepEqual([next.heldTexts, next.text, next.draftRestored], [held, `${TEXT}a`, false]);
-  next.keepHeld([]);
+  assert.deepEqual([next.invalidInputs, next.text, next.draftRestored], [held, `${TEXT}a`, false]);
+  next.storeInvalidInputs([]);
   await after(1_000);
-  assert.deepEqual((await again()).heldTexts, []);
+  assert.deepEqual((await again()).invalidInputs, []);
 });
 
-test('FM-12 what is no value yet waits for the merge of two versions', async (context) => {
+test('FM-12 invalid input waits until two siblings are merged', async (context) => {
   const held = [{ field: 'price', part: 'value', typed: '12,', why: 'This is no number.' }];
   const { entry, api, drafts, after, theirs } = await open(context, {
     draft: { ...draftOf('ONE\n'), held },
@@ -525,10 +525,10 @@ test('FM-12 what is no value yet waits for the merge of two versions', async (co
   assert.match(drafts.getItem(DRAFT) ?? '', /ONE/, 'it is kept with the text that it belongs to');
   api.read = { ...api.read, siblings: api.read.siblings.slice(1) };
   await theirs(TEXT);
-  assert.deepEqual(entry.heldTexts, held);
+  assert.deepEqual(entry.invalidInputs, held);
 });
 
-test('LV-9 two windows that end unsaved leave two drafts', async (context) => {
+test('LV-9 two windows closed with unsaved edits leave two drafts', async (context) => {
   const { entry, api, drafts, after, again } = await open(context);
   const other = await again('second');
   api.failures = Array.from({ length: 9 }, () => ({ code: 'STORE_READ_ONLY', message: 'The disk is full.' }));
@@ -549,16 +549,16 @@ test('LV-9 two windows that end unsaved leave two drafts', async (context) => {
   );
 });
 
-test('LV-5 it is known whether a draft had room', async (context) => {
+test('LV-5 the entry reports a draft that did not fit', async (context) => {
   const { entry, api, drafts, after } = await open(context);
   drafts.charsMax = 300;
   api.failures = [{ code: 'STORE_READ_ONLY', message: 'The disk is full.' }];
   entry.edit('x'.repeat(400), 'source', true);
   await after(1_000);
-  assert.deepEqual([entry.saveError, entry.draft.isBehind, drafts.size], ['The disk is full.', true, 0]);
+  assert.deepEqual([entry.saveError, entry.draft.isOutOfSpace, drafts.size], ['The disk is full.', true, 0]);
   entry.edit('x', 'source', true);
   await after(500);
-  assert.deepEqual([entry.draft.isBehind, drafts.size], [false, 1]);
+  assert.deepEqual([entry.draft.isOutOfSpace, drafts.size], [false, 1]);
 });
 
 test('LV-9 a draft of another window stays', async (context) => {
@@ -594,12 +594,12 @@ test('CL-175 choosing an encoding keeps the bytes', async (context) => {
   );
 });
 
-test('FI-16 a PDF is shown, also one of plain letters', async (context) => {
+test('FI-16 a PDF is binary even if it is valid UTF-8', async (context) => {
   const pdf = await open(context, { there: [sibling('ada:1', '%PDF-1.4\n', { contentType: 'application/pdf' })] });
   assert.deepEqual([pdf.entry.binary, pdf.entry.readOnly], [true, true]);
 });
 
-test('FI-16 a text that is only called a PDF is a text', async (context) => {
+test('FI-16 a text mislabelled as PDF is a text', async (context) => {
   const { entry } = await open(context, { there: [sibling('ada:1', TEXT, { contentType: 'application/pdf' })] });
   assert.equal(entry.binary, false);
 });

@@ -1,4 +1,4 @@
-/** The form of an open key, and what it leaves to the key. */
+/** The form view of an open key. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -10,7 +10,7 @@ const { Form } = await import('../../../../../renderer/features/editor/form.svel
 type Fake = { -readonly [Name in keyof FormEntry]: FormEntry[Name] };
 type Given = Partial<Pick<Fake, 'contentType' | 'readOnly' | 'binary' | 'startedAs'>>;
 
-/** Reactivity is the browser's matter: every question is asked of a fresh form over the same entry. */
+/** Sets up a form over a fake entry. The entry's own fields are not reactive. */
 function setUp(text: string, over: Given = {}) {
   const body = new EditedText();
   body.open(text);
@@ -24,13 +24,13 @@ function setUp(text: string, over: Given = {}) {
     readOnly: false,
     binary: false,
     heldBack: null,
-    heldTexts: [],
-    keepHeld: (held) => void Object.assign(entry, { heldTexts: held }),
+    invalidInputs: [],
+    storeInvalidInputs: (held) => void Object.assign(entry, { invalidInputs: held }),
     startedAs: null,
     setContentType: () => undefined,
     edit: (change, what, typing) => body.edit(change, what, typing),
-    pause: () => body.pause(),
-    hurry: () => undefined,
+    endUndoStep: () => body.pause(),
+    autosaveNow: () => undefined,
     undo: () => body.undo(),
     redo: () => body.redo(),
     ...over,
@@ -38,7 +38,7 @@ function setUp(text: string, over: Given = {}) {
   return { entry, body, form: new Form(entry) };
 }
 
-test('LV-48 what others remove stays while somebody is in it', () => {
+test('LV-48 a remotely removed item stays while it has the focus', () => {
   const [milk, bread, eggs] = ['Milk', 'Bread', 'Eggs'].map((text) => ({ key: text, text, done: false, more: [] }));
   assert.ok(milk && bread && eggs);
   const { form } = setUp('{"a":1}');
@@ -56,7 +56,7 @@ test('LV-48 what others remove stays while somebody is in it', () => {
   assert.equal(form.shownItems([{ ...eggs, done: true }]).length, 0, 'it is ticked here');
 });
 
-test('LV-48 a field that others remove stays while somebody is in it', () => {
+test('LV-48 a remotely removed field stays while it has the focus', () => {
   const { form } = setUp('{"a":1}');
   const [room, seats] = ['room', 'seats'].map((name) => ({ name, kind: 'text' as const, text: '4', written: '"4"' }));
   assert.ok(room && seats);
@@ -86,19 +86,19 @@ test('FM-7 an invalid value is kept, delays saving, keeps the form', () => {
   assert.equal(form.show('source'), true);
 });
 
-test('FM-12 invalid text stands in its field again', () => {
+test('FM-12 invalid input is restored to its field', () => {
   const before = setUp('{"a":1}');
   before.form.hold('value of field-7', '12 pieces', 'This is no number.', 'a');
-  const held = before.entry.heldTexts;
+  const held = before.entry.invalidInputs;
   assert.deepEqual(held, [{ field: 'a', part: 'value', typed: '12 pieces', why: 'This is no number.' }]);
   const { entry, form } = setUp('{"a":1}');
-  entry.keepHeld(held);
+  entry.storeInvalidInputs(held);
   const [field] = form.shownFields([{ name: 'a', kind: 'number', text: '1', written: '1' }]);
   assert.ok(field);
   form.takeUp([field]);
   assert.deepEqual([form.heldAt(`value of ${field.key}`)?.typed, entry.heldBack], ['12 pieces', 'This is no number.']);
   form.release(`value of ${field.key}`);
-  assert.deepEqual([entry.heldTexts, entry.heldBack], [[], null]);
+  assert.deepEqual([entry.invalidInputs, entry.heldBack], [[], null]);
 });
 
 test('FM-12 invalid text follows its field, and delays no save once that is gone', () => {
@@ -111,18 +111,18 @@ test('FM-12 invalid text follows its field, and delays no save once that is gone
   form.hold(`value of ${a.key}`, held.typed, held.why, 'a');
   form.renameField(`name of ${a.key}`, 'a', 'pieces');
   assert.deepEqual(form.takeUp(fields('pieces', 'b')), []);
-  assert.deepEqual(entry.heldTexts, [{ field: 'pieces', ...held }]);
+  assert.deepEqual(entry.invalidInputs, [{ field: 'pieces', ...held }]);
   assert.deepEqual(form.takeUp(fields('b')), [{ field: 'pieces', ...held }], 'others have removed it');
-  assert.deepEqual([entry.heldTexts, entry.heldBack, form.takeUp(fields('b'))], [[], null, []]);
+  assert.deepEqual([entry.invalidInputs, entry.heldBack, form.takeUp(fields('b'))], [[], null, []]);
 
-  entry.keepHeld([{ field: 'a', ...held }]);
+  entry.storeInvalidInputs([{ field: 'a', ...held }]);
   entry.readOnly = true;
-  assert.deepEqual([form.takeUp(fields('b')), entry.heldTexts.length], [[], 1], 'a merge may bring the field back');
+  assert.deepEqual([form.takeUp(fields('b')), entry.invalidInputs.length], [[], 1], 'a merge may bring the field back');
   entry.readOnly = false;
-  assert.deepEqual([form.takeUp(fields('b')).length, entry.heldTexts], [1, []]);
+  assert.deepEqual([form.takeUp(fields('b')).length, entry.invalidInputs], [1, []]);
 });
 
-test('FM-7 invalid text goes when another version is opened', () => {
+test('FM-7 opening another version clears invalid input', () => {
   const { entry, form } = setUp('{"a":1}');
   form.hold('value of a', '1,', 'This is no number.');
   entry.heldBack = null;
@@ -177,7 +177,7 @@ test('FM-5 text without a form is shown as source', () => {
   assert.equal(form.view, 'source');
 });
 
-test('FM-4 ids of new items are unlike each other', () => {
+test('FM-4 new items get unique ids', () => {
   const { form } = setUp('{}');
   const ids = Array.from({ length: 1_000 }, () => form.newId());
   assert.equal(new Set(ids).size, 1_000);

@@ -1,4 +1,4 @@
-/** Texts that a window that ended has not saved. */
+/** Drafts left by closed windows. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -11,7 +11,7 @@ const nameOf = (key: string, team = 't'): string => `ringleaf.draft:${JSON.strin
 const draftOf = (text: string): string =>
   JSON.stringify({ text, contentType: 'text/plain', context: 'old', saved: 'before' });
 
-/** In place of that of a browser. */
+/** A fake `localStorage`. */
 function keepIn(items: Map<string, string>): void {
   const storage = {
     getItem: (name: string) => items.get(name) ?? null,
@@ -24,7 +24,7 @@ function keepIn(items: Map<string, string>): void {
   Object.defineProperty(globalThis, 'localStorage', { value: storage, configurable: true });
 }
 
-test('LV-10 texts that were never saved are named until they are', async () => {
+test('LV-10 unsaved drafts are listed until they are saved', async () => {
   const items = new Map(['lost', 'there', 'replaced', 'typed'].map((key) => [nameOf(key), draftOf(key)]));
   items.set(nameOf('lost', 'other team'), draftOf('x')).set('ringleaf.recent', '[]');
   keepIn(items);
@@ -49,7 +49,7 @@ test('LV-10 texts that were never saved are named until they are', async () => {
   assert.deepEqual(left.all, []);
 });
 
-test('LV-10 drafts that came through are forgotten, and hide no other', async () => {
+test('LV-10 drafts that were saved are removed and hide no others', async () => {
   const items = new Map(Array.from({ length: 30 }, (_, at) => [nameOf(`saved ${at}`), draftOf('now')] as const));
   items.set(`${nameOf('lost')}a1`, draftOf('now')).set(`${nameOf('lost')}b2`, draftOf('typed in the cellar'));
   keepIn(items);
@@ -63,7 +63,7 @@ test('LV-10 drafts that came through are forgotten, and hide no other', async ()
   assert.deepEqual([left.all, [...items.keys()]], [[{ bucket: 'b', key: 'lost' }], [`${nameOf('lost')}b2`]]);
 });
 
-test('LV-10 a table whose cells were never saved is named', async () => {
+test('LV-10 a table with unsaved cells is listed', async () => {
   const nameOfCells = (team: string, window: string): string =>
     `ringleaf.cells:${JSON.stringify([team, 'lamps [old]'])}${window}`;
   const items = new Map(

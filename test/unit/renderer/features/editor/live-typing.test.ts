@@ -1,4 +1,4 @@
-/** Who sees what is typed in an open key, and for whom it was out of sight. */
+/** When edits count as seen by the other windows, and may be interleaved. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
@@ -7,13 +7,14 @@ import { fingerprint } from '../../../../../renderer/client/fingerprint.ts';
 import type { App } from '../../../../../renderer/context/app.svelte.ts';
 import type { Entry } from '../../../../../renderer/features/editor/entry.svelte.ts';
 
-const { ALL_KEYS, LiveTyping } = await import('../../../../../renderer/features/editor/live-typing.svelte.ts');
+const { ALL_KEYS } = await import('../../../../../renderer/features/text/typing-channel.svelte.ts');
+const { LiveTyping } = await import('../../../../../renderer/features/editor/live-typing.svelte.ts');
 
 const COMMON = 'Call Ann\non Monday';
 const NOTHING = { over: [], cursor: null };
 const BEN: TypingWindow = { key: 'k', member: 'ben', window: 'w', unsaved: NOTHING };
 
-/** A window that has `k` open, and what the member tells it. */
+/** Opens `k` in a window with a fake member. */
 function openNote(context: TestContext, windows: readonly TypingWindow[]) {
   let last = '';
   const handlers = { event: (_: ApiEvent): void => undefined, reconnect: (): void => undefined };
@@ -40,7 +41,7 @@ function openNote(context: TestContext, windows: readonly TypingWindow[]) {
   };
   const live = new LiveTyping(app as unknown as App, entry as unknown as Entry);
   context.after(() => live.close());
-  live.look();
+  live.update();
   const say = (key: string, unsaved: TypingWindow['unsaved'] | null): void =>
     handlers.event({ type: 'typing', bucket: 'b', key, member: 'ben', window: 'w', unsaved });
   /** Ben types and saves a word in the line that Anna writes in. */
@@ -52,7 +53,7 @@ function openNote(context: TestContext, windows: readonly TypingWindow[]) {
         over: [{ saved: fingerprint(savedText), splices: [{ from: end, to: end, insert: ' evening' }] }],
         cursor: null,
       });
-    return live.woven('ben', savedText, entry.text, `${savedText} evening`);
+    return live.interleave('ben', savedText, entry.text, `${savedText} evening`);
   };
   const reconnect = async (): Promise<void> => {
     handlers.reconnect();
@@ -60,69 +61,69 @@ function openNote(context: TestContext, windows: readonly TypingWindow[]) {
   };
   const save = (): void => {
     entry.savingText = entry.text;
-    live.look();
+    live.update();
     [entry.savedText, entry.savingText] = [entry.text, null];
-    live.look();
+    live.update();
   };
   return { entry, live, say, joined, reconnect, save, told: () => last };
 }
 
-test('LV-43 what was typed while cut off is never joined by letters', async (context) => {
+test('LV-43 edits made while disconnected are never interleaved', async (context) => {
   const { entry, live, joined, reconnect, save } = openNote(context, [BEN]);
   await reconnect();
   entry.text = `${COMMON} morning`;
-  live.look();
+  live.update();
   assert.notEqual(joined(), undefined, 'both see each other');
   await reconnect();
   assert.equal(joined(), undefined);
   entry.text += ' at nine';
-  live.look();
+  live.update();
   assert.equal(joined(), undefined, 'it is not saved yet');
   save();
   entry.text += ', or ten';
-  live.look();
+  live.update();
   assert.notEqual(joined(), undefined, 'both see each other again');
   entry.draftRestored = true;
   assert.equal(joined(), undefined, 'a draft of an earlier day');
 });
 
-test('LV-43 who comes back is a stranger to what was typed meanwhile', (context) => {
+test('LV-43 a window that rejoins has not seen the edits made meanwhile', (context) => {
   const { entry, live, say, joined } = openNote(context, []);
   say('k', NOTHING);
   entry.text = `${COMMON} morning`;
-  live.look();
+  live.update();
   assert.notEqual(joined(), undefined);
   say('k', null);
   say('k', NOTHING);
   assert.equal(joined(), undefined);
 });
 
-test('LV-43 what a phone saves beside an open window is nobody’s typing', (context) => {
+test('LV-43 a save that no window published is not interleaved', (context) => {
   const { entry, live, say, joined } = openNote(context, []);
   say('k', NOTHING);
   entry.text = `${COMMON} morning`;
-  live.look();
+  live.update();
   assert.equal(
-    live.woven('ben', COMMON, entry.text, `${COMMON} evening`),
+    live.interleave('ben', COMMON, entry.text, `${COMMON} evening`),
     undefined,
     'the window of Ben has shown nothing of it',
   );
   assert.notEqual(joined(), undefined);
 });
 
-test('LV-43 what is being saved is told at once', (context) => {
+test('LV-43 text that is being saved is published at once', (context) => {
   const { entry, live, say, told } = openNote(context, []);
   say('k', NOTHING);
   for (const letters of [' m', ' mo']) {
     entry.text = COMMON + letters;
-    live.look();
+    live.update();
   }
   entry.savingText = entry.text;
-  live.look();
+  live.update();
   assert.ok(told().includes(' mo'), told());
 });
 
-test('LV-47 a table that leaves a cell still hears of the record', (context) => {
+test('LV-47 a table that leaves a cell stays subscribed to the record', (context) => {
   const { live, say } = openNote(context, []);
   say(ALL_KEYS, NOTHING);
   say('k', NOTHING);

@@ -1,4 +1,4 @@
-/** An open key over a store in memory, with timers that go on by hand. */
+/** Opens a key over an in-memory store, with mock timers. */
 import '../../svelte-modules.ts';
 import type { TestContext } from 'node:test';
 import type { ApiEvent, Params, ReadResult, Sibling, WriteResult } from '../../../../../main/contract/index.ts';
@@ -16,15 +16,15 @@ const { Moves } = await import('../../../../../renderer/context/moves.svelte.ts'
 export const NAME = { bucket: 'b', key: 'k' };
 export const TEXT = 'one\n\ntwo\n\nthree\n';
 const WINDOW = 'this-window';
-/** Where the window keeps its draft. */
+/** The storage item of this window's draft. */
 export const DRAFT = `ringleaf.draft:["t","b","k"]${WINDOW}`;
-/** Where one has left its draft that is gone. */
+/** The storage item of a closed window's draft. */
 export const LEFT_DRAFT = 'ringleaf.draft:["t","b","k"]gone';
 
 class Drafts {
   readonly #items = new Map<string, string>();
   getItem = (name: string): string | null => this.#items.get(name) ?? null;
-  /** Of one entry. */
+  /** The size limit of one item. */
   charsMax = Infinity;
   setItem = (name: string, value: string): void => {
     if (value.length > this.charsMax) throw new Error('There is no room.');
@@ -40,13 +40,14 @@ class Drafts {
   }
 }
 
-/** What a window left that made it of the first line. */
+/** A draft based on an older version that had only the first line. */
 export function draftOf(text: string): Draft {
   return { text, contentType: 'text/plain', context: 'old', saved: 'one\n' };
 }
 
+/** Waits until all pending microtasks have run. */
 export async function settle(): Promise<void> {
-  for (let turn = 0; turn < 20; turn += 1) await Promise.resolve();
+  await new Promise(setImmediate);
 }
 
 export async function open(
@@ -75,7 +76,7 @@ export async function open(
   const api = new FakeApi(there);
   const handlers = new Set<(event: ApiEvent) => void>();
   let slow: (() => void)[] | undefined;
-  /** This device may hold an older version, and others may take long to answer. */
+  /** Simulates a stale local copy and slow replies from other devices. */
   const get = async (params: Params<'get'>): Promise<ReadResult> => {
     if (slow !== undefined) {
       const { read } = api;
@@ -90,13 +91,13 @@ export async function open(
   };
   let writable = Promise.resolve();
   const put = (params: Params<'put'>): Promise<WriteResult> => writable.then(() => api.put(params));
-  /** From now on writes wait. @returns how to let them go on. */
+  /** Blocks all writes. @returns a function that releases them. */
   const holdWrites = (): (() => Promise<void>) => {
     let goOn = (): void => undefined;
     writable = new Promise((resolve) => (goOn = resolve));
     return () => (goOn(), settle());
   };
-  /** What begins to move here does not arrive. */
+  /** Moves started in these tests never finish. */
   const router = {
     route: { screen: 'keys', ...NAME },
     replace: (route: typeof NAME & { readonly screen: string }) => void Object.assign(router, { route }),
@@ -139,13 +140,13 @@ export async function open(
     for (const handler of handlers) handler({ type: 'put', bucket: NAME.bucket, key, context: api.read.context });
     await settle();
   };
-  /** Somebody replaces all that is there. */
+  /** Saves a remote version that replaces all siblings. */
   const theirs = async (value: string, contentType = 'text/plain'): Promise<void> => {
     await api.put({ ...NAME, value, encoding: 'utf8', contentType, context: api.read.context });
     api.writes.pop();
     await tell();
   };
-  /** @param window Another one of the same browser; the others are gone by then. */
+  /** Reopens the key. @param window The id of a new window; all other windows count as closed. */
   const again = async (window?: string): Promise<typeof entry> => {
     const life = { id: window, living: () => Promise.resolve(new Set([window])) };
     const next = new Entry(
@@ -157,7 +158,7 @@ export async function open(
     await settle();
     return next;
   };
-  /** From now on each question waits to be answered, with what was there when it was asked. */
+  /** Delays each read until its callback is called. The read returns the state at the time of the request. */
   const answerLate = (): (() => void)[] => (slow = []);
   const answerAtOnce = (): void => (slow = undefined);
   return {

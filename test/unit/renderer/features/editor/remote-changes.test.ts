@@ -1,9 +1,9 @@
-/** What others save in an open key, beside what is saved here. */
+/** Remote saves that race with local ones. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { NAME, open, settle, TEXT } from './open-entry.ts';
 
-/** Somebody keeps their text beside another one, and writes on while it is saved. */
+/** The user chooses "Keep mine" and continues typing during the save. */
 async function decide({ entry, theirs, holdWrites }: Awaited<ReturnType<typeof open>>): Promise<void> {
   entry.edit(TEXT.replace('two', 'mine'), 'source', true);
   await theirs(TEXT.replace('two', 'theirs'));
@@ -19,7 +19,7 @@ test('LV-4 a decision holds for what is typed while it is saved', async (context
   const opened = await open(context);
   const { entry, api, after } = opened;
   await decide(opened);
-  assert.equal(entry.elsewhere, null, 'nobody is asked again');
+  assert.equal(entry.remoteVersion, null, 'nobody is asked again');
   await after(10_000);
   assert.deepEqual(
     [api.values(), entry.inConflict],
@@ -34,10 +34,13 @@ test('LV-4 a decision does not hold for what others write later', async (context
   api.intrude(TEXT.replace('two', 'others'));
   await tell();
   await after(10_000);
-  assert.deepEqual([entry.elsewhere !== null, api.values().includes(TEXT.replace('two', 'mine, more'))], [true, false]);
+  assert.deepEqual(
+    [entry.remoteVersion !== null, api.values().includes(TEXT.replace('two', 'mine, more'))],
+    [true, false],
+  );
 });
 
-test('LV-6 an old copy with the text that was just saved is no base for the next save', async (context) => {
+test('LV-6 a stale copy with the saved text is not the next base', async (context) => {
   const { app, entry, api, after } = await open(context);
   const [first, { get }] = [api.read, app.client];
   entry.edit('other\n', 'source', true);

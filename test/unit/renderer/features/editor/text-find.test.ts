@@ -1,4 +1,4 @@
-/** Where a text opens for whoever has searched, and what is replaced in it. */
+/** Revealing search hits and replacing text. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -18,7 +18,7 @@ test('SE-2 a hit opens at the whole word in every script', async () => {
   );
 });
 
-test('WN-142 replacing all words of a page leaves where its links and pictures lead', async () => {
+test('WN-142 replace all keeps the targets of links and pictures', async () => {
   const { replacedIn } = await import('../../../../../renderer/features/editor/text-find.svelte.ts');
   const doc =
     'A lamp, ![lamp](lamp%201.jpg), [the lamp](Stock/lamp), [[Lamp]] [[Lamp|a lamp]] https://lamp.org <https://lamp.org>\n\n| lamp |\n| --- |\n| ![[lamp.png]] |';
@@ -33,7 +33,7 @@ test('WN-142 replacing all words of a page leaves where its links and pictures l
   assert.equal(replacedIn(EditorState.create({ doc }), sought).left, 0, 'in the source one sees them');
 });
 
-test('WN-142 replacing one word after the other leaves where a picture leads', async () => {
+test("WN-142 replacing one by one keeps a picture's target", async () => {
   const { replaceSelected } = await import('../../../../../renderer/features/editor/text-find.svelte.ts');
   let state = EditorState.create({
     doc: '![a lamp](lamp.jpg) lamp',
@@ -51,7 +51,7 @@ test('WN-142 replacing one word after the other leaves where a picture leads', a
   assert.equal(state.doc.toString(), '![a desk](lamp.jpg) desk');
 });
 
-test('WN-142 words that are only found alike are not replaced with those that were typed', async () => {
+test('WN-142 replace all skips loose matches if exact ones exist', async () => {
   const { replacedIn } = await import('../../../../../renderer/features/editor/text-find.svelte.ts');
   const replaced = (doc: string, words: string) => {
     const state = EditorState.create({ doc });

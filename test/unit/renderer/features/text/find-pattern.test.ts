@@ -7,7 +7,7 @@ function found(words: string, text: string, isExact = false): string | undefined
   return new RegExp(findPattern(words, { isExact }), isExact ? 'u' : 'iu').exec(text)?.[0];
 }
 
-test('WN-142 words are found as people read them', () => {
+test('WN-142 a lenient search ignores case, accents and punctuation variants', () => {
   const alike = [
     ['mull', 'die MÜLLabfuhr', 'MÜLL'],
     ['müll', 'Mu\u0308ll', 'Mu\u0308ll'],
@@ -35,7 +35,7 @@ test('WN-142 an exact search keeps case, accents and signs', () => {
   assert.equal(found('mull', 'Müll', true), undefined);
 });
 
-test('WN-142 signs of expressions mean themselves', () => {
+test('WN-142 regular expression characters are matched literally', () => {
   fc.assert(
     fc.property(fc.string({ unit: 'grapheme-ascii', minLength: 1 }), fc.boolean(), (words, isExact) => {
       assert.equal(found(words, `<${words}>`, isExact)?.length, words.length);

@@ -1,4 +1,4 @@
-/** What two people type in one form and have not saved is shown to both as the merge of their saves will have it. */
+/** Two people's unsaved edits of a form are shown to both as their merged saves will be. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -96,7 +96,7 @@ const recordEdit = (added: string): fc.Arbitrary<(text: string) => string> =>
 const all = (edits: readonly ((text: string) => string)[], text: string): string =>
   edits.reduce((now, edit) => edit(now), text);
 
-test('LV-44 both see in a checklist what their saves make', () => {
+test('LV-44 both see a checklist as their merged saves will make it', () => {
   let compared = 0;
   fc.assert(
     fc.property(
@@ -105,7 +105,7 @@ test('LV-44 both see in a checklist what their saves make', () => {
       (mine, theirs) => {
         const [ours, others] = [all(mine, LIST), all(theirs, LIST)];
         const joined = joinedText({ common: LIST, mine: ours, theirs: others, contentType: 'application/json' });
-        // A contradiction is a question to people, and a list without items is none.
+        // Skip conflicts, which need a person, and lists without items, which are no checklists.
         if (joined === undefined || itemsOf(ours).length === 0 || itemsOf(others).length === 0) return;
         const saved = itemsOf(joined)
           .map((item) => `${item.key} ${item.text} ${item.done}`)
@@ -120,7 +120,7 @@ test('LV-44 both see in a checklist what their saves make', () => {
   assert.ok(compared > 100, `${compared} pairs`);
 });
 
-test('LV-44 both see in a record what their saves make', () => {
+test('LV-44 both see a record as their merged saves will make it', () => {
   let compared = 0;
   fc.assert(
     fc.property(
@@ -143,7 +143,7 @@ test('LV-44 both see in a record what their saves make', () => {
   assert.ok(compared > 100, `${compared} pairs`);
 });
 
-test('LV-45 what both change in one place stands beside, never over', () => {
+test('LV-45 a conflicting remote value is shown beside the local one', () => {
   const [mine, theirs] = [setItemText(LIST, '"a"', 'Milk, 2 l'), setItemText(LIST, '"a"', 'Oat milk')];
   const mark = marksFor(LIST, mine, theirs).items.get('"a"');
   assert.equal(mark?.text, undefined);
@@ -158,7 +158,7 @@ test('LV-45 what both change in one place stands beside, never over', () => {
   );
 });
 
-test('LV-45 two windows of one member are one line of words', () => {
+test('LV-45 two windows of one member are shown as one line', () => {
   const [mine, ...theirs] = ['Milk, 2 l', 'Oat milk', 'Oat milk, 1 l'].map((text) => setItemText(LIST, '"a"', text));
   const others = theirs.map((text) => ({ member: 'ben', text, cursor: null }));
   const mark = formMarks(LIST, mine ?? LIST, others).items.get('"a"');
@@ -191,7 +191,7 @@ test('LV-43 two people change a sentence in a form, and both stay', () => {
   );
 });
 
-test('LV-43 two edits of one value in a form are a question', () => {
+test('LV-43 two edits of one short value are a conflict', () => {
   const pairs = [
     ['Shelf 2', 'Shelf 21', 'Shelf 23'],
     ['KD-55', 'KD-551', 'KD-553'],
@@ -204,7 +204,7 @@ test('LV-43 two edits of one value in a form are a question', () => {
   for (const [before, mine, theirs] of pairs) assert.equal(wovenField(before, mine, theirs), undefined, before);
 });
 
-test('LV-43 each word of a joined field is one that somebody wrote', () => {
+test('LV-43 an interleaved field contains no invented word', () => {
   const word = fc.constantFrom('Ann', 'five', '5', '55', 'kg', 'for', 'Monday', 'KD-5');
   const edit = fc.record({ at: fc.nat(60), cut: fc.nat(4), insert: fc.constantFrom('1', 'a', ' two', ' ', '') });
   const edited = (
@@ -233,7 +233,7 @@ test('LV-43 each word of a joined field is one that somebody wrote', () => {
   assert.ok(joined > 50, `${joined} pairs`);
 });
 
-test('LV-43 a value that is a text of its own is no note', () => {
+test('LV-43 a short plain-text value is not interleaved like a note', () => {
   const join = (contentType: string, common: string): string | undefined =>
     woven({ common, mine: `${common}1`, theirs: `${common}3`, contentType }, false, false);
   assert.equal(join('text/plain', '4711'), undefined);
@@ -241,7 +241,7 @@ test('LV-43 a value that is a text of its own is no note', () => {
   assert.equal(join('text/markdown', '# Rounds\n\nMon: '), '# Rounds\n\nMon: 13');
 });
 
-test('LV-46 a cursor in a form is one in its source, and back', () => {
+test('LV-46 a cursor maps between a form and its source', () => {
   const quoted = setItemText(LIST, '"b"', 'The "best"\nbread');
   for (const [source, place] of [
     [quoted, { item: '"b"' }],

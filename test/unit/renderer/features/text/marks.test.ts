@@ -1,4 +1,4 @@
-/** Several windows see each other's unsaved typing, checked against one text woven of all of it. */
+/** Checks what each window shows against an oracle that interleaves all unsaved typing. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -15,7 +15,7 @@ import {
 
 const SEED = { seed: 20_261_221 };
 
-/** Letter by letter: at each place what each window puts in, then what stood there unless somebody cut it out. */
+/** The oracle: at each offset, every window's insertion, then the original character unless a window deleted it. */
 function woven(saved: string, sides: readonly (readonly TypedSplice[])[]): string {
   let text = '';
   for (let at = 0; at <= saved.length; at += 1) {
@@ -99,7 +99,7 @@ test('LV-40 during a save nothing is seen twice or missed', () => {
   );
 });
 
-test('LV-40 a cursor stands where its person sees it', () => {
+test('LV-40 a remote cursor is drawn where its owner sees it', () => {
   const saved = savedAs('one two');
   const at = (theirs: string, cursor: number, mine = 'one two'): readonly unknown[] =>
     marksOf(mine, saved, [window('ben', theirs, saved, cursor)], 'anna')
@@ -120,13 +120,13 @@ test('LV-40 a cursor stands where its person sees it', () => {
   );
 });
 
-test('LV-41 what is too large is seen once it is saved', () => {
+test('LV-41 edits that are too large appear only once saved', () => {
   const saved = savedAs('a');
   assert.deepEqual(unsavedOf(`a${'b'.repeat(9_000)}`, saved, 'me', 1), NOTHING_TYPED);
   assert.deepEqual(unsavedOf('b'.repeat(200_001), saved, 'me', 1), NOTHING_TYPED);
 });
 
-test('LV-44 a cell of a table in a note shows what others make of it', () => {
+test('LV-44 a table cell in a note shows remote typing', () => {
   const table = '| van | Ben |\n| bus | Cleo |';
   const mark = (from: number, to: number, insert: string, cursor: number | null = null): DrawnMark => ({
     from,

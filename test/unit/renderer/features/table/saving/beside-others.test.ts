@@ -72,7 +72,7 @@ test('TB-15 filling chosen cells keeps what others typed in the edited one', asy
   }
 });
 
-test('TB-6 no number of later changes hides an unsaved one', async () => {
+test('TB-6 an unsaved change survives any number of later changes', async () => {
   const many = Array.from({ length: 205 }, (_, at) => `r${String(at).padStart(3, '0')}`);
   const { table, mark, ports, values } = await openTable(
     Object.fromEntries(many.map((key) => [key, { place: 'old' }])),
@@ -95,7 +95,7 @@ test('TB-6 no number of later changes hides an unsaved one', async () => {
   table.close();
 });
 
-test('TB-8 an older cell that could not be saved gives way', async () => {
+test('TB-8 a newer edit supersedes a failed one', async () => {
   const { table, mark, editing, api, values } = await openTable({ a: { place: 'B12' } });
   mark.set(0, 1);
   api('a').failures.push({ code: 'STORE_READ_ONLY', message: 'The disk is full.' });
@@ -110,7 +110,7 @@ test('TB-8 an older cell that could not be saved gives way', async () => {
   table.close();
 });
 
-test('TB-8 many cells that change take over an unsaved one', async () => {
+test('TB-8 a bulk change takes over an unsaved cell', async () => {
   const full = { code: 'STORE_READ_ONLY', message: 'The disk is full.' };
   for (const isStillFull of [false, true]) {
     const { table, mark, editing, api, values, shown } = await openTable({
@@ -130,7 +130,7 @@ test('TB-8 many cells that change take over an unsaved one', async () => {
     if (isStillFull) {
       await filled;
       assert.deepEqual(
-        editing.owing(true).map(({ seen }) => writtenIn(seen, 'place')),
+        editing.unsavedChanges(true).map(({ seen }) => writtenIn(seen, 'place')),
         ['"A"', '"B"', '"C"'],
         'another window looks for what is saved',
       );
@@ -153,7 +153,7 @@ test('TB-8 many cells that change take over an unsaved one', async () => {
   }
 });
 
-test('TB-8 a cell that fails once it is changed again gives way', async () => {
+test('TB-8 a cell that fails after being changed again is superseded', async () => {
   const { table, mark, ports, values } = await openTable({ a: { place: 'A' }, b: { place: 'B' } });
   const first = Promise.withResolvers<never>();
   const reads = [first.promise];
@@ -171,7 +171,7 @@ test('TB-8 a cell that fails once it is changed again gives way', async () => {
   table.close();
 });
 
-test('TB-6 saving again early forgets no cell', async () => {
+test('TB-6 an early retry loses no cell', async () => {
   const { table, mark, ports, values } = await openTable({ a: { place: 'B12' }, b: { place: 'C3' } });
   const slow = Promise.withResolvers<never>();
   let isGone = true;
@@ -195,7 +195,7 @@ test('TB-6 saving again early forgets no cell', async () => {
   table.close();
 });
 
-test('TB-8 a step that is taken back early is told once', async () => {
+test('TB-8 a step that is undone early is reported once', async () => {
   const { table, mark, editing, values } = await openTable({ a: { place: 'B12' }, b: { place: 'C3' } });
   mark.set(0, 1);
   mark.set(1, 1, true);

@@ -1,4 +1,4 @@
-/** Cells that are edited: what is typed as a value, and how it is saved beside what others do. */
+/** Parsing cell input, and saving it alongside remote changes. */
 import '../../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -24,7 +24,7 @@ test('TB-6 typed text keeps the kind of its cell', () => {
   const cases: readonly [
     typed: string,
     name: string,
-    ofColumn: 'text' | 'number' | 'date' | 'yes-no' | 'empty',
+    ofColumn: 'text' | 'number' | 'date' | 'boolean' | 'empty',
     string | RegExp,
   ][] = [
     ['12', 'place', 'text', '"12"'],
@@ -34,8 +34,8 @@ test('TB-6 typed text keeps the kind of its cell', () => {
     ['none', 'count', 'number', '"none"'],
     ['', 'count', 'number', 'null'],
     ['', 'place', 'text', '""'],
-    ['y', 'lent', 'yes-no', 'true'],
-    ['perhaps', 'lent', 'yes-no', /yes or no/],
+    ['y', 'lent', 'boolean', 'true'],
+    ['perhaps', 'lent', 'boolean', /yes or no/],
     ['2026-12-01', 'bought', 'date', '"2026-12-01"'],
     ['1.12.2026', 'bought', 'date', /year, month and day/],
     ['12', 'note', 'number', '12'],
@@ -65,7 +65,7 @@ test('TB-6 a cell changes one field of its record', async () => {
   assert.equal(api.writes.length, 1, 'what is there already is not written');
 });
 
-test('TB-7 a change of another field meanwhile is joined', async () => {
+test('TB-7 a concurrent change of another field is merged', async () => {
   const { api, ports, seen } = setUp();
   await saveField(ports, 'b', { seen, column: 'lent', written: 'true' });
   const { row } = await saveField(ports, 'b', { seen, column: 'place', written: '"Attic"' });
@@ -82,7 +82,7 @@ test('TB-7 two changes of one field are a conflict', async () => {
   );
 });
 
-/** A table of this one record, with the mark on the cell of its first field. */
+/** Opens a table of one record, with its first field as the active cell. */
 async function openTable(text = '{"place":"B12","count":1}') {
   const { api, ports } = setUp(text);
   const row = (): RecordPage['rows'][number] => ({
@@ -114,7 +114,7 @@ async function openTable(text = '{"place":"B12","count":1}') {
   return { api, table, mark, elsewhere, placeTo, editing };
 }
 
-test('TB-6 a new column moves neither mark nor typed text', async () => {
+test('TB-6 a new column moves neither the active cell nor its input', async () => {
   const repeating = '{"name":"k","place":"B12","count":1}';
   for (const isEditing of [true, false]) {
     const { api, table, mark, editing } = await openTable(repeating);
@@ -152,7 +152,7 @@ test('TB-6 a cell shows its change at once', async () => {
   table.close();
 });
 
-test('TB-6 a cell can be saved whose record was deleted meanwhile', async () => {
+test('TB-6 a cell is saved although its record was deleted meanwhile', async () => {
   const { api, table, mark, editing, elsewhere } = await openTable();
   editing.begin('Attic');
   elsewhere.isDeleted = true;
@@ -188,7 +188,7 @@ test('TB-8 undo takes back one’s own change only', async () => {
   table.close();
 });
 
-test('TB-8 many cells are one step, also where some stay', async () => {
+test('TB-8 many cells are one step, even if some are skipped', async () => {
   const { api, table, editing, placeTo } = await openTable();
   editing.begin('Attic');
   editing.commit();
@@ -203,7 +203,7 @@ test('TB-8 many cells are one step, also where some stay', async () => {
   table.close();
 });
 
-test('TB-8 steps back that follow quickly wait for each other', async () => {
+test('TB-8 rapid undos run in order', async () => {
   const { api, table, mark, editing, placeTo } = await openTable();
   editing.begin('Attic');
   editing.commit();

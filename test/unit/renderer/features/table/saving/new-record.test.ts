@@ -1,4 +1,4 @@
-/** Records that are begun in a table. */
+/** Creating records from a table. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { FakeApi } from '../../conflicts/fake-api.ts';
@@ -12,7 +12,7 @@ const { addRecords, BegunRecords, cellsBeyond } =
   await import('../../../../../../renderer/features/table/saving/new-record.ts');
 const { NewRowState } = await import('../../../../../../renderer/features/table/saving/new-row.svelte.ts');
 
-test('TB-17 a record is begun below the last one, like its neighbours', async () => {
+test('TB-17 a new record gets the fields of its neighbours', async () => {
   const { table, values, api } = await openTable({
     'Lamp 1': { Item: 'Lamp 1', place: 'B12', count: 3 },
     'Lamp 2': { Item: 'Lamp 2', place: 'B14', count: 4 },
@@ -44,7 +44,7 @@ test('TB-17 a record is begun below the last one, like its neighbours', async ()
   table.close();
 });
 
-test('TB-17 pasted records of one name are no versions', async () => {
+test('TB-17 pasted rows with the same name create no siblings', async () => {
   const { table } = await openTable({ 'Lamp 1': { place: 'B12' } });
   const written: string[] = [];
   const ports = {
@@ -65,7 +65,7 @@ test('TB-17 pasted records of one name are no versions', async () => {
   table.close();
 });
 
-test('TB-17 rows that are wider than the table are asked about first', async () => {
+test('TB-17 rows wider than the table need confirmation', async () => {
   const { table } = await openTable({ a: { place: 'A', count: 1 } });
   const added: string[] = [];
   const row = new NewRowState({
@@ -110,7 +110,7 @@ test('TB-17 rows that are pasted while others are added wait for them', async ()
 
 const AS_BEGUN = '{"count":null}';
 
-/** A record `k` that was begun, and then written to. */
+/** Creates the record `k`, then writes to it. */
 async function begun(...later: readonly string[]) {
   const api = new FakeApi([]);
   const put = (value: string) =>
@@ -135,7 +135,7 @@ async function begun(...later: readonly string[]) {
   return { api, taken, step: new BegunRecords(ports, table as unknown as RecordTable, [row]) };
 }
 
-test('TB-17 undo takes a new record out, unless it changed', async () => {
+test('TB-17 undo deletes a new record unless it has changed', async () => {
   for (const [last, values, words] of [
     [AS_BEGUN, [null], undefined],
     ['{"count":6}', ['{"count":6}'], 'k stays: it has been changed since.'],
@@ -147,7 +147,7 @@ test('TB-17 undo takes a new record out, unless it changed', async () => {
   }
 });
 
-test('TB-18 a new record that was taken out is begun again', async () => {
+test('TB-18 redo creates an undone record again', async () => {
   const { api, step, taken } = await begun();
   await step.undo();
   assert.deepEqual([await step.redo(), api.values(), taken], [null, [AS_BEGUN], ['k']]);

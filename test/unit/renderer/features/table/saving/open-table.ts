@@ -1,4 +1,4 @@
-/** A table over records that are played, with what edits it. */
+/** Opens an editable table over fake records. */
 import '../../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import type { Params, RecordPage } from '../../../../../../main/contract/index.ts';
@@ -10,7 +10,7 @@ const { RecordTable } = await import('../../../../../../renderer/features/table/
 const { CellMark } = await import('../../../../../../renderer/features/table/saving/cell-mark.svelte.ts');
 const { CellEditing } = await import('../../../../../../renderer/features/table/saving/cell-editing.svelte.ts');
 
-/** @param records By name, in the order of their names. */
+/** @param records By key, in key order. */
 export async function openTable(records: Readonly<Record<string, object>>) {
   const apis = new Map(
     Object.entries(records).map(([key, record]) => [
@@ -39,7 +39,7 @@ export async function openTable(records: Readonly<Record<string, object>>) {
     read: ({ key }: Params<'get'>) => api(key).get({ bucket: 'b', key: 'k' }),
     put: (params: Params<'put'>) => api(params.key).put({ ...params, key: 'k' }),
   };
-  /** Somebody else changes fields of a record, as it is now. */
+  /** Simulates a remote change to fields of the current record. */
   const changeElsewhere = async (key: string, fields: object): Promise<void> => {
     const { read, put } = api(key);
     const value = JSON.stringify({ ...(JSON.parse(read.siblings[0]?.value ?? '{}') as object), ...fields });

@@ -1,4 +1,4 @@
-/** What a table says of its last change. */
+/** The save badge of a table. */
 import '../../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -18,7 +18,7 @@ const PUT = {
   context: 'c0',
 } as const;
 
-test('TB-6 a table says where its last change is', async (context) => {
+test('TB-6 a table shows the copies of its last change', async (context) => {
   context.mock.timers.enable({ apis: ['setTimeout'] });
   Object.defineProperty(globalThis, 'document', { value: { hidden: false }, configurable: true });
   let tell: (event: ApiEvent) => void = () => undefined;

@@ -1,17 +1,20 @@
-/** Tables that somebody leaves while something in them is not saved. */
+/** Tables that are left with unsaved cells. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Params } from '../../../../../../main/contract/index.ts';
+import { newWriteId } from '../../../../../../main/shared/write-id.ts';
 import type { App } from '../../../../../../renderer/context/app.svelte.ts';
 import type { OpenText } from '../../../../../../renderer/context/moves.svelte.ts';
 import { soon } from '../../../../../cluster/member-harness.ts';
 import { openTable } from './open-table.ts';
 
 const { CellEditing } = await import('../../../../../../renderer/features/table/saving/cell-editing.svelte.ts');
-const { leftTables, TableSession } =
+const { backgroundSessions, TableSession } =
   await import('../../../../../../renderer/features/table/saving/table-session.svelte.ts');
 
-/** A window over these records, on a device where Ringleaf has stopped. */
+const windowIds = new WeakMap<App, string>();
+
+/** Sets up a window over these records on a device whose member has stopped. */
 async function stopped(records: Parameters<typeof openTable>[0]) {
   const { ports, rows, values, table, changeElsewhere } = await openTable(records);
   table.close();
@@ -46,24 +49,25 @@ async function stopped(records: Parameters<typeof openTable>[0]) {
     },
     removeItem: (name: string) => void kept.delete(name),
   };
-  const held: { readonly name: string }[] = [];
-  const locks = {
-    request: (name: string) => (held.push({ name }), Promise.resolve()),
-    query: () => Promise.resolve({ held }),
-  };
-  const page = Object.assign(new EventTarget(), { localStorage, navigator: { locks } });
-  const open = (window = app) =>
-    TableSession.open(window, 'b', {
+  const page = Object.assign(new EventTarget(), { localStorage });
+  const living = new Set<string>();
+  const open = (window = app) => {
+    const id = windowIds.get(window) ?? newWriteId();
+    windowIds.set(window, id);
+    living.add(id);
+    Object.assign(window, { life: { id, living: () => Promise.resolve(living) } });
+    return TableSession.open(window, 'b', {
       look: {},
       tell: (words) => told.push(words),
       tellLater: ({ text }) => told.push(text),
-      page: page,
+      page,
     });
-  /** The browser ends whatever the page was about. */
+  };
+  /** Simulates the browser closing the page. */
   const closeWindow = (): void => {
     page.dispatchEvent(new Event('pagehide'));
     backs.clear();
-    held.length = 0;
+    living.clear();
   };
   const begin = async () => {
     const session = open();
@@ -73,7 +77,7 @@ async function stopped(records: Parameters<typeof openTable>[0]) {
   return { app, device, backs, told, values, open, begin, kept, room, closeWindow, changeElsewhere };
 }
 
-test('TB-6 unsaved cells are there again when one comes back', async () => {
+test('TB-6 unsaved cells are still there when the user returns', async () => {
   const { app, device, backs, told, values, open, begin } = await stopped({ a: { place: 'B12' } });
   const first = await begin();
   first.mark.set(0, 1);
@@ -84,14 +88,16 @@ test('TB-6 unsaved cells are there again when one comes back', async () => {
   assert.deepEqual([again.table.shown[0]?.fields.get('place')?.text, again.editing.failed], ['Attic', 1]);
   again.leave(app);
   device.comeBack();
-  await soon(async () => assert.deepEqual([values(), leftTables(app).size, backs.size], [[{ place: 'Attic' }], 0, 0]));
+  await soon(async () =>
+    assert.deepEqual([values(), backgroundSessions(app).size, backs.size], [[{ place: 'Attic' }], 0, 0]),
+  );
 });
 
-test('TB-6 a table with all saved ends with its screen', async () => {
+test('TB-6 a fully saved table closes with its screen', async () => {
   const { app, backs, begin } = await stopped({ a: { place: 'B12' } });
   const first = await begin();
   first.leave(app);
-  await soon(async () => assert.deepEqual([leftTables(app).size, backs.size], [0, 0]));
+  await soon(async () => assert.deepEqual([backgroundSessions(app).size, backs.size], [0, 0]));
   const second = await begin();
   assert.notEqual(second, first);
   second.leave(app);
@@ -145,10 +151,10 @@ test('TB-6 unsaved cells outlive their window', async () => {
     ),
   );
   again.leave(later);
-  await soon(async () => assert.deepEqual([leftTables(later).size, told], [0, []]));
+  await soon(async () => assert.deepEqual([backgroundSessions(later).size, told], [0, []]));
 });
 
-test('TB-6 unsaved cells stay where more of them have no room', async () => {
+test('TB-6 a stored draft stays if a larger one does not fit', async () => {
   const { app, open, begin, kept, room, closeWindow } = await stopped({ a: { place: 'B12', n: 1 } });
   const first = await begin();
   first.mark.set(0, 1);
@@ -165,7 +171,7 @@ test('TB-6 unsaved cells stay where more of them have no room', async () => {
   assert.match([...kept.values()].join(), /Attic/);
 });
 
-test('TB-6 cells of a closed window leave what others wrote since', async () => {
+test("TB-6 a closed window's cells do not overwrite later remote changes", async () => {
   const { app, device, told, values, open, begin, closeWindow, changeElsewhere } = await stopped({
     a: { place: 'B12', n: 1 },
     b: { place: 'C3', n: 2 },
@@ -192,10 +198,10 @@ test('TB-6 cells of a closed window leave what others wrote since', async () => 
     ),
   );
   again.leave(later);
-  await soon(async () => assert.equal(leftTables(later).size, 0));
+  await soon(async () => assert.equal(backgroundSessions(later).size, 0));
 });
 
-test('TB-12 cells that are saved later name those that others have changed', async () => {
+test('TB-12 a late save reports the cells that others have changed', async () => {
   for (const isClosed of [false, true]) {
     const { app, device, told, values, open, begin, closeWindow, changeElsewhere } = await stopped({
       a: { place: 'B12' },
@@ -217,11 +223,11 @@ test('TB-12 cells that are saved later name those that others have changed', asy
       ),
     );
     session.leave(later);
-    await soon(async () => assert.equal(leftTables(later).size, 0));
+    await soon(async () => assert.equal(backgroundSessions(later).size, 0));
   }
 });
 
-test('TB-6 what is no value yet stands in its cell again in the next window', async () => {
+test('TB-6 the next window restores invalid input to its cell', async () => {
   const { app, device, told, values, open, begin, kept, closeWindow } = await stopped({
     a: { bought: '2026-03-02' },
     b: { bought: '2026-03-03' },
@@ -239,13 +245,13 @@ test('TB-6 what is no value yet stands in its cell again in the next window', as
   again.leave(later);
   await soon(async () =>
     assert.deepEqual(
-      [values(), leftTables(later).size, kept.size],
+      [values(), backgroundSessions(later).size, kept.size],
       [[{ bought: '2026-03-02' }, { bought: '2026-12-01' }], 0, 0],
     ),
   );
 });
 
-test('TB-6 what is no value yet is told where its cell is gone', async () => {
+test('TB-6 invalid input is reported if its cell is gone', async () => {
   const { app, told, open, begin, closeWindow } = await stopped({
     a: { bought: '2026-03-02' },
     b: { bought: '2026-03-03' },

@@ -1,9 +1,9 @@
-/** Two tables of one folder, and how each shows what is typed in the other's cells. */
+/** Two tables of one folder show each other's typing. */
 import '../../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import type { ApiEvent, Params, TypingWindow } from '../../../../../../main/contract/index.ts';
-import type { TableTypingPorts } from '../../../../../../renderer/features/table/saving/table-typing.svelte.ts';
+import type { TypingPorts } from '../../../../../../renderer/features/text/typing-channel.svelte.ts';
 import { withField } from '../../../../../../main/shared/fields/record.ts';
 import { rowOf, type TableRow } from '../../../../../../renderer/features/table/rows.ts';
 
@@ -11,12 +11,12 @@ const { TableTyping } = await import('../../../../../../renderer/features/table/
 
 const LONG_MS = 5_000;
 
-/** Hands on what each window says, at once. */
+/** A fake member that broadcasts typing synchronously. */
 class Room {
   readonly #windows = new Map<string, TypingWindow>();
   readonly #handlers = new Set<(event: ApiEvent) => void>();
 
-  portsOf(member: string): TableTypingPorts {
+  portsOf(member: string): TypingPorts {
     const sayTyping = ({ key, window, unsaved, bucket }: Params<'sayTyping'>): Promise<readonly TypingWindow[]> => {
       const id = `${key} ${window}`;
       if (unsaved === null) this.#windows.delete(id);
@@ -33,7 +33,7 @@ class Room {
       onEvent,
       onReconnect: () => () => undefined,
       status: { memberId: member },
-    } as unknown as TableTypingPorts;
+    } as unknown as TypingPorts;
   }
 }
 
@@ -66,7 +66,7 @@ test('LV-47 a table shows a cell that somebody else types in', async (context) =
   ben.close();
 });
 
-test('LV-47 a cell that is left shows its value until its save arrives', async (context) => {
+test('LV-47 a committed cell shows its value until its save arrives', async (context) => {
   const { anna, ben } = await setUp(context);
   const row = recordOf('{"name":"North","seats":4}');
   const first = typed(row, 'seats', '40');
@@ -74,7 +74,7 @@ test('LV-47 a cell that is left shows its value until its save arrives', async (
   ben.leave(() => first.text);
   const mark = anna.marksIn(row).fields.get('seats');
   assert.deepEqual([mark?.field?.written, mark?.here], ['40', []]);
-  // The next cell of the row, while Anna has not read the last save.
+  // Ben edits the next cell of the row before Anna has read his save.
   const saved = recordOf(first.text);
   ben.tell(typed(saved, 'name', '"South"'));
   context.mock.timers.tick(100);

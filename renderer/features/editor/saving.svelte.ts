@@ -1,0 +1,50 @@
+/** The two rules that every save of the editor and the table follows: one at a time, and a retry is the same write. */
+import type { Params, WriteResult } from '../../../main/contract/index.ts';
+import { newWriteId } from '../../../main/shared/write-id.ts';
+import type { Client } from '../../client/client.ts';
+import { putOrHere } from '../../client/writing.ts';
+
+/** Runs the saves of one key in order. Concurrent saves would become siblings, a conflict between one's own edits. */
+export class SaveQueue {
+  #length = 0;
+  #last: Promise<unknown> = Promise.resolve();
+  #isBusy = $state(false);
+
+  get isBusy(): boolean {
+    return this.#isBusy;
+  }
+
+  /** Starts `save` synchronously if the queue is idle. A failed save does not stop the next one. */
+  run<T>(save: () => Promise<T>): Promise<T> {
+    this.#length += 1;
+    this.#isBusy = true;
+    const result = (this.#length === 1 ? save() : this.#last.then(save)).finally(() => {
+      this.#length -= 1;
+      this.#isBusy = this.#length > 0;
+    });
+    this.#last = result.catch(() => undefined);
+    return result;
+  }
+}
+
+/** Repeats a failed put with the same write id. The first attempt may have arrived, and must not become a sibling. */
+export class IdempotentWriter {
+  readonly #client: Pick<Client, 'put'>;
+  /** By key, the last put that has not succeeded. */
+  readonly #unconfirmed = new Map<string, { readonly request: string; readonly writeId: string }>();
+
+  constructor(client: Pick<Client, 'put'>) {
+    this.#client = client;
+  }
+
+  async put(params: Params<'put'>): Promise<WriteResult> {
+    const id = JSON.stringify([params.bucket, params.key]);
+    const request = JSON.stringify(params);
+    const last = this.#unconfirmed.get(id);
+    const writeId = last?.request === request ? last.writeId : newWriteId();
+    this.#unconfirmed.set(id, { request, writeId });
+    const result = await putOrHere(this.#client, { writeId, ...params });
+    this.#unconfirmed.delete(id);
+    return result;
+  }
+}

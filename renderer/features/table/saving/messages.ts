@@ -1,0 +1,45 @@
+import { translator } from '../../../../main/shared/i18n/translator.ts';
+
+export const t = translator('tableSaving', {
+  cellsChanged: `{ $count ->
+    [one] 1 cell changed.
+   *[other] { $count } cells changed.
+  }`,
+  cellsSkipped: `{ $count ->
+    [one] 1 cell stays: to merge first, edited in the record itself, or changed by others.
+   *[other] { $count } cells stay: to merge first, edited in the record itself, or changed by others.
+  }`,
+  cellsChangedByOthers: `{ $count ->
+    [one] 1 cell stays, changed by others since: { $records }.
+   *[other] { $count } cells stay, changed by others since: { $records }.
+  }`,
+  recordsAndMore: '{ $records } and { $count } more',
+  cellsUndone: `{ $count ->
+    [one] 1 cell taken back.
+   *[other] { $count } cells taken back.
+  }`,
+  cellsRedone: `{ $count ->
+    [one] 1 cell changed again.
+   *[other] { $count } cells changed again.
+  }`,
+  cellsNotReverted: `{ $count ->
+    [one] 1 cell could not be: changed since, or out of reach.
+   *[other] { $count } cells could not be: changed since, or out of reach.
+  }`,
+  cellChangedSince: 'It has been changed since, so it stays.',
+  nothingToUndo: 'There is nothing to undo.',
+  nothingToRedo: 'There is nothing to do again.',
+  draftsSaved: `{ $count ->
+    [one] A change that was not saved last time is now.
+   *[other] { $count } changes that were not saved last time are now.
+  }`,
+  inputNotRestored: '“{ $typed }” was typed last time for { $column } of { $record }, and is not saved.',
+  unsavedInFolder: `{ $count ->
+    [one] Not saved yet in { $folder }: 1 change. { $reason }
+   *[other] Not saved yet in { $folder }: { $count } changes. { $reason }
+  }`,
+  nameTaken: 'There is a “{ $record }” already.',
+  notARecord: '{ $record } is not shown as a record.',
+  recordNotRemoved: '{ $record } stays: { $reason }',
+  reasonChangedSince: 'it has been changed since.',
+});
