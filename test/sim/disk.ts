@@ -1,15 +1,16 @@
 /**
- * One member's disk, in memory: the Store port as LevelDB gives it, without promises.
+ * One member's disk, in memory: the Store port with LevelDB's behaviour, but without promises.
  *
  *     commit ──► waiting ──fsync──► applied: durable and visible ──► answered
  *                   │
- *                 crash: the operating system still writes what waits
- *                 power loss: what waits is lost, but for a random prefix of it, in order
+ *                 crash: the operating system still writes the waiting batches
+ *                 power loss: only a random prefix of the waiting batches is written
  *
- * A read shows only what is durable, as LevelDB does for synced writes, at some moment between the
- * question and the answer. A disk that refused a write refuses until it is opened again, which the
- * store does by itself, some time later. A damaged record is an error, never an answer; so is one that
- * cannot be read for a while. Where a block is lost, rows are as they were earlier, or gone. The store reads to form a batch, so commits fail as well then.
+ * As with LevelDB's synced writes, a read sees only durable data, as of some instant between request and reply. After
+ * rejecting a write, the disk rejects all writes until the store reopens it, which happens automatically after a delay.
+ * Reading a damaged or temporarily unreadable record returns an error, never data. Transient read errors also fail
+ * commits, because the store reads in order to build a batch. A lost block reverts its rows to an earlier state or
+ * removes them.
  */
 import { bytesEqual } from '../../p2p/bytes/bytes.ts';
 import { sameDot } from '../../p2p/causality/dot.ts';
@@ -33,12 +34,12 @@ interface Waiting {
   readonly refusal: StoreFailure | undefined;
 }
 
-/** Told why it was not carried out, or `undefined` once it is durable. */
+/** Called with the failure, or with `undefined` once the write is durable. */
 export type Written = (refusal: StoreFailure | undefined) => void;
 
-/** A write that waits longer than this is no longer prompt. */
+/** The disk counts as backlogged when a write would wait longer than this. */
 const BEHIND_MS = 1_000;
-/** From a refusal to the next attempt to open the store again. */
+/** Delay between a rejected write and the next attempt to reopen the store. */
 const REOPEN_MS = 3_000;
 
 export class Disk {
@@ -47,20 +48,20 @@ export class Disk {
   /** Keys whose record is damaged. */
   readonly damaged = new Set<string>();
   isFull = false;
-  /** Share of reads that fail for now, from 0 to 1. */
+  /** Probability that a read fails transiently, from 0 to 1. */
   readErrors = 0;
-  /** It was put back or copied since it was last open. */
+  /** True if the disk was restored or cloned since it was last opened. */
   isRestored = false;
   purgeMs = 0;
-  /** Times as slow as it should be. */
+  /** Latency multiplier. */
   slowness = 1;
-  /** Told of each object as it becomes durable, under its key or as a hint. */
+  /** Called for each object or hint as it becomes durable. */
   onObject: (ref: KeyRef, bytes: Uint8Array, isHint: boolean) => void = () => undefined;
-  /** Told when the disk lost a record, or `undefined`: all that it was. */
+  /** Called when the disk loses a record, or with `undefined` when it loses everything. */
   onLoss: (keyId: string | undefined) => void = () => undefined;
-  /** Told of each key that is given up, with what was there of it. */
+  /** Called for each dropped key, with its last stored bytes. */
   onDrop: (keyId: string, bytes: Uint8Array) => void = () => undefined;
-  /** How often it lost each key, and under `undefined` all. */
+  /** Loss count per key. Losses of the whole disk are counted under `undefined`. */
   readonly #losses = new Map<string | undefined, number>();
   readonly #name: string;
   readonly #queue: EventQueue;
@@ -71,24 +72,24 @@ export class Disk {
   readonly #earlier = new EarlierStates();
   readonly #firstLeaves = new Map<number, readonly BucketLeaves[]>();
   readonly #versions = new Map<string, KeptHistory>();
-  /** By key: how often versions of it were dropped. */
+  /** How often versions were dropped, per key. */
   readonly #thinned = new Map<string, number>();
   readonly #deletions = new Map<string, Deleted>();
   readonly #meta = new Map<string, Uint8Array>();
   #waiting: Waiting[] = [];
   #lastSyncMs = 0;
-  /** Answers of an earlier opening go nowhere. */
+  /** Incremented on open and close, so that replies to an earlier opening are discarded. */
   #opening = 0;
-  /** Refuses until it is opened again. */
+  /** True while the disk rejects writes until it is reopened. */
   #isSticky = false;
   #reopensAtMs = -REOPEN_MS;
-  /** Names lives and their actors; a wiped disk does not begin again. */
+  /** Makes actor names unique per opening. Wiping the disk does not reset it. */
   #epoch = 0;
   #actor = '';
   #leasedThrough = 0;
   #boots = 0;
   #restoredAt = 0;
-  /** Rows were, and no scan has begun since. */
+  /** True if rows were lost and no scan has started since. */
   #hasLost = false;
 
   constructor(
@@ -105,7 +106,7 @@ export class Disk {
     this.#flaws = flaws;
   }
 
-  /** Like `storage/identity.ts`: each opening has an actor that no other opening of any disk has. */
+  /** As in `storage/identity.ts`, each opening gets a globally unique actor. */
   open(): StoreIdentity {
     this.#opening += 1;
     this.#boots += 1;
@@ -130,26 +131,26 @@ export class Disk {
     };
   }
 
-  /** All that waits is written. */
+  /** Flushes all waiting writes. */
   close(): void {
     for (const { apply, refusal } of this.#waiting) if (refusal === undefined) apply();
     this.#end();
   }
 
-  /** The process is killed: what it has written reaches the platter all the same. */
+  /** Simulates a killed process: the operating system still flushes the waiting writes. */
   crash(): void {
     for (const { apply, refusal } of this.#waiting) if (refusal === undefined) apply();
     this.#end();
   }
 
-  /** Power loss: of what waited for the sync, some first part may have reached the platter. */
+  /** Simulates a power loss: only a random prefix of the unsynced writes survives. */
   losePower(): void {
     const kept = this.#random.chance(0.5) ? 0 : this.#random.between(0, this.#waiting.length);
     for (const { apply, refusal } of this.#waiting.slice(0, kept)) if (refusal === undefined) apply();
     this.#end();
   }
 
-  /** No process has it open. */
+  /** A snapshot of the durable content. */
   image(): DiskImage {
     return {
       objects: new Map(this.objects),
@@ -165,7 +166,7 @@ export class Disk {
     };
   }
 
-  /** Everything is as it was then, or gone. What waits for the sync never was on any disk. */
+  /** Restores a snapshot, or wipes the disk if `image` is `undefined`. Unsynced writes are discarded. */
   restore(image: DiskImage | undefined): void {
     this.#end();
     refill(this.objects, image?.objects);
@@ -184,7 +185,7 @@ export class Disk {
     else this.#actor = '';
   }
 
-  /** Objects, under their keys and as hints. @param keyId Of this key alone. */
+  /** All stored objects and hints. @param keyId Restricts the result to one key. */
   copies(keyId?: string): readonly { readonly ref: KeyRef; readonly bytes: Uint8Array }[] {
     const hints = [...this.hints.values()]
       .flatMap((kept) => [...kept.values()])
@@ -197,12 +198,12 @@ export class Disk {
     return this.#versions.get(keyId)?.versions ?? [];
   }
 
-  /** How often some of them were dropped: one of those may be back since. */
+  /** How often versions of the key were dropped. A dropped version may have returned since. */
   timesThinned(keyId: string): number {
     return this.#thinned.get(keyId) ?? 0;
   }
 
-  /** How often it has lost this record. */
+  /** How often the disk has lost this record. */
   lossesOf(keyId: string): number {
     return (this.#losses.get(keyId) ?? 0) + (this.#losses.get(undefined) ?? 0);
   }
@@ -212,27 +213,27 @@ export class Disk {
     this.onLoss(keyId);
   }
 
-  /** Bytes of all hints. */
+  /** Total size of all hints. */
   get hintBytes(): number {
     return hintBytesOf(this.hints);
   }
 
-  /** Nothing waits for the sync. */
+  /** True if no write is waiting for a sync. */
   get isIdle(): boolean {
     return this.#waiting.length === 0;
   }
 
-  /** A disk that was slow has much to write, so operations wait for long. */
+  /** True if a slow period has left a backlog of writes that delays new operations. */
   get isBehind(): boolean {
     return this.#lastSyncMs - this.#queue.nowMs > BEHIND_MS;
   }
 
-  /** It would refuse a write now, or did so a moment ago. */
+  /** True if the disk would reject a write now, or did recently. */
   get isRefusing(): boolean {
     return this.isFull || this.#isSticky || this.#queue.nowMs < this.#reopensAtMs + REOPEN_MS;
   }
 
-  /** A byte of the key's record turns over. */
+  /** Corrupts the key's record, as a flipped byte would. */
   flip(keyId: string): void {
     if (!this.objects.has(keyId)) return;
     this.damaged.add(keyId);
@@ -244,7 +245,7 @@ export class Disk {
     return [...new Set([...this.objects.keys(), ...this.#earlier.keyIds()])];
   }
 
-  /** The block with the newest state of the key is lost, and maybe that with its leaf, and those with the ends of its hints. */
+  /** Loses the block with the key's newest state and, at random, the blocks with its leaf and its hints' deletions. */
   lose(keyId: string, random: SeededRandom): void {
     const before = this.objects.get(keyId);
     const states = this.#earlier.of(keyId);
@@ -258,7 +259,7 @@ export class Disk {
     if (state !== undefined) {
       this.objects.set(keyId, state);
       this.onObject(state.ref, state.bytes, false);
-      // A write that is on its way was made of what was there before.
+      // A write in flight was computed from the state before the loss.
       this.#lose(keyId);
     }
     for (const hint of this.#earlier.hintsOf(keyId)) if (random.chance(0.5)) this.#putHint(hint);
@@ -281,7 +282,7 @@ export class Disk {
     this.#write({ apply, refusal: this.#refuses() ? 'read-only' : undefined }, answer);
   }
 
-  /** `'damaged'`: its checksum fails. `'transient'`: it cannot be read for now. */
+  /** Answers `'damaged'` if the checksum fails, and `'transient'` for a temporary read error. */
   read(ref: KeyRef, answer: (object: Uint8Array | 'damaged' | 'transient' | undefined) => void): void {
     this.#later(() => (this.damaged.has(ref.id) ? this.#damage(ref) : this.objects.get(ref.id)?.bytes), answer);
   }
@@ -305,7 +306,7 @@ export class Disk {
     return text < 0 ? 'damaged' : bytes.with(text, 'x'.charCodeAt(0));
   }
 
-  /** The store behaves like this: after a refusal it refuses on, until an attempt to open it again works. */
+  /** Like the real store, keeps rejecting writes after a failure until reopening succeeds. */
   #refuses(): boolean {
     if (!this.isFull && !this.#isSticky) return false;
     if (!this.isFull && this.#queue.nowMs >= this.#reopensAtMs) {
@@ -429,7 +430,7 @@ export class Disk {
     this.onObject(hint.ref, hint.object, true);
   }
 
-  /** Damaged records do not count. */
+  /** Recomputes a leaf, skipping damaged records. */
   #recount(partition: number, leaf: number): void {
     this.#leaves.clear(partition, leaf);
     for (const { ref, bytes, summary } of this.objects.values()) {

@@ -1,4 +1,6 @@
-/** An export as `main/backup/transfer-export.ts` makes one: buckets, each page of keys, each key. */
+/**
+ * Exports a bucket as `main/backup/transfer-export.ts` does: lists the buckets, then each page, then reads each key.
+ */
 import type { Command, Outcome } from '../../p2p/kernel/commands.ts';
 import type { BucketName } from '../../p2p/types.ts';
 import type { PagedCommand } from './paging.ts';
@@ -9,7 +11,7 @@ const PAGE = 20;
 export interface Exporting {
   readonly bucket: BucketName;
   readonly ask: (command: Command, done: (outcome: Outcome | undefined) => void) => void;
-  /** Keys with a value in the file; `undefined`: it broke off, or says that it may be old. */
+  /** Receives the exported keys that have a value, or `undefined` if the export aborted or may be stale. */
   readonly done: (keys: ReadonlySet<string> | undefined, outcome: Outcome | undefined) => void;
 }
 

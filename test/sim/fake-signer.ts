@@ -1,4 +1,4 @@
-/** Signatures that only the simulator believes: a short hash of (member, bytes). */
+/** Insecure signatures for the simulator: a short hash of (member, bytes). */
 import type { Signer } from '../../p2p/ports.ts';
 import { bytesEqual } from '../../p2p/bytes/bytes.ts';
 import { hashText } from './random.ts';

@@ -1,4 +1,4 @@
-/** How faults of each kind are drawn: whom they hit, for how long, how hard. */
+/** Random generators for each kind of fault: its targets, duration and severity. */
 import type { Swarm } from './options.ts';
 import { NAMES } from './options.ts';
 import { SeededRandom } from './random.ts';
@@ -50,7 +50,7 @@ const DRAWS: Readonly<Record<FaultKind, Draw>> = {
   'clock-jump': (random, names) => ({ ...one(random, names), amount: random.between(-30, 30) * DAY_MS }),
 };
 
-/** Kinds that need at least so many members. */
+/** The minimum team size for each kind of fault. */
 const MEMBERS_MIN: Partial<Readonly<Record<FaultKind, number>>> = {
   partition: 2,
   cut: 2,
@@ -66,7 +66,7 @@ const MEMBERS_MIN: Partial<Readonly<Record<FaultKind, number>>> = {
   absence: 5,
 };
 
-/** Every kind from a generator of its own: switching one off leaves the others as they were. */
+/** Each kind has its own random generator, so disabling one kind does not change the others. */
 export function drawFaults(swarm: Swarm): readonly FaultStep[] {
   const names = NAMES.slice(0, swarm.members);
   return FAULT_KINDS.flatMap((kind) => {

@@ -1,4 +1,4 @@
-/** Each is switched on by itself: see `fault-draws.ts` for how it is drawn, `faults.ts` for what it does. */
+/** Each kind is enabled independently. `fault-draws.ts` generates the faults and `faults.ts` applies them. */
 export const FAULT_KINDS = [
   'crash',
   'power-loss',

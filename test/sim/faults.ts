@@ -1,6 +1,6 @@
 /**
- * What each kind of fault does, and how it is undone. Faults never take the last copy of anything:
- * a team that loses every disk that held a write has nothing to be blamed for.
+ * Applies and undoes each kind of fault. No fault destroys the last copy of anything, because no system could recover
+ * from that.
  */
 import type { SimMember } from './member.ts';
 import type { Undo } from './network.ts';
@@ -13,7 +13,7 @@ type Cause = (sim: Simulator, step: FaultStep) => Undo;
 type Pair = readonly [string, string];
 
 const NOTHING: Undo = () => undefined;
-/** A hung process loses its connections after this: its peers' pings are not answered. */
+/** A hung process loses its connections after this time, because it does not answer pings. */
 const PING_TIMEOUT_MS = 4_000;
 const FLAP_MS = 500;
 
@@ -21,7 +21,7 @@ const CAUSES: Readonly<Record<FaultKind, Cause>> = {
   crash: (sim, step) => down(sim, step, (member) => member.crash()),
   'power-loss': (sim, step) => down(sim, step, (member) => member.losePower()),
   stop: (sim, step) => down(sim, step, (member) => member.stop()),
-  /** Several are gone at once, for long. */
+  /** Several members are offline together for a long time. */
   absence: (sim, { who }) => {
     const members = who.map((name) => sim.member(name));
     for (const member of members) member.crash();
@@ -37,7 +37,7 @@ const CAUSES: Readonly<Record<FaultKind, Cause>> = {
     return () => sim.endClone(name);
   },
   partition: (sim, { who }) => sim.network.block(across(groupsOf(who))),
-  /** A – B, B – C, and not A – C. */
+  /** A reaches B and B reaches C, but A does not reach C. */
   bridge: (sim, { who }) => {
     const [left = [], , right = []] = groupsOf(who);
     return sim.network.block(across([left, right]));
@@ -68,7 +68,7 @@ const CAUSES: Readonly<Record<FaultKind, Cause>> = {
     const random = sim.random.fork('flip');
     for (let turn = 0; turn < amount && keys.length > 0; turn += 1) {
       const key = random.pick(keys);
-      // A backup may have brought back a key that others have forgotten: nobody could mend it.
+      // A backup may have restored a key that the other members have reaped. Damage to that key could not be repaired.
       if (isOwnedElsewhere(sim, member, key) && !isForgotten(sim, member, key)) member.disk.flip(key);
     }
     return NOTHING;
@@ -109,13 +109,13 @@ const CAUSES: Readonly<Record<FaultKind, Cause>> = {
 
 const LOSSES: ReadonlySet<FaultKind> = new Set(['flip', 'lost-block', 'wipe', 'clone', 'backup']);
 
-/** Faults that are in force, and since when there are none. */
+/** Tracks the active faults and the time of the last change. */
 export class Faults {
   active = 0;
-  /** Counts beginnings and ends. */
+  /** Incremented whenever a fault starts or ends. */
   changes = 0;
   lastChangeMs = 0;
-  /** Some disk has lost rows. */
+  /** True if any disk has lost rows. */
   hadLosses = false;
   readonly #sim: Simulator;
   readonly #undo = new Set<Undo>();
@@ -135,17 +135,17 @@ export class Faults {
     if (step.forMs !== undefined) this.#sim.queue.after(step.forMs, () => this.#end(undo));
   }
 
-  /** Something else changed that takes time to settle. */
+  /** Records a change that is not a fault but also takes time to settle. */
   noticeChange(): void {
     this.#change(0);
   }
 
-  /** Everything that was begun ends; more may follow. */
+  /** Ends all active faults. New faults may still start. */
   mend(): void {
     for (const undo of this.#undo) this.#end(undo);
   }
 
-  /** Everything is whole again and stays so. */
+  /** Ends all faults and prevents new ones. */
   heal(): void {
     this.#isOver = true;
     this.#sim.trace.add('', 'heal');
@@ -173,7 +173,7 @@ function down(sim: Simulator, { who: [name = ''] }: FaultStep, end: (member: Sim
   return () => member.start();
 }
 
-/** `amount` ms after a copy of the disk was taken, the copy comes back. */
+/** Takes a snapshot of the disk and restores it `amount` ms later. */
 function oldBackup(sim: Simulator, { who: [name = ''], amount = 0 }: FaultStep): Undo {
   const member = sim.member(name);
   const image = member.disk.image();
@@ -206,7 +206,7 @@ function flap(sim: Simulator, { who: [a = '', b = ''], amount = FLAP_MS }: Fault
   };
 }
 
-/** Groups of members that stand between slashes. */
+/** Splits a list of members into groups at each slash. */
 function groupsOf(who: readonly string[]): readonly (readonly string[])[] {
   const groups: string[][] = [[]];
   for (const name of who) {
@@ -222,7 +222,9 @@ function across(groups: readonly (readonly string[])[]): readonly Pair[] {
   );
 }
 
-/** In a circle, each reaches just a majority, and no two the same one (Kingsbury's majorities ring). */
+/**
+ * The pairs to block so that each member of a circle reaches a different bare majority (Kingsbury's majorities ring).
+ */
 function distant(circle: readonly string[]): readonly Pair[] {
   const reach = Math.ceil(Math.floor(circle.length / 2) / 2);
   return circle.flatMap((a, i) =>

@@ -1,4 +1,7 @@
-/** A member of the first release: it merges nothing by itself, drops the setting that says so, and questions that it does not know. */
+/**
+ * Emulates a member of the first release: it does not auto-merge, and it drops the `merging` setting and unknown
+ * messages.
+ */
 import type { BucketRecord } from '../../p2p/membership/bucket-registry.ts';
 import { decodeBucketRecord, encodeBucketRecord } from '../../p2p/membership/bucket-registry.ts';
 import type { Message } from '../../p2p/wire/message.ts';
@@ -6,7 +9,7 @@ import type { Tamper } from './tamper.ts';
 
 const UNKNOWN: ReadonlySet<Message['kind']> = new Set(['versions', 'versions-offer', 'lost-stores']);
 
-/** The record as that release reads it, and hands it on. */
+/** The bucket record as the first release reads and forwards it. */
 export function asReleased({ settings, ...record }: BucketRecord): BucketRecord {
   return { ...record, settings: { ...settings, merging: 'people' } };
 }

@@ -1,13 +1,13 @@
 /**
- * A folder as a window makes it: everybody keeps all of it, and two acknowledge. In some runs two devices write alone;
- * then one of them is lost and removed, and the other one is shut while the rest look for what the two had. Nothing else
- * goes wrong then: other faults would bring the write to more of them, or keep it from both.
+ * A folder with the settings that the window uses: n = all, w = 2. In some runs, two isolated devices write; then one
+ * is lost and removed, and the other is stopped while the rest of the team looks for the write. These runs have no
+ * other faults, which could spread the write further or keep it from the two devices.
  */
 import type { SimBucket, Swarm } from './options.ts';
 import { SeededRandom } from './random.ts';
 import type { Operation, Step } from './step.ts';
 
-/** Until two that are cut off count the others as away, and write without them. */
+/** Time until two isolated devices consider the others offline and write without them. */
 const ALONE_MS = 3_000;
 const LOOKS = 8;
 const LOOK_EVERY_MS = 700;
@@ -23,7 +23,7 @@ export function asFolder({ name, settings }: SimBucket): SimBucket {
   return { name, settings: { ...settings, n: 'all', r: 'quorum', w: 2, sloppy: true, resolution: 'siblings' } };
 }
 
-/** In half of the runs that have such a folder, and enough members. */
+/** Enables the lost-writer scenario in half of the runs that have such a folder and enough members. */
 export function drawLoss(seed: number, members: number): Partial<Swarm> {
   if (members < MEMBERS_MIN || !new SeededRandom(seed, 'losses').chance(0.5)) return {};
   return { losesWriter: true, faults: {}, joiners: 0, ringChanges: 0, weights: {}, safetyMs: LASTS_MS };

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { DEFAULT_CONFIG } from '../../p2p/config.ts';
 import { Lab } from './lab.ts';
 
-test('QP-10 a device that was started with a full disk can be read however often somebody tries to save', () => {
+test('QP-10 a device started with a full disk stays readable after many failed saves', () => {
   const lab = new Lab({ up: ['ada'] });
   lab.fill('notes', 1);
   const ada = lab.member('ada');

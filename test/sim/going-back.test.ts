@@ -1,4 +1,4 @@
-/** Records that go back to a time, over the engine: what the history tells of that time, and what it does not. */
+/** Restoring records to a point in time through the engine, including times that the history cannot answer for. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { KeyRestorer } from '../../main/history/restore-key.ts';
@@ -9,7 +9,7 @@ import { everywhere, ReapingLab } from './reaping-lab.ts';
 
 const MINUTE_MS = 60_000;
 const NAME = { bucket: 'notes', key: 'plan' };
-/** More than are kept one by one. */
+/** More saves than the history keeps individually. */
 const SAVES = 20;
 
 class Life {
@@ -42,7 +42,7 @@ class Life {
     this.#put(text, by, read.context);
   }
 
-  /** As a program does that never reads. */
+  /** Writes without a context, like a client that never reads. */
   saveBlindly(text: string | undefined): void {
     this.#put(text, 'ada', '');
   }
@@ -54,7 +54,7 @@ class Life {
     this.lab.run(1_000);
   }
 
-  /** @returns The time in the middle of a pause. */
+  /** Idles for 20 minutes. @returns The wall-clock time in the middle of the pause. */
   pause(): number {
     this.lab.run(10 * MINUTE_MS);
     const at = this.lab.member('ada').now().wallMs;
@@ -63,7 +63,7 @@ class Life {
   }
 }
 
-test('TS-120 what stood before many saves comes back', async () => {
+test('TS-120 the version from before many saves is restored', async () => {
   const life = new Life();
   life.save('yesterday');
   const at = life.pause();
@@ -72,7 +72,7 @@ test('TS-120 what stood before many saves comes back', async () => {
   assert.deepEqual([found.is, life.text], ['changed', 'yesterday']);
 });
 
-test('CV-13 the text of the evening before comes back after a day of overwrites', async () => {
+test('CV-13 last evening’s text is restored after a day of overwrites', async () => {
   const life = new Life({}, new Lab({ up: ['ada'] }));
   const ada = life.lab.member('ada');
   const sleep = (minutes: number): void => {
@@ -92,7 +92,7 @@ test('CV-13 the text of the evening before comes back after a day of overwrites'
   assert.deepEqual([found.is, life.text], ['changed', 'final']);
 });
 
-test('TS-120 a time at which a record was deleted brings nothing back', async () => {
+test('TS-120 restoring to a time when the record was deleted changes nothing', async () => {
   const life = new Life();
   life.save('old draft');
   const before = life.pause();
@@ -103,7 +103,7 @@ test('TS-120 a time at which a record was deleted brings nothing back', async ()
   assert.deepEqual([(await life.restorer.restore(NAME, before, false)).is, life.text], ['changed', 'old draft']);
 });
 
-test('TS-121 an undo leaves what somebody has made anew', async () => {
+test('TS-121 undoing a restore keeps a record recreated since', async () => {
   const life = new Life();
   const at = life.pause();
   life.save('first');
@@ -122,7 +122,7 @@ test('TS-120 nothing is deleted where no earlier version is kept', async () => {
   assert.deepEqual([await life.restorer.restore(NAME, at, false), life.text], [{ is: 'unknown' }, 'second']);
 });
 
-test('TS-120 programs that never read leave gaps that show', async () => {
+test('TS-120 gaps in a history of blind writes are detected', async () => {
   const life = new Life({ resolution: 'lww', historyVersions: 3 });
   const before = life.pause();
   life.saveBlindly('v1');
@@ -144,7 +144,7 @@ test('TS-120 programs that never read leave gaps that show', async () => {
   );
 });
 
-test('TS-120 a deletion by a program that never reads is no gap', async () => {
+test('TS-120 a blind deletion leaves no gap in the history', async () => {
   const life = new Life({ resolution: 'lww' });
   life.saveBlindly('old draft');
   const before = life.pause();
@@ -155,7 +155,7 @@ test('TS-120 a deletion by a program that never reads is no gap', async () => {
   assert.deepEqual([(await life.restorer.restore(NAME, before, false)).is, life.text], ['changed', 'old draft']);
 });
 
-test('TS-120 a note stays where an earlier one of its name is forgotten', async () => {
+test('TS-120 a note is kept if an earlier note of that name was reaped', async () => {
   const lab = new ReapingLab();
   const life = new Life({}, lab);
   life.save('list of spring');

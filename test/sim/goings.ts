@@ -1,4 +1,4 @@
-/** Members that go: by their own will, until they come back, or lost, and then taken out of the team by somebody who stays. */
+/** Simulates departures: a member leaves and may rejoin, or is lost and then removed by a remaining member. */
 import type { SimMember } from './member.ts';
 import { isHeldElsewhere, saysGone, versionsOnlyOn } from './other-copies.ts';
 import type { Simulator } from './simulator.ts';
@@ -14,8 +14,9 @@ export class Goings {
   }
 
   /**
-   * Its device is switched off once the disks of the others know that it has left: a full one would forget it with the
-   * power. It does not go while a record is damaged that nobody has looked at yet: it may take the last good copy with it.
+   * Makes a member leave. Its device is switched off only once its peers have stored the departure, because a peer with
+   * a full disk would forget it on power loss. Does nothing while undetected damage exists, since the member may hold
+   * the last good copy.
    */
   leave(name: string): void {
     const member = this.#sim.members.get(name);
@@ -26,14 +27,17 @@ export class Goings {
     });
   }
 
-  /** With an empty store, by another invite. Whoever has just lost its disk does not know that it had left, and lets nobody in. */
+  /**
+   * Rejoins with an empty store and a new invitation. Does nothing unless every peer knows of the departure, because a
+   * peer that has just lost its disk would not admit the member.
+   */
   comeBack(name: string): void {
     if (!this.#isKnownToAll(name) || !this.#left.delete(name)) return;
     this.#sim.join(name);
     this.#seeIn(name);
   }
 
-  /** It never comes back. What only it has would be lost with it. */
+  /** Loses a device permanently, unless it holds the only copy of something. */
   lose(name: string): void {
     const member = this.#sim.members.get(name);
     if (member === undefined || this.#sim.members.size < 2 || !isHeldElsewhere(this.#sim, member)) return;
@@ -42,7 +46,7 @@ export class Goings {
     this.#takeOut(name);
   }
 
-  /** One that loses its power before its disk knows of the return is out of the team, and needs another invite. */
+  /** Waits for the member to be up. If it loses power before storing its return, it needs another invitation. */
   #seeIn(name: string): void {
     this.#sim.queue.after(LOOK_EVERY_MS, () => {
       const member = this.#sim.members.get(name);
@@ -57,14 +61,14 @@ export class Goings {
   #seeOff(member: SimMember): void {
     this.#sim.queue.after(LOOK_EVERY_MS, () => {
       if (this.#sim.gone.has(member.name)) return undefined;
-      // Also where its disk was lost meanwhile: it would need another invitation.
+      // Also retire a member whose disk was lost meanwhile, since it would need another invitation.
       if (!this.#isKnownToAll(member.name)) return this.#seeOff(member);
       this.#sim.retire(member);
       this.#left.add(member.name);
     });
   }
 
-  /** Whoever removed it may lose its disk before it has told anybody. */
+  /** Retries the removal until all members know of it, because the remover may lose its disk before gossiping it. */
   #takeOut(name: string): void {
     const [by] = this.#sim.running().filter(({ isFrozen }) => !isFrozen);
     by?.execute({ kind: 'remove-member', member: name }, () => undefined);
@@ -74,7 +78,7 @@ export class Goings {
   }
 
   #isKnownToAll(name: string): boolean {
-    // Who has left as well hears no more news.
+    // Members that have left receive no more gossip.
     const others = [...this.#sim.members.values()].filter(
       (other) => other.name !== name && other.node?.core.team.departed === undefined,
     );

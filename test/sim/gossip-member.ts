@@ -1,6 +1,6 @@
 /**
- * The membership half of a node, as it is: core, roster, gossip, failure detector, member desk. No
- * store and no requests of people, so that ten thousand fit into one process.
+ * The real membership half of a node: core, roster, gossip, failure detector and local member. It has no store and
+ * serves no client requests, so that ten thousand fit in one process.
  */
 import { createHash } from 'node:crypto';
 import type { NodeConfig } from '../../p2p/config.ts';
@@ -19,7 +19,7 @@ import type { SeededRandom } from './random.ts';
 export interface GossipMemberInit {
   readonly team: Team;
   readonly member: MemberId;
-  /** The team as it believes it to be at the start; it keeps this map. */
+  /** The initial roster. The member takes ownership of this map. */
   readonly records: Map<MemberId, MemberRecord>;
   readonly slots?: MemberSlots;
   readonly random: SeededRandom;
@@ -71,12 +71,12 @@ export class GossipMember {
     });
   }
 
-  /** When it wants to be woken next, monotonic ms. */
+  /** The time of the next timer, in monotonic ms. */
   get nextMs(): number | undefined {
     return this.core.kernel.timers.nextMs;
   }
 
-  /** Whatever happens to it happens in here. */
+  /** Runs `act` at the given time and performs the resulting effects. All input goes through this method. */
   at(nowMs: number, act: () => void): void {
     this.core.kernel.now = { nowMs, wallMs: nowMs };
     act();
@@ -135,11 +135,11 @@ function nonceOf(member: MemberId): string {
   return createHash('sha256').update(member).digest().subarray(0, 8).toString('base64url');
 }
 
-/** A record as its member signs it; everybody is admitted by the founder. */
+/** A signed member record, admitted by the founder. */
 export function gossipRecord(team: Team, member: MemberId, incarnation = 1, status: OwnStatus = 'up'): MemberRecord {
   const admission = admitMember(team, fakeSigner(team.founder), member, 0);
   return signRecord(
-    // Weight 0: nothing is placed, only known.
+    // Weight 0 keeps the member out of data placement.
     {
       member,
       incarnation,

@@ -1,20 +1,19 @@
 /**
- * How gossip behaves as the team grows, in this order:
+ * Measures how gossip scales with team size. The phases, in order:
  *
- *     rest     until a few beats cost as much as those before, and all believe the same facts
- *     idle     what a member sends and receives, and false alarms: pairs in which somebody takes a
- *              living member for suspect or down
- *     join     rounds (beats) until all know of a member that joined, then false alarms again
- *     death    rounds until nobody takes a member that died for alive, then the same
+ *     rest     run until traffic is steady and all members agree on the facts
+ *     idle     measure traffic per member, and false alarms: pairs in which one member considers
+ *              a live member suspect or down
+ *     join     count rounds (beats) until all know of a new member, then check for false alarms
+ *     death    count rounds until none considers a dead member alive, then check again
  *
- * A turn of broadcasts takes half as many beats as there are members. A large team is not watched
- * that long, and as all of it started at once, all of them would fall into one beat. So exchanges
- * are counted, and to that is added what one broadcast a turn costs, heard once by everybody else;
- * copies that gossipsub sends beside it are not in it.
+ * A broadcast cycle lasts half as many beats as there are members. Large teams are not observed for that long, and
+ * because all members start together, their broadcasts would fall into one beat. The figures therefore count exchanges
+ * and add the cost of one broadcast per cycle, received once by every other member. Gossipsub's duplicate deliveries
+ * are not included.
  *
- * Silence of a member that is not connected counts after a time that grows with the team. Idle takes
- * longer than that up to 1,000 members. Larger teams are watched for less: they can show no false
- * alarm by such silence, and tell of the other kinds only.
+ * The silence timeout for unconnected members grows with the team. Up to 1,000 members, the idle phase outlasts that
+ * timeout. Larger teams are observed for less time, so their figures omit false alarms caused by it.
  */
 import { newsGapBeats, paceOf } from '../../p2p/gossip/pace.ts';
 import type { MemberId } from '../../p2p/types.ts';
@@ -23,21 +22,21 @@ import { GossipTeam } from './gossip-team.ts';
 export interface GossipFigures {
   readonly members: number;
   readonly loss: number;
-  /** Beats until the team was at rest; infinite when it was not. */
+  /** Beats until the team reached a steady state; infinite if it never did. */
   readonly restBeats: number;
   readonly idleBeats: number;
-  /** Silence of members that are not connected counts after so many beats. */
+  /** The silence timeout for unconnected members, in beats. */
   readonly silenceBeats: number;
   readonly joinRounds: number;
   readonly deathRounds: number;
   readonly sentMessages: number;
   readonly sentBytes: number;
   readonly receivedBytes: number;
-  /** Mean silence of members that are not connected, over the gap that the pace counts on. */
+  /** Mean silence of unconnected members, divided by the gap that the gossip pace assumes. */
   readonly newsGap: number;
   /** Bytes that the busiest member received. */
   readonly receivedBytesMax: number;
-  /** Pairs (observer, living member) that were wrong at one of the looks. */
+  /** Pairs (observer, live member) with a wrong liveness in any sample. */
   readonly falseAlarms: number;
   readonly looks: number;
   readonly seconds: number;
@@ -52,13 +51,13 @@ interface Idle {
 
 const OPENS = 8;
 const REST_STEP_BEATS = 5;
-/** Two steps that differ by less are as good as equal: what a message holds is drawn. */
+/** Two steps that differ by less than this count as equal, since message content is random. */
 const REST_DIFFERENCE = 0.02;
 const REST_BEATS_MAX = 100;
 const IDLE_BEATS_MIN = 20;
-/** Longer than the silence that counts, so that there could be a false alarm by it. */
+/** The idle phase outlasts the silence timeout, so that the timeout can cause false alarms. */
 const IDLE_SILENCES = 1.25;
-/** More take too long to simulate for that. */
+/** Larger teams take too long to simulate for a whole silence timeout. */
 const WATCHED_MEMBERS_MAX = 1_000;
 const IDLE_LOOKS = 8;
 const ROUNDS_MAX = 120;
@@ -158,7 +157,7 @@ function meanSilenceBeats({ members, nowMs, beatMs }: GossipTeam): number {
 
 type Core = GossipTeam['members'] extends Map<string, infer Member extends { core: unknown }> ? Member['core'] : never;
 
-/** Those who know stay out of the next look. */
+/** Counts rounds until `knows` holds for all members. A member that satisfies it is not checked again. */
 function roundsUntilAll(team: GossipTeam, subject: MemberId, knows: (core: Core) => boolean): number {
   let left = [...team.members.values()].filter(({ member }) => member !== subject);
   return team.beatsUntil(() => {
@@ -170,7 +169,7 @@ function roundsUntilAll(team: GossipTeam, subject: MemberId, knows: (core: Core)
   }, ROUNDS_MAX);
 }
 
-/** Looks at all pairs, or in a large team at all members from some. */
+/** Counts false alarms over all pairs of members or, in a large team, from a sample of observers. */
 class Alarms {
   looks = 0;
   wrong = 0;

@@ -1,8 +1,7 @@
 /**
- * A team of any size that only gossips, on virtual time: what each member sends and receives in
- * exchanges is counted in encoded bytes, connections form a sparse random graph, and messages may be
- * lost. It starts as a team that has run for a while: each knows a heartbeat of each, as the first
- * broadcasts would have told it.
+ * A gossip-only team of any size on virtual time. Exchanges are counted in encoded bytes, connections form a sparse
+ * random graph, and messages may be lost. The team starts warmed up: every member already has a heartbeat from every
+ * other, as after the first broadcasts.
  */
 import { createHash } from 'node:crypto';
 import { bytesEqual } from '../../p2p/bytes/bytes.ts';
@@ -20,7 +19,7 @@ import { SeededRandom } from './random.ts';
 export interface GossipTeamOptions {
   readonly seed: number;
   readonly members: number;
-  /** Share of messages that vanish, 0 to 1. */
+  /** Probability that a message is lost, from 0 to 1. */
   readonly loss: number;
   /** Connections that each member opens; it accepts about as many. */
   readonly opens: number;
@@ -37,7 +36,7 @@ interface Life {
   readonly boot: string;
 }
 
-/** Sparse from the start, so that small teams show what large ones do. */
+/** Keeps even small teams sparsely connected, so that they behave like large ones. */
 const CONFIG = { ...DEFAULT_CONFIG, connectedMembersMax: 4 };
 const LATENCY_MS = 2;
 const CLOSED_WITHIN_MS = 30;
@@ -47,7 +46,7 @@ export class GossipTeam {
   readonly members = new Map<MemberId, GossipMember>();
   readonly sent = { messages: 0, bytes: 0 };
   readonly received = { messages: 0, bytes: 0 };
-  /** The most that one member was sent since the last look. */
+  /** Traffic received per member since `resetTraffic`. */
   readonly receivedBy = new Map<MemberId, number>();
   readonly beatMs = CONFIG.gossipIntervalMs;
   readonly #options: GossipTeamOptions;
@@ -69,7 +68,7 @@ export class GossipTeam {
     const lives = this.#lives();
     for (const member of this.members.values()) this.#acquaint(member, lives);
     for (const name of names) this.#connect(name, names);
-    // Somewhere in a beat: nobody beats in step.
+    // Start each member at a random offset, so that beats are not synchronized.
     for (const member of this.members.values())
       this.#queue.after(this.#random.unit() * this.beatMs, () => this.#start(member));
   }
@@ -82,13 +81,13 @@ export class GossipTeam {
     this.#queue.runUntil(this.#queue.nowMs + beats * this.beatMs);
   }
 
-  /** All believe the same facts. */
+  /** True if all members have the same facts. */
   agrees(): boolean {
     const [first, ...others] = [...this.members.values()].map(({ core }) => core.team.facts.root());
     return first === undefined || others.every((root) => bytesEqual(root, first));
   }
 
-  /** Bytes that one broadcast of a heartbeat takes. */
+  /** The encoded size of one heartbeat broadcast. */
   broadcastBytes(): number {
     const [member] = this.members.values();
     if (member === undefined) throw new Error('nobody broadcasts');
@@ -102,7 +101,7 @@ export class GossipTeam {
     }).length;
   }
 
-  /** Beats until it is so, looked at four times a beat. */
+  /** Counts beats until `isSo` returns true, polling four times per beat. */
   beatsUntil(isSo: () => boolean, beatsMax: number): number {
     const startMs = this.nowMs;
     while (!isSo()) {
@@ -112,7 +111,7 @@ export class GossipTeam {
     return (this.nowMs - startMs) / this.beatMs;
   }
 
-  /** Somebody new, whom one member has just admitted. */
+  /** Adds a new member, admitted by one existing member. */
   join(): MemberId {
     this.#joined += 1;
     const name = nameOf(this.#options.members + this.#joined);
@@ -123,13 +122,13 @@ export class GossipTeam {
     const member = this.#add(name);
     this.#acquaint(member, this.#lives());
     member.at(this.nowMs, () => member.desk.offer([record]));
-    // Others let it in by its credentials, which bring its record.
+    // Peers accept the new member by its credentials, which include its record.
     this.#connect(name, [...this.members.keys()], (peer) => peer.at(this.nowMs, () => peer.desk.offer([record])));
     this.#start(member);
     return name;
   }
 
-  /** A process ends; those connected to it notice. */
+  /** Stops a member. Its connected peers see the disconnection. */
   kill(name: MemberId): void {
     this.members.delete(name);
     for (const peer of this.#peers.get(name) ?? []) {
@@ -170,7 +169,7 @@ export class GossipTeam {
     }));
   }
 
-  /** It has just heard of everybody. */
+  /** Gives the member a fresh heartbeat from every peer. */
   #acquaint({ core }: GossipMember, lives: readonly Life[]): void {
     for (const { member, heartbeat, boot } of lives) {
       if (member === core.team.self) continue;
@@ -179,7 +178,7 @@ export class GossipTeam {
     }
   }
 
-  /** Two ends know of a connection at once; `admit` runs before at the other end. */
+  /** Both ends see a new connection at once. `admit` runs first, on the remote end. */
   #connect(name: MemberId, others: readonly MemberId[], admit: (peer: GossipMember) => void = () => undefined): void {
     for (let opened = 0, tries = 0; opened < this.#options.opens && tries < 8 * this.#options.opens; tries += 1) {
       const peer = this.#random.pick(others);
@@ -220,14 +219,17 @@ export class GossipTeam {
     });
   }
 
-  /** Gossipsub floods; those who do not know the author drop it. At the start all would announce what all know. */
+  /**
+   * Floods like gossipsub; members that do not know the author drop the message. Broadcasts in the first beat are
+   * skipped, because they carry nothing new.
+   */
   #broadcast(from: MemberId, message: Message): void {
     const isNews = this.nowMs > this.beatMs;
     if (!isNews) return;
     for (const to of this.members.keys()) if (to !== from) this.#deliver(from, to, message);
   }
 
-  /** Messages are delivered without the codec: it has its own tests, and ten thousand members would spend half their time in it. */
+  /** Skips the codec, which has its own tests and would take half the run time with ten thousand members. */
   #deliver(from: MemberId, to: MemberId, message: Message, count: (member: MemberId) => void = () => undefined): void {
     if (this.#random.chance(this.#options.loss)) return;
     const delayMs = LATENCY_MS * (0.5 + this.#random.unit());
@@ -240,7 +242,7 @@ export class GossipTeam {
   }
 }
 
-/** A name of the length of a peer id. */
+/** A name as long as a peer id. */
 function nameOf(index: number): MemberId {
   return `12D3KooW${createHash('sha256').update(`member ${index}`).digest('hex').slice(0, 44)}`;
 }

@@ -1,12 +1,12 @@
-/** MB-22 in teams of growing size: news in a logarithm of rounds, bounded bytes, no false alarm. */
+/** MB-22 at several team sizes: news spreads in O(log n) rounds, with bounded traffic and no false alarms. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { measureGossip } from './gossip-scale.ts';
 
-/** Measured: at most 0.4 up to 10,000 members with every tenth message lost. */
+/** Measured: at most 0.4 for up to 10,000 members with 10 % message loss. */
 const ROUNDS_A_DOUBLING_MAX = 0.75;
 const BYTES_A_SECOND_MAX = 6_000;
-/** Exchanges begun and answered, both bounded by the pace. */
+/** Exchanges started and answered; the gossip pace bounds both. */
 const MESSAGES_A_SECOND_MAX = 9;
 
 for (const [members, loss] of [

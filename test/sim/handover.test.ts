@@ -1,4 +1,4 @@
-/** QP-13, TR-8: a copy that somebody may still be told of stays, however soon its owners have it too. */
+/** QP-13, TR-8: a copy that a running request may still report is kept, even if the key's owners already have it. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { keyRef } from '../../p2p/ring/position.ts';
@@ -10,7 +10,7 @@ import { SeededRandom } from './random.ts';
 const REQUEST_MAX_MS = 60_000;
 const REF = keyRef('notes', 'k', PARTITIONS);
 
-/** One owner was away, somebody stood in for it, and it has all since. */
+/** A fallback took a write while one owner was offline, and that owner has since caught up. */
 function afterStandIn(): { readonly lab: Lab; readonly standIn: string; readonly writtenMs: number } {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan', 'eve'], config: { requestTimeoutMaxMs: REQUEST_MAX_MS } });
   const [coordinator = '', , away = ''] = lab.primaries(REF);
@@ -27,13 +27,13 @@ function afterStandIn(): { readonly lab: Lab; readonly standIn: string; readonly
 
 const isGone = (lab: Lab, standIn: string) => (): boolean => !lab.holders(REF).includes(standIn);
 
-test('QP-13 a stand-in keeps its copy while a request may run', () => {
+test('QP-13 a fallback keeps its copy while a request may be running', () => {
   const { lab, standIn, writtenMs } = afterStandIn();
   lab.until('it was given up', isGone(lab, standIn), 2 * REQUEST_MAX_MS);
   assert.ok(lab.queue.nowMs - writtenMs > REQUEST_MAX_MS, `after ${lab.queue.nowMs - writtenMs} ms`);
 });
 
-test('QP-13 so does one that was started again meanwhile', () => {
+test('QP-13 a restarted fallback keeps its copy for as long', () => {
   const { lab, standIn, writtenMs } = afterStandIn();
   lab.member(standIn).crash();
   lab.member(standIn).start();
@@ -62,7 +62,7 @@ test('TR-8 a key is not dropped where it is needed again', () => {
   }
   lab.until('somebody drops what moved', () => first !== undefined);
   lab.run(100);
-  // Requests under way together with the first are gone with it, and owed; none that the window had not begun.
+  // Only requests already in flight with the first may still drop their keys, which are then fetched again.
   assert.ok(
     (first?.after.length ?? 0) < 32,
     `${first?.after.length} keys were dropped after it had become their owner`,
@@ -70,12 +70,12 @@ test('TR-8 a key is not dropped where it is needed again', () => {
   lab.until('every key is at all of its primaries', () => lab.difference() === undefined);
 });
 
-test('TR-8 a copy shown before a restart does not count later', () => {
+test('TR-8 a copy reported before a restart does not count after it', () => {
   const { lab, shown, lacked } = standIn();
   let unheard: Undo | undefined;
   lab.onMessage = (from, to, { kind }) => {
     if (unheard !== undefined || from !== 'ben' || to !== 'ada' || kind !== 'tree-entries-reply') return;
-    // The partitions that ben lacks are on their way when it goes, and it comes back with nothing.
+    // Ben stops while the partitions that he lacks are in transit, and restarts with an empty store.
     const undos = ['ben', 'cleo'].map((name) => lab.network.mute('ada', name));
     unheard = () => void undos.forEach((undo) => undo());
     lab.queue.after(0, () => {
@@ -90,7 +90,7 @@ test('TR-8 a copy shown before a restart does not count later', () => {
   lab.until('ben has both', () => [shown, lacked].every((ref) => lab.holders(ref).includes('ben')));
 });
 
-/** Ada has two keys of one partition that belong to ben, who has lost one of them. */
+/** Ada holds two keys of one partition owned by ben, who has lost one of them. */
 function standIn(): { readonly lab: Lab; readonly shown: KeyRef; readonly lacked: KeyRef } {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'], buckets: { notes: 1 } });
   const owned = Array.from({ length: 400 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).filter(
@@ -134,7 +134,7 @@ test('TR-8 a key stays if its owner may have lost it', () => {
   for (const undo of others) undo();
   lab.until('both have what was theirs', () => [first, second].every((ref) => lab.holders(ref).length === 2));
   lab.run(7_000);
-  // Ada compares what it stood in with for ben, then for cleo, whose answer does not come.
+  // Ada compares her fallback copies with ben, then with cleo, whose reply never arrives.
   let isSeen = false;
   lab.onMessage = (from, to, { kind }) => {
     if (isSeen || from !== 'ben' || to !== 'ada' || kind !== 'tree-roots-reply') return;

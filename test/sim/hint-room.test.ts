@@ -1,4 +1,4 @@
-/** HH-6: hints have a bound in bytes. Over it a stand-in refuses, and nothing is said to be kept that is not. */
+/** HH-6: hints are limited in bytes. Over the limit, a fallback refuses the write and is not reported as a copy. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { keyRef } from '../../p2p/ring/position.ts';
@@ -11,7 +11,7 @@ const TEAM = ['ada', 'ben', 'cleo', 'dan', 'eve'];
 const BYTES_MAX = 4_000;
 const VALUE = new Uint8Array(1_000).fill(7);
 
-/** Ada and two others own the key; `away` is one of these, and gone. */
+/** Ada and two others own the keys. `away` is one of those two, and is offline. */
 function withOneAway(bytesMax = BYTES_MAX): {
   readonly lab: Lab;
   readonly keys: readonly KeyRef[];
@@ -36,7 +36,7 @@ function put(lab: Lab, ref: KeyRef, w: 'all' | 'any' | 'quorum', by = 'ada') {
 
 const hintBytes = (lab: Lab, name: string): number => lab.member(name).disk.hintBytes;
 
-/** Copies that were named in `written` and are on no disk. */
+/** The members that a `written` outcome names but that do not have the key on disk. */
 function missing(lab: Lab, ref: KeyRef, copies: readonly { readonly member: string }[]): readonly string[] {
   return copies.map(({ member }) => member).filter((member) => !lab.member(member).disk.objects.has(ref.id));
 }
@@ -79,7 +79,7 @@ test('HH-6 hints stop at their bound, and writes go on', () => {
   assert.equal(hintQuota.snapshot(0).isFull, false);
 });
 
-test('HH-6 many at once do not go over the bound together', () => {
+test('HH-6 concurrent writes do not exceed the hint limit together', () => {
   const { lab, keys, away } = withOneAway();
   for (const ref of keys) {
     lab.keys.set(ref.id, ref);
@@ -93,7 +93,7 @@ test('HH-6 many at once do not go over the bound together', () => {
       assert.ok(hintBytes(lab, name) <= BYTES_MAX, `${name} keeps ${hintBytes(lab, name)} bytes`);
 });
 
-test('HH-6 a device alone writes on beyond the bound', () => {
+test('HH-6 an isolated device keeps writing beyond the hint limit', () => {
   const { lab, keys, away } = withOneAway(100);
   lab.member(away).start();
   const undo = lab.isolate('ada');
@@ -109,7 +109,7 @@ test('HH-6 a device alone writes on beyond the bound', () => {
   lab.until('everybody has it', () => lab.difference() === undefined && hintBytes(lab, 'ada') === 0, 120_000);
 });
 
-test('HH-6 an invalid hint keeps no room', () => {
+test('HH-6 an invalid hint does not use up the hint budget', () => {
   const { lab, away } = withOneAway();
   const standIn = TEAM.find((name) => name !== 'ada' && name !== away) ?? '';
   const malformed = {

@@ -1,7 +1,6 @@
 /**
- * The omniscient record: every write that was attempted, what its client had seen, and where it
- * became durable. What was seen is followed from what clients were shown, not from contexts, so it
- * does not rest on the code under test.
+ * The simulator's ground truth: every attempted write, what its client had seen, and where it became durable. Causality
+ * is tracked from the replies that clients received, not from contexts, so it does not depend on the code under test.
  */
 import type { CausalContext } from '../../p2p/causality/causal-context.ts';
 import { covers, EMPTY_CONTEXT, union } from '../../p2p/causality/causal-context.ts';
@@ -16,38 +15,40 @@ import { demand } from './violation.ts';
 export interface WriteRecord {
   readonly id: string;
   readonly ref: KeyRef;
-  /** `undefined` = a deletion. */
+  /** `undefined` for a deletion. */
   readonly value: string | undefined;
-  /** Ids of all writes that its client had seen, and all that those had seen. */
+  /** Ids of all writes that the client had seen, transitively. */
   readonly seen: ReadonlySet<string>;
   readonly dots: Map<string, WrittenDot>;
-  /** Its client gave it an id, by which an attempt elsewhere is known. */
+  /** True if the client supplied a write id, which identifies retries on other members. */
   hasId: boolean;
-  /** And on one that was not to be set aside, for being from before a reaping. */
+  /** True if the write reached a disk that was not due to be archived for predating a tombstone collection. */
   isKept: boolean;
   isAcknowledged: boolean;
-  /** Those that an answer named as having it. */
+  /** The owners that a reply named as holding the write. */
   owners: readonly string[];
   attempts: number;
-  /** It was also written from a backup, as another write. */
+  /** True if the write was also imported from a backup, as a separate write. */
   isImported?: boolean;
 }
 
-/** A write that was tried again elsewhere may have several. */
+/** One dot of a write. A write that was retried on another member may have several. */
 export interface WrittenDot {
   readonly dot: Dot;
-  /** The time that its coordinator gave it. */
+  /** The timestamp assigned by the coordinator. */
   readonly stamp: number;
-  /** When it first became durable somewhere. */
+  /** When the dot first became durable on any disk. */
   readonly madeMs: number;
-  /** It was on the disk of a member, not only of a copied folder that ran beside one; and not there alone when one of the two went away. */
+  /**
+   * False if the dot reached only a clone's disk, or was on only one of the two folders when that folder was retired.
+   */
   isWithMember: boolean;
 }
 
-/** Is the process's disk from before a reaping? Then it is set aside as soon as the process hears of that. */
+/** True if the process's disk predates a tombstone collection. The process archives the disk once it learns of that. */
 export type IsBehind = (process: string) => boolean;
 
-/** Was a deletion that had seen the dot, or was it, forgotten by some disk, by then? */
+/** True if, by `byMs`, some disk had reaped a deletion that had this dot or had seen it. */
 export type IsForgotten = (keyId: string, dot: Dot, byMs?: number) => boolean;
 
 export class History {
@@ -56,7 +57,7 @@ export class History {
   readonly keys = new Map<string, KeyRef>();
   /** All settings that a bucket ever had. */
   readonly settings = new Map<string, BucketSettings[]>();
-  /** Writes come from clients alone, not from backups as well. */
+  /** True while all writes come from clients, and none from backups. */
   knowsAll = true;
   readonly #writeOfDot = new Map<string, string>();
   readonly #writesOfKey = new Map<string, Set<WriteRecord>>();
@@ -73,7 +74,7 @@ export class History {
     this.#nowMs = nowMs;
   }
 
-  /** A deletion that was reaped: it may be shown by nobody. */
+  /** True if the write is a reaped deletion, which need not be visible anywhere. */
   isReaped({ ref, value, dots }: WriteRecord, byMs?: number): boolean {
     const lasting = lastingDots(dots);
     return (
@@ -82,8 +83,8 @@ export class History {
   }
 
   /**
-   * Where only the latest is shown: not the other one. What was made after a deletion was forgotten has
-   * nothing to be later than: neither that, nor what was forgotten with it.
+   * True if `a` beats `b` under last-writer-wins. A reaped deletion, and the writes reaped with it, cannot beat a write
+   * made after the reaping.
    */
   wins(a: WriteRecord, b: WriteRecord): boolean {
     const madeMs = Math.max(...[...b.dots.values()].map((dot) => dot.madeMs));
@@ -91,24 +92,24 @@ export class History {
     return isLaterDot(byStamp(a).at(-1), byStamp(b).at(-1)) && !isForgotten;
   }
 
-  /** Some dot of it may have replaced some dot of the other one, while only the latest was shown. */
+  /** True if some dot of `a` may have replaced some dot of `b` while the bucket was last-writer-wins. */
   mayReplace(a: WriteRecord, b: WriteRecord): boolean {
     return a !== b && this.wasLatestOnly(a.ref.bucket) && isLaterDot(byStamp(a).at(-1), byStamp(b).at(0));
   }
 
-  /** May another write have replaced it for being later? */
+  /** True if a later write may have replaced this one under last-writer-wins. */
   isReplaceable(write: WriteRecord): boolean {
     return this.writesOf(write.ref).some((other) => this.mayReplace(other, write));
   }
 
-  /** A write that a reaped deletion had replaced: it must not come back. */
+  /** True if a reaped deletion had replaced the dot, which must then never reappear. */
   isReplacedByReaped(ref: KeyRef, dot: Dot): boolean {
     return this.#isForgotten(ref.id, dot);
   }
 
   begin(id: string, ref: KeyRef, value: string | undefined, seen: ReadonlySet<string>): WriteRecord {
     const known = this.writes.get(id);
-    // A story that puts the same again under the same id tells of a client that tries again.
+    // In a scenario, repeating a put with the same id and value is a client retry.
     if (known?.ref.id === ref.id && known.value === value) return known;
     const write: WriteRecord = {
       id,
@@ -129,7 +130,7 @@ export class History {
     return write;
   }
 
-  /** These are about to be written from a backup. */
+  /** Records that these siblings are about to be imported from a backup. */
   imported(ref: KeyRef, siblings: readonly { readonly dot: string }[]): void {
     for (const { dot } of siblings) {
       const write = this.writeOf(ref, dot);
@@ -147,17 +148,17 @@ export class History {
     all.push(...new Map(added.map((settings) => [JSON.stringify(settings), settings])).values());
   }
 
-  /** Did the bucket ever show the latest write only? Then a write may have replaced one that its writer had not seen. */
+  /** True if the bucket was ever last-writer-wins, where a write may replace one that its writer had not seen. */
   wasLatestOnly(bucket: string): boolean {
     return this.#had(bucket, 'lww');
   }
 
-  /** Did it show all siblings, and then the latest only, or the other way round? */
+  /** True if the bucket has used both `siblings` and `lww` resolution. */
   hasChanged(bucket: string): boolean {
     return this.#had(bucket, 'lww') && this.#had(bucket, 'siblings');
   }
 
-  /** A disk has made an object durable. */
+  /** Records that a disk has made an object durable. */
   durable(process: string, ref: KeyRef, object: KeyObject): void {
     this.#seen.set(`${process} ${ref.id}`, union(this.seenBy(process, ref), object.context));
     for (const sibling of object.siblings) {
@@ -169,7 +170,7 @@ export class History {
       const name = dotName(dot);
       write.isKept ||= identityOf(process) === process && !this.#isBehind(process);
       const isOnce = writeId.startsWith(NO_RETRY);
-      // An import names what had no id, and nobody who replaced it knows that name.
+      // An import assigns an id to a write that had none, but the writes that replaced it do not know that id.
       write.hasId ||= !isOnce && write.isImported !== true;
       demand(
         !isOnce || write.isImported === true || write.dots.size === 0 || write.dots.has(name),
@@ -183,7 +184,7 @@ export class History {
     }
   }
 
-  /** With a folder that went away, writes of the key that it had, and those that they had replaced there. */
+  /** Marks the dots that disappear with a retired folder: those it had seen of the key that exist nowhere else. */
   takenAway(keyId: string, known: CausalContext, isElsewhere: (dot: Dot) => boolean): void {
     for (const { dots } of this.#writesOfKey.get(keyId) ?? []) {
       for (const written of dots.values())
@@ -191,12 +192,12 @@ export class History {
     }
   }
 
-  /** The disk handed a key over and gave it up: its word on copies of it no longer holds. */
+  /** Records that the disk handed a key off and dropped it, so its earlier acknowledgements do not count. */
   gaveUp(process: string, keyId: string): void {
     this.#seen.delete(`${process} ${keyId}`);
   }
 
-  /** All that was ever on the process's disk of the key, also when the disk was lost since. */
+  /** Every dot of the key that the process's disk has ever had, even if the disk was lost since. */
   seenBy(process: string, ref: KeyRef): CausalContext {
     return this.#seen.get(`${process} ${ref.id}`) ?? EMPTY_CONTEXT;
   }
@@ -207,7 +208,7 @@ export class History {
     return write;
   }
 
-  /** The writes and all that they had seen. */
+  /** The ids of the writes and of everything they had seen. */
   closure(writes: Iterable<WriteRecord>): Set<string> {
     const seen = new Set<string>();
     for (const write of writes) {
@@ -217,17 +218,17 @@ export class History {
     return seen;
   }
 
-  /** In the order in which they were begun. */
+  /** The writes of a key, in the order they started. */
   writesOf({ id }: Pick<KeyRef, 'id'>): readonly WriteRecord[] {
     return [...(this.#writesOfKey.get(id) ?? [])];
   }
 
-  /** Writes of the key that became durable somewhere, and did not go away with a copied folder. */
+  /** The writes of the key that became durable on some disk and did not disappear with a clone. */
   effective(ref: KeyRef): readonly WriteRecord[] {
     return this.writesOf(ref).filter((write) => write.dots.size > 0 && !isGone(write));
   }
 
-  /** What some write of the key, finished or not, had seen. */
+  /** The writes that any finished or unfinished write of the key had seen. */
   seenByWrites(ref: KeyRef): ReadonlySet<string> {
     const seen = new Set<string>();
     for (const write of this.#writesOfKey.get(ref.id) ?? []) for (const id of write.seen) seen.add(id);
@@ -250,15 +251,15 @@ export class History {
 }
 
 /**
- * No disk but that of a copied folder ever had it, and that one is stopped for good. Whoever stops it
- * can bring its records along as a new member instead; here nobody does. Or it was never acknowledged, and
- * on no disk but one that was from before a reaping, and is set aside.
+ * True if the write was lost legitimately. Either it reached only a clone that has stopped for good (a user could bring
+ * the clone's records in as a new member, but the simulator does not), or it was never acknowledged and reached only a
+ * disk that was archived for predating a tombstone collection.
  */
 export function isGone({ dots, isKept, isAcknowledged }: WriteRecord): boolean {
   return dots.size > 0 && (lastingDots(dots).length === 0 || (!isKept && !isAcknowledged));
 }
 
-/** Those that did not go away with a copied folder. */
+/** The dots that did not disappear with a clone. */
 export function lastingDots(dots: WriteRecord['dots']): readonly WrittenDot[] {
   return [...dots.values()].filter(({ isWithMember }) => isWithMember);
 }
@@ -267,7 +268,7 @@ function isLaterDot(x: WrittenDot | undefined, y: WrittenDot | undefined): boole
   return x !== undefined && (y === undefined || compareStamps(x, y) > 0);
 }
 
-/** Its dots that lasted, earliest first. */
+/** The write's lasting dots, earliest first. */
 function byStamp({ dots }: WriteRecord): readonly WrittenDot[] {
   return [...lastingDots(dots)].sort(compareStamps);
 }
@@ -276,12 +277,12 @@ function compareStamps(x: WrittenDot, y: WrittenDot): number {
   return x.stamp - y.stamp || compareDots(x.dot, y.dot);
 }
 
-/** A write that was given no id by its client has one of the engine's, which begins with a mark. */
+/** Strips the prefix that marks an id as generated by the engine and not supplied by the client. */
 export function nameOf(writeId: string): string {
   return writeId.startsWith(NO_RETRY) ? writeId.slice(NO_RETRY.length) : writeId;
 }
 
-/** A write that may have been made twice: its client tried again, maybe elsewhere, under the same id. */
+/** True if the write may exist twice, because its client retried with the same id, possibly on another member. */
 export function isRepeated({ dots, attempts }: WriteRecord): boolean {
   return dots.size > 1 || attempts > 1;
 }

@@ -1,4 +1,4 @@
-/** The checker for "work goes on" knows what one key can take. */
+/** The progress checker (I7) allows for the limited write throughput of a single key. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { playScenario } from '../scenarios/scenario.ts';

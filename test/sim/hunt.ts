@@ -1,4 +1,4 @@
-/** Looks for the first seed at which a deliberate defect is noticed. */
+/** Finds the first seed at which a mutant is caught. */
 import type { Mutant } from './mutants.ts';
 import { drawPlan } from './plan.ts';
 import { runPlan } from './run-plan.ts';
@@ -12,7 +12,7 @@ export interface Caught {
 
 export function huntMutant({ tamper, more, suits }: Mutant, first: number, count: number): Caught | undefined {
   for (let seed = first; seed < first + count; seed += 1) {
-    // Faults without a part in most failures would only put off the seed at which these show.
+    // Disable features that play no part in most failures; they would only delay the first failing seed.
     const swarm = drawSwarm(seed, {
       exports: false,
       joinerCrashes: false,

@@ -1,4 +1,4 @@
-/** TR-110: what a member announces of itself is on its disk, so it is still true after a crash. */
+/** TR-110: a member stores its status before announcing it, so the status survives a crash. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Lab } from './lab.ts';

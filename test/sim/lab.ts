@@ -1,4 +1,4 @@
-/** A small team whose members come, go and are wiped by the test's own hand, on the simulator's parts. */
+/** A small team built from the simulator's parts, whose members the test starts, stops and wipes directly. */
 import assert from 'node:assert/strict';
 import { bytesEqual } from '../../p2p/bytes/bytes.ts';
 import type { NodeConfig } from '../../p2p/config.ts';
@@ -33,14 +33,14 @@ const NETWORK = { ...QUIET, latencyMs: 4 };
 
 export interface LabOptions {
   readonly seed?: number;
-  /** The team as it has been for long. */
+  /** The established members. */
   readonly up: readonly string[];
   readonly buckets?: Readonly<Record<string, BucketSettings['n']>>;
-  /** Their stores begin empty, as that of a founder does: nothing says yet that they have everything. */
+  /** Start with empty stores, like a founder, with no record that they hold all their partitions. */
   readonly isFounding?: boolean;
   readonly config?: Partial<NodeConfig>;
   readonly partitions?: number;
-  /** Of those that have another one than 1. */
+  /** Weights other than the default of 1. */
   readonly weights?: Readonly<Record<string, number>>;
 }
 
@@ -53,7 +53,7 @@ export class Lab {
   readonly members = new Map<string, SimMember>();
   /** Every key that was written. */
   readonly keys = new Map<string, KeyRef>();
-  /** Told of each message as it arrives. */
+  /** Called for each message as it arrives. */
   onMessage: (from: string, to: string, message: Message, bytes: number) => void = () => undefined;
   readonly #random: SeededRandom;
   readonly #trace: Trace;
@@ -83,7 +83,7 @@ export class Lab {
     this.#team = foundTeam({ name: 'lab', partitions, founder: 'ada', nonce: new Uint8Array(16) });
     this.network = new Network(this.queue, this.#random.fork('network'), NETWORK, {
       isReachable: (name) => this.members.get(name)?.isRunning ?? false,
-      // The transport does the same: a member that connects shows why it is one, before anything else.
+      // As in the real transport, a connecting member first presents its credentials.
       introduce: (to, from) => {
         const bytes = this.members.get(from)?.node?.core.team.roster.credentials(from);
         if (bytes !== undefined) this.member(to).feed({ kind: 'credentials', from, bytes });
@@ -115,19 +115,19 @@ export class Lab {
     return this.core('ada').team.roster.get(name)?.status;
   }
 
-  /** A new device, let in by an invite. */
+  /** Adds a new device, as if by invitation. */
   join(name: string): void {
     this.#add(name, 'joining', this.core('ada').team.roster.all()).start();
   }
 
-  /** The process ends, and the store is gone. */
+  /** Crashes the member and wipes its store. */
   wipe(name: string): void {
     const known = this.core(name).team.roster.all();
     this.member(name).crash();
     this.#add(name, 'joining', known);
   }
 
-  /** The process ends, and the store is put back as it was at the very beginning. */
+  /** Crashes the member and restarts it with its initial store. */
   restoreOldest(name: string, isNoticed: boolean): void {
     this.member(name).crash();
     const member = this.#add(name, 'up', this.#founding);
@@ -135,7 +135,7 @@ export class Lab {
     member.start();
   }
 
-  /** Nobody reaches it, until the undo. */
+  /** Cuts the member off from all others until the returned function is called. */
   isolate(name: string): Undo {
     return this.network.block([...this.members.keys()].filter((other) => other !== name).map((other) => [name, other]));
   }
@@ -149,7 +149,7 @@ export class Lab {
     this.queue.runUntil(this.queue.nowMs + ms);
   }
 
-  /** Runs until it holds; fails after `withinMs` of virtual time. */
+  /** Runs until `holds` returns true. Fails after `withinMs` of virtual time. */
   until(what: string, holds: () => boolean, withinMs = 60_000): number {
     const startMs = this.queue.nowMs;
     while (!holds()) {
@@ -207,7 +207,7 @@ export class Lab {
     return undefined;
   }
 
-  /** A key that is somewhere where it does not belong. */
+  /** Describes a key held by a member that is not one of its primaries. */
   stray(): string | undefined {
     for (const ref of this.keys.values()) {
       const stray = this.holders(ref).find((name) => !this.primaries(ref).includes(name) && this.status(name) === 'up');
@@ -260,7 +260,7 @@ export class Lab {
     return member;
   }
 
-  /** The settings, and that everybody has what it is to have. */
+  /** The initial metadata rows: the bucket settings, and a ledger with no pending transfers. */
   #remembered(): readonly { readonly name: string; readonly bytes: Uint8Array }[] {
     const current = new Placement(this.#founding, this.partitions);
     const classes = new Map(Object.entries(this.#buckets).map(([bucket, n]) => [bucket, classOf(n)]));

@@ -1,4 +1,7 @@
-/** Objects that grow beyond a user's limits by merging still travel: to the replicas, to readers, and back out of the history. */
+/**
+ * Objects that merging grows beyond the user-facing size limit can still be replicated, read and fetched from the
+ * history.
+ */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Lab } from './lab.ts';
@@ -8,7 +11,7 @@ const SIBLINGS = 4;
 
 const NAMES = ['ada', 'ben', 'cleo', 'dan'];
 
-/** Each part of the team writes four values of 1 MiB that know nothing of the others, and they meet one after the other. */
+/** Each isolated member in `parts` writes four concurrent values of 1 MiB. The members then reconnect one by one. */
 function writeApart(lab: Lab, parts: readonly string[]): void {
   const heal = NAMES.map((name) => lab.isolate(name));
   lab.run(5_000);
@@ -28,7 +31,7 @@ for (const parts of [
   ['ada', 'ben'],
   ['ada', 'ben', 'cleo'],
 ]) {
-  test(`WR-8 ${parts.length} separated parts join with large siblings`, () => {
+  test(`WR-8 ${parts.length} network partitions with large siblings converge`, () => {
     const lab = new Lab({ up: NAMES });
     writeApart(lab, parts);
     const all = parts.length * SIBLINGS;

@@ -1,11 +1,13 @@
-/** A write that was handed to a device which fell asleep, and made there when it woke: somebody else had made it long ago. */
+/**
+ * A write is forwarded to a device that goes to sleep, and is applied on waking, long after another member applied it.
+ */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { keyRef } from '../../p2p/ring/position.ts';
 import { Lab, PARTITIONS } from './lab.ts';
 
 for (const resolution of ['lww', 'siblings'] as const) {
-  test(`LW-3 a device that wakes brings back nothing that was deleted meanwhile: ${resolution}`, () => {
+  test(`LW-3 a waking device does not revive a deleted write: ${resolution}`, () => {
     const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'], buckets: { notes: 2 } });
     lab.ask('ada', { kind: 'set-bucket', bucket: 'notes', settings: { resolution } });
     const { key } =
@@ -33,7 +35,7 @@ for (const resolution of ['lww', 'siblings'] as const) {
   });
 }
 
-test('CV-11 a device that wakes makes no write that was given up on', () => {
+test('CV-11 a waking device does not apply an abandoned write', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'], buckets: { notes: 2 } });
   const { key } =
     Array.from({ length: 200 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).find(
@@ -43,7 +45,7 @@ test('CV-11 a device that wakes makes no write that was given up on', () => {
   lab.member(first).freeze();
   let last = lab.put('notes', key, '0', 'dan');
   lab.until('others know that it is away', () => lab.core('dan').team.liveness(first) !== 'alive');
-  // More than anybody remembers.
+  // More edits than an object remembers write ids for.
   for (let edit = 1; edit <= 12; edit += 1) {
     assert.equal(last?.kind, 'written');
     last = lab.put('notes', key, `${edit}`, 'dan', { context: last.context });

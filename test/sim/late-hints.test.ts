@@ -1,4 +1,4 @@
-/** Hints that a write leaves when its time is over, once a later write of its key is there. */
+/** Hints that a write stores when it times out, after a later write to the same key. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decodeObject } from '../../p2p/causality/object-codec.ts';
@@ -9,7 +9,7 @@ import { Lab, PARTITIONS } from './lab.ts';
 const KEY = { bucket: 'notes', key: 'k' };
 const TIMEOUT_MS = 6_000;
 
-test('HH-2 a late hint holds the present object', () => {
+test('HH-2 a late hint holds the current object', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'], config: { exchangeIntervalMs: 600_000 } });
   const { id } = keyRef(KEY.bucket, KEY.key, PARTITIONS);
   const hint = (): readonly string[] | undefined => {
@@ -44,7 +44,7 @@ test('HH-2 a late hint holds the present object', () => {
   assert.deepEqual(hint(), ['v2']);
 });
 
-test('HH-24 a write that is here alone has its hints at once', () => {
+test('HH-24 a local-only write stores its hints immediately', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'], config: { exchangeIntervalMs: 600_000 } });
   for (const name of ['ben', 'cleo']) lab.network.mute('ada', name);
   let answer: Outcome | undefined;

@@ -1,4 +1,4 @@
-/** The part that many maps have in common: it never changes. */
+/** Immutable entries shared by many maps. */
 export class BaseLayer<K, V> {
   readonly entries: ReadonlyMap<K, V>;
   readonly values: readonly V[];
@@ -11,7 +11,7 @@ export class BaseLayer<K, V> {
   }
 }
 
-/** A map over a base that it shares with others: ten thousand of them cost little memory. */
+/** A map layered over a shared base, so that ten thousand of them use little memory. */
 export class LayeredMap<K, V> extends Map<K, V> {
   readonly #base: BaseLayer<K, V>;
   #added = 0;

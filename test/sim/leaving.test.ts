@@ -1,4 +1,4 @@
-/** TR-30 to TR-33: what a leaver acknowledged, or is counted for, stays with those who stay. */
+/** TR-30 to TR-33: every write that a leaving member acknowledged, or counts as a copy of, stays in the team. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Outcome } from '../../p2p/kernel/commands.ts';
@@ -9,7 +9,7 @@ import { Lab, PARTITIONS } from './lab.ts';
 
 const TEXT = 'precious';
 
-/** Dan owns a key alone, and who is to own it after him is away, with nothing else to take over. */
+/** Dan is the only owner of a key. Its next owner is offline and has nothing else to take over. */
 function leaver(slowness = 1): { readonly lab: Lab; readonly ref: KeyRef; readonly back: () => void } {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'], buckets: { notes: 1 }, seed: 5 });
   const next = new Placement(
@@ -41,7 +41,7 @@ function shown(lab: Lab, by: string, { bucket, key }: KeyRef): readonly string[]
   return outcome.siblings.map(({ value }) => new TextDecoder().decode(value));
 }
 
-/** When a leaver with nothing to wait for goes, after it was told to. */
+/** Measures how long a member with nothing to wait for takes to leave. */
 function leftAfterMs(slowness = 1): number {
   const { lab } = leaver(slowness);
   for (let ms = 0; ms < 20_000; ms += 1) {
@@ -51,7 +51,7 @@ function leftAfterMs(slowness = 1): number {
   return assert.fail('dan has not left');
 }
 
-test('TR-30 writes that a leaver acknowledges survive its leaving', () => {
+test('TR-30 writes that a leaving member acknowledges survive its departure', () => {
   const endMs = leftAfterMs();
   let acknowledged = 0;
   for (let beforeMs = 160; beforeMs >= 0; beforeMs -= 4) {
@@ -79,7 +79,7 @@ test('TR-30 writes that a leaver acknowledges survive its leaving', () => {
 });
 
 for (const sloppy of [true, false]) {
-  test(`TR-31 a departing leaver takes no ${sloppy ? 'sloppy' : 'strict'} write`, () => {
+  test(`TR-31 a departing member refuses a ${sloppy ? 'sloppy' : 'strict'} write`, () => {
     const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'], buckets: { notes: 2 } });
     const ref = Array.from({ length: 200 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).find(
       (one) => lab.primaries(one).join() === 'dan,ada',
@@ -108,7 +108,7 @@ for (const sloppy of [true, false]) {
   });
 }
 
-test('TR-32 a leaver that loses power has left or goes on', () => {
+test('TR-32 after a power loss, a leaving member has left or resumes leaving', () => {
   const SLOWNESS = 8;
   const endMs = leftAfterMs(SLOWNESS);
   const ends = new Set<string>();
@@ -136,7 +136,7 @@ test('TR-32 a leaver that loses power has left or goes on', () => {
   assert.deepEqual([...ends].sort(), ['heard, left', 'unheard, leaving', 'unheard, left']);
 });
 
-test('RG-7 who is to keep nothing keeps all once nobody else stays', () => {
+test('RG-7 a member of weight 0 takes all keys when no other member remains', () => {
   const lab = new Lab({ up: ['ada', 'dan'], weights: { dan: 0 } });
   lab.fill('notes', 20);
   const refs = [...lab.keys.values()];
@@ -147,13 +147,13 @@ test('RG-7 who is to keep nothing keeps all once nobody else stays', () => {
   for (const ref of refs) assert.deepEqual(shown(lab, 'dan', ref), [ref.key.slice(1)]);
 });
 
-test('RG-7 a founder that is to keep nothing reads what it wrote alone', () => {
+test('RG-7 a lone founder of weight 0 reads its own writes', () => {
   const lab = new Lab({ up: ['ada'], weights: { ada: 0 } });
   assert.equal(lab.put('notes', 'cart', TEXT)?.kind, 'written');
   assert.deepEqual(shown(lab, 'ada', keyRef('notes', 'cart', PARTITIONS)), [TEXT]);
 });
 
-test('MB-17 who waits for the one that stays names it, and takes writes', () => {
+test('MB-17 a leaving member names its offline successor and accepts writes', () => {
   const lab = new Lab({ up: ['ada', 'ben'] });
   lab.leave('ada');
   lab.leave('ben');
@@ -177,7 +177,7 @@ test('MB-17 who waits for the one that stays names it, and takes writes', () => 
   assert.deepEqual([lab.status('ada'), shown(lab, 'ada', keyRef('notes', 'k399', PARTITIONS))], ['up', [TEXT]]);
 });
 
-test('MB-17 who waits for a full disk names its device', () => {
+test('MB-17 a leaving member names the successor whose disk is full', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'], buckets: { notes: 'all' } });
   const { disk } = lab.member('ben');
   disk.isFull = true;

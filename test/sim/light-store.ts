@@ -1,6 +1,6 @@
 /**
- * A store of very many keys that answers an exchange's questions, in 16 bytes of memory a key: values
- * are made again when they are read. Keys that were written since are kept as they are.
+ * A store for very many keys that answers anti-entropy queries with 16 bytes of memory per key. Values are regenerated
+ * on each read; only keys written later are stored in full.
  */
 import { clockHash, decodeObject, encodeObject } from '../../p2p/causality/object-codec.ts';
 import { EMPTY_OBJECT, write } from '../../p2p/causality/key-object.ts';
@@ -15,14 +15,14 @@ const BUCKET = 'notes';
 const VALUE_BYTES = 100;
 const HASH_BYTES = 8;
 
-/** The same keys for every store over it: made once. */
+/** A generated key set, built once and shared by several stores. */
 export class ManyKeys {
   readonly count: number;
   readonly partitions: number;
   /** XOR of the hashes under each leaf. */
   readonly leaves: Uint8Array;
   readonly #hashes: Uint8Array;
-  /** Numbers of keys, leaf by leaf, and where each leaf begins. */
+  /** Key numbers sorted by leaf. `#starts` holds the offset of each leaf. */
   readonly #order: Uint32Array;
   readonly #starts: Uint32Array;
 
@@ -75,7 +75,7 @@ export class LightStore {
     this.#leaves = keys.leaves.slice();
   }
 
-  /** Another write of a key, that the other stores have not seen. */
+  /** Overwrites a key with a version that the other stores have not seen. */
   rewrite(number: number): void {
     const ref = this.#keys.ref(number);
     const bytes = objectOf(number, 2);
@@ -134,7 +134,7 @@ export class LightStore {
   }
 }
 
-/** Version 2 was written by somebody who had seen version 1. */
+/** Version 2 descends from version 1. */
 function objectOf(number: number, version: 1 | 2): Uint8Array {
   const sibling = {
     contentType: 'text/plain',
