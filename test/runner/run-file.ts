@@ -28,8 +28,14 @@ export interface FileOptions {
   readonly lowPriority?: boolean | undefined;
 }
 
-/** A member starts twice as fast from the bundle as from source, and faster still with Node's compile cache. */
-const ENV = { TEST_LAUNCHER: join(ROOT, 'dist/main/cli.js'), NODE_COMPILE_CACHE: join(CACHE, 'compiled') };
+/** Copied on import, because the Vite build that precedes the tests sets `NODE_ENV` in this process. */
+const ENV = {
+  ...process.env,
+  NODE_TEST_CONTEXT: undefined,
+  // A member starts twice as fast from the bundle as from source, and faster still with Node's compile cache.
+  TEST_LAUNCHER: join(ROOT, 'dist/main/cli.js'),
+  NODE_COMPILE_CACHE: join(CACHE, 'compiled'),
+};
 const SEED = new URL('../seed.ts', import.meta.url).href;
 const SUMMARY_LINE = /^ℹ (?:tests|suites|pass|fail|skipped|cancelled|todo|duration_ms) [\d.]+$/;
 /** Node does not report a child's CPU time. The shell's `times` does, here on file descriptor 3. */
@@ -47,7 +53,7 @@ export async function runFile(file: string, { shortening, lowPriority }: FileOpt
   ];
   const startMs = performance.now();
   const child = spawn(program, args, {
-    env: { ...process.env, ...ENV, ...shortening?.env, NODE_TEST_CONTEXT: undefined },
+    env: { ...ENV, ...shortening?.env },
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
   });
   let output = '';
