@@ -10,7 +10,7 @@ import { dateOf, orderOf, withoutTime, type DayOrder } from '../shared/fields/sp
 import { isEmpty, spell } from '../shared/fields/cell.ts';
 import { columnLetters, isFault, type Sheet, type TableRow } from './sheet.ts';
 import type { CellNotation } from '../shared/fields/kind.ts';
-import { COLUMN_KINDS, type ColumnKindName } from '../shared/fields/kinds.ts';
+import { COLUMN_KINDS, columnKindNamed, type ColumnKindName } from '../shared/fields/kinds.ts';
 import { t } from '../shared/messages/sheets.ts';
 
 export interface Column extends CellNotation {
@@ -43,7 +43,7 @@ export interface Table {
 
 /** The user's choices for a column, which override detection. */
 export interface ColumnChoice {
-  readonly kind?: ColumnKindName;
+  readonly kind?: string;
   readonly dayOrder?: DayOrder;
 }
 
@@ -149,7 +149,7 @@ function detectFormat(
     isFormatted: haveFormat(spelled, decimalMark),
     ...(dayOrder !== undefined && { dayOrder }),
   } as const;
-  if (choice.kind !== undefined) return { kind: choice.kind, ...format };
+  if (choice.kind !== undefined) return { kind: columnKindNamed(choice.kind).name, ...format };
   if (cells.length === 0) return { kind: 'text', ...format };
   const matching = COLUMN_KINDS.findLast(({ matchesCell }) =>
     cells.every((cell, at) => matchesCell(cell, texts[at] ?? '', format)),

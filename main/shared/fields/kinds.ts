@@ -19,7 +19,8 @@ export function kindNamed(name: FieldKind): Kind<FieldKind> {
   return KINDS.find((kind) => kind.name === name) ?? jsonKind;
 }
 
-export function columnKindNamed(name: ColumnKindName): ColumnKind<ColumnKindName> {
+/** An unknown name is text. */
+export function columnKindNamed(name: string): ColumnKind<ColumnKindName> {
   return COLUMN_KINDS.find((kind) => kind.name === name) ?? textKind;
 }
 
