@@ -45,7 +45,7 @@ import { translate } from './shared/i18n/translator.ts';
 const built = import.meta.dirname;
 const CHANGED_COPIES_LISTED = 10;
 
-/** The one window, the one member, and the way between them. */
+/** Owns the window and the member process, and connects them. */
 class Desktop {
   readonly #launch: Launch;
   /** Folder of the copies that are opened with other programs. */
@@ -60,10 +60,10 @@ class Desktop {
   /** The entries of the Go menu, as sent by the page. */
   #screens: readonly GoMenuEntry[] = [];
   #saving: Saving | null = null;
-  /** The page is adding files. */
+  /** True while the page is uploading files. */
   #isAdding = false;
   #safeModeReason: string | null = null;
-  /** Where the window is to open: a link, or what a notification was about. */
+  /** The route to open next, from a deep link or a notification. */
   #route: string;
 
   constructor(launch: Launch) {
@@ -153,22 +153,22 @@ class Desktop {
     this.#setMenu();
     powerMonitor.on('shutdown', () => this.#quitting.begin(false));
     this.#host.start();
-    // The window comes up hidden only if there is a tray to open it from.
+    // Start hidden only if there is a tray to restore the window from.
     if (this.#launch.hidden) await this.#companion.start();
     this.#open(this.#launch.hidden && this.#companion.hasTray);
     if (!this.#launch.hidden) await this.#companion.start();
     await this.#reportChangedCopies(await changedCopies);
   }
 
-  /** Somebody started the app once more, clicked its icon, or followed a link: they want it to stay. */
+  /** Handles a second launch, a click on the icon or a deep link. Cancels quitting. */
   reopen(route: string | null, link: DeepLink | null = null): void {
     this.#quitting.stay();
-    // Too late: it begins anew as soon as it has ended.
+    // It is too late to cancel, so relaunch after exiting.
     if (this.#quitting.allowed) app.relaunch({ args: argsAnew(process.argv.slice(1), link) });
     else this.show(link === null ? route : welcomeRoute(link));
   }
 
-  /** @param route `null`: where it was. */
+  /** @param route `null` keeps the current route. */
   show(route: string | null): void {
     this.#route = route ?? this.#route;
     if (!app.isReady()) return;
@@ -189,7 +189,10 @@ class Desktop {
     this.#host.start();
   }
 
-  /** @param visible Whether a person looks on. @returns whether the app may end now. */
+  /**
+   * Starts quitting, and returns whether the app may exit now.
+   * @param visible Whether a user is present.
+   */
   mayQuit(visible: boolean): boolean {
     if (!this.#quitting.allowed) this.#quitting.begin(visible);
     return this.#quitting.allowed;
@@ -276,7 +279,7 @@ class Desktop {
     }
   }
 
-  /** A link is shown once; the page asks before it uses the invite. */
+  /** Consumes the pending route, so that a deep link is shown only once. */
   #showHome(): void {
     if (this.#window === null) return;
     const route = this.#route;
@@ -292,7 +295,7 @@ class Desktop {
     if (this.#window !== null) showSafeMode(this.#window);
   }
 
-  /** Also where it came up hidden: without the passphrase nothing goes on. */
+  /** Shows the window even after a hidden start, because the member cannot run without the passphrase. */
   #askPassphrase(): void {
     this.show(null);
     if (this.#window !== null) showUnlock(this.#window);
@@ -328,7 +331,7 @@ class Desktop {
     return this.#window !== null && isTrustedSender(event.senderFrame, this.#window.webContents);
   }
 
-  /** When both sides are there, each gets one end of a channel; main hears nothing of it. */
+  /** Gives the page and the member a direct channel once both are ready. Their traffic bypasses the main process. */
   #connectPage(): void {
     if (this.#window === null || !this.#pageListens || !this.#host.serving) return;
     const { port1, port2 } = new MessageChannelMain();
@@ -340,7 +343,7 @@ function run(launch: Launch): void {
   const desktop = new Desktop(launch);
   registerAppScheme();
   hardenWebContents({ onAction: (url) => desktop.onPlainPageAction(url) });
-  // Electron honours `--no-sandbox` only without this: root in a container has no other way.
+  // `enableSandbox()` overrides `--no-sandbox`, which root in a container needs.
   if (!app.commandLine.hasSwitch('no-sandbox')) app.enableSandbox();
   if (app.isPackaged) app.setAsDefaultProtocolClient('ringleaf');
   app.setAppUserModelId('org.ringleaf.desktop');
@@ -359,7 +362,7 @@ function run(launch: Launch): void {
   app.on('will-quit', (event) => {
     if (desktop.memberEnded) return;
     event.preventDefault();
-    // In a later turn: Electron ignores a quit while it is still being told that this one is off.
+    // Defer the call, because Electron ignores `quit()` while it is still cancelling this one.
     void desktop.stop().then(() => setImmediate(() => app.quit()));
   });
   void app.whenReady().then(async () => {
@@ -368,14 +371,14 @@ function run(launch: Launch): void {
   });
 }
 
-/** For a run that leaves nothing behind. */
+/** Points Chromium's profile at a temporary folder that is deleted on exit. */
 function useScratch(): void {
   const scratch = mkdtempSync(join(tmpdir(), 'ringleaf-'));
   app.setPath('userData', scratch);
   process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));
 }
 
-/** @param args Of the command line, its command first. */
+/** @param args The command and its arguments. */
 async function runCommandLine(args: readonly string[]): Promise<void> {
   useScratch();
   await app.whenReady();
@@ -385,7 +388,7 @@ async function runCommandLine(args: readonly string[]): Promise<void> {
   process.exit();
 }
 
-/** @returns why the folder cannot be used; `undefined` if it can. */
+/** Creates the folder. Returns the error if it is unusable, otherwise `undefined`. */
 function troubleWith(folder: string): unknown {
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
@@ -410,9 +413,9 @@ const cliArgs = cliArgsOf(process.argv);
 if (cliArgs !== null) void runCommandLine(cliArgs);
 else {
   const launch = launchOf(process.argv, { env: process.env, appData: app.getPath('appData') });
-  // The lock lives in this folder: one desktop a data dir, and as many as there are data dirs.
+  // The single-instance lock is in this folder, so one app can run per data folder.
   const own = join(launch.dataDir, 'window');
-  // Where Chromium cannot write it gets no lock, as if another desktop had it, and nobody would hear why.
+  // Check first: an unwritable folder makes the lock fail silently, as if another instance held it.
   const trouble = troubleWith(own);
   if (trouble !== undefined) void refuseFolder(own, trouble);
   else {

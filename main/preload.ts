@@ -1,8 +1,8 @@
 import { contextBridge, ipcRenderer } from 'electron';
 
 /**
- * The only code that both sides share. The page gets two facts and, by message, the port to its
- * member and what the shell says: no IPC, no function, nothing to call.
+ * The page gets two constants and no functions or IPC access. Everything else, including the port to the member, is
+ * passed with `postMessage`.
  */
 contextBridge.exposeInMainWorld('ringleaf', { desktop: true, platform: process.platform });
 
@@ -10,7 +10,7 @@ ipcRenderer.on('ringleaf-port', (event) => {
   window.postMessage({ type: 'ringleaf-port' }, window.location.origin, [...event.ports]);
 });
 
-/** From the shell to the page: its state, the commands of its menu, and what becomes of a file to be saved. */
+/** Forward the app's state, menu commands and download progress to the page. */
 for (const type of [
   'ringleaf-desktop-state',
   'ringleaf-desktop-command',
@@ -20,7 +20,7 @@ for (const type of [
   ipcRenderer.on(type, (_event, detail: unknown) => window.postMessage({ type, detail }, window.location.origin));
 }
 
-/** The page says when it listens, and again when it wants another port; and it asks the shell. */
+/** Forward the page's requests. It sends `ringleaf-ready` whenever it needs a new port. */
 window.addEventListener('message', (event: MessageEvent<unknown>) => {
   if (event.source !== window) return;
   if (isOfType(event.data, 'ringleaf-ready')) ipcRenderer.send('ringleaf-port-wanted');

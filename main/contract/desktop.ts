@@ -1,11 +1,11 @@
-/** Can the keychain of this computer keep the device's key? As far as can be known without asking it. */
+/** Whether the system keychain can store the device key, determined without prompting the user. */
 export interface KeychainStanding {
   readonly isUsable: boolean;
-  /** Its name within a sentence; or a sentence that says why it cannot. */
+  /** The keychain's name for use in a sentence, or the reason why it is unusable. Already translated. */
   readonly words: string;
 }
 
-/** State that the desktop shell tells its page: no call of the member. A browser has none of it. */
+/** State that the desktop app sends to its page. It does not exist in a browser. */
 export interface DesktopState {
   readonly tray: boolean;
   readonly closeToTray: boolean;
@@ -15,22 +15,22 @@ export interface DesktopState {
   /** Takes effect at the next start. */
   readonly spelling: boolean;
   readonly keychain: KeychainStanding;
-  /** Why the last change or action failed, or what it did; empty = nothing to say. */
+  /** The result or error message of the last action, or an empty string. */
   readonly said: string;
 }
 
-/** Requests of the page to the shell. */
+/** Requests from the page to Electron's main process. */
 export type DesktopRequest =
   | { readonly type: 'state' | 'save-diagnostics' | 'show-log' }
   /** The language chosen in Settings, as a `LanguageChoice`. The app also uses it for its menus, tray and dialogs. */
   | { readonly type: 'language'; readonly choice: string }
   /** The screens to list in the Go menu, labelled in the current language. */
   | { readonly type: 'go-menu'; readonly entries: readonly GoMenuEntry[] }
-  /** Whether files are on their way from the page into the team. */
+  /** Reports whether the page is uploading files. */
   | { readonly type: 'adding'; readonly isAdding: boolean }
-  /** What is at this address, which the page gives next, is to be opened with its program. The shell answers with its state. */
+  /** Opens the next download of this URL with its default program. The app replies with its state. */
   | { readonly type: 'open-file'; readonly url: string }
-  /** What is being written from this address is not wanted any more. */
+  /** Cancels the download of this URL. */
   | { readonly type: 'stop-file'; readonly url: string }
   | {
       readonly type: 'change';
@@ -45,10 +45,10 @@ export interface GoMenuEntry {
   readonly route: string;
 }
 
-/** A command of the shell's menu that the page carries out. */
+/** A menu command that the page executes. */
 export type DesktopCommand = 'palette' | 'guide' | 'help' | 'new-key' | 'import' | 'export' | 'print';
 
-/** A version that is a file, as the query of its address in the window names it. */
+/** The query parameters of a file's URL, which identify one version of the file. */
 export interface FileLinkParts {
   readonly bucket: string;
   readonly key: string;
@@ -57,20 +57,20 @@ export interface FileLinkParts {
   readonly contentType: string;
 }
 
-/** A file that the page gave is being written. */
+/** Progress of a download. */
 export interface FileSaving {
   readonly url: string;
   readonly bytes: number;
 }
 
-/** The result of saving a file that the page gave. */
+/** The result of a download. */
 export interface FileSaved {
-  /** Of the blob, or of the file in the team. */
+  /** A blob URL or the URL of a team file. */
   readonly url: string;
-  /** `cancelled`: nobody said where to. */
+  /** `cancelled` means that the user dismissed the save dialog. */
   readonly outcome: 'saved' | 'cancelled' | 'failed';
-  /** Empty where nobody said. */
+  /** Empty if no path was chosen. */
   readonly path: string;
-  /** Why its bytes could not be had; absent where they could. */
+  /** The error message, if reading the file failed. */
   readonly trouble?: string;
 }

@@ -1,16 +1,16 @@
-/** The facts from which the network doctor draws its findings: plain values, gathered by `gather.ts` and `folder.ts`. */
+/** The input of the network doctor's checks. `member-report.ts` and `folder.ts` in `main/status` collect it. */
 import type { MemberStatus } from '../../p2p/index.ts';
 
 export interface InterfaceFact {
   readonly name: string;
   readonly address: string;
-  /** Length of the subnet's prefix, bits. */
+  /** Subnet prefix length in bits. */
   readonly prefix: number;
-  /** Loopback. */
+  /** True for loopback interfaces. */
   readonly internal: boolean;
 }
 
-/** `p2p/libp2p/dial-failure.ts` says what each is. */
+/** See `p2p/libp2p/dial-failure.ts` for the meaning of each outcome. */
 export type DialOutcome =
   | 'reached'
   | 'knocking'
@@ -27,21 +27,21 @@ export type DialOutcome =
   | 'failed';
 
 export interface DialFact {
-  /** The member that was to be reached, or that answered; `null`: nobody is known to be there. */
+  /** The member that was dialled or that answered, or `null` if unknown. */
   readonly member: string | null;
   readonly addresses: readonly string[];
-  /** A person gave the address. */
+  /** True if the user entered the address. */
   readonly byHand: boolean;
   readonly outcome: DialOutcome;
-  /** In a row. */
+  /** Consecutive failures. */
   readonly failures: number;
   readonly agoMs: number;
 }
 
-/** The host's observations since it started. */
+/** Network observations since startup. */
 export interface NetworkSeen {
   readonly sinceMs: number;
-  /** `deafOn`: addresses of this device's interfaces on which not even its own questions come back. */
+  /** `deafOn` lists the local addresses that do not even receive their own mDNS queries. */
   readonly mdns: {
     readonly on: boolean;
     readonly heard: number;
@@ -49,18 +49,18 @@ export interface NetworkSeen {
     readonly deafOn: readonly string[];
   };
   readonly dials: readonly DialFact[];
-  /** Members that do not let this device in, and say why. */
+  /** Members that refused this device, with their reasons. */
   readonly refusals: readonly {
     readonly member: string;
     readonly reason: 'removed' | 'copy';
     readonly agoMs: number;
   }[];
-  /** Devices that knocked and are of another team. */
+  /** Connection attempts by devices of other teams. */
   readonly otherTeams: { readonly devices: number; readonly lastAgoMs: number | null };
 }
 
 export interface NetworkFacts extends NetworkSeen {
-  /** Ports on which others knew this device, and that something else held when it started. */
+  /** Previously advertised ports that another program held at startup. */
   readonly portsLost: readonly number[];
 }
 
@@ -68,7 +68,7 @@ export interface MemberFact {
   readonly memberId: string;
   readonly name: string;
   readonly self: boolean;
-  /** Id of its computer: members of one machine count as one copy. */
+  /** Members with the same machine id count as one replica. */
   readonly machine: string;
   readonly status: MemberStatus;
   readonly liveness: 'alive' | 'suspect' | 'down';
@@ -81,19 +81,19 @@ export interface MemberFact {
 
 export interface DoctorFacts {
   readonly release: string;
-  /** As `process.platform` names it. */
+  /** The value of `process.platform`. */
   readonly platform: string;
   readonly team: { readonly standing: MemberStatus; readonly removedBy: string | null } | null;
   readonly quarantine: string | null;
   readonly interfaces: readonly InterfaceFact[];
   /** Multiaddrs that others can dial. */
   readonly listen: readonly string[];
-  /** Addresses given by a person, dialled now and at each start. */
+  /** Addresses that the user entered. They are dialled at every start. */
   readonly keptAddresses: readonly string[];
   readonly members: readonly MemberFact[];
-  /** `null`: this device is in no team, or was removed. */
+  /** `null` if this device is in no team or was removed. */
   readonly network: NetworkFacts | null;
-  /** `refused` are the records found damaged since the start that nobody reachable could mend. */
+  /** `refusedRecords` counts the damaged records found since startup that no reachable member could repair. */
   readonly disk: {
     readonly readOnly: string | null;
     readonly corruptRecords: number;
@@ -102,23 +102,23 @@ export interface DoctorFacts {
   };
   /** One message for each other device that is low on disk space. */
   readonly lowPeerDisks?: readonly string[];
-  /** Partitions that are still to be fetched, and keys that have moved since the start. */
+  /** Partitions left to fetch, and keys transferred since startup. */
   readonly sync: { readonly owed: number; readonly keysMoved: number };
 }
 
-/** Facts about a data folder that can be seen when no member answers there. */
+/** Facts about a data folder whose member does not respond. */
 export interface FolderFacts {
   readonly dataDir: string;
   readonly folder: 'there' | 'missing' | 'no-folder' | 'denied' | 'read-only';
   readonly freeBytes: number | null;
-  /** The result of a knock at the member's socket. `too-long`: the path allows no socket. */
+  /** The result of connecting to the member's socket. `too-long` means that the path exceeds the limit for sockets. */
   readonly socket: 'missing' | 'nobody' | 'denied' | 'silent' | 'too-long';
-  /** Lock of the store. */
+  /** State of the store's lock file. */
   readonly lock: 'held' | 'free' | 'unknown';
-  /** The process that holds it, where that can be told. */
+  /** Id of the process that holds the lock, if known. */
   readonly lockedBy: number | null;
-  /** It has been started before. */
+  /** True if a member has run in this folder before. */
   readonly hasStore: boolean;
-  /** Protection of the device's key. */
+  /** How the device key is encrypted, or `null` if it is not. */
   readonly keyBy: 'passphrase' | 'keychain' | null;
 }

@@ -1,10 +1,10 @@
-/** The network doctor's report: faults, how they are seen, and what to do about them. */
+/** The network doctor's report: problems, the evidence for them, and advice. */
 import type { DialOutcome, DoctorFacts, FolderFacts } from './doctor-facts.ts';
 import type { Phrase } from './phrase.ts';
 
 export type Severity = 'ok' | 'note' | 'warning' | 'problem';
 
-/** Where it fails, from the device outwards. */
+/** The layer at which a problem occurs, from the device outwards. */
 export type Layer =
   | 'process'
   | 'folder'
@@ -40,42 +40,42 @@ export interface Finding extends FindingTexts<string> {
 export interface DoctorReport {
   /** ISO 8601. */
   readonly at: string;
-  /** The gravest of the findings. */
+  /** The highest severity among the findings. */
   readonly verdict: Severity;
   readonly summary: string;
-  /** Gravest first. */
+  /** Most severe first. */
   readonly findings: readonly Finding[];
-  /** The facts behind them: of the running member, or of the folder where none answers. */
+  /** Facts about the running member, or about the folder if no member responds. */
   readonly facts: DoctorFacts | FolderFacts;
 }
 
-/** The result of dialling an address that a person gave. */
+/** The result of dialling an address that the user entered. */
 export interface DialResult {
-  /** The address in the form that is dialled. */
+  /** The normalized address. */
   readonly address: string;
   readonly outcome: DialOutcome;
-  /** The member that answered, where that is known. */
+  /** The member that answered, if known. */
   readonly member: string | null;
   readonly memberName: string | null;
-  /** A sentence for people. */
+  /** The outcome as an English sentence. */
   readonly words: string;
-  /** It is dialled from now on, also after a start. */
+  /** True if the address was saved and will be dialled at every start. */
   readonly kept: boolean;
 }
 
-/** "Nothing is wrong" goes before mere notes. */
+/** "Nothing is wrong" sorts before notes. */
 const GRAVITY: readonly Severity[] = ['problem', 'warning', 'ok', 'note'];
 
 export function byGravity(findings: readonly Finding[]): readonly Finding[] {
   return findings.toSorted((a, b) => GRAVITY.indexOf(a.severity) - GRAVITY.indexOf(b.severity));
 }
 
-/** Nothing that somebody has to act on. */
+/** True if the severity calls for no action. */
 export function isFine(severity: Severity): boolean {
   return severity === 'ok' || severity === 'note';
 }
 
-/** @param findings Sorted, never none. */
+/** @param findings Sorted by severity and not empty. */
 export function reportOf(findings: readonly Finding[], facts: DoctorReport['facts'], at: string): DoctorReport {
   const [gravest] = findings;
   const verdict = gravest?.severity ?? 'ok';

@@ -8,7 +8,7 @@ export const APP_ORIGIN = `${APP_SCHEME}://${APP_HOST}`;
 const REQUEST_CHARS_MAX = 2_048;
 const OUTSIDE_CHARS_MAX = 4_096;
 
-/** The kinds of files that the interface is made of. Any other kind is not served. */
+/** Only files with these extensions are served. */
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.bcmap': 'application/octet-stream',
   '.css': 'text/css; charset=utf-8',
@@ -24,15 +24,14 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 };
 
 export interface AppFile {
-  /** Relative to the interface's folder, `/` between segments, never leaving the folder. */
+  /** A `/`-separated path inside the renderer's folder. */
   readonly path: string;
   readonly contentType: string;
 }
 
 /**
- * The file that a request of the window names, or `null` when it names none that may be served.
- * The URL is hostile: it is decoded exactly once, and every segment is checked after decoding,
- * because `%2f` and `%5c` become separators only then.
+ * Maps a request URL to a file, or to `null` if it must not be served. The URL is untrusted. It is decoded exactly once
+ * and each segment is checked afterwards, because decoding turns `%2f` and `%5c` into separators.
  */
 export function appFileOf(requestUrl: string): AppFile | null {
   if (requestUrl.length > REQUEST_CHARS_MAX || !isAppUrl(requestUrl)) return null;
@@ -44,7 +43,7 @@ export function appFileOf(requestUrl: string): AppFile | null {
   return contentType === undefined ? null : { path, contentType };
 }
 
-/** Does a URL belong to the interface? `URL.origin` is `null` for own schemes, so the parts are compared. */
+/** Compares the parts of the URL, because `URL.origin` is `null` for custom schemes. */
 export function isAppUrl(text: string): boolean {
   const url = URL.canParse(text) ? new URL(text) : null;
   if (url === null) return false;
@@ -52,7 +51,7 @@ export function isAppUrl(text: string): boolean {
   return anonymous && url.protocol === `${APP_SCHEME}:` && url.hostname === APP_HOST;
 }
 
-/** May the system open a URL? Only the web and mail, no program by a scheme of its own. */
+/** Only web and mail URLs may be passed to the system. Other schemes could launch a program. */
 export function isOutsideUrl(text: string): boolean {
   return (
     text.length <= OUTSIDE_CHARS_MAX &&
@@ -61,7 +60,7 @@ export function isOutsideUrl(text: string): boolean {
   );
 }
 
-/** Is a URL the interface's own page, at any `#/route`? */
+/** True for the app's main page, with any `#/route`. */
 export function isHomeUrl(text: string): boolean {
   if (!isAppUrl(text)) return false;
   const { pathname, search } = new URL(text);
@@ -76,7 +75,7 @@ function decodeOnce(text: string): string | null {
   }
 }
 
-/** Letters, digits and the few marks that a bundler uses: no separator, drive, stream or control. */
+/** Allows only the characters that a bundler uses. This excludes separators, drive letters and NTFS stream names. */
 function isPlainSegment(segment: string): boolean {
   return /^[A-Za-z0-9_@~-][A-Za-z0-9._@~-]*$/.test(segment);
 }

@@ -1,25 +1,28 @@
 /* eslint-disable ringleaf/no-bare-text -- the content of a desktop entry file */
 /**
- * Start at login on Linux: a file as the freedesktop.org Autostart and Desktop Entry specifications
- * say. Elsewhere Electron does it (`app.setLoginItemSettings`).
+ * Start at login on Linux, using a file that follows the freedesktop.org Autostart and Desktop Entry specifications. On
+ * other systems, `app.setLoginItemSettings` does this.
  */
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeWhole } from './whole-file.ts';
 
 export const AUTOSTART_FILE = 'ringleaf.desktop';
-/** Comes up in the tray, without a window; without a tray the window opens all the same. */
+/** Starts in the tray without showing the window. Ignored if there is no tray. */
 export const HIDDEN_SWITCH = '--hidden';
 
 type Env = Readonly<Record<string, string | undefined>>;
 
 export function autostartDir(env: Env, home: string): string {
   const asked = env['XDG_CONFIG_HOME'];
-  // The specification: what is not absolute is ignored.
+  // The specification says to ignore relative paths.
   return join(asked?.startsWith('/') === true ? asked : join(home, '.config'), 'autostart');
 }
 
-/** @param command The program and its arguments, unquoted. @throws when one holds a control character. */
+/**
+ * @param command The program and its arguments, unquoted.
+ * @throws if an argument contains a control character.
+ */
 export function autostartText(command: readonly string[]): string {
   return [
     '[Desktop Entry]',
@@ -35,8 +38,8 @@ export function autostartText(command: readonly string[]): string {
 }
 
 /**
- * Quoted twice, as the specification asks: for the argument, and for the string that holds it.
- * A `%` begins a field code.
+ * The specification requires two levels of escaping, for the argument and for the string value. `%` starts a field
+ * code.
  */
 function execArgument(argument: string): string {
   if (/\p{Cc}/u.test(argument)) throw new Error('a command of a desktop entry holds no control character');
@@ -54,7 +57,7 @@ export function isAutostartOn(folder: string): boolean {
   return existsSync(join(folder, AUTOSTART_FILE));
 }
 
-/** @throws as `fs`, when the folder cannot be written. */
+/** @throws if the folder is not writable. */
 export function setAutostart(folder: string, command: readonly string[] | null): void {
   const file = join(folder, AUTOSTART_FILE);
   if (command === null) rmSync(file, { force: true });

@@ -1,7 +1,7 @@
 /**
- * The installed package has no Node but Electron's, whose own way to be plain Node is switched off by
- * a fuse. So `ringleaf …` starts the app as `--ringleaf-cli -- ARGS`: no window, no lock, the command
- * line. What stands after `--` is no switch to Chromium.
+ * The installed package has no Node except Electron's, and the `RunAsNode` fuse is off. The `ringleaf` command
+ * therefore starts the app with `--ringleaf-cli -- ARGS`, which runs the command line without a window or an instance
+ * lock. Chromium ignores everything after `--`.
  */
 export const CLI_SWITCH = '--ringleaf-cli';
 
@@ -15,7 +15,7 @@ export const HEADLESS_SWITCHES = [
   '--log-level=3',
 ] as const;
 
-/** The command line's arguments, or `null` when it is not asked for. A deep link can never ask for it. */
+/** Returns the command line's arguments, or `null` for a normal start. A deep link cannot trigger this mode. */
 export function cliArgsOf(argv: readonly string[]): readonly string[] | null {
   const end = argv.indexOf('--');
   if (end < 2 || argv[end - 1] !== CLI_SWITCH) return null;

@@ -1,4 +1,4 @@
-/** The desktop's parts beside its window: tray, notifications, start at login, log, diagnostics. */
+/** The parts of the desktop app outside its window: tray, notifications, start at login, log and diagnostics. */
 import { writeFile } from 'node:fs/promises';
 import { release } from 'node:os';
 import { join } from 'node:path';
@@ -27,11 +27,11 @@ export interface CompanionParts {
   readonly keychain: { readonly standing: KeychainStanding };
   /** Folder of the tray's images. */
   readonly icons: string;
-  /** Brings the window up, at a route or where it was. */
+  /** Shows the window. `null` keeps the current route. */
   readonly onOpen: (route: string | null) => void;
   readonly onQuit: () => void;
   readonly onLanguageChange: () => void;
-  /** The page's switches changed, or something was done for it. */
+  /** Called when a setting changes or an action finishes. */
   readonly onState: (state: DesktopState) => void;
 }
 
@@ -61,7 +61,7 @@ export class Companion {
     return this.#settings.now.language;
   }
 
-  /** Looks for a tray. Without one nothing is missing but the icon. */
+  /** Creates the tray icon if the desktop has a tray. */
   async start(): Promise<void> {
     if (!(await hasTrayHost(process.platform))) return;
     this.#tray = new TrayIcon(this.#parts.icons, (action) => this.#onTray(action));
@@ -69,7 +69,7 @@ export class Companion {
     this.#tell();
   }
 
-  /** Said once, when it matters for the first time. `null` = no answer. */
+  /** Asks whether closing the window should keep the app running, and stores the answer. Returns `null` on cancel. */
   async askCloseToTray(window: BrowserWindow): Promise<boolean | null> {
     const { response } = await dialog.showMessageBox(window, {
       type: 'question',
@@ -202,7 +202,7 @@ export class Companion {
     notification.on('click', () => this.#parts.onOpen(route));
     // On macOS, every notification of an unsigned app fails.
     notification.on('failed', (_event, reason) => this.#failed(t.phrase('notificationFailed'), reason));
-    // A notification that nobody holds is collected, and its click with it.
+    // An unreferenced notification is garbage-collected and loses its click handler.
     this.#shownNotifications.push(notification);
     this.#shownNotifications.splice(0, this.#shownNotifications.length - NOTIFICATIONS_KEPT);
     notification.show();

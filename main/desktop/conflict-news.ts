@@ -1,18 +1,17 @@
 /**
- * When a person is told of new conflicts, and in which words. Pure: the caller brings the time.
+ * Decides when to notify the user of new conflicts. Pure: the caller passes the time.
  *
- *     conflict ──→ gathering ──(GATHER_MS)──→ shown; the next not before QUIET_MS later
+ *     conflict ──→ gathering ──(GATHER_MS)──→ shown; the next no sooner than QUIET_MS later
  *
- * A device that comes back after a week may bring hundreds at once: they are one notification, and
- * there are never two within `QUIET_MS`. A key that was told of is not told of again until it was
- * resolved.
+ * A device that returns after a week may bring hundreds of conflicts, which become one notification. A key is reported
+ * again only after its conflict was resolved.
  */
 import { t } from './messages.ts';
 
-/** By then members have merged all that they can by themselves, and nobody is told of it. */
+/** Gives auto-merge time to resolve conflicts before the user is notified. */
 export const GATHER_MS = 10_000;
 export const QUIET_MS = 60_000;
-/** Keys remembered as told: beyond it the oldest are forgotten, and may be told of again. */
+/** The most reported keys to remember. Older keys may be reported again. */
 export const TOLD_MAX = 1_000;
 const NAMED_MAX = 3;
 const NAME_CHARS_MAX = 60;
@@ -23,9 +22,9 @@ export interface ConflictKey {
 }
 
 export interface ConflictNewsState {
-  /** Not told of yet, oldest first. */
+  /** Conflicts not yet reported, oldest first. */
   readonly gathered: readonly ConflictKey[];
-  /** Told of, oldest first, and not resolved since. */
+  /** Reported conflicts that are still unresolved, oldest first. */
   readonly told: readonly ConflictKey[];
   readonly dueAt: number | null;
   readonly lastShownAt: number | null;
@@ -37,9 +36,9 @@ export type ConflictNewsEvent = ({ readonly type: 'conflict' | 'resolved' } & Co
 
 export interface ConflictNewsStep {
   readonly state: ConflictNewsState;
-  /** When to send `timer`; `null` = no need. */
+  /** When to send the next `timer` event, or `null` if none is needed. */
   readonly wakeAt: number | null;
-  /** Conflicts to tell a person of now. */
+  /** Conflicts to report now. */
   readonly show: readonly ConflictKey[];
 }
 
@@ -87,7 +86,7 @@ export interface NotificationWords {
   readonly route: string;
 }
 
-/** One conflict opens itself; several open the inbox. */
+/** Clicking opens the conflict if there is only one, and the list of conflicts otherwise. */
 export function notificationWords(keys: readonly ConflictKey[], showNames: boolean): NotificationWords {
   const [first] = keys;
   const isOne = first !== undefined && keys.length === 1;
@@ -120,12 +119,12 @@ export interface SiblingSeen {
   readonly writtenAtMs: number;
 }
 
-/** So lately written here that the conflict came of that very writing. */
+/** A local write this recent is assumed to have caused the conflict. */
 export const OWN_DOING_MS = 5_000;
 
 /**
- * Whether this device's own writing made the conflict: only its own siblings are compared with its
- * own clock, so nobody else's wrong clock matters.
+ * Whether a local write caused the conflict. Only local siblings are compared with the local clock, so clock skew
+ * between devices has no effect.
  */
 export function isOwnDoing(siblings: readonly SiblingSeen[], self: string, nowMs: number): boolean {
   const own = siblings.filter(({ writtenBy }) => writtenBy === self);

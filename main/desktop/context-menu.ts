@@ -1,11 +1,11 @@
-/** Pure: what the menu under the pointer offers. A browser has such a menu; Electron has none. */
+/** The content of the context menu. Unlike a browser, Electron has no built-in one. */
 import { t } from './messages.ts';
 
-/** What Chromium tells of the place. */
+/** The fields of Electron's `context-menu` event that are used here. */
 export interface MenuPlace {
   readonly isEditable: boolean;
   readonly selectionText: string;
-  /** Empty where the word is right, or spelling is not checked. */
+  /** Empty if the word is correct or spell checking is off. */
   readonly misspelledWord: string;
   readonly dictionarySuggestions: readonly string[];
   readonly editFlags: {

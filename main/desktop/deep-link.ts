@@ -1,9 +1,9 @@
-/** Longer than any invite that this app makes: an invite is some hundred characters. */
+/** An invite is only a few hundred characters long. */
 export const LINK_CHARS_MAX = 2_048;
 
 /**
- * Any web page can open `ringleaf://…`, so a link is hostile. It can do one thing only: offer an
- * invite, which the page shows and a person confirms. An invite is base64url.
+ * Any web page can open `ringleaf://…`, so links are untrusted. A link can only offer a base64url invite, which the
+ * user must confirm.
  */
 const JOIN_LINK = /^ringleaf:\/\/join\/([A-Za-z0-9_.~-]+)\/?$/i;
 
@@ -21,7 +21,7 @@ export function linkOf({ invite }: DeepLink): string {
   return `ringleaf://join/${invite}`;
 }
 
-/** Does an argument claim to be a link, well-formed or not? */
+/** True for any argument with the `ringleaf:` scheme, even a malformed link. */
 export function looksLikeDeepLink(argument: string): boolean {
   return /^ringleaf:/i.test(argument);
 }
@@ -35,7 +35,7 @@ export function deepLinkIn(argv: readonly string[]): DeepLink | null {
   return null;
 }
 
-/** Where the interface asks whether to use the invite. */
+/** The route of the dialog that asks whether to use the invite. */
 export function welcomeRoute(link: DeepLink): string {
   return `#/welcome?invite=${encodeURIComponent(link.invite)}`;
 }

@@ -1,11 +1,10 @@
 /* eslint-disable ringleaf/no-bare-text -- the bundle is for developers */
 /**
- * The diagnostics bundle: one JSON file that a person can read before sending it to somebody.
- * Nothing is cut out of it by looking for secrets: only what is named here gets in. So no key,
- * value, invite, token, name of a team, or path of a home is in it.
+ * The diagnostics bundle is one JSON file that the user can review before sending it. Its fields come from allowlists,
+ * so it contains no keys, values, invites, tokens, team names or home directory paths.
  */
 
-/** Bytes of the log's end that are looked at. */
+/** How much of the end of the log is included. */
 export const LOG_TAIL_BYTES = 256 * 1024;
 
 export interface DiagnosticsInput {
@@ -14,9 +13,9 @@ export interface DiagnosticsInput {
   readonly platform: string;
   readonly arch: string;
   readonly osRelease: string;
-  /** The member's answer to `status`; `null` when it does not answer. */
+  /** The result of the `status` call, or `null` if the member does not respond. */
   readonly status: unknown;
-  /** Its answer to `doctor`; `null` when it does not answer. */
+  /** The result of the `doctor` call, or `null` if the member does not respond. */
   readonly doctor: unknown;
   readonly settings: unknown;
   /** The member's command line. */
@@ -43,7 +42,7 @@ export function diagnosticsText(input: DiagnosticsInput): string {
 
 const OPTIONS_SHOWN: readonly string[] = ['--listen', '--http', '--phones', '--weight', '--partitions'];
 
-/** Names of options, and the values of those that say nothing of anybody. */
+/** Keeps all option names, but only the values that identify nobody. */
 export function redactedOptions(args: readonly string[]): readonly string[] {
   return args.map((arg, at) => {
     if (arg.startsWith('--')) return arg.split('=', 1)[0] ?? '';
@@ -75,7 +74,7 @@ function redactedStatus(status: unknown): unknown {
   return { ...shown, team, membership, disk, closing, warnings };
 }
 
-/** The findings without their sentences, which name members; and the outcomes of dials, by member id. */
+/** Drops the texts of the findings, which contain member names. Dials are listed by member id. */
 function redactedDoctor(doctor: unknown): unknown {
   if (!isRecord(doctor)) return null;
   const facts = isRecord(doctor['facts']) ? doctor['facts'] : {};
@@ -119,10 +118,12 @@ const FACTS_SHOWN: readonly string[] = [
   'exitCode',
   'scope',
 ];
-/** Texts of the program itself are short; what is longer was put together of something else. */
+/** Fixed log messages are short. A longer message probably includes other data. */
 const MESSAGE_CHARS_MAX = 160;
 
-/** A line of the log with its fixed text and harmless facts. Errors keep kind, code and places, not their words. */
+/**
+ * Keeps a log line's message and allowlisted fields. Errors keep their type, code and stack, but lose their message.
+ */
 export function redactedLine(line: string): unknown {
   const parsed = parsedLine(line);
   if (parsed === null)
@@ -142,12 +143,12 @@ function redactedError(error: Readonly<Record<string, unknown>>): unknown {
   return { ...picked(error, ['type', 'code']), at: stack.slice(0, 20).map(placeOf) };
 }
 
-/** The place in the code, without the folder that it stands in. */
+/** Strips the directory from a stack frame. */
 function placeOf(line: string): string {
   return line.trim().replace(/(?:file:\/\/)?\/[^\s()]*\/([^/\s()]+)/g, '$1');
 }
 
-/** A second lock: should a text hold a link or a long random word after all. */
+/** A second line of defence, in case a message contains a link, token or path. */
 function withoutSecrets(text: string): string {
   return text
     .replace(/ringleaf:\S*/gi, '[left out]')

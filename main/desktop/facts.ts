@@ -1,4 +1,4 @@
-/** Reads the member's answers for the shell. They cross a process border: shapes are checked. */
+/** Validates and reads the member's responses, which come from another process. */
 import * as v from 'valibot';
 import { mergedByItself } from '../shared/merge/by-itself.ts';
 import type { Waiting } from './quit-plan.ts';
@@ -34,7 +34,7 @@ const statusSchema = v.object({
 
 export type StatusSeen = v.InferOutput<typeof statusSchema>;
 
-/** `null` when it is not what a member of this version answers. */
+/** Returns `null` if the response does not match the schema. */
 export function statusSeen(answer: unknown): StatusSeen | null {
   const parsed = v.safeParse(statusSchema, answer);
   return parsed.success ? parsed.output : null;
@@ -70,7 +70,7 @@ function problemOf(status: StatusSeen | null, safeModeReason: string | null): st
 
 const memberSchema = v.object({ memberId: v.string(), liveness: v.string(), self: v.boolean() });
 
-/** @param members The answer of `members`. */
+/** @param members The result of the `members` call. */
 export function waitingOf(status: StatusSeen, members: unknown): Waiting {
   const known = v.safeParse(v.array(memberSchema), members);
   const targets = new Set(
@@ -111,7 +111,7 @@ const versionsSchema = v.object({
   baseIsOld: v.optional(v.boolean()),
 });
 
-/** False where versions merge without a person, or have merged already. What cannot be read may be a question. */
+/** Whether a conflict needs manual merging. An unreadable response counts as one that does. */
 export function asksPeople(answer: unknown): boolean {
   const parsed = v.safeParse(versionsSchema, answer);
   if (!parsed.success) return true;
@@ -119,12 +119,12 @@ export function asksPeople(answer: unknown): boolean {
   return siblings.length > 1 && mergedByItself(siblings, baseIsOld === true ? undefined : base) === undefined;
 }
 
-/** Whether members merge in this bucket, of what `getBucket` answers. */
+/** Whether auto-merge is on, given the result of `getBucket`. */
 export function mergesAlone(answer: unknown): boolean {
   return v.safeParse(v.object({ merging: v.literal('auto') }), answer).success;
 }
 
-/** How many keys the inbox lists. */
+/** The number of conflicts in the result of the `conflicts` call. */
 export function conflictsSeen(answer: unknown): number | null {
   const parsed = v.safeParse(v.object({ conflicts: v.array(v.unknown()) }), answer);
   return parsed.success ? parsed.output.conflicts.length : null;

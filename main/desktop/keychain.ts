@@ -12,7 +12,7 @@ export interface AsyncEncryption {
   decryptStringAsync(sealed: Buffer): Promise<{ readonly result: string }>;
 }
 
-/** Deprecated in Electron 45; the only calls of Electron 33. */
+/** Electron 33 has only these calls. Electron 45 deprecates them. */
 interface SyncEncryption {
   isEncryptionAvailable(): boolean;
   encryptString(text: string): Buffer;
@@ -26,7 +26,7 @@ export type SafeStorage = (AsyncEncryption | SyncEncryption) & {
 
 type NameId = 'keyring' | 'kwallet' | 'macKeychain' | 'windowsKeychain';
 
-/** Names of the keychains of Linux, by the backends that Electron finds. Any other is none. */
+/** Supported Linux keychains, by Electron's backend name. */
 const ON_LINUX: ReadonlyMap<string, NameId> = new Map([
   ['gnome_libsecret', 'keyring'],
   ['kwallet', 'kwallet'],
@@ -37,7 +37,7 @@ const ELSEWHERE: ReadonlyMap<string, NameId> = new Map([
   ['darwin', 'macKeychain'],
   ['win32', 'windowsKeychain'],
 ]);
-/** Chromium's mark of what it encrypted on Linux under a password that stands in its source. */
+/** On Linux, Chromium adds this prefix to data that it encrypted with its hard-coded password. */
 const NO_PROTECTION = 'v10';
 /** In Electron's error message when the keychain is locked or access was denied. */
 // eslint-disable-next-line ringleaf/no-bare-text -- matched, not shown
@@ -46,9 +46,9 @@ const LOCKED = 'temporarily unavailable';
 type Done = { readonly bytes: Uint8Array } | { readonly refusal: string };
 
 /**
- * This computer's keychain by Electron's `safeStorage`, whose own fallback on Linux (`basic_text`) is no
- * protection and is never used. Nothing is asked of the keychain before somebody has chosen it: some
- * ask their person at the first look.
+ * The system keychain, accessed through Electron's `safeStorage`. The Linux fallback `basic_text` gives no protection
+ * and is never used. The keychain is not accessed until the user chooses it, because some keychains prompt on first
+ * access.
  */
 export class SystemKeychain {
   readonly #platform: string;
@@ -59,7 +59,7 @@ export class SystemKeychain {
     this.#storage = storage;
   }
 
-  /** Its state, as far as it can be known without asking it. */
+  /** Does not access the keychain, so it never prompts. */
   get standing(): KeychainStanding {
     const name = this.#name;
     return { isUsable: name !== undefined, words: t(name ?? 'noKeychain') };

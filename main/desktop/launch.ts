@@ -2,7 +2,7 @@ import { join, resolve } from 'node:path';
 import { deepLinkIn, type DeepLink, linkOf, looksLikeDeepLink } from './deep-link.ts';
 import { HIDDEN_SWITCH } from './autostart.ts';
 
-/** The options of `ringleaf start` that the desktop hands on to its member. */
+/** The options of `ringleaf start` that the desktop app passes to its member. */
 const WITH_VALUE: ReadonlySet<string> = new Set([
   '--name',
   '--person',
@@ -23,9 +23,9 @@ export interface Launch {
   readonly dataDir: string;
   readonly memberArgs: readonly string[];
   readonly link: DeepLink | null;
-  /** Comes up in the tray, where there is one. */
+  /** Start in the tray, if there is one. */
   readonly hidden: boolean;
-  /** Names the data folder to another start; empty when it is the usual one. */
+  /** Arguments that select this data folder on a later start. Empty for the default folder. */
   readonly dataDirArgs: readonly string[];
 }
 
@@ -36,8 +36,8 @@ export interface LaunchSurroundings {
 }
 
 /**
- * What the command line asks for. Chromium's own switches stand in it too, so only known options
- * are taken; and none after a deep link, because whoever made the link may have written those.
+ * Parses the command line. It also contains Chromium's switches, so only known options are read. Options after a deep
+ * link are ignored, because the link's author may have injected them.
  */
 export function launchOf(argv: readonly string[], surroundings: LaunchSurroundings): Launch {
   const linkAt = argv.findIndex(looksLikeDeepLink);
@@ -55,7 +55,7 @@ export function launchOf(argv: readonly string[], surroundings: LaunchSurroundin
   };
 }
 
-/** The arguments of a start that follows this one: somebody wants to see it, and perhaps follows another link. */
+/** Arguments for a relaunch, with a visible window and the new deep link, if any. */
 export function argsAnew(argv: readonly string[], link: DeepLink | null): string[] {
   const kept = argv.filter((argument) => argument !== HIDDEN_SWITCH && !looksLikeDeepLink(argument));
   return link === null ? kept : [...kept, linkOf(link)];

@@ -11,14 +11,13 @@ import {
 } from 'node:fs';
 import { dirname } from 'node:path';
 
-/** A file of the log, and how many older ones are kept. */
 export const LOG_FILE_BYTES_MAX = 1024 * 1024;
 export const LOG_FILES_KEPT = 3;
 const LINE_CHARS_MAX = 16_384;
 
 /**
- * The log of the shell and its member on disk: `ringleaf.log`, and older ones as `ringleaf.log.1`,
- * `.2`, … Never more than (kept + 1) · max bytes. A disk that refuses costs the log, nothing else.
+ * A rotating log: `ringleaf.log`, then `ringleaf.log.1`, `.2` and so on. It uses at most `(LOG_FILES_KEPT + 1) *
+ * bytesMax` bytes. Write errors are ignored.
  */
 export class LogFile {
   readonly #file: string;
@@ -32,7 +31,7 @@ export class LogFile {
     try {
       mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
     } catch {
-      // `write` finds out.
+      // `write` tolerates a missing folder.
     }
   }
 
@@ -40,7 +39,7 @@ export class LogFile {
     return this.#file;
   }
 
-  /** Takes one line, with or without its line feed. */
+  /** Appends one line. The trailing newline is optional. */
   write(line: string): void {
     const text = `${line.replace(/\n+$/, '').slice(0, LINE_CHARS_MAX)}\n`;
     const bytes = Buffer.byteLength(text);
@@ -53,7 +52,7 @@ export class LogFile {
     }
   }
 
-  /** The latest lines, oldest first: at most `bytesMax` of the newest files. */
+  /** Returns the lines in the last `bytesMax` bytes of the log, oldest first. */
   tail(bytesMax: number): readonly string[] {
     const now = tailOf(this.#file, bytesMax);
     const left = bytesMax - Buffer.byteLength(now);
@@ -80,7 +79,7 @@ function sizeOf(file: string): number {
   return statSync(file, { throwIfNoEntry: false })?.size ?? 0;
 }
 
-/** Whole lines only: the first one may be cut. */
+/** Drops the first line, which may be incomplete, if the file exceeds `bytesMax`. */
 function tailOf(file: string, bytesMax: number): string {
   try {
     if (sizeOf(file) <= bytesMax) return readFileSync(file, 'utf8');
@@ -98,7 +97,7 @@ function tailOf(file: string, bytesMax: number): string {
   }
 }
 
-/** Cuts a stream of bytes into lines; what has no line feed for too long is cut too. */
+/** Splits a text stream into lines. Overlong lines are emitted early. */
 export function lineCutter(onLine: (line: string) => void): (text: string) => void {
   let rest = '';
   return (text) => {
@@ -114,7 +113,7 @@ export function lineCutter(onLine: (line: string) => void): (text: string) => vo
 const LEVELS = { info: 30, warn: 40, error: 50 } as const;
 export type ShellLevel = keyof typeof LEVELS;
 
-/** One log for the shell and its member: lines of JSON on stderr and in the file, in one order. */
+/** Merges the logs of the main process and the member, and writes them as JSON lines to stderr and the log file. */
 export class ShellLog {
   readonly file: LogFile;
   readonly #cut: (text: string) => void;
@@ -122,25 +121,25 @@ export class ShellLog {
   constructor(path: string) {
     this.file = new LogFile(path);
     this.#cut = lineCutter((line) => this.file.write(line));
-    // The terminal that it was started from may be gone.
+    // The terminal that started the app may have been closed.
     process.stderr.on('error', () => undefined);
   }
 
-  /** @param message A fixed text; what varies goes into `facts`. */
+  /** @param message A constant string. Variable data belongs in `facts`. */
   say(level: ShellLevel, message: string, facts: Readonly<Record<string, unknown>> = {}): void {
     this.take(
       `${JSON.stringify({ level: LEVELS[level], time: Date.now(), pid: process.pid, scope: 'shell', ...facts, msg: message })}\n`,
     );
   }
 
-  /** Takes output of the member, as it came. */
+  /** Appends raw output from the member. */
   take(text: string): void {
     process.stderr.write(text);
     this.#cut(text);
   }
 }
 
-/** An error as pino writes it. */
+/** Serializes an error in pino's format. */
 export function errorFacts(error: unknown): Readonly<Record<string, unknown>> {
   if (!(error instanceof Error)) return { err: { type: typeof error, message: String(error) } };
   return { err: { type: error.name, message: error.message, stack: error.stack } };

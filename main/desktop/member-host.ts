@@ -11,7 +11,7 @@ import {
 export type MemberMessage =
   | KeychainAsk
   | { readonly type: 'ready' }
-  /** The device's key is encrypted: it waits for the passphrase. */
+  /** The device key is encrypted, and the member is waiting for the passphrase. */
   | { readonly type: 'locked'; readonly wasWrong: boolean }
   | { readonly type: 'failed'; readonly exitCode: number; readonly message: string };
 
@@ -20,7 +20,7 @@ export interface MemberEvents {
   readonly onExit: (code: number | null) => void;
 }
 
-/** One run of the member process. `Port` is a MessagePort of the surroundings. */
+/** One run of the member process. `Port` is the runtime's MessagePort type. */
 export interface MemberProcess<Port> {
   readonly askToStop: () => void;
   readonly kill: () => void;
@@ -38,10 +38,10 @@ export interface HostClock {
 export interface MemberHostParts<Port> {
   readonly spawn: (events: MemberEvents) => MemberProcess<Port>;
   readonly clock: HostClock;
-  /** The member serves; clients may be added until the next `onDown`. */
+  /** Called when the member is serving. Clients may be added until the next `onDown`. */
   readonly onReady: () => void;
   readonly onDown: () => void;
-  /** Answer with `unlock`, in this run of the member. */
+  /** Called when the member needs the passphrase. Reply with `unlock`. */
   readonly onLocked: (wasWrong: boolean) => void;
   /** Never rejects. May wait for the user to unlock the keychain. */
   readonly onKeychain: (ask: KeychainAsk) => Promise<KeychainAnswer>;
@@ -50,7 +50,7 @@ export interface MemberHostParts<Port> {
 
 const MESSAGE_CHARS_MAX = 2_000;
 
-/** Keeps one member process alive by the restart policy, and leaves none behind. */
+/** Supervises the member process according to the restart policy, and stops it on exit. */
 export class MemberHost<Port> {
   readonly #parts: MemberHostParts<Port>;
   readonly #waiting: (() => void)[] = [];
@@ -73,14 +73,14 @@ export class MemberHost<Port> {
     this.#apply({ type: 'start' });
   }
 
-  /** Resolves when no member process is left. Further calls wait for the same end. */
+  /** Resolves when the member process has exited. Safe to call repeatedly. */
   async stop(): Promise<void> {
     this.#apply({ type: 'stop' });
     if (this.ended) return;
     await new Promise<void>((resolve) => this.#waiting.push(resolve));
   }
 
-  /** Hands a client's port to the member. `false` when it does not serve now: wait for `onReady`. */
+  /** Passes a client's port to the member. Returns `false` if the member is not serving; retry after `onReady`. */
   addClient(port: Port): boolean {
     if (!this.serving || this.#process === null) return false;
     this.#process.addClient(port);
@@ -123,7 +123,7 @@ export class MemberHost<Port> {
     }
   }
 
-  /** Events of an earlier run that arrive late are not this run's. */
+  /** Late events from an earlier process are ignored. */
   #spawn(): void {
     const started: MemberProcess<Port> = this.#parts.spawn({
       onMessage: (message) => {
@@ -155,7 +155,7 @@ export class MemberHost<Port> {
   }
 }
 
-/** The member is our own code, yet its message crosses a process border: check the shape. */
+/** Validates a message from the member process. */
 export function memberMessageOf(raw: unknown): MemberMessage | null {
   if (typeof raw !== 'object' || raw === null || !('type' in raw)) return null;
   if (raw.type === 'ready') return { type: 'ready' };

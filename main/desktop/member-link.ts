@@ -1,5 +1,5 @@
 /* eslint-disable ringleaf/no-bare-text -- internal errors */
-/** The shell as one more client of the member: the same calls and events that the window has. */
+/** Connects the main process to the member as a client, with the same calls and events as the window. */
 import type { ApiEvent, CallName } from '../contract/index.ts';
 
 /** The part of a MessagePort that is used here. */
@@ -12,7 +12,7 @@ export interface LinkPort {
 
 const CALL_TIMEOUT_MS = 10_000;
 const CALLS_MAX = 64;
-/** After so many events the member is told that they were taken: it sends some hundred more, and then none. */
+/** Events are acknowledged in batches of this size. The member stops sending if a few hundred are unacknowledged. */
 const TAKEN_EVERY = 64;
 
 interface Pending {
@@ -21,7 +21,7 @@ interface Pending {
   readonly timer: NodeJS.Timeout;
 }
 
-/** One port's worth: when the member goes, everything pending is rejected, and another link is made. */
+/** A connection over one port. If the member exits, all pending calls are rejected and the link cannot be reused. */
 export class MemberLink {
   readonly #port: LinkPort;
   readonly #pending = new Map<number, Pending>();
@@ -35,7 +35,10 @@ export class MemberLink {
     port.onClose(() => this.close());
   }
 
-  /** @returns what the member answers, unchecked. @throws when it refuses, is gone, or is silent too long. */
+  /**
+   * @returns the member's result, unvalidated.
+   * @throws if the call fails or times out, or the member has exited.
+   */
   async call(call: CallName, params: unknown, timeoutMs = CALL_TIMEOUT_MS): Promise<unknown> {
     if (!this.#open || this.#pending.size >= CALLS_MAX) throw new Error('the member cannot be asked now');
     const id = (this.#lastId += 1);
@@ -74,7 +77,6 @@ export class MemberLink {
   }
 }
 
-/** In the member's words, which are for people. */
 function refusalIn(frame: object): string {
   const error: unknown = 'error' in frame ? frame.error : null;
   const words: unknown = typeof error === 'object' && error !== null && 'message' in error ? error.message : null;

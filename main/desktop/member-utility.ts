@@ -6,11 +6,11 @@ export interface MemberEntry {
   /** The built `main/member/utility-entry.ts`. */
   readonly file: string;
   readonly args: readonly string[];
-  /** Called with its output, its log above all. */
+  /** Receives the member's stdout and stderr, which mostly contain its log. */
   readonly onOutput: (text: string) => void;
 }
 
-/** Starts the member in a process of its own, without a window's or the shell's memory. */
+/** Starts the member in a utility process, isolated from the window and the main process. */
 export function spawnMember(entry: MemberEntry, events: MemberEvents): MemberProcess<MessagePortMain> {
   // eslint-disable-next-line ringleaf/no-bare-text -- a process name
   const child = utilityProcess.fork(entry.file, [...entry.args], { serviceName: 'Ringleaf member', stdio: 'pipe' });
@@ -39,13 +39,13 @@ export function spawnMember(entry: MemberEntry, events: MemberEvents): MemberPro
   };
 }
 
-/** `UtilityProcess.kill` asks with SIGTERM, which a hung process does not hear. */
+/** `UtilityProcess.kill` sends SIGTERM, which a hung process cannot handle. */
 function killForGood(pid: number | undefined): void {
   if (pid === undefined) return;
   try {
     process.kill(pid, 'SIGKILL');
   } catch {
-    // It ended in this very moment: `exit` tells.
+    // The process has just exited, and its `exit` event will follow.
   }
 }
 
@@ -56,7 +56,7 @@ export const systemClock: HostClock = {
   },
 };
 
-/** A port as the shell's own link to the member takes it. */
+/** Adapts an Electron port for `MemberLink`. */
 export function linkPortOf(port: MessagePortMain): LinkPort {
   return {
     onMessage: (handler) => {

@@ -1,4 +1,4 @@
-/** Keeps what the shell knows of the member fresh, and tells of conflicts that others made. */
+/** Tracks the member's status for the tray, and reports conflicts caused by other devices. */
 import type { ApiEvent } from '../contract/index.ts';
 import {
   conflictNewsStep,
@@ -24,13 +24,13 @@ import type { DesktopFacts, MemberPhase } from './tray-model.ts';
 import { t } from './messages.ts';
 
 const POLL_MS = 10_000;
-/** Many events make one question. */
+/** Events within this time trigger a single refresh. */
 const SOON_MS = 500;
-/** The inbox of the window shows as many. */
+/** The same limit as in the window's list of conflicts. */
 const CONFLICTS_COUNTED = 200;
 /** A part may come from a teammate over a slow network. */
 const PART_TIMEOUT_MS = 90_000;
-/** Conflicts asked about one by one; a storm of them is told of without asking. */
+/** The most concurrent lookups of a conflict's origin. Further conflicts are reported unchecked. */
 const ASKED_MAX = 16;
 
 export interface MemberWatchParts {
@@ -72,7 +72,7 @@ export class MemberWatch {
     this.#tell();
   }
 
-  /** The member went; it may be started again, or not. */
+  /** Call when the member has exited. */
   detach(phase: MemberPhase, safeModeReason: string | null = null): void {
     this.#link?.close();
     this.#link = null;
@@ -96,7 +96,7 @@ export class MemberWatch {
     this.#refreshSoon();
   }
 
-  /** Fresh from the member; `null` when it does not answer. */
+  /** Queries what is still waiting for replication. Returns `null` if the member does not respond. */
   async waiting(): Promise<Waiting | null> {
     try {
       const status = statusSeen(await this.#link?.call('status', {}));
@@ -108,17 +108,17 @@ export class MemberWatch {
     }
   }
 
-  /** The member's whole status, for the diagnostics; `null` when it does not answer. */
+  /** The full status for the diagnostics, or `null` if the member does not respond. */
   async rawStatus(): Promise<unknown> {
     return (await this.#link?.call('status', {}).catch(() => null)) ?? null;
   }
 
-  /** The network doctor's report, for the diagnostics; `null` when the member does not answer. */
+  /** The doctor's report for the diagnostics, or `null` if the member does not respond. */
   async rawDoctor(): Promise<unknown> {
     return (await this.#link?.call('doctor', {}).catch(() => null)) ?? null;
   }
 
-  /** Bytes of a file of the team, from `offset` to the end of a part. @throws Error in the member's words. */
+  /** Reads a team file from `offset` to the end of that part. */
   async readFile(params: {
     readonly bucket: string;
     readonly key: string;
@@ -159,7 +159,7 @@ export class MemberWatch {
     if (show.length > 0) void this.#tellOf(show);
   }
 
-  /** After a day apart, members may still be merging when it is time to tell. */
+  /** Skips conflicts that auto-merge will resolve. After a long separation it may still be running. */
   async #tellOf(keys: readonly ConflictKey[]): Promise<void> {
     const questions: ConflictKey[] = [];
     for (const [at, one] of keys.entries()) {
@@ -169,7 +169,7 @@ export class MemberWatch {
           !asksPeople(await this.#link?.call('get', { ...one, r: 'one' }));
         if (!isLeft) questions.push(one);
       } catch {
-        // A member that is silent once may be silent for each.
+        // After one failure, skip the remaining lookups, which could each time out.
         questions.push(...keys.slice(at));
         break;
       }
@@ -198,7 +198,7 @@ export class MemberWatch {
       this.#conflicts = inbox ?? this.#conflicts;
       this.#tell();
     } catch {
-      // It went, or is busy: the next refresh asks again.
+      // The member has exited or is busy. The next refresh retries.
     }
   }
 

@@ -3,7 +3,7 @@ import { t } from './messages.ts';
 
 export const MENUS = ['file', 'edit', 'view', 'go', 'window', 'help'] as const;
 
-/** As in a browser: the plus of many keyboards needs Shift, and the keypad has keys of its own. */
+/** Extra zoom shortcuts, as in browsers: `+` needs Shift on many keyboards, and the keypad has its own key codes. */
 export const ZOOM_KEYS = [
   ['zoomIn', 'CmdOrCtrl+='],
   ['zoomIn', 'CmdOrCtrl+numadd'],
@@ -11,7 +11,7 @@ export const ZOOM_KEYS = [
   ['resetZoom', 'CmdOrCtrl+num0'],
 ] as const;
 
-/** macOS has another way to its menus, and no such letters. */
+/** macOS has no access keys. */
 export function menuName(menu: (typeof MENUS)[number], platform: string): string {
   const name = t(`${menu}Menu`);
   return platform === 'darwin' ? name.replace('&', '') : name;

@@ -1,8 +1,8 @@
 /**
- * Copies of the team's files that are opened with the system's programs.
+ * Temporary copies of team files, opened with the system's programs.
  *
- * Each copy has its own folder, so that it keeps its name. Beside the folder is a record: `WRITING` until the copy is
- * complete, then its SHA-256. A sweep deletes only what a record proves to be incomplete or unchanged.
+ * Each copy has its own folder, so that it keeps its name. A marker file beside the folder holds `WRITING` until the
+ * copy is complete, and then its SHA-256. A sweep deletes only copies that the marker proves incomplete or unchanged.
  */
 import { createHash } from 'node:crypto';
 import { createReadStream, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
@@ -11,7 +11,7 @@ import { dirname, extname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { textOf } from './whole-file.ts';
 
-/** Documents, pictures, sound and films. Any other file could be a program, which a click must not start. */
+/** Documents, images, audio and video. Other files could be executable, so they are only revealed in their folder. */
 const OPENED = new Set(
   '.avif .bmp .csv .doc .docx .flac .gif .heic .jpeg .jpg .json .log .m4a .markdown .md .mkv .mov .mp3 .mp4 .odp .ods .odt .ogg .opus .pdf .png .ppt .pptx .rtf .svg .tif .tiff .tsv .txt .wav .webm .webp .xls .xlsx .xml .yaml .yml'.split(
     ' ',
@@ -23,14 +23,14 @@ const WRITING = 'writing';
 const HIDDEN = /^(?:\.|~\$)/;
 
 export interface OpeningParts {
-  /** Holds the copies of one desktop, and nothing else. */
+  /** A folder used only for this app instance's copies. */
   readonly folder: string;
   /** Starts the program. @returns the error message, or an empty string. */
   readonly open: (path: string) => Promise<string>;
   readonly showInFolder: (path: string) => void;
 }
 
-/** Reserves the path for a copy. @throws as `fs`. */
+/** Creates the folder for a copy and returns the copy's path. */
 export function placeToOpen(name: string, { folder }: Pick<OpeningParts, 'folder'>): string {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const own = mkdtempSync(join(folder, 'copy-'));
@@ -38,14 +38,17 @@ export function placeToOpen(name: string, { folder }: Pick<OpeningParts, 'folder
   return join(own, name);
 }
 
-/** The copy is read-only, because changes to it do not reach the team. @throws as `fs`. */
+/** Makes the copy read-only before opening it, because changes to it do not reach the team. */
 export async function openAt(path: string, { open, showInFolder }: OpeningParts): Promise<void> {
   await chmod(path, READ_ONLY);
   await writeFile(recordOf(dirname(path)), await hashOf(path), { flush: true });
   if (!OPENED.has(extname(path).toLowerCase()) || (await open(path)) !== '') showInFolder(path);
 }
 
-/** Deletes unchanged copies. @returns the files that somebody changed or saved beside a copy, until `keepForGood` is called for them. */
+/**
+ * Deletes unchanged copies. Returns the files that the user changed or saved beside a copy, unless `keepForGood` was
+ * called for them.
+ */
 export async function sweepCopies(folder: string): Promise<readonly string[]> {
   const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
   const changed: string[] = [];

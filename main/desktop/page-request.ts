@@ -4,7 +4,7 @@ import { teamFileOf } from './team-files.ts';
 import { isLanguageChoice } from '../shared/i18n/languages.ts';
 
 const BLOB_URL_CHARS_MAX = 200;
-/** What the page may give to be written: a blob of its own, or a file of the team. */
+/** The page may only download its own blobs and team files. */
 const fileUrl = v.pipe(
   v.string(),
   v.check((url) => (url.startsWith('blob:') && url.length <= BLOB_URL_CHARS_MAX) || teamFileOf(url) !== null),
@@ -35,7 +35,7 @@ const requestSchema = v.variant('type', [
   v.strictObject({ type: v.literal('change'), change: switches }),
 ]);
 
-/** The request of the page, or `null` when it may not ask for that. */
+/** Validates a request from the page. Returns `null` if it is not allowed. */
 export function pageRequestOf(raw: unknown): DesktopRequest | null {
   const parsed = v.safeParse(requestSchema, raw);
   if (!parsed.success) return null;

@@ -1,36 +1,36 @@
 /**
- * How the desktop quits. Pure: the caller brings the time and what the member says.
+ * Decides when the app quits. Pure: the caller passes the time and the member's state.
  *
- * Nothing is lost by quitting at once: what waits here is on disk and is handed over at the next
- * start. But until then the others lack it, so quitting gives it a bounded time, and shows why.
+ * Quitting at once loses nothing, because pending copies are on disk and are delivered after the next start. Until
+ * then, however, the other members lack them. The app therefore waits for a limited time and shows why.
  *
- *     asked ──it is safe, and nothing can be handed over now──→ quit
- *       │ something waits, or a file is on its way
+ *     requested ──safe, and nothing can be delivered now──→ quit
+ *       │ copies are pending, or a file is in transit
  *       ▼
- *     draining ──(SILENT_MS)──→ shown ──handed over, deadline, "Quit anyway"──→ quit
- *                                 └── "Keep Ringleaf open" ──→ back to work
+ *     draining ──(SILENT_MS)──→ shown ──delivered, deadline, "Quit anyway"──→ quit
+ *                                 └── "Keep Ringleaf open" ──→ cancelled
  */
 import { t } from './messages.ts';
 
-/** So long a person sees nothing but the window: most hand-overs take less. */
+/** The progress window appears only after this delay. Most handoffs finish sooner. */
 export const SILENT_MS = 700;
 export const QUIT_DEADLINE_MS = 20_000;
-/** After "Wait", and for files, of which a part is of no use: for as long as a person may want to look at it. */
+/** Applies after the user clicks "Wait", and to file transfers, since a partial file is useless. */
 export const WAIT_DEADLINE_MS = 10 * 60_000;
-/** A SIGTERM comes with a deadline of its own, which nobody tells. */
+/** The sender of a SIGTERM usually kills the process after an unknown delay. */
 export const SIGTERM_DEADLINE_MS = 4_000;
-/** A member that does not say what waits is not waited for longer than this. */
+/** How long to wait for a member that does not report its status. */
 export const ANSWER_MAX_MS = 2_000;
 
-/** The reasons to keep this device running, by the member's `closing`. */
+/** The reasons to keep running, taken from the member's `closing` status. */
 export interface Waiting {
-  /** Writes that are being copied at this moment. */
+  /** Writes that are being replicated. */
   readonly underWay: number;
-  /** Enough other machines have what was written here, or nobody else could. */
+  /** True if local writes are on enough other machines, or there are no other members. */
   readonly isSafe: boolean;
-  /** The disk refuses: waiting changes nothing. */
+  /** True if the disk rejects writes, in which case waiting is pointless. */
   readonly isReadOnly: boolean;
-  /** Copies kept for other members, and whether one for whom any is kept is here to take it. */
+  /** The number of queued hints. `reachable` is true if any of their targets is online. */
   readonly hints: number;
   readonly reachable: boolean;
   readonly words: string;
@@ -40,11 +40,11 @@ export interface Waiting {
 export interface QuitRun {
   readonly askedAt: number;
   readonly deadlineAt: number;
-  /** The time that it was given, as it is told: a countdown would draw the page anew each second. */
+  /** The total time limit, which is displayed. A countdown would reload the page every second. */
   readonly limitMs: number;
-  /** The time is for files, and copies alone are not given as much. */
+  /** True if the limit is the longer one for file transfers. */
   readonly isForFiles: boolean;
-  /** A person looks on: show what is waited for. */
+  /** True if a user is present to see the progress window. */
   readonly visible: boolean;
 }
 
@@ -53,28 +53,32 @@ export type QuitMove =
   | { readonly kind: 'wait' }
   | { readonly kind: 'show'; readonly words: string; readonly detail: string };
 
-/** @param now Milliseconds, monotonic. @param visible `false` for a SIGTERM or the end of the session. @param hasFiles As in `quitMove`. */
+/**
+ * @param now Monotonic time in milliseconds.
+ * @param visible `false` for SIGTERM or the end of the session.
+ * @param hasFiles See `quitMove`.
+ */
 export function beginQuit(now: number, visible: boolean, hasFiles = false): QuitRun {
   const isForFiles = visible && hasFiles;
   const limitMs = !visible ? SIGTERM_DEADLINE_MS : isForFiles ? WAIT_DEADLINE_MS : QUIT_DEADLINE_MS;
   return { askedAt: now, deadlineAt: now + limitMs, limitMs, isForFiles, visible };
 }
 
-/** Files that were waited for are whole, or given up: what is left are copies. */
+/** Switches to the shorter deadline once the file transfers have ended. */
 export function afterFiles(run: QuitRun, now: number, hasFiles: boolean): QuitRun {
   return run.isForFiles && !hasFiles
     ? { ...run, deadlineAt: now + QUIT_DEADLINE_MS, limitMs: QUIT_DEADLINE_MS, isForFiles: false }
     : run;
 }
 
-/** A person said "Wait". */
+/** Extends the deadline after the user clicks "Wait". */
 export function waitOn(run: QuitRun, now: number): QuitRun {
   return { ...run, deadlineAt: now + WAIT_DEADLINE_MS, limitMs: WAIT_DEADLINE_MS, isForFiles: false };
 }
 
 /**
- * @param waiting `null`: the member does not answer.
- * @param hasFiles Files are being added, or saved outside of Ringleaf, which keeps the member busy. Quitting breaks them off.
+ * @param waiting `null` if the member does not respond.
+ * @param hasFiles True while files are being uploaded or downloaded. Quitting would abort them.
  */
 export function quitMove(run: QuitRun, waiting: Waiting | null, now: number, hasFiles = false): QuitMove {
   if (now >= run.deadlineAt) return { kind: 'quit' };
@@ -90,7 +94,7 @@ export function quitMove(run: QuitRun, waiting: Waiting | null, now: number, has
   return { kind: 'show', words: waiting.words, detail: `${waiting.detail} ${t('quitDeadline', { limit })}` };
 }
 
-/** Copies that nobody is here to take are not waited for without a person who could turn something on. */
+/** Waits for offline members only if a user is present who could switch a device on. */
 function isDone({ visible }: QuitRun, { underWay, isSafe, isReadOnly, hints, reachable }: Waiting): boolean {
   if (underWay > 0) return false;
   const nothingGoes = hints === 0 || !reachable;
@@ -102,21 +106,19 @@ function formatLimit(limitMs: number): string {
   return limitS > 90 ? t('minutes', { count: Math.round(limitS / 60) }) : t('seconds', { count: limitS });
 }
 
-/** The facts that decide what closing the window does. */
 export interface CloseFacts {
   readonly hasTray: boolean;
-  /** `null` = nobody was asked yet. */
+  /** `null` until the user has been asked. */
   readonly closeToTray: boolean | null;
-  /** The app is on its way out already. */
   readonly quitting: boolean;
-  /** The page is adding files, and would end with its window. */
+  /** True while the page is uploading files. Closing the window would abort the uploads. */
   readonly isAdding: boolean;
 }
 
-/** Without a tray to come back from, a window is never hidden. */
+/** Decides what closing the window does. The window is hidden only if a tray can bring it back. */
 export function closeMove({ hasTray, closeToTray, quitting, isAdding }: CloseFacts): 'close' | 'hide' | 'ask' | 'quit' {
   if (quitting) return 'close';
   if (hasTray && closeToTray !== false) return closeToTray === null ? 'ask' : 'hide';
-  // Quitting waits for the files.
+  // Unlike closing, quitting waits for the uploads.
   return isAdding ? 'quit' : 'close';
 }

@@ -14,22 +14,22 @@ import {
 import { t } from './messages.ts';
 
 const POLL_MS = 250;
-/** One question may take this long; then the last answer counts, for `ANSWER_MAX_MS`. */
+/** Timeout of one status query. After a timeout, the previous result stays valid for `ANSWER_MAX_MS`. */
 const ASK_MS = 1_000;
 
 export interface QuittingParts {
-  /** Linux only: elsewhere the program has it. */
+  /** Used only on Linux. Other systems take the icon from the executable. */
   readonly icon: string;
   readonly waiting: () => Promise<Waiting | null>;
-  /** Files are on their way into the team, or out of it. */
+  /** True while files are being uploaded or downloaded. */
   readonly hasFiles: () => boolean;
-  /** Now the member may be stopped and the app ended. */
+  /** Called when the member may be stopped and the app may exit. */
   readonly onQuit: () => void;
-  /** A person changed their mind. */
+  /** Called when the user cancels quitting. */
   readonly onStay: () => void;
 }
 
-/** Quitting, from the wish to its end: at most one at a time, and never without an end. */
+/** Runs the quit sequence. Only one runs at a time, and it always has a deadline. */
 export class Quitting {
   readonly #parts: QuittingParts;
   #run: QuitRun | null = null;
@@ -42,7 +42,7 @@ export class Quitting {
     this.#parts = parts;
   }
 
-  /** Nothing is waited for any more. */
+  /** True once there is nothing left to wait for. */
   get allowed(): boolean {
     return this.#allowed;
   }
@@ -51,7 +51,7 @@ export class Quitting {
     return this.#shown ?? { words: t('quitting'), detail: '' };
   }
 
-  /** @param visible `false`: nobody looks on, and there is little time (SIGTERM, end of the session). */
+  /** @param visible `false` for SIGTERM or the end of the session, when no user is present and time is short. */
   begin(visible: boolean): void {
     if (this.#allowed) return;
     if (this.#run !== null) {
@@ -69,11 +69,11 @@ export class Quitting {
     if (url === QUIT_STAY_URL) this.stay();
   }
 
-  /** A person changed their mind, if it quits and it is not too late. */
+  /** Cancels quitting, unless it is too late. */
   stay(): void {
     if (this.#run === null) return;
     this.#run = null;
-    // First: without any window the app would quit again.
+    // Show the main window first, because the app quits when its last window closes.
     this.#parts.onStay();
     this.#dropWindow();
   }
@@ -106,14 +106,14 @@ export class Quitting {
     this.#shown = move;
     if (this.#window === null) this.#openWindow();
     this.#window?.loadURL(QUIT_URL).catch(() => {
-      // Given up for the next words, or closed meanwhile.
+      // A newer load replaced this one, or the window was closed.
     });
   }
 
   #openWindow(): void {
     const window = new BrowserWindow({
       width: 520,
-      // The longest words, in letters of Linux.
+      // Fits the longest text in Linux's default font.
       height: 320,
       ...(process.platform === 'linux' && { icon: this.#parts.icon }),
       useContentSize: true,

@@ -1,29 +1,28 @@
 /* eslint-disable ringleaf/no-bare-text -- the reasons are log entries */
 /**
- * When the member process is started, stopped, killed and started again; and when the desktop gives
- * up and says why. Pure: the caller brings the time, which never runs backwards.
+ * Decides when to start, stop, kill and restart the member process, and when to give up and enter safe mode. Pure: the
+ * caller passes a monotonic time.
  *
  *                 ready               exited
  *   off ─start→ starting ──→ running ───────→ waiting ─timer→ starting
- *                  │ failed     │ stop            │ too many, or hopeless
+ *                  │ failed     │ stop            │ too many, or fatal
  *                  ▼            ▼                 ▼
  *               ending       stopping ─exited→ stopped      safe ─start→ starting
  *
- * A start has no deadline: a store that rebuilds its trees may take minutes, and killing it would
- * only make it begin again.
+ * Startup has no deadline. A store may need minutes to rebuild its trees, and killing it would restart the rebuild.
  */
 
-/** The member is asked to stop once and has this long to flush. */
+/** How long the member has to flush and exit before it is killed. */
 export const STOP_DEADLINE_MS = 8_000;
-/** The first wait; it doubles with each crash that is still remembered. */
+/** The first restart delay. It doubles with each crash within `CRASH_WINDOW_MS`. */
 export const BACKOFF_FIRST_MS = 250;
 export const BACKOFF_MAX_MS = 10_000;
-/** So many crashes in the window are a loop: starting again will not help. */
+/** This many crashes within `CRASH_WINDOW_MS` count as a crash loop. */
 export const CRASHES_MAX = 5;
 export const CRASH_WINDOW_MS = 120_000;
 /**
- * Bad use, and a data folder that cannot be opened: the same again would fail the same. Only where the member says so itself:
- * Node ends with 1 after any uncaught error.
+ * Invalid options (1) and an unusable data folder (5) would fail again. These codes count only if the member reports
+ * them itself, because Node also exits with 1 after an uncaught error.
  */
 const HOPELESS_EXIT_CODES: readonly number[] = [1, 5];
 
@@ -35,7 +34,7 @@ export interface Failure {
 interface Past {
   /** Times of the crashes in the window, oldest first. */
   readonly crashes: readonly number[];
-  /** The member's own reason for its last end. */
+  /** The failure that the member reported before its last exit. */
   readonly failure: Failure | null;
 }
 
@@ -79,7 +78,7 @@ export function restartStep(state: RestartState, event: RestartEvent, now: numbe
   }
 }
 
-/** A person who starts it again from safe mode gets all attempts anew. */
+/** A manual start from safe mode resets the crash count. */
 function onStart(state: RestartState): RestartStep {
   if (state.phase !== 'off' && state.phase !== 'safe') return to(state);
   return to({ phase: 'starting', crashes: [], failure: null }, { type: 'spawn' });

@@ -22,29 +22,27 @@ export interface SavingSession {
 }
 
 export interface SavingParts {
-  /** Where the system's dialog begins. */
+  /** The initial folder of the save dialog. */
   readonly folder: () => string;
-  /** Called now and then for each file that the page gave. */
   readonly onProgress: (saving: FileSaving) => void;
-  /** Called for each file that the page gave. */
   readonly onEnd: (saved: FileSaved) => void;
-  /** Why what is at this address could not be read; empty if it could. */
+  /** The error from reading this URL, or an empty string. */
   readonly troubleAt: (url: string) => string;
   readonly opening: OpeningParts;
 }
 
 export interface Saving {
-  /** Files are being written. */
+  /** True while any download is running. */
   readonly isBusy: boolean;
-  /** The file at this address is to be opened, not saved. */
+  /** Opens the next download of this URL instead of showing the save dialog. */
   opens(url: string): void;
-  /** The file at this address is not wanted any more. */
+  /** Cancels the download of this URL. */
   stop(url: string): void;
 }
 
 /**
- * Files that the page gives to be saved: the system asks where to, and the page is told what came of
- * it, which a browser tells nobody. What Chromium cannot write whole it takes away.
+ * Handles the page's downloads. It shows the save dialog and, unlike a browser, reports the result to the page.
+ * Chromium deletes incomplete files.
  */
 export function watchSaving(
   session: SavingSession,
@@ -53,14 +51,14 @@ export function watchSaving(
   const toOpen = new Set<string>();
   const underWay = new Map<string, SavingItem>();
   session.on('will-download', (event, item) => {
-    // Not the page's own: another listener has refused it.
+    // The listener in `security.ts` has blocked this download.
     if (event.defaultPrevented) return;
     const name = item.getFilename();
     const url = item.getURL();
     const isOpened = toOpen.delete(url);
     try {
       if (isOpened) item.setSavePath(placeToOpen(name, opening));
-      // Without a title the dialog has the address of the blob for one.
+      // Without a title, the dialog would show the blob URL.
       else
         item.setSaveDialogOptions({
           title: t('saveFile', { name }),
@@ -75,7 +73,7 @@ export function watchSaving(
     let isBroken = false;
     item.on('updated', (_event, state) => {
       if (state !== 'interrupted') return onProgress({ url, bytes: item.getReceivedBytes() });
-      // It might go on by itself, and would break at the same place: the disk is full, or the folder is gone.
+      // A resumed download would fail again, because the disk is full or the folder is gone.
       isBroken = true;
       item.cancel();
     });

@@ -10,19 +10,20 @@ import type { TeamFiles } from './team-files.ts';
 
 const NONCE_BYTES = 18;
 
-/** Before `ready`: gives `app://` a real origin, so that `'self'`, modules and fetch work, keeps its compiled scripts, and plays films as they come. */
+/**
+ * Call before `ready`. Gives `app://` a real origin, which `'self'`, modules and `fetch` need, and enables the code
+ * cache and video streaming.
+ */
 export function registerAppScheme(): void {
   const privileges = { standard: true, secure: true, supportFetchAPI: true, codeCache: true, stream: true };
   protocol.registerSchemesAsPrivileged([{ scheme: APP_SCHEME, privileges }]);
 }
 
 export interface AppPages {
-  /** Folder of the built interface. */
+  /** The folder of the built renderer. */
   readonly root: string;
   readonly safeModePage: (nonce: string) => string;
-  /** The page that is shown while quitting waits. */
   readonly quitPage: (nonce: string) => string;
-  /** Asks for the passphrase of the device's key. */
   readonly unlockPage: (nonce: string) => string;
   readonly onPassphrase: (passphrase: string) => void;
   readonly teamFiles: Pick<TeamFiles, 'answer'>;
@@ -52,7 +53,7 @@ async function answer(request: Request, pages: AppPages): Promise<Response> {
   }
 }
 
-/** The form of the unlock page was sent. What it shows next says whether the passphrase is being tried. */
+/** Handles the passphrase form, and responds with the page in its new phase. */
 async function unlock(request: Request, pages: AppPages, nonce: string): Promise<Response> {
   const body = await request.arrayBuffer();
   const passphrase = body.byteLength > UNLOCK_BODY_BYTES_MAX ? null : passphraseIn(Buffer.from(body).toString('utf8'));
@@ -84,10 +85,10 @@ function plain(status: number, text: string): Response {
   return new Response(text, { status, headers: { 'Content-Type': 'text/plain; charset=utf-8' } });
 }
 
-/** Copy buttons write to the clipboard, and a film has a full-screen button. */
+/** Copy buttons write to the clipboard, and videos have a full-screen button. */
 const PAGE_PERMISSIONS: readonly string[] = ['clipboard-sanitized-write', 'fullscreen'];
 
-/** The page needs no camera, location, notification or device, and no host but its own. */
+/** Denies the page all other permissions, device access and requests to other hosts. */
 export function closeSession(session: Session, { spelling }: { readonly spelling: boolean }): void {
   session.setPermissionRequestHandler((_contents, permission, decide, { requestingUrl, isMainFrame }) => {
     decide(PAGE_PERMISSIONS.includes(permission) && isMainFrame && isAppUrl(requestingUrl));
@@ -111,25 +112,25 @@ function isLocal(url: string): boolean {
 }
 
 export interface NavigationRules {
-  /** A link of a page without a script was followed. */
+  /** Called when a link on a script-free page is clicked. */
   readonly onAction: (url: string) => void;
 }
 
-/** Every web contents that ever comes to be, also those that no code here makes. */
+/** Restricts every WebContents, including those that this code does not create. */
 export function hardenWebContents(rules: NavigationRules): void {
   app.on('web-contents-created', (_event, contents) => harden(contents, rules));
 }
 
 function harden(contents: WebContents, rules: NavigationRules): void {
   contents.setWindowOpenHandler(({ url }) => {
-    // A link of a note that somebody clicked: no window here, but the system's browser or mail program.
+    // Links in notes open in the system's browser or mail program, never in a new window.
     if (isHomeUrl(contents.getURL()) && isOutsideUrl(url)) void shell.openExternal(url);
     return { action: 'deny' };
   });
   contents.on('will-attach-webview', (event) => event.preventDefault());
   contents.on('will-frame-navigate', (event) => {
     const isPlainPage = [SAFE_MODE_URL, QUIT_URL, UNLOCK_URL].includes(contents.getURL());
-    // Its form is sent to itself.
+    // The passphrase form posts to its own URL.
     if (event.isMainFrame && event.url === UNLOCK_URL && contents.getURL() === UNLOCK_URL) return;
     if (event.isMainFrame && isHomeUrl(event.url) && contents.getURL() !== QUIT_URL) return;
     event.preventDefault();
@@ -138,7 +139,7 @@ function harden(contents: WebContents, rules: NavigationRules): void {
   contents.on('will-redirect', (event) => event.preventDefault());
 }
 
-/** IPC is taken from the window's own page only: not from a subframe, nor from a foreign page. */
+/** IPC is accepted only from the main frame of the app's own page. */
 export function isTrustedSender(sender: WebFrameMain | null, window: WebContents): boolean {
   return sender !== null && sender === window.mainFrame && isHomeUrl(sender.url);
 }

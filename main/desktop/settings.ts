@@ -2,14 +2,14 @@ import * as v from 'valibot';
 import { textOf, writeWhole } from './whole-file.ts';
 import { isLanguageChoice, type LanguageChoice } from '../shared/i18n/languages.ts';
 
-/** A person's choices for the desktop on this device; kept in `desktop.json` of the data folder. */
+/** The desktop app's settings, stored in `desktop.json` in the data folder. */
 export interface DesktopSettings {
   readonly notifications: boolean;
-  /** Notifications name the keys, or only count them: others may see the screen. */
+  /** Whether notifications show key names. Other people may see the screen. */
   readonly keyNames: boolean;
-  /** Closing the window leaves Ringleaf in the tray, where there is one; `null` = nobody was asked yet. */
+  /** Whether closing the window keeps Ringleaf in the tray. `null` until the user has been asked. */
   readonly closeToTray: boolean | null;
-  /** Whether words are checked. On macOS the system does it; elsewhere Chromium fetches a dictionary first, so somebody has to ask for it. */
+  /** Spell checking is opt-in except on macOS, because on other systems Chromium downloads a dictionary. */
   readonly spelling: boolean;
   /** A copy of the window's choice, for the menus and pages that appear before the window loads. */
   readonly language: LanguageChoice;
@@ -31,13 +31,12 @@ const settingsSchema = v.object({
   language: v.fallback(v.custom<LanguageChoice>(isLanguageChoice), SETTINGS_DEFAULT.language),
 });
 
-/** A broken file is the defaults; a broken field is its default. */
+/** An invalid file or field falls back to the defaults. */
 export function settingsOf(text: string): DesktopSettings {
   const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), settingsSchema), text);
   return parsed.success ? parsed.output : SETTINGS_DEFAULT;
 }
 
-/** The settings, as remembered in a file. */
 export class SettingsFile {
   readonly #file: string;
   #now: DesktopSettings;
@@ -51,7 +50,7 @@ export class SettingsFile {
     return this.#now;
   }
 
-  /** Holds until the end of this run even when it cannot be written. @throws when it could not. */
+  /** @throws if the file cannot be written. The change still applies until the app exits. */
   change(change: Partial<DesktopSettings>): void {
     this.#now = { ...this.#now, ...change };
     writeWhole(this.#file, `${JSON.stringify(this.#now, null, 1)}\n`);

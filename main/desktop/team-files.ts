@@ -1,12 +1,12 @@
 /**
- * Files of the team at addresses of the window, `app://ringleaf/files/?bucket=…`: Chromium writes a download to the disk as it
- * comes, and plays a film from any place. Nothing here holds more than a few parts.
+ * Serves team files at `app://ringleaf/files/?bucket=…`, so that Chromium can stream downloads to disk and seek in
+ * videos. Only a few parts of a file are in memory at a time.
  */
 import type { FileLinkParts } from '../contract/desktop.ts';
 import { isAppUrl } from './app-files.ts';
 import { t } from './messages.ts';
 
-/** Bytes from `offset` to the end of a part of the file. */
+/** Reads from `offset` to the end of that part of the file. */
 export type ReadPart = (params: {
   readonly bucket: string;
   readonly key: string;
@@ -16,15 +16,15 @@ export type ReadPart = (params: {
 
 interface Range {
   readonly start: number;
-  /** The first byte that is not in it. */
+  /** Exclusive. */
   readonly end: number;
 }
 
 const PATH = '/files/';
-/** A bucket and a key, each letter of which may be three bytes of nine characters. */
+/** Fits a bucket and a key, at up to nine characters per percent-encoded letter. */
 const URL_CHARS_MAX = 16 * 1024;
 const READ_AHEAD = 4;
-/** Addresses of which it is remembered why they could not be read. */
+/** The most URLs whose read errors are remembered. */
 const TROUBLES_MAX = 16;
 const RANGE = /^bytes=(\d+)-(\d*)$/;
 
@@ -36,12 +36,12 @@ export class TeamFiles {
     this.#read = read;
   }
 
-  /** Why the last read at this address broke off, in words; empty if it did not. */
+  /** The error message of the last read of this URL, or an empty string. */
   troubleAt(url: string): string {
     return this.#troubles.get(url) ?? '';
   }
 
-  /** `null`: this is no address of a file. */
+  /** Returns `null` if the URL is not a file URL. */
   answer({ url, headers }: Pick<Request, 'url' | 'headers'>): Response | null {
     const file = teamFileOf(url);
     if (file === null) return null;
@@ -57,7 +57,7 @@ export class TeamFiles {
         'Accept-Ranges': 'bytes',
         // eslint-disable-next-line ringleaf/no-bare-text -- an HTTP header
         ...(range !== null && { 'Content-Range': `bytes ${start}-${end - 1}/${size}` }),
-        // What is in a file never becomes a page of the window.
+        // A file must never be rendered as a page of the app.
         'Content-Disposition': 'attachment',
         'Content-Security-Policy': "default-src 'none'; sandbox",
         'X-Content-Type-Options': 'nosniff',
@@ -85,7 +85,7 @@ export class TeamFiles {
         },
         cancel: async () => void (await pieces.return()),
       },
-      // Only what Chromium asks for.
+      // Read only on demand.
       { highWaterMark: 0 },
     );
   }
@@ -97,7 +97,7 @@ export class TeamFiles {
   }
 }
 
-/** The file that an address of the window names; `null` for any other address. */
+/** Parses a file URL. Returns `null` for any other URL. */
 export function teamFileOf(url: string): FileLinkParts | null {
   if (url.length > URL_CHARS_MAX || !isAppUrl(url)) return null;
   const { pathname, searchParams } = new URL(url);
@@ -109,12 +109,12 @@ export function teamFileOf(url: string): FileLinkParts | null {
   return { bucket, key, dot, size, contentType: isType(contentType) ? contentType : 'application/octet-stream' };
 }
 
-/** A header takes no other characters. */
+/** HTTP headers allow only printable ASCII. */
 function isType(text = ''): text is string {
   return /^[\x20-\x7e]+$/.test(text);
 }
 
-/** `null`: all of it. Chromium asks for one range at a time. */
+/** Returns `null` for the whole file. Chromium requests one range at a time. */
 function rangeIn(header: string | null, size: number): Range | null {
   const [, first = '', last = ''] = RANGE.exec(header ?? '') ?? [];
   const start = Number(first);
@@ -122,7 +122,9 @@ function rangeIn(header: string | null, size: number): Range | null {
   return first === '' || start >= end ? null : { start, end };
 }
 
-/** The member answers up to the end of a part. How large parts are is known once one was read from its beginning. */
+/**
+ * Each read ends at a part boundary. Read-ahead starts once a whole part has been read, which reveals the part size.
+ */
 async function* piecesOf(
   read: (offset: number) => Promise<Buffer>,
   { start, end }: Range,
@@ -141,7 +143,7 @@ async function* piecesOf(
   }
 }
 
-/** Whoever waits for it hears of a failure; nobody may be waiting yet, or any more. */
+/** Prevents an unhandled rejection from a read-ahead that is never awaited. */
 function quiet<T>(promise: Promise<T>): Promise<T> {
   promise.catch(() => undefined);
   return promise;

@@ -1,25 +1,25 @@
-/** The content of the tray and its menu. Pure: `tray.ts` draws it. */
+/** The content of the tray icon and its menu. `tray.ts` renders it. */
 import { t } from './messages.ts';
 
 export type MemberPhase = 'starting' | 'running' | 'stopped';
 
-/** The shell's knowledge of the member; `null` = it has not said yet. */
+/** The main process's view of the member. */
 export interface DesktopFacts {
   readonly phase: MemberPhase;
-  /** Name of the team; `null` without one. */
+  /** The team's name, or `null` if there is no team. */
   readonly team: string | null;
-  /** Keys that wait to be merged, as the window counts them. */
+  /** Keys that need merging, counted as in the window. */
   readonly conflicts: number;
-  /** Members of the team, this one included, and how many of them are here. */
+  /** Team members, including this device. `alive` counts those that are online. */
   readonly members: number;
   readonly alive: number;
-  /** Copies that this device still keeps for others. */
+  /** Hints queued for other members. */
   readonly waiting: number;
-  /** It has joined, and does not have all that it is to keep. */
+  /** True during the first sync after joining. */
   readonly isFetching: boolean;
-  /** The member's words where others lack what was written here; `null`: they have it. */
+  /** The "safe to close" text if local writes are under-replicated, otherwise `null`. */
   readonly notSafe: string | null;
-  /** News that a person should know at once: a full disk, a removal, a safe mode. */
+  /** An urgent problem, such as a full disk, removal from the team or safe mode. */
   readonly problem: string | null;
 }
 
@@ -53,7 +53,6 @@ export interface TrayModel {
 
 const TOOLTIP_CHARS_MAX = 120;
 
-/** @param pausedNotifications Whether notifications are off. */
 export function trayModel(facts: DesktopFacts, pausedNotifications: boolean): TrayModel {
   const words = stateWords(facts);
   const name = facts.team === null ? 'Ringleaf' : `Ringleaf: ${facts.team}`;
@@ -75,14 +74,14 @@ export function trayModel(facts: DesktopFacts, pausedNotifications: boolean): Tr
   };
 }
 
-/** The gravest counts: a problem before conflicts, conflicts before being alone. */
+/** Problems take precedence over conflicts, and conflicts over isolation. */
 export function trayState(facts: DesktopFacts): TrayState {
   if (facts.problem !== null || facts.phase === 'stopped') return 'problem';
   if (facts.conflicts > 0) return 'conflicts';
   return facts.members > 1 && facts.alive <= 1 ? 'alone' : 'fine';
 }
 
-/** How far what was written here has got, in a few words. */
+/** A short summary of the sync state. */
 export function stateWords(facts: DesktopFacts): string {
   if (facts.problem !== null) return facts.problem;
   if (facts.phase === 'starting') return t('starting');

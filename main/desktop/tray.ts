@@ -4,14 +4,14 @@ import { promisify } from 'node:util';
 import { Menu, type MenuItemConstructorOptions, Tray } from 'electron';
 import type { TrayAction, TrayItem, TrayModel } from './tray-model.ts';
 
-/** The icon; made once there is a model, and changed only when the model did. */
+/** The tray icon. It is created on the first `show` and updated only when the model changes. */
 export class TrayIcon {
   readonly #folder: string;
   readonly #onAction: (action: TrayAction) => void;
   #tray: Tray | null = null;
   #shown = '';
 
-  /** @param folder With `fine.png`, `conflicts.png`, … and their `@2x`. */
+  /** @param folder Contains `fine.png`, `conflicts.png` and so on, and their `@2x` variants. */
   constructor(folder: string, onAction: (action: TrayAction) => void) {
     this.#folder = folder;
     this.#onAction = onAction;
@@ -33,7 +33,7 @@ export class TrayIcon {
 
   #itemOf(item: TrayItem): MenuItemConstructorOptions {
     if (item.kind === 'separator') return { type: 'separator' };
-    // An `&` marks a letter in menus: a name may hold one.
+    // A single `&` would mark an access key.
     const label = item.label.replaceAll('&', '&&');
     if (item.kind === 'words') return { label, enabled: false };
     const click = (): void => this.#onAction(item.action);
@@ -64,9 +64,8 @@ const GDBUS = [
 ];
 
 /**
- * On Linux a tray is a service on the session bus, which many desktops do not have; Electron makes an
- * icon all the same, and nobody sees it. When nobody can be asked there is none: a window that was
- * closed into nothing is worse than one that ends the app.
+ * On Linux the tray is a D-Bus service that many desktops lack, and Electron then creates an invisible icon. If the bus
+ * cannot be queried, assume that there is no tray, since a hidden window could not be restored.
  */
 export async function hasTrayHost(platform: NodeJS.Platform): Promise<boolean> {
   if (platform !== 'linux') return true;
@@ -78,7 +77,7 @@ export async function hasTrayHost(platform: NodeJS.Platform): Promise<boolean> {
       const { stdout } = await promisify(execFile)(program, args, { timeout: ASK_TIMEOUT_MS });
       return /\btrue\b/.test(stdout);
     } catch {
-      // Not installed, or no bus: the next one may know.
+      // The tool is missing or there is no bus. Try the next tool.
     }
   }
   return false;

@@ -1,16 +1,16 @@
-/** `asking`: nothing was said yet. `wrong`: what was said did not open it. `trying`: the member looks. */
+/** `asking`: no passphrase entered yet. `wrong`: the last one was rejected. `trying`: the member is checking it. */
 export type UnlockPhase = 'asking' | 'wrong' | 'trying';
 
 export interface UnlockingParts {
-  /** To the member that asked. */
+  /** Sends the passphrase to the member. */
   readonly send: (passphrase: string) => void;
-  /** Shows the page that asks, or that asks again. */
+  /** Shows the passphrase prompt. */
   readonly onAsk: () => void;
 }
 
 /**
- * The passphrase of the device's key, from a person to the member. It is kept in memory and nowhere
- * else, for a member that crashed and comes back while nobody looks on.
+ * Passes the device key's passphrase from the user to the member. It is kept in memory only, so that a crashed member
+ * can restart unattended.
  */
 export class Unlocking {
   readonly #parts: UnlockingParts;
@@ -41,7 +41,7 @@ export class Unlocking {
     this.#parts.onAsk();
   }
 
-  /** Twice from an impatient person is once. */
+  /** Ignores a second submission while the first is being checked. */
   onPassphrase(passphrase: string): void {
     if (!this.#isShown || this.#phase === 'trying') return;
     this.#phase = 'trying';
@@ -49,7 +49,7 @@ export class Unlocking {
     this.#parts.send(passphrase);
   }
 
-  /** It opened, or nothing is asked any more. */
+  /** Call when the key is unlocked or the member has failed. */
   onEnd(): void {
     this.#isShown = false;
   }

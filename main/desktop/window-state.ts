@@ -8,7 +8,7 @@ export interface Rectangle {
 }
 
 export interface WindowState {
-  /** Without a place the OS chooses one. */
+  /** `null` lets the OS position the window. */
   readonly place: Rectangle | null;
   readonly maximized: boolean;
 }
@@ -18,7 +18,7 @@ export const WINDOW_HEIGHT_MIN = 480;
 export const WINDOW_DEFAULT = { width: 1_200, height: 800 } as const;
 
 const SIZE_MAX = 20_000;
-/** So much of a window has to be on a screen for a person to get hold of it. */
+/** Pixels of the window that must be on screen for the user to drag it. */
 const VISIBLE_MIN = 80;
 
 const coordinate = v.pipe(v.number(), v.integer(), v.minValue(-SIZE_MAX), v.maxValue(SIZE_MAX));
@@ -30,7 +30,7 @@ const stateSchema = v.object({
   maximized: v.boolean(),
 });
 
-/** The remembered window on the screens that are there now; the default when the file is broken. */
+/** Fits the saved window state to the current screens. Returns the default if the file is invalid. */
 export function windowStateOf(text: string, screens: readonly Rectangle[]): WindowState {
   const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), stateSchema), text);
   if (!parsed.success) return { place: null, maximized: false };
@@ -39,8 +39,8 @@ export function windowStateOf(text: string, screens: readonly Rectangle[]): Wind
 }
 
 /**
- * A window that can be got hold of stays where it was, be it partly off the screen. Another comes
- * whole onto the screen that shows most of it, or onto the first, where its screen is gone.
+ * A window that can still be dragged keeps its position, even if it is partly off screen. Any other moves onto the
+ * screen that shows most of it, or onto the first screen.
  */
 function clamped(place: Rectangle, screens: readonly Rectangle[]): Rectangle | null {
   const [first] = screens;

@@ -9,10 +9,10 @@ const SAVE_DELAY_MS = 500;
 
 export interface WindowParts {
   readonly preload: string;
-  /** Linux only: elsewhere the program has it. */
+  /** Used only on Linux. Other systems take the icon from the executable. */
   readonly icon: string;
   readonly dataDir: string;
-  /** Comes up in the tray: made, and not shown. */
+  /** Creates the window without showing it. */
   readonly hidden: boolean;
   readonly spelling: boolean;
 }
@@ -40,7 +40,7 @@ export function openWindow({ preload, icon, dataDir, hidden, spelling }: WindowP
       spellcheck: spelling,
     },
   });
-  // To maximize is to show.
+  // `maximize()` would also show a hidden window.
   if (maximized) window.once('show', () => window.maximize());
   if (!hidden) showWhenReady(window);
   rememberPlace(window, stateFile);
@@ -59,7 +59,7 @@ function showWhenReady(window: BrowserWindow): void {
   webContents.on('did-stop-loading', show);
 }
 
-/** A changed fragment alone does not load the page anew, so a draft stays. */
+/** Changing only the fragment does not reload the page, so drafts survive. */
 export function showHome(window: BrowserWindow, route = ''): void {
   load(window, `${APP_ORIGIN}/${route}`);
 }
@@ -72,7 +72,7 @@ export function showUnlock(window: BrowserWindow): void {
   load(window, UNLOCK_URL);
 }
 
-/** The form that was sent stands in the window's history, until the next page is there. */
+/** Clears the submitted passphrase form from the navigation history once the main page has loaded. */
 export function forgetUnlock(window: BrowserWindow): void {
   const { webContents } = window;
   const forget = (): void => {
@@ -89,7 +89,7 @@ export function bringToFront(window: BrowserWindow): void {
   window.focus();
 }
 
-/** A load is given up when the next begins or the window closes: that is no error. */
+/** A load is aborted when another starts or the window closes, which must not crash the app. */
 function load(window: BrowserWindow, url: string): void {
   window.loadURL(url).catch((error: unknown) => {
     if (!window.isDestroyed()) console.error(`cannot show ${url}: ${String(error)}`);
@@ -112,7 +112,7 @@ function rememberPlace(window: BrowserWindow, stateFile: string): void {
   window.on('close', save);
 }
 
-/** Losing the place of a window is no reason to fail. */
+/** Failing to save the window position is not fatal. */
 function keepPlace(stateFile: string, text: string): void {
   try {
     writeWhole(stateFile, text);

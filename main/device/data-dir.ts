@@ -1,4 +1,4 @@
-/** The files beside the store: who may see the folder, the HTTP token, the CLI's socket. */
+/** The data folder and the files beside the store, such as the HTTP token and the command line's socket. */
 import { createHash, randomBytes } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import { chmod, lstat, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
@@ -7,13 +7,13 @@ import { join, win32 } from 'node:path';
 import { writeDurably } from '../../p2p/libp2p/durable-file.ts';
 import { StartError } from '../engine/start-error.ts';
 
-/** The store in use; one that was set aside has more to its name. */
+/** The active store. Archived stores have a suffix. */
 export const STORE_DIR = 'store';
 const HTTP_PORT_FILE = 'http-port';
 const PHONES_FILE = 'phones.json';
 const PORT_MAX = 65_535;
 const TOKEN = /^[0-9a-f]{64}$/;
-/** `sun_path` has 104 bytes on macOS, 108 on Linux, with a closing zero. */
+/** `sun_path` holds 104 bytes on macOS and 108 on Linux, including the terminating zero. */
 const SOCKET_PATH_BYTES_MAX = 103;
 
 export async function makeDataDir(dataDir: string): Promise<void> {
@@ -25,13 +25,13 @@ export function httpTokenFile(dataDir: string): string {
   return join(dataDir, 'http-token');
 }
 
-/** Permissions of a file, as three octal digits; `null` where the system has none. */
+/** A file's permissions as three octal digits, or `null` on Windows or if the file is missing. */
 export function fileMode(path: string): string | null {
   const found = process.platform === 'win32' ? undefined : statSync(path, { throwIfNoEntry: false });
   return found === undefined ? null : (found.mode & 0o777).toString(8).padStart(3, '0');
 }
 
-/** The HTTP token, made at the first start. Call with the store's lock held. */
+/** Returns the HTTP token, creating it on first start. Call with the store's lock held. */
 export async function httpToken(dataDir: string): Promise<string> {
   const path = httpTokenFile(dataDir);
   const kept = (await readFile(path, 'utf8').catch(() => '')).trim();
@@ -45,7 +45,7 @@ export async function httpToken(dataDir: string): Promise<string> {
   return token;
 }
 
-/** The port that `--http HOST:0` had at the last start, if any. Windows keep drafts under their address. */
+/** The port that `--http HOST:0` used last time. It is reused because browsers store drafts per origin. */
 export async function httpPort(dataDir: string): Promise<number | undefined> {
   const text = (await readFile(join(dataDir, HTTP_PORT_FILE), 'utf8').catch(() => '')).trim();
   return /^\d{1,5}$/.test(text) && Number(text) > 0 && Number(text) <= PORT_MAX ? Number(text) : undefined;
@@ -55,7 +55,7 @@ export async function keepHttpPort(dataDir: string, port: number): Promise<void>
   await writeDurably(join(dataDir, HTTP_PORT_FILE), Buffer.from(`${port}\n`));
 }
 
-/** Phones that may come in, with hashes of their keys. */
+/** Reads the list of authorized phones and their key hashes. */
 export function phonesKept(dataDir: string): Promise<Uint8Array | undefined> {
   return readIfThere(join(dataDir, PHONES_FILE));
 }
@@ -64,20 +64,26 @@ export async function keepPhones(dataDir: string, bytes: Uint8Array): Promise<vo
   await writeDurably(join(dataDir, PHONES_FILE), bytes);
 }
 
-/** Where the CLI reaches the member of a data dir; `undefined` when the OS allows no such path. */
+/** The socket on which the member serves the command line, or `undefined` if the path is too long. */
 export function socketPath(dataDir: string): string | undefined {
   if (process.platform === 'win32') return pipePath(dataDir);
   const path = join(dataDir, 'ringleaf.sock');
   return Buffer.byteLength(path) > SOCKET_PATH_BYTES_MAX ? undefined : path;
 }
 
-/** Windows takes paths that differ in case or slashes for one folder: it has one pipe. @param dataDir Absolute. */
+/**
+ * Normalizes case and slashes, so that every spelling of a Windows folder maps to one pipe.
+ * @param dataDir An absolute path.
+ */
 export function pipePath(dataDir: string): string {
   const folder = win32.resolve(dataDir).toLowerCase();
   return `\\\\.\\pipe\\ringleaf-${createHash('sha256').update(folder).digest('hex').slice(0, 32)}`;
 }
 
-/** Whether a member listens on the socket of this data folder. One that started on a full disk holds no lock on its store. */
+/**
+ * Whether a member listens on this folder's socket. The store's lock is not enough to tell, because a member that
+ * started on a full disk does not hold it.
+ */
 export function isServed(dataDir: string): Promise<boolean> {
   const path = socketPath(dataDir);
   if (path === undefined) return Promise.resolve(false);
@@ -89,7 +95,7 @@ export function isServed(dataDir: string): Promise<boolean> {
   });
 }
 
-/** Removes what a killed member left. Call with the store's lock held: nobody listens there. */
+/** Removes the socket left by a killed member. Call with the store's lock held. */
 export async function removeStaleSocket(path: string): Promise<void> {
   if (process.platform === 'win32') return;
   const found = await lstat(path).catch(() => undefined);
@@ -111,7 +117,7 @@ export async function removeFile(path: string): Promise<void> {
   await rm(path, { force: true });
 }
 
-/** Renames a file or folder to `<path>.<why>-<n>`, the first that is free. @returns the new path. */
+/** Renames a file or folder to `<path>.<why>-<n>` with the first free `n`, and returns the new path. */
 export async function setAside(path: string, why: string): Promise<string> {
   let n = 1;
   while (existsSync(`${path}.${why}-${n}`)) n += 1;

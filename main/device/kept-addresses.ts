@@ -1,6 +1,6 @@
 /**
- * Addresses that a person gave while the member ran: dialled at each start, as those of `--peer`.
- * They stand in the store, so they go with the team whose devices they lead to.
+ * Peer addresses that the user entered at run time. Like `--peer`, they are dialled at every start. They are saved in
+ * the store, so they stay with their team.
  */
 import * as v from 'valibot';
 import { ADDRESS_BYTES_MAX } from '../../p2p/bounds.ts';
@@ -28,7 +28,7 @@ export class KeptAddresses {
     return this.#addresses;
   }
 
-  /** Adds it as the latest one. @returns the one that had to go for it. */
+  /** Adds an address. Returns the oldest address if that was evicted to make room. */
   async keep(address: string): Promise<string | undefined> {
     const others = this.#addresses.filter((one) => one !== address);
     const oldest = others.length >= ADDRESSES_MAX ? others[0] : undefined;
@@ -46,7 +46,7 @@ export class KeptAddresses {
   }
 }
 
-/** A row that cannot be read costs the addresses, not the start. */
+/** An unreadable row is ignored, so that the member can still start. */
 function addressesIn(bytes: Uint8Array): readonly string[] {
   try {
     return v.parse(form, JSON.parse(Buffer.from(bytes).toString('utf8')));

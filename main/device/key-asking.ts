@@ -1,4 +1,4 @@
-/** Asks a person or a keychain for the secret of an encrypted device key, and for a new one. */
+/** Gets the secret of an encrypted device key from the user or the keychain. */
 import { randomBytes } from 'node:crypto';
 import { KEYCHAIN_SECRET_BYTES } from '../../p2p/bounds.ts';
 import { ApiError } from '../contract/api-error.ts';
@@ -8,25 +8,25 @@ import { KEYCHAIN_FORGOT } from './keychain-messages.ts';
 import { StartError } from '../engine/start-error.ts';
 import { t } from '../shared/messages/membership.ts';
 
-/** Asked as long as the device's key does not open. Rejects when there is no answer to be had. */
+/** Called repeatedly until the key decrypts. Rejects if no passphrase is available. */
 export type AskPassphrase = KeyOpeners['passphrase'];
 
-/** The keychain of this computer: what it has sealed opens for the account that it belongs to. */
+/** The system keychain. Only the account that sealed a secret can open it. */
 export interface Keychain {
-  /** @throws KeychainError when it cannot. */
+  /** @throws KeychainError */
   seal(secret: Uint8Array): Promise<Uint8Array>;
-  /** @throws KeychainError when it cannot. */
+  /** @throws KeychainError */
   open(sealed: Uint8Array): Promise<Uint8Array>;
 }
 
-/** In a sentence for people. */
+/** The message is shown to the user. */
 export class KeychainError extends Error {
   override readonly name = 'KeychainError';
 }
 
 export interface KeyAsking {
   readonly passphrase: AskPassphrase;
-  /** `undefined` where nobody can ask one: without the desktop app. */
+  /** `undefined` outside the desktop app. */
   readonly keychain: Keychain | undefined;
 }
 
@@ -64,7 +64,7 @@ function onlyTheDesktop(dataDir: string): string {
   return `This device's key is protected by this computer's keychain, which only the desktop app can ask. Start the desktop app on ${dataDir}. To go on without it, choose a passphrase or nothing there, under Settings, Key protection.`;
 }
 
-/** In paragraphs: it is shown as a page. */
+/** The message has paragraphs because the safe mode page shows it. */
 function refused(why: string, dataDir: string): string {
   return [
     `This computer's keychain does not open this device's key. ${why}`,

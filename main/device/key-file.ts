@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { type KeyLock, readWrapped, WRAPPED_BYTES_MAX } from '../../p2p/libp2p/wrapped-key.ts';
 import { KEY_FILE } from './new-identity.ts';
 
-/** Protection of a data folder's key, seen from outside; `null`: none that can be told. */
+/** Reads how a data folder's key is encrypted. Returns `null` if it is unencrypted or unreadable. */
 export async function keyProtectedBy(dataDir: string): Promise<KeyLock['by'] | null> {
   const path = join(dataDir, KEY_FILE);
   try {

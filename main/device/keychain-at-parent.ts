@@ -1,7 +1,7 @@
 import { type Keychain, KeychainError } from './key-asking.ts';
 import { keychainAnswerOf, type KeychainAsk } from './keychain-messages.ts';
 
-/** The keychain as a utilityProcess has it: its parent asks it. */
+/** The keychain for a utility process. It forwards each request to the main process. */
 export class KeychainAtParent implements Keychain {
   readonly #tellParent: (message: KeychainAsk) => void;
   readonly #asked = new Map<number, PromiseWithResolvers<Uint8Array>>();
@@ -19,7 +19,7 @@ export class KeychainAtParent implements Keychain {
     return this.#ask('open', sealed);
   }
 
-  /** Takes messages of the parent; only its answers are for this. */
+  /** Handles a message from the main process. Anything but a keychain response is ignored. */
   receive(message: unknown): void {
     const answer = keychainAnswerOf(message);
     const asked = answer === null ? undefined : this.#asked.get(answer.id);

@@ -1,28 +1,28 @@
-/** Between the member and the desktop shell, which alone can ask the keychain: a question each, and its answer. */
+/** Keychain requests and responses between the member and Electron's main process, which alone has keychain access. */
 import { KEYCHAIN_SEALED_BYTES_MAX } from '../../p2p/bounds.ts';
 
 export interface KeychainAsk {
   readonly type: 'keychain';
-  /** Named by the answer. */
+  /** Matches the response to the request. */
   readonly id: number;
   readonly verb: 'seal' | 'open';
-  /** A secret to seal, or what was sealed. */
+  /** The secret to seal, or the sealed bytes to open. */
   readonly bytes: Uint8Array;
 }
 
 export type KeychainAnswer = { readonly type: 'keychain'; readonly id: number } & (
   | { readonly bytes: Uint8Array }
-  /** Why not, for people. */
+  /** An error message for the user. */
   | { readonly refusal: string }
 );
 
-/** Why what was sealed does not open, whoever finds out. */
+/** Both processes can detect this failure, so they share the message. */
 export const KEYCHAIN_FORGOT =
   'It opens another key than this one: it was reset, or this data folder comes from another account or computer.';
 
 const REFUSAL_CHARS_MAX = 500;
 
-/** `null`: it is none. Both sides are our own code, yet what they say crosses a process border. */
+/** Validates a request from the other process. Returns `null` for any other message. */
 export function keychainAskOf(raw: unknown): KeychainAsk | null {
   const fields = fieldsOf(raw);
   if (fields === null) return null;
@@ -31,7 +31,7 @@ export function keychainAskOf(raw: unknown): KeychainAsk | null {
   return { type: 'keychain', id, verb, bytes };
 }
 
-/** `null`: it is none. */
+/** Validates a response from the other process. Returns `null` for any other message. */
 export function keychainAnswerOf(raw: unknown): KeychainAnswer | null {
   const fields = fieldsOf(raw);
   if (fields === null) return null;

@@ -1,7 +1,6 @@
 /**
- * The port that a member listens on, over restarts. What others know of it is the address in its signed
- * record, so `tcp/0` means the port of that record. Another port is taken only where something else
- * listens there now, and the record then says so.
+ * Keeps a member's listening port stable across restarts. Peers know the member by the address in its signed record, so
+ * `tcp/0` reuses that port. If another program holds it, a new port is chosen and the record is updated.
  */
 import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
@@ -9,7 +8,10 @@ import { ApiError } from '../contract/api-error.ts';
 import { t } from '../shared/messages/membership.ts';
 
 const LISTEN = /^\/(ip4|ip6)\/([^/]+)\/tcp\/(\d+)$/;
-/** Below the ports of outgoing connections (from 32,768 on Linux, 49,152 elsewhere): one of those may hold a port at the next start. */
+/**
+ * Below the ephemeral range (from 32,768 on Linux, 49,152 elsewhere), where an outgoing connection could hold the port
+ * at the next start.
+ */
 const OWN_PORTS = { first: 20_000, last: 32_767 } as const;
 const PICKS_MAX = 16;
 const WILDCARDS: readonly string[] = ['0.0.0.0', '::'];
@@ -17,11 +19,11 @@ const WILDCARDS: readonly string[] = ['0.0.0.0', '::'];
 export interface ListenPlan {
   /** Multiaddrs to listen on. */
   readonly listen: readonly string[];
-  /** Ports that this device had before, and that something else holds now. */
+  /** Previously used ports that another program now holds. */
   readonly lost: readonly number[];
 }
 
-/** @param recorded The addresses that this member told last; none at its first start. */
+/** @param recorded The addresses that this member last advertised. Empty on first start. */
 export async function planListening(listen: readonly string[], recorded: readonly string[]): Promise<ListenPlan> {
   const planned: string[] = [];
   const lost = new Set<number>();
@@ -44,7 +46,10 @@ export async function planListening(listen: readonly string[], recorded: readonl
   return { listen: planned, lost: [...lost] };
 }
 
-/** An address with a port of its own is where others look for this device: no other will do. @throws ApiError `CANNOT_LISTEN`. */
+/**
+ * Checks that explicitly configured ports are free. Peers expect the device there, so there is no fallback.
+ * @throws ApiError `CANNOT_LISTEN`.
+ */
 export async function mustListen(listen: readonly string[]): Promise<void> {
   for (const address of listen) {
     const [, , host, port] = LISTEN.exec(address) ?? [];
@@ -58,7 +63,7 @@ export async function mustListen(listen: readonly string[]): Promise<void> {
   }
 }
 
-/** The one that was had before, or else one that is likely to be free at the next start, too; 0 = the system has to pick. */
+/** Returns the known port if it is free, otherwise a random one from `OWN_PORTS`, or 0 to let the system choose. */
 export async function keptPort(host: string, known: number | undefined): Promise<number> {
   if (known !== undefined && (await canListen(host, known))) return known;
   for (let picks = 0; picks < PICKS_MAX; picks += 1) {
@@ -72,7 +77,7 @@ async function canListen(host: string, port: number): Promise<boolean> {
   return (await obstacleAt(host, port)) === undefined;
 }
 
-/** Resolves with what keeps this process from listening there now. */
+/** Tries to listen, and resolves with the error if that fails. */
 function obstacleAt(host: string, port: number): Promise<Error | undefined> {
   return new Promise((resolve) => {
     const server = createServer();

@@ -1,12 +1,12 @@
 /**
- * This computer's id, hashed: it names the machine, so that copies of a record are on as many machines
- * as is said, and gives nothing else away. It is asked of the system, which may be slow or not answer:
+ * Identifies this computer, so that replicas are placed on different machines. The id is a hash of the system's id and
+ * reveals nothing else. The query may be slow or fail.
  *
  *     Linux    /etc/machine-id
- *     macOS    IOPlatformUUID, of ioreg
- *     Windows  MachineGuid, of the registry
+ *     macOS    IOPlatformUUID from ioreg
+ *     Windows  MachineGuid from the registry
  *
- * What it said last stands in the data folder; where it never said anything, a random id does.
+ * The last result is cached in the data folder. If the query has never succeeded, a random id is used.
  */
 import { execFile } from 'node:child_process';
 import { createHash, randomBytes } from 'node:crypto';
@@ -20,7 +20,7 @@ const ANSWER_BYTES_MAX = 1024 * 1024;
 const UUID = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 const NO_UUID = /^[0-]+$/;
 
-/** @param ask What the system calls this computer; `undefined` when it does not say. */
+/** @param ask Returns the system's id for this computer, or `undefined` if it is unavailable. */
 export async function machineId(dataDir: string, ask = askSystem): Promise<string> {
   const path = join(dataDir, 'machine-id');
   const kept = (await readFile(path, 'utf8').catch(() => '')).trim();
@@ -54,7 +54,7 @@ async function askSystem(): Promise<string | undefined> {
   }
 }
 
-/** Output of a program; empty when it failed or took too long. */
+/** Runs a program and returns its output, or an empty string on failure or timeout. */
 async function said(program: string, args: readonly string[]): Promise<string> {
   try {
     const { stdout } = await promisify(execFile)(program, [...args], {
@@ -68,17 +68,17 @@ async function said(program: string, args: readonly string[]): Promise<string> {
   }
 }
 
-/** Out of what `ioreg -rd1 -c IOPlatformExpertDevice` prints. */
+/** Parses the output of `ioreg -rd1 -c IOPlatformExpertDevice`. */
 export function platformUuidIn(text: string): string | undefined {
   return toUuid(/"IOPlatformUUID"\s*=\s*"([^"]*)"/.exec(text)?.[1]);
 }
 
-/** Out of what `reg query … /v MachineGuid` prints. */
+/** Parses the output of `reg query … /v MachineGuid`. */
 export function registryGuidIn(text: string): string | undefined {
   return toUuid(/^\s*MachineGuid\s+REG_SZ\s+(\S*)\s*$/m.exec(text)?.[1]);
 }
 
-/** Some virtual machines have an id of zeros alone, which is none. */
+/** Rejects the all-zero id that some virtual machines report. */
 function toUuid(text = ''): string | undefined {
   const uuid = text.toLowerCase();
   return UUID.test(uuid) && !NO_UUID.test(uuid) ? uuid : undefined;

@@ -1,7 +1,6 @@
 /**
- * `--new-identity`: makes a data folder that was copied a member of its own. The records stay, the
- * key and all that speaks for the old member go; the team has to be joined again, with an invite.
- * The records are that team's, so no other team may be entered with them.
+ * `--new-identity` turns a copied data folder into a separate member. The records stay; the old member's key and state
+ * are removed, and the device needs an invite to rejoin. It may only rejoin the team that owns the records.
  */
 import { access, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -9,17 +8,17 @@ import type { Mutation, Store } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import { t } from '../shared/messages/membership.ts';
 
-/** Where the charter stands: in the store, and in a file beside it. */
+/** The team credentials are kept both in the store and in a file beside it. */
 export const CHARTER_ROW = 'team';
 export const CHARTER_FILE = 'team.charter';
 const FORMER_TEAM_ROW = 'former-team';
-/** Rows of the old member: its record, its clocks and boots, and the invites that it gave. */
+/** The old member's rows: its record, clocks, boots and invites. */
 const OWN_ROWS = ['self/', 'invite/'];
 export const KEY_FILE = 'identity.key';
-/** A copy has them of its original; the last two are made again at the start. */
+/** Files inherited from the original folder. The last two are recreated at startup. */
 const OWN_FILES = [CHARTER_FILE, 'http-token', 'machine-id'];
 
-/** Call with the store's lock held, before the identity is read. Done twice, it goes on where it stopped. */
+/** Call with the store's lock held, before reading the identity. Safe to repeat after a crash. */
 export async function takeNewIdentity(dataDir: string, store: Store): Promise<void> {
   const [team] = await rowsOf(store, CHARTER_ROW);
   const own = (await Promise.all(OWN_ROWS.map((prefix) => store.meta(prefix)))).flat();
@@ -31,18 +30,19 @@ export async function takeNewIdentity(dataDir: string, store: Store): Promise<vo
     );
   }
   await store.commit(batch);
-  // Only now: a key without its team joins, a team without its key is a member that nobody admitted.
+  // Move the key last. After a crash, an old key without a team can rejoin, but a team with a new key would be a member
+  // that was never admitted.
   const key = join(dataDir, KEY_FILE);
   if (await exists(key)) await rename(key, await freeName(key));
   for (const file of OWN_FILES) await rm(join(dataDir, file), { force: true });
 }
 
-/** The charter of the team whose records an earlier identity has left here. */
+/** The credentials of the team whose records a previous identity left in this store. */
 export async function formerTeam(store: Store): Promise<Uint8Array | undefined> {
   return (await rowsOf(store, FORMER_TEAM_ROW))[0];
 }
 
-/** @throws ApiError `FOREIGN_RECORDS` unless the team is the one that the records here are of. */
+/** @throws ApiError `FOREIGN_RECORDS` if the stored records belong to another team. */
 export function mustBeFormer(
   former: { readonly id: string; readonly name: string } | undefined,
   teamId: string | undefined,

@@ -19,9 +19,9 @@ import { StartError } from '../engine/start-error.ts';
 export interface StartOptions {
   readonly dataDir: string;
   readonly name: string;
-  /** Somebody has said `name`: it is not the host's. */
+  /** True if `name` was given explicitly and is not just the host name. */
   readonly isNamed: boolean;
-  /** The person at this device; `null`: nobody, `undefined`: not said. */
+  /** The user's name. `null` clears it, and `undefined` leaves it unchanged. */
   readonly person: string | null | undefined;
   readonly createTeam: string | undefined;
   readonly join: string | undefined;
@@ -30,15 +30,15 @@ export interface StartOptions {
   readonly mdns: boolean;
   readonly dht: boolean;
   readonly http: { readonly host: string; readonly port: number } | undefined;
-  /** Where phones come in once somebody has added one; `undefined`: at this computer's address in its network. */
+  /** The phone server's address. `undefined` selects this computer's LAN address. */
   readonly phones: { readonly host: string; readonly port: number } | undefined;
   readonly zone: string | undefined;
   readonly weight: number;
-  /** `undefined` = this computer's own id. */
+  /** `undefined` selects this computer's machine id. */
   readonly machine: string | undefined;
   readonly partitions: number;
   readonly open: boolean;
-  /** Become another member, with the records that are here. Only from the command line: it is done once. */
+  /** Become a new member and keep the records. It is a one-time action, so it has no environment variable. */
   readonly newIdentity: boolean;
 }
 
@@ -64,7 +64,7 @@ const LISTEN_DEFAULT = ['/ip4/0.0.0.0/tcp/0', '/ip6/::/tcp/0'];
 const PARTITIONS_DEFAULT = 1_024;
 const PORT_MAX = 65_535;
 
-/** @throws StartError (exit code 1) that names the option. */
+/** @throws StartError with exit code 1, naming the invalid option. */
 export function parseStartOptions(argv: readonly string[], env: Env): StartOptions {
   const given = readArgv(argv);
   const text = (name: (typeof TEXT_OPTIONS)[number]): string | undefined => given.texts[name] ?? fromEnv(env, name);
@@ -172,7 +172,7 @@ function optionalTitle(option: string, text: string | undefined, bytesMax: numbe
   return text === undefined ? undefined : toTitle(option, text, bytesMax);
 }
 
-/** An empty one takes off what was said before. */
+/** An empty string clears the stored name. */
 function toPerson(text: string | undefined): string | null | undefined {
   if (text === undefined) return undefined;
   const person = spelled(text);
@@ -181,7 +181,9 @@ function toPerson(text: string | undefined): string | null | undefined {
   throw new StartError(1, `--person: ${PERSON_ERROR}`);
 }
 
-/** As `ready` names it, too. What nobody can listen on would be found out only once this device is in a team. */
+/**
+ * Accepts the `/p2p/` suffix that `ready` prints. Validates now, because the member listens only once it is in a team.
+ */
 function toListenAddress(text: string): string {
   const [, address = '', family, host = '', port] =
     /^(\/ip([46])\/([^/]+)\/tcp\/(\d{1,5}))(?:\/p2p\/\w+)?$/.exec(text) ?? [];
@@ -194,7 +196,7 @@ function toMultiaddr(option: string, text: string): string {
   throw new StartError(1, `--${option}: "${text}" is no multiaddr such as /ip4/192.168.1.20/tcp/4001`);
 }
 
-/** The address stands in a QR code, so it has to be one that leads somewhere. */
+/** The address goes into a QR code, so it cannot be a wildcard. */
 function toPhonesPlace(text: string | undefined): StartOptions['phones'] {
   const place = toHostPort('phones', text);
   if (place?.host === '0.0.0.0' || place?.host === '::')

@@ -1,11 +1,9 @@
 /**
- * What people call this device, and who works at it. What somebody sets while it runs is kept in a file
- * of the data folder, beside the store: it stays when a store makes room, and in the next team. What
- * the command line or the environment says counts for this start; a person that it says is kept, too:
- * one says once who one is.
+ * The names of this device and its user. They are kept in a file beside the store, so they survive a change of store or
+ * team. `--name` applies to one run only, whereas `--person` is saved.
  *
- *     device   --name, else as it was set, else the host name
- *     person   --person ("" = nobody), else as it was set, else nobody
+ *     device   --name, else the saved name, else the host name
+ *     person   --person ("" clears it), else the saved name, else none
  */
 import { join } from 'node:path';
 import * as v from 'valibot';
@@ -27,7 +25,7 @@ const form = v.object({
   person: v.exactOptional(v.pipe(v.string(), v.check(isPersonName))),
 });
 
-/** The names as somebody set them. */
+/** The saved names. */
 type Kept = v.InferOutput<typeof form>;
 
 export interface Names {
@@ -35,7 +33,7 @@ export interface Names {
   readonly person: string | undefined;
 }
 
-/** A name that is left out stays as it is; `null`: nobody. */
+/** Omitted names stay unchanged. `null` clears the user's name. */
 export interface NameChange {
   readonly name?: string;
   readonly person?: string | null;
@@ -65,12 +63,12 @@ export class OwnNames {
     return this.#now;
   }
 
-  /** How they will be with this change. */
+  /** Returns the names that this change would produce, without applying it. */
   with({ name = this.#now.name, person }: NameChange): Names {
     return { name, person: person === undefined ? this.#now.person : (person ?? undefined) };
   }
 
-  /** From now on, and at later starts once this resolves. */
+  /** Applies the change immediately, and resolves when it is on disk. */
   async keep(change: NameChange): Promise<void> {
     this.#now = this.with(change);
     const { person } = this.#now;
@@ -82,7 +80,7 @@ export class OwnNames {
   }
 }
 
-/** A file that cannot be read costs the names, not the start. */
+/** An unreadable file is ignored, so that the member can still start. */
 function keptIn(bytes: Uint8Array | undefined): Kept {
   if (bytes === undefined) return {};
   try {

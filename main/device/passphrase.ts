@@ -1,7 +1,4 @@
-/**
- * Where `ringleaf start` has the passphrase of the device's key from: `RINGLEAF_PASSPHRASE`, or a
- * person at a terminal, who sees none of it.
- */
+/** `ringleaf start` reads the device key's passphrase from `RINGLEAF_PASSPHRASE` or from a terminal prompt. */
 import { PASSPHRASE_CHARS_MAX } from '../../p2p/bounds.ts';
 import type { AskPassphrase } from './key-asking.ts';
 import { StartError } from '../engine/start-error.ts';
@@ -23,14 +20,14 @@ export interface Terminal {
   off(event: 'data', handler: (text: string) => void): unknown;
 }
 
-/** Takes the variable out of `env`: what this process starts does not have it. */
+/** Reads the variable and deletes it from `env`, so that child processes do not inherit it. */
 export function takePassphrase(env: NodeJS.ProcessEnv): string | undefined {
   const passphrase = env[VARIABLE];
   delete env[VARIABLE];
   return passphrase === '' ? undefined : passphrase;
 }
 
-/** Answers with what the variable held, once; without it, as `otherwise` does. */
+/** Tries the given passphrase once. Without one, delegates to `otherwise`. */
 export function askGiven(given: string | undefined, otherwise: AskPassphrase): AskPassphrase {
   if (given === undefined) return otherwise;
   return (wasWrong) => {
@@ -59,7 +56,7 @@ export function askAtTerminal(terminal: Terminal, say: (text: string) => void): 
   };
 }
 
-/** One line, of which the terminal shows nothing. */
+/** Reads one line without echo. */
 function hiddenLine(terminal: Terminal): Promise<string> {
   return new Promise((resolve, reject) => {
     let line: readonly string[] = [];

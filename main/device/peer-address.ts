@@ -1,12 +1,11 @@
 /**
- * Addresses of other devices that the command line or a service file names. One that cannot be dialled keeps no member
- * from starting, which may find its team by other ways: people are told instead.
+ * Checks `--peer` addresses. An invalid one only causes a warning, because the member may find its team in other ways.
  */
 import { isIP } from 'node:net';
 
 const PORT_MAX = 65_535;
 
-/** A `dnsaddr` finds its port by its name. */
+/** A `dnsaddr` needs no port, since DNS supplies it. */
 export function canBeDialled(address: string): boolean {
   const [, family, host = '', port] =
     /^(?:\/ip6zone\/[^/\s]+)?\/(?:ip([46])|dns(?:[46]|addr)?)\/([^/%\s]+)\/tcp\/([1-9]\d{0,4})(?:\/p2p\/\w+)?$/.exec(
@@ -16,7 +15,7 @@ export function canBeDialled(address: string): boolean {
   return hasPort || /^\/dnsaddr\/[^/\s]+(?:\/p2p\/\w+)?$/.test(address);
 }
 
-/** A sentence for each that never connects. */
+/** Returns one warning for each address that can never connect. */
 export function peerWarnings(addresses: readonly string[]): readonly string[] {
   return addresses
     .filter((address) => !canBeDialled(address))

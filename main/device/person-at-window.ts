@@ -1,6 +1,6 @@
 import { StartError } from '../engine/start-error.ts';
 
-/** Whoever sits at the parent's window, and may know the passphrase of the device's key. */
+/** Asks the desktop app's user for the device key's passphrase, through the main process. */
 export class PersonAtWindow {
   readonly #tellParent: (message: { readonly type: 'locked'; readonly wasWrong: boolean }) => void;
   #asked: PromiseWithResolvers<string> | undefined;
@@ -15,7 +15,7 @@ export class PersonAtWindow {
     return this.#asked.promise;
   }
 
-  /** Takes messages of the parent; only `unlock` and `stop` are for this. */
+  /** Handles `unlock` and `stop` messages from the main process, and ignores all others. */
   receive(message: { readonly type: unknown; readonly passphrase?: unknown }): void {
     if (message.type === 'unlock' && typeof message.passphrase === 'string') this.#asked?.resolve(message.passphrase);
     if (message.type === 'stop') this.#asked?.reject(new StartError(5, 'It was stopped before its key was opened.'));

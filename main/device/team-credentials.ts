@@ -1,6 +1,6 @@
 /**
- * What lets this device be a member: the team, its admission and the records it was introduced to.
- * Kept in the store, and sent, in the same form, to a device that proved its invite.
+ * The credentials of a member: the team, its admission and the member records it was introduced to. The same encoding
+ * is used in the store and in the response to a valid invite.
  */
 import * as v from 'valibot';
 import type { Admission, MemberId, MemberRecord, OwnStatus, Signer, Team } from '../../p2p/index.ts';
@@ -9,7 +9,7 @@ import { admitMember, decodeTeam, decodeTeamRecords, encodeRecords, encodeTeam, 
 export interface CharterFacts {
   readonly team: Team;
   readonly admission: Admission;
-  /** The founder is up at once; whoever joins fetches its share first. */
+  /** The founder starts as `up`. A joining member fetches its partitions first. */
   readonly firstStatus: OwnStatus;
   readonly introduced: readonly MemberRecord[];
 }
@@ -31,7 +31,7 @@ export function encodeCharter({ team, admission, firstStatus, introduced }: Char
   return Buffer.from(JSON.stringify(form));
 }
 
-/** @throws when the bytes are not a charter. */
+/** @throws if the bytes are malformed. */
 export function decodeCharter(bytes: Uint8Array): CharterFacts {
   const form = v.parse(charterForm, JSON.parse(Buffer.from(bytes).toString('utf8')));
   return {
@@ -42,15 +42,15 @@ export function decodeCharter(bytes: Uint8Array): CharterFacts {
   };
 }
 
-/** A device whose store is empty fetches what it is to keep, if there is anybody to fetch it from. */
+/** A member with an empty store must fetch its partitions again, if there are other active members. */
 export function asReturning(facts: CharterFacts, self: MemberId): CharterFacts {
   const others = facts.introduced.some(({ member, status }) => member !== self && isActive(status));
   return { ...facts, firstStatus: others ? 'joining' : 'up' };
 }
 
 /**
- * The inviter's answer: `joiner` is in, and these are the others. A member that comes back keeps the
- * admission that it had, so that admissions never go in a circle.
+ * Builds the credentials that an inviter sends to `joiner`. A returning member keeps its original admission, so that
+ * admissions cannot form a cycle.
  */
 export function admitJoiner(
   team: Team,

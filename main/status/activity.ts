@@ -1,10 +1,9 @@
 /**
- * What happened lately, as this device saw it: bounded, in memory, since this member's start. Fed by
- * the core's notices (writes) and its trace (members, repairs, hints, transfers).
+ * A bounded in-memory log of events since startup. It is fed by the engine's notices (writes) and trace (members,
+ * repairs, hints, transfers).
  *
- * Writes and all else are kept apart, so that somebody who writes much does not push out the news that a
- * member went. What is alike and close in time is one entry with a count. Each step costs the same,
- * however much is kept: writes pass here.
+ * Writes have their own buffer, so that a burst of them cannot evict other events. Similar events that are close in
+ * time share one entry with a count. Every write passes through here, so adding an event takes constant time.
  */
 import type { MemberId, MemberStatus, Notice, TraceEvent } from '../../p2p/index.ts';
 import { toIso } from '../engine/answers.ts';
@@ -12,9 +11,9 @@ import type { ActivityEntry, ActivityFact, ActivityPage } from '../contract/inde
 
 const WRITES_MAX = 300;
 const NEWS_MAX = 300;
-/** Again within this time is the same entry. */
+/** Similar events within this time share an entry. */
 const JOIN_MS = 5 * 60_000;
-/** Listeners are told of many entries at once. */
+/** Listeners are notified at most this often. */
 const NEWS_EVERY_MS = 500;
 const MESSAGE_CHARS_MAX = 500;
 
@@ -44,7 +43,7 @@ interface Entry {
   count: number;
 }
 
-/** The last so many entries, the latest changed last. */
+/** A bounded set of entries, ordered by last update. */
 class Recent {
   readonly #max: number;
   readonly #entries = new Map<number, Entry>();
@@ -54,13 +53,13 @@ class Recent {
     this.#max = max;
   }
 
-  /** The entry of this name that is still young enough to grow. */
+  /** Returns the entry with this name if it is recent enough to absorb another event. */
   young(name: string, nowMs: number): Entry | undefined {
     const entry = this.#latest.get(name);
     return entry !== undefined && Math.abs(nowMs - entry.atMs) <= JOIN_MS ? entry : undefined;
   }
 
-  /** Adds it as the latest one; the oldest goes when there are too many. */
+  /** Makes the entry the newest, and evicts the oldest if the set is full. */
   keep(entry: Entry): void {
     this.#entries.delete(entry.id);
     this.#entries.set(entry.id, entry);
@@ -84,7 +83,7 @@ class Recent {
   }
 }
 
-/** Faults of the data folder as a whole. */
+/** Errors that affect the whole data folder. */
 const TROUBLES = {
   copied: 'Another device is running with a copy of the data folder of this one.',
   stale: 'The data folder is older than what the team remembers of it; what it missed is being fetched.',
@@ -113,7 +112,7 @@ export class ActivityLog {
     this.#sinceMs = wallMs();
   }
 
-  /** Another team, or none: what was is not its activity. */
+  /** Clears the log when the team changes. */
   reset(): void {
     this.#writes.clear();
     this.#news.clear();
@@ -123,19 +122,19 @@ export class ActivityLog {
     this.#sinceMs = this.#wallMs();
   }
 
-  /** Members as they are known at the start: only what changes from here on is news. */
+  /** Records the members' initial statuses, so that only later changes are logged. */
   begin(members: Iterable<{ readonly member: MemberId; readonly status: MemberStatus }>): void {
     for (const { member, status } of members) this.#statuses.set(member, status);
     this.#hasBegun = true;
   }
 
-  /** @param after Entries up to this revision are known. */
+  /** @param after Only entries with a later revision are returned. */
   page({ after, limit }: { readonly after: number; readonly limit: number }): ActivityPage {
     const entries = [...this.#writes.after(after), ...this.#news.after(after)].sort((a, b) => b.revision - a.revision);
     return { since: toIso(this.#sinceMs), latest: this.#revision, entries: entries.slice(0, limit).map(toEntry) };
   }
 
-  /** Calls back a moment after something happened; returns how to stop listening. */
+  /** Calls `handler` shortly after new events. Returns a function that unsubscribes. */
   onNews(handler: () => void): () => void {
     this.#handlers.add(handler);
     return () => void this.#handlers.delete(handler);
@@ -191,7 +190,7 @@ export class ActivityLog {
     this.#add(this.#news, `trouble\0${message}`, () => ({ kind: 'trouble', message }));
   }
 
-  /** A member in doubt for a moment is no news; one that is given up is, and its return. */
+  /** Logs a member going down and coming back, but not a brief suspicion. */
   #liveness(member: MemberId, to: 'alive' | 'suspect' | 'down'): void {
     if (to === 'suspect' || this.#away.has(member) === (to === 'down')) return;
     if (to === 'down') this.#away.add(member);
@@ -199,7 +198,7 @@ export class ActivityLog {
     this.#add(this.#news, `${to}\0${member}`, () => ({ kind: to === 'down' ? 'away' : 'back', member }));
   }
 
-  /** A member says the same again at each start and with each address. */
+  /** Members republish their status on every start and address change, so repeats are ignored. */
   #status(member: MemberId, status: MemberStatus): void {
     if (this.#statuses.get(member) === status) return;
     this.#statuses.set(member, status);

@@ -1,7 +1,6 @@
 /**
- * Pure: "safe to close this device?", as `GET /v1/status` answers it for the window, the quitting
- * dialog and the command line alike. Nothing is promised beyond what was counted: the writes that
- * were made here since the start, and copies that wait here for members that are away.
+ * Decides whether this device is safe to close, for the window, the quit dialog and the command line. The verdict
+ * covers only the writes made here since startup and the hints queued for offline members.
  */
 import type { ClosingVerdict, Closing } from '../contract/closing.ts';
 import type { Phrase } from '../contract/phrase.ts';
@@ -9,21 +8,21 @@ import { t } from '../shared/messages/closing.ts';
 import { nameList, plainCount, sentences } from '../shared/phrases.ts';
 
 export interface ClosingFacts {
-  /** Why the disk refuses, or `null`. */
+  /** The disk's error message, or `null` if it is writable. */
   readonly readOnly: string | null;
-  /** False: it has left its team or was removed, and hands nothing over. */
+  /** False if this device has left its team or was removed. */
   readonly isMember: boolean;
   /** Members of the team, this one included. */
   readonly members: number;
-  /** Names of other members that are still fetching what they are to keep. */
+  /** Names of the other members that are still in their first sync. */
   readonly joining: readonly string[];
-  /** Copies that wait here, by the name of whom they are for. */
+  /** Queued hints per target member. */
   readonly hints: readonly { readonly name: string; readonly count: number }[];
   readonly writes: {
     readonly underWay: number;
     readonly unconfirmed: number;
     readonly hereOnly: number;
-    /** False: there are more unconfirmed ones than were counted. */
+    /** False if there may be more unconfirmed writes than were counted. */
     readonly isWhole: boolean;
     readonly inherited: number;
   };
@@ -40,7 +39,7 @@ export function closingOf(facts: ClosingFacts): Closing {
   return { verdict, isSafe, words: phrases.words.text, detail, phrases, underWay, unconfirmed, hereOnly, inherited };
 }
 
-/** The worst that is true. */
+/** Returns the worst verdict that applies. */
 function verdictOf(facts: ClosingFacts): ClosingVerdict {
   const { readOnly, isMember, members, hints, writes } = facts;
   if (readOnly !== null) return 'read-only';
@@ -51,7 +50,7 @@ function verdictOf(facts: ClosingFacts): ClosingVerdict {
   return hints.some(({ count }) => count > 0) ? 'covered' : 'safe';
 }
 
-/** What was here before anybody else joined is on no other device until the first of them has fetched it. */
+/** Records written before anyone joined have no other copy until one member finishes its first sync. */
 function areAllOthersJoining({ members, joining }: ClosingFacts): boolean {
   return members > 1 && joining.length === members - 1;
 }

@@ -1,11 +1,11 @@
-/** Why no member answers on a data folder, as far as that can be seen from outside. Pure. */
+/** Explains why no member responds on a data folder. */
 import { shellWord } from '../formats/shell-word.ts';
 import type { FolderFacts } from '../contract/doctor-facts.ts';
 import { byGravity, type Finding } from '../contract/doctor-report.ts';
 
-/** Below it a store cannot even start. */
+/** A store cannot start with less free space than this. */
 const DISK_FULL_BYTES = 16_000_000;
-/** By what the device's key is encrypted by. */
+/** Advice for each kind of key protection. */
 const HOW_TO_START: Readonly<Record<'nothing' | 'passphrase' | 'keychain', string>> = {
   nothing: 'Start it: "ringleaf start", or the desktop app.',
   passphrase: 'Start it: the desktop app, or "ringleaf start" in a terminal. Both ask for the passphrase of its key.',
@@ -17,7 +17,7 @@ export function folderFindings(facts: FolderFacts): readonly Finding[] {
   return byGravity([...placeFindings(facts), process(facts)]);
 }
 
-/** What keeps every program from using the folder. */
+/** Problems with the folder itself or its disk. */
 export function placeFindings(facts: Pick<FolderFacts, 'dataDir' | 'folder' | 'freeBytes'>): readonly Finding[] {
   return [...folder(facts), ...disk(facts)];
 }
@@ -71,7 +71,7 @@ function disk({ freeBytes }: Pick<FolderFacts, 'freeBytes'>): readonly Finding[]
   ];
 }
 
-/** Always one: nobody has answered. */
+/** Always returns a finding, since this runs only if the member did not respond. */
 function process({ dataDir, socket, lock, lockedBy, hasStore, keyBy }: FolderFacts): Finding {
   const problem = (id: string, title: string, seen: readonly string[], todo: string): Finding => ({
     id,

@@ -1,4 +1,4 @@
-/** Looks at a data folder from outside, when no member answers there. Changes nothing. */
+/** Inspects a data folder whose member does not respond. Read-only. */
 import { access, constants, open, readFile, stat, statfs } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { dirname, join } from 'node:path';
@@ -16,12 +16,12 @@ export async function folderReport(dataDir: string): Promise<DoctorReport> {
 }
 
 /**
- * For whoever could not use a folder: what went wrong, and what to do where the folder or its disk shows it.
- * @param error As the system or LevelDB threw it, whose cause knows more than its wrapper.
+ * Explains why a folder could not be used, and adds advice if the folder or its disk shows the cause.
+ * @param error A system or LevelDB error. Its innermost cause has the most useful message.
  */
 export async function folderRefusal(dataDir: string, error: unknown): Promise<string> {
   const [finding] = placeFindings(await placeFacts(dataDir));
-  // A folder that could not be made is missing, which says nothing.
+  // A folder that could not be created is always missing, so that finding would not help.
   const help = finding === undefined || finding.id === 'folder-missing' ? [] : [`${finding.title}.`, ...finding.todo];
   return [`${messageIn(error).replace(/\.$/, '')}.`, ...help].join(' ');
 }
@@ -68,7 +68,7 @@ function knock(path: string | undefined): Promise<FolderFacts['socket']> {
   });
 }
 
-/** Linux lists who holds a lock; Windows lets nobody else open the file; elsewhere it cannot be told. */
+/** Linux lists lock holders in /proc/locks, and Windows refuses to open a locked file. Other systems offer no check. */
 async function lockState(path: string): Promise<Pick<FolderFacts, 'lock' | 'lockedBy'>> {
   if (process.platform === 'win32') {
     const refusal = await codeOf(open(path, 'r+').then((file) => file.close()));
@@ -105,7 +105,7 @@ function messageIn(error: unknown): string {
   return error.cause instanceof Error ? messageIn(error.cause) : error.message;
 }
 
-/** Free space of a folder's disk, as this user may use it; `null` when that cannot be told. */
+/** The disk space available to this user, or `null` if unknown. */
 export async function freeBytesOf(folder: string): Promise<number | null> {
   try {
     const { bavail, bsize } = await statfs(folder);

@@ -1,10 +1,13 @@
-/** Hints of before the start: where else what they hold is, is not known (TS-4). */
+/** Tracks hints left from before startup. How many other replicas have their data is unknown (TS-4). */
 import type { MemberId, Store } from '../../p2p/index.ts';
 import type { Engine } from '../engine/engine.ts';
 
 type Writes = ReturnType<Engine['writes']>;
 
-/** How many of the hints that were here at the start may still be here: each target's count only falls. `undefined` = not known yet. */
+/**
+ * Returns a function that gives an upper bound on the inherited hints still queued, or `undefined` until the hints are
+ * counted. The bound per target only decreases.
+ */
 export function inheritedHints(store: Pick<Store, 'counts'>): () => number | undefined {
   let left: Map<MemberId, number> | undefined;
   const look = (): number | undefined => {
@@ -14,7 +17,7 @@ export function inheritedHints(store: Pick<Store, 'counts'>): () => number | und
     for (const [target, count] of left) left.set(target, Math.min(count, hints.get(target) ?? 0));
     return [...left.values()].reduce((sum, count) => sum + count, 0);
   };
-  // Before anything is written.
+  // Take the baseline before any new write.
   look();
   return look;
 }

@@ -1,6 +1,6 @@
 /**
- * The member's numbers in the Prometheus text format. Calls and what the engine traces are counted
- * as they happen; what a member is at the moment (keys, hints, peers) is asked at each scrape.
+ * Prometheus metrics. Calls and trace events are counted as they happen. Gauges such as keys, hints and peers are read
+ * at each scrape.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
@@ -9,7 +9,7 @@ import { isActive, totalHintBytes } from '../../p2p/index.ts';
 import { conflictsShown } from '../records/conflicts-shown.ts';
 import type { Engine } from '../engine/engine.ts';
 
-/** The sources of values that are asked at a scrape. */
+/** Sources of the gauge values. */
 export interface MetricsSource {
   counts(): StoreCounts;
   engine(): Engine | undefined;
@@ -18,12 +18,15 @@ export interface MetricsSource {
 export interface Metrics {
   readonly contentType: string;
   text(): Promise<string>;
-  /** One call of the contract has ended. @param code `OK` or the error's code. */
+  /**
+   * Records a finished call.
+   * @param code `OK` or the error code.
+   */
   observeCall(call: string, code: string, seconds: number): void;
   observeTrace(event: TraceEvent): void;
 }
 
-/** Seconds. A quorum on a LAN takes milliseconds, a time-out five seconds. */
+/** In seconds. A quorum on a LAN takes milliseconds, and a timeout five seconds. */
 const LATENCY_BUCKETS = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5];
 
 export function createMetrics(source: MetricsSource): Metrics {
@@ -54,7 +57,7 @@ export function createMetrics(source: MetricsSource): Metrics {
     help: 'Deleted keys that were forgotten here, as every member agreed.',
     registers,
   });
-  // Finding the labels anew costs more than the count.
+  // Cache the labelled metrics, because looking one up costs more than updating it.
   const timed = new Known<ReturnType<typeof calls.labels>>();
   const counted = new Known<ReturnType<typeof events.labels>>();
   return {
@@ -74,19 +77,19 @@ export function createMetrics(source: MetricsSource): Metrics {
   };
 }
 
-/** The delay of the event loop is measured so often. */
+/** Sampling interval of the event loop delay. */
 const LOOP_SAMPLE_MS = 10;
-/** Turns of the event loop until the first delay is known: one begins it, the next ends it. */
+/** Intervals to wait for the first sample of the event loop delay. */
 const FIRST_SAMPLE_TURNS = 3;
 
 /**
- * Values of the process, from the first scrape on: to measure the event loop wakes this process a hundred times a
- * second, which costs a laptop's battery where nobody asks.
+ * Starts the process metrics on the first scrape. Measuring the event loop wakes the process 100 times a second, which
+ * would waste battery if nobody read the result.
  */
 async function measureProcess(registry: Registry): Promise<void> {
   const { user, system } = process.cpuUsage();
   collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: LOOP_SAMPLE_MS });
-  // It counts from now, and its readers count from the start.
+  // prom-client counts CPU time from now, but readers expect the time since the process started.
   for (const [name, micros] of [
     ['user_', user],
     ['system_', system],
@@ -95,7 +98,7 @@ async function measureProcess(registry: Registry): Promise<void> {
     const counter = registry.getSingleMetric(`process_cpu_${name}seconds_total`);
     if (counter instanceof Counter) counter.inc(micros / 1_000_000);
   }
-  // Without a sample the delays would be no numbers.
+  // Without a sample, the delays would be NaN.
   for (let turn = 0; turn < FIRST_SAMPLE_TURNS; turn += 1) await sleep(LOOP_SAMPLE_MS);
 }
 

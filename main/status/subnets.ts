@@ -1,8 +1,8 @@
-/** Which addresses this device can reach without a router in between. */
+/** Determines which addresses are on this device's own subnets. */
 import { BlockList, isIP } from 'node:net';
 import type { InterfaceFact } from '../contract/doctor-facts.ts';
 
-/** Names that tunnels have on Linux, macOS and Windows. */
+/** Names of VPN interfaces on Linux, macOS and Windows. */
 const TUNNEL = /^(tun|tap|wg|utun|ppp|ipsec|tailscale|zt|nordlynx|proton|gpd|cscotun|vpn)/i;
 
 export function ipOf(multiaddr: string): string | undefined {
@@ -20,7 +20,7 @@ export function tunnels(interfaces: readonly InterfaceFact[]): readonly string[]
   ];
 }
 
-/** True when none of the addresses is in a subnet of this device, and there are any to go by. */
+/** True if there are routable addresses and none is on a local subnet. */
 export function isElsewhere(addresses: readonly string[], interfaces: readonly InterfaceFact[]): boolean {
   const ips = addresses
     .map(ipOf)
@@ -29,7 +29,7 @@ export function isElsewhere(addresses: readonly string[], interfaces: readonly I
   return ips.length > 0 && here !== undefined && !ips.some((ip) => here.check(ip, familyOf(ip)));
 }
 
-/** `undefined` without any. What is no subnet is passed over. */
+/** Skips invalid subnets, and returns `undefined` if none is left. */
 function subnetsOf(interfaces: readonly InterfaceFact[]): BlockList | undefined {
   const list = new BlockList();
   let isEmpty = true;
@@ -42,7 +42,7 @@ function subnetsOf(interfaces: readonly InterfaceFact[]): BlockList | undefined 
   return isEmpty ? undefined : list;
 }
 
-/** Each interface has one of these, whatever it is connected to. */
+/** Link-local addresses look the same on every network, so they prove nothing. */
 function isLinkLocal(ip: string): boolean {
   return ip.startsWith('169.254.') || /^fe[89ab]/i.test(ip);
 }

@@ -1,9 +1,9 @@
 /**
- * Invites as their maker keeps them, one store meta row each (`invite/<id>`). Single use: the row
- * is marked used, on disk, before the answer goes out, so a crash can lose an invite but never let
- * two devices in. The device that used it may ask again, because its answer may have been lost: until its
- * record shows that it was not. What is withdrawn is gone from the disk before that is answered. Used
- * ones stay until they would have expired, so that people see who came by which.
+ * The invites issued by this device, one meta row each (`invite/<id>`).
+ *
+ * An invite is single-use. Its row is marked as used on disk before the response is sent, so a crash can waste an
+ * invite but never admit two devices. The same device may retry until its member record appears, since the response may
+ * have been lost. Used invites are kept until they expire, to show who joined with which.
  */
 import { randomBytes } from 'node:crypto';
 import * as v from 'valibot';
@@ -17,12 +17,12 @@ export interface NewInvite {
   /** Hex. */
   readonly inviteId: string;
   readonly secret: Uint8Array;
-  /** Wall ms. */
+  /** Unix time in milliseconds. */
   readonly expiresAt: number;
 }
 
 const time = v.nullish(v.number(), null);
-/** `madeFor`: the one device that it lets in; `null` where it is whoever has it. */
+/** `madeFor` restricts the invite to one device. With `null`, any holder may use it. */
 const ROW = v.object({
   secret: v.string(),
   madeAt: time,
@@ -35,13 +35,13 @@ type Row = v.InferOutput<typeof ROW>;
 
 const ROWS = 'invite/';
 
-/** Open invites at once: forgotten ones must not fill the store. */
+/** Keeps forgotten invites from filling the store. */
 const INVITES_MAX = 1_000;
 
 export class Invites {
   readonly #store: Store;
   readonly #wallMs: () => number;
-  /** The last change: changes come one after another, so that each sees what is on disk. */
+  /** Serializes changes, so that each one reads the result of the previous one. */
   #changing: Promise<unknown> = Promise.resolve();
 
   constructor(store: Store, wallMs: () => number) {
@@ -49,7 +49,10 @@ export class Invites {
     this.#wallMs = wallMs;
   }
 
-  /** @param madeFor Nobody else gets in by it. @throws ApiError `OVERLOADED` when too many are open. */
+  /**
+   * @param madeFor The only device that may use the invite.
+   * @throws ApiError `OVERLOADED` if too many invites are open.
+   */
   issue(expiresInMs: number, madeFor: MemberId | null = null): Promise<NewInvite> {
     return this.#inTurn(async () => {
       await this.#dropExpired();
@@ -70,8 +73,9 @@ export class Invites {
   }
 
   /**
-   * True once the invite is used up on disk by `joiner`, who proved that it knows the secret.
-   * @param isKnown The joiner has been a member already: it did get the answer.
+   * Checks the joiner's proof of the secret and durably marks the invite as used. Returns whether the joiner is
+   * admitted.
+   * @param isKnown True if the joiner is already a member, in which case it cannot retry.
    */
   redeem(
     inviteId: string,
@@ -96,7 +100,7 @@ export class Invites {
     });
   }
 
-  /** Those that are open or were used, the newest first. */
+  /** Lists open and used invites, newest first. */
   async list(): Promise<readonly InviteRecord[]> {
     const now = this.#wallMs();
     const records = (await this.#store.meta(ROWS)).flatMap(({ name, bytes }): readonly InviteRecord[] => {

@@ -1,4 +1,4 @@
-/** A device without a team looks who lets somebody in nearby, and asks one of them. */
+/** The joining side of pairing. A device without a team discovers nearby hosts and asks one to admit it. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { ApiError } from '../contract/api-error.ts';
 import type { AskedNeighbour, NeighboursInfo, TeamInfo } from '../contract/index.ts';
@@ -10,22 +10,21 @@ import { t } from '../shared/messages/membership.ts';
 export interface NewcomerInit {
   readonly parts: Pick<Parts, 'searchNeighbours' | 'askToBeLetIn' | 'readInvite'>;
   readonly identity: () => Identity;
-  /** What this device and its person are called. */
+  /** The names of this device and its user. */
   readonly asker: () => Asker;
   readonly join: (init: { readonly invite: string; readonly person?: string | null }) => Promise<TeamInfo>;
-  /** mDNS may be used. */
+  /** Whether mDNS is enabled. */
   readonly mdns: boolean;
   readonly log: Log;
-  /** Waits for so long, or rejects once the signal fires. Tests have no time. */
+  /** Sleeps, and rejects on abort. Tests replace it to avoid waiting. */
   readonly pause?: (ms: number, signal: AbortSignal) => Promise<unknown>;
 }
 
-/** The search ends when nobody has looked at it for so long. */
+/** Discovery stops if its results are not polled for this long. */
 const LOOKED_AT_MS = 15_000;
 /**
- * Programs that ask have no person who confirms the words: these are there for so long at least. A member needs
- * that long to compare them; who only claims to be it would say yes at once, and they would be gone before
- * anybody had looked.
+ * The minimum time for which the words are shown if the client does not confirm them. Otherwise an impostor could
+ * accept at once, and the words would vanish before anyone compared them.
  */
 const WORDS_SHOWN_MS = 5_000;
 
@@ -41,7 +40,7 @@ export class Newcomer {
     this.#init = init;
   }
 
-  /** Goes on looking for a while. */
+  /** Returns the hosts found so far, and starts or extends discovery. */
   look(): NeighboursInfo {
     const { mdns } = this.#init;
     if (mdns) {
@@ -54,9 +53,9 @@ export class Newcomer {
   }
 
   /**
-   * Resolves when there are words to compare; the rest goes on by itself.
-   * @param confirms This device joins no sooner than `confirm` was called.
-   * @throws ApiError when it comes to no words.
+   * Starts pairing. Resolves when the words are ready to compare; pairing continues in the background.
+   * @param confirms If true, this device joins only after `confirm` is called.
+   * @throws ApiError if pairing fails before the words are ready.
    */
   async ask(id: string, person: string | null | undefined, confirms = false): Promise<NeighboursInfo> {
     const neighbour = this.#search?.all.find(({ member }) => member === id);
@@ -110,9 +109,9 @@ export class Newcomer {
     return this.look();
   }
 
-  /** The person here has compared the words, and they are the same. */
+  /** Records that the user confirmed the words. */
   confirm(): NeighboursInfo {
-    // Before there are words, nobody can have compared them: a click may be late, and mean the device asked before.
+    // Ignore a confirmation before the words exist. It may be a late click meant for the previous host.
     if (this.#asked?.state === 'comparing') {
       this.#asked = { ...this.#asked, toConfirm: false };
       this.#confirmed();
@@ -120,14 +119,14 @@ export class Newcomer {
     return this.look();
   }
 
-  /** Forgets who was asked. The member's person sees that nobody asks any more. */
+  /** Cancels pairing. The request also disappears from the host's screen. */
   stopAsking(): NeighboursInfo {
     this.#stopping.abort();
     this.#asked = null;
     return this.look();
   }
 
-  /** Ends the search. */
+  /** Stops discovery. */
   rest(): void {
     clearTimeout(this.#resting);
     this.#search?.stop();
@@ -161,7 +160,7 @@ export class Newcomer {
     });
     if (end.kind !== 'invited') throw failureOf(end);
     const reading = parts.readInvite(end.invite);
-    // The words were those of this very device.
+    // The invite must come from the device whose words were compared.
     if (!reading.ok || reading.inviter !== neighbour.member)
       throw new ApiError('INVITE_REFUSED', t.phrase('hostAnswerInvalid'));
     await shown;

@@ -1,4 +1,4 @@
-/** A member's person lets a device nearby in: opens the door for a while, compares words, says yes or no. */
+/** The admitting side of pairing. It accepts requests for a limited time; the user compares the words and decides. */
 import { Door } from '../../p2p/index.ts';
 import type { MemberId } from '../../p2p/index.ts';
 import { toIso } from '../engine/answers.ts';
@@ -9,13 +9,13 @@ import type { Asked, Log, Offer, RunningHost } from '../engine/engine.ts';
 import { t } from '../shared/messages/membership.ts';
 
 export interface LettingInInit {
-  /** @throws ApiError where nobody can be let in. */
+  /** @throws ApiError if this device cannot admit members. */
   readonly host: () => Promise<Pick<RunningHost, 'openDoor'>>;
   readonly offer: () => Offer;
-  /** Makes an invite that is good for this device alone. */
+  /** Issues an invite that only `joiner` can use. */
   readonly inviteFor: (joiner: MemberId) => Promise<string>;
   readonly log: Log;
-  /** Somebody asks, or no more; the door was opened or closed. */
+  /** Called when a request arrives or ends, and when pairing opens or closes. */
   readonly onNews: () => void;
 }
 
@@ -25,7 +25,7 @@ interface Pending {
   readonly dismiss: () => void;
 }
 
-/** How often it is looked whether the time is over. */
+/** How often to check whether the pairing period has expired. */
 const LOOK_EVERY_MS = 1_000;
 
 export class LettingIn {
@@ -35,7 +35,7 @@ export class LettingIn {
     | { readonly untilWallMs: number; readonly timer: NodeJS.Timeout; readonly close: () => Promise<void> }
     | undefined;
   #pending: Pending | undefined;
-  /** Opening and closing, one after the other. */
+  /** Serializes opening and closing. */
   #changing: Promise<unknown> = Promise.resolve();
 
   constructor(init: LettingInInit) {
@@ -53,7 +53,10 @@ export class LettingIn {
     };
   }
 
-  /** Anew, if it is open. @throws ApiError where nobody can be let in. */
+  /**
+   * Opens pairing, or restarts its time limit.
+   * @throws ApiError if this device cannot admit members.
+   */
   open(forMs: number): Promise<DoorInfo> {
     return this.#inTurn(async () => {
       const host = await this.#init.host();
@@ -77,18 +80,18 @@ export class LettingIn {
     });
   }
 
-  /** Whoever asks now is not answered, and who has only begun to ask is not shown. */
+  /** Closes pairing and drops any request in progress. */
   close(): Promise<DoorInfo> {
     this.#turnAway();
     return this.#inTurn(async () => {
-      // An opening that was under way may have let somebody begin since.
+      // A concurrent `open` may have accepted another request in the meantime.
       this.#turnAway();
       await this.#shut();
       return this.info;
     });
   }
 
-  /** @throws ApiError `NOT_FOUND` when this device does not ask any more. */
+  /** @throws ApiError `NOT_FOUND` if `joiner` has no pending request. */
   answer(joiner: MemberId, isWelcome: boolean): DoorInfo {
     if (this.#pending?.asked.member !== joiner) throw new ApiError('NOT_FOUND', t.phrase('guestGone'));
     this.#pending.decide(isWelcome);
@@ -116,7 +119,10 @@ export class LettingIn {
     }
   }
 
-  /** A computer that slept has two clocks that disagree: the door is closed as soon as one says so. Whoever asks already may be answered. */
+  /**
+   * Closes pairing once either the monotonic or the wall clock has passed the deadline; the two differ after sleep. A
+   * pending request can still be answered.
+   */
   #look(): void {
     if (this.#open === undefined || (this.#door.isOpen(performance.now()) && Date.now() < this.#open.untilWallMs))
       return;

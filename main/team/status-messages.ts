@@ -1,4 +1,4 @@
-/** The place of this device in its team, for clients and for people. */
+/** This device's membership status, as data and as a message. */
 import { toRemovedBy, whoIn } from '../engine/answers.ts';
 import type { MembershipInfo } from '../contract/index.ts';
 import { whoWrote } from '../formats/who-wrote.ts';
