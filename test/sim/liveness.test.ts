@@ -1,4 +1,4 @@
-/** MB-9 with whole nodes: who is taken for what when frames vanish and connections stand. */
+/** MB-9 with whole nodes: failure detection when frames are lost but connections stay open. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Outcome } from '../../p2p/kernel/commands.ts';
@@ -30,7 +30,7 @@ class Team {
     this.#begunMs = this.sim.queue.nowMs;
   }
 
-  /** Runs on, while a member writes twice a second. */
+  /** Advances time while `member` writes twice a second. */
   writing(member: string, ms: number): void {
     for (let at = 0; at < ms; at += 500) {
       const value = new TextEncoder().encode(`${member} ${at}`);
@@ -45,7 +45,7 @@ class Team {
     this.sim.run(6_000);
   }
 
-  /** Since the team had settled. */
+  /** The liveness changes since the team settled. */
   changes(): readonly Change[] {
     return this.sim.trace.lines.flatMap((line) => {
       const [, atMs, by, json] = /^\s*([\d.]+) (\w+)\s+· (\{"kind":"liveness".*)$/.exec(line) ?? [];
@@ -62,13 +62,13 @@ class Team {
   }
 }
 
-test('MB-9 nobody is doubted in a team that works', () => {
+test('MB-9 no member is suspected in a healthy team', () => {
   const team = new Team({ members: 6 });
   team.writing('ada', 60_000);
   assert.deepEqual(team.changes(), []);
 });
 
-test('MB-9 a hung peer is suspected, then down, then wakes', () => {
+test('MB-9 a hung peer becomes suspect, then down, then alive again', () => {
   const team = new Team({});
   const undo = ['ada', 'ben'].flatMap((other) => [
     team.sim.network.mute('cleo', other),
@@ -102,9 +102,9 @@ test('MB-9 an unanswered request is the first sign of a hang', () => {
   assert.ok((seen?.atMs ?? 0) < 3_500, `suspected after ${seen?.atMs} ms`);
 });
 
-test('MB-9 a one-way connection settles once, and work goes on', () => {
+test('MB-9 a one-way connection does not flap, and writes succeed', () => {
   const team = new Team({ members: 5 });
-  // ben no longer hears ada; ada hears ben.
+  // Frames from ada to ben are lost; the other direction works.
   const undo = team.sim.network.mute('ada', 'ben');
   team.writing('ada', 60_000);
   team.writing('ben', 20_000);
@@ -134,7 +134,7 @@ for (const [name, directions] of [
     ],
   ],
 ] as const) {
-  test(`MB-25 the deaf side drops a connection cut ${name}`, () => {
+  test(`MB-25 the side that receives nothing drops a connection cut ${name}`, () => {
     const team = new Team({});
     for (const [from, to] of directions) team.sim.network.mute(from, to);
     const ends = (): number => team.sim.trace.lines.filter((line) => /disconnected (ada|cleo)/.test(line)).length;
@@ -145,7 +145,7 @@ for (const [name, directions] of [
   });
 }
 
-test('MB-9 a slow disk is not doubted', () => {
+test('MB-9 a member with a slow disk is not suspected', () => {
   const team = new Team({ readMs: 30, syncMs: 900 });
   team.writing('ada', 30_000);
   assert.deepEqual(team.changes(), []);

@@ -1,4 +1,4 @@
-/** The simulator's idea of a durable write, and its memory of disks that are gone. */
+/** Tests the simulator's model of durability, and its record of lost disks. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { KeyObject } from '../../p2p/causality/sibling.ts';
@@ -41,7 +41,7 @@ test('a slow disk is behind until its writes are done', () => {
   assert.equal(it.isBehind, false);
 });
 
-test('a lost disk held its records, except those handed over', () => {
+test('the history remembers a lost disk’s records, except those handed off', () => {
   const history = new History();
   history.durable('ada', REF, OBJECT);
   history.durable('ada', REF, { ...OBJECT, context: { upper: new Map([['b', 1]]), except: [] } });

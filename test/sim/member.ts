@@ -1,9 +1,9 @@
 /**
- * One simulated machine: a disk that outlives its processes, clocks of its own, and, while it runs,
- * the real `Node`. It performs effects as `p2p/node/driver.ts` does over the real ports.
+ * One simulated machine: a disk that outlives its processes, its own clocks and, while running, the real `Node`. It
+ * performs effects as `p2p/node/driver.ts` does with the real ports.
  *
- *     pause    the process stands still; what comes for it waits, and it gets everything late
- *     suspend  the whole machine does: its connections end, and its monotonic clock stands still too
+ *     pause    the process is frozen; its events are queued and delivered late
+ *     suspend  the machine is frozen; its connections close and its monotonic clock stops
  */
 import type { Command, Notice, Outcome } from '../../p2p/kernel/commands.ts';
 import type { Effect, Event, Now, StoreFailure } from '../../p2p/kernel/events.ts';
@@ -22,7 +22,7 @@ import type { Trace } from './trace.ts';
 import { demand, Violation } from './violation.ts';
 
 export interface MemberInit {
-  /** Name of the process: a clone's is not that of its member. */
+  /** The process name. A clone's differs from its member's. */
   readonly name: string;
   readonly queue: EventQueue;
   readonly random: SeededRandom;
@@ -36,21 +36,21 @@ export interface MemberInit {
   readonly broadcast: (frame: Uint8Array) => void;
   readonly drop: (peer: string) => void;
   readonly stopped: () => void;
-  /** Its store, which is from before something that the team has forgotten, is put out of the way. */
+  /** Called when the store is archived because it predates a tombstone collection. */
   readonly settingAside?: (writes: readonly WritesOfActor[]) => void;
   readonly notice: (notice: Notice) => void;
-  /** It runs again. */
+  /** Called after each start. */
   readonly started?: () => void;
-  /** Told how many effects a step had. */
+  /** Called with the number of effects of each step. */
   readonly stepped: (effects: number) => void;
 }
 
-/** `undefined`: the process ended before it answered. */
+/** Receives `undefined` if the process ended before replying. */
 type Answer = (outcome: Outcome | undefined) => void;
 
-/** An answer may come this much after the request's own limit: steps take turns. */
+/** A reply may come this long after the request's timeout, because steps run one at a time. */
 const SLACK_MS = 50;
-/** To put a store out of the way and open an empty one. */
+/** Time to archive a store and open an empty one. */
 const SET_ASIDE_MS = 20;
 const DEFAULT_TIMEOUT_MS = 5_000;
 
@@ -58,9 +58,9 @@ export class SimMember {
   readonly name: string;
   readonly disk: Disk;
   node: Node | undefined;
-  /** Keys that it is about to forget, as everybody agreed. */
+  /** Keys that the member is about to reap, with the agreement of all members. */
   readonly forgetting = new Set<string>();
-  /** Where it has changed since its first start. */
+  /** Set if the weight has changed since the first start. */
   weight: number | undefined;
   readonly #init: MemberInit;
   readonly #answers = new Map<number, Answer>();
@@ -71,9 +71,9 @@ export class SimMember {
   #wake = 0;
   #wakeAtMs: number | undefined;
   #wallOffsetMs: number;
-  /** The farthest that its wall clock ever was from where it would be without jumps. */
+  /** The largest offset that clock jumps have ever given the wall clock. */
   strayedMs = 0;
-  /** Its store was emptied: it joins afresh. */
+  /** True if the store was wiped, so the member must join again. */
   #isAfresh = false;
   #isOriginal = true;
   #isRetired = false;
@@ -89,12 +89,12 @@ export class SimMember {
     this.#wallOffsetMs = init.wallOffsetMs;
   }
 
-  /** Nothing but its own processes ever changed what is on its disk. */
+  /** True if the disk was never wiped or restored. */
   get isOriginal(): boolean {
     return this.#isOriginal;
   }
 
-  /** Its disk was lost once, and it has entered the ring again. */
+  /** True if the member has lost its disk and joined the ring again. */
   get isAfresh(): boolean {
     return this.#isAfresh;
   }
@@ -103,7 +103,7 @@ export class SimMember {
     return this.node !== undefined;
   }
 
-  /** How often it was started. */
+  /** The number of starts. */
   get boots(): number {
     return this.#boot;
   }
@@ -141,7 +141,7 @@ export class SimMember {
     this.#init.started?.();
   }
 
-  /** Killed: what was written stays, the end is unclean. */
+  /** Kills the process without a clean shutdown. Issued writes survive. */
   crash(): void {
     if (this.node === undefined) return;
     this.#init.trace.add(this.name, 'crashes');
@@ -149,13 +149,13 @@ export class SimMember {
     this.#end();
   }
 
-  /** Ends with all that it has, and is never started again. */
+  /** Stops the member permanently and wipes its disk. */
   retire(): void {
     this.#isRetired = true;
     this.restore(undefined);
   }
 
-  /** Loses everything that was not synced, but for a first part of it. */
+  /** Loses all unsynced writes except a random prefix. */
   losePower(): void {
     if (this.node === undefined) return;
     this.#init.trace.add(this.name, 'loses power');
@@ -163,7 +163,7 @@ export class SimMember {
     this.#end();
   }
 
-  /** Ends, and comes back with this on its disk, or with nothing. */
+  /** Stops the process and replaces its disk with `image`, or with an empty disk. */
   restore(image: DiskImage | undefined): void {
     this.#init.trace.add(this.name, image === undefined ? 'loses its disk' : 'gets an old disk back');
     this.disk.restore(image);
@@ -176,7 +176,7 @@ export class SimMember {
     this.#frozenSinceMs ??= this.#init.queue.nowMs;
   }
 
-  /** @param isSuspended the monotonic clock stood still as well. */
+  /** @param isSuspended True if the monotonic clock was stopped as well. */
   thaw(isSuspended: boolean): void {
     if (this.#frozenSinceMs === undefined) return;
     const { nowMs } = this.#init.queue;
@@ -191,7 +191,7 @@ export class SimMember {
     this.strayedMs = Math.max(this.strayedMs, Math.abs(this.#wallOffsetMs - this.#init.wallOffsetMs));
   }
 
-  /** A clean end. */
+  /** Shuts down cleanly. */
   stop(): void {
     if (this.node === undefined) return;
     this.#init.trace.add(this.name, 'stops');
@@ -252,7 +252,7 @@ export class SimMember {
     };
   }
 
-  /** An answer has to come in time; a machine that stood still has its time from then on. */
+  /** Requires a reply within the limit. For a frozen machine, the limit restarts when it thaws. */
   #expect(token: number, limitMs: number, complaint: () => string): void {
     this.#later(limitMs + SLACK_MS, () => {
       if (!this.#answers.has(token)) return;
@@ -344,7 +344,9 @@ export class SimMember {
     answer?.(outcome);
   }
 
-  /** A client that asks again within an answer lets effects of a later step come first: the earliest wake counts. */
+  /**
+   * Keeps the earliest wake time. Effects can arrive out of order when a client sends a request from a reply callback.
+   */
   #wakeAt(atMs: number): void {
     if (this.#wakeAtMs !== undefined && this.#wakeAtMs <= atMs) return;
     this.#wakeAtMs = atMs;
@@ -357,7 +359,7 @@ export class SimMember {
     });
   }
 
-  /** Dropped when the process ends before. */
+  /** Schedules `run` for the current boot only. */
   #later(delayMs: number, run: () => void): void {
     const boot = this.#boot;
     this.#init.queue.after(delayMs, () => {

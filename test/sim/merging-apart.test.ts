@@ -12,7 +12,7 @@ import { MERGED } from '../../p2p/write-id.ts';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 const textOf = (value: Uint8Array | undefined): string | undefined => value && new TextDecoder().decode(value);
-/** More than a replica keeps besides landmarks. */
+/** More versions than a replica keeps, apart from landmarks. */
 const SAVES = 14;
 
 function read(lab: Lab, name: string): ReadOutcome {
@@ -21,7 +21,7 @@ function read(lab: Lab, name: string): ReadOutcome {
   return found;
 }
 
-/** As a window does it: each second, with the context of what it shows. */
+/** Saves like the window does: once a second, with the context of the version shown. */
 function type(lab: Lab, name: string, texts: readonly string[]): void {
   for (const text of texts) {
     const { context } = read(lab, name);
@@ -43,7 +43,7 @@ const letters = (text: string): readonly string[] =>
   Array.from({ length: SAVES }, (_, index) => text + 'x'.repeat(index));
 
 for (const restarts of [false, true]) {
-  test(`CV-20 two who part keep what both had${restarts ? ', over a restart' : ''}`, () => {
+  test(`CV-20 two separated members keep their common version${restarts ? ', across a restart' : ''}`, () => {
     const lab = new Lab({ up: ['ada', 'ben'] });
     type(lab, 'ada', [...letters('Plan\nOrder paint '), 'Plan\nOrder paint\nCancel the contract']);
     lab.run(10_000);
@@ -65,7 +65,7 @@ for (const restarts of [false, true]) {
   });
 }
 
-test('CV-20 a parting soon after a return counts, over a restart', () => {
+test('CV-20 a separation soon after a reconnect is remembered across a restart', () => {
   const lab = new Lab({ up: ['ada', 'ben'] });
   const met = lab.isolate('ben');
   lab.run(3 * 60_000);
@@ -88,7 +88,7 @@ test('CV-20 a parting soon after a return counts, over a restart', () => {
   assert.deepEqual([textOf(base?.value), isBaseOld], ['Plan\nOrder paint\nCancel the contract', undefined]);
 });
 
-test('CV-9 a base that is not the latest common version says so', () => {
+test('CV-9 a base older than the latest common version is flagged', () => {
   const lab = new Lab({ up: ['ada', 'ben'] });
   type(lab, 'ada', ['open', 'done']);
   const { context } = read(lab, 'ada');
@@ -110,7 +110,7 @@ test('CV-9 a base that is not the latest common version says so', () => {
   );
 });
 
-test('CV-9 a merge of all that siblings have in common is their base', () => {
+test('CV-9 a merge of the siblings’ common ancestors is their base', () => {
   const lab = new Lab({ up: ['ada', 'ben'] });
   type(lab, 'ada', ['one two three']);
   const start = read(lab, 'ada').context;
@@ -144,7 +144,7 @@ test('CV-9 a merge of all that siblings have in common is their base', () => {
   }
 });
 
-test('LV-29 a merge of three brings back nothing that one of them took out', () => {
+test('LV-29 a three-sibling merge does not revive deleted text', () => {
   const names = ['ada', 'ben', 'cleo'];
   const lab = new Lab({ up: names });
   const merges = new AutomaticMerges({
@@ -177,7 +177,7 @@ test('LV-29 a merge of three brings back nothing that one of them took out', () 
   );
 });
 
-test('LV-21 what two members merged at once is a base for the next merge', () => {
+test('LV-21 a merge made by two members at once is the next merge’s base', () => {
   const names = ['ada', 'ben'];
   const lab = new Lab({ up: names });
   const merges = names.map(
@@ -217,7 +217,7 @@ test('LV-21 what two members merged at once is a base for the next merge', () =>
   }
 });
 
-test('LV-21 two releases that merge at once, each in its own way, agree', () => {
+test('LV-21 two releases that merge differently at the same time converge', () => {
   const names = ['ada', 'ben'];
   for (const older of names) {
     const lab = new Lab({ up: names });
@@ -271,7 +271,7 @@ test('LV-21 two releases that merge at once, each in its own way, agree', () => 
 
 const shown = ({ dot, value, contentType }: ReadSibling) => sibling(dot, textOf(value) ?? null, { contentType });
 
-/** A window on a member: reads and writes of one key. */
+/** The window's API on one member, limited to reading and writing one key. */
 function windowOn(lab: Lab, name: string): WriteApi {
   const written = (outcome: Outcome | undefined) => {
     assert.ok(outcome?.kind === 'written');
@@ -307,7 +307,7 @@ function windowOn(lab: Lab, name: string): WriteApi {
   };
 }
 
-test('LV-26 a merge that is taken apart stands until its versions are back on their base', async () => {
+test('LV-26 an undone merge stays until its versions are restored on their base', async () => {
   const names = ['ada', 'ben', 'cleo'];
   const lab = new Lab({ up: names });
   type(lab, 'ada', ['one\n\ntwo']);

@@ -1,4 +1,4 @@
-/** Members that merge by themselves, as running ones do (`main/records/automatic-merges.ts`), on virtual time. */
+/** Runs the real auto-merge (`main/records/automatic-merges.ts`) on simulated members, in virtual time. */
 import { AutomaticMerges, type MergePorts } from '../../main/records/automatic-merges.ts';
 import type { Notice, Outcome, ReadOutcome } from '../../p2p/kernel/commands.ts';
 import { DEFAULT_SETTINGS } from '../../p2p/membership/bucket-registry.ts';
@@ -17,7 +17,7 @@ interface Shown {
   readonly rounds: readonly Round[];
 }
 
-/** Dots of what is merged, where what comes of it takes the place of the first, and of the version that it is compared with. */
+/** One merge step: the dots of the merged versions and of their base. The result replaces the first version. */
 interface Round {
   readonly of: readonly string[];
   readonly base: string;
@@ -35,7 +35,7 @@ export class Merging {
     this.#history = history;
   }
 
-  /** A process has begun: what its predecessor had planned is forgotten. */
+  /** Called when a process starts. Cancels the merges that its previous boot had scheduled. */
   started(process: string): void {
     const { buckets, released } = this.#sim.options;
     if (
@@ -59,7 +59,7 @@ export class Merging {
 
   #portsOf(member: SimMember): MergePorts {
     const { queue, options } = this.#sim;
-    /** By key: what the last read of it showed. */
+    /** The result of the last read of each key. */
     const shown = new Map<string, Shown>();
     return {
       self: member.name,
@@ -76,7 +76,7 @@ export class Merging {
           done(outcome);
         });
       },
-      // A crash ends no queue here: what waits in it is wanted no more.
+      // The merge queue survives a simulated crash; the default settings turn its pending merges into no-ops.
       bucketSettings: (bucket) =>
         member.node === undefined ? DEFAULT_SETTINGS : this.#team(member).buckets.settings(bucket),
       ownersOf: (bucket, key) => {
@@ -89,7 +89,7 @@ export class Merging {
       },
       after: (ms, run) => {
         let isOn = true;
-        // A plan of the member ends with it.
+        // Timers do not fire while the member is stopped.
         queue.after(ms, () => {
           if (isOn && member.isRunning) run();
         });
@@ -102,7 +102,7 @@ export class Merging {
     };
   }
 
-  /** Members that merge the same at once make one write. */
+  /** Identical merges by several members count as one write. */
   #begin(
     ref: KeyRef,
     { writeId = '', value }: { readonly writeId?: string; readonly value: Uint8Array | undefined },

@@ -1,4 +1,4 @@
-/** AE-6: what an exchange costs. The whole table is printed by `npm run sim -- merkle`. */
+/** AE-6: the cost of an anti-entropy exchange. `npm run sim -- merkle` prints the full table. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LightStore, ManyKeys } from './light-store.ts';
@@ -14,7 +14,7 @@ test('AE-6 without differences a comparison costs a few bytes', () => {
   }
 });
 
-test('AE-6 traffic follows the difference and the logarithm of the keys', () => {
+test('AE-6 traffic grows with the difference and the logarithm of the key count', () => {
   const [few, many] = [new ManyKeys(1_000, PARTITIONS), new ManyKeys(64_000, PARTITIONS)];
   for (const k of [1, 10, 100]) {
     const [a, b] = [exchangeCost(few, k), exchangeCost(many, k)];

@@ -1,8 +1,8 @@
 /**
- *     npm run sim -- merkle [n …]
+ * npm run sim -- merkle [n …]
  *
- * What an exchange of two members costs: bytes by the real codec, and round trips, for n keys of
- * which k differ. The stores are light ones (`light-store.ts`): no disk, but the same answers.
+ * Measures an exchange between two members with n keys, of which k differ: bytes (with the real codec) and round trips.
+ * It uses the in-memory stores of `light-store.ts`, which answer as real ones do.
  */
 import { admitMember, signRecord } from '../../p2p/membership/admission.ts';
 import { foundTeam } from '../../p2p/membership/team.ts';
@@ -26,14 +26,14 @@ const DIFFERING = [0, 1, 10, 1_000];
 export interface ExchangeCost {
   readonly n: number;
   readonly k: number;
-  /** Comparing: everything but the objects. */
+  /** Bytes spent on comparing: all frames except those that carry objects. */
   readonly treeBytes: number;
-  /** Frames that carry objects. */
+  /** Bytes of the frames that carry objects. */
   readonly objectBytes: number;
   readonly frames: number;
   readonly roundTrips: number;
   readonly repaired: number;
-  /** Comparing again finds nothing. */
+  /** True if a second exchange finds no difference. */
   readonly isSameAfter: boolean;
 }
 
@@ -135,13 +135,13 @@ class Pair {
     for (const name of NAMES) this.#perform(name, this.#node(name).start(this.#now()));
   }
 
-  /** Without telling the nodes by an event: they would begin an exchange of their own. */
+  /** Bypasses the connection event, which would make the nodes start their own exchange. */
   connect(): void {
     for (const name of NAMES)
       this.#node(name).core.team.detector.connected(name === 'ada' ? 'ben' : 'ada', this.#queue.nowMs);
   }
 
-  /** @returns keys repaired. */
+  /** @returns The number of keys repaired. */
   repair(): number {
     [this.treeBytes, this.objectBytes, this.frames, this.#repaired] = [0, 0, 0, undefined];
     const startMs = this.#queue.nowMs;

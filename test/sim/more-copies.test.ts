@@ -1,4 +1,4 @@
-/** TR-111: a bucket that gets more copies can be read and listed all the while. */
+/** TR-111: a bucket stays readable and listable while its replication factor increases. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Lab } from './lab.ts';

@@ -1,9 +1,10 @@
 /**
- * Deliberate defects, each of a kind that once lost somebody's data. A checker that none of them
- * can trip proves nothing. Where two mechanisms cover for each other (a hint and an exchange), both
- * are broken: what one alone would do, the other makes good, as it should.
+ * Deliberate defects, each of a kind that has lost data in practice. They show that every checker can fail. Where two
+ * mechanisms back each other up (hints and anti-entropy), a mutant breaks both, since either would mask a defect in the
+ * other.
  *
- * `atSeed` is where it was noticed first; when draws change, `npm run sim -- mutants` finds it anew.
+ * `atSeed` is the first seed that catches the mutant. After changing the generators, update it with `npm run sim --
+ * mutants`.
  */
 import {
   arrivalTimes,
@@ -51,15 +52,15 @@ import type { Tamper } from './tamper.ts';
 
 export interface Mutant {
   readonly name: string;
-  /** The fault that it causes. */
+  /** The failure that the defect causes. */
   readonly breaks: string;
-  /** The invariants whose checkers may notice it. */
+  /** The invariants whose checkers may catch the mutant. */
   readonly caughtBy: readonly string[];
   readonly atSeed: number;
   readonly tamper: Tamper;
-  /** Faults that have to be on for it to show. */
+  /** Faults that must be enabled for the defect to show. */
   readonly more?: DrawMore;
-  /** The runs in which it can show. */
+  /** Selects the runs in which the defect can show. */
   readonly suits?: (swarm: Swarm) => boolean;
 }
 
@@ -70,7 +71,7 @@ const withKey =
     members > n && buckets.some(({ settings }) => settings.n !== 1);
 const lww = ({ buckets, members }: Swarm): boolean =>
   members > 1 && buckets.some(({ settings }) => settings.resolution === 'lww' && settings.n !== 1);
-/** A whole reaping fits between a backup and its return. */
+/** Selects runs in which a whole tombstone collection fits between taking a backup and restoring it. */
 const fewAndHasty = ({ members, reapDayMs, reapQuietMs }: Swarm): boolean =>
   members > 1 && members < 5 && reapDayMs < 50 && reapQuietMs === 2_000;
 export const MUTANTS: readonly Mutant[] = [

@@ -1,4 +1,4 @@
-/** The deliberate defects of `mutants.ts`, as changes of effects, events, messages and nodes. */
+/** Implements the defects of `mutants.ts` by altering effects, events, messages and nodes. */
 import { difference } from '../../p2p/causality/causal-context.ts';
 import { EMPTY_OBJECT } from '../../p2p/causality/key-object.ts';
 import { clockHash, decodeObject, encodeObject } from '../../p2p/causality/object-codec.ts';
@@ -28,7 +28,7 @@ function onlyLast(object: KeyObject): KeyObject {
   return { ...object, siblings: object.siblings.slice(-1) };
 }
 
-/** A merge that takes one edit for none. */
+/** Defect: a merge drops one edit. */
 export function dropsAnEdit(put: PutCommand): PutCommand {
   const text = new TextDecoder().decode(put.value);
   return { ...put, value: new TextEncoder().encode(text.replace(/edited by \S+/, '')) };
@@ -38,7 +38,7 @@ export function replacesNothing({ context: _context, ...put }: PutCommand): PutC
   return put;
 }
 
-/** By an id of its own, each member's merge is another write. */
+/** Defect: each member's merge has its own id and text, and so is a separate write. */
 export function namesItsMerge(put: PutCommand, member: string): PutCommand {
   return {
     ...put,
@@ -55,7 +55,7 @@ export function onlyLastObject(message: Message): Message {
   return message.kind === 'replicate' ? { ...message, object: changed(message.object, onlyLast) } : message;
 }
 
-/** Defect: a write remembers only one of the writes with ids that it replaced. */
+/** Defect: a write remembers only one of the write ids that it replaced. */
 export function remembersOne(effect: Effect): Effect {
   const cut = ({ replaced, ...sibling }: KeyObject['siblings'][number]) => ({
     ...sibling,
@@ -64,7 +64,7 @@ export function remembersOne(effect: Effect): Effect {
   return changeObjects(effect, (object) => ({ ...object, siblings: object.siblings.map(cut) }));
 }
 
-/** A key whose siblings are all deletions is kept as one that never was. */
+/** Defect: a key whose siblings are all deletions is stored as if it had never existed. */
 export function dropDeletions(effect: Effect): Effect {
   return changeObjects(effect, (object) =>
     object.siblings.every(({ value }) => value === undefined) ? EMPTY_OBJECT : object,
@@ -81,7 +81,7 @@ export function pruneContext(message: Message): Message {
   return { ...message, object: changed(message.object, prune) };
 }
 
-/** The bounds of all actors are a little higher than what was seen. */
+/** Defect: a read reply's context claims slightly higher counters than it has seen. */
 export function claimAll(message: Message): Message {
   if (message.kind !== 'read-reply' || message.object === undefined) return message;
   const claim = (object: KeyObject): KeyObject => {
@@ -131,7 +131,7 @@ export function asPrimaries(effect: Effect): Effect {
   return { ...effect, outcome: { ...effect.outcome, copies } };
 }
 
-/** Defect: partitions that a member still has to fetch are never on its disk, and count as written. */
+/** Defect: the ledger of partitions to fetch is reported as committed but never stored. */
 export function keepsNoLedger(effect: Effect): Effect {
   if (effect.kind !== 'commit') return effect;
   return {
@@ -169,7 +169,7 @@ export function blindScrub(event: Event): Event {
   return { ...event, answer: { ...event.answer, damaged: [], unlisted: [], miscounted: [] } };
 }
 
-/** Loses one in `every` of the events that match. */
+/** Drops every `every`th matching event. */
 export function everySo(every: number, matches: (event: Event) => boolean): (event: Event) => Event | undefined {
   let count = 0;
   return (event) => {
@@ -179,7 +179,7 @@ export function everySo(every: number, matches: (event: Event) => boolean): (eve
   };
 }
 
-/** Neither what comes in answer to a comparison, nor what its member says of itself. */
+/** Defect: gossip deltas and heartbeats carry no member records. */
 export function withoutRecords(message: Message): Message {
   if (message.kind === 'gossip-delta') return { ...message, records: [] };
   return message.kind === 'heartbeat' ? { ...message, record: undefined } : message;
@@ -189,7 +189,7 @@ export function dropsReplyRows(message: Message): Message {
   return message.kind === 'list-reply' ? { ...message, entries: [] } : message;
 }
 
-/** Exchanges of Merkle trees come to nothing. */
+/** Defect: all Merkle tree requests fail. */
 export function neverExchanges({ core }: Node): void {
   const request = core.kernel.request.bind(core.kernel);
   core.kernel.request = (to, lane, message, done) => {
@@ -213,7 +213,7 @@ export function keepsHintsUnsafely({ core }: Node): void {
   };
 }
 
-/** Defect: a peer's request counts as under way for ever. */
+/** Defect: a peer's request counts as in flight forever. */
 export function keepsPeerWork({ core, peerLimiter }: Node): void {
   const take = peerLimiter.take.bind(peerLimiter);
   peerLimiter.take = (from, request, work) => {
@@ -229,7 +229,7 @@ export function leaksRequests({ core }: Node): void {
   core.kernel.forget = () => undefined;
 }
 
-/** What a lost store had acknowledged with others is taken to be with all who stay. */
+/** Defect: writes that a lost store had acknowledged are assumed to be on all remaining owners. */
 export function forgetsLostStores({ core }: Node): void {
   core.team.lostStores.look = () => undefined;
 }
@@ -261,7 +261,7 @@ function skipTimers(core: Node['core'], skips: (delayMs: number) => boolean): vo
   core.kernel.after = (delayMs, run) => after(delayMs, skips(delayMs) ? () => undefined : run);
 }
 
-/** Nothing is replicated to those who are joining. */
+/** Defect: nothing is replicated to joining members. */
 export function swallowsWrites({ core }: Node): void {
   const send = core.kernel.send.bind(core.kernel);
   core.kernel.send = (to, lane, message) => {
@@ -269,14 +269,14 @@ export function swallowsWrites({ core }: Node): void {
   };
 }
 
-/** Whoever is away is not asked whether a deletion may be forgotten, and need not have signed it. */
+/** Defect: deletions are reaped without the consent or signature of offline members. */
 export function asksOnlyThoseWhoAreHere({ core, tombstoneCollector }: Node): void {
   const { proofs } = core.fencing.epoch;
   tombstoneCollector.others = () => core.team.alivePeers();
   proofs.coverTeam = (epoch) => core.team.alivePeers().every((member) => proofs.epochOf(member) >= epoch);
 }
 
-/** One consent is enough: nothing is sealed, nothing is looked at again, and nobody waits. */
+/** Defect: one round of consent suffices to reap, with no seal, recheck or quiet period. */
 export function sealsNothing({ core, tombstoneCollector, votes }: Node): void {
   Object.assign(core.kernel.config, { reapQuietMs: 0 });
   const askAll = tombstoneCollector.askAll.bind(tombstoneCollector);
@@ -285,7 +285,7 @@ export function sealsNothing({ core, tombstoneCollector, votes }: Node): void {
   votes.mayGo = ({ isHeld }) => isHeld;
 }
 
-/** Defect: writes since the consent go with the deletion. */
+/** Defect: writes made after the consent are dropped along with the deletion. */
 export function dropsWhatever(node: Node): void {
   sealsNothing(node);
   const { core, votes } = node;
@@ -302,7 +302,7 @@ export function dropsWhatever(node: Node): void {
   };
 }
 
-/** A store is taken for the newest of itself, however old it is, and what it says is believed. */
+/** Defect: a stale store is treated as current, and its data is trusted. */
 export function ignoresHorizons({
   core: {
     fencing: { epoch },
@@ -313,7 +313,7 @@ export function ignoresHorizons({
   epoch.isBefore = () => false;
 }
 
-/** A refused read passes for one that found nothing. */
+/** Defect: a refused read is reported as an absent key. */
 export function denies(effect: Effect): Effect {
   if (effect.kind !== 'reply' || effect.outcome.kind !== 'unreachable' || effect.outcome.silent === undefined)
     return effect;

@@ -1,10 +1,10 @@
 /**
- * Connections between processes and frames on them. The network joins whoever can reach each other,
- * tells both sides of it late and not at the same moment, and cuts without a word: a frame under
- * way when a connection breaks is lost, and one that is larger than a network takes never leaves.
+ * Simulates connections between processes and the frames on them. Processes that can reach each other are connected,
+ * and each side is notified after its own delay. Connections break silently. Frames in flight on a broken connection
+ * are lost, and oversized frames are never sent.
  *
- * A process has a name of its own, an address so to say; its identity is what its peers know it by.
- * They differ only for a clone, `ada'`, which speaks as `ada`.
+ * A process has a name, which acts as its address, and an identity, by which its peers know it. The two differ only for
+ * a clone: `ada'` has the identity `ada`.
  */
 import type { PeerEvent } from '../../p2p/ports.ts';
 import type { MemberId } from '../../p2p/types.ts';
@@ -15,9 +15,9 @@ import type { EventQueue } from './queue.ts';
 import type { SeededRandom } from './random.ts';
 
 export interface Ports {
-  /** A process that takes connections now. */
+  /** True if the process currently accepts connections. */
   readonly isReachable: (process: string) => boolean;
-  /** Shows `to` who `from` is, before either hears of the connection. */
+  /** Presents the credentials of `from` to `to`, before either is notified of the connection. */
   readonly introduce: (to: string, from: string) => void;
   readonly peer: (process: string, event: PeerEvent) => void;
   readonly frame: (to: string, from: MemberId, frame: Uint8Array) => void;
@@ -27,20 +27,20 @@ export interface Ports {
 interface Lane {
   readonly from: string;
   readonly to: string;
-  /** Arrival of the last frame: those in order come after it. */
+  /** Arrival time of the last frame. In-order frames arrive after it. */
   lastArrivalMs: number;
-  /** Frames that a clogged or slow link has not yet let through. */
+  /** Frames queued on a clogged or slow link. */
   held: Uint8Array[];
-  /** Large frames; the first is on its way. */
+  /** Queued large frames. The first is in transit. */
   large: Uint8Array[];
-  /** The first of those held, while a slow link carries it. */
+  /** The first held frame, while it is in transit on a slow link. */
   carried: Uint8Array | undefined;
 }
 
-/** One connection of a pair, from its making to its end. */
+/** One connection between two processes. */
 interface Connection {
   readonly lanes: readonly [Lane, Lane];
-  /** Members that were told of it, and not yet of its end. */
+  /** The processes that believe the connection is open. */
   readonly told: Set<string>;
   isOpen: boolean;
 }
@@ -50,17 +50,17 @@ export type Undo = () => void;
 const DIAL_MS = 1_000;
 /** Mean time until a side notices that its connection is gone. */
 const NOTICED_MS = 2_000;
-/** Mean latency of a network that is well: no reply takes so long that its sender is doubted. */
+/** Mean latency of a healthy network, low enough that no slow reply causes suspicion. */
 const WELL_MS = 20;
-/** Two frames that take longer than this, there and back, may come too late for whoever waits. */
+/** A request and a reply that each take longer than this may cause a timeout. */
 const LATE_MS = 500;
-/** One alone that takes longer than this may come when a read has given up its sender. */
+/** A single frame that takes longer than this may arrive after a read has given up on its sender. */
 const OVERDUE_MS = 1_000;
-/** Frames of as much go in pieces: no other waits for them. */
+/** Frames of this size or more are sent in chunks and do not block other frames. */
 const LARGE_BYTES = 1024 * 1024;
-/** While one is on its way, both sides are told so often that it gets on. */
+/** Interval at which both sides are notified of a large frame's progress. */
 const MOVING_EVERY_MS = 1_000;
-/** A link that holds more than this back has lost its connection. */
+/** A link that queues more frames than this loses its connection. */
 const HELD_MAX = 5_000;
 
 export class Network {
@@ -69,15 +69,15 @@ export class Network {
   readonly #ports: Ports;
   readonly #processes: string[] = [];
   readonly #connections = new Map<string, Connection>();
-  /** How many faults block a pair, mute or clog a direction. */
+  /** The number of faults that block each pair, or that mute or clog each direction. */
   readonly #blocked = new Counts();
   readonly #muted = new Counts();
   readonly #clogged = new Counts();
-  /** Bytes a second of a process's links. */
+  /** Bandwidth limit of each process's links, in bytes per second. */
   readonly #rates = new Map<string, number>();
-  /** Frames on their way, by who sent them. */
+  /** Frames in flight, by sender. */
   readonly #inFlight = new Counts();
-  /** How many were that late, though nothing was the matter, and when the last one comes. */
+  /** The number of frames that were late without any fault, and the arrival time of the last one. */
   lateFrames = 0;
   lastLateMs = Number.NEGATIVE_INFINITY;
   overdueFrames = 0;
@@ -110,7 +110,7 @@ export class Network {
     this.#processes.splice(this.#processes.indexOf(process), 1);
   }
 
-  /** These pairs no longer reach each other. */
+  /** Disconnects the pairs and keeps them apart until the returned function is called. */
   block(pairs: readonly (readonly [string, string])[]): Undo {
     const names = pairs.map(([a, b]) => pairOf(a, b));
     for (const name of names) {
@@ -123,7 +123,7 @@ export class Network {
     });
   }
 
-  /** One side gives up the connection; the other notices soon. */
+  /** Closes the connection from one side. The other side notices shortly after. */
   drop(from: string, to: MemberId): void {
     for (const process of [to, cloneOf(to)]) {
       const connection = this.#connections.get(pairOf(from, process));
@@ -131,13 +131,13 @@ export class Network {
     }
   }
 
-  /** Frames from one to the other vanish, and neither side's connection ends; a new one would need both ways. */
+  /** Discards frames in one direction. The connection stays open, but a new one cannot be established. */
   mute(from: string, to: string): Undo {
     this.#muted.add(`${from} ${to}`);
     return once(() => this.#muted.drop(`${from} ${to}`));
   }
 
-  /** Frames from one to the other wait, and then all come. */
+  /** Holds frames in one direction, and delivers them all when the returned function is called. */
   clog(from: string, to: string): Undo {
     this.#clogged.add(`${from} ${to}`);
     return once(() => {
@@ -146,7 +146,7 @@ export class Network {
     });
   }
 
-  /** All that this process sends and is sent goes at this many bytes a second. */
+  /** Limits the bandwidth of the process in both directions. */
   slow(process: string, bytesPerSecond: number): Undo {
     this.#rates.set(process, bytesPerSecond);
     return once(() => {
@@ -155,7 +155,7 @@ export class Network {
     });
   }
 
-  /** Nothing is blocked, lost, held, doubled, overtaken or slow any more. */
+  /** Ends all blocking, loss, delay, duplication, reordering and throttling. */
   heal(): void {
     this.#latencyMs = Math.min(this.#latencyMs, WELL_MS);
     for (const counts of [this.#blocked, this.#muted, this.#clogged]) counts.clear();
@@ -164,7 +164,7 @@ export class Network {
     this.#pumpAll();
   }
 
-  /** A process is gone: its peers notice soon, or only after a while. */
+  /** Breaks the connections of a stopped process. Its peers notice either quickly or after a delay. */
   stopped(process: string): void {
     for (const connection of this.#of(process)) {
       connection.told.delete(process);
@@ -172,12 +172,12 @@ export class Network {
     }
   }
 
-  /** The connections of a process that goes on are gone. */
+  /** Breaks the connections of a process that keeps running. */
   lost(process: string): void {
     for (const connection of this.#of(process)) this.#break(connection, 1_000);
   }
 
-  /** Everybody is connected, and nobody believes in a connection that is gone. */
+  /** True if all connections between current processes are open and known to both sides. */
   get isWhole(): boolean {
     return [...this.#connections.values()].every(
       ({ isOpen, told, lanes }) =>
@@ -185,7 +185,7 @@ export class Network {
     );
   }
 
-  /** Are frames carried at once, both ways? */
+  /** True if frames are delivered without extra delay in both directions. */
   isOpen(a: string, b: string): boolean {
     const connection = this.#connections.get(pairOf(a, b));
     const isHeld =
@@ -210,7 +210,7 @@ export class Network {
     for (const to of this.#processes) if (identityOf(to) === to && to !== own) this.send(from, to, frame);
   }
 
-  /** Whoever has lost the original, or never met it, talks to the clone. */
+  /** A process with no connection to the original sends to the clone. */
   #sendToClone(from: string, to: MemberId, frame: Uint8Array): void {
     const connection = this.#connections.get(pairOf(from, cloneOf(to)));
     if (connection !== undefined && this.#carries(connection, from)) this.#transmit(connection, from, frame);
@@ -274,7 +274,7 @@ export class Network {
     if (!connection.isOpen || this.#clogged.has(`${lane.from} ${lane.to}`)) return;
     const rate = this.#rateOf(lane.from, lane.to);
     if (rate === undefined) {
-      // Also the one that was under way while the link was slow.
+      // This includes the frame that was in transit while the link was slow.
       lane.carried = undefined;
       for (const frame of lane.held.splice(0)) this.#deliver(connection, lane, frame);
       return;
@@ -298,7 +298,7 @@ export class Network {
     this.#carryLarge(connection, lane, 0);
   }
 
-  /** A step of it, as both sides see it get on. */
+  /** Transfers the next chunk of a large frame, and reports progress to both sides. */
   #carryLarge(connection: Connection, lane: Lane, carried: number): void {
     const [frame] = lane.large;
     if (frame === undefined) return;
@@ -325,7 +325,7 @@ export class Network {
     }
   }
 
-  /** Every pair tries now and again. */
+  /** Periodically dials every pair of processes. */
   #dialAll(): void {
     for (const [index, a] of this.#processes.entries()) {
       for (const b of this.#processes.slice(index + 1)) if (identityOf(a) !== identityOf(b)) this.#dial(a, b);
@@ -373,7 +373,7 @@ export class Network {
     }
   }
 
-  /** Still connected to another process of the same member. */
+  /** True if `to` is still connected to another process of the same member. */
   #hasOther({ from, to }: Lane): boolean {
     const member = identityOf(from);
     const other = this.#connections.get(pairOf(to, from === member ? cloneOf(member) : member));

@@ -1,4 +1,4 @@
-/** The first guarantee of the README, word for word: one disk that acknowledged a write is enough to keep it. */
+/** The README's first guarantee: a write survives as long as one disk that acknowledged it does. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { WriteQuorumSpec } from '../../p2p/types.ts';
@@ -6,7 +6,10 @@ import { Lab } from './lab.ts';
 
 const TEAM = ['ada', 'ben', 'cleo'];
 
-/** @returns those who acknowledged it; of them only `survivor` keeps its disk, or the first one. */
+/**
+ * Writes, then wipes every disk but that of `survivor` (default: the first to acknowledge). @returns The members that
+ * acknowledged.
+ */
 function writeAndLose(w: WriteQuorumSpec, survivor: string | undefined, isAlone: boolean): readonly string[] {
   const lab = new Lab({ up: TEAM });
   const undo = isAlone ? lab.isolate('ada') : undefined;

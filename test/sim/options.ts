@@ -1,16 +1,16 @@
-/** Options of one run. Plain values: a run is its options and its plan, and nothing else. */
+/** Options of one run, as plain data. A run is fully determined by its options and its plan. */
 import type { BucketSettings } from '../../p2p/types.ts';
 import type { FaultKind } from './fault-kinds.ts';
 
 export interface SimOptions {
   readonly seed: number;
-  /** Tells teams apart that seal contexts; absent = 0. */
+  /** Distinguishes teams when sealing contexts. Defaults to 0. */
   readonly team?: number;
-  /** Members from the start. */
+  /** The number of initial members. */
   readonly members: number;
-  /** Members that may join later, by a step of the plan. */
+  /** The number of members that the plan may add later. */
   readonly joiners: number;
-  /** The second member stands on the machine of the first. */
+  /** True if the first two members run on the same machine. */
   readonly sharedMachine: boolean;
   readonly partitions: number;
   readonly buckets: readonly SimBucket[];
@@ -18,27 +18,27 @@ export interface SimOptions {
   readonly dotLease: number;
   readonly exchangeIntervalMs: number;
   readonly latencyMs: number;
-  /** Share of frames lost. */
+  /** Probability that a frame is lost. */
   readonly loss: number;
   readonly duplication: number;
-  /** Share of frames that may be overtaken. */
+  /** Probability that a frame may be reordered. */
   readonly reordering: number;
   readonly readMs: number;
   readonly syncMs: number;
-  /** Wall clocks differ from each other by up to this. */
+  /** Maximum difference between wall clocks. */
   readonly clockSkewMs: number;
-  /** Length of a day when a member judges the age of deletions. */
+  /** Length of a day for the purpose of ageing tombstones. */
   readonly reapDayMs: number;
   readonly reapQuietMs: number;
-  /** Space that hints of others may take on each disk. */
+  /** Limit on the size of the hints on each disk. */
   readonly hintBytesMax: number;
-  /** `from to` of a direction that loses everything for the whole of the progress phase. */
+  /** A direction, as `from to`, that loses all frames throughout the progress phase. */
   readonly lastingCut: string | undefined;
-  /** Members of the first release, which does not merge by itself and does not know of it. */
+  /** Members that emulate the first release, which has no auto-merge. */
   readonly released: readonly string[];
-  /** Of members that have another one than 1. */
+  /** Member weights other than the default of 1. */
   readonly weights: Readonly<Record<string, number>>;
-  /** Of members that are in one. */
+  /** The zone of each member that has one. */
   readonly zones: Readonly<Record<string, string>>;
 }
 
@@ -47,16 +47,16 @@ export interface SimBucket {
   readonly settings: BucketSettings;
 }
 
-/** The papers of one run. */
+/** Options for the concurrently edited texts of a run; see `papers.ts`. */
 export interface Papers {
   readonly keys: number;
   readonly edits: number;
   readonly settings: BucketSettings;
-  /** Members of the first release, which merge nothing. */
+  /** Members that emulate the first release, which has no auto-merge. */
   readonly released: readonly string[];
 }
 
-/** The options from which the plan is drawn. */
+/** The options from which the plan is generated. */
 export interface Swarm extends SimOptions {
   readonly keys: number;
   readonly clients: number;
@@ -64,22 +64,22 @@ export interface Swarm extends SimOptions {
   /** Share of operations that go to the first key. */
   readonly heat: number;
   readonly mix: Mix;
-  /** Mean time between faults of a kind; a kind that is not there is off. */
+  /** Mean time between faults of each kind. Absent kinds are disabled. */
   readonly faults: Partial<Readonly<Record<FaultKind, number>>>;
-  /** Over the whole run. */
+  /** The number of exports in the run. */
   readonly exports: number;
   readonly histories: number;
-  /** Share of clients' writes that come with an id, and may be tried again. */
+  /** Share of client writes that have an id and may be retried. */
   readonly idShare: number;
-  /** Everybody writes one key, without reading it anew, and tries again wherever somebody answers. */
+  /** True if all clients write one key without rereading it, and retry on any member that replies. */
   readonly isCrowded: boolean;
   /** Each joiner crashes within a second of its join. */
   readonly crashesJoiners: boolean;
-  /** Members that leave, get lost or get another weight. */
+  /** The number of times that a member leaves, is lost or changes weight. */
   readonly ringChanges: number;
-  /** One of two devices that wrote alone is lost, and the other one is shut. */
+  /** True if two isolated devices write, and then one is lost and the other is stopped. */
   readonly losesWriter: boolean;
-  /** Texts that members are to merge by themselves. */
+  /** Texts for members to auto-merge. */
   readonly papers: Papers | undefined;
 }
 
@@ -96,7 +96,7 @@ export interface Mix {
 
 export const NAMES = ['ada', 'ben', 'cleo', 'dan', 'eve', 'fay', 'gus', 'hal'] as const;
 
-/** No faults, no chance: what scenarios start from. */
+/** The base options of scenarios: no faults and no randomness. */
 export const QUIET: SimOptions = {
   seed: 1,
   members: 3,

@@ -1,4 +1,4 @@
-/** Which faults the simulator leaves undone: those that would take the last copy that is to stay. */
+/** The simulator skips faults that would destroy the last lasting copy of a key. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { keyRef } from '../../p2p/ring/position.ts';
@@ -19,7 +19,7 @@ function write(sim: Simulator, { bucket, key }: KeyRef, by: string): void {
   sim.run(100);
 }
 
-/** State before an owner that has fetched a key, or was given a hint, is compared with who held it until then. */
+/** Copies a key directly, giving the state after a fetch or a hint but before the two holders are compared. */
 function copy(sim: Simulator, { id }: KeyRef, from: string, to: string): void {
   const stored = sim.member(from).disk.objects.get(id);
   assert.ok(stored !== undefined);

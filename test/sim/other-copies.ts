@@ -1,4 +1,4 @@
-/** The part of a disk that is on others as well: a fault never takes the last copy of anything. */
+/** Determines whether a disk's content also exists on other disks, so that no fault destroys the last copy. */
 import { covers } from '../../p2p/causality/causal-context.ts';
 import { dotName } from '../../p2p/causality/dot.ts';
 import { MEMBER_ROW } from '../../p2p/membership/local-member.ts';
@@ -11,8 +11,8 @@ import type { Simulator } from './simulator.ts';
 const GONE: readonly MemberStatus[] = ['left', 'removed'];
 
 /**
- * All that the disk knows is on disks that keep it when this one is lost. Who only stands in, and is connected to its
- * owner, may be about to let a copy go on that owner's word: the end of the connection comes too late to stop it.
+ * True if everything on the member's disk would survive its loss. A connected fallback does not count: it may be about
+ * to drop its copy because the owner confirmed it, and would notice the disconnection too late.
  */
 export function isHeldElsewhere(sim: Simulator, member: SimMember): boolean {
   return [...member.disk.objects].every(([keyId, { ref }]) => {
@@ -23,7 +23,10 @@ export function isHeldElsewhere(sim: Simulator, member: SimMember): boolean {
   });
 }
 
-/** A copy that a stand-in still has does not count: it goes as soon as the owner's tree says that it has the same. */
+/**
+ * True if another owner has the key. A fallback's copy does not count, because it is dropped once the owner's tree
+ * matches.
+ */
 export function isOwnedElsewhere(sim: Simulator, member: SimMember, keyId: string): boolean {
   const ref = member.disk.objects.get(keyId)?.ref;
   if (ref === undefined) return false;
@@ -35,13 +38,15 @@ export function isOwnedElsewhere(sim: Simulator, member: SimMember, keyId: strin
   );
 }
 
-/** Writes that no other disk has, as `versionName` names them: a stand-in may have replaced what it never had. */
+/**
+ * The `versionName` of each write that no other disk has. A fallback may have replaced a version that it never stored.
+ */
 export function versionsOnlyOn(sim: Simulator, member: SimMember): readonly string[] {
   const others = new Set([...sim.members.values()].filter((other) => other !== member).flatMap(versionsOn));
   return versionsOn(member).filter((name) => !others.has(name));
 }
 
-/** Does the disk know that this member has left, or was removed? */
+/** True if the disk records that `name` has left or was removed. */
 export function saysGone({ disk }: SimMember, name: string): boolean {
   return disk.meta(`${MEMBER_ROW}${name}`).some(({ bytes }) => GONE.includes(decodeRecord(bytes).status));
 }
@@ -60,13 +65,16 @@ function versionsOn({ disk }: SimMember): readonly string[] {
   return [...current, ...earlier];
 }
 
-/** It is of a deletion that the team has forgotten. */
+/** True if the member's copy of the key holds a write that the team has reaped. */
 export function isForgotten(sim: Simulator, member: SimMember, keyId: string): boolean {
   const bytes = member.disk.objects.get(keyId)?.bytes;
   return bytes !== undefined && decoded(bytes).siblings.some(({ dot }) => sim.isForgotten(keyId, dot));
 }
 
-/** All that this disk knows of the key is also on disks of these, undamaged, or was deleted and forgotten. One that may have to be set aside does not count, nor one that has left and is about to be switched off. */
+/**
+ * True if the member's copy of the key is also undamaged on a disk in `among`, or was deleted and reaped. Members that
+ * may have to archive their store, or that have left, do not count.
+ */
 function isCopied(sim: Simulator, member: SimMember, keyId: string, among: readonly SimMember[]): boolean {
   const others = among.filter((other) => other !== member && !sim.mayFallBehind(other) && !saysGone(other, other.name));
   const stored = member.disk.objects.get(keyId);
@@ -80,7 +88,7 @@ function isCopied(sim: Simulator, member: SimMember, keyId: string, among: reado
   );
 }
 
-/** By the ring that is to come, whoever is asked: who owns a key until a change is through gives it away then. */
+/** True if the member is an owner in the pending ring of every running member. Other owners will hand the key off. */
 function staysOwner(sim: Simulator, { name }: SimMember, { bucket, partition }: KeyRef): boolean {
   const teams = sim.running().flatMap(({ node }) => node?.core.team ?? []);
   return (

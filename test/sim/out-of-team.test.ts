@@ -1,4 +1,4 @@
-/** TR-14: a write that is under way where its coordinator leaves the team is not taken by a ring of one. */
+/** TR-14: a coordinator that is removed during a write does not complete the write as a ring of one. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Outcome } from '../../p2p/kernel/commands.ts';
@@ -13,7 +13,7 @@ for (const sloppy of [true, false]) {
       return primaries[0] === 'cleo' && !primaries.includes('dan');
     });
     assert.ok(key !== undefined);
-    // Dan hands the write to a primary that hangs; when its time is over, he is no longer of the team.
+    // Dan forwards the write to a hung primary, and is removed from the team before it times out.
     lab.member('cleo').freeze();
     lab.run(100);
     const answers: (Outcome | undefined)[] = [];

@@ -1,4 +1,4 @@
-/** Lists and conflicts page by page, as the window and an export ask for them. */
+/** Pages through lists and conflicts as the window and exports do. */
 import { compareText } from '../../p2p/bytes/text-order.ts';
 import type { Command, ConflictsOutcome, ListOutcome, Outcome, RowName } from '../../p2p/kernel/commands.ts';
 import type { IndexEntry } from '../../p2p/ports.ts';
@@ -17,16 +17,16 @@ export interface Page {
 }
 
 export interface Paging {
-  /** Asks for one page. */
+  /** Requests one page. */
   readonly ask: (command: PagedCommand, done: (outcome: Outcome | undefined) => void) => void;
   readonly onPage?: (page: Page) => void;
-  /** All rows, or the outcome that is no page. */
+  /** Receives all rows, or `undefined` and the outcome of the failed request. */
   readonly done: (rows: readonly PagedRow[] | undefined, outcome: Outcome | undefined) => void;
 }
 
 const PAGES_MAX = 1_000;
 
-/** To the end; each row once, in order, and each page a step forward. */
+/** Fetches all pages, checking that rows are unique and ordered, and that each page advances. */
 export function pageThrough(command: PagedCommand, paging: Paging): void {
   const shown: PagedRow[] = [];
   let at: RowName | undefined;

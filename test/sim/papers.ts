@@ -1,7 +1,7 @@
 /**
- * Texts that several people edit at once, each edit in a paragraph of its own: nobody disputes anything, so
- * members are to merge them by themselves. They are drawn in few runs, from random sources of their own, and
- * leave everything else as it is drawn.
+ * Texts that several users edit concurrently, each edit in its own paragraph. The edits never conflict, so members must
+ * merge them automatically. Few runs have such texts. They use their own random generators, so the rest of the plan is
+ * unaffected.
  */
 import type { KeyRef } from '../../p2p/types.ts';
 import type { FaultKind } from './fault-kinds.ts';
@@ -10,14 +10,14 @@ import { SeededRandom } from './random.ts';
 import type { Operation } from './step.ts';
 
 const BUCKET = 'papers';
-/** With fewer, what edits come from may be gone, and people are asked. */
+/** With fewer versions kept, the common ancestor may be gone, which forces a manual merge. */
 export const MANY_VERSIONS = 10;
-/** No more than a bucket keeps versions: the common one is there, however the edits are spread. */
+/** Fewer than the versions that the bucket keeps, so the common ancestor is always available. */
 const EDITS_MAX = 9;
-/** Edits that begin within this have mostly not seen each other. */
+/** Edits that start within this interval are usually concurrent. */
 const TOGETHER_MS = 30;
 const FIRST_TEXT = Array.from({ length: EDITS_MAX }, (_, index) => `paragraph ${index + 1}`).join('\n\n');
-/** These take earlier versions away, and without a common one people decide. */
+/** These faults can destroy earlier versions, and a merge without a common ancestor is manual. */
 const LOSES_HISTORY: readonly FaultKind[] = [
   'wipe',
   'clone',
@@ -58,7 +58,7 @@ export function bucketOf({ settings }: Papers): SimBucket {
   return { name: BUCKET, settings };
 }
 
-/** First each text begins; then several people at a time edit it, each at some member. */
+/** Creates each text, then edits it in concurrent bursts on random members. */
 export function drawEdits({ seed, safetyMs, papers }: Swarm, names: readonly string[]): readonly Operation[] {
   if (papers === undefined) return [];
   const random = new SeededRandom(seed, 'edits');
@@ -85,12 +85,12 @@ export function drawEdits({ seed, safetyMs, papers }: Swarm, names: readonly str
   );
 }
 
-/** Others write into the bucket as well, to see whether work goes on. */
+/** Checks the key too, because the progress checker also writes to this bucket. */
 export function isPaper({ bucket, key }: Pick<KeyRef, 'bucket' | 'key'>): boolean {
   return bucket === BUCKET && /^p\d$/.test(key);
 }
 
-/** The number of an edit; 0 begins the text. */
+/** The number of an edit. Edit 0 creates the text. */
 export function editOf(value: string): number {
   return Number(value.split('-')[1]);
 }

@@ -1,4 +1,4 @@
-/** When a list has to say that it is not whole, as the checker sees it. */
+/** Tests the checker that decides when a list must be marked as partial. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { watchPartial } from './checkers/partial.ts';
@@ -6,7 +6,7 @@ import { QUIET } from './options.ts';
 import { quietTeam } from './quiet-team.ts';
 import type { Simulator } from './simulator.ts';
 
-test('a list that hides an absent owner’s partition is found', () => {
+test('a list that silently omits an offline owner’s partition is caught', () => {
   const sim = quietTeam();
   sim.member('ben').crash();
   const judge = watchPartial(sim, sim.member('cleo'), 'notes');
@@ -15,7 +15,7 @@ test('a list that hides an absent owner’s partition is found', () => {
   judge(Array.from({ length: QUIET.partitions }, (_, partition) => partition));
 });
 
-test('a list is not judged where a copied folder runs', () => {
+test('a list is not checked while a clone runs', () => {
   const ways: Readonly<Record<string, (sim: Simulator) => void>> = {
     'it runs at the question': (sim) => sim.endClone('ben'),
     'it runs at the answer': (sim) => sim.startClone('ben'),

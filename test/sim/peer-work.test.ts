@@ -1,4 +1,4 @@
-/** QP-15, QP-16: what becomes of a request that a member has no room for. */
+/** QP-15, QP-16: requests to an overloaded member. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { keyRef } from '../../p2p/ring/position.ts';
@@ -8,7 +8,7 @@ import { Lab, PARTITIONS } from './lab.ts';
 const NOTES = 'notes';
 const TEAM = ['ada', 'ben', 'cleo', 'dan', 'eve'];
 
-/** A member that has no room for ada: its disk hangs, and what she asked fills it. */
+/** Overloads one member: its disk hangs, and ada's requests use up her quota there. */
 function withFullPeer(): { readonly lab: Lab; readonly ref: KeyRef; readonly full: string } {
   const lab = new Lab({ up: TEAM, config: { peerRequestsMax: 2 } });
   const ref = Array.from({ length: 50 }, (_, index) => keyRef(NOTES, `k${index}`, PARTITIONS)).find((one) =>
@@ -61,7 +61,7 @@ test('QP-15 an overloaded replica does not count as empty', () => {
   assert.ok(sloppy.replies.every(({ member }) => member !== full));
 });
 
-test('QP-16 a member with little room is still repaired', () => {
+test('QP-16 a member with a low request limit is still repaired', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'], config: { peerRequestsMax: 1 } });
   let refused = 0;
   lab.onMessage = (_from, _to, message) => {

@@ -1,4 +1,4 @@
-/** TR-12: while the ring changes, a write is told of when those who keep its key next have it as well. */
+/** TR-12: during a ring change, a write is acknowledged only once the key's next owners have it too. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Outcome } from '../../p2p/kernel/commands.ts';
@@ -8,21 +8,21 @@ import type { KeyRef } from '../../p2p/types.ts';
 import type { Message } from '../../p2p/wire/message.ts';
 import { Lab, PARTITIONS } from './lab.ts';
 
-/** Long: what ends the wait for a member is that it is doubted, not that the time of the write is over. */
+/** Long enough that a wait ends because a member becomes suspect, not because the write times out. */
 const TIMEOUT_MS = 30_000;
 
 interface Change {
   readonly lab: Lab;
   readonly ref: KeyRef;
-  /** Keeps the key now and next, and coordinates. */
+  /** The coordinator, an owner both before and after the change. */
   readonly stays: string;
-  /** The same, another. */
+  /** Another owner both before and after the change. */
   readonly other: string;
-  /** Keeps it now, and not once eve is up. */
+  /** An owner only until eve is up. */
   readonly goes: string;
 }
 
-/** eve is joining, and cannot get on: nobody has given her anything yet. */
+/** Eve is joining but is stuck, because she has received no data yet. */
 function joining(): Change {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'], config: { requestTimeoutMaxMs: TIMEOUT_MS } });
   lab.member('ben').crash();
@@ -88,7 +88,7 @@ test('TR-12 a strict write awaits enough of the next owners', () => {
   assert.equal(outcome()?.kind, 'written');
 });
 
-test('TR-12 the member that joins stands for one of them', () => {
+test('TR-12 the joining member counts as one of the next owners', () => {
   const change = joining();
   const { lab, stays, other, goes } = change;
   lab.network.clog(stays, other);
@@ -129,7 +129,7 @@ test('TR-12 a dead joiner delays only writes to all', () => {
   }
 });
 
-test('TR-12 a strict write waits until silent owners are doubted', () => {
+test('TR-12 a strict write waits until silent owners are suspected', () => {
   const change = joining();
   const { lab, ref, stays, other } = change;
   lab.network.clog(stays, other);
@@ -158,7 +158,7 @@ test('TR-12 a sloppy write waits only for the hedging time', () => {
   assert.equal(outcome()?.kind, 'written');
 });
 
-test('TR-12 a next owner with a hung disk delays only shortly', () => {
+test('TR-12 a next owner with a hung disk delays a write only briefly', () => {
   for (const w of [2, 3] as const) {
     const change = joining();
     const { lab, ref, stays, other } = change;
@@ -174,10 +174,10 @@ test('TR-12 a next owner with a hung disk delays only shortly', () => {
   }
 });
 
-test('TR-12 an unkept write delays reads of its key', () => {
+test('TR-12 a write that the next owner has not stored delays reads of its key', () => {
   const team = ['ada', 'ben', 'cleo', 'dan'];
   const lab = new Lab({ up: team });
-  // Dan has all that he is to keep, and is about to be up: so the others see it, and he does.
+  // All members, including dan, see him as having fetched everything and about to be up.
   const full = lab.core('ada').team.placement;
   const without = new Placement(
     full.members.filter(({ member }) => member !== 'dan'),
@@ -214,7 +214,7 @@ test('TR-12 an unkept write delays reads of its key', () => {
 
 test('TR-2 a next owner without room for hints keeps its copy', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan', 'eve'], config: { hintBytesMax: 10 } });
-  // She cannot get on with leaving: nobody has taken anything over yet.
+  // Eve cannot finish leaving, because no member has taken over her partitions yet.
   for (const name of ['ben', 'cleo', 'dan']) lab.network.clog('eve', name);
   lab.leave('eve');
   lab.run(200);

@@ -1,13 +1,13 @@
 /**
- *     npm run sim -- placement [members …]
+ * npm run sim -- placement [members …]
  *
- * How evenly copies lie and how many move when a member joins or leaves, for Ringleaf's placement
- * beside the usual ones, with Q = 1,024 partitions and N = 3 copies:
+ * Compares Ringleaf's placement with the usual schemes: how evenly copies are spread, and how many move when a member
+ * joins or leaves. Q = 1,024 partitions, N = 3 copies.
  *
- *     plain T     T random tokens a member, the walk and nothing else (Dynamo's strategy 2)
- *     strategy 1  128 random tokens a member, and arcs between tokens in place of equal partitions
- *     strategy 3  Q/S of Q equal partitions a member; who joins takes at random, who leaves gives
- *                 at random (Dynamo, 2007, section 6.2)
+ *     plain T     T random tokens per member and a plain ring walk (Dynamo's strategy 2)
+ *     strategy 1  128 random tokens per member, with arcs between tokens instead of equal partitions
+ *     strategy 3  Q/S of Q equal partitions per member, reassigned at random on join and leave
+ *                 (Dynamo, 2007, section 6.2)
  */
 import { hashPosition } from '../../p2p/ring/position.ts';
 import { Placement } from '../../p2p/ring/placement.ts';
@@ -18,17 +18,17 @@ import { TokenRing } from './token-ring.ts';
 
 export const PARTITIONS = 1_024;
 export const COPIES = 3;
-/** Beyond this size only who joins last chooses its seed: growing such a team one by one takes hours. */
+/** Beyond this size only the last joiner chooses its seed, because growing the team member by member takes hours. */
 const GROWN_MAX = 100;
 const LEAVERS_TRIED = 5;
 
 export interface Evenness {
-  /** Most loaded and least loaded member, in fair shares. */
+  /** Load of the most and least loaded member, relative to a fair share. */
   readonly most: number;
   readonly least: number;
-  /** Copies that somebody gains when one joins, in fair shares of the joiner. */
+  /** Copies moved by a join, relative to the joiner's fair share. */
   readonly joinMoves: number;
-  /** Copies that somebody gains when one leaves, in fair shares of the leaver; the worst of those tried. */
+  /** Copies moved by a departure, relative to the leaver's fair share; the worst of the leavers tried. */
   readonly leaveMoves: number;
 }
 
@@ -85,7 +85,7 @@ function plain(size: number, tokens: number): Evenness {
   return evenness(size, lists(everybody), lists(upTo(size + 1)), leavers);
 }
 
-/** Loads and moves are shares of the ring here, as arcs are of any length. */
+/** Arcs vary in length, so loads and moves are measured as fractions of the ring. */
 function arcs(size: number, tokens: number): Evenness {
   const everybody = upTo(size);
   const before = new TokenRing(everybody, tokens);
@@ -170,7 +170,7 @@ function moved<M>(before: readonly (readonly M[])[], after: readonly (readonly M
   );
 }
 
-/** Nobody can leave a team of N: its copies have nowhere to go. */
+/** Departures from a team of N or fewer are not measured, because the copies have nowhere to move. */
 function leaversOf(size: number): readonly number[] {
   if (size <= COPIES) return [];
   return Array.from({ length: LEAVERS_TRIED }, (_, at) => ((hashPosition(`leaver ${at}`)[0] ?? 0) * size) >> 8);

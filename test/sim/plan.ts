@@ -1,6 +1,6 @@
 /**
- * The plan of a run, drawn from its seed before it starts: who does what when, and what goes wrong.
- * A plan is data, so a failing one can be cut down step by step (`shrink.ts`) and printed.
+ * Generates a run's operations and faults from its seed, before the run starts. A plan is plain data, so a failing one
+ * can be shrunk (`shrink.ts`) and printed.
  */
 import type { BucketSettings } from '../../p2p/types.ts';
 import { drawFaults } from './fault-draws.ts';
@@ -13,9 +13,9 @@ import { drawRingChanges } from './ring-changes.ts';
 import type { ChurnStep, FaultStep, Operation, Plan, Step, Verb } from './step.ts';
 
 const OPERATIONS_MAX = 60;
-/** Until a joiner has fetched everything, where nothing is slow. */
+/** Time for a joiner to fetch everything when nothing is slow. */
 const JOINING_MS = 3_000;
-/** At a key with many siblings: a retry may come when what it repeats was replaced, and that as well. */
+/** Long enough that, on a key with many siblings, a retry may arrive after its write was replaced twice. */
 const RETRIED_WITHIN_MS = 10_000;
 
 export function drawPlan(swarm: Swarm): Plan {
@@ -91,7 +91,7 @@ function drawOperation(swarm: Swarm, random: SeededRandom, { atMs, names, client
   };
 }
 
-/** Some programs go on under the context that they once got, and try again at another member before the first has answered. */
+/** Simulates clients that keep reusing an old context, or that retry on another member before the first has replied. */
 function crowded(operation: Operation, names: readonly string[], random: SeededRandom): readonly Operation[] {
   const { verb, seen, hasId, atMs } = operation;
   if (verb !== 'put') return [operation];
@@ -136,7 +136,7 @@ function drawJoins(swarm: Swarm): readonly ChurnStep[] {
   }));
 }
 
-/** Within a second of its coming, or of the moment at which it mostly has everything, and says so. */
+/** Crashes each joiner within a second of joining, or of the time when it usually announces that it is up. */
 function drawJoinerCrashes({ seed, crashesJoiners }: Swarm, joins: readonly ChurnStep[]): readonly FaultStep[] {
   if (!crashesJoiners) return [];
   const random = new SeededRandom(seed, 'crashes of joiners');
@@ -172,7 +172,7 @@ function drawExports(swarm: Swarm, names: readonly string[]): readonly Operation
   }));
 }
 
-/** People look back, and bring a backup. */
+/** Generates history requests and backup imports. */
 function drawHistories(swarm: Swarm, names: readonly string[]): readonly Operation[] {
   const random = new SeededRandom(swarm.seed, 'times of histories');
   return Array.from({ length: swarm.histories }, () => ({

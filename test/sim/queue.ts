@@ -1,4 +1,4 @@
-/** Events are ordered by (time, sequence), so that equal times keep the order of their making. */
+/** Events are ordered by (time, sequence), so simultaneous events run in the order they were scheduled. */
 interface Entry {
   readonly atMs: number;
   readonly sequence: number;
@@ -19,7 +19,7 @@ export class EventQueue {
     this.#up(this.#heap.length - 1);
   }
 
-  /** Runs everything up to and at `atMs`, and leaves the clock there. */
+  /** Runs all events up to and including `atMs`, then sets the clock to `atMs`. */
   runUntil(atMs: number): void {
     for (let next = this.#heap[0]; next !== undefined && next.atMs <= atMs; next = this.#heap[0]) {
       this.#pop();

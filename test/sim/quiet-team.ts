@@ -1,4 +1,4 @@
-/** A simulated team of three with one copy of each key of `notes`, that nobody watches. */
+/** A simulated team of three without checkers, keeping one copy of each key in `notes`. */
 import { DEFAULT_SETTINGS } from '../../p2p/membership/bucket-registry.ts';
 import { QUIET } from './options.ts';
 import { Simulator, UNWATCHED } from './simulator.ts';

@@ -1,4 +1,4 @@
-/** SC-30 to SC-32: a store is set aside only by what its own member has signed. */
+/** SC-30 to SC-32: a store is archived only on the evidence of its own member's signature. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { EPOCH_MAX } from '../../p2p/bounds.ts';
@@ -24,7 +24,7 @@ test('SC-31 an agreement counts only with the member’s own signature', () => {
   assert.deepEqual([ask('seal'), core.fencing.epoch.minEpoch], [[0], epoch]);
 });
 
-test('SC-30 an invented epoch sets nobody aside', () => {
+test('SC-30 a forged epoch archives no store', () => {
   const lab = new ReapingLab({ up: [...ALL, 'dan'] });
   lab.fill('notes', 40);
   lab.run(2_000);
@@ -53,7 +53,7 @@ test('SC-30 an invented epoch sets nobody aside', () => {
   assert.equal(lab.put('notes', 'k1', 'x')?.kind, 'written');
 });
 
-test('SC-34 invented boots of others stop nobody', () => {
+test('SC-34 forged boots of other members stop no member', () => {
   const lab = new ReapingLab({ up: [...ALL, 'dan'] });
   lab.fill('notes', 20);
   for (let second = 0; second < 60; second += 1) {
@@ -107,7 +107,7 @@ test('SC-32 one older member convinces a restored store', () => {
     'it is sure again',
     () => lab.core('cleo').fencing.epoch.isSure && lab.core('cleo').fencing.epoch.minEpoch > 0,
   );
-  // From then on it can show the same to others, though its store was empty.
+  // From then on cleo can present the same proofs to others, although her store was empty.
   lab.run(5_000);
   for (const name of ALL)
     assert.ok(lab.core('cleo').fencing.epoch.proofs.epochOf(name) >= lab.core('ben').fencing.epoch.minEpoch, name);

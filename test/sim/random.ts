@@ -1,7 +1,6 @@
 /**
- * The simulator's only source of chance: sfc32 (Chris Doty-Humphrey, PractRand), period about
- * 2^127 at random seeds. Each subsystem forks its own, so that a new draw in one leaves the others
- * as they were.
+ * The simulator's only source of randomness: sfc32 (Chris Doty-Humphrey, PractRand), with a period of about 2^127 for
+ * random seeds. Each subsystem forks its own generator, so adding a draw to one does not affect the others.
  */
 import type { Random } from '../../p2p/ports.ts';
 
@@ -42,12 +41,12 @@ export class SeededRandom implements Random {
     return this.unit() < probability;
   }
 
-  /** An integer from `from` to `to`, both included. */
+  /** An integer from `from` to `to`, inclusive. */
   between(from: number, to: number): number {
     return from + Math.floor(this.unit() * (to - from + 1));
   }
 
-  /** A waiting time with this mean, at most ten times it. */
+  /** An exponentially distributed delay, capped at ten times the mean. */
   exponential(mean: number): number {
     return Math.min(mean * 10, -Math.log(1 - this.unit()) * mean);
   }

@@ -1,4 +1,4 @@
-/** A record that cannot be read for a while is neither damaged nor absent: nothing is written over it. */
+/** A temporarily unreadable record counts as neither damaged nor absent, and is not overwritten. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decodeObject } from '../../p2p/causality/object-codec.ts';
@@ -18,7 +18,7 @@ function on(lab: Lab, name: string): readonly string[] {
     : decodeObject(stored.bytes).siblings.map(({ value }) => new TextDecoder().decode(value));
 }
 
-/** Ada alone has the second version on hand, Ben is away with it, and Cleo has the first. */
+/** Ada and ben have the second version, but ben is offline. Cleo has the first version. */
 function onlyAdaHasIt(): Lab {
   const lab = new Lab({
     up: ['ada', 'ben', 'cleo'],
@@ -74,7 +74,7 @@ test('RP-4 an unreadable deletion does not count as gone', () => {
   assert.deepEqual(answer, [false, false]);
 });
 
-test('AE-32 the only device takes no record for damaged that it cannot read for a moment', () => {
+test('AE-32 a lone device does not treat a transient read error as damage', () => {
   const lab = new Lab({ up: ['ada'] });
   const name = { bucket: NOTES, key: KEY };
   const first = lab.put(NOTES, KEY, 'v1');
