@@ -4,6 +4,7 @@
   import Button from '../ui/Button.svelte';
   import IconButton from '../ui/IconButton.svelte';
   import { sizeWords } from '../ui/size.ts';
+  import { translated } from '../../main/shared/phrases.ts';
   import { visible } from '../../main/shared/visible.ts';
   import { writerAt, writerWords } from '../client/writer.ts';
   import { getApp } from '../context/app.svelte.ts';
@@ -55,6 +56,9 @@
     ),
   );
   const firstUnsaved = $derived(unsaved[0]);
+  const warnings = $derived(
+    app.status?.warningPhrases?.map((phrase) => visible(translated(phrase))) ?? app.status?.warnings ?? [],
+  );
   const asking = $derived(pairingHost.info.asking);
   const offer = $derived(everywhere.offer);
 
@@ -148,7 +152,7 @@
     {/snippet}
   </Banner>
 {/if}
-{#each app.status?.warnings ?? [] as warning, index (index)}
+{#each warnings as warning, index (index)}
   <Banner tone="warn" testid="warning">{warning}</Banner>
 {/each}
 {#if newer !== null && newer.release !== dismissedRelease && !app.isPhone}

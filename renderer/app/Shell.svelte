@@ -13,7 +13,6 @@
   import NewFolderDialog from '../features/folders/NewFolderDialog.svelte';
   import UploadList from '../features/files/UploadList.svelte';
   import Banners from './Banners.svelte';
-  import HelpDialog from './help/HelpDialog.svelte';
   import PaletteDialog from './PaletteDialog.svelte';
   import Sidebar from './Sidebar.svelte';
 
@@ -41,6 +40,7 @@
   const moving = () => import('../features/folders/MoveDialog.svelte');
   const exporting = () => import('../features/transfer/ExportDialog.svelte');
   const importing = () => import('../features/transfer/ImportDialog.svelte');
+  const help = () => import('./help/HelpDialog.svelte');
   const guide = () => import('./help/GuideDrawer.svelte');
   const goingBack = () => import('../features/history/GoBackDialog.svelte');
   const sheet = () => import('../features/transfer/SheetDialog.svelte');
@@ -70,7 +70,9 @@
 {:else if app.overlays.open === 'new-folder'}
   <NewFolderDialog />
 {:else if app.overlays.open === 'help'}
-  <HelpDialog />
+  <Later load={help}>
+    {#snippet children(HelpDialog)}<HelpDialog />{/snippet}
+  </Later>
 {:else if app.overlays.open === 'guide'}
   <Later load={guide}>
     {#snippet children(GuideDrawer)}<GuideDrawer />{/snippet}

@@ -1,9 +1,9 @@
 /** The view and the menu icon of every screen in `context/screens.ts`. A screen without an entry does not compile. */
 import FileText from '@lucide/svelte/icons/file-text';
 import GitMerge from '@lucide/svelte/icons/git-merge';
-import History from '@lucide/svelte/icons/history';
+import RotateCcwClock from '@lucide/svelte/icons/rotate-ccw-clock';
 import Settings from '@lucide/svelte/icons/settings';
-import Trash2 from '@lucide/svelte/icons/trash-2';
+import Trash from '@lucide/svelte/icons/trash';
 import Users from '@lucide/svelte/icons/users';
 import type { Component } from 'svelte';
 import type { App } from '../context/app.svelte.ts';
@@ -44,7 +44,7 @@ export const VIEWS: Views = {
     identityOf: ({ bucket, key }) => [bucket, key],
   },
   conflicts: { ...view(() => import('../features/conflicts/ConflictsView.svelte')), icon: GitMerge },
-  activity: { ...view(() => import('../features/diagnostics/ActivityView.svelte')), icon: History },
+  activity: { ...view(() => import('../features/diagnostics/ActivityView.svelte')), icon: RotateCcwClock },
   team: { ...view(() => ({ default: TeamView })), icon: Users },
   trash: {
     ...view(
@@ -52,7 +52,7 @@ export const VIEWS: Views = {
       ({ bucket }) => ({ bucket }),
     ),
     identityOf: ({ bucket }, app) => bucket ?? app.allBuckets,
-    icon: Trash2,
+    icon: Trash,
   },
   folder: view(
     () => import('../features/settings/FolderView.svelte'),

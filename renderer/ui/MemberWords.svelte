@@ -36,6 +36,11 @@
     list-style: none;
     counter-reset: word;
   }
+  @media (max-width: 30rem) {
+    ol {
+      grid-template-columns: repeat(2, minmax(0, 1fr));
+    }
+  }
   li {
     display: flex;
     gap: var(--space-2);

@@ -48,6 +48,7 @@ test('the first bundle is below 250 kB; screens load later', () => {
     'read-picture',
     'ExportDialog',
     'ImportDialog',
+    'german',
   ]) {
     assert.ok(
       later.some((file) => file.startsWith(`${chunk}-`) && file.endsWith('.js')),

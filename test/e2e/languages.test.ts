@@ -189,7 +189,7 @@ async function technicalData(member: RunningMember): Promise<RegExp> {
     /\S*\/\S*|--http/.source, // Paths, URLs, multiaddresses and options.
     /\b12D3Koo\w+/.source, // Member ids.
     'Mar 2, 2026', // Cells show dates, like numbers, in the system's format.
-    /\balt\+T\b/.source, // The shortcut that the toast library announces.
+    /(?:\balt)?\+[A-Z]\b/.source, // Key caps in shortcuts; the toast library announces alt+T.
     `\\b(?:${['Ringleaf', 'English', 'Deutsch', ...sixWords].join('|')})\\b`,
   ];
   return new RegExp(patterns.join('|'), 'g');

@@ -81,4 +81,7 @@
     padding: 0.1875rem 0;
     font-size: var(--size-s);
   }
+  .or {
+    margin-inline: var(--space-1);
+  }
 </style>

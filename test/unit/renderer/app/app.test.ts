@@ -4,8 +4,7 @@ import assert from 'node:assert/strict';
 import { registerHooks } from 'node:module';
 import { test, type TestContext } from 'node:test';
 import type { ApiEvent } from '../../../../main/contract/index.ts';
-import { isCallName } from '../../../../main/formats/params.ts';
-import { PHONE_CALL_NAMES } from '../../../../main/api/phone/phone-calls.ts';
+import { isCallName, PHONE_CALL_NAMES } from '../../../../main/api/calls.ts';
 import type { Client } from '../../../../renderer/client/client.ts';
 
 /** Stubs the toast library, whose components cannot load in Node. */
